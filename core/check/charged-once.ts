@@ -1,6 +1,8 @@
+import { chargesOf } from '../facts/charges.ts';
 import type { Trace } from '../trace/record.ts';
 import { isSuccess } from '../facts/calls.ts';
 import { isComplete, stepsOf, stepsWith, effectsIn } from '../facts/steps.ts';
+import { type Harm, harmAt } from './harm.ts';
 import { type Check, didNotHappen, holdsSoFar } from './verdict.ts';
 
 /**
@@ -13,13 +15,20 @@ export function chargedOnce(bank: string, ordersIn: (trace: Trace) => number = (
   return (trace) => {
     const [charges, expected] = [stepsWith(trace, 'charged', bank), ordersIn(trace)];
     const found = { measured: charges.length, expected, unit: 'charges' };
+    const records = extraCharges(trace).map(({ seq }) => seq);
+    if (records.length > 0 && charges.length <= expected)
+      return { verdict: 'broken', why: 'an order is charged twice', records, ...found };
     if (charges.length === expected) return holdsSoFar(trace, found);
     if (charges.length < expected && !isComplete(trace)) return { verdict: 'unknown', ...found };
-    const records = charges.slice(expected).map(({ seq }) => seq);
     const count = ['is no charge', 'is one charge'][charges.length] ?? `are ${charges.length} charges`;
     const why = `there ${count}${expected > 1 ? ` for ${expected} orders` : ''}`;
     return { verdict: 'broken', why, records, ...found };
   };
+}
+
+export function extraCharges(trace: Trace): Harm[] {
+  const repeats = chargesOf(trace).filter(({ isRepeat }) => isRepeat);
+  return repeats.map(({ step }) => harmAt(step, 'extra-charge', 'the same order is charged again.'));
 }
 
 /** There is more than one charge. Measures the total number. */

@@ -3,7 +3,7 @@ import { textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Trace } from '../trace/record.ts';
 import { callsOf, isAnswered } from './calls.ts';
-import { effectsIn, oncePerTrace, stepsInto, stepsOf, type Interval } from './steps.ts';
+import { oncePerTrace, stepsInto, stepsOf, type Interval, type Step } from './steps.ts';
 
 /** A call with all of its tries. It lasts while its caller waits. */
 export interface CallOutcome extends Interval {
@@ -37,8 +37,10 @@ export function callOutcomes(trace: Trace, sources: readonly string[]): CallOutc
 export const callOfTry = (id: string): string => id.split('.', 1)[0]!;
 
 /** The tries that the service turns away for its capacity or its rate limit, each with the call that it is made for. */
-export const throttlesOf = oncePerTrace((trace): readonly { atMs: number; call: string }[] =>
-  effectsIn(stepsOf(trace, 'service'), 'post')
-    .filter(({ effect }) => textOf(effect['message'], 'type') === 'throttled')
-    .map(({ atMs, effect }) => ({ atMs, call: callOfTry(textOf(effect['message'], 'call')!) })),
+export const throttlesOf = oncePerTrace((trace): readonly { atMs: number; call: string; step: Step }[] =>
+  stepsOf(trace, 'service').flatMap((step) =>
+    step.effects
+      .filter(({ message }) => textOf(message, 'type') === 'throttled')
+      .map(({ message }) => ({ atMs: step.atMs, call: callOfTry(textOf(message, 'call')!), step })),
+  ),
 );

@@ -8,7 +8,7 @@ import type { BandOf } from '../frame/figure/run.ts';
 
 /**
  * Two of these believe at the same time that they hold what only one can have. The band shows harm from the first
- * harmful write within it.
+ * harm within it that has a culprit.
  *
  * @param label `both think they hold it`; `short` where there is little room: `two holders`.
  * @param machine whose states tell what they believe.
@@ -21,8 +21,8 @@ export function bothHold(
   machine = 'lock',
   leastMs = noticeableMs,
 ): BandOf {
-  return (_lanes, arrows, { trace, endMs }) => {
-    const harmsMs = arrows.flatMap(({ tone, arrivedMs }) => (tone === 'harm' ? [arrivedMs ?? Infinity] : []));
+  return (_lanes, found, { trace, endMs }) => {
+    const harmsMs = found.flatMap(({ atMs, culprit }) => (culprit === undefined ? [] : [atMs]));
     const beliefs = beliefsOf(trace, machine);
     const pairs = names.flatMap((name, at) => names.slice(at + 1).map((other): [string, string] => [name, other]));
     return pairs
@@ -57,7 +57,7 @@ export function harms(between: [string, string], label: string, short: string): 
 
 /** A closed breaker lets calls through to a service that hangs, so callers wait. */
 export function waitsOn(between: [breaker: string, service: string], label: string, short: string): BandOf {
-  return (lanes, _arrows, { trace }) => {
+  return (lanes, _harms, { trace }) => {
     const moves = breakerOf(trace)?.moves;
     const silent = lanes.find(({ id }) => id === between[1])?.spans.filter(({ look }) => look === 'silent') ?? [];
     const waits = moves ? intersect(periodsIn('closed', moves), silent) : [];
@@ -68,7 +68,7 @@ export function waitsOn(between: [breaker: string, service: string], label: stri
 
 /** The network is down between a client and ZooKeeper. @param between the lanes that can’t reach each other. */
 export function outage(who: string, between: [string, string]): BandOf {
-  return (_lanes, _arrows, run) =>
+  return (_lanes, _harms, run) =>
     faultIntervals(run.trace, 'partition', who).map((stretch): Band => {
       return { between, ...stretch, tone: 'doubtful', label: 'network down', short: 'down' };
     });
@@ -79,7 +79,7 @@ const soonMs = 500;
 
 /** A client waits while no client works under the lock. That is harm if it lasts to the end of the figure. */
 export function nobodyGetsIt(between: [string, string], label: string, short: string): BandOf {
-  return (lanes, _arrows, { endMs }) => {
+  return (lanes, _harms, { endMs }) => {
     const all = lanes.flatMap(({ spans }) => spans);
     const held = all.filter(({ look, tone }) => look === 'bar' && tone === 'holds');
     const waits = all.filter(({ look, tone }) => (look === 'thin' || look === 'hatched') && tone === 'waits');

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { harmThroughout } from '../frame/fixtures/harm-throughout.ts';
 import { simulate } from '../sim/simulate.ts';
 import { arrivalsMachine } from '../machines/workload/arrivals.ts';
 import { workerQueueMachine } from '../machines/tasks/worker-queue.ts';
@@ -37,7 +38,7 @@ function crowd() {
     calls('customers', 'The customers', 'crowd', 1500),
     queueLength('queue', 'The queue', 'server'),
   ];
-  return figureOf(trace, { lanes, words: byHand, endMs: 5000 }).lanes;
+  return figureOf(trace, { harms: harmThroughout, lanes, words: byHand, endMs: 5000 }).lanes;
 }
 
 const told = (spans: readonly { fromMs: number; toMs: number; says: string; row?: number }[], row?: number) =>
@@ -72,7 +73,11 @@ test('a queue grows with each call, and shrinks with each answer', () => {
 });
 
 test('each caller has a row, in the order in which they were served, with its refusals', () => {
-  const [lane] = figureOf(burstRun(), { lanes: [callers('callers', 'All at once')], words: byHand }).lanes;
+  const [lane] = figureOf(burstRun(), {
+    harms: harmThroughout,
+    lanes: [callers('callers', 'All at once')],
+    words: byHand,
+  }).lanes;
   expect(lane).toMatchObject({
     rows: 3,
     counts: 'refused calls',
@@ -86,6 +91,7 @@ test('each caller has a row, in the order in which they were served, with its re
 
 test('a breaker that is open in front of a service that is well does harm', () => {
   const figure = figureOf(breakerRun(), {
+    harms: harmThroughout,
     lanes: [service('The service'), breaker('The breaker', () => ({ stairs: [] }))],
     words: byHand,
     bands: [harms(['service', 'breaker'], 'open, and the service is well', 'open for nothing')],

@@ -1,7 +1,8 @@
+import { chargesOf, type Charge } from '../facts/charges.ts';
 import { textOf } from '../trace/fields.ts';
 import type { LaneOf } from '../frame/figure/run.ts';
 import { requestsIn } from '../facts/calls.ts';
-import { effectsIn, stepsOf } from '../facts/steps.ts';
+import { stepsOf } from '../facts/steps.ts';
 import { type LookChange, ground, inTurn, blank } from '../frame/figure/spans.ts';
 import { stopAt, markOf } from './states.ts';
 import { participantOf } from '../trace/participant-of.ts';
@@ -60,16 +61,19 @@ export function charges(name: string, address: string, lookOf?: (message: Messag
         ? { ...span, toMs: next.fromMs, isTorn: { to: true } }
         : span;
     });
-    const made = effectsIn(steps, 'charged');
     return {
       id,
       name,
       spans: [{ ...blank, fromMs: 0, toMs: Infinity }, ...works],
-      marks: made.map(({ atMs }, i): Mark => ({ atMs, look: 'dot', tone: i === 0 ? 'holds' : 'harm' })),
+      marks: chargesOf(run.trace).map(chargeDot),
       counts: 'charges',
       arrows: arrowsOf(run, id, (message) =>
         message.heard?.effects.length === 0 ? { tone: 'done', label: 'too late' } : (lookOf?.(message) ?? {}),
       ),
     };
   };
+}
+
+export function chargeDot({ step: { atMs }, isRepeat }: Charge): Mark {
+  return { atMs, look: 'dot', tone: isRepeat ? 'harm' : 'holds' };
 }

@@ -1,11 +1,12 @@
 /** The lanes of processes that run a reader's code, which may do anything. */
 
+import { chargesOf } from '../facts/charges.ts';
 import { claimsOf, holdingsOfEveryLock } from '../facts/claims.ts';
 import { faultIntervals } from '../facts/faults.ts';
 import type { Holding } from '../facts/holdings.ts';
 import { noticeableMs } from '../facts/overlaps.ts';
 import { actsOf } from '../facts/programs.ts';
-import { effectsIn, stepsOf } from '../facts/steps.ts';
+import { stepsOf } from '../facts/steps.ts';
 import type { Arrow, Mark, Span } from '../frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { blank, during, ground } from '../frame/figure/spans.ts';
@@ -14,6 +15,7 @@ import { participantOf } from '../trace/participant-of.ts';
 import { beliefs, lostLock } from './beliefs.ts';
 import { lockSpans, silencesOf } from './lock.ts';
 import { arrowsOf } from './messages.ts';
+import { chargeDot } from './payments.ts';
 import { crossAt, statesOf, stopAt } from './states.ts';
 
 /** More ticks than this across a figure would merge. */
@@ -100,15 +102,13 @@ export function onceEach(events: readonly { atMs: number; key: unknown }[]): Mar
 /** The bank's charges for these orders, with its requests and its lost answers. @param counts `charges`. */
 export function chargedOrders(name: string, counts: string, orders: readonly unknown[]): LaneOf {
   return (run) => {
-    const made = effectsIn(stepsOf(run.trace, 'bank/charges'), 'charged').filter(({ effect }) =>
-      orders.includes(effect['payload']),
-    );
+    const made = chargesOf(run.trace).filter(({ order }) => orders.includes(order));
     return {
       id: 'bank',
       name,
       counts,
       spans: [{ ...blank, fromMs: 0, toMs: Infinity }],
-      marks: onceEach(made.map(({ atMs, effect }) => ({ atMs, key: effect['payload'] }))),
+      marks: made.map(chargeDot),
       arrows: arrowsOf(run, 'bank', ({ sent, arrivedMs }) => {
         if (sent.to === 'bank/statement') return { tone: 'done', label: 'asks' };
         const isPrompt = arrivedMs !== null && arrivedMs - sent.atMs < noticeableMs;

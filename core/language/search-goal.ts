@@ -1,6 +1,6 @@
 /** What the search for faults counts as breaking a text. */
 import { coverageOf } from './judge/untested.ts';
-import { emptyHanded, harmIn } from './judge/verdict.ts';
+import { emptyHanded, worstCounted } from './judge/verdict.ts';
 import type { Counter, ScriptEvent } from './parse/events.ts';
 import type { Assertion } from './parse/script.ts';
 import type { TextRun } from './run.ts';
@@ -53,6 +53,6 @@ export function failureIn(played: TextRun): string | undefined {
     return failures.find(({ line }) => !undecided.includes(line))?.says;
   }
   // A false belief alone is not harm.
-  const harm = harmIn(run, setup, setup.partitionable ? ['failedCall'] : ['lateWrite', 'lostUpdate', 'deadlock']);
+  const harm = worstCounted(run, setup, setup.partitionable ? ['failedCall'] : ['lateWrite', 'lostUpdate', 'deadlock']);
   return (harm ?? (setup.holds === 'registrar' ? emptyHanded(run, setup) : undefined))?.says;
 }

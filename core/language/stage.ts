@@ -2,12 +2,14 @@
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import { stageOf } from '../stage/stage-of.ts';
+import { harmsOf } from './judge/harms.ts';
 import type { TextRun } from './run.ts';
 
 /** @returns the stage of a text's run; undefined for a text with diagnostics, which has no run. */
 export function stageOfText({ run, setup }: Pick<TextRun, 'run' | 'setup'>): Stage | undefined {
   if (!run || !setup) return undefined;
+  const harms = harmsOf(run, setup);
   // The text's own figure may end before the run does, and a figure leaves out what happens at its very end.
-  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, naming: run, endMs: run.endMs + 1 };
-  return stageOf({ ...run, actors: setup.actors, figure: figureOf(run.trace, spec) });
+  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: run, endMs: run.endMs + 1 };
+  return stageOf({ ...run, harms, actors: setup.actors, figure: figureOf(run.trace, spec) });
 }

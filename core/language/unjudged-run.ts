@@ -1,4 +1,4 @@
-/** Runs and draws a script. Judging is apart, so that a page can show the figure before it has loaded judge/. */
+/** Runs and draws a script. Its expectations are judged apart, so that a page can show the figure before it has loaded that code. */
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Figure } from '../frame/figure/figure.ts';
 import { namingOf } from '../text/names.ts';
@@ -6,6 +6,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type TraceHeader } from '../trace/record.ts';
 import type { CutShort } from './judge/cut-short.ts';
+import { harmsOf } from './judge/harms.ts';
 import type { NextFault } from './judge/next-fault.ts';
 import type { JudgedScript } from './judge/untested.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
@@ -106,7 +107,13 @@ function cutBefore(timeMs: number, { cut, coversMs, limit }: Played): CutShort |
 
 /** The time axis ends a little after the last change that it shows, or the last fault, even one that has no effect. */
 function drawFigure({ settings }: Script, { setup, run, injected, coversMs }: Played): Figure {
-  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, naming: namingOf(setup.names) };
+  const spec = {
+    lanes: setup.lanes,
+    bands: setup.bands,
+    words: run.words,
+    harms: harmsOf(run, setup),
+    naming: namingOf(setup.names),
+  };
   // Any queue drains once the callers stop, which would look like a recovery.
   const fixedMs = settings.showMs ?? (setup.sources && setup.calling ? coversMs : undefined);
   if (fixedMs !== undefined) return figureOf(run.trace, { ...spec, endMs: fixedMs });

@@ -4,6 +4,7 @@
  * Unlike search.ts, it tries only the faults that the exercise names, because those are the ones that some solution survives.
  */
 
+import type { Harm } from '../check/harm.ts';
 import { actsOf, type CodePlace } from '../facts/programs.ts';
 import type { Decision } from '../scenario/decision.ts';
 import { UnsentMessage } from '../sim/message-faults.ts';
@@ -17,8 +18,11 @@ export interface RunPlan {
   decisions: readonly Decision[];
 }
 
-/** `broken`: it did harm, or broke a rule of the goal. `incomplete`: the job isn't done. `error`: a mistake such as a typo. */
-export interface GoalFailure {
+/**
+ * `broken`: it did harm, or broke a rule of the goal. `incomplete`: the job isn't done. `error`: a mistake such as a typo.
+ * It has a time if the damage isn't done when the blamed line runs.
+ */
+export interface GoalFailure extends Partial<Pick<Harm, 'kind' | 'atMs' | 'sinceMs'>> {
   verdict: 'broken' | 'incomplete' | 'error';
   /** One sentence. */
   text: string;

@@ -41,11 +41,11 @@ const last = <T>(track: Track<T>) => track.at(-1)?.[2];
 const isEverFalse = (status: Track<Status>) => status.some(([, , { isFalse }]) => isFalse);
 
 describe('a lock', () => {
-  test('a client that goes in out of turn does harm at once, while the holder stays first', () => {
+  test('a client that goes in out of turn has a false belief, while the holder stays first', () => {
     const stage = stageOf(lockRecipe);
     const { znodes, sessions } = boxIn(stage, 'zookeeper');
     expect(znodes.map(({ status }) => at(status, 2000)?.text)).toEqual(['Ana’s, and first', 'Bo’s', 'Cleo’s']);
-    expect(at(boxIn(stage, 'card', 'cleo').status, 4100)).toMatchObject({ tone: 'harm', isFalse: true });
+    expect(at(boxIn(stage, 'card', 'cleo').status, 4100)).toMatchObject({ tone: 'waits', isFalse: true });
     expect(isEverFalse(boxIn(stage, 'card', 'ana').status)).toBe(false);
     expect(last(partIn(stage, 'resource', 'value').value)).toMatchObject({ text: '9, not 8', tone: 'harm' });
     expect(sessions).toEqual([]);

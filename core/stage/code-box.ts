@@ -8,6 +8,7 @@ import { type Instant, instantOf, setValue, type Track } from '../frame/stage/tr
 import type { Actors } from '../kernel/actor.ts';
 import { textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
+import { withHarms } from './boxes/harmed.ts';
 import { toneByMark } from './boxes/states.ts';
 import { markChanges } from './code/changes.ts';
 import { blameOf, checksOf } from './code/checks.ts';
@@ -48,7 +49,7 @@ export function cardCode(
     setValue(timer, position.from, position.timer);
   }
   const deaths = faultRecordsOf(run.trace).filter((record) => role.members.includes(killed(record) ?? ''));
-  const values = listing.lines.map((own) => valuesOf(own, deaths));
+  const values = listing.lines.map((own) => withHarms(run, role.id, valuesOf(own, deaths)));
   return { listing: shown([listing], role.members, run, roles), line, values, timer };
 }
 
@@ -71,7 +72,10 @@ export function crowdCode(
   return { listing: shown(alike, members.slice(0, 1), run, roles), places };
 }
 
-export function panelCode({ members }: BoxRole, { actors, baseline, trace }: StagedRun): StageListing | undefined {
+export function panelCode(
+  { members }: BoxRole,
+  { actors, baseline, trace, harms }: StagedRun,
+): StageListing | undefined {
   const checksIn = (all: Actors) =>
     Object.values(ownedBy(members, all))
       .map(checksOf)
@@ -81,7 +85,10 @@ export function panelCode({ members }: BoxRole, { actors, baseline, trace }: Sta
   const [blame] = Object.entries(ownedBy(members, actors)).flatMap(
     ([address, actor]) => blameOf(address, actor, trace) ?? [],
   );
-  return { lines: markChanges(lines, baseline ? checksIn(baseline) : lines), ...(blame && { blame }) };
+  return {
+    lines: markChanges(lines, baseline ? checksIn(baseline) : lines),
+    ...(blame && harms.length > 0 && { blame }),
+  };
 }
 
 function listingOf(program: Program, { words }: StagedRun): ProgramCode {
@@ -101,7 +108,7 @@ function isSameCode(a: ProgramCode, b: ProgramCode): boolean {
   );
 }
 
-/** @param listings the same code, for each process that runs it. The first flaw to do harm is blamed. */
+/** @param listings the same code, for each process that runs it. In a run with harm, the first flaw to show is blamed. */
 function shown(
   listings: readonly ProgramCode[],
   members: readonly string[],
@@ -117,7 +124,7 @@ function shown(
     .flatMap((own) => own.lines.map(({ flaw }, line) => ({ line, found: flaw?.() })))
     .flatMap(({ line, found }) => (found ? [{ line, from: instantOf(found.from), note: found.note }] : []))
     .sort((a, b) => a.from.seq - b.from.seq);
-  return blame ? { lines, blame } : { lines };
+  return blame && run.harms.length > 0 ? { lines, blame } : { lines };
 }
 
 /** @returns how many characters fit on a line. */

@@ -1,8 +1,7 @@
-import type { CodePlace } from '../facts/programs.ts';
+import type { Harm } from '../check/harm.ts';
 import type { Figure } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';
 import type { StageBox, Tier } from '../frame/stage/stage.ts';
-import type { Instant } from '../frame/stage/track.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { byName } from '../text/names.ts';
 import { participantOf } from '../trace/participant-of.ts';
@@ -14,8 +13,10 @@ export interface StagedRun extends RunView {
   figure: Figure;
   /** The actors of the variant that this one is a remedy for. Lines of code that differ from theirs are marked. */
   baseline?: Actors;
-  /** The verdict on a reader's code that has failed, and from when the harm shows. */
-  failure?: { verdict: string; text: string; from: Instant; blame?: CodePlace & { note: string } };
+  /** What its judge has found, in the order of their records. */
+  harms: readonly Harm[];
+  /** The judge's sentence on all of them. By default, they are listed. */
+  verdict?: string;
 }
 
 /** Which box stands for which participants. */

@@ -4,6 +4,7 @@
  *   records ──episodes.ts──▶ episodes ──tell.ts──▶ candidates ──fold.ts──▶ passages ──▶ steps
  */
 import type { Transfer } from '../facts/messages.ts';
+import { isAct } from '../check/harm.ts';
 import type { StageBox, StageStep } from '../frame/stage/stage.ts';
 import { instantOf, valueAt } from '../frame/stage/track.ts';
 import { operationOf } from '../trace/fields.ts';
@@ -16,6 +17,7 @@ import { fold, type Passage } from './steps/fold.ts';
 import { isOnItsWay, pillsOf } from './steps/pills.ts';
 import { countingSentence } from './steps/summary.ts';
 import { tellCue } from './steps/tell-faults.ts';
+import { tellHarms } from './steps/tell-harms.ts';
 import { type StepCandidate, candidatesOf } from './steps/tell.ts';
 
 /** Everything that there is to say about a run, before it is folded into steps. */
@@ -52,8 +54,14 @@ export function stageSteps({ run, cast, candidates }: RunNarration): StageStep[]
   }
   const end = records.at(-1);
   if (!end || end.seq <= steps.at(-1)!.seq) return steps;
-  const focus = cast.boxOf(run.failure?.blame?.who ?? '')?.id ?? steps.findLast(({ isHarm }) => isHarm)?.focus ?? code;
-  return [...steps, { ...instantOf(end), text: run.capitalize(lastSentence(cast, candidates)), focus, messages: [] }];
+  const told = new Set(candidates.flatMap(({ harms }) => harms));
+  const harm = run.harms.find((own) => !told.has(own));
+  const focus =
+    cast.boxOf(harm?.victim ?? run.harms[0]?.culprit ?? '')?.id ??
+    steps.findLast(({ isHarm }) => isHarm)?.focus ??
+    code;
+  const text = run.capitalize(lastSentence(cast, candidates));
+  return [...steps, { ...instantOf(end), text, focus, messages: [], ...(harm && { isHarm: true }) }];
 }
 
 /** @returns the last record before any code starts or anything is told. */
@@ -70,11 +78,13 @@ function stepOf(cast: StageCast, passage: Passage, sinceMs: number, waiting: rea
   const { is, candidates } = passage;
   const last = candidates.at(-1)!;
   const line = is === 'single' ? lineOf(last) : undefined;
-  const harm = candidates.find(({ isHarm }) => isHarm);
+  const harm = candidates.find(({ harms }) => harms.length > 0);
+  const text = is === 'single' ? last.told.text : countingSentence(cast, passage, sinceMs);
+  const untold = candidates.flatMap(({ harms }) => harms).filter((own) => !isAct(own) && own.text !== text);
   const isFault = candidates.some(({ episode }) => episode.first.kind === 'fault' || tellCue(cast, episode));
   return {
     ...instantOf(last.episode.last),
-    text: cast.run.capitalize(is === 'single' ? last.told.text : countingSentence(cast, passage, sinceMs)),
+    text: [cast.run.capitalize(text), ...tellHarms(cast, untold)].join(' '),
     focus: (harm ?? last).box.id,
     ...(line !== undefined && { line }),
     messages: pillsOf(cast, passage, waiting),

@@ -20,7 +20,7 @@ function holdings({ trace, endMs }: RunView): Holding[] {
 export const lockLane: LaneOf = (run) => ({ id: 'lock', name: 'The lock', spans: lockSpans(run, holdings(run)) });
 
 /** The holder's session has ended, and its znode is still there. */
-export const stuck: BandOf = (_lanes, _arrows, { trace, endMs }) => {
+export const stuck: BandOf = (_lanes, _harms, { trace, endMs }) => {
   const last = claimsOf(trace, 'lock').at(-1);
   if (last?.toMs !== Infinity) return [];
   return expiriesOf(trace)

@@ -1,5 +1,6 @@
 import { actorsFor } from '../../core/cast/groups.ts';
 import { homemadeLock, type WaitingStyle } from '../../core/cast/homemade-lock.ts';
+import { harmAt, neverHappens } from '../../core/check/harm.ts';
 import { everyoneWakes, wokenAtOnce } from '../../core/check/herd.ts';
 import { sessionActor } from '../../core/cast/zookeeper.ts';
 import { getsTheLock } from '../../core/check/handed-on.ts';
@@ -8,8 +9,11 @@ import { all, type Check, reached } from '../../core/check/verdict.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { singleZnodeLockMachine, type SingleZnodeLockInput } from '../../core/machines/lock/single-znode-lock.ts';
 import { stepListMachine, type ListedStep } from '../../core/machines/lock/step-list.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { count, ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
+import { recordOf, topic, who } from '../kit/outcome/note.ts';
+import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { enters, hears, last } from '../kit/story/events.ts';
 import { lockLane, stuck, workerLane } from './lanes.ts';
 
@@ -54,7 +58,18 @@ const workersWith =
       };
     });
 
-const lastGetsTheLock: Check = (trace) => getsTheLock(names[trace.header.knobs['workers']! - 1]!)(trace);
+const lastIn = ({ header }: Trace): string => names[header.knobs['workers']! - 1]!;
+const lastGetsTheLock: Check = (trace) => getsTheLock(lastIn(trace))(trace);
+
+const turns: OutcomeReader = (trace, { goal }) => {
+  const note = topic('goal', 'They take turns');
+  const intrusion = recordOf(trace, mutualExclusion()(trace));
+  if (intrusion) return [note.harm([harmAt(intrusion, 'broken-rule', 'two workers hold the lock at once.')], 'no')];
+  const last = lastIn(trace);
+  if (goal.verdict === 'broken')
+    return [note.harm([neverHappens(trace, last, `${who(last)} never gets the lock.`)], 'no')];
+  return [goal.verdict === 'holds' ? note('well', 'yes') : note('open', 'the run can’t tell')];
+};
 
 const pollMs = 500;
 const watchers = workersWith(race({ mode: 'ephemeral' }));
@@ -125,6 +140,7 @@ export default lesson({
   },
   danger: { diesAtMs: [1000, 6000] },
   calm: { diesAtMs: 0 },
+  outcome: [turns],
   goal: 'takes-turns',
   claims: {
     stuck: { statement: 'Bo never gets the lock.', check: reached(getsTheLock('bo')) },

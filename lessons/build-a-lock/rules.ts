@@ -150,7 +150,10 @@ function unusedTooLong(trace: Trace, { decisions }: RunPlan, level: Level): Goal
     unusedMs = (level === 1 ? unusedMs : 0) + fromMs - jobs[index]!.toMs;
     if (unusedMs <= allowedMs) continue;
     const text = `By the time ${nameOf(who)} starts, the lock has gone unused for ${formatDuration(unusedMs)}.`;
-    return failure('incomplete', text, placeAt(trace, who, fromMs - 500), 'still waiting');
+    return {
+      ...failure('incomplete', text, placeAt(trace, who, fromMs - 500), 'still waiting'),
+      atMs: fromMs - (unusedMs - allowedMs),
+    };
   }
   return undefined;
 }
@@ -162,7 +165,7 @@ function badHandover(trace: Trace, level: Level): GoalFailure | undefined {
     const { who, toMs } = jobs[index]!;
     if (next.fromMs - toMs > 1000) {
       const text = `After ${nameOf(who)}, nobody works for ${formatDuration(next.fromMs - toMs)}.`;
-      return failure('incomplete', text, placeAt(trace, next.who, toMs + 500), 'still waiting');
+      return { ...failure('incomplete', text, placeAt(trace, next.who, toMs + 500), 'still waiting'), atMs: toMs };
     }
     const wakeUps = notified.filter(
       ({ actor, atMs }) => participantOf(actor) !== who && atMs > toMs && atMs < toMs + 1000,
@@ -171,12 +174,8 @@ function badHandover(trace: Trace, level: Level): GoalFailure | undefined {
     if (level < 3 || woken <= 2) continue;
     const { actor, atMs, seq } = wakeUps[woken - 1]!;
     const waiting = placeAt(trace, participantOf(actor), toMs);
-    return failure(
-      'broken',
-      `${nameOf(who)} lets go, and ${woken} waiters wake up for one lock.`,
-      waiting && { ...waiting, atMs, seq },
-      `${woken} wake up`,
-    );
+    const text = `${nameOf(who)} lets go, and ${woken} waiters wake up for one lock.`;
+    return { ...failure('broken', text, waiting && { ...waiting, atMs, seq }, `${woken} wake up`), sinceMs: toMs };
   }
   return undefined;
 }

@@ -38,10 +38,10 @@ function testsIn(moves: Breaker['moves']): Arrow[] {
 }
 
 /** A short label would stand beside a pause, where the breaker is closed. Only one that is stuck has room for it. */
-export const refusals: BandOf = (lanes, arrows, run) => {
+export const refusals: BandOf = (lanes, found, run) => {
   const label = run.trace.header.variant === 'recovery' ? 'still open' : 'refuses calls to a healthy service';
   const short = run.trace.header.variant === 'stuck' ? 'refuses calls' : label;
-  return harms(['service', 'breaker'], label, short)(lanes, arrows, run);
+  return harms(['service', 'breaker'], label, short)(lanes, found, run);
 };
 
 /** The figure without notes, for the earlier edition and the playground. */

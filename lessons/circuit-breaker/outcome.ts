@@ -1,12 +1,14 @@
 /** When a circuit breaker opened, and whether it had a reason to. */
 
+import { harmAt, missedDeadline } from '../../core/check/harm.ts';
 import { breakerSteps, openingsOf, mostProbes } from '../../core/facts/breaker.ts';
+import { endMsOf } from '../../core/facts/steps.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
 import { outagesOf } from '../../core/facts/faults.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { at, timeOf, times, topic } from '../kit/outcome/note.ts';
+import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { LessonFindings, OutcomeNote, OutcomeReader } from '../kit/outcome/outcome.ts';
 import { needlessRefusals, closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
 
@@ -33,7 +35,14 @@ function stuck(trace: Trace): OutcomeNote[] {
   const { verdict, measured = 0 } = stuckHalfOpen(noticesMs)(trace);
   const answer = `yes, ${formatDuration(measured)} after the service is back`;
   const heading = ['The service is back', 'but the breaker stays half-open for good.'];
-  return verdict === 'holds' ? [topic('stuck', 'Still half-open')('harm', answer, heading)] : [];
+  if (verdict !== 'holds') return [];
+  const harm = missedDeadline(
+    trace,
+    endMsOf(trace) - measured + noticesMs,
+    'breaker',
+    'the service is back, but the breaker is still half-open.',
+  );
+  return [topic('stuck', 'Still half-open').harm([harm], answer, heading)];
 }
 
 /** More test calls than this at a time are a load of their own. */
@@ -49,14 +58,19 @@ function probeBurst(trace: Trace): OutcomeNote[] {
 function missedOutage(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
   const note = topic('deaf', 'Outage noticed');
   const hung = closedWhileHung(noticesMs)(trace);
-  const atMs = outagesOf(trace, 'service')[0]?.fromMs;
+  const sinceMs =
+    recordOf(trace, hung)?.atMs ??
+    outagesOf(trace, 'service').find(({ fromMs, toMs }) => toMs - fromMs > noticesMs)?.fromMs ??
+    0;
+  const text = `the breaker is still closed, ${formatDuration(noticesMs)} into the outage.`;
+  const missed = () => [{ ...missedDeadline(trace, sinceMs + noticesMs, 'breaker', text), sinceMs }];
   const closed = `The service hangs for ${formatDuration(hung.measured ?? 0)} without the breaker opening.`;
-  if (hung.verdict === 'holds') return [note('harm', 'no', closed, timeOf(trace, hung))];
+  if (hung.verdict === 'holds') return [note.harm(missed(), 'no', closed)];
   const after = goal.measured === undefined ? undefined : formatDuration(goal.measured);
   if (goal.verdict !== 'broken') return after && goal.measured! > 0 ? [note('well', `after ${after}`)] : [];
-  if (after) return [note('harm', `only after ${after}`, `The breaker takes ${after} to notice the outage.`, atMs)];
+  if (after) return [note.harm(missed(), `only after ${after}`, `The breaker takes ${after} to notice the outage.`)];
   const isOutage = !breakerSteps(trace).some(({ seq, to }) => seq === goal.records?.[0] && to === 'open');
-  return isOutage ? [note('harm', 'no', ['The service is down', 'and the breaker never opens.'], atMs)] : [];
+  return isOutage ? [note.harm(missed(), 'no', ['The service is down', 'and the breaker never opens.'])] : [];
 }
 
 /** A breaker that opened for a reason refuses calls for a while after the outage, too. That is its price, and no harm. */
@@ -69,5 +83,12 @@ function refusals(trace: Trace, { goal }: LessonFindings): OutcomeNote {
   const price = `The breaker opens, and still refuses ${counted(count, 'calls')} after the service is back.`;
   if (!early || goal.measured !== undefined || isIn(outagesOf(trace, 'service'), early.atMs))
     return count === 0 ? note('well', answer) : note('open', answer, price, refusing[0]!.atMs);
-  return note('harm', answer, ['The breaker opens in front of a healthy service', `${at(early.atMs)}.`], early.atMs);
+  const opening = harmAt(recordOf(trace, found)!, 'broken-rule', 'it shuts out a healthy service.');
+  const refused = refusing
+    .filter(({ seq }) => seq > early.seq)
+    .map((step) => harmAt({ ...step, actor: 'breaker' }, 'failed-call', 'a call to a healthy service is refused.'));
+  return note.harm([opening, ...refused], answer, [
+    'The breaker opens in front of a healthy service',
+    `${at(early.atMs)}.`,
+  ]);
 }

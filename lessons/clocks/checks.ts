@@ -1,8 +1,10 @@
+import { harmAt, neverHappens } from '../../core/check/harm.ts';
 import { isComplete, stepsOf, stepsInto, effectsIn } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { timeOf, topic } from '../kit/outcome/note.ts';
+import { topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const store = 'store';
@@ -80,11 +82,15 @@ function olderBy(winner: Outcome, loser: Outcome): Pick<Finding, 'measured' | 'u
   return { measured: Number(winner.time) - Number(loser.time), unit: loser.clock === 'lamport' ? '' : 'ms' };
 }
 
-/** Says something only if the parcel can't leave. */
-export const heldParcel: OutcomeReader = (trace) => {
+/** Says something only if the parcel can't leave, or leaves with the typo. */
+export const parcelFate: OutcomeReader = (trace) => {
+  const note = topic('parcel', 'Parcel sent');
+  const wrong = stepsInto(trace, warehouse, 'shipped').find(({ event }) => event['id'] !== 'correction');
+  if (wrong)
+    return [note.harm([harmAt(wrong, 'broken-rule', 'the parcel goes to the wrong address.')], 'to the wrong address')];
   const held = stepsOf(trace, warehouse).find(({ to }) => to === 'undecided');
   const heading = 'Both addresses are kept, and the parcel waits until somebody picks one.';
-  return held ? [topic('parcel', 'Parcel sent')('open', 'no, there are two addresses', heading, held.atMs)] : [];
+  return held ? [note('open', 'no, there are two addresses', heading, held.atMs)] : [];
 };
 
 export const lastWrite: OutcomeReader = (trace) => {
@@ -93,8 +99,17 @@ export const lastWrite: OutcomeReader = (trace) => {
   const what = `The ${sentIn(trace).at(-1)?.id ?? 'last write'}`;
   if (goal.verdict === 'holds') return [note('well', 'yes', `${what} is kept.`)];
   if (goal.verdict === 'unknown') return [note('open', 'nothing is stored', 'Nothing is stored.')];
-  if (goal.didNotOccur) return [note('harm', 'no, it never arrives', `${what} never reaches the store.`)];
+  if (goal.didNotOccur)
+    return [note.harm([neverHappens(trace, store, `${what} never reaches the store.`)], 'no, it never arrives')];
   const older =
     goal.unit === 'ms' && goal.measured ? `looks ${formatDuration(goal.measured)} older` : 'doesn’t look newer';
-  return [note('harm', `no, its stamp ${older}`, [`${what} is written last`, 'but it’s lost.'], timeOf(trace, goal))];
+  const made = recordOf(trace, goal)!;
+  const dropped = stepsOf(trace, store).findLast(({ effects }) =>
+    effects.some(({ type }) => type === 'kept' || type === 'dropped'),
+  )!;
+  const harm = harmAt(dropped, 'lost-update', `${what} is lost.`, {
+    sinceMs: made.atMs,
+    culprit: participantOf(made.actor),
+  });
+  return [note.harm([harm], `no, its stamp ${older}`, [`${what} is written last`, 'but it’s lost.'])];
 };

@@ -11,7 +11,7 @@ import { choice, count, ms } from '../kit/knobs.ts';
 import { lesson, type Lesson } from '../kit/lesson.ts';
 import { emits, enters, hears, last, withKnobs } from '../kit/story/events.ts';
 import { parcel, saved, stampedValue } from './lanes.ts';
-import { lastWriteKept, replacedBy, ships, heldParcel, lastWrite, store, warehouse } from './checks.ts';
+import { lastWriteKept, replacedBy, ships, parcelFate, lastWrite, store, warehouse } from './checks.ts';
 import { earlierOf } from './earlier/edition.ts';
 
 const anaWritesAtMs = 5000;
@@ -185,7 +185,7 @@ const today = lesson({
     bosWrites: [0, 20],
   },
   calm: { stampedMs: 7000, writesAtMs: 7000 },
-  outcome: [lastWrite, heldParcel],
+  outcome: [lastWrite, parcelFate],
   goal: 'correction-kept',
   inTime: ships,
   outcomes: { well: 'right address', late: 'on hold', harm: 'wrong address' },

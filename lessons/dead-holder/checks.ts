@@ -1,4 +1,5 @@
 import { getsTheLock } from '../../core/check/handed-on.ts';
+import { harmAt, neverHappens, missedDeadline } from '../../core/check/harm.ts';
 import { killed } from '../../core/facts/faults.ts';
 import { seesZnodes } from '../../core/facts/znodes.ts';
 import { numberOf } from '../../core/trace/fields.ts';
@@ -8,7 +9,7 @@ import { didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict
 import { formatRoughDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { stuckInLine } from '../kit/outcome/locks.ts';
-import { at, no, timeOf, topic, who } from '../kit/outcome/note.ts';
+import { at, no, topic, who, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { hears } from '../kit/story/events.ts';
 
@@ -69,17 +70,21 @@ export function staysWithTheDead(trace: Trace): Finding {
 
 export const lostAlive: OutcomeReader = (trace, { goal }) => {
   const note = topic('lost-alive', 'Lock taken from a live holder');
-  const found = keptWhileAlive(trace);
-  const atMs = timeOf(trace, found);
-  if (atMs !== undefined) {
-    const place = placesOf(trace).find(({ deleted }) => deleted?.seq === found.records?.[0]);
-    const name = place ? who(place.who) : 'the holder';
-    return [note('harm', `yes, ${at(atMs)}`, [`${name} is alive`, `but loses the lock ${at(atMs)}.`], atMs)];
+  const loss = recordOf(trace, keptWhileAlive(trace));
+  if (loss) {
+    const victim = lossesOf(trace)[0]!.who;
+    const harm = harmAt(loss, 'broken-rule', `${who(victim)} is alive, but loses the lock.`, { victim });
+    return [
+      note.harm([harm], `yes, ${at(loss.atMs)}`, [`${who(victim)} is alive`, `but loses the lock ${at(loss.atMs)}.`]),
+    ];
   }
   const hasHeld = stepsInto(trace, 'bo/lock', 'held').length > 0;
   const isOut = goal.verdict === 'broken' && !hasHeld && stuckInLine(trace, { goal, inTime: goal })[0]!.is !== 'harm';
-  const never = topic('next', 'Bo gets the lock')('harm', 'never', 'Bo never gets the lock.');
-  return [no(trace, note), ...(isOut ? [never] : [])];
+  if (!isOut) return [no(trace, note)];
+  return [
+    no(trace, note),
+    topic('next', 'Bo gets the lock').harm([neverHappens(trace, 'bo', 'Bo never gets the lock.')], 'never'),
+  ];
 };
 
 /** He got the lock, but too late, or couldn't finish under it. */
@@ -88,7 +93,14 @@ export const turnSpoiled: OutcomeReader = (trace, { goal }) => {
   const { verdict, measured = 0 } = boGetsHisTurn(trace);
   if (!got || goal.verdict !== 'broken' || verdict !== 'broken') return [];
   const note = topic('turn', 'Bo’s turn');
-  if (measured <= patienceMs) return [note('harm', 'cut short', ['Bo gets the lock', 'but doesn’t finish his work.'])];
+  if (measured <= patienceMs)
+    return [note.harm([neverHappens(trace, 'bo', 'Bo gets the lock, but doesn’t finish his work.')], 'cut short')];
   const waited = formatRoughDuration(measured);
-  return [note('harm', `after ${waited}`, `Bo waits ${waited} for the lock.`, got.atMs)];
+  const harm = missedDeadline(
+    trace,
+    got.atMs - measured + patienceMs,
+    'bo',
+    'Bo has waited over a minute for the lock.',
+  );
+  return [note.harm([harm], `after ${waited}`, `Bo waits ${waited} for the lock.`)];
 };

@@ -53,10 +53,10 @@ export function worker(who: string): LaneOf {
  * Nobody works: while Ana hangs, and then while she is dead. A hang that Bo waits too long for does harm from when
  * a crash would have been over.
  */
-export const standstill: BandOf = (lanes, arrows, run) => {
+export const standstill: BandOf = (lanes, harms, run) => {
   const killedMs = faultIntervals(run.trace, 'kill', 'ana').map(({ fromMs }) => fromMs);
   const sessionTimeoutMs = Number(run.trace.header.knobs['sessionTimeoutMs']);
-  return nobodyGetsIt(['ana', 'bo'], 'nobody works', 'no work')(lanes, arrows, run)
+  return nobodyGetsIt(['ana', 'bo'], 'nobody works', 'no work')(lanes, harms, run)
     .flatMap((band) => cutAt(band, killedMs))
     .map(({ harmsFromMs: _, ...band }): Band => {
       if (killedMs.includes(band.fromMs)) return { ...band, label: 'dead', short: 'dead' };

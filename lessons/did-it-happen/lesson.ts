@@ -1,4 +1,6 @@
+import { harmAt } from '../../core/check/harm.ts';
 import { isSuccess } from '../../core/facts/calls.ts';
+import { chargesOf } from '../../core/facts/charges.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 import { asker, bank, withStatement } from '../../core/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/check/charged-once.ts';
@@ -104,7 +106,14 @@ const toldOfPayment: OutcomeReader = (trace) => {
   const heading = hasWorked
     ? ['Ana is told it worked', 'but she hasn’t paid.']
     : ['Ana is told it failed', 'but she has paid.'];
-  return [note('harm', answer, heading, settled.atMs)];
+  // “It failed” may become untrue only later.
+  const charge = chargesOf(trace)[0]?.step;
+  const text = `Ana ${hasWorked ? 'hasn’t' : 'has'} paid, and doesn’t know it.`;
+  const harm = harmAt(charge && charge.seq > settled.seq ? charge : settled, 'misled', text, {
+    victim: 'ana',
+    culprit: 'shop',
+  });
+  return [note.harm([harm], answer, heading)];
 };
 
 export default lesson({

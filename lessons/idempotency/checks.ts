@@ -1,9 +1,10 @@
+import { harmAt } from '../../core/check/harm.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { isSuccess } from '../../core/facts/calls.ts';
 import { type Step, stepsOf } from '../../core/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted } from '../../core/text/count.ts';
-import { times, timeOf, topic } from '../kit/outcome/note.ts';
+import { times, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /** A retry uses the key of the same order. */
@@ -33,5 +34,8 @@ export const extraShipments: OutcomeReader = (trace) => {
   if (found.verdict !== 'broken') return [];
   const answer = `${found.measured} for ${counted(ordersIn(trace), 'orders')}`;
   const heading = `The order is shipped ${times(found.measured!)}.`;
-  return [topic('shipments', 'Shipments')('harm', answer, heading, timeOf(trace, found))];
+  const harms = shipmentsIn(trace)
+    .slice(ordersIn(trace))
+    .map((step) => harmAt(step, 'broken-rule', 'the order is shipped again.'));
+  return [topic('shipments', 'Shipments').harm(harms, answer, heading)];
 };

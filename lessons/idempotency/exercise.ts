@@ -6,7 +6,7 @@ import { freezesOf, killsOf, messageStrikesOf, type Strike } from '../../core/se
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type ExerciseScene, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, repeatedCharge, unfinished, worstOf } from '../kit/exercise/failures.ts';
-import { keyedBank } from '../kit/exercise/surroundings.ts';
+import { keyedBank, chargesFor } from '../kit/exercise/surroundings.ts';
 import { orderLanes } from './exercise-lanes.ts';
 
 interface ShopScene extends ExerciseScene {
@@ -118,9 +118,7 @@ function strikesOnFirstPayer(trace: Trace): Strike[] {
 }
 
 function judgeOrder(trace: Trace, id: string, who: string): GoalFailure | undefined {
-  const [charge, secondCharge] = effectsIn(stepsOf(trace, 'bank/charges'), 'charged').filter(
-    ({ effect }) => effect['payload'] === id,
-  );
+  const [charge, secondCharge] = chargesFor(trace, id);
   const parcels = actsOf(trace, 'shipped').filter(({ value }) => value === id);
   const [parcel, secondParcel] = parcels;
   if (secondCharge) return repeatedCharge(trace, id);

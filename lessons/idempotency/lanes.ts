@@ -1,11 +1,12 @@
+import { chargesOf } from '../../core/facts/charges.ts';
+import { chargeDot } from '../../core/lanes/payments.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Typed } from '../../core/trace/record.ts';
-import type { Mark } from '../../core/frame/figure/figure.ts';
 import { arrowOf } from '../../core/lanes/messages.ts';
 import { requestsIn } from '../../core/facts/calls.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
-import { type Step, stepsOf, stepsWith } from '../../core/facts/steps.ts';
+import { type Step, stepsOf } from '../../core/facts/steps.ts';
 import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn, isIn, type Look } from '../../core/frame/figure/spans.ts';
 import { crossAt } from '../../core/lanes/states.ts';
@@ -28,13 +29,12 @@ export function oneRequest(id: string, name: string, orders: Record<string, stri
     const label = locks.some(({ to }) => to === 'waiting') && { label: waiting.says };
     const asked = steps[0] ?? locks[0];
     if (!asked) return undefined;
-    const charges = stepsWith(run.trace, 'charged', 'charges');
-    const dots = charges.flatMap(({ atMs, effects }, i): Mark[] => {
-      // Requests that share a charge are all answered in this step. It belongs to the first.
-      const first = effects.find(({ type }) => type === 'settled');
-      return first && isOurs(first) ? [{ atMs, look: 'dot', tone: i === 0 ? 'holds' : 'harm' }] : [];
-    });
-    const paysAgain = dots.some(({ tone }) => tone === 'harm');
+    // Requests that share a charge are all answered in its step. It belongs to the first.
+    const charges = chargesOf(run.trace).filter(({ step }) =>
+      isOurs(step.effects.find(({ type }) => type === 'settled') ?? {}),
+    );
+    const dots = charges.map(chargeDot);
+    const paysAgain = charges.some(({ isRepeat }) => isRepeat);
     const shipsAgain = shipmentsIn(run.trace).some(({ event }, at) => at > 0 && isOurs(event));
     const spans = inTurn([
       ...locks.slice(0, 1).map(({ atMs }) => ({ atMs, ...waiting, ...label })),

@@ -1,3 +1,4 @@
+import { harmAt } from '../../core/check/harm.ts';
 import { callsOf, isAnswered } from '../../core/facts/calls.ts';
 import { stepsInto } from '../../core/facts/steps.ts';
 import { type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
@@ -33,6 +34,9 @@ export function callsInTime(caller: string, ending: 'anything' | 'an answer' = '
 }
 
 export const customerLeaves: OutcomeReader = (trace) =>
-  stepsInto(trace, 'asker', 'gone').map(({ atMs }) =>
-    topic('left', 'Bo leaves')('harm', at(atMs), [`Bo leaves ${at(atMs)}`, 'without his page.'], atMs),
+  stepsInto(trace, 'asker', 'gone').map((step) =>
+    topic('left', 'Bo leaves').harm([harmAt(step, 'failed-call', 'Bo leaves without his page.')], at(step.atMs), [
+      `Bo leaves ${at(step.atMs)}`,
+      'without his page.',
+    ]),
   );

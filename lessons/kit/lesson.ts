@@ -8,7 +8,7 @@ import type { IncidentTopic } from '../../core/incident/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
 import { baseline, type Claim, type Edition, type LogReading, type Model, type Variant } from './model.ts';
-import { byGoal } from './outcome/note.ts';
+import { withGoal } from './outcome/note.ts';
 import type { Event } from './story/events.ts';
 import type { Outcomes } from './story/story.ts';
 
@@ -163,7 +163,7 @@ interface LessonParts<K extends string, C extends string>
 export function lesson<K extends string, C extends string>(parts: LessonParts<K, C>): Lesson {
   const { id, title, question, path, sources, seed = 7, vantage = 'client' } = parts;
   const goal = parts.claims[parts.goal];
-  const outcome = parts.outcome ?? [byGoal(goal.statement)];
+  const outcome = [withGoal(parts.outcome ?? [], goal.statement)];
   const about = { id, title, question, path, sources, seed, vantage, outcome };
   const { lanes, bands = [] } = parts;
   const claims = Object.entries<ClaimParts>(parts.claims);

@@ -22,7 +22,7 @@ export interface Model {
   turns?: Record<string, (value: number) => readonly Pick<Cue, 'to' | 'event'>[]>;
   /** The first is the default. */
   variants: readonly Variant[];
-  figure: Omit<FigureSpec, 'words'>;
+  figure: Omit<FigureSpec, 'words' | 'harms'>;
   /** These describe what happened in a run. Of equally serious facts, the first becomes the heading. */
   outcome: readonly OutcomeReader[];
   /** A released edition whose stored runs the current one can't open. See `editionOf`. */

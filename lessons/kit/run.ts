@@ -10,6 +10,7 @@ import type { Sink } from '../../core/trace/append.ts';
 import { traceVersion, type Knobs, type Trace, type TraceHeader, type TraceRecord } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
 import { variantOf, type Claim, type FullSize, type Model, type Variant } from './model.ts';
+import { whatHappened } from './outcome/outcome.ts';
 
 /** Identifies a run of a lesson: everything needed to reproduce it byte for byte. */
 export interface Choices<V = Variant> {
@@ -78,7 +79,7 @@ export function actorsIn(lesson: Model, { header: { variant, knobs, servers = 1 
 export function draw(lesson: Model, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Figure {
   const axis = axisMs ?? variantOf(lesson, trace.header.variant).axisMs;
   const range = typeof axis === 'object' ? { startMs: axis[0], endMs: axis[1] } : axis !== undefined && { endMs: axis };
-  return figureOf(trace, { ...lesson.figure, words, ...range });
+  return figureOf(trace, { ...lesson.figure, words, harms: whatHappened(lesson, trace).harms, ...range });
 }
 
 const omittedEvent = { type: '' };

@@ -1,6 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { wordsOf } from '../../core/cast/words.ts';
-import { viewOf } from '../../core/frame/figure/run.ts';
 import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/frame/stage/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
@@ -9,8 +7,8 @@ import { codeProblems } from '../../core/stage/fixtures/code-problems.ts';
 import { lessons } from '../index.ts';
 import { smallRun } from './fixtures/small-runs.ts';
 import { variantOf } from './model.ts';
-import { actorsIn, choicesOf, draw, play } from './run.ts';
-import { stageFor } from './stage.ts';
+import { actorsIn, choicesOf, play } from './run.ts';
+import { stageFor, stagedRun } from './stage.ts';
 
 function stageNamed(name: string, decisions: Decision[] = []): Stage {
   const [id, variant = 'as-written'] = name.split('/');
@@ -34,7 +32,7 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s has code th
   const trace = smallRun(lesson, lesson.variants[0]!);
   const actors = actorsIn(lesson, trace);
   // Without the steps and the charts, which take longer.
-  const stage = boxesOf({ ...viewOf(trace, wordsOf(actors)), actors, figure: draw(lesson, trace) });
+  const stage = boxesOf(stagedRun(lesson, trace));
   expect(codeProblems(stage, trace, actors)).toEqual([]);
   for (const [, { lines }] of listingsOf(stage)) expect(lines.every(({ text }) => text.startsWith('#'))).toBe(false);
 });
@@ -87,12 +85,19 @@ test.each([
 });
 
 describe('a card', () => {
-  test('shows the two tens as harm from the second read on', () => {
+  test('shows the two tens as stale from the second read on, and Ana’s as harm once she writes', () => {
     const stage = stageNamed('lock-recipe');
     const [ana, cleo] = [card(stage, 'ana').values[3]!, card(stage, 'cleo').values[3]!];
     const [atMs, seq] = cleo[0]!;
     expect(valueAt(ana, { atMs, seq: seq - 1 })).toEqual({ text: '10', tone: 'calls' });
-    for (const track of [ana, cleo]) expect(valueAt(track, { atMs, seq })).toEqual({ text: '10', tone: 'harm' });
+    for (const track of [ana, cleo])
+      expect(valueAt(track, { atMs, seq })).toEqual({ text: '10', tone: 'waits', isFalse: true });
+    expect(
+      valueAt(
+        ana,
+        stage.steps.find(({ isHarm }) => isHarm)!,
+      )?.tone,
+    ).toBe('harm');
   });
 
   test('has the same line for giving up as the waiter who does', () => {

@@ -38,7 +38,8 @@ describe.each(['lock-recipe', 'two-holders', 'lost-watch', 'did-it-happen', 'tim
 
 describe('the moment that breaks the homemade lock', () => {
   const stage = staged('lock-recipe');
-  const harm = stage.steps.findIndex(({ isHarm }) => isHarm);
+  const [blame] = stage.boxes.flatMap((box) => (box.kind === 'card' ? (box.listing.blame ?? []) : []));
+  const harm = stage.steps.findIndex(({ seq }) => seq >= blame!.from.seq);
   const note = expect.stringContaining('assumes I’m next');
 
   test('the line at fault is named when the message has arrived, and not before', () => {

@@ -8,6 +8,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
 import { isLesson, type Lesson } from './lesson.ts';
 import { baseline, type Model, variantOf } from './model.ts';
+import { whatHappened } from './outcome/outcome.ts';
 import { actorsIn, draw } from './run.ts';
 
 /** @returns the stage for any run of a lesson. */
@@ -21,7 +22,8 @@ export function stagedRun(lesson: Model, trace: Trace): StagedRun {
   // A figure leaves out what happens at its very end.
   const figure = draw(lesson, trace, run.endMs + 1, run.words);
   const whoIs = (id: string) => (isLesson(lesson) ? lesson.story.names[id] : undefined) ?? run.whoIs(id);
-  return { ...run, whoIs, actors, figure, baseline: baselineActors(lesson, trace) };
+  const { harms, says } = whatHappened(lesson, trace);
+  return { ...run, whoIs, actors, figure, harms, verdict: says, baseline: baselineActors(lesson, trace) };
 }
 
 /** A remedy, or another variant that is claimed to reach the lesson's goal. */

@@ -79,20 +79,18 @@ export function receiver(id: string): LaneOf {
 const overlaps = bothHold(between, 'both lead', 'both lead', 'election');
 
 /** Both believe that they lead. If the new leader begins by telling everyone, the old one is ignored. */
-export const bothLead: BandOf = (lanes, arrows, run) =>
-  overlaps(lanes, arrows, run).map((band): Band => {
+export const bothLead: BandOf = (lanes, harms, run) =>
+  overlaps(lanes, harms, run).map((band): Band => {
     const announcement = writesOf(run.trace, ({ isAccepted, isAnnouncement }) => isAccepted && isAnnouncement).find(
       ({ step }) => Math.abs(sentMs(run.trace, step) - band.fromMs) < noticeableMs,
     );
-    // A reader who picks the moment to step down has failed as soon as two lead.
-    if (!announcement && run.trace.header.knobs['stepsDownAtMs']) return { ...band, tone: 'harm' };
     if (!announcement || band.harmsFromMs !== undefined) return band;
     const old = between.find((who) => who !== announcement.who)!;
     return { ...band, label: `${nameOf(old)} is ignored`, short: 'ignored' };
   });
 
 /** From the end of one leader to the beginning of the next. In the earlier edition Bo resigns at the end, which is not a gap. */
-export const nobodyLeads: BandOf = (lanes, _arrows, run) => {
+export const nobodyLeads: BandOf = (lanes, _harms, run) => {
   const overMs = effectsIn(stepsOf(run.trace, 'bo/orders'), 'resign')[0]?.atMs ?? Infinity;
   const led = lanes.filter(({ id }) => between.includes(id)).flatMap(({ spans }) => spans.filter(leads));
   return led.flatMap(({ toMs: fromMs }): Band[] => {

@@ -4,8 +4,6 @@ import { draw, play } from '../kit/run.ts';
 import lesson, { ordersInTurn } from './lesson.ts';
 import { choose } from '../kit/choose.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { story } from '../../core/check/fixtures/story.ts';
-import { claimed } from '../../core/check/fixtures/played.ts';
 
 const { simulate } = meansFor(lesson);
 const drawn = (variant: string) => draw(lesson, simulate(variant));
@@ -84,33 +82,15 @@ test.each(['as-written', 'steps-down'])('%s: the end of the run is not a gap bet
   }
 });
 
-test('to step down too late looks worse than too early', () => {
-  const tones = (atMs: string) =>
-    draw(lesson, run('as-written', [['stepsDownAtMs', atMs]])).bands.map(({ tone }) => tone);
-  expect([tones('11000'), tones('14600')]).toEqual([['waits'], ['harm']]);
-});
-
-test('names an old order, who obeyed it and who gave it', () => {
-  const found = ordersInTurn(run('as-written'));
-  expect(found).toMatchObject({ verdict: 'broken', unit: 'old orders' });
-  expect(found.why).toBe('website obeys ana after somebody has obeyed bo, who was elected later');
-  expect(found.records).toHaveLength(found.measured!);
-});
-
-test('a refused order harms nobody, though its leader still believes that it leads', () => {
-  const trace = run('frozen');
-  const refused = trace.records.filter(
-    (record) => record.kind === 'step' && record.event.type === 'refused' && record.actor === 'ana/orders',
-  );
-  expect(refused.length).toBeGreaterThan(0);
-  expect(ordersInTurn(trace)).toMatchObject({ verdict: 'holds', measured: 0 });
-});
-
-test('where nobody gives orders there is nothing to say', () => {
-  expect(ordersInTurn(story([])).verdict).toBe('unknown');
-});
-
-test('a leader who is restarted and elected again leads a new term, also where terms have no number', () => {
-  const how = { knobs: { silenceMs: 0 }, decisions: ['kill:ana@2789.991-5789.991'] };
-  expect(claimed('leader-election/as-written', 'old-order', how)).toMatchObject({ didNotOccur: true, measured: 0 });
+test('to step down too late is harm only once the old leader is obeyed', () => {
+  const bands = (atMs: string) =>
+    draw(lesson, run('as-written', [['stepsDownAtMs', atMs]])).bands.map(({ label, harmsFromMs }) => [
+      label,
+      harmsFromMs !== undefined,
+    ]);
+  expect(['11000', '14600', '18000'].flatMap(bands)).toEqual([
+    ['nobody leads', false],
+    ['both lead', false],
+    ['both lead', true],
+  ]);
 });

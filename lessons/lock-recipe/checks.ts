@@ -1,3 +1,4 @@
+import { harmAt } from '../../core/check/harm.ts';
 import { wokenAtOnce } from '../../core/check/herd.ts';
 import { openPlaces } from '../../core/facts/lock-queue.ts';
 import { writesOf } from '../../core/facts/writes.ts';
@@ -48,10 +49,16 @@ export function requestsATurn(most: number): Check {
 export const lostUpdate: OutcomeReader = (trace) => {
   if (!stepsOf(trace, 'resource').some(({ event }) => event.type === 'read')) return [];
   const note = topic('lost-update', 'Lost update');
-  const [lost] = lostUpdatesIn(trace);
+  const all = lostUpdatesIn(trace);
+  const [lost] = all;
   if (!lost) return [no(trace, note, 'Every sale counts.')];
   const heading = [`${who(lost.who)} writes over ${who(lost.over)}`, `${at(lost.atMs)}.`];
-  return [note('harm', `yes, ${at(lost.atMs)}`, heading, lost.atMs)];
+  const harms = all.map((write) =>
+    harmAt({ ...write, actor: 'resource' }, 'lost-update', `${who(write.over)}’s update is lost.`, {
+      culprit: write.who,
+    }),
+  );
+  return [note.harm(harms, `yes, ${at(lost.atMs)}`, heading)];
 };
 
 /** What it costs ZooKeeper to hand a lock from one to the next. */

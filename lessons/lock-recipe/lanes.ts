@@ -58,8 +58,8 @@ export function contender(who: string): LaneOf {
 
 /** Two clients work at once, with the lock or without. The band names them, because it may cross the lane of a third. */
 export function bothWork(names: readonly string[]): BandOf {
-  return (lanes, arrows, run) =>
-    bothHold(names, 'both work', 'both in')(lanes, arrows, run).map((band) => {
+  return (lanes, harms, run) =>
+    bothHold(names, 'both work', 'both in')(lanes, harms, run).map((band) => {
       return { ...band, label: `${band.between.map(run.nameOf).join(' and ')} ${band.label}` };
     });
 }

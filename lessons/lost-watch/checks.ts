@@ -1,9 +1,10 @@
+import { harmAt, neverHappens } from '../../core/check/harm.ts';
 import { isComplete, stepsOf, type Step } from '../../core/facts/steps.ts';
 import { deathOf } from '../../core/facts/faults.ts';
 import { didNotHappen, type Check } from '../../core/check/verdict.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { at, timeOf, topic } from '../kit/outcome/note.ts';
+import { at, topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const [writer, follower] = ['bo/writer', 'ana/follower'];
@@ -53,10 +54,13 @@ export const hearsPromptly: Check = (trace) => {
 export const latestPrice: OutcomeReader = (trace, { goal, inTime }) => {
   const note = topic('price', 'Ana learns the new price');
   if (goal.verdict === 'broken') {
-    const atMs = timeOf(trace, goal) ?? 0;
-    return [note('harm', 'never', [`The price changes ${at(atMs)}`, 'and Ana never hears of it.'], atMs)];
+    const { atMs, seq } = recordOf(trace, goal)!;
+    const uses = pricesOf(trace, follower, 'uses').filter(({ step }) => step.seq > seq);
+    const harms = uses.map(({ step }) => harmAt(step, 'stale-use', 'Ana charges the old price.'));
+    if (harms.length === 0) harms.push(neverHappens(trace, 'ana', 'Ana never learns the new price.', atMs));
+    return [note.harm(harms, 'never', [`The price changes ${at(atMs)}`, 'and Ana never hears of it.'])];
   }
-  const atMs = timeOf(trace, inTime);
+  const atMs = recordOf(trace, inTime)?.atMs;
   if (atMs === undefined) return [note('open', 'the run doesn’t show it', 'The run doesn’t show Ana a new price.')];
   if (inTime.verdict === 'holds') return [note('well', `yes, ${at(atMs)}`, 'Ana has the new price.', atMs)];
   const late = `${formatDuration(inTime.measured ?? 0)} late`;

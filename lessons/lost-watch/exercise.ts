@@ -112,13 +112,13 @@ await refresh();`,
       : [{ atMs: Infinity, price: lastChange ? `$${lastChange.value}` : prices.at(-1)!.price }];
     for (const { atMs, price } of expected) {
       const latest = shown.findLast((show) => show.atMs <= Math.max(atMs, 500) + 1000);
-      if (!latest?.value.includes(price))
-        return failure(
-          'broken',
-          `Ana still shows ${latest?.value ?? 'nothing'}, but the price is ${price}.${failedRead(trace)}`,
-          latest,
-          'out of date',
-        );
+      if (latest?.value.includes(price)) continue;
+      const text = `Ana still shows ${latest?.value ?? 'nothing'}, but the price is ${price}.${failedRead(trace)}`;
+      const change = trace.records.findLast((record) => record.kind === 'znode' && record.data === price);
+      return {
+        ...failure('broken', text, latest, 'out of date'),
+        atMs: Math.max(change?.atMs ?? 0, latest?.atMs ?? 0),
+      };
     }
     return undefined;
   },

@@ -155,7 +155,7 @@ export const orders: LaneOf = (run) => {
 };
 
 /** From the first order at the sale's price after the sale, until she catches up. Harm if she never does. */
-export const halfPrice: BandOf = (_lanes, _arrows, run) => {
+export const halfPrice: BandOf = (_lanes, _harms, run) => {
   const [, sale] = pricesOf(run.trace, writer);
   const cheap = pricesOf(run.trace, follower, 'uses').filter(({ value }) => value === sale?.value);
   return staleIn(run).flatMap((stale): Band[] => {

@@ -6,6 +6,7 @@ import { nameOf } from '../../core/text/names.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, overlappingJobs, polling, unfinished } from '../kit/exercise/failures.ts';
+import { settledMs } from '../kit/exercise/harm.ts';
 import { createRequest, preparedZnodes } from '../kit/exercise/surroundings.ts';
 
 const leaving = (leave: string) => ({
@@ -139,7 +140,7 @@ function emptyPlace({ trace, people }: SceneRun): GoalFailure | undefined {
   if (!first || actsOf(trace, 'returned', first.owner).length === 0) return undefined;
   const isStuck = next && actsOf(trace, 'beganWork', next.owner).length === 0;
   const text = `${nameOf(first.owner)} has left, but the znode is still first in line.`;
-  return isStuck
+  const found = isStuck
     ? failure(
         'incomplete',
         `${text} ${nameOf(next.owner)} never gets the lock.`,
@@ -147,4 +148,5 @@ function emptyPlace({ trace, people }: SceneRun): GoalFailure | undefined {
         `${nameOf(next.owner)} is stuck`,
       )
     : failure('incomplete', text, placeAt(trace, first.owner), 'leaves it behind');
+  return { ...found, atMs: settledMs(trace) };
 }

@@ -1,6 +1,6 @@
 import { amendLane } from '../kit/amend-lane.ts';
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
-import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
 import { queueOf } from '../../core/facts/holdings.ts';
 import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
@@ -46,14 +46,7 @@ export function withRestart(laneOf: LaneOf): LaneOf {
   });
 }
 
-/** Nobody gets the lock. That is harm, too, if it only ends because the owner of the empty place is killed. */
-export const stuck: BandOf = (lanes, arrows, run) => {
-  const killedMs = faultIntervals(run.trace, 'kill', 'bo')[0]?.fromMs ?? Infinity;
-  const bands = nobodyGetsIt(['place', 'cleo'], 'nobody gets the lock', 'stuck')(lanes, arrows, run);
-  return bands.map((band) =>
-    band.fromMs < killedMs && killedMs < band.toMs ? { ...band, harmsFromMs: band.fromMs } : band,
-  );
-};
+export const stuck = nobodyGetsIt(['place', 'cleo'], 'nobody gets the lock', 'stuck');
 
 /** Bo's place in line according to ZooKeeper, each request to delete it, and his lost heartbeats. */
 export const place: LaneOf = (run) => {

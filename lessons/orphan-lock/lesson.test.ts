@@ -77,7 +77,7 @@ test('after a restart, Cleo waits again', () => {
 test('if Bo is restarted, one band lasts from Ana’s letting go until his session ends', () => {
   const { ghosts, bands } = drawn('as-written', { restarted: 2 });
   expect(ghosts[0]![1]).toBeGreaterThan(17);
-  expect(bands).toEqual([[12, ghosts[0]![1], 'harm']]);
+  expect(bands).toEqual([[12, ghosts[0]![1], 'late']]);
 });
 
 test.each([

@@ -1,7 +1,8 @@
+import { harmAt } from '../../core/check/harm.ts';
 import { isComplete, stepsOf, stepsInto } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding } from '../../core/check/verdict.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { at, timeOf, times, topic } from '../kit/outcome/note.ts';
+import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /** How many copies of the book there are. */
@@ -49,6 +50,6 @@ export const lastBook: OutcomeReader = (trace, { goal }) => {
   if (verdict === 'unknown') return [note('open', `${answer} so far`)];
   if (verdict === 'holds')
     return [note('well', answer, sold === 0 ? 'The book is in stock.' : 'The book is sold once.')];
-  const atMs = timeOf(trace, goal)!;
-  return [note('harm', answer, sold > 1 ? ['Two people pay for one book', `${at(atMs)}.`] : `${why}.`, atMs)];
+  const harm = harmAt(recordOf(trace, goal)!, 'broken-rule', `${why}.`, { culprit: 'stock' });
+  return [note.harm([harm], answer, sold > 1 ? ['Two people pay for one book', `${at(harm.atMs)}.`] : undefined)];
 };

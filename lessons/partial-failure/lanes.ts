@@ -1,4 +1,4 @@
-import { timeOf } from '../kit/outcome/note.ts';
+import { recordOf } from '../kit/outcome/note.ts';
 import type { Arrow, Mark } from '../../core/frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { type Step, stepsOf, stepsInto } from '../../core/facts/steps.ts';
@@ -46,7 +46,7 @@ export const stock: LaneOf = (run) => {
   const changes: LookChange[] = [{ atMs: 0, ...counted(delivered, false) }];
   for (const { step, by, count, real } of stockChangesOf(stepsOf(run.trace, 'stock'), delivered))
     if (by !== 0) changes.push({ atMs: step.atMs, ...counted(count, count > real) });
-  const lostMs = timeOf(run.trace, bookLost(run.trace));
+  const lostMs = recordOf(run.trace, bookLost(run.trace))?.atMs;
   if (lostMs !== undefined) changes.push({ atMs: lostMs, ...ground('harm', '0, and it’s on the shelf', '0') });
   const firstUndoMs = run.trace.records.find(
     (record) => record.kind === 'send' && record.message.type === 'undo',

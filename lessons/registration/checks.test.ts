@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { harmThroughout } from '../../core/frame/fixtures/harm-throughout.ts';
 import { entry, registration } from '../../core/lanes/session.ts';
 import { registersOwnEntry } from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
@@ -93,7 +94,13 @@ function draw(strategy: RegistrarInput['strategy'], type: 'kill' | 'pause', forM
   const fault: Fault = { type, process: 'ana', fromMs: 6000, toMs: 6000 + forMs };
   const { trace, words } = serviceRun(strategy, { timeoutMs: 10_000, servers: 1 }, [fault]);
   const lanes = [entry('ana', 'The entry'), registration('ana')];
-  return figureOf(trace, { lanes, bands: [harms(['entry', 'ana'], 'not found', 'gone')], words, endMs: 25_000 });
+  return figureOf(trace, {
+    harms: harmThroughout,
+    lanes,
+    bands: [harms(['entry', 'ana'], 'not found', 'gone')],
+    words,
+    endMs: 25_000,
+  });
 }
 
 /** A lane as text, in whole seconds: `6–14 ghost holds`. */

@@ -115,7 +115,10 @@ export const registrationExercise: Exercise = {
     const isListed = foundInTheEnd(trace).verdict !== 'broken';
     if (hasLeft(trace, 'ana')) {
       const create = actsOf(trace, 'submit').findLast(({ request }) => request.op.startsWith('create'));
-      return isListed ? failure('broken', 'Her znode stays on the list.', create, 'outlives her') : undefined;
+      const atMs = lastFaultMs(run) + withinMs;
+      return isListed
+        ? { ...failure('broken', 'Her znode stays on the list.', create, 'outlives her'), atMs }
+        : undefined;
     }
     const dueMs = lastFaultMs(run) + withinMs;
     const requests = actsOf(trace, 'submit');
@@ -147,5 +150,5 @@ function absence({ trace }: SceneRun, isListed: boolean, dueMs: number): GoalFai
   if (!entry || actsOf(trace, 'threw').length > 0) return unfinished(trace, 'ana', 'and clients don’t find her');
   const when = entry.deletedMs < Infinity ? ` at ${formatDuration(entry.deletedMs)}` : '';
   const text = `Her znode goes${when}. Ana is running, but nobody finds her.`;
-  return failure('broken', text, actsOf(trace, 'submit').at(-1), 'her last request');
+  return { ...failure('broken', text, actsOf(trace, 'submit').at(-1), 'her last request'), atMs: entry.deletedMs };
 }

@@ -22,7 +22,7 @@ export const ana = amendLane(registration('ana'), ({ spans }, run) => {
 });
 
 /** Ana has no entry. That does harm once she runs and counts on one. */
-export const notFound: BandOf = (lanes, _arrows, run) => {
+export const notFound: BandOf = (lanes, _harms, run) => {
   const harms = lanes.flatMap(({ spans }) => spans.filter(({ tone }) => tone === 'harm'));
   return listingsOf(run.trace).flatMap(({ toMs: fromMs }, at, listings): Band[] => {
     const toMs = Math.min(listings[at + 1]?.fromMs ?? Infinity, run.endMs);

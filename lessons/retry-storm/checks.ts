@@ -1,15 +1,18 @@
+import { harmAt, missedDeadline } from '../../core/check/harm.ts';
 import { outagesOf, deathOf } from '../../core/facts/faults.ts';
 import { requestsIn, isAnswered, callsTo } from '../../core/facts/calls.ts';
-import { isComplete, stepsInto, stepsOf, endMsOf } from '../../core/facts/steps.ts';
+import { isComplete, stepsInto, stepsOf, endMsOf, type Step } from '../../core/facts/steps.ts';
 import { type Check, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { timeOf, topic } from '../kit/outcome/note.ts';
+import { topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /** Callers expect an answer in this time. */
 const inTimeMs = 5000;
+/** How long the app may take to recover, once the model has. */
+export const recoveryMs = 30_000;
 
 /** A run that is stopped leaves its last questions open. One that ends by itself doesn't. */
 function judgedUntilMs(trace: Trace): number {
@@ -95,12 +98,17 @@ export const fewRepeats: Check = (trace) => {
   return { verdict: 'broken', why, records: again.map(({ seq }) => seq).slice(0, 10), ...found };
 };
 
+function callsForNobody(trace: Trace, server: string, asker: string): { calls: Step[]; sinceMs: number } {
+  const left = stepsOf(trace, asker).find(({ to }) => to === 'gone') ?? deathOf(trace, participantOf(asker));
+  const isTheirs = (call: unknown) => typeof call !== 'string' || call.startsWith(`${asker}#`);
+  const calls = callsTo(trace, server).filter(({ event, seq }) => isTheirs(event['call']) && left && seq > left.seq);
+  return { calls, sinceMs: left?.atMs ?? Infinity };
+}
+
 /** Once a caller has left or is dead, the server gets no more calls for it. @param asker its address, which begins the ids of its calls. */
 export function noneForNobody(server: string, asker: string): Check {
   return (trace) => {
-    const left = stepsOf(trace, asker).find(({ to }) => to === 'gone') ?? deathOf(trace, participantOf(asker));
-    const isTheirs = (call: unknown) => typeof call !== 'string' || call.startsWith(`${asker}#`);
-    const calls = callsTo(trace, server).filter(({ event, seq }) => isTheirs(event['call']) && left && seq > left.seq);
+    const { calls } = callsForNobody(trace, server, asker);
     const why = `the server gets ${counted(calls.length, 'calls')} for somebody who has left`;
     return noneOf(trace, calls, 'calls', why);
   };
@@ -112,15 +120,20 @@ export const storm: OutcomeReader = (trace, { goal }) => {
   const hasLeft = stepsInto(trace, 'ana/asker', 'gone').length > 0;
   const isAll = !hasLeft && goal.measured === undefined && most !== 1;
   const each = topic('calls', 'Most calls for one question')(isAll ? 'open' : 'plain', formatCount(most), heading);
-  const found = noneForNobody('the-model', 'ana/asker')(trace);
-  const { measured: wasted = 0 } = found;
+  const { calls, sinceMs } = callsForNobody(trace, 'the-model', 'ana/asker');
+  const wasted = calls.length;
+  const harms = calls.map((call) =>
+    harmAt(call, 'broken-rule', 'the model gets a call for Ana, who has left.', { sinceMs }),
+  );
   const late = topic('for-nobody', 'Calls after Ana has left');
   const forNobody = `The model gets ${counted(wasted, 'calls')} for Ana after she has left.`;
-  const left = wasted > 0 ? [late('harm', formatCount(wasted), forNobody, timeOf(trace, found))] : [];
+  const left = wasted > 0 ? [late.harm(harms, formatCount(wasted), forNobody)] : [];
   const notes = [...(hasLeft && wasted === 0 ? [late('well', 'none')] : left), each];
   if (goal.measured === undefined) return notes;
   const again = topic('recovers', 'Answered once the model has been well for 30 s');
   const answer = `${goal.measured}% of questions`;
   if (goal.verdict === 'holds') return [again('well', answer, 'The model recovers.'), ...notes];
-  return [again('harm', answer, ['The model is well again', 'but most questions still get no answer.']), ...notes];
+  const stillDown = ['The model is well again', 'but most questions still get no answer.'];
+  const down = missedDeadline(trace, recordOf(trace, goal)!.atMs + recoveryMs, 'users', stillDown.join(', '));
+  return [again.harm([{ ...down, sinceMs: 0 }], answer, stillDown), ...notes];
 };

@@ -9,7 +9,15 @@ import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';
 import { load, slowness } from './lanes.ts';
-import { answersAgain, callsForOne, noneForNobody, noneLostAfterwards, fewRepeats, storm } from './checks.ts';
+import {
+  answersAgain,
+  callsForOne,
+  noneForNobody,
+  noneLostAfterwards,
+  fewRepeats,
+  storm,
+  recoveryMs,
+} from './checks.ts';
 
 const knobs = {
   tries: count('Tries of each layer', 3, { min: 1, max: 4 }, 'tries'),
@@ -41,7 +49,7 @@ const agent = { patienceMs: 60_000, tryMs: 200 };
 
 /** The model slows down briefly under a steady load. */
 const crowd = { perSecond: 2, stumbleFromMs: 10_000, stumbleMs: 8000 };
-const getsUp = answersAgain('users/client', 'the-model', 30_000);
+const getsUp = answersAgain('users/client', 'the-model', recoveryMs);
 
 /** The first record that matches, from the end of the slowdown on. */
 function onceFast(matches: Match): { find: (trace: Trace) => TraceRecord | undefined } {

@@ -1,8 +1,9 @@
+import { harmAt, neverHappens } from '../../core/check/harm.ts';
 import { isComplete, stepsWith } from '../../core/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { no, share, timeOf, topic } from '../kit/outcome/note.ts';
+import { no, share, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const customers = 4;
@@ -56,7 +57,11 @@ export const billedTwice: OutcomeReader = (trace) => {
   const found = nobodyTwice(trace);
   if (found.measured === undefined) return [no(trace, note, 'Every customer gets one bill.')];
   const heading = `${share(found.measured, customers, 'customers', ['gets', 'get'])} two bills.`;
-  return [note('harm', `${found.measured} of ${customers}`, heading, timeOf(trace, found))];
+  const seconds = billsIn(trace).filter(({ isSecond }) => isSecond);
+  const harms = seconds.map((bill) =>
+    harmAt({ ...bill, actor: 'customers' }, 'broken-rule', 'the customer already has a bill.', { culprit: bill.who }),
+  );
+  return [note.harm(harms, `${found.measured} of ${customers}`, heading)];
 };
 
 export const leftOut: OutcomeReader = (trace) => {
@@ -64,5 +69,5 @@ export const leftOut: OutcomeReader = (trace) => {
   const { measured } = nobodyLeftOut(trace);
   if (measured === undefined) return [no(trace, note)];
   const heading = `${share(measured, customers, 'customers', ['gets', 'get'])} no bill.`;
-  return [note('harm', `${measured} of ${customers}`, heading)];
+  return [note.harm([neverHappens(trace, 'customers', heading)], `${measured} of ${customers}`)];
 };

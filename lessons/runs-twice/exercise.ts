@@ -6,7 +6,7 @@ import { capitalize } from '../../core/text/sentence.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type ExerciseScene } from '../kit/exercise/exercise.ts';
 import { failure, unfinished } from '../kit/exercise/failures.ts';
-import { keyedBank, lastChargeCall, timesCharged } from '../kit/exercise/surroundings.ts';
+import { keyedBank, lastChargeCall, timesCharged, chargesFor } from '../kit/exercise/surroundings.ts';
 
 const customers = ['cust-1', 'cust-2', 'cust-3'];
 const nights = ['2026-03-01', '2026-03-02'] as const;
@@ -96,12 +96,19 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
     const when = nightNames[night]!;
     const total = billsOf(night).reduce((sum, bill) => sum + timesCharged(trace, bill), 0);
     const count = `${when}’s total is ${counted(total, 'bills')} for ${customers.length} customers`;
-    if (timesCharged(trace, id) > 1)
-      return failure('broken', `${count}: ${customer} is billed again.`, lastChargeCall(trace, id), 'bills again');
+    const [, again] = chargesFor(trace, id);
+    const text = `${count}: ${customer} is billed again.`;
+    if (again)
+      return {
+        ...failure('broken', text, lastChargeCall(trace, id), 'bills again'),
+        kind: 'extra-charge',
+        atMs: again.atMs,
+      };
     const [crash] = actsOf(trace, 'threw');
+    const lastReturn = actsOf(trace, 'returned').findLast(({ who }) => night > 0 || who !== 'cleo');
     return crash
       ? unfinished(trace, crash.who, `and ${customer} gets no bill ${when}`)
-      : failure('incomplete', `${count}: ${customer} gets none.`);
+      : { ...failure('incomplete', `${count}: ${customer} gets none.`), ...(lastReturn && { atMs: lastReturn.atMs }) };
   },
 };
 

@@ -1,9 +1,10 @@
+import { harmAt, neverHappens } from '../../core/check/harm.ts';
 import { seesZnodes, requestedPath, znodeChanges } from '../../core/facts/znodes.ts';
 import { isComplete, oncePerTrace, stepsWith, stepsOf, type Step, effectsIn } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
-import { at, no, timeOf, topic } from '../kit/outcome/note.ts';
+import { at, no, topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /**
@@ -119,13 +120,18 @@ function judgeUses(trace: Trace, does: string, useIn: (step: Step) => Use | unde
 
 export const parcelAddress: OutcomeReader = (trace, { goal }) => {
   const [note, read] = [topic('parcel', 'The parcel goes to'), topic('stale-read', 'Stale read')];
-  const staleMs = timeOf(trace, readsLatest(trace));
+  const staleMs = recordOf(trace, readsLatest(trace))?.atMs;
   const stale = staleMs === undefined ? no(trace, read) : read('open', `yes, ${at(staleMs)}`, undefined, staleMs);
-  const atMs = timeOf(trace, goal);
-  if (atMs !== undefined)
-    return [note('harm', 'the old address', ['Bo ships to the old address', `${at(atMs)}.`], atMs), stale];
+  const use = recordOf(trace, goal);
+  if (use) {
+    const harm = harmAt(use, 'stale-use', 'Bo ships to the old address.', { sinceMs: use.atMs - goal.measured! });
+    return [note.harm([harm], 'the old address', ['Bo ships to the old address', `${at(use.atMs)}.`]), stale];
+  }
   const sent = stepsWith(trace, 'acts')[0];
   if (sent) return [note('well', 'the latest address', 'Bo ships to the latest address.', sent.atMs), stale];
-  const is = goal.verdict === 'broken' ? 'harm' : 'open';
-  return [topic('parcel', 'Parcel sent')(is, 'no', 'Bo never ships the parcel.'), stale];
+  const [unsent, text] = [topic('parcel', 'Parcel sent'), 'Bo never ships the parcel.'];
+  return [
+    goal.verdict === 'broken' ? unsent.harm([neverHappens(trace, 'bo', text)], 'no') : unsent('open', 'no', text),
+    stale,
+  ];
 };

@@ -44,7 +44,7 @@ const worthShowingMs = 100;
 
 /** Two servers have different versions of a znode. That is harm once a client has acted on the older one. */
 export function disagree(between: [string, string]): BandOf {
-  return (lanes, _arrows, run) => {
+  return (lanes, _harms, run) => {
     const [ours = [], theirs = []] = between.map((server) =>
       changesAt(run, server).map(({ zxid, atMs }, at, all) => {
         return { zxid, fromMs: atMs, toMs: Math.min(all[at + 1]?.atMs ?? Infinity, run.endMs) };

@@ -1,18 +1,26 @@
+import { type Harm, harmAt } from '../../core/check/harm.ts';
 import { callsOf, isSuccess } from '../../core/facts/calls.ts';
 import { stepsWith } from '../../core/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
-import { timeOf, topic } from '../kit/outcome/note.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const shop = 'shop/poller';
 /** The task that is added while the workers are idle. */
 export const newTask = 'task-new';
 
+function failedPages(trace: Trace): Harm[] {
+  return callsOf(trace, shop).flatMap(({ answer }) =>
+    answer && !isSuccess(answer.event) ? [harmAt(answer, 'failed-call', 'the shop times out.')] : [],
+  );
+}
+
 /** Every read of the shop is answered in time. Measures those that aren't. */
 export const shopIsServed: Check = (trace) => {
-  const failed = callsOf(trace, shop).flatMap(({ answer }) => (answer && !isSuccess(answer.event) ? [answer.seq] : []));
+  const failed = failedPages(trace).map(({ seq }) => seq);
   const found = { measured: failed.length, expected: 0, unit: 'pages' };
   if (failed.length === 0) return holdsSoFar(trace, found);
   const why = `the shop can’t serve ${counted(failed.length, 'pages')}`;
@@ -64,7 +72,7 @@ export const neighbours: OutcomeReader = (trace, { goal, inTime }) => {
   const heading = `The shop times out on ${counted(goal.measured, 'pages')}.`;
   const served =
     goal.measured > 0
-      ? pages('harm', formatCount(goal.measured), heading, timeOf(trace, goal))
+      ? pages.harm(failedPages(trace), formatCount(goal.measured), heading)
       : pages('well', 'none', 'The shop serves every page.');
   if (inTime.measured === undefined) return [served];
   const task = topic('new-task', 'The new task waits');

@@ -1,10 +1,11 @@
+import { harmAt } from '../../core/check/harm.ts';
 import { callsTo } from '../../core/facts/calls.ts';
 import { isComplete, stepsInto, stepsOf, type Step } from '../../core/facts/steps.ts';
 import { restarted } from '../../core/facts/faults.ts';
 import { didNotHappen, type Check, type Finding, holdsSoFar, noneOf } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { at, share, timeOf, topic } from '../kit/outcome/note.ts';
+import { at, share, topic, who } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 /**
@@ -80,8 +81,10 @@ export function callsInRounds(callers: number, limit: number): Check {
 
 export const throttled: OutcomeReader = (trace) => {
   const note = topic('refused', 'Calls refused');
-  const found = neverThrottled(trace);
-  const { measured: refused = 0 } = found;
+  const harms = throttledCalls(trace).map((call) =>
+    harmAt(call, 'failed-call', `the model refuses ${who(String(call.event['from']))}’s call.`),
+  );
+  const refused = harms.length;
   const callers = new Set(trace.records.map(({ actor }) => actor).filter((actor) => actor.endsWith('/caller'))).size;
   const done = stepsInto(trace, 'caller', 'done');
   const lastMs = stepsOf(trace, 'model').findLast(({ event }) => event.type === 'worked')?.atMs;
@@ -89,7 +92,7 @@ export const throttled: OutcomeReader = (trace) => {
   const some = `${formatCount(done.length)} of ${formatCount(callers)}`;
   return [
     refused > 0
-      ? note('harm', formatCount(refused), `The model refuses ${counted(refused, 'calls')}.`, timeOf(trace, found))
+      ? note.harm(harms, formatCount(refused), `The model refuses ${counted(refused, 'calls')}.`)
       : note('well', 'none', 'The model refuses no calls.'),
     done.length < callers || lastMs === undefined
       ? served('open', some, `${share(callers - done.length, callers, 'callers', ['gets', 'get'])} no answer.`)

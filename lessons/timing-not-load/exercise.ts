@@ -77,14 +77,15 @@ export const timingNotLoadExercise: Exercise<ModelScene> = {
     return [allDie, ...singly(killsOf(trace, first[0].who).slice(0, 4))];
   },
   judge({ trace, people }) {
-    const answers = effectsIn(stepsOf(trace, 'model'), 'post').map(({ effect }) => effect);
-    const throttled = answers.filter(({ message }) => textOf(message, 'type') === 'throttled');
+    const answers = effectsIn(stepsOf(trace, 'model'), 'post');
+    const throttled = answers.filter(({ effect }) => textOf(effect['message'], 'type') === 'throttled');
     if (throttled[0]) {
-      const id = textOf(throttled[0]['message'], 'call');
+      const id = textOf(throttled[0].effect['message'], 'call');
       const call = actsOf(trace, 'post').find(({ message }) => message['call'] === id);
-      return failure('broken', `The model refuses ${counted(throttled.length, 'calls')} in all.`, call, 'refused');
+      const text = `The model refuses ${counted(throttled.length, 'calls')} in all.`;
+      return { ...failure('broken', text, call, 'refused'), kind: 'failed-call', atMs: throttled[0].atMs };
     }
-    const served = new Set(answers.map(({ to }) => to));
+    const served = new Set(answers.map(({ effect }) => effect['to']));
     const waiting = people.filter((name) => !served.has(`${name}/caller`) && !hasLeft(trace, name));
     const consequence = `leaving ${counted(waiting.length, 'callers')} without an answer after ${formatDuration(endMsOf(trace))}`;
     return waiting[0] === undefined ? undefined : unfinished(trace, waiting[0], consequence);

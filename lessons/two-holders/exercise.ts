@@ -86,14 +86,14 @@ export const twoHoldersExercise: Exercise = {
 };
 
 /** @returns the accepted writes, each with the job whose text it has. */
-function savedJobs(trace: Trace): { job: ProgramJob; id: unknown; token: number | undefined }[] {
+function savedJobs(trace: Trace): { job: ProgramJob; id: unknown; atMs: number; token: number | undefined }[] {
   const jobs = jobsOf(trace);
   return writesOf(trace)
     .filter(({ isAccepted }) => isAccepted)
-    .flatMap(({ step: { event } }) =>
+    .flatMap(({ step: { event, atMs } }) =>
       jobs
         .filter(({ result }) => textOf(event, 'value')?.includes(result))
-        .map((job) => ({ job, id: event['write'], token: numberOf(event, 'token') })),
+        .map((job) => ({ job, atMs, id: event['write'], token: numberOf(event, 'token') })),
     );
 }
 
@@ -106,16 +106,12 @@ function lateWrite(trace: Trace): GoalFailure | undefined {
       ? seq
       : (grants.findLast(({ step }) => participantOf(step.actor) === who && step.seq < seq)?.turn ?? -1);
   const saved = savedJobs(trace);
-  for (const [index, { job, id, token }] of saved.entries()) {
+  for (const [index, { job, id, atMs, token }] of saved.entries()) {
     const newer = saved.slice(0, index).find((other) => other.job.who !== job.who && turnOf(other.job) > turnOf(job));
     if (!newer) continue;
     const call = actsOf(trace, 'post', job.who).find(({ message }) => message['write'] === id);
-    return failure(
-      'broken',
-      `${nameOf(job.who)} writes over ${nameOf(newer.job.who)}’s newer text.${whyAccepted(trace, token, newer.token)}`,
-      call,
-      'late write',
-    );
+    const text = `${nameOf(job.who)} writes over ${nameOf(newer.job.who)}’s newer text.${whyAccepted(trace, token, newer.token)}`;
+    return { ...failure('broken', text, call, 'late write'), kind: 'late-write', atMs };
   }
   return undefined;
 }

@@ -2,6 +2,7 @@ import { isComplete } from '../../core/facts/steps.ts';
 import { didNotHappen, type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { isLate } from '../../core/facts/writes.ts';
 import type { Service } from '../../core/machines/lock-service/presets.ts';
+import { lateWriteHarms } from '../kit/outcome/locks.ts';
 import { at, inWords, topic, who } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { boGotMs, historiesOf, type History } from './history.ts';
@@ -47,7 +48,7 @@ export const eachLock: OutcomeReader = (trace) => {
     const note = topic(history.id, history.service);
     const { who: writer = '', atMs = 0 } = history.writes.find((write) => isLate(write) || !write.isAccepted) ?? {};
     const harm = [`${who(writer)} writes late`, `with ${namesOf(isWrittenLate)}.`];
-    if (isWrittenLate(history)) return note('harm', `a late write, ${at(atMs)}`, harm, atMs);
+    if (isWrittenLate(history)) return note.harm(lateWriteHarms(history.writes), `a late write, ${at(atMs)}`, harm);
     if (!isComplete(trace)) return note('open', 'no late write so far');
     if (isStuck(history)) return note('open', 'Bo waits for good', `Bo never gets the lock, with ${namesOf(isStuck)}.`);
     const refusal = `${who(writer)} is refused with ${namesOf(isRefused)}.`;

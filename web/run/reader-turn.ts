@@ -3,6 +3,7 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { type Lesson, textForKnobs } from '../../lessons/kit/lesson.ts';
 import type { Variant } from '../../lessons/kit/model.ts';
+import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { replyToTry, isCalledFor } from '../../lessons/kit/story/turn.ts';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
 import type { RunReplies, RunJob } from './job.ts';
@@ -44,8 +45,8 @@ export function* curve(
 
 /** `late` is any run without harm that still isn't well: it took too long, its reply says so, or its figure has an amber band. */
 function gradeOf(lesson: Lesson, trace: Trace, { answers }: Task<'try' | 'curve'>, figure: () => Figure): RunGrade {
-  const { goal, inTime } = lesson.story;
-  if (goal(trace).verdict === 'broken') return 'harm';
+  const { inTime } = lesson.story;
+  if (whatHappened(lesson, trace).isHarmed) return 'harm';
   const isAmiss =
     inTime?.(trace).verdict === 'broken' ||
     answers.some((answer) => answer.isAmiss && isCalledFor(answer, lesson, trace)) ||

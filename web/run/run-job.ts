@@ -68,7 +68,12 @@ function* atFullSize(current: Model): Generator<RunReply> {
   for (const trace of playKeeping(lesson, choicesOf(lesson, lesson.variants[0]!, knobs), keeps)) {
     const { kind, atMs = 0 } = trace.records.at(-1) ?? {};
     // There are too many actors to describe.
-    const figure = figureOf(trace, { ...lesson.figure, words: {}, endMs: Math.max(atMs, lesson.figure.endMs ?? 0) });
+    const figure = figureOf(trace, {
+      ...lesson.figure,
+      words: {},
+      harms: [],
+      endMs: Math.max(atMs, lesson.figure.endMs ?? 0),
+    });
     yield { kind: 'part', figure, findings: kind === 'end' ? verdicts({ claims }, trace).map(withoutRecords) : [] };
   }
 }

@@ -1,8 +1,11 @@
 import { expect, test } from 'vitest';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { lateWriteHarms } from '../../../lessons/kit/outcome/locks.ts';
+import { writesOf } from '../../facts/writes.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
+import { harmThroughout } from '../fixtures/harm-throughout.ts';
 import type { Words } from '../reading/words.ts';
 import { holdersRun } from '../fixtures/holders-run.ts';
 import { bothHold } from '../../lanes/bands.ts';
@@ -17,7 +20,13 @@ import { emptyLane, type Figure, type Lane } from './figure.ts';
 
 function draw([trace, words]: [Trace, Words]): Figure {
   const lanes = [lock('The lock'), beliefs('ana'), beliefs('bo'), stored('report', 'The report', 'numbers')];
-  return figureOf(trace, { lanes, words, bands: [bothHold(['ana', 'bo'], 'both hold', 'two')], endMs: 25_000 });
+  return figureOf(trace, {
+    harms: lateWriteHarms(writesOf(trace)),
+    lanes,
+    words,
+    bands: [bothHold(['ana', 'bo'], 'both hold', 'two')],
+    endMs: 25_000,
+  });
 }
 
 /** A lane as a line of text: `12.0–21.1 ground Bo’s`, in seconds. */
@@ -123,7 +132,7 @@ test('a figure’s events use its own labels, and include ZooKeeper’s decision
   const [trace, words] = holdersRun();
   const lanes = [lock('The lock'), beliefs('ana'), beliefs('bo'), stored('report', 'The report', 'numbers')];
   const bands = [bothHold(['ana', 'bo'], 'both think they hold it', 'two')];
-  expect(lines(figureOf(trace, { lanes, bands, words }))).toEqual([
+  expect(lines(figureOf(trace, { harms: lateWriteHarms(writesOf(trace)), lanes, bands, words }))).toEqual([
     '0 The report: empty.',
     '200 Ana: asks for the lock.',
     '259 The lock: Ana’s.',
@@ -147,7 +156,7 @@ test('a figure’s events use its own labels, and include ZooKeeper’s decision
 
 test('in a stack, only the first row to reach a state is reported', () => {
   const lanes = [callers('callers', 'The callers')];
-  expect(lines(figureOf(burstRun(), { lanes, words: byHand }))).toEqual([
+  expect(lines(figureOf(burstRun(), { harms: harmThroughout, lanes, words: byHand }))).toEqual([
     '0 The callers: one waits.',
     '10 The callers: one is served.',
     '20 ! The callers: 1 refused call.',

@@ -1,3 +1,4 @@
+import type { Harm } from '../../check/harm.ts';
 import type { Words } from '../reading/words.ts';
 import { endMsOf } from '../../facts/steps.ts';
 import type { Lane, Arrow, Band } from './figure.ts';
@@ -23,4 +24,4 @@ export type LaneRead = Partial<Lane> & Pick<Lane, 'id' | 'name'> & { arrows?: Ar
 export type LaneOf = (run: RunView) => LaneRead | undefined;
 
 /** Finds where two lanes disagree, or what stands between them. */
-export type BandOf = (lanes: readonly Lane[], arrows: readonly Arrow[], run: RunView) => Band[];
+export type BandOf = (lanes: readonly Lane[], harms: readonly Harm[], run: RunView) => Band[];

@@ -136,7 +136,7 @@ function drawLine(scene: Scene, card: CardBox, index: number, row: Box, isBlamed
   if (isBlamed || (index === told && !isOutshone)) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone, isBlamed);
   if (index === current) drawTimer(scene, card, row);
 
-  const isKey = index === current || valueAt(card.values[index] ?? [], now)?.tone === 'harm';
+  const isKey = index === current || valueAt(card.values[index] ?? [], now)?.isFalse === true;
   if (isKey || isSpelledOut(scene, card)) {
     const look = isBlamed || index === told || card.id === openCard ? 'ink' : '';
     return drawCode(scene, code, spot, row.x + row.width + 3 - spot[0], look);
@@ -181,15 +181,21 @@ function drawTimer(scene: Scene, card: CardBox, { x, y, width, height }: Box): v
 function drawValue(scene: Scene, card: CardBox, index: number, row: Box, end: number): void {
   const value = valueAt(card.values[index] ?? [], scene.now);
   const right = row.x + row.width - 4;
-  if (value && (value.tone === 'harm' || isSpelledOut(scene, card)))
+  if (value && (value.isFalse === true || isSpelledOut(scene, card)))
     drawValueText(scene, value, row, right, right - end - 4);
 }
 
-function drawValueText(scene: Scene, { text, short, tone }: Status, row: Box, right: number, room: number): number {
+function drawValueText(
+  scene: Scene,
+  { text, short, tone, isFalse }: Status,
+  row: Box,
+  right: number,
+  room: number,
+): number {
   const [y, size] = [row.y + row.height / 2, scene.plan.sizes.text];
   const shown = [text, short].find((candidate) => candidate && tagWidth(candidate, size) - 8 <= room);
   if (shown === undefined) return 0;
-  if (tone === 'harm') return drawTag(scene, shown, tone, [right + 2, y, 'end'], size);
+  if (isFalse) return drawTag(scene, shown, tone, [right + 2, y, 'end'], size);
   placeText(scene, 'strong ink', shown, size, [right, baseline(y, size), 'end']);
   return textWidth(shown, size, true);
 }
@@ -202,7 +208,7 @@ function drawValueText(scene: Scene, { text, short, tone }: Status, row: Box, ri
 function drawOwners(scene: Scene, owners: readonly CardBox[], index: number, row: Box, end: number): boolean {
   const clashing = owners.flatMap(({ name, values }): Status[] => {
     const value = valueAt(values[index] ?? [], scene.now);
-    return value?.tone === 'harm' ? [{ ...value, text: `${name} ${value.text}`, short: value.text }] : [];
+    return value?.isFalse ? [{ ...value, text: `${name} ${value.text}`, short: value.text }] : [];
   });
   let right = row.x + row.width - 4;
   for (const [place, value] of clashing.toReversed().entries())

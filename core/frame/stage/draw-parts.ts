@@ -196,10 +196,10 @@ function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void {
   drawLabel(scene, part.count > 1 ? labels : jobs.size > 0 ? single : ['idle'], { ...room, height: labelHeight });
   for (const [slot, cell] of slotCells(part, room).entries()) {
     const job = jobs.get(slot);
-    const tone: Tone = hasHappened(job?.abandoned, now) ? 'harm' : 'holds';
+    const tone: Tone = hasHappened(job?.abandoned, now) ? wasteTone(scene) : 'holds';
     rect(scene, job ? `ground ${tone}` : 'dashed thinly', cell, cell.width / 7);
     if (!job) continue;
-    if (tone === 'harm') hatch(scene, 'hatch thinly harm', inset(cell, 2));
+    if (tone !== 'holds') hatch(scene, `hatch thinly ${tone}`, inset(cell, 2));
     else if (!inCrowd.has(job.caller ?? ''))
       dot(scene, 'fill holds', [middleOf(cell), cell.y + cell.height * 0.45], cell.width / 6);
     if (job.dueMs === undefined || cell.height < 28) continue;
@@ -249,7 +249,7 @@ function drawQueue(scene: Scene, part: PartOf<'queue'>, room: Box): void {
   const shown = Math.min(count, mostDots);
   const hollow = Math.floor((dead * shown) / count);
   for (let index = 0; index < shown; index++)
-    dot(scene, index < hollow ? 'line thinly harm' : 'fill waits', spot(index), radius);
+    dot(scene, index < hollow ? `line thinly ${wasteTone(scene)}` : 'fill waits', spot(index), radius);
 }
 
 /**
@@ -267,7 +267,7 @@ function drawAbandonedLabels(scene: Scene, dead: number, wanted: number, room: B
   const widthOf = (text: string) => textWidth(text, scene.plan.sizes.text, true) + 10;
   const [first, second] = pairs.find(([a, b]) => widthOf(a) + widthOf(b) <= room.width) ?? [front];
   if (second && wanted > 0) drawLabel(scene, [second], { ...room, x: room.x + widthOf(first) }, 'waits');
-  return drawLabel(scene, [first], room, 'strong harm');
+  return drawLabel(scene, [first], room, `strong ${wasteTone(scene)}`);
 }
 
 function drawGauge(scene: Scene, { label, limit, used }: PartOf<'gauge'>, room: Box): void {
@@ -294,4 +294,9 @@ function drawCount(scene: Scene, { label, tone, count }: PartOf<'count'>, room: 
   const size = room.height < 44 ? 15 : 26;
   writeFitting(scene, [formatCount(value)], [x, y + (size - 15) / 4, 'middle'], { look, size, width });
   writeFitting(scene, [label], [x, y + size / 2 + 7, 'middle'], { look: '', size: 13, width });
+}
+
+/** Work that nobody waits for. */
+function wasteTone({ stage }: Scene): Tone {
+  return stage.steps.some(({ isHarm }) => isHarm) ? 'harm' : 'waits';
 }

@@ -39,6 +39,8 @@ export interface Status {
   /** A fallback of at most 14 characters, for when the text is too long. */
   short?: string;
   tone: Tone;
+  /** What is believed, if it is a belief: `I hold the lock`. */
+  belief?: string;
   /** A belief that is no longer true. Its tone is `waits` until it does harm, then `harm`. */
   isFalse?: boolean;
 }
@@ -86,7 +88,7 @@ export interface StageZnode extends Lifetime {
   /** The box whose session owns it. Absent for a persistent znode. */
   owner?: string;
   /** The line under its name, or its data: `Ana’s, and first`, `$20`. The tone `holds` makes it green. */
-  status: Track<Status>;
+  status: Track<Status & { /** It is left behind at the front of its line, for good. */ isBlocking?: boolean }>;
   /** The status is its data, and is set in larger type. */
   hasData?: boolean;
 }
@@ -172,7 +174,7 @@ export interface StageListing {
   lines: CodeLine[];
   /** How many lines are shown at a time; all by default. */
   window?: number;
-  /** The line at fault, marked from the harm on. */
+  /** The line at fault, marked from when it goes wrong. Only a run with harm has one. */
   blame?: { line: number; from: Instant; /** What the line assumes, not the fix: `assumes I’m next`. */ note?: string };
 }
 
@@ -190,7 +192,7 @@ export interface CardBox extends BoxBase {
   listing: StageListing;
   /** The current line, from 0; -1 before its code starts and after it ends. */
   line: Track<number>;
-  /** For each line, the value beside it: `10`. The tone `harm` marks one that is stale or that clashes with another. */
+  /** For each line, the value beside it: `10`. `isFalse` marks one that is stale or that clashes with another. */
   values: Track<Status | null>[];
   /** The wait or work that the current line is in. */
   timer: Track<{ fromMs: number; toMs: number } | null>;

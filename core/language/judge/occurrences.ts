@@ -6,7 +6,7 @@ import { callsTo, requestsIn, isAnswered } from '../../facts/calls.ts';
 import type { Holding } from '../../facts/holdings.ts';
 import { callOutcomes, throttlesOf } from '../../facts/overload.ts';
 import { intersect } from '../../facts/overlaps.ts';
-import { type Interval, stepsOf } from '../../facts/steps.ts';
+import { type Interval, stepsOf, type Step } from '../../facts/steps.ts';
 import type { ResourceWrite } from '../../facts/writes.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
@@ -28,6 +28,8 @@ interface Occurrence {
   toMs?: number;
   /** A sentence without its full stop. */
   says: string;
+  step?: Step;
+  culprit?: string;
 }
 
 /** @returns the occurrences of a counter, in order. A tally counts as one. */
@@ -46,11 +48,11 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
     case 'lateWrite':
       return lateWrites(writes(true), run, setup);
     case 'lostUpdate':
-      return writes(true).flatMap(({ atMs, who, overwrites }) => {
+      return writes(true).flatMap(({ atMs, who, overwrites, step }) => {
         if (!overwrites) return [];
         const read = `read${what} at ${formatDuration(overwrites.readMs)}`;
         const lost = `${nameOf(overwrites.who)}’s of ${formatDuration(overwrites.atMs)}`;
-        return [{ atMs, says: `${nameOf(who)}, who ${read}, overwrites ${lost}` }];
+        return [{ atMs, step, culprit: who, says: `${nameOf(who)}, who ${read}, overwrites ${lost}` }];
       });
     case 'refusedWrite':
       return described(writes(false), 'is refused, since the token is too old');
@@ -86,11 +88,12 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
 /** In an election, a write by a leader that has been replaced counts too, even if its successor hasn't written yet. */
 function lateWrites(accepted: readonly ResourceWrite[], run: RunView, setup: Setup): Occurrence[] {
   const terms = setup.holds === 'election' ? holdersOf(run, setup) : undefined;
-  return accepted.flatMap(({ atMs, who, lateAfter }) => {
+  return accepted.flatMap(({ atMs, who, lateAfter, step }) => {
     const isReplaced = terms !== undefined && terms.findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
     if (lateAfter === undefined && !isReplaced) return [];
     const other = lateAfter ?? accepted.findLast((write) => write.atMs < atMs && write.who !== who)?.who ?? 'somebody';
-    return [{ atMs, says: describeLateWrite(run.nameOf(who), run.nameOf(other), resourceName(setup)) }];
+    const says = describeLateWrite(run.nameOf(who), run.nameOf(other), resourceName(setup));
+    return [{ atMs, step, culprit: who, says }];
   });
 }
 
@@ -215,15 +218,9 @@ function jobs(run: RunView, setup: Setup, part: Interval): Tally {
 }
 
 /** Calls that fail for their caller, or never end. Each counts at its end, or at its start if it has none. */
-function failedCalls({ trace }: RunView, { names, sources }: Setup, part: Interval): Tally {
-  // Where callers may retry, a breaker sees tries, not calls.
-  const breaker = sources ? null : breakerOf(trace);
-  const counts = ({ atMs }: CallResult) => isIn([part], atMs);
-  const refused = (breaker?.rejectedMs ?? []).map((atMs) => ({ atMs, failed: true })).filter(counts);
-  const passed = sources
-    ? endedCalls(trace, sources)
-    : breaker?.calls.map(({ atMs, endedMs, ok }) => ({ atMs: endedMs ?? atMs, failed: !ok }));
-  const made = [...(passed ?? names.flatMap((who) => callResults(trace, who))).filter(counts), ...refused];
+function failedCalls({ trace }: RunView, setup: Setup, part: Interval): Tally {
+  const made = callResultsOf(trace, setup).filter(({ atMs }) => isIn([part], atMs));
+  const refused = made.filter(({ isRefused }) => isRefused);
   const failed = made.filter((call) => call.failed);
   if (made.length === 0) return { count: 0, says: 'no call is made', isVacuous: true };
   if (failed.length === 0)
@@ -240,12 +237,34 @@ function failedCalls({ trace }: RunView, { names, sources }: Setup, part: Interv
 interface CallResult {
   atMs: number;
   failed: boolean;
+  /** The caller, unless only a breaker has seen the call. */
+  who?: string;
+  /** It never ends. */
+  isOpen?: boolean;
+  /** A breaker turns it away. */
+  isRefused?: boolean;
+}
+
+export function callResultsOf(trace: Trace, { names, sources }: Setup): CallResult[] {
+  // Where callers may retry, a breaker sees tries, not calls.
+  if (sources) return endedCalls(trace, sources);
+  const breaker = breakerOf(trace);
+  if (!breaker) return names.flatMap((who) => callResults(trace, who));
+  return [
+    ...breaker.calls.map(({ atMs, endedMs, ok }) => ({ atMs: endedMs ?? atMs, failed: !ok, isOpen: endedMs === null })),
+    ...breaker.rejectedMs.map((atMs) => ({ atMs, failed: true, isRefused: true })),
+  ];
 }
 
 function endedCalls(trace: Trace, sources: readonly string[]): CallResult[] {
   return callOutcomes(trace, sources)
     .filter(({ result }) => result !== 'pending')
-    .map(({ fromMs, toMs, result }) => ({ atMs: toMs < Infinity ? toMs : fromMs, failed: result !== 'answered' }));
+    .map(({ who, fromMs, toMs, result }) => ({
+      who,
+      atMs: toMs < Infinity ? toMs : fromMs,
+      failed: result !== 'answered',
+      isOpen: toMs === Infinity,
+    }));
 }
 
 /** A call also fails if its caller leaves without the answer. */
@@ -253,7 +272,9 @@ function callResults(trace: Trace, who: string): CallResult[] {
   const asker = stepsOf(trace, `${who}/asker`);
   const leftMs = asker.find(({ to }) => to === 'gone')?.atMs;
   return [...requestsIn(asker), ...requestsIn(stepsOf(trace, `${who}/calls`))].map((call) => ({
+    who,
     atMs: leftMs ?? call.answer?.atMs ?? call.fromMs,
     failed: leftMs !== undefined || !isAnswered(call),
+    isOpen: leftMs === undefined && !call.answer,
   }));
 }

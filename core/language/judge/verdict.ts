@@ -3,6 +3,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { writtenName } from '../../text/names.ts';
 import { holdersOf, timesOf, jobsDone } from './event-times.ts';
 import { closeCall } from './close-call.ts';
+import { harmsOf } from './harms.ts';
 import { lostRace } from './lost-race.ts';
 import { counters, type Counter } from '../parse/events.ts';
 import { occurrences, tallyOf, lockHarms } from './occurrences.ts';
@@ -38,7 +39,7 @@ export function verdictOf(played: JudgedScript, coverage = coverageOf(played)): 
   const verdict = headlineOf(played, coverage);
   if (verdict?.lead !== 'True.') return verdict;
   const [run, setup] = [played.run!, played.setup!];
-  return { ...verdict, isWell: !harmIn(run, setup) && !emptyHanded(run, setup) && !failures(run, setup) };
+  return { ...verdict, isWell: !troubleIn(run, setup) };
 }
 
 /** The verdict's words. For a text that is true, this skips the search for other harm, which takes long in a long run. */
@@ -63,7 +64,7 @@ function plainVerdict(
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
   if (wrong) return answer('untrue', wrong.isClose ? 'Not quite.' : 'Not true.', wrong);
   const [gap] = untested;
-  const isDecided = () => (judged.length > 0 ? undecided.length === 0 : harmIn(run, setup) !== undefined);
+  const isDecided = () => (judged.length > 0 ? undecided.length === 0 : worstCounted(run, setup) !== undefined);
   if (gap && !isDecided()) return answer('untested', 'Not tested.', gap);
   const lucky = judged.find(({ isClose }) => isClose);
   if (lucky) return answer('true', 'Only by luck.', lucky);
@@ -74,19 +75,19 @@ function plainVerdict(
   return answer('true', 'True.', shown);
 }
 
-const harms: readonly Counter['id'][] = [...lockHarms, 'refusedCall', 'throttledCall'];
+const unwanted: readonly Counter['id'][] = [...lockHarms, 'refusedCall', 'throttledCall'];
 
 /** For a text without an expectation: the worst thing that happened, and an expectation that describes it. */
 function remarkOn(run: RunView, setup: Setup): Remark {
   const well = { isWell: true, says: 'Nothing goes wrong.', ...(setup.written && { offer: 'expect no late write' }) };
-  return (
-    failures(run, setup) ??
-    harmIn(run, setup) ??
-    emptyHanded(run, setup) ??
-    lossIn(run, setup) ??
-    unfinished(run, setup) ??
-    well
-  );
+  return troubleIn(run, setup) ?? lossIn(run, setup) ?? unfinished(run, setup) ?? well;
+}
+
+/** Harm, or a risk of it such as a false holder. */
+function troubleIn(run: RunView, setup: Setup): Remark | undefined {
+  const remark = failures(run, setup) ?? worstCounted(run, setup) ?? emptyHanded(run, setup);
+  const [harm] = remark ? [] : harmsOf(run, setup);
+  return harm ? { says: run.capitalize(harm.text) } : remark;
 }
 
 /** Calls and payments that failed for their caller. */
@@ -143,16 +144,16 @@ function unfinished(run: RunView, setup: Setup): Remark | undefined {
   return { says: `${run.nameOf(who)} doesn’t come to the end of the work.`, offer };
 }
 
-/** @returns the first harm in a sentence, and the expectation that describes it. */
-export function harmIn(run: RunView, setup: Setup, ids: readonly Counter['id'][] = harms): Remark | undefined {
+/** @returns the worst of these counters that occurs, in a sentence, and the expectation that describes it. */
+export function worstCounted(run: RunView, setup: Setup, ids: readonly Counter['id'][] = unwanted): Remark | undefined {
   for (const counter of counters) {
-    const isHarm = ids.includes(counter.id) && appliesTo(counter.id, setup);
-    if (!isHarm && counter.id !== 'charge') continue;
+    const isMeant = ids.includes(counter.id) && appliesTo(counter.id, setup);
+    if (!isMeant && counter.id !== 'charge') continue;
     const all = occurrences(counter, run, setup);
     const [first, second] = all;
     if (counter.id === 'charge' && second)
       return { says: `The same is paid ${all.length} times.`, offer: `expect ${all.length} ${counter.plural}` };
-    if (!first || !isHarm) continue;
+    if (!first || !isMeant) continue;
     return { says: `${run.capitalize(first.says)}.`, offer: `expect a ${counter.singular}` };
   }
   return undefined;

@@ -1,8 +1,9 @@
+import { chargesOf } from '../../facts/charges.ts';
 import type { Step } from '../../facts/steps.ts';
 import type { PanelBox, StageEntry, Status } from '../../frame/stage/stage.ts';
 import { instantOf, setValue } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
-import { numberOf, textOf } from '../../trace/fields.ts';
+import { numberOf } from '../../trace/fields.ts';
 import type { StagedRun } from '../roles.ts';
 import type { Member } from './members.ts';
 import { totalOf } from './tracks.ts';
@@ -14,7 +15,7 @@ export function bankOf(run: StagedRun, { steps }: Member): Pick<PanelBox, 'statu
   const entries: StageEntry[] = [];
   const open = new Map<unknown, StageEntry>();
   const status: PanelBox['status'] = [];
-  const isRepeat = repeatFinder(run);
+  const made = new Map(chargesOf(run.trace).map((charge) => [charge.step, charge]));
   let [charges, orders] = [0, 0];
   for (const step of steps) {
     const { event, effects } = step;
@@ -28,18 +29,19 @@ export function bankOf(run: StagedRun, { steps }: Member): Pick<PanelBox, 'statu
     if (work) entries.push(entryOf(step, entries.length + 1, numberOf(work, 'forMs') ?? 0));
     if (work) open.set(work['id'], entries.at(-1)!);
     if (event.type !== 'worked') continue;
-    if (!effects.some(({ type }) => type === 'charged')) {
+    if (!made.has(step)) {
       finish(event['id'], { text: 'declined', tone: 'done' });
       continue;
     }
-    const isAgain = isRepeat(step);
+    const isAgain = made.get(step)!.isRepeat;
+    const tone = run.harms.some(({ seq }) => seq <= step.seq) ? 'harm' : 'waits';
     [charges, orders] = [charges + 1, orders + Number(!isAgain)];
-    finish(event['id'], isAgain ? { text: 'paid again', tone: 'harm' } : { text: 'paid', tone: 'holds' });
+    finish(event['id'], isAgain ? { text: 'paid again', tone } : { text: 'paid', tone: 'holds' });
     const short = counted(charges, 'charges');
     setValue(status, step, {
       text: `${short} for ${counted(orders, 'orders')}`,
       short,
-      tone: charges > orders ? 'harm' : 'done',
+      tone: charges > orders ? tone : 'done',
     });
   }
   if (entries.length <= mostEntries) return { status, parts: [{ is: 'entries', entries }] };
@@ -55,27 +57,5 @@ function entryOf(step: Step, number: number, forMs: number): StageEntry {
     status: [[step.atMs, step.seq, { text: 'charging', tone: 'calls' }]],
     dueMs: step.atMs + forMs,
     ...(attempt !== undefined && { attempt }),
-  };
-}
-
-/**
- * The bank can't tell which charges are for one order, since a retry may have a new key or none. The timeline marks them.
- * Where it has no mark, a charge is a repeat if its key is.
- */
-function repeatFinder({ figure }: StagedRun): (charge: Step) => boolean {
-  const dots = figure.lanes.flatMap(({ marks }) => marks.filter(({ look }) => look === 'dot'));
-  const keys = new Set<string>();
-  let isFirst = true;
-  return ({ atMs, effects }) => {
-    const key = textOf(
-      effects.find(({ type }) => type === 'charged'),
-      'key',
-    );
-    const own = dots.filter((dot) => dot.atMs === Math.round(atMs));
-    const isRepeat = own.length > 0 ? own.some(({ tone }) => tone === 'harm') : key !== undefined && keys.has(key);
-    if (key !== undefined) keys.add(key);
-    const verdict = isRepeat && !isFirst;
-    isFirst = false;
-    return verdict;
   };
 }

@@ -1,17 +1,16 @@
 /** What a process believes about a lock, a lease, an election or a registry, and whether that is true. */
 
-import { type Step, stepsOf } from '../../facts/steps.ts';
-import { writesOf } from '../../facts/writes.ts';
-import { isIn } from '../../frame/figure/spans.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import type { Status } from '../../frame/stage/stage.ts';
-import { hasHappened, type Instant, type Track, valueAt } from '../../frame/stage/track.ts';
+import { hasHappened, type Track, valueAt } from '../../frame/stage/track.ts';
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StagedRun } from '../roles.ts';
+import { withHarms } from './harmed.ts';
 import { isUnder, type Turns } from './line.ts';
-import { type Member, membersOf } from './members.ts';
+import type { Member } from './members.ts';
 import { grantHoldersOf } from './stores.ts';
-import { stateOf, machineStatusOf } from './states.ts';
+import { stateOf, machineStatusOf, believing, longestShort } from './states.ts';
 import { laneOf, spansOf } from './timeline.ts';
 import { derived, trackOf } from './tracks.ts';
 import { znodeLivesOf } from './tree.ts';
@@ -42,7 +41,7 @@ export function beliefOf(run: StagedRun, believers: readonly Member[], turns: Tu
     if (held.length === 0) return all.find(({ tone }) => tone !== 'done') ?? all[0];
     const worst = held.find(({ tone }) => tone === 'harm') ?? held.find(({ isFalse }) => isFalse) ?? held[0]!;
     const short = `${held.length} of ${each.length} locks`;
-    return { ...worst, text: `believes: ${short}`, short };
+    return { ...worst, ...believing(short) };
   });
 }
 
@@ -50,7 +49,6 @@ function judgedBelief(run: StagedRun, member: Member, turns: Turns): Track<Statu
   const who = participantOf(member.address);
   const states = machineStatusOf(run, member);
   const truth = truthOf(run, member, turns);
-  const harms = trackOf(harmsBy(run, member), ({ seq }) => seq);
   // A client that closes its session knows that the lock goes with it.
   const isClosing = trackOf(stepsOf(run.trace, `${who}/session`), ({ event, from }) => {
     if (from === null) return false;
@@ -62,18 +60,15 @@ function judgedBelief(run: StagedRun, member: Member, turns: Turns): Track<Statu
     return event.type === 'hang' ? true : undefined;
   });
   const belief = beliefWords[member.machine]!;
-  const words = { text: `believes: ${belief}`, short: belief.startsWith('I hold') ? 'I hold it' : belief };
-  let falseSince: number | undefined;
-  return derived([states, truth, harms, isClosing, hangs], (now): Status | undefined => {
+  const words = believing(belief, belief.length > longestShort ? 'I hold it' : belief);
+  const beliefs = derived([states, truth, isClosing, hangs], (now): Status | undefined => {
     const [state, fact] = [valueAt(states, now), valueAt(truth, now)];
-    const isFalse = state?.tone === 'holds' && (fact === 'lost' || fact === 'waits') && !valueAt(isClosing, now);
-    falseSince = isFalse ? (falseSince ?? now.seq) : undefined;
     if (state?.tone !== 'holds') return state;
     if (valueAt(isClosing, now)) return { text: 'closes its session', tone: 'done' };
-    if (falseSince === undefined) return valueAt(hangs, now) ? hanging : { ...words, tone: 'holds' };
-    const isHarm = fact === 'waits' || (valueAt(harms, now) ?? -1) >= falseSince;
-    return { ...words, tone: isHarm ? 'harm' : 'waits', isFalse };
+    if (fact === 'lost' || fact === 'waits') return { ...words, tone: 'waits', isFalse: true };
+    return valueAt(hangs, now) ? hanging : { ...words, tone: 'holds' };
   });
+  return withHarms(run, who, beliefs);
 }
 
 const hanging: Status = { text: 'hangs, with the lock', short: 'hangs', tone: 'waits' };
@@ -101,22 +96,4 @@ function truthOf(run: StagedRun, member: Member, turns: Turns): Truth {
   // Who holds what a quorum grants is known to the timeline.
   const spans = spansOf(run, laneOf(run, who), member.steps);
   return derived([spans], (now) => (valueAt(spans, now)?.wrong ? 'lost' : 'holds'));
-}
-
-/** @returns the records at which a false belief does harm: a late write, a lost update, or a look-up that finds nothing. */
-function harmsBy(run: StagedRun, { address, machine }: Member): Instant[] {
-  const who = participantOf(address);
-  const harms = membersOf(run).flatMap((other): Step[] => {
-    if (other.machine === 'lookup' && machine === 'registrar')
-      return other.steps.filter((step) => step.to === 'missing' && showsHarm(run, step));
-    if (other.machine !== 'resource') return [];
-    const writes = writesOf(run.trace, other.address).filter((write) => write.who === who);
-    return writes.filter(({ lateAfter, overwrites }) => lateAfter ?? overwrites).map(({ step }) => step);
-  });
-  return harms.sort((a, b) => a.seq - b.seq);
-}
-
-/** An entry that is missing for only a moment is no harm on the timeline, and so none here. */
-function showsHarm({ figure }: StagedRun, { atMs }: Instant): boolean {
-  return figure.lanes.some(({ spans }) => spans.some((span) => span.tone === 'harm' && isIn([span], Math.round(atMs))));
 }

@@ -10,6 +10,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
 import type { StagedRun } from '../roles.ts';
 import { conditionOf, deathsOf } from './condition.ts';
+import { toneOfKind } from './harmed.ts';
 import type { Member } from './members.ts';
 import { derived, setValueBetween, startingWith, totalOf, trackOf } from './tracks.ts';
 
@@ -25,20 +26,20 @@ export function libraryParts(run: StagedRun, who: string, members: readonly Memb
 const tickMs = 500;
 
 /** How far a retry's call is from its deadline, or past it. */
-function deadline({ endMs }: StagedRun, { input, steps }: Member): StagePart[] {
+function deadline(run: StagedRun, { input, steps }: Member): StagePart[] {
   const deadlineMs = numberOf(input, 'deadlineMs') ?? Infinity;
   if (deadlineMs === Infinity) return [];
   const statusAfter = (ms: number): Status => {
     const gap = formatDuration(Math.abs(ms - deadlineMs));
     if (Math.round(ms) === deadlineMs) return { text: 'right at the deadline', tone: 'done' };
     return ms > deadlineMs
-      ? { text: `${gap} past the deadline`, tone: 'harm' }
+      ? { text: `${gap} past the deadline`, tone: toneOfKind(run, 'too-late') }
       : { text: `${gap} before the deadline`, tone: 'done' };
   };
   const value = startingWith<Status>({ text: '', tone: 'done' });
   for (const start of steps.filter(({ from, to }) => from === 'idle' && to !== 'idle')) {
     const end = steps.find(({ seq, to }) => seq > start.seq && to === 'idle');
-    const tookMs = (end?.atMs ?? endMs) - start.atMs;
+    const tookMs = (end?.atMs ?? run.endMs) - start.atMs;
     setValue(value, start, statusAfter(0));
     // Timers count whole microseconds.
     for (let ms = tickMs; ms < tookMs; ms += tickMs)

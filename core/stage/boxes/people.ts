@@ -7,6 +7,7 @@ import { type Instant, setValue, type Track, valueAt } from '../../frame/stage/t
 import type { BoxRole, StagedRun } from '../roles.ts';
 import { errorIn, isRefusal } from '../steps/labels.ts';
 import { copyOf } from './copies.ts';
+import { toneOfKind, withHarms } from './harmed.ts';
 import { type Member, membersOf } from './members.ts';
 import { laneStatusOf, machineStatusOf } from './states.ts';
 import { laneOf, spansOf } from './timeline.ts';
@@ -33,16 +34,18 @@ export function askerParts(run: StagedRun, member: Member, role: BoxRole): Stage
       ? { text: 'is told it worked', short: 'told: paid' }
       : { text: 'is told it failed', short: 'told: failed' };
     if (told === truth) return { ...words, tone: told ? 'holds' : 'done' };
-    return { ...words, tone: 'harm', isFalse: true, note: truth ? 'but has paid' : 'but hasn’t paid' };
+    return { ...words, tone: 'waits', isFalse: true, note: truth ? 'but has paid' : 'but hasn’t paid' };
   });
-  return [{ is: 'value', value }];
+  return [{ is: 'value', value: withHarms(run, role.id, value) }];
 }
 
 /**
  * The calls of a stream of customers. Their outcomes may be only recorded, and never delivered. Behind a breaker, the calls
  * that it refuses are counted apart from those that fail.
  */
-export function arrivalParts({ trace, actors }: StagedRun, { address }: Member): StagePart[] {
+export function arrivalParts(run: StagedRun, { address }: Member): StagePart[] {
+  const { trace, actors } = run;
+  const tone = toneOfKind(run, 'failed-call');
   const [open, answered, failed, refused] = [startingWith(0), startingWith(0), startingWith(0), startingWith(0)];
   const add = (track: Track<number>, at: Instant, change: number) => setValue(track, at, track.at(-1)![2] + change);
   let areAllRefusals = true;
@@ -59,19 +62,19 @@ export function arrivalParts({ trace, actors }: StagedRun, { address }: Member):
     return [
       { is: 'count', label: 'answered', tone: 'done', count: answered },
       { is: 'count', label: 'failed', tone: 'waits', count: failed },
-      { is: 'count', label: 'refused', tone: 'harm', count: refused },
+      { is: 'count', label: 'refused', tone, count: refused },
     ];
   const parts: StagePart[] = [
     { is: 'count', label: 'waiting', tone: 'waits', count: open },
     { is: 'count', label: 'answered', tone: 'done', count: answered },
   ];
   const label = areAllRefusals ? 'refused' : 'failed';
-  return failed.length > 1 ? [...parts, { is: 'count', label, tone: 'harm', count: failed }] : parts;
+  return failed.length > 1 ? [...parts, { is: 'count', label, tone, count: failed }] : parts;
 }
 
-export function pollerParts(_: StagedRun, { steps }: Member): StagePart[] {
+export function pollerParts(run: StagedRun, { steps }: Member): StagePart[] {
   const failures = steps.filter(({ event }) => event.type === 'settled' && !isSuccess(event));
-  return [{ is: 'count', label: 'failed', tone: 'harm', count: totalOf(failures, () => 1) }];
+  return [{ is: 'count', label: 'failed', tone: toneOfKind(run, 'failed-call'), count: totalOf(failures, () => 1) }];
 }
 
 const mostOrders = 200;

@@ -1,5 +1,6 @@
 /** What services are busy with, and what they have answered. */
 
+import { involving } from '../../check/harm.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import type { Lifetime, StageJob, StagePart } from '../../frame/stage/stage.ts';
@@ -34,7 +35,7 @@ export function serverParts(run: StagedRun, member: Member): StagePart[] {
   const abandoned = abandonedIn(stays, cancellations);
   if (waiting.length > 1)
     parts.push({ is: 'queue', label: 'in the queue', length: waiting, ...(abandoned.length > 1 && { abandoned }) });
-  const refused = countOf(steps, 'refused', 'harm', isRefusal);
+  const refused = countOf(steps, 'refused', toneOfFailures(run, member), isRefusal);
   return member.machine === 'model' ? [...parts, refused] : [...parts, ...ifCounted(refused)];
 }
 
@@ -128,6 +129,11 @@ function isRefusal(effect: Typed): boolean {
   return sends('throttled')(effect) || textOf(effect['outcome'], 'type') === 'failed';
 }
 
+/** A refusal that the goal tolerates is no harm. */
+function toneOfFailures({ harms }: StagedRun, { address }: Member): Tone {
+  return involving(harms, participantOf(address)).length > 0 ? 'harm' : 'waits';
+}
+
 type Count = Extract<StagePart, { is: 'count' }>;
 
 function countOf(
@@ -172,7 +178,9 @@ export function limiterParts(run: StagedRun, member: Member): StagePart[] {
   return [
     used,
     ...queue,
-    ...ifCounted(countOf(steps, member.address.includes('/') ? 'limited' : 'refused', 'harm', refuses)),
+    ...ifCounted(
+      countOf(steps, member.address.includes('/') ? 'limited' : 'refused', toneOfFailures(run, member), refuses),
+    ),
   ];
 }
 

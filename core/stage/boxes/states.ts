@@ -19,7 +19,11 @@ export const toneByMark: Partial<Record<StateMark, Tone>> = {
   doubtful: 'doubtful',
 };
 
-const longestShort = 14;
+export const longestShort = 14;
+
+export function believing(belief: string, short = belief.slice(0, longestShort)): Omit<Status, 'tone'> {
+  return { text: `believes: ${belief}`, short, belief };
+}
 
 const shortWords: Readonly<Record<string, string>> = { 'doesn’t need the lock': 'idle', 'leaves the queue': 'leaves' };
 

@@ -4,12 +4,13 @@ import { shownToken } from '../../facts/fencing-numbers.ts';
 import { stampText } from '../../text/stamp.ts';
 import { stockChangesOf } from '../../facts/stock.ts';
 import type { Step } from '../../facts/steps.ts';
-import { type ResourceWrite, writesOf } from '../../facts/writes.ts';
+import { writesOf } from '../../facts/writes.ts';
 import type { StageEntry, StagePart, Status } from '../../frame/stage/stage.ts';
 import { instantOf, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import type { StagedRun } from '../roles.ts';
+import { toneAt } from './harmed.ts';
 import type { Member } from './members.ts';
 import { laneOf, spansOf } from './timeline.ts';
 import { derived, setValueBetween, startingWith, totalOf, trackOf } from './tracks.ts';
@@ -36,7 +37,7 @@ export function resourceParts(run: StagedRun, { address, machine, input }: Membe
     // The timeline has only the last write of a millisecond.
     const span =
       Math.round(accepted[index + 1]?.atMs ?? Infinity) > Math.round(write.atMs) ? spanAt(write.atMs) : undefined;
-    const isHarm = span ? span.tone === 'harm' : isHarmful(write);
+    const isHarm = toneAt(run, write.step, 'done') === 'harm';
     const text = span?.says ?? `${run.nameOf(write.who)}’s ${isHarm ? 'old ' : ''}write`;
     const before = value.at(-1)![2];
     // A lost update leaves the value that was there.
@@ -62,10 +63,6 @@ function newestToken({ trace }: StagedRun, address: string): StagePart {
     setValue(value, write.step, { text: `newest = ${newest}`, tone: 'done', ...refusal });
   }
   return { is: 'value', value };
-}
-
-function isHarmful({ lateAfter, overwrites }: ResourceWrite): boolean {
-  return lateAfter !== undefined || overwrites !== undefined;
 }
 
 /** @returns who has a grantor's lock or lease; null if nobody does. Empty if it never grants one. */

@@ -1,7 +1,8 @@
 /** The timeline's words, which are the lesson's own, placed at records. A figure's times are rounded and have no `seq`. */
 
+import { type Harm, involving } from '../../check/harm.ts';
 import type { Step } from '../../facts/steps.ts';
-import type { Lane, Span } from '../../frame/figure/figure.ts';
+import type { Lane, Span, Tone } from '../../frame/figure/figure.ts';
 import { type Instant, setValue, type Track } from '../../frame/stage/track.ts';
 import type { StagedRun } from '../roles.ts';
 
@@ -32,13 +33,19 @@ function firstFrom(records: readonly Instant[], roundedMs: number): number {
 /** @returns what a lane shows at each record; null between its spans. Of two spans at once, the later counts. */
 export function spansOf(run: StagedRun, lane: Lane | undefined, steps: readonly Step[]): Track<Span | null> {
   const spans = (lane?.spans ?? []).toSorted((a, b) => a.fromMs - b.fromMs);
+  const harms = involving(run.harms, lane?.id ?? '');
   const track: Track<Span | null> = [];
   for (const [index, span] of spans.entries()) {
     const from = recordAt(run, steps, span.fromMs);
-    if (from) setValue(track, from, span);
+    if (from) setValue(track, from, { ...span, tone: toneOf(span, harms) });
     const isFollowed = span.toMs >= (spans[index + 1]?.fromMs ?? run.figure.endMs);
     const to = isFollowed ? undefined : recordAt(run, steps, span.toMs);
     if (to) setValue(track, to, null);
   }
   return track;
+}
+
+/** A span keeps the harm tone only if its own participant is involved in harm by then. */
+function toneOf({ tone, toMs }: Span, harms: readonly Harm[]): Tone {
+  return tone === 'harm' && !harms.some(({ sinceMs }) => sinceMs <= toMs) ? 'waits' : tone;
 }

@@ -8,6 +8,7 @@ import { textOf } from '../../trace/fields.ts';
 import { ancestorsOf, baseName, parentOf } from '../../zk/paths.ts';
 import type { BoxRole, StagedRun } from '../roles.ts';
 import { copyOf } from './copies.ts';
+import { toneOfKind } from './harmed.ts';
 import type { Turn, Turns } from './line.ts';
 import { boxFinder, membersOf } from './members.ts';
 import { countAlive, derived, trackOf } from './tracks.ts';
@@ -114,7 +115,8 @@ function ownerStatus(run: StagedRun, life: ZnodeLife, turn: Track<Turn> | undefi
       return {
         text: `${whose}, left behind`,
         short: 'left behind',
-        tone: place === 'first' && staysForever ? 'harm' : 'waits',
+        tone: place === 'first' && staysForever ? toneOfKind(run, 'never') : 'waits',
+        ...(place === 'first' && staysForever && { isBlocking: true }),
       };
     if (!turn) return { text: whose, tone: 'holds' };
     if (place === 'waits') return { text: whose, tone: 'waits' };

@@ -55,7 +55,7 @@ export function tokens({ trace, actors }: Program, lock: string): ValueChange[] 
 function turnsStale(from: Instant, text: string, staleFrom: Instant | undefined): ValueChange[] {
   const fresh: ValueChange = { from, value: { text, tone: 'calls' } };
   if (!staleFrom) return [fresh];
-  return [fresh, { from: staleFrom.seq > from.seq ? staleFrom : from, value: { text, tone: 'harm' } }];
+  return [fresh, { from: staleFrom.seq > from.seq ? staleFrom : from, value: { text, tone: 'waits', isFalse: true } }];
 }
 
 /**

@@ -4,7 +4,7 @@ import { faultRecordsOf, killed } from '../../facts/faults.ts';
 import { actsOf } from '../../facts/programs.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { CardBox, CrowdBox, StageListing } from '../../frame/stage/stage.ts';
-import { setValue } from '../../frame/stage/track.ts';
+import { setValue, instantOf } from '../../frame/stage/track.ts';
 import { excerpt } from '../../text/excerpt.ts';
 import { stateOf } from '../boxes/states.ts';
 import type { BoxRole, StagedRun } from '../roles.ts';
@@ -13,16 +13,16 @@ export function runsSource({ actors }: StagedRun, { members: [who = ''] }: Pick<
   return actors[`${who}/caller`]?.machine.id === 'program' || actors[who]?.machine.id === 'programmedStore';
 }
 
-export function sourceListing({ trace, failure }: StagedRun, { kind, members }: BoxRole): StageListing {
+export function sourceListing({ trace, harms }: StagedRun, { kind, members }: BoxRole): StageListing {
   const texts = (trace.header.program?.[kind === 'panel' ? 'store' : 'code'] ?? '').split('\n');
   const digits = String(texts.length).length;
   const lines = texts.map((text, index) => ({
     text: `${String(index + 1).padStart(digits)} ${text.replaceAll('\t', '  ')}`,
   }));
   const listing = { lines, ...(kind !== 'crowd' && { window: kind === 'card' ? 7 : 4 }) };
-  const blame = failure?.blame;
-  if (!blame || !members.includes(blame.who) || !lines[blame.line - 1]) return listing;
-  return { ...listing, blame: { line: blame.line - 1, from: failure.from, note: blame.note } };
+  const harm = harms.find(({ culprit = '' }) => members.includes(culprit));
+  if (!harm?.blame || !lines[harm.blame.line - 1]) return listing;
+  return { ...listing, blame: { line: harm.blame.line - 1, from: instantOf(harm), note: harm.blame.note } };
 }
 
 /** @returns the line at which the code waits, is interrupted or has crashed; -1 if it isn't running. */

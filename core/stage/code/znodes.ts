@@ -82,7 +82,7 @@ function knownValues(program: Program, machine: string, path: string): ValueChan
     const isUsed = steps.some(
       (step) => from.seq < step.seq && step.seq < untilSeq && (emits(step, 'uses') || emits(step, 'acts')),
     );
-    return [fresh, { from, value: { text, tone: isUsed ? 'harm' : 'waits' } }];
+    return [fresh, { from, value: { text, tone: 'waits', isFalse: isUsed } }];
   });
 }
 

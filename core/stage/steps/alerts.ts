@@ -1,59 +1,34 @@
-/** The places at which the boxes show harm, or a belief that a step has to stop for. */
-import type { StageBox, StagePart, Status } from '../../frame/stage/stage.ts';
-import type { Track } from '../../frame/stage/track.ts';
+/** The places at which a card takes on a belief that a step has to stop for. */
+import type { StageBox, Status } from '../../frame/stage/stage.ts';
+import { stateOf } from '../boxes/states.ts';
+import type { StageCast } from './cast.ts';
 
 export interface BoxAlert {
   seq: number;
   box: StageBox;
-  /** What the box shows from then on. */
-  text: string;
-  isFalse: boolean;
-  isHarm: boolean;
+  /** What the card shows from then on. */
+  status: Status;
 }
 
-export function alertsOf(boxes: readonly StageBox[]): BoxAlert[] {
+export function alertsOf({ run, boxes }: StageCast): BoxAlert[] {
+  /** Asking and waiting are told with their messages, and have no stance. */
+  function stanceOf(seq: number, { text, belief, isFalse }: Status): string | undefined {
+    if (isFalse) return 'mistaken';
+    if (belief !== undefined) return 'holds';
+    const record = run.trace.records[seq];
+    const state = record?.kind === 'step' ? stateOf(run, record) : undefined;
+    return state?.text === text && ['holds', 'doubtful'].includes(state.tone) ? state.tone : undefined;
+  }
   return boxes.flatMap((box) => {
-    const harms = statusTracks(box).flatMap((track) => turns(track, ({ tone }) => tone === 'harm'));
-    const beliefs = box.kind === 'card' ? turns(box.status, isNotable) : [];
-    return [
-      ...harms.map((turn) => ({ ...turn, box, isHarm: true })),
-      ...beliefs.map((turn) => ({ ...turn, box, isHarm: false })),
-    ];
-  });
-}
-
-/** Asking and waiting are told with their messages. */
-function isNotable({ tone, isFalse }: Status): boolean {
-  return tone === 'holds' || tone === 'doubtful' || isFalse === true;
-}
-
-/** @returns the entries at which a test becomes true. */
-function turns(track: Track<Status | null>, test: (status: Status) => boolean) {
-  return track.flatMap(([, seq, status], index) => {
-    if (!status || !test(status)) return [];
-    const before = track[index - 1]?.[2];
-    const isSame = before?.tone === status.tone && (status.tone === 'harm' || before.isFalse === status.isFalse);
-    return isSame ? [] : [{ seq, text: status.text, isFalse: status.isFalse === true }];
-  });
-}
-
-function statusTracks(box: StageBox): Track<Status | null>[] {
-  if (box.kind === 'zookeeper') return [...box.znodes, ...box.servers].map(({ status }) => status);
-  if (box.kind === 'crowd')
-    return box.places.map((track) =>
-      track.map(([atMs, seq, { tone }]) => [atMs, seq, { text: 'one is harmed', tone }]),
+    if (box.kind !== 'card') return [];
+    // A change of colour alone is no news.
+    const changes = box.status.filter(([, , { text, isFalse }], at) => {
+      const before = box.status[at - 1]?.[2];
+      return text !== before?.text || isFalse !== before.isFalse;
+    });
+    const stances = changes.map(([, seq, status]) => stanceOf(seq, status));
+    return changes.flatMap(([, seq, status], at) =>
+      stances[at] && stances[at] !== stances[at - 1] ? [{ seq, box, status }] : [],
     );
-  return [box.status, ...box.parts.flatMap(partTracks)];
-}
-
-function partTracks(part: StagePart): Track<Status | null>[] {
-  if (part.is === 'value') return [part.value];
-  if (part.is === 'entries')
-    return part.entries.map(({ label, status }) =>
-      status.map(([atMs, seq, { text, tone }]) => [atMs, seq, { text: text || label, tone }]),
-    );
-  const first = part.is === 'count' ? part.count.find(([, , count]) => count > 0) : undefined;
-  return first && part.is === 'count'
-    ? [[[first[0], first[1], { text: `${first[2]} ${part.label}`, tone: part.tone }]]]
-    : [];
+  });
 }

@@ -1,7 +1,6 @@
 /** The first and the last sentence of a run. */
 import { deathOf } from '../../facts/faults.ts';
 import { effectsIn, isComplete, stepsOf } from '../../facts/steps.ts';
-import { writesOf } from '../../facts/writes.ts';
 import { wordsFor } from '../../frame/reading/words.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { counted, formatCount } from '../../text/count.ts';
@@ -11,6 +10,7 @@ import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { leaseMachines, nameOfBox, type StageCast } from './cast.ts';
 import { countDeeds } from './summary.ts';
+import { tellHarms } from './tell-harms.ts';
 import type { StepCandidate } from './tell.ts';
 import { quoted } from './telling.ts';
 
@@ -75,25 +75,11 @@ function limitOf({ run }: StageCast, box: StageBox | undefined): string {
 }
 
 export function lastSentence(cast: StageCast, candidates: readonly StepCandidate[]): string {
-  if (cast.run.failure) return `the result: ${cast.run.failure.text}`;
+  const { harms, verdict } = cast.run;
+  if (harms.length > 0) return `the result: ${verdict ?? tellHarms(cast, harms).join(' ')}`;
   if (!isComplete(cast.run.trace)) return 'the run is stopped here, before its end.';
-  const ofData = writeEnding(cast) ?? valueEnding(cast) ?? storeEnding(cast) ?? chargeEnding(cast);
+  const ofData = valueEnding(cast) ?? storeEnding(cast) ?? chargeEnding(cast);
   return `in the end, ${ofData ?? streamEnding(cast) ?? modelEnding(cast, candidates) ?? stateEnding(cast)}.`;
-}
-
-function writeEnding(cast: StageCast): string | undefined {
-  const { run, name } = cast;
-  for (const store of cast.addressesOf('resource')) {
-    const accepted = writesOf(run.trace, store).filter(
-      ({ isAccepted, isAnnouncement }) => isAccepted && !isAnnouncement,
-    );
-    const lost = accepted.findLast(({ overwrites }) => overwrites)?.overwrites;
-    if (lost) return `${name(lost.who)}’s update to ${name(store)} is lost, and no error says so`;
-    const last = accepted.at(-1);
-    if (last?.lateAfter !== undefined)
-      return `${name(store)} has ${name(last.who)}’s late write instead of ${name(last.lateAfter)}’s`;
-  }
-  return undefined;
 }
 
 function valueEnding(cast: StageCast): string | undefined {
@@ -165,7 +151,7 @@ function stateEnding(cast: StageCast): string {
     const { word, mark } = wordsFor(run.words, address, last.to);
     const box = boxOf(who);
     const status = box?.kind === 'card' ? box.status.at(-1)?.[2] : undefined;
-    const belief = status?.isFalse && `is left with a false belief (“${status.text.replace(/^believes: /, '')}”)`;
+    const belief = status?.isFalse && `is left with a false belief (“${status.belief ?? status.text}”)`;
     const doing = belief || word.replace(/^waits/, 'still waits').replace(/\ba lock$/, cast.heldBy(who));
     const isDead = deathOf(run.trace, who) !== undefined && mark !== 'done';
     return [

@@ -1,4 +1,5 @@
 /** Decides which candidates are steps of their own, which are counted together, and which are passed over. */
+import { isAct } from '../../check/harm.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
 import type { StepCandidate } from './tell.ts';
@@ -57,6 +58,8 @@ export function fold(cast: StageCast, candidates: readonly StepCandidate[]): Pas
   );
 }
 
+const isHarm = ({ harms }: StepCandidate): boolean => harms.length > 0;
+
 const [burstGapMs, longestBurstMs, smallestBurst] = [100, 1000, 4];
 
 function inBursts(cast: StageCast, candidates: readonly StepCandidate[]): Keyed[] {
@@ -64,9 +67,11 @@ function inBursts(cast: StageCast, candidates: readonly StepCandidate[]): Keyed[
     const who = told.deeds[0]?.who;
     return who !== undefined && cast.boxOf(who)?.kind === 'crowd' ? participantOf(who) : undefined;
   };
-  const keyOf = ({ told: { deeds, text }, isHarm }: StepCandidate) => {
+  const keyOf = ({ told: { deeds, text }, harms }: StepCandidate) => {
     const [deed] = deeds;
-    return deed ? `${deed.who === undefined ? '' : cast.boxOf(deed.who)?.id} ${deed.does}${isHarm ? '!' : ''}` : text;
+    return deed
+      ? `${deed.who === undefined ? '' : cast.boxOf(deed.who)?.id} ${deed.does}${harms.some(isAct) ? '!' : ''}`
+      : (harms[0]?.kind ?? text);
   };
   const single = (candidate: StepCandidate): Keyed => {
     const { rank, detail, text } = candidate.told;
@@ -85,7 +90,7 @@ function inBursts(cast: StageCast, candidates: readonly StepCandidate[]): Keyed[
     candidate.episode.first.kind === 'fault' ||
     (crowdMemberOf(candidate) === undefined &&
       ranks.indexOf(candidate.told.rank) >= ranks.indexOf('change') &&
-      !candidate.isHarm);
+      !isHarm(candidate));
   return runsOf(candidates, standsAlone).flatMap((run): Keyed[] => {
     if (new Set(run.flatMap((candidate) => crowdMemberOf(candidate) ?? [])).size < smallestBurst)
       return run.map(single);
@@ -127,7 +132,7 @@ function withoutRepeats(passages: readonly Keyed[], { keepsDetails, changes, for
     }
     kept.push(...swept(repeats, spared), passage);
     repeats = [];
-    if (forgets && rank === 'always' && !passage.candidates.some(({ isHarm }) => isHarm)) seen.clear();
+    if (forgets && rank === 'always' && !passage.candidates.some(isHarm)) seen.clear();
     for (const key of keys) seen.set(key, (seen.get(key) ?? 0) + 1);
   }
   return [...kept, ...swept(repeats, spared)];
@@ -154,7 +159,7 @@ function inPhases({ candidates, rank }: Passage): Passage[] {
   let [from, until] = [0, 0];
   for (const [index, candidate] of candidates.entries()) {
     // Harm is done before its victims hear of it, and only they are counted.
-    until = candidate.isHarm ? candidates.length : Math.max(until, lasts.get(doesOf(candidate))!);
+    until = isHarm(candidate) ? candidates.length : Math.max(until, lasts.get(doesOf(candidate))!);
     const isLast = index === candidates.length - 1;
     if (!isLast && (until > index || index + 1 - from < smallestBurst)) continue;
     phases.push({ is: index === from ? 'single' : 'burst', candidates: candidates.slice(from, index + 1), rank });
@@ -176,8 +181,7 @@ function withOpening(passage: Passage): Passage[] {
   const opens = (candidate: StepCandidate) => doesOf(candidate) === doesOf(candidates[0]!);
   const [opening, rest] = [candidates.filter(opens), candidates.filter((candidate) => !opens(candidate))];
   const meanwhile = candidates.slice(0, candidates.findLastIndex(opens) + 1);
-  const isDistinct =
-    meanwhile.length - opening.length <= mostEarly * rest.length && !meanwhile.some(({ isHarm }) => isHarm);
+  const isDistinct = meanwhile.length - opening.length <= mostEarly * rest.length && !meanwhile.some(isHarm);
   if (!isDistinct || Math.min(opening.length, rest.length) < smallestBurst) return [passage];
   return [opening, rest].map((part) => ({ ...passage, candidates: part }));
 }

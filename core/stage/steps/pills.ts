@@ -1,10 +1,12 @@
 /** The messages that a step shows on the wires. */
 import type { Transfer } from '../../facts/messages.ts';
+import { isAct } from '../../check/harm.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import type { StageMessage } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
 import { numberOf, operationOf } from '../../trace/fields.ts';
+import { toneOfKind } from '../boxes/harmed.ts';
 import type { StageCast } from './cast.ts';
 import type { Passage } from './fold.ts';
 import { errorIn, labelOf, wakeUp } from './labels.ts';
@@ -17,15 +19,16 @@ export function pillsOf(cast: StageCast, { is, candidates }: Passage, waiting: r
   const { seq } = candidates.at(-1)!.episode.last;
   const transfers = new Set(candidates.flatMap(({ told }) => told.transfers));
   const harmful = new Set(
-    candidates.flatMap(({ told, isHarm }) =>
-      isHarm && is === 'single' && !told.isBlameless ? harmfulIn(told.transfers, seq) : [],
+    candidates.flatMap(({ told, harms }) =>
+      is === 'single' && harms.some(isAct) ? harmfulIn(told.transfers, seq) : [],
     ),
   );
-  if (is !== 'single' && candidates.some(({ isHarm }) => isHarm))
+  if (is !== 'single' && candidates.some(({ harms }) => harms.some(isAct)))
     for (const transfer of transfers) if (errorIn(transfer.body) !== undefined) harmful.add(transfer);
   const unwanted = new Set(candidates.map(({ told }) => told.unwanted));
   const toneOf = (transfer: Transfer): Tone => {
-    if (harmful.has(transfer) || transfer.body.type === 'throttled') return 'harm';
+    if (harmful.has(transfer)) return 'harm';
+    if (transfer.body.type === 'throttled') return toneOfKind(cast.run, 'failed-call');
     return unwanted.has(transfer) ? 'done' : 'calls';
   };
   const groups = groupsOf(cast, [...transfers], seq, is !== 'single' || transfers.size > mostPills);

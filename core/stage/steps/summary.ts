@@ -1,4 +1,5 @@
 /** Sentences that count: `5 callers take a permit. The model accepts 5 calls.` */
+import { isAct } from '../../check/harm.ts';
 import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { byName } from '../../text/names.ts';
@@ -23,10 +24,10 @@ const mostClauses = 3;
 /** @param sinceMs the time of the step before. */
 export function countingSentence(cast: StageCast, { is, candidates, rounds }: Passage, sinceMs: number): string {
   const tallies = new Map<string, Tally>();
-  for (const { told, isHarm } of candidates)
+  for (const { told, harms } of candidates)
     // The first deed is the outcome of the others, so it is told after them.
     for (const [index, deed] of [...told.deeds.entries()].reverse())
-      addDeed(cast, tallies, deed, index > 0 ? 1 : ranks.indexOf(isHarm ? 'always' : told.rank));
+      addDeed(cast, tallies, deed, index > 0 ? 1 : ranks.indexOf(harms.some(isAct) ? 'always' : told.rank));
   const verdicts = verdictClause(cast, [...tallies.values()]);
   const deeds = [...tallies.values()].filter(({ deed }) => !deed.verdict);
   const counts = clausesOf(cast, deeds, verdicts === '' ? mostClauses : mostClauses - 1);

@@ -124,7 +124,7 @@ class ZnodeTeller {
     return {
       ...told,
       text: `${told.text}.${after || orphan}`,
-      isBlameless: orphan !== '',
+      ...(orphan !== '' && { rank: 'change' }),
       transfers: [request, ...transfers],
     };
   }
@@ -286,7 +286,7 @@ function orphanAtFront({ boxOf, name, znodeName }: StageCast, { first, last }: E
   const box = boxOf('ensemble');
   const orphan = (box?.kind === 'zookeeper' ? box.znodes : []).find(
     ({ owner, status }) =>
-      owner && status.some(([, seq, { tone }]) => tone === 'harm' && first.seq <= seq && seq <= last.seq),
+      owner && status.some(([, seq, { isBlocking }]) => isBlocking && first.seq <= seq && seq <= last.seq),
   );
   return orphan
     ? ` Now ${znodeName(orphan.path)} is first in line, but ${name(orphan.owner!)} has left it behind.`

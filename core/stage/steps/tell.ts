@@ -1,9 +1,9 @@
+import type { Harm } from '../../check/harm.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { operationOf } from '../../trace/fields.ts';
 import { alertsOf, type BoxAlert } from './alerts.ts';
 import { nameOfBox, type StageCast } from './cast.ts';
 import { isStoreAnswer, type Episode, type Episodes } from './episodes.ts';
-import { errorIn, isRefusal } from './labels.ts';
 import { callTeller } from './tell-calls.ts';
 import { electionTeller, faultTeller, tellCue } from './tell-faults.ts';
 import { effectTeller, tellState } from './tell-machines.ts';
@@ -12,7 +12,7 @@ import { postTeller } from './tell-posts.ts';
 import { withProgram } from './tell-programs.ts';
 import { expiryTeller, hangTeller, sessionTeller } from './tell-sessions.ts';
 import { znodeTeller } from './tell-znodes.ts';
-import { newStates, ranks, type Teller, type Telling, untold } from './telling.ts';
+import { newStates, ranks, type Teller, type Telling, untold, type TellingRank } from './telling.ts';
 
 /** An episode that may become a step. */
 export interface StepCandidate {
@@ -20,41 +20,47 @@ export interface StepCandidate {
   told: Telling;
   /** The box to look at. */
   box: StageBox;
-  isHarm: boolean;
+  /** Those that are true from this episode on. */
+  harms: readonly Harm[];
 }
 
 export function candidatesOf(cast: StageCast, episodes: Episodes): StepCandidate[] {
   const tell = tellerOf(cast, episodes);
   const held = heldTransfers(cast, episodes);
-  const alerts = new Map<Episode | undefined, BoxAlert[]>();
-  for (const alert of alertsOf(cast.boxes)) {
-    const episode = episodes.bySeq[alert.seq];
-    alerts.set(episode, [...(alerts.get(episode) ?? []), alert]);
-  }
-  const harmed = new Set<StageBox>();
+  const [alerts, harmsIn] = [byEpisode(alertsOf(cast), episodes), byEpisode(cast.run.harms, episodes)];
+  const seen = new Set<string>();
   const candidates: StepCandidate[] = [];
   for (const episode of episodes.all) {
     let told = withProgram(cast, episode, tell(episode) ?? untold);
     if (episode.first.kind === 'end' || episode.steps[0]?.event.type === 'start-of-run') continue;
     if (held.size > 0) told = withDelay(cast, episode, told, held);
     const own = alerts.get(episode);
-    if (own) told = withAlerts(cast, episode, told, own, harmed);
-    const box = cast.boxOf(told.focus) ?? (told.rank === 'always' ? cast.boxes[0] : undefined);
-    if (told !== untold && box)
-      candidates.push({ episode, told, box, isHarm: own?.some(({ isHarm }) => isHarm) ?? false });
+    if (own) told = withAlerts(cast, episode, told, own);
+    const harms = harmsIn.get(episode) ?? [];
+    for (const harm of harms) {
+      const key = `${harm.kind} ${cast.boxOf(harm.victim)?.id}`;
+      told = atLeast(withHarm(told, harm), seen.has(key) ? 'plain' : 'always');
+      seen.add(key);
+    }
+    const box = cast.boxOf(told.focus) ?? (told.rank === 'always' || harms.length > 0 ? cast.boxes[0] : undefined);
+    if (told !== untold && box) candidates.push({ episode, told, box, harms });
   }
-  return withFailure(cast, candidates);
+  return candidates;
 }
 
-/** Where no box shows what a reader's code has broken, the verdict says it, at the step from which it is true. */
-function withFailure({ run: { failure } }: StageCast, candidates: StepCandidate[]): StepCandidate[] {
-  if (!failure || (failure.verdict === 'broken' && candidates.some(({ isHarm }) => isHarm))) return candidates;
-  const first = candidates.find(({ episode }) => episode.last.seq >= failure.from.seq);
-  return candidates.map((own) =>
-    own === first
-      ? { ...own, isHarm: true, told: { ...own.told, text: `${own.told.text} ${failure.text}`, rank: 'always' } }
-      : own,
-  );
+function byEpisode<T extends { seq: number }>(items: readonly T[], { bySeq }: Episodes): Map<Episode | undefined, T[]> {
+  const groups = new Map<Episode | undefined, T[]>();
+  for (const item of items) groups.set(bySeq[item.seq], [...(groups.get(bySeq[item.seq]) ?? []), item]);
+  return groups;
+}
+
+function atLeast(told: Telling, rank: TellingRank): Telling {
+  return ranks.indexOf(told.rank) < ranks.indexOf(rank) ? { ...told, rank } : told;
+}
+
+/** Harm is a step even where nothing else is worth one. */
+function withHarm(told: Telling, harm: Harm): Telling {
+  return told === untold ? { ...told, text: harm.text, focus: harm.victim } : told;
 }
 
 function tellerOf(cast: StageCast, episodes: Episodes): Teller {
@@ -97,42 +103,23 @@ function joined({ run }: StageCast, first: Telling, second: Telling): Telling {
   };
 }
 
-/** Makes a step of an episode in which a box turns to harm, or a card to a new belief. @param harmed the boxes so far. */
-function withAlerts(
-  cast: StageCast,
-  episode: Episode,
-  told: Telling,
-  alerts: readonly BoxAlert[],
-  harmed: Set<StageBox>,
-): Telling {
-  const isFirstHarm = alerts.some(({ box, isHarm }) => isHarm && !harmed.has(box));
-  for (const { box, isHarm } of alerts) if (isHarm) harmed.add(box);
-  const isHarm = alerts.some((alert) => alert.isHarm);
-  const usual = isHarm ? 'plain' : 'change';
-  const least = isFirstHarm ? 'always' : usual;
-  const rank = ranks.indexOf(told.rank) > ranks.indexOf(least) ? told.rank : least;
-  if (told !== untold) return { ...told, rank };
+/** Makes a step of an episode in which a card takes on a new belief. */
+function withAlerts(cast: StageCast, episode: Episode, told: Telling, alerts: readonly BoxAlert[]): Telling {
+  if (told !== untold) return atLeast(told, 'change');
   const { received, sent } = episode;
   // A belief that comes with a request, or with the answer to a write, is part of that step.
   const isWritten = received?.request !== undefined && operationOf(received.request.body) === 'setData';
-  if (!isHarm && !alerts.some(({ isFalse }) => isFalse) && (isWritten || (sent.length > 0 && !received))) return told;
-  const alert = alerts.find((own) => own.isHarm) ?? alerts[0]!;
-  const text = alertText(cast, episode, alert);
-  return { text, focus: alert.box.id, rank, deeds: [], transfers: received ? [received] : [] };
+  if (!alerts.some(({ status }) => status.isFalse) && (isWritten || (sent.length > 0 && !received))) return told;
+  const text = alertText(cast, episode, alerts[0]!);
+  return { text, focus: alerts[0]!.box.id, rank: 'change', deeds: [], transfers: received ? [received] : [] };
 }
 
-function alertText(cast: StageCast, episode: Episode, { box, text, isFalse }: BoxAlert): string {
+function alertText(cast: StageCast, episode: Episode, { box, status: { text, belief, isFalse } }: BoxAlert): string {
   const name = nameOfBox(cast.run, box);
-  const belief = /^believes: (.*)/.exec(text)?.[1];
   if (belief !== undefined) return `${name} believes “${belief}”${isFalse ? ', which isn’t true' : ''}.`;
-  const state = box.kind === 'card' && !isFalse ? newStates(cast, episode, box.id).at(-1) : undefined;
+  const state = isFalse ? undefined : newStates(cast, episode, box.id).at(-1);
   if (state) return `${name} ${state.word}.`;
-  const refusal = episode.sent.find(
-    ({ body, request }) => request?.body.type === 'call' && isRefusal(errorIn(body) ?? ''),
-  );
-  if (refusal) return `${cast.name(refusal.from)} refuses ${cast.name(refusal.to)}’s call.`;
-  // Most of what a card shows begins with a verb: `packs for the old address`.
-  if (box.kind !== 'card' || !/^[a-z]+s /.test(text)) return `${name} now shows “${text}”.`;
+  // Any other status says what the card does: `packs for the old address`.
   const saves = episode.sent.some(({ body, from }) => body.type === 'heard' && cast.boxOf(from) === box);
   return `${name} ${saves ? 'sends a write, and ' : ''}${text}.`;
 }

@@ -46,8 +46,6 @@ export interface Telling {
   /** What tells two of the same deed apart while there is room for both. For a card, it is the text by default. */
   detail?: string;
   transfers: Transfer[];
-  /** Its messages only bring to light harm that somebody else has done. */
-  isBlameless?: boolean;
   /** An answer that nobody waits for. */
   unwanted?: Transfer;
   /** When the code was on the line that the sentence is about; just before the episode by default. */

@@ -6,7 +6,8 @@ import { formatCount, withUnit } from '../../../core/text/count.ts';
 import { nameOf } from '../../../core/text/names.ts';
 import { capitalize } from '../../../core/text/sentence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
-import { lastChargeCall, timesCharged } from './surroundings.ts';
+import { settledMs } from './harm.ts';
+import { lastChargeCall, chargesFor } from './surroundings.ts';
 
 /** @param note at most 22 characters, to fit beside the line. */
 export function failure(verdict: GoalFailure['verdict'], text: string, place?: CodePlace, note = ''): GoalFailure {
@@ -34,7 +35,12 @@ export function unfinished(trace: Trace, who: string, consequence: string): Goal
   if (threw) return report(`crashes with ${threw.name} in line ${threw.line}`, threw, 'throws');
   if (returned) return report(`stops after line ${returned.line}`, returned, 'stops here');
   const place = placeAt(trace, who);
-  return place ? report(`is still waiting in line ${place.line}`, place, 'still waiting') : report('never starts');
+  if (!place) return report('never starts');
+  const since = actsOf(trace, 'ran', who).find(({ line }) => line === place.line) ?? place;
+  return {
+    ...report(`is still waiting in line ${place.line}`, place, 'still waiting'),
+    atMs: Math.max(since.atMs, settledMs(trace)),
+  };
 }
 
 export function overlappingJobs(trace: Trace): GoalFailure | undefined {
@@ -53,10 +59,15 @@ export function overlappingJobs(trace: Trace): GoalFailure | undefined {
 }
 
 export function repeatedCharge(trace: Trace, orderId: string): GoalFailure | undefined {
-  const charges = timesCharged(trace, orderId);
-  if (charges < 2) return undefined;
-  const text = `The bank makes ${charges} charges for ${orderId}.`;
-  return failure('broken', text, lastChargeCall(trace, orderId), 'charges again');
+  const charges = chargesFor(trace, orderId);
+  const text = `The bank makes ${charges.length} charges for ${orderId}.`;
+  return (
+    charges[1] && {
+      ...failure('broken', text, lastChargeCall(trace, orderId), 'charges again'),
+      kind: 'extra-charge',
+      atMs: charges[1].atMs,
+    }
+  );
 }
 
 /** @param requests those that were sent while nothing changed. */

@@ -1,111 +1,30 @@
-/** Makes a figure agree with the verdict on its run. */
+/** Places the failure of an exercise's run at the record from which it is true. */
 
+import { type Harm, harmAt, recordFrom } from '../../../core/check/harm.ts';
 import { claimsOf } from '../../../core/facts/claims.ts';
 import { faultRecordsOf } from '../../../core/facts/faults.ts';
-import { intersect, noticeableMs } from '../../../core/facts/overlaps.ts';
-import { actsOf, jobsOf } from '../../../core/facts/programs.ts';
+import { actsOf } from '../../../core/facts/programs.ts';
 import { expiriesOf } from '../../../core/facts/sessions.ts';
-import { endMsOf } from '../../../core/facts/steps.ts';
-import type { Figure, Lane, Tone } from '../../../core/frame/figure/figure.ts';
-import type { BandOf, LaneOf, LaneRead } from '../../../core/frame/figure/run.ts';
-import { during, ground } from '../../../core/frame/figure/spans.ts';
-import { bandsAt } from '../../../core/lanes/bands.ts';
+import type { JudgedRun } from '../../../core/search/opponent.ts';
 import { excerpt } from '../../../core/text/excerpt.ts';
-import { amendLane } from '../amend-lane.ts';
-import type { ExerciseRun } from './play.ts';
+import type { Trace } from '../../../core/trace/record.ts';
 
-const isHarm = ({ tone }: { tone: Tone }): boolean => tone === 'harm';
-
-/** @returns when a figure first shows harm; Infinity if it never does. */
-export function firstHarmMs({ lanes, bands }: Figure): number {
-  return Math.min(
-    ...lanes.flatMap(({ spans }) => spans.filter(isHarm).map(({ fromMs }) => fromMs)),
-    ...lanes.flatMap(({ marks }) => marks.filter(isHarm).map(({ atMs }) => atMs)),
-    ...bands.flatMap(({ harmsFromMs }) => harmsFromMs ?? []),
-  );
+/** A judge reports only the worst failure, so there is at most one. */
+export function exerciseHarms({ trace, failure }: JudgedRun): Harm[] {
+  if (!failure) return [];
+  const { verdict, blame, atMs, kind = verdict === 'incomplete' ? 'never' : 'broken-rule' } = failure;
+  const record = atMs === undefined && blame ? trace.records[blame.seq]! : recordFrom(trace, atMs ?? settledMs(trace));
+  const text = excerpt(failure.text, 200).replace(/\.?$/, '.');
+  const sinceMs = failure.sinceMs ?? Math.min(record.atMs, blame?.atMs ?? Infinity);
+  return [harmAt(record, kind, text, { culprit: blame?.who, blame, sinceMs })];
 }
 
-/** A band between the job that is blamed and one that is still running. */
-export function bothWork({ trace, failure }: ExerciseRun): BandOf {
-  return () => {
-    const jobs = failure?.verdict === 'broken' ? jobsOf(trace) : [];
-    const late = jobs.find(({ seq }) => seq === failure?.blame?.seq);
-    const other = late && jobs.find(({ who, seq, toMs }) => who !== late.who && seq < late.seq && toMs > late.fromMs);
-    if (!other) return [];
-    return bandsAt(
-      intersect([other], [late]),
-      { between: [other.who, late.who], label: 'both work', short: 'two at once' },
-      [late.fromMs],
-    );
-  };
-}
-
-/** Only the judge knows what counts as harm in its exercise. */
-export function harmless(laneOf: LaneOf): LaneOf {
-  const soften = <Part extends { tone: Tone }>(part: Part): Part => (isHarm(part) ? { ...part, tone: 'waits' } : part);
-  return amendLane(laneOf, ({ spans, marks, arrows }) => ({
-    spans: spans.map(soften),
-    marks: marks.map(soften),
-    arrows: arrows?.map(soften),
-  }));
-}
-
-/** Marks the failure in the culprit's lane or, if there is none, in a lane of its own. @param settledMs when all was over. */
-export function withBlame(lanes: readonly LaneOf[], run: ExerciseRun, settledMs: number): LaneOf[] {
-  const blame = run.failure?.blame;
-  const goal: LaneOf = (view) => {
-    if (blame && lanes.some((lane) => lane(view)?.id === blame.who)) return undefined;
-    const fromMs = Math.min(blame?.atMs ?? settledMs, endMsOf(run.trace) * 0.9);
-    return { id: 'goal', name: 'The job', spans: [{ fromMs, toMs: Infinity, ...ground('harm', 'not done') }] };
-  };
-  return [...lanes.map((lane) => blamed(lane, run)), goal];
-}
-
-/** If the blame falls on a watch event, those that came with it are marked too. */
-function blamed(laneOf: LaneOf, run: ExerciseRun): LaneOf {
-  const blame = run.failure?.blame;
-  if (!blame) return laneOf;
-  const step = run.trace.records[blame.seq];
-  const isWoken = run.failure?.verdict === 'broken' && step?.kind === 'step' && step.event.type === 'notified';
-  return amendLane(laneOf, (lane) => {
-    if (lane.id === blame.who) return culprit(lane, run);
-    const isInHerd = (atMs: number) => isWoken && Math.abs(atMs - blame.atMs) < noticeableMs;
-    return { arrows: lane.arrows?.map((arrow) => (isInHerd(arrow.sentMs) ? { ...arrow, tone: 'harm' } : arrow)) };
-  });
-}
-
-function culprit({ spans, marks }: Lane, { trace, failure }: ExerciseRun): Partial<LaneRead> {
-  const { who, atMs, seq, line, note } = failure!.blame!;
-  const wait = spans.find(({ look, fromMs, toMs }) => look === 'thin' && fromMs <= atMs && atMs < toMs);
-  if (failure!.verdict === 'incomplete' && wait) {
-    // Waiting is only wrong once there is nothing left to wait for.
-    const reasons = [
-      ...actsOf(trace, 'finishedWork'),
-      ...faultRecordsOf(trace),
-      ...claimsOf(trace).map(({ fromMs }) => ({ atMs: fromMs })),
-      ...expiriesOf(trace).map(({ record }) => record),
-    ];
-    const fromMs = Math.max(wait.fromMs, ...reasons.map((reason) => reason.atMs).filter((ms) => ms < wait.toMs));
-    return {
-      spans: during(spans, [{ fromMs, toMs: wait.toMs }], { tone: 'harm' }),
-      notes: [{ atMs: fromMs, text: note }],
-    };
-  }
-  const crash = actsOf(trace, 'threw', who).find((act) => act.seq === seq);
-  if (crash) {
-    const before = spans.map((span) => ({ ...span, toMs: Math.min(span.toMs, atMs) }));
-    const look = { ...ground('harm', 'has crashed', 'crashed'), label: `crashed: ${excerpt(crash.name)}` };
-    return { spans: [...before, { fromMs: atMs, toMs: Infinity, ...look }] };
-  }
-  const requests = actsOf(trace, 'submit', who).filter((act) => act.line === line && act.seq >= seq);
-  const untilMs = requests[0]?.seq === seq ? requests.at(-1)!.atMs : atMs;
-  const ticks = marks.map((mark) =>
-    atMs <= mark.atMs && mark.atMs <= untilMs ? { ...mark, tone: 'harm' as const } : mark,
-  );
-  return {
-    marks: ticks.some(isHarm) ? ticks : [...marks, { atMs, look: 'dot', tone: 'harm' }],
-    notes: [
-      ticks.filter(isHarm).length > 1 ? { atMs, text: `${note} at each red tick`, short: note } : { atMs, text: note },
-    ],
-  };
+/** @returns when the last thing happened that code could be waiting for. Waiting is only wrong from then on. */
+export function settledMs(trace: Trace): number {
+  const reasons = [
+    ...actsOf(trace, 'finishedWork'),
+    ...faultRecordsOf(trace),
+    ...expiriesOf(trace).map(({ record }) => record),
+  ];
+  return Math.max(0, ...reasons.map(({ atMs }) => atMs), ...claimsOf(trace).map(({ fromMs }) => fromMs));
 }

@@ -6,12 +6,10 @@ import { actsOf } from '../../../core/facts/programs.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
 import { viewOf } from '../../../core/frame/figure/run.ts';
 import type { Stage, StageBox, StageZnode } from '../../../core/frame/stage/stage.ts';
-import { instantOf } from '../../../core/frame/stage/track.ts';
 import { stageOf } from '../../../core/stage/stage-of.ts';
-import { excerpt } from '../../../core/text/excerpt.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
-import { firstHarmMs } from './harm.ts';
+import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
 import { exerciseFigure } from './views.ts';
 
@@ -19,17 +17,7 @@ export function exerciseStage(exercise: Exercise, run: ExerciseRun): Stage {
   const figure = exerciseFigure(exercise, run);
   const trace = cropped(run.trace, figure.endMs);
   const actors = withSpawned(run.actors, trace);
-  const blame = run.failure?.blame;
-  const harmMs = firstHarmMs(figure);
-  const isHarmed = ({ atMs }: { atMs: number }) => Math.round(atMs) >= harmMs;
-  const from =
-    blame && Math.round(blame.atMs) === harmMs ? blame : (trace.records.find(isHarmed) ?? trace.records.at(-1)!);
-  const failure = run.failure && {
-    ...run.failure,
-    text: excerpt(run.failure.text, 200).replace(/\.?$/, '.'),
-    from: instantOf(from),
-  };
-  const stage = stageOf({ ...viewOf(trace, wordsOf(actors)), actors, figure, failure });
+  const stage = stageOf({ ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run) });
   return { ...stage, boxes: stage.boxes.map((box) => withoutUnusedZnodes(box, trace)) };
 }
 

@@ -2,8 +2,9 @@
 
 import { bank, withStatement } from '../../../core/cast/calls.ts';
 import { sessionActor } from '../../../core/cast/zookeeper.ts';
+import { chargesOf } from '../../../core/facts/charges.ts';
 import { actsOf, type CodePlace } from '../../../core/facts/programs.ts';
-import { effectsIn, stepsOf } from '../../../core/facts/steps.ts';
+import type { Step } from '../../../core/facts/steps.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { Cue } from '../../../core/scenario/scenario.ts';
 import type { Trace } from '../../../core/trace/record.ts';
@@ -39,9 +40,12 @@ export function keyedBank(): { actors: Actors } {
   return { actors: withStatement(bank({ serviceMs: 500, knowsKeys: true })) };
 }
 
+export function chargesFor(trace: Trace, orderId: string): Step[] {
+  return chargesOf(trace).flatMap(({ order, step }) => (order === orderId ? [step] : []));
+}
+
 export function timesCharged(trace: Trace, payload: string): number {
-  return effectsIn(stepsOf(trace, 'bank/charges'), 'charged').filter(({ effect }) => effect['payload'] === payload)
-    .length;
+  return chargesFor(trace, payload).length;
 }
 
 /** @returns the last call that asked the bank for this charge. */

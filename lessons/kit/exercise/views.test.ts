@@ -4,10 +4,11 @@ import { pictureOf } from '../../../core/frame/stage/picture.ts';
 import { planStage } from '../../../core/frame/stage/plan.ts';
 import { transcriptOf } from '../../../core/frame/stage/transcript.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
+import { harmProblems } from '../../../core/stage/fixtures/harm-problems.ts';
 import type { ProgramSource } from '../../../core/trace/record.ts';
 import { exercises } from '../../exercises.ts';
 import type { Exercise } from './exercise.ts';
-import { firstHarmMs } from './harm.ts';
+import { exerciseHarms } from './harm.ts';
 import { judgeProgram } from './judge.ts';
 import { calmPlan, type ExerciseRun, loadProgram, playExercise } from './play.ts';
 import { exerciseStage } from './stage.ts';
@@ -34,7 +35,8 @@ describe.each(exercises)('$id', (exercise) => {
   test.each(sources)('$label shows harm only if it fails, and can be stepped both ways', async ({ source }) => {
     const run = await firstAttack(exercise, source);
     const [figure, stage] = [exerciseFigure(exercise, run), exerciseStage(exercise, run)];
-    expect(firstHarmMs(figure) < Infinity).toBe(run.failure !== undefined);
+    expect(stage.steps.some(({ isHarm }) => isHarm)).toBe(run.failure !== undefined);
+    expect(harmProblems(exerciseHarms(run), stage, figure)).toEqual([]);
     expect(shapesOf(figure, phone)).not.toEqual([]);
     expect(stage.steps.at(-1)!.text).toContain(run.failure?.text ?? 'In the end');
     expect(stage.steps.filter(({ text }) => !/^\S.*\.$/.test(text) || /undefined|NaN/.test(text))).toEqual([]);

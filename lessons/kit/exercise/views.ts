@@ -5,37 +5,43 @@ import { wordsOf } from '../../../core/cast/words.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
 import { figureOf } from '../../../core/frame/figure/figure-of.ts';
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { type LaneOf, viewOf } from '../../../core/frame/figure/run.ts';
+import { viewOf } from '../../../core/frame/figure/run.ts';
+import { hasHarmTone } from '../../../core/frame/figure/show-harms.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { claimedLock, programLane } from '../../../core/lanes/programs.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
-import { bothWork, firstHarmMs, harmless, withBlame } from './harm.ts';
+import { bothWork, withBlame } from './blame.ts';
+import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
 
 export function exerciseFigure(exercise: Exercise, run: ExerciseRun): Figure {
-  const { trace, actors, people, failure } = run;
+  const { trace, actors, people } = run;
+  const harms = exerciseHarms(run);
   const lanes = exercise.lanes?.(run) ?? [claimedLock, ...people.map((who) => programLane(who))];
   const words = wordsOf(withSpawned(actors, trace));
   const view = viewOf(trace, words);
-  const ids = lanes.map((lane) => lane(view)?.id);
+  const read = lanes.flatMap((lane) => lane(view) ?? []);
+  const ids = read.map(({ id }) => id);
   const holders = lanes.includes(claimedLock) ? people.filter((who) => ids.includes(who)) : [];
   const bands = [bothHold(holders, 'both think they hold it', 'two holders'), bothWork(run), ...(exercise.bands ?? [])];
-  const draw = (shown: LaneOf[], endMs: number) => trimmed(figureOf(trace, { lanes: shown, bands, words, endMs }), run);
-  const until = (ms: number) => Math.min(endMsOf(trace), ms);
+  const [harm] = harms;
+  const hasPlace = read.some(hasHarmTone) || bothWork(run)([], harms, view).length > 0;
+  const shown = harm && !hasPlace ? withBlame(lanes, run, harm) : lanes;
   const leftOut = people.filter((who) => !ids.includes(who));
-  const activeMs = Math.max(lastEventfulMs(trace, leftOut), exercise.runsToEnd ? 10_000 : 1000);
-  if (!failure) return draw(lanes.map(harmless), until(activeMs * 1.25));
+  const untilMs = harm
+    ? aftermathMs(run, harm.atMs)
+    : 1.25 * Math.max(lastEventfulMs(trace, leftOut), exercise.runsToEnd ? 10_000 : 1000);
+  return trimmed(figureOf(trace, { lanes: shown, bands, words, harms, endMs: Math.min(endMsOf(trace), untilMs) }), run);
+}
 
-  const showsHarm = firstHarmMs(draw(lanes, endMsOf(trace))) < Infinity;
-  const marked = showsHarm ? lanes : withBlame(lanes, run, activeMs);
-  const harmMs = firstHarmMs(draw(marked, endMsOf(trace)));
+/** What follows the harm is shown for long enough to see that it lasts. */
+function aftermathMs({ trace, plan }: ExerciseRun, harmMs: number): number {
   const faultMs = trace.records.findLast(({ kind }) => kind === 'fault')?.atMs ?? 0;
-  const cuesMs = run.plan.decisions.flatMap((decision) => (decision.type === 'turn' ? [decision.atMs] : []));
-  // What follows the harm is shown for long enough to see that it lasts.
+  const cuesMs = plan.decisions.flatMap((decision) => (decision.type === 'turn' ? [decision.atMs] : []));
   const lastMs = Math.max(harmMs, faultMs, ...cuesMs, 500);
-  return draw(marked, until(lastMs * 1.3 + Math.min(1.5 * lastMs, 3000)));
+  return lastMs * 1.3 + Math.min(1.5 * lastMs, 3000);
 }
 
 /** Drops the lanes of those who start after the figure ends, and arrows that have no lane to end in. */

@@ -1,9 +1,12 @@
 /** What became of calls: answered, late, refused or charged. */
 
-import { callsOf, type CallMade, isAnswered } from '../../../core/facts/calls.ts';
+import { extraCharges } from '../../../core/check/charged-once.ts';
+import { type Harm, neverHappens, missedDeadline } from '../../../core/check/harm.ts';
+import { callsOf, type CallMade, isAnswered, callsTo } from '../../../core/facts/calls.ts';
 import { isComplete, stepsWith } from '../../../core/facts/steps.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
+import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { share, times, topic } from './note.ts';
 import type { OutcomeNote, OutcomeReader } from './outcome.ts';
@@ -28,7 +31,9 @@ export function callOutcomes(callers: RegExp, patience: number | string): Outcom
       typeof patience === 'number' ? fail : undefined,
     );
     return [
-      ...(typeof patience === 'number' ? waits(made, patience) : overdue(made, trace.header.knobs[patience]!)),
+      ...(typeof patience === 'number'
+        ? waits(trace, made, patience)
+        : overdue(trace, made, trace.header.knobs[patience]!)),
       topic('answered', 'Answered')('plain', `${formatCount(answered)} of ${counted(made.length, 'calls')}`, heading),
       ...(failed > 0 ? [failures] : []),
     ];
@@ -37,7 +42,13 @@ export function callOutcomes(callers: RegExp, patience: number | string): Outcom
 
 const longestOf = (made: readonly CallMade[]) => made.reduce((a, b) => (b.tookMs > a.tookMs ? b : a));
 
-function waits(made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
+function lateCalls(trace: Trace, late: readonly CallMade[], limitMs: number, text: string): Harm[] {
+  return late
+    .map(({ sent }) => missedDeadline(trace, sent.atMs + limitMs, participantOf(sent.actor), text))
+    .sort((a, b) => a.seq - b.seq);
+}
+
+function waits(trace: Trace, made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
   const limit = `longer than ${formatDuration(patienceMs)}`;
   const note = topic('late', `Waited ${limit}`);
   const late = made.filter((call) => call.tookMs > patienceMs);
@@ -45,15 +56,15 @@ function waits(made: readonly CallMade[], patienceMs: number): OutcomeNote[] {
   const length = `${formatDuration(slowest.tookMs)}${slowest.answer ? '' : ', and no answer'}`;
   const longest = topic('longest', 'Longest wait')('plain', length);
   if (late.length === 0) return [note('well', 'nobody'), longest];
-  const firstMs = late.reduce((first, { sent }) => Math.min(first, sent.atMs), Infinity) + patienceMs;
+  const harms = lateCalls(trace, late, patienceMs, `a call has waited ${limit}.`);
   const heading = `${share(late.length, made.length, 'calls', ['waits', 'wait'])} ${limit}.`;
-  return [note('harm', counted(late.length, 'calls'), heading, firstMs), longest];
+  return [note.harm(harms, counted(late.length, 'calls'), heading), longest];
 }
 
 /** A call that ends this soon after its deadline is on time. */
 const graceMs = 100;
 
-function overdue(made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
+function overdue(trace: Trace, made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
   const note = topic('late', 'Deadline missed');
   const late = made.filter((call) => call.tookMs > deadlineMs + graceMs);
   const slowest = longestOf(made);
@@ -62,7 +73,8 @@ function overdue(made: readonly CallMade[], deadlineMs: number): OutcomeNote[] {
   if (late.length === 0) return [note('well', 'no', 'Every call returns by its deadline.'), longest];
   const what = slowest.answer ? `takes ${length}` : `hasn’t returned after ${length}`;
   const heading = `A call with a deadline of ${formatDuration(deadlineMs)} ${what}.`;
-  return [note('harm', times(late.length), heading, late[0]!.sent.atMs + deadlineMs), longest];
+  const harms = lateCalls(trace, late, deadlineMs, `the call is past its deadline of ${formatDuration(deadlineMs)}.`);
+  return [note.harm(harms, times(late.length), heading), longest];
 }
 
 /** @param ordersIn how many charges there should be. */
@@ -75,13 +87,17 @@ export function chargeCount(ordersIn: (trace: Trace) => number): OutcomeReader {
       orders === 1
         ? `The order is charged ${times(made.length)}.`
         : `There are ${answer.replace(' for', ' charges for')}.`;
-    if (made.length > orders) return [note('harm', answer, paid, made[orders]!.atMs)];
+    const extra = extraCharges(trace);
+    if (extra.length > 0) return [note.harm(extra, answer, made.length > orders ? paid : undefined)];
     if (made.length === orders)
       return [
         note('well', answer, orders === 0 ? 'No order arrives.' : orders === 1 ? paid : 'Every order is charged once.'),
       ];
     const left = share(orders - made.length, orders, 'orders', ['is', 'are']);
     const unpaid = orders === 1 ? 'The order is never paid.' : `${left} never paid.`;
-    return [isComplete(trace) ? note('harm', answer, unpaid) : note('open', `${answer} so far`)];
+    const shop = participantOf(callsTo(trace)[0]?.actor ?? 'bank');
+    return [
+      isComplete(trace) ? note.harm([neverHappens(trace, shop, unpaid)], answer) : note('open', `${answer} so far`),
+    ];
   };
 }

@@ -1,8 +1,9 @@
 /** Who held a lock or led, and what that did to the resource. */
 
 import { handedOn, heldWhileHung } from '../../../core/check/handed-on.ts';
+import { type Harm, harmAt, neverHappens } from '../../../core/check/harm.ts';
 import { noticeableMs, findOverlaps, beliefsOf, lengthIn } from '../../../core/facts/overlaps.ts';
-import { writesOf, isLate } from '../../../core/facts/writes.ts';
+import { writesOf, isLate, type ResourceWrite } from '../../../core/facts/writes.ts';
 import { handoversOf, openPlaces } from '../../../core/facts/lock-queue.ts';
 import { isComplete, stepsWith } from '../../../core/facts/steps.ts';
 import { describeLateWrite } from '../../../core/check/writes-in-order.ts';
@@ -13,13 +14,21 @@ import type { OutcomeNote, OutcomeReader } from './outcome.ts';
 
 export const twoHolders: OutcomeReader = (trace) => [overlap(trace, 'Two holders', 'lock')];
 
+export function lateWriteHarms(writes: readonly ResourceWrite[]): Harm[] {
+  return writes
+    .filter(isLate)
+    .map(({ step, who: culprit, lateAfter }) =>
+      harmAt(step, 'late-write', `${describeLateWrite(who(culprit), who(lateAfter))}.`, { culprit }),
+    );
+}
+
 export const lateWrite: OutcomeReader = (trace) => {
   const note = topic('late-write', 'Late write');
   const writes = writesOf(trace);
   const [late, refused, last] = [writes.find(isLate), writes.find(({ isAccepted }) => !isAccepted), writes.at(-1)];
   if (late) {
     const heading = [describeLateWrite(who(late.who), who(late.lateAfter)), `${at(late.atMs)}.`];
-    return [note('harm', `yes, ${at(late.atMs)}`, heading, late.atMs)];
+    return [note.harm(lateWriteHarms(writes), `yes, ${at(late.atMs)}`, heading)];
   }
   if (refused)
     return [note('well', `refused, ${at(refused.atMs)}`, `${who(refused.who)}’s late write is refused.`, refused.atMs)];
@@ -38,10 +47,11 @@ export const stuckInLine: OutcomeReader = (trace) => {
   const [waiting, holding] = [open.find(({ acquired }) => !acquired), open.find(({ acquired }) => acquired)];
   if (!waiting) return [no(trace, note)];
   const name = who(waiting.who);
+  const harms = [neverHappens(trace, waiting.who, `${name} never gets the lock.`)];
   if (holding && heldWhileHung(trace).verdict === 'holds')
-    return [note('harm', `${name}, for good`, [`${who(holding.who)} hangs`, `and ${name} never gets the lock.`])];
+    return [note.harm(harms, `${name}, for good`, [`${who(holding.who)} hangs`, `and ${name} never gets the lock.`])];
   if (handedOn()(trace).verdict === 'broken')
-    return [note('harm', `${name}, for good`, ['The lock is free', `but ${name} never gets it.`])];
+    return [note.harm(harms, `${name}, for good`, ['The lock is free', `but ${name} never gets it.`])];
   return [note('open', `${name}, when the run ends`, `${name} is still waiting when the run ends.`)];
 };
 
@@ -54,7 +64,9 @@ export const handover: OutcomeReader = (trace, { goal, inTime }) => {
   if (inTime.verdict !== 'broken' || !inTime.records)
     return [note('well', length, `The lock passes to ${name} in ${length}.`, atMs)];
   const isTooLong = goal.verdict === 'broken' && goal.records?.[0] === longest.to.acquired!.seq;
-  return [note(isTooLong ? 'harm' : 'open', length, `${name} waits ${length} for a lock that nobody is using.`, atMs)];
+  const text = `${name} waits ${length} for a lock that nobody is using.`;
+  const harm = harmAt(longest.to.acquired!, 'too-late', text, { sinceMs: atMs - longest.freeMs });
+  return [isTooLong ? note.harm([harm], length) : note('open', length, text, atMs)];
 };
 
 export const leaders: OutcomeReader = (trace) => {

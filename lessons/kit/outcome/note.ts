@@ -1,3 +1,4 @@
+import { type Harm, harmAt, neverHappens } from '../../../core/check/harm.ts';
 import { isComplete } from '../../../core/facts/steps.ts';
 import type { Finding } from '../../../core/check/verdict.ts';
 import { counted, formatCount } from '../../../core/text/count.ts';
@@ -5,18 +6,32 @@ import { formatDuration } from '../../../core/text/duration.ts';
 import { whoIs } from '../../../core/text/names.ts';
 import { formatList } from '../../../core/text/sentence.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
-import type { Trace } from '../../../core/trace/record.ts';
+import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
 import type { OutcomeFact, OutcomeNote, OutcomeReader } from './outcome.ts';
 
-/** @returns a function that words the possible answers to one question, such as `Late write`. */
-export function topic(id: string, label: string) {
-  return (is: OutcomeFact['is'], answer: string, heading?: string | readonly string[], atMs?: number): OutcomeNote => ({
+type Heading = string | readonly string[];
+
+/** Words the possible answers to one question. */
+interface Topic {
+  (is: Exclude<OutcomeFact['is'], 'harm'>, answer: string, heading?: Heading, atMs?: number): OutcomeNote;
+  /** @param harms at least one. @param heading by default, the first one's sentence. */
+  harm(harms: readonly Harm[], answer: string, heading?: Heading): OutcomeNote;
+}
+
+/** @param label the question: `Late write`. */
+export function topic(id: string, label: string): Topic {
+  const note = (is: OutcomeFact['is'], answer: string, heading?: Heading, atMs?: number): OutcomeNote => ({
     id,
     says: `${label}: ${answer}`,
     is,
     ...(heading !== undefined && { heading: [heading].flat() }),
     ...(atMs !== undefined && { atMs: Math.round(atMs) }),
   });
+  const harm: Topic['harm'] = (harms, answer, heading) => {
+    const { kind, text, atMs, sinceMs } = harms[0]!;
+    return { ...note('harm', answer, heading ?? text, kind === 'too-late' ? sinceMs : atMs), harms };
+  };
+  return Object.assign(note, { harm });
 }
 
 /** @returns `at 22 s`. */
@@ -24,10 +39,10 @@ export function at(atMs: number): string {
   return `at ${formatDuration(atMs)}`;
 }
 
-/** @returns the time of the first record that shows a finding. A trace may have gaps, so `seq` is no index. */
-export function timeOf({ records }: Trace, found: Finding): number | undefined {
+/** @returns the first record that shows a finding. A trace may have gaps, so `seq` is no index. */
+export function recordOf({ records }: Trace, found: Finding): TraceRecord | undefined {
   const first = found.records?.[0];
-  return records.find(({ seq }) => seq === first)?.atMs;
+  return records.find(({ seq }) => seq === first);
 }
 
 /** @returns the owner of an address, as in a sentence: `Ana`, `the website`. */
@@ -36,7 +51,7 @@ export function who(address: string): string {
 }
 
 /** @returns the answer for something that didn't happen. In a trace that was cut short, it still may. */
-export function no(trace: Trace, note: ReturnType<typeof topic>, heading?: string): OutcomeNote {
+export function no(trace: Trace, note: Topic, heading?: string): OutcomeNote {
   return isComplete(trace) ? note('well', 'no', heading) : note('open', 'not so far');
 }
 
@@ -64,11 +79,18 @@ export function aside(read: OutcomeReader): OutcomeReader {
   return (trace, judged) => read(trace, judged).map(({ heading: _, ...fact }) => fact);
 }
 
-/** A lesson without readers of its own, such as a new one, is described by its goal. */
-export const byGoal =
-  (statement: string): OutcomeReader =>
-  (_trace, { goal: { verdict, why = 'the run goes wrong' } }) => {
+/** Adds a lesson's goal to its facts if it has no readers, or if the goal is broken and they find no harm. */
+export function withGoal(readers: readonly OutcomeReader[], statement: string): OutcomeReader {
+  return (trace, judged) => {
+    const { verdict, why = 'the run goes wrong' } = judged.goal;
+    const notes = readers.flatMap((read) => read(trace, judged));
     const note = topic('goal', statement.replace(/\.$/, ''));
-    if (verdict === 'broken') return [note('harm', 'no', `${why}.`)];
+    if (verdict === 'broken' && !notes.some(({ harms }) => harms)) {
+      const record = recordOf(trace, judged.goal);
+      const harm = record ? harmAt(record, 'broken-rule', `${why}.`) : neverHappens(trace, 'run', `${why}.`);
+      return [note.harm([harm], 'no'), ...notes];
+    }
+    if (readers.length > 0) return notes;
     return [verdict === 'holds' ? note('well', 'yes') : note('open', 'the run can’t tell')];
   };
+}

@@ -30,13 +30,20 @@ const editions = [...lessons, ...allSets].flatMap((lesson: Model) =>
 test.each(editions)('every variant of $id says what happened, also from the evidence alone', (lesson) => {
   const story = isLesson(lesson) ? lesson.story : undefined;
   for (const { id } of lesson.variants) {
-    const { trace, says, parts, isHarmed, facts, said } = ran(lesson, id, story?.small);
+    const { trace, says, parts, isHarmed, facts, said, harms } = ran(lesson, id, story?.small);
     expect(says).toMatch(/^[A-Z\d].*\.$/);
     expect([says, ...said].join()).not.toMatch(/undefined|NaN|Infinity|\d\.\d\d/);
     expect(new Set(facts.map((fact) => fact.id)).size).toBe(Math.max(1, facts.length));
     if (story?.goal(trace).verdict === 'broken') expect([id, isHarmed]).toEqual([id, true]);
     const evidence = { ...trace, records: trace.records.filter(isEvidence) };
-    expect(whatHappened(lesson, evidence)).toEqual({ says, parts, isHarmed, facts });
+    const same = harms.map(({ kind, sinceMs, text }) => expect.objectContaining({ kind, sinceMs, text }));
+    expect(whatHappened(lesson, evidence)).toEqual({
+      says,
+      parts,
+      isHarmed,
+      facts,
+      harms: expect.arrayContaining(same),
+    });
   }
 });
 

@@ -1,4 +1,5 @@
-import { isComplete } from '../../../core/facts/steps.ts';
+import type { Harm } from '../../../core/check/harm.ts';
+import { isComplete, oncePerTrace } from '../../../core/facts/steps.ts';
 import type { Check, Finding } from '../../../core/check/verdict.ts';
 import { capitalize } from '../../../core/text/sentence.ts';
 import type { Trace } from '../../../core/trace/record.ts';
@@ -10,6 +11,8 @@ export interface RunOutcome {
   /** The same in two parts, of which the first names the harm and is empty if there is none. */
   parts: readonly [harm: string, rest: string];
   isHarmed: boolean;
+  /** In the order of their records. */
+  harms: readonly Harm[];
   facts: readonly OutcomeFact[];
 }
 
@@ -30,6 +33,8 @@ export interface OutcomeFact {
 export interface OutcomeNote extends OutcomeFact {
   /** Its clauses, which are joined with commas. For harm, Explore highlights the first. */
   heading?: readonly string[];
+  /** Every occurrence, if the fact is harm. */
+  harms?: readonly Harm[];
 }
 
 /** What a lesson's own checks found; `unknown` where it has none. */
@@ -46,16 +51,25 @@ interface Described {
   story?: { goal: Check; inTime?: Check };
 }
 
-/** @param trace simulated or recorded; it may have only the records that `isEvidence` keeps. */
-export function whatHappened({ outcome, story }: Described, trace: Trace): RunOutcome {
+const outcomesOf = oncePerTrace(() => new Map<Described, RunOutcome>());
+
+/** Judges a run, once for all of its views. @param trace simulated or recorded; it may have only the records that `isEvidence` keeps. */
+export function whatHappened(model: Described, trace: Trace): RunOutcome {
+  const known = outcomesOf(trace);
+  return known.get(model) ?? known.set(model, judge(model, trace)).get(model)!;
+}
+
+function judge({ outcome, story }: Described, trace: Trace): RunOutcome {
   const judged = { goal: story?.goal(trace) ?? unknown, inTime: story?.inTime?.(trace) ?? unknown };
   const notes = outcome.flatMap((read) => read(trace, judged));
+  const harms = notes.flatMap((note) => note.harms ?? []).sort((a, b) => a.seq - b.seq);
   const parts = headingOf(notes, isComplete(trace));
   return {
     says: parts.join(''),
     parts,
-    isHarmed: notes.some(({ is }) => is === 'harm'),
-    facts: notes.map(({ heading: _, ...fact }) => fact),
+    isHarmed: harms.length > 0,
+    harms,
+    facts: notes.map(({ heading: _, harms: __, ...fact }) => fact),
   };
 }
 

@@ -1,10 +1,11 @@
 /** Whose session ended, and whether a service can still be found. */
 
 import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
+import { harmAt, neverHappens } from '../../../core/check/harm.ts';
 import { stepsInto } from '../../../core/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
-import { at, inWords, no, timeOf, topic, who } from './note.ts';
+import { at, inWords, no, topic, who, recordOf } from './note.ts';
 import { expiriesOf } from '../../../core/facts/sessions.ts';
 import type { OutcomeReader } from './outcome.ts';
 
@@ -39,11 +40,13 @@ export const stillListed: OutcomeReader = (trace, { goal }) => {
   const note = topic('found', 'Clients find Ana in the end');
   if (goal.verdict === 'holds') return [note('well', 'yes', 'Clients find Ana in the end.')];
   if (goal.verdict === 'unknown') return [note('open', 'unknown', 'The run doesn’t show whether clients find Ana.')];
-  const atMs = timeOf(trace, goal);
-  if (atMs === undefined) return [note('harm', 'no, she was never listed', 'Nobody ever finds Ana.')];
+  const deletion = recordOf(trace, goal);
+  if (!deletion) return [note.harm([neverHappens(trace, 'ana', 'nobody ever finds Ana.')], 'no, she was never listed')];
+  const { atMs } = deletion;
+  const harm = harmAt(deletion, 'unlisted', 'nobody can find Ana now.', { victim: 'ana' });
   const isUnaware = registeredInVain(trace).verdict === 'holds';
   const heading = isUnaware
     ? ['Ana is running', `but nobody finds her after ${formatDuration(atMs)}.`]
     : [`Ana drops off the list ${at(atMs)}`, 'for good.'];
-  return [note('harm', `no, her entry is deleted ${at(atMs)}`, heading, atMs)];
+  return [note.harm([harm], `no, her entry is deleted ${at(atMs)}`, heading)];
 };

@@ -9,11 +9,15 @@ import { pictureProblems } from '../../../core/frame/fixtures/picture-problems.t
 import type { Stage } from '../../../core/frame/stage/stage.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { run } from '../../../core/language/index.ts';
+import { harmsOf } from '../../../core/language/judge/harms.ts';
+import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import { stageOfText } from '../../../core/language/stage.ts';
 import { formatDecision } from '../../../core/scenario/decision.ts';
 import { streams } from '../../../core/sim/server/streams.ts';
 import { codeProblems } from '../../../core/stage/fixtures/code-problems.ts';
+import { harmProblems, recoloured } from '../../../core/stage/fixtures/harm-problems.ts';
 import { stepProblems } from '../../../core/stage/fixtures/step-problems.ts';
+import { stageOf } from '../../../core/stage/stage-of.ts';
 import { readTrace } from '../../../core/trace/ndjson.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { exampleTexts } from '../../extras/example-texts.ts';
@@ -22,8 +26,9 @@ import { lessons } from '../../index.ts';
 import { randomFaults } from '../fixtures/random-faults.ts';
 import { isLesson } from '../lesson.ts';
 import { faultTargets, type Model, type Variant } from '../model.ts';
-import { actorsIn, choicesOf, play } from '../run.ts';
-import { stageFor } from '../stage.ts';
+import { whatHappened } from '../outcome/outcome.ts';
+import { choicesOf, play } from '../run.ts';
+import { stageFor, stagedRun } from '../stage.ts';
 
 const isFull = process.env['ZOOTROPE_STAGES'] === 'full';
 const fullSweep = { seeds: 5, runsWithFaults: 500 };
@@ -47,7 +52,11 @@ function problemsOf(stage: Stage, trace: Trace, actors: Actors): string[] {
 
 function problemsIn(model: Model, trace: Trace): string[] {
   const { variant, seed, decisions = [] } = trace.header;
-  const problems = problemsOf(stageFor(model, trace), trace, actorsIn(model, trace));
+  const staged = stagedRun(model, trace);
+  const stage = stageOf(staged);
+  const { harms, facts } = whatHappened(model, trace);
+  const problems = [...problemsOf(stage, trace, staged.actors), ...harmProblems(harms, stage, staged.figure)];
+  if (facts.some(({ is }) => is === 'harm') !== harms.length > 0) problems.push('the facts and the harms disagree');
   return problems.map((problem) => `${model.id}/${variant}, seed ${seed} ${decisions.join(' ')}: ${problem}`);
 }
 
@@ -94,6 +103,18 @@ test.each(variants.map(({ name }, index) => [name, index] as const))('%s', (name
   expect(problems).toEqual([]);
 });
 
+test.each(editions)('recolouring the lanes of $name changes no step', ({ name: edition }) => {
+  const own = variants.filter(({ name, choices }) => name === `${edition}/${choices.variant.id}`);
+  for (const { model, choices } of own.slice(0, isFull ? undefined : 1)) {
+    const trace = play(model, choices);
+    const { steps } = stageFor(model, trace);
+    for (const tone of ['harm', 'holds'] as const) {
+      const figure = { ...model.figure, lanes: recoloured(model.figure.lanes, tone) };
+      expect(stageFor({ ...model, figure }, trace).steps).toEqual(steps);
+    }
+  }
+});
+
 const root = join(import.meta.dirname, '../..');
 const recordings = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((path) =>
   /recorded\/.*\.ndjson$/.test(path),
@@ -114,5 +135,14 @@ const overloadTexts = Object.entries({
 
 test.each([...exampleTexts, ...overloadTexts])('the text $name', ({ text }) => {
   const played = run(text);
-  expect(problemsOf(stageOfText(played)!, played.run!.trace, played.setup!.actors)).toEqual([]);
+  const [stage, setup] = [stageOfText(played)!, played.setup!];
+  const harms = harmsOf(played.run!, setup);
+  expect([
+    ...problemsOf(stage, played.run!.trace, setup.actors),
+    ...harmProblems(harms, stage, played.figure!),
+  ]).toEqual([]);
+  expect(stageOfText({ ...played, setup: { ...setup, lanes: recoloured(setup.lanes, 'harm') } })!.steps).toEqual(
+    stage.steps,
+  );
+  expect(harms.length > 0 && verdictOf(played)!.isWell).toBeFalsy();
 });

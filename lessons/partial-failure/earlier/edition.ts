@@ -1,4 +1,5 @@
 import { asker } from '../../../core/cast/calls.ts';
+import { harmAt, neverHappens } from '../../../core/check/harm.ts';
 import { stepsOf, effectsIn } from '../../../core/facts/steps.ts';
 import { reached } from '../../../core/check/verdict.ts';
 import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
@@ -13,7 +14,7 @@ import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Edition } from '../../kit/model.ts';
 import { choice, ms } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
-import { at, timeOf, topic } from '../../kit/outcome/note.ts';
+import { at, topic, recordOf } from '../../kit/outcome/note.ts';
 import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
 import { asTold } from './checks.ts';
 
@@ -72,7 +73,9 @@ const toldOfChange: OutcomeReader = (trace) => {
   const goal = matchesAnswer(trace);
   const note = topic('told', 'Ana is told');
   const settled = stepsOf(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
-  if (!settled) return [note(goal.verdict === 'broken' ? 'harm' : 'open', 'nothing', 'Ana never hears how it ended.')];
+  const unheard = 'Ana never hears how it ended.';
+  if (!settled && goal.verdict === 'broken') return [note.harm([neverHappens(trace, 'ana', unheard)], 'nothing')];
+  if (!settled) return [note('open', 'nothing', unheard)];
   const { type, error } = settled.event['outcome'] as { type: string; error?: string };
   const word = type === 'succeeded' ? 'it worked' : error === 'unknown' ? 'the result is unknown' : 'it failed';
   const heard = note('plain', `${word}, ${at(settled.atMs)}`, undefined, settled.atMs);
@@ -82,12 +85,16 @@ const toldOfChange: OutcomeReader = (trace) => {
   const have = `${['no server', 'one server', 'two servers'][count] ?? 'all three'} ${count > 1 ? 'have' : 'has'} the change`;
   const answer = count === 0 ? 'none' : String(count);
   if (goal.verdict === 'holds') return [heard, servers('well', answer, [`Ana is told ${word}`, `and ${have}.`])];
-  const atMs = timeOf(trace, goal)!;
+  const record = recordOf(trace, goal)!;
   if (goal.records?.[0] === settled.seq)
-    return [heard, servers('harm', answer, [`Ana is told ${word}`, `but ${have}.`])];
+    return [
+      heard,
+      servers.harm([harmAt(settled, 'misled', `${have}.`)], answer, [`Ana is told ${word}`, `but ${have}.`]),
+    ];
   const undone = topic('undone', 'Undo of a change that was never made');
-  const heading = ['A server undoes a change it never made', `${at(atMs)}.`];
-  return [undone('harm', `yes, ${at(atMs)}`, heading, atMs), heard, servers('plain', answer)];
+  const [what, when] = ['A server undoes a change it never made', at(record.atMs)];
+  const harm = harmAt(record, 'broken-rule', `${what}.`);
+  return [undone.harm([harm], `yes, ${when}`, [what, `${when}.`]), heard, servers('plain', answer)];
 };
 
 /** The lesson as it was released: a change on three servers, which is rolled back. */
