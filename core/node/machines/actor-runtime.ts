@@ -9,9 +9,7 @@ export interface ClockOptions {
 }
 
 export interface RuntimeRules {
-  /** Whether the machine can't handle this event correctly without knowing the time. */
-  needsTime?: (context: never, event: never) => boolean;
-  /** If absent, time and random numbers come only from events. */
+  /** If absent, the defaults apply to whatever the program doesn't supply in its events. */
   clock?: ClockOptions;
   /** Called when the actor starts. @returns what to do with its last snapshot when it stops or fails. */
   connect?: (scope: AnyActorScope) => (last: AnyMachineSnapshot) => void;
@@ -47,6 +45,10 @@ export class ActorRuntime {
   readonly #rules: RuntimeRules;
   /** The time of the latest event. */
   #nowMs = 0;
+  /** How far the program's own time is ahead of the clock, once it has put `nowMs` on an event. */
+  #offsetMs: number | undefined;
+  /** How long the latest event was held back. The timers that it sets make up for that. */
+  #lateMs = 0;
   #disconnect: ((last: AnyMachineSnapshot) => void) | undefined;
 
   constructor(name: string, scope: AnyActorScope, rules: RuntimeRules) {
@@ -58,7 +60,7 @@ export class ActorRuntime {
     const schedule: typeof system.scheduler.schedule = (source, target, event, delayMs, id) => {
       // An action that was added with `provide` may send delayed events of its own.
       if (!isTimer(event)) return system.scheduler.schedule(source, target, event, delayMs, id);
-      this.#wait({ id: event.type, event, dueMs: this.#nowMs + delayMs }, delayMs);
+      this.#wait({ id: event.type, event, dueMs: this.#nowMs + delayMs }, delayMs - this.#lateMs);
     };
     this.scope = {
       ...scope,
@@ -68,7 +70,7 @@ export class ActorRuntime {
   }
 
   start(): void {
-    this.#readClock();
+    if (this.#rules.clock) this.#advanceTo(this.#clockMs());
     this.#disconnect = this.#rules.connect?.(this.scope);
   }
 
@@ -90,7 +92,7 @@ export class ActorRuntime {
     });
   }
 
-  /** Completes an event, and passes it to `transition`. @throws if the machine needs something that it doesn't get. */
+  /** Completes an event, and passes it to `transition`. @throws for an invalid delay, time or random number. */
   step(
     snapshot: AnyMachineSnapshot,
     event: AnyEventObject,
@@ -101,29 +103,36 @@ export class ActorRuntime {
       return transition(event);
     }
     try {
-      if (event.type === unansweredDraw) throw this.#lacks('a random number', 'answer "draw" with "drawn"');
       if (event.type === 'drawn') this.#system.scheduler.cancel(this.#self, unansweredDraw);
       const due = event.type === stillWaiting ? this.#keepWaiting(event as StillWaiting) : event;
-      return due ? transition(this.#complete(snapshot, due)) : snapshot;
+      return due ? transition(this.#complete(due)) : snapshot;
     } catch (error) {
       this.#disconnect?.(snapshot);
       throw error;
     }
   }
 
-  #complete({ context }: AnyMachineSnapshot, event: AnyEventObject): AnyEventObject {
-    const { clock, needsTime } = this.#rules;
-    const givenMs = Number.isFinite(event['nowMs']) ? (event['nowMs'] as number) : undefined;
-    this.#readClock();
-    // Node's timers can fire a little early, and the machine must find that its time is up.
-    if (isTimer(event)) this.#nowMs = Math.max(this.#nowMs, givenMs ?? 0);
-    else if (!clock && givenMs !== undefined) this.#nowMs = givenMs;
-    else if (!clock && event.type !== 'drawn' && needsTime?.(context as never, event as never))
-      throw this.#lacks(`the time for "${event.type}"`, 'put nowMs on every event');
+  #complete(event: AnyEventObject): AnyEventObject {
+    this.#updateTime(event);
     const timed = { ...event, nowMs: this.#nowMs };
-    // A session only spreads its reconnections with this, so it works with the mean.
     if (event.type !== 'disconnected' || event['draw'] !== undefined) return timed;
-    return { ...timed, draw: clock ? this.#random() : 0.5 };
+    // A session spreads its reconnections with this. The mean keeps a run on the program's own time repeatable.
+    return { ...timed, draw: this.#offsetMs === undefined ? this.#random() : 0.5 };
+  }
+
+  #updateTime(event: AnyEventObject): void {
+    const givenMs = Number.isFinite(event['nowMs']) ? (event['nowMs'] as number) : undefined;
+    const clockMs = this.#clockMs();
+    this.#lateMs = event.type === 'drawn' && 'askedMs' in event ? clockMs - Number(event['askedMs']) : 0;
+    // Node's timers can fire a little early, and the machine must find that its time is up.
+    if (isTimer(event)) this.#advanceTo(givenMs ?? 0, this.#offsetMs === undefined ? clockMs : 0);
+    else if (this.#rules.clock) this.#advanceTo(clockMs);
+    else if (givenMs !== undefined) [this.#nowMs, this.#offsetMs] = [givenMs, givenMs - clockMs];
+    else if (event.type !== 'drawn') this.#advanceTo(clockMs + (this.#offsetMs ?? 0));
+  }
+
+  #advanceTo(...timesMs: number[]): void {
+    this.#nowMs = Math.max(this.#nowMs, ...timesMs);
   }
 
   #wait(timer: Timer, leftMs: number): void {
@@ -150,11 +159,12 @@ export class ActorRuntime {
     this.#system.scheduler.schedule(this.#self, this.#self, event, delayMs, id);
   }
 
-  /** Without a clock, the program answers: in its own time if it listens for `draw`, and otherwise before the next timer. */
+  /** Without `withClock`, the program may answer: in its own time if it listens for `draw`, and otherwise before the next timer. */
   #draw(scope: AnyActorScope): void {
     if (this.#rules.clock) return this.#self.send({ type: 'drawn', draw: this.#random() });
     const { eventListeners } = this.#self as { eventListeners?: Map<string, Set<unknown>> };
-    if (!eventListeners?.get('draw')?.size) this.#schedule({ type: unansweredDraw }, 0, unansweredDraw);
+    if (!eventListeners?.get('draw')?.size)
+      this.#schedule({ type: 'drawn', draw: this.#random(), askedMs: this.#clockMs() }, 0, unansweredDraw);
     scope.emit({ type: 'draw' });
   }
 
@@ -164,21 +174,16 @@ export class ActorRuntime {
     throw new TypeError(`withClock: random() must return a number in [0, 1), not ${draw}`);
   }
 
-  #readClock(): void {
+  #clockMs(): number {
     const { clock } = this.#rules;
-    if (!clock) return;
     // Since 1970, so that the times in a persisted snapshot mean the same in another process.
-    const nowMs = clock.now ? clock.now() : (this.#actorClockMs() ?? performance.timeOrigin + performance.now());
+    const nowMs = clock?.now ? clock.now() : (this.#actorClockMs() ?? performance.timeOrigin + performance.now());
     if (!Number.isFinite(nowMs)) throw new TypeError(`withClock: now() must return milliseconds, not ${nowMs}`);
-    this.#nowMs = Math.max(this.#nowMs, nowMs);
+    return nowMs;
   }
 
   #actorClockMs(): number | undefined {
     return (this.#system._clock as { now?: () => number }).now?.();
-  }
-
-  #lacks(what: string, byHand: string): Error {
-    return new Error(`${this.#name} needs ${what}: use withClock(${this.#name}) from zootrope/machines, or ${byHand}`);
   }
 }
 

@@ -53,7 +53,6 @@ describe('under plain createActor', () => {
 
   test.each([
     ['breaker', breakerMachine, jittered, { type: 'trip' }],
-    ['breaker', breakerMachine, jittered, { type: 'trip', nowMs: 0 }],
     ['breaker', breakerMachine.provide({}), timed(5), call],
     ['lock', lockMachine, { ...lock, acquireWithinMs: 5 }, { type: 'acquire' }],
     ['retry', retryMachine, all.retryCorrected(), call],
@@ -63,10 +62,43 @@ describe('under plain createActor', () => {
     ['adaptiveLimit', all.adaptiveLimitMachine, { rule: all.aimd, queueLength: 0 }, call],
     ['limiterPolicy', all.limiterPolicyMachine, { quota: { kind: 'paced', intervalMs: 5, toleranceMs: 0 } }, call],
     ['retryBudget', all.retryBudgetMachine, { budget: all.ratioBudget(), counts: 'anything' }, call],
-  ])('%s names withClock when it lacks time or randomness (%#)', (name, machine, input, event) => {
-    const { time, errors } = run(machine, input, event);
-    time.increment(0);
-    expect(errors).toEqual([expect.stringContaining(`withClock(${name}Machine)`)]);
+  ])('%s does what it does under withClock (%#)', (_, machine: AnyStateMachine, input, event) => {
+    const [plain, clocked] = [machine, withClock(machine)].map((logic) => {
+      const clock = new SimulatedClock();
+      const actor = createActor(logic, { input: { name: 'it', ...input }, clock }).start();
+      clock.increment(700);
+      actor.send(event);
+      clock.increment(1);
+      const { status, value, context } = actor.getSnapshot() as AnyMachineSnapshot;
+      // A breaker's open time is random.
+      return { status, value: value as unknown, context: { ...(context as object), openForMs: 0 } };
+    });
+    expect(plain).toEqual({ ...clocked, status: 'active' });
+  });
+
+  test('a breaker uses real time and randomness', async () => {
+    const opened = async () => {
+      const breaker = createActor(breakerMachine, { input: jittered }).start();
+      breaker.send({ type: 'trip' });
+      return (await waitFor(breaker, (snapshot) => snapshot.matches({ open: 'resting' }))).context;
+    };
+    const contexts = await Promise.all(Array.from({ length: 5 }, opened));
+    expect(contexts[0]!.openSinceMs).toBeGreaterThan(performance.timeOrigin);
+    expect(new Set(contexts.map(({ openForMs }) => openForMs)).size).toBeGreaterThan(1);
+  });
+
+  test('waiting for the program to draw does not prolong a backoff', () => {
+    const clock = new SimulatedClock();
+    const retry = createActor(retryMachine, { input: { name: 'it', ...all.retryCorrected() }, clock }).start();
+    const attempts: string[] = [];
+    retry.on('call', ({ call }) => attempts.push(call));
+    retry.send(call);
+    const outcome = { type: 'failed', error: 'refused', definite: true } as const;
+    retry.send({ type: 'settled', call: attempts[0]!, to: 'it', outcome });
+    clock.increment(1000);
+    // A timer that is set during an increment fires in the next.
+    clock.increment(0);
+    expect(attempts).toHaveLength(2);
   });
 
   test.each([true, false])('a program may supply both itself; listening for draw: %s', (listens) => {

@@ -106,7 +106,7 @@ class StandaloneMachine extends AnyMachine {
 
 export function standalone<Machine extends AnyStateMachine, NewInput = never>(
   machine: Machine,
-  { input: readInput, ...rules }: StandaloneRules,
+  { input: readInput, ...rules }: StandaloneRules = {},
 ): Standalone<Machine, NewInput> {
   const { implementations } = machine;
   const contextOf = machine.config.context as (args: { input: object }) => object;
@@ -117,9 +117,9 @@ export function standalone<Machine extends AnyStateMachine, NewInput = never>(
 }
 
 /**
- * Gives one of this package's machines the time and random numbers. The result is a machine to run, invoke or spawn.
+ * Sets where one of this package's machines gets the time and random numbers. The result is a machine to run, invoke or spawn.
  *
- *     createActor(withClock(breakerMachine), { input: { name: 'breaker', rules: breakerCorrected() } });
+ *     createActor(withClock(breakerMachine, { random: () => 0.5 }), { input });
  *
  * @throws {TypeError} for any other machine, or an invalid option.
  */
