@@ -10,6 +10,7 @@ const read = (file: string): unknown => JSON.parse(readFileSync(join(root, file)
 
 interface Manifest {
   engines?: { node?: string };
+  dev?: boolean;
   deprecated?: string;
   hasInstallScript?: boolean;
   optional?: boolean;
@@ -54,11 +55,13 @@ test('npm ci runs no install script', () => {
   expect(scripts.map(([path]) => path)).toEqual([]);
 });
 
-test('npm ci has nothing to warn of on any Node that package.json allows', () => {
+test('the package installs on Node 20.19 and newer, and npm ci warns of nothing on those of devEngines', () => {
   const { packages } = read('package-lock.json') as { packages: Record<string, Manifest> };
-  const ours = (read('package.json') as { engines: { node: string } }).engines.node;
-  const warnings = Object.entries(packages).flatMap(([path, { engines: { node = '*' } = {}, deprecated }]) => [
-    ...(subset(ours, node) ? [] : [`${path} needs Node ${node}`]),
+  const { engines, devEngines } = read('package.json') as Manifest & { devEngines: { runtime: { version: string } } };
+  const released = '>=20.19';
+  expect(subset(released, engines!.node!)).toBe(true);
+  const warnings = Object.entries(packages).flatMap(([path, { engines: { node = '*' } = {}, dev, deprecated }]) => [
+    ...(subset(dev ? devEngines.runtime.version : released, node) ? [] : [`${path} needs Node ${node}`]),
     ...(deprecated === undefined ? [] : [`${path} is deprecated`]),
   ]);
   expect(warnings).toEqual([]);
