@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format, resolveConfig } from 'prettier';
+import { decodeText } from '../core/text/decode.ts';
 
 const usage = 'Usage: npm run new-lesson ID "Question"';
 
@@ -22,7 +23,7 @@ export async function createLesson(root: string, id: string, question: string): 
   if (!/^[^\n{}]+\?$/.test(question.trim()))
     throw new RangeError(`The question must be one line without braces, and end with "?". ${usage}`);
 
-  const read = (file: string) => readFileSync(join(root, 'lessons', file), 'utf8');
+  const read = (file: string) => decodeText(readFileSync(join(root, 'lessons', file)));
   const title = id.charAt(0).toUpperCase() + id.slice(1).replaceAll('-', ' ');
   const values: Record<string, string> = { template: id, TITLE: title, QUESTION: question.trim() };
   const lesson = read('kit/fixtures/template/lesson.ts')

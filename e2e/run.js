@@ -20,7 +20,7 @@ const script = join(import.meta.dirname, name);
 
 /** @param {string} source */
 function usageOf(source) {
-  return (/^\/\*\*\n(.*?) \*\/$/ms.exec(source)?.[1] ?? '').replace(/^ \* ?/gm, '');
+  return (/^\/\*\*\r?\n(.*?) \*\/$/ms.exec(source)?.[1] ?? '').replace(/^ \* ?/gm, '');
 }
 
 /**

@@ -72,7 +72,7 @@ export type ReportProblem = (line: number, problem: string) => void;
 export type Attempt = <T>(line: number, fallback: T, make: () => T) => T;
 
 export function beatsIn(markdown: string, report: ReportProblem = () => {}): BeatText[] {
-  const lines = markdown.split('\n').map((text, at): Located => ({ text, line: at + 1 }));
+  const lines = markdown.split(/\r?\n/).map((text, at): Located => ({ text, line: at + 1 }));
   const starts = lines.flatMap(({ text }, at) => (text.startsWith('## ') ? [at] : []));
   for (const { text, line } of lines.slice(0, starts[0]))
     if (text.trim() !== '') report(line, 'a story begins with a beat: "## ask: …?"');
