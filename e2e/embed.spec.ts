@@ -31,7 +31,19 @@ const dark = ':root { color-scheme: dark; font-family: Inter, sans-serif; color:
 /** As reveal.js does. */
 const slides = `document.addEventListener('keydown', ({ key }) => (document.title += ' ' + key));`;
 
-// What docs/embedding.md shows to those who test their own pages.
+test('the test in docs/embedding.md passes, from a beat that only the lesson’s page shows', async ({ page }) => {
+  const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="14"></zootrope-figure>`);
+  const figure = page.locator('zootrope-figure[lesson="two-holders"]');
+  const next = figure.getByRole('button', { name: 'Next' });
+  await next.waitFor();
+  await figure.evaluate((element: HTMLElement) =>
+    element.addEventListener('zootrope-rest', ({ detail }) => (element.dataset['beat'] = String(detail.beat))),
+  );
+  await next.click();
+  await expect(figure).toHaveAttribute('data-beat', /^\d+$/);
+  site.close();
+});
+
 test('a figure is driven and read by its roles, names and events', { tag: '@engines' }, async ({ page }) => {
   const site = await open(page, `${module}<zootrope-figure lesson="two-holders" beat="3"></zootrope-figure>`);
   const figure = page.getByRole('figure', { name: 'Two holders' });

@@ -32,7 +32,7 @@ export interface Stop {
   text: string;
   /** Its number in the story, as in a link to the lesson; absent for an event. */
   beat?: number;
-  /** Removed beats whose links open here. */
+  /** Other beats that open here: removed ones, and those that a figure can’t show. */
   was?: number[];
   /** Here the reader can change the run. */
   isTurn?: boolean;
@@ -53,17 +53,16 @@ interface BeatOutline {
 }
 
 /**
- * Beats that play another run, compare runs or count them are for the lesson's own page. A beat that was replaced by one of
- * those opens at the stop before it.
+ * Beats that play another run, compare runs or count them are for the lesson's own page. In a figure, they and the beats that
+ * they replaced open at the stop before them, or else at the first.
  */
 export function beatStops<B extends BeatOutline>(beats: readonly B[], stopAt: (beat: B) => Stop): Stop[] {
-  const stops: Stop[] = [];
-  for (const beat of beats) {
-    const { kind, number, was = [], isOfOwnRun } = beat;
-    if (kind === 'ask' || (isOfOwnRun && ['watch', 'your-turn', 'end'].includes(kind)))
-      stops.push({ beat: number, ...stopAt(beat) });
-    const last = stops.at(-1);
-    if (last && was.length > 0) last.was = [...(last.was ?? []), ...was];
-  }
-  return stops;
+  const isShown = ({ kind, isOfOwnRun }: B): boolean =>
+    kind === 'ask' || (isOfOwnRun && ['watch', 'your-turn', 'end'].includes(kind));
+  return beats.filter(isShown).map((beat, at, shown) => {
+    const next = shown[at + 1];
+    const covered = beats.slice(at === 0 ? 0 : beats.indexOf(beat), next && beats.indexOf(next));
+    const was = covered.flatMap(({ number, was = [] }) => (number === beat.number ? was : [number, ...was]));
+    return { beat: beat.number, ...stopAt(beat), ...(was.length > 0 && { was }) };
+  });
 }

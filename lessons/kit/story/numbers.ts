@@ -124,5 +124,11 @@ export function restOf(lesson: Lesson, markdown: string, trace: Trace, beat: num
   if (!found)
     throw new RangeError(`"${lesson.id}" has no beat ${beat}; it has ${beats.map(({ number }) => number).join(', ')}`);
   const until = settingOf(found, 'until');
-  return until ? momentIn(until.text, lesson, trace) : drawOnce(lesson, trace).endMs;
+  try {
+    if (until) return momentIn(until.text, lesson, trace);
+  } catch (error) {
+    // A beat that plays another run may rest at an event that this one lacks.
+    if (!(error instanceof RangeError) || !settingOf(found, 'run')) throw error;
+  }
+  return drawOnce(lesson, trace).endMs;
 }

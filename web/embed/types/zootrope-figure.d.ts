@@ -23,7 +23,7 @@ export interface ZootropeRest {
   text: string;
   /** Absent for an event that isn't a beat of the story. */
   beat?: number;
-  /** The numbers of removed beats that this one replaces. */
+  /** The other beats that open here: removed ones, and those that only the lesson's page shows. */
   was?: number[];
 }
 
