@@ -98,16 +98,35 @@ test('a verdict spells a name as the text does', () => {
 });
 
 test.each([
-  ['ana stands for leader | expect ana leads after 1000 h', '24 h at most'],
+  'ana and bo take /lock with a TTL of 48 h, work 5 s, write the order | expect no write without the lock',
+  'ana and bo take /lock with a TTL of 5 ms, work 1 s, write the order | expect a write without the lock',
+  'ana takes /lock with a TTL of 1 s, renews it every 5 ms, works 2 s | expect ana never loses the lock',
+  "ana and bo take /lock on redis, work 5 s | 2 s: redis's clock jumps 48 h ahead | expect ana loses the lock",
+  'ana and bo take /lock, work 5 s | /lock has 2000000 permits | expect bo holds the lock before 2 s',
+  'ana takes /lock, works 5 min, repeats 10000 times | expect ana holds the lock',
+  'ana takes /lock | 11 min: bo takes /lock | expect ana holds the lock',
+  'web calls pay every 10 s | the breaker opens after 3 failures for 36 h | 5 s: kill pay | expect the breaker opens',
+  'web calls pay | the breaker opens at 50 % of the last 900000 calls for 5 s | expect the breaker stays closed',
+  'ana and bo call pay, try 10000 times | expect 2 calls',
+  'ana pays the bank, tries 20000 times | expect 1 charge',
+])('a number that costs nothing is no reason to refuse: %s', (text) => {
+  expect(played(text)).toMatchObject({ diagnostics: [], judged: [{ holds: true }] });
+});
+
+test.each([
+  [`ana takes /lock with a TTL of ${'9'.repeat(20)} h`, 'too large'],
+  ['ana takes /lock with a TTL of 5 s, renews it every 1 ms, works 9 min', 'the limit is 6000'],
+  ['ana pays the bank, tries 20000 times, waits 0 s between tries', '10000 tries at most'],
+  ['ana and bo call pay, try 10000 times, wait 1 ms between tries', 'the limit is 10000'],
+  ['web calls pay | 20 min: app calls pay', '10 min at most'],
   ['ana takes /lock, works 1 ms, repeats 1000000 times', 'the limit is 6000'],
   ['50 workers take /lock, work 1 ms, write the log 10 times, repeat 10 times', 'the limit is 6000'],
   ['ana takes /lock, repeats 0 times', 'at least 1'],
   ['11 min: ana takes /lock', '10 min at most'],
-  ['ana takes /lock with a TTL of 5 s, renews it every 0 s', 'every 10 ms at most'],
+  ['ana takes /lock with a TTL of 5 s, renews it every 0 s', 'need time between them'],
   ['web calls pay 0 times a second', 'need a rate'],
   ['web calls pay 9000 times a second', 'the limit is 5000'],
   ['app calls api, tries 200 times | api calls db, tries 200 times', 'the limit is 10000'],
-  ['web calls pay | the breaker opens at 50 % of the last 900000 calls for 5 s', '10000 calls at most'],
   ['ana takes /lock | session timeout 90 s', 'By default ZooKeeper grants'],
 ])('%s is refused', (text, reason) => {
   expect(played(text).diagnostics.map(({ message }) => message)).toEqual([expect.stringContaining(reason)]);

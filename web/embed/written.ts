@@ -14,6 +14,7 @@ export function written(text: string, read: AttributeReader): EmbeddedFigure {
     const { line, message, suggestion } = diagnostic;
     throw new Error(`line ${line}: ${message}${suggestion === undefined ? '' : `. Try: ${suggestion}`}`);
   }
+  for (const { line, says } of played.script.warnings ?? []) console.warn(`zootrope-figure: line ${line}: ${says}`);
   const { says } = verdictOf(played)!;
   const figure = played.figure!;
   const caption = read('caption') ?? played.script.title;

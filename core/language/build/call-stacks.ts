@@ -14,7 +14,6 @@ import { stack, type Layer } from '../../machines/stack/stack.ts';
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
 import { exponential } from '../../machines/workload/service-time.ts';
 import type { Action } from '../parse/actions.ts';
-import { limits } from '../parse/limits.ts';
 import { breakerRules } from './calls.ts';
 import { overloadDefaults } from './overload-defaults.ts';
 import {
@@ -28,6 +27,9 @@ import {
   type Participants,
 } from './participants.ts';
 import { sessionOptions } from './setup.ts';
+
+/** Longer than any run can fill. Finite, since a trace is JSON. */
+const endlessQueue = 1_000_000;
 
 /** The actors that pass calls down to the next layer. */
 interface Outlet {
@@ -156,7 +158,7 @@ function sharedLayers({ actions }: Participant, { resources }: Participants): La
   const windowMs = overloadDefaults.budgetWindowMs;
   return [
     budget && layers.retryBudgetLayer(network, { budget: ratioBudget({ ratio: budget.percent / 100, windowMs }) }),
-    cap && layers.bulkheadLayer(network, { maxConcurrent: cap.count, queueLength: limits.count }),
+    cap && layers.bulkheadLayer(network, { maxConcurrent: cap.count, queueLength: endlessQueue }),
     pace &&
       layers.rateLimitLayer(network, { quota: { kind: 'paced', intervalMs: pace.perMs / pace.count, toleranceMs: 0 } }),
     rules && layers.breakerLayer(network, rules),

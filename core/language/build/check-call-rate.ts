@@ -1,7 +1,15 @@
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import { aftermathMs, limits } from '../parse/limits.ts';
 import { callPlanOf, costOfCall } from './call-plan.ts';
-import { callGapMs, findAction, findInAny, firstCallers, type Participants } from './participants.ts';
+import {
+  callGapMs,
+  findAction,
+  findInAny,
+  firstCallers,
+  isOverload,
+  triesInRun,
+  type Participants,
+} from './participants.ts';
 
 /** Refuses calls that would use up their limit before the text's last change. Suggests the highest rate that lasts for a whole run. */
 export function checkCallRate(participants: Participants): Diagnostic[] {
@@ -10,14 +18,11 @@ export function checkCallRate(participants: Participants): Diagnostic[] {
   const cost = costOfCall({ ...participants, clients: callers });
   const firsts = firstCallers(callers).length;
   const { line, text = '' } = callers.find(({ actions }) => findAction(actions, 'call')?.everyMs) ?? callers[0]!;
-  if (firsts * cost.tries > limits.tries)
-    return [
-      diagnosticAt(
-        line,
-        'limit',
-        `That’s up to ${firsts * cost.tries} calls with retries; the limit is ${limits.tries}`,
-      ),
-    ];
+  // Several callers of a plain service need no actors for their tries, so only those that happen cost anything.
+  const isPlain = firsts > 1 && !isOverload(participants) && cost.tries <= limits.tries;
+  const tries = firsts * (isPlain ? Math.max(...callers.map(({ actions }) => triesInRun(actions))) : cost.tries);
+  if (tries > limits.tries)
+    return [diagnosticAt(line, 'limit', `That’s up to ${tries} calls with retries; the limit is ${limits.tries}`)];
   const plan = callPlanOf({ ...participants, clients: callers });
   if (!plan || plan.longestMs >= Math.min(plan.lastMs + aftermathMs, limits.runMs - aftermathMs)) return [];
   const forMs = Math.min(plan.wantedMs, limits.runMs);

@@ -60,7 +60,7 @@ function retryProblem({ actions }: Participant): string | undefined {
   if (hasAny(actions, 'wait') && hasAny(actions, 'backOff')) return 'Give either a fixed wait or a backoff, not both';
   if (findAction(actions, 'giveUp')?.ms === 0) return 'A timeout must be longer than 0 s';
   const waitMs = findAction(actions, 'wait')?.ms ?? findAction(actions, 'backOff')?.ms ?? Infinity;
-  const spins = findAction(actions, 'try')?.times === Infinity && waitMs < limits.periodMs;
+  const spins = (findAction(actions, 'try')?.times ?? 1) > limits.tries && waitMs < limits.periodMs;
   return spins ? `Tries without end need at least ${formatTime(limits.periodMs)} between them` : undefined;
 }
 

@@ -23,6 +23,7 @@ import {
   topicOf,
   rolesByPlace,
   roundsOf,
+  triesInRun,
   type Participant,
   type Participants,
   type Topic,
@@ -307,21 +308,34 @@ function checkResource(resource: Participant, clients: readonly Participant[], t
 }
 
 function checkLimits({ declarations, faults }: Script, { clients, resources }: Participants): Diagnostic[] {
+  const isLate = ({ atMs = 0 }: { atMs?: number }): boolean => atMs > limits.runMs;
+  // A late start leaves a run cut short, but a run of single calls would seem complete without it.
+  const callsOnce = allActions(clients).some((action) => 'target' in action && !('everyMs' in action));
   const tooLong = [
     ...faults.filter(({ when, fault }) => ('atMs' in when ? when.atMs : when.byMs) + (fault.forMs ?? 0) > limits.runMs),
-    ...declarations.filter(({ atMs = 0 }) => atMs > limits.runMs),
+    ...(callsOnce || clients.every(isLate) ? declarations.filter(isLate) : []),
   ];
   const diagnostics = tooLong.map(({ line }) => diagnosticAt(line, 'limit', runTooLong));
   const isCrowded = isOverload({ clients, resources })
     ? firstCallers(clients).length > limits.callers
     : clients.length + resources.length > limits.participants;
   if (isCrowded) diagnostics.unshift(diagnosticAt(declarations[0]!.line, 'limit', tooManyParticipants));
-  const efforts = clients.map((client) => effortOf(client).steps);
+  const payer = clients.find(({ actions }) => findAction(actions, 'pay') && triesInRun(actions) > limits.tries);
+  if (payer) diagnostics.push(diagnosticAt(payer.line, 'limit', `There are ${limits.tries} tries at most`));
+  const efforts = clients.map(stepsInRun);
   const steps = efforts.reduce((sum, own) => sum + own, 0);
   if (steps > limits.steps) {
     const { line } = clients[efforts.indexOf(Math.max(...efforts))]!;
-    const message = `That’s ${steps} steps, with all clients, writes and repeats; the limit is ${limits.steps}`;
+    const message = `That’s ${steps} steps, with all clients, writes, renewals and repeats; the limit is ${limits.steps}`;
     diagnostics.push(diagnosticAt(line, 'limit', message));
   }
   return diagnostics;
+}
+
+/** Work takes time, so the run may end long before the last repeat. Only very frequent renewals count as steps. */
+function stepsInRun(client: Participant): number {
+  const { steps, workMs } = effortOf(client);
+  const renewMs = findAction(client.actions, 'renew')?.everyMs ?? Infinity;
+  const renewals = renewMs < limits.periodMs ? workMs / renewMs : 0;
+  return Math.round((steps + renewals) * Math.min(1, limits.runMs / workMs));
 }

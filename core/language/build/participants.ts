@@ -1,6 +1,7 @@
 /** Reads a script's declarations as participants, and answers the questions that validation and the builders share. */
 import type { RetryPolicy } from '../../machines/retry/policy.ts';
 import type { Action } from '../parse/actions.ts';
+import { limits } from '../parse/limits.ts';
 import { isReservedName } from '../parse/namesakes.ts';
 import type { Declaration, Script } from '../parse/script.ts';
 import { serviceOf } from '../parse/services.ts';
@@ -217,6 +218,12 @@ export function retriesOf(actions: readonly Action[]): { totalCalls: number; bac
   const wait = findAction(actions, 'wait');
   const totalCalls = findAction(actions, 'try')?.times ?? 1;
   return { totalCalls, ...(wait && { backoff: { kind: 'fixed', baseMs: wait.ms } }) };
+}
+
+/** Roughly how many tries of one call fit into a run. The default wait soon reaches 10 s. */
+export function triesInRun(actions: readonly Action[]): number {
+  const waitMs = findAction(actions, 'wait')?.ms ?? 10_000;
+  return Math.min(retriesOf(actions).totalCalls, Math.ceil(limits.runMs / waitMs));
 }
 
 /**

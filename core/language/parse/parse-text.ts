@@ -8,7 +8,7 @@ import { parseSentence, parseSubjects } from './parse-sentence.ts';
 import type { Declaration, Expectation, ScheduledFault, Script } from './script.ts';
 import { findHost } from './services.ts';
 import { settingForms, type Settings } from './settings.ts';
-import { normalizedLines, splitSentences, tokenize, type SourceSentence } from './tokens.ts';
+import { normalizedLines, sourceText, splitSentences, tokenize, type SourceSentence } from './tokens.ts';
 
 /** The first stage of the pipeline. The script has the sentences that parse, and each of the others has a diagnostic. */
 export function parseText(text: string): { script: Script; diagnostics: Diagnostic[] } {
@@ -63,6 +63,11 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
     return;
   }
   const sentence = parseSentence(text, names);
+  for (const token of tokenize(text).filter(({ isAmbiguous }) => isAmbiguous)) {
+    const written = sourceText(text, [token]);
+    const says = `“${written}” is read as ${token.text}. Write “${token.text}” or “${written.replace(/[.,]/, '')}”.`;
+    script.warnings = [...(script.warnings ?? []), { line, code: 'ambiguous-number', says }];
+  }
   const on = 'declaration' in sentence ? sentence.on : 'setting' in sentence ? sentence.setting.on : undefined;
   if (on) {
     if ((settings.on ??= on) !== on)

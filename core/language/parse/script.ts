@@ -12,6 +12,14 @@ export interface Script {
   lines: Partial<Record<keyof Settings, number>>;
   faults: readonly ScheduledFault[];
   expects: readonly Expectation[];
+  warnings?: readonly LineWarning[];
+}
+
+/** Something that the author should look at, but that fails nothing. */
+export interface LineWarning {
+  line: number;
+  code: 'ambiguous-number' | 'stale-verdict';
+  says: string;
 }
 
 /** Who does what (`ana takes /lock`), or a property of a resource (`the report checks tokens`). */

@@ -92,7 +92,7 @@ export function checkSetting(setting: Settings): void {
   checkRange('A session timeout', setting.sessionTimeoutMs, limits.sessionMs, limits.runMs);
   checkRange('tickTime', setting.tickMs, ...tickRangeMs);
   checkRange('minSessionTimeout', setting.minSessionMs, 0, limits.runMs);
-  checkRange('maxSessionTimeout', setting.maxSessionMs, limits.sessionMs, limits.timeMs);
+  checkRange('maxSessionTimeout', setting.maxSessionMs, limits.sessionMs, Infinity);
   if (![1, 3, 5].includes(servers)) throw invalid(`There can be 1, 3 or 5 servers, not ${servers}`);
   if (latencyMs > limits.latencyMs) throw invalid(`A message takes 1 s at most, not ${formatTime(latencyMs)}`);
   if (showMs > limits.runMs) throw invalid(runTooLong);
@@ -102,8 +102,9 @@ export function checkSetting(setting: Settings): void {
 const invalid = (message: string) => new ParseError('invalid-setting', message);
 
 function checkRange(what: string, ms: number | undefined, leastMs: number, mostMs: number): void {
-  if (ms !== undefined && (ms < leastMs || ms > mostMs))
-    throw invalid(`${what} is ${formatTime(leastMs)} to ${formatTime(mostMs)} here, not ${formatTime(ms)}`);
+  if (ms === undefined || (ms >= leastMs && ms <= mostMs)) return;
+  const upTo = mostMs === Infinity ? 'or more' : `to ${formatTime(mostMs)}`;
+  throw invalid(`${what} is ${formatTime(leastMs)} ${upTo} here, not ${formatTime(ms)}`);
 }
 
 /** Refuses a session timeout that ZooKeeper would silently change, and bounds that contradict each other. */

@@ -14,8 +14,9 @@ test.each([
   ['1,000 calls', [1000, 'word']],
   ['0:02: pause', [2000, 'mark', 'word']],
   ['5 constructor', [5, 'word']],
-  ['1,500 s', ['mark']],
-  ['15.000 ms', ['mark']],
+  ['1,500 s', [1500]],
+  ['1,500.5 s', [1_500_500]],
+  ['15.000 ms', [15]],
 ])('%s is read as %j', (text, values) => {
   expect(read(text)).toEqual(values);
 });

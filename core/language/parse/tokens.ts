@@ -60,6 +60,8 @@ export interface Token {
   text: string;
   /** Milliseconds of a time, the number, or a percentage. */
   value: number;
+  /** Its comma or point was read as a decimal sign, but could separate thousands. */
+  isAmbiguous?: boolean;
   /** Offsets in the line. */
   from: number;
   to: number;
@@ -131,16 +133,12 @@ export function tokenize(line: string): Token[] {
 
 const thousands = /^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
 
-/**
- * A comma separates thousands in `15,000 ms`, and decimals in `4,5 s`. `1,500 s` and `1.500 ms` could be either, so they become a mark,
- * which no sentence accepts.
- */
+/** A comma separates thousands in `15,000 ms`, and decimals in `4,5 s`. `1,500 s` and `1.500 ms` could be either. */
 function measure(kind: 'time' | 'share', digits: string, unit: string, factor: number): Omit<Token, 'from' | 'to'> {
-  const isGrouped = thousands.test(digits);
-  const isAmbiguous = unit === 'ms' ? /^[1-9]\d{0,2}\.\d\d0$/.test(digits) : isGrouped;
-  if (isAmbiguous) return { kind: 'mark', text: `${digits} ${unit}`, value: 0 };
+  const isAmbiguous = (unit === 'ms' ? /^[1-9]\d{0,2}\.\d\d0$/ : /^[1-9]\d{0,2},\d{3}$/).test(digits);
+  const isGrouped = !isAmbiguous && thousands.test(digits);
   const value = Number(isGrouped ? digits.replaceAll(',', '') : digits.replace(',', '.'));
-  return { kind, text: `${value} ${unit}`, value: value * factor };
+  return { kind, text: `${value} ${unit}`, value: value * factor, ...(isAmbiguous && { isAmbiguous }) };
 }
 
 function wordTokens(word: string, range: Pick<Token, 'from' | 'to'>): Token[] {

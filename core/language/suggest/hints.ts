@@ -87,10 +87,6 @@ const spellings: readonly Hint[] = [
     'A service’s queue is written as in “the model serves 5 calls at a time, queues 20 calls”',
   ],
   [
-    /\d[.,]\d{3} ?(?:m?s|sec|min|%)/,
-    'Write a number without a thousands separator or trailing zeros, as in “1500 ms” or “1.5 s”',
-  ],
-  [
     /\bbacks?[- ]?off\b/,
     'Exponential backoff is written as in “backs off from 1 s to 8 s”, and a fixed wait as in “waits 2 s between tries”',
   ],

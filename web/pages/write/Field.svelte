@@ -8,7 +8,7 @@
   import { correctionOf } from './diff.ts';
   import { caretIn, keepLines, rewrite, fieldText } from './field-text.ts';
 
-  interface Props extends Pick<TextAnswer, 'diagnostics' | 'judged' | 'untested'> {
+  interface Props extends Pick<TextAnswer, 'diagnostics' | 'judged' | 'untested' | 'warnings'> {
     text: string;
     /** The diagnostic that the status line shows, which isn’t repeated here. */
     inStatus: TextAnswer['diagnostics'][number] | undefined;
@@ -30,6 +30,7 @@
     inStatus,
     judged,
     untested,
+    warnings,
     example,
     onput,
     children,
@@ -122,6 +123,7 @@
       {@const diagnostic = diagnostics.find((each) => each.line === at + 1 && !each.replacesText)}
       {@const isShown = diagnostic && !(isWriting && line === at + 1)}
       {@const judgement = judged.find((each) => each.line === at + 1)}
+      {@const warning = warnings?.find((each) => each.line === at + 1)}
       {@const gap = untested.find((each) => each.line === at + 1)}
       <div class="line" class:mistaken={isShown} class:blank={source.trim() === ''}>
         {#if isShown && diagnostic.suggestion !== undefined}
@@ -138,7 +140,9 @@
           ><span aria-hidden="true">{source.slice(before.length + wrong.length)}</span>
         {:else}
           <span aria-hidden="true">{source || '\u200b'}</span>
-          {#if gap}
+          {#if warning}
+            <p class="untested" title={warning.says}>{warning.says}</p>
+          {:else if gap}
             <p class="untested" title={gap.says}>{gapNotes[gap.code]}</p>
           {:else if judgement?.isUndecided && judged.length > 1}
             <p class="untested">? {judgement.says}</p>

@@ -223,6 +223,7 @@
       {diagnostics}
       inStatus={status?.is === 'mistaken' ? diagnostics[0] : undefined}
       judged={current?.judged ?? []}
+      warnings={current?.warnings}
       untested={current?.untested ?? []}
       example={exampleTexts[0]!.text}
     >

@@ -21,6 +21,7 @@ export function answerOf(text: string, result: TextRun): TextAnswer {
       isUndecided: coverage.undecided.includes(line),
     })),
     untested: coverage.untested,
+    warnings: script.warnings,
     ...(verdict && { verdict }),
     ...(mapLink !== undefined && { mapLink }),
   };

@@ -22,6 +22,7 @@ export interface TextAnswer {
   /** One for each `expect` line. */
   judged: readonly { line: number; holds: boolean; says: string; isUndecided: boolean }[];
   untested: readonly Untested[];
+  warnings?: TextRun['script']['warnings'];
   /** A change that prevents the harm, or makes the expectations true. */
   fix?: Fix;
   /** The words that can be pressed or dragged. They arrive after the verdict, with the assumptions. */
