@@ -4,6 +4,7 @@ hooks: [node_modules/zootrope/core/node/mkdocs_hook.py]
 """
 import os
 import subprocess
+import sys
 from pathlib import Path
 
 ZOOTROPE = Path(__file__).parents[2] / "dist/core/node/cli.js"
@@ -40,4 +41,5 @@ def on_page_markdown(markdown, page, **_):
     )
     if drawn.returncode != 0:
         raise SystemExit(drawn.stderr.decode())
+    sys.stderr.write(drawn.stderr.decode())
     return drawn.stdout.decode()

@@ -89,7 +89,49 @@ test('a fence that names a lesson gets its verdict, which goes out of date with 
   expect(written).toContain('> True. Ana writes over Bo, at 22 s.');
   expect(await check(page)).toMatchObject({ exit: 0 });
   writeFileSync(page, written.replace('two-holders', '$&\nknobs: silenceMs=25000'));
+  expect(await check(page)).toMatchObject({ exit: 0, stderr: expect.stringContaining(':6: warning') });
+  writeFileSync(page, written.replace('two-holders', '$&/corrected'));
   expect(await check(page)).toMatchObject({ exit: 1, stdout: expect.stringContaining('out of date') });
+});
+
+test('a released beat that now plays another run opens in an element and in a fence', async () => {
+  const element = '<zootrope-figure lesson="which-lock" beat="5"></zootrope-figure>';
+  const page = saved('beats.md', `${element}\n\n${fence('lesson: runs-twice\nbeat: 6')}`);
+  expect(await check(page)).toMatchObject({ exit: 0, stdout: expect.stringContaining('2 passed') });
+});
+
+const holds = 'ana takes /lock. expect ana holds the lock';
+
+test.each([
+  [holds, 'True. In other words, at 23 s.', 0],
+  [holds, 'Only by luck. It was close.', 0],
+  [holds, '[True. In other words.](https://docs.example/write.html#text=a)', 0],
+  ['lesson: two-holders', 'True. In other words.', 0],
+  ['ana takes /lock', '[In other words.](https://docs.example/write.html#text=ana+takes+%2Flock)', 0],
+  ['ana takes /lock', '[Of another run.](https://docs.example/write.html#text=bo+takes+%2Flock)', 1],
+  [holds, 'Not true. Ana never has the lock.', 1],
+  [holds, 'Not tested. The run is cut short.', 1],
+  ['ana takes /lock. 9 s: pause ana for 1 s. expect no deadlock', 'True. There is none.', 1],
+  ['lesson: two-holders', 'Not true. Nothing happens.', 1],
+])('under “%s”, the verdict “%s” exits with %i, and --write updates it', async (text, verdict, exit) => {
+  const page = saved('verdict.md', `${fence(text)}\n> ${verdict}\n`);
+  const result = await check(page, '--json');
+  const found = exit === 0 ? { warnings: [{ line: 5, code: 'stale-verdict' }] } : { outdated: 5 };
+  expect([result.exit, JSON.parse(result.stdout)]).toMatchObject([exit, { texts: [found] }]);
+  await check(page, '--write');
+  expect(await check(page)).toMatchObject({ exit: 0, stderr: '' });
+});
+
+test.each([
+  ['check', 'comma.md', 2],
+  ['figure', 'comma.md', 2],
+  ['run', 'comma.txt', 1],
+])('%s %s reads 1,500 s as 1.5 s, with a warning', async (command, name, line) => {
+  const text = 'ana takes /lock, works 1,500 s, writes the log\nexpect ana writes before 2 s';
+  expect(await callZootrope(command, saved(name, name.endsWith('.md') ? fence(text) : text))).toMatchObject({
+    exit: 0,
+    stderr: expect.stringContaining(`${name}:${line}: warning: “1,500 s” is read as 1.5 s.`),
+  });
 });
 
 test('figures in an MDX page have their styles as objects', async () => {

@@ -1,7 +1,7 @@
 import { checkFigure } from '../docs/check-figure.ts';
 import { fencesIn } from '../docs/fences.ts';
 import { readFence } from '../docs/figure-spec.ts';
-import { diagnosticLines } from '../docs/report.ts';
+import { diagnosticLines, printWarnings } from '../docs/report.ts';
 import { readContent } from '../docs/text-file.ts';
 import type { ResolvedRun } from '../views/index.ts';
 import { UsageError } from '../wire/usage-error.ts';
@@ -23,6 +23,7 @@ export async function fenceAtLine(file: string, line: string): Promise<{ run?: R
   const checked = checkFigure(spec);
   const [problem] = diagnosticLines(checked, { file, firstLine: fence.line });
   if (problem !== undefined) throw new UsageError(problem);
+  printWarnings(checked.played.script, { file, firstLine: fence.line });
   const { view, machine, beat, at = beat } = spec.settings;
   return { run: checked.run, options: { view: view?.value, machine: machine?.value, at: at?.value } };
 }

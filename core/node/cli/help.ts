@@ -168,7 +168,7 @@ if a fault hits nothing, or a run is cut short before it decides an "expect".
   --seeds N   how many runs, each with a different seed (default 20)
   --strict    also exits with 1 if something was not tested
   --write     writes the verdict under each fence, for readers who see the page without figures. From then on,
-              "check" also exits with 1 if one is out of date
+              "check" also exits with 1 if one no longer holds, and warns if only its details differ
   --site URL  with --write: the address of the Zootrope site. The verdicts become links that open the run there
   --json      one JSON value on standard output
 

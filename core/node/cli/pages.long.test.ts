@@ -55,18 +55,6 @@ ${verdicts[1]}
   }
 });
 
-test('a verdict that is out of date is a 1, with its line, until it is written again', async () => {
-  const page = join(folder, 'old.md');
-  writeFileSync(page, `${fence(`${late.replace('20', '21')}\nexpect a late write`)}\n\n> ${says}\n`);
-  const { exit, stdout } = await callZootrope('check', page, '--seeds', '1');
-  expect([exit, stdout]).toEqual([1, expect.stringContaining(`${page}:7: ✗ this verdict is out of date`)]);
-  const { texts } = JSON.parse((await callZootrope('check', page, '--json')).stdout) as { texts: object[] };
-  expect(texts).toMatchObject([{ expect: [true], outdated: 7 }]);
-  await callZootrope('check', page, '--write');
-  expect(await callZootrope('check', page)).toMatchObject({ exit: 0 });
-  expect(readFileSync(page, 'utf8')).toContain('at 23 s.');
-});
-
 test('a false verdict is not written', async () => {
   const page = join(folder, 'untrue.md');
   const content = `${fence(`${late}\nexpect no late write`)}\n`;

@@ -8,9 +8,9 @@ import { fencesIn, type Fence, fenceWarnings } from '../docs/fences.ts';
 import { withJsxStyles } from '../docs/jsx-styles.ts';
 import { readFence } from '../docs/figure-spec.ts';
 import { prove } from '../docs/prove.ts';
-import { findingLines, diagnosticLines, exitStatus, jsonReport, untestedLines } from '../docs/report.ts';
+import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, untestedLines } from '../docs/report.ts';
 import { largestPageMb, readContent } from '../docs/text-file.ts';
-import { isOutdated, verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
+import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
@@ -103,10 +103,16 @@ function report(
   runs: number,
   { json, write, strict }: Options,
 ) {
-  const isOld = !write && verdict !== undefined && isOutdated(verdict);
+  const isOld = !write && verdict?.isOutdated === true;
   const outdated = isOld ? { outdated: verdict.at + 1 } : {};
+  const warnings = [...(proof.played.script.warnings ?? [])];
+  if (!write && !isOld && verdict?.stands !== undefined && verdict.stands !== verdict.due[0]) {
+    const says = 'The details of this verdict are out of date; --write updates them.';
+    warnings.push({ line: verdict.at + 2 - line, code: 'stale-verdict', says });
+  }
   if (!json) {
     const place = { file, firstLine: line };
+    printWarnings({ warnings }, place);
     for (const diagnostic of diagnosticLines(proof, place)) process.stderr.write(`${diagnostic}\n`);
     for (const found of findingLines(proof, place, runs, process.stdout.isTTY)) process.stdout.write(`${found}\n`);
     for (const warning of untestedLines(proof, place, process.stdout.isTTY)) process.stdout.write(`${warning}\n`);
@@ -118,7 +124,7 @@ function report(
   return {
     isUntested,
     status: Math.max(isOld || (strict && isUntested) ? 1 : 0, exitStatus(proof)),
-    summary: { file, line, ...jsonReport(proof, text, line), ...outdated, ...(skipped && { skipped }) },
+    summary: { file, line, ...jsonReport(proof, text, line, warnings), ...outdated, ...(skipped && { skipped }) },
   };
 }
 

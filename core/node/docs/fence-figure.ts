@@ -8,7 +8,7 @@ import { checkFigure } from './check-figure.ts';
 import { readFence } from './figure-spec.ts';
 import { stepperUrl } from './stepper-script.ts';
 import { steppable } from './steps.ts';
-import { findingLines, diagnosticLines, type TextLocation } from './report.ts';
+import { findingLines, diagnosticLines, printWarnings, type TextLocation } from './report.ts';
 
 /** What `zootrope/markdown-it` and `zootrope/remark` take. */
 export interface FenceOptions {
@@ -52,6 +52,7 @@ function checkedFigure(text: string, at: TextLocation, options: FenceOptions): E
   const { played, expected, lesson, view } = proof;
   const relativePath = relative('', at.file);
   const place = { file: relativePath.startsWith('..') ? at.file : relativePath, firstLine: lineOf(text, at) };
+  printWarnings(played.script, place);
   const failing = { ...proof, expected: expected.filter(({ holds }) => !holds) };
   const problems = [...diagnosticLines(proof, place), ...findingLines(failing, place, seeds, false)];
   if (strict && problems.length > 0) throw new FenceError(`zootrope\n${problems.join('\n')}`);

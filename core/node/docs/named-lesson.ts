@@ -13,6 +13,8 @@ export interface NamedLesson {
   run: ResolvedRun;
   /** Its outcome, in a sentence. */
   says: string;
+  /** The outcomes of the lesson's variants that do harm if this run does none, and vice versa. Runs all variants. */
+  opposites: () => string[];
   /** The figure's own `expect` lines, or else the lesson's claims. */
   expected: Proof['expected'];
 }
@@ -36,7 +38,11 @@ export function playLesson(spec: FenceSpec): NamedLesson {
       : verdicts(choices.variant, trace).map(({ statement, verdict }) =>
           result(line, rename(statement).replace(/\.$/, ''), verdict === 'holds', verdict === 'holds' ? says : advice),
         );
-  return { run: lessonRun(model, choices, trace, rename), says, expected };
+  const opposites = (): string[] =>
+    model.variants
+      .map(({ id }) => rename(whatHappened(model, play(model, choose(model, { variant: id })))))
+      .flatMap((other) => (other.isHarmed === isHarmed ? [] : other.says));
+  return { run: lessonRun(model, choices, trace, rename), says, opposites, expected };
 }
 
 function chosenIn(spec: FenceSpec): { model: Model; choices: Choices } {

@@ -1,5 +1,6 @@
 import { styleText } from 'node:util';
 import type { Diagnostic } from '../../language/parse/diagnostic.ts';
+import type { Script } from '../../language/parse/script.ts';
 import type { Proof } from './prove.ts';
 
 /** Where a text comes from. */
@@ -23,6 +24,11 @@ export function diagnosticLines({ played }: Pick<Proof, 'played'>, { file, first
     const tip = more.length === 0 ? first : ['', first, ...more].join('\n    ');
     return `${file}:${line + firstLine - 1}: ${message}${suggestion === undefined ? '' : `\n  ${what}: ${tip}`}`;
   });
+}
+
+/** Writes to standard error, so that it never mixes with a figure or JSON. */
+export function printWarnings({ warnings = [] }: Pick<Script, 'warnings'>, { file, firstLine }: TextLocation): void {
+  for (const { line, says } of warnings) process.stderr.write(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
 }
 
 const marks = { holds: ['✓', 'green'], fails: ['✗', 'red'], untested: ['?', 'yellow'] } as const;
@@ -51,7 +57,12 @@ export function untestedLines({ untested, idle }: Proof, { file, firstLine }: Te
 }
 
 /** @returns the `--json` report. Each `expect` is true or false, or null if the text could not be run. */
-export function jsonReport({ played, expected, idle, untested }: Proof, text: string, firstLine = 1) {
+export function jsonReport(
+  { played, expected, idle, untested }: Proof,
+  text: string,
+  firstLine = 1,
+  warnings = played.script.warnings ?? [],
+) {
   const untried = text.split('\n').flatMap((line) => (/^\s*expect\b/i.test(line) ? [null] : []));
   // `mistakes`, `says` and `instead` are released field names.
   const toJson = ({ line, code, message, suggestion }: Diagnostic) => ({
@@ -64,6 +75,7 @@ export function jsonReport({ played, expected, idle, untested }: Proof, text: st
     expect: played.diagnostics.length > 0 ? untried : expected.map(({ holds }) => holds),
     mistakes: played.diagnostics.map(toJson),
     untested: untested.map(({ line, code, says }) => ({ line: line + firstLine - 1, code, says })),
+    ...(warnings.length > 0 && { warnings: warnings.map((each) => ({ ...each, line: each.line + firstLine - 1 })) }),
     ...(idle.length > 0 && { idle: idle.map(({ line, message }) => ({ line: line + firstLine - 1, says: message })) }),
   };
 }

@@ -1,10 +1,11 @@
 import { fstatSync } from 'node:fs';
 import { prepareFor } from '../../language/index.ts';
+import { parseText } from '../../language/parse/parse-text.ts';
 import { isHeader } from '../../trace/ndjson.ts';
 import { checkSize, fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { fencesIn } from './fences.ts';
-import type { TextLocation } from './report.ts';
+import { printWarnings, type TextLocation } from './report.ts';
 
 /** The largest text or page. A page may have pictures in it. */
 export const largestPageMb = 16;
@@ -12,13 +13,14 @@ export const largestPageMb = 16;
 /** How messages refer to a text that is a whole file, or standard input. */
 export const locationOf = (file: string): TextLocation => ({ file: file === '-' ? 'stdin' : file, firstLine: 1 });
 
-/** Reads one text from a file, or from standard input for `-`. @throws {UsageError} when it cannot be read, or is something else. */
+/** Reads one text from a file, or from standard input for `-`, and prints its warnings. @throws {UsageError} when it cannot be read, or is something else. */
 export async function readText(file: string): Promise<string> {
   const text = await readContent(file);
   const wrongKind = (kind: string) => new UsageError(`${locationOf(file).file} is ${kind}: use zootrope check ${file}`);
   if (isHeader(text.trimStart().split('\n', 1)[0]!)) throw wrongKind('a trace');
   if (fencesIn(text).length > 0) throw wrongKind('a page with sentences in it');
   await prepareFor(text);
+  printWarnings(parseText(text).script, locationOf(file));
   return text;
 }
 

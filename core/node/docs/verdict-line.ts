@@ -1,4 +1,4 @@
-import { verdictOf } from '../../language/judge/verdict.ts';
+import { verdictOf, type Verdict } from '../../language/judge/verdict.ts';
 import type { CheckedFigure } from './check-figure.ts';
 import type { Fence } from './fences.ts';
 import { readFence } from './figure-spec.ts';
@@ -12,9 +12,20 @@ export interface VerdictLine {
   stands?: string;
   /** The lines that should be there, including blank ones. */
   due: string[];
+  /** Whether the current line claims something else. If not, it differs at most in its details. */
+  isOutdated?: boolean;
 }
 
-const plain = /^> (?:True|Not true|Not quite|Only by luck|Not tested)\. /;
+/** How a verdict begins on a page, and what that claims. Pages keep these words, so none may be removed. */
+const leads: Readonly<Record<string, Verdict['is']>> = {
+  True: 'true',
+  'Only by luck': 'true',
+  'Not true': 'untrue',
+  'Not quite': 'untrue',
+  'Not tested': 'untested',
+};
+const anyLead = Object.keys(leads).join('|');
+const plain = new RegExp(`^> (?:${anyLead})\\. `);
 const linked = /^> \[.*\]\((\S*)\/write\.html#text=\S*\)$/;
 
 /**
@@ -29,7 +40,9 @@ export function verdictLine(
   site?: string,
 ): VerdictLine | undefined {
   const { lesson } = proof;
-  const verdict = lesson ? { is: 'true', says: `True. ${lesson.says}` } : verdictOf(proof.played, proof);
+  const verdict: Verdict | undefined = lesson
+    ? { is: 'true', says: `True. ${lesson.says}` }
+    : verdictOf(proof.played, proof);
   // A false expectation is for the author to correct, and not for readers.
   if (!verdict || (exitStatus(proof) !== 0 && verdict.is !== 'untested')) return undefined;
   const indent = before.replace(/[^>\s]/g, ' ');
@@ -44,7 +57,10 @@ export function verdictLine(
   const link = `${host}/write.html#${new URLSearchParams({ text: sentences }).toString()}`;
   const says = asMarkdownText(verdict.says);
   const due = `${indent}> ${host === undefined ? says : `[${says}](${link})`}`;
-  if (linkedTo !== undefined || plain.test(stands)) return { at, stands: lines[at]!, due: [due] };
+  if (linkedTo !== undefined || plain.test(stands)) {
+    const isOutdated = lines[at] !== due && !stillHolds(stands, verdict.is, link, lesson);
+    return { at, stands: lines[at]!, due: [due], isOutdated };
+  }
   if (verdict.is === 'open' && host === undefined) return undefined;
   const empty = indent.trimEnd();
   return { at: lastLine, due: isApart ? [empty, due] : [empty, due, empty] };
@@ -55,20 +71,15 @@ function asMarkdownText(text: string): string {
   return text.replace(/[<>&{}~$|]/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[\\*_`[\]]/g, '\\$&');
 }
 
-/** Network delays are random, so a time may move by this much from one release to the next. */
-const toleranceMs = 100;
-
-/** Whether the verdict on the page says something other than the one that is due. */
-export function isOutdated({ stands, due: [due = ''] }: VerdictLine): boolean {
-  if (stands === undefined) return false;
-  // Words are at the even places, and times at the odd ones.
-  const partsOf = (line: string) => line.split(/(\d+(?:\.\d+)? m?s)\b/);
-  const msOf = (time: string) => Math.round(parseFloat(time) * (time.endsWith('ms') ? 1 : 1000));
-  const [written, current] = [partsOf(stands), partsOf(due)];
-  if (written.length !== current.length) return true;
-  return written.some((part, at) =>
-    at % 2 === 0 ? part !== current[at] : Math.abs(msOf(part) - msOf(current[at]!)) > toleranceMs,
-  );
+/** Words and times change between releases, so only the claim is compared. */
+function stillHolds(written: string, is: Verdict['is'], link: string, lesson: CheckedFigure['lesson']): boolean {
+  const [, lead = ''] = new RegExp(`^> \\[?(${anyLead})\\. `).exec(written) ?? [];
+  if ((leads[lead] ?? 'open') !== is) return false;
+  if (is === 'open') return written.endsWith(`(${link})`);
+  // Limitation: a lesson's verdict is always “True.”, so the opposite outcome is recognized only in today's words.
+  const wordsOf = (line: string): string => line.replace(/[\d.]+/g, '');
+  const isWritten = (says: string): boolean => wordsOf(written) === wordsOf(`> True. ${asMarkdownText(says)}`);
+  return !lesson || isWritten(lesson.says) || !lesson.opposites().some(isWritten);
 }
 
 /** @returns the lines of a page with every verdict as it should be. */
