@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Figure } from './figure.ts';
-import { inPage } from './in-page.ts';
-import { paintOf } from './paint.ts';
+import { type DrawingSize, svgInPage, timelineDrawing } from './in-page.ts';
+import { paintOf, type Theme } from './paint.ts';
 import { markupOf } from './svg.ts';
 
 const figure: Figure = {
@@ -22,8 +22,11 @@ const figure: Figure = {
   told: [{ atMs: 100, text: 'Ana takes the lock.' }],
 };
 
+const drawn = (size: DrawingSize, theme?: Theme) =>
+  markupOf(svgInPage(timelineDrawing(figure, size), size, { title: 'Who?', theme }));
+
 test('a drawing for another site needs no style sheet, class or id, and follows the page’s theme', () => {
-  const [wide = '', narrow = ''] = inPage(figure, 'Who?').map(markupOf);
+  const [wide, narrow] = [drawn('wide'), drawn('narrow')];
   expect(wide).toContain('<title>Who?</title><desc>Ana takes the lock.</desc>');
   expect(wide).toContain('fill="#009e73" style="fill:light-dark(#009e73,#2fbf95)"');
   expect(narrow).toContain('aria-hidden="true"');
@@ -31,7 +34,7 @@ test('a drawing for another site needs no style sheet, class or id, and follows 
 });
 
 test('a fixed theme ignores the page’s', () => {
-  const [dark = ''] = inPage(figure, 'Who?', 'dark').map(markupOf);
+  const dark = drawn('wide', 'dark');
   expect(dark).toContain('fill="#2fbf95"');
   expect(dark).not.toContain('light-dark');
 });

@@ -40,11 +40,6 @@ const margin = 10;
 /** None is wider than the layout assumes; `system-ui` can be. */
 const faces = "'Segoe UI','Helvetica Neue','Liberation Sans',Arial,sans-serif";
 
-/** @returns both drawings of a whole timeline. */
-export function inPage(figure: Figure, title: string, theme?: Theme): Element[] {
-  return (['wide', 'narrow'] as const).map((size) => svgInPage(timelineDrawing(figure, size), size, { title, theme }));
-}
-
 export function timelineDrawing(figure: Figure, size: DrawingSize, nowMs = figure.endMs): PageDrawing {
   const { width, height } = pageRooms[size];
   return {

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { abandoning, timeoutsAsWritten, timeoutsCorrected } from './call-timeout.ts';
+import { timeoutsAsWritten } from '../fixtures/timeouts-as-written.ts';
+import { abandoning, timeoutsCorrected } from './call-timeout.ts';
 import { always, kazooRetry, succeeded, timeout } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer } from '../fixtures/retry-trial.ts';
 import { kazoo211 } from '../retry/kazoo-presets.ts';

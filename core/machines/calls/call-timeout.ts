@@ -53,14 +53,6 @@ type CallTimeoutEvent = Clocked<
   | Reconfigured<Pick<CallTimeoutInput, 'totalMs'>>
 >;
 
-/** The source's settings for requests: 3.05 s to connect and 27 s between bytes, with no limit on the whole call. */
-export const timeoutsAsWritten: Omit<CallTimeoutInput, 'name'> = {
-  connectTimeoutMs: 3050,
-  readTimeoutMs: 27_000,
-  callersDeadline: 'ignored',
-  onTimeout: 'cancels',
-};
-
 /** kazoo's `get_children_async(…).get(timeout=…)`: the wait ends, the work goes on. */
 export const abandoning: Omit<CallTimeoutInput, 'name'> = {
   totalMs: 500,

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { streams } from '../../sim/server/streams.ts';
 import {
@@ -8,8 +7,6 @@ import {
   hybridBound,
   hybridCompare,
   hybridCorrected,
-  hybridEncode,
-  hybridEncodeAsWritten,
   hybridReceive,
   hybridRestart,
   hybridStart,
@@ -137,26 +134,4 @@ test('a node that starts again after its clock went back gives out smaller times
   expect(hybridCompare(hybridTick(hybridStart, 90_000), before)).toBeLessThan(0);
   expect(hybridCompare(hybridTick(hybridRestart(boundMs), 90_000), before)).toBeGreaterThan(0);
   expect(hybridBound(boundMs, { l: 102_999, c: 7 }, 3000)).toBe(boundMs);
-});
-
-describe('as text', () => {
-  test('the order turns round at a counter of 2^32 as written, and does not when corrected', () => {
-    const [smaller, greater] = [
-      { l: 1, c: 0xffff_ffff },
-      { l: 1, c: 0x1_0000_0000 },
-    ];
-    expect(hybridEncodeAsWritten(smaller) < hybridEncodeAsWritten(greater)).toBe(false);
-    expect(hybridEncode(smaller) < hybridEncode(greater)).toBe(true);
-  });
-
-  test('the corrected text sorts as the times do', () => {
-    const time = fc.record({ l: fc.maxSafeNat(), c: fc.maxSafeNat() });
-    fc.assert(
-      fc.property(time, time, fc.boolean(), (first, two, sameL) => {
-        const other = sameL ? { ...two, l: first.l } : two;
-        const [a, b] = [hybridEncode(first), hybridEncode(other)];
-        expect(Math.sign(a < b ? -1 : Number(a > b))).toBe(Math.sign(hybridCompare(first, other)));
-      }),
-    );
-  });
 });

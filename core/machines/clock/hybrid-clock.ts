@@ -65,18 +65,3 @@ export function hybridBound(keptMs: number, { l }: HybridTime, aheadMs: number):
 export function hybridRestart(keptMs: number): HybridTime {
   return { l: keptMs, c: 0 };
 }
-
-/** @returns a text that sorts as timestamps do, however large the counter: each number is preceded by its length. */
-export function hybridEncode({ l, c }: HybridTime): string {
-  return [l, c].map((part) => counted(part.toString(16))).join('-');
-}
-
-/** The published encoding, which pads the counter to eight digits, and so sorts wrongly from 2^32 on. */
-export function hybridEncodeAsWritten({ l, c }: HybridTime): string {
-  return `${l.toString(16).padStart(16, '0')}-${c.toString(16).padStart(8, '0')}`;
-}
-
-/** Fourteen digits hold every safe integer, so that one digit holds their number. */
-function counted(digits: string): string {
-  return `${digits.length.toString(16)}${digits}`;
-}

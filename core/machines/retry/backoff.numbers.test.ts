@@ -1,7 +1,7 @@
 /** What other people have measured of back-offs, measured of ours. Sums and seeds alone: the same in every engine. */
 import { describe, expect, test } from 'vitest';
 import { streams } from '../../sim/server/streams.ts';
-import { clientDefaults, kazooRetry } from './kazoo-presets.ts';
+import { kazooRetry } from './kazoo-presets.ts';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
 import { contend } from '../fixtures/backoff-contention.ts';
 
@@ -145,7 +145,8 @@ describe('B-10: KazooRetry’s chance is compounded', () => {
         const isOver = (waits: BackoffWait[]) => waits.reduce((sum, { delayMs }) => sum + delayMs, 0) > outageS * 1000;
         return walk(backoff, `outage ${index}`, isOver).reduce((sum, { delayMs }) => sum + delayMs, 0) / 1000 - outageS;
       });
-    const asWritten = late(kazooRetry({ max_delay: clientDefaults.max_delay }));
+    // KazooClient's default.
+    const asWritten = late(kazooRetry({ max_delay: 3600 }));
     expect(Math.abs(percentile(asWritten, 0.5) / 233 - 1)).toBeLessThan(0.05);
     expect(Math.abs(percentile(asWritten, 0.95) / 624 - 1)).toBeLessThan(0.05);
     expect(percentile(late({ kind: 'decorrelated', baseMs: 100, factor: 3, capMs: 10_000 }), 0.95)).toBeLessThan(10);

@@ -40,9 +40,6 @@ export function kazoo211(options: KazooRetryOptions = {}): KazooRetryPolicy {
   return { ...common(options), totalCalls: max_tries === -1 ? Infinity : max_tries, deadlineClock: 'monotonic' };
 }
 
-/** KazooClient's defaults for commands and connections alike: unlimited tries, up to an hour apart. */
-export const clientDefaults = { max_tries: -1, max_delay: 3600 } as const satisfies KazooRetryOptions;
-
 function common(options: KazooRetryOptions): Omit<KazooRetryPolicy, 'totalCalls' | 'deadlineClock'> {
   const { ignore_expire = true, deadline = Infinity } = options;
   return {

@@ -2,6 +2,7 @@
  * The retry of "Distributed Systems: Hard Lessons from Production": its effects, as written and as corrected.
  */
 import { describe, expect, test } from 'vitest';
+import { timeoutsAsWritten } from '../fixtures/timeouts-as-written.ts';
 import * as callTimeout from '../calls/call-timeout.ts';
 import { always, inTurn, retry, succeeded, timeout } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer, type Trial } from '../fixtures/retry-trial.ts';
@@ -99,7 +100,7 @@ describe('an endpoint that takes the connection at the last moment and then says
   const script = [{ atMs: 0, event: { ...theCall, idempotent: true, leftMs: 20_000 } }];
 
   test('as written holds its caller for 3 (3.05 + 27) + 3 = 93.15 s, whatever the caller has left', () => {
-    const { settled, made } = trial({ layers: over(asWritten, callTimeout.timeoutsAsWritten), ...lastMoment, script });
+    const { settled, made } = trial({ layers: over(asWritten, timeoutsAsWritten), ...lastMoment, script });
     expect(settled[0]!.atMs).toBeCloseTo(3 * (3050 + 27_000) + 3000);
     expect(made.map(({ leftMs }) => leftMs)).toEqual([undefined, undefined, undefined]);
   });
