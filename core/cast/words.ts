@@ -1,7 +1,7 @@
 import type { StateMark, StateWords, Words } from '../frame/reading/words.ts';
 import type { Actors } from '../kernel/actor.ts';
 
-/** How a machine describes a state: its mark as the tag, and a phrase for what it does there, as if about a person. */
+/** How a machine describes a state: its mark as the first tag, and a phrase for what it does there, as if about a person. */
 interface Described {
   tags?: string | readonly string[];
   description?: string;
@@ -22,11 +22,12 @@ export function wordsOf(actors: Actors): Words {
 
 function within({ states = {} }: Described, path: string, around: StateWords | undefined): [string, StateWords][] {
   return Object.entries(states).flatMap(([name, state]) => {
-    const { tags, description } = state;
+    const { description } = state;
+    const [mark, ...others] = [state.tags ?? []].flat();
     const own =
-      tags === undefined || description === undefined
+      mark === undefined || description === undefined
         ? around
-        : { mark: [tags].flat()[0] as StateMark, word: description };
+        : { mark: mark as StateMark, word: description, ...(others.includes('gives-up') && { givesUp: true }) };
     return [...(own ? [[path + name, own] as [string, StateWords]] : []), ...within(state, `${path}${name}.`, own)];
   });
 }

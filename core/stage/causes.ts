@@ -91,7 +91,7 @@ function disturbancesIn(cast: StageCast, episodes: readonly Episode[]): Disturba
       if (wordsFor(words, actor, to).mark !== 'holds') holders.delete(actor);
       for (const effect of effects) {
         if (effect.type === 'ended') affected.push(textOf(effect, 'holder') ?? '');
-        if ((effect.type !== 'held' && effect.type !== 'lead') || cast.heldBy(actor) === 'a permit') continue;
+        if ((effect.type !== 'held' && effect.type !== 'lead') || cast.hasPermits(actor)) continue;
         affected.push(...[...holders].filter((other) => participantOf(other) !== participantOf(actor)));
         holders.add(actor);
       }

@@ -3,6 +3,8 @@ export interface StateWords {
   mark: StateMark;
   /** Follows a name: `holds the lock`. */
   word: string;
+  /** From the tag `gives-up`: the process has stopped trying to get what it waited for. */
+  givesUp?: boolean;
 }
 
 /** By actor address (`ana/lock`), then by dotted state path. It is passed in, since `frame` imports no machines. */

@@ -160,7 +160,7 @@ export const lockHolderMachine = setup({
       },
     },
     done: { tags: 'done', description: 'is done', type: 'final', entry: 'close' },
-    refused: { tags: 'lost', description: 'didn’t get the lock', type: 'final', entry: 'close' },
+    refused: { tags: ['lost', 'gives-up'], description: 'didn’t get the lock', type: 'final', entry: 'close' },
   },
 });
 

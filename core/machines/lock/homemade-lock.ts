@@ -169,7 +169,7 @@ export const homemadeLockMachine = setup({
       entry: 'leave',
       on: { replied: { guard: when('answered', 'leave'), target: 'failed', actions: 'announceCancelled' } },
     },
-    failed: { tags: 'lost', description: 'didn’t get the lock', on: { acquire: 'joining' } },
+    failed: { tags: ['lost', 'gives-up'], description: 'didn’t get the lock', on: { acquire: 'joining' } },
   },
 });
 

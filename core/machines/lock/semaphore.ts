@@ -184,7 +184,12 @@ export const semaphoreMachine = setup({
       entry: 'announceLoss',
       on: { acquire: 'queued', release: { target: 'idle', actions: 'announceRelease' } },
     },
-    failed: { tags: 'lost', description: 'didn’t get a permit', entry: 'announceFailure', on: { acquire: 'queued' } },
+    failed: {
+      tags: ['lost', 'gives-up'],
+      description: 'didn’t get a permit',
+      entry: 'announceFailure',
+      on: { acquire: 'queued' },
+    },
   },
 });
 

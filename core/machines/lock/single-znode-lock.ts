@@ -79,6 +79,11 @@ export const singleZnodeLockMachine = setup({
       description: 'gives the lock back',
       ...requesting('leave', [{ guard: when('answered', 'leave'), target: 'idle', actions: 'announceRelease' }]),
     },
-    failed: { tags: 'lost', description: 'didn’t get the lock', entry: 'announceFailure', on: { acquire: 'trying' } },
+    failed: {
+      tags: ['lost', 'gives-up'],
+      description: 'didn’t get the lock',
+      entry: 'announceFailure',
+      on: { acquire: 'trying' },
+    },
   },
 });

@@ -238,7 +238,7 @@ export const stepListMachine = setup({
       on: { released: { target: 'choosing', actions: ['drop', 'trust', 'goOn'] } },
     },
     done: { type: 'final', tags: 'done', description: 'is done', entry: 'close' },
-    refused: { type: 'final', tags: 'lost', description: 'didn’t get a lock', entry: 'close' },
+    refused: { type: 'final', tags: ['lost', 'gives-up'], description: 'didn’t get a lock', entry: 'close' },
   },
 });
 

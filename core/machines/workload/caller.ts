@@ -120,7 +120,7 @@ export const callerMachine = setup({
     },
     leaving: { tags: 'holds', description: 'lets go', entry: 'release', on: { released: 'done' } },
     done: { tags: 'done', description: 'is done', type: 'final', entry: 'close' },
-    refused: { tags: 'lost', description: 'didn’t get its turn', type: 'final', entry: 'close' },
+    refused: { tags: ['lost', 'gives-up'], description: 'didn’t get its turn', type: 'final', entry: 'close' },
   },
 });
 

@@ -21,6 +21,7 @@ export interface StageCast {
   machineAt: (address: string) => string | undefined;
   /** The addresses at which a machine runs. */
   addressesOf: (machine: string) => readonly string[];
+  hasPermits: (address: string) => boolean;
   /** What a process has while it is the holder. */
   heldBy: (address: string) => 'the lock' | 'the lease' | 'a permit';
 }
@@ -59,13 +60,14 @@ export function stageCast(run: StagedRun, boxes: readonly StageBox[]): StageCast
     isLine: (path) => lines.has(path),
     machineAt: (address) => run.actors[address]?.machine.id,
     addressesOf,
+    hasPermits: memoized((address) => usesSemaphore(run, participantOf(address))),
     heldBy: memoized((address) => heldBy(run, participantOf(address))),
   };
 }
 
 /** Such a process watches several znodes at once. In a crowd, the totals would only hide who waits and who is woken. */
-export function isInSemaphoreCrowd({ boxOf, heldBy }: StageCast, address: string): boolean {
-  return boxOf(address)?.kind === 'crowd' && heldBy(address) === 'a permit';
+export function isInSemaphoreCrowd({ boxOf, hasPermits }: StageCast, address: string): boolean {
+  return boxOf(address)?.kind === 'crowd' && hasPermits(address);
 }
 
 function heldBy(run: StagedRun, who: string): ReturnType<StageCast['heldBy']> {

@@ -17,11 +17,13 @@ import { isInSemaphoreCrowd, type StageCast } from './cast.ts';
 import { isStoreAnswer } from './episodes.ts';
 import { storedAt } from './telling.ts';
 
-/** The short form names only the kind of message, so a crowd's messages are counted by it. */
-type Label = readonly [label: string, short?: string];
+/** The short form names only the kind of message, so a crowd's messages are counted by it. `many` follows the count. */
+type Label = readonly [label: string, short?: string, many?: string];
 
 /** The kind of a notification to a semaphore's waiter, who may get several at once. */
 export const wakeUp = 'wake up';
+
+const release: Label = ['release', 'release', 'releases'];
 
 export function labelOf(cast: StageCast, transfer: Transfer): Label {
   return semaphoreLabel(cast, transfer) ?? plainLabel(cast, transfer);
@@ -33,7 +35,7 @@ function semaphoreLabel(cast: StageCast, transfer: Transfer): Label | undefined 
   if (body.type === 'notification' && isInSemaphoreCrowd(cast, to))
     return cast.isLine(parentOf(textOf(body, 'path') ?? '') ?? '') ? [wakeUp] : undefined;
   const deletes = body.type === 'request' && operationOf(body) === 'delete' && isInSemaphoreCrowd(cast, from);
-  return deletes && isInState(submitterState(cast, transfer), 'releasing') ? ['release'] : undefined;
+  return deletes && isInState(submitterState(cast, transfer), 'releasing') ? release : undefined;
 }
 
 /** @returns the state of the machine that asked the session for a request; empty if the request had to wait for a connection. */
@@ -54,7 +56,7 @@ function plainLabel(cast: StageCast, transfer: Transfer): Label {
   }
   if (body.type === 'connected' && 'sessionId' in body) return [body['timeoutMs'] === 0 ? 'expired' : 'connected'];
   if (body.type === 'write') return writeLabel(cast, transfer);
-  if (body.type === 'found') return [storedAt(cast, transfer.from, transfer.sent) ?? 'answer', 'answer'];
+  if (body.type === 'found') return [storedAt(cast, transfer.from, transfer.sent) ?? 'answer', 'answer', 'answers'];
   if (body.type === 'call') return callLabel(cast, transfer);
   if (body.type === 'consult') return storeRequests[textOf(body['request'], 'op') ?? ''] ?? ['ask'];
   if (isStoreAnswer(transfer)) return storeAnswerLabel(transfer);
@@ -67,9 +69,10 @@ function plainLabel(cast: StageCast, transfer: Transfer): Label {
     return [stamp === undefined ? `write “${id}”` : `“${id}”, ${noun} ${stamp}`, 'write'];
   }
   const error = errorIn(body);
-  if (error !== undefined) return [isRefusal(error) ? 'refused' : (errorLabels[error] ?? 'failed')];
-  if (body.type === 'answered' || body.type === 'settled') return answerLabel(cast, transfer);
-  return [postLabels[body.type] ?? spaced(body.type)];
+  if (error !== undefined)
+    return isRefusal(error) ? ['refused', 'refused', 'refusals'] : [errorLabels[error] ?? 'failed'];
+  if (body.type === 'answered' || body.type === 'settled') return paymentLabel(cast, transfer) ?? answerLabel(transfer);
+  return postLabels[body.type] ?? [spaced(body.type)];
 }
 
 /** @returns what a call to this address asks for, if that is about a payment. */
@@ -87,17 +90,23 @@ function callLabel(cast: StageCast, { to, body }: Transfer): Label {
   const role = paymentRoleOf(cast, to);
   if (role === 'ask') return ['is it paid?'];
   const [kind, key] = [role ?? 'call', textOf(body, 'key')];
-  if (key === undefined) return [role === 'charge' ? 'charge the card' : kind, kind];
-  return [`${kind}, ${key.startsWith('key') ? key : `key ${key}`}`, kind];
+  const many = role ? undefined : 'calls';
+  if (key === undefined) return [role === 'charge' ? 'charge the card' : kind, kind, many];
+  return [`${kind}, ${key.startsWith('key') ? key : `key ${key}`}`, kind, many];
 }
 
-function answerLabel(cast: StageCast, { from, body }: Transfer): Label {
+/** @returns the label of a successful answer, if it is about a payment. */
+export function paymentLabel(cast: StageCast, { from, body }: Transfer): Label | undefined {
   const role = paymentRoleOf(cast, from);
   const value = textOf(body['outcome'] ?? body, 'value');
   if (role === 'ask') return [value === undefined ? 'not paid' : 'paid'];
   if (role === 'pay') return ['it worked'];
-  if (role === 'charge' && value !== undefined) return [`charged, receipt ${value}`, 'charged'];
-  return [value !== undefined && value.length <= 20 ? `answer: ${value}` : 'answer', 'answer'];
+  return role === 'charge' && value !== undefined ? [`charged, receipt ${value}`, 'charged'] : undefined;
+}
+
+function answerLabel({ body }: Transfer): Label {
+  const value = textOf(body['outcome'] ?? body, 'value');
+  return [value !== undefined && value.length <= 20 ? `answer: ${value}` : 'answer', 'answer', 'answers'];
 }
 
 function storeAnswerLabel({ body, request }: Transfer): Label {
@@ -119,20 +128,21 @@ const storeRequests: Readonly<Record<string, Label>> = {
   set: ['store the result', 'store'],
   claim: ['claim'],
   finish: ['store the result', 'store'],
-  release: ['release'],
+  release,
 };
 
 const errorLabels: Readonly<Record<string, string>> = { timeout: 'timed out', broken: 'error', declined: 'declined' };
 
-const postLabels: Readonly<Record<string, string>> = {
-  admitted: 'go ahead',
-  written: 'written',
-  told: 'it has changed',
-  standing: 'vote for me',
-  voted: 'vote',
-  acked: 'ok',
-  notOwned: 'not yours',
-  vacant: 'free',
+const postLabels: Readonly<Record<string, Label>> = {
+  acquire: ['acquire', 'acquire', 'ask for a turn'],
+  admitted: ['go ahead', 'go ahead', 'may call'],
+  release,
+  told: ['it has changed'],
+  standing: ['vote for me'],
+  voted: ['vote'],
+  acked: ['ok'],
+  notOwned: ['not yours'],
+  vacant: ['free'],
 };
 
 /** @returns why a call failed, from its answer on the network or from its outcome. */
@@ -163,7 +173,7 @@ function writeLabel(cast: StageCast, { body, to, ended, answer }: Transfer): Lab
     return [`token ${token}${newest === undefined ? '' : ` < ${newest}`}: refused`, `${token}: refused`];
   }
   if (answer?.body.type === 'refused' && cast.machineAt(to) === 'guardedStore')
-    return ['not the holder: refused', 'refused'];
+    return ['not the holder: refused', 'refused', 'refusals'];
   if (token !== undefined) return [`write, token ${token}`, `token ${token}`];
   return [amount === undefined ? 'write' : `write ${amount}`, 'write'];
 }
@@ -174,8 +184,10 @@ export function requestLabel({ znodeName, isLine }: StageCast, whole: unknown): 
   const op = textOf(request, 'op') ?? 'request';
   const name = znodeName(textOf(request, 'path') ?? '');
   const watches = fieldOf(request, 'watch') === true;
-  if (op.startsWith('create')) return isSequential(request) ? ['join the line', 'join'] : [`create ${name}`, 'create'];
-  if (op.startsWith('getChildren')) return [`list ${isLine(textOf(request, 'path') ?? '') ? 'znodes' : name}`, 'list'];
+  if (op.startsWith('create'))
+    return isSequential(request) ? ['join the line', 'join', 'join the line'] : [`create ${name}`, 'create'];
+  if (op.startsWith('getChildren'))
+    return [`list ${isLine(textOf(request, 'path') ?? '') ? 'znodes' : name}`, 'list', 'list requests'];
   if (op.startsWith('setWatches')) return ['restore the watches', 'watch'];
   if (op === 'delete') return [`delete ${name}`, 'delete'];
   if (op === 'setData') return setLabel(name, request);
@@ -228,7 +240,7 @@ function replyLabel({ body, request }: Transfer): Label {
   if (!children) return successLabel(request?.body['request'], body);
   const numbers = children.length <= 3 ? [...children].flatMap((name) => /\d{6}(\d{4})$/.exec(name)?.[1] ?? []) : [];
   const isLine = numbers.length > 0 && numbers.length === children.length;
-  return [isLine ? `znodes: ${numbers.sort().join(', ')}` : counted(children.length, 'znodes'), 'the list'];
+  return [isLine ? `znodes: ${numbers.sort().join(', ')}` : counted(children.length, 'znodes'), 'the list', 'replies'];
 }
 
 const successes: Readonly<Record<string, string>> = {
@@ -245,10 +257,11 @@ const successes: Readonly<Record<string, string>> = {
 
 function successLabel(request: unknown, reply: Typed): Label {
   const op = textOf(request, 'op') ?? operationOf(reply);
-  const kind = fieldOf(request, 'watch') === true ? 'watch set' : (successes[op] ?? 'ok');
+  const watches = fieldOf(request, 'watch') === true;
+  const kind = watches ? 'watch set' : (successes[op] ?? 'ok');
   // A waiter reads the znode ahead of it only to set a watch.
   const data = op === 'getData' && !/\d{10}$/.test(textOf(request, 'path') ?? '') ? dataIn(reply['body']) : undefined;
-  return [data ?? kind, kind];
+  return [data ?? kind, kind, op === 'getData' && !watches ? 'replies' : undefined];
 }
 
 export function listingIn(reply: Typed): Names | undefined {

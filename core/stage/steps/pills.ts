@@ -87,31 +87,18 @@ function largest(groups: readonly Transfer[][]): Transfer[][] {
   return groups.filter((group) => chosen.has(group));
 }
 
-/** By the kind of message: what follows a count. */
-const plurals: Readonly<Record<string, string>> = {
-  call: 'calls',
-  answer: 'answers',
-  refused: 'refusals',
-  release: 'releases',
-  acquire: 'ask for a turn',
-  'go ahead': 'may call',
-  join: 'join the line',
-  list: 'list requests',
-  'the list': 'replies',
-  'the data': 'replies',
-};
-
 /** Wake-ups are counted by who is woken. */
-function countedLabel(group: readonly Transfer[], kind: string): string {
+function countedLabel(group: readonly Transfer[], kind: string, many = `× ${kind}`): string {
   if (kind === wakeUp) return `${kind} ${formatCount(new Set(group.map(({ to }) => to)).size)}`;
-  return `${formatCount(group.length)} ${plurals[kind] ?? `× ${kind}`}`;
+  return `${formatCount(group.length)} ${many}`;
 }
 
 function pillOf(cast: StageCast, group: readonly Transfer[], seq: number, tone: Tone): StageMessage {
   const [first, last] = [group[0]!, group.at(-1)!];
-  const [own, kind = own] = labelOf(cast, first);
-  const label = group.length === 1 ? own : countedLabel(group, kind);
-  const short = group.length === 1 ? kind : `${formatCount(group.length)} ×${kind === 'list' ? ' list' : ''}`;
+  const [own, kind = own, many] = labelOf(cast, first);
+  const label = group.length === 1 ? own : countedLabel(group, kind, many);
+  const lists = first.body.type === 'request' && operationOf(first.body).startsWith('getChildren');
+  const short = group.length === 1 ? kind : `${formatCount(group.length)} ×${lists ? ` ${kind}` : ''}`;
   const ended = isOnItsWay(last, seq) ? undefined : (last.ended ?? last.answer?.sent ?? last.sent);
   const attempt = numberOf((first.request ?? first).body, 'attempt');
   return {

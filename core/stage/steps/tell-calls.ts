@@ -10,7 +10,7 @@ import { isHandshake, numberOf, textOf } from '../../trace/fields.ts';
 import type { Typed } from '../../trace/record.ts';
 import type { StageCast } from './cast.ts';
 import type { Episode } from './episodes.ts';
-import { errorIn, isRefusal, labelOf, paymentRoleOf } from './labels.ts';
+import { errorIn, isRefusal, paymentLabel, paymentRoleOf } from './labels.ts';
 import {
   type Doing,
   effectIn,
@@ -313,8 +313,8 @@ function verdictOf({ name }: StageCast, by: string, verb: 'accepts' | 'refuses')
 
 /** @returns what an answer says, in quotes; empty if it is only known to be an answer. */
 function gistOf(cast: StageCast, answer: Transfer): string {
-  const [label, kind = label] = labelOf(cast, answer);
-  return kind === 'answer' ? '' : `“${kind}”`;
+  const [label, kind = label] = paymentLabel(cast, answer) ?? [];
+  return kind === undefined ? '' : `“${kind}”`;
 }
 
 function increment(counts: Map<string, number>, key: string): number {

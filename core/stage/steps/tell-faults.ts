@@ -84,7 +84,6 @@ function faultText(cast: StageCast, records: readonly FaultRecord[]): string {
 }
 
 const cues: Readonly<Record<string, string>> = {
-  hung: 'hangs: calls get no answer',
   broke: 'goes down',
   recovered: 'recovers',
   restarted: 'is restarted',
@@ -101,8 +100,9 @@ export function tellCue(cast: StageCast, { first }: Episode): Telling | undefine
   if (serviceMs !== undefined)
     return always(`a call to ${name} now takes ${formatDuration(serviceMs)}`, 'changes speed');
   if (event.type === 'hang' && from !== to) return always(`${name}’s work hangs, but the process lives on`, 'hangs');
+  if (event.type === 'hung') return always(`${name} hangs: calls get no answer`, 'hangs');
   const does = Object.hasOwn(cues, event.type) ? cues[event.type] : undefined;
-  return does === undefined ? undefined : always(`${name} ${does}`, does.split(':')[0]!);
+  return does === undefined ? undefined : always(`${name} ${does}`, does);
 }
 
 /** Tells the result of an election, and when a server stops or starts serving. */

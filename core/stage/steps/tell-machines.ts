@@ -68,10 +68,11 @@ function tellEffect(cast: StageCast, episode: Episode): Telling | undefined {
   const holder = textOf(ended?.effect, 'holder');
   if (!ended || holder === undefined || first.kind === 'fault') return undefined;
   const { actor } = ended.step;
-  const what = cast.machineAt(actor) === 'lockService' ? 'lock' : 'lease';
+  const isLease = cast.machineAt(actor) !== 'lockService';
+  const what = isLease ? 'lease' : 'lock';
   const name = cast.name(holder);
   const text =
-    what === 'lease' && episode.sent.every(({ to }) => cast.boxOf(to) !== cast.boxOf(holder))
+    isLease && episode.sent.every(({ to }) => cast.boxOf(to) !== cast.boxOf(holder))
       ? `the lease expires. Nobody tells ${name}.`
       : `${cast.name(actor)} takes the ${what} away from ${name}.`;
   return telling(actor, text, `ends a ${what}`, { rank: 'always' });
@@ -87,7 +88,7 @@ export function tellState(cast: StageCast, episode: Episode): Telling | undefine
   if (box?.tier === 'above' || cast.machineAt(actor) === 'arrivals') return undefined;
   const reaction = reactionOf(cast, episode, actor);
   const state = newStates(cast, episode, actor).at(-1);
-  const does = reaction ?? state?.word;
+  const does = reaction?.does ?? state?.word;
   if (does === undefined) return undefined;
   const name = cast.name(actor);
   const goesOn = sent.some(({ body }) => operationOf(body) !== 'ping') || effectIn(episode, 'post') !== undefined;

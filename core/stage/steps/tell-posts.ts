@@ -173,15 +173,15 @@ function tellArrival(cast: StageCast, episode: Episode, transfer: Transfer): Tel
   return body.type === 'granted' ? { ...withIt, deeds: told.deeds } : withIt;
 }
 
-/** By the operation and its result. */
+/** By the operation and its result, with `#` for the key. */
 const consultations: Readonly<Record<string, string>> = {
-  'get nothing': 'looks up the key, and finds nothing',
-  'get found': 'looks up the key, and finds it',
-  'set stored': 'stores the result under the key',
-  'claim claimed': 'claims the key',
-  'claim found': 'tries to claim the key, and finds it taken',
-  'finish stored': 'stores the result under the key',
-  'release stored': 'releases the key',
+  'get nothing': 'looks up #, and finds nothing',
+  'get found': 'looks up #, and finds it',
+  'set stored': 'stores the result under #',
+  'claim claimed': 'claims #',
+  'claim found': 'tries to claim #, and finds it taken',
+  'finish stored': 'stores the result under #',
+  'release stored': 'releases #',
 };
 
 /** The answer of a store of idempotency keys. */
@@ -193,7 +193,6 @@ function tellConsulted(cast: StageCast, { sent }: Episode): Telling | undefined 
   const result = textOf(body['result'], 'type') ?? 'an answer';
   const known = consultations[`${textOf(asked, 'op')} ${result}`] ?? `gets “${result}” from ${cast.name(from)}`;
   // A lock on a key is a claim on another key.
-  const isLock = cast.machineAt(to) === 'keyLock';
-  const does = isLock ? known.replace('the key', 'the lock') : known;
+  const does = known.replace('#', cast.machineAt(to) === 'keyLock' ? 'the lock' : 'the key');
   return telling(to, `${cast.name(to)} ${does}.`, does, { transfers: exchange(answer) });
 }

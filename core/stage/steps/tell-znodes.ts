@@ -203,7 +203,7 @@ class ZnodeTeller {
     if (housekeeping.has(op)) return untold;
     const told = error ? this.#tellError(request, reply, error) : this.#tellSuccess(episode, request, reply, path);
     const isTold = told !== untold;
-    if (!isTold && reactionOf(cast, episode, who) !== `takes ${cast.heldBy(who)}`) return untold;
+    if (!isTold && reactionOf(cast, episode, who)?.kind !== 'acquires') return untold;
     const heard = isTold ? told : telling(who, `${cast.name(who)} hears back from ZooKeeper`, 'hears back');
     return withReaction(cast, episode, { ...heard, transfers: isTold ? exchange(reply) : [reply] });
   }

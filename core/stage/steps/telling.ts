@@ -1,6 +1,6 @@
 import type { Transfer } from '../../facts/messages.ts';
 import type { Step } from '../../facts/steps.ts';
-import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
+import { type StateWords, wordsFor } from '../../frame/reading/words.ts';
 import { type Instant, valueAt } from '../../frame/stage/track.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
@@ -79,7 +79,7 @@ const toldApart = new Set<string | undefined>(['session', 'program']);
 /** @returns the states that a participant's own code enters, if they read differently from those that it leaves. */
 export function newStates({ run, machineAt }: StageCast, { steps }: Episode, who: string) {
   const participant = participantOf(who);
-  const states = new Map<string, { before: string; mark: StateMark; word: string }>();
+  const states = new Map<string, StateWords & { before: string }>();
   for (const { actor, from, to } of steps) {
     if (from === null || from === to || participantOf(actor) !== participant || toldApart.has(machineAt(actor)))
       continue;
@@ -89,37 +89,46 @@ export function newStates({ run, machineAt }: StageCast, { steps }: Episode, who
   return [...states.values()].filter(({ before, word }) => before !== word);
 }
 
-/** @returns what a participant does about an episode, if it matters: `takes the lock`, `gives up`. */
-export function reactionOf(cast: StageCast, episode: Episode, who: string): string | undefined {
+interface Reaction {
+  kind: 'leads' | 'acquires' | 'resumes' | 'loses';
+  /** `takes the lock`, `gives up`. */
+  does: string;
+}
+
+/** @returns what a participant does about an episode, if it matters. */
+export function reactionOf(cast: StageCast, episode: Episode, who: string): Reaction | undefined {
   const participant = participantOf(who);
   const own = episode.steps.filter(({ actor, effects }) => effects.length > 0 && participantOf(actor) === participant);
   const emitter = (type: string) => own.findLast(({ effects }) => effects.some((effect) => effect.type === type));
-  if (emitter('lead')) return 'takes the lead';
-  if (emitter('stepDown')) return 'steps down';
+  if (emitter('lead')) return { kind: 'leads', does: 'takes the lead' };
+  if (emitter('stepDown')) return { kind: 'loses', does: 'steps down' };
   const holder = emitter('held');
   // A semaphore takes a lock only to count the permits.
   const next = holder && episode.steps.find(({ cause, event }) => cause === holder.seq && event.type === 'held');
   if (holder && cast.machineAt(next?.actor ?? '') !== 'semaphore')
-    return holder.from?.startsWith('doubtful') ? 'carries on' : `takes ${cast.heldBy(who)}`;
+    return holder.from?.startsWith('doubtful')
+      ? { kind: 'resumes', does: 'carries on' }
+      : { kind: 'acquires', does: `takes ${cast.heldBy(who)}` };
   const state = newStates(cast, episode, who).findLast(({ mark }) => mark === 'lost' || mark === 'doubtful');
-  return emitter('failed') || state?.word.startsWith('didn’t') ? 'gives up' : state?.word;
+  if (emitter('failed') || state?.givesUp) return { kind: 'loses', does: 'gives up' };
+  return state && { kind: 'loses', does: state.word };
 }
 
 /** Ends a sentence about a participant with its reaction, which makes the telling a change. */
 export function withReaction(cast: StageCast, episode: Episode, told: Telling, who = told.focus): Telling {
   const reaction = reactionOf(cast, episode, who);
-  if (reaction === undefined || reaction === told.deeds[0]?.does) return { ...told, text: `${told.text}.` };
+  if (reaction === undefined || reaction.does === told.deeds[0]?.does) return { ...told, text: `${told.text}.` };
+  const { kind, does } = reaction;
+  // Only a single clause with the same subject can take another verb.
   const isOpen = told.text.startsWith(`${cast.name(who)} `) && !/[:.]|, and /.test(told.text);
-  const text = isOpen
-    ? `${told.text}, and ${reaction}.`
-    : `${told.text}. ${cast.run.capitalize(cast.name(who))} ${reaction}.`;
+  const text = isOpen ? `${told.text}, and ${does}.` : `${told.text}. ${cast.run.capitalize(cast.name(who))} ${does}.`;
   const rank = told.rank === 'always' ? 'always' : 'change';
-  const clash = reaction.startsWith('takes ') ? clashOf(cast, episode, who, reaction) : '';
-  return { ...told, text: text + clash, rank, deeds: [{ who, does: reaction }, ...told.deeds] };
+  const clash = kind === 'leads' || kind === 'acquires' ? clashOf(cast, episode, who, reaction) : '';
+  return { ...told, text: text + clash, rank, deeds: [{ who, does }, ...told.deeds] };
 }
 
 /** The timeline has a band between two cards for as long as both act as the holder. */
-function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who: string, reaction: string): string {
+function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who: string, { kind }: Reaction): string {
   const id = participantOf(who);
   const band = run.figure.bands.find(
     ({ between, fromMs }) =>
@@ -129,7 +138,7 @@ function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who:
       between.every((lane) => boxOf(lane)?.kind === 'card'),
   );
   const other = band?.between.find((lane) => lane !== id);
-  const belief = reaction === 'takes the lead' ? 'lead' : 'hold it';
+  const belief = kind === 'leads' ? 'lead' : 'hold it';
   return other === undefined ? '' : ` Now ${name(other)} and ${name(who)} both believe that they ${belief}.`;
 }
 
