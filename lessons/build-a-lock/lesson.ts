@@ -20,7 +20,7 @@ import { lockLane, stuck, workerLane } from './lanes.ts';
 const names = ['ana', 'bo', 'cleo', 'dan'];
 const knobs = {
   workers: count('Workers', 2, { min: 2, max: names.length }, 'workers'),
-  diesAtMs: ms('Ana dies at (0: never)', 2500, { min: 0, max: 6000, step: 100 }),
+  diesAtMs: ms('Ana dies at', 2500, { min: 0, max: 6000, step: 100 }, 'never'),
   sessionTimeoutMs: { ...sessionTimeoutKnob, value: 4000 },
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;

@@ -16,9 +16,9 @@ import { heartbeats, standstill, worker } from './lanes.ts';
 const knobs = {
   ...fates,
   fate: { ...fates.fate, value: hangs },
-  killedAfterMs: ms('If she hangs, she is killed after (0: never)', 60_000, { min: 0, max: 120_000, step: 1000 }),
+  killedAfterMs: ms('If she hangs, she is killed after', 60_000, { min: 0, max: 120_000, step: 1000 }, 'never'),
   workMs: ms('The work takes', 12_000, { min: 2000, max: 30_000, step: 500 }),
-  limitMs: ms('Timeout on the work (0: none)', 0, { min: 0, max: 60_000, step: 1000 }),
+  limitMs: ms('Timeout on the work', 0, { min: 0, max: 60_000, step: 1000 }, 'none'),
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 

@@ -2,6 +2,8 @@ import type { Knobs } from '../../core/trace/record.ts';
 
 export interface Knob {
   label: string;
+  /** The label without what 0 means, for a control that can't reach 0. */
+  plainLabel?: string;
   /** `ms`, `calls`, `permits`, `1/min`, … shown beside the value. */
   unit: string;
   value: number;
@@ -28,8 +30,10 @@ export function defaultKnobs(model: { knobs: Record<string, Knob> }, variant?: {
 
 type Limits = Pick<Knob, 'min' | 'max' | 'step'>;
 
-export function ms(label: string, value: number, limits: Limits): Knob {
-  return { label, unit: 'ms', value, ...limits };
+/** @param zeroMeans `never`, `none`. */
+export function ms(label: string, value: number, limits: Limits, zeroMeans?: string): Knob {
+  const labels = zeroMeans ? { label: `${label} (0: ${zeroMeans})`, plainLabel: label } : { label };
+  return { ...labels, unit: 'ms', value, ...limits };
 }
 
 /** By default, ZooKeeper grants from 2 to 20 ticks of 2 s. */

@@ -24,7 +24,7 @@ export default lesson({
     sleepMs: ms('An idle worker sleeps for', 1000, { min: 100, max: 60_000, step: 100 }),
     capacity: count('ZooKeeper answers', 50, { min: 50, max: 500, step: 10 }, 'requests a second'),
     shopWaitsMs: ms('The shop’s timeout', 150, { min: 50, max: 2000, step: 10 }),
-    newTaskAtMs: ms('A new task comes at (0: never)', 0, { min: 0, max: 20_000, step: 100 }),
+    newTaskAtMs: ms('A new task comes at', 0, { min: 0, max: 20_000, step: 100 }, 'never'),
   },
   ensemble: ({ capacity }) => ({ requestMs: 1000 / capacity }),
   cast: pool(asWritten),

@@ -41,7 +41,7 @@ function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]):
 
 /** Outlines what is announced or asked about, where it would appear. */
 export function drawAhead(sheet: Sheet): void {
-  for (const { lanes, fromMs = sheet.nowMs, toMs = sheet.plan.axis.toMs, label } of sheet.room.ahead ?? []) {
+  for (const { lanes, fromMs = sheet.nowMs, toMs = sheet.plan.axis.toMs, label, announces } of sheet.room.ahead ?? []) {
     const places = sheet.plan.places.filter(({ lane }) => lanes.includes(lane.id));
     const [place, last] = [places[0], places.at(-1)];
     if (!place || !last) continue;
@@ -58,7 +58,7 @@ export function drawAhead(sheet: Sheet): void {
     const spots = [[(left + right) / 2, y + height / 2 + size * 0.36, 'middle']] as const;
     const wording = { size, look: 'strong ink', isOnBar: true, isName: true, isBacked: true };
     // If the lane is too low for an announcement, the text goes above it.
-    const above = label.endsWith('?') ? [] : ([[(left + right) / 2, y - 6, 'middle']] as const);
+    const above = announces ? ([[(left + right) / 2, y - 6, 'middle']] as const) : [];
     const isWritten =
       write(sheet, [label], spots, { ...wording, within: box }) ||
       write(sheet, [label], above, { size, look: 'strong ink' });

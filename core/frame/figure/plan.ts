@@ -30,6 +30,8 @@ export interface Ahead {
   fromMs?: number;
   toMs?: number;
   label: string;
+  /** It announces a fault, instead of asking a question. */
+  announces?: boolean;
 }
 
 /** The edge of a fault, or a moment, that the reader can drag. */

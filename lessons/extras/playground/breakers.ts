@@ -30,7 +30,7 @@ const knobs = {
   hangs: { ...serviceKnobs.hangs, value: 1 },
   threshold: count('Failures to open, as written', 5, { min: 1, max: 100 }, 'calls'),
   openMs: ms('Open for, as written', 10_000, { min: 500, max: 120_000, step: 500 }),
-  limitMs: ms('Call timeout (0: none)', 0, { min: 0, max: 5000, step: 100 }),
+  limitMs: ms('Call timeout', 0, { min: 0, max: 5000, step: 100 }, 'none'),
   ...networkKnobs,
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;

@@ -48,7 +48,7 @@ export interface Item extends Located {
   key: string;
 }
 
-const turnSettings = ['run', 'axis', 'set', 'press', 'drag', 'steps', 'plot'] as const;
+const turnSettings = ['run', 'axis', 'set', 'press', 'arrow', 'drag', 'steps', 'plot'] as const;
 
 /** What may appear under each kind of heading. */
 const kinds = {

@@ -159,6 +159,13 @@ export interface Turned {
 export interface Offer extends Turned {
   lane: string;
   words: string;
+  arrow?: OfferArrow;
+}
+
+/** The message that an offer is about: the `nth` arrow that leaves a lane, from 1. */
+export interface OfferArrow {
+  from: string;
+  nth: number;
 }
 
 /** A handle that sets a time knob by dragging along the axis. */

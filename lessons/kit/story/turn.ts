@@ -2,9 +2,9 @@
  * What the reader can do to the run: the settings of "your turn", and of "break it", which does the same to a fix.
  *
  *     set: silenceMs 0 s             initial knobs, where they differ from the story's run
- *     press ana: Freeze Ana          an offer in a lane of the figure; the lines up to the next "press" belong to it.
- *                                    "Lose the undo" is placed by the arrow "undo", or else by the lane's first arrow
+ *     press ana: Freeze Ana          an offer in a lane of the figure; the lines up to the next "press" belong to it
  *     set: silenceMs 5 s             what it does to the run: a knob and its value, or the name of a choice
+ *     arrow ana: 2                   puts its button by the second arrow that leaves this lane
  *     drag ana: silenceMs from 1 s to 20 s after ana-freezes
  *                                    a handle that sets a knob to a time after an event, or after another knob.
  *                                    Without "after" the time is absolute; "from … to …" may be left out
@@ -72,6 +72,12 @@ export function turnIn(
     if (key === 'steps') turn.stepped = steppedIn(text, lesson);
     if (key === 'plot') turn.plot = plotIn(text, lesson, trace);
     if (key === 'drag') current.grips.push(gripIn(text, laneIn(setting), lesson, trace));
+    if (key === 'arrow') {
+      const offer = turn.offers.at(-1);
+      if (!offer || !/^[1-9]\d*$/.test(text))
+        throw new RangeError('"arrow" belongs below "press", and takes a number from 1');
+      offer.arrow = { from: laneIn(setting), nth: Number(text) };
+    }
     if (key === 'press') {
       const offer = { lane: laneIn(setting), words: text, knobs: {}, grips: [] };
       turn.offers.push(offer);
@@ -107,11 +113,12 @@ function gripIn(text: string, lane: string, lesson: Lesson, trace: Trace): KnobG
   const times = Object.keys(lesson.knobs).filter((id) => lesson.knobs[id]!.unit === 'ms');
   if (!times.includes(knob))
     throw new RangeError(`"drag" takes "KNOB from 1 s to 9 s after EVENT"; knobs are: ${times.join(', ')}`);
-  const { label, min, max, step = 1 } = lesson.knobs[knob]!;
+  const { label, plainLabel = label, min, max, step = 1 } = lesson.knobs[knob]!;
   const limit = (time: string | undefined, own: number) => (time ? valueIn(`${knob} ${time}`, lesson)[knob]! : own);
   const isKnob = after === undefined || times.includes(after);
   const start = isKnob ? (after ?? 0) : momentOf(after, lesson, trace);
-  return { lane, knob, label, after: start, minMs: limit(from, min), maxMs: limit(to, max), stepMs: step };
+  const [minMs, maxMs] = [limit(from, min), limit(to, max)];
+  return { lane, knob, label: minMs > 0 ? plainLabel : label, after: start, minMs, maxMs, stepMs: step };
 }
 
 /** @param text `perSecond 10, 50, 100`. @throws {RangeError} when the text is not in that form. */

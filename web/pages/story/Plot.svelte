@@ -14,8 +14,6 @@
   /** “Never” gets a row of its own, above the amounts. */
   const top = $derived(hasNever ? 35 : 0);
   const [first, last] = $derived([axis.values[0]!, axis.values.at(-1)!]);
-  /** A knob's label may say what 0 means, which is no use on an axis without it. */
-  const axisLabel = $derived(first > 0 ? axis.label.replace(/ \(0: [^)]*\)$/, '') : axis.label);
 
   /** Both in percent. */
   const x = (dot: PlotDot): number => (100 * (dot.value - first)) / (last - first);
@@ -41,7 +39,7 @@
     {#if most > 0}<span style:--y="{top}%">{amountOf(most, unit)}</span>{/if}
     <span style:--y="100%">{least < 0 ? amountOf(least, unit) : 0}</span>
   </div>
-  <div class="area" role="img" aria-label="{axisLabel}. {told.join('; ') || 'No tries yet.'}">
+  <div class="area" role="img" aria-label="{axis.label}. {told.join('; ') || 'No tries yet.'}">
     <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
       {#if least < 0}<polyline class="zero" points="0,{yOf(0)} 100,{yOf(0)}" />{/if}
       <polyline class="before" points={pointsOf(before)} />
@@ -60,7 +58,7 @@
   </div>
   <p aria-hidden="true">
     <span>{amountOf(first, axis.unit === 'ms' ? 'ms' : '')}</span>
-    <span>{axisLabel}</span>
+    <span>{axis.label}</span>
     <span>{amountOf(last, axis.unit === 'ms' ? 'ms' : '')}</span>
   </p>
 </figure>

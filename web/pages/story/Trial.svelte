@@ -47,7 +47,8 @@
       // An offer whose handle is already shown needs no button.
       if (here.length === 0 || (here.length === 1 && here[0]!.grips.length > 0 && hasHandle)) return [];
       const words = here.length === 1 ? here[0]!.words : `Change ${lane.name}`;
-      const arrow = atArrow(sheet.plan, figure.arrows, lane.id, words);
+      const named = here.length === 1 ? here[0]!.arrow : undefined;
+      const arrow = named && atArrow(sheet.plan, figure.arrows, named);
       const near = arrow ?? afterLane(sheet.plan, place, words);
       return [{ lane, words, offers: here, isHeld: hasHandle || arrow !== undefined, near }];
     });

@@ -24,7 +24,7 @@ const figure: Figure = { endMs: 25_000, lanes: [ana, lane('report')], bands: [],
 
 test('a question shows the length of a fault that starts with it, and the question’s text', () => {
   expect(upcomingParts(figure, 2000, 'Who writes?')).toEqual([
-    { lanes: ['ana'], toMs: 22_000, label: 'frozen for 20 s' },
+    { lanes: ['ana'], toMs: 22_000, label: 'frozen for 20 s', announces: true },
     { lanes: ['report'], label: 'Who writes?' },
   ]);
 });

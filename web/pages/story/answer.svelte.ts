@@ -42,13 +42,12 @@ export function createAnswer({ id, beats, earlier }: Story) {
       return chosen === null ? stored.earlier : undefined;
     },
     /** The story's reply; for a reader who wasn't sure, the right answer. */
-    get reply(): (Pick<Choice, 'reply' | 'right'> & { lead: string }) | null {
+    get reply(): ChoiceReply | null {
       const choice = ask?.choices.find(({ text, right }) => (chosen === notSure ? right : text === chosen));
       if (!choice) return null;
-      const { text, reply, right } = choice;
-      // The reader made no guess, so don't call it right. Limitation: only a leading “Right.” is recognised.
-      if (chosen === notSure) return { lead: `The answer: ${text}`, reply: reply.replace(/^Right\. /, ''), right };
-      return { lead: `You said: ${text}`, reply: right ? reply : withNo(reply), right };
+      return chosen === notSure
+        ? { lead: `The answer: ${choice.text}`, reply: choice.reply, right: true }
+        : replyTo(choice);
     },
     /** The last sentence of the heading. Limitation: a full stop in it, as in “2.5 s”, cuts it short. */
     question: /[^.!?]+\?$/.exec(ask?.heading ?? '')?.[0].trim() ?? '',
@@ -59,12 +58,10 @@ export function createAnswer({ id, beats, earlier }: Story) {
   };
 }
 
-/**
- * @returns the reply to a wrong answer, starting with a “no”. Limitation: whether the author already wrote one is
- * guessed from the first words.
- */
-export function withNo(reply: string): string {
-  return /^(No|Not quite|Wrong)[.,:]/.test(reply) ? reply : `No. ${reply}`;
+type ChoiceReply = Pick<Choice, 'reply' | 'right'> & { lead: string };
+
+export function replyTo({ text, reply, right }: Choice): ChoiceReply {
+  return { lead: `You said: ${text}`, reply: `${right ? 'Right' : 'No'}. ${reply}`, right };
 }
 
 /** @param text the stored answer: a choice's id, or its text as early releases stored it. */
@@ -106,7 +103,7 @@ function faultAhead({ id, spans }: Lane, nowMs: number, endMs: number): Ahead[] 
   const fault = spans.find(({ look, fromMs }) => look === 'hatched' && Math.abs(fromMs - nowMs) < 1);
   const toMs = spans.findLast(({ look }) => look === 'hatched')?.toMs ?? 0;
   const length = toMs === endMs ? '' : ` for ${Math.round((toMs - nowMs) / 100) / 10} s`;
-  return fault ? [{ lanes: [id], toMs, label: fault.says + length }] : [];
+  return fault ? [{ lanes: [id], toMs, label: fault.says + length, announces: true }] : [];
 }
 
 function unknownSince(figure: Figure, { id, wedges, spans }: Lane, nowMs: number): number | undefined {

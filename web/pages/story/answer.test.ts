@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { earlierQuestionsIn } from '../../../lessons/kit/story/markdown.ts';
-import { answeredAt, readAnswer, withNo } from './answer.svelte.ts';
+import { answeredAt, readAnswer, replyTo } from './answer.svelte.ts';
 
 const choices = [{ id: 'only-bo', text: 'Bo alone' }];
 const earlier = earlierQuestionsIn(`## ask: Who's first? {#1}
@@ -39,11 +39,10 @@ test('an answer to today’s question is not taken for an earlier one', () => {
 });
 
 test.each([
-  ['Nobody tells her.', 'No. Nobody tells her.'],
-  ['No message comes.', 'No. No message comes.'],
-  ['No: it stays.', 'No: it stays.'],
-])('the reply to a wrong answer says no exactly once: %s', (reply, expected) => {
-  expect(withNo(reply)).toBe(expected);
+  [true, 'Right. It stays.'],
+  [false, 'No. It stays.'],
+])('a reply begins with whether the answer is right: %s', (right, expected) => {
+  expect(replyTo({ id: 'yes', text: 'Yes', reply: 'It stays.', right }).reply).toBe(expected);
 });
 
 test('the reply to the question comes in the opening, with the run that was asked about', () => {

@@ -20,12 +20,12 @@ function sheetWith(arrows: Arrow[], untilMs = 4000) {
   return sheetOf({ endMs: 10_000, lanes, arrows, bands: [], told: [] }, { width: 800, height: 400 });
 }
 
-test('an offer to lose a message belongs at the arrow of that name, or else at the earliest of its lane', () => {
+test('an offer to lose a message belongs at its arrow, counted in the order of sending', () => {
   const arrows = [arrow('shop', 'bank', 8000), request, answer, { ...arrow('shop', 'bank', 4000), label: 'undo' }];
   const { plan } = sheetWith(arrows);
-  expect(atArrow(plan, arrows, 'shop', 'Lose the undo')?.[0]).toBe(xOf(plan.axis, 4000));
-  expect(atArrow(plan, arrows, 'shop', 'Lose the request')?.[0]).toBe(xOf(plan.axis, 2000));
-  expect(atArrow(plan, arrows, 'shop', 'Restart the shop')).toBeUndefined();
+  expect(atArrow(plan, arrows, { from: 'shop', nth: 2 })?.[0]).toBe(xOf(plan.axis, 4000));
+  expect(atArrow(plan, arrows, { from: 'shop', nth: 1 })?.[0]).toBe(xOf(plan.axis, 2000));
+  expect(atArrow(plan, arrows, { from: 'bank', nth: 2 })).toBeUndefined();
 });
 
 test('with room, a button follows its lane’s bar', () => {
@@ -41,8 +41,8 @@ test('buttons cover no bar, arrow or label, and not each other', () => {
   const sheet = sheetWith(arrows, 10_000);
   const wanted = [
     ...sheet.plan.places.map((place) => ({ words: 'Kill it', near: afterLane(sheet.plan, place, 'Kill it') })),
-    { words: 'Lose the request', near: atArrow(sheet.plan, arrows, 'shop', 'Lose the request')! },
-    { words: 'Lose the answer', near: atArrow(sheet.plan, arrows, 'bank', 'Lose the answer')! },
+    { words: 'Lose the request', near: atArrow(sheet.plan, arrows, { from: 'shop', nth: 1 })! },
+    { words: 'Lose the answer', near: atArrow(sheet.plan, arrows, { from: 'bank', nth: 1 })! },
   ];
   const boxes = placeButtons(sheet, wanted).map(({ box }) => box);
   const all = [...sheet.bars, ...sheet.lines, ...sheet.taken, ...boxes];
@@ -52,9 +52,9 @@ test('buttons cover no bar, arrow or label, and not each other', () => {
 test('buttons for two arrows that are close together stay in the order of their arrows', () => {
   const arrows = [request, { ...arrow('shop', 'bank', 2300), label: 'undo' }, arrow('shop', 'bank', 1400)];
   const sheet = sheetWith(arrows, 10_000);
-  const wanted = ['Lose the request', 'Lose the undo'].map((words) => ({
+  const wanted = ['Lose the request', 'Lose the undo'].map((words, at) => ({
     words,
-    near: atArrow(sheet.plan, arrows.slice(0, 2), 'shop', words)!,
+    near: atArrow(sheet.plan, arrows.slice(0, 2), { from: 'shop', nth: at + 1 })!,
   }));
   const [first, second] = placeButtons(sheet, wanted);
   expect(first!.box.x).toBeLessThan(second!.box.x);

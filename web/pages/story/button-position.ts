@@ -4,6 +4,7 @@ import type { Arrow } from '../../../core/frame/figure/figure.ts';
 import type { FigureGeometry, LanePosition } from '../../../core/frame/figure/plan.ts';
 import { type Box, textWidth, touch } from '../../../core/frame/figure/shape.ts';
 import type { Point, Sheet } from '../../../core/frame/figure/sheet.ts';
+import type { OfferArrow } from '../../../lessons/kit/story/story.ts';
 
 export interface OfferButton {
   words: string;
@@ -25,23 +26,13 @@ export function afterLane({ axis }: FigureGeometry, { lane, y, height }: LanePos
   return [Math.min(xOf(axis, Math.max(0, ...shown)) + 14 + half, axis.right - half), y + height / 2];
 }
 
-/**
- * Limitation: arrows have no ids, so this matches the offer's text against their labels.
- *
- * @returns for `Lose the undo`, the middle of the arrow labelled `undo`, or else of the lane's first arrow.
- */
+/** @returns the middle of an offer's arrow, if the figure has it. */
 export function atArrow(
   { axis, places }: FigureGeometry,
   arrows: readonly Arrow[],
-  lane: string,
-  words: string,
+  { from, nth }: OfferArrow,
 ): Point | undefined {
-  const name = /^Lose the (\w+)$/.exec(words)?.[1];
-  if (name === undefined) return undefined;
-  const inOrder = arrows.toSorted((a, b) => a.sentMs - b.sentMs);
-  const lost =
-    inOrder.find(({ label }) => label === name || label === `${name} lost`) ??
-    inOrder.find(({ from }) => from === lane);
+  const lost = arrows.filter((arrow) => arrow.from === from).sort((a, b) => a.sentMs - b.sentMs)[nth - 1];
   if (!lost) return undefined;
   const middles = new Map(places.map(({ lane, y, height }) => [lane.id, y + height / 2]));
   const y = ((middles.get(lost.from) ?? 0) + (middles.get(lost.to) ?? 0)) / 2;

@@ -1,6 +1,6 @@
 import type { Choice, NewCase } from '../../../lessons/kit/story/story.ts';
 import { readStored, writeStored } from '../../storage/storage.ts';
-import { withNo } from './answer.svelte.ts';
+import { replyTo } from './answer.svelte.ts';
 
 export type CaseAnswer = ReturnType<typeof createCaseAnswer>;
 
@@ -16,9 +16,7 @@ export function createCaseAnswer(lesson: string, { choices }: NewCase) {
       return chosen;
     },
     get reply() {
-      if (!chosen) return undefined;
-      const { text, reply, right } = chosen;
-      return { lead: `You said: ${text}`, reply: right ? reply : withNo(reply), right };
+      return chosen ? replyTo(chosen) : null;
     },
     choose(choice: Choice): void {
       chosen = choice;
