@@ -147,7 +147,7 @@ export function whyNoIncidents(history: ServerHistory, whole?: ServerHistory): s
 
 /** @returns why these files have no history. */
 export function whyNoHistory(paths: readonly string[], files: readonly NamedFile[]): string {
-  const archive = files.find((file) => unusableFileKind(file) === 'an archive');
+  const archive = files.find((file) => unusableFileKind(file) === archiveKind);
   if (archive) return `${archive.name} is an archive, but not zip, tar or tar.gz: unpack it, and open the folder`;
   const blank = files.find(({ bytes }) => bytes === 0);
   if (blank && paths.includes(blank.name)) return `${blank.name} is empty`;
@@ -160,11 +160,13 @@ export function whyNoHistory(paths: readonly string[], files: readonly NamedFile
   return `no transaction log in ${named.join(', ')}; a server keeps them in version-2/ below its dataLogDir, or else its dataDir`;
 }
 
+const archiveKind = 'an archive';
+
 /** Magic numbers, as Latin-1. Office documents are ZIP archives too, so their names are checked first. */
 const kinds: readonly [RegExp, string][] = [
   [/^(?:\u0089PNG|\u00ff\u00d8\u00ff|GIF8|RIFF[^]{4}WEBP|[^]{4}ftyp(?:heic|avif|mif1)|<svg)/, 'a picture'],
   [/^%PDF-/, 'a PDF'],
-  [/^(?:PK[^\w\s]{2}|7z\u00bc\u00af)|^[^]{257}ustar/, 'an archive'],
+  [/^(?:PK[^\w\s]{2}|7z\u00bc\u00af)|^[^]{257}ustar/, archiveKind],
 ];
 const document = /\.(?:docx|xlsx|pptx|od[tsp])$/i;
 /** Compression formats that we don't read, recognised by name only. */
@@ -173,7 +175,7 @@ const archive = /\.(?:tbz2?|txz|bz2|xz|zst|lz4|rar)$/i;
 /** @returns the kind of a file that is clearly not a log, such as `a picture`. */
 function unusableFileKind({ name, head }: Pick<NamedFile, 'name' | 'head'>): string | undefined {
   if (document.test(name)) return 'a document';
-  if (archive.test(name)) return 'an archive';
+  if (archive.test(name)) return archiveKind;
   const text = String.fromCharCode(...head);
   return kinds.find(([beginning]) => beginning.test(text))?.[1];
 }

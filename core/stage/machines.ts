@@ -57,7 +57,7 @@ export function stageMachines(run: StagedRun, boxes: readonly StageBox[]): Stage
     });
     const hasPermits = (address: string) => (numberOf(run.actors[address]!.input, 'permits') ?? 1) > 1;
     const isSemaphore = id === 'lock' && [...byActor.keys()].every(hasPermits);
-    return actors.length === 0 ? [] : [{ id, ...(isSemaphore && { title: 'semaphore' }), moves, actors }];
+    return actors.length === 0 ? [] : [{ id, ...(isSemaphore && { isSemaphore }), moves, actors }];
   });
 }
 

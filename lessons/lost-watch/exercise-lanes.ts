@@ -16,16 +16,18 @@ function prices({ trace }: RunView): Span[] {
 
 /** An old price is harm if Ana never catches up. */
 function shownPrices(run: RunView): Span[] {
-  const truths = prices(run);
-  const shown = actsOf(run.trace, 'showed').map(({ atMs, value }) => ({
+  const truths = znodeChanges(run.trace, '/price');
+  const acts = actsOf(run.trace, 'showed');
+  const shown = acts.map(({ atMs, value }) => ({
     atMs,
     ...ground('holds', `shows ${excerpt(value)}`, excerpt(value)),
   }));
-  const changesMs = truths.map(({ fromMs }) => fromMs);
+  const changesMs = truths.map(({ atMs }) => atMs);
   return inTurn(shown).flatMap((span): Span[] => {
+    const { value } = acts.findLast(({ atMs }) => atMs <= span.fromMs)!;
     const stale = cutAt(span, changesMs).find(({ fromMs, toMs }) => {
-      const price = truths.findLast((truth) => truth.fromMs <= fromMs)?.says ?? '';
-      return toMs - fromMs > newsMs && !span.says.includes(price);
+      const truth = truths.findLast(({ atMs }) => atMs <= fromMs);
+      return toMs - fromMs > newsMs && truth !== undefined && !value.includes(truth.data ?? 'none');
     });
     if (!stale) return [span];
     const words = { label: `wrong: still ${span.short}`, short: `still ${span.short}`, says: `still ${span.says}` };

@@ -60,6 +60,9 @@ export function disagree(between: [string, string]): BandOf {
   };
 }
 
+/** What Ana first changes the order to. */
+export const newAddress = 'new address';
+
 /** Adds the number of its version to each value of a copy. */
 export function numbered(laneOf: LaneOf): LaneOf {
   return amendLane(laneOf, ({ spans }) => ({ spans: spans.map((span, number) => ({ ...span, number })) }));
@@ -97,7 +100,7 @@ export function knowledgeLane(actor: string): LaneOf {
 /** Shipping to an address that has been replaced is harm. */
 function shipped(value: string, isOutdated: boolean): Look {
   // After a second change, what was the new value is out of date, too.
-  const says = `shipped to the ${isOutdated ? value.replace(/^new /, 'outdated ') : value}`;
+  const says = `shipped to the ${isOutdated && value === newAddress ? 'outdated address' : value}`;
   return isOutdated ? { ...ground('harm', says, 'shipped'), look: 'bar' } : ground('holds', says, 'shipped');
 }
 

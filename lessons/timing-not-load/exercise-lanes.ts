@@ -19,6 +19,9 @@ const callers: LaneOf = ({ trace, endMs }) => {
   }));
   const people = [...new Set([...served, ...actsOf(trace, 'ran')].map(({ who }) => who))];
   const deaths = people.map((who) => deathOf(trace, who));
+  const refusals = people.map((who) =>
+    stepsOf(trace, `${who}/caller`).filter(({ event }) => event.type === 'throttled'),
+  );
   const spans = people.flatMap((who, row): Span[] => {
     const calls = served.filter((call) => call.who === who);
     const ends = [
@@ -31,7 +34,6 @@ const callers: LaneOf = ({ trace, endMs }) => {
       fromMs: actsOf(trace, 'ran', who)[0]!.atMs,
       toMs: Math.min(...ends.map((atMs) => atMs ?? Infinity)),
     };
-    const refusals = stepsOf(trace, `${who}/caller`).filter(({ event }) => event.type === 'throttled');
     const harm = (fromMs: number, says: string): Span => ({
       row,
       fromMs,
@@ -43,14 +45,14 @@ const callers: LaneOf = ({ trace, endMs }) => {
     return [
       { row, ...wait, look: 'thin', tone: 'waits', label: 'waits', says: 'waits' },
       ...calls.map(({ fromMs, toMs }): Span => ({ row, fromMs, toMs, look: 'bar', tone: 'holds', says: 'is served' })),
-      ...refusals.map(({ atMs }) => ({ ...harm(atMs, 'is refused'), label: 'refused' })),
+      ...refusals[row]!.map(({ atMs }) => ({ ...harm(atMs, 'is refused'), label: 'refused' })),
       ...(wait.toMs === Infinity ? [harm(endMsOf(trace) * (1 - refusalShare), 'has no answer')] : []),
     ];
   });
   const marks = deaths.flatMap((death, row) => (death ? [{ ...crossAt(death), row }] : []));
-  const ticks = spans
-    .filter(({ label }) => label === 'refused')
-    .map(({ fromMs: atMs, row }): Mark => ({ atMs, row, look: 'tick', tone: 'harm' }));
+  const ticks = refusals.flatMap((own, row) =>
+    own.map(({ atMs }): Mark => ({ atMs, row, look: 'tick', tone: 'harm' })),
+  );
   // A lane counts all of its marks, so it has either kind.
   const shown = ticks.length > 0 ? { marks: ticks, counts: 'refused calls' } : { marks };
   return { id: 'callers', name: 'The callers', rows: Math.max(1, people.length), spans, ...shown };

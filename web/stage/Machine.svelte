@@ -91,9 +91,9 @@
   <header>
     <b class="roomy">State machine</b>
     <div class="tabs" role="group" aria-label="Machines">
-      {#each machines as { id, title } (id)}
+      {#each machines as { id, isSemaphore } (id)}
         <button type="button" class="bare" aria-pressed={id === machine?.id} onclick={() => (chosen = id)}>
-          {machineTitle({ id, title })}
+          {machineTitle({ id, isSemaphore })}
         </button>
       {/each}
     </div>

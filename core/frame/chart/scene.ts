@@ -15,6 +15,7 @@ import {
 } from './chart.ts';
 import { type ChartRemark, remarkOf } from './code.ts';
 import { triggerWords } from './words.ts';
+import { permitStates } from './word-table.ts';
 
 /** A machine's chart at one instant, before it is given a size. */
 export interface ChartScene {
@@ -92,9 +93,9 @@ export function machinesOf({ machines = [] }: Stage, box: string): StageMachine[
 }
 
 /** @returns the chart in this machine's terms: a semaphore runs the lock's chart, but hands out permits. */
-export function wordedFor(chart: Chart, { title }: StageMachine): Chart {
-  if (title !== 'semaphore') return chart;
-  const states = chart.states.map((state) => ({ ...state, words: state.words.replace('the lock', 'a permit') }));
+export function wordedFor(chart: Chart, { isSemaphore }: StageMachine): Chart {
+  if (!isSemaphore) return chart;
+  const states = chart.states.map((state) => ({ ...state, words: permitStates[state.path] ?? state.words }));
   return { ...chart, states };
 }
 

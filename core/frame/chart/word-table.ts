@@ -5,6 +5,8 @@
  * transitions that end there. A guard's parameters may be left out. `state: event` is for the transitions that one state defines.
  * Words under an event alone must be true whichever guard held.
  */
+import { flawNotes } from '../stage/flaw-notes.ts';
+
 type WordTable = Readonly<Record<string, string>>;
 
 interface MachineWords {
@@ -16,10 +18,7 @@ interface MachineWords {
   successes?: readonly string[];
   /** By the path of a state that the machine returns to however it fares. Each outcome gets a box of its own: `idle:failed`. */
   outcomes?: Readonly<Record<string, { succeeded: string; failed: string }>>;
-  /**
-   * What a line at fault does in the chart, and the key of its arrow.
-   * Limitation: keyed on the text of the line's note, so the two have to be reworded together.
-   */
+  /** What a line at fault does in the chart, and the key of its arrow, by its entry in `flawNotes`. */
   flaws?: LineWords;
   /** What a changed line does in the chart, by a part of its code. */
   fixes?: LineWords;
@@ -65,8 +64,19 @@ const [pauseEnds, leaseEnds] = ['the pause ends', 'the lease runs out'];
 const countdownEnds = 'its own countdown ends';
 const jitter = { drawn: 'the wait is chosen' };
 const lockStates = { queued: 'checks who is ahead', 'queued.waiting': 'waits for the lock' };
+/** The states of a lock with several permits. */
+export const permitStates: WordTable = {
+  idle: 'doesn’t need a permit',
+  joining: 'asks for a permit',
+  'queued.waiting': 'waits for a permit',
+  held: 'holds a permit',
+  doubtful: 'may have lost a permit',
+  releasing: 'gives a permit back',
+  lost: 'has lost a permit',
+  failed: 'didn’t get a permit',
+};
 const lockFlaws = {
-  'assumes I hold it': { words: 'trusts “holds the lock”, but a process can stay there after its session ends' },
+  [flawNotes.unfenced]: { words: 'trusts “holds the lock”, but a process can stay there after its session ends' },
 };
 const lockFixes = {
   token: { words: 'changes no arrow. The store now refuses a holder that is out of date' },
@@ -118,7 +128,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'lock',
     states: { trying: 'tries to create the znode', 'trying.waiting': 'waits to try again' },
     flaws: {
-      'outlives my session': {
+      [flawNotes.persistentLock]: {
         arrow: 'trying>trying.waiting',
         words: 'leaves a dead holder’s znode, so this loop never ends',
       },
@@ -151,7 +161,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'lock',
     states: { ...lockStates, withdrawing: 'gives up its place' },
     flaws: {
-      'assumes I’m next': {
+      [flawNotes.looksOnce]: {
         arrow: 'queued.waiting>held',
         words: 'goes from waiting to holding without checking who is ahead',
       },
@@ -178,7 +188,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'lock',
     flaws: {
       ...lockFlaws,
-      'assumes it’s gone': { arrow: 'cleaning>idle', words: 'ignores a lost delete, so the znode stays in line' },
+      [flawNotes.lostDelete]: { arrow: 'cleaning>idle', words: 'ignores a lost delete, so the znode stays in line' },
     },
     fixes: lockFixes,
     triggers: {
@@ -223,11 +233,11 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'on_new_session(refresh': { arrow: 'following>reading', words: 'adds a way back to reading that needs no watch' },
     },
     flaws: {
-      'assumes it will fire': {
+      [flawNotes.lostWatch]: {
         arrow: 'following>reading',
         words: 'is the only way back to reading, and it ends with the session',
       },
-      'doesn’t read again': { arrow: 'watching>following', words: 'goes back to the old value without reading' },
+      [flawNotes.noReread]: { arrow: 'watching>following', words: 'goes back to the old value without reading' },
     },
     triggers: {
       'connected [readsAgain]': 'a new session starts',
@@ -255,7 +265,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       },
     },
     flaws: {
-      'assumes a free slot': { arrow: 'waiting>calling', words: 'gives a caller its turn even if the model is full' },
+      [flawNotes.unboundedCalls]: {
+        arrow: 'waiting>calling',
+        words: 'gives a caller its turn even if the model is full',
+      },
     },
     triggers: {
       ...jitter,
@@ -292,7 +305,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     successes: ['settled [hasSucceeded]'],
     outcomes: { idle: { succeeded: 'has the answer', failed: 'has given up' } },
     flaws: {
-      'assumes retry is safe': { arrow: 'waiting>trying', words: 'runs again, though the try before may have charged' },
+      [flawNotes.unsafeRetry]: { arrow: 'waiting>trying', words: 'runs again, though the try before may have charged' },
     },
     fixes: {
       key: {
@@ -405,11 +418,11 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'registration',
     states: { away: 'has no session' },
     flaws: {
-      'assumes it’s mine': {
+      [flawNotes.oldZnode]: {
         arrow: 'registering>registered',
         words: 'goes to “is registered” without asking whose znode it is',
       },
-      'runs only once': { words: 'stays in “is registered”, whatever becomes of the session' },
+      [flawNotes.registersOnce]: { words: 'stays in “is registered”, whatever becomes of the session' },
     },
     fixes: {
       'watch(register': { words: 'waits for the old znode to go, and then registers' },
@@ -424,7 +437,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   reader: {
     states: { marking: 'writes if unchanged' },
-    flaws: { 'assumes it’s current': { words: 'trusts the first answer, and never asks again' } },
+    flaws: { [flawNotes.staleRead]: { words: 'trusts the first answer, and never asks again' } },
     fixes: { 'zk.set': { words: 'adds a check before it acts, and a way back to reading' } },
     triggers: {
       'after wait': pauseEnds,
@@ -508,7 +521,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   breaker: {
     states: { closed: 'is closed (calls pass)', open: 'is open (refuses calls)', halfOpen: 'is half-open (on trial)' },
     flaws: {
-      'never goes down': { arrow: 'closed>open', words: 'never goes down, so even rare failures add up to the limit' },
+      [flawNotes.cumulativeCount]: {
+        arrow: 'closed>open',
+        words: 'never goes down, so even rare failures add up to the limit',
+      },
     },
     triggers: {
       'call [trips]': 'bad calls reach the limit',
@@ -531,7 +547,9 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   election: {
     flaws: {
-      'assumes I still lead': { words: 'trusts its election, but a process can go on leading after its session ends' },
+      [flawNotes.unfencedLeader]: {
+        words: 'trusts its election, but a process can go on leading after its session ends',
+      },
     },
     fixes: { token: { words: 'makes the receivers refuse a leader that has been replaced' } },
     triggers: {

@@ -12,8 +12,8 @@ export interface ChartTrigger {
 }
 
 /** @returns the name of a machine's tab. */
-export function machineTitle({ id, title }: { id: string; title?: string }): string {
-  return title ?? machineWords[id]?.title ?? spaced(id).replaceAll('-', ' ');
+export function machineTitle({ id, isSemaphore }: { id: string; isSemaphore?: boolean }): string {
+  return machineWords[isSemaphore ? 'semaphore' : id]?.title ?? spaced(id).replaceAll('-', ' ');
 }
 
 export function meansSuccess(machine: string, trigger: ChartTrigger): boolean {

@@ -272,8 +272,9 @@ function drawAbandonedLabels(scene: Scene, dead: number, wanted: number, room: B
 
 function drawGauge(scene: Scene, { label, limit, used }: PartOf<'gauge'>, room: Box): void {
   const count = valueAt(used, scene.now) ?? 0;
-  const share = `${formatCount(count)} of ${formatCount(limit)}`;
-  const rest = drawLabel(scene, [`${share} ${label}`, `${share.replace(' of ', '/')} ${label}`, share], room);
+  const numbers = [formatCount(count), formatCount(limit)];
+  const share = numbers.join(' of ');
+  const rest = drawLabel(scene, [`${share} ${label}`, `${numbers.join('/')} ${label}`, share], room);
   drawMeter(
     scene,
     count >= limit ? 'waits' : 'done',

@@ -261,8 +261,8 @@ export interface StageMessage {
 export interface StageMachine {
   /** The machine's id, which names its chart: `homemadeLock`. */
   id: string;
-  /** Replaces the machine's usual title: a lock with several permits is a semaphore. */
-  title?: string;
+  /** It is a lock with several permits. */
+  isSemaphore?: boolean;
   /** Each different change of state in the run, once. */
   moves: MachineMove[];
   /** `moves` has the index of the actor's latest move, whose `to` is its state. */

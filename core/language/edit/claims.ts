@@ -9,6 +9,8 @@ import { calledService, clientNames, samplesOf } from './phrases.ts';
 interface EventPhrase extends Pick<ScriptEvent, 'who' | 'does'> {
   /** `holds the lock` */
   predicate: string;
+  isState?: boolean;
+  lasts?: boolean;
 }
 
 const eventSamples = samplesOf(eventForms);
@@ -36,11 +38,11 @@ export function subjectsFor(draft: TextDraft, does: ScriptEvent['does'], clients
 
 export function eventsFor(draft: TextDraft, clients: string[]): EventPhrase[] {
   const { paths = [], permits = 1 } = draft.setup ?? {};
-  const all = eventSamples.flatMap(({ words, node: { does, path } }) => {
+  const all = eventSamples.flatMap(({ words, node: { does, path, isState, lasts } }) => {
     const plain = permits > 1 && does === 'hold' ? words.replace('the lock', 'a permit') : words;
     const predicates = path ? paths.map((own) => words.replace(path, () => own)) : [plain];
     return subjectsFor(draft, does, clients).flatMap((who) =>
-      predicates.map((predicate) => ({ who, does, predicate })),
+      predicates.map((predicate) => ({ who, does, predicate, isState, lasts })),
     );
   });
   return possible(draft, all, eventText);
@@ -49,7 +51,7 @@ export function eventsFor(draft: TextDraft, clients: string[]): EventPhrase[] {
 /** One wording for each kind of event. A breaker is closed from the start, so its changes say more than its states. */
 export function mainEvents(draft: TextDraft, client: string | undefined): EventPhrase[] {
   const all = eventsFor(draft, client === undefined ? [] : [client]);
-  const changes = all.filter(({ who, predicate }) => who !== 'the breaker' || !predicate.includes(' '));
+  const changes = all.filter(({ does, isState }) => !isState || (does !== 'open' && does !== 'close'));
   return uniqueBy(changes, ({ does }) => does);
 }
 
@@ -59,10 +61,12 @@ export const eventText = ({ who, predicate }: EventPhrase): string => `${who} ${
 export function frequenciesOf(event: EventPhrase): string[] {
   const { who, predicate } = event;
   const plain = eventText(event);
-  if (predicate.startsWith('stays') || who === 'nobody') return [plain];
+  if (event.lasts || who === 'nobody') return [plain];
   const adverbs = ['never', 'always'].map((how) => `${who} ${predicate.replace(/^(is )?/, `$1${how} `)}`);
   return [plain, ...adverbs, `${plain} again`, `${plain} 2 times`, `${plain} at most 2 times`];
 }
+
+const harmless = new Set<Counter['id']>(['write', 'call', 'charge', 'worker', 'job', 'holder', 'leader']);
 
 export function countersFor(draft: TextDraft): Counter[] {
   // Without permits, the service never names two holders or leaders.
@@ -72,7 +76,7 @@ export function countersFor(draft: TextDraft): Counter[] {
     leader: true,
   };
   const relevant = counters.filter(({ id }) => !isMoot[id]);
-  const isHarm = (counter: Counter) => Number(amountsOf(counter)[0]!.startsWith('no '));
+  const isHarm = ({ id }: Counter) => Number(!harmless.has(id));
   return possible(draft, relevant, (counter) => amountsOf(counter)[0]!).sort((a, b) => isHarm(b) - isHarm(a));
 }
 
@@ -82,7 +86,7 @@ export function amountsOf({ id, singular, plural }: Counter): string[] {
   const numbers = [`at most 1 ${singular}`, `2 ${plural}`, `at least 2 ${plural}`];
   const whether = [`no ${singular}`, `a ${singular}`];
   if (id === 'holder' || id === 'leader') return numbers.slice(1);
-  return ['write', 'call', 'charge', 'worker'].includes(id) ? [...numbers, ...whether] : [...whether, ...numbers];
+  return harmless.has(id) ? [...numbers, ...whether] : [...whether, ...numbers];
 }
 
 export const timeBounds = (time = '15 s'): string[] => [`before ${time}`, `after ${time}`, `at ${time}`, 'at the end'];

@@ -196,7 +196,7 @@ export function describeNever(event: ScriptEvent, run: RunView, setup: Setup): s
       : undefined;
   const words = describeEvent(member === undefined ? event : alone(event, member), setup);
   // Not “gives up up to 20 s”.
-  return words.never + upToTheEnd(run, words.never.endsWith(' up') ? 'before' : 'up to');
+  return words.never + upToTheEnd(run, event.does === 'giveUp' && !event.isAgain ? 'before' : 'up to');
 }
 
 /** An expectation fails because this event never happens. */

@@ -16,6 +16,7 @@ import type { PollerInput } from '../../machines/workload/poller.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import type { Typed } from '../../trace/record.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { addressOf, blameAt, emits, inputOf, isLimit, type Line, type Lines, ownSteps } from './listing.ts';
 import { type Program, seconds, states, valuesIn } from './listing.ts';
 import { acquireText, lockOf, releaseText } from './locks.ts';
@@ -43,7 +44,7 @@ function limiterLine(program: Program): Line {
   const rate = quota && rateOf(quota);
   return {
     text: rate ? [`limiter.acquire()  # ${rate}`, `limit()  # ${rate}`] : 'limiter.acquire()',
-    flaw: () => blameAt(firstRefusal(program), 'assumes a free slot'),
+    flaw: () => blameAt(firstRefusal(program), flawNotes.unboundedCalls),
   };
 }
 
@@ -208,7 +209,7 @@ export function retryCode(program: Program): Lines {
     {
       text: calls.map((call) => `  try: return ${call}`),
       at: ['retry:trying'],
-      ...(pays(program) && !hasKey && { flaw: () => blameAt(repeatedCharge(program), 'assumes retry is safe') }),
+      ...(pays(program) && !hasKey && { flaw: () => blameAt(repeatedCharge(program), flawNotes.unsafeRetry) }),
     },
     { text: pause, at: states('retry', 'drawing waiting') },
     { text: `raise ${pays(program) ? 'OutOfTries' : 'CallFailed'}`, at: ['retry:idle'], when: givesUp },

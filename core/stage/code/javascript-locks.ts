@@ -5,6 +5,7 @@ import type { Instant } from '../../frame/stage/track.ts';
 import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
 import type { SingleZnodeLockInput } from '../../machines/lock/single-znode-lock.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { blameAt, inputOf, type Lines, ownSteps, type Program, states } from './listing.ts';
 import { ownZnodes, trespass, watchedZnodes } from './lock-facts.ts';
 
@@ -22,7 +23,7 @@ function raceLines(program: Program, { znode, mode, pollMs }: SingleZnodeLockInp
     { text: `const lock = '${znode}';` },
     {
       text: `const mode = '${mode}';`,
-      ...(mode === 'persistent' && { flaw: () => blameAt(expiryAsHolder(program), 'outlives my session') }),
+      ...(mode === 'persistent' && { flaw: () => blameAt(expiryAsHolder(program), flawNotes.persistentLock) }),
     },
     { text: ['while (!await tryCreate(lock, mode))', 'while (!await tryCreate(lock))'], at: ['errand:waiting'] },
     { text: waitText('lock', pollMs), at: states('singleZnodeLock', 'trying.watching trying.waiting') },

@@ -11,6 +11,7 @@ import { checksTokens, isLate, writesOf } from '../../facts/writes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { addressOf, type Blame, blameAt, ownSteps, type Program, type ValueChange, valuesIn } from './listing.ts';
 
 function whoRuns({ own }: Program): string {
@@ -101,7 +102,7 @@ export function trespass(program: Program): Blame | undefined {
         beliefs.some(({ seq }) => seq === entry.seq) || (fromMs <= entry.atMs && entry.atMs < toMs),
     );
     if (overlap)
-      return blameAt(program.trace.records[Math.max(entry.seq, overlap.beliefs.at(-1)!.seq)], 'assumes I’m next');
+      return blameAt(program.trace.records[Math.max(entry.seq, overlap.beliefs.at(-1)!.seq)], flawNotes.looksOnce);
   }
   return undefined;
 }
@@ -115,7 +116,7 @@ export function endlessWork(program: Program): Blame | undefined {
 export function unfencedWrite(
   program: Program,
   resources: readonly string[],
-  assumption = 'assumes I hold it',
+  assumption = flawNotes.unfenced,
 ): Blame | undefined {
   const who = whoRuns(program);
   const [write] = resources
@@ -155,7 +156,7 @@ export function abandonedZnode(program: Program, lock: string): Blame | undefine
     ({ who, created }) => who === whoRuns(program) && created && created.seq < lost.seq,
   );
   const stays = place && (place.deleted?.atMs ?? Infinity) - lost.atMs >= noticeableMs;
-  return stays ? blameAt(lost, 'assumes it’s gone') : undefined;
+  return stays ? blameAt(lost, flawNotes.lostDelete) : undefined;
 }
 
 /** This replica does an item of a job that has been done before. */

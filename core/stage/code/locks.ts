@@ -11,6 +11,7 @@ import type { ScheduledJobInput } from '../../machines/lock/scheduled-job.ts';
 import type { ListedStep, StepListInput } from '../../machines/lock/step-list.ts';
 import type { LockClientInput } from '../../machines/lock-service/lock-client.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { javascriptLockCode } from './javascript-locks.ts';
 import { addressOf, identifier, inputOf, ownSteps, type Line, type Lines } from './listing.ts';
 import { type Program, seconds, states } from './listing.ts';
@@ -305,7 +306,7 @@ export function electionCode(program: Program): Lines {
     orders !== undefined && {
       text: ['send_update', 'send'].map((call) => `  api.${call}(); sleep(${seconds(orders.everyMs)})`),
       at: ['orders:ordering'],
-      flaw: () => unfencedWrite(program, orders.to, 'assumes I still lead'),
+      flaw: () => unfencedWrite(program, orders.to, flawNotes.unfencedLeader),
     },
     { text: requeues ? 'resign()  # and stand again' : 'resign()', at: ['election:leaving'] },
   ];

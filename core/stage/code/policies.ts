@@ -9,6 +9,7 @@ import type { CacheRules } from '../../machines/cache/rules.ts';
 import type { ChargeInput } from '../../machines/idempotency/charge.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { callText, pathFrom } from './calls.ts';
 import { addressOf, blameAt, emits, inputOf, type Lines, ownSteps, type Program } from './listing.ts';
 import { seconds, states, valuesIn } from './listing.ts';
@@ -26,7 +27,7 @@ export function breakerCode(program: Program): Lines {
       text: `except Error: failures += 1${windowComment(window)}`,
       at: passing,
       when: isFailure,
-      ...(window.kind === 'cumulative' && { flaw: () => blameAt(needlessOpening(program), 'never goes down') }),
+      ...(window.kind === 'cumulative' && { flaw: () => blameAt(needlessOpening(program), flawNotes.cumulativeCount) }),
     },
     window.kind === 'consecutive' && { text: 'else: failures = 0' },
     ...tripLines(program, trips, open),

@@ -16,6 +16,7 @@ import type { WriterInput } from '../../machines/znode/writer.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { blameAt, emits, identifier, inputOf, type Lines, ownSteps, type Program } from './listing.ts';
 import { seconds, states, type ValueChange, valuesIn } from './listing.ts';
 
@@ -34,7 +35,7 @@ export function followerCode(program: Program): Lines {
     },
     setsWatch && {
       text: '      watch=refresh)',
-      ...(inNewSession === undefined && { flaw: () => blameAt(missed(), 'assumes it will fire') }),
+      ...(inNewSession === undefined && { flaw: () => blameAt(missed(), flawNotes.lostWatch) }),
     },
     isPersistent === true && {
       text: [`zk.add_watch("${path}", refresh)`, 'zk.add_watch(path, refresh)'],
@@ -47,7 +48,7 @@ export function followerCode(program: Program): Lines {
     inNewSession === 'watches' && {
       text: 'on_new_session(set_watch)',
       at: watching,
-      ...(pollMs === undefined && { flaw: () => blameAt(missed(), 'doesn’t read again') }),
+      ...(pollMs === undefined && { flaw: () => blameAt(missed(), flawNotes.noReread) }),
     },
     { text: `while True: serve(${name})`, at: ['follower:following'] },
   ];
@@ -143,7 +144,7 @@ export function readerCode(program: Program): Lines {
       text: [`${name} = zk.get("${path}")`, `${name} = zk.get(path)`],
       at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
       values: () => knownValues(program, 'reader', path),
-      flaw: blame(true, 'assumes it’s current'),
+      flaw: blame(true, flawNotes.staleRead),
     },
     care === 'readsUntilTold' && { text: `if ${name}.version < told: retry()`, at: ['reader:waiting'] },
     { text: `pack(${name})`, at: ['reader:working'] },
@@ -188,12 +189,12 @@ export function registrarCode(program: Program): Lines {
         ? `  except NodeExists: ${existing}`
         : ['  except NodeExists: watch(register)', '  except: watch(register)'],
       at: handling,
-      ...(existing === 'pass' && { flaw: () => blameAt(takesOldZnode(program, path), 'assumes it’s mine') }),
+      ...(existing === 'pass' && { flaw: () => blameAt(takesOldZnode(program, path), flawNotes.oldZnode) }),
     },
     {
       text: repeats ? 'on_every_session(register)' : 'register()',
       at: ['registrar:away'],
-      ...(!repeats && { flaw: () => blameAt(losesOwnZnode(program), 'runs only once') }),
+      ...(!repeats && { flaw: () => blameAt(losesOwnZnode(program), flawNotes.registersOnce) }),
     },
     { text: restores ? 'serve(on_deleted=register)' : 'serve()', at: ['registrar:registered'] },
     withdraws && { text: 'delete_if_mine(path)', at: ['registrar:withdrawing'] },

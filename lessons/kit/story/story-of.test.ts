@@ -123,6 +123,13 @@ Try.
     });
   });
 
+  test('an offer can name its arrow', () => {
+    const withArrow = (nth: string) =>
+      attack(turns.replace('plot:', `press ana: Freeze\nset: silenceMs 5 s\narrow bo: ${nth}\nplot:`));
+    expect(withArrow('2')).toMatchObject({ turn: { offers: [{ arrow: { from: 'bo', nth: 2 } }] } });
+    expect(() => withArrow('undo')).toThrow(/takes a number/);
+  });
+
   test('shows a fix as a diff of the stage’s code, or else of its settings', () => {
     const beat = attack(turns);
     const diffs =

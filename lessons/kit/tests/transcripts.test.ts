@@ -6,17 +6,29 @@ import { run as runText } from '../../../core/language/index.ts';
 import { stageOfText } from '../../../core/language/stage.ts';
 import { parseDecision } from '../../../core/scenario/decision.ts';
 import { readTrace } from '../../../core/trace/ndjson.ts';
+import type { TraceRecord } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
 import { variantOf } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
 import { stageFor } from '../stage.ts';
 
-function stepsOf(run: string, ...decisions: string[]) {
+function staged(run: string, ...decisions: string[]) {
   const [id, variant = 'as-written'] = run.split('/');
   const lesson = lessons.find((candidate) => candidate.id === id)!;
   const choices = { ...choicesOf(lesson, variantOf(lesson, variant)), decisions: decisions.map(parseDecision) };
-  return stageFor(lesson, play(lesson, choices)).steps;
+  const trace = play(lesson, choices);
+  const { steps } = stageFor(lesson, trace);
+  /** The step that contains the first such record. */
+  const stepWith = (matches: (record: TraceRecord) => boolean) => {
+    const { seq } = trace.records.find(matches)!;
+    return steps.find((step) => step.seq >= seq)!;
+  };
+  return { steps, stepWith };
 }
+
+const stepsOf = (run: string) => staged(run).steps;
+const hears = (type: string) => (record: TraceRecord) => record.kind === 'step' && record.event.type === type;
+const deletesZnode = (record: TraceRecord) => record.kind === 'znode' && record.change === 'deleted';
 
 test.each([
   ['lock-recipe', 'corrected'],
@@ -35,8 +47,8 @@ test.each([
 
 describe('messages', () => {
   test('a notification waits on its wire, and the next step delivers it', () => {
-    const steps = stepsOf('lock-recipe');
-    const fires = steps.findIndex(({ text }) => text.includes('watch fires'));
+    const { steps, stepWith } = staged('lock-recipe');
+    const fires = steps.indexOf(stepWith((record) => record.kind === 'watch' && record.change === 'fired'));
     const [waiting, delivered] = [steps[fires]!.messages.at(-1)!, steps[fires + 1]!.messages[0]!];
     expect(waiting).toMatchObject({ label: 'lock-0001 was deleted', to: 'cleo' });
     expect(waiting.ended).toBeUndefined();
@@ -44,7 +56,7 @@ describe('messages', () => {
   });
 
   test('a crowd behind a semaphore shows its calls, not its watches', () => {
-    const { messages } = stepsOf('timing-not-load/semaphore').find(({ text }) => text.includes('accepts 5 calls'))!;
+    const { messages } = staged('timing-not-load/semaphore').stepWith(hears('call'));
     expect(messages.map(({ label }) => label)).toEqual(['50 join the line', '5 calls']);
   });
 
@@ -54,7 +66,7 @@ describe('messages', () => {
   });
 
   test('a release that brings an orphan to the front is not the harm', () => {
-    const { messages } = stepsOf('orphan-lock').find(({ text }) => text.includes('left it behind'))!;
+    const { messages } = staged('orphan-lock').stepWith(deletesZnode);
     expect(messages).toContainEqual(expect.objectContaining({ label: 'delete lock-0000', tone: 'calls' }));
   });
 
@@ -66,10 +78,10 @@ describe('messages', () => {
   });
 
   test('dropping a message by its name makes a step of the loss', () => {
-    const { name } = stepsOf('two-holders')
-      .flatMap(({ messages }) => messages)
-      .find(({ label }) => label === 'write')!;
-    const lost = stepsOf('two-holders', `drop:${name}`).find(({ messages }) => messages.some(({ isLost }) => isLost));
+    const { name } = staged('two-holders').stepWith(hears('write')).messages[0]!;
+    const lost = staged('two-holders', `drop:${name}`).steps.find(({ messages }) =>
+      messages.some(({ isLost }) => isLost),
+    );
     expect(lost?.text).toBe('Bo’s write to the report is lost.');
   });
 });
@@ -84,9 +96,9 @@ test.each([
 });
 
 test('a process that is killed while it is frozen doesn’t wake up', () => {
-  const texts = stepsOf('two-holders', 'kill:ana@5000').map(({ text }) => text);
-  expect(texts).toContain('A fault ends, but Ana is still dead.');
-  expect(texts.join()).not.toContain('wakes up');
+  const { stepWith } = staged('two-holders', 'kill:ana@5000');
+  const { text } = stepWith((record) => record.kind === 'fault' && record.change === 'ends');
+  expect(text).toBe('A fault ends, but Ana is still dead.');
 });
 
 test('a retry is told as a retry, also when it is answered at once', () => {
