@@ -70,7 +70,7 @@ export function arrowKey({ from, to, isSuccess }: Omit<ChartArrow, 'triggers'>):
 }
 
 /** @returns the leaf states of a state as a trace spells it: `a.b + a.c` → `a.b`, `a.c`. */
-export function leavesOf(state: string | null): string[] {
+function leavesOf(state: string | null): string[] {
   return state === null || state === '' ? [] : state.split(' + ');
 }
 
@@ -127,14 +127,9 @@ function triggersOf(arrows: readonly ChartArrow[], move: MachineMove): ChartArro
   return recorded.length > 0 ? recorded : onEvent;
 }
 
-/** @returns the name of the delay, if the event comes from a timer. */
-export function delayOf(eventType: string): string | undefined {
-  return /^xstate\.after\.([^.]+)\./.exec(eventType)?.[1];
-}
-
 /** @returns `after pingInterval` for a timer's event, and the type of any other. */
 export function eventName(eventType: string): string {
-  const delay = delayOf(eventType);
+  const delay = /^xstate\.after\.([^.]+)\./.exec(eventType)?.[1];
   return delay === undefined ? eventType : `after ${delay}`;
 }
 
