@@ -37,7 +37,7 @@ function answer(is: Verdict['is'], lead: string, { says: detail }: Pick<Judgemen
 /** @returns undefined for a text with diagnostics. */
 export function verdictOf(played: JudgedScript, coverage = coverageOf(played)): Verdict | undefined {
   const verdict = headlineOf(played, coverage);
-  if (verdict?.lead !== 'True.') return verdict;
+  if (verdict?.is !== 'true' || played.judged!.some(({ isClose }) => isClose)) return verdict;
   const [run, setup] = [played.run!, played.setup!];
   return { ...verdict, isWell: !troubleIn(run, setup) };
 }

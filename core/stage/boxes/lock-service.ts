@@ -46,7 +46,8 @@ function termGauge({ endMs }: StagedRun, { steps }: Member, termMs: number, labe
     for (let second = 1; second <= Math.ceil(limit); second++) {
       // Timers count whole microseconds.
       const atMs = step.atMs + Math.min(second * 1000, termMs) - 0.001;
-      if (atMs < untilMs) setValueBetween(used, step, atMs, Math.min(second, limit));
+      if (atMs >= untilMs) break;
+      setValueBetween(used, step, atMs, Math.min(second, limit));
     }
   }
   return { is: 'gauge', label, limit, used };

@@ -5,6 +5,7 @@ import type { Status } from '../../frame/stage/stage.ts';
 import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { processesOf } from '../../frame/stage/processes.ts';
 import type { BoxRole, StagedRun } from '../roles.ts';
+import { leaseMachines } from '../steps/cast.ts';
 import { conditionOf } from './condition.ts';
 import type { Member } from './members.ts';
 import { laneOf, spansOf } from './timeline.ts';
@@ -25,17 +26,14 @@ export function believing(belief: string, short = belief.slice(0, longestShort))
   return { text: `believes: ${belief}`, short, belief };
 }
 
-const shortWords: Readonly<Record<string, string>> = { 'doesn’t need the lock': 'idle', 'leaves the queue': 'leaves' };
-
-/** A holder that stops halfway is in the same state as one that has nothing to do. */
-const stageWords: Readonly<Record<string, string>> = { 'doesn’t need the lease': 'has no lease' };
-
 /** @returns the state that a step leads to, in its machine's words. */
-export function stateOf({ words }: StagedRun, { actor, to }: Step): Status {
+export function stateOf({ words, actors }: StagedRun, { actor, to }: Step): Status {
   const { mark, word: own } = wordsFor(words, actor, to);
-  const word = stageWords[own] ?? own;
-  // In a lock's run its object goes without saying: `waits`, `gives it back`.
-  const short = shortWords[word] ?? word.replace(/ for the lock$/, '').replace(/ the lock\b/, ' it');
+  // A holder that stops halfway is in the same state as one that has nothing to do.
+  const word = mark === 'idle' && leaseMachines.includes(actors[actor]?.machine.id ?? '') ? 'has no lease' : own;
+  // The object goes without saying: `waits`, `gives it back`.
+  const brief = word.replace(/ (for the lock|the queue)$/, '').replace(/ the lock\b/, ' it');
+  const short = mark === 'idle' && brief.length > longestShort ? 'idle' : brief;
   return { text: word, tone: toneByMark[mark] ?? 'done', ...(short !== word && { short }) };
 }
 

@@ -17,12 +17,12 @@ import { quoted } from './telling.ts';
 const sharePermits = 'share the permits of a semaphore';
 
 /** By machine: what those who run it are there for. The first that fits is said. */
-const purposes: readonly (readonly [machines: readonly string[], purpose: string])[] = [
+const purposes: readonly (readonly [machines: readonly string[], purpose: string, guard?: string])[] = [
   [['election'], 'elect a leader'],
   [['semaphore'], sharePermits],
   [['taskSeeker', 'taskWorker'], 'share a list of tasks'],
-  [['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient'], 'take turns with a lock'],
-  [leaseMachines, 'take turns with a lease'],
+  [['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient'], 'take turns with a lock', 'lock'],
+  [leaseMachines, 'take turns with a lease', 'lease'],
   [['follower', 'reader', 'writer'], 'share a value'],
   [['registrar', 'lookup'], 'find each other through a registry'],
   [['log'], 'keep one log together'],
@@ -42,14 +42,13 @@ export function firstSentence(cast: StageCast): string {
   const limit = limitOf(cast, running('model', 'workerQueue')[0]);
   const programs = running('program');
   if (programs.length > 0) return `${list(programs)} ${areMany(programs) ? 'each run' : 'runs'} your code.${limit}`;
-  const [machines = [], usual] = purposes.find(([ids]) => areMany(running(...ids))) ?? [];
-  const hasPermits = (address: string) => cast.heldBy(address) === 'a permit';
-  const purpose = machines.some((id) => cast.addressesOf(id).some(hasPermits)) ? sharePermits : usual;
+  const [machines = [], usual, guard] = purposes.find(([ids]) => areMany(running(...ids))) ?? [];
+  const purpose = machines.some((id) => cast.addressesOf(id).some(cast.hasPermits)) ? sharePermits : usual;
   if (purpose !== undefined) {
     const keepers = list(above.filter((box) => !running('model').includes(box)));
-    const where = keepers === '' ? '' : ` ${keepers.startsWith('the ') ? 'from' : 'in'} ${keepers}`;
-    const guarded = purpose.startsWith('take') ? list(running('resource')) : '';
-    return `${list(running(...machines))} ${purpose}${where}.${guarded && ` The ${purpose.split(' ').at(-1)!} is meant to protect ${guarded}.`}${limit}`;
+    const where = keepers === '' ? '' : ` ${running('leaseGrantor').length > 0 ? 'from' : 'in'} ${keepers}`;
+    const guarded = guard && purpose === usual ? list(running('resource')) : '';
+    return `${list(running(...machines))} ${purpose}${where}.${guarded && ` The ${guard!} is meant to protect ${guarded}.`}${limit}`;
   }
   const callers = below.filter((box) => running('asker', 'arrivals').includes(box));
   if (above.length > 0 && callers.length > 0)
@@ -152,7 +151,7 @@ function stateEnding(cast: StageCast): string {
     const box = boxOf(who);
     const status = box?.kind === 'card' ? box.status.at(-1)?.[2] : undefined;
     const belief = status?.isFalse && `is left with a false belief (“${status.belief ?? status.text}”)`;
-    const doing = belief || word.replace(/^waits/, 'still waits').replace(/\ba lock$/, cast.heldBy(who));
+    const doing = belief || word;
     const isDead = deathOf(run.trace, who) !== undefined && mark !== 'done';
     return [
       {

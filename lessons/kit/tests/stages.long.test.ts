@@ -125,7 +125,8 @@ test.each(recordings)('%s', (path) => {
   expect(problemsIn(model, readTrace(readFileSync(join(root, path), 'utf8')))).toEqual([]);
 });
 
-const overloadTexts = Object.entries({
+const moreTexts = Object.entries({
+  'with a TTL of a century': 'ana and bo take /lock, work 5 s\non redis\nttl 876000 h',
   'with a lock around calls': '3 users take /lock, call api, try 3 times\napi serves 1 call at a time',
   'with a rate limit':
     '9 users call api at once, keep to 5 calls a second\napi allows 2 calls a second\n1 s: pause api for 2 s',
@@ -133,7 +134,7 @@ const overloadTexts = Object.entries({
     '2 users call api at once, try 3 times\nthe breaker opens after 2 failures for 2 s\nkill api for 1 s',
 }).map(([name, text]) => ({ name, text }));
 
-test.each([...exampleTexts, ...overloadTexts])('the text $name', ({ text }) => {
+test.each([...exampleTexts, ...moreTexts])('the text $name', ({ text }) => {
   const played = run(text);
   const [stage, setup] = [stageOfText(played)!, played.setup!];
   const harms = harmsOf(played.run!, setup);
