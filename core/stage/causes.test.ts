@@ -57,6 +57,19 @@ test('using a stale value is traced past the expiry that took the watch', () => 
   expect(links).toContainEqual(linkTo(expiriesOf(trace)[0]!.record, 'meanwhile'));
 });
 
+test('a lock that never comes is explained by the waiter’s tries, without their repeats, and by the holder’s death', () => {
+  const { trace, why, linkTo } = explain('build-a-lock');
+  const { links } = chainOf(why, trace.records.at(-1)!.seq);
+  expect(links).toContainEqual(
+    linkTo(
+      trace.records.find(({ kind }) => kind === 'fault')!,
+      'meanwhile',
+    ),
+  );
+  expect(links.at(-2)!.seq).toBe(lastOf(why, 'bo', Infinity));
+  expect(links.length).toBeLessThan(12);
+});
+
 test('in a recording, a reply is traced to its request', () => {
   const file = new URL('../../lessons/two-holders/recorded/as-written.ndjson', import.meta.url);
   const { trace, why } = explain('two-holders', readTrace(readFileSync(file, 'utf8')));

@@ -1,4 +1,5 @@
 /** Which episode of a run led to which, in the words of its steps. */
+import { type Harm, isAct } from '../check/harm.ts';
 import { affectedBy } from '../facts/faults.ts';
 import { sessionsOf } from '../facts/sessions.ts';
 import type { CauseIndex, CauseNode, Disturbance } from '../frame/narration/why.ts';
@@ -39,7 +40,25 @@ export function causesOf({ run, cast, episodes, candidates }: RunNarration, step
       ...(owner !== undefined && { causeCaption: `ZooKeeper renews ${cast.name(owner)}’s session for the last time.` }),
     };
   });
+  for (const [index, { seq, text }] of steps.entries()) {
+    const harm = run.harms.find((own) => !isAct(own) && own.seq > (steps[index - 1]?.seq ?? -1) && own.seq <= seq);
+    const at = nodeOf[seq]!;
+    if (harm) nodes[at]!.harm = { caption: text, cause: causeOfHarm(cast, nodes, at, harm) };
+  }
   return { nodes, nodeOf, disturbances: disturbancesIn(cast, all).filter(({ node }) => !nodes[node]!.isRoutine) };
+}
+
+/** A harm such as a missed deadline may share its record with something unrelated, so it follows from what its victim did last. */
+function causeOfHarm(
+  { addressesOf }: StageCast,
+  nodes: readonly CauseNode[],
+  at: number,
+  { kind, victim }: Harm,
+): number {
+  if (kind !== 'too-late' && nodes[at]!.who.includes(victim)) return nodes[at]!.cause;
+  const last = nodes.slice(0, at).findLastIndex(({ isRoutine, who }) => !isRoutine && who.includes(victim));
+  // In a stream of calls, that was about another call.
+  return last < 0 || addressesOf('arrivals').length > 0 ? nodes[at]!.cause : last;
 }
 
 /** A reader can ask about any message, including those that no step tells. */

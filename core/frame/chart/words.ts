@@ -52,5 +52,6 @@ export function guardWords(guard: string): string {
 
 /** @returns a clause as short as a headline, to stand on an arrow: `the znode ahead is deleted` → `znode ahead deleted`. */
 export function headlineOf(clause: string): string {
+  // Limitation: the first pattern undoes `spelledOut`, so the two have to be reworded together.
   return clause.replace(/“(.*)” (arrives|is true)$/, '$1').replace(/\b(the|an?|it|is|are) /g, '');
 }

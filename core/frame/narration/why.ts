@@ -16,6 +16,8 @@ export interface CauseNode {
   waited: boolean;
   /** What its cause means for it, if that is worth a line even when the cause is routine. */
   causeCaption?: string;
+  /** If its step reports a harm that is nobody's act, a question about the node is about that harm. */
+  harm?: Pick<CauseNode, 'caption' | 'cause'>;
 }
 
 /** Something that may matter to participants without being a cause in the trace, such as a fault. */
@@ -47,14 +49,18 @@ export interface Chain {
 const mostEffects = 6;
 
 export function chainOf(why: CauseIndex, seq: number): Chain {
-  const { nodes } = why;
   const asked = why.nodeOf[seq];
   if (asked === undefined) return { links: [], effects: [] };
+  const { harm } = why.nodes[asked]!;
+  const nodes = why.nodes.with(asked, { ...why.nodes[asked]!, ...harm });
   const path: number[] = [];
   for (let at = asked; at >= 0; at = nodes[at]!.cause) path.push(at);
+  // A victim may be waiting for anybody.
+  const hints = harm
+    ? why.disturbances.filter(({ node }) => node < asked)
+    : path.flatMap((at) => disturbancesOf(why, at));
   const shown = new Map<number, CauseLink>();
-  for (const { node } of path.flatMap((at) => disturbancesOf(why, at)))
-    shown.set(node, linkOf(nodes[node]!, 'meanwhile'));
+  for (const { node } of hints) shown.set(node, linkOf(nodes[node]!, 'meanwhile'));
   let waited = false;
   for (const [i, at] of path.reverse().entries()) {
     const node = nodes[at]!;
@@ -66,7 +72,10 @@ export function chainOf(why: CauseIndex, seq: number): Chain {
   }
   const links = [...shown].sort(([a], [b]) => a - b).map(([, link]) => link);
   links[0]!.by = 'cause';
-  return { links, effects: effectsOf(why, asked) };
+  // Of a line that repeats, as in polling, the first and the last say enough.
+  const isRepeat = ({ caption }: CauseLink, i: number) =>
+    caption === links[i - 1]?.caption && caption === links[i + 1]?.caption;
+  return { links: links.filter((link, i) => !isRepeat(link, i)), effects: effectsOf(why, asked) };
 }
 
 /** @returns the `seq` of the last thing that is told of a participant, or null if there is none yet. */

@@ -86,7 +86,7 @@ export function chargeCount(ordersIn: (trace: Trace) => number): OutcomeReader {
     const paid =
       orders === 1
         ? `The order is charged ${times(made.length)}.`
-        : `There are ${answer.replace(' for', ' charges for')}.`;
+        : `There are ${made.length} charges for ${counted(orders, 'orders')}.`;
     const extra = extraCharges(trace);
     if (extra.length > 0) return [note.harm(extra, answer, made.length > orders ? paid : undefined)];
     if (made.length === orders)

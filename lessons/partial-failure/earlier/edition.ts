@@ -166,13 +166,14 @@ export const earlier: Edition = { ...released, outcome: [toldOfChange] };
  */
 function counter(id: string, name: string): LaneOf {
   return (run) => {
-    const changes = effectsIn(stepsOf(run.trace, id), 'has').map(({ atMs, effect }) => {
+    const values = effectsIn(stepsOf(run.trace, id), 'has');
+    const changes = values.map(({ atMs, effect }) => {
       return { atMs, ...has(String(effect['value']).replace('-', '−')) };
     });
     const spans = inTurn([{ atMs: 0, ...has('0') }, ...changes]);
     const failed = stepsOf(run.trace, 'ana/asker').find(({ event }) => isFailure(event['outcome']));
     const wrong = failed ? [{ fromMs: failed.atMs, toMs: Infinity }] : [];
-    const isKept = ({ label, toMs }: Span) => label !== '0' && toMs === Infinity;
+    const isKept = ({ toMs }: Span) => toMs === Infinity && (values.at(-1)?.effect['value'] ?? 0) !== 0;
     return {
       id,
       name,
