@@ -173,7 +173,7 @@ function counter(id: string, name: string): LaneOf {
     const spans = inTurn([{ atMs: 0, ...has('0') }, ...changes]);
     const failed = stepsOf(run.trace, 'ana/asker').find(({ event }) => isFailure(event['outcome']));
     const wrong = failed ? [{ fromMs: failed.atMs, toMs: Infinity }] : [];
-    const isKept = ({ toMs }: Span) => toMs === Infinity && (values.at(-1)?.effect['value'] ?? 0) !== 0;
+    const isKept = ({ toMs }: Span) => toMs === Infinity && Number(values.at(-1)?.effect['value'] ?? 0) !== 0;
     return {
       id,
       name,
