@@ -11,6 +11,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'playwright/test';
@@ -231,19 +232,22 @@ test('the manual’s Vitest example passes', { tag: '@long' }, () => {
   rmSync(folder, { recursive: true });
 });
 
-test('killing npx ends the ensemble that it started', { tag: '@long' }, async () => {
-  const folder = installed();
-  link(folder, 'valibot', 'xstate');
-  mkdirSync(join(folder, 'node_modules/.bin'));
-  symlinkSync('../zootrope/dist/core/node/cli.js', join(folder, 'node_modules/.bin/zootrope'));
-  const npx = spawn('npx', ['--offline', 'zootrope', 'serve', '--json', '--port', '0'], { cwd: folder });
-  const { pid } = JSON.parse(String(await once(npx.stdout, 'data'))) as { pid: number };
-  try {
-    npx.kill();
-    // The pipe stays open for as long as the ensemble runs.
-    await expect.poll(() => npx.stdout.closed).toBe(true);
-  } finally {
-    if (!npx.stdout.closed) process.kill(pid);
-  }
-  rmSync(folder, { recursive: true });
-});
+for (const command of ['serve', 'site'])
+  test(`killing npx ends \`zootrope ${command}\`, though a connection is open`, { tag: '@long' }, async () => {
+    const folder = installed();
+    link(folder, 'valibot', 'xstate');
+    mkdirSync(join(folder, 'node_modules/.bin'));
+    symlinkSync('../zootrope/dist/core/node/cli.js', join(folder, 'node_modules/.bin/zootrope'));
+    const npx = spawn('npx', ['--offline', 'zootrope', command, '--port', '0'], { cwd: folder, detached: true });
+    try {
+      const [, port] = /:(\d+)/.exec(String(await once(npx.stdout, 'data')))!;
+      const socket = connect(Number(port), '127.0.0.1').on('error', () => socket.destroy());
+      await once(socket, 'connect');
+      npx.kill();
+      // The pipe stays open for as long as the server runs.
+      await expect.poll(() => npx.stdout.closed).toBe(true);
+    } finally {
+      if (!npx.stdout.closed) process.kill(-npx.pid!);
+    }
+    rmSync(folder, { recursive: true });
+  });

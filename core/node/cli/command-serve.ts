@@ -21,7 +21,7 @@ export async function serveCommand(operands: string[], options: Options): Promis
   const trial = isTrial ? await startScriptedTrial(settings, options) : undefined;
   const { connectString, servers, stop } = trial ?? (await listening('port', settings.host, () => serve(settings)));
   const controller = trial && control !== undefined ? await openControlPort(control, trial) : undefined;
-  const told = Promise.race([whenToldToStop('fails'), whenNpxEnds()]);
+  const told = whenToldToStop('fails');
   const { tickTimeMs } = settings;
   const about = { connectString, servers, tickTimeMs, pid: process.pid, control: controller?.url };
   process.stdout.write(`${options.json ? JSON.stringify(about) : connectString}\n`);
@@ -35,19 +35,6 @@ export async function serveCommand(operands: string[], options: Options): Promis
   } finally {
     await Promise.all([stop(), controller?.close()]);
   }
-}
-
-/** npx passes a signal only to the shell in which it runs us. Some shells then end without passing it on. */
-function whenNpxEnds(): Promise<void> {
-  const { ppid, env } = process;
-  const isRunByNpx =
-    env['npm_lifecycle_event'] === 'npx' && /^["']?zootrope["']?$/.test(env['npm_lifecycle_script'] ?? '');
-  return new Promise((resolve) => {
-    if (!isRunByNpx) return;
-    setInterval(() => {
-      if (process.ppid !== ppid) resolve();
-    }, 100).unref();
-  });
 }
 
 function startScriptedTrial(settings: ServeSettings, { script, check: claims = [] }: Options): Promise<Trial> {

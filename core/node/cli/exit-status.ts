@@ -103,11 +103,17 @@ export function catchInterruption(repeated: 'kills' | 'is ignored' = 'kills'): I
  * For a command that runs until it is told to stop, which is then no interruption.
  *
  * @param ifOutputCloses `fails` if the output is an address that nobody has learned.
- * @returns resolves at SIGINT or SIGTERM, or when standard output closes.
+ * @returns resolves at SIGINT or SIGTERM, when standard output closes, or when the npx that started it has ended.
  */
 export function whenToldToStop(ifOutputCloses: 'fails' | 'succeeds'): Promise<void> {
+  const { ppid, env } = process;
+  const isRunByNpx =
+    env['npm_lifecycle_event'] === 'npx' && /^["']?zootrope["']?$/.test(env['npm_lifecycle_script'] ?? '');
   return new Promise((resolve) => {
+    // npx passes a signal only to the shell in which it runs us. Some shells then end without passing it on.
+    const parentWatch = isRunByNpx ? setInterval(() => process.ppid !== ppid && stop(), 100).unref() : undefined;
     const stop = () => {
+      clearInterval(parentWatch);
       process.off('SIGINT', stop).off('SIGTERM', stop);
       process.stdout.off('error', onClosed);
       resolve();
