@@ -61,8 +61,10 @@ export default defineConfig({
     projects: [
       computing('unit', {
         include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],
-        exclude: [...shared.exclude, '**/*.{live,long}.test.ts', 'e2e/references/**'],
+        exclude: [...shared.exclude, '**/*.{live,long,site}.test.ts', 'e2e/references/**'],
       }),
+      // These read what the site's build writes, so only they wait for it.
+      computing('unit-site', { include: ['{core,lessons,web,e2e}/**/*.site.test.ts'] }),
       // Compares our breakers and retries with other libraries. They are a large download, so `npm test` leaves them out.
       computing('references', { include: ['e2e/references/*.test.ts'], globalSetup: ['e2e/install.js'] }),
       // The long projects take too long for `npm test`: `npm run test:all` runs them.

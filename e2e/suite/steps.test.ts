@@ -1,5 +1,7 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import config from '../../vitest.config.ts';
+import { schedule } from './schedule.ts';
 import { stepsNamed, stepsOf, suites } from './steps.ts';
 
 test.each(suites)('the suite %s includes every step that its steps need', (suite) => {
@@ -13,6 +15,20 @@ test('`npm run test:all` runs every Vitest project once', () => {
     .filter(({ report }) => report === 'vitest')
     .flatMap(({ command }) => command.match(/(?<=--project )\S+/g) ?? []);
   expect(run.toSorted()).toEqual(projects.toSorted());
+});
+
+test('on two processors, the unit tests run while the site is being built', async () => {
+  const ended: string[] = [];
+  await schedule(stepsOf('quick'), {
+    processors: 2,
+    signal: new AbortController().signal,
+    async run({ name }) {
+      if (name === 'site') await setImmediate();
+      ended.push(name);
+      return 'passed';
+    },
+  });
+  expect(ended.slice(ended.indexOf('site'))).toEqual(['site', 'unit-site', 'journeys']);
 });
 
 test('an unknown step is refused with the names of the known ones', () => {

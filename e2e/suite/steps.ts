@@ -59,7 +59,8 @@ export const steps: readonly Step[] = [
     needs: ['tools'],
   },
   { name: 'core', suite: 'quick', processors: 'one', command: 'npm run build:core' },
-  { name: 'site', suite: 'quick', processors: 'all', command: 'npm run build:site', needs: ['core'] },
+  // It would use all processors, but reserves one so that the unit tests start beside it.
+  { name: 'site', suite: 'quick', processors: 'one', command: 'npm run build:site', needs: ['core'] },
 
   { name: 'live', suite: 'quick', processors: 'none', ...vitest('live'), needs: ['core', 'packages'] },
   {
@@ -79,8 +80,9 @@ export const steps: readonly Step[] = [
     needs: ['core', 'packages', 'more-packages'],
   },
 
-  // Some unit tests wait for sockets and child processes, so they leave room for another step. The search's tests read the site's cache.
-  { name: 'unit', suite: 'quick', processors: 'one', ...vitest('unit'), needs: ['core', 'packages'], after: ['site'] },
+  // Some unit tests wait for sockets and child processes, so they leave room for another step.
+  { name: 'unit', suite: 'quick', processors: 'one', ...vitest('unit'), needs: ['core', 'packages'] },
+  { name: 'unit-site', suite: 'quick', processors: 'one', ...vitest('unit-site'), needs: ['site'] },
   { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
   { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
   { name: 'format', suite: 'ci', processors: 'one', command: 'npm run format:check' },

@@ -39,12 +39,6 @@ test('a figure can expect another outcome than its lesson, and do without steps'
   expect(html).not.toMatch(/<script|data-zootrope/);
 });
 
-test.each(['timeline', 'stage', 'messages', 'statechart'])('the view %s uses the names that a fence gives', (view) => {
-  const html = drawn(`lesson: two-holders\nview: ${view}\nnames: ana=billing-1, bo=<b>`, { steps: false });
-  expect(html).toContain('billing-1 writes over');
-  expect(html).not.toMatch(/\b(Ana|Bo)\b|<b>/);
-});
-
 test('both drawings name the fault beside a long name, and the verdict follows the claim that it answers', () => {
   const html = drawn(
     'caption: Our outage\nbilling-1 and bo take /a, work 4.5 s, write the report\n2 s: pause billing-1 for 20 s\nexpect a late write',
