@@ -102,6 +102,8 @@ async function bundle(root, command, libraries) {
       [command, ...libraries].map((file) => [posix.relative(dir, file).replace(/\.js$/, ''), join(root, file)]),
     ),
     platform: 'node',
+    transform: { target: 'node20' },
+    experimental: { attachDebugInfo: 'none' },
     external: ['valibot', 'xstate', 'yaml', /^acorn/, /quickjs/],
     // A chunk that imported from the command's entry point would wait forever for its top-level await.
     preserveEntrySignatures: 'strict',
@@ -112,6 +114,8 @@ async function bundle(root, command, libraries) {
       comments: false,
       // Names that collide get a suffix, which would show in stack traces and in `connect.name`.
       keepNames: true,
+      // Line breaks stay: Node prints the whole line on which an uncaught error was thrown.
+      minify: { compress: true, mangle: true, codegen: { removeWhitespace: false } },
     },
   });
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 import { expect, type Page, test } from 'playwright/test';
 import type { Chart } from '../core/frame/chart/chart.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
@@ -54,7 +55,7 @@ test('every lesson has views that fit, and a sequence diagram that Mermaid parse
 test('every machine has a chart that fits, and a state diagram that Mermaid parses', async ({ page }) => {
   await loadMermaid(page);
   const charts = JSON.parse(
-    readFileSync(join(import.meta.dirname, '../dist/site/statecharts.json'), 'utf8'),
+    String(gunzipSync(readFileSync(join(import.meta.dirname, '../dist/site/statecharts.json.gz')))),
   ) as Chart[];
   expect(charts.length).toBeGreaterThan(50);
   for (const { id: machine } of charts) {

@@ -7,6 +7,7 @@ import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
 import { exerciseStage } from '../../lessons/kit/exercise/stage.ts';
 import { exerciseFigure } from '../../lessons/kit/exercise/views.ts';
 import { preparedSources, type StagedOutcome } from '../exercise/outcome.ts';
+import { dataModule } from './deflate.ts';
 import { cachedAsync } from './generator/cache.ts';
 import { lazyImports, type Targets, targetsFor } from './target.ts';
 
@@ -28,20 +29,18 @@ function modulesOf(exercise: Exercise): Targets {
   const outcomeAt = (at: number) => preparedOutcome(exercise, at);
   async function make(): Promise<string> {
     const outcomes = await Promise.all(stages.map((_, at) => outcomeAt(at)));
-    return `export const task = ${literal(task)};
-export const outcomes = ${literal(outcomes.map(({ verdict, run }) => ({ verdict, run })))};
+    const withoutStages = outcomes.map(({ verdict, run }) => ({ verdict, run }));
+    return `${dataModule(withoutStages, 'outcomes')}
+export const task = ${JSON.stringify(task)};
 export const stages = Object.values(${lazyImports(stages, (name) => name)});`;
   }
   return {
     ...targetsFor([...stages.entries()], ([at, name]) => ({
-      [name]: { kind: 'module', make: async () => `export default ${literal((await outcomeAt(at)).stage)};` },
+      [name]: { kind: 'module', make: async () => dataModule((await outcomeAt(at)).stage) },
     })),
     [moduleOf(id)]: { kind: 'module', needs: stages, make },
   };
 }
-
-/** The bundler and the browser both read a string faster than an object literal. */
-const literal = (value: unknown): string => `JSON.parse(${JSON.stringify(JSON.stringify(value))})`;
 
 function preparedOutcome(exercise: Exercise, at: number): Promise<StagedOutcome> {
   return cachedAsync(['exercise', exercise.id, at], () => judgePrepared(exercise, at));

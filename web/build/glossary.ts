@@ -3,6 +3,7 @@ import { svgContent } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';
+import { dataModule } from './deflate.ts';
 import { excerptOf } from './runs.ts';
 import { type Targets, targetsFor } from './target.ts';
 
@@ -26,7 +27,7 @@ export function glossaryTargets(): Targets {
   }));
   const make = (): string => {
     const drawn = all.map(([term, example]) => [term, drawnOf(example)]);
-    return `export const drawn = ${JSON.stringify(Object.fromEntries(drawn))};`;
+    return dataModule(Object.fromEntries(drawn), 'drawn');
   };
   return { ...steps, 'zootrope:glossary': { kind: 'module', needs: Object.keys(steps), make } };
 }

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { glossary, type GlossaryTerm } from '../../lessons/kit/story/glossary.ts';
 import { lessons } from '../../lessons/index.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
+import { dataModule } from './deflate.ts';
 import { manualEntries } from './manual/manual-pages.ts';
 import { pages } from './pages.ts';
 import { storyStep } from './stories.ts';
@@ -24,7 +25,7 @@ export interface SearchEntry {
 
 /** Makes `import { entries } from 'zootrope:search'` give the search index's entries. @param root the repository. */
 export function searchTargets(root: string): Targets {
-  const make = (): string => `export const entries = ${JSON.stringify(entriesOf(root))};`;
+  const make = (): string => dataModule(entriesOf(root), 'entries');
   return { 'zootrope:search': { kind: 'module', needs: lessons.map(storyStep), make } };
 }
 

@@ -4,6 +4,7 @@ import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { lessonsForLog } from '../../core/node/cli/lessons-for-log.ts';
 import { createGenerator } from '../build/generator/generator.ts';
 import type { SearchEntry } from '../build/search-index.ts';
+import { inflate } from '../inflate.ts';
 import { answerLog } from './answer-log.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
 import { queryKind } from './query-kind.ts';
@@ -13,10 +14,7 @@ import { createSearch } from './search.ts';
 async function siteEntries() {
   const generator = createGenerator(join(import.meta.dirname, '../..'));
   const code = await generator.make<string>('zootrope:search').finally(generator.close);
-  const module = (await import(`data:text/javascript;base64,${Buffer.from(code).toString('base64')}`)) as {
-    entries: SearchEntry[];
-  };
-  return module.entries;
+  return JSON.parse(inflate(/inflate\('(.*)'\)/.exec(code)![1]!)) as SearchEntry[];
 }
 
 const entries = await siteEntries();

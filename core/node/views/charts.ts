@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import type { Chart } from '../../frame/chart/chart.ts';
 import { machineTitle } from '../../frame/chart/words.ts';
 import type { Stage, StageMachine } from '../../frame/stage/stage.ts';
@@ -11,9 +12,9 @@ let charts: Chart[] | undefined;
 
 /** The site's build lays the charts out, so the package needs no layout engine. @throws {UsageError} */
 export function findChart(id: string): Chart {
-  const file = packageFile('dist/site/statecharts.json') as URL | undefined;
+  const file = packageFile('dist/site/statecharts.json.gz') as URL | undefined;
   if (!file) throw new UsageError('the statecharts are not built yet; run "npm run build" in Zootrope\'s folder');
-  charts ??= JSON.parse(readFileSync(file, 'utf8')) as Chart[];
+  charts ??= JSON.parse(String(gunzipSync(readFileSync(file)))) as Chart[];
   const found = charts.find((chart) => chart.id === id);
   if (found) return found;
   const ids = charts.map((chart) => chart.id).sort();

@@ -1,8 +1,10 @@
+import { gzipSync } from 'node:zlib';
 import { type AnyStateMachine, StateMachine } from 'xstate';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import { baseline, type Model } from '../../../lessons/kit/model.ts';
 import { movesIn } from '../runs.ts';
+import { dataModule } from '../deflate.ts';
 import { lazyImports, type Targets, targetsFor } from '../target.ts';
 import { chartOf, type KnownMoves, withNarrowLayout, withUsualTriggersFirst } from './chart-of.ts';
 import { elkIn } from './elk.ts';
@@ -41,7 +43,7 @@ const movesStep = ({ id }: Model): string => `moves/${id}`;
 
 /**
  * `zootrope:statecharts` exports a lazy import for each machine's chart. Charts are plain data, so a page loads only those that it
- * shows, and neither XState nor ELK. `statecharts.json` has all of them, for the figures that Node draws.
+ * shows, and neither XState nor ELK. `statecharts.json.gz` has all of them, for the figures that Node draws.
  *
  * @param root the repository.
  */
@@ -65,17 +67,17 @@ export function chartTargets(root: string): Targets {
       [`zootrope:statechart/${id}`]: {
         kind: 'module',
         needs: users.map(movesStep),
-        make: async () => `export default ${JSON.stringify(await chartFor(id))};`,
+        make: async () => dataModule(await chartFor(id)),
       },
     })),
-    'statecharts.json': {
+    'statecharts.json.gz': {
       kind: 'file',
       needs: [...machines.keys()].map((id) => `zootrope:statechart/${id}`),
       async make() {
         const charts = [...machines].map(async ([id, { users }]) =>
           withUsualTriggersFirst(await withNarrowLayout(await chartFor(id), elkIn(root)), knownMoves(id, users)),
         );
-        return JSON.stringify(await Promise.all(charts));
+        return gzipSync(JSON.stringify(await Promise.all(charts)));
       },
     },
   };

@@ -30,17 +30,18 @@ export function pageBudgets(generator: Generator): Plugin {
             (output) => output.type === 'chunk' && output.facadeModuleId?.endsWith(`/${page}`),
           );
           if (entry?.type !== 'chunk') throw new Error(`${page} has a budget, and no script`);
-          reportBudget(this, page, neededBy(entry, bundle), budgetBytes);
+          const scripts = neededBy(entry, bundle).map(({ code }) => code);
+          reportBudget(this, page, scripts, budgetBytes);
         }
       },
     },
   };
 }
 
-/** @returns the code of a chunk and of its static imports. */
-function neededBy(first: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): string[] {
+/** @returns a chunk and its static imports, the direct ones first. */
+export function neededBy(first: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
   const chunks = new Set([first]);
   for (const { imports } of chunks)
     for (const imported of imports.map((file) => bundle[file])) if (imported?.type === 'chunk') chunks.add(imported);
-  return [...chunks].map(({ code }) => code);
+  return [...chunks];
 }

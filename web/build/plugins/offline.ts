@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /** Files for chats, crawlers and the command line, which no page loads. */
-const forOthers = /\.(png|md|txt)$|statecharts\.json$/;
+const forOthers = /\.(png|md|txt)$|statecharts\.json\.gz$/;
 /** Large files that many readers never need: for exercises, and for links with a step's number. They are cached when they are first used. */
 const onDemand = /assets\/(engine|exercise-stage|released-steps)[.-]|\.wasm$/;
 

@@ -1,4 +1,5 @@
 import type { Story } from '../../../lessons/kit/story/story.ts';
+import { inflate } from '../../inflate.ts';
 import { isLongList, isPacked, pack, unpack } from '../../packed-list.ts';
 
 /**
@@ -16,8 +17,9 @@ export function withoutRepeats(story: Story): unknown {
   return JSON.parse(packed);
 }
 
-/** Reads what `withoutRepeats` made. */
-export function parseStory(json: string): Story {
+/** Reads what `withoutRepeats` made, and the build compressed. */
+export function parseStory(compressed: string): Story {
+  const json = inflate(compressed);
   const unpacked = (_: string, value: unknown) => (isPacked(value) ? unpack(value) : value);
   const { figure } = JSON.parse(json, unpacked) as Story;
   return JSON.parse(json, (key, value: unknown) =>

@@ -6,9 +6,15 @@ import { expect, test } from 'vitest';
 
 // npm 10 runs `prepare` despite --ignore-scripts, unless it has no shell to run it in.
 const pack = ['pack', '--dry-run', '--json', '--ignore-scripts', '--script-shell', 'true'];
-const [{ files }] = JSON.parse(execFileSync('npm', pack, { encoding: 'utf8' })) as [{ files: { path: string }[] }];
+const [{ files, unpackedSize }] = JSON.parse(execFileSync('npm', pack, { encoding: 'utf8' })) as [
+  { files: { path: string }[]; unpackedSize: number },
+];
 const shipped = files.map(({ path }) => path);
 const isShipped = (path: string) => shipped.some((file) => file === path || file.startsWith(posix.join(path, '/')));
+
+test('the package is at most 14 MB unpacked', () => {
+  expect(unpackedSize, '`npm pack --dry-run` lists the files').toBeLessThanOrEqual(14_000_000);
+});
 
 /** A page's relative links, and the anchors that GitHub gives its headings. */
 function parsePage(page: string) {

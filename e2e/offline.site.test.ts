@@ -1,0 +1,16 @@
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import { expect, test } from 'vitest';
+
+const read = (file: string) => readFileSync(`dist/site/${file}`, 'utf8');
+
+test('no script that is cached at the first visit needs one that is cached on demand', () => {
+  const cached = JSON.parse(/^const files = (.*);$/m.exec(read('offline.js'))![1]!) as string[];
+  const needed = cached
+    .filter((file) => file.endsWith('.js'))
+    .flatMap((file) =>
+      [...read(file).matchAll(/(?:from|import)"(\.[^"]+\.js)"/g)].map(([, path]) => posix.join(file, '..', path!)),
+    );
+  expect(needed).toContainEqual(expect.stringContaining('.worker'));
+  expect(needed.filter((file) => !cached.includes(file))).toEqual([]);
+});
