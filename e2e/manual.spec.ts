@@ -21,6 +21,17 @@ test('an author sees a live figure and the lines to copy on one screen', async (
   expect(trouble).toEqual([]);
 });
 
+test('the first page has its picture, and the pages in three parts', async ({ page }) => {
+  await page.goto('manual.html');
+  await expect(page.locator('article img')).not.toHaveJSProperty('naturalWidth', 0);
+  await expect(page.locator('nav .part')).toHaveText(['Guides', 'Reference', 'Contributors']);
+});
+
+test('the address of a merged page still opens its section', async ({ page }) => {
+  await page.goto('manual-exercises.html#verdicts');
+  await expect(page.getByRole('heading', { name: 'Verdicts' })).toBeInViewport();
+});
+
 test('a fence in the manual can be stepped through', async ({ page }) => {
   await page.goto('manual-sentences.html');
   const figure = page.getByRole('figure').first();

@@ -11,7 +11,7 @@ const scripts = ['run.js', 'new-lesson.ts', 'create-lesson.ts', 'lesson-tests.ts
 test('in a copy of the repository, a new lesson passes the tests that every lesson must pass', async () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-lesson-')));
   onTestFinished(() => rmSync(copy, { recursive: true }));
-  for (const path of ['core', 'lessons', 'docs', 'README.md', 'package.json', 'tsconfig.json', ...scripts])
+  for (const path of ['core', 'lessons', 'docs', 'package.json', 'tsconfig.json', ...scripts])
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
 
@@ -22,7 +22,7 @@ test('in a copy of the repository, a new lesson passes the tests that every less
 
   const read = (file: string) => readFileSync(join(copy, file), 'utf8');
   expect(stdout).toContain('lessons/split-brain is ready');
-  expect(read('README.md')).toContain(`| ${question} `);
+  expect(read('docs/lessons.md')).toContain(`| ${question} `);
   expect(read('lessons/split-brain/scores.txt')).toMatch(/^long-session /m);
   expect(read('lessons/kit/fixtures/stored-names.json')).toContain('"split-brain"');
   const hashes = 'lessons/kit/tests/__snapshots__/hashes.long.test.ts.snap';

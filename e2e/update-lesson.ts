@@ -3,7 +3,7 @@
  *
  *   npm run update-lesson ID
  *
- * It rewrites the lesson's scores.txt and the hashes of its runs, the list of stored names, and the README's list of lessons.
+ * It rewrites the lesson's scores.txt and the hashes of its runs, the list of stored names, and the list in docs/lessons.md.
  * Review the changes with git diff.
  */
 import { existsSync } from 'node:fs';

@@ -195,7 +195,7 @@ To test a program that uses ZooKeeper:
   --check CLAIM        "/report under /lock": no client writes /report while another holds /lock, or overwrites what a later
                        holder wrote. May be repeated
   --out FILE.html      draws the lock at the end: who held it, and who wrote without it
-With these, the exit status is 1 if a claim does not hold or a fault did not happen. docs/testing.md lists all faults.
+With these, the exit status is 1 if a claim does not hold or a fault did not happen. docs/sentences.md lists all faults.
 
 A request of more than 1,048,575 bytes closes its connection, as with jute.maxbuffer. All four-letter words are allowed.
 
@@ -242,7 +242,7 @@ one, looks for the fault that breaks the code in it. "-" reads the code from sta
                        connect with TLS, as for "run"
   --json               one JSON value on standard output: { "verdict", "text", "marks", … }
 
-The verdict is holds (exit status 0), broken (1), incomplete (1) or error (2). docs/exercises.md has the details.
+The verdict is holds (exit status 0), broken (1), incomplete (1) or error (2). docs/lessons.md has the details.
 
 Examples:
   zootrope exercise did-it-happen > pay.js

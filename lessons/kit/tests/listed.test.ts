@@ -15,17 +15,17 @@ function markdownTable([head = [], ...rows]: readonly string[][]): string {
   return [head, widths.map((width) => '-'.repeat(width)), ...rows].map(line).join('');
 }
 
-test('the README lists every lesson with its question, in order (else: npm run update-lesson ID)', async () => {
+test('the manual lists every lesson with its question, in order (else: npm run update-lesson ID)', async () => {
   const table = /^\| lesson +\|.*\n(\|.*\n)+/m;
   const rows = lessons.map(({ id, question }) => [`\`${id}\``, question.replaceAll('|', '\\|')]);
-  const readme = read('README.md');
-  expect(readme).toMatch(table);
-  const updated = readme.replace(table, () => markdownTable([['lesson', 'its question'], ...rows]));
-  await expect(updated).toMatchFileSnapshot(pathOf('README.md'));
+  const page = read('docs/lessons.md');
+  expect(page).toMatch(table);
+  const updated = page.replace(table, () => markdownTable([['lesson', 'its question'], ...rows]));
+  await expect(updated).toMatchFileSnapshot(pathOf('docs/lessons.md'));
 });
 
-test('the table of lessons in docs/systems.md names only runs that exist', () => {
-  const [, section = ''] = /^## Where a reader meets it$(.*?)^## /ms.exec(read('docs/systems.md')) ?? [];
+test('the table of lessons in docs/machines.md names only runs that exist', () => {
+  const [, section = ''] = /^## Where a reader meets it$(.*?)^## /ms.exec(read('docs/machines.md')) ?? [];
   const table = section.split('\n').filter((line) => line.startsWith('|'));
   const named = [...table.join().matchAll(/`([a-z-]+)(?:\/([a-z-]+))?`/g)].map(
     ([, id, variant = 'as-written']) => `${id}/${variant}`,

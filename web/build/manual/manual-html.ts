@@ -48,6 +48,7 @@ export function manualHtml(markdown: string, context: ManualContext): { article:
       link({ href, tokens }) {
         return linkHtml(href, this.parser.parseInline(tokens), context);
       },
+      image: ({ href, text }) => `<img src="./${escaped(posix.basename(href))}" alt="${escaped(text)}">`,
       table(token) {
         // An empty corner cell is not a header.
         return scrolling(new Renderer().table.call(this, token).replaceAll('<th></th>', '<td></td>'));

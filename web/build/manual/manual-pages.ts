@@ -22,17 +22,30 @@ interface Page {
   /** Its first paragraph, as plain text. */
   lead: string;
   headings: string[];
+  /** The part of the manual that begins with this page, such as “Guides”. */
+  part: string | undefined;
 }
+
+/** Released addresses of pages that were merged into another. Each serves that page, so its anchors work too. */
+const aliases: Readonly<Record<string, string[]>> = {
+  'manual-lessons': ['manual-explore', 'manual-exercises', 'manual-writing'],
+  'manual-embedding': ['manual-figures'],
+  'manual-command-line': ['manual-breaking'],
+  'manual-machines': ['manual-systems'],
+};
 
 /** Puts the README on the site as `manual.html`, and every `docs/NAME.md` as `manual-NAME.html`. @param root the repository. */
 export function manualTargets(root: string): Targets {
-  return targetsFor(pagesIn(root), ({ name, markdown }) => ({
-    [`${name}.html`]: {
-      kind: 'page',
-      needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(storyStep) : [],
-      make: () => manualPage(root, name),
-    },
-  }));
+  const pages = targetsFor(pagesIn(root), ({ name, markdown }) =>
+    targetsFor([name, ...(aliases[name] ?? [])], (address) => ({
+      [`${address}.html`]: {
+        kind: 'page',
+        needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(storyStep) : [],
+        make: () => manualPage(root, name),
+      },
+    })),
+  );
+  return { ...pages, 'stage.svg': { kind: 'file', make: () => readFileSync(join(root, 'docs/stage.svg'), 'utf8') } };
 }
 
 const listOfBeats = 'beats and knobs';
@@ -49,17 +62,18 @@ export function manualEntries(root: string): { title: string; href: string; text
 /** In the order in which the README's table lists them. */
 function pagesIn(root: string): Page[] {
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
-  const listed = Array.from(read('README.md').matchAll(/^\| \[.*?\]\((docs\/[\w-]+\.md)\)/gm), ([, file]) => file!);
+  const rows = read('README.md').matchAll(/^\| (\w+)? *\| \[.*?\]\(([\w/-]+\.md)\)/gm);
+  const parts = new Map(Array.from(rows, ([, part, file]) => [file!, part]));
   const docs = readdirSync(join(root, 'docs')).flatMap((name) => (name.endsWith('.md') ? [`docs/${name}`] : []));
-  return [...new Set(['README.md', ...listed, ...docs, 'CONTRIBUTING.md'])].map((file) => {
+  return [...new Set(['README.md', ...parts.keys(), ...docs])].map((file) => {
     const markdown = read(file);
     const tokens = Lexer.lex(markdown);
     const [first = file, ...headings] = tokens.filter(({ type }) => type === 'heading').map(plain);
     const [lead = ''] = tokens.filter(({ type }) => type === 'paragraph').map(plain);
     const isReadme = file === 'README.md';
     const name = isReadme ? 'manual' : `manual-${basename(file, '.md').toLowerCase()}`;
-    const title = isReadme ? 'Install and command line' : first;
-    return { file, name, href: `./${name}.html`, markdown, title, lead, headings };
+    const title = isReadme ? 'Install and get started' : first;
+    return { file, name, href: `./${name}.html`, markdown, title, lead, headings, part: parts.get(file) };
   });
 }
 
@@ -93,11 +107,12 @@ const liveFigure =
 
 function contentsHtml(pages: readonly Page[], current: Page, sections: readonly Section[]): Markup {
   const within = sections.map(({ id, html }) => markup`<li><a href="#${id}"><span>${trusted(html)}</span></a></li>`);
-  const items = pages.map(({ href, title }) =>
+  const items = pages.map(({ href, title, part }) => [
+    part && markup`<li class="part">${part}</li>`,
     href === current.href
       ? markup`<li><a href="${href}" aria-current="page">${title}</a>${within.length > 0 && markup`<ul>${within}</ul>`}</li>`
       : markup`<li><a href="${href}">${title}</a></li>`,
-  );
+  ]);
   return markup`<ul>${items}</ul>`;
 }
 

@@ -38,6 +38,6 @@ test('a search gets the headings and the first paragraph of every page', () => {
   const entries = manualEntries(`${import.meta.dirname}/../../..`);
   expect(entries[0]?.href).toBe('./manual.html');
   const { title, text } = entries.find(({ href }) => href === './manual-embedding.html')!;
-  expect(title).toBe('A figure on your page');
+  expect(title).toBe('Figures in your docs');
   expect(text).toMatch(/In a frame.*A fence named/);
 });

@@ -7,7 +7,7 @@ const code =
   /^(core\/(?!node\/)|lessons\/|web\/(build\/|html\.)|web\/pages\/map\/(picture|areas|caption)\.).*(?<!\.test\.)(ts|json)$/;
 /** What the generator and the plugins read while they run. */
 const content =
-  /^(lessons\/.*\.(md|txt|ndjson)|web\/pages\/\w+\/page\.html|e2e\/snippets\/.*|docs\/.*\.md|README\.md|CONTRIBUTING\.md)$/;
+  /^(lessons\/.*\.(md|txt|ndjson)|web\/pages\/\w+\/page\.html|e2e\/snippets\/.*|docs\/.*\.md|[A-Z]+\.md)$/;
 
 /** Makes the home page and the stories ahead of time, and makes pages again when their sources change. @param root the repository. */
 export function devServer(root: string, generator: Generator): Plugin {
@@ -18,7 +18,9 @@ export function devServer(root: string, generator: Generator): Plugin {
       // A page reports its own failure when it is opened.
       makeAhead(generator).catch(() => undefined);
       server.watcher.add(
-        ['core', 'lessons', 'docs', 'e2e/snippets', 'README.md', 'CONTRIBUTING.md'].map((path) => `${root}/${path}`),
+        ['core', 'lessons', 'docs', 'e2e/snippets', 'README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'].map(
+          (path) => `${root}/${path}`,
+        ),
       );
       server.watcher.on('all', (_, path) => {
         const file = normalizePath(relative(root, path));
