@@ -67,7 +67,7 @@ for (const [at, { width, height, colorScheme }] of looks.entries())
 
     test('a run to explore: the menu of a card, a fault with its handle, and a causal chain', async ({ page }) => {
       await openRun(page, 'two-holders/as-written', 5000);
-      await page.getByRole('button', { name: /^Bo: freeze/ }).press('Enter');
+      await page.getByRole('button', { name: /^Bo: add a fault/ }).press('Enter');
       await expectUsable(page, 'the menu');
       await page.getByRole('menuitem', { name: 'Freeze' }).click();
       await expect(runs(page).getByRole('button')).toHaveCount(2);

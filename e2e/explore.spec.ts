@@ -59,7 +59,7 @@ test(
       .click();
     const atMs = await nowMs(page);
     await page
-      .getByRole('button', { name: /drop or delay$/ })
+      .getByRole('button', { name: /drop or delay it/ })
       .first()
       .click();
     await page.getByRole('button', { name: 'Drop it' }).click();
@@ -69,7 +69,7 @@ test(
     await page.keyboard.press('ControlOrMeta+z');
     await expect(heading(page)).toContainText('Ana writes over Bo');
 
-    await page.getByRole('button', { name: /^Bo: freeze/ }).click();
+    await page.getByRole('button', { name: /^Bo: add a fault/ }).click();
     await page.getByRole('menuitem', { name: 'Freeze' }).click();
     await expect(steps(page).filter({ hasText: 'Bo freezes' })).toHaveCount(1);
     expect(await nowMs(page)).toBe(atMs);
@@ -78,7 +78,7 @@ test(
     await page.getByRole('button', { name: 'undo' }).click();
     await expect(steps(page)).toHaveCount(count);
 
-    await page.getByRole('button', { name: /^Ana: freeze/ }).click();
+    await page.getByRole('button', { name: /^Ana: add a fault/ }).click();
     await page.getByRole('menuitem', { name: 'Show its state machine' }).click();
     await expect(page.getByRole('group', { name: /^Statechart of the/ })).toBeVisible();
     expect(trouble).toEqual([]);
@@ -223,7 +223,7 @@ test('a recorded real run is laid beside the simulated one; with another knob th
   await page.getByRole('button', { name: /^Step through it\s*: On Apache/ }).click();
   await expect(page.getByText('A recording can’t be changed.')).toBeVisible();
   await expect(page.getByRole('button', { name: /^Bo: show the state machine/ })).toBeVisible();
-  await expect(page.getByRole('button', { name: /freeze, cut off or kill/ })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /add a fault/ })).toHaveCount(0);
   await openRun(page, asWritten, 12_500, '&workMs=2000');
   await expect(choice.getByRole('option', { name: 'Cut off' })).toBeAttached();
   await expect(choice.getByRole('option', { name: 'real ZooKeeper' })).toHaveCount(0);

@@ -27,6 +27,9 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   await button(page, 'The run').click();
   await button(page, 'Step through it').click();
   await expect(caption(page)).toContainText('Ana freezes');
+  await button(page, 'Why?').click();
+  await expect(page.getByRole('list', { name: 'Causes' })).toContainText('Ana freezes');
+  expect(await scrollable(page)).toBe(0);
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
   await expect(caption(page)).toContainText('2 of');
@@ -91,7 +94,7 @@ test('a message can be dropped by hand', async ({ page }) => {
     .getByRole('button', { name: /drop or delay it/ })
     .first()
     .click();
-  await page.getByRole('menuitem', { name: /drop|lose/i }).click();
+  await button(page, 'Drop it').click();
   await expect(verdict(page)).toContainText(/line \d+ is lost\. It held in this run/);
 });
 

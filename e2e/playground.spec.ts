@@ -105,7 +105,7 @@ test('a knob that does nothing in a variant is not offered there', async ({ page
 
 test('a node is cut off from everyone, and one undo takes all of it back', async ({ page }) => {
   await openSet(page, 'logs/nodes-3');
-  await page.getByRole('button', { name: /^node 1: freeze/i }).press('Enter');
+  await page.getByRole('button', { name: /^node 1: add a fault/i }).press('Enter');
   await page.getByRole('menuitem', { name: 'Cut off' }).click();
   await expect(page).toHaveURL(/do=partition%3Anode-1%2Cnode-2.*do=partition%3Anode-1%2Cnode-3/);
   await page.getByRole('button', { name: 'undo' }).click();

@@ -12,7 +12,7 @@ test(
     await openRun(page, 'two-holders/as-written', 0);
     await expect(heading(page)).toContainText('Ana writes over Bo');
     await view(page, 'Timeline').click();
-    await page.getByRole('button', { name: /^Bo: freeze/ }).click({ position: { x: 220, y: 20 } });
+    await page.getByRole('button', { name: /^Bo: add a fault/ }).click({ position: { x: 220, y: 20 } });
     await page.getByRole('menuitem', { name: 'Freeze' }).click();
     await expect(heading(page)).toContainText('No harm done');
 
@@ -35,7 +35,7 @@ test(
 
 test('the same by keyboard: a card opens its menu, a digit chooses, and arrows move the handle', async ({ page }) => {
   await openRun(page, 'two-holders/as-written', 5000);
-  const bo = page.getByRole('button', { name: /^Bo: freeze/ });
+  const bo = page.getByRole('button', { name: /^Bo: add a fault/ });
   await bo.press('Enter');
   await expect(page.getByRole('menuitem', { name: 'Freeze' })).toBeFocused();
   await page.keyboard.press('Escape');
@@ -52,13 +52,13 @@ test('the same by keyboard: a card opens its menu, a digit chooses, and arrows m
 
 test('one of a crowd is chosen and killed; at the end of a run the menu says that it is too late', async ({ page }) => {
   await openRun(page, 'timing-not-load/as-written', 500);
-  const crowd = page.getByRole('button', { name: /callers: freeze/i });
+  const crowd = page.getByRole('button', { name: /callers: add a fault/i });
   await crowd.click();
   await menu(page).getByRole('combobox', { name: 'Which one' }).selectOption('caller-7');
   await page.getByRole('menuitem', { name: 'Kill' }).click();
   await expect(page).toHaveURL(/do=kill%3Acaller-7%40500\.001/);
   await openRun(page, 'two-holders/as-written', 25_000);
-  await page.getByRole('button', { name: /^Bo: freeze/ }).click();
+  await page.getByRole('button', { name: /^Bo: add a fault/ }).click();
   await expect(menu(page)).toContainText('The run is over.');
   await expect(page.getByRole('menuitem')).toHaveText([/Show its state machine/]);
 });
@@ -115,7 +115,7 @@ test('one call can overtake another', async ({ page }) => {
 
 test('a knob is turned while the run goes on, by asking an affected actor', async ({ page }) => {
   await openRun(page, 'timing-not-load/burst', 2500);
-  await page.getByRole('button', { name: /model: freeze/ }).click();
+  await page.getByRole('button', { name: /model: add a fault/ }).click();
   await page.getByRole('menuitem', { name: 'Something else' }).click();
   const value = menu(page).getByRole('spinbutton', { name: /One call takes/ });
   await value.press('ControlOrMeta+a');

@@ -102,7 +102,7 @@ test('the stage opens where an expectation fails, and a press on it writes a sen
     .getByRole('button', { name: /drop or delay it/ })
     .first()
     .click();
-  await page.getByRole('menuitem', { name: 'Drop it' }).click();
+  await page.getByRole('button', { name: 'Drop it' }).click();
   await expect(field(page)).toContainText('22 s: drop the next message from ana to the report');
   await expect(verdict(page)).toContainText('True.');
   await page.keyboard.press('ControlOrMeta+z');

@@ -4,8 +4,7 @@ import { exercises } from '../../lessons/exercises.ts';
 import type { Exercise, ExerciseTask } from '../../lessons/kit/exercise/exercise.ts';
 import { judgeProgram } from '../../lessons/kit/exercise/judge.ts';
 import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
-import { exerciseStage } from '../../lessons/kit/exercise/stage.ts';
-import { exerciseFigure } from '../../lessons/kit/exercise/views.ts';
+import { debuggedExercise } from '../../lessons/kit/exercise/stage.ts';
 import { preparedSources, type StagedOutcome } from '../exercise/outcome.ts';
 import { dataModule } from './deflate.ts';
 import { cachedAsync } from './generator/cache.ts';
@@ -36,10 +35,15 @@ export const stages = Object.values(${lazyImports(stages, (name) => name)});`;
   }
   return {
     ...targetsFor([...stages.entries()], ([at, name]) => ({
-      [name]: { kind: 'module', make: async () => dataModule((await outcomeAt(at)).stage) },
+      [name]: { kind: 'module', make: async () => stageModule(await outcomeAt(at)) },
     })),
     [moduleOf(id)]: { kind: 'module', needs: stages, make },
   };
+}
+
+/** The page has the figure already, and a prepared run takes no faults. */
+function stageModule({ debugged: { stage, why, keySteps } }: StagedOutcome): string {
+  return dataModule({ stage, why: { ...why, nodeOf: Array.from(why.nodeOf) }, keySteps });
 }
 
 function preparedOutcome(exercise: Exercise, at: number): Promise<StagedOutcome> {
@@ -55,9 +59,6 @@ async function judgePrepared(exercise: Exercise, at: number): Promise<StagedOutc
   const { label = 'the starting code', holds = false } = exercise.edits[at - 1] ?? {};
   if (!run || verdict.verdict === 'error' || holds !== (verdict.verdict === 'holds'))
     throw new Error(`${exercise.id}: "${label}" should ${holds ? 'hold' : 'run and fail'}, but: ${verdict.text}`);
-  return {
-    verdict,
-    run: { plan: run.plan, figure: exerciseFigure(exercise, run), caption },
-    stage: exerciseStage(exercise, run),
-  };
+  const debugged = debuggedExercise(exercise, run);
+  return { verdict, run: { plan: run.plan, figure: debugged.figure, caption }, debugged };
 }

@@ -139,7 +139,7 @@
   async function loadStage(): Promise<StagedOutcome | undefined> {
     engine.stop();
     try {
-      return { ...outcome!, stage: (await stages[preparedAt]!()).default };
+      return { ...outcome!, debugged: { ...(await stages[preparedAt]!()).default, figure: outcome!.run!.figure } };
     } catch {
       engine.stop('The steps didn’t load. Try reloading the page.');
       return undefined;
@@ -150,7 +150,7 @@
   async function openStage(plan: RunPlan | undefined, step?: number): Promise<void> {
     const found = await (plan ? play(plan) : loadStage());
     if (!found || staged) return;
-    firstStep = step ?? openingStep(found.stage, editedLines(source.code, task.start.code));
+    firstStep = step ?? openingStep(found.debugged.stage, editedLines(source.code, task.start.code));
     staged = found;
     // So that the browser's Back returns to the code.
     history.pushState(null, '');

@@ -68,14 +68,11 @@ onJob<EngineJob, EngineReply>(async ({ id, source, plan, rematch }, reply) => {
   hasHadCode = true;
   nextSandbox = nextTask().then(open);
   if (plan) {
-    const [{ exerciseStage }, { indexTrace }] = await Promise.all([
-      import('../../lessons/kit/exercise/stage.ts'),
-      import('../../core/frame/trace-index.ts'),
-    ]);
+    const { debuggedExercise } = await import('../../lessons/kit/exercise/stage.ts');
     reply({ runs: 0, part: 0 });
     const run = playExercise(loadProgram(sandbox, exercise, source), plan);
-    const [figure, stage] = [exerciseFigure(exercise, run), exerciseStage(exercise, run)];
-    reply({ verdict: verdictOfRun(exercise, run), run: { plan, figure }, stage, index: indexTrace(run.trace) });
+    const debugged = debuggedExercise(exercise, run);
+    reply({ verdict: verdictOfRun(exercise, run), run: { plan, figure: debugged.figure }, debugged });
     return;
   }
   reply({ runs: 0, part: 0 });

@@ -1,7 +1,6 @@
 /** What the page shows of a reader's code. The build makes it for the start and the edits, and the worker for anything else. */
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { Stage } from '../../core/frame/stage/stage.ts';
-import type { TraceIndex } from '../../core/frame/trace-index.ts';
+import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
 import type { RunPlan } from '../../core/search/opponent.ts';
 import type { ProgramSource } from '../../core/trace/record.ts';
 import type { ExerciseTask } from '../../lessons/kit/exercise/exercise.ts';
@@ -14,16 +13,14 @@ export interface CodeOutcome {
 }
 
 export interface StagedOutcome extends CodeOutcome {
-  stage: Stage;
-  /** For the menus that add faults. Only the worker makes it. */
-  index?: TraceIndex;
+  debugged: DebuggedRun;
 }
 
 /** Both lists are in the order of `preparedSources`. */
 export interface PreparedExercise {
   task: ExerciseTask;
   outcomes: readonly CodeOutcome[];
-  stages: readonly (() => Promise<{ default: Stage }>)[];
+  stages: readonly (() => Promise<{ default: Omit<DebuggedRun, 'figure'> }>)[];
 }
 
 export function preparedSources({ start, edits }: ExerciseTask): ProgramSource[] {

@@ -1,8 +1,6 @@
 import type { Finding } from '../../core/check/verdict.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { NarratedIndex } from '../../core/frame/narration/moments.ts';
-import type { CauseIndex } from '../../core/frame/narration/why.ts';
-import type { Stage } from '../../core/frame/stage/stage.ts';
+import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
@@ -47,11 +45,7 @@ interface TurnTask extends Pick<ReaderTurn, 'answers' | 'plot'> {
 
 export type ClaimFinding = Finding & { id: string; statement: string };
 
-export interface RunResult {
-  index: NarratedIndex;
-  figure: Figure;
-  stage: Stage;
-  why: CauseIndex;
+export interface RunResult extends Required<DebuggedRun> {
   findings: ClaimFinding[];
   outcome: RunOutcome;
   /** The run reaches its lesson's goal, so a fault could break it. */

@@ -2,9 +2,8 @@ import { isComplete } from '../../core/facts/steps.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { figureOf } from '../../core/frame/figure/figure-of.ts';
 import type { Words } from '../../core/frame/reading/words.ts';
-import { indexWithMoments } from '../../core/frame/narration/moments.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { stageWithCauses } from '../../core/stage/stage-of.ts';
+import { debuggedRun } from '../../core/stage/debugged-run.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { editionOf, unknownTarget } from '../../lessons/kit/choose.ts';
@@ -100,12 +99,8 @@ function storyLesson(model: Model): Lesson {
 
 /** @param trace simulated or recorded. */
 function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): RunResult {
-  const words = wordsOf(actors);
-  const figure = wholeFigure(lesson, trace, words);
   return {
-    index: indexWithMoments(trace, figure),
-    figure,
-    ...stageWithCauses(stagedRun(lesson, trace)),
+    ...debuggedRun(stagedRun(lesson, trace), wholeFigure(lesson, trace, wordsOf(actors))),
     findings: verdicts(variant, trace),
     outcome: whatHappened(lesson, trace),
     isWell: isLesson(lesson) && lesson.story.goal(trace).verdict === 'holds',

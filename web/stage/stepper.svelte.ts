@@ -99,6 +99,7 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
       if (!isIdle) go(position.step);
     },
     go,
+    restAt: playhead.rest,
     playTo,
     togglePlay,
     next: (): void => playTo(position.step + 1),

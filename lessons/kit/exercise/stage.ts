@@ -6,19 +6,22 @@ import { actsOf } from '../../../core/facts/programs.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
 import { viewOf } from '../../../core/frame/figure/run.ts';
 import type { Stage, StageBox, StageZnode } from '../../../core/frame/stage/stage.ts';
-import { stageOf } from '../../../core/stage/stage-of.ts';
+import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
 import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
 import { exerciseFigure } from './views.ts';
 
-export function exerciseStage(exercise: Exercise, run: ExerciseRun): Stage {
+export const exerciseStage = (exercise: Exercise, run: ExerciseRun): Stage => debuggedExercise(exercise, run).stage;
+
+export function debuggedExercise(exercise: Exercise, run: ExerciseRun): Required<DebuggedRun> {
   const figure = exerciseFigure(exercise, run);
   const trace = cropped(run.trace, figure.endMs);
   const actors = withSpawned(run.actors, trace);
-  const stage = stageOf({ ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run) });
-  return { ...stage, boxes: stage.boxes.map((box) => withoutUnusedZnodes(box, trace)) };
+  const staged = { ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run) };
+  const { stage, ...rest } = debuggedRun(staged, figure);
+  return { ...rest, stage: { ...stage, boxes: stage.boxes.map((box) => withoutUnusedZnodes(box, trace)) } };
 }
 
 /** An exercise also prepares empty znodes that only other solutions need. */

@@ -1,11 +1,10 @@
 <!-- Shows what the custom element can't: a playground run, or the stage, the messages or a statechart of any run. -->
 <script lang="ts">
   import { formatAddress, type RunAddress } from '../../address/address.ts';
+  import Debugger from '../../debugger/Debugger.svelte';
+  import { Debugging, type ViewName } from '../../debugger/debugging.svelte.ts';
   import Figure from '../../figure/Figure.svelte';
   import type { RunResult } from '../../run/job.ts';
-  import { createStepper } from '../../stage/stepper.svelte.ts';
-  import type { ViewName } from '../../views/steps/view-name.ts';
-  import RunViews from '../../views/steps/RunViews.svelte';
 
   interface Props {
     run: RunAddress;
@@ -15,11 +14,12 @@
     /** Opens the stage with the statechart of the run's main machine. */
     showsChart: boolean;
   }
-  let { run, found, view, showsChart }: Props = $props();
+  const { run, found, view, showsChart }: Props = $props();
   const { stage, figure } = $derived(found);
-  let flipped = $derived(showsChart ? stage.machines?.[0]?.actors[0]?.box : undefined);
-
-  const cursor = createStepper(() => stage);
+  const debugging = new Debugging(() => found);
+  const { cursor } = debugging;
+  // svelte-ignore state_referenced_locally
+  [debugging.view, debugging.flipped] = [view, showsChart ? stage.machines?.[0]?.actors[0]?.box : undefined];
   // By default a timeline is shown in full, and the others start at the beginning.
   // svelte-ignore state_referenced_locally
   cursor.seek(Math.min(run.atMs ?? (view === 'timeline' ? Infinity : 0), figure.endMs), run.seq);
@@ -29,12 +29,10 @@
   <p role="status">This run has no statechart, so this is its stage.</p>
 {/if}
 <figure aria-label={run.lesson.title}>
-  <RunViews {stage} {figure} stepper={cursor} bind:view bind:flipped>
+  <Debugger {debugging}>
     {#snippet timeline()}<Figure {figure} nowMs={cursor.movingMs} title={run.variant.title} />{/snippet}
-    {#snippet tools()}
-      <a href="./explore.html{formatAddress({ ...run, ...cursor.now })}" target="_blank">Explore this run</a>
-    {/snippet}
-  </RunViews>
+    <a href="./explore.html{formatAddress({ ...run, ...cursor.now })}" target="_blank">Explore this run</a>
+  </Debugger>
 </figure>
 
 <style>

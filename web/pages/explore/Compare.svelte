@@ -2,7 +2,7 @@
 <script lang="ts">
   import { divergenceOf } from '../../../core/frame/branches/divergence.ts';
   import { formatClock } from '../../../core/text/duration.ts';
-  import CursorFigure from './CursorFigure.svelte';
+  import CursorFigure from '../../debugger/CursorFigure.svelte';
   import type { RunResult } from '../../run/job.ts';
   import type { ExploreState } from './visit.svelte.ts';
 
@@ -15,7 +15,7 @@
 
   function stepThrough(isOther: boolean): void {
     visit.showOther(isOther);
-    visit.panes.view = 'stage';
+    visit.debugging.view = 'stage';
   }
 </script>
 
@@ -40,13 +40,7 @@
         >Step through it<span class="unseen">: {titles[i]}</span></button
       >
     </header>
-    <CursorFigure
-      {figure}
-      title={titles[i] ?? ''}
-      beside={figures[1 - i]!}
-      nowMs={cursor.movingMs}
-      onseek={cursor.seek}
-    />
+    <CursorFigure {figure} title={titles[i] ?? ''} beside={figures[1 - i]!} {cursor} />
   {/each}
 {/if}
 

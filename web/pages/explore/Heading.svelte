@@ -10,7 +10,7 @@
     onundo: () => void;
   }
   const { visit, onundo }: Props = $props();
-  const { run, found, shown, panes } = $derived(visit);
+  const { run, found, shown, debugging } = $derived(visit);
 
   const [harm, rest] = $derived(shown?.outcome.parts ?? ['', '']);
   const change = $derived(lastChange(run.decisions));
@@ -21,6 +21,7 @@
     stage: 'Step with → and ←. Press a card to freeze or kill it, or a message to drop it.',
     timeline: 'Press a bar to freeze, cut off or kill.',
     messages: 'Press a row to go to its step.',
+    steps: '',
   };
   let heading = $state<HTMLElement>();
 
@@ -50,15 +51,15 @@
         {run.beside === 'recorded' ? 'A recording can’t be changed.' : 'Only the first run can be changed.'}
         {@render action('Back to the first run', () => visit.showOther(false))}
       {:else if run.beside}
-        {#if panes.view === 'timeline'}Two runs on one axis.{:else}<span class="capitalized"
+        {#if debugging.view === 'timeline'}Two runs on one axis.{:else}<span class="capitalized"
             >{visit.comparison.titles[0]}.</span
           >{/if}
         {@render action('Stop comparing', () => visit.go({ ...run, beside: null, atMs: visit.cursor.atMs }))}
       {:else if change[0]}
         {actionText(change[0])}
         {#if !canDrag}Step on, or
-        {:else if panes.view === 'timeline'}Drag the end, or
-        {:else}Step on, {@render action('change how long', () => (panes.view = 'timeline'))}, or
+        {:else if debugging.view === 'timeline'}Drag the end, or
+        {:else}Step on, {@render action('change how long', () => (debugging.view = 'timeline'))}, or
         {/if}
         {@render undo()}.
       {:else if describeChanges(run).length > 0 && !isSet(run.lesson)}
@@ -66,7 +67,7 @@
         {:else}{describeChanges(run).join('. ')}. You can {@render undo()} that.{/if}
       {:else}
         {#if isSet(run.lesson)}<span class="question">{run.lesson.question}</span>{/if}
-        {hints[panes.view]}
+        {hints[debugging.view]}
       {/if}
     </p>
   {/if}

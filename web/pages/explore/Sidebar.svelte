@@ -3,13 +3,12 @@
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
   import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
   import { runKey } from '../../address/address.ts';
+  import Steps from '../../debugger/Steps.svelte';
   import Claims from '../../views/claims/Claims.svelte';
   import FullSize from '../../views/claims/FullSize.svelte';
   import Knobs from '../../views/knobs/Knobs.svelte';
   import LogField from '../../views/log/LogField.svelte';
-  import StepList from '../../views/steps/StepList.svelte';
   import Tabs from '../../views/Tabs.svelte';
-  import Why from '../../views/why/Why.svelte';
   import type { SidebarPart } from './panes.ts';
   import Variants from './Variants.svelte';
   import type { ExploreState } from './visit.svelte.ts';
@@ -20,7 +19,7 @@
     onwhatif: () => void;
   }
   let { visit, part = $bindable(), onwhatif }: Props = $props();
-  const { run, found, shown, cursor } = $derived(visit);
+  const { run, found, debugging } = $derived(visit);
   const { lesson } = $derived(run);
 
   const titles: Record<SidebarPart, string | undefined> = $derived({
@@ -66,14 +65,8 @@
     <ul tabindex="0">
       {#each lesson.sources as source (source)}<li>{source}</li>{/each}
     </ul>
-  {:else if visit.chain}
-    <header class="row">
-      <h2>Why</h2>
-      <button type="button" class="quiet" onclick={() => visit.showCauses(null)}>Back to the steps</button>
-    </header>
-    <Why chain={visit.chain} onseek={cursor.seek} onask={visit.showCauses} />
-  {:else if shown}
-    <StepList steps={shown.stage.steps} current={cursor.step} onpress={cursor.go} />
+  {:else if found}
+    <Steps {debugging} />
   {/if}
 </section>
 
@@ -83,16 +76,6 @@
     padding-top: 8px;
     border-top: 1px solid var(--hair);
     font: 15px/1.4 var(--sans);
-  }
-  header {
-    position: sticky;
-    z-index: 1;
-    top: -8px;
-    background: var(--ground);
-  }
-  h2 {
-    flex: 1;
-    font-size: 17px;
   }
   li {
     padding: 4px 0;

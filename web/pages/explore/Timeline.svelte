@@ -1,30 +1,25 @@
-<!-- The full timeline, with bars to press and a handle at the end of the reader's last fault; or two runs, compared. -->
+<!-- The debugger's timeline, with a handle at the end of the reader's last fault. -->
 <script lang="ts">
-  import type { Lane } from '../../../core/frame/figure/figure.ts';
+  import type { ComponentProps } from 'svelte';
   import { lastChange, lastingOf } from '../../branches/decisions.ts';
-  import { stepOf } from '../../views/what-if/options.ts';
-  import Compare from './Compare.svelte';
-  import CursorFigure from './CursorFigure.svelte';
+  import CursorFigure from '../../debugger/CursorFigure.svelte';
+  import { stepOf } from '../../debugger/what-if/options.ts';
   import type { ExploreState } from './visit.svelte.ts';
 
-  interface Props {
+  interface Props extends ComponentProps<typeof CursorFigure> {
     visit: ExploreState;
-    /** Called after the cursor has moved to the pressed instant. */
-    onpress: (lane: Lane, anchor: HTMLElement) => void;
     /** Moves the end of the last fault. */
     onresize: (toMs: number) => void;
   }
-  const { visit, onpress, onresize }: Props = $props();
-  const { run, found, cursor } = $derived(visit);
+  const { visit, onresize, figure, ...drawn }: Props = $props();
 
-  const lanes = $derived(found?.figure.lanes.filter(isPressable) ?? []);
-  const fault = $derived(lastingOf(lastChange(run.decisions)));
+  const fault = $derived(lastingOf(lastChange(visit.run.decisions)));
   /** The axis is fixed during a drag. */
   let dragged = $state.raw<{ toMs: number; endMs: number; stepMs: number } | null>(null);
   const toMs = $derived(dragged?.toMs ?? fault?.toMs ?? 0);
-  const lane = $derived(lanes.find(({ id }) => id === fault?.who));
-  const endMs = $derived(dragged?.endMs ?? Math.max(found?.figure.endMs ?? 0, lane ? 1.05 * toMs : 0));
-  const stepMs = $derived(dragged?.stepMs ?? stepOf(found?.figure.endMs ?? 0));
+  const lane = $derived(figure.lanes.find((lane) => lane.id === fault?.who && drawn.laneAction?.fits(lane)));
+  const endMs = $derived(dragged?.endMs ?? Math.max(figure.endMs, lane ? 1.05 * toMs : 0));
+  const stepMs = $derived(dragged?.stepMs ?? stepOf(figure.endMs));
   const grips = $derived.by(() => {
     if (!fault || !lane) return [];
     const label = `${Number(((toMs - fault.fromMs) / 1000).toFixed(3))} s`;
@@ -32,54 +27,14 @@
     return [{ id: 'end', lane: lane.id, name: `How long it lasts for ${lane.name}`, atMs: toMs, label, ...limits }];
   });
 
-  function drag(_: string, atMs: number): void {
+  function ondrag(_: string, atMs: number): void {
     dragged = { toMs: atMs, endMs, stepMs };
     onresize(Math.round(1000 * atMs) / 1000);
   }
-  function rest(): void {
+  function onrest(): void {
     dragged = null;
     visit.drag.end();
   }
-
-  /** Whether a lane shows what a single participant does, as opposed to what it stores. */
-  function isPressable({ id, spans }: Lane): boolean {
-    const { callers, others } = found!.index.cast;
-    const isStore = spans.every(({ look }) => ['ground', 'ghost', 'gap', 'none'].includes(look));
-    return callers.includes(id) || (others.includes(id) && !isStore);
-  }
-
-  function press(pressed: Lane, atMs: number | null, anchor: HTMLElement): void {
-    if (atMs !== null) cursor.seek(Math.round((5 * atMs) / stepMs) * (stepMs / 5));
-    onpress(pressed, anchor);
-  }
 </script>
 
-<div class="timelines stack">
-  {#if found && run.beside}
-    <Compare {visit} {found} />
-  {:else if found}
-    <CursorFigure
-      figure={{ ...found.figure, endMs }}
-      title={run.variant.title}
-      nowMs={cursor.movingMs}
-      {lanes}
-      {grips}
-      onseek={cursor.seek}
-      onpress={press}
-      ondrag={drag}
-      onrest={rest}
-    />
-  {/if}
-</div>
-
-<style>
-  /* The lanes' buttons are a little wider than the figure. */
-  .timelines {
-    position: relative;
-    flex: 1;
-    margin: 0 -12px;
-    padding: 0 12px;
-    overflow: hidden auto;
-    scrollbar-width: thin;
-  }
-</style>
+<CursorFigure {...drawn} figure={{ ...figure, endMs }} title={visit.run.variant.title} {grips} {ondrag} {onrest} />

@@ -1,27 +1,18 @@
 import { readStored, writeStored } from '../../storage/storage.ts';
-import type { ViewName } from '../../views/steps/view-name.ts';
+import type { Debugging } from '../../debugger/debugging.svelte.ts';
 
 const parts = ['steps', 'change', 'if', 'claims', 'full-size', 'log', 'sources'] as const;
 export type SidebarPart = (typeof parts)[number];
 
-/** What the page shows of a run. */
-export interface Panes {
-  view: ViewName;
-  /** The box that shows its state machine. */
-  flipped: string | undefined;
-  part: SidebarPart;
-}
-
 /**
  * Earlier releases stored the detail that was last open. Its nearest view opens once; after that it is the stage.
  *
- * @param card the box to flip, if that detail was the state machines.
+ * @returns the part of the sidebar to show, if it was one.
  */
-export function takeStoredPanes(card: string | undefined): Partial<Panes> {
+export function openStoredView(debugging: Debugging): SidebarPart | undefined {
   const stored = readStored('view');
-  if (!stored) return {};
-  writeStored('view', '');
-  if (stored === 'messages') return { view: stored };
-  if (stored === 'machine') return { flipped: card };
-  return { part: parts.find((part) => part === stored) ?? 'steps' };
+  if (stored) writeStored('view', '');
+  if (stored === 'messages') debugging.view = stored;
+  if (stored === 'machine') debugging.flipped = debugging.stage.boxes.find(({ tier }) => tier === 'code')?.id;
+  return parts.find((part) => part === stored);
 }

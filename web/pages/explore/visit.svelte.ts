@@ -1,29 +1,22 @@
 import { untrack } from 'svelte';
-import { keySteps } from '../../../core/frame/narration/moments.ts';
-import { chainOf } from '../../../core/frame/narration/why.ts';
-import type { Stage } from '../../../core/frame/stage/stage.ts';
 import { formatAddress, runKey, type RunAddress } from '../../address/address.ts';
 import type { Location } from '../../address/location.svelte.ts';
+import { Debugging } from '../../debugger/debugging.svelte.ts';
 import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
-import { createStepper, type Stepper } from '../../stage/stepper.svelte.ts';
+import type { Stepper } from '../../stage/stepper.svelte.ts';
 import { failureMessage } from '../../worker.ts';
 import { createComparison } from './comparison.svelte.ts';
-import { type Panes, takeStoredPanes } from './panes.ts';
+import { openStoredView, type SidebarPart } from './panes.ts';
 
 export type ExploreState = ReturnType<typeof createVisit>;
-
-/** What the cursor is in until the first run is ready. */
-const emptyStage: Stage = { boxes: [], wires: [], steps: [{ atMs: 0, seq: -1, text: '', focus: '', messages: [] }] };
 
 /**
  * The state of the Explore page: the run that the address names, the cursor, and what is shown. It registers effects, so
  * it must be called while a component initializes.
  */
 export function createVisit(runOf: () => RunAddress, here: Location) {
-  const panes = $state<Panes>({ view: 'stage', flipped: undefined, part: 'steps' });
-  /** The record whose causes are shown, and the run that it is in. */
-  let asked = $state.raw<{ seq: number; within: RunResult | null }>();
+  const sidebar = $state<{ part: SidebarPart }>({ part: 'steps' });
   /** The run that this one is compared with, if the reader steps through that one. */
   let visited = $state.raw<RunResult | null>(null);
 
@@ -35,12 +28,12 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     seekPastEnd,
   );
   const shown = $derived(visited && visited === comparison.other ? visited : loader.latest);
-  const cursor = createStepper(() => shown?.stage ?? emptyStage);
-  const chain = $derived(shown && asked?.within === shown ? chainOf(shown.why, asked.seq) : null);
+  const debugging = new Debugging(() => shown);
+  const { cursor } = debugging;
   syncCursorWithAddress(() => run, loader, { cursor, seek, isOwn: () => shown === loader.latest }, here);
   // Two runs are compared on their timelines.
   $effect(() => {
-    if (comparison.key !== '') panes.view = 'timeline';
+    if (comparison.key !== '') debugging.view = 'timeline';
   });
 
   function seek(atMs: number, seq?: number): void {
@@ -54,11 +47,11 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
   }
 
   /** Replaces the run. The cursor keeps its time, or stays at the start or the end. */
-  function show(replace: () => RunResult): void {
+  function show(replace: () => void): void {
     const isFirst = !shown;
     const { atMs, step, lastStep, isAtStart } = cursor;
-    const { stage } = replace();
-    if (isFirst) Object.assign(panes, takeStoredPanes(stage.boxes.find(({ tier }) => tier === 'code')?.id));
+    replace();
+    if (isFirst) sidebar.part = openStoredView(debugging) ?? sidebar.part;
     if (run.atMs !== null) seek(run.atMs, run.seq);
     else if (isAtStart) cursor.go(0);
     else if (step === lastStep) cursor.go(Infinity);
@@ -67,7 +60,8 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
 
   return {
     cursor,
-    panes,
+    debugging,
+    sidebar,
     loader,
     comparison,
     drag: createDrag(loader, here),
@@ -84,24 +78,11 @@ export function createVisit(runOf: () => RunAddress, here: Location) {
     get shown() {
       return shown;
     },
-    get chain() {
-      return chain;
-    },
-    /** Shows the causes of a record, or hides them for null. */
-    showCauses(seq: number | null): void {
-      asked = seq === null ? undefined : { seq, within: shown };
-    },
     showOther(isOther: boolean): void {
       const before = shown;
       const { atMs } = cursor;
       visited = isOther ? comparison.other : null;
       if (shown !== before) seek(atMs);
-    },
-    /** Goes to the next or previous step that is decisive or does harm, or else to that end of the run. */
-    skip(direction: 1 | -1): void {
-      const steps = shown ? keySteps(shown.stage.steps, shown.index.moments) : [];
-      if (direction === 1) cursor.go(steps.find((step) => step > cursor.step) ?? Infinity);
-      else cursor.go(steps.findLast((step) => step < cursor.step) ?? 0);
     },
   };
 }
@@ -113,7 +94,7 @@ type Loader = ReturnType<typeof createLoader>;
  *
  * @param onLoad must call `replace`, and can read the state of the previous run before it does.
  */
-function createLoader(runOf: () => RunAddress, onLoad: (replace: () => RunResult) => void) {
+function createLoader(runOf: () => RunAddress, onLoad: (replace: () => void) => void) {
   let loaded = $state.raw<{ result: RunResult; key: string }>();
   let problem = $state('');
   const key = $derived(runKey(runOf()));
@@ -124,11 +105,7 @@ function createLoader(runOf: () => RunAddress, onLoad: (replace: () => RunResult
     const controller = new AbortController();
     problem = '';
     untrack(() => runOnce(runOf(), controller.signal)).then(
-      (result) =>
-        onLoad(() => {
-          loaded = { result, key: requested };
-          return result;
-        }),
+      (result) => onLoad(() => (loaded = { result, key: requested })),
       (error: unknown) => (problem = failureMessage(error)),
     );
     return () => controller.abort();

@@ -265,7 +265,7 @@
         <!-- eslint-disable-next-line svelte/no-at-html-tags -- made when the site is built -->
         {@html still}
       {:else if shown && place !== undefined}
-        {#await import('./Debugger.svelte') then { default: Debugger }}
+        {#await import('./TextDebugger.svelte') then { default: Debugger }}
           <Debugger text={shown.text} isCurrent={shown.text === text} bind:place onput={put} />
         {:catch}
           <p role="alert">The stage didn’t load. Try reloading the page.</p>
@@ -329,6 +329,10 @@
     min-height: 460px;
     min-width: 0;
   }
+  .stepping {
+    height: calc(100dvh - 68px);
+    margin-bottom: -16px;
+  }
   figcaption {
     justify-content: space-between;
     gap: 16px;
@@ -337,6 +341,9 @@
     font-size: 19px;
     line-height: 1.3;
     text-wrap: balance;
+  }
+  .stepping figcaption {
+    padding-bottom: 2px;
   }
   figcaption button {
     flex: none;
@@ -431,6 +438,7 @@
     }
     .stepping {
       height: clamp(480px, 100svh - 16px, 720px);
+      margin-bottom: 0;
     }
     figcaption {
       padding-bottom: 8px;

@@ -1,22 +1,21 @@
 /** A worker of its own, so that computing a stage never delays the verdict, and the page's first load doesn't pay for it. */
 import type { Instant } from '../../../core/frame/stage/track.ts';
-import { type FaultOffer, messageOffers, participantOffers } from '../../../core/language/offer-faults.ts';
+import { textWithDecision } from '../../../core/language/offer-faults.ts';
+import type { Decision } from '../../../core/scenario/decision.ts';
 import { nextTask, onJob } from '../../worker.ts';
 import { type StagedText, stageText } from './staged-text.ts';
 
-export type Pressed = { message: string } | { participant: string; atMs: number };
-
-/** Asks for the stage of a text or, with `pressed`, for the faults to offer in its run. */
+/** Asks for the run of a text or, with `decision`, for the text with that fault. */
 export interface StageRequest {
   text: string;
-  pressed?: Pressed;
+  decision?: Decision;
   /** Asks for the instant of a link's `step` instead. */
   releasedStep?: number;
 }
 
 export interface StageReply {
   staged?: StagedText | undefined;
-  offers?: FaultOffer[];
+  textWithFault?: string | undefined;
   instant?: Instant | undefined;
 }
 
@@ -24,18 +23,16 @@ export interface StageReply {
 let latest = 0;
 let last: ReturnType<typeof stageText>;
 
-onJob<StageRequest, StageReply>(async ({ text, pressed, releasedStep }, reply) => {
+onJob<StageRequest, StageReply>(async ({ text, decision, releasedStep }, reply) => {
   if (releasedStep !== undefined) {
     const steps = (await import('../../address/released-steps.min.js')).releasedSteps(text);
     return reply({ instant: steps[releasedStep - 1] ?? steps.at(-1) });
   }
-  if (!pressed) {
+  if (!decision) {
     const job = ++latest;
     await nextTask();
-    if (job !== latest) return;
+    if (job !== latest) return reply({});
   }
   if (last?.played.text !== text) last = stageText(text);
-  if (!last || !pressed) reply({ staged: last?.staged });
-  else if ('message' in pressed) reply({ offers: messageOffers(last.played, pressed.message) });
-  else reply({ offers: participantOffers(last.played, pressed.participant, pressed.atMs) });
+  reply(decision ? { textWithFault: last && textWithDecision(last.played, decision) } : { staged: last?.staged });
 });

@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { run } from '../../../core/language/index.ts';
-import { type FaultOffer, messageOffers, participantOffers } from '../../../core/language/offer-faults.ts';
+import { textWithDecision } from '../../../core/language/offer-faults.ts';
 import { messageNames } from '../../../core/trace/message-names.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { TraceRecord } from '../../../core/trace/record.ts';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
-import { placeAfterEdit, placeAfterFault } from './keep-place.ts';
+import { justAfter } from '../../branches/decisions.ts';
+import { placeAfterEdit, placeAfterFault } from '../../debugger/keep-place.ts';
+import { everyoneFor, fitting, nodeOptions } from '../../debugger/what-if/options.ts';
 import { stageText } from './staged-text.ts';
 
 const texts = [
@@ -16,8 +18,8 @@ const texts = [
   'checkout registers /services/checkout\n3 servers',
 ];
 
-/** Runs the text of an offer up to its end, and fails if it has a mistake. */
-function recordsOf({ text }: FaultOffer): readonly TraceRecord[] {
+/** Runs a text up to its end, and fails if it has a mistake. */
+function recordsOf(text: string): readonly TraceRecord[] {
   const { diagnostics, run: view } = run(text, { draws: false });
   expect(diagnostics, text).toEqual([]);
   return view!.trace.records;
@@ -38,20 +40,24 @@ describe.each(texts)('%s', (text) => {
   test('a fault of a box hits that participant, right after what the cursor shows', () => {
     const { atMs } = steps[2]!;
     const past = records.filter((record) => record.atMs <= atMs);
-    const ids = Object.values(staged.targets).flatMap((targets) => targets.at(-1)?.id ?? []);
+    const { targets, only, lengthMs } = staged.faults;
+    const ids = staged.stage.boxes.flatMap(({ members }) => members.findLast((id) => targets.includes(id)) ?? []);
+    const settings = { fromMs: justAfter(atMs), lengthMs, rate: 1, fsyncMs: 0 };
+    const optionsOf = (id: string) => nodeOptions(id, { ...settings, others: everyoneFor(staged.index!, id) });
     expect(ids.length).toBeGreaterThan(1);
     for (const id of ids)
-      for (const offer of participantOffers(played, id, atMs)) {
-        const after = recordsOf(offer);
-        expect(after.slice(0, past.length), offer.sentence).toEqual(past);
+      for (const option of fitting(optionsOf(id), only!.process[id])) {
+        const changed = textWithDecision(played, option.decision![0]!)!;
+        const after = recordsOf(changed);
+        expect(after.slice(0, past.length), changed).toEqual(past);
         const next = after[past.length]!;
-        expect(next.atMs - atMs, offer.sentence).toBeLessThanOrEqual(1.002);
+        expect(next.atMs - atMs, changed).toBeLessThanOrEqual(1.002);
         // A service that is called suffers its faults as events.
         if (id === 'service') expect(participantOf(next.actor)).toBe(id);
-        else if (next.kind !== 'fault') expect.fail(offer.sentence);
+        else if (next.kind !== 'fault') expect.fail(changed);
         else
           expect([next.fault.type, Object.values(next.fault).flat()]).toEqual([
-            offer.type,
+            option.id,
             expect.arrayContaining([id]),
           ]);
       }
@@ -59,16 +65,19 @@ describe.each(texts)('%s', (text) => {
 
   test('a fault of a message hits that message, and none before it', () => {
     const names = [...new Set(steps.flatMap(({ messages }) => messages.flatMap(({ name }) => name ?? [])))];
-    // To save time, only every fourth message is run, with the three offers in turn.
+    // To save time, only every fourth message is run, with three faults in turn.
     for (const [index, name] of names.entries()) {
-      const offers = messageOffers(played, name);
-      expect(offers.length, name).toBe(3);
+      const byMs = [0, 2000, staged.faults.lengthMs][index % 3]!;
+      const changed = textWithDecision(
+        played,
+        byMs ? { type: 'delay', message: name, byMs } : { type: 'drop', message: name },
+      )!;
+      expect(changed, name).toBeDefined();
       if (index % 4 > 0) continue;
-      const offer = offers[index % 3]!;
-      const [before, after] = [fateOf(records, name), fateOf(recordsOf(offer), name)];
-      expect(after.past.at(-1), offer.sentence).toEqual(before.past.at(-1));
-      if (offer.type === 'drop') expect(after.end, offer.sentence).toMatchObject({ kind: 'lost', why: 'loss' });
-      else expect(after.end?.atMs ?? Infinity, offer.sentence).toBeGreaterThan(before.sentMs + offer.forMs!);
+      const [before, after] = [fateOf(records, name), fateOf(recordsOf(changed), name)];
+      expect(after.past.at(-1), changed).toEqual(before.past.at(-1));
+      if (byMs === 0) expect(after.end, changed).toMatchObject({ kind: 'lost', why: 'loss' });
+      else expect(after.end?.atMs ?? Infinity, changed).toBeGreaterThan(before.sentMs + byMs);
     }
   });
 });
@@ -77,14 +86,14 @@ test('of messages sent in one instant, each has a sentence of its own', () => {
   const { played } = stageText('web calls payments 2 times a second\n1 s: pause payments for 1 s\nshow 3 s')!;
   const nameOf = messageNames();
   const sends = played.run.trace.records.filter((record) => record.kind === 'send');
-  const sentences = sends.slice(0, 12).map((sent) => messageOffers(played, nameOf(sent))[0]!.sentence);
+  const sentences = sends.slice(0, 12).map((sent) => textWithDecision(played, { type: 'drop', message: nameOf(sent) }));
   expect(new Set(sentences).size).toBe(12);
   expect(sentences).toContainEqual(expect.stringContaining('drop message 2 from'));
 });
 
 test('a text that is full, or has a mistake, is offered nothing', () => {
   for (const more of ['\n#'.repeat(39), '\nexpect a lat write'])
-    expect(Object.values(stageText(`ana takes /lock, writes the report${more}`)!.staged.targets).flat()).toEqual([]);
+    expect(stageText(`ana takes /lock, writes the report${more}`)!.staged.faults.targets).toEqual([]);
 });
 
 test.each([

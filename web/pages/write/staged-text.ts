@@ -1,17 +1,15 @@
-import type { Figure } from '../../../core/frame/figure/figure.ts';
+import { processesOf } from '../../../core/frame/stage/processes.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
 import { run } from '../../../core/language/index.ts';
-import { participantOffers, type PlayedText } from '../../../core/language/offer-faults.ts';
-import { stageOfText } from '../../../core/language/stage.ts';
+import { faultKindsOf, outlastingMs, type PlayedText } from '../../../core/language/offer-faults.ts';
+import { stagedRunOfText } from '../../../core/language/stage.ts';
+import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
+import type { PageFaults } from '../../debugger/what-if/options.ts';
 import { runWithoutFaultyExpectations } from './answer.ts';
 
-/** What the debugger shows for a text. Plain data, since a worker computes it. */
-export interface StagedText {
+export interface StagedText extends DebuggedRun {
   text: string;
-  stage: Stage;
-  figure: Figure;
-  /** By box, those of its participants for which there is a fault. */
-  targets: Record<string, { id: string; name: string }[]>;
+  faults: Omit<PageFaults, 'apply'>;
   /** The step at which the first false expectation fails. */
   failingStep: number | undefined;
 }
@@ -22,18 +20,25 @@ export function stageText(text: string): { staged: StagedText; played: PlayedTex
   const result = whole.run ? whole : runWithoutFaultyExpectations(text, whole.diagnostics);
   const { script, setup, scenario, run: view, figure, judged } = result;
   if (!setup || !scenario || !view || !figure) return undefined;
-  const stage = stageOfText(result)!;
+  const debugged = debuggedRun(stagedRunOfText({ run: view, setup }), figure);
   const played = { text, script, setup, scenario, run: view };
-  const hasOffers = (id: string) => participantOffers(played, id, 0).length > 0;
-  const targets = stage.boxes.map(({ id: box, kind, members }) => {
-    // The members of a crowd are alike, and each check builds the whole text.
-    const isAlike = kind === 'crowd' && hasOffers(members[0]!);
-    const ids = isAlike ? members : members.filter(hasOffers);
-    return [box, ids.map((id) => ({ id, name: view.capitalize(view.whoIs(id)) }))] as const;
-  });
   const failed = judged?.find(({ holds }) => !holds);
-  const failingStep = failed && stepOfEvent(stage, failed.failsAtMs ?? failed.atMs ?? Infinity);
-  return { staged: { text, stage, figure, targets: Object.fromEntries(targets), failingStep }, played };
+  const failingStep = failed && stepOfEvent(debugged.stage, failed.failsAtMs ?? failed.atMs ?? Infinity);
+  return { staged: { ...debugged, text, faults: faultsIn(played, debugged.stage), failingStep }, played };
+}
+
+function faultsIn(played: PlayedText, { boxes }: Stage): StagedText['faults'] {
+  const kinds = boxes.flatMap((box) => {
+    // The members of a crowd are alike, and each check builds the whole text.
+    const shared = box.kind === 'crowd' ? faultKindsOf(played, box.members[0]!) : [];
+    return processesOf(box).map((id) => [id, shared.length > 0 ? shared : faultKindsOf(played, id)] as const);
+  });
+  return {
+    targets: kinds.flatMap(([id, own]) => (own.length > 0 ? id : [])),
+    only: { message: ['drop', 'delay'], process: Object.fromEntries(kinds) },
+    lengthMs: outlastingMs(played),
+    delayMs: 2000,
+  };
 }
 
 /** @returns the first step that shows what happens at a time; of several in one millisecond, the one that does harm. */

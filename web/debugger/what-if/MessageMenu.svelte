@@ -1,23 +1,15 @@
 <!-- The faults that can be injected into one message. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
-  import type { Flight, Flights } from '../../../core/frame/views/messages.ts';
-  import type { Decision } from '../../../core/scenario/decision.ts';
-  import { whoIs } from '../../../core/text/names.ts';
+  import type { Flight } from '../../../core/frame/views/messages.ts';
   import Amount from './Amount.svelte';
-  import { messageOptions } from './options.ts';
+  import { fitting, type MenuProps, messageOptions } from './options.ts';
   import OptionRow from './OptionRow.svelte';
 
-  interface Props {
-    flight: Flight;
-    flights: Flights;
-    nowMs: number;
-    ondecide: (decision: Decision) => void;
-  }
-  const { flight, flights, nowMs, ondecide }: Props = $props();
+  const { flight, index, faults, nowMs, nameOf, ondecide }: MenuProps & { flight: Flight } = $props();
 
-  let byMs = $state(500);
-  const options = $derived(messageOptions(flights, flight, byMs));
+  let byMs = $derived(faults.delayMs);
+  const options = $derived(fitting(messageOptions(index.flights, flight, byMs), faults.only?.message));
   const when = $derived.by(() => {
     const { sentMs, endMs, lost } = flight;
     if (lost) return 'lost on its way';
@@ -28,10 +20,10 @@
   });
 </script>
 
-<p class="label">{whoIs(flight.from)} → {whoIs(flight.to)}, {when}</p>
+<p class="label">{nameOf(flight.from)} → {nameOf(flight.to)}, {when}</p>
 <ul>
   {#each options as option (option.id)}
-    <OptionRow {option} {ondecide}>
+    <OptionRow {option} ondecide={(decision) => ondecide([decision])}>
       {#if option.id === 'delay'}<Amount label="Delay" unit="ms" bind:value={byMs} min={0.001} step="any" />{/if}
     </OptionRow>
   {/each}

@@ -1,5 +1,5 @@
 import { type Flight, type Flights, flightsBetween } from '../../../core/frame/views/messages.ts';
-import type { FaultDecision } from '../../../core/scenario/decision.ts';
+import type { Decision, FaultDecision } from '../../../core/scenario/decision.ts';
 import {
   canInject,
   faultKinds,
@@ -10,15 +10,45 @@ import {
   type MessageFault,
 } from '../../../core/scenario/faults.ts';
 import { describeMessage } from '../../branches/decisions.ts';
-import { byName, whoIs } from '../../../core/text/names.ts';
+import { byName } from '../../../core/text/names.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import type { Due } from '../../../core/frame/views/timers.ts';
 import type { TraceIndex } from '../../../core/frame/trace-index.ts';
-import type { StageBox } from '../../../core/frame/stage/stage.ts';
-import { processesOf } from '../../../core/frame/stage/processes.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
+
+/** What a page tells the debugger about faults: which fit its run, and how to apply one. */
+export interface PageFaults {
+  /** The processes that can have one. */
+  targets: readonly string[];
+  /**
+   * For a page that can't apply every fault: the ids of the options that it can, for messages and for each target.
+   * A partition then has no choice of peer.
+   */
+  only?: { message: readonly string[]; process: Record<string, readonly string[]> };
+  /** The lesson's knobs and their values. Some can be turned during the run. */
+  settings?: { lesson: LessonData; knobs: Knobs };
+  /** The duration and the delay that the menus suggest. */
+  lengthMs: number;
+  delayMs: number;
+  /** @param decisions one, or a partition from each peer. */
+  apply: (decisions: Decision[]) => void;
+}
+
+/** What every menu gets. */
+export interface MenuProps {
+  index: TraceIndex;
+  faults: PageFaults;
+  nowMs: number;
+  nameOf: (process: string) => string;
+  ondecide: (decisions: Decision[]) => void;
+}
+
+/** @param ids all fit by default. */
+export function fitting<T>(options: Option<T>[], ids: readonly string[] | undefined): Option<T>[] {
+  return options.filter(({ id }) => ids?.includes(id) ?? true);
+}
 
 /** A menu entry for a message or a node. */
 export interface Option<T> {
@@ -154,11 +184,6 @@ export function turnsOf({ turns }: LessonData, process: string): string[] {
   return Object.keys(turns).filter((id) => turns[id]!.some((address) => participantOf(address) === process));
 }
 
-/** @returns the processes of a box into which a fault can be injected. @param cast the variant's. */
-export function targetsIn(box: StageBox, cast: readonly string[]): string[] {
-  return processesOf(box).filter((process) => cast.includes(process));
-}
-
 /** A row for a pending timer or message. */
 export interface NextRow {
   key: string;
@@ -170,12 +195,16 @@ export interface NextRow {
 }
 
 /** @returns a row for each running timer, which seeks to when it is due. */
-export function timerRows(timers: readonly Due[], nowMs: number, onseek: (atMs: number) => void): NextRow[] {
+export function timerRows(
+  timers: readonly Due[],
+  { nowMs, nameOf }: MenuProps,
+  onseek: (atMs: number) => void,
+): NextRow[] {
   return timers.map(({ actor, what, who, machine, dueMs }, i) => ({
     key: `${actor} ${what} ${i}`,
     what,
     // A participant with a single machine doesn't need its name.
-    whose: machine === who ? `of ${whoIs(who)}` : `${whoIs(who)}’s ${machine}`,
+    whose: machine === who ? `of ${nameOf(who)}` : `${nameOf(who)}’s ${machine}`,
     when: dueMs > nowMs ? `in ${formatDuration(dueMs - nowMs)}` : 'overdue',
     disabled: dueMs <= nowMs,
     onpress: () => onseek(dueMs),
@@ -183,13 +212,17 @@ export function timerRows(timers: readonly Due[], nowMs: number, onseek: (atMs: 
 }
 
 /** @returns messages that are on their way, soonest first. */
-export function flightRows(flights: readonly Flight[], nowMs: number, onmessage: (seq: number) => void): NextRow[] {
+export function flightRows(
+  flights: readonly Flight[],
+  { nowMs, nameOf }: MenuProps,
+  onmessage: (flight: Flight) => void,
+): NextRow[] {
   const soonest = [...flights].sort((a, b) => (a.endMs ?? Infinity) - (b.endMs ?? Infinity));
-  return soonest.map(({ seq, label, from, to, endMs }) => ({
+  return soonest.map(({ seq, label, from, to, endMs }, i) => ({
     key: String(seq),
     what: label,
-    whose: `${whoIs(from)} → ${whoIs(to)}`,
+    whose: `${nameOf(from)} → ${nameOf(to)}`,
     when: endMs === null ? '' : `in ${formatDuration(Math.max(0, endMs - nowMs))}`,
-    onpress: () => onmessage(seq),
+    onpress: () => onmessage(soonest[i]!),
   }));
 }

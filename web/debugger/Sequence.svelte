@@ -1,8 +1,8 @@
 <!-- The steps as a message sequence chart, with time running downwards. A step without a message shows its sentence. -->
 <script lang="ts">
-  import type { Stage } from '../../../core/frame/stage/stage.ts';
-  import { type SequenceArrow, sequenceOf } from '../../../core/frame/views/sequence.ts';
-  import { formatClock } from '../../../core/text/duration.ts';
+  import type { Stage } from '../../core/frame/stage/stage.ts';
+  import { type SequenceArrow, sequenceOf } from '../../core/frame/views/sequence.ts';
+  import { formatClock } from '../../core/text/duration.ts';
   import { keepInView } from './keep-in-view.ts';
 
   interface Props {
@@ -25,7 +25,7 @@
     style:--span={Math.abs(to - from)}
   >
     <span class="unseen">{columns[from]?.name} to {columns[to]?.name}:</span>
-    <span class="name">{label}{isLost ? ' (lost)' : ''}</span>
+    <span class="said">{label}{isLost ? ' (lost)' : ''}</span>
   </span>
 {/snippet}
 
@@ -88,6 +88,7 @@
     padding: 0;
     background: var(--paper);
     font: inherit;
+    text-align: center;
     outline-offset: -2px;
   }
   button:hover,
@@ -133,7 +134,7 @@
   .at-right {
     justify-content: flex-end;
   }
-  .name {
+  .said {
     flex: none;
     margin-inline: auto;
     background: var(--paper);

@@ -1,10 +1,10 @@
 <!-- A record's causes, starting at the root cause, and its direct effects. Each line jumps to its instant. -->
 <script lang="ts">
-  import type { Chain } from '../../../core/frame/narration/why.ts';
+  import type { Chain } from '../../core/frame/narration/why.ts';
 
   interface Props {
     chain: Chain;
-    onseek: (atMs: number) => void;
+    onseek: (atMs: number, seq: number) => void;
     onask: (seq: number) => void;
   }
   const { chain, onseek, onask }: Props = $props();
@@ -25,7 +25,7 @@
   <ol aria-label="Causes">
     {#each shown as { link: { seq, atMs, caption, by }, i } (seq)}
       <li class={by} class:asked={i === last}>
-        <button type="button" class="bare item" onclick={() => onseek(atMs)}>
+        <button type="button" class="bare item" onclick={() => onseek(atMs, seq)}>
           <span class="at mono">{(atMs / 1000).toFixed(3)} s</span>
           <span>
             {#if by === 'waiting'}<em>later:</em>{:else if by === 'meanwhile'}<em>meanwhile:</em>{/if}

@@ -1,52 +1,30 @@
-<!-- The faults that can be injected into one participant, and its messages in flight. -->
+<!-- The faults that can be injected into one participant. -->
 <script lang="ts">
   import { formatDuration } from '../../../core/text/duration.ts';
-  import type { Flight } from '../../../core/frame/views/messages.ts';
-  import type { Decision } from '../../../core/scenario/decision.ts';
-  import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
-  import type { Knobs } from '../../../core/trace/record.ts';
-  import { whoIs } from '../../../core/text/names.ts';
+  import { justAfter } from '../../branches/decisions.ts';
   import Amount from './Amount.svelte';
-  import { nodeOptions, turnsOf, flightRows } from './options.ts';
-  import NextRows from './NextRows.svelte';
+  import { everyoneFor, fitting, type MenuProps, nodeOptions, turnsOf } from './options.ts';
   import OptionRow from './OptionRow.svelte';
 
-  interface Props {
+  interface Props extends MenuProps {
     name: string;
-    lesson: LessonData;
-    knobs: Knobs;
-    /** The participants that it can be partitioned from. */
-    peers: readonly string[];
-    /** Messages that are on their way from it or to it. */
-    inFlight: readonly Flight[];
-    nowMs: number;
-    /** When a decision takes effect. */
-    fromMs: number;
-    /** How long it lasts; kept from one decision to the next. */
+    /** How long a fault lasts; kept from one menu to the next. */
     lengthMs: number;
-    ondecide: (decisions: Decision[]) => void;
-    onmessage: (seq: number) => void;
   }
-  let {
-    name,
-    lesson,
-    knobs,
-    peers,
-    inFlight,
-    nowMs,
-    fromMs,
-    lengthMs = $bindable(),
-    ondecide,
-    onmessage,
-  }: Props = $props();
+  let { name, lengthMs = $bindable(), index, faults, nowMs, nameOf, ondecide }: Props = $props();
+  const { only, settings } = $derived(faults);
+  const peers = $derived(everyoneFor(index, name));
+  const fromMs = $derived(justAfter(nowMs));
 
   /** Empty: everyone. */
   let other = $state('');
   const others = $derived(other === '' ? peers : [other]);
   let rate = $state(1.5);
   let fsyncMs = $state(100);
-  const options = $derived(nodeOptions(name, { fromMs, lengthMs, others, rate, fsyncMs }));
-  const turns = $derived(turnsOf(lesson, name));
+  const options = $derived(
+    fitting(nodeOptions(name, { fromMs, lengthMs, others, rate, fsyncMs }), only?.process[name]),
+  );
+  const turns = $derived(settings ? turnsOf(settings.lesson, name) : []);
   let turned = $state<Record<string, number>>({});
 </script>
 
@@ -60,7 +38,7 @@
       {#if option.id === 'partition'}
         <select aria-label="From whom" bind:value={other}>
           <option value="">everyone</option>
-          {#each peers as peer (peer)}<option value={peer}>{whoIs(peer)}</option>{/each}
+          {#each only ? [] : peers as peer (peer)}<option value={peer}>{nameOf(peer)}</option>{/each}
         </select>
       {:else if option.id === 'skew'}
         <Amount label="Rate" unit="×" bind:value={rate} min={0.1} max={10} step={0.1} />
@@ -70,6 +48,7 @@
     </OptionRow>
   {/each}
   {#each turns as knob (knob)}
+    {@const { lesson, knobs } = settings!}
     {@const { label = knob, unit = '', min = 0, max = 1e6, step = 1 } = lesson.knobs[knob] ?? {}}
     {@const value = turned[knob] ?? knobs[knob] ?? 0}
     {@const same = value === knobs[knob]}
@@ -86,7 +65,6 @@
     </OptionRow>
   {/each}
 </ul>
-{#if inFlight.length > 0}<NextRows title="On their way" rows={flightRows(inFlight, nowMs, onmessage)} limit={8} />{/if}
 
 <style>
   .length {

@@ -93,9 +93,7 @@
     padding: 0;
     border: 1px solid var(--line);
     border-radius: 12px;
-    background: var(--panel);
     box-shadow: 0 8px 28px rgb(0 0 0 / 0.14);
-    color: var(--ink);
   }
   dialog::backdrop {
     background: none;
@@ -123,12 +121,10 @@
     min-height: 44px;
     padding: 0 12px;
     border: 0;
-    border-radius: 8px;
     background: none;
     font: 18px var(--serif);
     text-align: left;
     outline-offset: -2px;
-    cursor: pointer;
   }
   button:hover {
     background: var(--wash);
@@ -140,8 +136,6 @@
   kbd {
     margin-left: auto;
     padding: 5px 8px;
-    border: 1px solid var(--line);
-    border-radius: 5px;
     color: var(--soft);
     font: 600 13px/1 var(--sans);
   }

@@ -3,16 +3,13 @@
   import { hasChart } from '../../../core/frame/stage/has-chart.ts';
   import type { Stage, StageBox } from '../../../core/frame/stage/stage.ts';
   import { instantAt, valueAt } from '../../../core/frame/stage/track.ts';
-  import type { TraceIndex } from '../../../core/frame/trace-index.ts';
-  import type { FaultDecision } from '../../../core/scenario/decision.ts';
   import { faultKinds } from '../../../core/scenario/faults.ts';
   import { formatDuration } from '../../../core/text/duration.ts';
-  import { whoIs } from '../../../core/text/names.ts';
   import { justAfter, lastingOf } from '../../branches/decisions.ts';
-  import { everyoneFor, nodeOptions } from './options.ts';
+  import { everyoneFor, fitting, type MenuProps, nodeOptions } from './options.ts';
   import PressMenu, { type PressItem } from './PressMenu.svelte';
 
-  interface Props {
+  interface Props extends MenuProps {
     anchor: HTMLElement;
     title: string;
     /** The processes to choose from; at least one. */
@@ -20,17 +17,14 @@
     /** Undefined for a lane that has no box of its own. */
     box: StageBox | undefined;
     stage: Stage;
-    index: TraceIndex;
-    nowMs: number;
     lengthMs: number;
-    ondecide: (decisions: FaultDecision[]) => void;
     onflip: (box: string) => void;
     /** Asks for all faults of a process. */
-    onmore?: (name: string) => void;
+    onmore: (name: string) => void;
     onclose: () => void;
   }
-  const { anchor, title, targets, box, stage, index, nowMs, lengthMs, ondecide, onflip, onmore, onclose }: Props =
-    $props();
+  const { anchor, title, targets, box, stage, lengthMs, onflip, onmore, onclose, ...menu }: Props = $props();
+  const { index, faults, nowMs, nameOf, ondecide } = $derived(menu);
 
   const now = $derived(instantAt(nowMs));
   let target = $derived(targets.find((name) => lineOf(name) !== undefined) ?? targets[0]!);
@@ -44,7 +38,7 @@
     ...(box?.tier === 'code' && hasChart(stage, box.id)
       ? [{ label: 'Show its state machine', press: () => onflip(box.id) }]
       : []),
-    ...(obstacle || !onmore ? [] : [{ label: 'Something else …', press: () => onmore(target) }]),
+    ...(obstacle ? [] : [{ label: 'Something else …', press: () => onmore(target) }]),
   ]);
 
   /** @returns the line of code that a member of a crowd is on, unless it is done or hasn't started. */
@@ -56,7 +50,7 @@
 
   function faultItems(): PressItem[] {
     const settings = { fromMs: justAfter(nowMs), lengthMs, others: everyoneFor(index, target), rate: 1, fsyncMs: 0 };
-    const options = nodeOptions(target, settings);
+    const options = fitting(nodeOptions(target, settings), faults.only?.process[target]);
     return (['pause', 'partition', 'kill'] as const).flatMap((id) => {
       const decisions = options.find((option) => option.id === id)?.decision;
       if (!decisions) return [];
@@ -73,7 +67,7 @@
   {:else if targets.length > 1}
     <select aria-label="Which one" bind:value={target}>
       {#each targets as name (name)}
-        <option value={name}>{[whoIs(name), lineOf(name)].filter(Boolean).join(': ')}</option>
+        <option value={name}>{[nameOf(name), lineOf(name)].filter(Boolean).join(': ')}</option>
       {/each}
     </select>
   {/if}

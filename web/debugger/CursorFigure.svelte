@@ -3,39 +3,45 @@
 -->
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
-  import { xOf } from '../../../core/frame/figure/axis.ts';
-  import type { Lane } from '../../../core/frame/figure/figure.ts';
-  import { planOf } from '../../../core/frame/figure/plan.ts';
-  import { textWidth } from '../../../core/frame/figure/shape.ts';
-  import Figure from '../../figure/Figure.svelte';
+  import { xOf } from '../../core/frame/figure/axis.ts';
+  import type { Lane } from '../../core/frame/figure/figure.ts';
+  import { planOf } from '../../core/frame/figure/plan.ts';
+  import { textWidth } from '../../core/frame/figure/shape.ts';
+  import Figure from '../figure/Figure.svelte';
+  import type { Stepper } from '../stage/stepper.svelte.ts';
+  import { stepOf } from './what-if/options.ts';
 
   interface Props extends Pick<
     ComponentProps<typeof Figure>,
     'figure' | 'title' | 'beside' | 'grips' | 'ondrag' | 'onrest'
   > {
-    nowMs: number;
-    /** The lanes that can be pressed. */
-    lanes?: readonly Lane[];
-    onseek: (atMs: number) => void;
-    /** @param atMs null for a press on the name, or by keyboard. */
-    onpress?: (lane: Lane, atMs: number | null, anchor: HTMLElement) => void;
+    cursor: Stepper;
+    /** Makes lanes pressable. The cursor first moves to the pressed instant. */
+    laneAction?: { fits: (lane: Lane) => boolean; press: (lane: Lane, anchor: HTMLElement) => void } | undefined;
   }
-  const { nowMs, lanes = [], onseek, onpress, ...drawn }: Props = $props();
+  const { cursor, laneAction, ...drawn }: Props = $props();
   const { figure } = $derived(drawn);
 
   let box = $state<HTMLElement>();
   let [width, height] = $state([0, 0]);
   const plan = $derived(planOf(figure, { ...drawn, width, height }));
   const { axis } = $derived(plan);
-  const places = $derived(plan.places.filter(({ lane }) => lanes.some(({ id }) => id === lane.id)));
+  const places = $derived(plan.places.filter(({ lane }) => laneAction?.fits(lane)));
 
+  /** @returns null for a press on a name, or by keyboard. */
   function instantOf({ clientX, detail }: MouseEvent): number | null {
     const part = (clientX - box!.getBoundingClientRect().left - axis.left) / (axis.right - axis.left);
     return detail > 0 && part >= 0 ? axis.fromMs + Math.min(1, part) * (axis.toMs - axis.fromMs) : null;
   }
   function seek(event: MouseEvent): void {
     const atMs = instantOf(event);
-    if (atMs !== null && !(event.target as Element).closest('button, [role="slider"]')) onseek(atMs);
+    if (atMs !== null && !(event.target as Element).closest('button, [role="slider"]'))
+      cursor.seek(Math.round(1000 * atMs) / 1000);
+  }
+  function press(lane: Lane, event: MouseEvent & { currentTarget: HTMLElement }): void {
+    const [atMs, unitMs] = [instantOf(event), stepOf(figure.endMs) / 5];
+    if (atMs !== null) cursor.seek(Math.round(atMs / unitMs) * unitMs);
+    laneAction?.press(lane, event.currentTarget);
   }
 </script>
 
@@ -54,16 +60,16 @@
       type="button"
       class="bare item no-print"
       class:wide={plan.isWide}
-      aria-label="{lane.name}: freeze, cut off or kill"
+      aria-label="{lane.name}: add a fault"
       aria-haspopup="dialog"
       style:top="{y + bar / 2 - Math.max(20, bar / 2 + 4)}px"
       style:height="{bar + 8}px"
       style:--name="{textWidth(lane.name, plan.nameSize, true)}px"
-      onclick={(event) => onpress?.(lane, instantOf(event), event.currentTarget)}
+      onclick={(event) => press(lane, event)}
     ></button>
   {/each}
   <Figure {...drawn} />
-  <span class="now" style:left="{xOf(axis, nowMs)}px"></span>
+  <span class="now" style:left="{xOf(axis, cursor.movingMs)}px"></span>
 </div>
 
 <style>

@@ -1,0 +1,23 @@
+import type { Figure } from '../frame/figure/figure.ts';
+import { indexWithMoments, keySteps, type NarratedIndex } from '../frame/narration/moments.ts';
+import type { CauseIndex } from '../frame/narration/why.ts';
+import type { Stage } from '../frame/stage/stage.ts';
+import { stageWithCauses } from './stage-of.ts';
+import type { StagedRun } from './roles.ts';
+
+/** What the debugger shows of a lesson, a text or an exercise. Plain data, since a worker or the build computes it. */
+export interface DebuggedRun {
+  stage: Stage;
+  figure: Figure;
+  why: CauseIndex;
+  keySteps: readonly number[];
+  /** Only needed to add faults. */
+  index?: NarratedIndex;
+}
+
+/** @param figure the timeline to show. */
+export function debuggedRun(run: StagedRun, figure: Figure): Required<DebuggedRun> {
+  const { stage, why } = stageWithCauses(run);
+  const index = indexWithMoments(run.trace, figure);
+  return { stage, figure, why, keySteps: keySteps(stage.steps, index.moments), index };
+}
