@@ -1,5 +1,6 @@
 /** When clients believed that they held something, when too many did at once, and when they were wrong. */
 
+import { bisect } from '../collections/bisect.ts';
 import { faultRecordsOf, killed } from './faults.ts';
 import type { Holding } from './holdings.ts';
 import { type Interval, stepsOf, isInState, endMsOf } from './steps.ts';
@@ -109,13 +110,7 @@ export function intersect(ours: readonly Interval[], theirs: readonly Interval[]
 
 /** @param items in order of `msOf`. @returns the index of the first one after an instant; their number if there is none. */
 export function indexAfter<T>(items: readonly T[], atMs: number, msOf: (item: T) => number): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (msOf(items[middle]!) > atMs) high = middle;
-    else low = middle + 1;
-  }
-  return low;
+  return bisect(items, (item) => msOf(item) > atMs);
 }
 
 /** Joins intervals that overlap or are at most `gapMs` apart. @param intervals in order of their start. */

@@ -1,11 +1,11 @@
 /** What a client did after it lost a lock, which only its own log shows. */
+import { bisect } from '../collections/bisect.ts';
 import type { Ephemeral, TimeRange } from './ephemeral.ts';
 import type { ClientLog, LogEntry, LossDiagnosis } from './client-log/client-log.ts';
 import { diagnoseLoss } from './client-log/diagnose.ts';
 import { baseName } from '../zk/paths.ts';
 import type { EphemeralHolding } from './incident.ts';
 import { clockDoubt } from './clock-doubt.ts';
-import { bisect } from './bisect.ts';
 
 export interface Aftermath {
   name: string;

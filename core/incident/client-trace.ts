@@ -1,9 +1,9 @@
 /** Reads the traces that zootrope/client writes of its locks, elections and registrations. */
+import { groupBy } from '../collections/group-by.ts';
 import type { TraceRecord, Typed } from '../trace/record.ts';
 import { decodeLines, decodeText } from '../text/decode.ts';
 import { baseName } from '../zk/paths.ts';
 import { newEphemeral, type End, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
-import { groupBy } from './group-by.ts';
 import type { CertaintyLog } from './aftermath.ts';
 import { queuePosition } from './znode-paths.ts';
 import { timestampReader } from './client-log/timestamps.ts';

@@ -1,4 +1,5 @@
 /** Combines the servers' record with the clients' logs, and gives each incident its headline. */
+import { groupBy } from '../collections/group-by.ts';
 import type { ClientLog } from './client-log/client-log.ts';
 import { type EphemeralHolding, type Incident, incidentsIn, type LockLoss, worstLoss } from './incident.ts';
 import {
@@ -9,7 +10,6 @@ import {
   type CertaintyLog,
   type HistoryLimits,
 } from './aftermath.ts';
-import { groupBy } from './group-by.ts';
 import { type NameOf, clientNamer } from './names.ts';
 import type { ServerHistory } from './read-history.ts';
 import { incidentHeadline } from './headline.ts';

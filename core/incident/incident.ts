@@ -1,8 +1,8 @@
 /** What happened to a lock: who held it, and who lost it. */
+import { bisect } from '../collections/bisect.ts';
+import { groupBy } from '../collections/group-by.ts';
 import { type Ephemeral, type EphemeralQueue, isLoss } from './ephemeral.ts';
-import { groupBy } from './group-by.ts';
 import { type LockLocation, locationsIn, type Purpose } from './locations.ts';
-import { bisect } from './bisect.ts';
 
 /** A holding according to the ensemble. The client may have believed something else. */
 export interface EphemeralHolding {

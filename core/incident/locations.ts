@@ -4,8 +4,8 @@
  * A znode that several clients own in turn is a lock, whatever its name; znodes that exist side by side are a list of
  * registrations. Names decide only where there is too little history.
  */
+import { groupBy } from '../collections/group-by.ts';
 import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
-import { groupBy } from './group-by.ts';
 import { knownAt, isCalledLock } from './znode-paths.ts';
 
 export type Purpose = 'lock' | 'election' | 'readWriteLock' | 'semaphore' | 'list';

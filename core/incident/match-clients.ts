@@ -1,9 +1,9 @@
 /** Reads clients' logs, and works out which sessions in the servers' history belong to each. */
+import { groupBy } from '../collections/group-by.ts';
 import type { ClientLog, LogFile } from './client-log/client-log.ts';
 import { zoneOfOffset } from './client-log/clock-offset.ts';
 import { baseName } from '../zk/paths.ts';
 import { type Ephemeral, type TimeRange, isLoss } from './ephemeral.ts';
-import { groupBy } from './group-by.ts';
 import { formatLongDuration } from '../text/duration.ts';
 import type { ClientEvidence } from './explain.ts';
 import { type DiagnosedClient, diagnoseLogs } from './client-log/diagnose.ts';

@@ -1,5 +1,5 @@
+import { groupBy } from '../collections/group-by.ts';
 import type { Ephemeral } from './ephemeral.ts';
-import { groupBy } from './group-by.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
 import { capitalize } from '../text/sentence.ts';
 

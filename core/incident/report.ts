@@ -1,7 +1,7 @@
+import { groupBy } from '../collections/group-by.ts';
 import { eventTimes } from '../frame/figure/event-times.ts';
 import { figureNarration } from './drawing.ts';
 import type { Aftermath } from './aftermath.ts';
-import { groupBy } from './group-by.ts';
 import { type Incident, lastMs } from './incident.ts';
 import { knownAt } from './znode-paths.ts';
 import type { ServerHistory } from './read-history.ts';

@@ -1,3 +1,4 @@
+import { groupBy } from '../collections/group-by.ts';
 import { roundToMicros } from '../scenario/faults.ts';
 import { messageNames } from '../trace/message-names.ts';
 import { participantOf } from '../trace/participant-of.ts';
@@ -116,11 +117,7 @@ function partitionTargets(from: string, to: string, servers: readonly string[]):
 function typicalIn(records: readonly TraceRecord[]): Set<string> {
   const names = new Set<string>();
   for (const { kind, actor } of records) if (kind === 'step' || kind === 'arrive') names.add(participantOf(actor));
-  const roles = new Map<string, string[]>();
-  for (const name of names) {
-    const role = name.startsWith('server-') ? name : name.replace(/\d+$/, '');
-    roles.set(role, [...(roles.get(role) ?? []), name]);
-  }
+  const roles = groupBy(names, (name) => (name.startsWith('server-') ? name : name.replace(/\d+$/, '')));
   return new Set([...roles.values()].flatMap((alike) => [...alike.slice(0, 2), ...alike.slice(-1)]));
 }
 

@@ -1,3 +1,5 @@
+import { bisect } from '../../collections/bisect.ts';
+
 /** A place in a run. Several records can share a millisecond, so `seq` says which of those at `atMs` have happened. */
 export interface Instant {
   atMs: number;
@@ -19,14 +21,7 @@ export function hasHappened(event: Instant | undefined, now: Instant): boolean {
 
 /** @returns the index of the entry that holds at `now`, or -1 before the first. */
 export function indexAt(track: Track<unknown>, now: Instant): number {
-  let [low, high] = [0, track.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    const [atMs, seq] = track[middle]!;
-    if (hasHappened({ atMs, seq }, now)) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return bisect(track, ([atMs, seq]) => !hasHappened({ atMs, seq }, now)) - 1;
 }
 
 /** @returns the value at `now`; undefined before the first entry. */

@@ -1,5 +1,5 @@
 /** Says what went wrong according to logs alone. The site's search, `zootrope open` and the incident page all ask here. */
-import { groupBy } from '../group-by.ts';
+import { groupBy } from '../../collections/group-by.ts';
 import type { ClientLog, LogFinding, LogFile, LossDiagnosis, LostConnection, ReadOptions } from './client-log.ts';
 import { explainExpiry } from './explain-expiry.ts';
 import { meanings } from './explain-finding.ts';

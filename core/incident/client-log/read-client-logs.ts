@@ -1,3 +1,4 @@
+import { groupBy } from '../../collections/group-by.ts';
 import type { TimeRange } from '../ephemeral.ts';
 import type { ClientLog, ClockCorrection, LogEntry, LogFile, ReadOptions, ServedSession } from './client-log.ts';
 import { clockCorrection } from './clock-offset.ts';
@@ -6,7 +7,6 @@ import type { LogMessage } from './messages.ts';
 import { type ProcessLog, ProcessReader } from './process-reader.ts';
 import { timestampReader } from './timestamps.ts';
 import { headingOf, sourceOfJson, unwrap, unwrapAfterTimestamp, joinJsonRecords } from './unwrap.ts';
-import { groupBy } from '../group-by.ts';
 
 /**
  * Reads the logs of programs that use ZooKeeper, line by line and in bounded memory.

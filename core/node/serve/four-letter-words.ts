@@ -1,4 +1,4 @@
-import { groupBy } from '../../incident/group-by.ts';
+import { groupBy } from '../../collections/group-by.ts';
 import { defaultSettings } from '../../sim/ensemble.ts';
 import type { ServerStatus } from '../../sim/quorum/status.ts';
 import { type ConnectionStats, averageMs, reset, type TrafficCounters } from './connection-stats.ts';

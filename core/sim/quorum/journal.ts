@@ -1,3 +1,4 @@
+import { bisect } from '../../collections/bisect.ts';
 import { later } from '../time.ts';
 import type { Proposal } from '../changes/proposal.ts';
 
@@ -24,13 +25,7 @@ export function journal(firstZxid: number, fsyncMs: () => number, written: (item
 
   /** Index of the first entry above a zxid. */
   function above(zxid: number): number {
-    let [low, high] = [0, entries.length];
-    while (low < high) {
-      const middle = (low + high) >>> 1;
-      if (entries[middle]!.header.zxid <= zxid) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return bisect(entries, ({ header }) => header.zxid > zxid);
   }
 
   function finish(items: readonly JournalItem[]): void {
