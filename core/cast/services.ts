@@ -45,10 +45,10 @@ export interface ServiceFault {
   cues: Cue[];
 }
 
-/** SIGTERM, as in a deployment: each of the process's clients gets a chance to release its lock. */
-export function terminated(process: string, atMs: number, locks = [`${process}/lock`]): ServiceFault {
+/** SIGTERM, as in a deployment: the process's client gets a chance to release its lock. */
+export function terminated(process: string, atMs: number): ServiceFault {
   return {
-    cues: locks.map((to) => ({ atMs, to, event: { type: 'terminate' } })),
+    cues: [{ atMs, to: `${process}/lock`, event: { type: 'terminate' } }],
     faults: [{ type: 'kill', process, fromMs: atMs }],
   };
 }

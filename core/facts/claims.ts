@@ -17,7 +17,7 @@ interface ZnodeClaim extends Holding {
  * @param machine one that only the contenders have.
  */
 export function claimsOf(trace: Trace, machine = 'caller'): ZnodeClaim[] {
-  const { all } = znodesOf(trace);
+  const all = znodesOf(trace);
   const parents = new Set(all.map(parentPath));
   const made = all
     .map((znode) => ({ ...znode, participant: znode.owner || creatorOf(trace, znode) }))

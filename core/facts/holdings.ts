@@ -32,7 +32,7 @@ export interface Queue {
 
 export const queueOf = oncePerTrace((trace): Queue => {
   const watches = watchesOf(trace);
-  const contenders = znodesOf(trace).all.flatMap(({ path, owner, createdMs, deletedMs }): Contender[] => {
+  const contenders = znodesOf(trace).flatMap(({ path, owner, createdMs, deletedMs }): Contender[] => {
     const digits = /\d{10}$/.exec(path)?.[0];
     if (digits === undefined || owner === '') return [];
     return [{ path, participant: owner, sequence: Number(digits), createdMs, deletedMs }];

@@ -16,19 +16,13 @@ export interface ZnodeHistory {
   changedMs: number[];
 }
 
-/** In order of creation. */
-export interface Znodes {
-  all: readonly ZnodeHistory[];
-  createdMs: readonly number[];
-  known: 'by the ensemble' | 'by its clients';
-}
-
 /** @returns whether the trace has the ensemble's own records, and not only what clients saw. */
 export function seesZnodes({ records }: Trace): boolean {
   return records.some(({ kind }) => kind === 'znode');
 }
 
-export const znodesOf = oncePerTrace((trace): Znodes => {
+/** In order of creation. */
+export const znodesOf = oncePerTrace((trace): readonly ZnodeHistory[] => {
   const all: ZnodeHistory[] = [];
   const existing = new Map<string, ZnodeHistory>();
   const latestZxids = new Map<string, number>();
@@ -48,8 +42,7 @@ export const znodesOf = oncePerTrace((trace): Znodes => {
       existing.delete(path);
     }
   }
-  const createdMs = all.map((znode) => znode.createdMs);
-  return { all, createdMs, known: isOmniscient ? 'by the ensemble' : 'by its clients' };
+  return all;
 });
 
 /** `owner` is a participant, as in `ZnodeHistory`. */

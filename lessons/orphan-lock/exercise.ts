@@ -110,7 +110,7 @@ function judgeWorker(trace: Trace, who: string): GoalFailure | undefined {
       close,
       'ends the session',
     );
-  const goneMs = znodesOf(trace).all.findLast(({ owner }) => owner === who)?.deletedMs ?? Infinity;
+  const goneMs = znodesOf(trace).findLast(({ owner }) => owner === who)?.deletedMs ?? Infinity;
   const needless = actsOf(trace, 'submit', who).filter(({ atMs }) => atMs > goneMs);
   if (needless.length > maxChecks) return polling(needless);
   if (who !== 'bo' && !jobsOf(trace).some((job) => job.who === who && job.isFinished))
@@ -134,7 +134,7 @@ function wrongPatience({ trace, plan }: SceneRun): GoalFailure | undefined {
 
 /** It is `incomplete`, so that the run goes on: a callback may still delete the place. */
 function emptyPlace({ trace, people }: SceneRun): GoalFailure | undefined {
-  const [first, next] = znodesOf(trace).all.filter(
+  const [first, next] = znodesOf(trace).filter(
     ({ owner, deletedMs }) => people.includes(owner) && deletedMs === Infinity,
   );
   if (!first || actsOf(trace, 'returned', first.owner).length === 0) return undefined;

@@ -141,7 +141,7 @@ function lastFaultMs({ trace, plan }: SceneRun): number {
 }
 
 function absence({ trace }: SceneRun, isListed: boolean, dueMs: number): GoalFailure | undefined {
-  const entry = znodesOf(trace).all.findLast((znode) => znode.path === path);
+  const entry = znodesOf(trace).findLast((znode) => znode.path === path);
   if (isListed) {
     if (!entry || entry.createdMs <= dueMs) return undefined;
     const text = `Ana makes her znode at ${formatDuration(entry.createdMs)}, when her 30 s are up.`;

@@ -49,7 +49,7 @@ const bugs: Record<string, Bug> = {
   'lost-watch': {
     faults: ['partition:ana,server-1@6000-26000', cueStrike('price', 30, 40_000).decision],
     shows(trace) {
-      const changedMs = Math.max(...znodesOf(trace).all.flatMap((znode) => znode.changedMs));
+      const changedMs = Math.max(...znodesOf(trace).flatMap((znode) => znode.changedMs));
       const session = stepsOf(trace, 'ana/session');
       const hasHeard = effectsIn(session, 'notified', 'replied').some(({ atMs }) => atMs > changedMs);
       return hasExpired(trace, 'ana') && session.at(-1)!.to.startsWith('connected') && !hasHeard;
@@ -66,7 +66,7 @@ const bugs: Record<string, Bug> = {
   'orphan-lock': {
     faults: ['lose:bo,server-1@6000-6400'],
     shows(trace) {
-      const [first, next] = znodesOf(trace).all.filter(({ owner, deletedMs }) => owner && deletedMs === Infinity);
+      const [first, next] = znodesOf(trace).filter(({ owner, deletedMs }) => owner && deletedMs === Infinity);
       return first?.owner === 'bo' && next?.owner === 'cleo';
     },
   },
