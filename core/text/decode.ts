@@ -1,4 +1,5 @@
 /** Turns the bytes of a file into text, however an editor or a shell saved it. */
+import { joined } from '../zk/frames.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
 
 interface Encoding {
@@ -53,13 +54,6 @@ function* decodeCharacters(pieces: Iterable<Uint8Array>): Generator<string> {
     if (encoding && whole > 0) yield encoding.decode(bytes, 0, whole);
   }
   if (rest.length > 0) yield (encoding ?? utf8).decode(rest, 0, rest.length);
-}
-
-function joined(first: Uint8Array, second: Uint8Array): Uint8Array {
-  const both = new Uint8Array(first.length + second.length);
-  both.set(first);
-  both.set(second, first.length);
-  return both;
 }
 
 /**

@@ -4,7 +4,7 @@ import { formatDuration } from '../../text/duration.ts';
 import type { Setup } from '../build/setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import { tickOf } from '../parse/settings.ts';
-import type { InjectedFault } from './untested.ts';
+import type { TimedFault } from './next-fault.ts';
 import { nameInSentence } from './wording.ts';
 
 const silences: readonly FaultSentence['type'][] = ['pause', 'partition', 'disconnect'];
@@ -14,7 +14,7 @@ const silences: readonly FaultSentence['type'][] = ['pause', 'partition', 'disco
  *
  * @returns a sentence if a session only just survives a fault, or only just doesn't.
  */
-export function closeCall(injected: readonly InjectedFault[], run: RunView, setup: Setup): string | undefined {
+export function closeCall(injected: readonly TimedFault[], run: RunView, setup: Setup): string | undefined {
   for (const { scheduled, fromMs } of injected) {
     const { type, targets, forMs } = scheduled.fault;
     if (!silences.includes(type) || forMs === undefined) continue;

@@ -2,7 +2,7 @@ import { stepsOf } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Setup } from '../build/setup.ts';
-import type { InjectedFault } from './untested.ts';
+import type { TimedFault } from './next-fault.ts';
 import { nameInSentence } from './wording.ts';
 
 /**
@@ -10,7 +10,7 @@ import { nameInSentence } from './wording.ts';
  *
  * @returns a sentence if one does.
  */
-export function lostRace(injected: readonly InjectedFault[], { trace }: RunView, setup: Setup): string | undefined {
+export function lostRace(injected: readonly TimedFault[], { trace }: RunView, setup: Setup): string | undefined {
   const { sources, restMs, starts } = setup;
   if (!sources || restMs === undefined) return undefined;
   for (const { scheduled, fromMs } of injected) {

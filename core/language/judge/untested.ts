@@ -10,13 +10,9 @@ import type { Assertion, Declaration, Expectation, ScheduledFault, Script } from
 import { calledName, clientsIn, hasBreaker, timesOf } from './event-times.ts';
 import { describeNever, type Judgement } from './judge.ts';
 import { whyMissed, whyUnmet } from './missed-faults.ts';
+import type { TimedFault } from './next-fault.ts';
 import { lockHarms } from './occurrences.ts';
 import { nameInSentence } from './wording.ts';
-
-export interface InjectedFault {
-  scheduled: ScheduledFault;
-  fromMs: number;
-}
 
 /** A script, and its run if it has no diagnostics. */
 export interface JudgedScript {
@@ -26,7 +22,7 @@ export interface JudgedScript {
   /** For each `expect`, in order. */
   judged?: readonly (Judgement & Pick<Expectation, 'line' | 'text'> & { cut?: CutShort | undefined })[];
   /** The faults that were injected, each with its time. */
-  injected?: readonly InjectedFault[];
+  injected?: readonly TimedFault[];
   /** Faults that wait for something that never happens. */
   idle?: readonly ScheduledFault[];
   /** Set if the run ended before the story did. An expectation about a later time has a run, and a `cut`, of its own. */
