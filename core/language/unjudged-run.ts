@@ -1,4 +1,4 @@
-/** Runs and draws a script. Its expectations are judged apart, so that a page can show the figure before it has loaded that code. */
+/** Runs and draws a script. Judging is apart, so that a page can show the figure before it has loaded judge/. */
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Figure } from '../frame/figure/figure.ts';
 import { namingOf } from '../text/names.ts';
@@ -6,7 +6,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type TraceHeader } from '../trace/record.ts';
 import type { CutShort } from './judge/cut-short.ts';
-import { harmsOf } from './judge/harms.ts';
+import type { harmsOf } from './judge/harms.ts';
 import type { NextFault } from './judge/next-fault.ts';
 import type { JudgedScript } from './judge/untested.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
@@ -25,7 +25,8 @@ export interface RunOptions {
 }
 
 export interface UnjudgedRun extends Omit<JudgedScript, 'judged'> {
-  figure?: Figure | undefined;
+  /** Without a judge, the figure shows no harm yet. */
+  draw?: (judge?: typeof harmsOf) => Figure;
   /** With its faults, each at its time. */
   scenario: Scenario;
   /** For each `expect`, in order: the run to judge it on, and what that run leaves out. */
@@ -63,7 +64,7 @@ export function runUnjudged(
   });
   const longest = covering(Math.max(0, ...timesMs));
   const { showMs = 0 } = script.settings;
-  const figure = draws ? drawFigure(script, showMs > longest.coversMs ? playFor(showMs) : longest) : undefined;
+  const drawn = draws && (showMs > longest.coversMs ? playFor(showMs) : longest);
   const { scenario, run, injected } = longest;
   const { idle, cut } = story;
   return {
@@ -74,7 +75,7 @@ export function runUnjudged(
     evidence,
     injected,
     idle,
-    figure,
+    ...(drawn && { draw: (judge) => drawFigure(script, drawn, judge) }),
     ...(cut && { cut }),
   };
 }
@@ -106,18 +107,13 @@ function cutBefore(timeMs: number, { cut, coversMs, limit }: Played): CutShort |
 }
 
 /** The time axis ends a little after the last change that it shows, or the last fault, even one that has no effect. */
-function drawFigure({ settings }: Script, { setup, run, injected, coversMs }: Played): Figure {
-  const spec = {
-    lanes: setup.lanes,
-    bands: setup.bands,
-    words: run.words,
-    harms: harmsOf(run, setup),
-    naming: namingOf(setup.names),
-  };
+function drawFigure({ settings }: Script, { setup, run, injected, coversMs }: Played, judge?: typeof harmsOf): Figure {
+  const harms = judge?.(run, setup) ?? [];
+  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: namingOf(setup.names) };
   // Any queue drains once the callers stop, which would look like a recovery.
   const fixedMs = settings.showMs ?? (setup.sources && setup.calling ? coversMs : undefined);
   if (fixedMs !== undefined) return figureOf(run.trace, { ...spec, endMs: fixedMs });
-  const whole = figureOf(run.trace, spec);
+  const whole = figureOf(run.trace, { ...spec, harms: [] });
   const edges = whole.lanes.flatMap(({ spans, marks }) => [
     ...spans.flatMap(({ look, fromMs, toMs }) => (look === 'none' ? [] : [fromMs, toMs])),
     ...marks.map(({ atMs }) => atMs),
@@ -131,7 +127,7 @@ function drawFigure({ settings }: Script, { setup, run, injected, coversMs }: Pl
     serviceAddress in setup.actors || injected.some(({ scheduled }) => scheduled.fault.type === 'hang');
   const isStuck =
     mayBeStuck &&
-    whole.lanes.some(({ spans }) => spans.some(({ tone, toMs }) => tone === 'waits' && toMs >= whole.endMs));
+    setup.lanes.some((lane) => lane(run)?.spans?.some(({ tone, toMs }) => tone === 'waits' && toMs >= run.endMs));
   const endMs = roundedUp(Math.max(lastMs * 1.08, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
   return figureOf(run.trace, { ...spec, endMs });
 }

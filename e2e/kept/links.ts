@@ -5,7 +5,7 @@ import type { Observation, Release } from './release.ts';
 import type { Tab } from './tab.ts';
 
 /** The parameters of a run's address that are not knobs. */
-const notKnobs = ['v', 'seed', 'do', 'at', 'beat', 'beside', 'kept', 'or'];
+const notKnobs = ['v', 'seed', 'do', 'at', 'record', 'beat', 'beside', 'kept', 'or'];
 
 interface Sent {
   kind?: string;

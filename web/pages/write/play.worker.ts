@@ -19,7 +19,7 @@ onJob<string, Partial<TextAnswer>>(async (text, reply) => {
     // Most links have a valid text, which needs neither the suggestions nor the other machines.
     const result = await runLazily(text);
     if (result && job === latest) {
-      reply(firstAnswer(text, result));
+      reply(firstAnswer(text, { ...result, figure: result.draw?.() }));
       const { answerOf, judgeRun } = await import('./answer-of.ts');
       if (job === latest) reply(answerOf(text, judgeRun(result)));
     }
