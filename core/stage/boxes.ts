@@ -12,15 +12,16 @@ import { znodesIn } from './boxes/znodes.ts';
 import { cardCode, crowdCode, panelCode } from './code-box.ts';
 import { processesOf } from '../frame/stage/processes.ts';
 import { runsSource, sourceCard, sourceCrowd, sourceListing } from './code/source.ts';
-import { type BoxRole, rolesOf, type StagedRun } from './roles.ts';
+import { type BoxRole, rolesOf } from './roles.ts';
+import type { Run } from './run.ts';
 
-export function boxesOf(run: StagedRun): Pick<Stage, 'boxes' | 'wires'> {
+export function boxesOf(run: Run): Pick<Stage, 'boxes' | 'wires'> {
   const roles = rolesOf(run);
   const turns = lineTurnsOf(run);
   return { boxes: roles.map((role) => boxOf(run, role, roles, turns)), wires: wiresOf(run, roles) };
 }
 
-function boxOf(run: StagedRun, role: BoxRole, roles: readonly BoxRole[], turns: Turns): StageBox {
+function boxOf(run: Run, role: BoxRole, roles: readonly BoxRole[], turns: Turns): StageBox {
   const base = { ...role, condition: conditionOf(run.trace, processesOf(role)) };
   const isSource = runsSource(run, role);
   if (role.kind === 'card')

@@ -17,12 +17,13 @@ import { emits, type Line, type Program } from './code/listing.ts';
 import { programCode, describe } from './code/listings.ts';
 import { hasSeveralServices } from './code/locks.ts';
 import { ownedBy, programOf } from './code/program.ts';
-import { type BoxRole, rolesOf, type StagedRun } from './roles.ts';
+import { type BoxRole, rolesOf } from './roles.ts';
+import type { Run } from './run.ts';
 
 export interface NamedListing extends StageListing, Pick<BoxRole, 'id' | 'name'> {}
 
 /** @returns the code of every box that has some, worded for a wide card. Much cheaper than the whole stage. */
-export function listingsOf(run: StagedRun): NamedListing[] {
+export function listingsOf(run: Run): NamedListing[] {
   const roles = rolesOf(run);
   // Several lock services check a write each in its own way, and only the caller's code is common to them.
   const listed = hasSeveralServices(run.actors) ? roles.filter(({ tier }) => tier === 'code') : roles;
@@ -37,7 +38,7 @@ export function listingsOf(run: StagedRun): NamedListing[] {
 
 export function cardCode(
   role: BoxRole,
-  run: StagedRun,
+  run: Run,
   roles: readonly BoxRole[],
 ): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
   const program = programOf(role.members, run.actors, run.trace, roles);
@@ -56,7 +57,7 @@ export function cardCode(
 /** Limitation: the listing is the first member's, also for a member whose inputs give it other code. */
 export function crowdCode(
   { members }: BoxRole,
-  run: StagedRun,
+  run: Run,
   roles: readonly BoxRole[],
 ): Pick<CrowdBox, 'listing' | 'places'> {
   const programs = members.map((member) => programOf([member], run.actors, run.trace, roles));
@@ -72,10 +73,7 @@ export function crowdCode(
   return { listing: shown(alike, members.slice(0, 1), run, roles), places };
 }
 
-export function panelCode(
-  { members }: BoxRole,
-  { actors, baseline, trace, harms }: StagedRun,
-): StageListing | undefined {
+export function panelCode({ members }: BoxRole, { actors, baseline, trace, harms }: Run): StageListing | undefined {
   const checksIn = (all: Actors) =>
     Object.values(ownedBy(members, all))
       .map(checksOf)
@@ -91,7 +89,7 @@ export function panelCode(
   };
 }
 
-function listingOf(program: Program, { words }: StagedRun): ProgramCode {
+function listingOf(program: Program, { words }: Run): ProgramCode {
   return programCode(program) ?? describe(program, words);
 }
 
@@ -112,7 +110,7 @@ function isSameCode(a: ProgramCode, b: ProgramCode): boolean {
 function shown(
   listings: readonly ProgramCode[],
   members: readonly string[],
-  run: StagedRun,
+  run: Run,
   roles: readonly BoxRole[],
   isNarrow = roles.filter(({ tier }) => tier === 'code').length >= 3,
 ): StageListing {
@@ -155,7 +153,7 @@ function valuesOf({ values }: Line, deaths: readonly Instant[]): Track<Status | 
 }
 
 /** @returns by caller, the steps at which a service starts to work on its call. */
-function servedSteps({ trace }: StagedRun): Map<string, Step[]> {
+function servedSteps({ trace }: Run): Map<string, Step[]> {
   const served = new Map<string, Step[]>();
   for (const step of stepsOf(trace)) {
     if (step.event.type !== 'call' || !(emits(step, 'work') || emits(step, 'draw'))) continue;
@@ -168,7 +166,7 @@ function servedSteps({ trace }: StagedRun): Map<string, Step[]> {
 function placesOf(
   program: Program,
   listing: ProgramCode,
-  run: StagedRun,
+  run: Run,
   served: readonly Step[],
 ): CrowdBox['places'][number] {
   const track: CrowdBox['places'][number] = [[0, 0, { line: -1, tone: 'done' }]];

@@ -2,8 +2,8 @@ import type { Figure } from '../frame/figure/figure.ts';
 import { indexWithMoments, keySteps, type NarratedIndex } from '../frame/narration/moments.ts';
 import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
+import type { Run } from './run.ts';
 import { stageWithCauses } from './stage-of.ts';
-import type { StagedRun } from './roles.ts';
 
 /** What the debugger shows of a lesson, a text or an exercise. Plain data, since a worker or the build computes it. */
 export interface DebuggedRun {
@@ -16,7 +16,7 @@ export interface DebuggedRun {
 }
 
 /** @param figure the timeline to show. */
-export function debuggedRun(run: StagedRun, figure: Figure): Required<DebuggedRun> {
+export function debuggedRun(run: Run, figure: Figure): Required<DebuggedRun> {
   const { stage, why } = stageWithCauses(run);
   const index = indexWithMoments(run.trace, figure);
   return { stage, figure, why, keySteps: keySteps(stage.steps, index.moments), index };

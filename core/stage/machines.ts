@@ -5,7 +5,7 @@ import type { Actors } from '../kernel/actor.ts';
 import { numberOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Trace } from '../trace/record.ts';
-import type { StagedRun } from './roles.ts';
+import type { Run } from './run.ts';
 
 /** The changes of state of all actors that run one machine. */
 interface MachineHistory extends Pick<StageMachine, 'id' | 'moves'> {
@@ -37,7 +37,7 @@ const timerMachines = ['callTimeout', 'cache'];
 const mostChanges = 10_000;
 
 /** @returns the machines that the boxes flip to, main ones first. */
-export function stageMachines(run: StagedRun, boxes: readonly StageBox[]): StageMachine[] {
+export function stageMachines(run: Run, boxes: readonly StageBox[]): StageMachine[] {
   const boxOf = new Map(boxes.flatMap((box) => box.members.map((member) => [member, box] as const)));
   const histories = machineHistories(run.trace, run.actors).filter(isWorthShowing);
   const charted = new Set(

@@ -1,23 +1,9 @@
-import type { Harm } from '../check/harm.ts';
 import type { Figure } from '../frame/figure/figure.ts';
-import type { RunView } from '../frame/figure/run.ts';
 import type { StageBox, Tier } from '../frame/stage/stage.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { byName } from '../text/names.ts';
 import { participantOf } from '../trace/participant-of.ts';
-
-/** What a stage is computed from. */
-export interface StagedRun extends RunView {
-  actors: Actors;
-  /** The run's timeline, whose names, order and words the stage shares. */
-  figure: Figure;
-  /** The actors of the variant that this one is a remedy for. Lines of code that differ from theirs are marked. */
-  baseline?: Actors;
-  /** What its judge has found, in the order of their records. */
-  harms: readonly Harm[];
-  /** The judge's sentence on all of them. By default, they are listed. */
-  verdict?: string;
-}
+import type { Run } from './run.ts';
 
 /** Which box stands for which participants. */
 export type BoxRole = Pick<StageBox, 'id' | 'name' | 'kind' | 'tier' | 'members'>;
@@ -47,7 +33,7 @@ const mostCards = 4;
 const mostProgramCards = 6;
 
 /** @returns the boxes of a run. Every participant is a member of at most one, and at least one is a card or a crowd. */
-export function rolesOf(run: StagedRun): BoxRole[] {
+export function rolesOf(run: Run): BoxRole[] {
   const players = playersOf(run.actors).filter((player) => !isUnused(run, player));
   const byId = new Map(players.map((player) => [player.id, player]));
   const isCopy = ({ id, machines }: Player) =>
@@ -107,7 +93,7 @@ function semaphoresOf(players: readonly Player[]): BoxRole[] {
 /** By machine: the lane that shows what it does to the world outside the run. Its box has no members. */
 const outputs: Readonly<Record<string, string>> = { follower: 'orders', scheduledJob: 'customers' };
 
-function outputsOf({ figure }: StagedRun, players: readonly Player[]): BoxRole[] {
+function outputsOf({ figure }: Run, players: readonly Player[]): BoxRole[] {
   const ids = new Set(players.flatMap(({ machines }) => machines.map((machine) => outputs[machine])));
   const lanes = figure.lanes.filter(({ id }) => ids.has(id) && !players.some((player) => player.id === id));
   return lanes.map(({ id, name }) => ({ id, name, kind: 'panel', tier: 'below', members: [] }));
@@ -129,7 +115,7 @@ function playersOf(actors: Actors): Player[] {
 }
 
 /** Every run with a lock has a resource, also if its holders write nothing. */
-function isUnused({ trace, figure }: StagedRun, { id, machines }: Player): boolean {
+function isUnused({ trace, figure }: Run, { id, machines }: Player): boolean {
   if (machines.join() !== 'resource' || figure.lanes.some((lane) => lane.id === id)) return false;
   return !trace.records.some((record) => record.kind === 'send' && participantOf(record.to) === id);
 }
@@ -150,11 +136,11 @@ function inLaneOrder<P extends Player>(players: P[], { lanes }: Figure): P[] {
 }
 
 /** A box has no room for a lane's remark: `Redis (a clock)` → `Redis`. */
-function nameIn({ figure, capitalize, whoIs }: StagedRun, id: string): string {
+function nameIn({ figure, capitalize, whoIs }: Run, id: string): string {
   return figure.lanes.find((lane) => lane.id === id)?.name.replace(/ \(.*\)$/, '') ?? capitalize(whoIs(id));
 }
 
-function zookeeperOf({ trace }: StagedRun, players: readonly Player[]): BoxRole[] {
+function zookeeperOf({ trace }: Run, players: readonly Player[]): BoxRole[] {
   if (!players.some(({ machines }) => machines.includes('session'))) return [];
   const servers = new Set(Array.from({ length: trace.header.servers ?? 1 }, (_, index) => `server-${index + 1}`));
   for (const { kind, actor } of trace.records) if (kind === 'ensemble') servers.add(actor);

@@ -4,18 +4,18 @@ import { boxesOf } from './boxes.ts';
 import { thinBoxes } from './boxes/thin.ts';
 import { causesOf } from './causes.ts';
 import { stageMachines } from './machines.ts';
-import type { StagedRun } from './roles.ts';
+import type { Run } from './run.ts';
 import { narrationOf, type RunNarration, stageSteps } from './steps.ts';
 
 /** @returns the stage of any run: simulated or recorded, of a lesson or of a text. */
-export function stageOf(run: StagedRun): Stage {
+export function stageOf(run: Run): Stage {
   const { stage } = narratedStage(run);
   thinBoxes(stage.boxes, stage.steps);
   return stage;
 }
 
 /** @returns the stage, and what a debugger needs to answer “Why?”. Both are plain data. */
-export function stageWithCauses(run: StagedRun): { stage: Stage; why: CauseIndex } {
+export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
   const { stage, narration } = narratedStage(run);
   // Its sentences quote values that thinning drops.
   const why = causesOf(narration, stage.steps);
@@ -23,7 +23,7 @@ export function stageWithCauses(run: StagedRun): { stage: Stage; why: CauseIndex
   return { stage, why };
 }
 
-function narratedStage(run: StagedRun): { stage: Stage; narration: RunNarration } {
+function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {
   const { boxes, wires } = boxesOf(run);
   const narration = narrationOf(run, boxes);
   return { stage: { boxes, wires, steps: stageSteps(narration), machines: stageMachines(run, boxes) }, narration };

@@ -9,7 +9,7 @@ import type { StageBox, StageStep } from '../frame/stage/stage.ts';
 import { instantOf, valueAt } from '../frame/stage/track.ts';
 import { operationOf } from '../trace/fields.ts';
 import type { TraceRecord } from '../trace/record.ts';
-import type { StagedRun } from './roles.ts';
+import type { Run } from './run.ts';
 import { lastSentence, firstSentence } from './steps/bookends.ts';
 import { stageCast, type StageCast } from './steps/cast.ts';
 import { type Episodes, episodesOf } from './steps/episodes.ts';
@@ -22,13 +22,13 @@ import { type StepCandidate, candidatesOf } from './steps/tell.ts';
 
 /** Everything that there is to say about a run, before it is folded into steps. */
 export interface RunNarration {
-  run: StagedRun;
+  run: Run;
   cast: StageCast;
   episodes: Episodes;
   candidates: readonly StepCandidate[];
 }
 
-export function narrationOf(run: StagedRun, boxes: readonly StageBox[]): RunNarration {
+export function narrationOf(run: Run, boxes: readonly StageBox[]): RunNarration {
   const cast = stageCast(run, boxes);
   const episodes = episodesOf(cast);
   const candidates = candidatesOf(cast, episodes).filter(({ episode }) => episode.first.seq > 0);

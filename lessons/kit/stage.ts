@@ -2,7 +2,7 @@ import { wordsOf } from '../../core/cast/words.ts';
 import { viewOf } from '../../core/frame/figure/run.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import type { StagedRun } from '../../core/stage/roles.ts';
+import type { Run } from '../../core/stage/run.ts';
 import { stageOf } from '../../core/stage/stage-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
@@ -16,7 +16,7 @@ export function stageFor(lesson: Model, trace: Trace): Stage {
   return stageOf(stagedRun(lesson, trace));
 }
 
-export function stagedRun(lesson: Model, trace: Trace): StagedRun {
+export function stagedRun(lesson: Model, trace: Trace): Run {
   const actors = actorsIn(lesson, trace);
   const run = viewOf(trace, wordsOf(actors));
   // A figure leaves out what happens at its very end.

@@ -4,14 +4,14 @@ import type { PanelBox, StageEntry, Status } from '../../frame/stage/stage.ts';
 import { instantOf, setValue } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
 import { numberOf } from '../../trace/fields.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import type { Member } from './members.ts';
 import { totalOf } from './tracks.ts';
 
 const mostEntries = 60;
 
 /** An entry for each charge that the bank begins, and how many charges there are for how many orders. */
-export function bankOf(run: StagedRun, { steps }: Member): Pick<PanelBox, 'status' | 'parts'> {
+export function bankOf(run: Run, { steps }: Member): Pick<PanelBox, 'status' | 'parts'> {
   const entries: StageEntry[] = [];
   const open = new Map<unknown, StageEntry>();
   const status: PanelBox['status'] = [];

@@ -5,7 +5,7 @@ import type { Status } from '../../frame/stage/stage.ts';
 import { hasHappened, type Track, valueAt } from '../../frame/stage/track.ts';
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { withHarms } from './harmed.ts';
 import { isUnder, type Turns } from './line.ts';
 import type { Member } from './members.ts';
@@ -32,7 +32,7 @@ export const beliefWords: Readonly<Record<string, string>> = {
 };
 
 /** @param believers one process's machines of one kind. */
-export function beliefOf(run: StagedRun, believers: readonly Member[], turns: Turns): Track<Status> {
+export function beliefOf(run: Run, believers: readonly Member[], turns: Turns): Track<Status> {
   const each = believers.map((member) => judgedBelief(run, member, turns));
   if (each.length === 1) return each[0]!;
   return derived(each, (now): Status | undefined => {
@@ -45,7 +45,7 @@ export function beliefOf(run: StagedRun, believers: readonly Member[], turns: Tu
   });
 }
 
-function judgedBelief(run: StagedRun, member: Member, turns: Turns): Track<Status> {
+function judgedBelief(run: Run, member: Member, turns: Turns): Track<Status> {
   const who = participantOf(member.address);
   const states = machineStatusOf(run, member);
   const truth = truthOf(run, member, turns);
@@ -76,7 +76,7 @@ const hanging: Status = { text: 'hangs, with the lock', short: 'hangs', tone: 'w
 /** `waits`: it has a place in the line, but it isn't its turn. Without a value, the trace doesn't tell. */
 type Truth = Track<'holds' | 'waits' | 'lost'>;
 
-function truthOf(run: StagedRun, member: Member, turns: Turns): Truth {
+function truthOf(run: Run, member: Member, turns: Turns): Truth {
   const who = participantOf(member.address);
   const path = textOf(member.input, 'path');
   const own = znodeLivesOf(run.trace).filter(

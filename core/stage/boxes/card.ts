@@ -4,7 +4,8 @@ import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { isSuccess } from '../../facts/calls.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { beliefOf, beliefWords } from './belief.ts';
 import { countdownPart, wallClockPart } from './clocks.ts';
 import { deathsOf } from './condition.ts';
@@ -15,7 +16,7 @@ import { type Member, membersOf } from './members.ts';
 import { laneStatusOf, stateOf, machineStatusOf } from './states.ts';
 import { derived, totalOf, trackOf } from './tracks.ts';
 
-export function cardStatusOf(run: StagedRun, role: BoxRole, turns: Turns): Pick<CardBox, 'status' | 'parts'> {
+export function cardStatusOf(run: Run, role: BoxRole, turns: Turns): Pick<CardBox, 'status' | 'parts'> {
   const members = membersOf(run, role);
   const speakers = speakersOf(members);
   const alive = statusOf(run, role, speakers, turns);
@@ -53,7 +54,7 @@ function speakersOf(members: readonly Member[]): Member[] {
   return members.filter(({ machine }) => machine === kind);
 }
 
-function statusOf(run: StagedRun, role: BoxRole, speakers: readonly Member[], turns: Turns): Track<Status> {
+function statusOf(run: Run, role: BoxRole, speakers: readonly Member[], turns: Turns): Track<Status> {
   const speaker = speakers[0]!;
   const kind = speaker.machine;
   if (kind in beliefWords) return beliefOf(run, speakers, turns);
@@ -65,7 +66,7 @@ function statusOf(run: StagedRun, role: BoxRole, speakers: readonly Member[], tu
   return laneStatusOf(run, role, speaker, machineStatusOf(run, speaker));
 }
 
-function writerStatus(run: StagedRun, step: Step): Status | undefined {
+function writerStatus(run: Run, step: Step): Status | undefined {
   const written = textOf(
     step.effects.find(({ type }) => type === 'knows'),
     'value',
@@ -106,7 +107,7 @@ function requestStatus({ effects }: Step): Status | undefined {
 }
 
 /** @param copies of a layer, each of which handles one call at a time. */
-function callsInProgress(run: StagedRun, copies: readonly Member[]): Track<Status> {
+function callsInProgress(run: Run, copies: readonly Member[]): Track<Status> {
   const steps = copies
     .flatMap((copy) => copy.steps.filter(({ from, to }) => from !== to))
     .sort((a, b) => a.seq - b.seq);

@@ -4,7 +4,7 @@ import type { StageEntry, Status } from '../../frame/stage/stage.ts';
 import { instantOf, type Track, valueAt } from '../../frame/stage/track.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { toneAt, withHarms } from './harmed.ts';
 import type { Member } from './members.ts';
 import { believing } from './states.ts';
@@ -17,7 +17,7 @@ export interface Copy {
   uses: StageEntry[];
 }
 
-export function copyOf(run: StagedRun, { address, input, steps }: Member): Copy {
+export function copyOf(run: Run, { address, input, steps }: Member): Copy {
   const path = textOf(input, 'path');
   const versions = znodeLivesOf(run.trace).flatMap((life) => (life.path === path ? life.versions : []));
   const stored = trackOf(versions, ({ zxid }) => zxid);

@@ -8,13 +8,13 @@ import type { LockClientInput } from '../../machines/lock-service/lock-client.ts
 import { readTimeoutMs } from '../../machines/session/behaviour.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { conditionOf, deathsOf } from './condition.ts';
 import { toneOfKind } from './harmed.ts';
 import type { Member } from './members.ts';
 import { derived, setValueBetween, startingWith, totalOf, trackOf } from './tracks.ts';
 
-export function libraryParts(run: StagedRun, who: string, members: readonly Member[]): StagePart[] {
+export function libraryParts(run: Run, who: string, members: readonly Member[]): StagePart[] {
   const session = members.find(({ machine }) => machine === 'session');
   if (!session) return renewals(run, who, members);
   if (hangOf(run.trace, who)) return heartbeats(run, who, session.steps);
@@ -26,7 +26,7 @@ export function libraryParts(run: StagedRun, who: string, members: readonly Memb
 const tickMs = 500;
 
 /** How far a retry's call is from its deadline, or past it. */
-function deadline(run: StagedRun, { input, steps }: Member): StagePart[] {
+function deadline(run: Run, { input, steps }: Member): StagePart[] {
   const deadlineMs = numberOf(input, 'deadlineMs') ?? Infinity;
   if (deadlineMs === Infinity) return [];
   const statusAfter = (ms: number): Status => {
@@ -50,7 +50,7 @@ function deadline(run: StagedRun, { input, steps }: Member): StagePart[] {
 }
 
 /** A recording doesn't see heartbeats arrive. */
-function heartbeats({ trace }: StagedRun, who: string, steps: readonly Step[]): StagePart[] {
+function heartbeats({ trace }: Run, who: string, steps: readonly Step[]): StagePart[] {
   const hang = hangOf(trace, who)!;
   const heard = sessionRecordsOf(trace, who).filter(({ change, seq }) => change === 'touched' && seq > hang.seq);
   if (heard.length === 0) return [];
@@ -63,7 +63,7 @@ function heartbeats({ trace }: StagedRun, who: string, steps: readonly Step[]): 
 }
 
 /** The thread that renews a service's lock, if a freeze stops it. */
-function renewals({ trace }: StagedRun, who: string, members: readonly Member[]): StagePart[] {
+function renewals({ trace }: Run, who: string, members: readonly Member[]): StagePart[] {
   const [client, another] = members.filter(({ machine }) => machine === 'lockClient');
   if (!client || another || (client.input as LockClientInput).rules.watches !== 'thread') return [];
   const condition = conditionOf(trace, [who]);
@@ -74,7 +74,7 @@ function renewals({ trace }: StagedRun, who: string, members: readonly Member[])
 }
 
 /** The silences that are long enough for the library to hang up: from the last answer to the next. */
-function silences({ trace }: StagedRun, who: string, steps: readonly Step[]): StagePart[] {
+function silences({ trace }: Run, who: string, steps: readonly Step[]): StagePart[] {
   const timeoutMs = sessionsOf(trace).leaseMs.get(who);
   const isAnswer = ({ event }: Step) => event.type === 'received';
   const hangUps = steps.filter(({ event, from, to }) => from !== to && event.type.includes('.readTimeout.'));

@@ -2,7 +2,7 @@ import { type Instant, setValue, type Track } from '../../frame/stage/track.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { parentOf } from '../../zk/paths.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { type ZnodeLife, znodeLivesOf } from './tree.ts';
 
 /** `admitted`: it isn't first, but has one of several permits or shares a read lock. */
@@ -16,14 +16,14 @@ export function isUnder(path: string, ancestor: string): boolean {
 }
 
 /** Whether a participant takes one of several permits. */
-export function usesSemaphore({ actors }: StagedRun, who: string): boolean {
+export function usesSemaphore({ actors }: Run, who: string): boolean {
   return Object.entries(actors).some(
     ([address, { machine, input }]) =>
       participantOf(address) === who && (machine.id === 'semaphore' || (numberOf(input, 'permits') ?? 1) > 1),
   );
 }
 
-export function lineTurnsOf(run: StagedRun): Turns {
+export function lineTurnsOf(run: Run): Turns {
   const contenders = znodeLivesOf(run.trace).filter(({ path, owner }) => owner !== undefined && /\d{10}$/.test(path));
   const turns = new Map(contenders.map((life): [ZnodeLife, Track<Turn>] => [life, []]));
   const ruleOf = ruleFinder(run);
@@ -56,7 +56,7 @@ interface Rule {
 }
 
 /** A znode's rule comes from the input of the lock that its owner has at that path. */
-function ruleFinder({ actors }: StagedRun): (life: ZnodeLife) => Rule {
+function ruleFinder({ actors }: Run): (life: ZnodeLife) => Rule {
   const locks = Object.entries(actors).filter(([, { input }]) => numberOf(input, 'permits') !== undefined);
   const rules = new Map<ZnodeLife, Rule>();
   return (life) => {

@@ -5,7 +5,7 @@ import type { PanelBox, StagePart, Status } from '../../frame/stage/stage.ts';
 import { setValue, valueAt } from '../../frame/stage/track.ts';
 import type { LockServiceInput } from '../../machines/lock-service/lock-service.ts';
 import { textOf } from '../../trace/fields.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import type { Member } from './members.ts';
 import { grantHoldersOf, grantorParts } from './stores.ts';
 import { setValueBetween, startingWith, trackOf } from './tracks.ts';
@@ -15,7 +15,7 @@ export function watchedBy({ input }: Member): PanelBox['status'] {
   return startingWith({ text: `watches a ${watches}`, short: watches, tone: 'done' });
 }
 
-export function lockServiceParts(run: StagedRun, member: Member): StagePart[] {
+export function lockServiceParts(run: Run, member: Member): StagePart[] {
   const { watches, termMs } = (member.input as LockServiceInput).rules;
   const holder = grantorParts(run, member, 'lock');
   if (termMs === undefined) return watches === 'connection' ? [...holder, connectionPart(run, member)] : holder;
@@ -35,7 +35,7 @@ function endReason({ effects }: Step): string | undefined {
 }
 
 /** Whole seconds since the holder was last granted the lock or renewed it. After an expiry, it stays until the next grant. */
-function termGauge({ endMs }: StagedRun, { steps }: Member, termMs: number, label: string): StagePart {
+function termGauge({ endMs }: Run, { steps }: Member, termMs: number, label: string): StagePart {
   const limit = termMs / 1000;
   const used = startingWith(0);
   const edges = steps.filter((step) => startsTerm(step) || endReason(step) !== undefined);
@@ -53,7 +53,7 @@ function termGauge({ endMs }: StagedRun, { steps }: Member, termMs: number, labe
   return { is: 'gauge', label, limit, used };
 }
 
-function connectionPart({ nameOf }: StagedRun, { steps }: Member): StagePart {
+function connectionPart({ nameOf }: Run, { steps }: Member): StagePart {
   const holders = grantHoldersOf(steps);
   const value = trackOf(steps, (step): Status | undefined => {
     const holder = valueAt(holders, step);

@@ -1,6 +1,7 @@
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 
 /** A machine of a box. */
 export interface Member {
@@ -12,7 +13,7 @@ export interface Member {
 }
 
 /** @param role all of the run's machines by default. */
-export function membersOf({ actors, trace }: StagedRun, role?: BoxRole): Member[] {
+export function membersOf({ actors, trace }: Run, role?: BoxRole): Member[] {
   const participants = role && new Set(role.members);
   return Object.entries(actors)
     .filter(([address]) => participants?.has(participantOf(address)) ?? true)

@@ -1,5 +1,6 @@
 import type { PanelBox, StagePart } from '../../frame/stage/stage.ts';
-import { type BoxRole, semaphoresId, type StagedRun } from '../roles.ts';
+import { type BoxRole, semaphoresId } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { bankOf } from './bank.ts';
 import { countdownPart } from './clocks.ts';
 import { lockServiceParts, watchedBy } from './lock-service.ts';
@@ -10,7 +11,7 @@ import { laneStatusOf, machineStatusOf } from './states.ts';
 import { contentParts, grantorParts, keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
 
 /** By machine. A machine without a row shows nothing. */
-const partsByMachine: Readonly<Record<string, (run: StagedRun, member: Member, role: BoxRole) => StagePart[]>> = {
+const partsByMachine: Readonly<Record<string, (run: Run, member: Member, role: BoxRole) => StagePart[]>> = {
   model: serverParts,
   workerQueue: serverParts,
   flakyService: flakyServiceParts,
@@ -39,7 +40,7 @@ const partsByMachine: Readonly<Record<string, (run: StagedRun, member: Member, r
   arrivals: arrivalParts,
 };
 
-export function panelOf(run: StagedRun, role: BoxRole): Pick<PanelBox, 'status' | 'parts'> {
+export function panelOf(run: Run, role: BoxRole): Pick<PanelBox, 'status' | 'parts'> {
   if (role.id === semaphoresId) return { status: [], parts: semaphoreParts(run) };
   const members = membersOf(run, role);
   if (members.length === 0) return { status: [], parts: outputParts(run, role) };

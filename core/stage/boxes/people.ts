@@ -4,7 +4,8 @@ import { isSuccess } from '../../facts/calls.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import { type Instant, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { errorIn, isRefusal } from '../steps/labels.ts';
 import { copyOf } from './copies.ts';
 import { toneOfKind, withHarms } from './harmed.ts';
@@ -14,12 +15,12 @@ import { laneOf, spansOf } from './timeline.ts';
 import { derived, startingWith, totalOf, trackOf } from './tracks.ts';
 
 /** A person's state, or a parcel's. */
-export function stateParts(run: StagedRun, member: Member, role: BoxRole): StagePart[] {
+export function stateParts(run: Run, member: Member, role: BoxRole): StagePart[] {
   return [{ is: 'value', value: laneStatusOf(run, role, member, machineStatusOf(run, member)) }];
 }
 
 /** A customer who pays is told whether it worked, and that may be untrue. */
-export function askerParts(run: StagedRun, member: Member, role: BoxRole): StagePart[] {
+export function askerParts(run: Run, member: Member, role: BoxRole): StagePart[] {
   const bank = membersOf(run).find(({ machine }) => machine === 'charge');
   if (!bank) return stateParts(run, member, role);
   const states = machineStatusOf(run, member);
@@ -43,7 +44,7 @@ export function askerParts(run: StagedRun, member: Member, role: BoxRole): Stage
  * The calls of a stream of customers. Their outcomes may be only recorded, and never delivered. Behind a breaker, the calls
  * that it refuses are counted apart from those that fail.
  */
-export function arrivalParts(run: StagedRun, { address }: Member): StagePart[] {
+export function arrivalParts(run: Run, { address }: Member): StagePart[] {
   const { trace, actors } = run;
   const tone = toneOfKind(run, 'failed-call');
   const [open, answered, failed, refused] = [startingWith(0), startingWith(0), startingWith(0), startingWith(0)];
@@ -72,7 +73,7 @@ export function arrivalParts(run: StagedRun, { address }: Member): StagePart[] {
   return failed.length > 1 ? [...parts, { is: 'count', label, tone, count: failed }] : parts;
 }
 
-export function pollerParts(run: StagedRun, { steps }: Member): StagePart[] {
+export function pollerParts(run: Run, { steps }: Member): StagePart[] {
   const failures = steps.filter(({ event }) => event.type === 'settled' && !isSuccess(event));
   return [{ is: 'count', label: 'failed', tone: toneOfKind(run, 'failed-call'), count: totalOf(failures, () => 1) }];
 }
@@ -80,7 +81,7 @@ export function pollerParts(run: StagedRun, { steps }: Member): StagePart[] {
 const mostOrders = 200;
 
 /** What the code has done to the world outside the run: the orders that a follower fills, or the bills that a job sends. */
-export function outputParts(run: StagedRun, { id }: BoxRole): StagePart[] {
+export function outputParts(run: Run, { id }: BoxRole): StagePart[] {
   const members = membersOf(run);
   const follower = members.find(({ machine }) => machine === 'follower');
   if (follower) return [{ is: 'entries', entries: copyOf(run, follower).uses.slice(0, mostOrders) }];

@@ -6,12 +6,13 @@ import { machineOf } from '../../trace/participant-of.ts';
 import type { Trace } from '../../trace/record.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
 import { inputOf } from '../code/listing.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { countAlive, totalOf } from './tracks.ts';
 import { znodeLivesOf } from './tree.ts';
 
 /** @returns nothing unless the workers are a crowd. */
-export function talliesIn({ trace, actors }: StagedRun, roles: readonly BoxRole[]): Pick<ZooKeeperBox, 'tallies'> {
+export function talliesIn({ trace, actors }: Run, roles: readonly BoxRole[]): Pick<ZooKeeperBox, 'tallies'> {
   const path = textOf(inputOf(actors, 'taskSeeker'), 'path');
   if (path === undefined || !roles.some(({ kind }) => kind === 'crowd')) return {};
   const childrenOf = (list: string) =>

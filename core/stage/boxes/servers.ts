@@ -4,7 +4,8 @@ import { valueAt } from '../../frame/stage/track.ts';
 import { byName } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import type { RecordOf, Trace } from '../../trace/record.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { conditionOf } from './condition.ts';
 import { derived, trackOf } from './tracks.ts';
 
@@ -17,7 +18,7 @@ const positions: Partial<Record<RecordOf<'ensemble'>['change'], Status>> = {
 };
 
 /** @returns the servers of an ensemble. If the run has one znode, and that has data, each shows its own copy. */
-export function serversIn(run: StagedRun, { members }: BoxRole, znodes: ZooKeeperBox['znodes']): StageServer[] {
+export function serversIn(run: Run, { members }: BoxRole, znodes: ZooKeeperBox['znodes']): StageServer[] {
   const { trace, capitalize, nameOf } = run;
   if (members.length < 2 || trace.header.vantage === 'client') return [];
   const path = znodes.length === 1 && znodes[0]!.hasData && !znodes[0]!.to ? znodes[0]!.path : undefined;

@@ -11,7 +11,7 @@ import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import { emits } from '../code/listing.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { type Member, membersOf } from './members.ts';
 import { countAlive, setValueBetween, startingWith, totalOf } from './tracks.ts';
 
@@ -21,7 +21,7 @@ const [mostSlots, mostJobs] = [12, 1000];
 const boundless = 100_000;
 
 /** The slots of a model or a queue of workers, the calls that wait for one, and those that were refused. */
-export function serverParts(run: StagedRun, member: Member): StagePart[] {
+export function serverParts(run: Run, member: Member): StagePart[] {
   const { input, steps } = member;
   const { jobs, stays, waiting, busy } = workOf(member);
   const cancellations = cancellationsIn(run);
@@ -99,7 +99,7 @@ function workOf({ input, steps }: Member): Work {
 type Cancellations = ReadonlyMap<unknown, Instant>;
 
 /** @returns by call, when its caller stopped waiting. */
-function cancellationsIn({ trace }: StagedRun): Cancellations {
+function cancellationsIn({ trace }: Run): Cancellations {
   const cancellations = new Map<unknown, Instant>();
   for (const step of stepsOf(trace))
     for (const { type, call } of step.effects)
@@ -130,7 +130,7 @@ function isRefusal(effect: Typed): boolean {
 }
 
 /** A refusal that the goal tolerates is no harm. */
-function toneOfFailures({ harms }: StagedRun, { address }: Member): Tone {
+function toneOfFailures({ harms }: Run, { address }: Member): Tone {
   return involving(harms, participantOf(address)).length > 0 ? 'harm' : 'waits';
 }
 
@@ -154,7 +154,7 @@ function countOf(
 const ifCounted = (part: Count): Count[] => (part.count.length > 1 ? [part] : []);
 
 /** An answer to a caller who has stopped waiting isn't counted. */
-export function flakyServiceParts(run: StagedRun, { steps }: Member): StagePart[] {
+export function flakyServiceParts(run: Run, { steps }: Member): StagePart[] {
   const cancellations = cancellationsIn(run);
   const isInTime = (effect: Typed, { seq }: Step) =>
     sends('answered')(effect) && seq < (cancellations.get(textOf(effect['message'], 'call'))?.seq ?? Infinity);
@@ -169,7 +169,7 @@ const admits = (effect: Typed) => effect.type === 'call' || sends('admitted')(ef
 const refuses = (effect: Typed, { event }: Step) => event.type !== 'settled' && isRefusal(effect);
 
 /** How much of a window's quota is used, who waits for a turn, and who was refused. */
-export function limiterParts(run: StagedRun, member: Member): StagePart[] {
+export function limiterParts(run: Run, member: Member): StagePart[] {
   const { steps } = member;
   const answers = (step: Step) => step.effects.filter((effect) => admits(effect) || refuses(effect, step)).length;
   const waiting = totalOf(steps, (step) => Number(['acquire', 'call'].includes(step.event.type)) - answers(step));
@@ -186,7 +186,7 @@ export function limiterParts(run: StagedRun, member: Member): StagePart[] {
 
 const windowNames: Readonly<Record<number, string>> = { 1000: 'a second', 60_000: 'a minute' };
 
-function quotaGauge({ endMs }: StagedRun, { input, steps }: Member): StagePart | undefined {
+function quotaGauge({ endMs }: Run, { input, steps }: Member): StagePart | undefined {
   const quota = fieldOf(input, 'quota');
   const [limit, windowMs] = [numberOf(quota, 'quota'), numberOf(quota, 'windowMs')];
   if (limit === undefined || windowMs === undefined || textOf(input, 'per') === 'caller') return undefined;
@@ -201,7 +201,7 @@ function quotaGauge({ endMs }: StagedRun, { input, steps }: Member): StagePart |
 }
 
 /** Limitation: it assumes that all processes' semaphores have the same number of permits. */
-export function semaphoreParts(run: StagedRun): StagePart[] {
+export function semaphoreParts(run: Run): StagePart[] {
   const semaphores = membersOf(run).filter(({ machine }) => machine === 'localSemaphore');
   const limit = numberOf(run.actors[semaphores[0]!.address]!.input, 'permits')!;
   const used = semaphores.map(({ steps }) =>

@@ -5,7 +5,8 @@ import type { StageSession } from '../../frame/stage/stage.ts';
 import { instantOf, setValue } from '../../frame/stage/track.ts';
 import { textOf } from '../../trace/fields.ts';
 import type { RecordOf, Trace } from '../../trace/record.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { setValueBetween } from './tracks.ts';
 import { sessionEndsOf } from './tree.ts';
 
@@ -13,7 +14,7 @@ import { sessionEndsOf } from './tree.ts';
 const overdueShare = 0.5;
 
 /** @returns the cards' sessions; none if no session is ever in danger, since their meters would only distract. */
-export function sessionsIn({ trace, endMs }: StagedRun, roles: readonly BoxRole[]): StageSession[] {
+export function sessionsIn({ trace, endMs }: Run, roles: readonly BoxRole[]): StageSession[] {
   const cards = roles.filter(({ kind }) => kind === 'card').map(({ id }) => id);
   const records = trace.records.filter((record) => record.kind === 'session');
   const sessions = cards.flatMap((card) =>

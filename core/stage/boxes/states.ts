@@ -4,7 +4,8 @@ import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
 import type { Status } from '../../frame/stage/stage.ts';
 import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { processesOf } from '../../frame/stage/processes.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { leaseMachines } from '../steps/cast.ts';
 import { conditionOf } from './condition.ts';
 import type { Member } from './members.ts';
@@ -27,7 +28,7 @@ export function believing(belief: string, short = belief.slice(0, longestShort))
 }
 
 /** @returns the state that a step leads to, in its machine's words. */
-export function stateOf({ words, actors }: StagedRun, { actor, to }: Step): Status {
+export function stateOf({ words, actors }: Run, { actor, to }: Step): Status {
   const { mark, word: own } = wordsFor(words, actor, to);
   // A holder that stops halfway is in the same state as one that has nothing to do.
   const word = mark === 'idle' && leaseMachines.includes(actors[actor]?.machine.id ?? '') ? 'has no lease' : own;
@@ -37,12 +38,12 @@ export function stateOf({ words, actors }: StagedRun, { actor, to }: Step): Stat
   return { text: word, tone: toneByMark[mark] ?? 'done', ...(short !== word && { short }) };
 }
 
-export function machineStatusOf(run: StagedRun, { steps }: Member): Track<Status> {
+export function machineStatusOf(run: Run, { steps }: Member): Track<Status> {
   return trackOf(steps, (step) => (step.from === step.to ? undefined : stateOf(run, step)));
 }
 
 /** @returns what the box's lane says, and the fallback where it says nothing. A fault is left to the box's condition. */
-export function laneStatusOf(run: StagedRun, role: BoxRole, member: Member, fallback: Track<Status>): Track<Status> {
+export function laneStatusOf(run: Run, role: BoxRole, member: Member, fallback: Track<Status>): Track<Status> {
   const spans = spansOf(run, laneOf(run, role.id), member.steps);
   const condition = conditionOf(run.trace, processesOf(role));
   return derived([spans, fallback, condition], (now): Status | undefined => {

@@ -9,7 +9,7 @@ import type { StageEntry, StagePart, Status } from '../../frame/stage/stage.ts';
 import { instantOf, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { toneAt } from './harmed.ts';
 import type { Member } from './members.ts';
 import { laneOf, spansOf } from './timeline.ts';
@@ -20,7 +20,7 @@ type Content = Status & { note?: string };
 const empty: Content = { text: 'empty', tone: 'done' };
 
 /** The last write that a resource accepted, in the timeline's words where it has them, and its newest token or else its refusals. */
-export function resourceParts(run: StagedRun, { address, machine, input }: Member): StagePart[] {
+export function resourceParts(run: Run, { address, machine, input }: Member): StagePart[] {
   const isAlone = !address.includes('/');
   const writes = writesOf(run.trace, address).filter(({ isAnnouncement }) => !isAnnouncement);
   const accepted = writes.filter(({ isAccepted }) => isAccepted);
@@ -52,7 +52,7 @@ export function resourceParts(run: StagedRun, { address, machine, input }: Membe
 }
 
 /** The variable `newest` of the resource's code, and the comparison that failed if the last write was refused. */
-function newestToken({ trace }: StagedRun, address: string): StagePart {
+function newestToken({ trace }: Run, address: string): StagePart {
   const value = startingWith<Content>({ text: 'newest = 0', tone: 'done' });
   let newest = 0;
   for (const write of writesOf(trace, address)) {
@@ -74,7 +74,7 @@ export function grantHoldersOf(steps: readonly Step[]): Track<string | null> {
   });
 }
 
-export function grantorParts({ nameOf }: StagedRun, { steps }: Member, noun: string): StagePart[] {
+export function grantorParts({ nameOf }: Run, { steps }: Member, noun: string): StagePart[] {
   const whose = (owner: string) => ({ text: `${owner}’s ${noun}`, short: `${owner}’s` });
   const free: Content = { ...whose('nobody'), tone: 'done' };
   const value = startingWith(free);
@@ -91,11 +91,11 @@ export function grantorParts({ nameOf }: StagedRun, { steps }: Member, noun: str
 }
 
 /** For a machine that reports its content with an effect. The timeline's words come first. */
-export function contentParts(run: StagedRun, member: Member): StagePart[] {
+export function contentParts(run: Run, member: Member): StagePart[] {
   return [{ is: 'value', value: contentOf(run, member) }];
 }
 
-function contentOf(run: StagedRun, { address, input, steps }: Member): Track<Content> {
+function contentOf(run: Run, { address, input, steps }: Member): Track<Content> {
   const delivered = numberOf(input, 'delivered');
   const first = delivered === undefined ? empty : { ...empty, text: `${delivered} left` };
   const reported = trackOf(steps, reportedContent, first);
@@ -107,7 +107,7 @@ function contentOf(run: StagedRun, { address, input, steps }: Member): Track<Con
 }
 
 /** The count beside what is really on the shelf, and each request that has reached the stock. */
-export function stockParts(run: StagedRun, member: Member): StagePart[] {
+export function stockParts(run: Run, member: Member): StagePart[] {
   const delivered = numberOf(member.input, 'delivered')!;
   const changes = stockChangesOf(member.steps, delivered);
   const shelf = startingWith({ counted: delivered, real: delivered });
@@ -124,7 +124,7 @@ export function stockParts(run: StagedRun, member: Member): StagePart[] {
 }
 
 /** The stored value, with its stamp or version, or with the comparison that decided the latest write. */
-export function stampedParts(run: StagedRun, member: Member): StagePart[] {
+export function stampedParts(run: Run, member: Member): StagePart[] {
   const clock = textOf(member.input, 'clock');
   let stored = '0';
   const notes = trackOf(member.steps, ({ event, effects: [outcome] }) => {
@@ -165,7 +165,7 @@ const records: Readonly<Record<string, Content>> = {
 const absent: Content = { text: 'not there', tone: 'done' };
 
 /** A value for each of the first idempotency keys. */
-export function keyParts({ endMs }: StagedRun, { steps }: Member): StagePart[] {
+export function keyParts({ endMs }: Run, { steps }: Member): StagePart[] {
   const requests = new Map<unknown, unknown>();
   const changes = new Map<string, { step: Step; content: Content; untilMs: number }[]>();
   for (const step of steps) {

@@ -4,9 +4,9 @@ import { type Harm, involving } from '../../check/harm.ts';
 import type { Step } from '../../facts/steps.ts';
 import type { Lane, Span, Tone } from '../../frame/figure/figure.ts';
 import { type Instant, setValue, type Track } from '../../frame/stage/track.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 
-export function laneOf({ figure }: StagedRun, id: string): Lane | undefined {
+export function laneOf({ figure }: Run, id: string): Lane | undefined {
   return figure.lanes.find((lane) => lane.id === id && lane.rows === 1);
 }
 
@@ -14,7 +14,7 @@ export function laneOf({ figure }: StagedRun, id: string): Lane | undefined {
  * @param steps of the box, in order.
  * @returns the last of these steps in a millisecond of the figure, or else the first record from then on.
  */
-function recordAt({ trace }: StagedRun, steps: readonly Step[], roundedMs: number): Instant | undefined {
+function recordAt({ trace }: Run, steps: readonly Step[], roundedMs: number): Instant | undefined {
   const own = steps[firstFrom(steps, roundedMs + 1) - 1];
   if (own && Math.round(own.atMs) === roundedMs) return own;
   return trace.records[firstFrom(trace.records, roundedMs)];
@@ -31,7 +31,7 @@ function firstFrom(records: readonly Instant[], roundedMs: number): number {
 }
 
 /** @returns what a lane shows at each record; null between its spans. Of two spans at once, the later counts. */
-export function spansOf(run: StagedRun, lane: Lane | undefined, steps: readonly Step[]): Track<Span | null> {
+export function spansOf(run: Run, lane: Lane | undefined, steps: readonly Step[]): Track<Span | null> {
   const spans = (lane?.spans ?? []).toSorted((a, b) => a.fromMs - b.fromMs);
   const harms = involving(run.harms, lane?.id ?? '');
   const track: Track<Span | null> = [];

@@ -4,7 +4,8 @@ import type { StageWatch, ZooKeeperBox } from '../../frame/stage/stage.ts';
 import { type Instant, instantOf } from '../../frame/stage/track.ts';
 import { fieldOf, textOf } from '../../trace/fields.ts';
 import type { Trace } from '../../trace/record.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { usesSemaphore } from './line.ts';
 import { countAlive } from './tracks.ts';
 import { sessionEndsOf } from './tree.ts';
@@ -22,7 +23,7 @@ interface WatchEvent extends Instant {
  * @returns the watches of the cards. Those of a crowd would be too many to draw, and are counted, except in a semaphore's
  * queue, where each waiter has several.
  */
-export function watchesIn(run: StagedRun, roles: readonly BoxRole[]): Pick<ZooKeeperBox, 'watches' | 'crowdWatches'> {
+export function watchesIn(run: Run, roles: readonly BoxRole[]): Pick<ZooKeeperBox, 'watches' | 'crowdWatches'> {
   const cards = new Set(roles.filter(({ kind }) => kind === 'card').map(({ id }) => id));
   const counted = roles.filter(({ kind, members }) => kind === 'crowd' && !usesSemaphore(run, members[0]!));
   const crowd = new Set(counted.flatMap(({ members }) => members));

@@ -5,14 +5,15 @@ import type { Lifetime, StageWire } from '../../frame/stage/stage.ts';
 import { instantOf, type Track, valueAt } from '../../frame/stage/track.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { processesOf } from '../../frame/stage/processes.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { conditionOf, deathsOf } from './condition.ts';
 import { boxFinder, membersOf } from './members.ts';
 import { derived, trackOf } from './tracks.ts';
 
 type Ends = [caller: BoxRole, called: BoxRole];
 
-export function wiresOf(run: StagedRun, roles: readonly BoxRole[]): StageWire[] {
+export function wiresOf(run: Run, roles: readonly BoxRole[]): StageWire[] {
   const all = endsOf(run, roles);
   return all.map(([caller, called]): StageWire => {
     const services = all.filter(([from, to]) => from === caller && to.tier === 'above');
@@ -23,7 +24,7 @@ export function wiresOf(run: StagedRun, roles: readonly BoxRole[]): StageWire[] 
 }
 
 /** @returns the pairs of boxes that exchange messages, or call each other without the network. */
-function endsOf(run: StagedRun, roles: readonly BoxRole[]): Ends[] {
+function endsOf(run: Run, roles: readonly BoxRole[]): Ends[] {
   const { records } = run.trace;
   const boxOf = boxFinder(roles);
   const pairs: Ends[] = [];
@@ -55,7 +56,7 @@ function addressesOf(record: TraceRecord, records: readonly TraceRecord[]): [fro
   return cause?.kind === 'step' ? [cause.actor, record.actor] : [];
 }
 
-function stateOf(run: StagedRun, [caller, called]: Ends): StageWire['state'] {
+function stateOf(run: Run, [caller, called]: Ends): StageWire['state'] {
   const isSession = called.kind === 'zookeeper' && caller.kind === 'card';
   const isCut = cutsOf(run.trace, [caller, called]);
   const isConnected = isSession ? connectionOf(run, caller) : [];
@@ -69,7 +70,7 @@ function stateOf(run: StagedRun, [caller, called]: Ends): StageWire['state'] {
 }
 
 /** The first connect isn't shown, so a wire counts as connected from the start. */
-function connectionOf({ trace, words }: StagedRun, { id }: BoxRole): Track<boolean> {
+function connectionOf({ trace, words }: Run, { id }: BoxRole): Track<boolean> {
   const steps = stepsOf(trace, `${id}/session`);
   let hasConnected = false;
   const isUp = trackOf(steps, ({ actor, to }) => {
@@ -98,7 +99,7 @@ function cutsOf(trace: Trace, [caller, called]: Ends): Track<boolean> {
 }
 
 /** @returns the attempts of a card that handles a single call, if there are two to four. */
-function attemptsOf(run: StagedRun, card: BoxRole): Lifetime[] | undefined {
+function attemptsOf(run: Run, card: BoxRole): Lifetime[] | undefined {
   const [retry, another] = membersOf(run, card).filter(({ machine }) => machine === 'retry');
   if (!retry || another || retry.steps.filter(({ event }) => event.type === 'call').length !== 1) return undefined;
   const attempts: Lifetime[] = [];

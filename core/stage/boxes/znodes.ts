@@ -6,7 +6,8 @@ import { hasHappened, type Instant, type Track, valueAt } from '../../frame/stag
 import { counted } from '../../text/count.ts';
 import { textOf } from '../../trace/fields.ts';
 import { ancestorsOf, baseName, parentOf } from '../../zk/paths.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 import { copyOf } from './copies.ts';
 import { toneOfKind } from './harmed.ts';
 import type { Turn, Turns } from './line.ts';
@@ -19,11 +20,7 @@ const mostOutsideLines = 12;
 /** Limitation: the children of further parents aren't shown at all. */
 const mostCountedParents = 4;
 
-export function znodesIn(
-  run: StagedRun,
-  roles: readonly BoxRole[],
-  turns: Turns,
-): Pick<ZooKeeperBox, 'parent' | 'znodes'> {
+export function znodesIn(run: Run, roles: readonly BoxRole[], turns: Turns): Pick<ZooKeeperBox, 'parent' | 'znodes'> {
   const boxOf = boxFinder(roles);
   const { lives, hidden } = shownLives(run, turns, ({ owner }) => boxOf(owner ?? '')?.kind === 'crowd');
   const counts = childCounts(hidden);
@@ -60,7 +57,7 @@ function childCounts(children: readonly ZnodeLife[]): Omit<StageZnode, 'name'>[]
 
 /** @returns the znodes that are drawn, and those that are counted. Beside a crowd's line, there is room for neither. */
 function shownLives(
-  run: StagedRun,
+  run: Run,
   turns: Turns,
   isOfCrowd: (life: ZnodeLife) => boolean,
 ): Record<'lives' | 'hidden', ZnodeLife[]> {
@@ -84,7 +81,7 @@ function nameOf(path: string, parent: string | undefined): string {
   return parent === undefined ? path.slice(0, -own.length) + name : name;
 }
 
-function dataStatus(run: StagedRun, { path, versions }: ZnodeLife): Pick<StageZnode, 'status' | 'hasData'> {
+function dataStatus(run: Run, { path, versions }: ZnodeLife): Pick<StageZnode, 'status' | 'hasData'> {
   const data = trackOf(versions, (version) => version.data);
   if (versions.every((version) => version.data === ''))
     return { status: trackOf(versions, (): Status => ({ text: 'exists', tone: 'done' })) };
@@ -101,7 +98,7 @@ function dataStatus(run: StagedRun, { path, versions }: ZnodeLife): Pick<StageZn
 }
 
 /** @param turn absent for a znode that isn't in a line. */
-function ownerStatus(run: StagedRun, life: ZnodeLife, turn: Track<Turn> | undefined, isOfCard: boolean): Track<Status> {
+function ownerStatus(run: Run, life: ZnodeLife, turn: Track<Turn> | undefined, isOfCard: boolean): Track<Status> {
   const whose = life.owner ? `${run.nameOf(life.owner)}’s` : 'ephemeral';
   const short = whose.slice(0, 14);
   const left = isOfCard ? leftAt(run, life) : undefined;
@@ -125,7 +122,7 @@ function ownerStatus(run: StagedRun, life: ZnodeLife, turn: Track<Turn> | undefi
 }
 
 /** @returns when its owner died or gave it up, if the znode outlasts that for long. */
-function leftAt({ trace, endMs }: StagedRun, { path, owner, from, to }: ZnodeLife): Instant | undefined {
+function leftAt({ trace, endMs }: Run, { path, owner, from, to }: ZnodeLife): Instant | undefined {
   const death = faultRecordsOf(trace).find((record) => record.seq > from.seq && killed(record) === owner);
   const left = placesOf(trace).find((place) => place.path === path)?.left ?? death;
   return left && left.seq > from.seq && (to?.atMs ?? endMs) - left.atMs >= noticeableMs ? left : undefined;

@@ -7,13 +7,14 @@ import type { CardBox, CrowdBox, StageListing } from '../../frame/stage/stage.ts
 import { setValue, instantOf } from '../../frame/stage/track.ts';
 import { excerpt } from '../../text/excerpt.ts';
 import { stateOf } from '../boxes/states.ts';
-import type { BoxRole, StagedRun } from '../roles.ts';
+import type { BoxRole } from '../roles.ts';
+import type { Run } from '../run.ts';
 
-export function runsSource({ actors }: StagedRun, { members: [who = ''] }: Pick<BoxRole, 'members'>): boolean {
+export function runsSource({ actors }: Run, { members: [who = ''] }: Pick<BoxRole, 'members'>): boolean {
   return actors[`${who}/caller`]?.machine.id === 'program' || actors[who]?.machine.id === 'programmedStore';
 }
 
-export function sourceListing({ trace, harms }: StagedRun, { kind, members }: BoxRole): StageListing {
+export function sourceListing({ trace, harms }: Run, { kind, members }: BoxRole): StageListing {
   const texts = (trace.header.program?.[kind === 'panel' ? 'store' : 'code'] ?? '').split('\n');
   const digits = String(texts.length).length;
   const lines = texts.map((text, index) => ({
@@ -33,7 +34,7 @@ function lineAfter({ from, to, effects }: Step): number | undefined {
   return last && Number(last['line']) - 1;
 }
 
-export function sourceCard(run: StagedRun, role: BoxRole): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
+export function sourceCard(run: Run, role: BoxRole): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
   const line: CardBox['line'] = [[0, 0, -1]];
   for (const step of stepsOf(run.trace, `${role.id}/caller`)) setValue(line, step, lineAfter(step) ?? line.at(-1)![2]);
   const listing = sourceListing(run, role);
@@ -45,7 +46,7 @@ export function sourceCard(run: StagedRun, role: BoxRole): Pick<CardBox, 'listin
 
 type CrowdCode = Pick<CrowdBox, 'listing' | 'places'>;
 
-export function sourceCrowd(run: StagedRun, role: BoxRole): CrowdCode {
+export function sourceCrowd(run: Run, role: BoxRole): CrowdCode {
   const listing = sourceListing(run, role);
   const done = { line: listing.lines.length, tone: 'done' } as const;
   const places = role.members.map((who) => {

@@ -3,11 +3,11 @@ import { isServer } from '../../scenario/faults.ts';
 import type { Naming } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { usesSemaphore } from '../boxes/line.ts';
-import type { StagedRun } from '../roles.ts';
+import type { Run } from '../run.ts';
 
 /** Who is who in the sentences of a stage. Every function takes an address or a participant. */
 export interface StageCast {
-  run: StagedRun;
+  run: Run;
   boxes: readonly StageBox[];
   /** Undefined for a participant that isn't on the stage. */
   boxOf: (address: string) => StageBox | undefined;
@@ -26,7 +26,7 @@ export interface StageCast {
   heldBy: (address: string) => 'the lock' | 'the lease' | 'a permit';
 }
 
-export function stageCast(run: StagedRun, boxes: readonly StageBox[]): StageCast {
+export function stageCast(run: Run, boxes: readonly StageBox[]): StageCast {
   const zookeeper = boxes.find((box) => box.kind === 'zookeeper');
   const byMember = new Map(boxes.flatMap((box) => box.members.map((member) => [member, box] as const)));
   // A box without members, such as the orders, goes by its id.
@@ -70,7 +70,7 @@ export function isInSemaphoreCrowd({ boxOf, hasPermits }: StageCast, address: st
   return boxOf(address)?.kind === 'crowd' && hasPermits(address);
 }
 
-function heldBy(run: StagedRun, who: string): ReturnType<StageCast['heldBy']> {
+function heldBy(run: Run, who: string): ReturnType<StageCast['heldBy']> {
   if (usesSemaphore(run, who)) return 'a permit';
   const own = Object.entries(run.actors).flatMap(([address, actor]) => (participantOf(address) === who ? [actor] : []));
   return own.some(({ machine }) => leaseMachines.includes(machine.id)) ? 'the lease' : 'the lock';
