@@ -1,6 +1,6 @@
 /** Harm as plain data. The judges of lessons, texts and exercises find it; views show it, and never find their own. */
 
-import { indexAfter } from '../facts/overlaps.ts';
+import { indexAfter } from '../facts/intervals.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../trace/record.ts';
 

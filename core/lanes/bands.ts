@@ -1,7 +1,8 @@
 import type { Band } from '../frame/figure/figure.ts';
 import { breakerOf, periodsIn } from '../facts/breaker.ts';
 import { faultIntervals } from '../facts/faults.ts';
-import { beliefsOf, findOverlaps, intersect, noticeableMs, joinIntervals } from '../facts/overlaps.ts';
+import { intersect, joinIntervals } from '../facts/intervals.ts';
+import { beliefsOf, findOverlaps, noticeableMs } from '../facts/overlaps.ts';
 import type { Interval } from '../facts/steps.ts';
 import { isIn } from '../frame/figure/spans.ts';
 import type { BandOf } from '../frame/figure/run.ts';

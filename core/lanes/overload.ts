@@ -1,6 +1,6 @@
 import { requestsIn } from '../facts/calls.ts';
 import { callOfTry, callOutcomes, throttlesOf, type CallOutcome } from '../facts/overload.ts';
-import { joinIntervals } from '../facts/overlaps.ts';
+import { joinIntervals } from '../facts/intervals.ts';
 import { stepsOf } from '../facts/steps.ts';
 import type { Mark, Span } from '../frame/figure/figure.ts';
 import type { LaneOf } from '../frame/figure/run.ts';

@@ -1,7 +1,7 @@
 import { amendLane } from '../kit/amend-lane.ts';
 import type { LaneOf, RunView, BandOf } from '../../core/frame/figure/run.ts';
 import { type RequestInterval, requestsIn } from '../../core/facts/calls.ts';
-import { intersect } from '../../core/facts/overlaps.ts';
+import { intersect } from '../../core/facts/intervals.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
 import { bandsAt } from '../../core/lanes/bands.ts';
 import type { RecordOf } from '../../core/trace/record.ts';

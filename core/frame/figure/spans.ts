@@ -1,5 +1,5 @@
 import type { Lane, Span, Tone } from './figure.ts';
-import { indexAfter, joinIntervals } from '../../facts/overlaps.ts';
+import { indexAfter, joinIntervals } from '../../facts/intervals.ts';
 import type { Interval } from '../../facts/steps.ts';
 
 /** How a span looks, apart from its start and end. */

@@ -1,6 +1,6 @@
 import type { LaneOf, RunView } from '../../frame/figure/run.ts';
 import { holdingsOf, type Holding } from '../../facts/holdings.ts';
-import { joinIntervals } from '../../facts/overlaps.ts';
+import { joinIntervals } from '../../facts/intervals.ts';
 import { effectsIn, stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { lockMachine } from '../../machines/lock/lock.ts';

@@ -3,7 +3,8 @@
 import { breakerOf, breakerSteps, type BreakerPosition, periodsIn } from '../../facts/breaker.ts';
 import { faultIntervals, faultRecordsOf } from '../../facts/faults.ts';
 import { type Holding, listingsOf, holdingsOf } from '../../facts/holdings.ts';
-import { joinIntervals, beliefsOf, indexAfter, intersect, lapsesOf } from '../../facts/overlaps.ts';
+import { joinIntervals, indexAfter, intersect } from '../../facts/intervals.ts';
+import { beliefsOf, lapsesOf } from '../../facts/overlaps.ts';
 import { throttlesOf } from '../../facts/overload.ts';
 import { expiriesOf } from '../../facts/sessions.ts';
 import { type Interval, effectsIn, stepsOf, type Step } from '../../facts/steps.ts';

@@ -1,6 +1,6 @@
 import { formatList } from '../../text/sentence.ts';
 import { counted } from '../../text/count.ts';
-import { joinIntervals } from '../../facts/overlaps.ts';
+import { joinIntervals } from '../../facts/intervals.ts';
 import type { Interval } from '../../facts/steps.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { RunView } from '../../frame/figure/run.ts';

@@ -5,7 +5,7 @@ import { breakerOf } from '../../facts/breaker.ts';
 import { callsTo, requestsIn, isAnswered } from '../../facts/calls.ts';
 import type { Holding } from '../../facts/holdings.ts';
 import { callOutcomes, throttlesOf } from '../../facts/overload.ts';
-import { intersect } from '../../facts/overlaps.ts';
+import { intersect } from '../../facts/intervals.ts';
 import { type Interval, stepsOf, type Step } from '../../facts/steps.ts';
 import type { ResourceWrite } from '../../facts/writes.ts';
 import type { RunView } from '../../frame/figure/run.ts';

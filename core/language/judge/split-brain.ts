@@ -1,5 +1,6 @@
 /** The service decides who holds a lock or leads. An answer that rests on that alone must not hide a client that acts otherwise. */
-import { intersect, lapsesOf } from '../../facts/overlaps.ts';
+import { intersect } from '../../facts/intervals.ts';
+import { lapsesOf } from '../../facts/overlaps.ts';
 import type { Interval } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';

@@ -1,7 +1,8 @@
 /** Draws the harm of an exercise's run in the lane of the code that is blamed for it. */
 
 import type { Harm } from '../../../core/check/harm.ts';
-import { intersect, noticeableMs } from '../../../core/facts/overlaps.ts';
+import { intersect } from '../../../core/facts/intervals.ts';
+import { noticeableMs } from '../../../core/facts/overlaps.ts';
 import { actsOf, jobsOf } from '../../../core/facts/programs.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
 import type { Lane, Tone } from '../../../core/frame/figure/figure.ts';
