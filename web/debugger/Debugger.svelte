@@ -34,8 +34,8 @@
     messages: 'Messages',
     steps: onsteps ? undefined : 'Steps',
   });
-  /** The first and the last step are not events, so they have no cause. */
-  const hasCause = $derived(cursor.step > 0 && cursor.step < cursor.lastStep);
+  /** The first and the last step are not events, so they have no cause, unless the run ends in harm. */
+  const hasCause = $derived(cursor.step > 0 && (cursor.step < cursor.lastStep || stage.steps[cursor.step]?.isHarm));
   let root: HTMLElement;
   let help: ReturnType<typeof Help>;
   let menus = $state<ReturnType<typeof WhatIf>>();
