@@ -1,5 +1,6 @@
 /** The timeline's words, which are the lesson's own, placed at records. A figure's times are rounded and have no `seq`. */
 
+import { bisect } from '../../collections/bisect.ts';
 import { type Harm, involving } from '../../check/harm.ts';
 import type { Step } from '../../facts/steps.ts';
 import type { Lane, Span, Tone } from '../../frame/figure/figure.ts';
@@ -21,13 +22,7 @@ function recordAt({ trace }: Run, steps: readonly Step[], roundedMs: number): In
 }
 
 function firstFrom(records: readonly Instant[], roundedMs: number): number {
-  let [low, high] = [0, records.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (Math.round(records[middle]!.atMs) < roundedMs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return bisect(records, ({ atMs }) => Math.round(atMs) >= roundedMs);
 }
 
 /** @returns what a lane shows at each record; null between its spans. Of two spans at once, the later counts. */

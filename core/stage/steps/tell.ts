@@ -1,3 +1,4 @@
+import { groupBy } from '../../collections/group-by.ts';
 import type { Harm } from '../../check/harm.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { operationOf } from '../../trace/fields.ts';
@@ -49,9 +50,7 @@ export function candidatesOf(cast: StageCast, episodes: Episodes): StepCandidate
 }
 
 function byEpisode<T extends { seq: number }>(items: readonly T[], { bySeq }: Episodes): Map<Episode | undefined, T[]> {
-  const groups = new Map<Episode | undefined, T[]>();
-  for (const item of items) groups.set(bySeq[item.seq], [...(groups.get(bySeq[item.seq]) ?? []), item]);
-  return groups;
+  return groupBy(items, ({ seq }) => bySeq[seq]);
 }
 
 function atLeast(told: Telling, rank: TellingRank): Telling {
