@@ -64,7 +64,9 @@ async function runStep(step: Step, yields: boolean, progress: Progress, { folder
   }
 
   progress.running.set(step.name, activity);
-  const isClean = await runCommand(command, { env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report }, yields, signal, onLine });
+  // In another step, a test that runs Playwright would inherit it and overwrite the step's report.
+  const env: Record<string, string> = step.report === 'playwright' ? { PLAYWRIGHT_JSON_OUTPUT_FILE: report } : {};
+  const isClean = await runCommand(command, { env, yields, signal, onLine });
   progress.running.delete(step.name);
   const files = step.report && existsSync(report) ? readReport(step.report, readFileSync(report, 'utf8')) : [];
   return { status: isClean ? 'passed' : 'failed', files } as const;

@@ -36,7 +36,7 @@ test.each(editions)('every variant of $id says what happened, also from the evid
     expect(new Set(facts.map((fact) => fact.id)).size).toBe(Math.max(1, facts.length));
     if (story?.goal(trace).verdict === 'broken') expect([id, isHarmed]).toEqual([id, true]);
     const evidence = { ...trace, records: trace.records.filter(isEvidence) };
-    const same = harms.map(({ kind, sinceMs, text }) => expect.objectContaining({ kind, sinceMs, text }));
+    const same = harms.map(({ kind, sinceMs, text }): unknown => expect.objectContaining({ kind, sinceMs, text }));
     expect(whatHappened(lesson, evidence)).toEqual({
       says,
       parts,
