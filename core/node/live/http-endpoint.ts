@@ -14,6 +14,8 @@ export interface Envelope {
 interface EndpointListener {
   onRequest(envelope: Envelope): void;
   onResponse(envelope: Envelope): void;
+  /** A request's connection broke, so no response will come. The caller notices that by its own timeout. */
+  onLost(): void;
 }
 
 /** Source: RFC 6585, section 4. */
@@ -27,7 +29,8 @@ export async function httpEndpoint(listener: EndpointListener) {
   const open = new Map<string, ServerResponse>();
   const agent = new Agent({ keepAlive: true });
 
-  const server = createServer((incoming, response) => {
+  // A server that closes idle connections can do so just as the agent reuses one, which loses the request.
+  const server = createServer({ keepAliveTimeout: 0 }, (incoming, response) => {
     readEnvelope(incoming, (envelope) => {
       open.set(String(envelope.message['call']), response);
       listener.onRequest(envelope);
@@ -43,8 +46,7 @@ export async function httpEndpoint(listener: EndpointListener) {
       const outgoing = request({ host: '127.0.0.1', port, method: 'POST', path: '/call', agent }, (response) =>
         readEnvelope(response, listener.onResponse),
       );
-      // The caller notices a missing response by its own timeout.
-      outgoing.on('error', () => {});
+      outgoing.on('error', listener.onLost);
       outgoing.end(JSON.stringify(envelope));
     },
     /** Answers the call that `message.call` names. */
