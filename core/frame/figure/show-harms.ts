@@ -23,9 +23,8 @@ export function showHarms({ lanes, arrows, bands }: Parts, harms: readonly Harm[
   const [first] = harms;
   const isShown = parts.lanes.some(hasHarmTone) || parts.bands.some((band) => band.harmsFromMs !== undefined);
   if (!first || isShown) return parts;
-  // What never happens is marked at the figure's last change.
-  const changesMs = lanes.flatMap(({ spans }) => spans.map(({ fromMs }) => fromMs));
-  const atMs = first.kind === 'never' ? changesMs.reduce((a, b) => Math.max(a, b), 0) : first.atMs;
+  // What never happens is known only at the end, which may lie beyond the figure's.
+  const atMs = first.kind === 'never' ? Math.min(first.atMs, endMs) : first.atMs;
   return atMs > endMs ? parts : { ...parts, lanes: withMark(parts.lanes, first, atMs) };
 }
 
