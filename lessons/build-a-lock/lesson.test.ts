@@ -20,5 +20,5 @@ test('the figure says what comes of each wake-up', () => {
       .notes!.map(({ text }) => text);
   expect(notesOn('corrected', 'bo')).toEqual(['gives up']);
   expect(notesOn('corrected', 'cleo')).toEqual(['wakes up, waits again', 'wakes up, goes in']);
-  expect(notesOn('looks-once', 'cleo')).toEqual(['wakes up, goes in']);
+  expect(notesOn('looks-once', 'cleo')).toEqual(['wakes up, goes in', 'two workers hold the lock at once']);
 });
