@@ -1,0 +1,72 @@
+import type { Harm } from '../../../core/check/harm.ts';
+import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Feed } from '../../../core/trace/feed.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
+import type { Model } from '../model.ts';
+import type { Control } from './controls.ts';
+
+/** The instant at which a condition or a number is evaluated. The facts include everything up to it, and nothing later. */
+export interface Moment {
+  nowMs: number;
+  /** When the previous goal was met, or the beat began. */
+  sinceMs: number;
+  /** Whether a choice is selected, or a fault is active. */
+  isOn: (control: string) => boolean;
+  /** A slider's position. */
+  valueOf: (control: string) => number;
+  /** The time since the control was last pressed, to begin or to end something. Infinity if it never was. */
+  ageMs: (control: string) => number;
+}
+
+/** A step of “Show me”. A control's name presses it, unless it is on already. */
+export type Move =
+  string | { release: string } | { slide: string; to: number } | { until: string } | { waitMs: number };
+
+export interface BeatSetup {
+  /** For Explore and the command line, and the ghost's label. */
+  title: string;
+  knobs?: Knobs;
+  /** Its `endMs` is where a run ends on the command line and in Explore. A play goes on beyond it. */
+  scenario: (knobs: Knobs) => Scenario;
+  /** The run has gone on for this long when the reader arrives. */
+  startMs?: number;
+  controls: readonly string[];
+  /** For each goal, by the name of its condition: how to reach it. The page also points at these controls. */
+  showMe?: Readonly<Record<string, readonly Move[]>>;
+  /** The id of the machine whose statechart is shown. */
+  chart?: string;
+  /** The chart is one press away, where it would crowd the point. */
+  foldsChart?: boolean;
+  /** Another beat, which runs under the same presses for comparison. It needn't be in the story. */
+  ghost?: string;
+  /** A condition: nothing is on its way. The clock then waits for a press, so that the result stays in sight. */
+  restsWhen?: string;
+  /** Stops the clock at the reply. Use it if the reply quotes a number that the picture shows changing. */
+  holdsAtReply?: boolean;
+  /** The length of a step under steady traffic. By default, a step goes to the next message or change of state. */
+  stepMs?: number;
+}
+
+/** What a live play needs. The page loads only this, and not the timeline's lanes. */
+export interface Primer<Facts = unknown> extends Pick<
+  Model,
+  'id' | 'title' | 'question' | 'path' | 'seed' | 'knobs' | 'turns' | 'sources'
+> {
+  /** By participant, in the order of their boxes: `{ app: 'Your app' }`. */
+  names?: Readonly<Record<string, string>>;
+  controls: Readonly<Record<string, Control>>;
+  /** Subscribes to a run. @returns an object that it keeps up to date. */
+  watch: (feed: Feed, scenario: Scenario) => Facts;
+  conditions: Readonly<Record<string, (facts: Facts, moment: Moment) => boolean>>;
+  /** What replies quote. One whose name ends in `Ms` is shown as a duration. */
+  numbers?: Readonly<Record<string, (facts: Facts, moment: Moment) => number | string>>;
+  /** Subscribes to a run, and reports each harm at the record that does it. */
+  judge?: (feed: Feed, report: (harm: Harm) => void) => void;
+  /** By the id in `story.md`. */
+  beats: Readonly<Record<string, BeatSetup>>;
+}
+
+/** Infers the type of the facts from `watch`, and hides it from everything else. */
+export function definePrimer<Facts>(primer: Primer<Facts>): Primer {
+  return primer as Primer;
+}

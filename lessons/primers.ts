@@ -1,0 +1,4 @@
+import type { Primer } from './kit/primer/primer.ts';
+
+/** All primers, in the order in which the site lists them. */
+export const primers: readonly Primer[] = [];
