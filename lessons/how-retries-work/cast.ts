@@ -1,0 +1,60 @@
+import { actorsFor } from '../../core/cast/groups.ts';
+import { serviceMs, visibleCalls } from '../../core/cast/visible-calls.ts';
+import type { Actors } from '../../core/kernel/actor.ts';
+import type { Backoff } from '../../core/machines/retry/backoff.ts';
+import type { RetryPolicy } from '../../core/machines/retry/policy.ts';
+import { endpointLayer, retryLayer } from '../../core/machines/stack/call-layers.ts';
+import { stack } from '../../core/machines/stack/stack.ts';
+import { workerQueueMachine } from '../../core/machines/tasks/worker-queue.ts';
+import { flakyServiceMachine } from '../../core/machines/workload/flaky-service.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Knobs } from '../../core/trace/record.ts';
+
+export const fixed: Backoff = { kind: 'fixed', baseMs: 1000 };
+export const doubling = { kind: 'exponential', baseMs: 1000, factor: 2, windowCapMs: 16_000 } satisfies Backoff;
+/** As long as `doubling` on average, so that comparing them shows only what chance does. */
+export const jittered: Backoff = { ...doubling, jitter: { times: [0, 2] } };
+
+export interface Retrying {
+  clients: number;
+  tries: number;
+  backoff: Backoff;
+  timeoutMs?: number;
+  workers: number;
+  /** How many calls can wait for a worker. */
+  queue: number;
+}
+
+export function clientNames(clients: number): string[] {
+  return clients === 1 ? ['ana'] : Array.from({ length: clients }, (_, index) => `client-${index + 1}`);
+}
+
+/** Clients that retry, and their service. A client that is still busy with one request skips its next. */
+export function retrying({ clients, tries, backoff, timeoutMs, workers, queue }: Retrying, knobs: Knobs): Scenario {
+  const policy: RetryPolicy = {
+    totalCalls: tries,
+    backoff,
+    ...(timeoutMs && { tryTimeoutMs: timeoutMs }),
+    callersDeadline: 'ignored',
+    retryOn: 'anything',
+    whenUnsure: 'always',
+    retryAfter: 'ignored',
+  };
+  const names = clientNames(clients);
+  const actors: Actors = {
+    ...actorsFor(names, (name) => stack(name, retryLayer(endpointLayer('service'), policy))),
+    service: {
+      machine: flakyServiceMachine,
+      input: { failing: 0, forwardsAs: 'service' },
+      wires: { call: ['service/queue'], cancel: ['service/queue'], slow: ['service/queue'] },
+    },
+    'service/queue': {
+      machine: workerQueueMachine,
+      input: { servers: workers, serviceMs, waitingRoom: queue, hearsCancel: true },
+      wires: { settled: ['service'] },
+    },
+  };
+  // A stride, so that the calls come from all over the crowd.
+  const turns = names.map((_, index) => `${names[(index * 19) % clients]}/retry`);
+  return visibleCalls(actors, turns, knobs);
+}
