@@ -22,7 +22,7 @@ const services = new Set([
 const limiters = new Set(['limiter', 'limiterPolicy']);
 const atStake = new Set([
   ...['resource', 'stock', 'idempotencyStore', 'stamped-store', 'versioned-store', 'warehouse'],
-  ...['programmedStore', 'asker', 'arrivals'],
+  ...['programmedStore', 'report', 'asker', 'arrivals'],
 ]);
 /** What only passes on the calls of another participant. */
 const plumbing = new Set(['lanes', 'callTimeout', 'endpoint-call', 'retryBudget', 'bulkhead']);

@@ -404,6 +404,19 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'after electionTimeout': 'no leader is heard',
     },
   },
+  appender: {
+    title: 'worker',
+    triggers: {
+      run: 'it is started',
+      held: 'it gets the lock',
+      failed: 'it gives up',
+      found: 'a copy arrives',
+      'after edit': 'the line is added',
+      written: 'the copy is saved',
+      refused: 'the save is refused',
+      released: 'the lock is released',
+    },
+  },
   scheduledJob: {
     title: 'job',
     triggers: {

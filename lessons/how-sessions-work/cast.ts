@@ -1,0 +1,25 @@
+import { registered } from '../../core/cast/registries.ts';
+import { sessionActor } from '../../core/cast/zookeeper.ts';
+import { clientPresets } from '../../core/machines/session/behaviour.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+
+const latencyMs = 500;
+export const timeoutMs = 12_000;
+
+/** Ana and her session. @param registers when she creates the ephemeral znode `/ana`. */
+export function oneClient(registers: 'never' | 'once' | 'inEverySession'): Scenario {
+  const recovers = registers === 'inEverySession';
+  const client = { timeoutMs, servers: 1, behaviour: recovers ? clientPresets.curator5 : clientPresets.zooKeeper38 };
+  return {
+    actors:
+      registers === 'never'
+        ? sessionActor('ana', client, [])
+        : registered('ana', { path: '/ana', strategy: recovers ? 'ownEntry' : 'once' }, client),
+    // Expiry is rounded up to a tick. With a short one, the countdown starts at the timeout.
+    ensemble: { tickTimeMs: 20, timeoutsMs: [timeoutMs, timeoutMs] },
+    script: [],
+    faults: [],
+    network: { latencyMs: [latencyMs, latencyMs], loss: 0 },
+    endMs: 60_000,
+  };
+}
