@@ -326,7 +326,7 @@ function boxOf({ boxes }: Stage, actor: Actor): StageBox | undefined {
   return boxes.find(({ id }) => id === actor.box);
 }
 
-function conditionOf(actor: Actor, { stage, now }: ChartPlace): 'frozen' | 'dead' | null | undefined {
+function conditionOf(actor: Actor, { stage, now }: ChartPlace): 'frozen' | 'hung' | 'dead' | null | undefined {
   const box = boxOf(stage, actor);
   return box && valueAt(box.condition, now);
 }

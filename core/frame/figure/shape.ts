@@ -50,10 +50,13 @@ const widths: readonly [RegExp, number][] = [
   [/[cksvxyz]/, 0.51],
 ];
 
+const letterWidth = (letter: string): number => widths.find(([letters]) => letters.test(letter))?.[1] ?? 0.57;
+const asciiWidths = Array.from({ length: 128 }, (_, code) => letterWidth(String.fromCharCode(code)));
+
 /** @returns about how wide a text will be, in pixels; never much less than it is. */
 export function textWidth(text: string, size: number, isBold = false): number {
   let width = 0;
-  for (const letter of text) width += widths.find(([letters]) => letters.test(letter))?.[1] ?? 0.57;
+  for (const letter of text) width += asciiWidths[letter.charCodeAt(0)] ?? letterWidth(letter);
   return width * size * (isBold ? 1.06 : 1);
 }
 

@@ -1,5 +1,7 @@
 import { ink, looks, type StyleRule, styleSheetOf, when } from '../figure/looks.ts';
 
+const round = { 'stroke-linecap': 'round', 'stroke-linejoin': 'round' };
+
 /** The looks that only the stage has. */
 export const stageRules: readonly StyleRule[] = [
   { of: 'text', word: 'mono', sets: { 'font-family': ink('mono'), 'font-weight': '400', 'white-space': 'pre' } },
@@ -14,6 +16,17 @@ export const stageRules: readonly StyleRule[] = [
   when('wire', { fill: 'none', stroke: ink('line'), 'stroke-width': '1.5' }),
   when('dotted', { 'stroke-dasharray': '2 5', 'stroke-linecap': 'round' }),
   when('frost', { fill: 'none', stroke: ink('done'), 'stroke-width': '1.25', 'stroke-opacity': '.22' }),
+  when('dial', { fill: ink('panel'), stroke: ink('hair'), 'stroke-width': '5' }),
+  when('ailing', { fill: ink('c', 12) }),
+  when('planned', { fill: ink('c'), 'fill-opacity': '.2', stroke: ink('c') }),
+  when('channel', { fill: 'none', stroke: ink('line'), 'stroke-opacity': '.3', 'stroke-width': '18', ...round }),
+  when('round', round),
+  when('medium', { 'stroke-width': '3' }),
+  when('heavy', { 'stroke-width': '5' }),
+  when('slim', { 'stroke-width': '10' }),
+  ...[0, 1, 2, 3, 4].map((fifths) =>
+    when(`o${fifths}`, { 'fill-opacity': `${fifths / 5}`, 'stroke-opacity': `${fifths / 5}` }),
+  ),
 ];
 
 /**

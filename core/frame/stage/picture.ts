@@ -4,8 +4,9 @@ import { drawCrowd, drawCrowdDots } from './draw-crowd.ts';
 import { drawPanel } from './draw-panel.ts';
 import { drawMessages, drawWire } from './draw-wires.ts';
 import { drawZooKeeper } from './draw-zookeeper.ts';
+import { Pen } from './pen.ts';
 import type { StagePlan } from './plan.ts';
-import { momentOf, type StagePosition } from './playback.ts';
+import { type LivePosition, momentOf, type StagePosition } from './playback.ts';
 import { boxesOfKind, type Scene } from './scene.ts';
 import type { Stage } from './stage.ts';
 
@@ -18,9 +19,27 @@ export interface StagePicture {
  * @param open the card whose code to spell out. By default it is the one that the step is about.
  * @returns what to draw at a position: a pure function, so the picture is the same from either direction.
  */
-export function pictureOf(stage: Stage, plan: StagePlan, position: StagePosition, open?: string): StagePicture {
-  const openCard = open ?? cardInFocus(stage, position.step);
-  const scene: Scene = { ...momentOf(stage, position), stage, plan, openCard, shapes: [], pills: [] };
+export function pictureOf(
+  stage: Stage,
+  plan: StagePlan,
+  position: StagePosition | LivePosition,
+  open?: string,
+): StagePicture {
+  const openCard = open ?? cardInFocus(stage, 'step' in position ? position.step : -1);
+  const moment = momentOf(stage, position);
+  const pen = new Pen([], moment.pace);
+  const scene: Scene = {
+    ...moment,
+    stage,
+    plan,
+    pen,
+    openCard,
+    shapes: pen.shapes,
+    pills: [],
+    seats: new Map(),
+    slots: new Map(),
+    door: [0, 0],
+  };
   const { sharedListing, hasChart } = plan;
   const crowds = boxesOfKind(stage, 'crowd').filter(({ id }) => !sharedListing || id === openCard);
   for (const wire of stage.wires) drawWire(scene, wire);

@@ -1,3 +1,4 @@
+import { ease, moving, type Pace, still } from './pen.ts';
 import type { Stage, StageStep } from './stage.ts';
 import { hasHappened, type Instant, instantAt } from './track.ts';
 
@@ -12,9 +13,18 @@ export interface StagePosition {
   seq?: number;
 }
 
+/** A time in a run that is shown without steps, such as one that is still going. */
+export interface LivePosition {
+  atMs: number;
+  /** For reduced motion: nothing is drawn halfway through an animation. */
+  isStill?: boolean;
+}
+
 /** A position, resolved for drawing. */
 export interface StageMoment {
+  /** A blank one at a live position. */
   step: StageStep;
+  pace: Pace;
   now: Instant;
   /** Whether the step has finished playing. */
   rests: boolean;
@@ -34,7 +44,9 @@ interface Leg {
   message?: number;
 }
 
-const onScreen = { flightMs: 520, shortestWaitMs: 200, longestWaitMs: 1300, settleMs: 160 };
+const onScreen = { flightMs: 520, shortestWaitMs: 200, longestWaitMs: 1300, settleMs: 300 };
+/** The longest animation that follows a change. It plays while a step settles. */
+const longestTweenMs = 600;
 /** In a long wait a crowd may move several times, so it is played in this many parts. */
 const partsOfWait = 6;
 
@@ -54,17 +66,20 @@ export function playingMs(stage: Stage, step: number): number {
   return legsOf(stage, step).reduce((sum, leg) => sum + leg.onScreenMs, 0);
 }
 
-export function momentOf(
-  stage: Stage,
-  { step: index, progress = 1, atMs, seq = Infinity }: StagePosition,
-): StageMoment {
-  const step = stage.steps[index]!;
-  if (atMs !== undefined) {
-    const now = { atMs, seq };
-    // The step's sentence is still shown, so its messages stay too.
-    const { travelled } = momentOf(stage, { step: index });
-    return { step, now, rests: true, travelled, since: now, tween: { from: now, to: now, part: 1 } };
+function restingAt(now: Instant, step: StageStep, pace: Pace): StageMoment {
+  return { step, now, pace, rests: true, travelled: [], since: now, tween: { from: now, to: now, part: 1 } };
+}
+
+export function momentOf(stage: Stage, position: StagePosition | LivePosition): StageMoment {
+  if (!('step' in position)) {
+    const now = instantAt(position.atMs);
+    return restingAt(now, { ...now, text: '', focus: '', messages: [] }, position.isStill ? still : moving);
   }
+  const { step: index, progress = 1, atMs, seq = Infinity } = position;
+  const step = stage.steps[index]!;
+  // The step's sentence is still shown, so its messages stay too.
+  if (atMs !== undefined)
+    return { ...restingAt({ atMs, seq }, step, still), travelled: momentOf(stage, { step: index }).travelled };
   const legs = legsOf(stage, index);
   let leftMs = progress * playingMs(stage, index);
   const parts = legs.map(({ onScreenMs }) => {
@@ -84,7 +99,9 @@ export function momentOf(
     return flown < 0 ? undefined : ease(flown);
   });
   const tween = { from, to, part: ease(part) };
-  return { step, now, rests: progress >= 1, travelled, since: sinceOf(stage, index), tween };
+  const settledMs = progress >= 1 ? 0 : now.atMs - (stage.steps[index - 1] ?? step).atMs;
+  const pace = { settledMs, aheadMs: Math.max(0, parts.at(-1)!) * longestTweenMs };
+  return { step, now, pace, rests: progress >= 1, travelled, since: sinceOf(stage, index), tween };
 }
 
 /** A deleted znode stays until the news of it has arrived, and that message may have left in an earlier step. */
@@ -123,11 +140,7 @@ function legsOf({ steps }: Stage, index: number): Leg[] {
     advance(ended, onScreen.flightMs, message);
   }
   wait(step);
+  from = step;
   advance(step, onScreen.settleMs);
   return legs;
-}
-
-function ease(part: number): number {
-  const share = Math.min(1, Math.max(0, part));
-  return share * share * (3 - 2 * share);
 }

@@ -1,6 +1,7 @@
 import type { Tone } from '../figure/figure.ts';
 import { type Box, px, textWidth } from '../figure/shape.ts';
 import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
+import type { Pen } from './pen.ts';
 import type { StagePlan } from './plan.ts';
 import type { StageMoment } from './playback.ts';
 import type { Lifetime, Stage, StageBox, StageMessage, Status, ZooKeeperBox } from './stage.ts';
@@ -10,6 +11,13 @@ import { hasHappened, type Instant } from './track.ts';
 export interface Scene extends Canvas, StageMoment {
   stage: Stage;
   plan: StagePlan;
+  pen: Pen;
+  /** Where calls start and answers end, by the call's id, its first part, or the caller. Parts add theirs as they are drawn. */
+  seats: Map<string, Point>;
+  /** Where answers start, by the call's id. */
+  slots: Map<string, Point>;
+  /** Where calls enter the panel that is being drawn. */
+  door: Point;
   /** The card whose code is spelled out, where there isn't room or attention for all. */
   openCard: string | undefined;
   /** Where the messages are, for pressing them. */

@@ -30,7 +30,7 @@ interface BoxBase {
   /** The participants that it stands for. */
   members: string[];
   /** A fault of the whole box. */
-  condition: Track<'frozen' | 'dead' | null>;
+  condition: Track<'frozen' | 'hung' | 'dead' | null>;
 }
 
 /** A few words and their colour. */
@@ -43,6 +43,8 @@ export interface Status {
   belief?: string;
   /** A belief that is no longer true. Its tone is `waits` until it does harm, then `harm`. */
   isFalse?: boolean;
+  /** It is a service's bad health, and tints the whole box. */
+  isAiling?: boolean;
 }
 
 /** Something that exists from one record until another, or to the end of the run. */

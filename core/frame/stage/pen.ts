@@ -1,0 +1,176 @@
+import { type Box, px, type Shape, textWidth } from '../figure/shape.ts';
+import { placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
+import type { Stage } from './stage.ts';
+
+/** How the short animations that follow a change are timed. */
+export interface Pace {
+  /** A change that is at least this old has finished moving. */
+  settledMs: number;
+  /** Added to every age, to play an animation while the run's clock stands still. */
+  aheadMs: number;
+}
+
+export const still: Pace = { settledMs: 0, aheadMs: 0 };
+export const moving: Pace = { settledMs: Infinity, aheadMs: 0 };
+
+/** Colour is kept for state, so people differ by letter and outline. */
+export interface PersonMark {
+  letter: string;
+  /** The box's place among the cards, which picks the outline. */
+  place: number;
+}
+
+/** `Ana` is A, `The shop` S, and `Shop 2` 2. */
+export function markOf({ boxes }: Pick<Stage, 'boxes'>, id: string): PersonMark {
+  const word = (boxes.find((box) => box.id === id)?.name ?? id).split(/[ -]/).at(-1)!;
+  const place = boxes.filter(({ tier }) => tier === 'code').findIndex((box) => box.id === id);
+  return { letter: ([...word][0] ?? '').toUpperCase(), place: Math.max(0, place) };
+}
+
+const unit = (value: number): number => Math.max(0, Math.min(1, value));
+
+export function ease(part: number): number {
+  return unit(part) * unit(part) * (3 - 2 * unit(part));
+}
+
+export function mix(a: Point, b: Point, part: number): Point {
+  return [a[0] + (b[0] - a[0]) * part, a[1] + (b[1] - a[1]) * part];
+}
+
+/** A Taylor series, because `Math.sin` differs between engines and a figure must have the same bytes in all. */
+function sine(turns: number): number {
+  const angle = (turns - Math.round(turns)) * 2 * Math.PI;
+  let factor = 1;
+  for (let power = 15; power > 1; power -= 2) factor = 1 - (factor * angle * angle) / (power * (power - 1));
+  return angle * factor;
+}
+
+/** @param turns clockwise from twelve o'clock; 1 is a full circle. */
+export function polar([x, y]: Point, radius: number, turns: number): Point {
+  return [x + radius * sine(turns), y - radius * sine(turns + 0.25)];
+}
+
+/** @returns the look for an opacity, in fifths. */
+export function faded(opacity: number): string {
+  return `o${Math.ceil(unit(opacity) * 5)}`;
+}
+
+/** Always with one decimal, so that a countdown keeps its width. */
+export function seconds(ms: number): string {
+  return `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
+}
+
+const spelled = ([x, y]: Point): string => `${px(x)} ${px(y)}`;
+
+/** Adds shapes to a list. Marks of one look share a path, so fifty dots cost a browser one element. */
+export class Pen {
+  readonly shapes: Shape[];
+  readonly #pace: Pace;
+  readonly #paths = new Map<string, { d: string }>();
+  /** The length of the list after this pen's last mark. */
+  #length = 0;
+
+  constructor(shapes: Shape[] = [], pace = moving) {
+    this.shapes = shapes;
+    this.#pace = pace;
+  }
+
+  /** @returns how far an animation that began `ageMs` ago has played, from 0 to 1. */
+  tween(ageMs: number, forMs: number): number {
+    if (ageMs < 0) return 0;
+    return ageMs >= this.#pace.settledMs ? 1 : ease((ageMs + this.#pace.aheadMs) / forMs);
+  }
+
+  /** What follows is drawn above everything so far. Any shape that isn't a mark, such as a text, also starts a layer. */
+  layer(): void {
+    this.#paths.clear();
+  }
+
+  rect(look: string, box: Box, radius = 0): void {
+    if (box.width > 0 && box.height > 0) rect(this, look, box, radius);
+  }
+
+  /** Centred on the point's height. */
+  text(look: string, [x, y]: Point, text: string, size = 13, anchor: TextAnchor[2] = 'middle'): void {
+    if (text !== '') placeText(this, look, text, size, [x, y + size * 0.34, anchor]);
+  }
+
+  path(look: string, d: string): void {
+    if (this.shapes.length !== this.#length) this.layer();
+    const shared = this.#paths.get(look);
+    if (shared) shared.d += d;
+    else {
+      const shape = { is: 'path' as const, look, d };
+      this.#paths.set(look, shape);
+      this.#length = this.shapes.push(shape);
+    }
+  }
+
+  line(look: string, ...points: readonly Point[]): void {
+    if (points.length > 0) this.path(look, `M${points.map(spelled).join('L')}`);
+  }
+
+  polygon(look: string, ...points: readonly Point[]): void {
+    this.path(look, `M${points.map(spelled).join('L')}z`);
+  }
+
+  bar(look: string, x: number, y: number, width: number, height: number): void {
+    if (width > 0 && height > 0) this.path(look, `M${px(x)} ${px(y)}h${px(width)}v${px(height)}h${-px(width)}z`);
+  }
+
+  dot(look: string, [x, y]: Point, radius: number): void {
+    const r = px(radius);
+    this.path(look, `M${px(x - r)} ${px(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`);
+  }
+
+  /** It has the area of a dot with this radius. */
+  diamond(look: string, [x, y]: Point, radius: number): void {
+    const r = radius * 1.25;
+    this.polygon(look, [x - r, y], [x, y - r], [x + r, y], [x, y + r]);
+  }
+
+  /** A share of a circle, from twelve o'clock. */
+  arc(look: string, centre: Point, radius: number, share: number, isPie = false): void {
+    if (share >= 0.98) return this.dot(look, centre, radius);
+    if (!(share > 0)) return;
+    const [from, to] = [0, share].map((turns) => spelled(polar(centre, radius, turns)));
+    const closing = isPie ? `L${spelled(centre)}z` : '';
+    this.path(look, `M${from}A${px(radius)} ${px(radius)} 0 ${Number(share > 0.5)} 1 ${to}${closing}`);
+  }
+
+  tick(look: string, [x, y]: Point, radius: number): void {
+    this.line(look, [x - radius, y], [x - radius * 0.3, y + radius * 0.7], [x + radius, y - radius * 0.7]);
+  }
+
+  /** A ring that is filled to a share, around a value and its label. Each is left out if the ring is too small for it. */
+  dial(tone: string, [x, y]: Point, radius: number, share: number, value = '', label = ''): void {
+    const weight = radius < 24 ? 'medium' : 'heavy';
+    this.layer();
+    this.dot(`dial ${weight}`, [x, y], radius);
+    this.arc(`line round ${weight} ${tone}`, [x, y], radius, share);
+    const size = [26, 17, 13].find(
+      (own) => own <= Math.max(13, radius * 0.58) && textWidth(value, own) <= radius * 1.8,
+    );
+    if (size === undefined) return;
+    const hasLabel = label !== '' && radius >= 32 && textWidth(label, 13) <= radius * 1.7;
+    this.text(`strong ${tone}`, [x, y - (hasLabel ? 7 : 0)], value, size);
+    if (hasLabel) this.text('', [x, y + size * 0.62], label);
+  }
+
+  /** A ring that widens and fades after something has happened. */
+  ripple(tone: string, centre: Point, radius: number, ageMs: number): void {
+    const part = this.tween(ageMs, 550);
+    if (part > 0 && part < 1) this.dot(`line ${tone} ${faded(1 - part)}`, centre, radius + part * Math.min(16, radius));
+  }
+
+  /** A circle, square, hexagon or pentagon. It has its letter from a radius of 7.5. */
+  mark({ letter, place }: PersonMark, [x, y]: Point, radius = 10, tone = 'ink'): void {
+    const [look, corners, half] = [`solid ${tone}`, [0, 4, 6, 5][place % 4]!, radius * 0.92];
+    const cornerAt = (_: unknown, index: number) => polar([x, y], radius * 1.14, index / corners);
+    this.layer();
+    if (corners === 0) this.dot(look, [x, y], radius);
+    else if (corners === 4) this.rect(look, { x: x - half, y: y - half, width: 2 * half, height: 2 * half }, 3);
+    else this.polygon(look, ...Array.from({ length: corners }, cornerAt));
+    if (radius >= 7.5) this.text('strong onpill', [x, y], letter, Math.max(13, Math.round(radius * 1.2)));
+  }
+}
