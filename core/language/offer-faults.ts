@@ -34,8 +34,8 @@ export function faultKindsOf(played: PlayedText, participant: string): FaultKind
 
 /** @returns the text with a sentence for the decision; undefined if this run allows none. */
 export function textWithDecision(played: PlayedText, decision: Decision): string | undefined {
-  if (decision.type === 'turn') return undefined;
-  if (decision.type !== 'fault') return withMessageFault(played, decision);
+  if ('message' in decision) return withMessageFault(played, decision);
+  if (decision.type !== 'fault') return undefined;
   const { type, fromMs, toMs } = decision.fault;
   const lasting = toMs !== undefined && { forMs: roundToMicros(toMs - fromMs) };
   return withProcessFault(played, partiesOf(decision.fault)[0], { type, ...lasting }, fromMs);

@@ -41,6 +41,8 @@ export interface Scenario {
   /** Events from outside, such as a caller's `start`, in order of time. */
   script: readonly Cue[];
   faults: readonly Fault[];
+  /** Ends of faults that began without a `toMs`. Each `fault` is an element of `faults`. */
+  heals?: readonly { atMs: number; fault: Fault }[];
   /** Faults on individual messages, from a reader's decisions. */
   messageFaults?: readonly MessageFault[];
   /** The same, from the sentences of a text. */
@@ -48,11 +50,16 @@ export interface Scenario {
   network: NetworkSettings;
   /** The run ends when nothing is left to happen, and at this instant at the latest. */
   endMs: number;
+  /** Whether it lasts until `endMs` even if nothing is left to happen. */
+  runsToEnd?: boolean;
   /** The run also ends once its trace has this many records. No limit if absent. */
   maxRecords?: number;
   /** By participant, the name that its random numbers are drawn under. Its own by default. */
   roles?: ReadonlyMap<string, string>;
 }
+
+/** What happens to a run from outside. */
+export type Schedule = Pick<Scenario, 'script' | 'faults' | 'heals'>;
 
 export interface Cue {
   atMs: number;

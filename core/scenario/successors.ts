@@ -6,6 +6,9 @@ export function successors(script: readonly Cue[]) {
   /** For each killed client, the sequence number of its restart. Infinity until then. */
   const startedIn = new Map<string, number>();
   return {
+    add(cues: readonly Cue[]): void {
+      script = [...script, ...cues].sort((a, b) => a.atMs - b.atMs);
+    },
     kill: (client: string) => void startedIn.set(client, Infinity),
     /**
      * @param seq the record of the restart.

@@ -32,7 +32,7 @@ export function runKeys(
     if (nextMs === undefined) return calmSetting;
     // At the freeze's own instant, a cue comes before it and a timer after it.
     if (nextMs === fromMs) return settingOf(scenario);
-    return JSON.stringify({ ...freeze, fromMs: nextMs, toMs: roundToMicros(freeze.toMs) });
+    return JSON.stringify({ ...freeze, fromMs: nextMs, toMs: roundToMicros(freeze.toMs ?? Infinity) });
   }
 
   return (scenario, seed) => `${seed} ${roundToMicros(scenario.endMs)} ${keyOf(scenario, seed)}`;

@@ -31,11 +31,13 @@ export class FaultEffects {
   }
 
   #takeEffect(fault: Fault, begins: boolean, cause: number): void {
-    const { ensemble, link, nowMs } = this.#world;
+    const { ensemble, link, network, nowMs } = this.#world;
     switch (fault.type) {
       case 'partition':
+        if (fault.toMs === undefined) network.setPartition(fault, begins);
+        return;
       case 'cut':
-        // These act on single messages: see network.ts.
+        // This acts on single messages, as a partition with a known end does: see network.ts.
         return;
       case 'pause':
         if (!this.#toggles(fault, begins) || this.#world.processes.isDead(fault.process)) return;

@@ -127,8 +127,11 @@ export class SimWorld implements LinkHost {
         return this.link.sendToServer(actor, request.message as unknown as ClientMessage, cause);
       case 'disconnect':
         return this.link.disconnect(actor, cause);
-      case 'post':
-        return this.#post(actor, request.to, request.message, cause);
+      case 'post': {
+        const { to, message } = request;
+        const sent = this.record({ atMs: this.nowMs, actor, kind: 'send', cause: null, to, message }, cause);
+        return this.#post(actor, to, message, sent);
+      }
       case 'work': {
         const event = { type: 'worked', id: request.id };
         return this.schedule(this.nowMs + request.forMs, { type: 'event', to: actor, cause, event });
@@ -139,9 +142,10 @@ export class SimWorld implements LinkHost {
   }
 
   /** Sends a message between two actors. Unlike on a connection, it can be reordered or duplicated. */
-  #post(from: string, to: string, message: Typed, requestSeq: number): void {
+  #post(from: string, to: string, message: Typed, cause: number): void {
+    const queue = this.network.queueBetween(from, to);
+    if (queue) return void queue.push(() => this.#post(from, to, message, cause));
     const atMs = this.nowMs;
-    const cause = this.record({ atMs, actor: from, kind: 'send', cause: null, to, message }, requestSeq);
     const arrivalsMs = this.messageFaults.arrivalsMs(cause, atMs, this.network.pathBetween(from, to)(atMs));
     for (const arrivesMs of arrivalsMs) this.schedule(arrivesMs, { type: 'delivery', from, to, message, cause });
     if (arrivalsMs.length === 0) this.record({ atMs, actor: to, kind: 'lost', cause: null, why: 'loss' }, cause);

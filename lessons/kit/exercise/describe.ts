@@ -56,7 +56,8 @@ function merged(accounts: Account[]): Account[] {
 function accountOf({ cues }: Exercise, run: SceneRun, decision: Decision): Account {
   if (decision.type === 'fault')
     return faultAccount(run.trace, decision.fault, formatLongDuration(durationOf(decision)));
-  if (decision.type !== 'turn') return messageAccount(run, decision);
+  if ('message' in decision) return messageAccount(run, decision);
+  if (decision.type !== 'turn') throw new RangeError(`an exercise has no "${decision.type}" decisions`);
   const { knob, value, atMs } = decision;
   return { subject: cues?.[knob]?.describe(value, run.people) ?? knob, predicate: `at ${formatDuration(atMs)}` };
 }
@@ -145,7 +146,7 @@ function pluralOf({ cues }: Exercise, decisions: readonly Decision[]): string {
   const decision = decisions.find(({ type }) => type !== 'turn') ?? decisions[0]!;
   if (decision.type === 'turn') return cues![decision.knob]!.counts;
   if (decision.type !== 'fault')
-    return { drop: 'lost messages', delay: 'late messages', twice: 'duplicates' }[decision.type];
+    return { drop: 'lost messages', delay: 'late messages', twice: 'duplicates' }[(decision as MessageFault).type];
   const { type, toMs } = decision.fault;
   if (type === 'kill') return toMs === undefined ? 'deaths' : 'restarts';
   return type === 'pause' ? 'freezes' : type === 'expire' ? 'expired sessions' : 'outages';
