@@ -1,0 +1,119 @@
+import { callTurns, healths } from '../../core/cast/visible-calls.ts';
+import { callKnobs, healthControls, trafficControl } from '../kit/primer/call-controls.ts';
+import { type BeatSetup, definePrimer } from '../kit/primer/primer.ts';
+import { threadedApp } from './cast.ts';
+import { BreakerFacts } from './facts.ts';
+
+const down = healths.indexOf('down');
+const wire = ['app', 'service'] as const;
+const steady = { knobs: { traffic: 4 }, startMs: 4000, stepMs: 1000 };
+
+function breaker(openMs: number): Pick<BeatSetup, 'scenario' | 'chart'> {
+  return { scenario: (knobs) => threadedApp(knobs, openMs), chart: 'breaker' };
+}
+
+export default definePrimer({
+  id: 'how-breakers-work',
+  title: 'How circuit breakers work',
+  question: 'How do you keep a failing service from taking your app down?',
+  path: 'Overload',
+  seed: 1,
+  knobs: callKnobs,
+  turns: callTurns,
+  sources: ['“Distributed Systems: Hard Lessons from Production”'],
+  names: { app: 'Your app', service: 'The service' },
+  controls: {
+    ...healthControls,
+    send: { is: 'button', label: 'Send a call', short: 'Send', at: 'app', knob: 'send', value: 1 },
+    traffic: trafficControl('app'),
+    cut: {
+      is: 'fault',
+      label: 'Cut the wire',
+      short: 'Cut',
+      undo: 'Mend the wire',
+      shortUndo: 'Mend',
+      at: wire,
+      fault: { type: 'partition', between: wire },
+    },
+  },
+  watch: (feed) => new BreakerFacts(feed),
+  conditions: {
+    jammed: ({ threads }, { isOn }) => isOn('hung') && threads.waiting >= 10,
+    quiet: ({ threads }) => threads.busy === 0,
+    counted: ({ failures }) => failures > 0,
+    cleared: ({ failures }) => failures === 0,
+    closed: ({ state }) => state === 'closed',
+    open: ({ state }) => state === 'open',
+    'half-open': ({ state }) => state === 'halfOpen',
+    freed: ({ state, threads }) => state === 'open' && threads.busy === 0,
+    'long-healed': (_, { isOn, ageMs }) => isOn('healthy') && ageMs('healthy') >= 4000,
+    refused: ({ lastRefusalMs }, { sinceMs }) => lastRefusalMs >= sinceMs,
+    'trial-failed': ({ lastFailedTrialMs }) => lastFailedTrialMs >= 0,
+    missed: ({ state, recent }, { isOn }) => isOn('half') && state === 'closed' && recent.failed >= 12,
+    unlucky: ({ state }, { isOn }) => isOn('flaky') && state === 'open',
+    fooled: ({ state }, { isOn }) => state === 'open' && isOn('healthy') && isOn('cut'),
+  },
+  numbers: {
+    busy: ({ threads }) => threads.busy,
+    queued: ({ threads }) => threads.waiting,
+    cleared: ({ cleared }) => cleared,
+    failed: ({ recent }) => recent.failed,
+    refused: ({ recent }) => recent.refused,
+    missed: ({ failedWhileHalf }) => failedWhileHalf,
+    healedMs: (_, { ageMs }) => ageMs('healthy'),
+  },
+  beats: {
+    hang: {
+      ...steady,
+      title: 'No breaker',
+      scenario: (knobs) => threadedApp(knobs),
+      controls: ['healthy', 'hung'],
+      showMe: { jammed: ['hung'] },
+      holdsAtReply: true,
+    },
+    count: {
+      ...breaker(Infinity),
+      title: 'Counting failures',
+      knobs: { service: down },
+      controls: ['send', 'healthy', 'down'],
+      showMe: { counted: ['down', 'send'], cleared: ['healthy', 'send'] },
+      restsWhen: 'quiet',
+    },
+    trip: {
+      ...steady,
+      ...breaker(Infinity),
+      title: 'A breaker that stays open',
+      controls: ['healthy', 'hung'],
+      showMe: { open: ['hung'], freed: [], 'long-healed': ['healthy'] },
+    },
+    trial: {
+      ...breaker(6000),
+      title: 'One trial call',
+      knobs: { service: down, send: 3 },
+      startMs: 2000,
+      controls: ['send'],
+      showMe: { 'trial-failed': [{ until: 'half-open' }, 'send'], refused: ['send', { until: 'open' }, 'send'] },
+    },
+    recover: {
+      ...steady,
+      ...breaker(6000),
+      title: 'An outage, start to finish',
+      controls: ['healthy', 'down'],
+      showMe: { open: ['down'], closed: ['healthy'] },
+    },
+    'half-broken': {
+      ...steady,
+      ...breaker(6000),
+      title: 'Half of the calls fail',
+      controls: ['healthy', 'half', 'flaky'],
+      showMe: { missed: ['half'], unlucky: ['flaky'] },
+    },
+    play: {
+      ...steady,
+      ...breaker(6000),
+      title: 'Free play',
+      controls: ['traffic', 'cut', 'healthy', 'slow', 'down', 'hung'],
+      showMe: { fooled: ['healthy', 'cut'] },
+    },
+  },
+});

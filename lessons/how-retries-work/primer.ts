@@ -1,0 +1,114 @@
+import { callTurns, healths } from '../../core/cast/visible-calls.ts';
+import { callKnobs, healthControls, trafficControl } from '../kit/primer/call-controls.ts';
+import { type BeatSetup, definePrimer } from '../kit/primer/primer.ts';
+import { doubling, fixed, jittered, retrying, type Retrying } from './cast.ts';
+import { RetryFacts } from './facts.ts';
+
+const ana = { clients: 1, backoff: fixed, timeoutMs: 3000, workers: 1, queue: 3 };
+const crowd = { ...ana, clients: 50, tries: 10, workers: 5, queue: 20 };
+
+function outage(title: string, changes: Partial<Retrying>): BeatSetup {
+  return {
+    title,
+    scenario: (knobs) => retrying({ ...crowd, ...changes }, knobs),
+    knobs: { traffic: 4 },
+    startMs: 5000,
+    controls: ['healthy', 'down'],
+    showMe: { 'forty-retry': ['down'], 'long-healed': ['healthy'] },
+    chart: 'retry',
+    foldsChart: true,
+    holdsAtReply: true,
+    stepMs: 1000,
+  };
+}
+
+function burst(title: string, backoff: Retrying['backoff'], goal: string): BeatSetup {
+  return {
+    title,
+    scenario: (knobs) => retrying({ ...crowd, backoff, queue: 5 }, knobs),
+    controls: ['all'],
+    showMe: { [goal]: ['all'] },
+    chart: 'retry',
+    foldsChart: true,
+    restsWhen: 'quiet',
+    stepMs: 1000,
+  };
+}
+
+export default definePrimer({
+  id: 'how-retries-work',
+  title: 'How retries work',
+  question: 'When does trying again help, and when does it hurt?',
+  path: 'Overload',
+  seed: 1,
+  knobs: callKnobs,
+  turns: callTurns,
+  sources: ['AWS Builders’ Library, “Timeouts, retries, and backoff with jitter”'],
+  names: { service: 'The service' },
+  controls: {
+    ...healthControls,
+    send: { is: 'button', label: 'Send a call', short: 'Send', at: 'ana', knob: 'send', value: 1, disabledWhen: 'busy' },
+    all: { is: 'button', label: 'All call at once', at: 'clients', knob: 'send', value: 50, disabledWhen: 'busy' },
+    traffic: trafficControl('clients'),
+  },
+  watch: (feed) => new RetryFacts(feed),
+  conditions: {
+    busy: ({ busy }) => busy.size > 0,
+    quiet: ({ busy, underway }) => busy.size + underway === 0,
+    answered: ({ lastMs }) => lastMs.answer >= 0,
+    failed: ({ lastMs }) => lastMs.error >= 0,
+    'too-late': ({ lastMs }) => lastMs.lateAnswer >= 0,
+    retries: ({ retrying }) => retrying.size > 0,
+    rescued: ({ lastMs }, { sinceMs }) => lastMs.answer > sinceMs,
+    'gave-up': ({ lastMs }, { sinceMs }) => lastMs.givingUp > sinceMs,
+    'forty-retry': ({ retrying }, { isOn }) => retrying.size >= 40 && !isOn('healthy'),
+    'long-healed': (_, { isOn, ageMs }) => isOn('healthy') && ageMs('healthy') >= 15_000,
+    stuck: ({ retrying }) => retrying.size >= 20,
+    recovered: ({ retrying }, { isOn }) => isOn('healthy') && retrying.size === 0,
+    'three-waves': ({ burst, underway }) => burst.attempt >= 3 && underway === 0,
+    'all-answered': ({ burst, busy }) => burst.calls > 0 && busy.size === 0,
+  },
+  numbers: {
+    retrying: ({ retrying }) => retrying.size,
+    attempt: ({ burst }) => burst.attempt,
+    calls: ({ burst }) => burst.calls,
+    tookMs: ({ burst, lastMs }) => lastMs.answer - burst.atMs,
+    healedMs: (_, { ageMs }) => ageMs('healthy'),
+  },
+  beats: {
+    call: {
+      title: 'One try',
+      scenario: (knobs) => retrying({ ...ana, tries: 1 }, knobs),
+      controls: ['send', 'healthy', 'slow', 'down'],
+      showMe: {
+        answered: [{ until: 'quiet' }, 'healthy', 'send'],
+        failed: [{ until: 'quiet' }, 'down', 'send'],
+        'too-late': [{ until: 'quiet' }, 'slow', 'send'],
+      },
+      restsWhen: 'quiet',
+    },
+    retry: {
+      title: 'Five tries',
+      scenario: (knobs) => retrying({ ...ana, tries: 5 }, knobs),
+      knobs: { service: healths.indexOf('down') },
+      controls: ['send', 'healthy', 'slow', 'down'],
+      showMe: { retries: [{ until: 'quiet' }, 'down', 'send'], rescued: [{ waitMs: 2000 }, 'healthy'] },
+      chart: 'retry',
+      restsWhen: 'quiet',
+    },
+    storm: outage('Fixed waits', {}),
+    backoff: {
+      ...outage('Backoff', { backoff: doubling }),
+      showMe: { 'forty-retry': ['down'], recovered: ['healthy'] },
+      ghost: 'storm',
+    },
+    waves: { ...burst('Without jitter', doubling, 'three-waves'), holdsAtReply: true },
+    jitter: { ...burst('With jitter', jittered, 'all-answered'), ghost: 'waves' },
+    // So many clients that at 4 requests a second, each finds one that is free: nothing holds new users back.
+    limits: {
+      ...outage('New users keep arriving', { clients: 100, tries: 4, backoff: jittered }),
+      controls: ['traffic', 'healthy', 'slow', 'down'],
+      showMe: { 'forty-retry': ['down', { slide: 'traffic', to: 4 }], 'long-healed': ['healthy'] },
+    },
+  },
+});
