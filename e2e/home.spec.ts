@@ -81,6 +81,7 @@ test('every link of the home page leads somewhere', async ({ page, request }) =>
 test('the lessons begin with building a lock, and the comparison of locks is above the footer', async ({ page }) => {
   await page.goto('');
   await expect(page.locator('.lessons a').first()).toHaveAttribute('href', './build-a-lock.html');
+  await expect(page.getByRole('link', { name: /^Fencing tokens Ana holds the lock/ })).toBeVisible();
   await expect(page.getByRole('main').getByRole('link', { name: 'Look up your client' })).toHaveAttribute(
     'href',
     './locks.html',

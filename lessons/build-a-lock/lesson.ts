@@ -81,6 +81,7 @@ const boGivesUp = {
 export default lesson({
   id: 'build-a-lock',
   title: 'Build a lock',
+  topic: 'Distributed locks',
   question: 'Can you build a lock that we can’t break?',
   path: 'Locks and sessions',
   minutes: 12,

@@ -75,6 +75,7 @@ const earlier = (to: string, writes: number): Cue[] =>
 const today = lesson({
   id: 'clocks',
   title: 'Clocks',
+  topic: 'Clock skew',
   question: 'Bo corrects the address. Where does the parcel go?',
   path: 'Agreement and time',
   knobs: {

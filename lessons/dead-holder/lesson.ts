@@ -43,6 +43,7 @@ const isHung = ({ fate, atMs, workMs }: Knobs) => fate === hangs && atMs < anaSt
 export default lesson({
   id: 'dead-holder',
   title: 'A hung holder',
+  topic: 'Heartbeats and liveness',
   question: 'The lock holder’s work hangs. When does the next one get the lock?',
   path: 'Locks and sessions',
   explains: 'absent-holder',

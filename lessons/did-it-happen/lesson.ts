@@ -119,6 +119,7 @@ const toldOfPayment: OutcomeReader = (trace) => {
 export default lesson({
   id: 'did-it-happen',
   title: 'Did it happen?',
+  topic: 'Timeouts',
   question: 'The payment call timed out. Did it happen?',
   path: 'Agreement and time',
   vantage: 'omniscient',

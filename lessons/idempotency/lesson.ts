@@ -73,6 +73,7 @@ const dies = { knobs: { trouble: 2, apartMs: 6000, chargeMs: 1000 }, axisMs: 14_
 export default lesson({
   id: 'idempotency',
   title: 'Idempotency keys',
+  topic: 'Idempotency keys',
   question: 'Same key, three requests at once. How many charges?',
   path: 'Agreement and time',
   vantage: 'omniscient',

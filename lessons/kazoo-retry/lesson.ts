@@ -59,6 +59,7 @@ const inTime = callsInTime(shop);
 export default lesson({
   id: 'kazoo-retry',
   title: 'Retry deadline',
+  topic: 'Deadlines',
   question: 'My deadline is 0.5 s. What decides when the call returns?',
   path: 'Overload',
   knobs,

@@ -87,6 +87,8 @@ export function cardOf({ id, title, question, path, minutes, explains, variants 
 export interface CourseCard extends Pick<Model, 'question'> {
   /** A lesson's id, or the address of another page: `gateway.html`. */
   id: string;
+  /** Only lessons have one. */
+  topic?: string;
   /** The heading it's listed under. */
   path: string;
   /** 0 for a page without a fixed length. */

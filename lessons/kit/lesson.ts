@@ -14,6 +14,8 @@ import type { Outcomes } from './story/story.ts';
 
 /** A model with a story. `lesson()` builds one; the story's words are in the lesson's `story.md`. */
 export interface Lesson extends Model {
+  /** The standard term for what it teaches, shown on its card: `Fencing tokens`. */
+  topic: string;
   /** Reading time. */
   minutes: number;
   /** Incident reports on this topic link to the lesson. */
@@ -123,7 +125,10 @@ interface EditionParts<K extends string, C extends string = string> extends RunP
 interface LessonParts<K extends string, C extends string>
   extends
     EditionParts<K, C>,
-    Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'turns' | 'replaysSince' | 'explains' | 'readLog' | 'sources'> {
+    Pick<
+      Lesson,
+      'id' | 'title' | 'topic' | 'question' | 'path' | 'turns' | 'replaysSince' | 'explains' | 'readLog' | 'sources'
+    > {
   /** `omniscient` if the run does something that can't be done to a real ensemble. Defaults to `client`. */
   vantage?: Model['vantage'];
   seed?: number;
@@ -173,6 +178,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     ...(parts.earlier && { earlier: { ...about, figure: { lanes, bands }, ...parts.earlier } }),
     ...(parts.turns && { turns: parts.turns }),
     ...(parts.replaysSince && { replaysSince: parts.replaysSince }),
+    topic: parts.topic,
     minutes: parts.minutes ?? 6,
     explains: parts.explains,
     readLog: parts.readLog,

@@ -76,6 +76,7 @@ function replicated(job: { writes: number } | { rounds: number }) {
 export default lesson({
   id: 'lease',
   title: 'Lease',
+  topic: 'Leases',
   question: 'Her clock says the lease has one second left. May she write?',
   path: 'Agreement and time',
   vantage: 'omniscient',

@@ -89,6 +89,7 @@ const twenty = { knobs: { contenders: 20, leaver: nobody, anaWorksMs: 500, other
 export default lesson({
   id: 'lock-recipe',
   title: 'A homemade lock',
+  topic: 'The lock recipe',
   question: 'The one before you in line gives up. Is it your turn?',
   path: 'Locks and sessions',
   explains: 'orderly-queue',

@@ -63,6 +63,7 @@ const nextOrder: Event = {
 export default lesson({
   id: 'lost-watch',
   title: 'The lost watch',
+  topic: 'Watches',
   question: 'You follow a setting. You reconnect. Will you hear of a change?',
   path: 'Locks and sessions',
   knobs: {

@@ -70,6 +70,7 @@ const deletes =
 export default lesson({
   id: 'orphan-lock',
   title: 'An empty place in line',
+  topic: 'Orphaned znodes',
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
   explains: 'blocked-queue',

@@ -58,6 +58,7 @@ const loses = (loss: Loss): Event => withKnobs(({ kind }, knobs) => kind === 'lo
 export default lesson({
   id: 'partial-failure',
   title: 'Partial failure',
+  topic: 'Sagas',
   question: 'Her card is declined, so the last book goes back. How many can buy it?',
   path: 'Agreement and time',
   vantage: 'omniscient',

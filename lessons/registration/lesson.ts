@@ -31,6 +31,7 @@ const isReply = (record: TraceRecord, error: string | null): boolean =>
 export default lesson({
   id: 'registration',
   title: 'Back, and not found',
+  topic: 'Service discovery',
   question: 'I restarted. Am I still on the list?',
   path: 'Locks and sessions',
   explains: 'membership',

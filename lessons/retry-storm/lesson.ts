@@ -78,6 +78,7 @@ function drainsLate(trace: Trace): TraceRecord | undefined {
 export default lesson({
   id: 'retry-storm',
   title: 'Retry storm',
+  topic: 'Retry storms',
   question: 'The model is briefly slow. When does the app recover?',
   path: 'Overload',
   knobs,

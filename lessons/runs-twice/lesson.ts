@@ -60,6 +60,7 @@ const crash = { knobs: { jobMs: 4000, fate: 1, crashMs: 2600 }, axisMs: 24_000 }
 export default lesson({
   id: 'runs-twice',
   title: 'A lock is not “once”',
+  topic: 'Scheduled jobs',
   question: 'Two replicas, one lock, one nightly job. How often does it run?',
   path: 'Locks and sessions',
   knobs: {

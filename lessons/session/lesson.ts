@@ -38,6 +38,7 @@ const listed =
 export default lesson({
   id: 'session',
   title: 'Disconnected',
+  topic: 'Session expiry',
   question: 'You’re disconnected. Is your session gone?',
   path: 'Locks and sessions',
   knobs: {

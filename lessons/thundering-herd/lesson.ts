@@ -14,6 +14,7 @@ const shopFails = citedBy(shopIsServed);
 export default lesson({
   id: 'thundering-herd',
   title: 'Thundering herd',
+  topic: 'Thundering herd',
   question: 'The workers run out of tasks. Does ZooKeeper get a rest?',
   path: 'Locks and sessions',
   // A real server's capacity can't be set.

@@ -48,6 +48,7 @@ const heartbeatDuringFreeze = withKnobs(
 export default lesson({
   id: 'two-holders',
   title: 'Two holders',
+  topic: 'Fencing tokens',
   question: 'Ana holds the lock and freezes for 20 s. Who writes the report?',
   path: 'Locks and sessions',
   explains: 'overlapping-holders',

@@ -12,6 +12,7 @@ const stopsWork = [faultChoice('Ana freezes'), faultChoice('Ana hangs')];
 export default lesson({
   id: 'which-lock',
   title: 'Which lock?',
+  topic: 'Lock services',
   question: 'Redis, etcd, Kubernetes or PostgreSQL: which lock is safe?',
   path: 'Locks and sessions',
   vantage: 'omniscient',

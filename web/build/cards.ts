@@ -27,8 +27,8 @@ export function courseCards(root: string, pages: readonly PageCard[]): CourseCar
   ];
   return [
     ...lessons.map((lesson) => {
-      const { id, question, path, minutes } = lesson;
-      return { id, question, path, minutes, beats: beatsOf(root, id), poster: cardSvg(posterOf(lesson)).html };
+      const { id, topic, question, path, minutes } = lesson;
+      return { id, topic, question, path, minutes, beats: beatsOf(root, id), poster: cardSvg(posterOf(lesson)).html };
     }),
     ...others.map(({ file: id, question, figure, minutes = 0 }) => {
       return { id, question, path: 'Other pages', minutes, beats: [], poster: cardSvg(figure).html };

@@ -27,16 +27,16 @@ function gallery(root: string, pages: readonly PageCard[]): Markup[] {
 }
 
 function lessonCard(root: string, lesson: Lesson): Markup {
-  const { id, question } = lesson;
+  const { id, topic, question } = lesson;
   const figure = posterOf(lesson);
   const progress = markup` data-lesson="${id}" data-beats="${beatsOf(root, id).join(' ')}"`;
-  return card(`${id}.html`, question, cardSvg(figure, teaserOf(figure)), progress);
+  return card(`${id}.html`, markup`<b>${topic}</b> ${question}`, cardSvg(figure, teaserOf(figure)), progress);
 }
 
 /** @param progress the attributes from which the page's script shows how far the reader got. */
-function card(file: string, question: string, poster: Markup, progress?: Markup): Markup {
+function card(file: string, heading: HtmlContent, poster: Markup, progress?: Markup): Markup {
   return markup`<li><a href="./${file}" data-card>
-    <span class="poster">${poster}</span><span class="seen"${progress}></span><h3>${question}</h3>
+    <span class="poster">${poster}</span><span class="seen"${progress}></span><h3>${heading}</h3>
   </a></li>`;
 }
 

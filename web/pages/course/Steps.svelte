@@ -23,7 +23,7 @@
       const seen = card && beats > 0 ? seenOf(card.id, card.beats) : 0;
       // A page or a link has no beats: it counts as done once it has been opened from here.
       const isDone = beats > 0 ? seen >= beats : readStored(`opened:${step.to}`) !== null;
-      return { step, poster: card?.poster, beats, seen, isDone, href: stepLink(step, course) };
+      return { step, poster: card?.poster, topic: card?.topic, beats, seen, isDone, href: stepLink(step, course) };
     });
   }
 
@@ -56,7 +56,7 @@
   </div>
   <ol>
     {#each steps as entry, at (at)}
-      {@const { step, href, poster, seen, beats, isDone } = entry}
+      {@const { step, href, poster, topic, seen, beats, isDone } = entry}
       <li>
         <a {href} rel="noreferrer" onclick={() => open(entry)}>
           {#if poster === undefined}
@@ -73,7 +73,10 @@
               <i class="unseen">Opened.</i><i class="was"></i>
             {/if}
           </span>
-          <h2>{at + 1}. {titleOf(step, cards)}</h2>
+          <h2>
+            {at + 1}. {titleOf(step, cards)}
+            {#if topic}<small>{topic}</small>{/if}
+          </h2>
         </a>
         {#if step.note}<p class="note">{step.note}</p>{/if}
         <p class="address">{inFull(stepLink(step))}</p>
@@ -100,6 +103,12 @@
     gap: 6px;
     aspect-ratio: 264 / 104;
     font: 16px/1.2 var(--sans);
+  }
+  small {
+    display: block;
+    padding-top: 2px;
+    color: var(--soft);
+    font: 600 15px/1.3 var(--sans);
   }
   .note {
     padding-top: 6px;
