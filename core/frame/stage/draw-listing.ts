@@ -1,7 +1,7 @@
 import type { Tone } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
 import { type Point, rect } from '../figure/sheet.ts';
-import { codeAdvance } from './plan.ts';
+import { codeAdvance } from './plan-code.ts';
 import { baseline, drawTag, fitting, type Scene, writeStretched } from './scene.ts';
 import type { CodeLine, StageListing } from './stage.ts';
 import { hasHappened } from './track.ts';
@@ -36,26 +36,13 @@ export function drawCode(scene: Scene, { text, changed }: CodeLine, [x, y]: Poin
   return x + shown.length * letter;
 }
 
-/** The shape of a line of code without its letters, so that only one card asks to be read. */
-export function drawStroke(scene: Scene, { text }: CodeLine, [x, y]: Point): void {
-  const indent = codeWidthOf(scene, text) - codeWidthOf(scene, text.trimStart());
-  rect(scene, 'trough', { x: x + indent, y: y - 2, width: codeWidthOf(scene, text.trim()), height: 4 }, 2);
-}
-
 /** Highlights a line. The line at fault is outlined as well, so that colour isn't the only cue. */
 export function drawHighlight(scene: Scene, row: Box, tone: Tone, isBlamed = false): void {
   rect(scene, isBlamed ? 'ground harm' : `tint ${tone}`, row, 4);
 }
 
 /** Says what is wrong with the line at fault, as a compiler would. */
-export function drawBlameNote(
-  scene: Scene,
-  note: string,
-  [x, y]: Point,
-  room: number,
-  arrow: '↑' | '←' | '↓',
-  culprit?: string,
-): void {
-  const named = culprit === undefined ? [] : [`${arrow} ${culprit}: ${note}`];
-  drawTag(scene, fitting([...named, `${arrow} ${note}`], room - 12, 13), 'harm', [x, y]);
+export function drawBlameNote(scene: Scene, note: string, [x, y]: Point, room: number, culprit?: string): void {
+  const named = culprit === undefined ? [] : [`↑ ${culprit}: ${note}`];
+  drawTag(scene, fitting([...named, `↑ ${note}`], room - 12, 13), 'harm', [x, y]);
 }

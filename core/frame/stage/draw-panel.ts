@@ -1,22 +1,14 @@
 import { formatCount } from '../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
-import { type Point, rect } from '../figure/sheet.ts';
-import { drawPlate } from './draw-card.ts';
+import { rect } from '../figure/sheet.ts';
+import { drawHeading, drawPlate } from './draw-card.ts';
 import { blameNow, codeWidthOf, drawCode, drawHighlight } from './draw-listing.ts';
-import { drawPart, slotCells } from './draw-parts.ts';
+import { drawPart } from './draw-parts.ts';
 import { attemptColumns } from './routes.ts';
+import { stack } from './plan-across.ts';
+import { roomsOf } from './rooms.ts';
 import { divide, isInline, partWeight } from './plan.ts';
-import {
-  baseline,
-  boxesOfKind,
-  drawStatus,
-  frameOf,
-  inset,
-  isAlive,
-  middleOf,
-  type Scene,
-  writeFitting,
-} from './scene.ts';
+import { baseline, centreOf, drawStatus, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CodeLine, PanelBox, StageListing, StagePart, Status } from './stage.ts';
 import { type Instant, valueAt } from './track.ts';
 import { linesAround, shownLineCount } from './window.ts';
@@ -26,11 +18,40 @@ const leastUnit = 22;
 
 export function drawPanel(scene: Scene, panel: PanelBox): void {
   const frame = frameOf(scene, panel.id);
-  const { sizes } = scene.plan;
-  const { headY, nameWidth, headed, placed } = arrange(scene, panel);
   drawPlate(scene, panel, frame, false);
   const isHarmed = panel.parts.some((part) => part.is === 'value' && valueAt(part.value, scene.now)?.tone === 'harm');
   if (isHarmed) rect(scene, 'ground harm', inset(frame, 0.75), 10);
+  if (scene.plan.isAcross) drawColumn(scene, panel, frame);
+  else drawRow(scene, panel, frame);
+}
+
+/** The parts are stacked. The status stands beside the name if it always fits there, and otherwise at the foot. */
+function drawColumn(scene: Scene, panel: PanelBox, frame: Box): void {
+  const { sizes, lane } = scene.plan;
+  const { head, body, foot } = roomsOf(scene, panel);
+  const beside = head.width - textWidth(panel.name, sizes.name, true) - 6;
+  const isInHead = panel.status.every(
+    ([, , own]) => !own || (own.isAiling && beside > 60) || textWidth(own.text, sizes.text) <= beside,
+  );
+  const status = valueAt(panel.status, scene.now);
+  drawHeading(scene, panel);
+  if (status && isInHead)
+    drawStatus(scene, status, [head.x + head.width - 2, centreOf(head)[1] + 2, 'end'], beside, sizes.text);
+  else if (status) drawStatus(scene, status, [...centreOf(foot), 'middle'], foot.width, sizes.text);
+  scene.door = [frame.x, centreOf(frame)[1] - (scene.stage.boxes.some(({ kind }) => kind === 'crowd') ? 0 : lane)];
+  const rooms = stack(
+    { ...body, height: body.height + (isInHead ? foot.height - 6 : 0) },
+    panel.parts.map(partWeight),
+    4,
+  );
+  for (const [index, part] of panel.parts.entries())
+    drawPart(scene, part, rooms[index]!, attemptColumns(scene, panel.id));
+}
+
+function drawRow(scene: Scene, panel: PanelBox, frame: Box): void {
+  const { sizes } = scene.plan;
+  const { headY, nameWidth, headed, placed } = arrange(scene, panel);
+  scene.door = [centreOf(frame)[0], frame.y + frame.height];
   const [left, right] = [frame.x + sizes.padding, frame.x + frame.width - sizes.padding];
   const lettering = { look: 'strong ink', size: sizes.name, width: nameWidth };
   writeFitting(scene, [panel.name], [left, baseline(headY, sizes.name)], lettering);
@@ -112,19 +133,4 @@ function statusWidth(scene: Scene, panel: PanelBox, placed: Arrangement['placed'
 function statusOfCount({ label, tone, count }: CountPart, now: Instant): Status {
   const value = valueAt(count, now) ?? 0;
   return { text: `${formatCount(value)} ${label}`, tone: value > 0 ? tone : 'done' };
-}
-
-/** @returns where the dot of each caller goes that has a slot at this instant. */
-export function seatsInSlots(scene: Scene, now: Instant): Map<string, { at: Point; radius: number }> {
-  const seats = new Map<string, { at: Point; radius: number }>();
-  for (const { part, room } of boxesOfKind(scene.stage, 'panel').flatMap((panel) => arrange(scene, panel).placed)) {
-    if (part.is !== 'slots') continue;
-    const cells = slotCells(part, room);
-    for (const { caller, slot, ...job } of part.jobs) {
-      const cell = cells[slot];
-      if (caller === undefined || !cell || !isAlive(job, now)) continue;
-      seats.set(caller, { at: [middleOf(cell), cell.y + cell.height * 0.45], radius: cell.width / 5 });
-    }
-  }
-  return seats;
 }

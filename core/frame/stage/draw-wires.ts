@@ -1,28 +1,62 @@
-import { type Box, textWidth, touch } from '../figure/shape.ts';
-import { cross, line, placeText, type Point, rect } from '../figure/sheet.ts';
-import { pointOn, type WireRoute, routeOf } from './routes.ts';
-import { arrowhead, baseline, clamp, curve, dot, fitting, type Scene, writeFitting, writeStretched } from './scene.ts';
-import type { StageMessage, StageWire } from './stage.ts';
+import { px } from '../figure/shape.ts';
+import { line, type Point } from '../figure/sheet.ts';
+import { mix } from './pen.ts';
+import { partInWire } from './plan-across.ts';
+import { roomInWire, switchIn } from './rooms.ts';
+import { fanOf, pointOn, routeOf, strandOf } from './routes.ts';
+import { arrowhead, baseline, curve, dot, type Scene, writeFitting } from './scene.ts';
+import type { StageWire } from './stage.ts';
 import { hasHappened, valueAt } from './track.ts';
 
-export function drawWire(scene: Scene, { between, state, attempts }: StageWire): void {
-  const now = valueAt(state, scene.now) ?? 'up';
-  if (!attempts) {
-    const route = routeOf(scene, ...between);
-    curve(scene, now === 'up' ? 'wire' : 'wire dotted', ...route);
-    if (now === 'cut') drawCut(scene, route);
-    return;
-  }
-  for (const [index, { from, to }] of attempts.entries()) {
+export function drawWire(scene: Scene, wire: StageWire): void {
+  const state = valueAt(wire.state, scene.now) ?? 'up';
+  if (!wire.attempts) return drawLanes(scene, wire, state);
+  for (const [index, { from, to }] of wire.attempts.entries()) {
     if (!hasHappened(from, scene.now)) continue;
-    const route = routeOf(scene, ...between, index + 1);
     const isOver = hasHappened(to, scene.now);
-    curve(scene, isOver ? 'wire dotted' : 'wire', ...route);
-    if (now === 'cut' && !isOver) drawCut(scene, route);
-    const [x, y] = pointOn(route, 0.5);
-    if (!scene.step.messages.some(({ attempt }) => attempt === index + 1) || !scene.plan.isTight)
-      placeText(scene, isOver ? '' : 'ink', `try ${index + 1}`, 13, [x + 8, baseline(y, 13)]);
+    drawLanes(scene, wire, isOver ? 'down' : state === 'cut' ? 'cut' : 'up', index + 1);
+    const route = routeOf(scene, ...wire.between, index + 1);
+    const isBusy = scene.step.messages.some(({ attempt }) => attempt === index + 1);
+    const [x, y] = scene.plan.isAcross ? [route[0][0], route[0][1] + (isBusy ? -20 : 12)] : route[1];
+    if (!isBusy || !scene.plan.isTight)
+      scene.pen.text(isOver ? '' : 'ink', [x + 8, y], `try ${index + 1}`, 13, 'start');
   }
+}
+
+/** @returns how far from its caller a wire is cut, from 0 to 1. What is sent into the cut needs room to wait. */
+export function cutShare(scene: Scene, wire: StageWire): number {
+  if (switchOf(scene, wire)) return 0.8;
+  return scene.plan.isAcross && scene.plan.isTight ? 0.72 : 0.5;
+}
+
+function switchOf(scene: Scene, { between: [id] }: StageWire): [Point, Point] | undefined {
+  const { stage, plan } = scene;
+  const hasSwitch = plan.isAcross && stage.boxes.some((box) => box.id === id && partInWire(stage, box));
+  return hasSwitch ? switchIn(plan, roomInWire(scene, id)) : undefined;
+}
+
+function drawLanes(scene: Scene, wire: StageWire, state: 'up' | 'down' | 'cut', attempt?: number): void {
+  const { pen, plan } = scene;
+  const [caller, called] = wire.between;
+  const [out, back] = [routeOf(scene, caller, called, attempt), routeOf(scene, called, caller, attempt)];
+  const look = state === 'down' ? 'wire dotted' : 'wire';
+  const [fan, terminals] = [fanOf(scene, wire), switchOf(scene, wire)];
+  if (!plan.isAcross) curve(scene, look, ...out);
+  else if (fan.length > 0) for (const seat of fan) drawStrand(scene, strandOf(scene, wire, seat));
+  else {
+    if (terminals) pen.line(look, out[0], [terminals[0][0] - 5, out[0][1]]);
+    pen.line(look, terminals ? [terminals[1][0] + 5, out[0][1]] : out[0], out[2]);
+    pen.line(look, back[0], back[2]);
+    if (state !== 'down') for (const [from, , to] of [out, back]) arrowhead(scene, 'tip', from, to, 7);
+  }
+  const share = cutShare(scene, wire);
+  if (state === 'cut') drawCut(scene, pointOn(out, share), pointOn(back, 1 - share));
+}
+
+/** With its control points at the thirds, the curve is the `ease` along which calls travel. */
+function drawStrand({ pen }: Scene, [[x, y], [toX, toY]]: [Point, Point]): void {
+  const [dx, dy] = [toX - x, toY - y];
+  pen.path('hair', `M${px(x)} ${px(y)}c${[dx / 3, 0, (2 * dx) / 3, dy, dx, dy].map(px).join(' ')}`);
 }
 
 export function drawBreak(scene: Scene, [x, y]: Point): void {
@@ -30,92 +64,20 @@ export function drawBreak(scene: Scene, [x, y]: Point): void {
   for (const dy of [-4, 4]) line(scene, 'line thick doubtful', [x - 9, y + dy + 3], [x + 9, y + dy - 3]);
 }
 
-function drawCut(scene: Scene, route: WireRoute): void {
-  const [x, y] = pointOn(route, 0.5);
-  drawBreak(scene, [x, y]);
-  const isShort = Math.abs(route[2][1] - route[0][1]) < 80;
-  const isBusy = isShort && scene.travelled.some((part) => part !== undefined);
-  const width = Math.min(110, scene.plan.width - x - 16);
-  if (!isBusy)
-    writeFitting(scene, ['network down', 'cut'], [x + 16, baseline(y, 13)], {
-      look: 'strong doubtful',
-      size: 13,
-      width,
-    });
-}
-
-interface Pill {
-  message: StageMessage;
-  route: WireRoute;
-  label: string;
-  part: number | undefined;
-}
-
-/** A message stays where it arrived until the next step, so that a still picture tells the step. */
-export function drawMessages(scene: Scene): void {
-  const pillsWith = (labelOf: (message: StageMessage) => (string | undefined)[]): Pill[] =>
-    scene.step.messages.map((message, index) => ({
-      message,
-      route: routeOf(scene, message.from, message.to, message.attempt),
-      label: fitting(labelOf(message), scene.plan.width - 24, 13, true),
-      part: scene.travelled[index],
-    }));
-  const collide = (a: Pill, b: Pill) => a !== b && touch(restingBox(scene, a), restingBox(scene, b));
-  const long = pillsWith(({ label, short }) => [label, short]);
-  const isCramped = long.some((a) => long.some((b) => collide(a, b) && !isSameWire(a.message, b.message)));
-  const pills = isCramped ? pillsWith(({ label, short }) => [short ?? label]) : long;
-  const shown = pills.filter(({ part }) => part !== undefined);
-  for (const [index, pill] of shown.entries()) {
-    const later = shown.slice(index + 1);
-    // Where two would still overlap, the later one wins. A request that has been answered turns hollow.
-    if (later.some((other) => collide(pill, other))) continue;
-    drawPill(
-      scene,
-      pill,
-      later.some(({ message }) => isSameWire(message, pill.message)),
-    );
+function drawCut(scene: Scene, upper: Point, lower: Point): void {
+  const { pen, plan } = scene;
+  const [x, y] = mix(upper, lower, 0.5);
+  const isBusy = scene.travelled.some((part) => part !== undefined);
+  if (!plan.isAcross) {
+    drawBreak(scene, upper);
+    const lettering = { look: 'strong doubtful', size: 13, width: Math.min(110, plan.width - x - 16) };
+    if (!isBusy) writeFitting(scene, ['network down', 'cut'], [x + 16, baseline(y, 13)], lettering);
+    return;
   }
-}
-
-function isSameWire(a: StageMessage, b: StageMessage): boolean {
-  return (a.from === b.to && a.to === b.from) || (a.from === b.from && a.to === b.to);
-}
-
-function restingBox(scene: Scene, pill: Pill): Box {
-  return pillBox(scene, pill, pill.message.ended ? 1 : 0);
-}
-
-function pillBox({ plan }: Scene, { message, route, label }: Pill, part: number): Box {
-  const [width, height] = [textWidth(label, 13) + 18, plan.isTight ? 18 : 23];
-  const length = Math.abs(route[2][1] - route[0][1]);
-  // It stops short of both boxes, with room for its pointer. On an arc it rests near the top.
-  const clear = length === 0 ? 0.4 : Math.min(0.5, (height / 2 + 6) / length);
-  const end = message.isLost ? 0.5 : 1 - clear;
-  const [x, y] = pointOn(route, clear + (end - clear) * part);
-  return { x: clamp(x - width / 2, 1, plan.width - width - 1), y: y - height / 2, width, height };
-}
-
-function drawPill(scene: Scene, pill: Pill, isAnswered: boolean): void {
-  const { message, route, label, part = 0 } = pill;
-  const box = pillBox(scene, pill, part);
-  const isLost = message.isLost === true && part === 1;
-  const isRefused = message.isRefused === true && part === 1;
-  const isHollow = isAnswered || isLost || isRefused;
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-  const [dx, dy] = [Math.sign(route[2][0] - route[0][0]), Math.sign(route[2][1] - route[0][1])];
-  const wireX = clamp(
-    route[0][0] + ((route[2][0] - route[0][0]) * (y - route[0][1])) / (route[2][1] - route[0][1] || 1),
-    box.x + 12,
-    box.x + box.width - 12,
-  );
-  // A refused write ends at a barrier, where others point into the box.
-  const barrierY = y + dy * (box.height / 2 + 5);
-  if (isRefused) line(scene, 'line thick ink', [wireX - 16, barrierY], [wireX + 16, barrierY]);
-  if (isLost || isRefused) cross(scene, 'line thick ink', [box.x > 20 ? box.x - 10 : box.x + box.width + 10, y], 5);
-  else if (dy === 0) arrowhead(scene, `solid ${message.tone}`, [x, y], [x + dx * (box.width / 2 + 6), y], 9);
-  else arrowhead(scene, `solid ${message.tone}`, [wireX, y], [wireX, y + dy * (box.height / 2 + 6)], 9);
-  rect(scene, `${isHollow ? 'outlined' : 'solid'} ${message.tone}`, box, box.height / 2);
-  const look = `strong ${isHollow ? message.tone : 'onpill'}`;
-  writeStretched(scene, label, [x, baseline(y, 13), 'middle'], { look, size: 13, width: box.width - 18 });
-  scene.pills.push({ message, box });
+  const reach = Math.min(8, plan.lane * 0.45);
+  pen.rect('backdrop', { x: x - 8, y: upper[1] - 8, width: 16, height: lower[1] - upper[1] + 16 });
+  for (const [, level] of [upper, lower])
+    for (const end of [x - 8, x + 8])
+      pen.line('line thick round doubtful', [end + 3, level - reach], [end - 3, level + reach]);
+  if (!isBusy || plan.lane > 18) pen.text('strong doubtful', [x, y], 'cut');
 }

@@ -14,6 +14,7 @@ export const stageRules: readonly StyleRule[] = [
   when('outlined', { fill: ink('ground'), stroke: ink('i'), 'stroke-width': '1.25' }),
   when('trough', { fill: ink('line'), 'fill-opacity': '.45' }),
   when('wire', { fill: 'none', stroke: ink('line'), 'stroke-width': '1.5' }),
+  when('tip', { fill: ink('line') }),
   when('dotted', { 'stroke-dasharray': '2 5', 'stroke-linecap': 'round' }),
   when('frost', { fill: 'none', stroke: ink('done'), 'stroke-width': '1.25', 'stroke-opacity': '.22' }),
   when('dial', { fill: ink('panel'), stroke: ink('hair'), 'stroke-width': '5' }),

@@ -1,8 +1,10 @@
 import type { Shape } from '../figure/shape.ts';
-import { drawCard, drawSharedListing } from './draw-card.ts';
-import { drawCrowd, drawCrowdDots } from './draw-crowd.ts';
+import { drawCard } from './draw-card.ts';
+import { drawListings } from './draw-code.ts';
+import { drawCrowd } from './draw-crowd.ts';
+import { drawMessages } from './draw-messages.ts';
 import { drawPanel } from './draw-panel.ts';
-import { drawMessages, drawWire } from './draw-wires.ts';
+import { drawWire } from './draw-wires.ts';
 import { drawZooKeeper } from './draw-zookeeper.ts';
 import { Pen } from './pen.ts';
 import type { StagePlan } from './plan.ts';
@@ -40,17 +42,12 @@ export function pictureOf(
     slots: new Map(),
     door: [0, 0],
   };
-  const { sharedListing, hasChart } = plan;
-  const crowds = boxesOfKind(stage, 'crowd').filter(({ id }) => !sharedListing || id === openCard);
-  for (const wire of stage.wires) drawWire(scene, wire);
   for (const box of boxesOfKind(stage, 'zookeeper')) drawZooKeeper(scene, box);
   for (const box of boxesOfKind(stage, 'panel')) drawPanel(scene, box);
-  if (!hasChart && (!sharedListing || crowds.length === 0)) {
-    for (const box of boxesOfKind(stage, 'card')) drawCard(scene, box);
-    if (sharedListing) drawSharedListing(scene, sharedListing);
-  }
-  if (!hasChart) for (const crowd of crowds) drawCrowd(scene, crowd);
-  for (const crowd of crowds) drawCrowdDots(scene, crowd);
+  if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'crowd')) drawCrowd(scene, box);
+  if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'card')) drawCard(scene, box);
+  for (const wire of stage.wires) drawWire(scene, wire);
+  drawListings(scene);
   drawMessages(scene);
   return { shapes: scene.shapes, pills: scene.pills };
 }

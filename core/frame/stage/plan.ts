@@ -1,5 +1,7 @@
-import { type Box, textWidth } from '../figure/shape.ts';
-import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart } from './stage.ts';
+import type { Box } from '../figure/shape.ts';
+import { columnsOf, framesAcross, partsInBox, suitsAcross } from './plan-across.ts';
+import { codeGroups, codeWidth, planCode, type PlannedListing } from './plan-code.ts';
+import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
 import { shownLineCount } from './window.ts';
 
 export interface StageSize {
@@ -9,16 +11,28 @@ export interface StageSize {
 
 /** Where the boxes go. It depends on the run and the size, never on the position, so no box moves while stepping. */
 export interface StagePlan extends StageSize {
-  /** A statechart has the place of the cards. */
-  hasChart: boolean;
   frames: ReadonlyMap<string, Box>;
+  /** The tiers are columns, not rows. */
+  isAcross: boolean;
   /** Smaller type and less padding. */
   isTight: boolean;
-  /** Set if the cards are too narrow for code of their own: they become tabs above this one listing. */
-  sharedListing?: Box;
-  /** The row of cards, including a shared listing. */
-  codeRow: Box;
   sizes: Sizes;
+  /** From the middle of a wire to each of its two lanes. In rows, a wire has one lane, and this is 0. */
+  lane: number;
+  /** The size of a travelling call. */
+  dotRadius: number;
+  listings: PlannedListing[];
+  /** The room that is left free for the statechart. */
+  chart?: Box;
+  /** Where the chart doesn't fit beside the code, it takes the place of both cards and code. */
+  hidesCards: boolean;
+}
+
+export interface PlanOptions {
+  /** By default, a stage shows code if it has steps. */
+  code?: boolean;
+  /** With `auto`, only if nothing has to give way to it. */
+  chart?: boolean | 'auto';
 }
 
 export interface Sizes {
@@ -34,60 +48,120 @@ export interface Sizes {
 
 const roomy: Sizes = { name: 17, text: 14, code: 14, head: 38, line: 24, padding: 14 };
 const tight: Sizes = { name: 14, text: 13, code: 13, head: 24, line: 17, padding: 8 };
-/** The width of a letter of code, as a share of the font size. Every face is stretched to it. */
-export const codeAdvance = 0.56;
-/** From a card's edge to its code: room for the marker of the current line. */
-export const gutter = 20;
-const tabHeight = 38;
-const wireLengths = { shortest: 22, longest: 104 };
-/** Room for one message. */
-const wireBesideChart = { roomy: 36, tight: 26 };
-/** The heights that a chart needs to be usable, and to be seen without scrolling. */
-const chartHeights = { least: 176, wanted: 330 };
+/** The length of a wire between two rows. A `fair` one has room for a message and its answer. */
+const wireLengths = { shortest: 22, fair: 44, longest: 104 };
+const chartRoom = { width: 370, height: 214, leastHeight: 176 };
+/** The labels of a step's messages need this width to fit between columns. */
+const acrossFrom = 600;
+const tallestAcross = 350;
 
-/** @param hasChart gives the row of cards all the height that the other tiers can spare. */
-export function planStage({ boxes }: Stage, { width, height }: StageSize, hasChart = false): StagePlan {
-  const rows = (['above', 'code', 'below'] as const).map((tier) => boxes.filter((box) => box.tier === tier));
-  const [above = [], code = [], below = []] = rows;
-  const isShared = code.length > 1 && !code.every((box) => codeWidth(box, tight) <= width / code.length - 8);
-  const wires = Number(above.length > 0) + Number(below.length > 0);
-  const heightsFor = (sizes: Sizes) => {
-    const [top = 0, cards = 0, bottom = 0] = rows.map((row) => rowHeight(row, sizes, width, isShared));
-    const spare = height - top - bottom - wires * wireBesideChart[sizes === tight ? 'tight' : 'roomy'];
-    return [top, hasChart ? Math.max(chartHeights.least, spare) : cards, bottom];
-  };
-  const isCramped = hasChart
-    ? heightsFor(roomy)[1]! < chartHeights.wanted
-    : sum(heightsFor(roomy)) + wires * 2 * wireLengths.shortest > height;
-  const isTight = width < 520 || isCramped;
-  const fitsRoomy = code.every((box) => codeWidth(box, roomy) + 24 <= width / (isShared ? 1 : code.length));
-  const sizes = isTight ? tight : { ...roomy, code: fitsRoomy ? roomy.code : tight.code };
-  const [aboveHeight = 0, codeHeight = 0, belowHeight = 0] = heightsFor(sizes);
-  const free = height - aboveHeight - codeHeight - belowHeight;
-  const wire = (share: number) => Math.max(wireLengths.shortest, Math.min(wireLengths.longest, free * share));
-  const upperShare = hasChart ? 0.5 : 0.58;
-  const upper = above.length > 0 ? wire(wires > 1 ? upperShare : 1) : 0;
-  const lower = below.length > 0 ? wire(wires > 1 ? 1 - upperShare : 1) : 0;
-  const top = Math.max(0, (free - upper - lower) / 2);
-  const codeRow = { x: 0, y: top + aboveHeight + upper, width, height: codeHeight };
-  const gap = isTight || isShared ? 6 : 12;
-  const frames = new Map([
-    ...sideBySide(above, { x: 0, y: top, width, height: aboveHeight }, gap),
-    ...sideBySide(code, { ...codeRow, height: isShared ? tabHeight : codeHeight }, gap),
-    ...sideBySide(below, { x: 0, y: codeRow.y + codeHeight + lower, width, height: belowHeight }, gap),
-  ]);
-  const listing = { ...codeRow, y: codeRow.y + tabHeight, height: codeHeight - tabHeight };
-  const needed = codeRow.y + codeHeight + lower + belowHeight;
+/** Puts the system on top, and the code and the chart side by side under it. */
+export function planStage(
+  stage: Stage,
+  size: StageSize,
+  { code = stage.steps.length > 0, chart = false }: PlanOptions = {},
+): StagePlan {
+  const { width, height } = size;
+  const isPhone = width < 520;
+  const isAcross = code ? width >= acrossFrom && suitsAcross(stage) : stage.wires.length > 0;
+  const groups = codeGroups(code ? stage.boxes.filter(({ tier }) => tier === 'code') : []);
+  if (code && isAcross) groups.push(...codeGroups(stage.boxes.filter(({ tier }) => tier !== 'code')));
+  const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
+  const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(290, widest + 70)) : width;
+  const listings = planCode(groups, listingWidth, isPhone);
+  const lower = Math.max(listings.height, chart ? Math.max(chartRoom.height, height * 0.42) : 0);
+  const gap = lower === 0 ? 0 : isPhone ? 4 : 12;
+  const least = isAcross
+    ? leastAcross(stage)
+    : tiersHeight(stage, tight, width, chart ? wireLengths.fair : wireLengths.shortest);
+  const fits = widest <= listingWidth && least + gap + lower <= height;
+  if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code });
+  if (chart && !fits) return planFlipped(stage, size);
+
+  const free = code ? Math.max(least, height - lower - gap) : height;
+  const isTight = isPhone || (!isAcross && tiersHeight(stage, roomy, width, wireLengths.fair) > free);
+  const most = isAcross ? tallestAcross : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest);
+  const system = { x: 0, y: Math.max(0, free - most) / 2, width, height: Math.min(free, most) };
+  const under = { x: 0, y: system.y + system.height + gap, width: listingWidth, height: lower };
+  const placed = listings.place(under);
+  const hasLargeCode = placed.every(({ owners, frame }) => codeWidth(owners, roomy.code) + 60 <= frame.width);
+  const sizes = isTight ? tight : { ...roomy, code: hasLargeCode ? roomy.code : tight.code };
   return {
     width,
-    height: Math.max(height, needed),
-    frames,
-    hasChart,
+    height: free + gap + lower,
+    frames: isAcross
+      ? framesAcross(stage, system, sizes.head)
+      : framesInTiers(stage, system, rowHeights(stage, sizes, width)),
+    isAcross,
     isTight,
-    codeRow,
     sizes,
-    ...(isShared && { sharedListing: listing }),
+    lane: isAcross ? laneOf(stage, isTight) : 0,
+    dotRadius: dotRadiusOf(stage) * (isTight ? 0.68 : 1),
+    listings: placed,
+    ...(chart && { chart: { ...under, x: listingWidth + 8, width: width - listingWidth - 8 } }),
+    hidesCards: false,
   };
+}
+
+/** The chart gets the row of the cards, with all the height that the other rows can spare. */
+function planFlipped(stage: Stage, { width, height }: StageSize): StagePlan {
+  const [above = 0, , below = 0] = rowHeights(stage, tight, width);
+  const [over = 0, under = 0] = [above, below].map((row) => row && row + wireLengths.shortest + 4);
+  const chart = { x: 0, y: over, width, height: Math.max(chartRoom.leastHeight, height - over - under) };
+  const size = { width, height: over + chart.height + under };
+  const frames = framesInTiers(stage, { x: 0, y: 0, ...size }, [above, chart.height, below]);
+  return {
+    ...planStage(stage, size),
+    ...size,
+    frames,
+    isAcross: false,
+    isTight: true,
+    sizes: tight,
+    lane: 0,
+    listings: [],
+    chart,
+    hidesCards: true,
+  };
+}
+
+function leastAcross(stage: Stage): number {
+  return Math.max(220, ...columnsOf(stage).map(({ length }) => roomy.head + length * 52));
+}
+
+function laneOf(stage: Stage, isTight: boolean): number {
+  const isStacked = columnsOf(stage).some(({ length }) => length > 1);
+  return isStacked ? (isTight ? 10 : 12) : isTight ? 15 : 21;
+}
+
+/** The more calls there can be at once, the smaller each is. */
+function dotRadiusOf({ boxes, steps }: Stage): number {
+  if (boxes.some(({ kind }) => kind === 'crowd')) return 5.5;
+  const hasThreads = boxes.some(
+    (box) => box.kind === 'card' && box.parts.some(({ is }) => (is as string) === 'threads'),
+  );
+  return hasThreads || steps.length > 0 ? 7 : 12;
+}
+
+function rowsOf({ boxes }: Stage): StageBox[][] {
+  return ['above', 'code', 'below'].map((tier) => boxes.filter((box) => box.tier === tier));
+}
+
+function rowHeights(stage: Stage, sizes: Sizes, width: number): number[] {
+  return rowsOf(stage).map((row) => rowHeight(stage, row, sizes, width));
+}
+
+function tiersHeight(stage: Stage, sizes: Sizes, width: number, wire: number): number {
+  const heights = rowHeights(stage, sizes, width).filter((height) => height > 0);
+  return sum(heights) + (heights.length - 1) * wire;
+}
+
+function framesInTiers(stage: Stage, room: Box, heights: readonly number[]): Map<string, Box> {
+  const wire = (room.height - sum(heights)) / Math.max(1, heights.filter((height) => height > 0).length - 1);
+  const frames = rowsOf(stage).flatMap((row, index) => {
+    const y = room.y + sum(heights.slice(0, index).map((height) => height && height + wire));
+    return sideBySide(row, { ...room, y, height: heights[index]! }, room.width < 520 ? 6 : 12);
+  });
+  return new Map(frames);
 }
 
 function sum(values: readonly number[]): number {
@@ -133,19 +207,12 @@ function weightOf(box: StageBox): number {
   return box.kind === 'crowd' ? 2 : 1;
 }
 
-function codeWidth(box: StageBox, sizes: Sizes): number {
-  const lines = 'listing' in box ? (box.listing?.lines ?? []) : [];
-  return gutter + 2 + sizes.code * codeAdvance * Math.max(14, ...lines.map(({ text }) => text.length));
-}
-
-function rowHeight(row: readonly StageBox[], sizes: Sizes, width: number, isShared: boolean): number {
+function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: number): number {
   const heights = row.map((box) => {
     if (box.kind === 'panel') return panelHeight(box, sizes, isInline(box, row.length, width));
-    if (box.kind !== 'zookeeper')
-      return (
-        (isShared ? tabHeight + 3 : sizes.head) +
-        codeHeight(box, sizes, width, isShared ? width : width / row.length - 12)
-      );
+    if (box.kind === 'crowd') return sizes.head + 3 * sizes.line;
+    if (box.kind === 'card')
+      return (sizes === tight ? 40 : 62) + (partsInBox(stage, box, false).length > 0 ? 2 * sizes.line + 4 : 0);
     const { znodes, sessions, servers } = zookeeperRows(sizes);
     const has = (list: readonly unknown[]) => Number(list.length > 0);
     const content = box.tallies ? box.tallies.length * sizes.line + 2 : znodes * has(box.znodes);
@@ -170,28 +237,4 @@ function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: bool
   const lines = shownLineCount(listing) * sizes.line;
   const label = parts.some(({ is }) => is === 'slots') ? 12 : 0;
   return sizes.head + (hasOneRow ? sizes.padding - 4 : body + label) + (lines > 0 ? lines + 4 : 0);
-}
-
-/** The height of a line of a crowd's code, with its dots. In a narrow card they go under the code. */
-export function crowdLineHeight(sizes: Sizes, width: number): number {
-  if (width < 520) return sizes.line + 17;
-  return sizes === tight ? 28 : 44;
-}
-
-/** The height of the parts under a card's code. */
-export const cardPartHeight = 40;
-
-/** Whether the note on the line at fault fits beside that line. If not, it gets a row of its own. */
-export function isNoteBeside({ lines, blame }: StageListing, sizes: Sizes, cardWidth: number): boolean {
-  const code = (lines[blame?.line ?? 0]?.text.length ?? 0) * sizes.code * codeAdvance;
-  return gutter + code + textWidth(`← ${blame?.note}`, 13) + 26 <= cardWidth;
-}
-
-function codeHeight(box: CardBox | CrowdBox, sizes: Sizes, width: number, cardWidth: number): number {
-  const { blame } = box.listing;
-  const lines = shownLineCount(box.listing);
-  // A crowd has one more line, for those that are done.
-  if (box.kind === 'crowd') return (lines + 1) * crowdLineHeight(sizes, width);
-  const rows = lines + Number(blame?.note !== undefined && !isNoteBeside(box.listing, sizes, cardWidth));
-  return rows * sizes.line + box.parts.length * cardPartHeight + sizes.padding - 4;
 }

@@ -1,8 +1,10 @@
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
+import { mix } from './pen.ts';
+import { stack } from './plan-across.ts';
 import { divide, zookeeperRows } from './plan.ts';
-import { boxesOfKind, clamp, frameOf, inset, middleOf, type Scene } from './scene.ts';
-import type { StageSession, ZooKeeperBox } from './stage.ts';
+import { boxesOfKind, centreOf, clamp, frameOf, inset, middleOf, type Scene } from './scene.ts';
+import type { StageSession, StageWire, ZooKeeperBox } from './stage.ts';
 import { hasHappened } from './track.ts';
 
 /** The course of a wire, as a quadratic curve. */
@@ -12,17 +14,30 @@ export type WireRoute = readonly [from: Point, control: Point, to: Point];
 const margin = 28;
 
 /**
- * @returns the column of ZooKeeper's box that belongs to a card: where its wire, session and znode are. If its sessions
+ * @returns the column (or, across, the row) of ZooKeeper's box that belongs to a card: where its wire, session and znode are. If its sessions
  * overlap, they take turns in the two halves, and this is the half of the latest session at that instant.
  */
 export function columnOf(scene: Scene, zookeeper: string, owner: string, at = scene.now): Box {
   const [frame, card] = [frameOf(scene, zookeeper), frameOf(scene, owner)];
   const scale = frame.width / scene.plan.width;
-  const column = { ...frame, x: frame.x + card.x * scale, width: card.width * scale };
+  const column = scene.plan.isAcross
+    ? rowOf(scene, frame, owner)
+    : { ...frame, x: frame.x + card.x * scale, width: card.width * scale };
   const own = boxesOfKind(scene.stage, 'zookeeper')[0]!.sessions.filter((session) => session.owner === owner);
   if (!own.some((session, index) => overlaps(session, own[index + 1]))) return column;
   const latest = own.findLastIndex(({ from }) => hasHappened(from, at));
   return divide(column, [1, 1], 0)[Math.max(0, latest) % 2]!;
+}
+
+function rowOf({ stage, plan }: Scene, frame: Box, owner: string): Box {
+  const cards = stage.boxes.filter(({ tier }) => tier === 'code');
+  const top = plan.sizes.head - 4;
+  const rows = stack(
+    { ...frame, y: frame.y + top, height: frame.height - top },
+    cards.map(() => 1),
+    0,
+  );
+  return rows[cards.findIndex(({ id }) => id === owner)] ?? frame;
 }
 
 /** Whether the next session starts while this one is alive, as after a quick restart. */
@@ -42,11 +57,12 @@ export function serverCells(scene: Scene, { id, servers }: ZooKeeperBox): Box[] 
   );
 }
 
-/** @returns a column of a box for each attempt of the call that it gets; none if there is no such call. */
+/** @returns a column (or, across, a row) of a box for each attempt of the call that it gets; none if there is no such call. */
 export function attemptColumns(scene: Scene, id: string): Box[] {
   const { attempts = [] } = scene.stage.wires.find(({ between, attempts }) => attempts && between[1] === id) ?? {};
-  return divide(
-    frameOf(scene, id),
+  const { isAcross, sizes } = scene.plan;
+  return (isAcross ? stack : divide)(
+    inset(frameOf(scene, id), 0, isAcross ? sizes.head - 4 : 0),
     attempts.map(() => 1),
     0,
   );
@@ -55,6 +71,7 @@ export function attemptColumns(scene: Scene, id: string): Box[] {
 /** @param attempt from 1. */
 export function routeOf(scene: Scene, from: string, to: string, attempt?: number): WireRoute {
   const [a, b] = [frameOf(scene, from), frameOf(scene, to)];
+  if (scene.plan.isAcross) return laneBetween(scene, from, to, attempt);
   if (a.y === b.y) return arcOf(scene, a, b);
   const tierOf = (id: string) => scene.stage.boxes.find((box) => box.id === id)!.tier;
   if (tierOf(to) === 'code' || (tierOf(from) !== 'code' && a.y < b.y)) {
@@ -68,12 +85,48 @@ export function routeOf(scene: Scene, from: string, to: string, attempt?: number
   const [startX, endX] = isStraight
     ? [middleOf(a), middleOf(a)]
     : [x, column === b ? clamp(x, b.x + margin, b.x + b.width - margin) : middleOf(column)];
-  const bottom = tierOf(from) === 'code' ? scene.plan.codeRow.y + scene.plan.codeRow.height : a.y + a.height;
-  const [startY, endY] = b.y < a.y ? [a.y, b.y + b.height] : [bottom, b.y];
+  const [startY, endY] = b.y < a.y ? [a.y, b.y + b.height] : [a.y + a.height, b.y];
   return [
     [startX, startY],
     [(startX + endX) / 2, (startY + endY) / 2],
     [endX, endY],
+  ];
+}
+
+/** Calls take the upper lane, and answers the lower. A wire is level with the smaller of its boxes. */
+function laneBetween(scene: Scene, from: string, to: string, attempt = 0): WireRoute {
+  const wire = scene.stage.wires.find(({ between }) => between.includes(from) && between.includes(to));
+  const [a, b] = [frameOf(scene, from), frameOf(scene, to)];
+  const row = wire?.attempts && attemptColumns(scene, wire.between[1])[attempt - 1];
+  const lane =
+    (wire?.attempts ? Math.min(12, scene.plan.lane) : scene.plan.lane) * (wire?.between[1] === from ? 1 : -1);
+  const [, level] = centreOf(row ?? (a.height < b.height ? a : b));
+  const endAt = (own: Box, other: Box): Point => {
+    const clear = Math.min(margin, own.height / 2);
+    return [
+      own.x < other.x ? own.x + own.width : own.x,
+      clamp(level, own.y + clear, own.y + own.height - clear) + lane,
+    ];
+  };
+  const [start, end] = [endAt(a, b), endAt(b, a)];
+  return [start, mix(start, end, 0.5), end];
+}
+
+/** @returns the seats of a crowd, each of which has a strand of the wire; none for a wire with lanes. */
+export function fanOf({ stage, plan, seats }: Scene, { between }: StageWire): Point[] {
+  const crowd = stage.boxes.find(({ id, kind }) => id === between[0] && kind === 'crowd');
+  return crowd && plan.isAcross
+    ? crowd.members.map((member) => seats.get(member)).filter((seat) => seat !== undefined)
+    : [];
+}
+
+/** The strands stay apart, so that calls that are in step look like a wall. */
+export function strandOf(scene: Scene, { between }: StageWire, [, y]: Point): [Point, Point] {
+  const [start, , end] = routeOf(scene, ...between);
+  const [, middle] = centreOf(frameOf(scene, between[0]));
+  return [
+    [start[0], middle + (y - middle) * 0.85],
+    [end[0], end[1] + scene.plan.lane + (y - middle) * 0.3],
   ];
 }
 
@@ -90,9 +143,8 @@ function targetColumn(scene: Scene, from: string, to: string, attempt: number | 
 function arcOf({ plan }: Scene, a: Box, b: Box): WireRoute {
   const side = Math.sign(b.x - a.x);
   const [fromX, toX] = [middleOf(a) + (side * a.width) / 4, middleOf(b) - (side * b.width) / 4];
-  const isUnder = a.y < plan.codeRow.y || a.y < 30;
-  const bottom = a.y === plan.codeRow.y ? a.y + plan.codeRow.height : a.y + a.height;
-  const y = isUnder ? bottom : a.y;
+  const isUnder = [...plan.frames.values()].every((frame) => frame.y >= a.y);
+  const y = isUnder ? a.y + a.height : a.y;
   const rise = (plan.isTight ? 26 : 52) * (isUnder ? 1 : -1);
   return [
     [fromX, y],

@@ -48,6 +48,10 @@ export function middleOf({ x, width }: Box): number {
   return x + width / 2;
 }
 
+export function centreOf(box: Box): Point {
+  return [middleOf(box), box.y + box.height / 2];
+}
+
 export function inset({ x, y, width, height }: Box, across: number, down = across): Box {
   return { x: x + across, y: y + down, width: width - 2 * across, height: height - 2 * down };
 }

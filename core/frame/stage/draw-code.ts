@@ -1,0 +1,151 @@
+/** The code under the system. Each listing is drawn once, with the marks of those who run it at their lines. */
+import { type Box, textWidth } from '../figure/shape.ts';
+import { blameNow, codeWidthOf, drawBlameNote, drawCode, drawHighlight } from './draw-listing.ts';
+import { drawPart } from './draw-parts.ts';
+import { markOf } from './pen.ts';
+import {
+  type CodeOwner,
+  codeWidth,
+  gutter,
+  hasThread,
+  type PlannedListing,
+  rowCount,
+  threadHeight,
+  titleHeight,
+} from './plan-code.ts';
+import { clamp, drawMeter, drawTag, inset, type Scene, tagWidth, writeFitting } from './scene.ts';
+import type { CardBox, CrowdBox, Status } from './stage.ts';
+import { hasHappened, valueAt } from './track.ts';
+import { linesAround } from './window.ts';
+
+const markPitch = 18;
+
+/** A line of a listing. Its text runs from `start` to `end`. */
+interface Row extends Box {
+  index: number;
+  start: number;
+  end: number;
+}
+
+export function drawListings(scene: Scene): void {
+  const { listings } = scene.plan;
+  for (const listing of listings) {
+    const inTurn = listings.filter(({ frame }) => frame === listing.frame);
+    const open = inTurn.find(({ owners }) => owners.some(({ id }) => id === scene.openCard)) ?? inTurn[0];
+    if (listing === open) drawListing(scene, listing);
+  }
+}
+
+function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
+  const open = owners.find(({ id }) => id === scene.openCard) ?? owners[0]!;
+  const blamed = [open, ...owners].find(({ listing }) => blameNow(listing, scene));
+  const blame = blamed?.listing.blame;
+  const cards = owners.filter((box) => box.kind === 'card');
+  const room = drawSheet(scene, owners, frame);
+  const height = Math.min(26, room.height / rowCount(owners));
+  const spare = Math.floor((frame.width - codeWidth(owners, scene.plan.sizes.code) - 30) / markPitch);
+  const start = frame.x + gutter + markPitch * clamp(spare, 0, Math.min(2, owners.length - 1));
+  const right = room.x + room.width;
+  let { y } = room;
+  for (const [index, code] of linesAround(open.listing, lineInView(scene, open, blame?.line))) {
+    const box = { ...room, y, height };
+    const isBlamed = blame?.line === index;
+    // The step that does the harm has one line to look at.
+    if (isBlamed) drawHighlight(scene, box, 'harm', true);
+    else if (!blame || !scene.step.isHarm) drawCurrent(scene, cards, index, box);
+    const row = { ...box, index, start, end: drawCode(scene, code, [start, y + height / 2], right + 2 - start, 'ink') };
+    if (open.kind === 'crowd') drawHeadcount(scene, open, row);
+    if (open.kind === 'card') drawValues(scene, open, cards, { ...row, end: drawMarks(scene, cards, row) });
+    y += height;
+    if (!isBlamed || blame.note === undefined) continue;
+    const x = start + codeWidthOf(scene, /^ */.exec(code.text)![0]);
+    drawBlameNote(scene, blame.note, [x, y + height / 2], right - x, owners.length > 1 ? blamed!.name : undefined);
+    y += height;
+  }
+}
+
+/** Draws what surrounds the lines. @returns the room for them. */
+function drawSheet(scene: Scene, owners: readonly CodeOwner[], frame: Box): Box {
+  scene.pen.rect('box', frame, 10);
+  const [thread] = owners.flatMap((box) =>
+    box.kind === 'card' ? box.parts.filter(({ is }) => is === 'heartbeats') : [],
+  );
+  const bottom = frame.y + frame.height - 2 - (owners.some(hasThread) ? threadHeight : 0);
+  if (thread) drawPart(scene, thread, inset({ ...frame, y: bottom - 2, height: threadHeight }, gutter, 0));
+  const spare = bottom - frame.y - rowCount(owners) * 17;
+  const top = frame.y + (spare < titleHeight ? 2 : titleHeight + Math.min(10, spare / 12));
+  const titles = [`Code: ${owners.map(({ name }) => name).join(', ')}`, 'Code'];
+  if (spare >= titleHeight)
+    writeFitting(scene, titles, [frame.x + 10, (frame.y + top) / 2 + 5], {
+      look: 'strong',
+      size: 13,
+      width: frame.width - 20,
+    });
+  return { ...inset(frame, 4, 0), y: top, height: bottom - top - (spare < titleHeight ? 0 : 3) };
+}
+
+/** The line that the step is about, if that isn't the box's current line. */
+function toldLine({ step }: Scene, { id }: CodeOwner): number | undefined {
+  return step.focus === id && step.messages.length > 0 ? step.line : undefined;
+}
+
+/** The line at fault at the harm and at the end, and otherwise the one that the step is about or that ran last. */
+function lineInView(scene: Scene, box: CodeOwner, blamed: number | undefined): number {
+  const { step, stage, now } = scene;
+  if (box.kind !== 'card') return blamed ?? 0;
+  if (blamed !== undefined && (step.isHarm || step === stage.steps.at(-1))) return blamed;
+  const last = box.line.findLast(([atMs, seq, index]) => index >= 0 && hasHappened({ atMs, seq }, now));
+  return toldLine(scene, box) ?? last?.[2] ?? 0;
+}
+
+function drawCurrent(scene: Scene, cards: readonly CardBox[], index: number, row: Box): void {
+  const { now, step, rests, openCard } = scene;
+  const card = cards.find(({ id }) => id === openCard);
+  if (!card) return;
+  const told = rests && now.atMs === step.atMs ? toldLine(scene, card) : undefined;
+  const tone = valueAt(card.status, now)?.tone ?? 'done';
+  if (index === (told ?? valueAt(card.line, now))) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone);
+}
+
+/** Marks fill the gutter, and the rest follow the code. @returns where the line then ends. */
+function drawMarks({ pen, stage, now }: Scene, cards: readonly CardBox[], row: Row): number {
+  const inGutter = Math.floor((row.start - row.x) / markPitch);
+  let { end } = row;
+  for (const [place, { id, condition }] of cards.filter(({ line }) => valueAt(line, now) === row.index).entries()) {
+    if (place >= inGutter && end + markPitch > row.x + row.width) break;
+    if (place >= inGutter) end += markPitch;
+    const x = place < inGutter ? row.x + 10 + place * markPitch : end - 5;
+    pen.mark(markOf(stage, id), [x, row.y + row.height / 2], 8, valueAt(condition, now) ? 'done' : 'ink');
+  }
+  return end;
+}
+
+/** How many of a crowd are at the line, as a number and a bar. */
+function drawHeadcount(scene: Scene, { places }: CrowdBox, { x, y, width, height, index, end }: Row): void {
+  const here = places.map((place) => valueAt(place, scene.now)).filter((place) => place?.line === index);
+  if (here.length === 0) return;
+  scene.pen.text('strong ink', [x + width - 4, y + height / 2], String(here.length), scene.plan.sizes.text, 'end');
+  const bar = { x: x + width * 0.85 - 34, y: y + height / 2 - 4, width: width * 0.15, height: 8 };
+  if (bar.x > end + 4) drawMeter(scene, here[0]!.tone, bar, here.length / places.length);
+}
+
+/** Beside a line: the values that clash, as `Ana 10`, or else that of the open card. */
+function drawValues(scene: Scene, open: CardBox, cards: readonly CardBox[], row: Row): void {
+  const valueOf = ({ name, values }: CardBox): (Status & { named?: string })[] => {
+    const value = valueAt(values[row.index] ?? [], scene.now);
+    return value ? [{ ...value, named: cards.length > 1 ? `${name} ${value.text}` : undefined }] : [];
+  };
+  const clashing = cards.flatMap(valueOf).filter(({ isFalse }) => isFalse);
+  const values = clashing.length > 0 ? clashing : valueOf(open);
+  const [y, size] = [row.y + row.height / 2, scene.plan.sizes.text];
+  let right = row.x + row.width - 2;
+  for (const [place, { named, text, short, tone, isFalse }] of values.toReversed().entries()) {
+    const room = (right - row.end - 4) / (values.length - place);
+    const shown = [named, text, short].find(
+      (own) => own && (isFalse ? tagWidth(own, size) - 4 : textWidth(own, size, true)) <= room,
+    );
+    if (shown === undefined) continue;
+    if (isFalse) right -= drawTag(scene, shown, tone, [right, y, 'end'], size) + 4;
+    else scene.pen.text('strong ink', [right - 2, y], shown, size, 'end');
+  }
+}

@@ -1,0 +1,94 @@
+/** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
+import type { Box } from '../figure/shape.ts';
+import type { Stage, StageBox, StagePart } from './stage.ts';
+
+/** Divides a column among things by their weights. */
+export function stack(column: Box, weights: readonly number[], gap: number): Box[] {
+  const unit = (column.height - gap * (weights.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
+  let y = column.y;
+  return weights.map((weight) => {
+    const box = { ...column, y, height: unit * weight };
+    y += box.height + gap;
+    return box;
+  });
+}
+
+/** Cards that each call the next get a column each. */
+export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
+  const [below = [], code = [], above = []] = ['below', 'code', 'above'].map((tier) =>
+    boxes.filter((box) => box.tier === tier),
+  );
+  const isChain = code
+    .slice(1)
+    .every(({ id }, i) => wires.some(({ between }) => between[0] === code[i]!.id && between[1] === id));
+  return [below, ...(isChain ? code.map((box) => [box]) : [code]), above].filter((column) => column.length > 0);
+}
+
+/** Whether every wire would join neighbouring columns, and no column would be overfull. */
+export function suitsAcross(stage: Stage): boolean {
+  const columns = columnsOf(stage);
+  const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
+  const mostBeside = (box: StageBox) => {
+    if (box.kind === 'zookeeper') return box.servers.length > 0 ? 0 : 1;
+    return box.kind === 'card' && partsInBox(stage, box).length === 0 ? 4 : 2;
+  };
+  return (
+    stage.wires.length > 0 &&
+    stage.wires.every(({ between }) => Math.abs(placeOf(between[0]) - placeOf(between[1])) === 1) &&
+    columns.every((column) => column.every((box) => column.length <= mostBeside(box)))
+  );
+}
+
+/** A breaker is a switch in its card's wire, unless the card itself stands between a caller and the service. */
+export function partInWire({ boxes }: Stage, box: StageBox): StagePart | undefined {
+  const isAlone = boxes.length === 2 && boxes.some(({ tier }) => tier === 'above');
+  return isAlone && box.kind === 'card' ? box.parts.find(({ is }) => (is as string) === 'breaker') : undefined;
+}
+
+/** A library's thread is drawn with the code. */
+export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StagePart[] {
+  const inWire = isAcross ? partInWire(stage, box) : undefined;
+  return box.kind === 'card' ? box.parts.filter((part) => part.is !== 'heartbeats' && part !== inWire) : [];
+}
+
+/** In a chain the wires are too short for the labels of messages, which go above and under the boxes. */
+const labelBand = 30;
+const tallestBareCard = 92;
+
+/** @param head the height of ZooKeeper's heading, which has to stay clear of the rows of its clients. */
+export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
+  const columns = columnsOf(stage);
+  const isNarrow = room.width < 520;
+  const widths = columns.map(([first]) => room.width * shareOf(stage, first!, columns.length, isNarrow));
+  const wire = (room.width - widths.reduce((sum, width) => sum + width, 0)) / Math.max(1, columns.length - 1);
+  const band = columns.length > 3 ? labelBand : 0;
+  const hasZooKeeper = stage.boxes.some(({ kind }) => kind === 'zookeeper');
+  const frames = new Map<string, Box>();
+  let x = 0;
+  for (const [index, boxes] of columns.entries()) {
+    const areCards = boxes.length > 1 && boxes[0]!.tier === 'code';
+    const top = areCards && hasZooKeeper ? head - 4 : band;
+    const column = { x, y: room.y + top, width: widths[index]!, height: room.height - top - band };
+    const areBare = areCards && boxes.every((box) => box.kind === 'card' && partsInBox(stage, box).length === 0);
+    for (const [place, row] of stack(
+      column,
+      boxes.map(() => 1),
+      isNarrow ? 4 : 8,
+    ).entries()) {
+      const height = areBare ? Math.min(tallestBareCard, row.height) : row.height;
+      frames.set(boxes[place]!.id, { ...row, y: row.y + (row.height - height) / 2, height });
+    }
+    // ZooKeeper's messages have the longer labels.
+    x += column.width + wire * (columns.length === 3 ? [0.82, 1.18, 0][index]! : 1);
+  }
+  return frames;
+}
+
+/** @returns a column's share of the width. */
+function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
+  if (columns > 3) return 0.82 / columns;
+  if (columns === 3)
+    return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.17, code: 0.23, above: 0.26 })[box.tier];
+  const isWide = box.kind === 'crowd' || (box.kind === 'zookeeper' && stage.steps.length > 0);
+  return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
+}

@@ -1,0 +1,85 @@
+import type { Box } from '../figure/shape.ts';
+import { stack } from './plan-across.ts';
+import type { StageBox, StageListing } from './stage.ts';
+import { shownLineCount } from './window.ts';
+
+export type CodeOwner = StageBox & { listing: StageListing };
+
+/** Code that is shown once for all who run it. Listings with the same frame take turns. */
+export interface PlannedListing {
+  owners: CodeOwner[];
+  frame: Box;
+}
+
+/** The listings' height, and their frames once the room for them is known. */
+export interface CodePlan {
+  height: number;
+  showsAll: boolean;
+  place: (room: Box) => PlannedListing[];
+}
+
+/** The width of a letter of code, as a share of the font size. Every face is stretched to it. */
+export const codeAdvance = 0.56;
+/** From a listing's edge to its code: room for one person's mark. */
+export const gutter = 26;
+/** The height of a library's own thread, under the code. */
+export const threadHeight = 40;
+export const titleHeight = 22;
+const [gap, tallestStack, widestListing] = [6, 250, 560];
+
+/** @returns the boxes that run the same code. One line may differ, such as that of a waiter who gives up. */
+export function codeGroups(boxes: readonly StageBox[]): CodeOwner[][] {
+  const groups: CodeOwner[][] = [];
+  for (const box of boxes.filter((own): own is CodeOwner => 'listing' in own && shownLineCount(own.listing) > 0)) {
+    const { lines } = box.listing;
+    const isAlike = ({ kind, listing }: CodeOwner) =>
+      kind === box.kind &&
+      listing.lines.length === lines.length &&
+      listing.lines.filter(({ text }, i) => text !== lines[i]!.text).length <= Number(kind === 'card');
+    const group = groups.find(([first]) => isAlike(first!));
+    if (group) group.push(box);
+    else groups.push([box]);
+  }
+  return groups;
+}
+
+export function codeWidth(owners: readonly CodeOwner[], size = 13): number {
+  const lengths = owners.flatMap(({ listing }) => listing.lines.map(({ text }) => text.length));
+  return gutter + 6 + size * codeAdvance * Math.max(18, ...lengths);
+}
+
+/** Includes a row for the note on the line at fault. */
+export function rowCount(owners: readonly CodeOwner[]): number {
+  return shownLineCount(owners[0]!.listing) + Number(owners.some(({ listing }) => listing.blame?.note !== undefined));
+}
+
+export function hasThread(box: StageBox): boolean {
+  return box.kind === 'card' && box.parts.some(({ is }) => is === 'heartbeats');
+}
+
+/** Puts the listings side by side if they fit, or else under each other. Failing that, those of the cards take turns. */
+export function planCode(groups: readonly CodeOwner[][], width: number, isPhone: boolean): CodePlan {
+  const heightOf = (owners: readonly CodeOwner[], line = 17) =>
+    rowCount(owners) * line + (isPhone ? 4 : titleHeight + 8) + (owners.some(hasThread) ? threadHeight : 0);
+  const each = Math.min(widestListing, (width + gap) / groups.length - gap);
+  if (groups.length < 2 || groups.every((owners) => codeWidth(owners) <= each)) {
+    const left = (width + gap - groups.length * (each + gap)) / 2;
+    return {
+      height: Math.max(0, ...groups.map((owners) => heightOf(owners, isPhone ? 17 : 22))),
+      showsAll: true,
+      place: (room) =>
+        groups.map((owners, i) => ({ owners, frame: { ...room, x: left + i * (each + gap), width: each } })),
+    };
+  }
+  const showsAll = !isPhone && groups.reduce((sum, owners) => sum + heightOf(owners), 0) <= tallestStack;
+  const inTurn = showsAll ? [] : groups.filter(([first]) => first!.tier === 'code');
+  const rows = [inTurn, ...groups.filter((owners) => !inTurn.includes(owners)).map((owners) => [owners])].filter(
+    (row) => row.length > 0,
+  );
+  const heights = rows.map((row) => Math.max(...row.map((owners) => heightOf(owners))));
+  return {
+    height: heights.reduce((sum, height) => sum + gap + height),
+    showsAll,
+    place: (room) => stack(room, heights, gap).flatMap((frame, i) => rows[i]!.map((owners) => ({ owners, frame }))),
+  };
+}
