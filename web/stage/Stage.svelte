@@ -15,14 +15,24 @@
     position: StagePosition;
     /** The card whose code is spelled out. By default it follows the steps. */
     open?: string | undefined;
-    /** The box that shows its state machine in place of the code. */
+    /** The box whose state machine the reader has asked for. */
     flipped?: string | undefined;
+    /** Leaves the chart out until it is asked for. Otherwise it is shown wherever there is room. */
+    isFolded?: boolean;
     /** Replaces flipping as the effect of pressing a box. */
     boxAction?: { label: (box: StageBox) => string | undefined; press: (box: StageBox, target: HTMLElement) => void };
     /** Makes messages pressable. */
     messageAction?: { label: string; press: (message: StageMessage, target: HTMLElement) => void };
   }
-  let { stage, position, open, flipped = $bindable(), boxAction, messageAction }: StageProps = $props();
+  let {
+    stage,
+    position,
+    open,
+    flipped = $bindable(),
+    isFolded = false,
+    boxAction,
+    messageAction,
+  }: StageProps = $props();
 
   /** Until the space is measured, as in a prerendered page, both are drawn and a media query picks one. */
   const assumedSizes = { wide: { width: 752, height: 519 }, narrow: { width: 328, height: 315 } };
@@ -36,14 +46,19 @@
   const isAtRest = $derived(position.progress === undefined);
   const flippable = $derived(stage.boxes.filter(({ id }) => hasChart(stage, id)));
   const isFlipped = $derived(flippable.some(({ id }) => id === flipped));
+  const chart = $derived(isFlipped || (!isFolded && flippable.some(({ tier }) => tier === 'code') && 'auto'));
   const plan = $derived(
-    width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, isFlipped) : undefined,
+    width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, { chart }) : undefined,
   );
 
   const picture = $derived(plan && pictureOf(stage, plan, position, open));
   const pressablePills = $derived(
     isAtRest && messageAction ? picture?.pills.filter(({ message }) => message.name) : [],
   );
+
+  export function showsChart(): boolean {
+    return plan?.chart !== undefined;
+  }
 
   /** Targets are at least 40 px high. */
   function styleOf({ x, y, width, height }: Box): string {
@@ -65,7 +80,7 @@
 
   /** The card that was pressed is no longer there to hold the focus. */
   function takeLostFocus(chart: HTMLElement): void {
-    if (document.activeElement === document.body) chart.focus();
+    if (plan?.hidesCards && document.activeElement === document.body) chart.focus();
   }
 
   function flipBack(): void {
@@ -77,7 +92,7 @@
 </script>
 
 {#snippet assumed(name: string, size: StageSize)}
-  {@const assumedPlan = planStage(stage, size)}
+  {@const assumedPlan = planStage(stage, size, { chart })}
   <svg class={name} viewBox="0 0 {size.width} {assumedPlan.height}" aria-hidden="true">
     <Shapes shapes={pictureOf(stage, assumedPlan, position, open).shapes} />
   </svg>
@@ -92,20 +107,23 @@
       style:scale={Math.min(zoom, height / plan.height)}
     >
       <svg viewBox="0 0 {plan.width} {plan.height}" aria-hidden="true" {@attach paint(picture.shapes)}></svg>
-      {#if flipped !== undefined && isFlipped}
-        {#await loadMachine()}
-          <p class="chart" style={styleOf(plan.codeRow)}></p>
-        {:then { default: Machine }}
-          <div class="chart" style={styleOf(plan.codeRow)} tabindex="-1" {@attach takeLostFocus}>
-            <Machine {stage} box={flipped} {now} since={stage.steps[step - 1] ?? now} onclose={flipBack} />
-          </div>
-        {:catch}
-          <p class="chart" role="alert" style={styleOf(plan.codeRow)}>
-            The state machine didn’t load.
-            <button type="button" class="link" onclick={flipBack}>Back to the code</button>
-          </p>
-        {/await}
-      {:else}
+      {#if plan.chart}
+        <div class="chart" style={styleOf(plan.chart)} tabindex="-1" {@attach takeLostFocus}>
+          {#await loadMachine() then { default: Machine }}
+            <Machine
+              {stage}
+              box={isFlipped ? flipped : undefined}
+              {now}
+              since={stage.steps[step - 1] ?? now}
+              progress={position.progress}
+              onclose={plan.hidesCards ? flipBack : undefined}
+            />
+          {:catch}
+            <p role="alert">The state machine didn’t load.</p>
+          {/await}
+        </div>
+      {/if}
+      {#if !plan.hidesCards}
         {#each boxAction ? stage.boxes : flippable as box (box.id)}
           {@const label = boxAction ? boxAction.label(box) : `${box.name}: show the state machine`}
           {#if label}
@@ -194,27 +212,15 @@
       box-shadow: 0 0 0 2px var(--line);
     }
   }
-  div.chart {
-    display: flex;
-    flex-direction: column;
-  }
   /* A phone has room for all of a chart only over the other boxes. */
   .chart:has(:global(.expanded)) {
     top: 0 !important;
     height: 100% !important;
   }
   .chart {
+    display: flex;
+    flex-direction: column;
     outline: none;
     background: var(--panel);
-  }
-  @media (prefers-reduced-motion: no-preference) {
-    .chart {
-      animation: flip 0.25s var(--ease);
-    }
-  }
-  @keyframes flip {
-    from {
-      scale: 1 0;
-    }
   }
 </style>

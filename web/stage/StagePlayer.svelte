@@ -35,12 +35,16 @@
     subject,
     children,
     flipped = $bindable(),
+    isFolded = false,
     ...view
   }: Props = $props();
   const { stage } = $derived(view);
   const { position, lastStep, playing } = $derived(stepper);
   const step = $derived(stage.steps[position.step]!);
-  const isFlipped = $derived(hasChart(stage, flipped));
+  let stageView = $state<{ showsChart: () => boolean }>();
+  /** The reader has put the chart away. */
+  let isDismissed = $state(false);
+  const showsChart = $derived(stageView?.showsChart() ?? false);
   const firstWithMachine = $derived(stage.boxes.find(({ id, tier }) => tier === 'code' && hasChart(stage, id))?.id);
   const icons = {
     previous: 'M12.5 4.5 7 10l5.5 5.5',
@@ -57,7 +61,8 @@
   function flip(): void {
     const blamed = stage.boxes.find((box) => box.kind === 'card' && hasHappened(box.listing.blame?.from, step));
     const cards = [subject, view.open, blamed?.id, cardInFocus(stage, position.step), firstWithMachine];
-    flipped = isFlipped ? undefined : cards.find((id) => hasChart(stage, id));
+    isDismissed = showsChart;
+    flipped = isDismissed ? undefined : cards.find((id) => hasChart(stage, id));
   }
 
   /** Keys pressed in here don't reach the page, which may use them for something else. */
@@ -87,7 +92,13 @@
   {onkeydown}
 >
   <svelte:element this={"style"}>{stageLooks}</svelte:element>
-  {#if picture}{@render picture()}{:else}<Stage {...view} {position} bind:flipped />{/if}
+  {#if picture}{@render picture()}{:else}<Stage
+      {...view}
+      {position}
+      isFolded={isFolded || isDismissed}
+      bind:flipped
+      bind:this={stageView}
+    />{/if}
   <div class="bar no-print">
     <div class="row steps">
       {@render control('Previous step', icons.previous, stepper.previous, stepper.isAtStart)}
@@ -102,8 +113,8 @@
       {/if}
     </div>
     <div class="row more">
-      {#if !picture && (isFlipped || firstWithMachine !== undefined)}
-        <button type="button" class="flip" aria-pressed={isFlipped} onclick={flip}>
+      {#if !picture && (showsChart || firstWithMachine !== undefined)}
+        <button type="button" class="flip" aria-pressed={showsChart} onclick={flip}>
           <span><FlipIcon /> State machine</span>
         </button>
       {/if}

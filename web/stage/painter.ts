@@ -16,7 +16,7 @@ export function createPainter(): (shapes: readonly Shape[]) => Attachment {
     const unused = painted;
     painted = new Map();
     const elements = shapes.flatMap((shape) => {
-      const key = JSON.stringify(shape);
+      const key = keyOf(shape);
       const element = unused.get(key)?.shift() ?? createElement(shape);
       if (!element) return [];
       painted.set(key, [...(painted.get(key) ?? []), element]);
@@ -29,6 +29,11 @@ export function createPainter(): (shapes: readonly Shape[]) => Attachment {
       else svg.insertBefore(element, next);
     }
   };
+}
+
+/** `JSON.stringify` would have to escape every long path. */
+function keyOf(shape: Shape): string {
+  return shape.is === 'path' ? shape.look + shape.d : Object.values(shape).join();
 }
 
 function createElement(shape: Shape): Element | undefined {

@@ -1,10 +1,11 @@
 import { formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Tone } from '../figure/figure.ts';
-import { type Box, textWidth } from '../figure/shape.ts';
+import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
 import { hatch, line, type Point, rect } from '../figure/sheet.ts';
 import { drawCode } from './draw-listing.ts';
 import { type ClockPart, clockWords, readingOf } from './clock-words.ts';
+import { stack } from './plan-across.ts';
 import { divide } from './plan.ts';
 import {
   arrowhead,
@@ -20,7 +21,7 @@ import {
   tagWidth,
   writeFitting,
 } from './scene.ts';
-import type { StageEntry, StagePart } from './stage.ts';
+import type { StageEntry, StagePart, Status } from './stage.ts';
 import { hasHappened, valueAt } from './track.ts';
 
 type PartOf<Is extends StagePart['is']> = StagePart & { is: Is };
@@ -69,6 +70,7 @@ function drawValue(scene: Scene, part: PartOf<'value'>, room: Box): void {
   if (!value) return;
   const shelf = valueAt(part.shelf ?? [], scene.now);
   if (shelf) return drawShelf(scene, shelf, room);
+  if (room.height > 60) return drawTallValue(scene, value, room);
   const y = room.y + room.height / 2;
   const large = scene.plan.isTight ? 15 : 19;
   const size = textWidth(value.text, large, true) <= room.width ? large : 13;
@@ -81,12 +83,28 @@ function drawValue(scene: Scene, part: PartOf<'value'>, room: Box): void {
     writeFitting(scene, [value.note], [x + used / 2 + 12, baseline(y, size)], { look: '', size: 13, width: noteWidth });
 }
 
+function drawTallValue(scene: Scene, { text, tone, note }: Status & { note?: string }, room: Box): void {
+  const size = scene.plan.isTight || room.height < 100 ? 15 : 18;
+  const linesOf = (words: string, size: number, look: string) =>
+    wrapLines(words, room.width * 1.12, size).map((own) => ({ own, size, look }));
+  const all = [
+    ...linesOf(text, size, `strong ${tone === 'harm' ? 'harm' : 'ink'}`),
+    ...(note ? linesOf(note, 13, '') : []),
+  ];
+  const lines = all.slice(0, Math.floor(room.height / (size + 2)));
+  for (const [index, { own, ...lettering }] of lines.entries()) {
+    const y = room.y + room.height * 0.45 + (index - (lines.length - 1) / 2) * (size + 2);
+    writeFitting(scene, [own], [middleOf(room), baseline(y, size), 'middle'], { ...lettering, width: room.width });
+  }
+}
+
 /** A thing that is counted but isn't there is only an outline. One that is there but isn't counted is amber. */
 function drawShelf(scene: Scene, { counted, real }: { counted: number; real: number }, room: Box): void {
   const look = counted === real ? 'strong ink' : 'strong waits';
   const texts = [`count = ${counted}, on the shelf: ${real}`, `count ${counted}, shelf ${real}`];
   writeFitting(scene, texts, [room.x, room.y + 12], { look, size: scene.plan.sizes.text, width: room.width });
-  const [height, bottom] = [room.height - labelHeight - 4, room.y + room.height - 2];
+  const height = Math.min(56, room.height - labelHeight - 4);
+  const bottom = room.y + labelHeight + height + 2;
   const width = height * 0.7;
   for (let index = 0; index < Math.min(Math.max(counted, real), room.width / (width + 6) - 1); index++) {
     const thing = { x: room.x + 6 + index * (width + 6), y: bottom - height - 1, width, height };
@@ -117,15 +135,20 @@ function drawClock(scene: Scene, part: ClockPart, room: Box): void {
 function drawEntries(scene: Scene, { entries }: PartOf<'entries'>, room: Box, columns: readonly Box[]): void {
   const made = entries.filter(({ from }) => hasHappened(from, scene.now));
   const isChips = room.height < 36 || entries.every(({ status }) => status.every(([, , { text }]) => text === ''));
-  if (isChips) return drawChips(scene, made, room);
-  const count = clamp(entries.length, 2, Math.max(1, Math.floor(room.width / 92)));
+  if (isChips) return scene.plan.isAcross ? drawChipRows(scene, made, room) : drawChips(scene, made, room);
+  const count = clamp(
+    entries.length,
+    2,
+    Math.max(1, Math.floor(scene.plan.isAcross ? room.height / 48 : room.width / 92)),
+  );
   const hasColumns =
     columns.length > 0 && entries.every(({ attempt }) => attempt !== undefined && attempt <= columns.length);
-  const cells = hasColumns ? columns : divide(room, Array<number>(count).fill(1), 8);
+  const cells = hasColumns ? columns : (scene.plan.isAcross ? stack : divide)(room, Array<number>(count).fill(1), 8);
   for (const [index, entry] of made.slice(-cells.length).entries()) {
     const cell = cells[hasColumns ? entry.attempt! - 1 : index]!;
-    const width = Math.min(cell.width - 6, 170);
-    drawEntry(scene, entry, { ...room, x: middleOf(cell) - width / 2, width });
+    const [width, height] = [Math.min(cell.width - 6, 170), Math.min(cell.height - 4, 60)];
+    const level = scene.plan.isAcross ? { y: cell.y + (cell.height - height) / 2, height } : room;
+    drawEntry(scene, entry, { ...level, x: middleOf(cell) - width / 2, width });
   }
 }
 
@@ -141,6 +164,13 @@ function drawEntry(scene: Scene, { from, label, status, dueMs }: StageEntry, box
     drawMeter(scene, 'calls', meter, (scene.now.atMs - from.atMs) / (dueMs - from.atMs));
   } else
     writeFitting(scene, [text, short], [x, baseline(lower, size), 'middle'], { look: `strong ${tone}`, size, width });
+}
+
+function drawChipRows(scene: Scene, entries: readonly StageEntry[], room: Box): void {
+  const inRow = Math.max(1, Math.floor(room.width / Math.max(20, ...entries.map(({ label }) => tagWidth(label) + 4))));
+  const shown = entries.slice(-inRow * Math.max(1, Math.floor(room.height / 24)));
+  for (let row = 0; row * inRow < shown.length; row++)
+    drawChips(scene, shown.slice(row * inRow, (row + 1) * inRow), { ...room, y: room.y + row * 24, height: 24 });
 }
 
 /** The latest entries that fit, in one row. */

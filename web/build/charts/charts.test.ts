@@ -153,11 +153,11 @@ test.each([
 ])('at $width px, a chart leaves the tiers above and below it in view', (size) => {
   const lesson = findLesson(lessons, 'two-holders');
   const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, 'as-written')));
-  const { frames, codeRow, height } = planStage(stage, size, true);
+  const { frames, chart, height } = planStage(stage, size, { chart: true });
   const others = stage.boxes.filter(({ tier }) => tier !== 'code').map(({ id }) => frames.get(id)!);
-  expect(others.map((frame) => touch(frame, codeRow))).toEqual([false, false]);
+  expect(others.map((frame) => touch(frame, chart!))).toEqual([false, false]);
   expect(height).toBeCloseTo(size.height);
-  expect(codeRow.height).toBeGreaterThan(size.height / 2);
+  expect(chart!.height).toBeGreaterThanOrEqual(176);
 });
 
 describe('the chart of a lock that takes any deletion for its turn', async () => {
