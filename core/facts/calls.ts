@@ -67,3 +67,16 @@ export function callsOf(trace: Trace, caller: string): CallMade[] {
 export function callsTo(trace: Trace, address?: string): Step[] {
   return stepsOf(trace, address).filter(({ event }) => event.type === 'call');
 }
+
+/** @returns why a call failed, from its answer on the network or from its outcome. */
+export function errorIn(body: Typed): string | undefined {
+  if (body.type === 'settled') return textOf(body['outcome'], 'error');
+  return body.type === 'throttled' || body.type === 'refused' ? (textOf(body, 'error') ?? body.type) : undefined;
+}
+
+const refusals = new Set(['throttled', 'refused', 'rejected', 'full', 'shed', 'overBudget']);
+
+/** Whether a call was turned away, as opposed to tried without success. */
+export function isRefusal(error: string): boolean {
+  return refusals.has(error);
+}

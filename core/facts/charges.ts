@@ -1,9 +1,9 @@
 /** A bank's charges, by order. The bank can't tell which are for one order, since a retry may have a new key or none. */
 
 import { textOf } from '../trace/fields.ts';
-import { callsTo, requestsIn } from './calls.ts';
+import type { Typed } from '../trace/record.ts';
 import { callOfTry } from './overload.ts';
-import { oncePerTrace, type Step, stepsWith, stepsOf } from './steps.ts';
+import { oncePerTrace, type Step, stepsOf, stepsWith } from './steps.ts';
 
 export interface Charge {
   step: Step;
@@ -14,22 +14,33 @@ export interface Charge {
 }
 
 export const chargesOf = oncePerTrace((trace): readonly Charge[] => {
-  const charges = stepsWith(trace, 'charged');
-  if (!charges[0]) return [];
-  const firstKeys = new Map(
-    callsTo(trace)
-      .reverse()
-      .map(({ event }) => [event['call'], textOf(event, 'key')]),
-  );
+  const bank = stepsWith(trace, 'charged')[0]?.actor;
+  if (bank === undefined) return [];
+  return stepsOf(trace)
+    .map(chargeReader(bank, trace.header.program !== undefined))
+    .filter((charge) => charge !== undefined);
+});
+
+/**
+ * Limitation: it remembers the key of every call, since an order may be charged again at any time.
+ * @returns a function to call with each step of the run, in order.
+ */
+export function chargeReader(bank: string, isProgram: boolean): (step: Step) => Charge | undefined {
+  const firstKeys = new Map<unknown, string | undefined>();
+  const requests = new Map<unknown, Typed>();
   const paid = new Set<string>();
-  const works = requestsIn(stepsOf(trace, charges[0].actor), 'work', 'worked');
-  const requests = new Map(works.map(({ answer, sent }) => [answer, sent.event]));
-  return charges.map((step) => {
-    const request = requests.get(step);
+  return (step) => {
+    const { actor, event, effects } = step;
+    if (event.type === 'call' && !firstKeys.has(event['call'])) firstKeys.set(event['call'], textOf(event, 'key'));
+    if (actor !== bank) return undefined;
+    const request = requests.get(event['id']);
+    requests.delete(event['id']);
+    for (const { type, id } of effects) if (type === 'work') requests.set(id, event);
+    if (!effects.some(({ type }) => type === 'charged')) return undefined;
     const call = callOfTry(textOf(request, 'call') ?? '');
-    const order = (trace.header.program ? textOf(request, 'payload') : firstKeys.get(call)) ?? call;
+    const order = (isProgram ? textOf(request, 'payload') : firstKeys.get(call)) ?? call;
     const isRepeat = paid.has(order);
     paid.add(order);
     return { step, order, isRepeat };
-  });
-});
+  };
+}

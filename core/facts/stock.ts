@@ -15,14 +15,19 @@ interface StockChange {
 
 /** @param steps of a stock. @param delivered how many it starts with. */
 export function stockChangesOf(steps: readonly Step[], delivered: number): StockChange[] {
+  return steps.map(stockReader(delivered)).filter((change) => change !== undefined);
+}
+
+/** @returns a function to call with each step of a stock, in order. */
+export function stockReader(delivered: number): (step: Step) => StockChange | undefined {
   const holders = new Set<unknown>();
   let count = delivered;
-  const requests = steps.filter(({ event }) => event.type === 'take' || event.type === 'undo');
-  return requests.map((step) => {
+  return (step) => {
+    if (step.event.type !== 'take' && step.event.type !== 'undo') return undefined;
     const by = (numberOf(step.effects[0], 'count') ?? count) - count;
     count += by;
     if (by < 0) holders.add(step.event['order']);
     const isSurplus = by > 0 && !holders.delete(step.event['order']);
     return { step, by, count, real: Math.max(0, delivered - holders.size), isSurplus };
-  });
+  };
 }

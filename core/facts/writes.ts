@@ -29,6 +29,19 @@ const guardsWrites = ({ step }: Grant) => /\/\w*lock$/.test(step.actor);
 /** A writer and its lock share the start of their addresses: `ana/caller` and `ana/lock`, or `ana/etcd/caller`. */
 const clientOf = (address: string) => address.slice(0, address.lastIndexOf('/') + 1);
 
+/** @param step at which a resource gets a write. */
+export function writeAt(step: Step): Omit<ResourceWrite, 'turn'> {
+  const { atMs, event, effects } = step;
+  return {
+    step,
+    atMs,
+    who: participantOf(textOf(event, 'from') ?? ''),
+    token: numberOf(event, 'token'),
+    isAccepted: effects.some(({ message }) => textOf(message, 'type') === 'written'),
+    isAnnouncement: textOf(event, 'write')?.endsWith('#0') ?? false,
+  };
+}
+
 const allWrites = oncePerTrace((trace): readonly ResourceWrite[] => {
   const guarding = grantsOf(trace).filter(guardsWrites);
   const grants = new Map(guarding.map((grant) => [grant.step, grant]));
@@ -37,7 +50,7 @@ const allWrites = oncePerTrace((trace): readonly ResourceWrite[] => {
   const turnOf = (writer: string) => turnByClient.get(clientOf(writer)) ?? -1;
   const writes: ResourceWrite[] = [];
   for (const step of stepsOf(trace)) {
-    const { actor, atMs, event, effects } = step;
+    const { actor, event, effects } = step;
     const grant = grants.get(step);
     if (grant) turnByClient.set(clientOf(actor), grant.turn);
     for (const { to, message } of effects)
@@ -45,15 +58,7 @@ const allWrites = oncePerTrace((trace): readonly ResourceWrite[] => {
         turnByMessage.set(`${actor} ${String(to)} ${textOf(message, 'write')}`, turnOf(actor));
     if (event.type !== 'write') continue;
     const [writer, id] = [textOf(event, 'from') ?? '', textOf(event, 'write')];
-    writes.push({
-      step,
-      atMs,
-      who: participantOf(writer),
-      token: numberOf(event, 'token'),
-      isAccepted: effects.some(({ message }) => textOf(message, 'type') === 'written'),
-      isAnnouncement: id?.endsWith('#0') ?? false,
-      turn: turnByMessage.get(`${writer} ${actor} ${id}`) ?? turnOf(writer),
-    });
+    writes.push({ ...writeAt(step), turn: turnByMessage.get(`${writer} ${actor} ${id}`) ?? turnOf(writer) });
   }
   return writes;
 });

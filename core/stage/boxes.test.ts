@@ -22,7 +22,7 @@ import { instantAt, type Track, valueAt } from '../frame/stage/track.ts';
 import { run } from '../language/index.ts';
 import { stageOfText } from '../language/stage.ts';
 import type { Trace, TraceHeader, TraceRecord } from '../trace/record.ts';
-import { thinBoxes } from './boxes/thin.ts';
+import { thinBoxes } from './hindsight/thin.ts';
 
 function stageOf(lesson: Model, variant = 'as-written'): Stage {
   return stageFor(lesson, play(lesson, choicesOf(lesson, variantOf(lesson, variant))));

@@ -1,11 +1,16 @@
 import type { Harm } from '../check/harm.ts';
 import type { Step } from '../facts/steps.ts';
+import type { Span } from '../frame/figure/figure.ts';
 import type { Words } from '../frame/reading/words.ts';
-import type { Tier } from '../frame/stage/stage.ts';
+import type { StagePart, Tier } from '../frame/stage/stage.ts';
+import type { Track } from '../frame/stage/track.ts';
 import type { Actors } from '../kernel/actor.ts';
 import type { Naming } from '../text/names.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 import { participantOf } from '../trace/participant-of.ts';
+import type { ZnodeChange } from './boxes/tree.ts';
+import type { WatchEvent } from './boxes/watches.ts';
+import type { BoxRole } from './roles.ts';
 
 /** What a stage knows before the first record. */
 export interface Cast extends Naming {
@@ -21,8 +26,27 @@ export interface Cast extends Naming {
   wires?: readonly (readonly [string, string])[];
   /** How many servers ZooKeeper has; 1 by default. */
   servers?: number;
+  /** The one of three servers that leads throughout. It stands in the middle. */
+  leader?: string | undefined;
+  /** By server, the clients that talk only to it. */
+  clients?: ReadonlyMap<string, string[]>;
+  /** Participants whose work may hang. Their cards show the thread that goes on sending heartbeats. */
+  hanging?: readonly string[];
   /** The network's shortest and longest one-way delay. */
   latencyMs?: readonly [number, number];
+  hindsight?: Hindsight;
+}
+
+/** What only a finished run can tell the folds. */
+export interface Hindsight {
+  /** What a lane of the timeline shows. Its changes are placed at the steps of these actors. */
+  spansOf: (lane: string, addresses: readonly string[]) => Track<Span | null>;
+  /** The timeline's words for what a resource holds after a write, or else at the start. */
+  storedIn: (resource: string) => (write?: Step) => string | undefined;
+  shownToken: (token: number | undefined) => number | undefined;
+  /** These stand in for the ensemble's records, in a trace that lacks them. */
+  znodeChanges: Stream<ZnodeChange> | undefined;
+  watchEvents: Stream<WatchEvent> | undefined;
 }
 
 /** A machine of a box. */
@@ -40,3 +64,12 @@ export function membersOf(feed: Feed, { actors }: Cast, participants?: readonly 
     .filter(([address]) => participants?.includes(participantOf(address)) ?? true)
     .map(([address, { machine, input }]) => ({ address, machine: machine.id, input, steps: feed.steps(address) }));
 }
+
+/** @returns the timeline's words, which are the lesson's own. An open run has none, and uses those of its machines. */
+export function spansOf({ hindsight }: Cast, lane: string, ...members: Member[]): Track<Span | null> {
+  const addresses = members.map(({ address }) => address);
+  return hindsight?.spansOf(lane, addresses) ?? [];
+}
+
+/** Folds what one machine shows in its box. */
+export type PartBuilder = (feed: Feed, cast: Cast, member: Member, role: BoxRole) => StagePart[];

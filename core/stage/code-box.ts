@@ -1,6 +1,6 @@
 /** The code on cards, crowds and panels. `code/` has the listings, which depend only on machines and their inputs. */
 
-import { killed, faultRecordsOf } from '../facts/faults.ts';
+import { faultRecordsOf, killed } from '../facts/faults.ts';
 import { type Step, stepsOf } from '../facts/steps.ts';
 import { wordsFor } from '../frame/reading/words.ts';
 import type { CardBox, CrowdBox, StageListing, Status } from '../frame/stage/stage.ts';
@@ -8,15 +8,15 @@ import { type Instant, instantOf, setValue, type Track } from '../frame/stage/tr
 import type { Actors } from '../kernel/actor.ts';
 import { textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { withHarms } from './boxes/harmed.ts';
 import { toneByMark } from './boxes/states.ts';
 import { markChanges } from './code/changes.ts';
 import { blameOf, checksOf } from './code/checks.ts';
-import { type ProgramCode, positionsOf } from './code/follow.ts';
+import { positionsOf, type ProgramCode } from './code/follow.ts';
 import { emits, type Line, type Program } from './code/listing.ts';
-import { programCode, describe } from './code/listings.ts';
+import { describe, programCode } from './code/listings.ts';
 import { hasSeveralServices } from './code/locks.ts';
 import { ownedBy, programOf } from './code/program.ts';
+import { boxCastOf } from './hindsight/finished-cast.ts';
 import { type BoxRole, rolesOf } from './roles.ts';
 import type { Run } from './run.ts';
 
@@ -24,7 +24,7 @@ export interface NamedListing extends StageListing, Pick<BoxRole, 'id' | 'name'>
 
 /** @returns the code of every box that has some, worded for a wide card. Much cheaper than the whole stage. */
 export function listingsOf(run: Run): NamedListing[] {
-  const roles = rolesOf(run);
+  const roles = rolesOf(boxCastOf(run));
   // Several lock services check a write each in its own way, and only the caller's code is common to them.
   const listed = hasSeveralServices(run.actors) ? roles.filter(({ tier }) => tier === 'code') : roles;
   return listed.flatMap((role) => {
@@ -50,7 +50,7 @@ export function cardCode(
     setValue(timer, position.from, position.timer);
   }
   const deaths = faultRecordsOf(run.trace).filter((record) => role.members.includes(killed(record) ?? ''));
-  const values = listing.lines.map((own) => withHarms(run, role.id, valuesOf(own, deaths)));
+  const values = listing.lines.map((own) => valuesOf(own, deaths));
   return { listing: shown([listing], role.members, run, roles), line, values, timer };
 }
 

@@ -1,17 +1,18 @@
 /** Tracks and lists that grow as a feed hands out records, and shrink when it forgets. Create them before the first record. */
 
-import type { Lifetime, StagePart } from '../frame/stage/stage.ts';
+import { bisect } from '../collections/bisect.ts';
+import type { Lifetime, StageEntry, StagePart } from '../frame/stage/stage.ts';
 import { indexAt, type Instant, setValue, type Track } from '../frame/stage/track.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 
 /** The instant before the first record. */
-const start: Instant = { atMs: 0, seq: -1 };
+export const beforeStart: Instant = { atMs: 0, seq: -1 };
 
 const followers = new WeakMap<Track<unknown>, ((now: Instant) => void)[]>();
 
 /** @returns a track to `put` values into. */
 export function openTrack<T>(feed: Feed, first?: T): Track<T> {
-  const track: Track<T> = first === undefined ? [] : [[start.atMs, start.seq, first]];
+  const track: Track<T> = first === undefined ? [] : [[beforeStart.atMs, beforeStart.seq, first]];
   feed.onForget((beforeMs) => trim(track, beforeMs));
   return track;
 }
@@ -29,8 +30,17 @@ export function openList<Item extends Pick<Lifetime, 'to'>>(
   return items;
 }
 
+export const mostEntries = 60;
+
+/** @returns a list that forgets old entries, as long as enough are left to fill a box. */
+export function openEntries(feed: Feed): StageEntry[] {
+  const entries: StageEntry[] = [];
+  feed.onForget((beforeMs) => entries.splice(0, bisect(entries, ({ from }) => from.atMs >= beforeMs) - mostEntries));
+  return entries;
+}
+
 function trim(track: Track<unknown>, beforeMs: number): void {
-  track.splice(0, indexAt(track, { atMs: beforeMs, seq: start.seq }));
+  track.splice(0, indexAt(track, { atMs: beforeMs, seq: beforeStart.seq }));
 }
 
 /** Sets a value from this record on. It replaces forecasts, and updates the tracks that are derived from this one. */
@@ -90,7 +100,7 @@ export function changesOf(track: Track<unknown>): Stream<Instant> {
   return {
     forEach(follow) {
       followers.set(track, [...(followers.get(track) ?? []), follow]);
-      if (track.length > 0) follow(start);
+      if (track.length > 0) follow(beforeStart);
     },
   };
 }
@@ -106,6 +116,17 @@ export function derived<T>(
 
 export function merged<Item>(...streams: Stream<Item>[]): Stream<Item> {
   return { forEach: (read) => streams.forEach((stream) => stream.forEach(read)) };
+}
+
+/** @returns what `pick` makes of each item, unless that is undefined. It runs once for each reader. */
+export function picked<Item, T>(items: Stream<Item>, pick: (item: Item) => T | undefined): Stream<T> {
+  return {
+    forEach: (read) =>
+      items.forEach((item) => {
+        const result = pick(item);
+        if (result !== undefined) read(result);
+      }),
+  };
 }
 
 /** A stream of what a fold finds, for other folds. */

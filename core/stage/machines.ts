@@ -1,16 +1,13 @@
-import { stepsOf } from '../facts/steps.ts';
-import type { MachineMove, StageBox, StageMachine } from '../frame/stage/stage.ts';
-import type { Track } from '../frame/stage/track.ts';
+import { type Step, stepsOf } from '../facts/steps.ts';
+import type { MachineMove, Stage, StageMachine } from '../frame/stage/stage.ts';
 import type { Actors } from '../kernel/actor.ts';
+import type { Feed } from '../trace/feed.ts';
 import { numberOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Trace } from '../trace/record.ts';
-import type { Run } from './run.ts';
-
-/** The changes of state of all actors that run one machine. */
-interface MachineHistory extends Pick<StageMachine, 'id' | 'moves'> {
-  byActor: Map<string, Track<number>>;
-}
+import { type Cast, membersOf } from './cast.ts';
+import { trackOf } from './fold.ts';
+import { boxFinder, type BoxRole } from './roles.ts';
 
 /** The machines that lessons are about, in the order in which a box offers them. */
 const mainMachines = [
@@ -36,62 +33,71 @@ const timerMachines = ['callTimeout', 'cache'];
 /** Limitation: a machine that changes state more often, as a timeout does in a stream of calls, is left off the stage. */
 const mostChanges = 10_000;
 
-/** @returns the machines that the boxes flip to, main ones first. */
-export function stageMachines(run: Run, boxes: readonly StageBox[]): StageMachine[] {
-  const boxOf = new Map(boxes.flatMap((box) => box.members.map((member) => [member, box] as const)));
-  const histories = machineHistories(run.trace, run.actors).filter(isWorthShowing);
+/** @returns every machine that has an actor in a box, main ones first. */
+export function machinesOf(feed: Feed, cast: Cast, roles: readonly BoxRole[]): StageMachine[] {
+  const boxOf = boxFinder(roles);
+  const members = membersOf(feed, cast).filter(({ address }) => boxOf(address));
+  const machines = [...new Set(members.map(({ machine }) => machine))].map((id): StageMachine => {
+    const own = members.filter(({ machine }) => machine === id);
+    const moves: MachineMove[] = [];
+    const indexOf = moveIndexer(moves);
+    const actors = own.map(({ address, steps }) => {
+      const box = boxOf(address)!;
+      const name = box.members.length === 1 ? box.name : cast.capitalize(cast.nameOf(participantOf(address)));
+      return { box: box.id, name, moves: trackOf(feed, steps, indexOf) };
+    });
+    const isSemaphore = id === 'lock' && own.every(({ input }) => (numberOf(input, 'permits') ?? 1) > 1);
+    return { id, ...(isSemaphore && { isSemaphore }), moves, actors };
+  });
+  return machines.sort((a, b) => rankOf(a, mainMachines) - rankOf(b, mainMachines));
+}
+
+/** @returns a function that finds a step's change of state in `moves`, and adds it if it is new. */
+function moveIndexer(moves: MachineMove[]): (step: Step) => number | undefined {
+  return ({ from, to, event: { type: event }, guard }) => {
+    if (from === to) return undefined;
+    const index = moves.findIndex(
+      (move) => move.to === to && move.from === from && move.event === event && move.guard === guard,
+    );
+    return index >= 0 ? index : moves.push({ from, to, event, ...(guard !== undefined && { guard }) }) - 1;
+  };
+}
+
+/** @returns by machine, each different change of state in a run. */
+export function movesIn(trace: Trace, actors: Actors): Record<string, MachineMove[]> {
+  const moves: Record<string, MachineMove[]> = {};
+  for (const step of stepsOf(trace)) {
+    const id = actors[step.actor]?.machine.id;
+    if (id !== undefined) moveIndexer((moves[id] ??= []))(step);
+  }
+  return moves;
+}
+
+/** @returns the machines of a finished run that have a chart worth showing, main ones first. */
+export function tellingMachines({ machines = [], boxes }: Stage): StageMachine[] {
+  const moving = machines.filter(isWorthShowing);
   const charted = new Set(
-    histories
-      .filter(({ id }) => !timerMachines.includes(id))
-      .flatMap(({ byActor }) => [...byActor.keys()].map((address) => boxOf.get(participantOf(address)))),
+    moving.filter(({ id }) => !timerMachines.includes(id)).flatMap(({ actors }) => actors.map(({ box }) => box)),
   );
   const isAboutSession = boxes.some((box) => box.kind === 'card' && box.parts.some(({ is }) => is === 'silence'));
   const order = isAboutSession ? ['session', ...mainMachines] : mainMachines;
-  return histories.toSorted(byImportance(order)).flatMap(({ id, moves, byActor }) => {
-    const actors = [...byActor].flatMap(([address, track]) => {
-      const who = participantOf(address);
-      const box = boxOf.get(who);
-      if (!box || !charted.has(box)) return [];
-      const name = box.members.length === 1 ? box.name : run.capitalize(run.nameOf(who));
-      return [{ box: box.id, name, moves: track }];
-    });
-    const hasPermits = (address: string) => (numberOf(run.actors[address]!.input, 'permits') ?? 1) > 1;
-    const isSemaphore = id === 'lock' && [...byActor.keys()].every(hasPermits);
-    return actors.length === 0 ? [] : [{ id, ...(isSemaphore && { isSemaphore }), moves, actors }];
-  });
-}
-
-export function machineHistories(trace: Trace, actors: Actors): MachineHistory[] {
-  const histories = new Map<string, MachineHistory>();
-  const indexes = new Map<string, number>();
-  for (const { actor, atMs, seq, from, to, event, guard } of stepsOf(trace)) {
-    const id = from === to ? undefined : actors[actor]?.machine.id;
-    if (id === undefined) continue;
-    if (!histories.has(id)) histories.set(id, { id, moves: [], byActor: new Map() });
-    const { moves, byActor } = histories.get(id)!;
-    const key = `${id}|${from}|${to}|${event.type}|${guard}`;
-    if (!indexes.has(key)) {
-      indexes.set(key, moves.length);
-      moves.push({ from, to, event: event.type, ...(guard !== undefined && { guard }) } satisfies MachineMove);
-    }
-    if (!byActor.has(actor)) byActor.set(actor, []);
-    byActor.get(actor)!.push([atMs, seq, indexes.get(key)!]);
-  }
-  return [...histories.values()];
+  return moving
+    .map((machine) => ({
+      ...machine,
+      actors: machine.actors.filter(({ box, moves }) => charted.has(box) && moves.length > 0),
+    }))
+    .filter(({ actors }) => actors.length > 0)
+    .sort((a, b) => rankOf(a, order) - rankOf(b, order) || b.moves.length - a.moves.length);
 }
 
 /** A machine that stays in its first state has no chart to speak of. */
-function isWorthShowing({ moves, byActor }: MachineHistory): boolean {
-  const changes = [...byActor.values()].reduce((sum, track) => sum + track.length, 0);
+function isWorthShowing({ moves, actors }: StageMachine): boolean {
+  const changes = actors.reduce((sum, actor) => sum + actor.moves.length, 0);
   return changes <= mostChanges && moves.some(({ from }) => from !== null);
 }
 
-function byImportance(order: readonly string[]): (a: MachineHistory, b: MachineHistory) => number {
-  return (a, b) => rankOf(a, order) - rankOf(b, order) || b.moves.length - a.moves.length;
-}
-
 /** Every ZooKeeper client has a session, so it usually says the least about a process. */
-function rankOf({ id }: MachineHistory, order: readonly string[]): number {
+function rankOf({ id }: StageMachine, order: readonly string[]): number {
   if (order.includes(id)) return order.indexOf(id);
   return order.length + (id === 'session' ? 1 : 0);
 }

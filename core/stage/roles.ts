@@ -1,9 +1,8 @@
-import type { Figure } from '../frame/figure/figure.ts';
 import type { StageBox, Tier } from '../frame/stage/stage.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { byName } from '../text/names.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import type { Run } from './run.ts';
+import type { Cast } from './cast.ts';
 
 /** Which box stands for which participants. */
 export type BoxRole = Pick<StageBox, 'id' | 'name' | 'kind' | 'tier' | 'members'>;
@@ -33,8 +32,8 @@ const mostCards = 4;
 const mostProgramCards = 6;
 
 /** @returns the boxes of a run. Every participant is a member of at most one, and at least one is a card or a crowd. */
-export function rolesOf(run: Run): BoxRole[] {
-  const players = playersOf(run.actors).filter((player) => !isUnused(run, player));
+export function rolesOf(cast: Cast): BoxRole[] {
+  const players = playersOf(cast.actors).filter(({ id }) => !cast.hidden?.includes(id));
   const byId = new Map(players.map((player) => [player.id, player]));
   const isCopy = ({ id, machines }: Player) =>
     machines.every((machine) => copied.has(machine)) && stemOf(id) !== id && byId.has(stemOf(id));
@@ -46,7 +45,7 @@ export function rolesOf(run: Run): BoxRole[] {
     group.members.push(player.id);
     merged.set(id, group);
   }
-  const groups = inLaneOrder([...merged.values()], run.figure);
+  const groups = inCastOrder([...merged.values()], cast);
   const onlyPassesOn = ({ machines }: Player) => machines.every((machine) => plumbing.has(machine));
   // Where a script makes the calls, the layers that they go through are the callers.
   const hasCaller = groups.some((group) => !onlyPassesOn(group) && tierOf(group.machines) !== 'above');
@@ -56,10 +55,11 @@ export function rolesOf(run: Run): BoxRole[] {
   const roles = groups
     .filter((group) => !isPlumbing(group))
     .map(({ id, machines, members }): BoxRole => {
-      const tier = hasPool && machines.includes('poller') ? 'above' : tierOf(machines);
+      const given = cast.boxes?.find((box) => box.id === id);
+      const tier = given?.tier ?? (hasPool && machines.includes('poller') ? 'above' : tierOf(machines));
       return {
         id,
-        name: nameIn(run, id),
+        name: given?.name ?? cast.capitalize(cast.whoIs(id)),
         kind: tier === 'code' ? 'card' : 'panel',
         tier,
         members: members.sort(byName),
@@ -73,10 +73,10 @@ export function rolesOf(run: Run): BoxRole[] {
   const served = roles.find(({ kind }) => kind === 'card');
   served?.members.push(...groups.filter(isPlumbing).flatMap(({ members }) => members));
   return [
-    ...zookeeperOf(run, players),
+    ...zookeeperOf(cast, players),
     ...semaphoresOf(players),
-    ...withCrowds(roles, byId),
-    ...outputsOf(run, players),
+    ...withCrowds(roles, byId, cast),
+    ...outputsOf(cast, players),
   ];
 }
 
@@ -90,13 +90,13 @@ function semaphoresOf(players: readonly Player[]): BoxRole[] {
     : [];
 }
 
-/** By machine: the lane that shows what it does to the world outside the run. Its box has no members. */
-const outputs: Readonly<Record<string, string>> = { follower: 'orders', scheduledJob: 'customers' };
+/** By machine: the box for what it does to the world outside the run, if the cast lists it. It has no members. */
+export const outputs: Readonly<Record<string, string>> = { follower: 'orders', scheduledJob: 'customers' };
 
-function outputsOf({ figure }: Run, players: readonly Player[]): BoxRole[] {
+function outputsOf({ boxes = [] }: Cast, players: readonly Player[]): BoxRole[] {
   const ids = new Set(players.flatMap(({ machines }) => machines.map((machine) => outputs[machine])));
-  const lanes = figure.lanes.filter(({ id }) => ids.has(id) && !players.some((player) => player.id === id));
-  return lanes.map(({ id, name }) => ({ id, name, kind: 'panel', tier: 'below', members: [] }));
+  const listed = boxes.filter(({ id }) => ids.has(id) && !players.some((player) => player.id === id));
+  return listed.map(({ id, name = id }) => ({ id, name, kind: 'panel', tier: 'below', members: [] }));
 }
 
 /** The bare session beside a pool of workers or a reader's code only prepares their znodes, and is left out. */
@@ -114,41 +114,32 @@ function playersOf(actors: Actors): Player[] {
   return all.filter(({ machines }) => !isPrepared || machines.join() !== 'session');
 }
 
-/** Every run with a lock has a resource, also if its holders write nothing. */
-function isUnused({ trace, figure }: Run, { id, machines }: Player): boolean {
-  if (machines.join() !== 'resource' || figure.lanes.some((lane) => lane.id === id)) return false;
-  return !trace.records.some((record) => record.kind === 'send' && participantOf(record.to) === id);
-}
-
 /** `app-12` → `app`. */
 const stemOf = (id: string): string => id.replace(/-\d+$/, '');
+
+/** `client-3` → `clients`. */
+const pluralOf = (id: string): string => `${stemOf(id).replace(/s$/, '')}s`;
 
 function tierOf(machines: readonly string[]): Tier {
   if (machines.some((id) => services.has(id)) || machines.every((id) => limiters.has(id))) return 'above';
   return machines.every((id) => atStake.has(id)) ? 'below' : 'code';
 }
 
-/** Those without a lane keep their order, after the others. */
-function inLaneOrder<P extends Player>(players: P[], { lanes }: Figure): P[] {
-  const places = new Map(lanes.map(({ id }, index) => [id, index]));
-  const placeOf = ({ id }: Player) => places.get(id) ?? lanes.length;
+/** Those that the cast doesn't list keep their order, after the others. */
+function inCastOrder<P extends Player>(players: P[], { boxes = [] }: Cast): P[] {
+  const places = new Map(boxes.map(({ id }, index) => [id, index]));
+  const placeOf = ({ id }: Player) => places.get(id) ?? places.get(pluralOf(id)) ?? boxes.length;
   return players.sort((a, b) => placeOf(a) - placeOf(b));
 }
 
-/** A box has no room for a lane's remark: `Redis (a clock)` → `Redis`. */
-function nameIn({ figure, capitalize, whoIs }: Run, id: string): string {
-  return figure.lanes.find((lane) => lane.id === id)?.name.replace(/ \(.*\)$/, '') ?? capitalize(whoIs(id));
-}
-
-function zookeeperOf({ trace }: Run, players: readonly Player[]): BoxRole[] {
+function zookeeperOf({ servers = 1 }: Cast, players: readonly Player[]): BoxRole[] {
   if (!players.some(({ machines }) => machines.includes('session'))) return [];
-  const servers = new Set(Array.from({ length: trace.header.servers ?? 1 }, (_, index) => `server-${index + 1}`));
-  for (const { kind, actor } of trace.records) if (kind === 'ensemble') servers.add(actor);
-  return [{ id: 'zookeeper', name: 'ZooKeeper', kind: 'zookeeper', tier: 'above', members: [...servers].sort(byName) }];
+  const members = Array.from({ length: servers }, (_, index) => `server-${index + 1}`);
+  return [{ id: 'zookeeper', name: 'ZooKeeper', kind: 'zookeeper', tier: 'above', members }];
 }
 
 /** Turns cards with the same machines into a crowd, the largest group first, until the cards fit. */
-function withCrowds(roles: BoxRole[], players: ReadonlyMap<string, Player>): BoxRole[] {
+function withCrowds(roles: BoxRole[], players: ReadonlyMap<string, Player>, cast: Cast): BoxRole[] {
   const most = [...players.values()].some(({ machines }) => machines.includes('program'))
     ? mostProgramCards
     : mostCards;
@@ -163,12 +154,23 @@ function withCrowds(roles: BoxRole[], players: ReadonlyMap<string, Player>): Box
   if (largest.length < 2) return roles;
   const members = largest.flatMap((card) => card.members);
   const stems = new Set(largest.map(({ id }) => stemOf(id)));
-  const noun = stems.size === 1 ? `${[...stems][0]!.replace(/s$/, '')}s` : 'workers';
+  const noun = stems.size === 1 ? pluralOf(largest[0]!.id) : 'workers';
   const id = roles.some((role) => role.id === noun) ? `${noun}-with-${largest[0]!.id}` : noun;
-  const crowd: BoxRole = { id, name: `${largest.length} ${noun}`, kind: 'crowd', tier: 'code', members };
+  const name = cast.boxes?.find((box) => box.id === id)?.name ?? `${largest.length} ${noun}`;
+  const crowd: BoxRole = { id, name, kind: 'crowd', tier: 'code', members };
   const rest = roles.filter((role) => role === largest[0] || !largest.includes(role));
   return withCrowds(
     rest.map((role) => (role === largest[0] ? crowd : role)),
     players,
+    cast,
   );
+}
+
+/** @returns a function that finds the box of an address, such as `ana/lock`. */
+export function boxFinder(roles: readonly BoxRole[]): (address: string) => BoxRole | undefined {
+  const boxes = new Map(roles.flatMap((role) => role.members.map((member) => [member, role] as const)));
+  // A client's trace doesn't say which server answered.
+  const zookeeper = roles.find(({ kind }) => kind === 'zookeeper');
+  if (zookeeper) boxes.set('ensemble', zookeeper);
+  return (address) => boxes.get(participantOf(address));
 }

@@ -1,9 +1,8 @@
 import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
-import { boxesOf } from './boxes.ts';
-import { thinBoxes } from './boxes/thin.ts';
 import { causesOf } from './causes.ts';
-import { stageMachines } from './machines.ts';
+import { finishedStage } from './hindsight.ts';
+import { thinBoxes } from './hindsight/thin.ts';
 import type { Run } from './run.ts';
 import { narrationOf, type RunNarration, stageSteps } from './steps.ts';
 
@@ -24,7 +23,7 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
 }
 
 function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {
-  const { boxes, wires } = boxesOf(run);
-  const narration = narrationOf(run, boxes);
-  return { stage: { boxes, wires, steps: stageSteps(narration), machines: stageMachines(run, boxes) }, narration };
+  const stage = finishedStage(run);
+  const narration = narrationOf(run, stage.boxes);
+  return { stage: { ...stage, steps: stageSteps(narration) }, narration };
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/frame/stage/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
-import { boxesOf } from '../../core/stage/boxes.ts';
+import { finishedStage } from '../../core/stage/hindsight.ts';
 import { codeProblems } from '../../core/stage/fixtures/code-problems.ts';
 import { lessons } from '../index.ts';
 import { smallRun } from './fixtures/small-runs.ts';
@@ -32,7 +32,7 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s has code th
   const trace = smallRun(lesson, lesson.variants[0]!);
   const actors = actorsIn(lesson, trace);
   // Without the steps and the charts, which take longer.
-  const stage = boxesOf(stagedRun(lesson, trace));
+  const stage = finishedStage(stagedRun(lesson, trace));
   expect(codeProblems(stage, trace, actors)).toEqual([]);
   for (const [, { lines }] of listingsOf(stage)) expect(lines.every(({ text }) => text.startsWith('#'))).toBe(false);
 });

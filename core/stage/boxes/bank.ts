@@ -1,52 +1,56 @@
-import { chargesOf } from '../../facts/charges.ts';
+import { chargeReader } from '../../facts/charges.ts';
 import type { Step } from '../../facts/steps.ts';
 import type { PanelBox, StageEntry, Status } from '../../frame/stage/stage.ts';
-import { instantOf, setValue } from '../../frame/stage/track.ts';
+import { hasHappened, instantOf } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
+import type { Feed } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
-import type { Run } from '../run.ts';
-import type { Member } from './members.ts';
-import { totalOf } from './tracks.ts';
-
-const mostEntries = 60;
+import type { Cast, Member } from '../cast.ts';
+import { inputOf } from '../code/listing.ts';
+import { inHindsight, mostEntries, openEntries, openTrack, put, totalOf } from '../fold.ts';
+import { judged } from './harmed.ts';
 
 /** An entry for each charge that the bank begins, and how many charges there are for how many orders. */
-export function bankOf(run: Run, { steps }: Member): Pick<PanelBox, 'status' | 'parts'> {
-  const entries: StageEntry[] = [];
+export function bankOf(feed: Feed, cast: Cast, { address, steps }: Member): Pick<PanelBox, 'status' | 'parts'> {
+  const entries = openEntries(feed);
   const open = new Map<unknown, StageEntry>();
-  const status: PanelBox['status'] = [];
-  const made = new Map(chargesOf(run.trace).map((charge) => [charge.step, charge]));
-  let [charges, orders] = [0, 0];
-  for (const step of steps) {
+  const status = openTrack<Status | null>(feed);
+  const chargeAt = chargeReader(address, inputOf(cast.actors, 'program') !== undefined);
+  let [begun, charges, orders] = [0, 0, 0];
+  judged(feed, feed.records('step')).forEach((step) => {
+    const charge = chargeAt(step);
+    if (step.actor !== address) return;
     const { event, effects } = step;
     const finish = (id: unknown, outcome: Status) => {
       const entry = open.get(id);
-      if (entry) setValue(entry.status, step, outcome);
+      if (entry) put(entry.status, step, outcome);
       open.delete(id);
     };
     if (step.from === null) for (const id of open.keys()) finish(id, { text: 'never made', tone: 'done' });
     const work = effects.find(({ type }) => type === 'work');
-    if (work) entries.push(entryOf(step, entries.length + 1, numberOf(work, 'forMs') ?? 0));
+    if (work) entries.push(entryOf(step, ++begun, numberOf(work, 'forMs') ?? 0));
     if (work) open.set(work['id'], entries.at(-1)!);
-    if (event.type !== 'worked') continue;
-    if (!made.has(step)) {
+    if (event.type !== 'worked') return;
+    if (!charge) {
       finish(event['id'], { text: 'declined', tone: 'done' });
-      continue;
+      return;
     }
-    const isAgain = made.get(step)!.isRepeat;
-    const tone = run.harms.some(({ seq }) => seq <= step.seq) ? 'harm' : 'waits';
+    const isAgain = charge.isRepeat;
+    const tone = hasHappened(cast.harms[0], step) ? 'harm' : 'waits';
     [charges, orders] = [charges + 1, orders + Number(!isAgain)];
     finish(event['id'], isAgain ? { text: 'paid again', tone } : { text: 'paid', tone: 'holds' });
     const short = counted(charges, 'charges');
-    setValue(status, step, {
+    put(status, step, {
       text: `${short} for ${counted(orders, 'orders')}`,
       short,
       tone: charges > orders ? tone : 'done',
     });
-  }
-  if (entries.length <= mostEntries) return { status, parts: [{ is: 'entries', entries }] };
-  const count = totalOf(steps, ({ effects }) => effects.filter(({ type }) => type === 'charged').length);
-  return { status: [], parts: [{ is: 'count', label: 'charged', tone: 'done', count }] };
+  });
+  const count = totalOf(feed, steps, ({ effects }) => effects.filter(({ type }) => type === 'charged').length);
+  const part = inHindsight({ is: 'entries', entries }, () => [
+    begun <= mostEntries ? { is: 'entries', entries } : { is: 'count', label: 'charged', tone: 'done', count },
+  ]);
+  return { status, parts: [part] };
 }
 
 function entryOf(step: Step, number: number, forMs: number): StageEntry {

@@ -1,19 +1,17 @@
 /** What a process believes about a lock, a lease, an election or a registry, and whether that is true. */
 
-import { stepsOf } from '../../facts/steps.ts';
 import type { Status } from '../../frame/stage/stage.ts';
-import { hasHappened, type Track, valueAt } from '../../frame/stage/track.ts';
+import type { Track } from '../../frame/stage/track.ts';
+import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { Run } from '../run.ts';
+import { type Cast, type Member, spansOf } from '../cast.ts';
+import { derived, latest, trackOf } from '../fold.ts';
 import { withHarms } from './harmed.ts';
-import { isUnder, type Turns } from './line.ts';
-import type { Member } from './members.ts';
-import { grantHoldersOf } from './stores.ts';
-import { stateOf, machineStatusOf, believing, longestShort } from './states.ts';
-import { laneOf, spansOf } from './timeline.ts';
-import { derived, trackOf } from './tracks.ts';
-import { znodeLivesOf } from './tree.ts';
+import { isUnder, turnsOf } from './line.ts';
+import { believing, longestShort, machineStatusOf, stateOf } from './states.ts';
+import { holderAfter } from './stores.ts';
+import type { ZnodeLife } from './tree.ts';
 
 /** By machine, what it believes while it holds. The first that a process has speaks for it. */
 export const beliefWords: Readonly<Record<string, string>> = {
@@ -32,11 +30,11 @@ export const beliefWords: Readonly<Record<string, string>> = {
 };
 
 /** @param believers one process's machines of one kind. */
-export function beliefOf(run: Run, believers: readonly Member[], turns: Turns): Track<Status> {
-  const each = believers.map((member) => judgedBelief(run, member, turns));
+export function beliefOf(feed: Feed, cast: Cast, believers: readonly Member[]): Track<Status> {
+  const each = believers.map((member) => judgedBelief(feed, cast, member));
   if (each.length === 1) return each[0]!;
-  return derived(each, (now): Status | undefined => {
-    const all = each.flatMap((track) => valueAt(track, now) ?? []);
+  return derived(feed, each, (): Status | undefined => {
+    const all = each.flatMap((track) => latest(track) ?? []);
     const held = all.filter(({ tone, isFalse }) => isFalse ?? tone === 'holds');
     if (held.length === 0) return all.find(({ tone }) => tone !== 'done') ?? all[0];
     const worst = held.find(({ tone }) => tone === 'harm') ?? held.find(({ isFalse }) => isFalse) ?? held[0]!;
@@ -45,30 +43,30 @@ export function beliefOf(run: Run, believers: readonly Member[], turns: Turns): 
   });
 }
 
-function judgedBelief(run: Run, member: Member, turns: Turns): Track<Status> {
+function judgedBelief(feed: Feed, cast: Cast, member: Member): Track<Status> {
   const who = participantOf(member.address);
-  const states = machineStatusOf(run, member);
-  const truth = truthOf(run, member, turns);
+  const states = machineStatusOf(feed, cast, member);
+  const truth = truthOf(feed, cast, member);
   // A client that closes its session knows that the lock goes with it.
-  const isClosing = trackOf(stepsOf(run.trace, `${who}/session`), ({ event, from }) => {
+  const isClosing = trackOf(feed, feed.steps(`${who}/session`), ({ event, from }) => {
     if (from === null) return false;
     return event.type === 'close' ? true : undefined;
   });
-  const programSteps = ['caller', 'errand'].flatMap((program) => stepsOf(run.trace, `${who}/${program}`));
-  const hangs = trackOf(programSteps, ({ event, from }) => {
+  const programSteps = feed.steps(`${who}/caller`, `${who}/errand`);
+  const hangs = trackOf(feed, programSteps, ({ event, from }) => {
     if (from === null) return false;
     return event.type === 'hang' ? true : undefined;
   });
   const belief = beliefWords[member.machine]!;
   const words = believing(belief, belief.length > longestShort ? 'I hold it' : belief);
-  const beliefs = derived([states, truth, isClosing, hangs], (now): Status | undefined => {
-    const [state, fact] = [valueAt(states, now), valueAt(truth, now)];
+  const beliefs = derived(feed, [states, truth, isClosing, hangs], (): Status | undefined => {
+    const [state, fact] = [latest(states), latest(truth)];
     if (state?.tone !== 'holds') return state;
-    if (valueAt(isClosing, now)) return { text: 'closes its session', tone: 'done' };
+    if (latest(isClosing)) return { text: 'closes its session', tone: 'done' };
     if (fact === 'lost' || fact === 'waits') return { ...words, tone: 'waits', isFalse: true };
-    return valueAt(hangs, now) ? hanging : { ...words, tone: 'holds' };
+    return latest(hangs) ? hanging : { ...words, tone: 'holds' };
   });
-  return withHarms(run, who, beliefs);
+  return withHarms(feed, cast, who, beliefs);
 }
 
 const hanging: Status = { text: 'hangs, with the lock', short: 'hangs', tone: 'waits' };
@@ -76,24 +74,38 @@ const hanging: Status = { text: 'hangs, with the lock', short: 'hangs', tone: 'w
 /** `waits`: it has a place in the line, but it isn't its turn. Without a value, the trace doesn't tell. */
 type Truth = Track<'holds' | 'waits' | 'lost'>;
 
-function truthOf(run: Run, member: Member, turns: Turns): Truth {
-  const who = participantOf(member.address);
-  const path = textOf(member.input, 'path');
-  const own = znodeLivesOf(run.trace).filter(
-    (life) => life.owner === who && (path === undefined || isUnder(life.path, path)),
+function truthOf(feed: Feed, cast: Cast, member: Member): Truth {
+  const [byZnodes, byGrantor] = [znodeTruth(feed, cast, member), grantorTruth(feed, cast, member)];
+  // Limitation: who holds what a quorum grants is known only to the timeline, so an open run takes such a belief as true.
+  const spans = spansOf(cast, participantOf(member.address), member);
+  return derived(
+    feed,
+    [byZnodes, byGrantor, spans],
+    () => latest(byZnodes) ?? latest(byGrantor) ?? (latest(spans)?.wrong ? 'lost' : 'holds'),
   );
-  if (own.length > 0) {
-    const edges = own.map(({ from, to }) => trackOf(to ? [from, to] : [from], ({ seq }) => seq));
-    return derived([...edges, ...own.map((life) => turns.get(life) ?? [])], (now) => {
-      const existing = own.filter(({ from, to }) => hasHappened(from, now) && !hasHappened(to, now));
-      if (existing.length === 0) return 'lost';
-      return existing.some((life) => valueAt(turns.get(life) ?? [], now) !== 'waits') ? 'holds' : 'waits';
-    });
-  }
-  const grant = member.steps.find((step) => stateOf(run, step).tone === 'holds');
-  const holders = grantHoldersOf(stepsOf(run.trace, textOf(grant?.event, 'from') ?? ''));
-  if (holders.length > 0) return derived([holders], (now) => (valueAt(holders, now) === who ? 'holds' : 'lost'));
-  // Who holds what a quorum grants is known to the timeline.
-  const spans = spansOf(run, laneOf(run, who), member.steps);
-  return derived([spans], (now) => (valueAt(spans, now)?.wrong ? 'lost' : 'holds'));
+}
+
+function znodeTruth(feed: Feed, cast: Cast, { address, input }: Member): Truth {
+  const [who, path = ''] = [participantOf(address), textOf(input, 'path')];
+  const existing = new Set<ZnodeLife>();
+  return trackOf(feed, turnsOf(feed, cast), ({ life }) => {
+    if (life.owner !== who || !isUnder(life.path, path)) return undefined;
+    existing[life.to ? 'delete' : 'add'](life);
+    if (existing.size === 0) return 'lost';
+    return [...existing].some(({ turn }) => turn !== 'waits') ? 'holds' : 'waits';
+  });
+}
+
+/** Its grantor is the sender of its first grant. */
+function grantorTruth(feed: Feed, cast: Cast, { address }: Member): Truth {
+  const holders = new Map<string | undefined, string | null>();
+  let grantor: string | undefined;
+  return trackOf(feed, feed.records('step'), (step) => {
+    const holder = holderAfter(step);
+    if (holder !== undefined) holders.set(step.actor, holder);
+    if (grantor === undefined && step.actor === address && stateOf(cast, step).tone === 'holds')
+      grantor = textOf(step.event, 'from') ?? '';
+    if (!holders.has(grantor)) return undefined;
+    return holders.get(grantor) === participantOf(address) ? 'holds' : 'lost';
+  });
 }

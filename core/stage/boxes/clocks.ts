@@ -1,9 +1,11 @@
 /** Wall clocks, and the countdowns of leases. */
 
 import type { StagePart } from '../../frame/stage/stage.ts';
+import type { Instant, Track } from '../../frame/stage/track.ts';
+import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf } from '../../trace/fields.ts';
-import type { Member } from './members.ts';
-import { trackOf } from './tracks.ts';
+import type { Member } from '../cast.ts';
+import { dropForecasts, forecast, put, trackOf } from '../fold.ts';
 
 /** Limitation: shows the offset that the clock starts with, and neither its drift nor later adjustments. */
 export function wallClockPart({ input }: Member, owner: string): StagePart {
@@ -14,14 +16,50 @@ export function wallClockPart({ input }: Member, owner: string): StagePart {
  * Limitation: it runs in true time, also for a clock that drifts.
  * @param delay the name of the machine's timer for the end of the lease.
  */
-export function countdownPart({ input, steps }: Member, delay: string, owner: string): StagePart {
+export function countdownPart(feed: Feed, { input, steps }: Member, delay: string, owner: string): StagePart {
   const isOurs = (timer: string) => timer.startsWith(delay);
   let dueMs = 0;
-  const endsMs = trackOf(steps, ({ set = {}, cancelled, from, atMs }) => {
+  const endsMs = trackOf(feed, steps, ({ set = {}, cancelled, from, atMs }) => {
     const started = Object.entries(set).find(([timer]) => isOurs(timer));
     if (started) return (dueMs = started[1]);
     // One that has run out stays at 0.
     return from === null || (cancelled?.some(isOurs) && atMs < dueMs) ? null : undefined;
   });
   return { is: 'countdown', label: `by ${owner}’s clock`, termMs: numberOf(input, 'termMs')!, endsMs };
+}
+
+/** How far a ticker's values reach beyond the latest record. Limitation: an open run that is silent for longer shows the last. */
+const aheadMs = 120_000;
+
+/** While it runs, it gives a track a new value at every tick, also between records. `stop` returns how long it has run. */
+export function tickerOf<T>(
+  feed: Feed,
+  track: Track<T>,
+  valueAfter: (ms: number) => T,
+  tickMs: number,
+  longestMs = Infinity,
+): { start: (now: Instant) => void; stop: (now: Instant) => number | undefined } {
+  let since: Instant | undefined;
+  let ms = 0;
+  const tickUntil = (untilMs: number) => {
+    while (since && ms < Math.min(longestMs, untilMs - since.atMs)) {
+      ms = Math.min(ms + tickMs, longestMs);
+      // Timers count whole microseconds.
+      forecast(track, since, since.atMs + ms - 0.001, valueAfter(ms));
+    }
+  };
+  feed.all.forEach(({ atMs }) => tickUntil(atMs + aheadMs));
+  const stop = ({ atMs }: Instant) => {
+    const tookMs = since && atMs - since.atMs;
+    tickUntil(atMs);
+    dropForecasts(track, atMs);
+    since = undefined;
+    return tookMs;
+  };
+  const start = (now: Instant) => {
+    stop(now);
+    [since, ms] = [now, 0];
+    put(track, now, valueAfter(0));
+  };
+  return { start, stop };
 }

@@ -1,15 +1,15 @@
 /** A follower's copy of a znode, and the orders that are filled from it. */
 
 import type { StageEntry, Status } from '../../frame/stage/stage.ts';
-import { instantOf, type Track, valueAt } from '../../frame/stage/track.ts';
+import { instantOf, type Track } from '../../frame/stage/track.ts';
+import type { Feed } from '../../trace/feed.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { Run } from '../run.ts';
-import { toneAt, withHarms } from './harmed.ts';
-import type { Member } from './members.ts';
+import type { Cast, Member } from '../cast.ts';
+import { derived, latest, openEntries, trackOf } from '../fold.ts';
+import { judged, toneAt, withHarms } from './harmed.ts';
 import { believing } from './states.ts';
-import { derived, trackOf } from './tracks.ts';
-import { znodeLivesOf } from './tree.ts';
+import { zxidOf } from './tree.ts';
 
 export interface Copy {
   path: string | undefined;
@@ -17,31 +17,31 @@ export interface Copy {
   uses: StageEntry[];
 }
 
-export function copyOf(run: Run, { address, input, steps }: Member): Copy {
+export function copyOf(feed: Feed, cast: Cast, { address, input, steps }: Member): Copy {
   const path = textOf(input, 'path');
-  const versions = znodeLivesOf(run.trace).flatMap((life) => (life.path === path ? life.versions : []));
-  const stored = trackOf(versions, ({ zxid }) => zxid);
-  const known = trackOf(steps, ({ from, effects }) => {
+  const stored = zxidOf(feed, cast, path);
+  const known = trackOf(feed, steps, ({ from, effects }) => {
     const read = effects.find(({ type }) => type === 'knows');
     if (read) return { value: textOf(read, 'value') ?? '', zxid: numberOf(read, 'zxid') ?? 0 };
     return from === null ? null : undefined;
   });
-  const uses = steps.flatMap((step): StageEntry[] => {
+  const uses = openEntries(feed);
+  judged(feed, steps).forEach((step) => {
     const value = textOf(
       step.effects.find(({ type }) => type === 'uses'),
       'value',
     );
-    if (value === undefined) return [];
-    const zxid = valueAt(stored, step) ?? 0;
-    const tone = zxid > (valueAt(known, step)?.zxid ?? 0) ? toneAt(run, step, 'waits') : 'holds';
-    return [{ from: instantOf(step), label: value, status: [[step.atMs, step.seq, { text: '', tone }]] }];
+    if (value === undefined) return;
+    const zxid = latest(stored) ?? 0;
+    const tone = zxid > (latest(known)?.zxid ?? 0) ? toneAt(cast, step, 'waits') : 'holds';
+    uses.push({ from: instantOf(step), label: value, status: [[step.atMs, step.seq, { text: '', tone }]] });
   });
-  const belief = derived([known, stored], (now): Status => {
-    const copy = valueAt(known, now);
+  const belief = derived(feed, [known, stored], (): Status => {
+    const copy = latest(known);
     if (!copy) return { text: 'hasn’t read it yet', tone: 'done' };
     const words = believing(copy.value);
-    if (copy.zxid >= (valueAt(stored, now) ?? 0)) return { ...words, tone: 'holds' };
+    if (copy.zxid >= (latest(stored) ?? 0)) return { ...words, tone: 'holds' };
     return { ...words, tone: 'waits', isFalse: true };
   });
-  return { path, belief: withHarms(run, participantOf(address), belief), uses };
+  return { path, belief: withHarms(feed, cast, participantOf(address), belief), uses };
 }

@@ -1,88 +1,97 @@
 /** What a card's client library does by itself, in the runs where that matters. */
 
-import { hangOf, sessionRecordsOf, sessionsOf } from '../../facts/sessions.ts';
 import { isInState, type Step } from '../../facts/steps.ts';
-import type { StagePart, Status } from '../../frame/stage/stage.ts';
-import { instantOf, setValue, valueAt } from '../../frame/stage/track.ts';
+import type { Lifetime, StagePart, Status } from '../../frame/stage/stage.ts';
+import { instantOf } from '../../frame/stage/track.ts';
 import type { LockClientInput } from '../../machines/lock-service/lock-client.ts';
 import { readTimeoutMs } from '../../machines/session/behaviour.ts';
 import { formatDuration } from '../../text/duration.ts';
+import type { Feed, Stream } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
-import type { Run } from '../run.ts';
+import type { Cast, Member } from '../cast.ts';
+import { derived, keptIf, latest, openList, openTrack, put, totalOf, trackOf } from '../fold.ts';
+import { tickerOf } from './clocks.ts';
 import { conditionOf, deathsOf } from './condition.ts';
-import { toneOfKind } from './harmed.ts';
-import type { Member } from './members.ts';
-import { derived, setValueBetween, startingWith, totalOf, trackOf } from './tracks.ts';
+import { harmsOf, toneOfKind } from './harmed.ts';
+import { sessionOwnersOf } from './sessions.ts';
 
-export function libraryParts(run: Run, who: string, members: readonly Member[]): StagePart[] {
+export function libraryParts(feed: Feed, cast: Cast, who: string, members: readonly Member[]): StagePart[] {
   const session = members.find(({ machine }) => machine === 'session');
-  if (!session) return renewals(run, who, members);
-  if (hangOf(run.trace, who)) return heartbeats(run, who, session.steps);
+  if (!session) return renewals(feed, who, members);
+  if (cast.hanging?.includes(who)) return heartbeats(feed, who, members, session.steps);
   const retry = members.find(({ machine }) => machine === 'kazooRetry');
-  if (retry) return deadline(run, retry);
-  return members.some(({ machine }) => machine === 'registrar') ? silences(run, who, session.steps) : [];
+  if (retry) return deadline(feed, cast, retry);
+  return members.some(({ machine }) => machine === 'registrar') ? silences(feed, session) : [];
 }
 
 const tickMs = 500;
 
 /** How far a retry's call is from its deadline, or past it. */
-function deadline(run: Run, { input, steps }: Member): StagePart[] {
+function deadline(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] {
   const deadlineMs = numberOf(input, 'deadlineMs') ?? Infinity;
   if (deadlineMs === Infinity) return [];
   const statusAfter = (ms: number): Status => {
     const gap = formatDuration(Math.abs(ms - deadlineMs));
     if (Math.round(ms) === deadlineMs) return { text: 'right at the deadline', tone: 'done' };
     return ms > deadlineMs
-      ? { text: `${gap} past the deadline`, tone: toneOfKind(run, 'too-late') }
+      ? { text: `${gap} past the deadline`, tone: toneOfKind(cast, 'too-late') }
       : { text: `${gap} before the deadline`, tone: 'done' };
   };
-  const value = startingWith<Status>({ text: '', tone: 'done' });
-  for (const start of steps.filter(({ from, to }) => from === 'idle' && to !== 'idle')) {
-    const end = steps.find(({ seq, to }) => seq > start.seq && to === 'idle');
-    const tookMs = (end?.atMs ?? run.endMs) - start.atMs;
-    setValue(value, start, statusAfter(0));
-    // Timers count whole microseconds.
-    for (let ms = tickMs; ms < tookMs; ms += tickMs)
-      setValueBetween(value, start, start.atMs + ms - 0.001, statusAfter(ms));
-    if (end) setValue(value, end, statusAfter(tookMs));
-  }
+  const value = openTrack<Status>(feed, { text: '', tone: 'done' });
+  const ticker = tickerOf(feed, value, statusAfter, tickMs);
+  steps.forEach((step) => {
+    if (step.from === 'idle' && step.to !== 'idle') ticker.start(step);
+    const tookMs = step.to === 'idle' ? ticker.stop(step) : undefined;
+    if (tookMs !== undefined) put(value, step, statusAfter(tookMs));
+  });
+  // The ticks were forecast before an open run's judge could find this.
+  harmsOf(feed, cast).forEach(({ kind }) => {
+    if (kind === 'too-late') for (const [, , status] of value) if (status.tone === 'waits') status.tone = 'harm';
+  });
   return [{ is: 'value', value }];
 }
 
 /** A recording doesn't see heartbeats arrive. */
-function heartbeats({ trace }: Run, who: string, steps: readonly Step[]): StagePart[] {
-  const hang = hangOf(trace, who)!;
-  const heard = sessionRecordsOf(trace, who).filter(({ change, seq }) => change === 'touched' && seq > hang.seq);
-  if (heard.length === 0) return [];
-  const [total, isDead] = [totalOf(heard, () => 1), deathsOf(trace, steps, who)];
-  const isClosed = trackOf(steps, ({ to }) => to === 'closing' || to === 'closed');
-  const count = derived([total, isDead, isClosed], (now) =>
-    valueAt(isDead, now) || valueAt(isClosed, now) ? null : valueAt(total, now),
+function heartbeats(feed: Feed, who: string, members: readonly Member[], steps: Stream<Step>): StagePart[] {
+  const owners = sessionOwnersOf(feed);
+  let hasHung = false;
+  for (const member of members)
+    member.steps.forEach(({ event, from, to }) => (hasHung ||= event.type === 'hang' && from !== to));
+  const total = totalOf(feed, feed.records('session'), ({ change, session }) =>
+    Number(hasHung && change === 'touched' && owners.get(session) === who),
   );
-  return [{ is: 'heartbeats', code: 'send_heartbeats()', count }];
+  const isDead = deathsOf(feed, steps, who);
+  const isClosed = trackOf(feed, steps, ({ to }) => to === 'closing' || to === 'closed');
+  const count = derived(feed, [total, isDead, isClosed], () =>
+    latest(isDead) || latest(isClosed) ? null : latest(total),
+  );
+  return [keptIf({ is: 'heartbeats', code: 'send_heartbeats()', count }, () => total.length > 1)];
 }
 
 /** The thread that renews a service's lock, if a freeze stops it. */
-function renewals({ trace }: Run, who: string, members: readonly Member[]): StagePart[] {
+function renewals(feed: Feed, who: string, members: readonly Member[]): StagePart[] {
   const [client, another] = members.filter(({ machine }) => machine === 'lockClient');
   if (!client || another || (client.input as LockClientInput).rules.watches !== 'thread') return [];
-  const condition = conditionOf(trace, [who]);
-  if (!condition.some(([, , value]) => value === 'frozen')) return [];
-  const holds = trackOf(client.steps, ({ to }) => isInState(to, 'held'));
-  const count = derived([holds, condition], (now) => (valueAt(holds, now) && !valueAt(condition, now) ? 0 : null));
-  return [{ is: 'heartbeats', code: 'keep_renewing(lock)', count }];
+  const condition = conditionOf(feed, [who]);
+  const freezes = () => condition.some(([, , value]) => value === 'frozen');
+  const holds = trackOf(feed, client.steps, ({ to }) => isInState(to, 'held'));
+  const count = derived(feed, [holds, condition], () => (latest(holds) && !latest(condition) ? 0 : null));
+  return [keptIf({ is: 'heartbeats', code: 'keep_renewing(lock)', count }, freezes)];
 }
 
 /** The silences that are long enough for the library to hang up: from the last answer to the next. */
-function silences({ trace }: Run, who: string, steps: readonly Step[]): StagePart[] {
-  const timeoutMs = sessionsOf(trace).leaseMs.get(who);
-  const isAnswer = ({ event }: Step) => event.type === 'received';
-  const hangUps = steps.filter(({ event, from, to }) => from !== to && event.type.includes('.readTimeout.'));
-  const spans = hangUps.flatMap(({ seq }) => {
-    const last = steps.findLast((step) => step.seq < seq && isAnswer(step));
-    const next = steps.find((step) => step.seq > seq && (isAnswer(step) || step.from === null));
-    return last ? [{ from: instantOf(last), ...(next && { to: instantOf(next) }) }] : [];
+function silences(feed: Feed, { input, steps }: Member): StagePart[] {
+  const limitsOf = (timeoutMs = 0) => ({ timeoutMs, limitMs: readTimeoutMs(timeoutMs) });
+  const spans = openList<Lifetime>(feed);
+  const part: StagePart = { is: 'silence', ...limitsOf(numberOf(input, 'timeoutMs')), spans };
+  let silence: Lifetime | undefined;
+  steps.forEach((step) => {
+    const { event, effects, from, to } = step;
+    const grant = effects.find(({ type }) => type === 'connected');
+    if (grant) Object.assign(part, limitsOf(numberOf(grant, 'timeoutMs')));
+    if (silence && (event.type === 'received' || from === null)) silence.to ??= instantOf(step);
+    if (event.type === 'received') silence = { from: instantOf(step) };
+    if (silence && from !== to && event.type.includes('.readTimeout.')) spans.push(silence);
   });
-  if (timeoutMs === undefined || spans.length === 0) return [];
-  return [{ is: 'silence', timeoutMs, limitMs: readTimeoutMs(timeoutMs), spans }];
+  return [keptIf(part, () => spans.length > 0)];
 }

@@ -1,50 +1,51 @@
-import { type Instant, setValue, type Track } from '../../frame/stage/track.ts';
+import type { Instant } from '../../frame/stage/track.ts';
+import type { Stream } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { parentOf } from '../../zk/paths.ts';
-import type { Run } from '../run.ts';
-import { type ZnodeLife, znodeLivesOf } from './tree.ts';
-
-/** `admitted`: it isn't first, but has one of several permits or shares a read lock. */
-export type Turn = 'first' | 'admitted' | 'waits';
-
-/** For each ephemeral sequential znode: where it stands in its line. */
-export type Turns = ReadonlyMap<ZnodeLife, Track<Turn>>;
+import type { Cast } from '../cast.ts';
+import { Channel, oncePerFeed } from '../fold.ts';
+import { treeOf, type ZnodeLife } from './tree.ts';
 
 export function isUnder(path: string, ancestor: string): boolean {
   return path === ancestor || path.startsWith(`${ancestor}/`);
 }
 
 /** Whether a participant takes one of several permits. */
-export function usesSemaphore({ actors }: Run, who: string): boolean {
+export function usesSemaphore({ actors }: Cast, who: string): boolean {
   return Object.entries(actors).some(
     ([address, { machine, input }]) =>
       participantOf(address) === who && (machine.id === 'semaphore' || (numberOf(input, 'permits') ?? 1) > 1),
   );
 }
 
-export function lineTurnsOf(run: Run): Turns {
-  const contenders = znodeLivesOf(run.trace).filter(({ path, owner }) => owner !== undefined && /\d{10}$/.test(path));
-  const turns = new Map(contenders.map((life): [ZnodeLife, Track<Turn>] => [life, []]));
-  const ruleOf = ruleFinder(run);
+/** Each ephemeral znode when it is created, when its turn changes, and when it is deleted. Sequential ones stand in a line. */
+export const turnsOf = oncePerFeed((feed, cast: Cast): Stream<Instant & { life: ZnodeLife }> => {
+  const turns = new Channel<Instant & { life: ZnodeLife }>();
+  const ruleOf = ruleFinder(cast);
   const lines = new Map<string | undefined, ZnodeLife[]>();
-  const changes = contenders.flatMap((life) => [life.from, life.to].flatMap((at) => (at ? [{ at, life }] : [])));
-  for (const { at, life } of changes.sort((a, b) => a.at.seq - b.at.seq)) {
-    const others = (lines.get(parentOf(life.path)) ?? []).filter((other) => other !== life);
-    const line = at === life.to ? others : [...others, life].sort((a, b) => sequenceOf(a) - sequenceOf(b));
-    lines.set(parentOf(life.path), line);
-    judge(line, at);
-  }
-  function judge(line: readonly ZnodeLife[], at: Instant): void {
-    for (const [place, life] of line.entries()) {
-      const { permits, waitsFor } = ruleOf(life);
-      const isAhead = ({ path }: ZnodeLife) => waitsFor.some((kind) => path.includes(kind));
-      const ahead = waitsFor.length > 0 ? line.slice(0, place).filter(isAhead).length : place;
-      const later = ahead < permits ? 'admitted' : 'waits';
-      setValue(turns.get(life)!, at, place === 0 ? 'first' : later);
+  treeOf(feed, cast).forEach(({ atMs, seq, change, path, life }) => {
+    if (life.owner === undefined || change === 'changed') return;
+    const isInLine = /\d{10}$/.test(path);
+    if (!isInLine || life.to) turns.send({ atMs, seq, life });
+    if (!isInLine) return;
+    const others = (lines.get(parentOf(path)) ?? []).filter((other) => other !== life);
+    const line = life.to ? others : [...others, life].sort((a, b) => sequenceOf(a) - sequenceOf(b));
+    lines.set(parentOf(path), line);
+    for (const [place, own] of line.entries()) {
+      const before = own.turn;
+      own.turn = turnAt(line, place, ruleOf(own));
+      if (own.turn !== before) turns.send({ atMs, seq, life: own });
     }
-  }
+  });
   return turns;
+});
+
+function turnAt(line: readonly ZnodeLife[], place: number, { permits, waitsFor }: Rule): ZnodeLife['turn'] {
+  if (place === 0) return 'first';
+  const isAhead = ({ path }: ZnodeLife) => waitsFor.some((kind) => path.includes(kind));
+  const ahead = waitsFor.length > 0 ? line.slice(0, place).filter(isAhead).length : place;
+  return ahead < permits ? 'admitted' : 'waits';
 }
 
 const sequenceOf = ({ path }: ZnodeLife): number => Number(path.slice(-10));
@@ -56,9 +57,9 @@ interface Rule {
 }
 
 /** A znode's rule comes from the input of the lock that its owner has at that path. */
-function ruleFinder({ actors }: Run): (life: ZnodeLife) => Rule {
+function ruleFinder({ actors }: Cast): (life: ZnodeLife) => Rule {
   const locks = Object.entries(actors).filter(([, { input }]) => numberOf(input, 'permits') !== undefined);
-  const rules = new Map<ZnodeLife, Rule>();
+  const rules = new WeakMap<ZnodeLife, Rule>();
   return (life) => {
     if (rules.has(life)) return rules.get(life)!;
     const [, lock] =

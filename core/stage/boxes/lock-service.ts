@@ -2,24 +2,25 @@
 
 import type { Step } from '../../facts/steps.ts';
 import type { PanelBox, StagePart, Status } from '../../frame/stage/stage.ts';
-import { setValue, valueAt } from '../../frame/stage/track.ts';
 import type { LockServiceInput } from '../../machines/lock-service/lock-service.ts';
+import { nameOf } from '../../text/names.ts';
+import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
-import type { Run } from '../run.ts';
-import type { Member } from './members.ts';
-import { grantHoldersOf, grantorParts } from './stores.ts';
-import { setValueBetween, startingWith, trackOf } from './tracks.ts';
+import type { Cast, Member } from '../cast.ts';
+import { latest, openTrack, put, trackOf } from '../fold.ts';
+import { tickerOf } from './clocks.ts';
+import { grantorParts, holderAfter } from './stores.ts';
 
-export function watchedBy({ input }: Member): PanelBox['status'] {
+export function watchedBy(feed: Feed, { input }: Member): PanelBox['status'] {
   const { watches } = (input as LockServiceInput).rules;
-  return startingWith({ text: `watches a ${watches}`, short: watches, tone: 'done' });
+  return openTrack<Status | null>(feed, { text: `watches a ${watches}`, short: watches, tone: 'done' });
 }
 
-export function lockServiceParts(run: Run, member: Member): StagePart[] {
+export function lockServiceParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   const { watches, termMs } = (member.input as LockServiceInput).rules;
-  const holder = grantorParts(run, member, 'lock');
-  if (termMs === undefined) return watches === 'connection' ? [...holder, connectionPart(run, member)] : holder;
-  return [...holder, termGauge(run, member, termMs, watches === 'thread' ? 's with no renewal' : 's used up')];
+  const holder = grantorParts(feed, cast, member, 'lock');
+  if (termMs === undefined) return watches === 'connection' ? [...holder, connectionPart(feed, cast, member)] : holder;
+  return [...holder, termGauge(feed, member, termMs, watches === 'thread' ? 's with no renewal' : 's used up')];
 }
 
 function startsTerm({ effects }: Step): boolean {
@@ -35,28 +36,23 @@ function endReason({ effects }: Step): string | undefined {
 }
 
 /** Whole seconds since the holder was last granted the lock or renewed it. After an expiry, it stays until the next grant. */
-function termGauge({ endMs }: Run, { steps }: Member, termMs: number, label: string): StagePart {
+function termGauge(feed: Feed, { steps }: Member, termMs: number, label: string): StagePart {
   const limit = termMs / 1000;
-  const used = startingWith(0);
-  const edges = steps.filter((step) => startsTerm(step) || endReason(step) !== undefined);
-  for (const [index, step] of edges.entries()) {
-    if (startsTerm(step) || endReason(step) !== 'expired') setValue(used, step, 0);
-    if (!startsTerm(step)) continue;
-    const untilMs = edges[index + 1]?.atMs ?? endMs;
-    for (let second = 1; second <= Math.ceil(limit); second++) {
-      // Timers count whole microseconds.
-      const atMs = step.atMs + Math.min(second * 1000, termMs) - 0.001;
-      if (atMs >= untilMs) break;
-      setValueBetween(used, step, atMs, Math.min(second, limit));
-    }
-  }
+  const used = openTrack(feed, 0);
+  const ticker = tickerOf(feed, used, (ms) => ms / 1000, 1000, termMs);
+  steps.forEach((step) => {
+    const why = endReason(step);
+    if (why !== undefined) ticker.stop(step);
+    if (why !== undefined && why !== 'expired') put(used, step, 0);
+    if (startsTerm(step)) ticker.start(step);
+  });
   return { is: 'gauge', label, limit, used };
 }
 
-function connectionPart({ nameOf }: Run, { steps }: Member): StagePart {
-  const holders = grantHoldersOf(steps);
-  const value = trackOf(steps, (step): Status | undefined => {
-    const holder = valueAt(holders, step);
+function connectionPart(feed: Feed, { nameOf }: Cast, { steps }: Member): StagePart {
+  const holders = trackOf(feed, steps, holderAfter);
+  const value = trackOf(feed, steps, (step): Status | undefined => {
+    const holder = latest(holders);
     if (holder) return { text: `${nameOf(holder)}’s connection: open`, short: 'open', tone: 'holds' };
     const why = endReason(step);
     if (why === undefined) return undefined;

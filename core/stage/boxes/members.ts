@@ -24,12 +24,3 @@ export function membersOf({ actors, trace }: Run, role?: BoxRole): Member[] {
       return { address, machine: machine.id, input, steps };
     });
 }
-
-/** @returns a function that finds the box of an address, such as `ana/lock`. */
-export function boxFinder(roles: readonly BoxRole[]): (address: string) => BoxRole | undefined {
-  const boxes = new Map(roles.flatMap((role) => role.members.map((member) => [member, role] as const)));
-  // A client's trace doesn't say which server answered.
-  const zookeeper = roles.find(({ kind }) => kind === 'zookeeper');
-  if (zookeeper) boxes.set('ensemble', zookeeper);
-  return (address) => boxes.get(participantOf(address));
-}

@@ -1,98 +1,105 @@
 /** What those who ask are told. */
 
-import { isSuccess } from '../../facts/calls.ts';
-import { stepsOf } from '../../facts/steps.ts';
+import { errorIn, isRefusal, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
-import { type Instant, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
+import type { Feed } from '../../trace/feed.ts';
+import { type Cast, type Member, membersOf, spansOf } from '../cast.ts';
+import { emits, inputOf } from '../code/listing.ts';
+import { add, derived, inHindsight, keptIf, latest, merged, openTrack, totalOf, trackOf } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
-import type { Run } from '../run.ts';
-import { errorIn, isRefusal } from '../steps/labels.ts';
 import { copyOf } from './copies.ts';
-import { toneOfKind, withHarms } from './harmed.ts';
-import { type Member, membersOf } from './members.ts';
+import { failureCount, withHarms } from './harmed.ts';
 import { laneStatusOf, machineStatusOf } from './states.ts';
-import { laneOf, spansOf } from './timeline.ts';
-import { derived, startingWith, totalOf, trackOf } from './tracks.ts';
 
 /** A person's state, or a parcel's. */
-export function stateParts(run: Run, member: Member, role: BoxRole): StagePart[] {
-  return [{ is: 'value', value: laneStatusOf(run, role, member, machineStatusOf(run, member)) }];
+export function stateParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
+  return [{ is: 'value', value: laneStatusOf(feed, cast, role, member, machineStatusOf(feed, cast, member)) }];
 }
 
 /** A customer who pays is told whether it worked, and that may be untrue. */
-export function askerParts(run: Run, member: Member, role: BoxRole): StagePart[] {
-  const bank = membersOf(run).find(({ machine }) => machine === 'charge');
-  if (!bank) return stateParts(run, member, role);
-  const states = machineStatusOf(run, member);
-  const hasPaid = trackOf(bank.steps, ({ effects }) => effects.some(({ type }) => type === 'charged') || undefined);
-  const isToldPaid = trackOf(member.steps, ({ event, from, to }) => {
+export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
+  const bank = membersOf(feed, cast).find(({ machine }) => machine === 'charge');
+  if (!bank) return stateParts(feed, cast, member, role);
+  const states = machineStatusOf(feed, cast, member);
+  const hasPaid = trackOf(
+    feed,
+    bank.steps,
+    ({ effects }) => effects.some(({ type }) => type === 'charged') || undefined,
+  );
+  const isToldPaid = trackOf(feed, member.steps, ({ event, from, to }) => {
     return event.type === 'settled' && from !== to ? isSuccess(event) : undefined;
   });
-  const value = derived([states, hasPaid, isToldPaid], (now): (Status & { note?: string }) | undefined => {
-    const [told, truth] = [valueAt(isToldPaid, now), valueAt(hasPaid, now) ?? false];
-    if (told === undefined) return valueAt(states, now);
+  const value = derived(feed, [states, hasPaid, isToldPaid], (): (Status & { note?: string }) | undefined => {
+    const [told, truth] = [latest(isToldPaid), latest(hasPaid) ?? false];
+    if (told === undefined) return latest(states);
     const words = told
       ? { text: 'is told it worked', short: 'told: paid' }
       : { text: 'is told it failed', short: 'told: failed' };
     if (told === truth) return { ...words, tone: told ? 'holds' : 'done' };
     return { ...words, tone: 'waits', isFalse: true, note: truth ? 'but has paid' : 'but hasn’t paid' };
   });
-  return [{ is: 'value', value: withHarms(run, role.id, value) }];
+  return [{ is: 'value', value: withHarms(feed, cast, role.id, value) }];
 }
 
 /**
  * The calls of a stream of customers. Their outcomes may be only recorded, and never delivered. Behind a breaker, the calls
  * that it refuses are counted apart from those that fail.
  */
-export function arrivalParts(run: Run, { address }: Member): StagePart[] {
-  const { trace, actors } = run;
-  const tone = toneOfKind(run, 'failed-call');
-  const [open, answered, failed, refused] = [startingWith(0), startingWith(0), startingWith(0), startingWith(0)];
-  const add = (track: Track<number>, at: Instant, change: number) => setValue(track, at, track.at(-1)![2] + change);
+export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): StagePart[] {
+  const [open, answered, failed, refused] = [
+    openTrack(feed, 0),
+    openTrack(feed, 0),
+    openTrack(feed, 0),
+    openTrack(feed, 0),
+  ];
   let areAllRefusals = true;
-  for (const step of stepsOf(trace))
+  feed.records('step').forEach((step) => {
     for (const effect of step.effects) {
       if (effect.type === 'call' && step.actor === address) add(open, step, 1);
       if (effect.type !== 'settled' || effect['to'] !== address) continue;
-      const isRefused = step.event.type === 'call' && actors[step.actor]?.machine.id === 'breaker';
+      const isRefused = step.event.type === 'call' && cast.actors[step.actor]?.machine.id === 'breaker';
       areAllRefusals &&= isSuccess(effect) || isRefusal(errorIn(effect) ?? '');
       add(open, step, -1);
       add(isSuccess(effect) ? answered : isRefused ? refused : failed, step, 1);
     }
-  if (refused.length > 1)
-    return [
-      { is: 'count', label: 'answered', tone: 'done', count: answered },
-      { is: 'count', label: 'failed', tone: 'waits', count: failed },
-      { is: 'count', label: 'refused', tone, count: refused },
-    ];
+  });
+  const hasRefused = () => refused.length > 1;
+  const failures = failureCount(feed, cast, 'failed', failed);
   const parts: StagePart[] = [
-    { is: 'count', label: 'waiting', tone: 'waits', count: open },
+    keptIf({ is: 'count', label: 'waiting', tone: 'waits', count: open }, () => !hasRefused()),
     { is: 'count', label: 'answered', tone: 'done', count: answered },
+    inHindsight(failures, () => {
+      if (hasRefused()) return [{ ...failures, tone: 'waits' }];
+      return failed.length > 1 ? [{ ...failures, label: areAllRefusals ? 'refused' : 'failed' }] : [];
+    }),
   ];
-  const label = areAllRefusals ? 'refused' : 'failed';
-  return failed.length > 1 ? [...parts, { is: 'count', label, tone, count: failed }] : parts;
+  if (!inputOf(cast.actors, 'breaker')) return parts;
+  return [...parts, keptIf(failureCount(feed, cast, 'refused', refused), hasRefused)];
 }
 
-export function pollerParts(run: Run, { steps }: Member): StagePart[] {
-  const failures = steps.filter(({ event }) => event.type === 'settled' && !isSuccess(event));
-  return [{ is: 'count', label: 'failed', tone: toneOfKind(run, 'failed-call'), count: totalOf(failures, () => 1) }];
+export function pollerParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {
+  const count = totalOf(feed, steps, ({ event }) => Number(event.type === 'settled' && !isSuccess(event)));
+  return [failureCount(feed, cast, 'failed', count)];
 }
 
 const mostOrders = 200;
 
 /** What the code has done to the world outside the run: the orders that a follower fills, or the bills that a job sends. */
-export function outputParts(run: Run, { id }: BoxRole): StagePart[] {
-  const members = membersOf(run);
+export function outputParts(feed: Feed, cast: Cast, { id }: BoxRole): StagePart[] {
+  const members = membersOf(feed, cast);
   const follower = members.find(({ machine }) => machine === 'follower');
-  if (follower) return [{ is: 'entries', entries: copyOf(run, follower).uses.slice(0, mostOrders) }];
-  const steps = members.flatMap((member) => (member.machine === 'scheduledJob' ? member.steps : []));
-  const spans = spansOf(
-    run,
-    laneOf(run, id),
-    steps.sort((a, b) => a.seq - b.seq),
-  );
-  const value = derived([spans], (now): Status | undefined => {
-    const span = valueAt(spans, now);
+  if (follower) {
+    const entries = copyOf(feed, cast, follower).uses;
+    return [inHindsight({ is: 'entries', entries }, () => [{ is: 'entries', entries: entries.slice(0, mostOrders) }])];
+  }
+  const jobs = members.filter(({ machine }) => machine === 'scheduledJob');
+  if (!cast.hindsight) {
+    const count = totalOf(feed, merged(...jobs.map(({ steps }) => steps)), (step) => Number(emits(step, 'did')));
+    return [{ is: 'count', label: 'done', tone: 'done', count }];
+  }
+  const spans = spansOf(cast, id, ...jobs);
+  const value = derived(feed, [spans], (): Status | undefined => {
+    const span = latest(spans);
     return span ? { text: span.says, tone: span.tone } : undefined;
   });
   return [{ is: 'value', value }];

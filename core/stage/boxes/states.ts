@@ -1,16 +1,14 @@
 import type { Step } from '../../facts/steps.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
-import type { Status } from '../../frame/stage/stage.ts';
-import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { processesOf } from '../../frame/stage/processes.ts';
+import type { Status } from '../../frame/stage/stage.ts';
+import type { Track } from '../../frame/stage/track.ts';
+import type { Feed } from '../../trace/feed.ts';
+import { type Cast, type Member, spansOf } from '../cast.ts';
+import { derived, latest, trackOf } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
-import type { Run } from '../run.ts';
-import { leaseMachines } from '../steps/cast.ts';
 import { conditionOf } from './condition.ts';
-import type { Member } from './members.ts';
-import { laneOf, spansOf } from './timeline.ts';
-import { derived, trackOf } from './tracks.ts';
 
 export const toneByMark: Partial<Record<StateMark, Tone>> = {
   holds: 'holds',
@@ -21,6 +19,8 @@ export const toneByMark: Partial<Record<StateMark, Tone>> = {
   doubtful: 'doubtful',
 };
 
+export const leaseMachines: readonly string[] = ['lease', 'leaseAsWritten', 'leaseZnode', 'naiveConsensus'];
+
 export const longestShort = 14;
 
 export function believing(belief: string, short = belief.slice(0, longestShort)): Omit<Status, 'tone'> {
@@ -28,7 +28,7 @@ export function believing(belief: string, short = belief.slice(0, longestShort))
 }
 
 /** @returns the state that a step leads to, in its machine's words. */
-export function stateOf({ words, actors }: Run, { actor, to }: Step): Status {
+export function stateOf({ words, actors }: Cast, { actor, to }: Step): Status {
   const { mark, word: own } = wordsFor(words, actor, to);
   // A holder that stops halfway is in the same state as one that has nothing to do.
   const word = mark === 'idle' && leaseMachines.includes(actors[actor]?.machine.id ?? '') ? 'has no lease' : own;
@@ -38,18 +38,24 @@ export function stateOf({ words, actors }: Run, { actor, to }: Step): Status {
   return { text: word, tone: toneByMark[mark] ?? 'done', ...(short !== word && { short }) };
 }
 
-export function machineStatusOf(run: Run, { steps }: Member): Track<Status> {
-  return trackOf(steps, (step) => (step.from === step.to ? undefined : stateOf(run, step)));
+export function machineStatusOf(feed: Feed, cast: Cast, { steps }: Member): Track<Status> {
+  return trackOf(feed, steps, (step) => (step.from === step.to ? undefined : stateOf(cast, step)));
 }
 
 /** @returns what the box's lane says, and the fallback where it says nothing. A fault is left to the box's condition. */
-export function laneStatusOf(run: Run, role: BoxRole, member: Member, fallback: Track<Status>): Track<Status> {
-  const spans = spansOf(run, laneOf(run, role.id), member.steps);
-  const condition = conditionOf(run.trace, processesOf(role));
-  return derived([spans, fallback, condition], (now): Status | undefined => {
-    if (valueAt(condition, now)) return undefined;
-    const span = valueAt(spans, now);
-    if (!span?.says) return valueAt(fallback, now);
+export function laneStatusOf(
+  feed: Feed,
+  cast: Cast,
+  role: BoxRole,
+  member: Member,
+  fallback: Track<Status>,
+): Track<Status> {
+  const spans = spansOf(cast, role.id, member);
+  const condition = conditionOf(feed, processesOf(role));
+  return derived(feed, [spans, fallback, condition], (): Status | undefined => {
+    if (latest(condition)) return undefined;
+    const span = latest(spans);
+    if (!span?.says) return latest(fallback);
     const { says, label } = span;
     const isShortened = label !== undefined && label !== says && label.length <= longestShort && says.startsWith(label);
     const words = { text: says, ...(isShortened && { short: label }) };

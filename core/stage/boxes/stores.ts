@@ -1,133 +1,167 @@
 /** What stores hold. */
 
-import { shownToken } from '../../facts/fencing-numbers.ts';
-import { stampText } from '../../text/stamp.ts';
-import { stockChangesOf } from '../../facts/stock.ts';
 import type { Step } from '../../facts/steps.ts';
-import { writesOf } from '../../facts/writes.ts';
-import type { StageEntry, StagePart, Status } from '../../frame/stage/stage.ts';
-import { instantOf, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
+import { stockReader } from '../../facts/stock.ts';
+import { type ResourceWrite, writeAt } from '../../facts/writes.ts';
+import type { StagePart, Status } from '../../frame/stage/stage.ts';
+import { type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
+import { nameOf } from '../../text/names.ts';
+import { stampText } from '../../text/stamp.ts';
+import type { Feed, Stream } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
-import type { Run } from '../run.ts';
-import { toneAt } from './harmed.ts';
-import type { Member } from './members.ts';
-import { laneOf, spansOf } from './timeline.ts';
-import { derived, setValueBetween, startingWith, totalOf, trackOf } from './tracks.ts';
+import { type Cast, type Hindsight, type Member, membersOf, spansOf } from '../cast.ts';
+import {
+  beforeStart,
+  changesOf,
+  derived,
+  forecast,
+  keptIf,
+  latest,
+  oncePerFeed,
+  openEntries,
+  openTrack,
+  picked,
+  put,
+  totalOf,
+  trackOf,
+} from '../fold.ts';
+import { judged, toneAt } from './harmed.ts';
 
 type Content = Status & { note?: string };
 
 const empty: Content = { text: 'empty', tone: 'done' };
 
 /** The last write that a resource accepted, in the timeline's words where it has them, and its newest token or else its refusals. */
-export function resourceParts(run: Run, { address, machine, input }: Member): StagePart[] {
-  const isAlone = !address.includes('/');
-  const writes = writesOf(run.trace, address).filter(({ isAnnouncement }) => !isAnnouncement);
-  const accepted = writes.filter(({ isAccepted }) => isAccepted);
-  const stored = isAlone ? (laneOf(run, address)?.spans.filter(({ look }) => look === 'ground') ?? []) : [];
-  const spanAt = (atMs: number) =>
-    stored.findLast(({ fromMs, toMs }) => fromMs <= Math.round(atMs) && Math.round(atMs) < toMs);
-  // Several resources in one box are told apart by their names.
-  const hasSiblings = Object.keys(run.actors).some(
-    (other) => other !== address && participantOf(other) === participantOf(address),
+export function resourceParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  const stored: StagePart = { is: 'value', value: lastWriteOf(feed, cast, member) };
+  if (!member.address.includes('/') && fieldOf(member.input, 'checks') === true)
+    return [stored, newestToken(feed, cast, member)];
+  const count = totalOf(feed, writesTo(member), ({ isAccepted, isAnnouncement }) =>
+    Number(!isAccepted && !isAnnouncement),
   );
-  const name = hasSiblings && machine === 'resource' ? { note: machineOf(address) } : {};
-  const value = startingWith<Content>({ ...empty, text: spanAt(0)?.says ?? empty.text, ...name });
-  for (const [index, write] of accepted.entries()) {
-    // The timeline has only the last write of a millisecond.
-    const span =
-      Math.round(accepted[index + 1]?.atMs ?? Infinity) > Math.round(write.atMs) ? spanAt(write.atMs) : undefined;
-    const isHarm = toneAt(run, write.step, 'done') === 'harm';
-    const text = span?.says ?? `${run.nameOf(write.who)}’s ${isHarm ? 'old ' : ''}write`;
-    const before = value.at(-1)![2];
-    // A lost update leaves the value that was there.
-    const was = !write.overwrites && (index > 0 || before.text !== empty.text) ? { note: `was ${before.text}` } : {};
-    if (text !== before.text || isHarm !== (before.tone === 'harm'))
-      setValue(value, write.step, { text, tone: isHarm ? 'harm' : 'done', ...was, ...name });
-  }
-  if (isAlone && fieldOf(input, 'checks') === true) return [{ is: 'value', value }, newestToken(run, address)];
-  const refusals = writes.flatMap(({ isAccepted, step }) => (isAccepted ? [] : [step]));
-  const refused: StagePart = { is: 'count', label: 'refused', tone: 'holds', count: totalOf(refusals, () => 1) };
-  return [{ is: 'value', value }, ...(refusals.length > 0 ? [refused] : [])];
+  if (member.machine === 'resource' && !fieldOf(member.input, 'checks')) return [stored];
+  return [stored, keptIf({ is: 'count', label: 'refused', tone: 'holds', count }, () => count.length > 1)];
 }
 
+export function writesTo({ steps }: Pick<Member, 'steps'>): Stream<Instant & Omit<ResourceWrite, 'turn'>> {
+  return picked(steps, (step) => (step.event.type === 'write' ? { ...writeAt(step), seq: step.seq } : undefined));
+}
+
+function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<Content> {
+  const { address, machine, steps } = member;
+  const wordsAfter = cast.hindsight?.storedIn(address);
+  // Several resources in one box are told apart by their names.
+  const hasSiblings = membersOf(feed, cast, [participantOf(address)]).length > 1;
+  const name = hasSiblings && machine === 'resource' ? { note: machineOf(address) } : {};
+  const first: Content = { ...empty, text: wordsAfter?.() ?? empty.text, ...name };
+  const value = openTrack(feed, first);
+  /** By reader: whether somebody else has written since it knew what is stored. */
+  const isBehind = new Map<string, boolean>();
+  steps.forEach(
+    ({ event }) => event.type === 'read' && isBehind.set(participantOf(textOf(event, 'from') ?? ''), false),
+  );
+  judged(feed, writesTo(member)).forEach(({ step, who, isAccepted, isAnnouncement }) => {
+    if (!isAccepted || isAnnouncement) return;
+    const [before, tone] = [latest(value)!, toneAt(cast, step, 'done')];
+    const text = wordsAfter?.(step) ?? `${cast.nameOf(who)}’s ${tone === 'harm' ? 'old ' : ''}write`;
+    // A lost update leaves the value that was there.
+    const was = !isBehind.get(who) && before.text !== empty.text ? { note: `was ${before.text}` } : {};
+    for (const reader of isBehind.keys()) isBehind.set(reader, reader !== who);
+    if (text !== before.text || tone !== before.tone) put(value, step, { text, tone, ...was, ...name });
+  });
+  return value;
+}
+
+/** @returns a function that numbers the locks' tokens 1, 2, 3 as they are granted, since zxids are too long to read. */
+export const tokenNumbersOf = oncePerFeed((feed, { hindsight }: Cast): Hindsight['shownToken'] => {
+  if (hindsight) return hindsight.shownToken;
+  // Limitation: it forgets none, since a frozen holder may use its token at any time.
+  const numbers = new Map<unknown, number>();
+  feed.records('step').forEach(({ actor, effects }) => {
+    const token = effects.find(({ type }) => type === 'held')?.['token'];
+    if (token !== undefined && machineOf(actor) === 'lock' && !numbers.has(token)) numbers.set(token, numbers.size + 1);
+  });
+  return (token) => numbers.get(token) ?? token;
+});
+
 /** The variable `newest` of the resource's code, and the comparison that failed if the last write was refused. */
-function newestToken({ trace }: Run, address: string): StagePart {
-  const value = startingWith<Content>({ text: 'newest = 0', tone: 'done' });
+function newestToken(feed: Feed, cast: Cast, member: Member): StagePart {
+  const value = openTrack<Content>(feed, { text: 'newest = 0', tone: 'done' });
   let newest = 0;
-  for (const write of writesOf(trace, address)) {
-    const token = shownToken(trace, write.token);
+  const numbered = tokenNumbersOf(feed, cast);
+  writesTo(member).forEach((write) => {
+    const token = numbered(write.token);
     if (write.isAccepted) newest = Math.max(newest, token ?? 0);
     const why = token === undefined ? 'no token' : `${token} < ${newest}`;
     const refusal = write.isAccepted ? {} : { note: `${why}: refused` };
-    setValue(value, write.step, { text: `newest = ${newest}`, tone: 'done', ...refusal });
-  }
+    put(value, write.step, { text: `newest = ${newest}`, tone: 'done', ...refusal });
+  });
   return { is: 'value', value };
 }
 
-/** @returns who has a grantor's lock or lease; null if nobody does. Empty if it never grants one. */
-export function grantHoldersOf(steps: readonly Step[]): Track<string | null> {
-  return trackOf(steps, ({ effects }) => {
-    const last = effects.findLast(({ type }) => type === 'leased' || type === 'ended');
-    if (!last) return undefined;
-    return last.type === 'leased' ? participantOf(textOf(last, 'holder') ?? '') : null;
-  });
+/** @returns who has a grantor's lock or lease after its step: null if nobody does, and undefined if that doesn't change. */
+export function holderAfter({ effects }: Step): string | null | undefined {
+  const last = effects.findLast(({ type }) => type === 'leased' || type === 'ended');
+  return last && (last.type === 'leased' ? participantOf(textOf(last, 'holder') ?? '') : null);
 }
 
-export function grantorParts({ nameOf }: Run, { steps }: Member, noun: string): StagePart[] {
+export function grantorParts(feed: Feed, { nameOf }: Cast, { steps }: Member, noun: string): StagePart[] {
   const whose = (owner: string) => ({ text: `${owner}’s ${noun}`, short: `${owner}’s` });
   const free: Content = { ...whose('nobody'), tone: 'done' };
-  const value = startingWith(free);
-  const expiries = trackOf(steps, ({ effects }) => {
+  const value = openTrack(feed, free);
+  const expiries = trackOf(feed, steps, ({ effects }) => {
     const end = effects.find(({ type }) => type === 'ended');
     return end && (end['why'] === 'expired' ? participantOf(textOf(end, 'holder') ?? '') : null);
   });
-  for (const [atMs, seq, holder] of grantHoldersOf(steps)) {
-    const loser = valueAt(expiries, { atMs, seq });
+  const holders = trackOf(feed, steps, holderAfter);
+  changesOf(holders).forEach((now) => {
+    const [holder = null, loser] = [latest(holders), latest(expiries)];
     const note = loser && loser !== holder ? { note: `${nameOf(loser)}’s expired` } : {};
-    setValue(value, { atMs, seq }, holder === null ? free : { ...whose(nameOf(holder)), tone: 'holds', ...note });
-  }
+    put(value, now, holder === null ? free : { ...whose(nameOf(holder)), tone: 'holds', ...note });
+  });
   return [{ is: 'value', value }];
 }
 
 /** For a machine that reports its content with an effect. The timeline's words come first. */
-export function contentParts(run: Run, member: Member): StagePart[] {
-  return [{ is: 'value', value: contentOf(run, member) }];
+export function contentParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  return [{ is: 'value', value: contentOf(feed, cast, member) }];
 }
 
-function contentOf(run: Run, { address, input, steps }: Member): Track<Content> {
+function contentOf(feed: Feed, cast: Cast, member: Member): Track<Content> {
+  const { address, input, steps } = member;
   const delivered = numberOf(input, 'delivered');
   const first = delivered === undefined ? empty : { ...empty, text: `${delivered} left` };
-  const reported = trackOf(steps, reportedContent, first);
-  const spans = spansOf(run, laneOf(run, participantOf(address)), steps);
-  return derived([reported, spans], (now): Content | undefined => {
-    const span = valueAt(spans, now);
-    return span?.look === 'ground' && span.says ? { text: span.says, tone: span.tone } : valueAt(reported, now);
+  const reported = trackOf(feed, steps, reportedContent, first);
+  const spans = spansOf(cast, participantOf(address), member);
+  return derived(feed, [reported, spans], (): Content | undefined => {
+    const span = latest(spans);
+    return span?.look === 'ground' && span.says ? { text: span.says, tone: span.tone } : latest(reported);
   });
 }
 
 /** The count beside what is really on the shelf, and each request that has reached the stock. */
-export function stockParts(run: Run, member: Member): StagePart[] {
+export function stockParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   const delivered = numberOf(member.input, 'delivered')!;
-  const changes = stockChangesOf(member.steps, delivered);
-  const shelf = startingWith({ counted: delivered, real: delivered });
-  for (const { step, count, real } of changes) setValue(shelf, step, { counted: count, real });
-  const entries = changes.map(({ step, by, isSurplus }): StageEntry => {
+  const shelf = openTrack(feed, { counted: delivered, real: delivered });
+  const entries = openEntries(feed);
+  picked(member.steps, stockReader(delivered)).forEach(({ step, by, count, real, isSurplus }) => {
+    put(shelf, step, { counted: count, real });
     const text = by === 0 ? 'no change' : by > 0 ? `+${by}` : `−${-by}`;
-    const status = trackOf([step], (): Status => ({ text, tone: isSurplus ? 'waits' : 'done' }));
-    return { from: instantOf(step), label: `${step.event.type}(${textOf(step.event, 'order')})`, status };
+    const status: Track<Status> = [[step.atMs, step.seq, { text, tone: isSurplus ? 'waits' : 'done' }]];
+    entries.push({ from: instantOf(step), label: `${step.event.type}(${textOf(step.event, 'order')})`, status });
   });
   return [
-    { is: 'value', value: contentOf(run, member), shelf },
+    { is: 'value', value: contentOf(feed, cast, member), shelf },
     { is: 'entries', entries },
   ];
 }
 
 /** The stored value, with its stamp or version, or with the comparison that decided the latest write. */
-export function stampedParts(run: Run, member: Member): StagePart[] {
+export function stampedParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   const clock = textOf(member.input, 'clock');
   let stored = '0';
-  const notes = trackOf(member.steps, ({ event, effects: [outcome] }) => {
+  const notes = trackOf(feed, member.steps, ({ event, effects: [outcome] }) => {
     const replaces = numberOf(event, 'replaces');
     const stamp = clock === undefined ? String(replaces) : stampText(clock, event['stamp']);
     if (outcome?.type === 'refused') return `${stamp} ≠ ${stored}: refused`;
@@ -138,9 +172,9 @@ export function stampedParts(run: Run, member: Member): StagePart[] {
     if (clock === 'lamport' && beaten !== '0') return `${stored} > ${beaten}`;
     return `${clock === undefined ? 'version' : 'stamp'} ${stored}`;
   });
-  const content = contentOf(run, member);
-  const value = derived([content, notes], (now) => {
-    const [shown, note] = [valueAt(content, now), valueAt(notes, now)];
+  const content = contentOf(feed, cast, member);
+  const value = derived(feed, [content, notes], () => {
+    const [shown, note] = [latest(content), latest(notes)];
     return shown && note !== undefined ? { ...shown, note } : shown;
   });
   return [{ is: 'value', value }];
@@ -165,31 +199,29 @@ const records: Readonly<Record<string, Content>> = {
 const absent: Content = { text: 'not there', tone: 'done' };
 
 /** A value for each of the first idempotency keys. */
-export function keyParts({ endMs }: Run, { steps }: Member): StagePart[] {
+export function keyParts(feed: Feed, _cast: Cast, { steps }: Member): StagePart[] {
   const requests = new Map<unknown, unknown>();
-  const changes = new Map<string, { step: Step; content: Content; untilMs: number }[]>();
-  for (const step of steps) {
+  const keys: string[] = [];
+  const values = Array.from({ length: mostKeys }, () => openTrack<Content>(feed));
+  steps.forEach((step) => {
     if (step.event.type === 'consult') requests.set(step.event['id'], step.event['request']);
     for (const effect of step.effects) {
       const { message } = effect;
       const [id, result] = [fieldOf(message, 'call') ?? effect['id'], fieldOf(message ?? effect, 'result')];
       const request = requests.get(id);
-      const key = textOf(request, 'key');
-      if (result === undefined || key === undefined) continue;
-      if (!changes.has(key)) changes.set(key, []);
-      const content = contentAfter(request, result);
+      const note = textOf(request, 'key');
+      if (result === undefined || note === undefined) continue;
+      requests.delete(id);
+      if (!keys.includes(note) && keys.length < mostKeys)
+        put(values[keys.push(note) - 1]!, beforeStart, { ...absent, note });
+      const [value, content] = [values[keys.indexOf(note)], contentAfter(request, result)];
+      if (!value || !content) continue;
       const untilMs = numberOf(result, 'untilMs') ?? step.atMs + (numberOf(request, 'forMs') ?? Infinity);
-      if (content) changes.get(key)!.push({ step, content, untilMs });
+      put(value, step, { ...content, note });
+      forecast(value, step, untilMs, { ...absent, note });
     }
-  }
-  return [...changes].slice(0, mostKeys).map(([note, own]): StagePart => {
-    const value = startingWith({ ...absent, note });
-    for (const [index, { step, content, untilMs }] of own.entries()) {
-      setValue(value, step, { ...content, note });
-      if (untilMs < (own[index + 1]?.step.atMs ?? endMs)) setValueBetween(value, step, untilMs, { ...absent, note });
-    }
-    return { is: 'value', value };
   });
+  return values.map((value) => keptIf({ is: 'value', value }, () => value.length > 0));
 }
 
 function contentAfter(request: unknown, result: unknown): Content | undefined {

@@ -1,17 +1,16 @@
-import { sessionMessagesOf, sessionsOf } from '../../facts/sessions.ts';
-import { effectsIn, stepsOf } from '../../facts/steps.ts';
 import type { StageWatch, ZooKeeperBox } from '../../frame/stage/stage.ts';
 import { type Instant, instantOf } from '../../frame/stage/track.ts';
-import { fieldOf, textOf } from '../../trace/fields.ts';
-import type { Trace } from '../../trace/record.ts';
+import type { Feed, Stream } from '../../trace/feed.ts';
+import { textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { Cast } from '../cast.ts';
+import { add, merged, openList, openTrack, picked } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
-import type { Run } from '../run.ts';
 import { usesSemaphore } from './line.ts';
-import { countAlive } from './tracks.ts';
-import { sessionEndsOf } from './tree.ts';
+import { endsSession, sessionOwnersOf } from './sessions.ts';
 
-interface WatchEvent extends Instant {
-  participant: string | undefined;
+export interface WatchEvent extends Instant {
+  participant?: string | undefined;
   /** In a client's trace, the participant. */
   session: string;
   /** `lost`: the session ends, with all of its watches. */
@@ -23,66 +22,52 @@ interface WatchEvent extends Instant {
  * @returns the watches of the cards. Those of a crowd would be too many to draw, and are counted, except in a semaphore's
  * queue, where each waiter has several.
  */
-export function watchesIn(run: Run, roles: readonly BoxRole[]): Pick<ZooKeeperBox, 'watches' | 'crowdWatches'> {
+export function watchesIn(
+  feed: Feed,
+  cast: Cast,
+  roles: readonly BoxRole[],
+): Pick<ZooKeeperBox, 'watches' | 'crowdWatches'> {
   const cards = new Set(roles.filter(({ kind }) => kind === 'card').map(({ id }) => id));
-  const counted = roles.filter(({ kind, members }) => kind === 'crowd' && !usesSemaphore(run, members[0]!));
+  const counted = roles.filter(({ kind, members }) => kind === 'crowd' && !usesSemaphore(cast, members[0]!));
   const crowd = new Set(counted.flatMap(({ members }) => members));
-  const all = watchesOf(run.trace);
-  const ofCrowd = all.filter(({ owner }) => crowd.has(owner));
-  return {
-    watches: all.filter(({ owner }) => cards.has(owner)),
-    ...(ofCrowd.length > 0 && { crowdWatches: countAlive(ofCrowd) }),
-  };
-}
-
-function watchesOf(trace: Trace): StageWatch[] {
-  const persistent = persistentWatchesOf(trace);
-  const watches: StageWatch[] = [];
-  const open = new Map<string, StageWatch[]>();
-  const events = trace.header.vantage === 'client' ? provenEvents(trace) : recordedEvents(trace);
-  for (const { participant: owner = '', session, change, path = '', ...at } of events) {
-    const own = open.get(session)?.filter(({ to }) => !to) ?? [];
-    open.set(session, own);
-    const watch = own.find((candidate) => candidate.path === path);
+  const [watches, crowdWatches] = [openList<StageWatch>(feed), openTrack(feed, 0)];
+  const persistent = persistentWatchesOf(feed);
+  /** By session, then by path. */
+  const open = new Map<string, Map<string, StageWatch>>();
+  (cast.hindsight?.watchEvents ?? recordedEvents(feed)).forEach((event) => {
+    const { participant: owner = '', session, change, path = '' } = event;
+    const own = open.get(session) ?? new Map<string, StageWatch>();
+    const end = (watch: StageWatch) => {
+      Object.assign(watch, { to: instantOf(event), end: change });
+      own.delete(watch.path);
+      if (crowd.has(watch.owner)) add(crowdWatches, event, -1);
+    };
     // After a reconnect, a client sets the watches that it has again.
-    if (change === 'set' && !watch) {
-      own.push({ owner, path, from: instantOf(at) });
-      watches.push(own.at(-1)!);
+    if (change === 'set' && !own.has(path)) {
+      open.set(session, own.set(path, { owner, path, from: instantOf(event) }));
+      if (cards.has(owner)) watches.push(own.get(path)!);
+      if (crowd.has(owner)) add(crowdWatches, event, 1);
     }
-    if (change === 'lost') for (const lost of own) Object.assign(lost, { to: instantOf(at), end: change });
-    if (change === 'fired' && watch && !persistent.has(`${owner} ${path}`))
-      Object.assign(watch, { to: instantOf(at), end: change });
-  }
-  return watches;
+    if (change === 'lost') own.forEach(end);
+    if (change === 'fired' && own.has(path) && !persistent.has(`${owner} ${path}`)) end(own.get(path)!);
+    if (own.size === 0) open.delete(session);
+  });
+  return { watches, ...(crowd.size > 0 && { crowdWatches }) };
 }
 
 /** These stay when they fire. */
-function persistentWatchesOf(trace: Trace): Set<string> {
-  const requests = effectsIn(stepsOf(trace), 'submit').filter(
-    ({ effect }) => textOf(effect['request'], 'op') === 'addWatch',
+function persistentWatchesOf(feed: Feed): Set<string> {
+  const watches = new Set<string>();
+  feed.records('send').forEach(({ actor, message: { request } }) => {
+    if (textOf(request, 'op') === 'addWatch') watches.add(`${participantOf(actor)} ${textOf(request, 'path')}`);
+  });
+  return watches;
+}
+
+function recordedEvents(feed: Feed): Stream<WatchEvent> {
+  const owners = sessionOwnersOf(feed);
+  return merged<WatchEvent>(
+    picked(feed.records('watch'), (record) => ({ ...record, participant: owners.get(record.session) })),
+    picked(feed.records('session'), (record) => (endsSession(record) ? { ...record, change: 'lost' } : undefined)),
   );
-  return new Set(requests.map(({ who, effect }) => `${who} ${textOf(effect['request'], 'path')}`));
-}
-
-function recordedEvents(trace: Trace): WatchEvent[] {
-  const { owners } = sessionsOf(trace);
-  return trace.records.flatMap((record): WatchEvent[] => {
-    if (record.kind !== 'watch' && record.kind !== 'session') return [];
-    const { atMs, seq, session } = record;
-    const base = { atMs, seq, session, participant: owners.get(session) };
-    if (record.kind === 'watch') return [{ ...base, change: record.change, path: record.path }];
-    return record.change === 'closed' || record.change === 'expired' ? [{ ...base, change: 'lost' }] : [];
-  });
-}
-
-function provenEvents(trace: Trace): WatchEvent[] {
-  const changes = sessionMessagesOf(trace).flatMap(({ message, request, ...at }): WatchEvent[] => {
-    const base = { ...at, session: at.participant };
-    if (textOf(message, 'type') === 'notification')
-      return [{ ...base, change: 'fired', path: textOf(message, 'path') }];
-    const isSet = fieldOf(request, 'watch') === true || textOf(request, 'op') === 'addWatch';
-    return isSet ? [{ ...base, change: 'set', path: textOf(request, 'path') }] : [];
-  });
-  const ends = sessionEndsOf(trace).map((end): WatchEvent => ({ ...end, session: end.participant, change: 'lost' }));
-  return [...changes, ...ends].sort((a, b) => a.seq - b.seq);
 }

@@ -1,93 +1,83 @@
-import { faultOf, faultRecordsOf } from '../../facts/faults.ts';
-import { stepsOf } from '../../facts/steps.ts';
+import { faultOf } from '../../facts/faults.ts';
 import { wordsFor } from '../../frame/reading/words.ts';
-import type { Lifetime, StageWire } from '../../frame/stage/stage.ts';
-import { instantOf, type Track, valueAt } from '../../frame/stage/track.ts';
-import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { processesOf } from '../../frame/stage/processes.ts';
-import type { BoxRole } from '../roles.ts';
-import type { Run } from '../run.ts';
+import type { StageWire } from '../../frame/stage/stage.ts';
+import type { Track } from '../../frame/stage/track.ts';
+import type { Actor, Actors } from '../../kernel/actor.ts';
+import type { Feed } from '../../trace/feed.ts';
+import type { Cast } from '../cast.ts';
+import { derived, latest, trackOf } from '../fold.ts';
+import { boxFinder, type BoxRole, outputs } from '../roles.ts';
 import { conditionOf, deathsOf } from './condition.ts';
-import { boxFinder, membersOf } from './members.ts';
-import { derived, trackOf } from './tracks.ts';
 
 type Ends = [caller: BoxRole, called: BoxRole];
 
-export function wiresOf(run: Run, roles: readonly BoxRole[]): StageWire[] {
-  const all = endsOf(run, roles);
-  return all.map(([caller, called]): StageWire => {
-    const services = all.filter(([from, to]) => from === caller && to.tier === 'above');
-    const attempts =
-      called.kind === 'panel' && called.tier === 'above' && services.length === 1 && attemptsOf(run, caller);
-    return { between: [caller.id, called.id], state: stateOf(run, [caller, called]), ...(attempts && { attempts }) };
-  });
+export function wiresOf(feed: Feed, cast: Cast, roles: readonly BoxRole[]): StageWire[] {
+  return endsOf(cast, roles).map((ends) => ({ between: [ends[0].id, ends[1].id], state: stateOf(feed, cast, ends) }));
 }
 
 /** @returns the pairs of boxes that exchange messages, or call each other without the network. */
-function endsOf(run: Run, roles: readonly BoxRole[]): Ends[] {
-  const { records } = run.trace;
+function endsOf({ actors, wires = namedPairs(actors) }: Cast, roles: readonly BoxRole[]): Ends[] {
   const boxOf = boxFinder(roles);
   const pairs: Ends[] = [];
   const join = (from: BoxRole | undefined, to: BoxRole | undefined) => {
     if (from && to && from !== to && !pairs.some((pair) => pair.includes(from) && pair.includes(to)))
       pairs.push([from, to]);
   };
-  // A client that never gets through has a wire, too.
-  for (const { address, machine } of membersOf(run)) if (machine === 'session') join(boxOf(address), boxOf('ensemble'));
-  const seen = new Map<string, Set<string>>();
-  for (const record of records) {
-    const [from, to] = addressesOf(record, records);
-    if (from === undefined || to === undefined || seen.get(from)?.has(to)) continue;
-    seen.set(from, (seen.get(from) ?? new Set<string>()).add(to));
-    const [sender, receiver] = [boxOf(from), boxOf(to)];
-    // A store may send to a card on another card's behalf, before that card has asked for anything.
-    if (record.kind === 'send' && sender?.kind === 'panel' && receiver?.tier === 'code') join(receiver, sender);
-    else join(sender, receiver);
-  }
+  const all = Object.entries(actors);
+  for (const [address, { machine }] of all) if (machine.id === 'session') join(boxOf(address), boxOf('ensemble'));
+  for (const [from, to] of wires) join(boxOf(from), boxOf(to));
   const output = roles.find(({ members }) => members.length === 0);
-  for (const { address, machine } of membersOf(run))
-    if (machine === 'follower' || machine === 'scheduledJob') join(boxOf(address), output);
+  for (const [address, { machine }] of all) if (machine.id in outputs) join(boxOf(address), output);
   return pairs;
 }
 
-function addressesOf(record: TraceRecord, records: readonly TraceRecord[]): [from?: string, to?: string] {
-  if (record.kind === 'send') return [record.actor, record.to];
-  const cause = record.kind === 'step' && record.cause !== null ? records[record.cause] : undefined;
-  return cause?.kind === 'step' ? [cause.actor, record.actor] : [];
+/** @returns each actor with those that its input or its wires name. Calls come first, since they give a wire its direction. */
+function namedPairs(actors: Actors): [string, string][] {
+  const namesIn = (value: unknown): string[] => {
+    if (typeof value === 'string') return Object.hasOwn(actors, value) ? [value] : [];
+    return typeof value === 'object' && value !== null ? Object.values(value).flatMap(namesIn) : [];
+  };
+  const pairsIn = (fieldsOf: (actor: Actor) => unknown) =>
+    Object.entries(actors).flatMap(([from, actor]) =>
+      namesIn(fieldsOf(actor)).map((to): [string, string] => [from, to]),
+    );
+  return [...pairsIn(({ input, wires }) => [wires?.['call'], input]), ...pairsIn(({ wires }) => wires)];
 }
 
-function stateOf(run: Run, [caller, called]: Ends): StageWire['state'] {
+function stateOf(feed: Feed, cast: Cast, [caller, called]: Ends): StageWire['state'] {
   const isSession = called.kind === 'zookeeper' && caller.kind === 'card';
-  const isCut = cutsOf(run.trace, [caller, called]);
-  const isConnected = isSession ? connectionOf(run, caller) : [];
-  const conditions = [caller, called].map((role) => conditionOf(run.trace, processesOf(role)));
-  const state = derived([isCut, isConnected, ...conditions], (now) => {
-    if (valueAt(isCut, now)) return 'cut';
-    const isDead = conditions.some((condition) => valueAt(condition, now) === 'dead');
-    return isDead || valueAt(isConnected, now) === false ? 'down' : 'up';
+  const isCut = cutsOf(feed, [caller, called]);
+  const isConnected = isSession ? connectionOf(feed, cast, caller) : [];
+  const conditions = [caller, called].map((role) => conditionOf(feed, processesOf(role)));
+  const state: StageWire['state'] = derived(feed, [isCut, isConnected, ...conditions], () => {
+    if (latest(isCut)) return 'cut';
+    const isDead = conditions.some((condition) => latest(condition) === 'dead');
+    if (isDead || latest(isConnected) === false) return 'down';
+    return state.length > 0 ? 'up' : undefined;
   });
-  return state[0]?.[2] === 'up' ? state.slice(1) : state;
+  return state;
 }
 
 /** The first connect isn't shown, so a wire counts as connected from the start. */
-function connectionOf({ trace, words }: Run, { id }: BoxRole): Track<boolean> {
-  const steps = stepsOf(trace, `${id}/session`);
+function connectionOf(feed: Feed, { words }: Cast, { id }: BoxRole): Track<boolean> {
+  const steps = feed.steps(`${id}/session`);
   let hasConnected = false;
-  const isUp = trackOf(steps, ({ actor, to }) => {
+  const isUp = trackOf(feed, steps, ({ actor, to }) => {
     const { mark } = wordsFor(words, actor, to);
     hasConnected ||= mark === 'holds';
     return hasConnected ? mark === 'holds' || mark === 'calls' : undefined;
   });
-  const isDead = deathsOf(trace, steps, id);
-  return derived([isUp, isDead], (now) => !valueAt(isDead, now) && valueAt(isUp, now) !== false);
+  const isDead = deathsOf(feed, steps, id);
+  return derived(feed, [isUp, isDead], () => !latest(isDead) && latest(isUp) !== false);
 }
 
 /** A wire is cut while none of the participants at one end can reach any at the other. */
-function cutsOf(trace: Trace, [caller, called]: Ends): Track<boolean> {
+function cutsOf(feed: Feed, [caller, called]: Ends): Track<boolean> {
   const sides = [caller, called].map(processesOf);
   const active: string[] = [];
   const isApart = (a: string, b: string) => [a, b, `${a} ${b}`, `${b} ${a}`].some((key) => active.includes(key));
-  return trackOf(faultRecordsOf(trace), (record) => {
+  return trackOf(feed, feed.records('fault'), (record) => {
     const { type, process = '', between, toMs } = faultOf(record);
     const lasts = type === 'partition' || (type === 'disconnect' && toMs !== undefined && called.kind === 'zookeeper');
     if (!lasts || called.members.length === 0) return undefined;
@@ -96,19 +86,4 @@ function cutsOf(trace: Trace, [caller, called]: Ends): Track<boolean> {
     else if (active.includes(key)) active.splice(active.indexOf(key), 1);
     return sides[0]!.every((a) => sides[1]!.every((b) => isApart(a, b)));
   });
-}
-
-/** @returns the attempts of a card that handles a single call, if there are two to four. */
-function attemptsOf(run: Run, card: BoxRole): Lifetime[] | undefined {
-  const [retry, another] = membersOf(run, card).filter(({ machine }) => machine === 'retry');
-  if (!retry || another || retry.steps.filter(({ event }) => event.type === 'call').length !== 1) return undefined;
-  const attempts: Lifetime[] = [];
-  for (const step of retry.steps) {
-    const last = attempts.at(-1);
-    if (last && step.from !== step.to) last.to ??= instantOf(step);
-    if (!step.effects.some(({ type }) => type === 'call')) continue;
-    if (last) last.to ??= instantOf(step);
-    attempts.push({ from: instantOf(step) });
-  }
-  return attempts.length >= 2 && attempts.length <= 4 ? attempts : undefined;
 }

@@ -1,8 +1,9 @@
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { isServer } from '../../scenario/faults.ts';
-import type { Naming } from '../../text/names.ts';
+import { type Naming, whoIs } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { usesSemaphore } from '../boxes/line.ts';
+import { leaseMachines } from '../boxes/states.ts';
 import type { Run } from '../run.ts';
 
 /** Who is who in the sentences of a stage. Every function takes an address or a participant. */
@@ -75,8 +76,6 @@ function heldBy(run: Run, who: string): ReturnType<StageCast['heldBy']> {
   const own = Object.entries(run.actors).flatMap(([address, actor]) => (participantOf(address) === who ? [actor] : []));
   return own.some(({ machine }) => leaseMachines.includes(machine.id)) ? 'the lease' : 'the lock';
 }
-
-export const leaseMachines: readonly string[] = ['lease', 'leaseAsWritten', 'leaseZnode', 'naiveConsensus'];
 
 /** `The stock` → `the stock`. */
 export function nameOfBox({ whoIs, capitalize }: Naming, { id, name }: StageBox): string {

@@ -1,18 +1,20 @@
 /** Messages in plain words. */
-import type { Transfer } from '../../facts/messages.ts';
+import { errorIn, isRefusal } from '../../facts/calls.ts';
 import { shownToken } from '../../facts/fencing-numbers.ts';
-import { stampText } from '../../text/stamp.ts';
+import type { Transfer } from '../../facts/messages.ts';
 import { isInState } from '../../facts/steps.ts';
 import { checksTokens } from '../../facts/writes.ts';
 import { spaced } from '../../frame/reading/words.ts';
 import { counted } from '../../text/count.ts';
+import { stampText } from '../../text/stamp.ts';
 import { fieldOf, numberOf, operationOf, textOf } from '../../trace/fields.ts';
-import type { Typed } from '../../trace/record.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import type { Typed } from '../../trace/record.ts';
 import { fromBase64 } from '../../zk/base64.ts';
 import type { Names } from '../../zk/name-list.ts';
 import { parentOf } from '../../zk/paths.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
+import { znodeName } from '../boxes/znodes.ts';
 import { isInSemaphoreCrowd, type StageCast } from './cast.ts';
 import { isStoreAnswer } from './episodes.ts';
 import { storedAt } from './telling.ts';
@@ -144,19 +146,6 @@ const postLabels: Readonly<Record<string, Label>> = {
   notOwned: ['not yours'],
   vacant: ['free'],
 };
-
-/** @returns why a call failed, from its answer on the network or from its outcome. */
-export function errorIn(body: Typed): string | undefined {
-  if (body.type === 'settled') return textOf(body['outcome'], 'error');
-  return body.type === 'throttled' || body.type === 'refused' ? (textOf(body, 'error') ?? body.type) : undefined;
-}
-
-const refusals = new Set(['throttled', 'refused', 'rejected', 'full', 'shed', 'overBudget']);
-
-/** Whether a call was turned away, as opposed to tried without success. */
-export function isRefusal(error: string): boolean {
-  return refusals.has(error);
-}
 
 /** @returns a write's token as it is shown; undefined if the resource ignores it. */
 export function checkedToken({ run, machineAt }: StageCast, store: string, token: number | undefined) {

@@ -1,6 +1,7 @@
 /** The messages that a step shows on the wires. */
-import type { Transfer } from '../../facts/messages.ts';
 import { isAct } from '../../check/harm.ts';
+import { errorIn } from '../../facts/calls.ts';
+import type { Transfer } from '../../facts/messages.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import type { StageMessage } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
@@ -9,7 +10,7 @@ import { numberOf, operationOf } from '../../trace/fields.ts';
 import { toneOfKind } from '../boxes/harmed.ts';
 import type { StageCast } from './cast.ts';
 import type { Passage } from './fold.ts';
-import { errorIn, labelOf, wakeUp } from './labels.ts';
+import { labelOf, wakeUp } from './labels.ts';
 
 const mostPills = 3;
 const longestShort = 14;

@@ -1,4 +1,5 @@
 /** Calls to services, through retries, timeouts and breakers. */
+import { errorIn, isRefusal } from '../../facts/calls.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
@@ -10,7 +11,7 @@ import { isHandshake, numberOf, textOf } from '../../trace/fields.ts';
 import type { Typed } from '../../trace/record.ts';
 import type { StageCast } from './cast.ts';
 import type { Episode } from './episodes.ts';
-import { errorIn, isRefusal, paymentLabel, paymentRoleOf } from './labels.ts';
+import { paymentLabel, paymentRoleOf } from './labels.ts';
 import {
   type Doing,
   effectIn,

@@ -1,8 +1,9 @@
 /** The timeline's words, which are the lesson's own, placed at records. A figure's times are rounded and have no `seq`. */
 
-import { bisect } from '../../collections/bisect.ts';
 import { type Harm, involving } from '../../check/harm.ts';
+import { bisect } from '../../collections/bisect.ts';
 import type { Step } from '../../facts/steps.ts';
+import { writesOf } from '../../facts/writes.ts';
 import type { Lane, Span, Tone } from '../../frame/figure/figure.ts';
 import { type Instant, setValue, type Track } from '../../frame/stage/track.ts';
 import type { Run } from '../run.ts';
@@ -26,7 +27,7 @@ function firstFrom(records: readonly Instant[], roundedMs: number): number {
 }
 
 /** @returns what a lane shows at each record; null between its spans. Of two spans at once, the later counts. */
-export function spansOf(run: Run, lane: Lane | undefined, steps: readonly Step[]): Track<Span | null> {
+export function placedSpans(run: Run, lane: Lane | undefined, steps: readonly Step[]): Track<Span | null> {
   const spans = (lane?.spans ?? []).toSorted((a, b) => a.fromMs - b.fromMs);
   const harms = involving(run.harms, lane?.id ?? '');
   const track: Track<Span | null> = [];
@@ -43,4 +44,21 @@ export function spansOf(run: Run, lane: Lane | undefined, steps: readonly Step[]
 /** A span keeps the harm tone only if its own participant is involved in harm by then. */
 function toneOf({ tone, toMs }: Span, harms: readonly Harm[]): Tone {
   return tone === 'harm' && !harms.some(({ sinceMs }) => sinceMs <= toMs) ? 'waits' : tone;
+}
+
+/** @returns a function that finds the words for what a resource holds after a write, or else at the start. */
+export function storedWords(run: Run, resource: string): (write?: Step) => string | undefined {
+  const stored = resource.includes('/')
+    ? []
+    : (laneOf(run, resource)?.spans.filter(({ look }) => look === 'ground') ?? []);
+  const accepted = writesOf(run.trace, resource).filter(
+    ({ isAccepted, isAnnouncement }) => isAccepted && !isAnnouncement,
+  );
+  // The timeline has only the last write of a millisecond.
+  const lastWrites = new Map(accepted.map(({ atMs, step }) => [Math.round(atMs), step]));
+  return (write) => {
+    const atMs = Math.round(write?.atMs ?? 0);
+    if (write && lastWrites.get(atMs) !== write) return undefined;
+    return stored.findLast(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)?.says;
+  };
 }

@@ -1,0 +1,73 @@
+/** A finished run goes through the same fold as an open one. A second pass then does what needs the whole run. */
+
+import { stepsOf } from '../facts/steps.ts';
+import type { Lifetime, Stage, StagePart, StageWire } from '../frame/stage/stage.ts';
+import { instantOf } from '../frame/stage/track.ts';
+import { Feed } from '../trace/feed.ts';
+import { cardCode, crowdCode, panelCode } from './code-box.ts';
+import { ownedBy } from './code/program.ts';
+import { runsSource, sourceCard, sourceCrowd, sourceListing } from './code/source.ts';
+import { dropForecasts, revised } from './fold.ts';
+import { finishedCast } from './hindsight/finished-cast.ts';
+import { serviceParts } from './hindsight/services.ts';
+import { livesOf, reviseZooKeeper } from './hindsight/zookeeper.ts';
+import { tellingMachines } from './machines.ts';
+import { openStage } from './open-stage.ts';
+import type { BoxRole } from './roles.ts';
+import type { Run } from './run.ts';
+
+/** @returns the stage without its steps. */
+export function finishedStage(run: Run): Stage {
+  const feed = new Feed();
+  const cast = finishedCast(feed, run);
+  const stage = openStage(feed, cast, {
+    card: (_feed, _cast, role, roles) => (runsSource(run, role) ? sourceCard(run, role) : cardCode(role, run, roles)),
+    crowd: (_feed, _cast, role, roles) =>
+      runsSource(run, role) ? sourceCrowd(run, role) : crowdCode(role, run, roles),
+    panel: (_feed, _cast, role) => (runsSource(run, role) ? sourceListing(run, role) : panelCode(role, run)),
+  });
+  const lives = livesOf(feed, cast);
+  for (const record of run.trace.records) feed.push(record);
+  for (const box of stage.boxes) {
+    if (box.kind === 'zookeeper') reviseZooKeeper(box, run, stage.boxes, lives);
+    if (box.kind === 'card' || box.kind === 'panel') box.parts = finishedParts(box.parts, run.endMs);
+    if (box.kind === 'panel') box.parts.unshift(...serviceParts(run, box));
+  }
+  splitAttempts(stage, run);
+  return { ...stage, machines: tellingMachines(stage) };
+}
+
+function finishedParts(parts: readonly StagePart[], endMs: number): StagePart[] {
+  for (const part of parts) {
+    if (part.is === 'value') dropForecasts(part.value, endMs);
+    if (part.is === 'gauge') dropForecasts(part.used, endMs);
+  }
+  return parts.flatMap(revised);
+}
+
+/** Gives each attempt a wire of its own, where a card has a single service. */
+function splitAttempts({ boxes, wires }: Stage, run: Run): void {
+  const calledOn = ({ between }: StageWire) => boxes.find(({ id }) => id === between[1])!;
+  for (const box of boxes) {
+    const [wire, another] = wires.filter((own) => own.between[0] === box.id && calledOn(own).tier === 'above');
+    const attempts = wire && !another && calledOn(wire).kind === 'panel' && attemptsOf(run, box);
+    if (attempts) wire.attempts = attempts;
+  }
+}
+
+/** @returns the attempts of a card that handles a single call, if there are two to four. */
+function attemptsOf(run: Run, card: BoxRole): Lifetime[] | undefined {
+  const own = ownedBy(card.members, run.actors);
+  const [retry, another] = Object.keys(own).filter((address) => own[address]!.machine.id === 'retry');
+  const steps = retry && !another ? stepsOf(run.trace, retry) : [];
+  if (steps.filter(({ event }) => event.type === 'call').length !== 1) return undefined;
+  const attempts: Lifetime[] = [];
+  for (const step of steps) {
+    const last = attempts.at(-1);
+    if (last && step.from !== step.to) last.to ??= instantOf(step);
+    if (!step.effects.some(({ type }) => type === 'call')) continue;
+    if (last) last.to ??= instantOf(step);
+    attempts.push({ from: instantOf(step) });
+  }
+  return attempts.length >= 2 && attempts.length <= 4 ? attempts : undefined;
+}
