@@ -59,7 +59,7 @@ export interface Member {
 }
 
 /** @param participants all by default. */
-export function membersOf(feed: Feed, { actors }: Cast, participants?: readonly string[]): Member[] {
+export function membersOf(feed: Feed, { actors }: Pick<Cast, 'actors'>, participants?: readonly string[]): Member[] {
   return Object.entries(actors)
     .filter(([address]) => participants?.includes(participantOf(address)) ?? true)
     .map(([address, { machine, input }]) => ({ address, machine: machine.id, input, steps: feed.steps(address) }));

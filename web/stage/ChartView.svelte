@@ -1,27 +1,26 @@
 <!-- Paints a chart, with the looks that the stage player has added. If it doesn't fit, it scrolls, and keeps its focus in view. -->
 <script lang="ts">
-  import { type ChartDrawing, chartLooks } from '../../core/frame/chart/shapes.ts';
-  import Shapes from '../figure/Shapes.svelte';
+  import type { ChartDrawing } from '../../core/frame/chart/draw-chart.ts';
+  import type { Box } from '../../core/frame/figure/shape.ts';
+  import { createPainter } from './painter.ts';
 
   interface Props {
-    drawing: ChartDrawing;
+    draw: (room: Box) => ChartDrawing;
     /** The accessible name. */
     title: string;
     /** The chart in sentences, for a screen reader. */
     description: readonly string[];
   }
 
-  const { drawing, title, description }: Props = $props();
-  const { view, shapes, focus } = $derived(drawing);
+  const { draw, title, description }: Props = $props();
+  const paint = createPainter();
   let scroller = $state<HTMLElement>();
   let [width, height] = $state([0, 0]);
-  const scrolls = $derived(view.width > width || view.height > height);
-
-  /** A small chart grows into the free room. */
-  const zoom = $derived(Math.max(1, Math.min((width - 24) / view.width, (height - 12) / view.height, 1.5)));
+  const { view, shapes, focus } = $derived(draw({ x: 0, y: 0, width, height }));
+  const scrolls = $derived(view.width > width + 1 || view.height > height + 1);
 
   $effect(() => {
-    if (!scroller || !focus) return;
+    if (!scroller || !scrolls || !focus) return;
     scroller.scrollTo({
       left: focus.x - view.x + (focus.width - width) / 2,
       top: focus.y - view.y + (focus.height - height) / 2,
@@ -42,19 +41,18 @@
   aria-label={title}
   tabindex={scrolls ? 0 : undefined}
   bind:this={scroller}
-  bind:clientWidth={width}
-  bind:clientHeight={height}
+  class:scrolls
+  bind:offsetWidth={width}
+  bind:offsetHeight={height}
   onkeydown={keepScrollKeys}
 >
   <svg
-    width={view.width * zoom}
-    height={view.height * zoom}
+    width={view.width}
+    height={view.height}
     viewBox="{view.x} {view.y} {view.width} {view.height}"
     aria-hidden="true"
-  >
-    <svelte:element this={"style"}>{chartLooks}</svelte:element>
-    <Shapes {shapes} />
-  </svg>
+    {@attach paint(shapes)}
+  ></svg>
   <ul class="unseen">
     {#each description as sentence, i (i)}<li>{sentence}</li>{/each}
   </ul>
@@ -66,11 +64,14 @@
     display: flex;
     flex: 1 1 0;
     min-height: 0;
-    overflow: auto;
     scrollbar-width: thin;
     outline-offset: -2px;
   }
+  .scrolls {
+    overflow: auto;
+  }
   svg {
+    overflow: visible;
     flex: none;
     margin: auto;
   }

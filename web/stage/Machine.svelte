@@ -1,4 +1,4 @@
-<!-- The back of the cards: the statechart of a box's machine, with every process that runs it. Fills its parent. -->
+<!-- The statechart of a box's machine, with every process that runs it. Fills its parent. -->
 <script lang="ts" module>
   import { charts } from 'zootrope:statecharts';
   import type { Chart } from '../../core/frame/chart/chart.ts';
@@ -16,7 +16,7 @@
 <script lang="ts">
   import { currentCode } from '../../core/frame/chart/code.ts';
   import { describeScene, machinesOf, newsOf, sceneOf, wordedFor } from '../../core/frame/chart/scene.ts';
-  import { drawChart, drawCloseUp, wideFrom } from '../../core/frame/chart/shapes.ts';
+  import { drawChart } from '../../core/frame/chart/draw-chart.ts';
   import { machineTitle } from '../../core/frame/chart/words.ts';
   import type { Stage, StageMachine } from '../../core/frame/stage/stage.ts';
   import type { Instant } from '../../core/frame/stage/track.ts';
@@ -25,27 +25,28 @@
 
   interface Props {
     stage: Stage;
-    /** The id of the box that was pressed. */
-    box: string;
+    /** The id of the box that was pressed. By default, the first that runs the main machine. */
+    box?: string | undefined;
     now: Instant;
     /** The previous step. */
     since: Instant;
-    onclose: () => void;
+    /** How far this step has played. Absent at rest. */
+    progress?: number | undefined;
+    /** For a chart that stands in place of the code. */
+    onclose?: (() => void) | undefined;
   }
 
-  const { stage, box, now, since, onclose }: Props = $props();
+  const { stage, box: pressed, now, since, progress, onclose }: Props = $props();
   let chosen = $state('');
-  let width = $state(0);
   let isWholeOpen = $state(false);
-  let isExpanded = $state(false);
-  /** A phone has room for the chart or for the messages that drive it. It starts with one transition, and the messages. */
-  const isCloseUp = $derived(width < wideFrom && !isExpanded);
 
+  const box = $derived(pressed ?? stage.machines?.[0]?.actors[0]?.box ?? '');
+  const progressOf = $derived(progress === undefined ? undefined : () => progress);
   const name = $derived(stage.boxes.find(({ id }) => id === box)?.name ?? '');
   const machines = $derived(machinesOf(stage, box).filter(({ id }) => id in charts));
   const machine = $derived(machines.find(({ id }) => id === chosen) ?? machines[0]);
   const chart = $derived(machine && chartOf(machine));
-  const scene = $derived(machine && chart && sceneOf(chart, { stage, machine, box, now, since }));
+  const scene = $derived(machine && chart && sceneOf(chart, { stage, machine, box, now, since, progressOf }));
   const code = $derived(currentCode(stage, box, now));
   /** While this machine stands still, another of the box may move. That this one doesn't react is often the bug. */
   const elsewhere = $derived(scene?.lit?.isNew ? undefined : machines.flatMap(newsIn)[0]);
@@ -69,25 +70,15 @@
     return shown === all ? `${all} states` : `${shown} of ${all} states`;
   }
 
-  function showMore(): void {
-    if (isCloseUp) isExpanded = true;
-    else isWholeOpen = true;
-  }
-
   function closeOnEscape(event: KeyboardEvent): void {
-    if (event.key !== 'Escape') return;
+    if (event.key !== 'Escape' || !onclose) return;
     event.stopPropagation();
     onclose();
   }
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<section
-  class:expanded={isExpanded}
-  aria-label="State machine: {name}"
-  bind:clientWidth={width}
-  onkeydown={closeOnEscape}
->
+<section aria-label="State machine: {name}" onkeydown={closeOnEscape}>
   <header>
     <b class="roomy">State machine</b>
     <div class="tabs" role="group" aria-label="Machines">
@@ -98,16 +89,16 @@
       {/each}
     </div>
     {#if chart && scene}
-      <button type="button" class="plain whole" aria-haspopup={isCloseUp ? undefined : 'dialog'} onclick={showMore}>
+      <button type="button" class="plain whole" aria-haspopup="dialog" onclick={() => (isWholeOpen = true)}>
         <span class="roomy">{countStates(scene.states.length, chart.states.length)}</span>
-        <u>{isCloseUp ? 'More states' : 'Whole machine'}</u>
+        <u>Whole machine</u>
       </button>
     {/if}
-    <button type="button" class="plain" onclick={onclose}><u>Code</u></button>
+    {#if onclose}<button type="button" class="plain" onclick={onclose}><u>Code</u></button>{/if}
   </header>
   {#if machine && chart && scene}
     <ChartView
-      drawing={(isCloseUp ? drawCloseUp : drawChart)(chart, scene, width)}
+      draw={(room) => drawChart(scene, room, stage)}
       title="Statechart of the {machineTitle(machine)}"
       description={describeScene(scene)}
     />
@@ -122,14 +113,17 @@
           {scene.lit.sentence}
         </p>
       {:else}
-        <p>Each box is a state, and a name in it says who is there now. Each arrow is an event that moves them on.</p>
+        <p>Each box is a state, and each arrow an event.</p>
       {/if}
-      {#if scene.next}<p class:roomy={scene.remark}><b>Next</b> {scene.next}</p>{/if}
+      {#if scene.next}<p class="next"><b>Next</b> {scene.next}</p>{/if}
       {#if scene.remark}
         {@const { kind, code: line, words } = scene.remark}
-        <p class:wrong={kind === 'bug'} class:fix={kind === 'fix'}><b>The {kind}</b> <code>{line}</code> {words}.</p>
-      {:else if code}
-        <p class="roomy"><b>Code</b> {name} is at <code>{code}</code></p>
+        <p class="remark" class:wrong={kind === 'bug'} class:fix={kind === 'fix'}>
+          <b>The {kind}</b> <code>{line}</code>
+          {words}.
+        </p>
+      {:else if code && onclose}
+        <p class="next"><b>Code</b> {name} is at <code>{code}</code></p>
       {/if}
     </div>
     {#if isWholeOpen}
@@ -146,27 +140,26 @@
 
 <style>
   section {
-    container-type: inline-size;
+    container-type: size;
     display: flex;
     flex: 1 1 auto;
     flex-direction: column;
     width: 100%;
+    height: 100%;
     min-height: 0;
-    overflow: hidden;
-    border: 1px solid var(--soft);
-    border-radius: 10px;
-    background: var(--panel);
-    font: 14px/1.25 var(--sans);
+    background: var(--ground);
+    font: 13px/1.2 var(--sans);
   }
   header {
     display: flex;
     flex: none;
     align-items: center;
-    padding: 0 4px;
+    /* Its buttons are taller than their words need. */
+    margin: -8px -5px -6px;
   }
   header b {
-    padding: 0 10px;
-    font-size: 15px;
+    padding: 0 7px;
+    color: var(--soft);
   }
   .tabs {
     display: flex;
@@ -178,7 +171,8 @@
   button {
     flex: none;
     min-width: 40px;
-    padding: 0 10px;
+    padding: 0 7px;
+    font-size: 13px;
     outline-offset: -2px;
     text-underline-offset: 3px;
   }
@@ -187,7 +181,7 @@
     color: var(--soft);
   }
   .tabs [aria-pressed='true'] {
-    background: linear-gradient(var(--ink), var(--ink)) center bottom 6px / calc(100% - 10px) 2px no-repeat;
+    background: linear-gradient(var(--ink), var(--ink)) center bottom 9px / calc(100% - 10px) 2px no-repeat;
     color: var(--ink);
     font-weight: 700;
   }
@@ -198,18 +192,11 @@
   /* It keeps its height from step to step, so that the chart stays in place. */
   .told {
     flex: none;
-    min-height: calc(3lh + 11px);
-    padding: 4px 14px 6px;
-    border-top: 1px solid var(--hair);
-  }
-  .told p {
-    padding-left: 5.7em;
-    text-indent: -5.7em;
+    min-height: 5lh;
+    padding: 0 2px;
   }
   .told b {
-    display: inline-block;
-    min-width: 5.5em;
-    text-indent: 0;
+    margin-right: 3px;
   }
   code {
     border-radius: 3px;
@@ -237,32 +224,19 @@
     .roomy {
       display: none;
     }
-    button {
-      padding: 0 7px;
-      font-size: 13px;
-    }
-    header {
-      border-bottom: 1px solid var(--hair);
-    }
+  }
+  /* There is room for one paragraph. A screen reader still gets all of them. */
+  @container (height < 300px) {
     .told {
-      min-height: calc(4lh + 5px);
-      padding: 2px 9px;
-      line-height: 1.15;
-      font-size: 13px;
+      min-height: 2lh;
     }
-    .told p {
-      padding-left: 0;
-      text-indent: 0;
-    }
-    .told b {
-      min-width: 0;
-      margin-right: 3px;
-    }
-    .expanded .told {
-      min-height: calc(2lh + 11px);
-    }
-    .expanded .told p + p {
-      display: none;
+    .next,
+    p:has(~ .remark) {
+      position: absolute;
+      width: 1px;
+      height: 1px;
+      overflow: hidden;
+      clip-path: inset(50%);
     }
   }
 </style>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Chart } from '../../core/frame/chart/chart.ts';
   import { describeWhole } from '../../core/frame/chart/scene.ts';
-  import { drawWhole } from '../../core/frame/chart/shapes.ts';
+  import { drawWhole } from '../../core/frame/chart/draw-whole.ts';
   import ChartView from './ChartView.svelte';
 
   interface Props {
@@ -35,7 +35,7 @@
     </div>
     <button type="button" onclick={() => dialog?.close()}>Close</button>
   </header>
-  <ChartView {drawing} title="All states and transitions" description={describeWhole(chart.whole)} />
+  <ChartView draw={() => drawing} title="All states and transitions" description={describeWhole(chart.whole)} />
 </dialog>
 
 <style>
@@ -45,6 +45,7 @@
     padding: 12px;
     border: 1px solid var(--line);
     border-radius: 12px;
+    background: var(--ground);
     font: 14px/1.3 var(--sans);
   }
   dialog[open] {

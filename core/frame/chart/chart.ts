@@ -7,25 +7,29 @@ import { type ChartTrigger, triggerWords } from './words.ts';
  * The drawable form of a machine, made from its definition at build time. A card shows a flat chart of the states that have words
  * of their own; a state without words counts as the one around it.
  */
-export interface Chart {
+export interface ChartGraph {
   id: string;
   /** The initial state is first. */
   states: ChartState[];
   arrows: ChartArrow[];
-  /** Layouts of what runs are known to use, smallest first. The last has every state and arrow. */
-  parts: ChartPart[];
-  whole: WholeChart;
+  /** For a live run: the moves that its controls are known to cause. */
+  foreseen?: MachineMove[];
 }
 
-/** A chart without its layouts. */
-export type ChartGraph = Pick<Chart, 'id' | 'states' | 'arrows'>;
+export interface Chart extends ChartGraph {
+  whole: WholeChart;
+}
 
 export interface ChartState {
   /** Dotted. An outcome follows a colon: `idle:failed`. */
   path: string;
   /** Follows a name: `holds the lock`. */
   words: string;
+  /** For a small room: `holding`. */
+  short: string;
   tone: Tone;
+  /** In a coarse chart: the paths of other states that count as this one. */
+  includes?: readonly string[];
 }
 
 /** All transitions from one state to another, by their paths. Those that mean success have an arrow of their own. */
@@ -35,12 +39,6 @@ export interface ChartArrow {
   isSuccess?: true | undefined;
   /** `source` is the path of the state that defines the transition; empty for the machine itself. */
   triggers: (ChartTrigger & { source: string })[];
-}
-
-export interface ChartPart {
-  wide: ChartLayout;
-  /** Absent where `wide` serves for both. */
-  narrow?: ChartLayout;
 }
 
 export interface ChartLayout {
@@ -81,7 +79,7 @@ export function isWithin(state: string | null, path: string): boolean {
 
 /** @returns the innermost of these states around a trace's state; undefined if an old trace names one that no longer exists. */
 export function shownState(states: readonly ChartState[], state: string | null): ChartState | undefined {
-  const around = states.filter(({ path }) => isWithin(state, path));
+  const around = states.filter(({ path, includes = [] }) => [path, ...includes].some((one) => isWithin(state, one)));
   return around.sort((a, b) => b.path.length - a.path.length)[0];
 }
 
@@ -93,10 +91,18 @@ export interface ShownMove {
   arrow?: ChartArrow;
   /** Follows “when”. */
   words: string;
+  /** As `eventName` spells it. */
+  event: string;
 }
 
+/** A live run asks for the same moves in every frame. */
+const shownByChart = new WeakMap<ChartGraph, WeakMap<MachineMove, ShownMove>>();
+
 export function shownMoves(chart: ChartGraph, moves: readonly MachineMove[]): ShownMove[] {
-  return moves.map((move) => shownMove(chart, move));
+  const known = shownByChart.get(chart) ?? new WeakMap<MachineMove, ShownMove>();
+  shownByChart.set(chart, known);
+  for (const move of moves) if (!known.has(move)) known.set(move, shownMove(chart, move));
+  return moves.map((move) => known.get(move)!);
 }
 
 function shownMove(chart: ChartGraph, move: MachineMove): ShownMove {
@@ -112,7 +118,7 @@ function shownMove(chart: ChartGraph, move: MachineMove): ShownMove {
   const fitting = new Set(triggers.map(wordsOf));
   // Where two guards fit and the trace doesn't say which held, the event alone is still true.
   const [words = ''] = fitting.size === 1 ? fitting : [wordsOf({ event: eventName(move.event) })];
-  return { from, to, arrow, words };
+  return { from, to, arrow, words, event: eventName(move.event) };
 }
 
 function isAmong(triggers: ChartArrow['triggers'], arrow: ChartArrow): boolean {
@@ -131,39 +137,4 @@ function triggersOf(arrows: readonly ChartArrow[], move: MachineMove): ChartArro
 export function eventName(eventType: string): string {
   const delay = /^xstate\.after\.([^.]+)\./.exec(eventType)?.[1];
   return delay === undefined ? eventType : `after ${delay}`;
-}
-
-/** The states and arrows that a run uses: paths and `arrowKey`s. */
-export interface ChartUse {
-  states: string[];
-  arrows: string[];
-}
-
-/** @returns them in the chart's order, with the successes that the run could have had. */
-export function useOf(chart: ChartGraph, moves: readonly ShownMove[]): ChartUse {
-  const visited = moves.flatMap(({ from, to }) => [from?.path, to?.path]);
-  const successes = chart.arrows.filter(({ from, isSuccess }) => isSuccess && visited.includes(from));
-  const states = new Set([...visited, ...successes.map(({ to }) => to)]);
-  const arrows = new Set([...moves.map(({ arrow }) => arrow), ...successes]);
-  return {
-    states: chart.states.map(({ path }) => path).filter((path) => states.has(path)),
-    arrows: chart.arrows.filter((arrow) => arrows.has(arrow)).map(arrowKey),
-  };
-}
-
-export function fullUseOf({ states, arrows }: ChartGraph): ChartUse {
-  return { states: states.map(({ path }) => path), arrows: arrows.map(arrowKey) };
-}
-
-export function useIn({ states, arrows }: ChartLayout): ChartUse {
-  return { states: Object.keys(states), arrows: Object.keys(arrows) };
-}
-
-export function covers(larger: ChartUse, { states, arrows }: ChartUse): boolean {
-  return states.every((path) => larger.states.includes(path)) && arrows.every((key) => larger.arrows.includes(key));
-}
-
-/** @returns the smallest layouts that have all that a run uses. */
-export function partFor({ parts }: Chart, use: ChartUse): ChartPart {
-  return parts.find(({ wide }) => covers(useIn(wide), use))!;
 }

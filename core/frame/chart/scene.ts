@@ -1,31 +1,32 @@
 import { plural } from '../../text/plural.ts';
 import { formatFirst, formatList } from '../../text/sentence.ts';
-import type { Stage, StageBox, StageMachine } from '../stage/stage.ts';
+import type { Stage, StageBox, StageMachine, Status } from '../stage/stage.ts';
 import { hasHappened, indexAt, type Instant, valueAt } from '../stage/track.ts';
 import {
   arrowKey,
   type Chart,
-  type ChartArrow,
+  type ChartGraph,
   type ChartState,
-  type ChartUse,
   type ShownMove,
   shownMoves,
-  useOf,
   type WholeChart,
 } from './chart.ts';
 import { type ChartRemark, remarkOf } from './code.ts';
+import { type ChartOutline, type OutlineArrow, outlineOf } from './outline.ts';
 import { triggerWords } from './words.ts';
 import { permitStates } from './word-table.ts';
 
 /** A machine's chart at one instant, before it is given a size. */
 export interface ChartScene {
-  use: ChartUse;
+  outline: ChartOutline;
   states: SceneState[];
   /** By `arrowKey`. */
   arrows: Record<string, SceneArrow>;
   /** The arrows by which processes went wrong, for as long as they stay wrong in the state that they entered. */
   wrongArrows: string[];
   remark: ChartRemark | undefined;
+  /** The transitions that are playing, and how far each has come, from 0 to 1. */
+  flashes: { arrow: string; part: number }[];
   /** Absent until the first transition. With `still`, it is the last move of that process. */
   lit?: LitMove;
   /** Says that a process keeps its false belief, if nobody moves in this step. */
@@ -36,16 +37,15 @@ export interface ChartScene {
   active: string[];
 }
 
-export interface SceneArrow extends Omit<ChartArrow, 'triggers'> {
-  /** Those of the arrow's latest move, or else of its first. */
-  words: string;
-  isTaken: boolean;
+/** Its words are those of its latest move, or else of its first. */
+export interface SceneArrow extends OutlineArrow {
   /** It needs a watch to fire, and nobody has one. */
   isBlocked?: boolean;
 }
 
 /** The last transition. */
 interface LitMove {
+  atMs: number;
   arrow: string | undefined;
   /** The path of the state that it entered. */
   state: string;
@@ -59,10 +59,15 @@ interface LitMove {
 export interface SceneState extends ChartState {
   /** Who is in it. */
   names: string[];
+  /** The ids of their boxes. */
+  boxes: string[];
+  /** How full it is drawn: its share of a crowd, or what is left of the timer that ends it. */
+  share: number;
   /** `45 of 50`, if it has members of a crowd. */
   count?: string;
   /** Those of them who believe something false, or do harm. */
   wrongNames: string[];
+  doesHarm?: boolean;
 }
 
 /** What a scene is of. */
@@ -72,8 +77,10 @@ export interface ChartPlace {
   /** The id of the box that was pressed. */
   box: string;
   now: Instant;
-  /** The previous step. */
+  /** The previous step. In a live run, a moment ago. */
   since: Instant;
+  /** How far a move since then has played, from 0 to 1. Absent at rest. */
+  progressOf?: ((move: Instant) => number) | undefined;
 }
 
 type Actor = StageMachine['actors'][number];
@@ -86,6 +93,11 @@ interface Taken extends Instant {
 
 /** A card's move that is older than this is the aftermath of the previous step, such as a late reply. */
 const justNowMs = 500;
+/** How many moves a scene looks back, shared among the actors, so that a frame costs the same however long the run is. */
+const recentMoves = 60;
+const mostNamed = 5;
+/** How long a member of a live crowd stays in an outcome while others start new calls. */
+const outcomeMs = 1000;
 
 /** @returns the machines that a box flips to, its main one first. */
 export function machinesOf({ machines = [] }: Stage, box: string): StageMachine[] {
@@ -99,10 +111,13 @@ export function wordedFor(chart: Chart, { isSemaphore }: StageMachine): Chart {
   return { ...chart, states };
 }
 
-export function sceneOf(chart: Chart, place: ChartPlace): ChartScene {
+export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
   const { machine, box, now } = place;
   const moves = shownMoves(chart, machine.moves);
-  const use = useOf(chart, moves);
+  const known = [...shownMoves(chart, chart.foreseen ?? []), ...moves];
+  const isCounted =
+    machine.actors.length > mostNamed || machine.actors.some((actor) => boxOf(place.stage, actor)?.kind === 'crowd');
+  const outline = outlineOf(chart, known, isCounted);
   const taken = takenUntil(machine, moves, now);
   const own = machine.actors.filter((actor) => actor.box === box);
   const missteps = misstepsIn(taken, place);
@@ -111,19 +126,33 @@ export function sceneOf(chart: Chart, place: ChartPlace): ChartScene {
     ? [...own, ...machine.actors].flatMap((actor) => stillWrong(actor, moves, missteps, place))
     : [];
   const last = still ? taken.findLast(({ actor }) => actor === still.actor) : lastMove(taken, place);
-  const successes = chart.arrows.filter((arrow) => arrow.isSuccess && use.arrows.includes(arrowKey(arrow)));
-  const arrows = Object.fromEntries([
-    ...successes.flatMap((arrow) => arrowEntry({ arrow, words: firstWords(chart, arrow) }, false)),
-    ...moves.toReversed().flatMap((move) => arrowEntry(move, false)),
-    ...taken.flatMap(({ move }) => arrowEntry(move, true)),
-  ]);
+  const arrows = arrowsOf(outline);
+  // A crowd's words would flicker.
+  for (const { move } of isCounted ? [] : taken) if (move.arrow) arrows[arrowKey(move.arrow)]!.words = move.words;
+  const paths = machine.actors.map((actor) => stateOf(actor, moves, place)?.path);
+  const shownPaths = isCounted && chart.foreseen ? withoutOldOutcomes(paths, taken, place) : paths;
+  const states = outline.states.map((state) => {
+    const inside = machine.actors.filter((_, i) => shownPaths[i] === state.path);
+    const wrong = inside.filter((actor) => isWrongIn(actor, place));
+    const exits = known.filter(({ arrow }) => arrow?.from === state.path);
+    return {
+      ...state,
+      names: inside.map(({ name }) => name),
+      boxes: inside.map((actor) => actor.box),
+      share: isCounted ? inside.length / paths.length : timeLeft(inside, exits, place),
+      ...(isCounted && { count: `${inside.length} of ${paths.length}` }),
+      wrongNames: wrong.map(({ name }) => name),
+      doesHarm: wrong.some((actor) => statusOf(boxOf(place.stage, actor), now)?.tone === 'harm'),
+    };
+  });
   const subjects = last ? [last.actor, ...own.slice(0, 1)] : own.slice(0, 1);
   const ways = subjects.flatMap((actor) =>
     wayOn(actor, stateOf(actor, moves, place), Object.values(arrows), chart, place),
   );
   return {
-    use,
-    states: chart.states.filter(({ path }) => use.states.includes(path)).map((state) => filled(state, moves, place)),
+    outline,
+    states,
+    flashes: flashesIn(taken, place),
     arrows: machine.actors.every((actor) => hasLostWatches(actor, place)) ? withoutWatches(arrows, chart) : arrows,
     remark: remarkOf(place.stage, machine, now),
     wrongArrows: missteps.flatMap(({ move }) => (move.arrow ? arrowKey(move.arrow) : [])),
@@ -135,16 +164,12 @@ export function sceneOf(chart: Chart, place: ChartPlace): ChartScene {
 }
 
 /** @returns these states and arrows, with nobody in them. */
-export function sceneWithoutRun(chart: Chart, use: ChartUse): ChartScene {
-  const arrows = chart.arrows
-    .filter((arrow) => use.arrows.includes(arrowKey(arrow)))
-    .flatMap((arrow) => arrowEntry({ arrow, words: firstWords(chart, arrow) }, true));
+export function sceneWithoutRun(outline: ChartOutline): ChartScene {
   return {
-    use,
-    states: chart.states
-      .filter(({ path }) => use.states.includes(path))
-      .map((state) => ({ ...state, names: [], wrongNames: [] })),
-    arrows: Object.fromEntries(arrows),
+    outline,
+    states: outline.states.map((state) => ({ ...state, names: [], boxes: [], share: 0, wrongNames: [] })),
+    arrows: arrowsOf(outline),
+    flashes: [],
     wrongArrows: [],
     remark: undefined,
     next: '',
@@ -153,31 +178,63 @@ export function sceneWithoutRun(chart: Chart, use: ChartUse): ChartScene {
 }
 
 /** @returns the transition that the pressed box makes in this step, as a sentence. */
-export function newsOf(chart: Chart, place: ChartPlace): string | undefined {
+export function newsOf(chart: ChartGraph, place: ChartPlace): string | undefined {
   const machine = { ...place.machine, actors: place.machine.actors.filter(({ box }) => box === place.box) };
   const taken = takenUntil(machine, shownMoves(chart, machine.moves), place.now);
   const last = taken.at(-1);
   return last && isInStep(last, place) ? litMove(last, taken, place).sentence : undefined;
 }
 
-function firstWords({ id }: Chart, { to, triggers }: ChartArrow): string {
-  return triggerWords(id, triggers[0]!, to).text;
+function arrowsOf({ arrows }: ChartOutline): ChartScene['arrows'] {
+  return Object.fromEntries(arrows.map((arrow) => [arrowKey(arrow), { ...arrow }]));
 }
 
-function arrowEntry({ arrow, words }: Pick<ShownMove, 'arrow' | 'words'>, isTaken: boolean): [string, SceneArrow][] {
-  if (!arrow) return [];
-  const { from, to, isSuccess } = arrow;
-  return [[arrowKey(arrow), { from, to, isSuccess, words, isTaken }]];
-}
-
-/** @returns them in the order of the trace. */
+/** @returns the latest of each actor, in the order of the trace. */
 function takenUntil({ actors }: StageMachine, moves: readonly ShownMove[], now: Instant): Taken[] {
-  const all = actors.flatMap((actor) =>
-    actor.moves
-      .slice(0, indexAt(actor.moves, now) + 1)
-      .map(([atMs, seq, index]) => ({ atMs, seq, actor, move: moves[index]! })),
+  const taken: Taken[] = [];
+  for (const actor of actors) {
+    const enough = taken.length + Math.max(2, recentMoves / actors.length);
+    for (let i = indexAt(actor.moves, now); i >= 0 && taken.length < enough; i--) {
+      const [atMs, seq, index] = actor.moves[i]!;
+      const move = moves[index]!;
+      if (move.from && move.to && move.from !== move.to) taken.push({ atMs, seq, actor, move });
+    }
+  }
+  return taken.sort((a, b) => a.seq - b.seq);
+}
+
+function flashesIn(taken: readonly Taken[], { since, progressOf }: ChartPlace): ChartScene['flashes'] {
+  if (!progressOf) return [];
+  return taken
+    .filter((one) => one.move.arrow && !hasHappened(one, since))
+    .map((one) => ({ arrow: arrowKey(one.move.arrow!), part: progressOf(one) }));
+}
+
+/** After a burst, outcomes are the result. Under steady traffic they would fill up, so `idle:failed` turns back into `idle`. */
+function withoutOldOutcomes(
+  paths: (string | undefined)[],
+  taken: readonly Taken[],
+  { machine, now }: ChartPlace,
+): typeof paths {
+  const lastLeftMs = new Map(taken.map(({ move, atMs }) => [move.from?.path, atMs]));
+  return machine.actors.map(({ moves }, i) => {
+    const plain = paths[i]?.split(':')[0];
+    const enteredMs = moves[indexAt(moves, now)]?.[0] ?? 0;
+    return (lastLeftMs.get(plain) ?? 0) > enteredMs + outcomeMs ? plain : paths[i];
+  });
+}
+
+/** @returns the share that is left of the first timer to take one of these exits; 1 if none runs. */
+function timeLeft(inside: readonly Actor[], exits: readonly ShownMove[], place: ChartPlace): number {
+  const awake = inside.filter((actor) => conditionOf(actor, place) !== 'frozen');
+  const shares = awake.flatMap(({ timers }) =>
+    exits.flatMap(({ event }) => {
+      const track = timers?.[event] ?? [];
+      const [setMs = 0, , dueMs] = track[indexAt(track, place.now)] ?? [];
+      return dueMs && dueMs > setMs ? Math.max(0, dueMs - place.now.atMs) / (dueMs - setMs) : [];
+    }),
   );
-  return all.filter(({ move: { from, to } }) => from && to && from !== to).sort((a, b) => a.seq - b.seq);
+  return Math.min(1, ...shares);
 }
 
 /** A crowd's step sums up a stretch of time, so all its moves since the previous step count. */
@@ -220,6 +277,7 @@ function litMove(last: Taken, taken: readonly Taken[], place: ChartPlace): LitMo
   const { actor, move } = last;
   const isNew = isInStep(last, place);
   return {
+    atMs: last.atMs,
     arrow: move.arrow && arrowKey(move.arrow),
     state: move.to!.path,
     isNew,
@@ -249,7 +307,7 @@ function wayOn(
   actor: Actor,
   state: ChartState | undefined,
   arrows: readonly SceneArrow[],
-  chart: Chart,
+  chart: ChartGraph,
   place: ChartPlace,
 ): string[] {
   const exits = new Set(arrows.filter(({ from }) => from === state?.path).map(({ words }) => words));
@@ -262,7 +320,7 @@ function wayOn(
 }
 
 /** @returns the words of the ways out of a state that need a watch to fire. */
-function watchWords({ id, arrows }: Chart, path: string): string[] {
+function watchWords({ id, arrows }: ChartGraph, path: string): string[] {
   return arrows
     .filter(({ from }) => from === path)
     .flatMap(({ to, triggers }) =>
@@ -271,7 +329,7 @@ function watchWords({ id, arrows }: Chart, path: string): string[] {
 }
 
 /** Blocks the arrows that need a watch to fire. */
-function withoutWatches(arrows: ChartScene['arrows'], chart: Chart): ChartScene['arrows'] {
+function withoutWatches(arrows: ChartScene['arrows'], chart: ChartGraph): ChartScene['arrows'] {
   return Object.fromEntries(
     Object.entries(arrows).map(([key, arrow]) => [
       key,
@@ -299,18 +357,6 @@ function frozenNote(place: ChartPlace): string[] {
   return [`${formatFirst(names, 3)} ${names.length === 1 ? 'is' : 'are'} frozen, and can’t move.`];
 }
 
-function filled(state: ChartState, moves: readonly ShownMove[], place: ChartPlace): SceneState {
-  const { stage, machine } = place;
-  const inside = machine.actors.filter((actor) => stateOf(actor, moves, place) === state);
-  const isCounted = inside.some((actor) => boxOf(stage, actor)?.kind === 'crowd');
-  return {
-    ...state,
-    names: inside.map(({ name }) => name),
-    ...(isCounted && { count: `${inside.length} of ${machine.actors.length}` }),
-    wrongNames: inside.filter((actor) => isWrongIn(actor, place)).map(({ name }) => name),
-  };
-}
-
 /** @returns undefined before the actor starts, and while it is dead. */
 function stateOf(actor: Actor, moves: readonly ShownMove[], place: ChartPlace): ChartState | undefined {
   return conditionOf(actor, place) === 'dead' ? undefined : moves[valueAt(actor.moves, place.now) ?? -1]?.to;
@@ -331,8 +377,12 @@ function conditionOf(actor: Actor, { stage, now }: ChartPlace): 'frozen' | 'hung
   return box && valueAt(box.condition, now);
 }
 
+function statusOf(box: StageBox | undefined, now: Instant): Status | undefined {
+  return box?.kind === 'card' ? valueAt(box.status, now) : undefined;
+}
+
 function isMistaken(box: StageBox, now: Instant): boolean {
-  const status = box.kind === 'card' ? valueAt(box.status, now) : undefined;
+  const status = statusOf(box, now);
   return status?.isFalse === true || status?.tone === 'harm';
 }
 

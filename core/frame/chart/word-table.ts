@@ -13,6 +13,10 @@ interface MachineWords {
   title?: string;
   /** By path. It replaces a state's description, or gives a nested state that has none a box of its own. */
   states?: WordTable;
+  /** By path, for a small room. By default, a state's name in the source. */
+  shorts?: WordTable;
+  /** For primers: by path, the other states that count as that one. */
+  coarse?: Readonly<Record<string, readonly string[]>>;
   triggers?: WordTable;
   /** The keys of the triggers that mean success. Their arrows are drawn even in a run that only fails. */
   successes?: readonly string[];
@@ -50,6 +54,18 @@ export const commonTriggers: WordTable = {
   'after work': 'the work is done',
 };
 
+/** The triggers that a reader can cause in any run, by beginning or ending a fault. */
+export const faultTriggers = [
+  'suspended',
+  'expired',
+  'disconnected',
+  'received [accepts]',
+  'settled [trips]',
+  'settled [reopens]',
+  'settled [recloses]',
+];
+
+const lockShorts = { joining: 'asking', trying: 'asking', queued: 'checking', held: 'holding', withdrawing: 'leaving' };
 const sessionEnds = { expired: 'the session is lost', closed: 'the session is closed' };
 const lockNews = {
   held: 'the lock is granted',
@@ -85,6 +101,7 @@ const retryStates = { drawing: 'picks a random wait' };
 
 export const machineWords: Readonly<Record<string, MachineWords>> = {
   session: {
+    shorts: { suspended: 'disconnected' },
     triggers: {
       received: 'the server answers',
       'received > suspended': 'a reply is out of order',
@@ -104,6 +121,9 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     },
   },
   lock: {
+    shorts: { ...lockShorts, doubtful: 'in doubt' },
+    // How the line works is the answer to an exercise.
+    coarse: { 'queued.waiting': ['joining', 'queued'], idle: ['releasing', 'cleaning'] },
     states: lockStates,
     flaws: lockFlaws,
     fixes: lockFixes,
@@ -126,6 +146,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   singleZnodeLock: {
     title: 'lock',
+    shorts: lockShorts,
     states: { trying: 'tries to create the znode', 'trying.waiting': 'waits to try again' },
     flaws: {
       [flawNotes.persistentLock]: {
@@ -159,6 +180,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   homemadeLock: {
     title: 'lock',
+    shorts: lockShorts,
     states: { ...lockStates, withdrawing: 'gives up its place' },
     flaws: {
       [flawNotes.looksOnce]: {
@@ -186,6 +208,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   kazooLock: {
     title: 'lock',
+    shorts: lockShorts,
     flaws: {
       ...lockFlaws,
       [flawNotes.lostDelete]: { arrow: 'cleaning>idle', words: 'ignores a lost delete, so the znode stays in line' },
@@ -257,6 +280,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     },
   },
   caller: {
+    shorts: { drawing: 'jitter', backingOff: 'backoff' },
     states: { ...retryStates, backingOff: 'waits to try again', leaving: 'passes its turn on' },
     fixes: {
       'semaphore.acquire': {
@@ -301,6 +325,8 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     },
   },
   retry: {
+    shorts: { trying: 'calling', drawing: 'jitter', 'idle:succeeded': 'answered', 'idle:failed': 'gave up' },
+    coarse: { waiting: ['drawing'] },
     states: { ...retryStates, trying: 'is calling' },
     successes: ['settled [hasSucceeded]'],
     outcomes: { idle: { succeeded: 'has the answer', failed: 'has given up' } },
@@ -491,7 +517,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       worked: 'a call is done',
     },
   },
-  bulkhead: { triggers: { reconfigured: 'the limit changes', 'after patience': 'a call stops waiting' } },
+  bulkhead: {
+    shorts: { open: 'has room' },
+    triggers: { reconfigured: 'the limit changes', 'after patience': 'a call stops waiting' },
+  },
   arrivals: {
     title: 'traffic',
     triggers: { ...jitter, 'after gap': 'the next call is due', 'after gap [isLast]': 'the last call is made' },
@@ -532,6 +561,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   editor: { triggers: { conflict: 'the save is refused', 'after look': 'it has seen the other edit' } },
   warehouse: { triggers: { heard: 'the store answers', 'heard [hasSiblings]': 'two versions come back' } },
   breaker: {
+    shorts: { halfOpen: 'half-open' },
     states: { closed: 'is closed (calls pass)', open: 'is open (refuses calls)', halfOpen: 'is half-open (on trial)' },
     flaws: {
       [flawNotes.cumulativeCount]: {

@@ -16,6 +16,11 @@ export function machineTitle({ id, isSemaphore }: { id: string; isSemaphore?: bo
   return machineWords[isSemaphore ? 'semaphore' : id]?.title ?? spaced(id).replaceAll('-', ' ');
 }
 
+/** @returns a word or two for a state. */
+export function shortWords(machine: string, path: string): string {
+  return machineWords[machine]?.shorts?.[path] ?? spaced(path.split(/[.:]/).at(-1)!);
+}
+
 export function meansSuccess(machine: string, trigger: ChartTrigger): boolean {
   return triggerKeys(trigger, undefined).some((key) => machineWords[machine]?.successes?.includes(key));
 }

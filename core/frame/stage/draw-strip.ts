@@ -3,9 +3,11 @@ import type { Figure } from '../figure/figure.ts';
 import { shapesOf } from '../figure/layout.ts';
 import { planOf } from '../figure/plan.ts';
 import type { Shape } from '../figure/shape.ts';
-import { type Canvas, line } from '../figure/sheet.ts';
+import type { Canvas } from '../figure/sheet.ts';
+import { drawCursor } from './draw-cursor.ts';
+import { Pen } from './pen.ts';
 import type { StageSize } from './plan.ts';
-import { baseline, clamp, drawTag, tagWidth, writeFitting } from './scene.ts';
+import { baseline, clamp, writeFitting } from './scene.ts';
 import type { StageStep } from './stage.ts';
 
 /** The room for the lanes' names, and for the steps and the time under the lanes. */
@@ -44,14 +46,11 @@ export function stripShapes(figure: Figure, steps: readonly StageStep[], nowMs: 
     });
     free = middle + 13;
   }
-  const [x, y] = [xOf(axis, nowMs), room.height + 7];
-  line(canvas, 'wire', [0, y], [room.width, y]);
+  const [pen, y] = [new Pen(canvas.shapes), room.height + 7];
   for (const { atMs } of steps) {
-    const stepX = clamp(xOf(axis, atMs), 1, room.width - 1);
-    line(canvas, 'wire', [stepX, y - 3], [stepX, y + 3]);
+    const x = clamp(xOf(axis, atMs), 1, room.width - 1);
+    pen.line('wire', [x, y - 3], [x, y + 3]);
   }
-  line(canvas, 'line ink', [x, 0], [x, y + 4]);
-  const time = nowText(nowMs, axis);
-  drawTag(canvas, time, 'ink', [Math.min(x, room.width - tagWidth(time) / 2), y + 12.5, 'middle']);
+  drawCursor(pen, axis, [xOf(axis, nowMs), y], nowText(nowMs, axis));
   return canvas.shapes;
 }

@@ -22,6 +22,7 @@ export const stageRules: readonly StyleRule[] = [
   when('planned', { fill: ink('c'), 'fill-opacity': '.2', stroke: ink('c') }),
   when('channel', { fill: 'none', stroke: ink('line'), 'stroke-opacity': '.3', 'stroke-width': '18', ...round }),
   when('round', round),
+  when('struck', { 'text-decoration': 'line-through' }),
   when('medium', { 'stroke-width': '3' }),
   when('heavy', { 'stroke-width': '5' }),
   when('slim', { 'stroke-width': '10' }),

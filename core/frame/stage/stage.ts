@@ -267,8 +267,14 @@ export interface StageMachine {
   isSemaphore?: boolean;
   /** Each different change of state in the run, once. */
   moves: MachineMove[];
-  /** `moves` has the index of the actor's latest move, whose `to` is its state. */
-  actors: { box: string; name: string; moves: Track<number> }[];
+  actors: {
+    box: string;
+    name: string;
+    /** The index of its latest move, whose `to` is its state. */
+    moves: Track<number>;
+    /** When each timer is due, by its event: `after backoff`. Absent in a crowd. */
+    timers?: Record<string, Track<number | null>>;
+  }[];
 }
 
 /** A step that changes a machine's state, spelled as in its record. */

@@ -1,5 +1,5 @@
 /** The site's views as drawings of a fixed width, for static pages. A drawing has the same size at every step. */
-import { type Chart, initialMark, useIn } from '../chart/chart.ts';
+import { type Chart, initialMark } from '../chart/chart.ts';
 import {
   type ChartPlace,
   type ChartScene,
@@ -8,11 +8,13 @@ import {
   sceneOf,
   sceneWithoutRun,
 } from '../chart/scene.ts';
-import { type ChartDrawing, chartRules, drawChart, drawWhole } from '../chart/shapes.ts';
+import { type ChartDrawing, drawChart, layoutOf } from '../chart/draw-chart.ts';
+import { drawWhole } from '../chart/draw-whole.ts';
+import { outlineWith } from '../chart/outline.ts';
 import { machineTitle } from '../chart/words.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page.ts';
-import { ink, styleRules, when } from '../figure/looks.ts';
-import { px, type Shape, textWidth, wrapLines } from '../figure/shape.ts';
+import { styleRules } from '../figure/looks.ts';
+import { type Box, px, type Shape, textWidth, wrapLines } from '../figure/shape.ts';
 import { placeText } from '../figure/sheet.ts';
 import { describeStage } from '../stage/describe.ts';
 import { stageRules } from '../stage/looks.ts';
@@ -23,11 +25,13 @@ import type { Stage } from '../stage/stage.ts';
 import { drawSequence } from './draw-sequence.ts';
 import type { SequenceExcerpt } from './sequence.ts';
 
-/** On the site a chart lies on a panel; here it lies on the ground. */
-const rules = [...styleRules, ...stageRules, ...chartRules, when('gap', { fill: ink('ground') })];
+const rules = [...styleRules, ...stageRules];
 /** How far a chart may shrink before it is hard to read. */
 const minScale = 0.82;
-const [phoneColumn, widestColumn] = [343, 750];
+const phoneColumn = 343;
+const chartWidths = { wide: 680, narrow: 380 };
+/** A chart without a run shows at most this many arrows. */
+const mostArrows = 12;
 
 export function stageDrawing(stage: Stage, position: StagePosition, size: DrawingSize): PageDrawing {
   const width = pageRooms[size].width + 20;
@@ -57,48 +61,52 @@ export function chartDrawing(chart: Chart, place: ChartPlace, size: DrawingSize)
   const scene = sceneOf(chart, place);
   const [used, all] = [scene.states.length, chart.states.length];
   const note = `The ${machineTitle(place.machine)} machine${used < all ? `: ${used} of its ${all} states` : ''}.`;
-  return withFootnote(fitted(layoutsOf(chart, scene), size, describeScene(scene)), note);
+  return withFootnote(fitted(drawChart(scene, roomFor(scene, size), place.stage), size, describeScene(scene)), note);
 }
 
-/** Draws a machine without a run: all of it if that can be read on a phone, or else the largest layout that can. */
+/** Draws a machine without a run: all of it if that can be read on a phone, or else its main states and most usual arrows. */
 export function machineDrawing(chart: Chart, size: DrawingSize): PageDrawing {
   const whole = drawWhole(chart.whole, []);
   const description = describeWhole(chart.whole);
   if (fitsPhone(whole))
-    return withFootnote(
-      fitted({ wide: whole, narrow: whole }, size, description),
-      `${initialMark}marks where it starts.`,
-    );
-  const scenes = chart.parts.map(({ wide }) => sceneWithoutRun(chart, useIn(wide)));
-  const scene = scenes.findLast((larger) => fitsPhone(layoutsOf(chart, larger).narrow)) ?? scenes[0]!;
-  const { states, arrows } = scene.use;
+    return withFootnote(fitted(whole, size, description, whole.view.width), `${initialMark}marks where it starts.`);
+  const scenes = chart.arrows
+    .slice(0, mostArrows)
+    .map((_, last) => sceneWithoutRun(outlineWith(chart, chart.arrows.slice(0, last + 1))));
+  const isLegible = (larger: ChartScene) =>
+    (['narrow', 'wide'] as const).every((form) => layoutOf(larger, roomFor(larger, form)).unlabelled === 0);
+  const scene = scenes.findLast(isLegible) ?? sceneWithoutRun(outlineWith(chart, []));
+  const { states, arrows } = scene.outline;
   const share = (shown: unknown[], all: unknown[]) =>
     `${shown.length < all.length ? `${shown.length} of` : 'all'} ${all.length}`;
   const counts = `${share(states, chart.states)} main states and ${share(arrows, chart.arrows)} transitions`;
   const note = `Starts in “${chart.states[0]!.words}”. Shows ${counts}, with one event for each.`;
-  return withFootnote(fitted(layoutsOf(chart, scene), size, description), note);
+  return withFootnote(fitted(drawChart(scene, roomFor(scene, size)), size, description), note);
 }
 
 function fitsPhone({ view }: ChartDrawing): boolean {
   return view.width * minScale <= phoneColumn;
 }
 
-function layoutsOf(chart: Chart, scene: ChartScene): Record<DrawingSize, ChartDrawing> {
-  const [across, down] = [drawChart(chart, scene, Infinity), drawChart(chart, scene, 0)];
-  const narrow = down.view.width < across.view.width ? down : across;
-  return { wide: across.view.width * minScale > widestColumn ? narrow : across, narrow };
+/** A page has no limit on height, so a chart gets as much as its labels need. */
+function roomFor(scene: ChartScene, size: DrawingSize): Box {
+  return { x: 0, y: 0, width: chartWidths[size], height: 130 * Math.ceil(scene.states.length / 2 + 1) };
 }
 
 /** Centres a chart. A page shows the narrow one wherever the wide one would shrink too much. */
-function fitted(layouts: Record<DrawingSize, ChartDrawing>, size: DrawingSize, sentences: string[]): PageDrawing {
-  const { view, shapes } = layouts[size];
+function fitted(
+  { view, shapes }: ChartDrawing,
+  size: DrawingSize,
+  sentences: string[],
+  wideWidth = chartWidths.wide,
+): PageDrawing {
   const width = Math.max(view.width, pageRooms[size].width);
   return {
     view: { ...view, x: view.x - (width - view.width) / 2, width },
     shapes,
     rules,
     description: sentences.join(' '),
-    minWideColumn: Math.round(layouts.wide.view.width * minScale),
+    minWideColumn: Math.round(wideWidth * minScale),
   };
 }
 

@@ -1,12 +1,13 @@
 import { gzipSync } from 'node:zlib';
 import { type AnyStateMachine, StateMachine } from 'xstate';
+import type { MachineMove } from '../../../core/frame/stage/stage.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
-import { baseline, type Model } from '../../../lessons/kit/model.ts';
+import type { Model } from '../../../lessons/kit/model.ts';
 import { movesIn } from '../runs.ts';
 import { dataModule } from '../deflate.ts';
 import { lazyImports, type Targets, targetsFor } from '../target.ts';
-import { chartOf, type KnownMoves, withNarrowLayout, withUsualTriggersFirst } from './chart-of.ts';
+import { chartOf, withUsualFirst } from './chart-of.ts';
 import { elkIn } from './elk.ts';
 import { descendantsOf } from './graph.ts';
 
@@ -50,10 +51,7 @@ const movesStep = ({ id }: Model): string => `moves/${id}`;
 export function chartTargets(root: string): Targets {
   const machines = allMachines();
   const loaders = lazyImports([...machines.keys()], (id) => `zootrope:statechart/${id}`);
-  const chartFor = (id: string) => {
-    const { machine, users } = machines.get(id)!;
-    return chartOf(machine, knownMoves(id, users), elkIn(root));
-  };
+  const chartFor = (id: string) => chartOf(machines.get(id)!.machine, elkIn(root));
   return {
     'zootrope:statecharts': { kind: 'module', make: () => `export const charts = ${loaders};` },
     ...targetsFor(lessons, (lesson) => ({
@@ -63,19 +61,18 @@ export function chartTargets(root: string): Targets {
         make: () => lesson.variants.map((variant) => movesIn(lesson, variant)),
       },
     })),
-    ...targetsFor([...machines], ([id, { users }]) => ({
+    ...targetsFor([...machines.keys()], (id) => ({
       [`zootrope:statechart/${id}`]: {
         kind: 'module',
-        needs: users.map(movesStep),
         make: async () => dataModule(await chartFor(id)),
       },
     })),
     'statecharts.json.gz': {
       kind: 'file',
-      needs: [...machines.keys()].map((id) => `zootrope:statechart/${id}`),
+      needs: [...lessons.map(movesStep), ...[...machines.keys()].map((id) => `zootrope:statechart/${id}`)],
       async make() {
         const charts = [...machines].map(async ([id, { users }]) =>
-          withUsualTriggersFirst(await withNarrowLayout(await chartFor(id), elkIn(root)), knownMoves(id, users)),
+          withUsualFirst(await chartFor(id), movesOf(id, users)),
         );
         return gzipSync(JSON.stringify(await Promise.all(charts)));
       },
@@ -83,33 +80,6 @@ export function chartTargets(root: string): Targets {
   };
 }
 
-/** No lesson runs a reader's code, so its chart is laid out for the states that such code usually goes through. */
-const usualPrograms = [
-  'idle waiting working waiting returned',
-  'idle waiting working waiting gaveUp, waiting returned, waiting crashed',
-  'idle waiting working calling waiting returned, working waiting calling, working returned',
-  'idle calling waiting calling returned, calling crashed',
-  'idle waiting calling waiting returned, calling returned crashed, calling crashed, waiting crashed',
-];
-
-function movesAlong(path: string): KnownMoves['all'] {
-  return path.split(' ').map((to, index, states) => ({ from: states[index - 1] ?? null, to, event: '' }));
-}
-
-/** A story tells the run that breaks, and the one that is corrected. */
-function knownMoves(machine: string, users: readonly Model[]): KnownMoves {
-  if (machine === 'program') {
-    const told = usualPrograms.map((paths) => paths.split(', ').flatMap(movesAlong));
-    return { told, all: told.flat() };
-  }
-  const runs = users.flatMap((lesson) =>
-    lesson.variants.map((variant) => ({
-      isTold: variant.id === baseline || variant.id === 'corrected',
-      moves: movesIn(lesson, variant)[machine] ?? [],
-    })),
-  );
-  return {
-    told: runs.filter(({ isTold }) => isTold).map(({ moves }) => moves),
-    all: runs.flatMap(({ moves }) => moves),
-  };
+function movesOf(machine: string, users: readonly Model[]): MachineMove[] {
+  return users.flatMap((lesson) => lesson.variants.flatMap((variant) => movesIn(lesson, variant)[machine] ?? []));
 }

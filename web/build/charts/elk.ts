@@ -55,10 +55,9 @@ function boxOf({ x = 0, y = 0, width = 0, height = 0 }: ElkShape): Box {
   return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) };
 }
 
-/** An edge may have been handed to ELK the other way round, to place it against the flow. */
-function routeOf({ id, sources, sections = [], labels = [] }: ElkExtendedEdge): ArrowRoute {
+function routeOf({ sections = [], labels = [] }: ElkExtendedEdge): ArrowRoute {
   const points = sections
     .flatMap(({ startPoint, bendPoints = [], endPoint }) => [startPoint, ...bendPoints, endPoint])
     .map(({ x, y }): [number, number] => [Math.round(x), Math.round(y)]);
-  return { points: id.startsWith(`${sources[0]}>`) ? points : points.reverse(), label: boxOf(labels[0] ?? {}) };
+  return { points, label: boxOf(labels[0] ?? {}) };
 }

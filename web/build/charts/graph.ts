@@ -9,7 +9,7 @@ import {
   shownState,
 } from '../../../core/frame/chart/chart.ts';
 import { machineWords } from '../../../core/frame/chart/word-table.ts';
-import { type ChartTrigger, meansSuccess } from '../../../core/frame/chart/words.ts';
+import { type ChartTrigger, meansSuccess, shortWords } from '../../../core/frame/chart/words.ts';
 import type { Tone } from '../../../core/frame/figure/figure.ts';
 import { spaced, type StateMark } from '../../../core/frame/reading/words.ts';
 import { guardName } from '../../../core/kernel/guards.ts';
@@ -22,13 +22,17 @@ const tones: Partial<Record<StateMark, Tone>> = {
   doubtful: 'doubtful',
 };
 
-export function graphOf({ id, root }: AnyStateMachine): ChartGraph {
+/** @param merged by path, the other states that count as that one. */
+export function graphOf({ id, root }: AnyStateMachine, merged: Record<string, readonly string[]> = {}): ChartGraph {
   const leaves = descendantsOf(root).filter((node) => childrenOf(node).length === 0 && !isTransient(node));
   const resting = [...new Set([...restsAfter(root), ...leaves])];
-  const states = [...new Set(resting.map(describedAround))].map(stateOf);
+  const states = [...new Set(resting.map(describedAround))]
+    .map(stateOf)
+    .filter(({ path }) => !Object.values(merged).flat().includes(path))
+    .map((state): ChartState => ({ ...state, ...(merged[state.path] && { includes: merged[state.path] }) }));
   const arrows = new Map<string, ChartArrow>();
   for (const leaf of resting) {
-    const from = pathOf(describedAround(leaf));
+    const from = shownState(states, pathOf(leaf))!.path;
     for (const { end, trigger } of exitsOf(leaf)) {
       const entered = shownState(states, pathOf(end))!.path;
       if (entered === from) continue;
@@ -48,7 +52,14 @@ export function graphOf({ id, root }: AnyStateMachine): ChartGraph {
 function outcomeOf(machine: string, path: string, isSuccess: boolean): ChartState | undefined {
   const name = isSuccess ? 'succeeded' : 'failed';
   const words = machineWords[machine]?.outcomes?.[path]?.[name];
-  return words === undefined ? undefined : { path: `${path}:${name}`, words, tone: isSuccess ? 'holds' : 'done' };
+  return words === undefined
+    ? undefined
+    : {
+        path: `${path}:${name}`,
+        words,
+        short: shortWords(machine, `${path}:${name}`),
+        tone: isSuccess ? 'holds' : 'done',
+      };
 }
 
 /** The transitions that apply in a leaf state, each with a state in which the machine can come to rest after it. */
@@ -96,7 +107,12 @@ export function ownWords(node: AnyStateNode): string | undefined {
 
 function stateOf(node: AnyStateNode): ChartState {
   const [mark] = withAncestors(node).flatMap(({ tags }) => tags as StateMark[]);
-  return { path: pathOf(node), words: ownWords(node) ?? spaced(node.key), tone: tones[mark ?? 'other'] ?? 'done' };
+  return {
+    path: pathOf(node),
+    words: ownWords(node) ?? spaced(node.key),
+    short: shortWords(node.machine.id, pathOf(node)),
+    tone: tones[mark ?? 'other'] ?? 'done',
+  };
 }
 
 export function triggerOf({ eventType, guard }: AnyTransitionDefinition): ChartTrigger {

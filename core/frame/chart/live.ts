@@ -1,0 +1,52 @@
+/** The chart of a run that is still going. It has no steps, so transitions play by the clock. */
+import { formatList } from '../../text/sentence.ts';
+import { type Shape, textWidth } from '../figure/shape.ts';
+import { Pen } from '../stage/pen.ts';
+import type { StageSize } from '../stage/plan.ts';
+import type { Stage } from '../stage/stage.ts';
+import { type Instant, instantAt } from '../stage/track.ts';
+import type { ChartGraph } from './chart.ts';
+import { drawChart } from './draw-chart.ts';
+import { type ChartScene, sceneOf } from './scene.ts';
+import { machineTitle } from './words.ts';
+
+const flashMs = 900;
+const titleHeight = 20;
+
+/** @returns the chart under its title. Where the last arrow has no room for its words, they stand beside the title. */
+export function chartShapes(
+  chart: ChartGraph,
+  stage: Stage,
+  now: Instant,
+  { width, height }: StageSize,
+  { isStill = false }: { isStill?: boolean } = {},
+): Shape[] {
+  const scene = liveScene(chart, stage, now, isStill);
+  const { shapes, labelled } = drawChart(scene, { x: 0, y: titleHeight, width, height: height - titleHeight }, stage);
+  const title = width < 480 ? 'State machine' : `The ${machineTitle(chart)} state machine`;
+  const pen = new Pen();
+  pen.text('strong', [1, 9], title, 13, 'start');
+  const key = scene.outline.isCounted ? undefined : scene.lit?.arrow;
+  if (key !== undefined && !labelled.includes(key)) {
+    const last = `last: ${scene.arrows[key]!.words}`;
+    if (textWidth(title + last, 13, true) < width) pen.text('ink', [width - 1, 9], last, 13, 'end');
+  }
+  return [...pen.shapes, ...shapes];
+}
+
+/** @returns a sentence for the latest change of state. A crowd is counted by state instead. */
+export function latestChange(
+  chart: ChartGraph,
+  stage: Stage,
+  now: Instant,
+): { atMs: number; text: string } | undefined {
+  const { lit, outline, states } = liveScene(chart, stage, now, true);
+  const counts = states.flatMap(({ names, short }) => (names.length > 0 ? `${names.length} ${short}` : []));
+  return lit && { atMs: lit.atMs, text: outline.isCounted ? `${formatList(counts, 'and')}.` : lit.sentence };
+}
+
+function liveScene(chart: ChartGraph, stage: Stage, now: Instant, isStill: boolean): ChartScene {
+  const machine = stage.machines?.find(({ id }) => id === chart.id) ?? { id: chart.id, moves: [], actors: [] };
+  const progressOf = isStill ? undefined : ({ atMs }: Instant) => (now.atMs - atMs) / flashMs;
+  return sceneOf(chart, { stage, machine, box: '', now, since: instantAt(now.atMs - flashMs), progressOf });
+}
