@@ -14,7 +14,7 @@ export interface ReplaySetup<View> {
   onTick?: (view: View, atMs: number) => void;
 }
 
-const tickMs = 100;
+export const tickMs = 100;
 const forgetEveryMs = 5000;
 /** How much of the past a view keeps. */
 export const keptMs = 100_000;

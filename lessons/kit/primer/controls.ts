@@ -1,9 +1,7 @@
 import type { Tone } from '../../../core/frame/figure/figure.ts';
-import type { Decision } from '../../../core/scenario/decision.ts';
-import { partiesOf, type Fault } from '../../../core/scenario/faults.ts';
+import { isSameFault, matchHeals, timeOf, type Decision, type TimedDecision } from '../../../core/scenario/decision.ts';
+import type { Fault, UntimedFault } from '../../../core/scenario/faults.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
-
-type Untimed<F> = F extends unknown ? Omit<F, 'fromMs' | 'toMs'> : never;
 
 /** Something that the reader can press. It is plain data, so a page can show it before the simulator has loaded. */
 export type Control = {
@@ -20,7 +18,7 @@ export type Control = {
   | { is: 'choice'; knob: string; value: number; tone: Tone }
   | { is: 'slider'; knob: string; min: number; max: number; unit: string }
   /** One press begins the fault. If it has `undo`, that is its label meanwhile, and another press ends it. */
-  | { is: 'fault'; fault: Untimed<Fault>; undo?: string; shortUndo?: string }
+  | { is: 'fault'; fault: UntimedFault; undo?: string; shortUndo?: string }
 );
 
 /** `value` is a slider's position, or 1 to begin a fault and 0 to end it. Without it, a fault is toggled. */
@@ -32,31 +30,28 @@ export interface Press {
 /** Whether pressing the control can make this decision. */
 export function canMake(control: Control, decision: Decision): boolean {
   if (control.is === 'fault')
-    return (
-      decision.type === 'fault' &&
-      decision.fault.type === control.fault.type &&
-      String(partiesOf(decision.fault)) === String(partiesOf(control.fault as Fault))
-    );
+    return 'fault' in decision && isSameFault({ ...control.fault, fromMs: 0 }, decision.fault);
   if (decision.type !== 'turn' || decision.knob !== control.knob) return false;
   const { value } = decision;
   if (control.is !== 'slider') return value === control.value;
   return Number.isInteger(value) && value >= control.min && value <= control.max;
 }
 
-/** @returns a slider's position, or 1 for a choice that is selected or a fault that is active; otherwise 0. */
-export function valueOf(control: Control, knobs: Knobs, decisions: readonly Decision[], atMs: number): number {
-  if (control.is === 'button') return 0;
-  if (control.is === 'fault') {
-    const covers = ({ fromMs, toMs = Infinity }: Fault) => fromMs <= atMs && atMs < toMs;
-    return Number(decisions.some((made) => made.type === 'fault' && covers(made.fault) && canMake(control, made)));
-  }
-  const turns = decisions.filter((made) => made.type === 'turn');
-  const value = turns.findLast((turn) => turn.knob === control.knob && turn.atMs <= atMs)?.value ?? knobs[control.knob];
-  return control.is === 'slider' ? (value ?? control.min) : Number(value === control.value);
+interface ControlledRun {
+  knobs: Knobs;
+  scenario: { faults: readonly Fault[] };
+  decisions: readonly TimedDecision[];
 }
 
-/** @returns when a decision was made and, for a fault, when it was ended. */
-export function timesOf(decision: Decision): number[] {
-  if (decision.type === 'turn') return [decision.atMs];
-  return decision.type === 'fault' ? [decision.fault.fromMs, decision.fault.toMs ?? Infinity] : [];
+/** @returns a slider's position, or 1 for a choice that is selected or a fault that is active; otherwise 0. */
+export function valueOf(control: Control, { knobs, scenario, decisions }: ControlledRun, atMs: number): number {
+  if (control.is === 'button') return 0;
+  const made = decisions.filter((decision) => timeOf(decision) <= atMs);
+  if (control.is === 'fault') {
+    const { open } = matchHeals(scenario.faults, made);
+    return Number(open.some((fault) => fault.fromMs <= atMs && isSameFault(fault, control.fault)));
+  }
+  const turns = made.filter((decision) => decision.type === 'turn');
+  const value = turns.findLast(({ knob }) => knob === control.knob)?.value ?? knobs[control.knob]!;
+  return control.is === 'slider' ? value : Number(value === control.value);
 }

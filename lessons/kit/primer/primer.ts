@@ -1,5 +1,6 @@
 import type { Harm } from '../../../core/check/harm.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
+import type { Cast } from '../../../core/stage/cast.ts';
 import type { Feed } from '../../../core/trace/feed.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Model } from '../model.ts';
@@ -22,6 +23,8 @@ export interface Moment {
 export type Move =
   string | { release: string } | { slide: string; to: number } | { until: string } | { waitMs: number };
 
+type CastOptions = Partial<Omit<Cast, 'actors' | 'words' | 'harms'>>;
+
 export interface BeatSetup {
   /** For Explore and the command line, and the ghost's label. */
   title: string;
@@ -31,6 +34,10 @@ export interface BeatSetup {
   /** The run has gone on for this long when the reader arrives. */
   startMs?: number;
   controls: readonly string[];
+  /** What differs from the primer's. */
+  cast?: CastOptions;
+  /** Goals, by their conditions, after which the clock waits for a press, so that the next goal needs no reflexes. */
+  waitsAfter?: readonly string[];
   /** For each goal, by the name of its condition: how to reach it. The page also points at these controls. */
   showMe?: Readonly<Record<string, readonly Move[]>>;
   /** The id of the machine whose statechart is shown. */
@@ -52,8 +59,10 @@ export interface Primer<Facts = unknown> extends Pick<
   Model,
   'id' | 'title' | 'question' | 'path' | 'seed' | 'knobs' | 'turns' | 'sources'
 > {
-  /** By participant, in the order of their boxes: `{ app: 'Your app' }`. */
+  /** By participant or crowd, in the order of their boxes: `{ app: 'Your app' }`. */
   names?: Readonly<Record<string, string>>;
+  /** More about the stage, such as what is hidden. */
+  cast?: CastOptions;
   controls: Readonly<Record<string, Control>>;
   /** Subscribes to a run. @returns an object that it keeps up to date. */
   watch: (feed: Feed, scenario: Scenario) => Facts;

@@ -72,11 +72,16 @@ export type ReportProblem = (line: number, problem: string) => void;
 export type Attempt = <T>(line: number, fallback: T, make: () => T) => T;
 
 export function beatsIn(markdown: string, report: ReportProblem = () => {}): BeatText[] {
+  const sections = sectionsIn(markdown, (line) => report(line, 'a story begins with a beat: "## ask: …?"'));
+  return sections.map((section, at) => beatIn(section, at + 1, report));
+}
+
+/** @returns each heading with the lines under it. @param reportStray is called for text before the first heading. */
+export function sectionsIn(markdown: string, reportStray: (line: number) => void): Located[][] {
   const lines = markdown.split(/\r?\n/).map((text, at): Located => ({ text, line: at + 1 }));
   const starts = lines.flatMap(({ text }, at) => (text.startsWith('## ') ? [at] : []));
-  for (const { text, line } of lines.slice(0, starts[0]))
-    if (text.trim() !== '') report(line, 'a story begins with a beat: "## ask: …?"');
-  return starts.map((start, at) => beatIn(lines.slice(start, starts[at + 1]), at + 1, report));
+  for (const { text, line } of lines.slice(0, starts[0])) if (text.trim() !== '') reportStray(line);
+  return starts.map((start, at) => lines.slice(start, starts[at + 1]));
 }
 
 function beatIn([title, ...below]: Located[], place: number, report: ReportProblem): BeatText {
@@ -103,7 +108,7 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
   return { kind, number, was, heading, line, settings, body, items, ...(fence && { fence }) };
 }
 
-function withoutFence(lines: Located[]): { prose: Located[] } & Pick<BeatText, 'fence'> {
+export function withoutFence(lines: Located[]): { prose: Located[] } & Pick<BeatText, 'fence'> {
   const [from, to] = lines.flatMap(({ text }, at) => (text.startsWith('```') ? [at] : []));
   if (from === undefined || to === undefined) return { prose: lines };
   const fence = {
@@ -145,7 +150,7 @@ export function isOnStage(beat: BeatText): boolean {
 }
 
 /** A list item may continue on the following lines. */
-function itemsIn(lines: readonly Located[], report: ReportProblem): Item[] {
+export function itemsIn(lines: readonly Located[], report: ReportProblem): Item[] {
   const items: Located[] = [];
   for (const { text, line } of lines) {
     if (text.startsWith('- ')) items.push({ text: text.slice(2), line });

@@ -1,0 +1,80 @@
+import type { BeatPlay } from './beat-play.ts';
+import type { Press } from './controls.ts';
+import type { Move } from './primer.ts';
+import { nextOnGrid } from './referee.ts';
+
+export type TimedPress = Press & { atMs: number };
+
+/** A goal that takes longer than this counts as out of reach. */
+export const patienceMs = 120_000;
+
+/** @returns undefined for a move that only waits. */
+function pressOf(move: Move): Required<Press> | undefined {
+  if (typeof move === 'string') return { control: move, value: 1 };
+  if ('release' in move) return { control: move.release, value: 0 };
+  return 'slide' in move ? { control: move.slide, value: move.to } : undefined;
+}
+
+export function controlOf(move: Move): string | undefined {
+  return pressOf(move)?.control;
+}
+
+function movesFor({ setup, beat }: BeatPlay, goal: number): readonly Move[] {
+  return setup.showMe?.[beat.goals[goal]?.when ?? ''] ?? [];
+}
+
+/** @returns the control that the current goal needs next, unless it is time to wait. */
+export function neededControl(play: BeatPlay): string | undefined {
+  const { met, reply, sinceMs } = play.progress;
+  if (reply) return undefined;
+  const moves = movesFor(play, met);
+  const pressesLeft = new Map(play.setup.controls.map((id) => [id, play.pressesOf(id).filter((atMs) => atMs > sinceMs)]));
+  let lastMs = sinceMs;
+  let isWaiting = false;
+  for (const move of moves) {
+    const press = pressOf(move);
+    if (press) {
+      const pressedMs = pressesLeft.get(press.control)!.find((atMs) => atMs > lastMs);
+      if (pressedMs === undefined && play.valueOf(press.control) !== press.value)
+        return isWaiting ? undefined : press.control;
+      lastMs = pressedMs ?? lastMs;
+    }
+    isWaiting = !isOver(move, play, lastMs);
+  }
+  return undefined;
+}
+
+/** Whether a wait that began at `fromMs` has ended. */
+function isOver(move: Move, play: BeatPlay, fromMs: number): boolean {
+  if (typeof move === 'string') return true;
+  if ('until' in move) return play.holds(move.until);
+  return !('waitMs' in move) || play.nowMs >= fromMs + move.waitMs;
+}
+
+/**
+ * Plays the remaining goals at once, and stops at the reply or at a goal that is out of reach.
+ * @param reactionMs the delay before each press.
+ * @returns the presses that it made.
+ */
+export function playGoals(play: BeatPlay, reactionMs: () => number): TimedPress[] {
+  const presses: TimedPress[] = [];
+  for (let goal = play.progress.met; goal === play.progress.met && goal < play.beat.goals.length; goal++) {
+    const limitMs = play.nowMs + patienceMs;
+    const isOpen = () => play.progress.met === goal && !play.progress.reply && play.nowMs < limitMs && !play.isOver;
+    const waitUntil = (isReady: () => boolean, dueMs = Infinity) => {
+      while (isOpen() && !isReady() && play.nowMs < dueMs) play.seek(Math.min(dueMs, nextOnGrid(play.nowMs)));
+    };
+    for (const move of movesFor(play, goal)) {
+      const [press, fromMs] = [pressOf(move), play.nowMs];
+      waitUntil(() => isOver(move, play, fromMs));
+      if (!press || play.valueOf(press.control) === press.value) continue;
+      if (!play.isAtStop) waitUntil(() => false, fromMs + Math.round(reactionMs()));
+      waitUntil(() => !play.isDisabled(press.control));
+      if (!isOpen()) break;
+      presses.push({ ...press, atMs: play.nowMs });
+      play.press(press);
+    }
+    waitUntil(() => false);
+  }
+  return presses;
+}
