@@ -207,7 +207,11 @@ export class BeatPlay {
   showMe(): void {
     if (this.beat.goals.length === 0) return;
     if (this.progress.reply) this.restart();
-    const rehearsal = new BeatPlay(this.primer, this.beat, { seed: this.seed, decisions: this.decisions, isDrawn: false });
+    const rehearsal = new BeatPlay(this.primer, this.beat, {
+      seed: this.seed,
+      decisions: this.decisions,
+      isDrawn: false,
+    });
     rehearsal.seek(this.nowMs);
     this.script = playGoals(rehearsal, () => showMeReactionMs);
     const isFresh = this.nowMs === this.startMs && this.decisions.length === 0;
@@ -257,7 +261,10 @@ export class BeatPlay {
   #ghostNumber(quote: string, atMs: number): number | string {
     const [run, name] = quote.split('/') as [string, string];
     const { sinceMs } = this.#play.view.referee;
-    const ghost = this.#openGhost(false, this.decisions.filter((decision) => timeOf(decision) <= atMs));
+    const ghost = this.#openGhost(
+      false,
+      this.decisions.filter((decision) => timeOf(decision) <= atMs),
+    );
     const { referee } = ghost.#play.view;
     const isThere = () => referee.holds(this.beat.goals.at(-1)!.when, ghost.nowMs, sinceMs);
     ghost.seek(run === 'ghost' ? atMs : nextOnGrid(sinceMs));

@@ -19,7 +19,14 @@ export function modelOf(primer: Primer, lanes: readonly LaneOf[], outcome: reado
     turns,
     sources,
     vantage: 'omniscient',
-    variants: Object.entries(beats).map(([id, { title, knobs, scenario }]) => ({ id, title, summary: '', knobs, scenario, claims: [] })),
+    variants: Object.entries(beats).map(([id, { title, knobs, scenario }]) => ({
+      id,
+      title,
+      summary: '',
+      knobs,
+      scenario,
+      claims: [],
+    })),
     figure: { lanes },
     outcome: judge ? [harmsBy(judge), ...outcome] : outcome,
   };

@@ -28,7 +28,9 @@ export function neededControl(play: BeatPlay): string | undefined {
   const { met, reply, sinceMs } = play.progress;
   if (reply) return undefined;
   const moves = movesFor(play, met);
-  const pressesLeft = new Map(play.setup.controls.map((id) => [id, play.pressesOf(id).filter((atMs) => atMs > sinceMs)]));
+  const pressesLeft = new Map(
+    play.setup.controls.map((id) => [id, play.pressesOf(id).filter((atMs) => atMs > sinceMs)]),
+  );
   let lastMs = sinceMs;
   let isWaiting = false;
   for (const move of moves) {
@@ -77,4 +79,18 @@ export function playGoals(play: BeatPlay, reactionMs: () => number): TimedPress[
     waitUntil(() => false);
   }
   return presses;
+}
+
+/** Presses any control at any time, as a curious reader might. @param draw uniform in [0, 1). */
+export function playAtRandom(play: BeatPlay, forMs: number, draw: () => number): void {
+  const { controls } = play.setup;
+  for (const untilMs = play.nowMs + forMs; play.nowMs < untilMs;) {
+    const id = controls[Math.floor(draw() * controls.length)];
+    if (id === undefined) return play.seek(untilMs);
+    const control = play.primer.controls[id]!;
+    const value = control.is === 'slider' ? Math.round(control.min + draw() * (control.max - control.min)) : undefined;
+    play.press({ control: id, value });
+    // Mostly short waits, and some that outlast a timeout.
+    play.seek(play.nowMs + 200 + draw() * draw() * 18_000);
+  }
 }
