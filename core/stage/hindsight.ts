@@ -9,7 +9,6 @@ import { ownedBy } from './code/program.ts';
 import { runsSource, sourceCard, sourceCrowd, sourceListing } from './code/source.ts';
 import { dropForecasts, revised } from './fold.ts';
 import { finishedCast } from './hindsight/finished-cast.ts';
-import { serviceParts } from './hindsight/services.ts';
 import { livesOf, reviseZooKeeper } from './hindsight/zookeeper.ts';
 import { tellingMachines } from './machines.ts';
 import { openStage } from './open-stage.ts';
@@ -31,7 +30,6 @@ export function finishedStage(run: Run): Stage {
   for (const box of stage.boxes) {
     if (box.kind === 'zookeeper') reviseZooKeeper(box, run, stage.boxes, lives);
     if (box.kind === 'card' || box.kind === 'panel') box.parts = finishedParts(box.parts, run.endMs);
-    if (box.kind === 'panel') box.parts.unshift(...serviceParts(run, box));
   }
   splitAttempts(stage, run);
   return { ...stage, machines: tellingMachines(stage) };

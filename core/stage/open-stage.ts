@@ -1,6 +1,7 @@
 import { processesOf } from '../frame/stage/processes.ts';
 import type { CardBox, CrowdBox, Stage, StageBox, StageListing } from '../frame/stage/stage.ts';
 import type { Feed } from '../trace/feed.ts';
+import { crowdTries } from './boxes/callers.ts';
 import { cardStatusOf, speakersOf } from './boxes/card.ts';
 import { conditionOf } from './boxes/condition.ts';
 import { panelOf } from './boxes/panel.ts';
@@ -44,7 +45,8 @@ function boxOf(feed: Feed, cast: Cast, role: BoxRole, roles: readonly BoxRole[],
   const base = { ...role, condition: conditionOf(feed, processesOf(role)) };
   if (kind === 'card')
     return { ...base, kind, ...cardStatusOf(feed, cast, role), ...code.card(feed, cast, role, roles) };
-  if (kind === 'crowd') return { ...base, kind, ...code.crowd(feed, cast, role, roles) };
+  if (kind === 'crowd')
+    return { ...base, kind, ...crowdTries(feed, cast, role.members), ...code.crowd(feed, cast, role, roles) };
   if (kind === 'panel') {
     const listing = code.panel(feed, cast, role, roles);
     return { ...base, kind, ...panelOf(feed, cast, role), ...(listing && { listing }) };

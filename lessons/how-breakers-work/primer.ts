@@ -22,6 +22,7 @@ export default definePrimer({
   turns: callTurns,
   sources: ['“Distributed Systems: Hard Lessons from Production”'],
   names: { app: 'Your app', service: 'The service' },
+  cast: { hidden: ['users'] },
   controls: {
     ...healthControls,
     send: { is: 'button', label: 'Send a call', short: 'Send', at: 'app', knob: 'send', value: 1 },

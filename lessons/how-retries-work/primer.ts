@@ -4,7 +4,7 @@ import { type BeatSetup, definePrimer } from '../kit/primer/primer.ts';
 import { doubling, fixed, jittered, retrying, type Retrying } from './cast.ts';
 import { RetryFacts } from './facts.ts';
 
-const ana = { clients: 1, backoff: fixed, timeoutMs: 3000, workers: 1, queue: 3 };
+const ana = { clients: 1, backoff: fixed, timeoutMs: 3000, workers: 1, queue: Infinity };
 const crowd = { ...ana, clients: 50, tries: 10, workers: 5, queue: 20 };
 
 function outage(title: string, changes: Partial<Retrying>): BeatSetup {
@@ -45,9 +45,18 @@ export default definePrimer({
   turns: callTurns,
   sources: ['AWS Builders’ Library, “Timeouts, retries, and backoff with jitter”'],
   names: { service: 'The service' },
+  cast: { hidden: ['users'] },
   controls: {
     ...healthControls,
-    send: { is: 'button', label: 'Send a call', short: 'Send', at: 'ana', knob: 'send', value: 1, disabledWhen: 'busy' },
+    send: {
+      is: 'button',
+      label: 'Send a call',
+      short: 'Send',
+      at: 'ana',
+      knob: 'send',
+      value: 1,
+      disabledWhen: 'busy',
+    },
     all: { is: 'button', label: 'All call at once', at: 'clients', knob: 'send', value: 50, disabledWhen: 'busy' },
     traffic: trafficControl('clients'),
   },

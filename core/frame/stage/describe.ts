@@ -1,5 +1,6 @@
 import { formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
+import { breakerWords, busyWords, countRetrying, queueWords, retriesWords, tryWords } from './call-words.ts';
 import { clockWords } from './clock-words.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
@@ -79,7 +80,8 @@ function cardFacts({ status, line, values, parts, listing }: CardBox, now: Insta
   ];
 }
 
-function crowdFacts({ places, listing }: CrowdBox, now: Instant): Facts {
+function crowdFacts({ places, listing, tries }: CrowdBox, now: Instant): Facts {
+  if (tries && listing.lines.length === 0) return [`${countRetrying(tries, now)} retrying`];
   const lines = places.map((place) => valueAt(place, now)?.line);
   return [...listing.lines, null].map((code, index) => {
     const count = lines.filter((line) => line === index).length;
@@ -109,7 +111,14 @@ function describePart(part: StagePart, now: Instant): string | undefined {
     case 'meters':
       return part.label;
     case 'slots':
-      return `${part.jobs.filter((job) => isAlive(job, now)).length} of ${part.count} slots busy`;
+    case 'threads':
+      return [busyWords(part, now)[0], part.queue && queueWords(part.queue, now)[0]].filter(Boolean).join('; ');
+    case 'tries':
+      return tryWords(part, now)[0];
+    case 'retries':
+      return retriesWords(part, now)[0];
+    case 'breaker':
+      return [`the switch is ${valueAt(part.state, now)?.position}`, ...breakerWords(part, now).slice(0, 1)].join(', ');
     case 'silence': {
       const span = part.spans.find((own) => isAlive(own, now));
       return span && `no answer for ${formatDuration(now.atMs - span.from.atMs)}`;
@@ -118,10 +127,8 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       return valueAt(part.count, now) === null ? undefined : `another thread runs ${part.code}`;
     case 'gauge':
       return `${formatCount(valueAt(part.used, now) ?? 0)} of ${formatCount(part.limit)} ${part.label}`;
-    case 'queue': {
-      const [count, dead] = [part.length, part.abandoned ?? []].map((track) => formatCount(valueAt(track, now) ?? 0));
-      return `${count} ${part.label}${dead === '0' ? '' : `, ${dead} abandoned`}`;
-    }
+    case 'queue':
+      return queueWords(part, now, part.label)[0];
     default:
       return `${formatCount(valueAt(part.count, now) ?? 0)} ${part.label}`;
   }

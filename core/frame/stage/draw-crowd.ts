@@ -1,16 +1,63 @@
+import type { Box } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
+import { countRetrying } from './call-words.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
-import { gridOf } from './draw-parts.ts';
+import { shareLeft, tryAt } from './draw-tries.ts';
+import { drawCaption, winding } from './draw-work.ts';
+import { polar } from './pen.ts';
 import { roomsOf } from './rooms.ts';
-import { frameOf, type Scene } from './scene.ts';
+import { frameOf, middleOf, type Scene } from './scene.ts';
 import type { CrowdBox } from './stage.ts';
 import { valueAt } from './track.ts';
 
+/** In turns. */
+const goldenAngle = 0.381966;
+/** An outcome stands out for this long. */
+const freshMs = 1500;
+
+/** Each member keeps its seat, and shows there whether it calls, sleeps or has its answer. */
 export function drawCrowd(scene: Scene, crowd: CrowdBox): void {
+  const { body, foot } = roomsOf(scene, crowd);
   drawPlate(scene, crowd, frameOf(scene, crowd.id), true);
   drawHeading(scene, crowd);
-  const { radius, spot } = gridOf(roomsOf(scene, crowd).body, crowd.members.length, 9);
+  const { radius, spot } = seatsIn(body, crowd.members.length);
   for (const [index, member] of crowd.members.entries()) {
-    scene.pen.dot(`fill ${valueAt(crowd.places[index] ?? [], scene.now)?.tone ?? 'done'}`, spot(index), radius);
-    scene.seats.set(member, spot(index));
+    const seat = spot(index);
+    scene.seats.set(member, seat);
+    drawMember(scene, crowd, index, seat, radius);
   }
+  const retrying = countRetrying(crowd.tries ?? [], scene.now);
+  if (retrying > 0 && foot.height > 0) drawCaption(scene, foot, [`${retrying} retrying`], 'strong ink', true);
+}
+
+/** Like the seeds of a sunflower, or in rows where the room is low. */
+function seatsIn(room: Box, count: number): { radius: number; spot: (index: number) => Point } {
+  if (room.width > 2 * room.height || count < 12) {
+    const { pitch, spot } = winding(room, count, 40);
+    return { radius: pitch * 0.38, spot: (index) => spot(count - 1 - index) };
+  }
+  const reach = Math.min(room.width + 8, room.height) / 2;
+  const radius = (reach * 0.64) / Math.sqrt(count);
+  const centre: Point = [middleOf(room), room.y + room.height / 2];
+  return {
+    radius,
+    spot: (index) => polar(centre, (reach - radius) * Math.sqrt((index + 0.5) / count), index * goldenAngle),
+  };
+}
+
+function drawMember({ pen, now }: Scene, crowd: CrowdBox, index: number, seat: Point, radius: number): void {
+  const current = tryAt(crowd.tries?.[index] ?? [], now);
+  const { phase, ageMs } = current;
+  const place = valueAt(crowd.places[index] ?? [], now);
+  const tone = phase === 'calling' ? 'calls' : phase === 'idle' ? (place?.tone ?? 'done') : 'done';
+  if (phase === 'sleeping') {
+    pen.dot('ground waits', seat, radius);
+    pen.arc('fill waits', seat, radius, shareLeft(current, now), true);
+  } else if (tone !== 'done') pen.dot(`${tone === 'holds' ? 'fill' : 'ground'} ${tone}`, seat, radius);
+  else if (phase === 'answered') {
+    pen.dot(ageMs < freshMs ? 'ground holds' : 'band holds', seat, radius);
+    pen.tick(`line round holds ${ageMs < freshMs ? '' : 'thinly'}`, seat, radius * 0.45);
+    pen.ripple('holds', seat, radius, ageMs);
+  } else if (phase !== 'idle' && ageMs < 2 * freshMs) pen.diamond('fill harm', seat, radius * 0.7);
+  else pen.dot('trough', seat, radius * 0.8);
 }

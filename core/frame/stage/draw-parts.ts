@@ -1,30 +1,28 @@
 import { formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
-import type { Tone } from '../figure/figure.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
-import { hatch, line, type Point, rect } from '../figure/sheet.ts';
+import { line, type Point, rect } from '../figure/sheet.ts';
 import { drawCode } from './draw-listing.ts';
 import { type ClockPart, clockWords, readingOf } from './clock-words.ts';
 import { stack } from './plan-across.ts';
+import { drawBreaker } from './draw-breaker.ts';
+import { drawRetries, drawTries } from './draw-tries.ts';
+import { drawQueue, drawSlots, drawThreads } from './draw-work.ts';
 import { divide } from './plan.ts';
 import {
   arrowhead,
   baseline,
   clamp,
-  dot,
   drawMeter,
   drawTag,
-  inset,
   isAlive,
   middleOf,
   type Scene,
   tagWidth,
   writeFitting,
 } from './scene.ts';
-import type { StageEntry, StagePart, Status } from './stage.ts';
+import type { PartOf, StageEntry, StagePart, Status } from './stage.ts';
 import { hasHappened, valueAt } from './track.ts';
-
-type PartOf<Is extends StagePart['is']> = StagePart & { is: Is };
 
 /** @param columns where the wire of each attempt ends, if a call has several. */
 export function drawPart(scene: Scene, part: StagePart, room: Box, columns: readonly Box[] = []): void {
@@ -32,6 +30,10 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'clock' || part.is === 'countdown') drawClock(scene, part, room);
   else if (part.is === 'entries') drawEntries(scene, part, room, columns);
   else if (part.is === 'slots') drawSlots(scene, part, room);
+  else if (part.is === 'threads') drawThreads(scene, part, room);
+  else if (part.is === 'tries') drawTries(scene, part, room);
+  else if (part.is === 'retries') drawRetries(scene, part, room);
+  else if (part.is === 'breaker') drawBreaker(scene, part, room);
   else if (part.is === 'meters') drawMeters(scene, part, room);
   else if (part.is === 'queue') drawQueue(scene, part, room);
   else if (part.is === 'gauge') drawGauge(scene, part, room);
@@ -207,37 +209,6 @@ function drawMeters(scene: Scene, { label, limit, used }: PartOf<'meters'>, room
   }
 }
 
-/** @returns a square for each slot, in as many rows as they need, under their label. */
-export function slotCells({ count }: PartOf<'slots'>, room: Box): Box[] {
-  const { radius, spot } = gridOf({ ...room, y: room.y + labelHeight, height: room.height - labelHeight }, count, 34);
-  return Array.from({ length: count }, (_, slot) => {
-    const [x, y] = spot(slot);
-    return { x: x - radius * 1.1, y: y - radius * 1.1, width: radius * 2.2, height: radius * 2.2 };
-  });
-}
-
-function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void {
-  const { now, stage } = scene;
-  const jobs = new Map(part.jobs.filter((job) => isAlive(job, now)).map((job) => [job.slot, job]));
-  const inCrowd = new Set(stage.boxes.flatMap(({ kind, members }) => (kind === 'crowd' ? members : [])));
-  const share = `${jobs.size} of ${part.count}`;
-  const labels = [...(jobs.size < part.count ? [] : [`${share} at once: full`]), `${share} at once`, share];
-  const single = hasHappened(jobs.get(0)?.abandoned, now) ? ['works for nobody', 'for nobody', 'wasted'] : ['busy'];
-  drawLabel(scene, part.count > 1 ? labels : jobs.size > 0 ? single : ['idle'], { ...room, height: labelHeight });
-  for (const [slot, cell] of slotCells(part, room).entries()) {
-    const job = jobs.get(slot);
-    const tone: Tone = hasHappened(job?.abandoned, now) ? wasteTone(scene) : 'holds';
-    rect(scene, job ? `ground ${tone}` : 'dashed thinly', cell, cell.width / 7);
-    if (!job) continue;
-    if (tone !== 'holds') hatch(scene, `hatch thinly ${tone}`, inset(cell, 2));
-    else if (!inCrowd.has(job.caller ?? ''))
-      dot(scene, 'fill holds', [middleOf(cell), cell.y + cell.height * 0.45], cell.width / 6);
-    if (job.dueMs === undefined || cell.height < 28) continue;
-    const meter = { x: cell.x + 6, y: cell.y + cell.height - 8, width: cell.width - 12, height: 3 };
-    drawMeter(scene, tone, meter, (now.atMs - job.from.atMs) / (job.dueMs - job.from.atMs || 1));
-  }
-}
-
 /** @returns the largest dots of which this many fit, and where each goes. They fill the rows from the left. */
 export function gridOf(room: Box, count: number, largest = 6.5): { radius: number; spot: (index: number) => Point } {
   const pitchFor = (rows: number) =>
@@ -253,51 +224,11 @@ export function gridOf(room: Box, count: number, largest = 6.5): { radius: numbe
   };
 }
 
-/** Beyond this many, a queue's label has to tell its length. */
-const mostDots = 180;
-
 /** @returns the room under the label, which is written at the top. */
 function drawLabel(scene: Scene, texts: readonly string[], room: Box, look = 'ink'): Box {
   const top = room.y + Math.max(0, (room.height - 48) / 2);
   writeFitting(scene, texts, [room.x, top + 12], { look, size: scene.plan.sizes.text, width: room.width });
   return { ...room, y: top + labelHeight, height: clamp(room.y + room.height - top - labelHeight, 6, 30) };
-}
-
-/** The head of the queue is at the top left. The oldest calls are the abandoned ones, and are hollow. */
-function drawQueue(scene: Scene, part: PartOf<'queue'>, room: Box): void {
-  const [count = 0, dead = 0] = [part.length, part.abandoned ?? []].map((track) => valueAt(track, scene.now));
-  const isTall = room.height > 48;
-  const labelRoom = isTall ? { ...room, height: labelHeight } : room;
-  const lengths = [part.label, 'queued'].map((label) => `${formatCount(count)} ${label}`);
-  const under =
-    dead > 0
-      ? drawAbandonedLabels(scene, dead, count - dead, labelRoom)
-      : drawLabel(scene, lengths, labelRoom, count > 0 ? 'waits' : '');
-  const rest = isTall ? { ...under, height: room.height - labelHeight } : under;
-  const longest = part.length.reduce((most, [, , value]) => Math.max(most, value), 1);
-  const { radius, spot } = gridOf(rest, Math.min(mostDots, longest));
-  const shown = Math.min(count, mostDots);
-  const hollow = Math.floor((dead * shown) / count);
-  for (let index = 0; index < shown; index++)
-    dot(scene, index < hollow ? `line thinly ${wasteTone(scene)}` : 'fill waits', spot(index), radius);
-}
-
-/**
- * Labels the abandoned calls and the wanted ones, in the order and colours of their dots.
- *
- * @returns the room under the labels.
- */
-function drawAbandonedLabels(scene: Scene, dead: number, wanted: number, room: Box): Box {
-  const [front, back] = [`${formatCount(dead)} abandoned`, formatCount(wanted)];
-  const pairs = [
-    [`${front}: nobody waits for them`, `${back} still wanted, behind them`],
-    [front, `${back} still wanted`],
-    [front, `${back} wanted`],
-  ] as const;
-  const widthOf = (text: string) => textWidth(text, scene.plan.sizes.text, true) + 10;
-  const [first, second] = pairs.find(([a, b]) => widthOf(a) + widthOf(b) <= room.width) ?? [front];
-  if (second && wanted > 0) drawLabel(scene, [second], { ...room, x: room.x + widthOf(first) }, 'waits');
-  return drawLabel(scene, [first], room, `strong ${wasteTone(scene)}`);
 }
 
 function drawGauge(scene: Scene, { label, limit, used }: PartOf<'gauge'>, room: Box): void {
@@ -325,9 +256,4 @@ function drawCount(scene: Scene, { label, tone, count }: PartOf<'count'>, room: 
   const size = room.height < 44 ? 15 : 26;
   writeFitting(scene, [formatCount(value)], [x, y + (size - 15) / 4, 'middle'], { look, size, width });
   writeFitting(scene, [label], [x, y + size / 2 + 7, 'middle'], { look: '', size: 13, width });
-}
-
-/** Work that nobody waits for. */
-function wasteTone({ stage }: Scene): Tone {
-  return stage.steps.some(({ isHarm }) => isHarm) ? 'harm' : 'waits';
 }

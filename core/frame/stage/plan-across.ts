@@ -42,7 +42,7 @@ export function suitsAcross(stage: Stage): boolean {
 /** A breaker is a switch in its card's wire, unless the card itself stands between a caller and the service. */
 export function partInWire({ boxes }: Stage, box: StageBox): StagePart | undefined {
   const isAlone = boxes.length === 2 && boxes.some(({ tier }) => tier === 'above');
-  return isAlone && box.kind === 'card' ? box.parts.find(({ is }) => (is as string) === 'breaker') : undefined;
+  return isAlone && box.kind === 'card' ? box.parts.find(({ is }) => is === 'breaker') : undefined;
 }
 
 /** A library's thread is drawn with the code. */

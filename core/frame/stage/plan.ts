@@ -136,9 +136,7 @@ function laneOf(stage: Stage, isTight: boolean): number {
 /** The more calls there can be at once, the smaller each is. */
 function dotRadiusOf({ boxes, steps }: Stage): number {
   if (boxes.some(({ kind }) => kind === 'crowd')) return 5.5;
-  const hasThreads = boxes.some(
-    (box) => box.kind === 'card' && box.parts.some(({ is }) => (is as string) === 'threads'),
-  );
+  const hasThreads = boxes.some((box) => box.kind === 'card' && box.parts.some(({ is }) => is === 'threads'));
   return hasThreads || steps.length > 0 ? 7 : 12;
 }
 
@@ -188,6 +186,10 @@ const partWeights: Record<StagePart['is'], number> = {
   countdown: 4,
   entries: 5,
   slots: 5,
+  threads: 5,
+  tries: 4,
+  retries: 4,
+  breaker: 4,
   meters: 5,
   queue: 3.6,
   gauge: 4,
@@ -196,9 +198,8 @@ const partWeights: Record<StagePart['is'], number> = {
   count: 1.5,
 };
 
-/** One or two slots leave most of the room to their queue. */
 export function partWeight(part: StagePart): number {
-  return part.is === 'slots' && part.count <= 2 ? part.count : partWeights[part.is];
+  return part.is === 'slots' && part.queue ? partWeights.slots + partWeights.queue : partWeights[part.is];
 }
 
 function weightOf(box: StageBox): number {

@@ -134,10 +134,18 @@ export type StagePart =
   | { is: 'countdown'; label: string; termMs: number; endsMs: Track<number | null> }
   /** What it has done, such as charges or sales. The latest that fit are drawn. */
   | { is: 'entries'; entries: StageEntry[] }
-  /** Calls in progress, a cell for each slot. */
-  | { is: 'slots'; count: number; jobs: StageJob[] }
-  /** A dot for each that waits: `12 in the queue`. `abandoned` counts those whose caller has stopped waiting. */
-  | { is: 'queue'; label: string; length: Track<number>; abandoned?: Track<number> }
+  /** A ring for each worker, and the calls that wait for one. Without a `count`, it serves any number at once. */
+  | { is: 'slots'; count?: number; jobs: StageJob[]; queue?: StageQueue }
+  /** A caller's threads. A job is due at its timeout. */
+  | { is: 'threads'; count: number; jobs: StageJob[]; queue: StageQueue }
+  /** A dot for each that waits: `12 in the queue`. */
+  | ({ is: 'queue'; label: string } & StageQueue)
+  /** A dial for the timeout and the backoff of one call. `limit` is its number of tries. */
+  | { is: 'tries'; limit?: number; tries: Track<StageTry> }
+  /** A dot for each of the many calls that a process retries at once. */
+  | { is: 'retries'; calling: Track<number>; sleeping: Track<number> }
+  /** A switch in the wire. One that trips on a share of its calls has no `limit`. */
+  | { is: 'breaker'; state: Track<SwitchState>; limit?: number; failures: Track<number>; refused: Track<number> }
   /** How much of a limit is used: `50 of 300 a minute`. */
   | { is: 'gauge'; label: string; limit: number; used: Track<number> }
   /** A small meter for each member of a crowd: `5 permits each`. */
@@ -148,6 +156,8 @@ export type StagePart =
   | { is: 'heartbeats'; code: string; count: Track<number | null> }
   /** A number and its label: `45 refused`. It takes its tone once it is above 0. */
   | { is: 'count'; label: string; tone: Tone; count: Track<number> };
+
+export type PartOf<Is extends StagePart['is']> = StagePart & { is: Is };
 
 export interface StageEntry {
   from: Instant;
@@ -161,12 +171,36 @@ export interface StageEntry {
   attempt?: number;
 }
 
+export interface StageQueue {
+  length: Track<number>;
+  /** How many of them nobody waits for any more. They are the oldest. */
+  abandoned?: Track<number>;
+  /** How many places are drawn: its limit, or its greatest length so far. */
+  places?: number;
+}
+
+/** A wait of `forMs` that ends at `dueMs`, if it has a known end. */
+export interface Timed {
+  dueMs?: number;
+  forMs?: number;
+}
+
+export interface StageTry extends Timed {
+  phase: 'idle' | 'calling' | 'sleeping' | 'answered' | 'failed' | 'timedOut';
+  /** From 1. */
+  attempt?: number;
+}
+
+export interface SwitchState extends Timed {
+  position: 'closed' | 'open' | 'half-open';
+}
+
 export interface StageJob extends Lifetime {
   /** From 0. */
   slot: number;
   dueMs?: number;
-  /** The participant that it works for. If that is in a crowd, its dot sits in the slot. */
-  caller?: string;
+  /** Its id, by which flights find its slot. */
+  call?: string;
   /** From when nobody waits for the answer. */
   abandoned?: Instant;
 }
@@ -208,6 +242,8 @@ export interface CrowdBox extends BoxBase {
   listing: StageListing;
   /** For each member. `line` is -1 before it starts, and the number of lines once it is done. */
   places: Track<{ line: number; tone: Tone }>[];
+  /** For each member, if they retry. */
+  tries?: Track<StageTry>[];
 }
 
 /** Two boxes that exchange messages. */

@@ -47,3 +47,11 @@ function isEqual(a: unknown, b: unknown): boolean {
 export function instantOf({ atMs, seq }: Instant): Instant {
   return { atMs, seq };
 }
+
+/** @returns the changes of a count in the last `withinMs`, the latest first. */
+export function recentChanges(count: Track<number>, now: Instant, withinMs: number): { by: number; ageMs: number }[] {
+  const changes = [];
+  for (let index = indexAt(count, now); index > 0 && now.atMs - count[index]![0] < withinMs; index--)
+    changes.push({ by: count[index]![2] - count[index - 1]![2], ageMs: now.atMs - count[index]![0] });
+  return changes;
+}

@@ -1,14 +1,15 @@
 import { isSuccess } from '../../facts/calls.ts';
-import { isInState, type Step } from '../../facts/steps.ts';
-import type { CardBox, StagePart, Status } from '../../frame/stage/stage.ts';
+import type { Step } from '../../facts/steps.ts';
+import type { CardBox, Status } from '../../frame/stage/stage.ts';
 import type { Track } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
 import type { Feed } from '../../trace/feed.ts';
-import { numberOf, textOf } from '../../trace/fields.ts';
+import { textOf } from '../../trace/fields.ts';
 import { type Cast, type Member, membersOf, type PartBuilder } from '../cast.ts';
-import { derived, inHindsight, latest, merged, trackOf } from '../fold.ts';
+import { derived, latest, merged, trackOf } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
 import { beliefOf, beliefWords } from './belief.ts';
+import { callerOf } from './callers.ts';
 import { countdownPart, wallClockPart } from './clocks.ts';
 import { deathsOf } from './condition.ts';
 import { copyOf } from './copies.ts';
@@ -18,18 +19,19 @@ import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
 export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBox, 'status' | 'parts'> {
   const members = membersOf(feed, cast, role.members);
   const speakers = speakersOf(members);
-  const alive = statusOf(feed, cast, role, speakers);
+  const caller = callerOf(feed, cast, members);
+  const alive = statusOf(feed, cast, role, speakers, caller.status);
   const isDead = deathsOf(feed, speakers[0]!.steps, role.id);
   const status = derived(feed, [alive, isDead], (): Status | undefined =>
     latest(isDead) ? { text: 'was killed', tone: 'done' } : latest(alive),
   );
+  if (caller.parts.length > 0) return { status, parts: caller.parts };
   const [own] = members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []);
   return { status, parts: own ? [own] : libraryParts(feed, cast, role.id, members) };
 }
 
 /** A card shows the first part that its machines have. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
-  breaker: failureGauge,
   clock: (_feed, _cast, member, { name }) => [wallClockPart(member, name)],
   lease: (feed, _cast, member, { name }) => [countdownPart(feed, member, 'restOfLease', name)],
 };
@@ -54,7 +56,13 @@ export function speakersOf(members: readonly Member[]): Member[] {
   return members.filter(({ machine }) => machine === kind);
 }
 
-function statusOf(feed: Feed, cast: Cast, role: BoxRole, speakers: readonly Member[]): Track<Status> {
+function statusOf(
+  feed: Feed,
+  cast: Cast,
+  role: BoxRole,
+  speakers: readonly Member[],
+  ofCalls?: Track<Status>,
+): Track<Status> {
   const speaker = speakers[0]!;
   const kind = speaker.machine;
   if (kind in beliefWords) return beliefOf(feed, cast, speakers);
@@ -64,7 +72,7 @@ function statusOf(feed: Feed, cast: Cast, role: BoxRole, speakers: readonly Memb
   if (kind.startsWith('idempotency'))
     return trackOf(feed, speaker.steps, requestStatus, { text: 'is ready', tone: 'done' });
   if (speakers.length > 1) return callsInProgress(feed, cast, speakers);
-  return laneStatusOf(feed, cast, role, speaker, machineStatusOf(feed, cast, speaker));
+  return laneStatusOf(feed, cast, role, speaker, ofCalls ?? machineStatusOf(feed, cast, speaker));
 }
 
 function writerStatus(cast: Cast, step: Step): Status | undefined {
@@ -118,18 +126,4 @@ function callsInProgress(feed: Feed, cast: Cast, copies: readonly Member[]): Tra
     return busy.size === 0 ? idle : { text: `${short} in progress`, short, tone: 'calls' };
   };
   return trackOf(feed, merged(...copies.map(({ steps }) => steps)), statusAfter, idle);
-}
-
-/** A breaker that trips on a share of its calls has no limit to its count. An older trace has neither. */
-function failureGauge(feed: Feed, _cast: Cast, { steps }: Member): StagePart[] {
-  const limits = trackOf(feed, steps, ({ values }) => numberOf(values, 'limit'));
-  const recorded = trackOf(feed, steps, ({ values }) => numberOf(values, 'failures'));
-  // Calls that fail after it has opened decide nothing, and would overfill the gauge.
-  const used = trackOf(feed, steps, ({ from, to }) =>
-    isInState(from ?? '', 'closed') || isInState(to, 'closed') ? latest(recorded) : undefined,
-  );
-  const count: StagePart = { is: 'count', label: 'recent failures', tone: 'waits', count: used };
-  const revise = (limit = latest(limits)): StagePart[] =>
-    used.length === 0 ? [] : [limit === undefined ? count : { is: 'gauge', label: 'failures', limit, used }];
-  return [inHindsight(count, revise)];
 }

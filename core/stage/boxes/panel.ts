@@ -6,11 +6,18 @@ import { bankOf } from './bank.ts';
 import { countdownPart } from './clocks.ts';
 import { lockServiceParts, watchedBy } from './lock-service.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
-import { laneStatusOf, machineStatusOf } from './states.ts';
+import { flakyServiceParts, healthOf, limiterParts, semaphoreParts, serverParts } from './services.ts';
+import { machineStatusOf } from './states.ts';
 import { contentParts, grantorParts, keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
 
 /** By machine. A machine without a row shows nothing. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
+  model: serverParts,
+  workerQueue: serverParts,
+  flakyService: flakyServiceParts,
+  limiter: limiterParts,
+  limiterPolicy: (feed, cast, member) =>
+    member.address.includes('/') && !member.address.startsWith('service/') ? [] : limiterParts(feed, cast, member),
   lockService: lockServiceParts,
   leaseGrantor: (feed, cast, member) => [
     ...grantorParts(feed, cast, member, 'lease'),
@@ -34,7 +41,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
 };
 
 export function panelOf(feed: Feed, cast: Cast, role: BoxRole): Pick<PanelBox, 'status' | 'parts'> {
-  if (role.id === semaphoresId) return { status: [], parts: [] };
+  if (role.id === semaphoresId) return { status: [], parts: semaphoreParts(feed, cast) };
   const members = membersOf(feed, cast, role.members);
   if (members.length === 0) return { status: [], parts: outputParts(feed, cast, role) };
   const bank = members.find(({ machine }) => machine === 'charge');
@@ -42,11 +49,7 @@ export function panelOf(feed: Feed, cast: Cast, role: BoxRole): Pick<PanelBox, '
   const lockService = members.find(({ machine }) => machine === 'lockService');
   const service = members.find(({ machine }) => machine === 'flakyService');
   return {
-    status: service
-      ? laneStatusOf(feed, cast, role, service, machineStatusOf(feed, cast, service))
-      : lockService
-        ? watchedBy(feed, lockService)
-        : [],
+    status: service ? healthOf(feed, cast, service) : lockService ? watchedBy(feed, lockService) : [],
     parts: members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []),
   };
 }

@@ -1,126 +1,76 @@
 /** What services are busy with, and what they have answered. */
 
 import { involving } from '../../check/harm.ts';
-import { type Step, stepsOf } from '../../facts/steps.ts';
-import type { Tone } from '../../frame/figure/figure.ts';
-import type { Lifetime, StageJob, StagePart } from '../../frame/stage/stage.ts';
-import { type Instant, instantOf, setValue, type Track } from '../../frame/stage/track.ts';
+import type { Step } from '../../facts/steps.ts';
+import type { StageJob, StagePart, Status } from '../../frame/stage/stage.ts';
+import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
+import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
-import { emits } from '../code/listing.ts';
-import type { Run } from '../run.ts';
-import { type Member, membersOf } from './members.ts';
-import { countAlive, setValueBetween, startingWith, totalOf } from './tracks.ts';
+import { type Cast, type Member, membersOf } from '../cast.ts';
+import { forecast, inHindsight, keptIf, openTrack, put, totalOf, trackOf } from '../fold.ts';
+import { cancellationsOf, Work } from './work.ts';
 
-/** With more slots or jobs than these, a gauge takes the place of the cells. */
-const [mostSlots, mostJobs] = [12, 1000];
+/** With more slots or jobs than these, a gauge takes the place of the rings. */
+export const [mostSlots, mostJobs] = [24, 1000];
+/** With more jobs than this, a finished stage saves space on them. */
+const fewJobs = 40;
 /** So many slots only stand in for a service without a capacity, and aren't shown. */
 const boundless = 100_000;
 
-/** The slots of a model or a queue of workers, the calls that wait for one, and those that were refused. */
-export function serverParts(run: Run, member: Member): StagePart[] {
-  const { input, steps } = member;
-  const { jobs, stays, waiting, busy } = workOf(member);
-  const cancellations = cancellationsIn(run);
-  const scaled = steps.flatMap(({ event }) => (event.type === 'scale' ? [numberOf(event, 'servers') ?? 0] : []));
-  const count = Math.max(numberOf(input, 'limit') ?? numberOf(input, 'servers') ?? 1, ...scaled);
-  const parts: StagePart[] = [];
-  if (count <= mostSlots && jobs.length <= mostJobs)
-    parts.push({ is: 'slots', count, jobs: withAbandonment(jobs, cancellations) });
-  else if (count < boundless) parts.push({ is: 'gauge', label: 'busy', limit: count, used: busy });
-  else if (count === Infinity) parts.push({ is: 'count', label: 'in progress', tone: 'calls', count: busy });
-  const abandoned = abandonedIn(stays, cancellations);
-  if (waiting.length > 1)
-    parts.push({ is: 'queue', label: 'in the queue', length: waiting, ...(abandoned.length > 1 && { abandoned }) });
-  const refused = countOf(steps, 'refused', toneOfFailures(run, member), isRefusal);
-  return member.machine === 'model' ? [...parts, refused] : [...parts, ...ifCounted(refused)];
+const capacityOf = (input: object): number => numberOf(input, 'limit') ?? numberOf(input, 'servers') ?? 1;
+
+/** The workers of a model or a queue, and the calls that wait for one. A finished stage also counts refusals. */
+export function serverParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  const { jobs, queue, busy } = workOf(feed, member);
+  const refused = countOf(feed, member, 'refused', isRefusal);
+  const slots = { is: 'slots' as const, count: capacityOf(member.input), jobs, queue };
+  member.steps.forEach(({ event }) => {
+    if (event.type === 'scale') slots.count = Math.max(slots.count, numberOf(event, 'servers') ?? 0);
+  });
+  const load = (): StagePart[] => {
+    const [{ count }, hasQueued] = [slots, queue.length.length > 1];
+    if (count <= mostSlots && jobs.length <= mostJobs)
+      return [{ is: 'slots', count, jobs: withoutIdsIfMany(jobs), ...(hasQueued && { queue }) }];
+    const waiting: StagePart[] = hasQueued ? [{ is: 'queue', label: 'in the queue', ...queue }] : [];
+    if (count < boundless) return [{ is: 'gauge', label: 'busy', limit: count, used: busy }, ...waiting];
+    return count === Infinity ? [{ is: 'count', label: 'in progress', tone: 'calls', count: busy }] : waiting;
+  };
+  const refusals = () => (member.machine === 'model' ? [refused] : ifCounted(refused));
+  return [inHindsight(slots, () => [...load(), ...judged(cast, member, refusals())])];
 }
 
-interface Work {
-  jobs: (StageJob & { call: string })[];
-  /** By call: when it left the queue, or undefined if it is still there. */
-  stays: Map<string, Instant | undefined>;
-  waiting: Track<number>;
-  busy: Track<number>;
+function withoutIdsIfMany(jobs: StageJob[]): StageJob[] {
+  return jobs.length > fewJobs ? jobs.map(({ call: _, ...job }) => job) : jobs;
 }
 
-function workOf({ input, steps }: Member): Work {
-  const work: Work = { jobs: [], stays: new Map(), waiting: startingWith(0), busy: startingWith(0) };
-  /** The caller of each call that waits, oldest first. */
-  const queue = new Map<string, string>();
-  const slots: (Work['jobs'][number] | undefined)[] = [];
-  const leave = (call: string, at: Instant) => {
-    if (queue.delete(call)) work.stays.set(call, instantOf(at));
-  };
-  const begin = (call: string, at: Instant) => {
-    const slot = slots.includes(undefined) ? slots.indexOf(undefined) : slots.length;
-    const job = { call, slot, from: instantOf(at), caller: participantOf(queue.get(call) ?? '') };
-    leave(call, at);
-    work.jobs.push((slots[slot] = job));
-    return work.jobs.at(-1)!;
-  };
-  const end = (job: StageJob | undefined, at: Instant) => {
-    if (job) [job.to, slots[job.slot]] = [instantOf(at), undefined];
-  };
-  for (const step of steps) {
+const callIn = (message: unknown): string => textOf(message, 'call') ?? textOf(message, 'id') ?? '';
+
+function workOf(feed: Feed, { input, steps }: Member): Work {
+  const work = new Work(feed, numberOf(input, 'waitingRoom'));
+  steps.forEach((step) => {
     const { event, effects, from } = step;
-    const call = textOf(event, 'call') ?? textOf(event, 'id') ?? '';
-    // A restarted process has forgotten its work.
-    if (from === null) for (const job of slots) end(job, step);
-    if (from === null) for (const waiting of queue.keys()) leave(waiting, step);
-    if (event.type === 'call') {
-      queue.set(call, textOf(event, 'from') ?? '');
-      work.stays.set(call, undefined);
-    }
-    if (event.type === 'cancel' && fieldOf(input, 'hearsCancel')) leave(call, step);
-    if (event.type === 'worked')
-      end(
-        slots.find((job) => job?.call === call),
-        step,
-      );
+    if (from === null) work.clear(step);
+    if (event.type === 'call') work.enqueue(callIn(event), step);
+    if (event.type === 'cancel' && fieldOf(input, 'hearsCancel')) work.dequeue(callIn(event), step);
+    if (event.type === 'worked') work.end(callIn(event), step);
     for (const effect of effects) {
-      if (isRefusal(effect)) leave(textOf(effect['message'] ?? effect, 'call') ?? '', step);
+      if (isRefusal(effect)) work.dequeue(callIn(effect['message'] ?? effect), step);
       // A call takes its slot before its service time is drawn.
-      if (effect.type === 'draw') begin(queue.keys().next().value ?? '', step);
-      if (effect.type !== 'work') continue;
-      const id = textOf(effect, 'id') ?? '';
-      const job = slots.find((own) => own?.call === id && own.dueMs === undefined) ?? begin(id, step);
-      job.dueMs = step.atMs + (numberOf(effect, 'forMs') ?? 0);
+      if (effect.type === 'draw') work.begin(work.oldest ?? '', step);
+      if (effect.type === 'work') schedule(work, effect, step);
     }
-    setValue(work.waiting, step, queue.size);
-    setValue(work.busy, step, slots.filter(Boolean).length);
-  }
+    work.measure();
+  });
   return work;
 }
 
-type Cancellations = ReadonlyMap<unknown, Instant>;
-
-/** @returns by call, when its caller stopped waiting. */
-function cancellationsIn({ trace }: Run): Cancellations {
-  const cancellations = new Map<unknown, Instant>();
-  for (const step of stepsOf(trace))
-    for (const { type, call } of step.effects)
-      if (type === 'cancel' && !cancellations.has(call)) cancellations.set(call, instantOf(step));
-  return cancellations;
-}
-
-/** @returns how many calls are in the queue although nobody waits for them. */
-function abandonedIn(stays: Work['stays'], cancellations: Cancellations): Track<number> {
-  const lives = [...stays].flatMap(([call, to]): Lifetime[] => {
-    const from = cancellations.get(call);
-    return from && from.seq < (to?.seq ?? Infinity) ? [{ from, ...(to && { to }) }] : [];
-  });
-  return countAlive(lives);
-}
-
-function withAbandonment(jobs: Work['jobs'], cancellations: Cancellations): StageJob[] {
-  return jobs.map(({ call, ...job }) => {
-    const cancelled = cancellations.get(call);
-    return cancelled && cancelled.seq < (job.to?.seq ?? Infinity) ? { ...job, abandoned: cancelled } : job;
-  });
+function schedule(work: Work, effect: Typed, step: Step): void {
+  const job = work.jobsOf(callIn(effect)).find(({ dueMs }) => dueMs === undefined) ?? work.begin(callIn(effect), step);
+  job.dueMs = step.atMs + (numberOf(effect, 'forMs') ?? 0);
 }
 
 const sends = (type: string) => (effect: Typed) => textOf(effect['message'], 'type') === type;
@@ -129,39 +79,65 @@ function isRefusal(effect: Typed): boolean {
   return sends('throttled')(effect) || textOf(effect['outcome'], 'type') === 'failed';
 }
 
-/** A refusal that the goal tolerates is no harm. */
-function toneOfFailures({ harms }: Run, { address }: Member): Tone {
-  return involving(harms, participantOf(address)).length > 0 ? 'harm' : 'waits';
-}
-
 type Count = Extract<StagePart, { is: 'count' }>;
 
-function countOf(
-  steps: readonly Step[],
-  label: string,
-  tone: Tone,
-  counts: (effect: Typed, step: Step) => boolean,
-): Count {
-  return {
-    is: 'count',
-    label,
-    tone,
-    count: totalOf(steps, (step) => step.effects.filter((effect) => counts(effect, step)).length),
-  };
+/** A refusal that the goal tolerates is no harm. */
+function judged({ harms }: Cast, { address }: Member, counts: Count[]): Count[] {
+  const isHarm = involving(harms, participantOf(address)).length > 0;
+  return isHarm ? counts.map((count) => ({ ...count, tone: 'harm' })) : counts;
+}
+
+function countOf(feed: Feed, { steps }: Member, label: string, counts: (effect: Typed, step: Step) => boolean): Count {
+  const count = totalOf(feed, steps, (step) => step.effects.filter((effect) => counts(effect, step)).length);
+  return { is: 'count', label, tone: 'done', count };
 }
 
 /** Leaves out a count that stays 0. */
 const ifCounted = (part: Count): Count[] => (part.count.length > 1 ? [part] : []);
 
-/** An answer to a caller who has stopped waiting isn't counted. */
-export function flakyServiceParts(run: Run, { steps }: Member): StagePart[] {
-  const cancellations = cancellationsIn(run);
-  const isInTime = (effect: Typed, { seq }: Step) =>
-    sends('answered')(effect) && seq < (cancellations.get(textOf(effect['message'], 'call'))?.seq ?? Infinity);
-  return [
-    countOf(steps, 'answered', 'done', isInTime),
-    ...ifCounted(countOf(steps, 'failed', 'waits', sends('refused'))),
-  ];
+/** The calls that it holds, unless its workers show them. A finished stage counts its failures, and the answers that came in time. */
+export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  const layers = membersOf(feed, cast, [participantOf(member.address)]);
+  if (layers.some(({ machine, input }) => machine === 'workerQueue' && capacityOf(input) <= mostSlots)) return [];
+  const [work, cancelled] = [new Work(feed), cancellationsOf(feed)];
+  member.steps.forEach((step) => {
+    const { event, effects, from } = step;
+    if (from === null || event.type === 'restarted') work.clear(step);
+    if (event.type === 'call' && effects[0]?.type !== 'post') work.begin(callIn(event), step);
+    for (const effect of effects) {
+      if (effect.type === 'work') schedule(work, effect, step);
+      if (effect.type === 'post') work.end(callIn(effect['message']), step);
+    }
+  });
+  const isInTime = (effect: Typed) => sends('answered')(effect) && !cancelled.has(callIn(effect['message']));
+  const answered = countOf(feed, member, 'answered', isInTime);
+  const failed = countOf(feed, member, 'failed', sends('refused'));
+  const slots: StagePart = { is: 'slots', jobs: work.jobs };
+  const isFew = () => work.jobs.length > 0 && work.jobs.length <= fewJobs;
+  return [inHindsight(slots, () => [...(isFew() ? [slots] : []), answered, ...ifCounted(failed)])];
+}
+
+const ailing = (text: string): Status => ({ text, tone: 'doubtful', isAiling: true });
+
+/** It is slow or flaky compared with how it began. */
+export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Track<Status> {
+  const outages: Partial<Record<string, Status>> = {
+    // It has the colour of its errors, except in a finished run, where only the judge gives out that colour.
+    down: { ...ailing('down'), tone: cast.hindsight ? 'done' : 'harm' },
+    hanging: ailing('hung'),
+    halfDown: ailing('half-broken'),
+  };
+  const usual = { serviceMs: 0, failing: numberOf(input, 'failing') ?? 0 };
+  let { serviceMs, failing } = usual;
+  return trackOf(feed, steps, ({ atMs, event, to }): Status => {
+    serviceMs = numberOf(event, 'serviceMs') ?? serviceMs;
+    failing = numberOf(event, 'failing') ?? failing;
+    if (atMs === 0) usual.serviceMs = serviceMs;
+    const outage = outages[to.split('.')[0]!];
+    if (outage) return outage;
+    if (failing > usual.failing) return ailing('flaky');
+    return serviceMs > usual.serviceMs ? ailing('slow') : { text: 'healthy', tone: 'holds' };
+  });
 }
 
 const admits = (effect: Typed) => effect.type === 'call' || sends('admitted')(effect);
@@ -169,43 +145,40 @@ const admits = (effect: Typed) => effect.type === 'call' || sends('admitted')(ef
 const refuses = (effect: Typed, { event }: Step) => event.type !== 'settled' && isRefusal(effect);
 
 /** How much of a window's quota is used, who waits for a turn, and who was refused. */
-export function limiterParts(run: Run, member: Member): StagePart[] {
-  const { steps } = member;
+export function limiterParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  const asks = ({ event }: Step) => Number(['acquire', 'call'].includes(event.type));
   const answers = (step: Step) => step.effects.filter((effect) => admits(effect) || refuses(effect, step)).length;
-  const waiting = totalOf(steps, (step) => Number(['acquire', 'call'].includes(step.event.type)) - answers(step));
-  const queue: StagePart[] = waiting.length > 1 ? [{ is: 'queue', label: 'waiting', length: waiting }] : [];
-  const used = quotaGauge(run, member) ?? countOf(steps, 'let through', 'done', admits);
+  const waiting = totalOf(feed, member.steps, (step) => asks(step) - answers(step));
+  const refused = countOf(feed, member, member.address.includes('/') ? 'limited' : 'refused', refuses);
   return [
-    used,
-    ...queue,
-    ...ifCounted(
-      countOf(steps, member.address.includes('/') ? 'limited' : 'refused', toneOfFailures(run, member), refuses),
-    ),
+    quotaGauge(feed, member) ?? countOf(feed, member, 'let through', admits),
+    keptIf({ is: 'queue', label: 'waiting', length: waiting }, () => waiting.length > 1),
+    inHindsight(refused, () => judged(cast, member, ifCounted(refused))),
   ];
 }
 
 const windowNames: Readonly<Record<number, string>> = { 1000: 'a second', 60_000: 'a minute' };
 
-function quotaGauge({ endMs }: Run, { input, steps }: Member): StagePart | undefined {
+function quotaGauge(feed: Feed, { input, steps }: Member): StagePart | undefined {
   const quota = fieldOf(input, 'quota');
   const [limit, windowMs] = [numberOf(quota, 'quota'), numberOf(quota, 'windowMs')];
   if (limit === undefined || windowMs === undefined || textOf(input, 'per') === 'caller') return undefined;
-  const used = startingWith(0);
-  for (const [index, step] of steps.entries()) {
-    const before = step.from === null ? 0 : used.at(-1)![2];
-    setValue(used, step, before + step.effects.filter(admits).length);
-    const resetMs = (Math.floor(step.atMs / windowMs) + 1) * windowMs;
-    if (resetMs <= (steps[index + 1]?.atMs ?? endMs)) setValueBetween(used, step, resetMs, 0);
-  }
+  const used = openTrack(feed, 0);
+  steps.forEach((step) => {
+    const before = step.from === null ? 0 : valueAt(used, step)!;
+    put(used, step, before + step.effects.filter(admits).length);
+    forecast(used, step, (Math.floor(step.atMs / windowMs) + 1) * windowMs, 0);
+  });
   return { is: 'gauge', label: windowNames[windowMs] ?? `in ${formatDuration(windowMs)}`, limit, used };
 }
 
 /** Limitation: it assumes that all processes' semaphores have the same number of permits. */
-export function semaphoreParts(run: Run): StagePart[] {
-  const semaphores = membersOf(run).filter(({ machine }) => machine === 'localSemaphore');
-  const limit = numberOf(run.actors[semaphores[0]!.address]!.input, 'permits')!;
+export function semaphoreParts(feed: Feed, cast: Cast): StagePart[] {
+  const semaphores = membersOf(feed, cast).filter(({ machine }) => machine === 'localSemaphore');
+  const limit = numberOf(semaphores[0]!.input, 'permits')!;
+  const emitted = ({ effects }: Step, wanted: string) => Number(effects.some(({ type }) => type === wanted));
   const used = semaphores.map(({ steps }) =>
-    totalOf(steps, (step) => Number(emits(step, 'held')) - Number(emits(step, 'released'))),
+    totalOf(feed, steps, (step) => emitted(step, 'held') - emitted(step, 'released')),
   );
   return [{ is: 'meters', label: `${counted(limit, 'permits')} each`, limit, used }];
 }

@@ -28,7 +28,10 @@ function countingTracksOf(box: StageBox): Track<unknown>[] {
 
 function tracksOf(part: StagePart): Track<unknown>[] {
   if (part.is === 'count') return [part.count];
+  if (part.is === 'retries') return [part.calling, part.sleeping];
+  if (part.is === 'breaker') return [part.failures, part.refused];
+  const queue = part.is === 'queue' ? part : 'queue' in part ? part.queue : undefined;
   // Thinned apart, a queue could have more abandoned calls than calls.
-  if (part.is === 'queue') return part.abandoned ? [] : [part.length];
+  if (queue) return (queue.abandoned?.length ?? 0) > 1 ? [] : [queue.length];
   return part.is === 'gauge' ? [part.used] : [];
 }

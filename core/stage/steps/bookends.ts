@@ -69,7 +69,7 @@ export function firstSentence(cast: StageCast): string {
 /** @returns a sentence about the slots of a service, with a space before it; or nothing. */
 function limitOf({ run }: StageCast, box: StageBox | undefined): string {
   const slots = box?.kind === 'panel' ? box.parts.find((part) => part.is === 'slots') : undefined;
-  return box && slots
+  return box && slots?.count
     ? ` ${run.capitalize(nameOfBox(run, box))} serves ${counted(slots.count, 'calls')} at a time.`
     : '';
 }

@@ -240,13 +240,13 @@ class CallTeller {
       ({ actor, event }) => event.type === 'settled' && this.#cast.machineAt(actor) === 'breaker',
     );
     const box = step && rank === 'plain' ? this.#cast.boxOf(step.actor) : undefined;
-    const part = box?.kind === 'card' ? box.parts.find((shown) => shown.is === 'gauge') : undefined;
+    const part = box?.kind === 'card' ? box.parts.find((shown) => shown.is === 'breaker') : undefined;
     const [before = 0, now = 0] = part
       ? [episode.first, episode.last].map((at, isLast) =>
-          valueAt(part.used, { atMs: at.atMs, seq: at.seq - 1 + isLast }),
+          valueAt(part.failures, { atMs: at.atMs, seq: at.seq - 1 + isLast }),
         )
       : [];
-    const counts = part && now > before ? ` The breaker counts ${now} of ${part.limit}.` : '';
+    const counts = part?.limit && now > before ? ` The breaker counts ${now} of ${part.limit}.` : '';
     return { ...told, text: told.text + counts, rank, deeds: [{ who: undefined, does }], detail: counts };
   }
 

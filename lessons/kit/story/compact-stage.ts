@@ -32,9 +32,8 @@ export function compactStage(stage: Stage): Stage {
 
 function hasStream({ boxes }: Stage): boolean {
   const parts = boxes.flatMap((box) => (box.kind === 'panel' ? box.parts : []));
-  const hasQueue = parts.some(({ is }) => is === 'queue');
-  const isLong = parts.some((part) => part.is === 'slots' && part.jobs.length > mostJobs);
-  return hasQueue && isLong && !boxes.some(({ kind }) => kind === 'crowd');
+  const isLong = parts.some((part) => part.is === 'slots' && part.queue && part.jobs.length > mostJobs);
+  return isLong && !boxes.some(({ kind }) => kind === 'crowd');
 }
 
 /** Whether a card has a copy of the machine for each call of a stream. */

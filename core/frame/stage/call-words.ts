@@ -1,0 +1,51 @@
+/** The captions of workers, queues, retries and breakers. The longest wording comes first, and a screen reader gets that one. */
+
+import { counted, formatCount } from '../../text/count.ts';
+import { seconds } from './pen.ts';
+import { isAlive } from './scene.ts';
+import type { PartOf, StageQueue, StageTry } from './stage.ts';
+import { type Instant, type Track, valueAt } from './track.ts';
+
+export function queueWords({ length, abandoned = [] }: StageQueue, now: Instant, label = 'in the queue'): string[] {
+  const [count, dead] = [length, abandoned].map((track) => formatCount(valueAt(track, now) ?? 0));
+  const plain = [`${count} ${label}`, `${count} queued`];
+  return dead === '0' ? plain : [...plain.map((words) => `${words}, ${dead} abandoned`), plain[1]!];
+}
+
+export function busyWords({ is, count, jobs }: PartOf<'slots' | 'threads'>, now: Instant): string[] {
+  const busy = jobs.filter((job) => isAlive(job, now)).length;
+  if (count === undefined) return [`${busy} in progress`];
+  if (count === 1) return [busy > 0 ? 'working' : 'idle'];
+  return [`${busy} of ${count} ${is} busy`, `${busy} of ${count} busy`, `${busy}/${count}`];
+}
+
+export function tryWords({ limit, tries }: PartOf<'tries'>, now: Instant): string[] {
+  const { phase, attempt } = valueAt(tries, now) ?? {};
+  if (phase === 'idle' || limit === 1 || !attempt) return [];
+  const which = `try ${attempt}${limit ? ` of ${limit}` : ''}`;
+  return phase === 'sleeping' ? [`${which} failed`, `try ${attempt} failed`] : [which];
+}
+
+export function retriesWords({ calling, sleeping }: PartOf<'retries'>, now: Instant): string[] {
+  const asleep = `${valueAt(sleeping, now) ?? 0} asleep`;
+  return [`${valueAt(calling, now) ?? 0} calling, ${asleep}`, asleep];
+}
+
+export function countRetrying(tries: readonly Track<StageTry>[], now: Instant): number {
+  return tries.filter((track) => {
+    const { phase, attempt = 1 } = valueAt(track, now) ?? {};
+    return phase === 'sleeping' || (phase === 'calling' && attempt > 1);
+  }).length;
+}
+
+/** What a breaker is counting or waiting for. */
+export function breakerWords({ state, failures, limit }: PartOf<'breaker'>, now: Instant): string[] {
+  const { position, dueMs } = valueAt(state, now) ?? {};
+  if (position === 'half-open') return ['trial only'];
+  if (position === 'open' && dueMs === undefined) return ['refuses calls', 'refuses'];
+  if (position === 'open') return [`trial in ${seconds(dueMs! - now.atMs)}`, seconds(dueMs! - now.atMs)];
+  const count = valueAt(failures, now);
+  if (count === undefined) return [];
+  if (limit === undefined) return [counted(count, 'recent failures'), `${count} failed`];
+  return [`${count} of ${limit} failures`, `${count} of ${limit}`];
+}

@@ -1,0 +1,91 @@
+/** A breaker is a switch in the wire, which is why “open” means that nothing passes. */
+
+import type { Box } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
+import { breakerWords } from './call-words.ts';
+import { shareLeft } from './draw-tries.ts';
+import { isTall } from './draw-work.ts';
+import { ease, faded, mix, polar } from './pen.ts';
+import { switchIn } from './rooms.ts';
+import { baseline, middleOf, type Scene, writeFitting } from './scene.ts';
+import type { PartOf, SwitchState } from './stage.ts';
+import { indexAt, recentChanges, valueAt } from './track.ts';
+
+type Breaker = PartOf<'breaker'>;
+
+const tones = { closed: 'holds', open: 'waits', 'half-open': 'doubtful' };
+/** How far the lever is raised, in turns. */
+const lifts = { closed: 0, open: 0.1, 'half-open': 0.035 };
+const [mostDiamonds, mostBounces, bounceMs] = [5, 6, 600];
+
+export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
+  const { pen, now, plan } = scene;
+  const state = valueAt(part.state, now) ?? { position: 'closed' };
+  if (!isTall(room)) return drawInCard(scene, part, state, room);
+  const [tone, isSmall] = [tones[state.position], room.width < 96];
+  const [from, to] = switchIn(plan, room);
+  const [x, returnY, bottom] = [middleOf(room), from[1] + 2 * plan.lane, room.y + room.height];
+  const write = (texts: string[], y: number, look: string, size: number) =>
+    writeFitting(scene, texts, [x, baseline(y, size), 'middle'], { look, size, width: room.width - 4 });
+  pen.rect(`band ${tone}`, room, 10);
+  const titles = [`Breaker: ${state.position}`, state.position];
+  write(titles.slice(Number(isSmall)), room.y + (isSmall ? 11 : 17), `strong ${tone}`, isSmall ? 13 : 15);
+  drawLever(scene, part, from, to);
+  const wordsY = bottom - (isSmall ? 10 : 16);
+  write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);
+  drawProgress(scene, part, state, [x, (returnY + wordsY - 6) / 2], isSmall ? 4 : 7);
+  drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
+}
+
+function drawInCard(scene: Scene, part: Breaker, state: SwitchState, { x, y, width, height }: Box): void {
+  const [wireY, middleY] = [y + height / 2 + 8, y + height / 2];
+  scene.pen.line('wire', [x, wireY], [x + 10, wireY]);
+  scene.pen.line('wire', [x + 40, wireY], [x + 50, wireY]);
+  drawLever(scene, part, [x + 10, wireY], [x + 40, wireY]);
+  const left = width > 240 ? 150 : 56;
+  if (width > 240) drawProgress(scene, part, state, [x + 100, middleY], 5);
+  const lettering = { look: 'ink', size: 13, width: width - left };
+  writeFitting(scene, breakerWords(part, scene.now), [x + left, baseline(middleY, 13)], lettering);
+}
+
+function drawLever({ pen, now }: Scene, { state }: Breaker, from: Point, to: Point): void {
+  const index = Math.max(0, indexAt(state, now));
+  const [atMs, , { position }] = state[index]!;
+  const before = lifts[state[index - 1]?.[2].position ?? position];
+  const lift = before + (lifts[position] - before) * pen.tween(now.atMs - atMs, 220);
+  const length = to[0] - from[0];
+  pen.layer();
+  pen.line(`line round heavy ${tones[position]}`, to, polar(to, length, 0.75 + lift));
+  for (const end of [from, to]) pen.dot('grip', end, length < 50 ? 3.5 : 5);
+  if (index > 0) pen.ripple(tones[position], from, length / 6, now.atMs - atMs);
+}
+
+/** Its count while it is closed, its timer while it is open, and the trial that it then allows. */
+function drawProgress({ pen, now }: Scene, part: Breaker, state: SwitchState, [x, y]: Point, radius: number): void {
+  const { limit = Infinity } = part;
+  pen.layer();
+  if (state.position === 'half-open') pen.dot('fill doubtful', [x, y], radius * 1.3);
+  else if (state.dueMs !== undefined) {
+    pen.dot('ground waits', [x, y], radius * 1.8);
+    pen.arc('fill waits', [x, y], radius * 1.8, shareLeft(state, now), true);
+  } else if (limit <= mostDiamonds) {
+    const failures = valueAt(part.failures, now) ?? 0;
+    for (let index = 0; index < limit; index++)
+      pen.diamond(index < failures ? 'fill harm' : 'paper', [x + (index - (limit - 1) / 2) * radius * 3, y], radius);
+  }
+}
+
+/** A refusal takes no time, so its bounce off the gap is drawn after the fact. */
+function drawBounces({ pen, now, plan }: Scene, { refused }: Breaker, [gapX, y]: Point, fromX: number): void {
+  const radius = Math.min(7, plan.dotRadius);
+  const turnX = gapX - 2 * radius;
+  const recent = recentChanges(refused, now, bounceMs);
+  const every = Math.ceil(recent.length / mostBounces);
+  pen.layer();
+  for (const { ageMs } of recent.filter((_, index) => index % every === 0)) {
+    const back = (ageMs / bounceMs - 0.25) / 0.75;
+    const at: Point = [turnX + (fromX - turnX) * back, y + 2 * plan.lane * ease(back * 1.4)];
+    if (back < 0) pen.dot('fill calls', mix([turnX, y], [fromX, y], -3 * back), radius);
+    else pen.diamond(`solid ${faded(3 - 3 * back)}`, at, radius);
+  }
+}

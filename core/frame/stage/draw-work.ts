@@ -1,0 +1,163 @@
+/** Workers, threads, and the queues that lead to them. A call is a blue dot, and hollow once nobody waits for it. */
+
+import type { Tone } from '../figure/figure.ts';
+import type { Box } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
+import { busyWords, queueWords } from './call-words.ts';
+import { mix } from './pen.ts';
+import { baseline, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
+import type { PartOf, StageJob, StageQueue } from './stage.ts';
+import { hasHappened, recentChanges, valueAt } from './track.ts';
+
+/** Beyond this many, a queue's label has to tell its length. */
+const mostDots = 180;
+/** The places of a service without a limit. Further calls share them. */
+const openPlaces = 20;
+const moveMs = 200;
+
+export const isTall = ({ height }: Box): boolean => height >= 90;
+
+/** Writes a line at the foot of a room, or at its head. @returns the rest of the room. */
+export function drawCaption(scene: Scene, room: Box, texts: readonly string[], look = '', isAbove = false): Box {
+  const size = scene.plan.sizes.text;
+  const height = size + (isTall(room) && !scene.plan.isTight ? 10 : 3);
+  const y = isAbove ? room.y + height / 2 : room.y + room.height - height / 2;
+  writeFitting(scene, texts, [middleOf(room), baseline(y, size), 'middle'], { look, size, width: room.width + 6 });
+  return { ...room, y: room.y + (isAbove ? height : 0), height: room.height - height };
+}
+
+interface Winding {
+  pitch: number;
+  spot: (index: number) => Point;
+}
+
+/** Places in columns that wind up and down from the right, as far apart as fits, and centred in the room. */
+export function winding(room: Box, count: number, widest: number): Winding {
+  const pitchFor = (across: number) => Math.min(widest, room.width / across, room.height / Math.ceil(count / across));
+  let columns = 1;
+  for (let more = 2; more <= count; more++) if (pitchFor(more) > pitchFor(columns)) columns = more;
+  const [pitch, rows] = [Math.max(0, pitchFor(columns)), Math.ceil(count / columns)];
+  const spot = (index: number): Point => {
+    const column = Math.floor(index / rows);
+    const down = ((index % rows) - (rows - 1) / 2) * (column % 2 ? -1 : 1);
+    return [middleOf(room) + ((columns - 1) / 2 - column) * pitch, room.y + room.height / 2 + down * pitch];
+  };
+  return { pitch, spot };
+}
+
+/** Work that nobody waits for is grey where the judge has found no harm in it. */
+function wasteTone({ stage: { steps } }: Scene): Tone {
+  return steps.length === 0 || steps.some(({ isHarm }) => isHarm) ? 'harm' : 'done';
+}
+
+/** Calls enter at its tail and slide along it. @returns its head. */
+function drawChannel(scene: Scene, queue: StageQueue, room: Box): Point {
+  const { pen, now, plan } = scene;
+  const longest = queue.places ?? queue.length.reduce((most, [, , length]) => Math.max(most, length), 1);
+  const places = Math.min(mostDots, longest);
+  const { pitch, spot } = winding(room, places, plan.isTight ? 15 : 26);
+  const look = pitch >= 21 ? 'channel' : pitch >= 11.5 ? 'channel slim' : 'wire o2';
+  pen.layer();
+  pen.line(look, spot(0), ...Array.from({ length: places }, (_, index) => spot(index)));
+  const [count = 0, dead = 0] = [queue.length, queue.abandoned ?? []].map((track) => valueAt(track, now));
+  const moves = recentChanges(queue.length, now, moveMs).map(({ by, ageMs }) => ({
+    by,
+    left: 1 - pen.tween(ageMs, moveMs),
+  }));
+  const behind = moves.reduce((sum, { by, left }) => sum + (by === -1 ? left : 0), 0);
+  const entering = moves.filter(({ by }) => by === 1);
+  const [shown, hollow] = [Math.min(count, places), `hollow ${wasteTone(scene)}`];
+  for (let index = 0; index < shown; index++) {
+    const place = Math.min(places - 1, index + behind + (places - index) * (entering[shown - 1 - index]?.left ?? 0));
+    const at = mix(spot(Math.floor(place)), spot(Math.ceil(place)), place % 1);
+    pen.dot(index < Math.floor((dead * shown) / count) ? hollow : 'fill calls', at, Math.min(5.5, pitch * 0.31));
+  }
+  return spot(0);
+}
+
+export function drawQueue(scene: Scene, part: PartOf<'queue'>, room: Box): void {
+  drawChannel(scene, part, drawCaption(scene, room, queueWords(part, scene.now, part.label)));
+}
+
+function split(room: Box, share: number): [Box, Box] {
+  const width = room.width * share;
+  return [
+    { ...room, width },
+    { ...room, x: room.x + width, width: room.width - width },
+  ];
+}
+
+/** A job that has ended still anchors its answer, which is on its way. */
+function recentJobs({ now }: Scene, jobs: readonly StageJob[]): StageJob[] {
+  return jobs.filter(({ from, to }) => hasHappened(from, now) && now.atMs < (to?.atMs ?? Infinity) + 1000);
+}
+
+export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void {
+  const { pen, now, plan } = scene;
+  const { count = openPlaces } = part;
+  const queue = part.queue?.places ? part.queue : undefined;
+  const jobs = recentJobs(scene, part.jobs);
+  const [left, right] = captionSlots(scene, { ...part, jobs, queue }, room);
+  const head = queue && drawChannel(scene, queue, left);
+  const { pitch, spot } = winding(right, count, count === 1 ? 96 : 44);
+  const [ring, radius] = [pitch * 0.39, Math.min(plan.dotRadius, pitch * 0.19)];
+  const placeOf = (slot: number) => spot(count - 1 - (slot % count));
+  pen.layer();
+  for (let slot = 0; slot < count; slot++)
+    pen.dot(part.count ? 'paper' : 'trough', spot(slot), part.count ? ring : radius * 0.45);
+  for (const { call, slot } of jobs) if (call) scene.slots.set(call, placeOf(slot));
+  const newest = new Map(jobs.filter((job) => isAlive(job, now)).map((job) => [job.slot % count, job]));
+  const weight = ring > 22 ? 'heavy' : ring > 11 ? 'medium' : '';
+  for (const [slot, { from, dueMs = Infinity, abandoned }] of newest) {
+    const waste = hasHappened(abandoned, now) ? wasteTone(scene) : undefined;
+    const [ageMs, place] = [now.atMs - from.atMs, placeOf(slot)];
+    const hasQueued = queue && valueAt(queue.length, { ...from, seq: from.seq - 1 });
+    const at = mix((hasQueued ? head : scene.door) ?? place, place, pen.tween(ageMs, moveMs));
+    if (now.atMs <= dueMs)
+      pen.arc(`line round ${weight} ${waste ?? 'holds'}`, place, ring, ageMs / (dueMs - from.atMs));
+    pen.dot(waste ? `hollow ${waste}` : 'fill calls', at, radius);
+  }
+}
+
+/** @returns the rooms that are left for the queue and for the workers. */
+function captionSlots(scene: Scene, part: PartOf<'slots'>, room: Box): [Box, Box] {
+  const { now } = scene;
+  const { count, jobs, queue } = part;
+  const abandoned = jobs.filter((job) => hasHappened(job.abandoned, now) && isAlive(job, now)).length;
+  const waste = count ? ['working for nobody', 'for nobody'] : [`${abandoned} abandoned`];
+  // A single ring, or dots without a limit, need no words.
+  const usual = (count ?? 1) > 1 ? busyWords(part, now) : [];
+  const caption = (within: Box) =>
+    abandoned ? drawCaption(scene, within, waste, `strong ${wasteTone(scene)}`) : drawCaption(scene, within, usual);
+  if (!queue) return split(caption(room), 0);
+  if (isTall(room))
+    return split(drawCaption(scene, caption(room), queueWords(queue, now), '', true), count! > 6 ? 0.45 : 0.68);
+  const [left, right] = split(room, count! > 2 ? 0.5 : 0.72);
+  return [drawCaption(scene, left, queueWords(queue, now)), caption(right)];
+}
+
+/** A busy thread drains towards its timeout. Past halfway, its answer is in doubt. */
+export function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): void {
+  const { pen, now } = scene;
+  const { count, queue } = part;
+  const queued = valueAt(queue.length, now);
+  const words = queued ? [`all ${count} busy, ${queued} queued`, `${queued} queued`] : busyWords(part, now);
+  const [left, right] = split(
+    drawCaption(scene, room, words, queued ? 'strong ink' : '', true),
+    queue.places ? 0.27 : 0,
+  );
+  if (queue.places) drawChannel(scene, queue, left);
+  const { pitch, spot } = winding(right, count, 48);
+  const radius = pitch * 0.39;
+  pen.layer();
+  for (let slot = 0; slot < count; slot++) pen.dot('paper', spot(slot), radius);
+  for (const job of recentJobs(scene, part.jobs)) {
+    const { call = '', slot, from, dueMs = Infinity } = job;
+    scene.seats.set(call, spot(slot));
+    if (!isAlive(job, now)) continue;
+    const share = 1 - (now.atMs - from.atMs) / (dueMs - from.atMs);
+    const own = share < 0.5 ? 'doubtful' : 'calls';
+    pen.dot(`ground ${own}`, spot(slot), radius);
+    pen.arc(`pale ${own}`, spot(slot), radius, share, true);
+  }
+}
