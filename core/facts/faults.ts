@@ -27,6 +27,13 @@ export const faultRecordsOf = oncePerTrace(({ records }): readonly RecordOf<'fau
   records.filter((record) => record.kind === 'fault'),
 );
 
+/** @returns when the fault that begins at this record ends, as announced or by a heal; Infinity if it never does. */
+export function faultEndMs(trace: Trace, begins: RecordOf<'fault'>): number {
+  const isEnd = ({ change, fault }: RecordOf<'fault'>) =>
+    change === 'ends' && JSON.stringify(fault) === JSON.stringify(begins.fault);
+  return faultOf(begins).toMs ?? faultRecordsOf(trace).find(isEnd)?.atMs ?? Infinity;
+}
+
 /** @returns when a process was dead, frozen or cut off. */
 export function faultIntervals(trace: Trace, type: 'kill' | 'pause' | 'partition', process: string): Interval[] {
   const intervals: Interval[] = [];

@@ -36,7 +36,7 @@ describe('decisions', () => {
   });
 
   test('a choice is taken by its name, and by its place as in older links', () => {
-    const locks = sets.find(({ id }) => id === 'playground/locks')!;
+    const locks = allSets.find(({ id }) => id === 'playground/locks')!;
     const chosen = (value: string) => choose(locks, { knobs: [['heeds', value]] }).knobs['heeds'];
     expect([chosen('doubt'), chosen('2')]).toEqual([2, 2]);
     expect(() => chosen('all')).toThrow('knob "heeds" is one of nothing, loss, doubt, not "all"');
@@ -47,6 +47,9 @@ describe('decisions', () => {
     ['kill:server-1@5', /^there is no participant "server-1"/],
     ['limit=9@5', /^"limit" can’t be changed during a run of "timing-not-load"; knobs that can: serviceMs$/],
     ['serviceMs=0@5', /^knob "serviceMs" takes a whole number from 10 to 10000/],
+    ['heal:kill:ana@5', /^there is no participant "ana"/],
+    ['heal:kill:model@5', /^"heal:kill:model@5" heals nothing/],
+    ['end@900001', /a play lasts at most 15 minutes$/],
     ['fly', /^"fly" is not a decision/],
   ])('%s is refused in one line', (text, why) => {
     const choosing = () => choose(lesson, { variant: 'burst', decisions: [text] });

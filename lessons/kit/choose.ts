@@ -1,4 +1,11 @@
-import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
+import {
+  formatDecision,
+  isSameFault,
+  longestPlayMs,
+  matchHeals,
+  parseDecision,
+  type Decision,
+} from '../../core/scenario/decision.ts';
 import { partiesOf } from '../../core/scenario/faults.ts';
 import { suggestOrList } from '../../core/text/did-you-mean.ts';
 import type { Knobs } from '../../core/trace/record.ts';
@@ -47,11 +54,13 @@ export function choose<V extends Variant | VariantData>(
   if (!variant)
     throw new ChoiceError(`"${lesson.id}" has no variant "${id}"; ${suggestOrList(id!, idsOf(variants), 'it has:')}`);
   const knobs = readKnobs(lesson, variant, values);
+  const made = decisions.map((text) => readDecision(lesson, variant, knobs, text));
+  if ('scenario' in variant) checkHeals(variant, knobs, made);
   return {
     variant,
     knobs,
     seed: seed === undefined ? lesson.seed : readSeed(seed),
-    decisions: decisions.map((text) => readDecision(lesson, variant, knobs, text)),
+    decisions: made,
   };
 }
 
@@ -107,7 +116,9 @@ function readDecision(lesson: Choosable, variant: Variant | VariantData, knobs: 
     }
     readValue(id, turned, String(value));
   }
-  if (decision.type === 'fault') {
+  if ((decision.type === 'end' || decision.type === 'heal') && decision.atMs > longestPlayMs)
+    throw new ChoiceError(`"${text}" is too late: a play lasts at most ${longestPlayMs / 60_000} minutes`);
+  if ('fault' in decision) {
     const targets = 'scenario' in variant ? faultTargets(variant, knobs) : variant.cast;
     const unknown = unknownTarget(targets, decision);
     if (unknown !== undefined)
@@ -116,6 +127,17 @@ function readDecision(lesson: Choosable, variant: Variant | VariantData, knobs: 
       );
   }
   return decision;
+}
+
+function checkHeals(variant: Variant, knobs: Knobs, decisions: readonly Decision[]): void {
+  const wanted = decisions.filter((decision) => decision.type === 'heal');
+  if (wanted.length === 0) return;
+  const { heals } = matchHeals(variant.scenario(knobs, { servers: 1 }).faults, decisions);
+  const idle = wanted.find(
+    ({ atMs, fault }) => !heals.some((heal) => heal.atMs === atMs && isSameFault(heal.fault, fault)),
+  );
+  if (idle)
+    throw new ChoiceError(`"${formatDecision(idle)}" heals nothing; it must follow the same fault without an end`);
 }
 
 function parseOrRefuse(text: string): Decision {
@@ -128,7 +150,7 @@ function parseOrRefuse(text: string): Decision {
 
 /** @returns a target of the decision that is not in the cast, or undefined. */
 export function unknownTarget(cast: readonly string[], decision: Decision): string | undefined {
-  if (decision.type !== 'fault') return undefined;
+  if (!('fault' in decision)) return undefined;
   return partiesOf(decision.fault).find((target) => !cast.includes(target));
 }
 

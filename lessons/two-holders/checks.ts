@@ -1,7 +1,7 @@
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { endOf, wasEvicted, placesOf } from '../../core/facts/lock-queue.ts';
 import { stepsInto } from '../../core/facts/steps.ts';
-import { faultRecordsOf, faultOf } from '../../core/facts/faults.ts';
+import { faultEndMs, faultRecordsOf, faultOf } from '../../core/facts/faults.ts';
 import { type Check, didNotHappen } from '../../core/check/verdict.ts';
 
 /**
@@ -37,7 +37,8 @@ function takenFromAna(trace: Trace): TraceRecord | undefined {
 /** @returns when the partition or pause ends that Ana is in at this record; undefined if she is in none. */
 function cutUntilMs(at: TraceRecord, trace: Trace): number | undefined {
   const endsMs = faultRecordsOf(trace).flatMap((record) => {
-    const { type, between = [], process, toMs = 0 } = faultOf(record);
+    const { type, between = [], process } = faultOf(record);
+    const toMs = faultEndMs(trace, record);
     const isCut = between.includes('ana') || (type === 'pause' && process === 'ana');
     return isCut && record.change === 'begins' && record.seq <= at.seq && toMs > at.atMs ? [toMs] : [];
   });

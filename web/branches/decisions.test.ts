@@ -14,6 +14,13 @@ test.each([
   ['later messages', ['drop:10', 'drop:30'], 'twice:20', ['drop:10', 'twice:20']],
   ['an earlier fate of the same message', ['drop:20'], 'delay:20+5', ['delay:20+5']],
   ['later faults', ['pause:ana@500-900', 'kill:bo@2500'], 'drop:20', ['pause:ana@500-900', 'drop:20']],
+  [
+    'a later heal, but not the end of a play',
+    ['end@50000', 'pause:ana@5', 'heal:pause:ana@2500'],
+    'drop:20',
+    ['end@50000', 'pause:ana@5', 'drop:20'],
+  ],
+  ['an end that would hide the change', ['end@3000'], 'pause:bo@2000-9000', ['end@29000', 'pause:bo@2000-9000']],
   ['later turns', ['serviceMs=5@1500', 'serviceMs=9@2500'], 'kill:bo@2000', ['serviceMs=5@1500', 'kill:bo@2000']],
   ['what is sent at the instant of a fault', ['drop:20'], 'kill:bo@2000', ['kill:bo@2000']],
   [

@@ -1,7 +1,7 @@
 import { formatDuration } from '../../core/text/duration.ts';
 import { flightNamed, type Flight, type Flights } from '../../core/frame/views/messages.ts';
 import { whoIs } from '../../core/text/names.ts';
-import type { Decision } from '../../core/scenario/decision.ts';
+import { longestPlayMs, timeOf, type Decision } from '../../core/scenario/decision.ts';
 import {
   messageFaultKinds,
   simulatedFaults,
@@ -9,6 +9,7 @@ import {
   type Fault,
   type FaultSpan,
   type MessageName,
+  type UntimedFault,
 } from '../../core/scenario/faults.ts';
 import type { LessonData } from '../../lessons/kit/lesson-data.ts';
 
@@ -30,12 +31,16 @@ export function describeDecision(
       return `${messageFaultKinds[decision.type].verb} ${describeNamed(decision.message, flights)}${delay}`;
     }
     case 'turn': {
-      const { label = decision.knob, unit = '' } = lesson.knobs[decision.knob] ?? {};
+      const { label = decision.knob, unit = '', choices, min = 0 } = lesson.knobs[decision.knob] ?? {};
       const value = unit === 'ms' ? formatDuration(decision.value) : `${decision.value} ${unit}`;
-      return `${label}: ${value} ${formatStart(decision.atMs)}`;
+      return `${label}: ${choices?.[decision.value - min] ?? value} ${formatStart(decision.atMs)}`;
     }
     case 'fault':
       return describeFault(decision.fault);
+    case 'heal':
+      return `${describeHeal(decision.fault)} ${formatStart(decision.atMs)}`;
+    case 'end':
+      return `play for ${formatDuration(decision.atMs)}`;
   }
 }
 
@@ -50,12 +55,17 @@ export function describeDecisions(
   const last = partition
     ? `cut ${whoIs(partition.who)} off ${formatSpan(partition)}`
     : describeDecision(change[0], within);
+  // A play can have hundreds of decisions.
+  if (decisions[0]?.type === 'end' && decisions.length > change.length + 2)
+    return `${describeDecision(decisions[0], within)}, …, ${last}`;
   return [describeDecisions(decisions.slice(0, -change.length), within), last].filter(Boolean).join(', ');
 }
 
 /** @returns what the reader did, as a sentence. */
 export function actionText(decision: Decision): string {
   if (decision.type === 'turn') return 'You changed a setting during the run.';
+  if (decision.type === 'end') return `You played for ${formatDuration(decision.atMs)}.`;
+  if (decision.type === 'heal') return `You ended a fault: ${describeHeal(decision.fault)}.`;
   if (decision.type !== 'fault') return `You ${messageFaultKinds[decision.type].past} a message.`;
   const { fault } = decision;
   return `You ${simulatedFaults.get(fault.type)!.action(whoIs(partiesOf(fault)[0]))}.`;
@@ -82,7 +92,7 @@ export function lastingOf([first]: readonly Decision[]): { who: string; fromMs: 
 /** @returns the same decisions, with the last change ending at `toMs`. */
 export function endingAt(decisions: readonly Decision[], toMs: number): Decision[] {
   const change = lastChange(decisions);
-  return decisions.map((decision) =>
+  return outlasting(decisions, toMs).map((decision) =>
     decision.type === 'fault' && change.includes(decision)
       ? { ...decision, fault: { ...decision.fault, toMs } }
       : decision,
@@ -97,6 +107,11 @@ function formatSpan({ fromMs, toMs }: FaultSpan): string {
 function describeFault(fault: Fault): string {
   const [who = '', other = ''] = partiesOf(fault).map(whoIs);
   return simulatedFaults.get(fault.type)!.branch({ who, other, when: formatSpan(fault) }, fault);
+}
+
+function describeHeal(fault: UntimedFault): string {
+  const [who = '', other = ''] = partiesOf(fault).map(whoIs);
+  return simulatedFaults.get(fault.type)!.caption(who, other)[1];
 }
 
 /** A delay that only lets another message overtake is a few microseconds. */
@@ -115,9 +130,7 @@ function describeNamed(message: MessageName, flights: Flights): string {
 
 /** @returns when a decision takes effect; undefined when the run has no message of that name. */
 function effectMs(decision: Decision, flights: Flights): number | undefined {
-  if (decision.type === 'fault') return decision.fault.fromMs;
-  if (decision.type === 'turn') return decision.atMs;
-  return flightNamed(flights, decision.message)?.sentMs;
+  return 'message' in decision ? flightNamed(flights, decision.message)?.sentMs : timeOf(decision);
 }
 
 /**
@@ -127,7 +140,16 @@ function effectMs(decision: Decision, flights: Flights): number | undefined {
  * @param made the decisions of the original run, whose messages are `flights`.
  */
 export function fork(made: readonly Decision[], next: Decision, flights: Flights): Decision[] {
-  return [...made.filter((decision) => comesBefore(decision, next, flights)), next];
+  const kept = made.filter((decision) => decision.type === 'end' || comesBefore(decision, next, flights));
+  return outlasting([...kept, next], lastingOf([next])?.toMs ?? effectMs(next, flights) ?? 0);
+}
+
+/** Postpones the end of a play, if necessary, to show what follows from a change at this instant. */
+function outlasting(decisions: readonly Decision[], changeMs: number): Decision[] {
+  const atMs = Math.min(longestPlayMs, Math.round(changeMs) + 20_000);
+  return decisions.map((decision) =>
+    decision.type === 'end' && decision.atMs < atMs ? { ...decision, atMs } : decision,
+  );
 }
 
 function comesBefore(decision: Decision, next: Decision, flights: Flights): boolean {

@@ -43,7 +43,8 @@ docs/sentences.md describes the language.
   --decide WHAT        interferes with the run; may be repeated. A fault sentence with a time, "2 s: pause ana for 6 s", or a
                        link form with times in ms: pause:ana@2000-8000, kill:server-1@2000, expire:ana@2000,
                        partition:ana,server-1@2000-8000, serviceMs=8000@15000. In simulation also drop:N, delay:N+500 and
-                       twice:N, for the message sent in record N of the trace
+                       twice:N, for the message sent in record N of the trace. A fault without an end, pause:ana@2000, lasts
+                       until heal:pause:ana@8000. end@30000 ends the run at that time
   --full-size          for thundering-herd: a reported case at its real size, 100,000 tasks and 1,000 workers
   --on sim             in simulation, in virtual time (the default)
   --on HOST[:PORT][,…][/PATH]

@@ -4,7 +4,7 @@ import { count, ms } from '../../kit/knobs.ts';
 import { named } from '../../../core/cast/groups.ts';
 import { logNodes } from '../../../core/cast/replicated-log.ts';
 import { stepsOf, effectsIn, stepsWith, type Step, type TimedEffect } from '../../../core/facts/steps.ts';
-import { faultOf } from '../../../core/facts/faults.ts';
+import { faultEndMs, faultOf } from '../../../core/facts/faults.ts';
 import type { LaneOf } from '../../../core/frame/figure/run.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { beliefs, type BeliefSubject } from '../../../core/lanes/beliefs.ts';
@@ -97,10 +97,10 @@ function whileCutOff(trace: Trace): OutcomeNote[] {
   const elections = stepsWith(trace, 'elected');
   const cuts = trace.records.flatMap((record) => {
     if (record.kind !== 'fault' || record.change !== 'begins' || record.fault.type !== 'partition') return [];
-    const { between = [], toMs = Infinity } = faultOf(record);
+    const { between = [] } = faultOf(record);
     const leader = participantOf(elections.findLast(({ seq }) => seq < record.seq)?.actor ?? '');
     const other = between.find((name) => name !== leader)!;
-    return between.includes(leader) ? [{ leader, other, fromMs: record.atMs, toMs }] : [];
+    return between.includes(leader) ? [{ leader, other, fromMs: record.atMs, toMs: faultEndMs(trace, record) }] : [];
   });
   const [first] = cuts;
   if (!first) return [];

@@ -57,7 +57,11 @@ function accountOf({ cues }: Exercise, run: SceneRun, decision: Decision): Accou
   if (decision.type === 'fault')
     return faultAccount(run.trace, decision.fault, formatLongDuration(durationOf(decision)));
   if ('message' in decision) return messageAccount(run, decision);
-  if (decision.type !== 'turn') throw new RangeError(`an exercise has no "${decision.type}" decisions`);
+  if (decision.type !== 'turn')
+    return {
+      subject: decision.type === 'end' ? 'the run' : 'a fault',
+      predicate: `ends at ${formatDuration(decision.atMs)}`,
+    };
   const { knob, value, atMs } = decision;
   return { subject: cues?.[knob]?.describe(value, run.people) ?? knob, predicate: `at ${formatDuration(atMs)}` };
 }

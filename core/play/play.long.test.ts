@@ -1,0 +1,10 @@
+import { test } from 'vitest';
+import { expectPlayToReplay } from './fixtures/random-plays.ts';
+
+test.each([100, 200, 300, 400, 500])(
+  '100 random plays with rewinds, from seed %i, equal their simulations',
+  (first) => {
+    for (let seed = first; seed < first + 100; seed++) expectPlayToReplay(seed);
+  },
+  60_000,
+);
