@@ -31,6 +31,11 @@ test('a message that waits in a partition for good can still be dropped', () => 
   expect(simulated(casts.session, [...link, `drop:${seq}`]).at(-1)).toMatchObject({ kind: 'end' });
 });
 
+test('a frozen leader expires no session', () => {
+  const records = simulated(casts.session, ['end@6000', 'pause:server-1@4000', 'expire:ana@5000']);
+  expect(records.filter(({ kind, atMs }) => kind === 'session' && atMs >= 5000)).toEqual([]);
+});
+
 test('looking back keeps the future, and acting there replaces it', () => {
   const play = open('pause:ana@2000', 'heal:pause:ana@8000', 'level=2@9000');
   play.seek(10_000);
