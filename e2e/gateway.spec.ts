@@ -8,10 +8,10 @@ test('a day is played by keyboard, and its link shows somebody else the same day
   await page.clock.install();
   await page.goto('gateway.html');
   const [day, heading] = [page.getByRole('region', { name: 'The day' }), page.getByRole('heading', { level: 1 })];
-  /** The clock of the day stands while a run is made. */
+  /** The clock of the day stands while the run catches up, and its first frame only starts it. */
   const runsFor = async (seconds: number) => {
     await expect(day).toHaveAttribute('aria-busy', 'false');
-    for (let second = 0; second < seconds; second++) await page.clock.fastForward(1000);
+    for (let second = 0; second <= seconds; second++) await page.clock.fastForward(1000);
   };
 
   await page.keyboard.press('Space');
@@ -67,6 +67,12 @@ test('the best day is told by the rules of today, or else as it was kept', async
   await page.reload();
   const [score = ''] = (await page.getByRole('heading', { name: 'Can you beat that?' }).innerText()).split(' of ');
   await expect(before).toHaveText(`Your best day before: ${score}`);
+});
+
+test('the game says when its simulator fails to load', async ({ page }) => {
+  await page.route(/\/day(-[\w-]{8}\.js|\.ts)$/, (route) => route.abort());
+  await page.goto('gateway.html');
+  await expect(page.getByRole('alert')).toContainText('a script failed to load');
 });
 
 test('on a phone the question comes first, and the figure once the shop is open', async ({ page }) => {

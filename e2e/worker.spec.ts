@@ -47,11 +47,11 @@ test('a worker’s errors are thrown, and aborting ends a busy worker', { tag: '
 
 test('a page says when its worker fails to load, and recovers once it loads', async ({ page }) => {
   await page.route('**/*.worker-*.js', (route) => route.abort());
-  for (const path of ['explore.html#/two-holders/as-written', 'two-holders-map.html', 'write.html', 'gateway.html']) {
+  for (const path of ['explore.html#/two-holders/as-written', 'two-holders-map.html', 'write.html']) {
     await page.goto(path);
     await expect(page.getByText('a script failed to load').first(), path).toBeVisible();
   }
   await page.unrouteAll();
-  await page.getByRole('button', { name: 'Open the shop' }).click();
-  await expect(page.getByRole('alert')).toBeHidden();
+  await page.locator('textarea').fill('ana takes the lock, works 2 s');
+  await expect(page.getByText('a script failed to load')).toHaveCount(0);
 });

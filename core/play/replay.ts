@@ -35,7 +35,7 @@ export class Replay<View> {
   }
 
   /** @param decisions in order of time. @param budget stops early after about this many records and ticks. */
-  advanceTo(untilMs: number, decisions: readonly TimedDecision[], budget: number): void {
+  advanceTo(untilMs: number, decisions: readonly TimedDecision[], budget = Infinity): void {
     let limit = this.#feed.length + budget;
     do {
       const nextTickMs = (Math.floor(this.nowMs / tickMs) + 1) * tickMs;

@@ -2,14 +2,13 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { run } from '../../core/language/index.ts';
-import { simulateInto } from '../../core/sim/simulate.ts';
 import { movesIn } from '../../core/stage/machines.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
-import { dayWith } from '../../lessons/extras/gateway/day.ts';
+import { openDay } from '../../lessons/extras/gateway/day.ts';
 import { dayFigure } from '../../lessons/extras/gateway/day-figure.ts';
-import { createTally } from '../../lessons/extras/gateway/tally.ts';
+import { endMs } from '../../lessons/extras/gateway/rules.ts';
 import { lessons } from '../../lessons/index.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';
 import { type Model, type Variant, variantOf } from '../../lessons/kit/model.ts';
@@ -85,9 +84,9 @@ export function writtenRun(name: string): Figure {
 /** @returns the figure of the gateway game when the player does nothing. */
 export function idleDay(): Figure {
   return cached(['idle day'], undefined, () => {
-    const counting = createTally();
-    simulateInto(counting.sink, dayWith([]));
-    const figure = dayFigure(counting.tally, []);
+    const day = openDay();
+    day.advanceTo(endMs, []);
+    const figure = dayFigure(day.view, []);
     return { ...figure, lanes: figure.lanes.slice(0, 2) };
   });
 }

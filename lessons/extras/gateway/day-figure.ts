@@ -5,6 +5,8 @@ import type { Tally } from './tally.ts';
 
 const columnMs = 10_000;
 const stepMs = 5_000;
+/** The orders in the day's fullest column, whatever the player does. It keeps the scale still while the day grows. */
+const highest = 195;
 
 /** @returns the figure of the day so far: the orders and their outcomes, the longest wait, the model and the moves. */
 export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs = endMs): Figure {
@@ -19,8 +21,6 @@ export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs =
     for (let at = Math.ceil(cameMs / stepMs); at * stepMs < Math.min(endedMs, nowMs); at++)
       waits[at] = Math.max(waits[at]!, (at * stepMs - cameMs) / 1000);
   }
-  // At least two rows, so that the lane is a stack from the start and nothing moves when the first run arrives.
-  const highest = Math.max(2, ...columns.map(({ came }) => came));
   const spans = columns.flatMap(({ came, served, waiting, lost }, at): Span[] => {
     const stretch = { fromMs: at * columnMs, toMs: (at + 0.9) * columnMs };
     const part = (tone: Span['tone'], below: number, rows: number): Span[] =>

@@ -2,10 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { isAlive } from '../../../core/frame/stage/scene.ts';
 import { instantAt, valueAt } from '../../../core/frame/stage/track.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
-import { simulate, simulateInto } from '../../../core/sim/simulate.ts';
-import { writeTrace } from '../../../core/trace/ndjson.ts';
-import { type Trace, traceVersion } from '../../../core/trace/record.ts';
-import { dayWith } from './day.ts';
+import { dayFigure } from './day-figure.ts';
+import { openDay } from './day.ts';
 import {
   endMs,
   formatMoves,
@@ -16,7 +14,7 @@ import {
   type GameSetting,
   type GameSettings,
 } from './rules.ts';
-import { scoreOf, type Tally, createTally, roundOf, worstOf } from './tally.ts';
+import { scoreOf, type Tally, roundOf, worstOf } from './tally.ts';
 
 const tallies = new Map<string, Tally>();
 
@@ -24,9 +22,12 @@ const tallies = new Map<string, Tally>();
 function played(moves: readonly KnobTurn[]): Tally {
   const key = JSON.stringify(moves);
   if (!tallies.has(key)) {
-    const counting = createTally();
-    simulateInto(counting.sink, dayWith(moves));
-    tallies.set(key, counting.tally);
+    const day = openDay();
+    day.advanceTo(
+      endMs,
+      moves.toSorted((a, b) => a.atMs - b.atMs),
+    );
+    tallies.set(key, day.view);
   }
   return tallies.get(key)!;
 }
@@ -105,27 +106,21 @@ test('an order that is tried again without a key is charged again', () => {
   expect(played(withKey).chargedAgainMs).toEqual([]);
 });
 
-test('a link makes the same day, to the byte; up to the first move it is the day without any', () => {
-  const moves = [move(30_000, 'atOnce', 5), move(30_000, 'retries', 2), move(40_000, 'hangUpMs', 2000)];
-  const trace = (made: readonly KnobTurn[]) => {
-    const { seed, scenario } = dayWith(made);
-    const header = {
-      schema: 'zootrope-trace',
-      version: traceVersion,
-      lesson: 'gateway',
-      variant: 'day',
-      seed,
-      knobs: {},
-    } as const;
-    return simulate({
-      header: { ...header, world: 'sim', vantage: 'omniscient' },
-      scenario: { ...scenario, endMs: 60_000 },
-    });
-  };
-  const moved = trace(moves);
-  expect(writeTrace(trace(parseMoves(formatMoves(moves))!))).toBe(writeTrace(moved));
-  const beforeMoves = ({ records }: Trace) => records.filter(({ atMs }) => atMs < 30_000);
-  expect(beforeMoves(moved)).toEqual(beforeMoves(trace([])));
+test('moves that are made as the day goes give the same day as their link', () => {
+  const moves = [move(30_000, 'atOnce', 5), move(30_000, 'retries', 2), move(380_000, 'line', 0)];
+  const day = openDay();
+  moves.forEach(({ atMs }, made) => day.advanceTo(atMs - 1, moves.slice(0, made)));
+  day.advanceTo(endMs, moves);
+  expect(day.view).toEqual(played(parseMoves(formatMoves(moves))!));
+});
+
+test.each([
+  ['played&line=10@30000', 3475],
+  ['played&line=80@380000&retries=1@0&hangUpMs=2000@250000&line=0@380000', 2673],
+])('the link %s keeps its score, and its orders just fill their lane', (link, score) => {
+  const day = played(parseMoves(link)!);
+  expect(scoreOf(day)).toBe(score);
+  expect(Math.min(...dayFigure(day, []).lanes[0]!.spans.map(({ row }) => row!))).toBe(0);
 });
 
 test.each([

@@ -10,25 +10,28 @@ import { exponential } from '../../../core/machines/workload/service-time.ts';
 import { corrected, type RetryPolicy } from '../../../core/machines/retry/policy.ts';
 import { bulkheadLayer, retryLayer, timeoutLayer, workerQueue } from '../../../core/machines/stack/layers.ts';
 import { stack, type StackActors } from '../../../core/machines/stack/stack.ts';
-import type { KnobTurn } from '../../../core/scenario/decision.ts';
+import { Replay } from '../../../core/play/replay.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import { modelSlots } from './load.ts';
 import { incidents, patienceMs, settings, type GameSetting, endMs } from './rules.ts';
-import { model, people } from './tally.ts';
+import { model, people, type Tally, tallyOf } from './tally.ts';
 
 /** An upper bound on the people waiting at once, since they leave after ten seconds. */
 const callsAtOnce = 260;
 
-/** @returns the seed and scenario of the day with these moves. */
-export function dayWith(moves: readonly KnobTurn[]): { seed: number; scenario: Scenario } {
+/** @returns the day before the shop opens. */
+export function openDay(): Replay<Tally> {
   const actors = shop();
   const incidentCues: Cue[] = incidents
     .flatMap(({ cues }) => cues)
     .map(([at, to, event]) => ({ atMs: 1000 * at, to: to === 'model' ? model : people, event }));
-  const changes = moves.flatMap((move) => changesOf(actors, move));
-  const script = [{ atMs: 0, to: people, event: { type: 'start' } }, ...incidentCues, ...changes];
+  const script = [{ atMs: 0, to: people, event: { type: 'start' } }, ...incidentCues];
   script.sort((a, b) => a.atMs - b.atMs);
-  return { seed: 7, scenario: { actors, script, faults: [], network: { latencyMs: [0, 0], loss: 0 }, endMs } };
+  const scenario: Scenario = { actors, script, faults: [], network: { latencyMs: [0, 0], loss: 0 }, endMs };
+  const turns = Object.entries(reconfigurations).map(
+    ([knob, changesFor]) => [knob, (value: number) => cuesOf(actors, changesFor(value))] as const,
+  );
+  return new Replay({ seed: 7, scenario, turns: Object.fromEntries(turns), observe: tallyOf });
 }
 
 function shop(): StackActors {
@@ -53,10 +56,9 @@ const reconfigurations: Record<GameSetting, (value: number) => Readonly<Record<s
 };
 
 /** A layer that handles one call at a time has an instance per call (`shop/retry-17`), and each is reconfigured. */
-function changesOf(actors: StackActors, { knob, value, atMs }: KnobTurn): Cue[] {
-  const changes = reconfigurations[knob as GameSetting](value);
+function cuesOf(actors: StackActors, changes: Readonly<Record<string, object>>): Omit<Cue, 'atMs'>[] {
   return Object.keys(actors).flatMap((to) => {
     const change = changes[/(\w+)(-\d+)?$/.exec(to)![1]!];
-    return change ? { atMs, to, event: { type: 'reconfigured', ...change } } : [];
+    return change ? { to, event: { type: 'reconfigured', ...change } } : [];
   });
 }

@@ -1,6 +1,7 @@
 /** Who waits and what the model works on, in the stage's terms. */
 import type { PanelBox, StageJob } from '../../../core/frame/stage/stage.ts';
 import { instantAt, instantOf, type Instant, setValue, type Track, valueAt } from '../../../core/frame/stage/track.ts';
+import type { Stream } from '../../../core/trace/feed.ts';
 import { numberOf, textOf } from '../../../core/trace/fields.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';
 
@@ -19,8 +20,8 @@ export function emptyLoad(): ShopLoad {
   return { line: [[0, 0, 0]], backlog: [[0, 0, 0]], slots: [[0, 0, modelSlots]], jobs: [] };
 }
 
-/** Fills `load` from the steps of the shop's bulkhead and of the model's queue. */
-export function createLoad(): Record<'atBulkhead' | 'atQueue', (step: StepRecord) => void> & { load: ShopLoad } {
+/** Follows the steps of the shop's bulkhead and of the model's queue. */
+export function loadOf(bulkhead: Stream<StepRecord>, queue: Stream<StepRecord>): ShopLoad {
   const load = emptyLoad();
   const running = new Map<string, StageJob>();
   const cancelled = new Map<string, Instant>();
@@ -31,32 +32,41 @@ export function createLoad(): Record<'atBulkhead' | 'atQueue', (step: StepRecord
     if (waiting !== undefined) setValue(load.line, step, waiting);
   }
 
-  function begin(call: string, step: StepRecord): void {
+  function begin(call: string, forMs: number, step: StepRecord): void {
     const taken = new Set([...running.values()].map(({ slot }) => slot));
     let slot = 0;
     while (taken.has(slot)) slot++;
-    const job = { slot, from: instantOf(step) };
+    const abandoned = cancelled.get(call);
+    const job = { slot, from: instantOf(step), dueMs: step.atMs + forMs, ...(abandoned && { abandoned }) };
     running.set(call, job);
     load.jobs.push(job);
   }
 
+  function cancel(call: string, step: StepRecord): void {
+    const job = running.get(call);
+    if (job) job.abandoned = instantOf(step);
+    else cancelled.set(call, instantOf(step));
+  }
+
   function finish(call: string, step: StepRecord): void {
-    const abandoned = cancelled.get(call);
-    Object.assign(running.get(call)!, { to: instantOf(step), dueMs: step.atMs }, abandoned && { abandoned });
+    running.get(call)!.to = instantOf(step);
     running.delete(call);
   }
 
   function atQueue(step: StepRecord): void {
     const { event, effects } = step;
     if (event.type === 'call') calls++;
-    if (event.type === 'cancel') cancelled.set(textOf(event, 'call')!, instantOf(step));
+    if (event.type === 'cancel') cancel(textOf(event, 'call')!, step);
     if (event.type === 'scale') setValue(load.slots, step, numberOf(event, 'servers')!);
     if (event.type === 'worked') finish(textOf(event, 'id')!, step);
-    for (const effect of effects) if (effect.type === 'work') begin(textOf(effect, 'id')!, step);
+    for (const effect of effects)
+      if (effect.type === 'work') begin(textOf(effect, 'id')!, numberOf(effect, 'forMs')!, step);
     setValue(load.backlog, step, calls - load.jobs.length);
   }
 
-  return { load, atBulkhead, atQueue };
+  bulkhead.forEach(atBulkhead);
+  queue.forEach(atQueue);
+  return load;
 }
 
 /** @returns the shop and the model as boxes of a stage. A stage has a fixed number of slots, so they hold for one instant. */

@@ -1,6 +1,6 @@
-import type { Sink } from '../../../core/trace/append.ts';
+import type { Feed } from '../../../core/trace/feed.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';
-import { createLoad, type ShopLoad } from './load.ts';
+import { loadOf, type ShopLoad } from './load.ts';
 import { type GameIncident, incidents, roundEndMs } from './rules.ts';
 
 /** The addresses of the customers and the model. */
@@ -31,20 +31,22 @@ export function scoreOf({ orders, chargedAgainMs }: Tally): number {
 }
 
 /** Counts during the run, so that its tens of thousands of records don't have to be kept. */
-export function createTally(): { sink: Sink; tally: Tally } {
-  const orders = new Map<string, Order>();
+export function tallyOf(feed: Feed): Tally {
+  const orders: Order[] = [];
+  const byCall = new Map<string, Order>();
   const [charged, keyed] = [new Set<string>(), new Set<string>()];
   const chargedAgainMs: number[] = [];
-  const { load, atBulkhead, atQueue } = createLoad();
-  let length = 0;
 
   function atPeople({ atMs, event, effects }: StepRecord): void {
-    for (const { type, call } of effects)
-      if (type === 'call') orders.set(call as string, { cameMs: atMs, endedMs: Infinity, fate: 'lost' });
+    for (const { type, call } of effects) {
+      if (type !== 'call') continue;
+      orders.push({ cameMs: atMs, endedMs: Infinity, fate: 'lost' });
+      byCall.set(call as string, orders.at(-1)!);
+    }
     if (event.type !== 'settled') return;
     const { type, error } = event['outcome'] as { type: string; error?: string };
     const fate = type === 'succeeded' ? 'served' : error === 'full' ? 'turned away' : 'lost';
-    Object.assign(orders.get(event['call'] as string)!, { endedMs: atMs, fate });
+    Object.assign(byCall.get(event['call'] as string)!, { endedMs: atMs, fate });
   }
 
   /** The model charges for every call that it works on, unless it has seen the call's key. */
@@ -58,26 +60,9 @@ export function createTally(): { sink: Sink; tally: Tally } {
     charged.add(order);
   }
 
-  const counters: Partial<Record<string, ((step: StepRecord) => void)[]>> = {
-    [people]: [atPeople],
-    [model]: [atModel, atQueue],
-    'shop/bulkhead': [atBulkhead],
-  };
-  const sink: Sink = {
-    get length() {
-      return length;
-    },
-    push(record) {
-      if (record.kind === 'step') for (const note of counters[record.actor] ?? []) note(record);
-      return ++length;
-    },
-  };
-  return {
-    sink,
-    get tally() {
-      return { orders: [...orders.values()], chargedAgainMs, load };
-    },
-  };
+  feed.steps(people).forEach(atPeople);
+  feed.steps(model).forEach(atModel);
+  return { orders, chargedAgainMs, load: loadOf(feed.steps('shop/bulkhead'), feed.steps(model)) };
 }
 
 /** What happened from the start of one incident to the next. */

@@ -1,4 +1,4 @@
-<!-- The player's settings, as sliders or radio buttons. A drag is one move: the day is run again when it ends. -->
+<!-- The player's settings, as sliders or radio buttons. A drag is one move. -->
 <script lang="ts">
   import {
     settings,

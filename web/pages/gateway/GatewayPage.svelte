@@ -18,7 +18,7 @@
   import { copyLink } from '../../storage/clipboard.ts';
   import { readStored } from '../../storage/storage.ts';
   import { currentCourse } from '../course/current-course.ts';
-  import { keepTime } from './keep-time.ts';
+  import { frameClock } from '../../live/frame-clock.ts';
   import Counts from './Counts.svelte';
   import Dials from './Dials.svelte';
   import { createGame } from './game.svelte.ts';
@@ -27,6 +27,8 @@
   import Shop from './Shop.svelte';
 
   const game = createGame(location.hash.slice(1));
+  /** The day keeps its pace on a slow device, since nothing in it has to be followed by eye. */
+  const longestFrameMs = 1000;
   const course = currentCourse();
   const isNarrow = new MediaQuery('max-width: 700px');
   /** The figure grows by half a pixel at a time, or by a column with reduced motion. */
@@ -79,12 +81,16 @@
 
 <svelte:window onkeydown={pressKey} />
 
-<div class="game" class:closed={game.nowMs === 0 && !game.isGoing} {@attach () => keepTime(game.tick)}>
+<div
+  class="game"
+  class:closed={game.nowMs === 0 && !game.isGoing}
+  {@attach (element) => (game.isGoing ? frameClock(element, game.tick, longestFrameMs) : undefined)}
+>
   <section
     class="day"
-    class:unknown={game.failure || (game.isOver && game.isRunning)}
+    class:unknown={game.failure || (game.isOver && game.isLoading)}
     aria-label="The day"
-    aria-busy={game.isRunning}
+    aria-busy={game.isLoading}
   >
     <Counts tally={game.tally} {nowMs} />
     {#if !game.isOver}<Shop load={game.tally.load} {nowMs} />{/if}
@@ -94,7 +100,7 @@
     {#if game.failure}
       <h1>{card.question}</h1>
       <p role="alert">The simulation failed: {game.failure}.</p>
-    {:else if game.isOver && !game.isRunning}
+    {:else if game.isOver && !game.isLoading}
       <Result tally={game.tally} moves={game.moves} isShared={game.isShared} />
     {:else if game.isOver}
       <h1>Can you beat this day?</h1>

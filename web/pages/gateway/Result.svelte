@@ -6,7 +6,7 @@
   import { dayFigure } from '../../../lessons/extras/gateway/day-figure.ts';
   import { scoreOf, type Tally, worstOf } from '../../../lessons/extras/gateway/tally.ts';
   import Figure from '../../figure/Figure.svelte';
-  import { bestScore, ourDay, saveIfBest, runDay } from './game.svelte.ts';
+  import { bestScore, ourDay, saveIfBest, runDay } from './days.ts';
 
   interface Props {
     tally: Tally;

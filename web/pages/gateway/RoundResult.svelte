@@ -3,7 +3,7 @@
   import { counted, formatCount } from '../../../core/text/count.ts';
   import { changeText, type GameIncident, type GameSetting, movesAt } from '../../../lessons/extras/gateway/rules.ts';
   import { roundOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
-  import { ourDay } from './game.svelte.ts';
+  import { ourDay } from './days.ts';
 
   const { tally, incident }: { tally: Tally; incident: GameIncident } = $props();
   const round = $derived(roundOf(tally, incident));

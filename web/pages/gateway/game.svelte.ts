@@ -1,38 +1,17 @@
 import { emptyLoad } from '../../../lessons/extras/gateway/load.ts';
-import {
-  incidents,
-  formatMoves,
-  movesOf,
-  parseMoves,
-  roundEndMs,
-  endMs,
-} from '../../../lessons/extras/gateway/rules.ts';
+import { incidents, parseMoves, roundEndMs, endMs } from '../../../lessons/extras/gateway/rules.ts';
 import type { GameIncident, GameSetting } from '../../../lessons/extras/gateway/rules.ts';
-import { scoreOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
+import type { Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { KnobTurn } from '../../../core/scenario/decision.ts';
-import { writeStored, readStored } from '../../storage/storage.ts';
-import { askOnce, createWorker, failureMessage } from '../../worker.ts';
-
-const worker = createWorker<readonly KnobTurn[], Tally>(
-  () => new Worker(new URL('./day.worker.ts', import.meta.url), { type: 'module' }),
-);
-
-/** Simulates the whole day with these moves. Results come in the order of the calls. */
-export const runDay = (moves: readonly KnobTurn[]): Promise<Tally> => askOnce(worker, moves);
-
-let ours: Promise<Tally> | undefined;
-
-/** The day with every remedy, simulated once. */
-export const ourDay = (): Promise<Tally> => (ours ??= runDay(movesOf('remedy')));
+import type { Replay } from '../../../core/play/replay.ts';
+import { failureMessage } from '../../worker.ts';
+import { dayUntil } from './days.ts';
 
 /** Seconds of the day per second of real time. */
 const pace = 5;
-/** After a hidden tab or a long task, the day continues from where it was. */
-const longestTickMs = 1000;
 
 /**
- * A day in play. Each move makes a new run, which is identical up to that move. The clock stops while the run is
- * simulated, so that the figure is never out of date.
+ * The rounds of a day in play. The run stays a millisecond behind the clock, so a move can be made at the instant shown.
  *
  * @param link the moves of a shared day, which is shown first.
  */
@@ -44,19 +23,23 @@ export function createGame(link: string) {
   let isGoing = $state(false);
   /** The round that has just ended, until the player goes on or tries it again. */
   let ended = $state.raw<GameIncident>();
-  let tally = $state.raw<Tally>({ orders: [], chargedAgainMs: [], load: emptyLoad() });
-  let running = $state(0);
+  let day = $state.raw<Replay<Tally>>();
+  let isLoading = $state(true);
   let failure = $state('');
+  let latest: Promise<unknown> | undefined;
 
+  const behindMs = () => (nowMs < endMs ? Math.ceil(nowMs) - 1 : endMs);
+
+  /** Starts a run that catches up with the clock. */
   async function run(): Promise<void> {
-    running++;
+    const opening = dayUntil(behindMs(), moves);
+    [latest, isLoading] = [opening, true];
     try {
-      const next = await runDay(moves);
-      if (running === 1) [tally, failure] = [next, ''];
+      const opened = await opening;
+      if (latest === opening) [day, failure, isLoading] = [opened, '', false];
     } catch (error) {
-      [failure, isGoing] = [failureMessage(error), false];
+      [failure, isGoing, isLoading] = [failureMessage(error), false, false];
     }
-    running--;
   }
   void run();
 
@@ -79,16 +62,17 @@ export function createGame(link: string) {
     get isShared() {
       return isShared;
     },
-    /** A run is being simulated, and the clock is stopped. */
-    get isRunning() {
-      return running > 0;
+    /** The run is catching up, and the clock is stopped. */
+    get isLoading() {
+      return isLoading;
     },
     /** Why the last run failed. The tally is then out of date. */
     get failure() {
       return failure;
     },
-    get tally() {
-      return tally;
+    /** It grows in place, with `nowMs`. */
+    get tally(): Tally {
+      return day?.view ?? { orders: [], chargedAgainMs: [], load: emptyLoad() };
     },
     /** The latest incident that has started. */
     get incident() {
@@ -106,7 +90,6 @@ export function createGame(link: string) {
       const atMs = Math.ceil(nowMs / 100) * 100;
       const before = moves.filter((move) => move.knob !== knob || move.atMs !== atMs);
       moves = [...before, { type: 'turn', knob, value, atMs }];
-      void run();
     },
     /** Goes back to the start of the round that has ended, without the moves made in it. */
     retry(): void {
@@ -116,11 +99,12 @@ export function createGame(link: string) {
     },
     /** The clock stops at the start of each incident. */
     tick(onScreenMs: number): void {
-      if (!isGoing || running > 0 || onScreenMs <= 0) return;
-      const nextMs = nowMs + pace * Math.min(onScreenMs, longestTickMs);
+      if (!isGoing || isLoading || onScreenMs <= 0) return;
+      const nextMs = nowMs + pace * onScreenMs;
       const stopMs = [...incidents.map(({ from }) => 1000 * from), endMs].find((atMs) => atMs > nowMs)!;
       isGoing = nextMs < stopMs;
       nowMs = Math.min(nextMs, stopMs);
+      day!.advanceTo(behindMs(), moves);
       ended = incidents.find((incident) => roundEndMs(incident) === nowMs);
     },
     again(): void {
@@ -128,20 +112,4 @@ export function createGame(link: string) {
       void run();
     },
   };
-}
-
-/** A score depends on the rules, which can change between releases, so the moves are stored with it. */
-const [scoreKey, movesKey] = ['gateway', 'gateway-moves'];
-
-/**
- * @returns the score of the reader's best day under the current rules, or 0. Earlier releases stored only the score.
- */
-export async function bestScore(): Promise<number> {
-  const moves = parseMoves(readStored(movesKey) ?? '');
-  return moves ? scoreOf(await runDay(moves)) : Number(readStored(scoreKey) ?? 0);
-}
-
-export function saveIfBest(score: number, moves: readonly KnobTurn[], best: number): void {
-  writeStored(scoreKey, String(Math.max(score, best)));
-  if (score > best) writeStored(movesKey, formatMoves(moves));
 }
