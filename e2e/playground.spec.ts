@@ -1,7 +1,7 @@
 import { expect, test, type Page } from 'playwright/test';
 import { detail, heading, nowMs, steps, turn, view, watchForTrouble } from './page.ts';
 
-/** A crowd before a gate, and holders of a lock. */
+/** A crowd before a gate, and a retired set, which links still open. */
 const kinds = [
   { set: 'gates', title: 'Gates before a model', variant: 'Semaphore' },
   { set: 'locks', title: 'Locks and their holders', variant: 'Lock' },
@@ -117,4 +117,7 @@ test('a set that is not there is said so, with the way to those that are', async
   await expect(page.getByText(/there is no lesson/i)).toBeVisible();
   await page.getByRole('link', { name: 'Open the playground' }).click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Playground');
+  await expect(page.getByRole('link', { name: /^Leader election/ })).toBeVisible();
+  await expect(page.locator('a[href^="#/playground/locks"]')).toHaveCount(0);
+  await expect(page.locator('a[href="./how-locks-work.html"]')).toBeVisible();
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { dataOf } from '../../lessons/kit/lesson-data.ts';
-import { sets as allSets } from '../../lessons/extras/playground/sets.ts';
+import { allSets } from '../../lessons/extras/playground/sets.ts';
 import twoHolders from '../../lessons/two-holders/lesson.ts';
 import { runJob } from '../run/run-job.ts';
 import { formatAddress, parseAddress, usualRun } from './address.ts';

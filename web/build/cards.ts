@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Ahead, Room } from '../../core/frame/figure/plan.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
-import { locks } from '../../lessons/extras/playground/locks.ts';
+import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
 import { beatsIn } from '../../lessons/kit/story/markdown.ts';
@@ -22,7 +22,7 @@ export interface PageCard {
 export function courseCards(root: string, pages: readonly PageCard[]): CourseCard[] {
   const others: PageCard[] = [
     ...pages,
-    { file: 'explore.html#/playground', question: 'The playground', figure: posterOf(locks) },
+    { file: 'explore.html#/playground', question: 'The playground', figure: posterOf(elections) },
     { file: 'explore.html#/glossary', question: 'The glossary', figure: lessonPoster('two-holders', 'corrected') },
   ];
   return [

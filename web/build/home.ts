@@ -1,6 +1,6 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Room } from '../../core/frame/figure/plan.ts';
-import { locks } from '../../lessons/extras/playground/locks.ts';
+import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { type HtmlContent, type Markup, markup, type PageParts } from '../html.ts';
@@ -20,7 +20,7 @@ function gallery(root: string, pages: readonly PageCard[]): Markup[] {
     lessons.filter((lesson) => lesson.path === path).map((lesson) => lessonCard(root, lesson));
   const others = [
     ...pages.map(({ file, question, figure }) => card(file, question.replace(/\w$/, '$&.'), cardSvg(figure))),
-    card('explore.html#/playground', 'The playground: machines that no lesson covers.', cardSvg(posterOf(locks))),
+    card('explore.html#/playground', 'The playground: machines that no lesson covers.', cardSvg(posterOf(elections))),
   ];
   const paths = [...new Set(lessons.map(({ path }) => path))];
   return [...paths.map((path) => row(path, cardsOf(path))), row('After the lessons', others)];

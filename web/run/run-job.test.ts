@@ -3,7 +3,7 @@ import { parseDecision } from '../../core/scenario/decision.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
-import { sets } from '../../lessons/extras/playground/sets.ts';
+import { allSets } from '../../lessons/extras/playground/sets.ts';
 import { runJob } from './run-job.ts';
 import type { RunJob } from './job.ts';
 
@@ -131,6 +131,6 @@ describe('a story’s run, changed by the reader', () => {
   test('a playground set has no story to run', () => {
     const task = { kind: 'strokes', runs: 1 } as const;
     const inGround = { lesson: 'playground/locks', variant: 'lock', knobs: {}, decisions: [], task };
-    expect(() => [...runJob(inGround, sets)]).toThrow('"playground/locks" has no story');
+    expect(() => [...runJob(inGround, allSets)]).toThrow('"playground/locks" has no story');
   });
 });

@@ -7,8 +7,10 @@ import type { Model } from '../../kit/model.ts';
 import { choose } from '../../kit/choose.ts';
 import { draw, play, scenarioOf } from '../../kit/run.ts';
 import { isSet, namedBy } from './set.ts';
-import { sets } from './sets.ts';
+import { retired, sets as listed } from './sets.ts';
 
+/** These retired sets are the only runs of several client and library presets. */
+const sets = [...listed, ...retired.filter(({ id }) => /\/(sessions|locks|retries|breakers)$/.test(id))];
 const everyVariant = sets.flatMap((set) => set.variants.map(({ id }) => [set.id, id, set] as const));
 const pathOf = new Set(lessons.map(({ path }) => path as string).concat('Agreement and time'));
 

@@ -11,7 +11,7 @@ import { type Layer, stack } from '../../../core/machines/stack/stack.ts';
 import { type Cue, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
 import { type Knob, choice, count, ms } from '../../kit/knobs.ts';
 import { model } from '../../../core/cast/zookeeper.ts';
-import { serviceKnobs, unwell } from './breakers.ts';
+import { serviceKnobs, unwell } from './outage.ts';
 import { networkKnobs, setOf, staged, callerOutcomes } from './set.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { arrivalsMachine } from '../../../core/machines/workload/arrivals.ts';

@@ -5,7 +5,7 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
 import { variantOf, type Model } from '../model.ts';
 import { choicesOf, draw, play } from '../run.ts';
-import { locks } from '../../extras/playground/locks.ts';
+import { locks } from '../../extras/playground/retired/locks.ts';
 import { logs } from '../../extras/playground/logs.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import twoHolders from '../../two-holders/lesson.ts';

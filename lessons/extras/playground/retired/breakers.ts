@@ -1,27 +1,20 @@
 /** Three callers share a breaker, under various rules, in front of a service that may hang or fail. */
 
-import { breakerFigure } from '../../circuit-breaker/lanes.ts';
-import { named } from '../../../core/cast/groups.ts';
+import { breakerFigure } from '../../../circuit-breaker/lanes.ts';
+import { named } from '../../../../core/cast/groups.ts';
 import {
   breakerAsWritten,
   breakerCorrected,
   byFailureRate,
   type BreakerRules,
-} from '../../../core/machines/breaker/rules.ts';
-import { libraries } from '../../../core/machines/breaker/libraries.ts';
-import { type Cue, type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import { behindBreaker, outageCues } from '../../../core/cast/breaker.ts';
-import { choice, count, ms } from '../../kit/knobs.ts';
-import { breakerOutcome } from '../../circuit-breaker/outcome.ts';
-import { networkKnobs, setOf, staged } from './set.ts';
-
-/** The service's failure rate and its outage. */
-export const serviceKnobs = {
-  failing: count('Calls that fail by chance', 40, { min: 0, max: 1000 }, 'of 1000'),
-  unwellFromMs: ms('The outage starts at', 10_000, { min: 0, max: 120_000, step: 500 }),
-  unwellForMs: ms('The outage lasts', 10_000, { min: 0, max: 120_000, step: 500 }),
-  hangs: choice('During it, the service', ['refuses calls', 'hangs']),
-};
+} from '../../../../core/machines/breaker/rules.ts';
+import { libraries } from '../../../../core/machines/breaker/libraries.ts';
+import { type Scenario, startCue } from '../../../../core/scenario/scenario.ts';
+import { behindBreaker } from '../../../../core/cast/breaker.ts';
+import { count, ms } from '../../../kit/knobs.ts';
+import { breakerOutcome } from '../../../circuit-breaker/outcome.ts';
+import { serviceKnobs, unwell } from '../outage.ts';
+import { networkKnobs, setOf, staged } from '../set.ts';
 
 const knobs = {
   perSecond: count('Calls per second', 5, { min: 1, max: 100 }, '1/s'),
@@ -79,11 +72,6 @@ function behind(knobs: Knobs, rules: BreakerRules): Scenario {
     ],
     endMs: 900_000,
   });
-}
-
-/** The service refuses or hangs for a while, then recovers. Empty if the duration is 0. */
-export function unwell({ unwellFromMs, unwellForMs, hangs }: Record<keyof typeof serviceKnobs, number>): Cue[] {
-  return unwellForMs === 0 ? [] : outageCues(hangs === 1 ? 'hung' : 'broke', unwellFromMs, unwellFromMs + unwellForMs);
 }
 
 export const breakers = setOf({

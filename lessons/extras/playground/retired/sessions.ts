@@ -1,13 +1,13 @@
 /** Clients without a recipe: how each library handles its connection, and how servers agree. */
 
-import { count, ms } from '../../kit/knobs.ts';
-import { actorsFor } from '../../../core/cast/groups.ts';
-import { connection } from '../../../core/lanes/session.ts';
-import { clientPresets, type ClientPreset } from '../../../core/machines/session/behaviour.ts';
-import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
-import { sessionActor } from '../../../core/cast/zookeeper.ts';
-import { expiredSessions, lostConnections } from '../../kit/outcome/sessions.ts';
-import { networkKnobs, setOf, staged } from './set.ts';
+import { count, ms } from '../../../kit/knobs.ts';
+import { actorsFor } from '../../../../core/cast/groups.ts';
+import { connection } from '../../../../core/lanes/session.ts';
+import { clientPresets, type ClientPreset } from '../../../../core/machines/session/behaviour.ts';
+import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
+import { sessionActor } from '../../../../core/cast/zookeeper.ts';
+import { expiredSessions, lostConnections } from '../../../kit/outcome/sessions.ts';
+import { networkKnobs, setOf, staged } from '../set.ts';
 
 const knobs = {
   clients: count('Clients', 2, { min: 1, max: 5 }),

@@ -1,19 +1,19 @@
 /** Workers that share a lock and write to the resource it protects. */
 
-import { actorsFor } from '../../../core/cast/groups.ts';
-import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
-import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
-import { stepsInto } from '../../../core/facts/steps.ts';
-import { bothHold } from '../../../core/lanes/bands.ts';
-import { beliefs } from '../../../core/lanes/beliefs.ts';
-import { lock } from '../../../core/lanes/lock.ts';
-import { stored } from '../../../core/lanes/stored.ts';
-import { type Scenario, startCue } from '../../../core/scenario/scenario.ts';
-import { choice, count, ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
-import { inWords, topic, who } from '../../kit/outcome/note.ts';
-import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
-import { twoHolders, stuckInLine, lateWrite } from '../../kit/outcome/locks.ts';
-import { networkKnobs, setOf, staged } from './set.ts';
+import { actorsFor } from '../../../../core/cast/groups.ts';
+import { kazooLockHolder } from '../../../../core/cast/kazoo.ts';
+import { lockHolder, resource } from '../../../../core/cast/zookeeper.ts';
+import { stepsInto } from '../../../../core/facts/steps.ts';
+import { bothHold } from '../../../../core/lanes/bands.ts';
+import { beliefs } from '../../../../core/lanes/beliefs.ts';
+import { lock } from '../../../../core/lanes/lock.ts';
+import { stored } from '../../../../core/lanes/stored.ts';
+import { type Scenario, startCue } from '../../../../core/scenario/scenario.ts';
+import { choice, count, ms, sessionTimeoutKnob } from '../../../kit/knobs.ts';
+import { inWords, topic, who } from '../../../kit/outcome/note.ts';
+import type { OutcomeReader } from '../../../kit/outcome/outcome.ts';
+import { twoHolders, stuckInLine, lateWrite } from '../../../kit/outcome/locks.ts';
+import { networkKnobs, setOf, staged } from '../set.ts';
 
 const names = ['ana', 'bo', 'cleo', 'dan', 'eve', 'finn', 'gil', 'hana'];
 const reasons = ['nothing', 'loss', 'doubt'] as const;
