@@ -1,13 +1,11 @@
-/** After a slow frame, the run is late rather than jumping ahead. */
-const longestFrameMs = 100;
-
 /**
  * Calls `tick` on every frame with the whole milliseconds since the last one. It sleeps while the tab is hidden or the element is
  * off screen, and that time doesn't count.
  *
+ * @param longestFrameMs after a slower frame, the run is late rather than jumping ahead.
  * @returns a function that stops it.
  */
-export function frameClock(element: Element, tick: (elapsedMs: number) => void): () => void {
+export function frameClock(element: Element, tick: (elapsedMs: number) => void, longestFrameMs = 100): () => void {
   let request = 0;
   let lastMs: number | undefined;
   let isOnScreen = true;
