@@ -1,4 +1,6 @@
+import breakers from './how-breakers-work/primer.ts';
+import retries from './how-retries-work/primer.ts';
 import type { Primer } from './kit/primer/primer.ts';
 
 /** All primers, in the order in which the site lists them. */
-export const primers: readonly Primer[] = [];
+export const primers: readonly Primer[] = [retries, breakers];

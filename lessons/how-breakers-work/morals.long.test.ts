@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
+import type { BeatPlay } from '../kit/primer/beat-play.ts';
+import primer from './primer.ts';
+
+/** @returns fifty plays, each with its own seed and timing, that have met all goals. */
+function fiftyPlays(beat: string): BeatPlay[] {
+  return Array.from({ length: 50 }, (_, seed) => {
+    const play = playBeat(primer, beat, seed + 1, { reactionMs: [200, 7000] });
+    expect(play.progress.met, `seed ${play.seed}`).toBe(play.beat.goals.length);
+    return play;
+  });
+}
+
+test('a hung service takes every thread, and the same hang behind a breaker leaves them free', () => {
+  for (const play of fiftyPlays('hang')) {
+    const guarded = openBeat(primer, 'trip', { seed: play.seed, decisions: play.decisions, isDrawn: false });
+    guarded.seek(play.nowMs + 8000);
+    expect([play.number('busy'), guarded.number('busy')]).toEqual([12, 0]);
+  }
+});
+
+test('one answer clears the count', () => {
+  for (const play of fiftyPlays('count')) expect([play.number('cleared'), play.holds('closed')]).toEqual([1, true]);
+});
+
+test('without a trial, it keeps refusing calls to a healthy service', () => {
+  for (const play of fiftyPlays('trip')) {
+    expect(play.holds('open')).toBe(true);
+    expect(play.number('refused')).toBeGreaterThan(10);
+  }
+});
+
+test('after a failed trial it refuses calls, and checks with at most one thread', () => {
+  for (const play of fiftyPlays('trial')) expect(play.number('busy')).toBeLessThanOrEqual(1);
+});
+
+test('it closes within 10 s of the healing, and refuses calls until then', () => {
+  for (const play of fiftyPlays('recover')) {
+    expect(play.number('healedMs')).toBeLessThan(10_000);
+    expect(play.number('refused')).toBeGreaterThan(1);
+  }
+});
+
+test('a count in a row misses every other call failing, and trips if half fail at random', () => {
+  for (const play of fiftyPlays('half-broken')) expect(play.number('missed')).toBeGreaterThanOrEqual(12);
+});
+
+test('a cut wire trips it while the service is healthy', () => {
+  for (const play of fiftyPlays('play')) expect(play.holds('open')).toBe(true);
+});

@@ -1,0 +1,81 @@
+import { expect, test } from 'vitest';
+import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
+import type { BeatPlay } from '../kit/primer/beat-play.ts';
+import type { Primer } from '../kit/primer/primer.ts';
+import { doubling, jittered, retrying, type Retrying } from './cast.ts';
+import primer from './primer.ts';
+
+const seeds = Array.from({ length: 50 }, (_, index) => index + 1);
+
+/** Takes the service down, and heals it up to 10 s after forty are retrying. */
+function afterOutage(beat: string, seed: number): BeatPlay {
+  const play = openBeat(primer, beat, { seed, isDrawn: false });
+  play.advance(seed * 37);
+  play.press({ control: 'down' });
+  while (play.progress.met === 0 && !play.isOver) play.advance(100);
+  play.seek(play.nowMs + (seed % 11) * 970);
+  play.press({ control: 'healthy' });
+  play.advance(40_000);
+  return play;
+}
+
+test('a slow call is served after its timeout, and a retry outlasts a short outage', () => {
+  for (const seed of seeds) {
+    expect(playBeat(primer, 'call', seed).progress.met).toBe(3);
+    const play = playBeat(primer, 'retry', seed);
+    expect(play.progress.reply?.tone).toBe('good');
+    expect(play.number('attempt')).toBeGreaterThan(1);
+  }
+});
+
+test('a reader who never heals the service runs out of tries', () => {
+  const play = openBeat(primer, 'retry');
+  play.press({ control: 'send' });
+  play.advance(20_000);
+  expect([play.progress.reply?.isMiss, play.number('calls')]).toEqual([true, 5]);
+});
+
+test('with fixed waits, most clients are still retrying 15 s after an outage', () => {
+  expect(seeds.filter((seed) => Number(afterOutage('storm', seed).number('retrying')) <= 25)).toEqual([]);
+});
+
+test('backoff recovers within 20 s from an outage that leaves fixed waits stuck', () => {
+  for (const seed of seeds) {
+    const play = afterOutage('backoff', seed);
+    expect(play.number('healedMs'), `seed ${seed}`).toBeLessThan(20_000);
+    expect(Number(/(\d+) retrying/.exec(play.progress.reply!.html)![1]), `seed ${seed}`).toBeGreaterThanOrEqual(20);
+  }
+});
+
+test('backoff and jitter don’t recover while new users keep arriving, until the traffic drops', () => {
+  const plays = seeds.map((seed) => afterOutage('limits', seed));
+  expect(plays.filter((play) => !play.holds('stuck')).map(({ seed }) => seed)).toEqual([]);
+  for (const play of plays.slice(0, 10)) {
+    play.press({ control: 'traffic', value: 1 });
+    play.seek(play.nowMs + 30_000);
+    expect(play.holds('recovered')).toBe(true);
+  }
+});
+
+test('after three waves, twenty clients sleep beside an idle service', () => {
+  for (const seed of seeds) expect(playBeat(primer, 'waves', seed).number('retrying')).toBe(20);
+});
+
+function burstCost(seed: number, backoff: Retrying['backoff'], queue: number) {
+  const scenario = () => retrying({ clients: 50, tries: 10, timeoutMs: 3000, workers: 5, backoff, queue }, {});
+  const changed: Primer = { ...primer, beats: { ...primer.beats, waves: { ...primer.beats['waves']!, scenario } } };
+  const play = openBeat(changed, 'waves', { seed, isDrawn: false });
+  play.press({ control: 'all' });
+  play.seek(200_000);
+  return { tookMs: Number(play.number('tookMs')), calls: Number(play.number('calls')) };
+}
+
+test('jitter saves time and calls with a short queue, and is mostly slower with a long one', () => {
+  const [short, long] = [5, 20].map((queue) => burstCost(1, doubling, queue));
+  for (const seed of seeds) {
+    const play = playBeat(primer, 'jitter', seed);
+    expect(play.number('tookMs'), `seed ${seed}`).toBeLessThan(short!.tookMs);
+    expect(play.number('calls'), `seed ${seed}`).toBeLessThan(short!.calls);
+  }
+  expect(seeds.filter((seed) => burstCost(seed, jittered, 20).tookMs > long!.tookMs).length).toBeGreaterThan(25);
+});
