@@ -297,11 +297,11 @@ test('on a phone, an open chart follows the story and leaves the messages in vie
   await page.getByRole('button', { name: 'State machine', exact: true }).click();
   await goOn(page).click();
   await expect(machine).toContainText('The bug if prev');
-  await expect(machine.locator('svg').getByText('acquire()')).toHaveCount(0);
   const message = (await page.locator('.sheet > svg').getByText('lock-0001 was deleted').boundingBox())!;
   expect(message.y + message.height).toBeLessThan((await machine.boundingBox())!.y);
-  await machine.getByRole('button', { name: 'More states' }).click();
-  await expect(machine.locator('svg').getByText('acquire()')).not.toHaveCount(0);
+  await expect(machine.locator('svg').getByText('holding')).toBeInViewport();
+  await machine.getByRole('button', { name: 'Whole machine' }).click();
+  await expect(page.getByRole('dialog').locator('svg').getByText('acquire()')).not.toHaveCount(0);
 });
 
 test('a beat replays step by step, names each message, and returns to its words', async ({ page }) => {

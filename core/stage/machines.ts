@@ -1,13 +1,16 @@
 import { type Step, stepsOf } from '../facts/steps.ts';
+import { mostNamed } from '../frame/stage/has-chart.ts';
 import type { MachineMove, Stage, StageMachine } from '../frame/stage/stage.ts';
 import type { Actors } from '../kernel/actor.ts';
-import type { Feed } from '../trace/feed.ts';
+import type { Feed, Stream } from '../trace/feed.ts';
 import { numberOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Trace } from '../trace/record.ts';
 import { type Cast, membersOf } from './cast.ts';
-import { trackOf } from './fold.ts';
+import { trackOf, openTrack, put } from './fold.ts';
 import { boxFinder, type BoxRole } from './roles.ts';
+
+type Actor = StageMachine['actors'][number];
 
 /** The machines that lessons are about, in the order in which a box offers them. */
 const mainMachines = [
@@ -32,6 +35,8 @@ const timerMachines = ['callTimeout', 'cache'];
 
 /** Limitation: a machine that changes state more often, as a timeout does in a stream of calls, is left off the stage. */
 const mostChanges = 10_000;
+/** Keeps the data of a finished run small. */
+const mostTimerChanges = 60;
 
 /** @returns every machine that has an actor in a box, main ones first. */
 export function machinesOf(feed: Feed, cast: Cast, roles: readonly BoxRole[]): StageMachine[] {
@@ -44,12 +49,34 @@ export function machinesOf(feed: Feed, cast: Cast, roles: readonly BoxRole[]): S
     const actors = own.map(({ address, steps }) => {
       const box = boxOf(address)!;
       const name = box.members.length === 1 ? box.name : cast.capitalize(cast.nameOf(participantOf(address)));
-      return { box: box.id, name, moves: trackOf(feed, steps, indexOf) };
+      return {
+        box: box.id,
+        name,
+        moves: trackOf(feed, steps, indexOf),
+        ...(own.length <= mostNamed && { timers: timersOf(feed, steps) }),
+      };
     });
     const isSemaphore = id === 'lock' && own.every(({ input }) => (numberOf(input, 'permits') ?? 1) > 1);
     return { id, ...(isSemaphore && { isSemaphore }), moves, actors };
   });
   return machines.sort((a, b) => rankOf(a, mainMachines) - rankOf(b, mainMachines));
+}
+
+function timersOf(feed: Feed, steps: Stream<Step>): NonNullable<Actor['timers']> {
+  const timers: Actor['timers'] = {};
+  steps.forEach((step) => {
+    for (const id of step.cancelled ?? []) if (timers[id]) put(timers[id], step, null);
+    for (const id in step.set) put((timers[id] ??= openTrack(feed)), step, step.set[id]!);
+  });
+  return timers;
+}
+
+/** A chart drains only the timers that change a state. */
+function withTellingTimers({ timers = {}, ...actor }: Actor, { moves }: StageMachine): Actor {
+  const telling = Object.entries(timers).filter(
+    ([id, track]) => track.length <= mostTimerChanges && moves.some(({ event }) => event === id),
+  );
+  return telling.length > 0 ? { ...actor, timers: Object.fromEntries(telling) } : actor;
 }
 
 /** @returns a function that finds a step's change of state in `moves`, and adds it if it is new. */
@@ -84,7 +111,9 @@ export function tellingMachines({ machines = [], boxes }: Stage): StageMachine[]
   return moving
     .map((machine) => ({
       ...machine,
-      actors: machine.actors.filter(({ box, moves }) => charted.has(box) && moves.length > 0),
+      actors: machine.actors
+        .filter(({ box, moves }) => charted.has(box) && moves.length > 0)
+        .map((actor) => withTellingTimers(actor, machine)),
     }))
     .filter(({ actors }) => actors.length > 0)
     .sort((a, b) => rankOf(a, order) - rankOf(b, order) || b.moves.length - a.moves.length);

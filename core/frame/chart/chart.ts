@@ -91,7 +91,6 @@ export interface ShownMove {
   arrow?: ChartArrow;
   /** Follows “when”. */
   words: string;
-  /** As `eventName` spells it. */
   event: string;
 }
 
@@ -118,7 +117,7 @@ function shownMove(chart: ChartGraph, move: MachineMove): ShownMove {
   const fitting = new Set(triggers.map(wordsOf));
   // Where two guards fit and the trace doesn't say which held, the event alone is still true.
   const [words = ''] = fitting.size === 1 ? fitting : [wordsOf({ event: eventName(move.event) })];
-  return { from, to, arrow, words, event: eventName(move.event) };
+  return { from, to, arrow, words, event: move.event };
 }
 
 function isAmong(triggers: ChartArrow['triggers'], arrow: ChartArrow): boolean {

@@ -25,6 +25,8 @@ interface ArrowLook {
 /** Room for outlines, and for marks on the top edge of a state. */
 const margin = { x: 2, y: 7 };
 const markPitch = 17;
+/** With more arrows than this, a chart that can't label all of them labels only those that matter now. */
+const mostQuietLabels = 8;
 /** The share of a flash in which a dot travels along the arrow. */
 const travelPart = 0.4;
 
@@ -41,18 +43,28 @@ export function drawChart(scene: ChartScene, room: Box, stage?: Stage): ChartDra
   const pen = new Pen();
   const arrows = Object.keys(scene.arrows).map((key) => ({ key, ...lookOfArrow(key, scene) }));
   const ranked = arrows.toSorted((a, b) => b.rank - a.rank);
+  const marks = scene.states.flatMap((state) => marksOf(state, scene, layout));
   const labelsOf = (wanted: typeof arrows) =>
     placeLabels(
       layout,
       wanted.map(({ key }) => [key, scene.arrows[key]!.words]),
+      marks,
     );
-  const all = labelsOf(arrows);
-  const labels = ranked.every(({ key, rank }) => rank === 0 || all.has(key)) ? all : labelsOf(ranked);
+  const isCrowded = layout.unlabelled > 0 && arrows.length > mostQuietLabels;
+  const wanted = arrows.filter(({ rank }) => rank > 0 || !isCrowded);
+  // Labels keep their places, unless that leaves none for one that matters now.
+  const usual = labelsOf(wanted);
+  const labels = wanted.every(({ key, rank }) => rank === 0 || usual.has(key))
+    ? usual
+    : labelsOf(ranked.filter((one) => wanted.includes(one)));
   for (const { key, line } of ranked.toReversed()) drawArrow(pen, line, layout.routes[key]!);
   drawFlashes(pen, scene, layout);
   for (const { key, text } of arrows) if (labels.has(key)) drawLabel(pen, text, labels.get(key)!);
-  for (const state of scene.states) drawState(pen, state, layout, stage);
-  drawRemarkTag(pen, scene, layout, labels);
+  for (const state of scene.states) drawState(pen, state, layout, marks);
+  if (stage)
+    for (const { id, x, y, width, tone } of marks)
+      pen.mark(markOf(stage, id), [x + width / 2, y + width / 2], width / 2, tone);
+  drawRemarkTag(pen, scene, layout, labels, marks);
   const focus = scene.lit?.state ?? scene.states.find(({ names }) => names.length > 0)?.path;
   return {
     view: grown(layout.room, margin.x, margin.y),
@@ -124,10 +136,10 @@ export function writeLines(pen: Pen, look: string, lines: readonly string[], box
     pen.text(look, [box.x + box.width / 2, top + i * chartText.line], text, size);
 }
 
-function drawState(pen: Pen, state: SceneState, { states, wording }: FlatLayout, stage: Stage | undefined): void {
-  const [box, { lines, width }] = [states[state.path]!, wording.texts[state.path]!];
+function drawState(pen: Pen, state: SceneState, { states, wording }: FlatLayout, marks: readonly Box[]): void {
+  const [box, { lines }] = [states[state.path]!, wording.texts[state.path]!];
   const isOccupied = state.names.length > 0;
-  const tone = state.doesHarm ? 'harm' : state.wrongNames.length > 0 ? 'waits' : state.tone;
+  const tone = toneOf(state);
   pen.rect(isOccupied ? `${tone} hollow${state.wrongNames.length > 0 ? ' dashed' : ''}` : 'plate', box, 8);
   if (isOccupied) pen.rect(`${tone} under`, { ...grown(box, -2), width: (box.width - 4) * state.share }, 6);
   const [right, middle] = [box.x + box.width, box.y + box.height / 2];
@@ -136,39 +148,54 @@ function drawState(pen: Pen, state: SceneState, { states, wording }: FlatLayout,
     if (isOccupied) pen.text('ink strong', [right - 7, middle], String(state.names.length), wording.fontSize, 'end');
     return;
   }
-  const marked = [...new Set(state.boxes)];
-  const marksWidth = marked.length * markPitch;
-  const areInside = width + marksWidth + 4 <= box.width;
-  const text = { ...box, width: box.width - (areInside ? marksWidth : 0) };
+  const text = { ...box, width: box.width - marks.filter((mark) => isInside(mark, box)).length * markPitch };
   writeLines(pen, isOccupied ? 'ink strong' : '', lines, text, wording.fontSize);
-  for (const [i, id] of marked.entries()) {
-    const isWrong = state.wrongNames.includes(state.names[state.boxes.indexOf(id)]!);
-    const x = right - marksWidth + i * markPitch + (areInside ? 3 : 9);
-    pen.mark(markOf(stage!, id), [x, areInside ? middle : box.y], 7.5, isWrong ? tone : 'ink');
-  }
+}
+
+function toneOf({ doesHarm, wrongNames, tone }: SceneState): string {
+  if (doesHarm) return 'harm';
+  return wrongNames.length > 0 ? 'waits' : tone;
+}
+
+/** Marks stand after a state's words, or else on its top edge. Somebody who is alone in the chart can do without. */
+function marksOf(state: SceneState, scene: ChartScene, layout: FlatLayout): (Box & { id: string; tone: string })[] {
+  const [box, ids] = [layout.states[state.path]!, [...new Set(state.boxes)]];
+  const areInside = layout.wording.texts[state.path]!.width + ids.length * markPitch + 4 <= box.width;
+  if (scene.outline.isCounted || (!areInside && scene.isSolo)) return [];
+  return ids.map((id, i) => ({
+    id,
+    tone: state.wrongNames.includes(state.names[state.boxes.indexOf(id)]!) ? toneOf(state) : 'ink',
+    x: box.x + box.width - (ids.length - i) * markPitch + (areInside ? -4 : 3),
+    y: box.y + (areInside ? box.height / 2 - 7.5 : -9),
+    width: 15,
+    height: 15,
+  }));
 }
 
 /** Says `bug` or `fix` beside the arrow that the remark is about, if there is a free place. */
-function drawRemarkTag(pen: Pen, { remark }: ChartScene, layout: FlatLayout, labels: Map<string, ArrowLabel>): void {
+function drawRemarkTag(
+  pen: Pen,
+  { remark }: ChartScene,
+  layout: FlatLayout,
+  labels: Map<string, ArrowLabel>,
+  marks: readonly Box[],
+): void {
   const route = layout.routes[remark?.arrow ?? ''];
   if (!remark || !route) return;
   const tagAt = ([x, y]: Point): Box => ({ x: x - 15, y: y - 8, width: 30, height: 16 });
   const [x, y] = along(route, 0.5);
-  const offsets: Point[] = [
-    [0, 11],
-    [0, -11],
-    [20, 0],
-    [-20, 0],
-    [0, 0],
-    [0, 22],
-    [0, -22],
-    [0, 28],
-    [0, -28],
+  const around = (box: Box): Point[] => [
+    [box.x + box.width + 17, box.y + box.height / 2],
+    [box.x + box.width / 2, box.y + box.height + 9],
+    [box.x + box.width / 2, box.y - 9],
+    [box.x - 17, box.y + box.height / 2],
   ];
-  const taken = [...Object.values(layout.states), ...labels.values()];
+  const middle = { x, y, width: 0, height: 0 };
+  const places = [grown(middle, 3), labels.get(remark.arrow!) ?? middle, grown(middle, 18)].flatMap(around);
+  const taken = [...Object.values(layout.states), ...labels.values(), ...marks];
   const others = Object.values(layout.routes).filter((other) => other !== route);
-  const free = offsets
-    .map(([dx, dy]) => tagAt([x + dx, y + dy]))
+  const free = places
+    .map(tagAt)
     .filter((box) => isInside(box, layout.room) && !taken.some((other) => touch(box, other)));
   const tag = free.find((box) => !others.some((other) => passesThrough(other, box))) ?? free[0];
   if (!tag) return;

@@ -37,9 +37,10 @@ const formsOf = memoizeRecent(200, (clause: string) => {
 export function placeLabels(
   { room, states, routes }: ChartGeometry,
   wanted: readonly (readonly [key: string, words: string])[],
+  obstacles: readonly Box[] = [],
 ): Map<string, ArrowLabel> {
   const labels = new Map<string, ArrowLabel>();
-  const taken = Object.values(states);
+  const taken = [...Object.values(states).map((box) => grown(box, 2, 0)), ...obstacles];
   for (const [key, words] of wanted) {
     const others = Object.values(routes).filter((route) => route !== routes[key]);
     for (const label of placesAlong(routes[key]!, words)) {
@@ -47,7 +48,7 @@ export function placeLabels(
       // A label must be nearer to its own arrow than to any other.
       if (others.some((route) => passesThrough(route, grown(label, 4, 3)))) continue;
       labels.set(key, label);
-      taken.push(grown(label, 8, 1));
+      taken.push(grown(label, 8, 2));
       break;
     }
   }

@@ -27,7 +27,7 @@ export function outlineOf(chart: ChartGraph, moves: readonly ShownMove[], isCoun
   const untaken = chart.foreseen ? [] : chart.arrows.filter((arrow) => paths.has(arrow.from) && !words.has(arrow));
   const isHolding = ({ from }: ChartArrow) => chart.states.some(({ path, tone }) => path === from && tone === 'holds');
   for (const arrow of untaken.sort((a, b) => Number(isHolding(b)) - Number(isHolding(a)))) {
-    const hasRoom = words.size < roomy.arrows && (paths.has(arrow.to) || paths.size < roomy.states);
+    const hasRoom = !isCounted && words.size < roomy.arrows && (paths.has(arrow.to) || paths.size < roomy.states);
     const trigger = arrow.isSuccess ? arrow.triggers[0] : hasRoom && faultOf(arrow, chart);
     if (!trigger) continue;
     words.set(arrow, triggerWords(chart.id, trigger, arrow.to).text);

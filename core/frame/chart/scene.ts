@@ -1,5 +1,6 @@
 import { plural } from '../../text/plural.ts';
 import { formatFirst, formatList } from '../../text/sentence.ts';
+import { mostNamed } from '../stage/has-chart.ts';
 import type { Stage, StageBox, StageMachine, Status } from '../stage/stage.ts';
 import { hasHappened, indexAt, type Instant, valueAt } from '../stage/track.ts';
 import {
@@ -19,6 +20,8 @@ import { permitStates } from './word-table.ts';
 /** A machine's chart at one instant, before it is given a size. */
 export interface ChartScene {
   outline: ChartOutline;
+  /** Only one actor runs the machine. */
+  isSolo?: boolean;
   states: SceneState[];
   /** By `arrowKey`. */
   arrows: Record<string, SceneArrow>;
@@ -95,7 +98,6 @@ interface Taken extends Instant {
 const justNowMs = 500;
 /** How many moves a scene looks back, shared among the actors, so that a frame costs the same however long the run is. */
 const recentMoves = 60;
-const mostNamed = 5;
 /** How long a member of a live crowd stays in an outcome while others start new calls. */
 const outcomeMs = 1000;
 
@@ -151,6 +153,7 @@ export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
   );
   return {
     outline,
+    isSolo: paths.length === 1,
     states,
     flashes: flashesIn(taken, place),
     arrows: machine.actors.every((actor) => hasLostWatches(actor, place)) ? withoutWatches(arrows, chart) : arrows,
@@ -231,7 +234,7 @@ function timeLeft(inside: readonly Actor[], exits: readonly ShownMove[], place: 
     exits.flatMap(({ event }) => {
       const track = timers?.[event] ?? [];
       const [setMs = 0, , dueMs] = track[indexAt(track, place.now)] ?? [];
-      return dueMs && dueMs > setMs ? Math.max(0, dueMs - place.now.atMs) / (dueMs - setMs) : [];
+      return dueMs && dueMs > place.now.atMs ? (dueMs - place.now.atMs) / (dueMs - setMs) : [];
     }),
   );
   return Math.min(1, ...shares);

@@ -29,7 +29,7 @@ const cursorHeight = 20;
 
 export function liveStripShapes(strip: LiveStrip, view: StripView, { width, height }: StageSize): Shape[] {
   const [pen, axis] = [new Pen(), windowOf(strip, view, width)];
-  const x = (atMs: number): number => clamp(xOf(axis, atMs), axis.left, axis.right);
+  const x = (atMs: number): number => xOf(axis, atMs);
   const sheet = { ...view, pen, strip, axis, x, isNarrow: width < 480 };
   const floor = height - cursorHeight;
   const hasGraph = Boolean(strip.calls ?? strip.sessions);

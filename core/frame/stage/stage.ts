@@ -308,7 +308,7 @@ export interface StageMachine {
     name: string;
     /** The index of its latest move, whose `to` is its state. */
     moves: Track<number>;
-    /** When each timer is due, by its event: `after backoff`. Absent in a crowd. */
+    /** When each timer is due, by the type of its event. Absent where the machine's actors are too many to name. */
     timers?: Record<string, Track<number | null>>;
   }[];
 }

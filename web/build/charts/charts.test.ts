@@ -1,22 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import { eventName, shownMoves, useOf } from '../../../core/frame/chart/chart.ts';
+import { arrowKey, eventName, shownMoves } from '../../../core/frame/chart/chart.ts';
 import { remarkOf } from '../../../core/frame/chart/code.ts';
-import { describeScene, machinesOf, newsOf, sceneOf } from '../../../core/frame/chart/scene.ts';
-import { drawChart, drawWhole, segmentsOf } from '../../../core/frame/chart/shapes.ts';
+import { drawChart, layoutOf } from '../../../core/frame/chart/draw-chart.ts';
+import { drawWhole } from '../../../core/frame/chart/draw-whole.ts';
+import { passesThrough, placeLabels } from '../../../core/frame/chart/labels.ts';
+import { outlineOf, outlineWith } from '../../../core/frame/chart/outline.ts';
+import { describeScene, machinesOf, newsOf, sceneOf, sceneWithoutRun } from '../../../core/frame/chart/scene.ts';
 import { commonTriggers, machineWords } from '../../../core/frame/chart/word-table.ts';
-import { triggerKeys, triggerWords } from '../../../core/frame/chart/words.ts';
-import { touch } from '../../../core/frame/figure/shape.ts';
+import { triggerKeys, triggerWords, headlineOf } from '../../../core/frame/chart/words.ts';
+import { touch, isInside } from '../../../core/frame/figure/shape.ts';
 import { planStage } from '../../../core/frame/stage/plan.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import { variantOf } from '../../../lessons/kit/model.ts';
 import { stageFor } from '../../../lessons/kit/stage.ts';
-import { movesIn, runOf } from '../runs.ts';
+import { runOf } from '../runs.ts';
 import { chartOf } from './chart-of.ts';
 import { allMachines } from './charts.ts';
 import { elkIn } from './elk.ts';
 import { descendantsOf, graphOf, pathOf, transitionsOf, triggerOf } from './graph.ts';
 
+const room = { x: 0, y: 0, width: 750, height: 270 };
 const machines = allMachines();
 const machineOf = (id: string) => machines.get(id)!.machine;
 
@@ -71,9 +75,26 @@ describe('plain words', () => {
 test('a run that only fails still shows the way to success', () => {
   const graph = graphOf(machineOf('retry'));
   const failure = { from: 'trying', to: 'idle', event: 'settled', guard: 'hasFailed' };
-  const arrowsOf = (move: typeof failure) => useOf(graph, shownMoves(graph, [move])).arrows.toSorted();
+  const arrowsOf = (move: typeof failure) =>
+    outlineOf(graph, shownMoves(graph, [move]))
+      .arrows.map(arrowKey)
+      .toSorted();
   expect(arrowsOf(failure)).toEqual(['trying>idle:failed', 'trying>idle:succeeded>success']);
   expect(arrowsOf({ ...failure, guard: 'hasSucceeded' })).toEqual(['trying>idle:succeeded>success']);
+});
+
+test('a run without faults shows the way that a fault would take', () => {
+  const graph = graphOf(machineOf('lock'));
+  const { arrows } = outlineOf(graph, shownMoves(graph, [{ from: 'held', to: 'releasing', event: 'release' }]));
+  expect(arrows.map(arrowKey)).toEqual(expect.arrayContaining(['held>doubtful', 'held>lost']));
+});
+
+test('a chart that is too large for its room grows downwards, and leads its arrows around the states', () => {
+  const graph = graphOf(machineOf('lock'));
+  const layout = layoutOf(sceneWithoutRun(outlineWith(graph, graph.arrows)), { ...room, width: 328, height: 80 });
+  const states = Object.values(layout.states);
+  expect([layout.room.width <= 328, layout.room.height > 80]).toEqual([true, true]);
+  expect(Object.values(layout.routes).filter((route) => states.some((box) => passesThrough(route, box)))).toEqual([]);
 });
 
 test.each([
@@ -85,9 +106,9 @@ test.each([
   expect(machinesOf(stage, box).map((machine) => machine.id)).toEqual(expected);
 });
 
-test('a watch is no way on from the end of its session until it is set again', async () => {
+test('a watch is no way on from the end of its session until it is set again', () => {
   const lesson = findLesson(lessons, 'lost-watch');
-  const chart = await chartOf(machineOf('follower'), { told: [], all: [] }, elkIn(process.cwd()));
+  const chart = graphOf(machineOf('follower'));
   function nextAt(variant: string, times: number[]): string[] {
     const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, variant)));
     const machine = machinesOf(stage, 'ana')[0]!;
@@ -105,26 +126,26 @@ test('a watch is no way on from the end of its session until it is set again', a
 test.each([
   ['lock-recipe', 'as-written', 'if prev := before(me):', 'znode ahead deleted'],
   ['two-holders', 'as-written', 'save(report)', ''],
-  ['lost-watch', 'as-written', 'watch=refresh', '~watch ~fires'],
+  ['lost-watch', 'as-written', 'watch=refresh', '~watch fires'],
   ['lost-watch', 'only-watches', 'on_new_session(set_watch)', 'request ends'],
   ['orphan-lock', 'as-written', 'except ConnectionLoss: pass', 'delete works or fails'],
   ['registration', 'as-written', 'except NodeExists: pass', 'gets NodeExists'],
   ['did-it-happen', 'as-written', 'try: return charge(order)', 'time to retry'],
   ['timing-not-load', 'as-written', 'limiter.acquire()', 'turn comes'],
-])('the chart of %s/%s blames “%s” and its arrow, but not in advance', async (id, variant, code, label) => {
+])('the chart of %s/%s blames “%s” and its arrow, but not in advance', (id, variant, code, label) => {
   const lesson = findLesson(lessons, id);
   const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, variant)));
   const machine = stage.machines![0]!;
-  const chart = await chartOf(machineOf(machine.id), { told: [], all: [] }, elkIn(process.cwd()));
+  const chart = graphOf(machineOf(machine.id));
   const [first, last] = [stage.steps[0]!, stage.steps.at(-1)!].map((now) =>
     sceneOf(chart, { stage, machine, box: machine.actors[0]!.box, now, since: now }),
   );
-  const red = drawChart(chart, last!, 750).shapes.flatMap((shape) =>
+  const red = drawChart(last!, room).shapes.flatMap((shape) =>
     shape.is === 'text' && shape.look.includes('harm')
       ? `${shape.look.includes('struck') ? '~' : ''}${shape.text}`
       : [],
   );
-  expect([first!.remark?.kind === 'bug', last!.remark?.code, red.join(' ')]).toEqual([false, code, label]);
+  expect([first!.remark?.kind === 'bug', last!.remark?.code, headlineOf(red.join(' '))]).toEqual([false, code, label]);
 });
 
 test.each([
@@ -143,7 +164,9 @@ test.each([
     const graph = graphOf(machineOf(machine.id));
     const remark = remarkOf(stage, machine, stage.steps[0]!);
     expect(remark?.kind).toBe(kind);
-    expect([undefined, ...useOf(graph, shownMoves(graph, machine.moves)).arrows]).toContain(remark!.arrow);
+    expect([undefined, ...shownMoves(graph, machine.moves).map(({ arrow }) => arrow && arrowKey(arrow))]).toContain(
+      remark!.arrow,
+    );
   },
 );
 
@@ -164,8 +187,7 @@ describe('the chart of a lock that takes any deletion for its turn', async () =>
   const lesson = findLesson(lessons, 'lock-recipe');
   const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, 'as-written')));
   const machine = machinesOf(stage, 'cleo')[0]!;
-  const told = [machine.moves, movesIn(lesson, variantOf(lesson, 'corrected'))[machine.id]!];
-  const chart = await chartOf(machineOf(machine.id), { told, all: told.flat() }, elkIn(process.cwd()));
+  const chart = await chartOf(machineOf(machine.id), elkIn(process.cwd()));
   const cleo = machine.actors.find(({ box }) => box === 'cleo')!;
   const [atMs, seq] = cleo.moves.find(([, , move]) => machine.moves[move]!.to === 'held')!;
   const place = { stage, machine, box: 'cleo', now: { atMs, seq: Infinity }, since: { atMs, seq: seq - 1 } };
@@ -177,15 +199,14 @@ describe('the chart of a lock that takes any deletion for its turn', async () =>
     expect(scene.lit?.sentence).toBe('Cleo holds the lock, because the znode ahead is deleted.');
     expect(scene.next).toBe('Cleo can move on when release() is called.');
     expect(describeScene(scene).join('\n')).toContain('“holds the lock”: Ana, Cleo. Something is wrong for Cleo.');
-    const looks = drawChart(chart, scene, 750).shapes.flatMap((shape) => (shape.is === 'rect' ? [shape.look] : []));
-    expect(looks.filter((look) => /^solid (holds|harm)$/.test(look)).slice(0, 2)).toEqual([
-      'solid holds',
-      'solid harm',
-    ]);
+    const { shapes } = drawChart(scene, room, stage);
+    const markLook = (letter: string) =>
+      shapes[shapes.findIndex((shape) => shape.is === 'text' && shape.text === letter) - 1];
+    expect(['A', 'C'].map(markLook)).toMatchObject([{ look: 'solid ink' }, { look: 'solid waits' }]);
   });
 
   test('tags the arrow at fault, so that it doesn’t depend on colour', () => {
-    expect(drawChart(chart, scene, 750).shapes).toContainEqual(expect.objectContaining({ text: 'bug' }));
+    expect(drawChart(scene, room, stage).shapes).toContainEqual(expect.objectContaining({ text: 'bug' }));
   });
 
   test('has news only for the box that moves, in the step in which it moves', () => {
@@ -212,30 +233,27 @@ describe('the chart of a lock that takes any deletion for its turn', async () =>
     expect(before.states.find(({ path }) => path === 'held')).toMatchObject({ names: ['Ana'], wrongNames: [] });
   });
 
-  test('fits a desktop’s card, and a phone’s width', () => {
-    const [wide, narrow] = [750, 336].map((width) => drawChart(chart, scene, width).view);
-    expect(wide!.width).toBeLessThanOrEqual(748);
-    expect(wide!.height).toBeLessThanOrEqual(272);
-    expect(narrow!.width).toBeLessThanOrEqual(326);
-  });
-
-  test('has each label on its own line, and on nothing else', () => {
-    for (const { states, arrows } of chart.parts.flatMap(({ wide, narrow }) => [wide, narrow ?? wide])) {
-      const routes = Object.values(arrows);
-      for (const route of routes) {
-        const others = routes
-          .filter((other) => other !== route)
-          .flatMap((other) => [other.label, ...segmentsOf(other)]);
-        expect([...others, ...Object.values(states)].filter((box) => touch(route.label, box))).toEqual([]);
-        expect(segmentsOf(route).some((segment) => touch(route.label, segment))).toBe(true);
-      }
-    }
-  });
-
-  test('can be drawn for a run that no layout was made for', () => {
-    const moves = [...machine.moves, { from: 'queued.waiting', to: 'failed', event: 'expired' }];
-    const { shapes } = drawChart(chart, sceneOf(chart, { ...place, machine: { ...machine, moves } }), 336);
-    expect(shapes).toContainEqual(expect.objectContaining({ text: 'session' }));
+  test.each([
+    [752, 110],
+    [370, 150],
+    [328, 120],
+  ])('fits %i × %i px, with no arrow through a state and no label on anything else', (width, height) => {
+    const given = { x: 0, y: 0, width, height };
+    const layout = layoutOf(scene, given);
+    const labels = placeLabels(
+      layout,
+      Object.entries(scene.arrows).map(([key, { words }]) => [key, words]),
+    );
+    const boxes = [...Object.values(layout.states), ...labels.values()];
+    expect(labels.size).toBeGreaterThan(0);
+    expect(
+      boxes.filter((box) => !isInside(box, given) || boxes.some((other) => other !== box && touch(box, other))),
+    ).toEqual([]);
+    for (const [key, route] of Object.entries(layout.routes))
+      expect(
+        boxes.filter((box) => box !== labels.get(key) && passesThrough(route, box)),
+        key,
+      ).toEqual([]);
   });
 
   test('has its nested states in the whole machine', () => {
