@@ -13,6 +13,7 @@ import { watchesIn } from './boxes/watches.ts';
 import { wiresOf } from './boxes/wires.ts';
 import { znodesIn } from './boxes/znodes.ts';
 import { type Cast, membersOf } from './cast.ts';
+import { flightsOf } from './flights.ts';
 import { trackOf } from './fold.ts';
 import { machinesOf } from './machines.ts';
 import { type BoxRole, rolesOf } from './roles.ts';
@@ -32,9 +33,12 @@ type CodeBuilder<T> = (feed: Feed, cast: Cast, role: BoxRole, roles: readonly Bo
  */
 export function openStage(feed: Feed, cast: Cast, code = noCode): Stage {
   const roles = rolesOf(cast);
+  const boxes = roles.map((role) => boxOf(feed, cast, role, roles, code));
+  const wires = wiresOf(feed, cast, roles);
   return {
-    boxes: roles.map((role) => boxOf(feed, cast, role, roles, code)),
-    wires: wiresOf(feed, cast, roles),
+    boxes,
+    wires,
+    flights: flightsOf(feed, cast, roles, wires),
     steps: [],
     machines: machinesOf(feed, cast, roles),
   };

@@ -3,6 +3,7 @@ import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
 import { finishedStage } from './hindsight.ts';
 import { thinBoxes } from './hindsight/thin.ts';
+import { withTraffic } from './hindsight/traffic.ts';
 import type { Run } from './run.ts';
 import { narrationOf, type RunNarration, stageSteps } from './steps.ts';
 
@@ -23,7 +24,7 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
 }
 
 function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {
-  const stage = finishedStage(run);
+  const { flights = [], ...stage } = finishedStage(run);
   const narration = narrationOf(run, stage.boxes);
-  return { stage: { ...stage, steps: stageSteps(narration) }, narration };
+  return { stage: { ...stage, steps: withTraffic(stageSteps(narration), flights) }, narration };
 }

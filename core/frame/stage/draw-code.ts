@@ -41,7 +41,7 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
   const blamed = [open, ...owners].find(({ listing }) => blameNow(listing, scene));
   const blame = blamed?.listing.blame;
   const cards = owners.filter((box) => box.kind === 'card');
-  const room = drawSheet(scene, owners, frame);
+  const room = drawSheet(scene, owners, open, frame);
   const height = Math.min(26, room.height / rowCount(owners));
   const spare = Math.floor((frame.width - codeWidth(owners, scene.plan.sizes.code) - 30) / markPitch);
   const start = frame.x + gutter + markPitch * clamp(spare, 0, Math.min(2, owners.length - 1));
@@ -65,7 +65,7 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
 }
 
 /** Draws what surrounds the lines. @returns the room for them. */
-function drawSheet(scene: Scene, owners: readonly CodeOwner[], frame: Box): Box {
+function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, frame: Box): Box {
   scene.pen.rect('box', frame, 10);
   const [thread] = owners.flatMap((box) =>
     box.kind === 'card' ? box.parts.filter(({ is }) => is === 'heartbeats') : [],
@@ -74,7 +74,10 @@ function drawSheet(scene: Scene, owners: readonly CodeOwner[], frame: Box): Box 
   if (thread) drawPart(scene, thread, inset({ ...frame, y: bottom - 2, height: threadHeight }, gutter, 0));
   const spare = bottom - frame.y - rowCount(owners) * 17;
   const top = frame.y + (spare < titleHeight ? 2 : titleHeight + Math.min(10, spare / 12));
-  const titles = [`Code: ${owners.map(({ name }) => name).join(', ')}`, 'Code'];
+  const same = owners.filter(({ listing }) =>
+    listing.lines.every(({ text }, i) => text === open.listing.lines[i]!.text),
+  );
+  const titles = [`Code: ${same.map(({ name }) => name).join(', ')}`, 'Code'];
   if (spare >= titleHeight)
     writeFitting(scene, titles, [frame.x + 10, (frame.y + top) / 2 + 5], {
       look: 'strong',

@@ -122,16 +122,24 @@ function drawShelf(scene: Scene, { counted, real }: { counted: number; real: num
   line(scene, 'line done', [room.x, bottom], [room.x + room.width - 8, bottom]);
 }
 
-/** A wall clock's bar goes round in this time. */
+/** A wall clock's dial goes round in this time. */
 const dialMs = 10_000;
 
-/** The reading, over a bar: a countdown's drains, and a wall clock's fills. */
+/** The reading, with a dial: a countdown's drains, and a wall clock's fills. */
 function drawClock(scene: Scene, part: ClockPart, room: Box): void {
   const ms = readingOf(part, scene.now);
   if (ms === undefined) return;
-  const rest = drawLabel(scene, clockWords(part, scene.now), room, 'strong ink');
-  const meter = { ...rest, y: rest.y + 2, height: Math.min(8, rest.height - 2) };
-  drawMeter(scene, 'done', meter, part.is === 'clock' ? (ms % dialMs) / dialMs : ms / part.termMs);
+  const share = part.is === 'clock' ? (ms % dialMs) / dialMs : ms / part.termMs;
+  const [radius, y] = [Math.min(22, room.height / 2 - 3, room.width / 7), room.y + room.height / 2];
+  const [x, width] = [room.x + 2 * radius + 12, room.width - 2 * radius - 12];
+  scene.pen.dial('done', [room.x + radius + 4, y], radius, 0);
+  scene.pen.arc(part.is === 'clock' ? 'fill done' : 'fill holds', [room.x + radius + 4, y], radius - 3, share, true);
+  writeFitting(scene, clockWords(part, scene.now).slice(1), [x, y - 2], {
+    look: 'strong ink',
+    size: scene.plan.sizes.name,
+    width,
+  });
+  writeFitting(scene, [part.label], [x, y + 13], { look: '', size: 13, width });
 }
 
 function drawEntries(scene: Scene, { entries }: PartOf<'entries'>, room: Box, columns: readonly Box[]): void {

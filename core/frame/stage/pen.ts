@@ -20,9 +20,9 @@ export interface PersonMark {
   place: number;
 }
 
-/** `Ana` is A, `The shop` S, and `Shop 2` 2. */
+/** `ana` is A, `the-shop` S, and `shop-2` 2. */
 export function markOf({ boxes }: Pick<Stage, 'boxes'>, id: string): PersonMark {
-  const word = (boxes.find((box) => box.id === id)?.name ?? id).split(/[ -]/).at(-1)!;
+  const word = id.split('-').at(-1)!;
   const place = boxes.filter(({ tier }) => tier === 'code').findIndex((box) => box.id === id);
   return { letter: ([...word][0] ?? '').toUpperCase(), place: Math.max(0, place) };
 }

@@ -89,6 +89,6 @@ function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean
   if (columns > 3) return 0.82 / columns;
   if (columns === 3)
     return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.17, code: 0.23, above: 0.26 })[box.tier];
-  const isWide = box.kind === 'crowd' || (box.kind === 'zookeeper' && stage.steps.length > 0);
+  const isWide = box.kind === 'crowd' || stage.steps.length > 0;
   return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
 }

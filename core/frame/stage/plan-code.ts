@@ -1,6 +1,6 @@
 import type { Box } from '../figure/shape.ts';
 import { stack } from './plan-across.ts';
-import type { StageBox, StageListing } from './stage.ts';
+import type { StageBox, StageListing, StageWire } from './stage.ts';
 import { shownLineCount } from './window.ts';
 
 export type CodeOwner = StageBox & { listing: StageListing };
@@ -27,12 +27,13 @@ export const threadHeight = 40;
 export const titleHeight = 22;
 const [gap, tallestStack, widestListing] = [6, 250, 560];
 
-/** @returns the boxes that run the same code. One line may differ, such as that of a waiter who gives up. */
-export function codeGroups(boxes: readonly StageBox[]): CodeOwner[][] {
+/** @returns the boxes that run the same code. One line may differ, such as that of a waiter who gives up. Boxes that call each other stay apart. */
+export function codeGroups(boxes: readonly StageBox[], wires: readonly StageWire[] = []): CodeOwner[][] {
   const groups: CodeOwner[][] = [];
   for (const box of boxes.filter((own): own is CodeOwner => 'listing' in own && shownLineCount(own.listing) > 0)) {
     const { lines } = box.listing;
-    const isAlike = ({ kind, listing }: CodeOwner) =>
+    const isAlike = ({ id, kind, listing }: CodeOwner) =>
+      !wires.some(({ between }) => between.includes(id) && between.includes(box.id)) &&
       kind === box.kind &&
       listing.lines.length === lines.length &&
       listing.lines.filter(({ text }, i) => text !== lines[i]!.text).length <= Number(kind === 'card');

@@ -64,7 +64,7 @@ export function planStage(
   const { width, height } = size;
   const isPhone = width < 520;
   const isAcross = code ? width >= acrossFrom && suitsAcross(stage) : stage.wires.length > 0;
-  const groups = codeGroups(code ? stage.boxes.filter(({ tier }) => tier === 'code') : []);
+  const groups = codeGroups(code ? stage.boxes.filter(({ tier }) => tier === 'code') : [], stage.wires);
   if (code && isAcross) groups.push(...codeGroups(stage.boxes.filter(({ tier }) => tier !== 'code')));
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(290, widest + 70)) : width;

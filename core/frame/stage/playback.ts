@@ -30,6 +30,8 @@ export interface StageMoment {
   rests: boolean;
   /** For each message of the step, how far it has travelled, from 0 to 1. Undefined if it isn't shown. */
   travelled: (number | undefined)[];
+  /** While a step plays: how far a message has travelled that was sent at a share of the step's time. It is under way between 0 and 1. */
+  flown?: (share: number, isReply: boolean) => number;
   /** What ended after this instant is still drawn, as an outline. */
   since: Instant;
   /** Things that move from place to place are `part` of the way from where they are at `from` to where they are at `to`. */
@@ -101,7 +103,32 @@ export function momentOf(stage: Stage, position: StagePosition | LivePosition): 
   const tween = { from, to, part: ease(part) };
   const settledMs = progress >= 1 ? 0 : now.atMs - (stage.steps[index - 1] ?? step).atMs;
   const pace = { settledMs, aheadMs: Math.max(0, parts.at(-1)!) * longestTweenMs };
-  return { step, now, pace, rests: progress >= 1, travelled, since: sinceOf(stage, index), tween };
+  return {
+    step,
+    now,
+    pace,
+    rests: progress >= 1,
+    ...(progress < 1 && { flown: trafficClock(legs, progress) }),
+    travelled,
+    since: sinceOf(stage, index),
+    tween,
+  };
+}
+
+/** Real latency is too short to see, so a request sets out early to arrive at its time, and a reply leaves then. */
+function trafficClock(legs: readonly Leg[], progress: number): NonNullable<StageMoment['flown']> {
+  const onScreenAt = (atMs: number) =>
+    legs.reduce(
+      (sum, { from, to, onScreenMs }) =>
+        sum + (atMs > from.atMs ? onScreenMs * Math.min(1, (atMs - from.atMs) / (to.atMs - from.atMs)) : 0),
+      0,
+    );
+  const [startMs, endMs, totalMs] = [legs[0]!.from.atMs, legs.at(-1)!.to.atMs, onScreenAt(Infinity)];
+  const flightMs = Math.min(onScreen.flightMs, totalMs / 3);
+  return (share, isReply) => {
+    const turnsMs = flightMs + (onScreenAt(startMs + (endMs - startMs) * share) / totalMs) * (totalMs - 2 * flightMs);
+    return (progress * totalMs - turnsMs) / flightMs + Number(!isReply);
+  };
 }
 
 /** A deleted znode stays until the news of it has arrived, and that message may have left in an earlier step. */

@@ -12,6 +12,8 @@ export interface Stage {
   /** From left to right within each tier, in the order of the timeline's lanes. */
   boxes: StageBox[];
   wires: StageWire[];
+  /** Only while there are no steps, which have their `traffic` instead. */
+  flights?: StageFlight[];
   /** The first is the run at rest before anything happens, and the last is its end. Their `seq` ascends strictly. */
   steps: StageStep[];
   /** What a box flips to. A box's machines are those with an actor in it, and the first of them is its main one. */
@@ -256,6 +258,30 @@ export interface StageWire {
   attempts?: Lifetime[];
 }
 
+/** A `trial` is a call through a half-open breaker, and nobody waits for a message that is `late`. */
+export type FlightKind = 'call' | 'trial' | 'write' | 'heartbeat' | 'answer' | 'error' | 'late';
+
+/** A message, from its sending until it arrives or is lost. */
+export interface StageFlight extends Lifetime {
+  /** How long it takes if nothing holds it up. */
+  forMs: number;
+  /** An index into the stage's wires. */
+  wire: number;
+  /** It travels towards the wire's caller. */
+  isReply: boolean;
+  kind: FlightKind;
+  label: string;
+  /** The participant at the caller's end. */
+  caller: string;
+  /** The id of the call that it makes or answers. */
+  call?: string;
+  /** From when nobody waits for it. */
+  abandonedMs?: number;
+}
+
+/** Messages of one kind on one wire. `first` and `last` say when they were sent, in percent of the time since the step before. */
+export type StageTraffic = [wire: number, kind: FlightKind, count: number, first: number, last: number];
+
 /** One message, timer or fault. The picture at rest is the run after the record `seq`. */
 export interface StageStep extends Instant {
   /** One plain sentence, or two short ones. */
@@ -266,6 +292,8 @@ export interface StageStep extends Instant {
   line?: number;
   /** In the order in which they travel; at most three. They stay where they arrive until the next step. */
   messages: StageMessage[];
+  /** The other messages since the step before. They are seen only while this one plays. */
+  traffic?: StageTraffic[];
   /** Harm is done in this step. */
   isHarm?: boolean;
   /** A fault begins or ends in this step, or the scenario hangs or slows something. */

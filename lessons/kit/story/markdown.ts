@@ -53,7 +53,10 @@ const turnSettings = ['run', 'axis', 'set', 'press', 'arrow', 'drag', 'steps', '
 /** What may appear under each kind of heading. */
 const kinds = {
   ask: { settings: ['until', 'axis', 'answered', 'box', 'run', 'show', 'open', 'code'], items: true },
-  watch: { settings: ['from', 'until', 'axis', 'tree', 'run', 'show', 'open', 'code', 'recording'], items: false },
+  watch: {
+    settings: ['from', 'until', 'axis', 'tree', 'run', 'show', 'open', 'chart', 'code', 'recording'],
+    items: false,
+  },
   'your turn': { settings: [...turnSettings], items: true },
   'break it': { settings: [...turnSettings, 'fixes'], items: true },
   'fix it': { settings: ['exercise'], items: false },

@@ -7,6 +7,7 @@
  *     run: corrected                  a fix, which starts where its steps part from those that earlier beats have shown
  *     from: bo-leaves                 starts with the step of this event instead
  *     open: cleo                      the card whose code is spelled out; by default, the one that the step is about
+ *     chart: folded                   leaves the statechart out until the reader asks for it
  */
 import { oncePerTrace } from '../../../core/facts/steps.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
@@ -42,18 +43,25 @@ export function createStageCues(lesson: Lesson, runOf: RunOf, report: ReportProb
 
   function cueOf(beat: BeatText, variant: string): StageCue | undefined {
     checkSettings(beat, report);
-    const [start, until, open] = ['from', 'until', 'open'].map((key) => settingOf(beat, key));
+    const [start, until, open, chart] = ['from', 'until', 'open', 'chart'].map((key) => settingOf(beat, key));
     if (!isOnStage(beat) || !until) return undefined;
     const stage = wholeStage(variant);
     const cards = stage.boxes.filter(({ tier }) => tier === 'code').map(({ id }) => id);
     if (open && !cards.includes(open.text)) report(open.line, `"open" takes a card: ${cards.join(', ')}`);
+    if (chart && chart.text !== 'folded') report(chart.line, '"chart" takes "folded"');
     const stepOf = ({ line, text }: typeof until) =>
       attempt(line, 0, () => stepIn(text, stage, lesson, runOf(variant)));
     const step = stepOf(until);
     const earlier = rests.get(variant) ?? [];
     const from = Math.min(step, start ? Math.max(0, stepOf(start) - 1) : (earlier.at(-1) ?? lastSeenStep(stage)));
     rests.set(variant, [...earlier, step]);
-    return { from, replayFrom: causeOf(stage, Math.min(from + 1, step)), step, ...(open && { open: open.text }) };
+    return {
+      from,
+      replayFrom: causeOf(stage, Math.min(from + 1, step)),
+      step,
+      ...(open && { open: open.text }),
+      ...(chart && { foldsChart: true }),
+    };
   }
 
   /** The story's run counts as seen to its end, since the timeline shows it. */
@@ -80,7 +88,7 @@ function checkSettings(beat: BeatText, report: ReportProblem): void {
   if (show && !['stage', 'timeline'].includes(show.text)) report(show.line, '"show" takes "stage" or "timeline"');
   const [misplaced, place] = isOnStage(beat)
     ? [['axis', 'tree', 'box', 'code', 'recording'], 'timeline']
-    : [['from', 'open'], 'stage'];
+    : [['from', 'open', 'chart'], 'stage'];
   for (const { key, line } of beat.settings)
     if (misplaced.includes(key)) report(line, `"${key}:" is only for a beat that shows the ${place}`);
 }

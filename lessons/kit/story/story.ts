@@ -79,6 +79,8 @@ export interface StageCue {
   step: number;
   /** The card whose code is spelled out. */
   open?: string;
+  /** The statechart is left out until the reader asks for it. */
+  foldsChart?: boolean;
 }
 
 export type Beat = Words &

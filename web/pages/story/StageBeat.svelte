@@ -141,6 +141,7 @@
     {stepper}
     {figure}
     open={isBehind ? undefined : cue.open}
+    isFolded={isQuestion || cue.foldsChart}
     subject={cue.open}
     {caption}
     {onpast}

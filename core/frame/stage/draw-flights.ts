@@ -1,0 +1,205 @@
+/** Messages on their way: each one in a run without steps, and a step's traffic while that step plays. */
+import { textWidth } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
+import { cutShare } from './draw-wires.ts';
+import { ease, markOf, mix } from './pen.ts';
+import { fanOf, pointOn, routeOf, strandOf } from './routes.ts';
+import { clamp, frameOf, isAlive, type Scene } from './scene.ts';
+import type { FlightKind, StageFlight, StageWire } from './stage.ts';
+import { indexAt, valueAt } from './track.ts';
+
+/** Where a message is when it has come a part of its way, from 0 to 1. */
+type Course = (part: number) => Point;
+
+const tones: Record<FlightKind, string> = {
+  call: 'calls',
+  write: 'calls',
+  heartbeat: 'calls',
+  trial: 'doubtful',
+  answer: 'holds',
+  error: 'harm',
+  late: 'harm',
+};
+/** The most dots that stand for one tally of a step's traffic. */
+const mostDots = { lane: 8, fan: 50 };
+const rateWindowMs = 3000;
+
+export function drawFlights(scene: Scene): void {
+  const { stage, now, pen } = scene;
+  pen.layer();
+  if (!stage.flights) return drawTraffic(scene);
+  const underWay = stage.flights.filter((flight) => isAlive(flight, now));
+  for (const [index, wire] of stage.wires.entries()) {
+    for (const isReply of [false, true])
+      drawLane(
+        scene,
+        wire,
+        underWay.filter((flight) => flight.wire === index && flight.isReply === isReply),
+      );
+    if (fanOf(scene, wire).length > 0) drawLegend(scene, wire, stage.flights);
+  }
+}
+
+/** From a seat onto the wire, along it, and off it to a slot; for a reply, the other way round. */
+function courseOf(scene: Scene, wire: StageWire, isReply: boolean, seat?: Point, slot?: Point): Course {
+  const [caller, called] = wire.between;
+  const route = isReply ? routeOf(scene, called, caller) : routeOf(scene, caller, called);
+  if (!scene.plan.isAcross) return (part) => pointOn(route, part);
+  const isCrowd = scene.stage.boxes.some(({ id, kind }) => id === caller && kind === 'crowd');
+  const ends = seat && isCrowd ? strandOf(scene, wire, seat) : isReply ? [route[2], route[0]] : [route[0], route[2]];
+  const stops = [seat, ...ends, slot].filter((stop) => stop !== undefined);
+  const [first, last] = [stops[0]!, stops.at(-1)!];
+  return (part) => {
+    const [x] = mix(first, last, isReply ? 1 - part : part);
+    const leg = clamp(
+      stops.findLastIndex(([own]) => (x - own) * (last[0] - first[0]) >= 0),
+      0,
+      stops.length - 2,
+    );
+    const [from, to] = [stops[leg]!, stops[leg + 1]!];
+    return [x, mix(from, to, ease((x - from[0]) / (to[0] - from[0] || 1)))[1]];
+  };
+}
+
+/** A message that is sent into a cut waits at `stop` until the wire is mended, as with TCP. */
+function progressOf(
+  { now }: Scene,
+  { state }: StageWire,
+  { from, forMs }: StageFlight,
+  stop: number,
+): { part: number; isHeld: boolean } {
+  const flown = (fromMs: number, toMs: number) => clamp((toMs - fromMs) / (forMs || 1), 0, 1);
+  const part = flown(from.atMs, now.atMs);
+  if (valueAt(state, from) !== 'cut') return { part, isHeld: part === 1 };
+  const mendedMs = Math.min(now.atMs, state[indexAt(state, from) + 1]?.[0] ?? Infinity);
+  const reached = Math.min(stop, flown(from.atMs, mendedMs));
+  return {
+    part: reached + (1 - reached) * flown(mendedMs, now.atMs),
+    isHeld: reached === stop && mendedMs === now.atMs,
+  };
+}
+
+function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]): void {
+  const { plan, stage, seats, slots, now } = scene;
+  const route = routeOf(scene, ...wire.between);
+  const [cutX] = pointOn(route, cutShare(scene, wire));
+  const [left, right] = [Math.min(route[0][0], route[2][0]), Math.max(route[0][0], route[2][0])];
+  const isOnlyWire = stage.wires.length === 1;
+  let [piled, labelX] = [0, Infinity];
+  for (const flight of flights) {
+    const { call, caller, isReply } = flight;
+    const kind = now.atMs >= (flight.abandonedMs ?? Infinity) ? 'late' : flight.kind;
+    const seat =
+      call === undefined ? undefined : (seats.get(call) ?? seats.get(call.split('.')[0]!) ?? seats.get(caller));
+    const course = courseOf(scene, wire, isReply, seat, isReply ? slots.get(call ?? '') : undefined);
+    const isPill = call === undefined && isOnlyWire && wire.between[1] === 'zookeeper';
+    const radius = isPill ? textWidth(flight.label, 13) / 2 + 6 : radiusOf(scene, flight);
+    const [startX, endX] = [course(0)[0], course(1)[0]];
+    const stop = Math.max(0, Math.abs(cutX - startX) - 13 - radius) / Math.abs(endX - startX);
+    const { part, isHeld } = progressOf(scene, wire, flight, stop);
+    const [[x, y], side] = [course(part), isReply ? 1 : -1];
+    if (isPill) {
+      piled = Math.abs(x - labelX) < 80 ? piled + 1 : 0;
+      labelX = x;
+      const at: Point = [clamp(x, left + radius - 6, right - radius + 6), y + side * 23 * piled];
+      if (piled < 3) drawWords(scene, flight, at, radius, isHeld);
+    } else if (isHeld) {
+      const [rows, pitch] = [isOnlyWire ? Math.floor(30 / radius) : 1, 2.4 * radius];
+      const at: Point = [
+        x - Math.sign(endX - startX) * pitch * Math.floor(piled / rows),
+        y + side * pitch * (piled % rows),
+      ];
+      if (piled++ < 3 * rows) drawDot(scene, kind, () => at, 0, radius, caller);
+    } else {
+      drawDot(scene, kind, course, part, radius, caller);
+      const label = kind === 'late' ? (isReply ? 'too late' : '') : flight.label;
+      const isNamed = kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
+      const half = textWidth(label, 13) / 2;
+      if (!isNamed || Math.abs(x - labelX) < 60 || x < left || x > right || 2 * half > right - left + 12) continue;
+      labelX = x;
+      const at: Point = [clamp(x, left + half, right - half), y + side * (radius + 10)];
+      scene.pen.text(`strong halo ${tones[kind]}`, at, label, isOnlyWire && !plan.isTight ? 15 : 13);
+    }
+  }
+}
+
+function radiusOf({ plan }: Scene, { kind, call }: Pick<StageFlight, 'kind' | 'call'>): number {
+  if (kind === 'heartbeat') return plan.isTight ? 2.5 : 3.5;
+  if (kind === 'write') return plan.isTight ? 8 : 10;
+  return (
+    (call === undefined ? Math.min(plan.dotRadius, plan.isTight ? 4.5 : 7) : plan.dotRadius) *
+    (kind === 'trial' ? 1.4 : 1)
+  );
+}
+
+/** An error is a diamond, a write is its person's mark, and what nobody waits for is hollow and has no tail. */
+function drawDot(
+  { pen, stage }: Scene,
+  kind: FlightKind,
+  course: Course,
+  part: number,
+  radius: number,
+  caller = '',
+): void {
+  const [[x, y], tone] = [course(part), tones[kind]];
+  if (kind === 'late') return pen.dot(`hollow ${tone}`, [x, y], radius);
+  const [dx, dy] = [Math.abs(x - course(0)[0]), Math.abs(y - course(0)[1])];
+  if (dx + dy > radius) {
+    const [across, down] = dx > dy ? [0, radius * 0.85] : [radius * 0.85, 0];
+    const end = course(part * Math.max(0, 1 - (radius * 7) / Math.max(dx, dy)));
+    pen.polygon(`fill o1 ${tone}`, [x - across, y - down], end, [x + across, y + down]);
+  }
+  if (kind === 'write') pen.mark(markOf(stage, caller), [x, y], radius);
+  else pen[kind === 'error' ? 'diamond' : 'dot'](`fill ${tone}`, [x, y], radius);
+}
+
+function drawWords(
+  { pen }: Scene,
+  { kind, isReply, label }: StageFlight,
+  [x, y]: Point,
+  half: number,
+  isHeld: boolean,
+): void {
+  const tone = kind === 'error' ? 'ink' : tones[isReply ? 'answer' : 'call'];
+  pen.rect(`${isHeld ? 'outlined' : 'solid'} ${tone}`, { x: x - half, y: y - 10.5, width: 2 * half, height: 21 }, 11);
+  pen.text(`strong ${isHeld ? tone : 'onpill'}`, [x, y - 0.5], label);
+}
+
+/** The messages of a tally are spread evenly between its first and its last. */
+function drawTraffic(scene: Scene): void {
+  const { stage, step, flown } = scene;
+  if (!flown) return;
+  for (const [index, kind, count, first, last] of step.traffic ?? []) {
+    const wire = stage.wires[index]!;
+    const fan = fanOf(scene, wire);
+    const isReply = kind === 'answer' || kind === 'error' || kind === 'late';
+    const shown = Math.min(count, fan.length > 0 ? mostDots.fan : mostDots.lane);
+    for (let nth = 0; nth < shown; nth++) {
+      const part = flown((first + ((last - first) * nth) / Math.max(1, shown - 1)) / 100, isReply);
+      if (part <= 0 || part >= 1) continue;
+      const course = courseOf(scene, wire, isReply, fan[Math.floor((nth * fan.length) / shown)]);
+      drawDot(scene, kind, course, part, radiusOf(scene, { kind }), wire.between[0]);
+    }
+  }
+}
+
+/** Above a crowd's wires, its rate of calls; under them, what the dots mean. */
+function drawLegend(scene: Scene, wire: StageWire, flights: readonly StageFlight[]): void {
+  const { pen, plan, now } = scene;
+  const [[left], [x], [right]] = routeOf(scene, ...wire.between);
+  const { y, height } = frameOf(scene, wire.between[0]);
+  // A number that changed at every frame couldn't be read.
+  const toMs = Math.floor(now.atMs / 500) * 500;
+  const sent = flights.filter(({ from, isReply }) => !isReply && from.atMs <= toMs && from.atMs > toMs - rateWindowMs);
+  const rate = Math.round((sent.length * 1000) / rateWindowMs);
+  pen.text('strong ink', [x, y + (plan.isTight ? 8 : 18)], String(rate), plan.isTight ? 17 : 26);
+  pen.text('', [x, y + (plan.isTight ? 23 : 41)], `${rate === 1 ? 'call' : 'calls'} a second`);
+  if (right - left < 250) return;
+  let at = x - 112;
+  for (const kind of ['call', 'answer', 'error', 'late'] as const) {
+    const word = kind === 'late' ? 'too late' : kind;
+    drawDot(scene, kind, () => [at, y + height - 17], 0, 4);
+    pen.text('', [at + 9, y + height - 18], word, 13, 'start');
+    at += textWidth(word, 13) + 26;
+  }
+}
