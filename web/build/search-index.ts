@@ -2,12 +2,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { glossary, type GlossaryTerm } from '../../lessons/kit/story/glossary.ts';
 import { lessons } from '../../lessons/index.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
+import { primers } from '../../lessons/primers.ts';
 import { dataModule } from './deflate.ts';
 import { manualEntries } from './manual/manual-pages.ts';
 import { pages } from './pages.ts';
 import { storyStep } from './stories.ts';
 import type { Targets } from './target.ts';
-import { lessonText } from './text-files.ts';
+import { lessonText, primerText } from './text-files.ts';
 
 /** Something that can be found: a lesson, a page, a glossary term, a playground set. */
 export interface SearchEntry {
@@ -37,6 +38,11 @@ function entriesOf(root: string): SearchEntry[] {
     const text = lessonText(root, lesson);
     return { kind: 'lesson', title: question, place: path, href: `./${id}.html`, keywords, text };
   });
+  const introductions = primers.map((primer): SearchEntry => {
+    const { id, title, question } = primer;
+    const keywords = `${question} primer, introduction, basics, tutorial`;
+    return { kind: 'page', title, place: 'Primer', href: `./${id}.html`, keywords, text: primerText(root, primer) };
+  });
   const terms = Object.entries<GlossaryTerm>(glossary).map(([id, { term, definition, also = '' }]): SearchEntry => {
     const href = `./explore.html#/glossary/${id}`;
     return { kind: 'term', title: term, place: 'Glossary', href, keywords: also, text: definition };
@@ -52,7 +58,7 @@ function entriesOf(root: string): SearchEntry[] {
   const others = pages.flatMap(({ name, heading, search }): SearchEntry[] =>
     search ? [{ kind: 'page', title: heading, href: `./${name}.html`, text: '', ...search }] : [],
   );
-  return [...stories, ...others, ...manual, ...terms, ...playground];
+  return [...stories, ...introductions, ...others, ...manual, ...terms, ...playground];
 }
 
 const manualKeywords: Readonly<Record<string, string>> = {

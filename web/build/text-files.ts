@@ -2,16 +2,21 @@ import { glossary } from '../../lessons/kit/story/glossary.ts';
 import { exercises } from '../../lessons/exercises.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import { makeStory, storyStep } from './stories.ts';
+import type { Primer } from '../../lessons/kit/primer/primer.ts';
+import { primers } from '../../lessons/primers.ts';
+import { cached } from './generator/cache.ts';
+import { readBeats, shownPlay } from './primers.ts';
+import { makeStory, storyStep, withoutLinks } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 import type { Beat, Snippet } from '../../lessons/kit/story/story.ts';
 
-/** `ID.md` for every lesson, and `llms.txt` with a list of them (https://llmstxt.org). @param root the repository. */
+/** `ID.md` for every lesson and primer, and `llms.txt` with a list of them (https://llmstxt.org). @param root the repository. */
 export function textTargets(root: string): Targets {
   return {
     ...targetsFor(lessons, (lesson) => ({
       [`${lesson.id}.md`]: { kind: 'file', needs: [storyStep(lesson)], make: () => lessonText(root, lesson) },
     })),
+    ...targetsFor(primers, (primer) => ({ [`${primer.id}.md`]: { kind: 'file', make: () => primerText(root, primer) } })),
     'llms.txt': { kind: 'file', needs: lessons.map(storyStep), make: () => contentsText(root) },
   };
 }
@@ -21,7 +26,8 @@ function contentsText(root: string): string {
     (lesson) => `- [${lesson.question}](${lesson.id}.md): ${makeStory(root, lesson, 'markdown').description}`,
   );
   const terms = Object.values(glossary).map(({ term, definition }) => `- **${term}**: ${definition}`);
-  return [about, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n';
+  const first = primers.map(({ id, title, question }) => `- [${title}](${id}.md): ${question}`).join('\n');
+  return [about, '## Primers', first, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n';
 }
 
 const about = `# Zootrope
@@ -33,6 +39,19 @@ export function lessonText(root: string, lesson: Lesson): string {
   const { question, description, path, beats, snippets = [] } = makeStory(root, lesson, 'markdown');
   const parts = [...beats.flatMap(beatText), ...snippets.flatMap(snippetText)];
   return [`# ${question}`, `> ${path}. ${description}`, ...parts].join('\n\n') + '\n';
+}
+
+/** @returns a primer as Markdown, with the replies that “Show me” gets. @param root the repository. */
+export function primerText(root: string, primer: Primer): string {
+  const parts = readBeats(root, primer, withoutLinks).flatMap((beat) => [
+    `## ${beat.heading}`,
+    beat.html,
+    beat.code.length > 0 && fenced(beat.snippet ? [beat.snippet] : beat.code.map(({ text }) => text)),
+    beat.goals.map(({ html }, at) => `${at + 1}. ${html}`).join('\n'),
+    cached(['reply', primer.id, beat], undefined, () => shownPlay(primer, beat).progress.reply?.html ?? ''),
+    beat.lessons.map(({ id, html }) => `- [${html}](${id}.md)`).join('\n'),
+  ]);
+  return [`# ${primer.title}`, `> ${primer.question}`, ...parts.filter(Boolean)].join('\n\n') + '\n';
 }
 
 function fenced(lines: readonly string[], language = ''): string {

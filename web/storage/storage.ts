@@ -26,16 +26,16 @@ export function writeStored(key: string, value: string): void {
 }
 
 /** For each beat, in the order of the story: its number, then those of the beats that it has replaced. */
-export type BeatNumbers = readonly (readonly number[])[];
+export type BeatNumbers<Id = number> = readonly (readonly Id[])[];
 
 /** How many beats of a lesson the reader has reached. Only the furthest beat's number is stored. */
-export function seenOf(lesson: string, beats: BeatNumbers): number {
-  const furthest = Number(readStored(`seen:${lesson}/story`));
-  return beats.findIndex((own) => own.includes(furthest)) + 1;
+export function seenOf(lesson: string, beats: BeatNumbers<number | string>): number {
+  const furthest = readStored(`seen:${lesson}/story`);
+  return beats.findIndex((own) => own.some((id) => String(id) === furthest)) + 1;
 }
 
 /** Records that the reader has reached the beat at this index. */
-export function markSeen(lesson: string, beats: BeatNumbers, at: number): void {
+export function markSeen(lesson: string, beats: BeatNumbers<number | string>, at: number): void {
   if (at + 1 > seenOf(lesson, beats)) writeStored(`seen:${lesson}/story`, String(beats[at]?.[0]));
 }
 

@@ -5,6 +5,7 @@ import { longestPlayMs, Play, type PlayAction } from '../../../core/play/play.ts
 import { timeOf, type Decision, type TimedDecision } from '../../../core/scenario/decision.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { openStage } from '../../../core/stage/open-stage.ts';
+import { openStrip } from '../../../core/stage/open-strip.ts';
 import { withUnbrokenTimes } from '../../../core/text/count.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { plainNaming } from '../../../core/text/names.ts';
@@ -34,13 +35,12 @@ interface Options {
 
 interface View {
   referee: Referee;
-  stage: Stage | undefined;
+  drawing: { stage: Stage; strip: ReturnType<typeof openStrip> } | undefined;
   /** Where steps stop, in ascending order. */
   stepsMs: number[];
   reply?: Progress['reply'];
 }
 
-const showMeReactionMs = 600;
 const stepLimitsMs = { shortest: 200, longest: 2000 };
 
 /** A beat in a reader's hands: its run, its stage and its goals. It has no clock, so pages and tests drive it alike. */
@@ -82,13 +82,17 @@ export class BeatPlay {
     return this.#play.decisions;
   }
 
-  /** The run itself, for its link, its limits and its work in the background. */
-  get run(): Pick<Play<unknown>, 'finished' | 'limit' | 'prepare' | 'approach'> {
+  /** The run itself, for its link and its limits. */
+  get run(): Pick<Play<unknown>, 'finished' | 'limit'> {
     return this.#play;
   }
 
   get stage(): Stage {
-    return this.#play.view.stage!;
+    return this.#play.view.drawing!.stage;
+  }
+
+  get strip(): ReturnType<typeof openStrip> {
+    return this.#play.view.drawing!.strip;
   }
 
   /** The other run, under the same presses. */
@@ -171,6 +175,25 @@ export class BeatPlay {
     if (this.script && this.progress.reply) this.script = undefined;
   }
 
+  /** Does one slice of a long `seek`. @returns whether it has arrived. */
+  approach(toMs: number): boolean {
+    const hasArrived = this.#play.approach(toMs);
+    // Reading the ghost brings it along, so that it needn't catch up all at once.
+    void this.ghost;
+    return hasArrived;
+  }
+
+  /** Does one slice of the work that makes a press after a rewind fast. */
+  prepare(): void {
+    if (!this.#play.prepare()) this.#ghost?.prepare();
+  }
+
+  /** Lets “Show me” reach the next goal at once. */
+  skipToGoal(): void {
+    const [{ met }, limitMs] = [this.progress, Math.min(longestPlayMs, this.nowMs + patienceMs)];
+    while (this.script && this.progress.met === met && this.nowMs < limitMs) this.seek(nextOnGrid(this.nowMs));
+  }
+
   /** Like `seek`, but goes no further than the next stop. */
   advance(byMs: number): void {
     const toMs = Math.min(longestPlayMs, this.nowMs + Math.round(byMs));
@@ -213,7 +236,7 @@ export class BeatPlay {
       isDrawn: false,
     });
     rehearsal.seek(this.nowMs);
-    this.script = playGoals(rehearsal, () => showMeReactionMs);
+    this.script = playGoals(rehearsal);
     const isFresh = this.nowMs === this.startMs && this.decisions.length === 0;
     if (rehearsal.progress.met === this.beat.goals.length || isFresh) return;
     this.restart();
@@ -236,7 +259,7 @@ export class BeatPlay {
     const { seed, scenario, startMs, primer } = this;
     const observe = (feed: Feed): View => ({
       referee: new Referee(feed, this, (nowMs, sinceMs) => this.#momentAt(nowMs, sinceMs)),
-      stage: this.#isDrawn ? stageOn(feed, this) : undefined,
+      drawing: this.#isDrawn ? drawingOn(feed, this) : undefined,
       stepsMs: this.setup.stepMs ? [] : stepsOn(feed, scenario),
     });
     const onTick = ({ referee }: View, atMs: number) => referee.judge(atMs);
@@ -282,12 +305,13 @@ export class BeatPlay {
   }
 }
 
-function stageOn(feed: Feed, { primer, setup, scenario: { actors, network } }: BeatPlay): Stage {
+function drawingOn(feed: Feed, { primer, setup, scenario: { actors, network } }: BeatPlay): View['drawing'] {
   const harms: Harm[] = [];
   primer.judge?.(feed, (harm) => harms.push(harm));
   const boxes = Object.entries(primer.names ?? {}).map(([id, name]) => ({ id, name }));
   const cast = { ...plainNaming, actors, words: wordsOf(actors), harms, boxes, latencyMs: network.latencyMs };
-  return openStage(feed, { ...cast, ...primer.cast, ...setup.cast });
+  const stage = openStage(feed, { ...cast, ...primer.cast, ...setup.cast });
+  return { stage, strip: openStrip(feed, actors, stage) };
 }
 
 /** A step stops a little after its event, so that a message rests halfway along its wire. */

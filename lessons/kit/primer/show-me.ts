@@ -58,7 +58,7 @@ function isOver(move: Move, play: BeatPlay, fromMs: number): boolean {
  * @param reactionMs the delay before each press.
  * @returns the presses that it made.
  */
-export function playGoals(play: BeatPlay, reactionMs: () => number): TimedPress[] {
+export function playGoals(play: BeatPlay, reactionMs = () => 600): TimedPress[] {
   const presses: TimedPress[] = [];
   for (let goal = play.progress.met; goal === play.progress.met && goal < play.beat.goals.length; goal++) {
     const limitMs = play.nowMs + patienceMs;

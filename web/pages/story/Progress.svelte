@@ -1,8 +1,8 @@
 <!-- The progress bar: a linked segment for each beat. Tab stops at the current one, and the focus follows ← and →. -->
 <script lang="ts">
   interface Props {
-    /** The beats' numbers. */
-    numbers: readonly number[];
+    /** The beats' numbers or ids. */
+    numbers: readonly (number | string)[];
     at: number;
     /** How far the figure has played towards this beat, from 0 to 1. */
     played: number;

@@ -1,0 +1,36 @@
+import type { BeatPlay, Progress } from './beat-play.ts';
+import { neededControl } from './show-me.ts';
+
+/** What a figure's controls and goal show at an instant, as plain data. */
+export interface PlayStatus {
+  progress: Progress;
+  controls: Record<string, { value: number; isDisabled: boolean; isPressed: boolean }>;
+  /** The control that the goal needs next. */
+  needed: string | undefined;
+  isShowing: boolean;
+  isRewound: boolean;
+  isTouched: boolean;
+  /** Why the play can't go on. */
+  limit: string | undefined;
+}
+
+/** How long a press by “Show me” is shown, before and after it happens. */
+const pressMs = 400;
+
+export function statusOf(play: BeatPlay): PlayStatus {
+  const { script, nowMs } = play;
+  const isPressed = (id: string) =>
+    script !== undefined &&
+    (script.some(({ control, atMs }) => control === id && atMs < nowMs + pressMs) ||
+      play.pressesOf(id).some((atMs) => atMs > nowMs - pressMs));
+  const stateOf = (id: string) => ({ value: play.valueOf(id), isDisabled: play.isDisabled(id), isPressed: isPressed(id) });
+  return {
+    progress: play.progress,
+    controls: Object.fromEntries(play.setup.controls.map((id) => [id, stateOf(id)])),
+    needed: neededControl(play),
+    isShowing: script !== undefined,
+    isRewound: nowMs < play.headMs,
+    isTouched: play.decisions.length > 0,
+    limit: play.run.limit,
+  };
+}

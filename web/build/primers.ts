@@ -1,0 +1,112 @@
+import { readFileSync } from 'node:fs';
+import { streams } from '../../core/sim/server/streams.ts';
+import { describeStage } from '../../core/frame/stage/describe.ts';
+import { stageLooks } from '../../core/frame/stage/looks.ts';
+import { pictureOf } from '../../core/frame/stage/picture.ts';
+import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
+import { instantAt } from '../../core/frame/stage/track.ts';
+import { lessons } from '../../lessons/index.ts';
+import { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
+import type { Primer } from '../../lessons/kit/primer/primer.ts';
+import { playAtRandom, playGoals } from '../../lessons/kit/primer/show-me.ts';
+import { statusOf } from '../../lessons/kit/primer/status.ts';
+import { liveBeatsIn, type LiveBeat } from '../../lessons/kit/primer/story.ts';
+import { primers } from '../../lessons/primers.ts';
+import { markup, type PageParts, trusted } from '../html.ts';
+import { areaOf } from '../live/areas.ts';
+import type { NamedControl, PosterBeat, PrimerData } from '../live/poster-beat.ts';
+import { foreseenChart } from './charts/foreseen-chart.ts';
+import { deflateJson } from './deflate.ts';
+import { cached } from './generator/cache.ts';
+import { headTags, previewSvg } from './previews/link-previews.ts';
+import { rasterize } from './previews/rasterize.ts';
+import { storyHtml } from './stories.ts';
+import { type Targets, targetsFor } from './target.ts';
+
+/** The room that a first beat's stage has at 1280 × 800 and at 360 × 660. */
+const posterSizes = { wide: { width: 752, height: 412 }, narrow: { width: 328, height: 260 } };
+
+/** Each primer's page and link preview. @param root the repository. */
+export function primerTargets(root: string): Targets {
+  return targetsFor(primers, (primer) => ({
+    [`${primer.id}.html`]: { kind: 'page', make: () => primerPage(primerData(root, primer)) },
+    [`${primer.id}.png`]: { kind: 'file', make: () => rasterize(root, primerPreview(root, primer)) },
+  }));
+}
+
+/** @param html renders a line of Markdown. @throws {RangeError} when the text doesn't fit the primer. */
+export function readBeats(root: string, primer: Primer, html = (text: string) => storyHtml(text, 'inline')): LiveBeat[] {
+  const markdown = readFileSync(`${root}/lessons/${primer.id}/story.md`, 'utf8');
+  return liveBeatsIn(primer, markdown, { html, lessons: [...lessons, ...primers].map(({ id }) => id) });
+}
+
+export function primerData(root: string, primer: Primer): PrimerData {
+  const { id, title, question } = primer;
+  const next = primers[primers.indexOf(primer) + 1];
+  const beats = readBeats(root, primer).map((beat) => cached(['primer', id, beat], undefined, () => posterBeat(primer, beat)));
+  return { id, title, question, beats, next: next && { id: next.id, title: next.title } };
+}
+
+/** @returns a beat at the end of its “Show me”. */
+export function shownPlay(primer: Primer, beat: LiveBeat): BeatPlay {
+  const play = new BeatPlay(primer, beat);
+  playGoals(play);
+  return play;
+}
+
+function primerPage(data: PrimerData): PageParts {
+  const { id, title, question } = data;
+  const description = `${question} Find out on a running system that you can break.`;
+  const tags = headTags({ name: id, title: `${title} · Zootrope`, heading: title, description });
+  const beats = data.beats.map((beat, at) => (at === 0 ? beat : { ...beat, poster: undefined }));
+  const head = [tags, markup`<style>${trusted(stageLooks)}</style>`];
+  return { head, id, firstBeat: beats[0]!.id, primer: deflateJson({ ...data, beats }) };
+}
+
+function primerPreview(root: string, primer: Primer): string {
+  const play = shownPlay(primer, readBeats(root, primer)[3]!);
+  return previewSvg({ heading: primer.title, foot: primer.question, figure: (size) => posterOf(play, size).shapes });
+}
+
+function posterOf({ stage, nowMs }: BeatPlay, size: StageSize) {
+  return { ...size, shapes: pictureOf(stage, planStage(stage, size), { atMs: nowMs, isStill: true }).shapes };
+}
+
+function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
+  const play = new BeatPlay(primer, beat);
+  return {
+    ...beat,
+    controls: controlsBySide(play),
+    status: statusOf(play),
+    description: describeStage(play.stage, instantAt(play.nowMs)).join(' '),
+    poster: { wide: posterOf(play, posterSizes.wide), narrow: posterOf(play, posterSizes.narrow) },
+    chart: chartOf(play),
+    foldsChart: play.setup.foldsChart ?? false,
+  };
+}
+
+function controlsBySide({ primer, setup, stage }: BeatPlay): NamedControl[][] {
+  const plan = planStage(stage, posterSizes.wide);
+  const sides: NamedControl[][] = [[], [], []];
+  for (const id of setup.controls) {
+    const control = primer.controls[id]!;
+    const { x = 0, width = 0 } = areaOf(control, stage, plan) ?? {};
+    sides[Math.floor((3 * (x + width / 2)) / plan.width)]!.push({ ...control, id });
+  }
+  return sides;
+}
+
+/** The chart has the transitions that the beat's controls can cause, as found by playing it. */
+function chartOf({ primer, beat, setup, scenario }: BeatPlay): PosterBeat['chart'] {
+  if (setup.chart === undefined) return undefined;
+  const actors = Object.values(scenario.actors).filter(({ machine }) => machine.id === setup.chart);
+  if (!actors[0]) throw new RangeError(`lessons/${primer.id}/primer.ts: "${beat.id}" has no machine "${setup.chart}"`);
+  // Each member of a crowd is a sample of its own.
+  const plays = Array.from({ length: actors.length > 10 ? 1 : 8 }, (_, seed) => {
+    const play = new BeatPlay(primer, beat);
+    playAtRandom(play, 60_000, streams(seed)('reader'));
+    return play;
+  });
+  const machines = [shownPlay(primer, beat), ...plays].flatMap(({ stage }) => stage.machines ?? []);
+  return foreseenChart(actors[0].machine, machines.flatMap(({ id, moves }) => (id === setup.chart ? moves : [])));
+}
