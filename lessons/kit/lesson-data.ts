@@ -10,6 +10,8 @@ export interface LessonData
   extends Pick<Model, 'id' | 'title' | 'question' | 'path' | 'seed' | 'knobs' | 'sources'>, Pick<Lesson, 'readLog'> {
   /** False for playground sets and earlier editions. */
   isStory: boolean;
+  /** Its variants are the beats of its page. */
+  isPrimer?: boolean;
   /** The knobs that can be turned during a run, and the addresses that are notified. */
   turns: Readonly<Record<string, readonly string[]>>;
   variants: readonly VariantData[];

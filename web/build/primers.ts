@@ -43,7 +43,7 @@ export function readBeats(root: string, primer: Primer, html = (text: string) =>
 export function primerData(root: string, primer: Primer): PrimerData {
   const { id, title, question } = primer;
   const next = primers[primers.indexOf(primer) + 1];
-  const beats = readBeats(root, primer).map((beat) => cached(['primer', id, beat], undefined, () => posterBeat(primer, beat)));
+  const beats = readBeats(root, primer).map((beat) => cached(['primer', id, beat], id, () => posterBeat(primer, beat)));
   return { id, title, question, beats, next: next && { id: next.id, title: next.title } };
 }
 

@@ -48,7 +48,7 @@ export function primerText(root: string, primer: Primer): string {
     beat.html,
     beat.code.length > 0 && fenced(beat.snippet ? [beat.snippet] : beat.code.map(({ text }) => text)),
     beat.goals.map(({ html }, at) => `${at + 1}. ${html}`).join('\n'),
-    cached(['reply', primer.id, beat], undefined, () => shownPlay(primer, beat).progress.reply?.html ?? ''),
+    cached(['reply', primer.id, beat], primer.id, () => shownPlay(primer, beat).progress.reply?.html ?? ''),
     beat.lessons.map(({ id, html }) => `- [${html}](${id}.md)`).join('\n'),
   ]);
   return [`# ${primer.title}`, `> ${primer.question}`, ...parts.filter(Boolean)].join('\n\n') + '\n';

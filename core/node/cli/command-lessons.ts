@@ -1,24 +1,27 @@
 import { lessons } from '../../../lessons/index.ts';
+import { primerModels } from '../../../lessons/primer-models.ts';
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { formatColumns } from '../../text/sentence.ts';
 import type { Options } from './options.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import { isLesson } from '../../../lessons/kit/lesson.ts';
 
 /** `zootrope lessons [LESSON]` */
 export function listLessons([id, ...more]: string[], { json }: Options): number {
   if (more.length > 0) throw new UsageError('"lessons" takes at most one lesson: zootrope lessons [LESSON]');
-  const lesson = id === undefined ? undefined : findLesson(lessons, id);
-  if (json) process.stdout.write(`${JSON.stringify({ lessons: (lesson ? [lesson] : lessons).map(summary) })}\n`);
+  const lesson = id === undefined ? undefined : findLesson([...lessons, ...primerModels], id);
+  const listed = lesson ? { lessons: [summary(lesson)] } : { lessons: lessons.map(summary), primers: primerModels.map(summary) };
+  if (json) process.stdout.write(`${JSON.stringify(listed)}\n`);
   else process.stdout.write(`${lesson ? page(lesson) : overview()}\n`);
   return 0;
 }
 
-/** The hint is only for a terminal, so that a pipe gets exactly one line for each lesson. */
+/** The primers and the hint are only for a terminal, so that a pipe gets exactly one line for each lesson. */
 function overview(): string {
-  const hint = process.stdout.isTTY ? ['', 'For variants, knobs and claims: zootrope lessons LESSON'] : [];
-  return [...formatColumns(lessons.map(({ id, question }) => [id, question])), ...hint].join('\n');
+  const rows = (models: readonly Model[]) => formatColumns(models.map(({ id, question }) => [id, question]));
+  const more = ['', 'Primers:', ...rows(primerModels), '', 'For variants, knobs and claims: zootrope lessons LESSON'];
+  return [...rows(lessons), ...(process.stdout.isTTY ? more : [])].join('\n');
 }
 
 /** Includes the names that only its earlier edition has, because `run` accepts those too. */
@@ -44,20 +47,20 @@ function summary({ earlier, ...lesson }: Model) {
   };
 }
 
-function page(lesson: Lesson): string {
-  const { id, title, question, path, minutes, vantage, seed, variants, knobs } = lesson;
+function page(lesson: Model): string {
+  const { id, title, question, path, vantage, seed, variants, knobs } = lesson;
   const knobRows = Object.entries(knobs).map(([knob, { label, unit, value, min, max, choices }]) => {
     return [knob, choices?.[value - min] ?? `${value} ${unit}`, choices?.join(', ') ?? `${min} to ${max}`, label];
   });
   return [
     `${id}: ${title}`,
     `  ${question}`,
-    `  ${path} · ${minutes} minutes · seed ${seed} · ${vantage === 'client' ? 'also on a real ensemble' : 'simulation only'}`,
+    `  ${path} · ${isLesson(lesson) ? `${lesson.minutes} minutes` : 'primer'} · seed ${seed} · ${vantage === 'client' ? 'also on a real ensemble' : 'simulation only'}`,
     '  Variants',
-    ...table(variants.map((variant) => [variant.id, variant.summary])),
+    ...table(variants.map((variant) => [variant.id, variant.summary || variant.title])),
     '  Knobs',
     ...table(knobRows),
-    '  Claims',
+    ...(claimsOf(lesson).length > 0 ? ['  Claims'] : []),
     ...table(claimsOf(lesson).map((claim) => [claim.id, claim.statement])),
   ].join('\n');
 }

@@ -7,11 +7,12 @@ import { existsSync } from 'node:fs';
 export async function isText(operand: string): Promise<boolean> {
   if (operand !== '-' && !existsSync(operand) && !/\.\w+$/.test(operand)) return false;
   if (!/^[a-z][\w-]*(?:\/|$)/.test(operand)) return true;
-  const [{ lessons }, { namedBy }, { allSets }] = await Promise.all([
+  const [{ lessons }, { namedBy }, { allSets }, { primers }] = await Promise.all([
     import('../../../lessons/index.ts'),
     import('../../../lessons/extras/playground/set.ts'),
     import('../../../lessons/extras/playground/sets.ts'),
+    import('../../../lessons/primers.ts'),
   ]);
   const [id] = namedBy(operand);
-  return ![...lessons, ...allSets].some((lesson) => lesson.id === id);
+  return ![...lessons, ...allSets, ...primers].some((lesson) => lesson.id === id);
 }

@@ -2,6 +2,7 @@ import { type RunRequest, choose, editionOf, findLesson } from '../../../lessons
 import { withFullSize, type FullSize, type Model } from '../../../lessons/kit/model.ts';
 import { headerOf, playKeeping, scenarioOf, type Choices } from '../../../lessons/kit/run.ts';
 import { lessons } from '../../../lessons/index.ts';
+import { primerModels } from '../../../lessons/primer-models.ts';
 import { isSet, namedBy } from '../../../lessons/extras/playground/set.ts';
 import { allSets } from '../../../lessons/extras/playground/sets.ts';
 import { formatCount } from '../../text/count.ts';
@@ -21,7 +22,7 @@ import { recordsPerUpdate, simulateShowing } from './simulate-showing.ts';
 export async function runLesson(what: string, options: Options): Promise<number> {
   const [id, variant] = namedBy(what);
   const knobs = (options.set ?? []).map(readSetting);
-  const current = findLesson<Model>(isSet({ id }) ? allSets : lessons, id);
+  const current = findLesson<Model>(isSet({ id }) ? allSets : [...lessons, ...primerModels], id);
   if (options['full-size']) return atFullSize(current, { variant, seed: options.seed, knobs }, options);
   const lesson = editionOf(current, variant, [...new Map(knobs).keys()]);
   const { on = 'sim', out, json, decide = [] } = options;

@@ -311,7 +311,7 @@ function drawingOn(feed: Feed, { primer, setup, scenario: { actors, network } }:
   const boxes = Object.entries(primer.names ?? {}).map(([id, name]) => ({ id, name }));
   const cast = { ...plainNaming, actors, words: wordsOf(actors), harms, boxes, latencyMs: network.latencyMs };
   const stage = openStage(feed, { ...cast, ...primer.cast, ...setup.cast });
-  return { stage, strip: openStrip(feed, actors, stage) };
+  return { stage, strip: openStrip(feed, actors, stage, harms) };
 }
 
 /** A step stops a little after its event, so that a message rests halfway along its wire. */

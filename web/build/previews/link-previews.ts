@@ -1,7 +1,11 @@
 /** What chats and social networks show for a link: the tags in a page's head, and the picture. */
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { wrapLines } from '../../../core/frame/figure/shape.ts';
-import { svgOf } from '../../../core/frame/figure/svg.ts';
+import { type Shape, wrapLines } from '../../../core/frame/figure/shape.ts';
+import { styleRules } from '../../../core/frame/figure/looks.ts';
+import { paintOf } from '../../../core/frame/figure/paint.ts';
+import { elementOf, markupOf, svgOf } from '../../../core/frame/figure/svg.ts';
+import { stageRules } from '../../../core/frame/stage/looks.ts';
+import type { StageSize } from '../../../core/frame/stage/plan.ts';
 import { type Markup, markup, trusted } from '../../html.ts';
 import { untilAnswer } from '../cards.ts';
 
@@ -48,7 +52,8 @@ interface Preview {
   heading: string;
   /** At the foot, beside the name of the site. */
   foot: string;
-  figure: Figure;
+  /** A timeline, or a function that draws a stage. */
+  figure: Figure | ((size: StageSize) => Shape[]);
 }
 
 export function previewSvg({ heading, foot, figure }: Preview): string {
@@ -70,10 +75,15 @@ export function previewSvg({ heading, foot, figure }: Preview): string {
 /** Previews are shown small, so figures are laid out for a smaller area and then enlarged. */
 const zoom = 1.4;
 
-function figureSvg(figure: Figure, { y, width, height }: { y: number; width: number; height: number }): string {
+function figureSvg(figure: Preview['figure'], { y, width, height }: { y: number; width: number; height: number }): string {
   const room = { width: width / zoom, height: height / zoom };
-  const svg = plainSvg(svgOf(figure, { ...room, ...untilAnswer(figure), title: '', description: '', theme: 'light' }));
+  const svg = typeof figure === 'function' ? stageSvg(figure(room)) : plainSvg(svgOf(figure, { ...room, ...untilAnswer(figure), title: '', description: '', theme: 'light' }));
   return `<g transform="translate(${edge} ${y}) scale(${zoom})">${svg.replaceAll('system-ui,sans-serif', 'Zoo Sans')}</g>`;
+}
+
+function stageSvg(shapes: readonly Shape[]): string {
+  const paint = (is: string, look: string) => paintOf(is, look, 'light', [...styleRules, ...stageRules]);
+  return `<g font-family="Zoo Sans">${shapes.flatMap((shape) => elementOf(shape, paint)).map(markupOf).join('')}</g>`;
 }
 
 /**

@@ -14,7 +14,7 @@
   const showsChart = asked === 'statechart' || asked === 'machines';
   const view = asked === 'messages' ? asked : asked === 'stage' || showsChart ? 'stage' : 'timeline';
   const isUnknown = view === 'timeline' && !['', '1', 'true', 'timeline'].includes(asked);
-  const isElement = $derived(view === 'timeline' && run !== null && !isSet(run.lesson));
+  const isElement = $derived(view === 'timeline' && run !== null && !isSet(run.lesson) && !run.lesson.isPrimer);
   let height = $state(0);
 
   async function loadSets(): Promise<void> {

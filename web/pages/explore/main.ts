@@ -1,5 +1,5 @@
 import { mount } from 'svelte';
-import { cards, files } from 'zootrope:lessons';
+import { files } from 'zootrope:lessons';
 import { createLocation } from '../../address/location.svelte.ts';
 import App from '../../App.svelte';
 import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
@@ -7,7 +7,7 @@ import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
 async function start(): Promise<void> {
   const target = document.getElementById('app');
   if (!target) throw new Error('explore.html has no #app');
-  const here = createLocation(cards, loadLesson);
+  const here = createLocation(Object.keys(files).map((id) => ({ id })), loadLesson);
   // The mounted page reports a failure to load.
   await here.arrive().catch(() => undefined);
   // `?embed`: one figure, for a frame on another page.
