@@ -18,7 +18,10 @@ const answers = callOutcomes(/^users$/, 10_000);
 const views: Record<string, [lanes: LaneOf[], outcome: OutcomeReader[]]> = {
   'how-retries-work': [[service('The service'), activityLane('ana/retry'), calls], [answers]],
   'how-breakers-work': [[service('The service'), activityLane('app/breaker', 'breaker'), calls], [answers]],
-  'how-sessions-work': [[session('ana', 'Ana’s session'), connection('ana')], [expiredSessions, lostConnections]],
+  'how-sessions-work': [
+    [session('ana', 'Ana’s session'), connection('ana')],
+    [expiredSessions, lostConnections],
+  ],
   'how-locks-work': [[lock('The lock'), ...['ana', 'bo', 'cleo'].map((name) => activityLane(`${name}/appender`))], []],
 };
 

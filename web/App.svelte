@@ -22,8 +22,10 @@
       {#if isSet(run.lesson)}
         <a class="crumb" href="#/playground"><span class="unseen">Playground: </span>{run.lesson.title}</a>
       {:else}
-        <a class="crumb" href="./{run.lesson.id}.html#{run.lesson.isPrimer ? run.variant.id : (run.beat ?? '')}" title="Back to the story"
-          >{run.lesson.title}<span class="unseen">: back to the story</span></a
+        <a
+          class="crumb"
+          href="./{run.lesson.id}.html#{run.lesson.isPrimer ? run.variant.id : (run.beat ?? '')}"
+          title="Back to the story">{run.lesson.title}<span class="unseen">: back to the story</span></a
         >
       {/if}
     {/if}

@@ -9,6 +9,11 @@ declare module 'zootrope:lessons' {
   export const sets: () => Promise<{ listed: readonly SetData[]; retired: readonly SetData[] }>;
 }
 
+/** Made by web/build/primers.ts. */
+declare module 'zootrope:primers' {
+  export const cards: readonly { id: string; title: string; question: string }[];
+}
+
 /** The search index's entries; made by web/build/search-index.ts. */
 declare module 'zootrope:search' {
   export const entries: readonly import('./build/search-index.ts').SearchEntry[];

@@ -28,14 +28,23 @@ const posterSizes = { wide: { width: 752, height: 412 }, narrow: { width: 328, h
 
 /** Each primer's page and link preview. @param root the repository. */
 export function primerTargets(root: string): Targets {
-  return targetsFor(primers, (primer) => ({
+  const cards = primers.map(({ id, title, question }) => ({ id, title, question }));
+  const pages = targetsFor(primers, (primer) => ({
     [`${primer.id}.html`]: { kind: 'page', make: () => primerPage(primerData(root, primer)) },
     [`${primer.id}.png`]: { kind: 'file', make: () => rasterize(root, primerPreview(root, primer)) },
   }));
+  return {
+    ...pages,
+    'zootrope:primers': { kind: 'module', make: () => `export const cards = ${JSON.stringify(cards)};` },
+  };
 }
 
 /** @param html renders a line of Markdown. @throws {RangeError} when the text doesn't fit the primer. */
-export function readBeats(root: string, primer: Primer, html = (text: string) => storyHtml(text, 'inline')): LiveBeat[] {
+export function readBeats(
+  root: string,
+  primer: Primer,
+  html = (text: string) => storyHtml(text, 'inline'),
+): LiveBeat[] {
   const markdown = readFileSync(`${root}/lessons/${primer.id}/story.md`, 'utf8');
   return liveBeatsIn(primer, markdown, { html, lessons: [...lessons, ...primers].map(({ id }) => id) });
 }
@@ -43,7 +52,9 @@ export function readBeats(root: string, primer: Primer, html = (text: string) =>
 export function primerData(root: string, primer: Primer): PrimerData {
   const { id, title, question } = primer;
   const next = primers[primers.indexOf(primer) + 1];
-  const beats = readBeats(root, primer).map((beat) => cached(['primer', id, beat], id, () => posterBeat(primer, beat)));
+  const beats = readBeats(root, primer).map((beat) =>
+    cached(['primer', id, beat], undefined, () => posterBeat(primer, beat)),
+  );
   return { id, title, question, beats, next: next && { id: next.id, title: next.title } };
 }
 
@@ -108,5 +119,8 @@ function chartOf({ primer, beat, setup, scenario }: BeatPlay): PosterBeat['chart
     return play;
   });
   const machines = [shownPlay(primer, beat), ...plays].flatMap(({ stage }) => stage.machines ?? []);
-  return foreseenChart(actors[0].machine, machines.flatMap(({ id, moves }) => (id === setup.chart ? moves : [])));
+  return foreseenChart(
+    actors[0].machine,
+    machines.flatMap(({ id, moves }) => (id === setup.chart ? moves : [])),
+  );
 }

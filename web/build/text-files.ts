@@ -16,7 +16,9 @@ export function textTargets(root: string): Targets {
     ...targetsFor(lessons, (lesson) => ({
       [`${lesson.id}.md`]: { kind: 'file', needs: [storyStep(lesson)], make: () => lessonText(root, lesson) },
     })),
-    ...targetsFor(primers, (primer) => ({ [`${primer.id}.md`]: { kind: 'file', make: () => primerText(root, primer) } })),
+    ...targetsFor(primers, (primer) => ({
+      [`${primer.id}.md`]: { kind: 'file', make: () => primerText(root, primer) },
+    })),
     'llms.txt': { kind: 'file', needs: lessons.map(storyStep), make: () => contentsText(root) },
   };
 }
@@ -27,7 +29,9 @@ function contentsText(root: string): string {
   );
   const terms = Object.values(glossary).map(({ term, definition }) => `- **${term}**: ${definition}`);
   const first = primers.map(({ id, title, question }) => `- [${title}](${id}.md): ${question}`).join('\n');
-  return [about, '## Primers', first, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n';
+  return (
+    [about, '## Primers', first, '## Lessons', list.join('\n'), '## Glossary', terms.join('\n')].join('\n\n') + '\n'
+  );
 }
 
 const about = `# Zootrope
@@ -48,7 +52,7 @@ export function primerText(root: string, primer: Primer): string {
     beat.html,
     beat.code.length > 0 && fenced(beat.snippet ? [beat.snippet] : beat.code.map(({ text }) => text)),
     beat.goals.map(({ html }, at) => `${at + 1}. ${html}`).join('\n'),
-    cached(['reply', primer.id, beat], primer.id, () => shownPlay(primer, beat).progress.reply?.html ?? ''),
+    cached(['reply', primer.id, beat], undefined, () => shownPlay(primer, beat).progress.reply?.html ?? ''),
     beat.lessons.map(({ id, html }) => `- [${html}](${id}.md)`).join('\n'),
   ]);
   return [`# ${primer.title}`, `> ${primer.question}`, ...parts.filter(Boolean)].join('\n\n') + '\n';

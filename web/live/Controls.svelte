@@ -8,7 +8,9 @@
   const pointed = $derived(player.isAsking ? undefined : needed);
   /** Roughly how much room the full labels need, in pixels. */
   const fullWidth = $derived(
-    player.beat.controls.flat().reduce((sum, { is, label }) => sum + 7 * label.length + (is === 'slider' ? 170 : 32), 0),
+    player.beat.controls
+      .flat()
+      .reduce((sum, { is, label }) => sum + 7 * label.length + (is === 'slider' ? 170 : 32), 0),
   );
 
   function labelsOf(control: NamedControl): [string, string | undefined] {
@@ -23,7 +25,9 @@
   <button
     type="button"
     class={[control.is, { on: value, pointed: control.id === pointed && !isDisabled, pressed: isPressed }]}
-    style:--on={control.is === 'choice' ? `var(--${control.tone === 'harm' ? 'violated' : control.tone}-ink)` : undefined}
+    style:--on={control.is === 'choice'
+      ? `var(--${control.tone === 'harm' ? 'violated' : control.tone}-ink)`
+      : undefined}
     data-control={control.id}
     aria-label={label}
     aria-pressed={control.is === 'choice' ? value > 0 : undefined}

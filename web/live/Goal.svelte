@@ -23,9 +23,15 @@
   <div class={['goal', reply?.tone]} tabindex="-1" bind:this={box}>
     <div class="lines" role="status">
       {#if reply}
-        <p>{#if isPast}<small>At {formatDuration(reply.atMs)}:</small>{/if} <Prose html={reply.html} /></p>
+        <p>
+          {#if isPast}<small>At {formatDuration(reply.atMs)}:</small>{/if}
+          <Prose html={reply.html} />
+        </p>
         {#if answer && !reply.isMiss}
-          <p class="predicted"><b>You said “{answer.text}”{answer.isRight ? ' ✓' : '.'}</b> <Prose html={answer.html} /></p>
+          <p class="predicted">
+            <b>You said “{answer.text}”{answer.isRight ? ' ✓' : '.'}</b>
+            <Prose html={answer.html} />
+          </p>
         {/if}
       {:else if player.isAsking}
         <p><b><Prose html={ask!.html} /></b></p>

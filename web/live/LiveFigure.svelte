@@ -41,13 +41,20 @@
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<figure class:bare data-clock={engine && player.clock} onkeydown={(event) => stepByKey(player, event)} bind:this={figure}>
+<figure
+  class:bare
+  data-clock={engine && player.clock}
+  onkeydown={(event) => stepByKey(player, event)}
+  bind:this={figure}
+>
   <div class="stage">
     {#if engine}
       <engine.PlayStage {player} />
     {:else}
       {#each Object.entries(beat.poster ?? {}) as [size, { width, height, shapes }] (size)}
-        <svg class={size} viewBox="0 0 {width} {height}" role="img" aria-label={beat.description}><Shapes {shapes} /></svg>
+        <svg class={size} viewBox="0 0 {width} {height}" role="img" aria-label={beat.description}
+          ><Shapes {shapes} /></svg
+        >
       {/each}
     {/if}
     {#if alert}<p class="notice" role="alert">{alert}</p>{:else if player.isAwaited}<p class="notice">Loading…</p>{/if}
@@ -60,7 +67,9 @@
       </button>
     {/if}
     {#if beat.chart && isUnfolded}
-      <div class="chart">{#if engine}<engine.PlayChart {player} />{/if}</div>
+      <div class="chart">
+        {#if engine}<engine.PlayChart {player} />{/if}
+      </div>
     {/if}
     <div class="strip">
       {#if engine && (!startsPlain || player.status.isTouched)}<div><engine.PlayStrip {player} /></div>{/if}

@@ -27,7 +27,12 @@
   const { isTouched, isRewound, needed } = $derived(player.status);
   /** The button that makes time pass, if the goal needs only that. */
   const awaited = $derived(
-    player.frame && !isRunning && !needed && !player.isAsking && !player.isDone && !player.progress.reply &&
+    player.frame &&
+      !isRunning &&
+      !needed &&
+      !player.isAsking &&
+      !player.isDone &&
+      !player.progress.reply &&
       (prefersReducedMotion.current ? 'step' : 'play'),
   );
   let isCopied = $state(false);

@@ -1,10 +1,10 @@
 import type { Box } from '../../core/frame/figure/shape.ts';
 import type { StagePlan } from '../../core/frame/stage/plan.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
-import type { Control } from '../../lessons/kit/primer/controls.ts';
+import type { BeatControl } from '../../lessons/kit/primer/controls.ts';
 
 /** @returns where a control's box or wire is in the picture. */
-export function areaOf({ at }: Control, { boxes }: Stage, { frames }: StagePlan): Box | undefined {
+export function areaOf({ at }: BeatControl, { boxes }: Stage, { frames }: StagePlan): Box | undefined {
   const named = boxes.filter(({ id, members }) => [at].flat().some((name) => name === id || members.includes(name)));
   const [left, right] = named.flatMap(({ id }) => frames.get(id) ?? []).sort((a, b) => a.x - b.x);
   if (!left || !right) return left;

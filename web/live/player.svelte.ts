@@ -1,5 +1,5 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import type { BeatPlay, Progress } from '../../lessons/kit/primer/beat-play.ts';
+import type { BeatPlay, GoalProgress } from '../../lessons/kit/primer/beat-play.ts';
 import type { Press } from '../../lessons/kit/primer/controls.ts';
 import type { Primer } from '../../lessons/kit/primer/primer.ts';
 import type { PlayStatus } from '../../lessons/kit/primer/status.ts';
@@ -48,7 +48,7 @@ export class Player {
     this.#opening = opening;
   }
 
-  get progress(): Progress {
+  get progress(): GoalProgress {
     return this.status.progress;
   }
 
@@ -149,7 +149,7 @@ export class Player {
     try {
       const { atMs, decisions } = engine.parsePlay(this.#opening.query ?? '', this.beat.controls.flat());
       play = new engine.BeatPlay(primer, this.beat, { decisions });
-      for (let sinceMs = performance.now(); !play.approach(atMs); ) {
+      for (let sinceMs = performance.now(); !play.approach(atMs);) {
         if (performance.now() - sinceMs < sliceMs) continue;
         this.isAwaited = true;
         await new Promise((resolve) => setTimeout(resolve));
@@ -190,7 +190,11 @@ export class Player {
     if (JSON.stringify(status) !== JSON.stringify(this.status)) this.status = status;
     if (hasMoved && play.isAtStop && (!play.script || this.isAsking)) this.#wait();
     // A picture that stands still shows no transition halfway.
-    this.frame = { play, atMs: play.nowMs, isStill: prefersReducedMotion.current || this.clock !== 'running' || play.isAtStop };
+    this.frame = {
+      play,
+      atMs: play.nowMs,
+      isStill: prefersReducedMotion.current || this.clock !== 'running' || play.isAtStop,
+    };
   }
 
   #wait(): void {

@@ -1,6 +1,6 @@
 import type { ChartGraph } from '../../core/frame/chart/chart.ts';
 import type { Shape } from '../../core/frame/figure/shape.ts';
-import type { Control } from '../../lessons/kit/primer/controls.ts';
+import type { BeatControl } from '../../lessons/kit/primer/controls.ts';
 import type { PlayStatus } from '../../lessons/kit/primer/status.ts';
 import type { LiveBeat } from '../../lessons/kit/primer/story.ts';
 
@@ -16,7 +16,7 @@ export interface PosterBeat extends LiveBeat {
   foldsChart: boolean;
 }
 
-export type NamedControl = Control & { id: string };
+export type NamedControl = BeatControl & { id: string };
 
 export interface PrimerData {
   id: string;

@@ -11,7 +11,9 @@ import { isLesson } from '../../../lessons/kit/lesson.ts';
 export function listLessons([id, ...more]: string[], { json }: Options): number {
   if (more.length > 0) throw new UsageError('"lessons" takes at most one lesson: zootrope lessons [LESSON]');
   const lesson = id === undefined ? undefined : findLesson([...lessons, ...primerModels], id);
-  const listed = lesson ? { lessons: [summary(lesson)] } : { lessons: lessons.map(summary), primers: primerModels.map(summary) };
+  const listed = lesson
+    ? { lessons: [summary(lesson)] }
+    : { lessons: lessons.map(summary), primers: primerModels.map(summary) };
   if (json) process.stdout.write(`${JSON.stringify(listed)}\n`);
   else process.stdout.write(`${lesson ? page(lesson) : overview()}\n`);
   return 0;

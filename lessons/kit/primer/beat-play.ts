@@ -13,17 +13,17 @@ import type { Feed } from '../../../core/trace/feed.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { defaultKnobs } from '../knobs.ts';
 import { canMake, valueOf, type Press } from './controls.ts';
-import type { BeatSetup, Moment, Primer } from './primer.ts';
+import type { BeatSetup, BeatMoment, Primer } from './primer.ts';
 import { nextOnGrid, Referee } from './referee.ts';
 import { patienceMs, playGoals, type TimedPress } from './show-me.ts';
-import type { LiveBeat, Reply } from './story.ts';
+import type { LiveBeat, BeatReply } from './story.ts';
 
-export interface Progress {
+export interface GoalProgress {
   /** How many goals are met at the cursor, and since when. */
   met: number;
   sinceMs: number;
   /** With its numbers filled in. */
-  reply?: (Reply & { atMs: number; isMiss: boolean }) | undefined;
+  reply?: (BeatReply & { atMs: number; isMiss: boolean }) | undefined;
 }
 
 interface Options {
@@ -38,7 +38,7 @@ interface View {
   drawing: { stage: Stage; strip: ReturnType<typeof openStrip> } | undefined;
   /** Where steps stop, in ascending order. */
   stepsMs: number[];
-  reply?: Progress['reply'];
+  reply?: GoalProgress['reply'];
 }
 
 const stepLimitsMs = { shortest: 200, longest: 2000 };
@@ -107,7 +107,7 @@ export class BeatPlay {
     return this.nowMs >= longestPlayMs;
   }
 
-  get progress(): Progress {
+  get progress(): GoalProgress {
     const { view, nowMs } = this.#play;
     const metMs = view.referee.metMs.filter((atMs) => atMs <= nowMs);
     const { ending } = view.referee;
@@ -266,7 +266,7 @@ export class BeatPlay {
     return new Play({ seed, scenario, turns: primer.turns, decisions, startMs, observe, onTick });
   }
 
-  #momentAt(nowMs: number, sinceMs: number): Moment {
+  #momentAt(nowMs: number, sinceMs: number): BeatMoment {
     return {
       nowMs,
       sinceMs,
@@ -296,7 +296,7 @@ export class BeatPlay {
     return referee.number(name, ghost.nowMs, sinceMs);
   }
 
-  #fillIn({ reply, atMs, numbers }: NonNullable<Referee['ending']>): Progress['reply'] {
+  #fillIn({ reply, atMs, numbers }: NonNullable<Referee['ending']>): GoalProgress['reply'] {
     const html = reply.html.replace(/\{([^}]+)\}/g, (_, quote: string) => {
       const value = numbers.get(quote) ?? this.#ghostNumber(quote, atMs);
       return quote.endsWith('Ms') ? withUnbrokenTimes(formatDuration(Number(value))) : String(value);

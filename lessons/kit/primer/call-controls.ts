@@ -3,7 +3,7 @@
 import { healths } from '../../../core/cast/visible-calls.ts';
 import type { Tone } from '../../../core/frame/figure/figure.ts';
 import { choice, count } from '../knobs.ts';
-import type { Control } from './controls.ts';
+import type { BeatControl } from './controls.ts';
 
 const mostPerSecond = 8;
 
@@ -13,7 +13,7 @@ export const callKnobs = {
   service: choice('The service', healths),
 };
 
-function health(name: (typeof healths)[number], label: string, tone: Tone): Control {
+function health(name: (typeof healths)[number], label: string, tone: Tone): BeatControl {
   return { is: 'choice', label, at: 'service', knob: 'service', value: healths.indexOf(name), tone };
 }
 
@@ -26,6 +26,6 @@ export const healthControls = {
   flaky: health('flaky', 'Flaky', 'doubtful'),
 };
 
-export function trafficControl(at: string): Control {
+export function trafficControl(at: string): BeatControl {
   return { is: 'slider', label: 'Traffic', at, knob: 'traffic', min: 1, max: mostPerSecond, unit: 'a second' };
 }

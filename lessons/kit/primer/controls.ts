@@ -4,7 +4,7 @@ import type { Fault, UntimedFault } from '../../../core/scenario/faults.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 
 /** Something that the reader can press. It is plain data, so a page can show it before the simulator has loaded. */
-export type Control = {
+export type BeatControl = {
   label: string;
   /** Its label where room is short. */
   short?: string;
@@ -28,9 +28,9 @@ export interface Press {
 }
 
 /** Whether pressing the control can make this decision. */
-export function canMake(control: Control, decision: Decision): boolean {
+export function canMake(control: BeatControl, decision: Decision): boolean {
   if (control.is === 'fault')
-    return 'fault' in decision && isSameFault({ ...control.fault, fromMs: 0 }, decision.fault);
+    return 'fault' in decision && isSameFault({ fromMs: 0, ...decision.fault }, control.fault);
   if (decision.type !== 'turn' || decision.knob !== control.knob) return false;
   const { value } = decision;
   if (control.is !== 'slider') return value === control.value;
@@ -44,7 +44,7 @@ interface ControlledRun {
 }
 
 /** @returns a slider's position, or 1 for a choice that is selected or a fault that is active; otherwise 0. */
-export function valueOf(control: Control, { knobs, scenario, decisions }: ControlledRun, atMs: number): number {
+export function valueOf(control: BeatControl, { knobs, scenario, decisions }: ControlledRun, atMs: number): number {
   if (control.is === 'button') return 0;
   const made = decisions.filter((decision) => timeOf(decision) <= atMs);
   if (control.is === 'fault') {

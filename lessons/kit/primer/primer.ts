@@ -4,10 +4,10 @@ import type { Cast } from '../../../core/stage/cast.ts';
 import type { Feed } from '../../../core/trace/feed.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Model } from '../model.ts';
-import type { Control } from './controls.ts';
+import type { BeatControl } from './controls.ts';
 
 /** The instant at which a condition or a number is evaluated. The facts include everything up to it, and nothing later. */
-export interface Moment {
+export interface BeatMoment {
   nowMs: number;
   /** When the previous goal was met, or the beat began. */
   sinceMs: number;
@@ -63,12 +63,12 @@ export interface Primer<Facts = unknown> extends Pick<
   names?: Readonly<Record<string, string>>;
   /** More about the stage, such as what is hidden. */
   cast?: CastOptions;
-  controls: Readonly<Record<string, Control>>;
+  controls: Readonly<Record<string, BeatControl>>;
   /** Subscribes to a run. @returns an object that it keeps up to date. */
   watch: (feed: Feed, scenario: Scenario) => Facts;
-  conditions: Readonly<Record<string, (facts: Facts, moment: Moment) => boolean>>;
+  conditions: Readonly<Record<string, (facts: Facts, moment: BeatMoment) => boolean>>;
   /** What replies quote. One whose name ends in `Ms` is shown as a duration. */
-  numbers?: Readonly<Record<string, (facts: Facts, moment: Moment) => number | string>>;
+  numbers?: Readonly<Record<string, (facts: Facts, moment: BeatMoment) => number | string>>;
   /** Subscribes to a run, and reports each harm at the record that does it. */
   judge?: (feed: Feed, report: (harm: Harm) => void) => void;
   /** By the id in `story.md`. */

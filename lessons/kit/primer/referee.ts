@@ -2,8 +2,8 @@ import { instantAt, setValue, valueAt, type Track } from '../../../core/frame/st
 import { tickMs } from '../../../core/play/replay.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Feed } from '../../../core/trace/feed.ts';
-import type { Moment, Primer } from './primer.ts';
-import type { LiveBeat, Reply } from './story.ts';
+import type { BeatMoment, Primer } from './primer.ts';
+import type { LiveBeat, BeatReply } from './story.ts';
 
 /** Goals are judged at a play's ticks, so that the frame rate can't change a verdict. */
 export const nextOnGrid = (afterMs: number): number => (Math.floor(afterMs / tickMs) + 1) * tickMs;
@@ -12,11 +12,11 @@ export const nextOnGrid = (afterMs: number): number => (Math.floor(afterMs / tic
 export class Referee {
   readonly metMs: number[] = [];
   /** The reply to the last goal or to a miss, and the run's own numbers at that instant. */
-  ending: { reply: Reply; atMs: number; numbers: Map<string, number | string> } | undefined;
+  ending: { reply: BeatReply; atMs: number; numbers: Map<string, number | string> } | undefined;
   readonly #primer: Primer;
   readonly #beat: LiveBeat;
   readonly #facts: unknown;
-  readonly #momentAt: (nowMs: number, sinceMs: number) => Moment;
+  readonly #momentAt: (nowMs: number, sinceMs: number) => BeatMoment;
   /** The conditions that are also needed after a rewind. */
   readonly #tracks = new Map<string, Track<boolean>>();
   readonly #startMs: number;
@@ -24,7 +24,7 @@ export class Referee {
   constructor(
     feed: Feed,
     { primer, beat, scenario }: { primer: Primer; beat: LiveBeat; scenario: Scenario },
-    momentAt: (nowMs: number, sinceMs: number) => Moment,
+    momentAt: (nowMs: number, sinceMs: number) => BeatMoment,
   ) {
     const { startMs = 0, controls, restsWhen } = primer.beats[beat.id]!;
     this.#primer = primer;
@@ -58,7 +58,7 @@ export class Referee {
 
   judge(atMs: number): void {
     if (atMs <= this.#startMs) return;
-    const fits = ({ when }: Pick<Reply, 'when'>) => when === undefined || this.holds(when, atMs);
+    const fits = ({ when }: Pick<BeatReply, 'when'>) => when === undefined || this.holds(when, atMs);
     for (const [when, track] of this.#tracks) setValue(track, { atMs, seq: atMs }, fits({ when }));
     const { goals, replies } = this.#beat;
     const goal = goals[this.metMs.length];

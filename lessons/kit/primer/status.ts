@@ -1,9 +1,9 @@
-import type { BeatPlay, Progress } from './beat-play.ts';
+import type { BeatPlay, GoalProgress } from './beat-play.ts';
 import { neededControl } from './show-me.ts';
 
 /** What a figure's controls and goal show at an instant, as plain data. */
 export interface PlayStatus {
-  progress: Progress;
+  progress: GoalProgress;
   controls: Record<string, { value: number; isDisabled: boolean; isPressed: boolean }>;
   /** The control that the goal needs next. */
   needed: string | undefined;
@@ -23,7 +23,11 @@ export function statusOf(play: BeatPlay): PlayStatus {
     script !== undefined &&
     (script.some(({ control, atMs }) => control === id && atMs < nowMs + pressMs) ||
       play.pressesOf(id).some((atMs) => atMs > nowMs - pressMs));
-  const stateOf = (id: string) => ({ value: play.valueOf(id), isDisabled: play.isDisabled(id), isPressed: isPressed(id) });
+  const stateOf = (id: string) => ({
+    value: play.valueOf(id),
+    isDisabled: play.isDisabled(id),
+    isPressed: isPressed(id),
+  });
   return {
     progress: play.progress,
     controls: Object.fromEntries(play.setup.controls.map((id) => [id, stateOf(id)])),

@@ -24,14 +24,14 @@ export interface LiveBeat {
   code: { text: string; isNew: boolean }[];
   /** A second block: what “Copy” copies, if that is more than `code`. */
   snippet?: string | undefined;
-  goals: { when: string; html: string; misses: Reply[] }[];
+  goals: { when: string; html: string; misses: BeatReply[] }[];
   /** It is asked once `after` goals are met. */
   ask?: { after: number; html: string; answers: { text: string; isRight: boolean; html: string }[] };
-  replies: Reply[];
+  replies: BeatReply[];
   lessons: { id: string; html: string }[];
 }
 
-export interface Reply {
+export interface BeatReply {
   when?: string | undefined;
   tone: 'good' | 'bad' | 'plain' | 'miss';
   html: string;
@@ -141,7 +141,7 @@ function addItem(beat: LiveBeat, item: Item, context: Context): void {
       check(line, 'item', kind, ['goal', 'miss', 'good', 'bad', 'plain', 'ask', 'answer', 'lesson']);
   }
 
-  function replyOf(tone: Reply['tone']): Reply {
+  function replyOf(tone: BeatReply['tone']): BeatReply {
     if (name) check(line, 'condition', name, Object.keys(primer.conditions));
     const prefixes = primer.beats[beat.id]!.ghost ? ['', 'ghost/', 'ghost-end/'] : [''];
     const known = prefixes.flatMap((prefix) => Object.keys(primer.numbers ?? {}).map((number) => prefix + number));

@@ -75,15 +75,24 @@ export function previewSvg({ heading, foot, figure }: Preview): string {
 /** Previews are shown small, so figures are laid out for a smaller area and then enlarged. */
 const zoom = 1.4;
 
-function figureSvg(figure: Preview['figure'], { y, width, height }: { y: number; width: number; height: number }): string {
+function figureSvg(
+  figure: Preview['figure'],
+  { y, width, height }: { y: number; width: number; height: number },
+): string {
   const room = { width: width / zoom, height: height / zoom };
-  const svg = typeof figure === 'function' ? stageSvg(figure(room)) : plainSvg(svgOf(figure, { ...room, ...untilAnswer(figure), title: '', description: '', theme: 'light' }));
+  const svg =
+    typeof figure === 'function'
+      ? stageSvg(figure(room))
+      : plainSvg(svgOf(figure, { ...room, ...untilAnswer(figure), title: '', description: '', theme: 'light' }));
   return `<g transform="translate(${edge} ${y}) scale(${zoom})">${svg.replaceAll('system-ui,sans-serif', 'Zoo Sans')}</g>`;
 }
 
 function stageSvg(shapes: readonly Shape[]): string {
   const paint = (is: string, look: string) => paintOf(is, look, 'light', [...styleRules, ...stageRules]);
-  return `<g font-family="Zoo Sans">${shapes.flatMap((shape) => elementOf(shape, paint)).map(markupOf).join('')}</g>`;
+  return `<g font-family="Zoo Sans">${shapes
+    .flatMap((shape) => elementOf(shape, paint))
+    .map(markupOf)
+    .join('')}</g>`;
 }
 
 /**

@@ -7,7 +7,10 @@ import type { LessonData } from '../../../lessons/kit/lesson-data.ts';
 async function start(): Promise<void> {
   const target = document.getElementById('app');
   if (!target) throw new Error('explore.html has no #app');
-  const here = createLocation(Object.keys(files).map((id) => ({ id })), loadLesson);
+  const here = createLocation(
+    Object.keys(files).map((id) => ({ id })),
+    loadLesson,
+  );
   // The mounted page reports a failure to load.
   await here.arrive().catch(() => undefined);
   // `?embed`: one figure, for a frame on another page.

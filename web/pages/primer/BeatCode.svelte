@@ -14,9 +14,12 @@
 
 <div class="stack">
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <pre tabindex="0">{#each lines as { text, isNew }, at (at)}<svelte:element this={isNew ? 'ins' : 'span'}>{text || ' '}</svelte:element>{/each}</pre>
+  <pre tabindex="0">{#each lines as { text, isNew }, at (at)}<svelte:element this={isNew ? 'ins' : 'span'}
+        >{text || ' '}</svelte:element
+      >{/each}</pre>
   {#if canCopy}
-    <button type="button" class="chip" aria-live="polite" onclick={copy}>{isCopied ? 'Copied' : 'Copy the code'}</button>
+    <button type="button" class="chip" aria-live="polite" onclick={copy}>{isCopied ? 'Copied' : 'Copy the code'}</button
+    >
   {/if}
 </div>
 

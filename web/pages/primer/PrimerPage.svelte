@@ -74,7 +74,13 @@
     const timer = setTimeout(keepPlay, 400);
     return () => clearTimeout(timer);
   });
-  $effect(() => markSeen(data.id, ids.map((id) => [id]), at));
+  $effect(() =>
+    markSeen(
+      data.id,
+      ids.map((id) => [id]),
+      at,
+    ),
+  );
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, target } = event;

@@ -1,8 +1,8 @@
-import { longestPlayMs } from '../../../core/play/play.ts';
-import { formatDecision, parseDecision, type Decision } from '../../../core/scenario/decision.ts';
-import { linkTo } from '../choose.ts';
-import type { BeatPlay } from './beat-play.ts';
-import { canMake, type Control } from './controls.ts';
+import { longestPlayMs } from '../../core/play/play.ts';
+import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
+import { linkTo } from '../../lessons/kit/choose.ts';
+import type { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
+import { canMake, type BeatControl } from '../../lessons/kit/primer/controls.ts';
 
 /** @returns the fragment of a link to this moment: `#backoff?at=30300&do=service=2@7000;service=0@18000`. */
 export function hashOf({ beat, nowMs, decisions }: BeatPlay): string {
@@ -20,7 +20,7 @@ export function exploreLinkOf({ primer, beat, seed, knobs, run, nowMs }: BeatPla
  * @param query what follows the `?` of `hashOf`.
  * @throws {RangeError} with a sentence for the reader, if the beat's controls couldn't have made this play.
  */
-export function parsePlay(query: string, controls: readonly Control[]): { atMs: number; decisions: Decision[] } {
+export function parsePlay(query: string, controls: readonly BeatControl[]): { atMs: number; decisions: Decision[] } {
   const parameters = new URLSearchParams(query);
   const at = parameters.get('at') ?? '0';
   if (!/^\d+$/.test(at)) throw new RangeError('Its time isn’t a number of milliseconds.');
