@@ -1,22 +1,28 @@
 /** The code on cards, crowds and panels. `code/` has the listings, which depend only on machines and their inputs. */
 
-import { faultRecordsOf, killed } from '../facts/faults.ts';
-import { type Step, stepsOf } from '../facts/steps.ts';
+import type { Interval, Step } from '../facts/steps.ts';
 import { wordsFor } from '../frame/reading/words.ts';
-import type { CardBox, CrowdBox, StageListing, Status } from '../frame/stage/stage.ts';
-import { type Instant, instantOf, setValue, type Track } from '../frame/stage/track.ts';
+import type { CrowdBox, StageListing, Status } from '../frame/stage/stage.ts';
+import { instantOf, type Track } from '../frame/stage/track.ts';
 import type { Actors } from '../kernel/actor.ts';
+import type { Feed, Stream } from '../trace/feed.ts';
 import { textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
+import { killsOf } from './boxes/condition.ts';
+import { withHarms } from './boxes/harmed.ts';
 import { toneByMark } from './boxes/states.ts';
+import type { Cast } from './cast.ts';
 import { markChanges } from './code/changes.ts';
 import { blameOf, checksOf } from './code/checks.ts';
 import { positionsOf, type ProgramCode } from './code/follow.ts';
-import { emits, type Line, type Program } from './code/listing.ts';
+import { type CodeCast, emits, type Line, type Program, type ValueChange } from './code/listing.ts';
 import { describe, programCode } from './code/listings.ts';
 import { hasSeveralServices } from './code/locks.ts';
 import { ownedBy, programOf } from './code/program.ts';
+import { runsSource, sourceCard, sourceCrowd, sourceListing } from './code/source.ts';
+import { Channel, latest, merged, openTrack, picked, put } from './fold.ts';
 import { boxCastOf } from './hindsight/finished-cast.ts';
+import type { StageCode } from './open-stage.ts';
 import { type BoxRole, rolesOf } from './roles.ts';
 import type { Run } from './run.ts';
 
@@ -36,44 +42,57 @@ export function listingsOf(run: Run): NamedListing[] {
   });
 }
 
-export function cardCode(
-  role: BoxRole,
-  run: Run,
-  roles: readonly BoxRole[],
-): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
+/**
+ * Limitation: a few lines are listed only in runs that reach them, so an open run lacks them.
+ * @returns the code for `openStage`. The trace of an open run has only its header.
+ */
+export function stageCode({ trace, baseline }: Pick<Run, 'trace' | 'baseline'>): StageCode {
+  const coded = (cast: Cast): CodeCast => ({ ...cast, trace, baseline });
+  return {
+    card: (feed, cast, role, roles) =>
+      runsSource(cast, role) ? sourceCard(feed, coded(cast), role) : cardCode(feed, role, coded(cast), roles),
+    crowd: (feed, cast, role, roles) =>
+      runsSource(cast, role) ? sourceCrowd(feed, coded(cast), role) : crowdCode(feed, role, coded(cast), roles),
+    panel: (_feed, cast, role) =>
+      runsSource(cast, role) ? sourceListing(coded(cast), role) : panelCode(role, coded(cast)),
+  };
+}
+
+function cardCode(feed: Feed, role: BoxRole, run: CodeCast, roles: readonly BoxRole[]): ReturnType<StageCode['card']> {
   const program = programOf(role.members, run.actors, run.trace, roles);
   const listing = listingOf(program, run);
-  const line: CardBox['line'] = [[0, 0, -1]];
-  const timer: CardBox['timer'] = [[0, 0, null]];
-  for (const position of positionsOf(program, listing)) {
-    setValue(line, position.from, position.line);
-    setValue(timer, position.from, position.timer);
-  }
-  const deaths = faultRecordsOf(run.trace).filter((record) => role.members.includes(killed(record) ?? ''));
-  const values = listing.lines.map((own) => valuesOf(own, deaths));
+  const [line, timer] = [openTrack(feed, -1), openTrack<Interval | null>(feed, null)];
+  positionsOf(feed, program, listing).forEach((position) => {
+    put(line, position.from, position.line);
+    put(timer, position.from, position.timer);
+  });
+  const values = listing.lines.map((own) =>
+    own.values ? withHarms(feed, run, role.id, valuesOf(feed, own.values(feed, run), role)) : [],
+  );
   return { listing: shown([listing], role.members, run, roles), line, values, timer };
 }
 
 /** Limitation: the listing is the first member's, also for a member whose inputs give it other code. */
-export function crowdCode(
+function crowdCode(
+  feed: Feed,
   { members }: BoxRole,
-  run: Run,
+  run: CodeCast,
   roles: readonly BoxRole[],
 ): Pick<CrowdBox, 'listing' | 'places'> {
   const programs = members.map((member) => programOf([member], run.actors, run.trace, roles));
   const listings = programs.map((program) => listingOf(program, run));
   const first = listings[0]!;
-  const served = servedSteps(run);
+  const served = servedSteps(feed, members);
   const places = programs.map((program, at) => {
     // The same lines must mean the same states for every dot.
     const listing = isSameCode(listings[at]!, first) ? listings[at]! : first;
-    return placesOf(program, listing, run, served.get(members[at]!) ?? []);
+    return placesOf(feed, program, listing, run, served.get(members[at]!)!);
   });
   const alike = listings.filter((listing) => isSameCode(listing, first));
   return { listing: shown(alike, members.slice(0, 1), run, roles), places };
 }
 
-export function panelCode({ members }: BoxRole, { actors, baseline, trace, harms }: Run): StageListing | undefined {
+function panelCode({ members }: BoxRole, { actors, baseline, trace, harms }: CodeCast): StageListing | undefined {
   const checksIn = (all: Actors) =>
     Object.values(ownedBy(members, all))
       .map(checksOf)
@@ -89,7 +108,7 @@ export function panelCode({ members }: BoxRole, { actors, baseline, trace, harms
   };
 }
 
-function listingOf(program: Program, { words }: Run): ProgramCode {
+function listingOf(program: Program, { words }: CodeCast): ProgramCode {
   return programCode(program) ?? describe(program, words);
 }
 
@@ -110,7 +129,7 @@ function isSameCode(a: ProgramCode, b: ProgramCode): boolean {
 function shown(
   listings: readonly ProgramCode[],
   members: readonly string[],
-  run: Run,
+  run: CodeCast,
   roles: readonly BoxRole[],
   isNarrow = roles.filter(({ tier }) => tier === 'code').length >= 3,
 ): StageListing {
@@ -139,51 +158,51 @@ function fit({ text, values }: Line, isNarrow: boolean): string {
   return [...wordings, ...bare].find(({ length }) => length <= width) ?? `${bare.at(-1)!.slice(0, width - 1)}…`;
 }
 
-function valuesOf({ values }: Line, deaths: readonly Instant[]): Track<Status | null> {
-  const track: Track<Status | null> = [];
-  if (!values) return track;
-  const changes = [...values(), ...deaths.map((from) => ({ from, value: null }))];
-  let isForgotten = false;
-  for (const { from, value } of changes.sort((a, b) => a.from.seq - b.from.seq)) {
+function valuesOf(feed: Feed, changes: Stream<ValueChange>, { members }: BoxRole): Track<Status | null> {
+  const track = openTrack<Status | null>(feed);
+  const deaths = picked(killsOf(feed, members), (from): ValueChange => ({ from, value: null }));
+  merged(changes, deaths).forEach(({ from, value }) => {
     // A value that a dead process had can't go stale.
-    isForgotten = value === null || (isForgotten && value.text === track.at(-2)?.[2]?.text && value.tone !== 'calls');
-    if (value === null ? track.length > 0 : !isForgotten) setValue(track, from, value);
-  }
+    const text = value?.text ?? latest(track)?.text;
+    if (text !== undefined) put(track, from, value && { text, ...value });
+  });
   return track;
 }
 
 /** @returns by caller, the steps at which a service starts to work on its call. */
-function servedSteps({ trace }: Run): Map<string, Step[]> {
-  const served = new Map<string, Step[]>();
-  for (const step of stepsOf(trace)) {
-    if (step.event.type !== 'call' || !(emits(step, 'work') || emits(step, 'draw'))) continue;
-    const caller = participantOf(textOf(step.event, 'from') ?? '');
-    served.set(caller, [...(served.get(caller) ?? []), step]);
-  }
+function servedSteps(feed: Feed, callers: readonly string[]): ReadonlyMap<string, Stream<Step>> {
+  const served = new Map(callers.map((caller) => [caller, new Channel<Step>()]));
+  feed.records('step').forEach((step) => {
+    if (step.event.type === 'call' && (emits(step, 'work') || emits(step, 'draw')))
+      served.get(participantOf(textOf(step.event, 'from') ?? ''))?.send(step);
+  });
   return served;
 }
 
 function placesOf(
+  feed: Feed,
   program: Program,
   listing: ProgramCode,
-  run: Run,
-  served: readonly Step[],
+  { words }: Cast,
+  served: Stream<Step>,
 ): CrowdBox['places'][number] {
-  const track: CrowdBox['places'][number] = [[0, 0, { line: -1, tone: 'done' }]];
-  const positions = positionsOf(program, listing);
+  const track: CrowdBox['places'][number] = openTrack(feed, { line: -1, tone: 'done' });
   const lock = Object.keys(program.own).find((address) => address.endsWith('/lock'));
-  const lockSteps = lock === undefined ? [] : stepsOf(run.trace, lock);
-  const markOf = ({ actor, to }: Step) => wordsFor(run.words, actor, to).mark;
-  let hasStarted = false;
-  positions.forEach(({ from, line, step }, at) => {
+  const markOf = ({ actor, to }: Step) => wordsFor(words, actor, to).mark;
+  let [hasStarted, hasLock, isCalling] = [false, false, false];
+  if (lock !== undefined) feed.steps(lock).forEach((step) => (hasLock = markOf(step) === 'holds'));
+  positionsOf(feed, program, listing).forEach(({ from, line, step }) => {
     hasStarted ||= line >= 0;
-    if (!step) return setValue(track, from, { line: hasStarted ? listing.lines.length : -1, tone: 'done' });
-    const held = lockSteps.findLast(({ seq }) => seq <= from.seq);
-    const holds = markOf(step) === 'calls' && held !== undefined && markOf(held) === 'holds';
-    const isServed = step.from === step.to && track.at(-1)![2].tone === 'holds';
-    setValue(track, from, { line, tone: holds || isServed ? 'holds' : (toneByMark[markOf(step)] ?? 'done') });
-    const start = served.find(({ seq }) => from.seq < seq && seq < (positions[at + 1]?.from.seq ?? Infinity));
-    if (start && markOf(step) === 'calls') setValue(track, start, { line, tone: 'holds' });
+    isCalling = step !== undefined && markOf(step) === 'calls';
+    // A move replaces what was shown since it began.
+    while (track.at(-1)![1] >= from.seq) track.pop();
+    if (!step) return put(track, from, { line: hasStarted ? listing.lines.length : -1, tone: 'done' });
+    const isServed = step.from === step.to && latest(track)!.tone === 'holds';
+    put(track, from, {
+      line,
+      tone: (isCalling && hasLock) || isServed ? 'holds' : (toneByMark[markOf(step)] ?? 'done'),
+    });
   });
+  served.forEach((step) => isCalling && put(track, step, { ...latest(track)!, tone: 'holds' }));
   return track;
 }

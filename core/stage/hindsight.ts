@@ -4,9 +4,9 @@ import { stepsOf } from '../facts/steps.ts';
 import type { Lifetime, Stage, StagePart, StageWire } from '../frame/stage/stage.ts';
 import { instantOf } from '../frame/stage/track.ts';
 import { Feed } from '../trace/feed.ts';
-import { cardCode, crowdCode, panelCode } from './code-box.ts';
+import { stageCode } from './code-box.ts';
 import { ownedBy } from './code/program.ts';
-import { runsSource, sourceCard, sourceCrowd, sourceListing } from './code/source.ts';
+import { runsSource, withoutUnvisited } from './code/source.ts';
 import { dropForecasts, revised } from './fold.ts';
 import { finishedCast } from './hindsight/finished-cast.ts';
 import { livesOf, reviseZooKeeper } from './hindsight/zookeeper.ts';
@@ -19,15 +19,11 @@ import type { Run } from './run.ts';
 export function finishedStage(run: Run): Stage {
   const feed = new Feed();
   const cast = finishedCast(feed, run);
-  const stage = openStage(feed, cast, {
-    card: (_feed, _cast, role, roles) => (runsSource(run, role) ? sourceCard(run, role) : cardCode(role, run, roles)),
-    crowd: (_feed, _cast, role, roles) =>
-      runsSource(run, role) ? sourceCrowd(run, role) : crowdCode(role, run, roles),
-    panel: (_feed, _cast, role) => (runsSource(run, role) ? sourceListing(run, role) : panelCode(role, run)),
-  });
+  const stage = openStage(feed, cast, stageCode(run));
   const lives = livesOf(feed, cast);
   for (const record of run.trace.records) feed.push(record);
   for (const box of stage.boxes) {
+    if (box.kind === 'crowd' && runsSource(run, box)) Object.assign(box, withoutUnvisited(box));
     if (box.kind === 'zookeeper') reviseZooKeeper(box, run, stage.boxes, lives);
     if (box.kind === 'card' || box.kind === 'panel') box.parts = finishedParts(box.parts, run.endMs);
   }

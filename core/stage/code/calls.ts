@@ -2,6 +2,7 @@
 
 import { isSuccess } from '../../facts/calls.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { CallTimeoutInput } from '../../machines/calls/call-timeout.ts';
@@ -16,9 +17,20 @@ import type { PollerInput } from '../../machines/workload/poller.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import type { Typed } from '../../trace/record.ts';
-import { flawNotes } from '../../frame/stage/flaw-notes.ts';
-import { addressOf, blameAt, emits, inputOf, isLimit, type Line, type Lines, ownSteps } from './listing.ts';
-import { type Program, seconds, states, valuesIn } from './listing.ts';
+import {
+  addressOf,
+  blameAt,
+  emits,
+  inputOf,
+  isLimit,
+  type Line,
+  type Lines,
+  ownSteps,
+  type Program,
+  seconds,
+  states,
+  valuesIn,
+} from './listing.ts';
 import { acquireText, lockOf, releaseText } from './locks.ts';
 
 export function callerCode(program: Program): Lines {
@@ -139,7 +151,7 @@ function loopLine(program: Program, machine: string, totalCalls: number): Line {
       ? [`for attempt in range(${totalCalls}):`, `for _ in range(${totalCalls}):`]
       : 'for attempt in count():',
     ...(!isShared && {
-      values: () => valuesIn(ownSteps(program, machine), (step) => attemptIn(step)?.toString().replace(/^/, 'try ')),
+      values: valuesIn(program, machine, (step) => attemptIn(step)?.toString().replace(/^/, 'try ')),
     }),
   };
 }

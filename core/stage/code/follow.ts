@@ -1,10 +1,12 @@
 /** Follows a program through its listing, record by record. */
 
-import { affectedBy, faultRecordsOf } from '../../facts/faults.ts';
-import { type Interval, isInState, type Step, stepsOf } from '../../facts/steps.ts';
+import { affectedBy } from '../../facts/faults.ts';
+import { type Interval, isInState, type Step } from '../../facts/steps.ts';
 import type { Instant } from '../../frame/stage/track.ts';
+import type { Feed, Stream } from '../../trace/feed.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { RecordOf } from '../../trace/record.ts';
+import { merged, picked } from '../fold.ts';
 import type { Line, Program } from './listing.ts';
 
 export interface ProgramCode {
@@ -28,19 +30,21 @@ interface Cursor {
   step: Step;
   line: number;
   moves: number;
+  recorded: Step['values'];
   /** By the kernel's id: `work@calling.working`. */
   timers: Map<string, Interval>;
 }
 
-export function positionsOf(program: Program, { main, lines }: ProgramCode): Position[] {
+/** @returns a stream for one reader. A position replaces an earlier one with the same `from`. */
+export function positionsOf(feed: Feed, program: Program, { main, lines }: ProgramCode): Stream<Position> {
   const linesIn = lineFinder(lines);
   const cursors = new Map<string, Cursor>();
   /** The cursors that are on a line, the last to move at the end. */
   let active: Cursor[] = [];
   let pauses = 0;
   const machineAt = ({ actor }: Step) => program.own[actor]!.machine.id;
-  const records = recordsOf(program, lines);
-  const positions = records.map((record): Position => {
+  let last: { seq: number; from: Instant } | undefined;
+  return picked(recordsOf(feed, program, lines), (record): Position => {
     if (record.kind === 'step') {
       const before = cursors.get(record.actor);
       const cursor = advance(before, record, lines, linesIn(machineAt(record), record.to));
@@ -51,32 +55,26 @@ export function positionsOf(program: Program, { main, lines }: ProgramCode): Pos
     else pauses += record.change === 'begins' ? 1 : -1;
     const current = active.findLast(({ step }) => machineAt(step) !== main) ?? active.at(-1);
     const timer = current && pauses === 0 ? timerOf(current, record.atMs) : null;
-    return { from: record, line: current?.line ?? -1, step: current?.step, timer };
+    // One machine handing over to another is a single move of the program.
+    const from = record.cause === last?.seq && record.atMs === last.from.atMs ? last.from : record;
+    last = { seq: record.seq, from };
+    return { from, line: current?.line ?? -1, step: current?.step, timer };
   });
-  // One machine handing over to another is a single move of the program.
-  for (let at = records.length - 2; at >= 0; at--) {
-    const [record, next] = [records[at]!, records[at + 1]!];
-    if (next.cause === record.seq && next.atMs === record.atMs) positions[at] = { ...positions[at + 1]!, from: record };
-  }
-  return positions;
 }
 
 /** @returns the steps of the machines that the lines name, and the faults that stop the program, in order. */
-function recordsOf({ own, trace }: Program, lines: readonly Line[]): (Step | RecordOf<'fault'>)[] {
+function recordsOf(feed: Feed, { own }: Program, lines: readonly Line[]): Stream<Step | RecordOf<'fault'>> {
   const named = new Set(lines.flatMap(({ at = [] }) => at.map((pattern) => pattern.split(':')[0])));
   const addresses = Object.keys(own).filter((address) => named.has(own[address]!.machine.id));
   const readsSteps = lines.some(({ when }) => when !== undefined);
   const matters = ({ from, to, set, cancelled }: Step) => readsSteps || from !== to || (set ?? cancelled) !== undefined;
-  const steps = addresses.flatMap((address) =>
-    stepsOf(trace, address).filter((step) => step.actor === address && matters(step)),
-  );
+  const steps = picked(feed.steps(...addresses), (step) => (matters(step) ? step : undefined));
   const processes = new Set(addresses.map(participantOf));
-  const faults = faultRecordsOf(trace).filter(
-    (record) =>
-      (record.fault.type === 'pause' || (record.fault.type === 'kill' && record.change === 'begins')) &&
-      affectedBy(record).some((who) => processes.has(who)),
-  );
-  return [...steps, ...faults].sort((a, b) => a.seq - b.seq);
+  const stops = (record: RecordOf<'fault'>) =>
+    (record.fault.type === 'pause' || (record.fault.type === 'kill' && record.change === 'begins')) &&
+    affectedBy(record).some((who) => processes.has(who));
+  const faults = picked(feed.records('fault'), (record) => (stops(record) ? record : undefined));
+  return merged<Step | RecordOf<'fault'>>(steps, faults);
 }
 
 /** @returns a function that lists the lines that name a machine's state. */
@@ -97,12 +95,13 @@ function advance(last: Cursor | undefined, step: Step, lines: readonly Line[], c
   // A restarted machine remembers nothing.
   const before = step.from === null ? undefined : last;
   const { moves = 0, timers = new Map<string, Interval>() } = before ?? {};
-  const chosen = candidates.find((line) => lines[line]!.when?.(step, moves));
+  const recorded = step.values ? { ...before?.recorded, ...step.values } : before?.recorded;
+  const chosen = candidates.find((line) => lines[line]!.when?.(step, moves, recorded));
   const stays = before && step.from === step.to;
   const line = chosen ?? (stays ? before.line : candidates.find((candidate) => !lines[candidate]!.when)) ?? -1;
   for (const id of step.cancelled ?? []) timers.delete(id);
   for (const id in step.set) timers.set(id, { fromMs: step.atMs, toMs: step.set[id]! });
-  return { step, line, timers, moves: step.effects.length > 0 || step.set ? moves + 1 : moves };
+  return { step, line, timers, recorded, moves: step.effects.length > 0 || step.set ? moves + 1 : moves };
 }
 
 /** @returns the running timer of the innermost state that has one. */

@@ -1,11 +1,11 @@
 /** A worker that takes a homemade lock, in JavaScript: the code of the lock exercises, shortened to fit a card. */
 
 import { expiriesOf } from '../../facts/sessions.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
 import type { SingleZnodeLockInput } from '../../machines/lock/single-znode-lock.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { blameAt, inputOf, type Lines, ownSteps, type Program, states } from './listing.ts';
 import { ownZnodes, trespass, watchedZnodes } from './lock-facts.ts';
 
@@ -40,7 +40,7 @@ function expiryAsHolder(program: Program): Instant | undefined {
 function queueLines(program: Program): Lines {
   const { assumesTurn, pollMs } = inputOf(program.own, 'homemadeLock') as HomemadeLockInput;
   return [
-    { text: 'me = await zk.create(…);', at: ['errand:waiting'], values: () => ownZnodes(program) },
+    { text: 'me = await zk.create(…);', at: ['errand:waiting'], values: ownZnodes(program) },
     { text: '// Is anyone ahead of me?' },
     {
       text: `${assumesTurn ? 'if' : 'while'} (prev = await ahead(me))`,
@@ -50,7 +50,7 @@ function queueLines(program: Program): Lines {
     {
       text: waitText('prev', pollMs),
       at: states('homemadeLock', 'queued.watching queued.waiting withdrawing'),
-      values: () => watchedZnodes(program),
+      values: watchedZnodes(program),
     },
   ];
 }

@@ -4,7 +4,14 @@ import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { Status } from '../../frame/stage/stage.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { Actors } from '../../kernel/actor.ts';
+import type { Feed, Stream } from '../../trace/feed.ts';
 import type { Trace } from '../../trace/record.ts';
+import type { Cast } from '../cast.ts';
+import { picked } from '../fold.ts';
+import type { Run } from '../run.ts';
+
+/** A cast, with what its code is worded from. */
+export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline'>;
 
 /** The machines behind one box. */
 export interface Program {
@@ -12,6 +19,7 @@ export interface Program {
   own: Actors;
   /** All actors of the run. */
   actors: Actors;
+  /** For blame, and for wordings that depend on what happens. That of an open run has no records. */
   trace: Trace;
   /** What its code calls the actor at an address: `stock`, `model`. */
   nounOf: (address: string) => string;
@@ -25,18 +33,24 @@ export interface Line {
   /**
    * Narrows `at` to some steps. The line then stays current until the state changes or another line is chosen.
    * @param moves how many earlier steps of the machine had an effect or set a timer.
+   * @param recorded the latest of each value that the machine records.
    */
-  when?: (step: Step, moves: number) => boolean;
+  when?: (step: Step, moves: number, recorded: Step['values']) => boolean;
   /** The value beside it, at each record that changes it. */
-  values?: () => ValueChange[];
+  values?: Values;
   /** Looks for the harm that a known flaw of this line does. */
   flaw?: () => Blame | undefined;
 }
 
+export type Values = (feed: Feed, cast: Cast) => Stream<ValueChange>;
+
 export interface ValueChange {
   from: Instant;
-  value: Status | null;
+  /** Null clears the value. Without a text, it changes only the look of the value that is there. */
+  value: (Partial<Status> & Pick<Status, 'tone'>) | null;
 }
+
+export const stale = { tone: 'waits', isFalse: true } as const;
 
 export interface Blame {
   from: Instant;
@@ -74,12 +88,12 @@ export function emits({ effects }: Step, type: string): boolean {
 }
 
 /** @param read returns the text that a step sets, null if it clears the value, and undefined if it leaves it alone. */
-export function valuesIn(steps: readonly Step[], read: (step: Step) => string | null | undefined): ValueChange[] {
-  return steps.flatMap((step): ValueChange[] => {
-    const text = read(step);
-    if (text === undefined) return [];
-    return [{ from: step, value: text === null ? null : { text, tone: 'calls' } }];
-  });
+export function valuesIn({ own }: Program, machine: string, read: (step: Step) => string | null | undefined): Values {
+  return (feed) =>
+    picked(feed.steps(addressOf(own, machine) ?? ''), (step) => {
+      const text = read(step);
+      return text === undefined ? undefined : { from: step, value: text === null ? null : { text, tone: 'calls' } };
+    });
 }
 
 export function blameAt(from: Instant | undefined, note: string): Blame | undefined {

@@ -56,14 +56,15 @@ export function programCode(program: Program): ProgramCode | undefined {
   return lines.length <= maxLines ? { main, lines } : undefined;
 }
 
-/** @returns a comment for each thing that the main machine does in this run, in the words of its states. */
+/** @returns a comment for each thing that the main machine does in this run, or can do in an open one, in the words of its states. */
 export function describe({ own, trace }: Program, words: Words): ProgramCode {
   const addresses = Object.keys(own);
   const address = addresses.find((candidate) => own[candidate]!.machine.id !== 'session') ?? addresses[0];
   if (address === undefined) return { main: '', lines: [] };
   const main = own[address]!.machine.id;
   const statesByWord = new Map<string, string[]>();
-  for (const state of new Set(stepsOf(trace, address).flatMap(({ actor, to }) => (actor === address ? [to] : [])))) {
+  const visited = stepsOf(trace, address).flatMap(({ actor, to }) => (actor === address ? [to] : []));
+  for (const state of new Set(visited.length > 0 ? visited : Object.keys(words[address] ?? {}))) {
     const { word } = wordsFor(words, address, state);
     statesByWord.set(word, [...(statesByWord.get(word) ?? []), `${main}:${state.split(' + ')[0]}`]);
   }

@@ -1,18 +1,28 @@
 /** The values beside the code of locks.ts, and the harm that its flaws do. */
 
 import { faultIntervals } from '../../facts/faults.ts';
-import { shownToken } from '../../facts/fencing-numbers.ts';
-import { grantsOf, holdingsOf, leasesOf } from '../../facts/holdings.ts';
+import { holdingsOf, leasesOf } from '../../facts/holdings.ts';
 import { placesOf } from '../../facts/lock-queue.ts';
 import { beliefsOf, findOverlaps, noticeableMs } from '../../facts/overlaps.ts';
 import { heartbeatWhileHung } from '../../facts/sessions.ts';
 import { oncePerTrace, type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
-import { checksTokens, isLate, writesOf } from '../../facts/writes.ts';
-import type { Instant } from '../../frame/stage/track.ts';
+import { checksTokens, isLate, type ResourceWrite, writeAt, writesOf } from '../../facts/writes.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
-import { flawNotes } from '../../frame/stage/flaw-notes.ts';
-import { addressOf, type Blame, blameAt, ownSteps, type Program, type ValueChange, valuesIn } from './listing.ts';
+import { tokenNumbersOf } from '../boxes/stores.ts';
+import { picked } from '../fold.ts';
+import {
+  addressOf,
+  type Blame,
+  blameAt,
+  ownSteps,
+  type Program,
+  stale,
+  type ValueChange,
+  type Values,
+  valuesIn,
+} from './listing.ts';
 
 function whoRuns({ own }: Program): string {
   return participantOf(Object.keys(own)[0]!);
@@ -23,64 +33,76 @@ function shortName(path: string | undefined): string | undefined {
   return path?.slice(-4);
 }
 
-export function ownZnodes(program: Program): ValueChange[] {
-  return valuesIn(ownSteps(program, 'homemadeLock'), ({ event, to }) => {
+export function ownZnodes(program: Program): Values {
+  return valuesIn(program, 'homemadeLock', ({ event, to }) => {
     if (to === 'idle' || to === 'failed') return null;
     return event['id'] === 'enter' ? shortName(textOf(event['body'], 'path')) : undefined;
   });
 }
 
-export function watchedZnodes(program: Program): ValueChange[] {
-  return valuesIn(ownSteps(program, 'homemadeLock'), ({ event, effects, to }) => {
+export function watchedZnodes(program: Program): Values {
+  return valuesIn(program, 'homemadeLock', ({ event, effects, to }) => {
     if (to === 'idle' || to === 'failed' || (to === 'held' && event.type === 'replied')) return null;
     return shortName(textOf(effects.find(({ id }) => id === 'watch')?.['request'], 'path'));
   });
 }
 
 /** A token is stale once another client has been granted the lock after it, while this one still means to use it. */
-export function tokens({ trace, actors }: Program, lock: string): ValueChange[] {
-  const grants = grantsOf(trace).filter(({ step }) => machineOf(step.actor) === machineOf(lock));
-  const releases = stepsOf(trace, lock).filter(({ event }) => event.type === 'release');
+export function tokens({ actors }: Program, lock: string): Values {
   const isShared = (numberOf(actors[lock]?.input, 'permits') ?? 1) > 1;
-  const own = grants.filter(({ step, token }) => step.actor === lock && token !== undefined);
-  return own.flatMap(({ step, token, turn }, at): ValueChange[] => {
-    const untilSeq = Math.min(
-      own[at + 1]?.step.seq ?? Infinity,
-      releases.find(({ seq }) => seq > step.seq)?.seq ?? Infinity,
-    );
-    const newer = isShared ? undefined : grants.find((grant) => grant.turn > turn && grant.step.seq < untilSeq);
-    return turnsStale(step, String(shownToken(trace, token)), newer?.step);
-  });
-}
-
-function turnsStale(from: Instant, text: string, staleFrom: Instant | undefined): ValueChange[] {
-  const fresh: ValueChange = { from, value: { text, tone: 'calls' } };
-  if (!staleFrom) return [fresh];
-  return [fresh, { from: staleFrom.seq > from.seq ? staleFrom : from, value: { text, tone: 'waits', isFalse: true } }];
+  const rivals = isShared ? [lock] : Object.keys(actors).filter((address) => machineOf(address) === machineOf(lock));
+  return (feed, cast) => {
+    const numbered = tokenNumbersOf(feed, cast);
+    let [inUse, newest] = [Infinity, -Infinity];
+    return picked(feed.steps(...rivals), (from): ValueChange | undefined => {
+      if (from.actor === lock && from.event.type === 'release') inUse = Infinity;
+      const token = from.effects.find(({ type }) => type === 'held')?.['token'];
+      if (typeof token !== 'number') return undefined;
+      newest = Math.max(newest, token);
+      if (from.actor !== lock) return token > inUse ? { from, value: stale } : undefined;
+      inUse = token;
+      return { from, value: { text: String(numbered(token)), tone: 'calls', ...(token < newest && stale) } };
+    });
+  };
 }
 
 /**
- * What a step list has read. Two clients' values clash once both have read, if one's write replaces the other's.
+ * What a step list has read. It is stale once another client writes first. In a finished run where one's write replaces the other's,
+ * both values are marked as soon as both have read.
  * @param index of the step that reads.
  */
-export function readValues(program: Program, resource: string, index: number): ValueChange[] {
+export function readValues(program: Program, resource: string, index: number): Values {
   const who = whoRuns(program);
-  const isFound = ({ event }: Step) => event.type === 'found';
-  const lastFound = (reader: string, byMs: number) =>
-    stepsOf(program.trace, 'errand').findLast(
-      (step) => isFound(step) && participantOf(step.actor) === reader && step.atMs <= byMs,
-    );
-  const clashes = writesOf(program.trace, resource).flatMap(({ who: writer, atMs, overwrites }) => {
-    if (!overwrites || (writer !== who && overwrites.who !== who)) return [];
-    return [[lastFound(writer, atMs), lastFound(overwrites.who, overwrites.atMs)]];
-  });
-  return ownSteps(program, 'errand').flatMap((step) => {
-    const value = step.event['value'];
-    const isShown = typeof value === 'string' || typeof value === 'number';
-    if (!isFound(step) || step.event['read'] !== `${who}#${index + 1}` || !isShown) return [];
-    const others = clashes.flatMap((pair) => (pair.includes(step) ? pair.filter((other) => other !== step) : []));
-    return turnsStale(step, String(value), others.toSorted((a, b) => (a?.seq ?? Infinity) - (b?.seq ?? Infinity))[0]);
-  });
+  return (feed) => {
+    const clashes = clashingReads(program, resource);
+    let isInUse = false;
+    return picked(feed.records('step'), (from): ValueChange | undefined => {
+      const { type, read, value } = from.event;
+      if (
+        type === 'found' &&
+        read === `${who}#${index + 1}` &&
+        (typeof value === 'string' || typeof value === 'number')
+      ) {
+        isInUse = true;
+        return { from, value: { text: String(value), tone: 'calls', ...(clashes.has(from.seq) && stale) } };
+      }
+      const write = from.actor === resource && type === 'write' ? writeAt(from) : undefined;
+      if (write?.who === who) isInUse = false;
+      return isInUse && (write?.isAccepted ?? clashes.has(from.seq)) ? { from, value: stale } : undefined;
+    });
+  };
+}
+
+/** @returns for each lost update that this program has a part in, the `seq` of the later of the two reads. */
+function clashingReads(program: Program, resource: string): Set<number> {
+  const readBefore = ({ who, atMs }: Pick<ResourceWrite, 'who' | 'atMs'>) =>
+    stepsOf(program.trace, `${who}/errand`).findLast((step) => step.event.type === 'found' && step.atMs <= atMs)?.seq ??
+    Infinity;
+  const pairs = writesOf(program.trace, resource).flatMap((write) =>
+    write.overwrites ? [[write, write.overwrites]] : [],
+  );
+  const own = pairs.filter((pair) => pair.some(({ who }) => who === whoRuns(program)));
+  return new Set(own.map((pair) => Math.max(...pair.map(readBefore))));
 }
 
 const contention = oncePerTrace((trace) => ({

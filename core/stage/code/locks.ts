@@ -1,31 +1,40 @@
 /** The code of programs that take a lock or lead. */
 
-import { type Step, stepsOf } from '../../facts/steps.ts';
+import { stepsOf } from '../../facts/steps.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { clientTermMs } from '../../machines/agreement/lease-table.ts';
 import type { LeaseInput } from '../../machines/agreement/lease.ts';
+import type { LockClientInput } from '../../machines/lock-service/lock-client.ts';
 import type { ElectionInput } from '../../machines/lock/election.ts';
 import type { LockHolderInput } from '../../machines/lock/holder.ts';
 import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
 import type { OrdersInput } from '../../machines/lock/orders.ts';
 import type { ScheduledJobInput } from '../../machines/lock/scheduled-job.ts';
 import type { ListedStep, StepListInput } from '../../machines/lock/step-list.ts';
-import type { LockClientInput } from '../../machines/lock-service/lock-client.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
-import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { javascriptLockCode } from './javascript-locks.ts';
-import { addressOf, identifier, inputOf, ownSteps, type Line, type Lines } from './listing.ts';
-import { type Program, seconds, states } from './listing.ts';
+import {
+  addressOf,
+  identifier,
+  inputOf,
+  type Line,
+  type Lines,
+  ownSteps,
+  type Program,
+  seconds,
+  states,
+} from './listing.ts';
 import {
   abandonedZnode,
   countsFromAnswer,
   endlessWork,
   lostCleanup,
-  repeatedItem,
-  unfencedWrite,
   ownZnodes,
   readValues,
+  repeatedItem,
   tokens,
   trespass,
+  unfencedWrite,
   watchedZnodes,
 } from './lock-facts.ts';
 
@@ -84,7 +93,7 @@ export function lockHolderCode(program: Program): Lines {
     {
       text: serviceLock ?? acquireText(program, lock, hasToken ? 'token = ' : ''),
       at: ['lockHolder:waiting'],
-      ...(hasToken && { values: () => tokens(program, lock) }),
+      ...(hasToken && { values: tokens(program, lock) }),
     },
     stopLine(program, isBuildLimited ? unlimited : input),
     writes > 1 && { text: `for _ in range(${writes}):` },
@@ -165,8 +174,7 @@ export function stepListCode(program: Program): Lines {
   if (input.language === 'javascript') return javascriptLockCode(program);
   const { rounds = 1, stopsOn = 'nothing' } = input;
   const steps = withReleases(input.steps);
-  const positions = recordedPositions(program);
-  const lines = steps.flatMap((_, index) => stepLines(program, steps, index, positions));
+  const lines = steps.flatMap((_, index) => stepLines(program, steps, index));
   const stop = stopsOn !== 'nothing' && {
     text: `stop_when(${stopsOn === 'doubt' ? 'IN_DOUBT' : 'LOST'})`,
     at: ['errand:stopped'],
@@ -177,20 +185,9 @@ export function stepListCode(program: Program): Lines {
   return [stop, ...lines.slice(0, -1), { ...last, text }];
 }
 
-/** @returns the index in its list at each of its steps; empty for a list that doesn't record it. */
-function recordedPositions(program: Program): Map<Step, number> {
-  const positions = new Map<Step, number>();
-  let index: number | undefined;
-  for (const step of ownSteps(program, 'errand')) {
-    index = numberOf(step.values, 'step') ?? index;
-    if (index !== undefined) positions.set(step, index);
-  }
-  return positions;
-}
-
 const writesOfStep = (step: ListedStep | undefined): number => (step?.does === 'write' ? (step.times ?? 1) : 0);
 
-function stepLines(program: Program, steps: readonly ListedStep[], index: number, positions: Map<Step, number>): Lines {
+function stepLines(program: Program, steps: readonly ListedStep[], index: number): Lines {
   const step = steps[index]!;
   const homemade = inputOf(program.own, 'homemadeLock') as HomemadeLockInput | undefined;
   const hasToken = !homemade && steps.some((other) => other.does === 'write' && isFenced(program, other.to));
@@ -204,16 +201,18 @@ function stepLines(program: Program, steps: readonly ListedStep[], index: number
   const line = (text: Line['text'], names: string): Line => ({
     text,
     at: states('errand', names),
-    when: (own, moves) =>
-      positions.has(own)
-        ? isHere(positions.get(own)!)
-        : (own.effects.length > 0 || own.set !== undefined) && isHere(moves),
+    when: (own, moves, recorded) => {
+      const position = numberOf(recorded, 'step');
+      return position === undefined
+        ? (own.effects.length > 0 || own.set !== undefined) && isHere(moves)
+        : isHere(position);
+    },
   });
   switch (step.does) {
     case 'take': {
       if (homemade) return homemadeLines(program, homemade, line('me = create("lock-")', 'waiting'));
       const acquire = line(acquireText(program, step.lock, hasToken ? 'token = ' : ''), 'waiting');
-      return [{ ...acquire, ...(hasToken && { values: () => tokens(program, step.lock) }) }];
+      return [{ ...acquire, ...(hasToken && { values: tokens(program, step.lock) }) }];
     }
     case 'letGo':
       return [line(homemade ? 'delete(me)' : releaseText(program, step.lock), 'leaving')];
@@ -224,7 +223,7 @@ function stepLines(program: Program, steps: readonly ListedStep[], index: number
     }
     case 'read': {
       const read = line([`n = ${program.nounOf(step.to)}.read()`, 'n = read()'], 'reading');
-      return [{ ...read, values: () => readValues(program, step.to, index) }];
+      return [{ ...read, values: readValues(program, step.to, index) }];
     }
     case 'write': {
       const wordings = writeWordings(program, step, {
@@ -273,11 +272,11 @@ function homemadeLines(program: Program, { watches, assumesTurn, pollMs }: Homem
   const wait = polls ? `sleep(${seconds(pollMs)})` : `wait_gone(${watchesPredecessor ? 'prev' : 'head'})`;
   const look = watchesPredecessor ? 'prev := before(me)' : 'head := holder(me)';
   return [
-    { ...create, values: () => ownZnodes(program) },
+    { ...create, values: ownZnodes(program) },
     {
       text: `${looksOnce ? 'if' : 'while'} ${polls ? 'before(me)' : look}:`,
       at: ['homemadeLock:queued.looking'],
-      ...(!polls && { values: () => watchedZnodes(program) }),
+      ...(!polls && { values: watchedZnodes(program) }),
       ...(looksOnce && { flaw: () => trespass(program) }),
     },
     {
@@ -298,7 +297,7 @@ export function electionCode(program: Program): Lines {
   const condition = doubtful.length > 0 || term ? `is_leader(${term})` : unchecked;
   return [
     { text: 'wait_to_lead()', at: states('election', 'standing withdrawing') },
-    hasEpoch && { text: 'api.token = my_token()', values: () => tokens(program, lockOf(program, 'election')) },
+    hasEpoch && { text: 'api.token = my_token()', values: tokens(program, lockOf(program, 'election')) },
     orders?.announces === true && { text: 'api.announce()', at: ['orders:announcing'] },
     !orders &&
       doubtful.length > 0 && { text: `${whenInDoubt === 'pauses' ? 'pause' : 'stop'}_when(IN_DOUBT)`, at: doubtful },

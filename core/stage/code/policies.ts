@@ -2,6 +2,7 @@
 
 import { isSuccess } from '../../facts/calls.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { BreakerRules } from '../../machines/breaker/rules.ts';
 import type { Threshold, WindowKind } from '../../machines/breaker/window.ts';
@@ -9,10 +10,19 @@ import type { CacheRules } from '../../machines/cache/rules.ts';
 import type { ChargeInput } from '../../machines/idempotency/charge.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
-import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { callText, pathFrom } from './calls.ts';
-import { addressOf, blameAt, emits, inputOf, type Lines, ownSteps, type Program } from './listing.ts';
-import { seconds, states, valuesIn } from './listing.ts';
+import {
+  addressOf,
+  blameAt,
+  emits,
+  inputOf,
+  type Lines,
+  ownSteps,
+  type Program,
+  seconds,
+  states,
+  valuesIn,
+} from './listing.ts';
 
 const isFailure = ({ event }: Step) => event.type === 'settled' && !isSuccess(event);
 
@@ -49,7 +59,7 @@ function tripLines(program: Program, trips: readonly Threshold[], open: BreakerR
   if (limit === undefined || jitter > 0)
     return [{ text: tests.map((test) => `if ${test}:`) }, { text: `  open_for(${time})`, at }];
   const countIn = ({ values }: Step) => numberOf(values, 'failures')?.toString().concat(` of ${limit}`);
-  const values = () => valuesIn(ownSteps(program, 'breaker'), countIn);
+  const values = valuesIn(program, 'breaker', countIn);
   return [{ text: tests.map((test) => `if ${test}: open_for(${time})`), at, values }];
 }
 

@@ -1,20 +1,22 @@
 /** A reader's own code on the stage. Its lines count from 1 in a trace, and from 0 in a listing. */
 
-import { faultRecordsOf, killed } from '../../facts/faults.ts';
-import { actsOf } from '../../facts/programs.ts';
-import { type Step, stepsOf } from '../../facts/steps.ts';
-import type { CardBox, CrowdBox, StageListing } from '../../frame/stage/stage.ts';
-import { setValue, instantOf } from '../../frame/stage/track.ts';
+import type { Step } from '../../facts/steps.ts';
+import type { CardBox, CrowdBox, StageListing, Status } from '../../frame/stage/stage.ts';
+import { instantOf } from '../../frame/stage/track.ts';
 import { excerpt } from '../../text/excerpt.ts';
+import type { Feed } from '../../trace/feed.ts';
+import { killsOf } from '../boxes/condition.ts';
 import { stateOf } from '../boxes/states.ts';
+import type { Cast } from '../cast.ts';
+import { openTrack, put, trackOf } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
-import type { Run } from '../run.ts';
+import type { CodeCast } from './listing.ts';
 
-export function runsSource({ actors }: Run, { members: [who = ''] }: Pick<BoxRole, 'members'>): boolean {
+export function runsSource({ actors }: Cast, { members: [who = ''] }: Pick<BoxRole, 'members'>): boolean {
   return actors[`${who}/caller`]?.machine.id === 'program' || actors[who]?.machine.id === 'programmedStore';
 }
 
-export function sourceListing({ trace, harms }: Run, { kind, members }: BoxRole): StageListing {
+export function sourceListing({ trace, harms }: CodeCast, { kind, members }: BoxRole): StageListing {
   const texts = (trace.header.program?.[kind === 'panel' ? 'store' : 'code'] ?? '').split('\n');
   const digits = String(texts.length).length;
   const lines = texts.map((text, index) => ({
@@ -34,36 +36,40 @@ function lineAfter({ from, to, effects }: Step): number | undefined {
   return last && Number(last['line']) - 1;
 }
 
-export function sourceCard(run: Run, role: BoxRole): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
-  const line: CardBox['line'] = [[0, 0, -1]];
-  for (const step of stepsOf(run.trace, `${role.id}/caller`)) setValue(line, step, lineAfter(step) ?? line.at(-1)![2]);
-  const listing = sourceListing(run, role);
-  const values: CardBox['values'] = listing.lines.map(() => []);
-  for (const act of actsOf(run.trace, 'logged', role.id))
-    setValue(values[act.line - 1] ?? [], act, { text: excerpt(act.text), tone: 'done' });
-  return { listing, line, values, timer: [[0, 0, null]] };
+export function sourceCard(
+  feed: Feed,
+  cast: CodeCast,
+  role: BoxRole,
+): Pick<CardBox, 'listing' | 'line' | 'values' | 'timer'> {
+  const steps = feed.steps(`${role.id}/caller`);
+  const listing = sourceListing(cast, role);
+  const values = listing.lines.map(() => openTrack<Status | null>(feed));
+  steps.forEach((step) => {
+    for (const { type, line, text } of step.effects)
+      if (type === 'logged') put(values[Number(line) - 1] ?? [], step, { text: excerpt(String(text)), tone: 'done' });
+  });
+  return { listing, line: trackOf(feed, steps, lineAfter, -1), values, timer: openTrack(feed, null) };
 }
 
 type CrowdCode = Pick<CrowdBox, 'listing' | 'places'>;
 
-export function sourceCrowd(run: Run, role: BoxRole): CrowdCode {
-  const listing = sourceListing(run, role);
+export function sourceCrowd(feed: Feed, cast: CodeCast, role: BoxRole): CrowdCode {
+  const listing = sourceListing(cast, role);
   const done = { line: listing.lines.length, tone: 'done' } as const;
   const places = role.members.map((who) => {
-    const track: CrowdBox['places'][number] = [[0, 0, { line: -1, tone: 'done' }]];
-    const deaths = faultRecordsOf(run.trace).filter((record) => killed(record) === who);
-    for (const record of [...stepsOf(run.trace, `${who}/caller`).slice(1), ...deaths].sort((a, b) => a.seq - b.seq)) {
-      const line = record.kind === 'step' ? lineAfter(record) : -1;
-      if (line === undefined) continue;
-      setValue(track, record, record.kind === 'step' && line >= 0 ? { line, tone: stateOf(run, record).tone } : done);
-    }
+    const track: CrowdBox['places'][number] = openTrack(feed, { line: -1, tone: 'done' });
+    killsOf(feed, [who]).forEach((kill) => put(track, kill, done));
+    feed.steps(`${who}/caller`).forEach((step) => {
+      const line = step.from === null ? undefined : lineAfter(step);
+      if (line !== undefined) put(track, step, line >= 0 ? { line, tone: stateOf(cast, step).tone } : done);
+    });
     return track;
   });
-  return withoutUnvisited({ listing, places });
+  return { listing, places };
 }
 
-/** A crowd's rows are tall, so it shows only the lines at which somebody stops. */
-function withoutUnvisited({ listing: { lines, blame }, places }: CrowdCode): CrowdCode {
+/** A crowd's rows are tall, so a finished run shows only the lines at which somebody stops. */
+export function withoutUnvisited({ listing: { lines, blame }, places }: CrowdCode): CrowdCode {
   const visited = new Set([blame?.line, ...places.flat().map(([, , { line }]) => line)]);
   const rowOf = (line: number) =>
     line < 0 ? line : lines.filter((_, index) => index < line && visited.has(index)).length;

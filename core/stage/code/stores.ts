@@ -1,13 +1,22 @@
 /** The code of programs that change what a store holds. */
 
-import { stampText } from '../../text/stamp.ts';
 import { sentMs, type Step, stepsOf } from '../../facts/steps.ts';
 import type { OrderInput } from '../../machines/stock/order.ts';
 import { formatDuration } from '../../text/duration.ts';
+import { stampText } from '../../text/stamp.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import type { Trace } from '../../trace/record.ts';
-import { addressOf, type Blame, blameAt, emits, inputOf, type Lines } from './listing.ts';
-import { ownSteps, type Program, seconds, valuesIn } from './listing.ts';
+import {
+  addressOf,
+  type Blame,
+  blameAt,
+  emits,
+  inputOf,
+  type Lines,
+  type Program,
+  seconds,
+  valuesIn,
+} from './listing.ts';
 
 export function orderCode(program: Program): Lines {
   const { stock, timeoutMs, retries, undoesInDoubt } = inputOf(program.own, 'order') as OrderInput;
@@ -38,10 +47,9 @@ export function clockCode(program: Program): Lines {
   const clock = textOf(inputOf(program.actors, 'stamped-store'), 'clock') ?? 'wall';
   const [onRead, stamp = `stamp = now()${accuracyComment(program)}`] = logicalClocks[clock] ?? [];
   const at = ['clock:running'];
-  const stamps = () =>
-    valuesIn(ownSteps(program, 'clock'), (step) =>
-      emits(step, 'post') ? stampText(clock, step.effects[0]!['stamp']) : undefined,
-    );
+  const stamps = valuesIn(program, 'clock', (step) =>
+    emits(step, 'post') ? stampText(clock, step.effects[0]!['stamp']) : undefined,
+  );
   return [
     onRead !== undefined && { text: `def on_read(t): ${onRead}`, at, when: ({ event }) => event.type === 'heard' },
     { text: 'def save(value):' },
@@ -85,9 +93,8 @@ function stampedTooEarly({ own, actors, trace }: Program): Blame | undefined {
 }
 
 export function editorCode(program: Program): Lines {
-  const steps = ownSteps(program, 'editor');
   const at = ['editor:editing'];
-  const versions = () => valuesIn(steps, ({ event }) => numberOf(event, 'version')?.toString());
+  const versions = valuesIn(program, 'editor', ({ event }) => numberOf(event, 'version')?.toString());
   // All editors run the same code, so it has the way out that any of them takes.
   const hasConflict = stepsOf(program.trace).some(({ event }) => event.type === 'conflict');
   return [

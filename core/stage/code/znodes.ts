@@ -1,10 +1,12 @@
 /** The code of programs that read, write and watch znodes. */
 
+import { bisect } from '../../collections/bisect.ts';
 import { isSuccess } from '../../facts/calls.ts';
 import { faultIntervals } from '../../facts/faults.ts';
 import { expiriesOf } from '../../facts/sessions.ts';
 import { oncePerTrace, type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
 import { znodeChanges } from '../../facts/znodes.ts';
+import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { LookupInput } from '../../machines/registry/lookup.ts';
 import type { RegistrarInput } from '../../machines/registry/registrar.ts';
@@ -16,9 +18,23 @@ import type { WriterInput } from '../../machines/znode/writer.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
-import { flawNotes } from '../../frame/stage/flaw-notes.ts';
-import { blameAt, emits, identifier, inputOf, type Lines, ownSteps, type Program } from './listing.ts';
-import { seconds, states, type ValueChange, valuesIn } from './listing.ts';
+import { zxidOf } from '../boxes/tree.ts';
+import { changesOf, Channel, latest } from '../fold.ts';
+import {
+  addressOf,
+  blameAt,
+  emits,
+  identifier,
+  inputOf,
+  type Lines,
+  ownSteps,
+  type Program,
+  seconds,
+  states,
+  type ValueChange,
+  type Values,
+  valuesIn,
+} from './listing.ts';
 
 export function followerCode(program: Program): Lines {
   const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower') as FollowerInput;
@@ -31,7 +47,7 @@ export function followerCode(program: Program): Lines {
     {
       text: [`"${path}"`, 'path'].map((what) => `  ${name} = zk.get(${what}${setsWatch ? ',' : ')'}`),
       at: states('follower', 'reading waiting'),
-      values: () => knownValues(program, 'follower', path),
+      values: knownValues(program, 'follower', path),
     },
     setsWatch && {
       text: '      watch=refresh)',
@@ -69,22 +85,30 @@ function outdating({ trace }: Program, path: string): (step: Step) => Instant | 
   return (step) => changes.find(({ zxid }) => zxid > zxidIn(step));
 }
 
-/** A value that is out of date is harmless if the program reads again before it acts on it. */
-function knownValues(program: Program, machine: string, path: string): ValueChange[] {
-  const steps = ownSteps(program, machine);
-  const reads = steps.filter(knowledgeIn);
-  const outdatedAt = outdating(program, path);
-  return reads.flatMap((read, at): ValueChange[] => {
-    const text = textOf(knowledgeIn(read), 'value') ?? '';
-    const fresh: ValueChange = { from: read, value: { text, tone: 'calls' } };
-    const [outdated, untilSeq] = [outdatedAt(read), reads[at + 1]?.seq ?? Infinity];
-    if (!outdated || outdated.seq > untilSeq) return [fresh];
-    const from = outdated.seq > read.seq ? outdated : read;
-    const isUsed = steps.some(
-      (step) => from.seq < step.seq && step.seq < untilSeq && (emits(step, 'uses') || emits(step, 'acts')),
-    );
-    return [fresh, { from, value: { text, tone: 'waits', isFalse: isUsed } }];
-  });
+/** A value that is out of date is false only if the program acts on it before it reads again. A finished run shows that in advance. */
+function knownValues(program: Program, machine: string, path: string): Values {
+  const acts = (step: Step) => emits(step, 'uses') || emits(step, 'acts');
+  return (feed, cast) => {
+    const readsAndActs = ownSteps(program, machine).filter((step) => knowledgeIn(step) ?? acts(step));
+    const [changes, stored] = [new Channel<ValueChange>(), zxidOf(feed, cast, path)];
+    let [known, isUsed] = [Infinity, false];
+    const judge = (from: Instant, isActing = false) => {
+      if ((latest(stored) ?? 0) <= known) return;
+      const next = readsAndActs[bisect(readsAndActs, ({ seq }) => seq > from.seq)];
+      isUsed ||= isActing || (next !== undefined && !knowledgeIn(next));
+      changes.send({ from, value: { tone: 'waits', isFalse: isUsed } });
+    };
+    changesOf(stored).forEach(judge);
+    feed.steps(addressOf(program.own, machine)!).forEach((step) => {
+      const read = knowledgeIn(step);
+      if (read) {
+        [known, isUsed] = [numberOf(read, 'zxid') ?? Infinity, false];
+        changes.send({ from: step, value: { text: textOf(read, 'value') ?? '', tone: 'calls' } });
+      }
+      judge(step, !read && acts(step));
+    });
+    return changes;
+  };
 }
 
 /**
@@ -111,7 +135,6 @@ function missedChange(program: Program, path: string, watchesAgain: boolean): In
 
 export function writerCode(program: Program): Lines {
   const { path, value, tells: listener, tellAfterMs } = inputOf(program.own, 'writer') as WriterInput;
-  const steps = ownSteps(program, 'writer');
   const tells = Object.values(program.own).some(({ machine, wires }) => machine.id === 'writer' && !wires?.['post']);
   const told = program.nounOf(listener);
   return [
@@ -123,7 +146,9 @@ export function writerCode(program: Program): Lines {
     {
       text: [`  zk.set("${path}", value)`, '  zk.set(path, value)'],
       at: ['writer:writing'],
-      values: () => valuesIn(steps, ({ event }) => (event.type === 'change' ? textOf(event, 'value') : undefined)),
+      values: valuesIn(program, 'writer', ({ event }) =>
+        event.type === 'change' ? textOf(event, 'value') : undefined,
+      ),
     },
     tells && {
       text: `  tell(${told}${tellAfterMs > 0 ? `, after=${seconds(tellAfterMs)}` : ''})`,
@@ -143,7 +168,7 @@ export function readerCode(program: Program): Lines {
     {
       text: [`${name} = zk.get("${path}")`, `${name} = zk.get(path)`],
       at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
-      values: () => knownValues(program, 'reader', path),
+      values: knownValues(program, 'reader', path),
       flaw: blame(true, flawNotes.staleRead),
     },
     care === 'readsUntilTold' && { text: `if ${name}.version < told: retry()`, at: ['reader:waiting'] },
