@@ -1,6 +1,8 @@
 import breakers from './how-breakers-work/primer.ts';
+import locks from './how-locks-work/primer.ts';
 import retries from './how-retries-work/primer.ts';
+import sessions from './how-sessions-work/primer.ts';
 import type { Primer } from './kit/primer/primer.ts';
 
 /** All primers, in the order in which the site lists them. */
-export const primers: readonly Primer[] = [retries, breakers];
+export const primers: readonly Primer[] = [retries, breakers, sessions, locks];

@@ -22,6 +22,13 @@ export interface Cast extends Naming {
   boxes?: readonly { id: string; name?: string; tier?: Tier }[];
   /** Participants that get no box. */
   hidden?: readonly string[];
+  /**
+   * What a primer hasn't introduced: ZooKeeper's countdowns and their heartbeats, a client's own countdown, or the znodes and
+   * watches that a lock is made of.
+   */
+  omits?: readonly ('sessions' | 'patience' | 'recipe')[];
+  /** The machine whose state every card shows, in place of its most telling one. */
+  speaker?: string;
   /** Pairs of participants, the caller first. By default, those whose actors name each other in their wires or inputs. */
   wires?: readonly (readonly [string, string])[];
   /** How many servers ZooKeeper has; 1 by default. */

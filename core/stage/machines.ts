@@ -106,7 +106,7 @@ export function tellingMachines({ machines = [], boxes }: Stage): StageMachine[]
   const charted = new Set(
     moving.filter(({ id }) => !timerMachines.includes(id)).flatMap(({ actors }) => actors.map(({ box }) => box)),
   );
-  const isAboutSession = boxes.some((box) => box.kind === 'card' && box.parts.some(({ is }) => is === 'silence'));
+  const isAboutSession = boxes.some((box) => box.kind === 'card' && box.parts.some(({ is }) => is === 'patience'));
   const order = isAboutSession ? ['session', ...mainMachines] : mainMachines;
   return moving
     .map((machine) => ({

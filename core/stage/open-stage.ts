@@ -4,6 +4,7 @@ import type { Feed } from '../trace/feed.ts';
 import { crowdTries } from './boxes/callers.ts';
 import { cardStatusOf, speakersOf } from './boxes/card.ts';
 import { conditionOf } from './boxes/condition.ts';
+import { lockIn } from './boxes/lock.ts';
 import { panelOf } from './boxes/panel.ts';
 import { talliesIn } from './boxes/pool.ts';
 import { serversIn } from './boxes/servers.ts';
@@ -38,6 +39,7 @@ export function openStage(feed: Feed, cast: Cast, code = noCode): Stage {
   return {
     boxes,
     wires,
+    ...lockIn(feed, cast, boxes),
     flights: flightsOf(feed, cast, roles, wires),
     steps: [],
     machines: machinesOf(feed, cast, roles),
@@ -59,7 +61,8 @@ function boxOf(feed: Feed, cast: Cast, role: BoxRole, roles: readonly BoxRole[],
     ...base,
     kind,
     ...znodesIn(feed, cast, roles),
-    sessions: sessionsIn(feed, roles),
+    ...(cast.omits?.includes('recipe') && { hidesRecipe: true }),
+    sessions: cast.omits?.includes('sessions') ? [] : sessionsIn(feed, roles),
     ...watchesIn(feed, cast, roles),
     servers: serversIn(feed, cast, role),
     ...talliesIn(feed, cast, roles),

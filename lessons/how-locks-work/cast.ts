@@ -9,14 +9,14 @@ import type { Scenario } from '../../core/scenario/scenario.ts';
 
 const path = '/lock';
 const latencyMs = 500;
-export const timeoutMs = 8000;
+const timeoutMs = 8000;
 
 /** `versions`: the lock, a limit on the wait for it, and a report that checks versions. */
 export type Protection = 'none' | 'lock' | 'versions';
 
 /** Workers that each add a line to one report when `NAME/appender` is told to `run`. */
 export function sharedReport(names: readonly string[], protection: Protection): Scenario {
-  const report = { machine: reportMachine, input: { checksVersions: protection === 'versions' } };
+  const report = { machine: reportMachine, input: { checksVersions: protection === 'versions' }, wires: { saved: [] } };
   const workers = names.flatMap((name) => Object.entries(worker(name, protection)));
   // Without its parent znode, the first acquire would take three round trips.
   const makeParent = { atMs: 0, to: 'ana/session', event: { ...submit('parent', createEmpty(path, 'persistent')) } };

@@ -4,12 +4,13 @@ import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 
 const latencyMs = 500;
-export const timeoutMs = 12_000;
+const timeoutMs = 12_000;
 
 /** Ana and her session. @param registers when she creates the ephemeral znode `/ana`. */
 export function oneClient(registers: 'never' | 'once' | 'inEverySession'): Scenario {
   const recovers = registers === 'inEverySession';
-  const client = { timeoutMs, servers: 1, behaviour: recovers ? clientPresets.curator5 : clientPresets.zooKeeper38 };
+  const behaviour = { ...clientPresets.zooKeeper38, afterExpiry: recovers ? 'opensAnother' : 'ends' } as const;
+  const client = { timeoutMs, servers: 1, behaviour };
   return {
     actors:
       registers === 'never'

@@ -1,6 +1,7 @@
-import { formatCount } from '../../text/count.ts';
+import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { breakerWords, busyWords, countRetrying, queueWords, retriesWords, tryWords } from './call-words.ts';
+import { nameOf } from '../../text/names.ts';
 import { clockWords } from './clock-words.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
@@ -20,7 +21,9 @@ type Facts = (string | undefined)[];
 function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
   if (box.kind === 'zookeeper') return zookeeperFacts(stage, box, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
-  return box.kind === 'card' ? cardFacts(box, now) : panelFacts(box, now);
+  if (box.kind === 'panel') return panelFacts(box, now);
+  const holds = valueAt(stage.lock?.holder ?? [], now) === box.id;
+  return [holds ? `is the ${stage.lock?.isLead ? 'leader' : 'holder'}` : undefined, ...cardFacts(box, now)];
 }
 
 function describeCode({ lines, blame }: StageListing, now: Instant): string {
@@ -36,9 +39,11 @@ function describeCode({ lines, blame }: StageListing, now: Instant): string {
 
 function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant): Facts {
   const { servers, znodes, sessions, watches, crowdWatches = [], tallies = [] } = zookeeper;
-  const nameOf = (owner: string) => boxes.find(({ id }) => id === owner)?.name;
+  const boxName = (owner: string) => boxes.find(({ id }) => id === owner)?.name;
   const alive = znodes.filter((znode) => isAlive(znode, now));
-  const isFew = alive.length <= 6;
+  const isFew = alive.length <= 6 && !zookeeper.hidesRecipe;
+  const line = alive.map(({ owner = '' }, place) => `${boxName(owner)} ${place === 0 ? 'holds the lock' : 'waits'}`);
+  const summary = zookeeper.hidesRecipe ? line.join(', ') || 'the lock is free' : `${alive.length} znodes`;
   return [
     ...servers.map(({ name, status, copy = [], link = [] }) =>
       [`${name} ${valueAt(status, now)?.text ?? ''}`, valueAt(copy, now)?.data, valueAt(link, now)?.text]
@@ -46,19 +51,23 @@ function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant)
         .join(', '),
     ),
     ...tallies.map(({ label, count }) => `${valueAt(count, now) ?? 0} ${label}`),
-    ...(isFew
-      ? alive.map(({ name, status }) => `${name} (${valueAt(status, now)?.text})`)
-      : [`${alive.length} znodes`]),
+    ...(isFew ? alive.map(({ name, status }) => `${name} (${valueAt(status, now)?.text})`) : [summary]),
     ...watches
       .filter((watch) => isFew && isAlive(watch, now))
       .map(
-        ({ owner, path }) => `${nameOf(owner)} watches ${znodes.find((znode) => znode.path === path)?.name ?? path}`,
+        ({ owner, path }) => `${boxName(owner)} watches ${znodes.find((znode) => znode.path === path)?.name ?? path}`,
       ),
     valueAt(crowdWatches, now) ? `watches set: ${valueAt(crowdWatches, now)}` : undefined,
     ...sessions
+      .filter((session) => isAlive(session, now) && session.expiresMs.length > 0)
+      .map(
+        ({ owner, expiresMs }) =>
+          `${boxName(owner)}’s session has ${formatDuration(valueAt(expiresMs, now)! - now.atMs)} left`,
+      ),
+    ...sessions
       .filter(({ isExpired, to }) => isExpired && hasHappened(to, now))
       .map(({ owner, from }) => {
-        const expired = `a session of ${nameOf(owner)} has expired`;
+        const expired = `a session of ${boxName(owner)} has expired`;
         if (!hasNewSession(zookeeper, owner, from, now)) return expired;
         const isWatching = watches.some((watch) => watch.owner === owner && isAlive(watch, now));
         const hadWatch = watches.some((watch) => watch.owner === owner && hasHappened(watch.from, now));
@@ -119,9 +128,19 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       return retriesWords(part, now)[0];
     case 'breaker':
       return [`the switch is ${valueAt(part.state, now)?.position}`, ...breakerWords(part, now).slice(0, 1)].join(', ');
-    case 'silence': {
-      const span = part.spans.find((own) => isAlive(own, now));
-      return span && `no answer for ${formatDuration(now.atMs - span.from.atMs)}`;
+    case 'patience': {
+      const state = valueAt(part.state, now);
+      if (typeof state !== 'number') return state === 'suspended' ? 'tries to reconnect' : undefined;
+      return state > now.atMs ? `waits ${formatDuration(state - now.atMs)} more for an answer` : undefined;
+    }
+    case 'report': {
+      const { writers = [], erased = [], refused } = valueAt(part.sheet, now) ?? {};
+      const losses = erased.map((who) => `, and ${nameOf(who)}’s line was erased`).join('');
+      return `${describeLines(writers)}${losses}${refused ? `, and ${nameOf(refused)}’s save was refused` : ''}`;
+    }
+    case 'draft': {
+      const draft = valueAt(part.sheet, now);
+      return draft ? `has ${draft.isOld ? 'an old' : 'a'} copy with ${describeLines(draft.writers)}` : undefined;
     }
     case 'heartbeats':
       return valueAt(part.count, now) === null ? undefined : `another thread runs ${part.code}`;
@@ -132,4 +151,9 @@ function describePart(part: StagePart, now: Instant): string | undefined {
     default:
       return `${formatCount(valueAt(part.count, now) ?? 0)} ${part.label}`;
   }
+}
+
+function describeLines(writers: readonly string[]): string {
+  const last = writers.at(-1);
+  return last === undefined ? 'no lines' : `${counted(writers.length, 'lines')}, the last by ${nameOf(last)}`;
 }

@@ -3,6 +3,8 @@ import { formatDuration } from '../../text/duration.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
 import { line, type Point, rect } from '../figure/sheet.ts';
 import { drawCode } from './draw-listing.ts';
+import { drawDraft, drawReport, drawWrites } from './draw-report.ts';
+import { drawPatience } from './draw-session.ts';
 import { type ClockPart, clockWords, readingOf } from './clock-words.ts';
 import { stack } from './plan-across.ts';
 import { drawBreaker } from './draw-breaker.ts';
@@ -37,23 +39,11 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'meters') drawMeters(scene, part, room);
   else if (part.is === 'queue') drawQueue(scene, part, room);
   else if (part.is === 'gauge') drawGauge(scene, part, room);
-  else if (part.is === 'silence') drawSilence(scene, part, room);
+  else if (part.is === 'patience') drawPatience(scene, part, room);
+  else if (part.is === 'report') drawReport(scene, part, room);
+  else if (part.is === 'draft') drawDraft(scene, part, room);
   else if (part.is === 'heartbeats') drawHeartbeats(scene, part, room);
   else drawCount(scene, part, room);
-}
-
-function drawSilence(scene: Scene, { timeoutMs, limitMs, spans }: PartOf<'silence'>, room: Box): void {
-  const silentMs = scene.now.atMs - (spans.find((span) => isAlive(span, scene.now))?.from.atMs ?? Infinity);
-  // A short silence is normal between two heartbeats.
-  if (silentMs < timeoutMs / 4) return;
-  const isOver = silentMs + 1 > limitMs;
-  const [x, y] = [room.x + (room.width * limitMs) / timeoutMs, room.y + 27];
-  const [silent, lettering] = [formatDuration(silentMs), { size: 13, width: room.width * 0.42 }];
-  writeFitting(scene, [`no answer for ${silent}`, silent], [room.x, y - 8], { ...lettering, look: 'ink' });
-  const look = isOver ? 'strong doubtful' : '';
-  writeFitting(scene, ['2/3: Disconnected', '2/3'], [x, y - 8, 'middle'], { ...lettering, look });
-  drawMeter(scene, isOver ? 'doubtful' : 'waits', { ...room, y, height: 6 }, silentMs / timeoutMs);
-  line(scene, 'line ink', [x, y - 4], [x, y + 9]);
 }
 
 /** A second thread, with a marker of its own. */
@@ -70,6 +60,7 @@ function drawHeartbeats(scene: Scene, part: PartOf<'heartbeats'>, { x, y, width 
 function drawValue(scene: Scene, part: PartOf<'value'>, room: Box): void {
   const value = valueAt(part.value, scene.now);
   if (!value) return;
+  if (value.by !== undefined) return drawWrites(scene, part, room);
   const shelf = valueAt(part.shelf ?? [], scene.now);
   if (shelf) return drawShelf(scene, shelf, room);
   if (room.height > 60) return drawTallValue(scene, value, room);

@@ -1,20 +1,23 @@
 import { formatCount } from '../../text/count.ts';
-import { formatDuration } from '../../text/duration.ts';
 import type { Tone } from '../figure/figure.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
-import { line, rect } from '../figure/sheet.ts';
-import { drawPlate } from './draw-card.ts';
+import { line, type Point, rect } from '../figure/sheet.ts';
+import { drawHeading, drawPlate } from './draw-card.ts';
+import { drawLine } from './draw-lock.ts';
 import { gridOf } from './draw-parts.ts';
 import { drawServers } from './draw-servers.ts';
+import { dialOf, drawSession, hangsZnodes } from './draw-session.ts';
+import { mix } from './pen.ts';
 import { zookeeperRows } from './plan.ts';
-import { columnOf, overlaps, type WireRoute } from './routes.ts';
+import { roomsOf } from './rooms.ts';
+import { columnOf, type WireRoute } from './routes.ts';
 import {
   arrowhead,
   baseline,
+  centreOf,
   clamp,
   curve,
   drawDots,
-  drawMeter,
   drawStatus,
   drawTag,
   frameOf,
@@ -26,8 +29,8 @@ import {
   type Scene,
   writeFitting,
 } from './scene.ts';
-import type { StageSession, StageWatch, StageZnode, ZooKeeperBox } from './stage.ts';
-import { hasHappened, indexAt, valueAt } from './track.ts';
+import type { StageWatch, StageZnode, ZooKeeperBox } from './stage.ts';
+import { hasHappened, valueAt } from './track.ts';
 
 interface PlacedZnode {
   znode: StageZnode;
@@ -36,42 +39,58 @@ interface PlacedZnode {
 
 /** With less room than this for each, znodes are drawn as a queue of dots. */
 const narrowestZnode = 76;
+const lowestZnode = 28;
 
 export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   const frame = frameOf(scene, zookeeper.id);
-  const { sizes, isTight } = scene.plan;
-  const rows = zookeeperRows(sizes);
-  const body = inset(frame, sizes.padding, 0);
+  const { sizes, isTight, isAcross } = scene.plan;
   drawPlate(scene, zookeeper, frame, false);
-  const y = baseline(frame.y + (isTight ? 12 : 20), sizes.name);
-  const used = writeFitting(scene, [zookeeper.name], [body.x, y], {
-    look: 'strong ink',
-    size: sizes.name,
-    width: body.width,
-  });
-  if (!isTight && frame.width > 400)
-    writeFitting(scene, [zookeeper.parent], [body.x + used + 12, y], { look: '', size: 14, width: body.width / 4 });
-  let top = frame.y + sizes.head;
+  drawHeading(scene, zookeeper);
   drawServers(scene, zookeeper);
-  top += zookeeper.servers.length > 0 ? rows.servers : 0;
+  for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
+  if (zookeeper.hidesRecipe) return drawLine(scene, zookeeper);
+  if (zookeeper.servers[0]?.copy) return;
+  const parent = { look: '', size: sizes.text, width: Math.min(120, frame.width - 120) };
+  if (!isTight)
+    writeFitting(
+      scene,
+      [zookeeper.parent],
+      [frame.x + 114, baseline(frame.y + sizes.head / 2 + 2, sizes.name)],
+      parent,
+    );
+  const rows = zookeeperRows(sizes);
+  const top = frame.y + sizes.head + (zookeeper.servers.length > 0 ? rows.servers : 0);
+  const room = isAcross
+    ? besideSessions(scene, zookeeper)
+    : { ...inset(frame, sizes.padding, 0), y: top, height: rows.znodes };
+  if (zookeeper.tallies) {
+    drawCounts(scene, zookeeper, []);
+    return drawTallies(scene, zookeeper.tallies, { ...room, height: zookeeper.tallies.length * sizes.line });
+  }
   const height = isTight ? 26 : 46;
   const row = { ...inset(frame, 4, 0), y: top + rows.znodes - height - (isTight ? 2 : 8), height };
   const shown = zookeeper.znodes.filter((znode) => isShown(znode, scene));
   const isCrowded = zookeeper.znodes.some(({ owner }) =>
     scene.stage.boxes.some(({ id, kind }) => id === owner && kind === 'crowd'),
   );
-  for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
-  if (zookeeper.servers[0]?.copy) return;
-  const room = { ...body, y: top, height: rows.znodes };
-  if (zookeeper.tallies) {
-    drawCounts(scene, zookeeper, [], room);
-    return drawTallies(scene, zookeeper.tallies, { ...room, height: zookeeper.tallies.length * sizes.line });
-  }
-  if (isCrowded || shown.length * narrowestZnode > row.width) return drawQueue(scene, zookeeper, room);
-  drawCounts(scene, zookeeper, [], room);
-  const placed = placeZnodes(scene, zookeeper, shown, row);
-  for (const znode of placed) drawZnode(scene, zookeeper, znode);
+  if (isCrowded || shown.length > (isAcross ? room.height / lowestZnode : row.width / narrowestZnode))
+    return drawQueue(scene, zookeeper, { ...room, height: room.height - (isAcross ? sizes.line : 0) });
+  drawCounts(scene, zookeeper, []);
+  const placed = hangsZnodes(scene, zookeeper)
+    ? hangZnode(scene, zookeeper)
+    : isAcross
+      ? stackZnodes(scene, zookeeper, shown, room)
+      : placeZnodes(scene, zookeeper, shown, row);
+  for (const znode of placed) drawString(scene, zookeeper, znode);
+  for (const znode of placed) drawZnode(scene, znode);
   for (const watch of zookeeper.watches) drawWatch(scene, zookeeper, watch, placed, row);
+}
+
+/** Across: the column for znodes, which leaves a margin for the arcs of watches. */
+function besideSessions(scene: Scene, { id, sessions }: ZooKeeperBox): Box {
+  const { x, y, width, height } = frameOf(scene, id);
+  const [left, top] = [sessions.length > 0 ? width * 0.46 : 20, scene.plan.sizes.head - 4];
+  return { x: x + left, y: y + top, width: width - left - (sessions.length > 0 ? 10 : 20), height: height - top };
 }
 
 /** A row for each: its count, then a dot for each that it counts. */
@@ -89,46 +108,52 @@ function drawTallies(scene: Scene, tallies: NonNullable<ZooKeeperBox['tallies']>
   }
 }
 
-/** A meter that each heartbeat fills, and that is empty at the instant of expiry. */
-function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: StageSession): void {
-  const { now, plan } = scene;
-  const own = zookeeper.sessions.filter(({ owner, from }) => owner === session.owner && hasHappened(from, now));
-  const hasEnded = hasHappened(session.to, now);
-  const isOld = own.at(-2) === session && overlaps(session, own.at(-1));
-  if ((own.at(-1) !== session && !isOld) || (hasEnded && !session.isExpired)) return;
-  const column = columnOf(scene, zookeeper.id, session.owner, session.from);
-  const width = Math.min(156, column.width - 16);
-  const meter = {
-    x: middleOf(column) - width / 2,
-    y: column.y + column.height - (plan.isTight ? 8 : 14),
-    width,
-    height: 5,
-  };
-  const [heardMs = 0, , expiresMs] = session.expiresMs[indexAt(session.expiresMs, now)] ?? [];
-  const isLow = !hasEnded && expiresMs !== undefined && valueAt(session.isLow, now) === true;
-  const name = scene.stage.boxes.find(({ id }) => id === session.owner)!.name;
-  const kind = own.length > 1 ? 'new session' : 'session';
-  const left = formatDuration(Math.max(0, (expiresMs ?? 0) - now.atMs));
-  const [look, ...texts] = isOld
-    ? hasEnded
-      ? ['strong ink', 'old session has expired', 'old: expired', 'expired']
-      : ['strong waits', `old session: ${left} left`, `old: ${left}`]
-    : hasEnded
-      ? ['strong ink', `${name}’s session has expired`, 'session expired', 'expired']
-      : isLow
-        ? ['strong waits', `session ends in ${left}`, `${left} left`]
-        : [own.length > 1 ? 'ink' : '', `${name}’s ${kind}`, kind];
-  writeFitting(scene, texts, [middleOf(column), meter.y - 5, 'middle'], {
-    look,
-    size: plan.sizes.text,
-    width: column.width - 6,
-  });
-  if (hasEnded) rect(scene, 'dashed thinly', meter, 2.5);
-  else if (expiresMs !== undefined)
-    drawMeter(scene, isLow ? 'waits' : 'done', meter, (expiresMs - now.atMs) / (expiresMs - heardMs));
+/** The latest znode, under its session. It leaves an outline when it's deleted. */
+function hangZnode(scene: Scene, zookeeper: ZooKeeperBox): PlacedZnode[] {
+  const znode = zookeeper.znodes.findLast(({ from }) => hasHappened(from, scene.now));
+  if (!znode) return [];
+  const frame = frameOf(scene, zookeeper.id);
+  const [width, height] = [Math.min(frame.width - 12, 180), clamp(frame.height / 8, 21, 32)];
+  const y = frame.y + frame.height - height * 1.3;
+  return [{ znode, box: { x: middleOf(frame) - width / 2, y, width, height } }];
 }
 
-/** A znode stands above its owner's card. Where two would overlap, they move apart. */
+/** Across, a znode is level with its owner's card. */
+function stackZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], room: Box): PlacedZnode[] {
+  const pitch = Math.min(50, room.height / znodes.length);
+  const levelOf = ({ owner }: StageZnode) => centreOf(owner === undefined ? room : columnOf(scene, id, owner))[1];
+  return spread(znodes, levelOf, [room.y, room.y + room.height], pitch).map(({ znode, middle }) => ({
+    znode,
+    box: { ...room, y: middle - pitch / 2 + 3, height: pitch - 6 },
+  }));
+}
+
+/** Puts each znode as near to where it wants to be as the others allow. */
+function spread(
+  znodes: readonly StageZnode[],
+  wantedBy: (znode: StageZnode) => number,
+  [start, end]: readonly [number, number],
+  pitch: number,
+): { znode: StageZnode; middle: number }[] {
+  let middle = start - pitch / 2;
+  return znodes
+    .toSorted((a, b) => wantedBy(a) - wantedBy(b))
+    .map((znode, index) => {
+      middle = clamp(wantedBy(znode), middle + pitch, end - (znodes.length - index - 0.5) * pitch);
+      return { znode, middle };
+    });
+}
+
+/** Ties an ephemeral znode to its session. */
+function drawString(scene: Scene, zookeeper: ZooKeeperBox, { znode, box }: PlacedZnode): void {
+  if (!isAlive(znode, scene.now) || !zookeeper.sessions.some(({ owner }) => owner === znode.owner)) return;
+  const { at, radius } = dialOf(scene, zookeeper, znode.owner!, znode.from);
+  const end: Point = [clamp(at[0], box.x, box.x + box.width), clamp(at[1], box.y, box.y + box.height)];
+  const [dx, dy] = [end[0] - at[0], end[1] - at[1]];
+  line(scene, 'line done', mix(at, end, (radius + 2) / Math.max(radius + 2, Math.sqrt(dx * dx + dy * dy))), end);
+}
+
+/** In tiers, a znode stands above its owner's card. */
 function placeZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], row: Box): PlacedZnode[] {
   const longest = Math.max(
     0,
@@ -136,31 +161,23 @@ function placeZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZ
   );
   const widest = (scene.plan.isTight && scene.plan.width < 520 ? 104 : 156) + (longest > 5 ? 56 : 0);
   const pitch = Math.min(widest + 8, row.width / znodes.length);
-  const wanted = znodes
-    .map((znode) => ({
-      znode,
-      x: middleOf(znode.owner === undefined ? row : columnOf(scene, id, znode.owner, znode.from)),
-    }))
-    .sort((a, b) => a.x - b.x);
-  let least = row.x + pitch / 2;
-  return wanted.map(({ znode, x }, index) => {
-    const middle = clamp(x, least, row.x + row.width - (wanted.length - index - 0.5) * pitch);
-    least = middle + pitch;
-    return { znode, box: { ...row, x: middle - pitch / 2 + 4, width: pitch - 8 } };
-  });
+  const columnFor = ({ owner, from }: StageZnode) =>
+    middleOf(owner === undefined ? row : columnOf(scene, id, owner, from));
+  return spread(znodes, columnFor, [row.x, row.x + row.width], pitch).map(({ znode, middle }) => ({
+    znode,
+    box: { ...row, x: middle - pitch / 2 + 4, width: pitch - 8 },
+  }));
 }
 
-function drawZnode(scene: Scene, zookeeper: ZooKeeperBox, { znode, box }: PlacedZnode): void {
+function drawZnode(scene: Scene, { znode, box }: PlacedZnode): void {
   const { now, plan } = scene;
   const isGone = !isAlive(znode, now);
   const status = (!isGone && valueAt(znode.status, now)) || { text: isGone ? 'deleted' : '', tone: 'done' as const };
   const [x, y, width] = [middleOf(box), box.y + box.height / 2, box.width - 10];
   const lettering = { look: isGone ? '' : 'ink', size: plan.sizes.text, width };
-  if (!isGone && !plan.isTight && zookeeper.sessions.some(({ owner }) => owner === znode.owner))
-    line(scene, 'wire', [x, box.y + box.height], [x, box.y + box.height + 12]);
   const isTinted = status.tone === 'holds' || (status.tone === 'harm' && !znode.hasData);
   rect(scene, isGone ? 'dashed' : isTinted ? `ground ${status.tone}` : 'paper', box, 7);
-  if (znode.hasData && !isGone) {
+  if (znode.hasData && !isGone && (box.width > 140 || box.height < 38)) {
     const [right, size] = [box.x + box.width - 8, plan.isTight ? 14 : 18];
     const used =
       status.tone === 'harm' && textWidth(status.text, size) < width / 2
@@ -174,12 +191,14 @@ function drawZnode(scene: Scene, zookeeper: ZooKeeperBox, { znode, box }: Placed
       ...lettering,
       width: width - used - 10,
     });
-  } else if (plan.isTight) {
-    const longer = [status.text, status.short].map((text) => (text ? `${znode.name}: ${text}` : undefined));
+  } else if (box.height < 38) {
+    // Under its owner's dial, whose it is goes without saying.
+    const remarks = plan.isAcross && status.tone === 'holds' ? [] : [status.text, status.short];
+    const longer = remarks.map((text) => (text ? `${znode.name}: ${text}` : undefined));
     writeFitting(scene, [...longer, znode.name], [x, baseline(y, 13), 'middle'], lettering);
   } else {
     writeFitting(scene, [znode.name], [x, baseline(y - 9, 14), 'middle'], lettering);
-    drawStatus(scene, status, [x, y + 10, 'middle'], width, 13);
+    drawStatus(scene, status, [x, y + 10, 'middle'], width, znode.hasData ? 16 : 13);
   }
 }
 
@@ -195,7 +214,7 @@ function drawQueue(scene: Scene, zookeeper: ZooKeeperBox, room: Box): void {
     all,
     String(alive.length),
   ];
-  drawCounts(scene, zookeeper, texts, room);
+  drawCounts(scene, zookeeper, texts);
   const grid = gridOf(inset(room, 0, 2), Math.max(alive.length, Math.min(60, znodes.length)));
   drawDots(
     scene,
@@ -203,15 +222,20 @@ function drawQueue(scene: Scene, zookeeper: ZooKeeperBox, room: Box): void {
   );
 }
 
-/** Writes the first of these counts that fits above the znodes, with the number of a crowd's watches if there is room. */
-function drawCounts(scene: Scene, { crowdWatches = [] }: ZooKeeperBox, texts: readonly string[], room: Box): void {
-  const { isTight, sizes } = scene.plan;
-  const count = valueAt(crowdWatches, scene.now) ?? 0;
+/** Writes the first of these counts that fits, with the number of a crowd's watches if there is room. */
+function drawCounts(scene: Scene, zookeeper: ZooKeeperBox, texts: readonly string[]): void {
+  const { isTight, isAcross, sizes } = scene.plan;
+  const count = valueAt(zookeeper.crowdWatches ?? [], scene.now) ?? 0;
   const watches = `${formatCount(count)} ${count === 1 ? 'watch' : 'watches'}`;
   const all = count > 0 ? [[...texts.slice(0, 1), watches].join(', '), ...texts] : texts;
   if (all.length === 0) return;
-  const spot = [room.x + room.width, room.y - (isTight ? 7 : 13), 'end'] as const;
-  writeFitting(scene, all, spot, { look: '', size: sizes.text, width: room.width - (isTight ? 76 : 100) });
+  const room = roomsOf(scene, zookeeper)[isAcross ? 'foot' : 'head'];
+  const spot = [room.x + room.width, baseline(centreOf(room)[1] + 1, sizes.text), 'end'] as const;
+  writeFitting(scene, all, spot, {
+    look: '',
+    size: sizes.text,
+    width: room.width - (isAcross ? 0 : isTight ? 80 : 104),
+  });
 }
 
 /** @returns how a watch looks now; undefined if it isn't shown. */
@@ -246,7 +270,12 @@ function drawWatch(
   if (!look || !target || target.znode.owner === watch.owner) return;
   const own = placed.find(({ znode }) => znode.owner === watch.owner && isAlive(znode, scene.now));
   const column = columnOf(scene, zookeeper.id, watch.owner);
-  const points = own ? arcBetween(own.box, target.box, scene.plan.isTight) : arcFromBelow(column, target.box, row);
+  const { isAcross } = scene.plan;
+  const points = isAcross
+    ? arcAcross(own?.box ?? watcherIn(scene, zookeeper, watch), target.box)
+    : own
+      ? arcBetween(own.box, target.box, scene.plan.isTight)
+      : arcFromBelow(column, target.box, row);
   const card = scene.stage.boxes.find(({ id }) => id === watch.owner)!;
   // With a reader's code, a whole herd may watch one znode. All its arcs are drawn, and only the open card's is named.
   const mayBeHerd = card.kind === 'card' && card.listing.window !== undefined;
@@ -270,11 +299,43 @@ function drawWatch(
   if (mayBeHerd && scene.openCard !== watch.owner) return;
   const lettering = { look: look.tone === 'waits' ? 'waits' : `strong ${look.tone}`, size: scene.plan.sizes.text };
   const texts = [`${card.name}’s ${isOld ? 'old ' : ''}${look.word}`, look.word];
-  if (own)
+  if (isAcross) {
+    const [side, right] = [Math.sign(from[1] - to[1]) || 1, target.box.x + target.box.width];
+    const y = own ? from[1] - side * 8 : from[1] + side * Math.min(46, column.height / 2 - 7);
+    const isClear = placed.every(({ box }) => y + 7 < box.y || y - 7 > box.y + box.height);
+    const [x, width] = own ? [from[0] - 5, target.box.width - 8] : [right, right - column.x - 6];
+    if (isClear) writeFitting(scene, texts, [x, baseline(y, 13), 'end'], { ...lettering, size: 13, width });
+  } else if (own)
     writeFitting(scene, texts, [control[0], (from[1] + control[1]) / 2 - 6, 'middle'], { ...lettering, width: 200 });
   else if (to[0] > from[0])
     writeFitting(scene, texts, [to[0] - 8, to[1] - 6, 'end'], { ...lettering, width: to[0] - row.x - 8 });
   else writeFitting(scene, texts, [to[0] + 8, to[1] - 6], { ...lettering, width: row.x + row.width - to[0] - 8 });
+}
+
+/** Across, the watch of a client without a znode starts at its session, or else where its wire ends. */
+function watcherIn(scene: Scene, zookeeper: ZooKeeperBox, { owner, from }: StageWatch): Box {
+  const { at, radius } = dialOf(scene, zookeeper, owner, from);
+  const x = zookeeper.sessions.length > 0 ? at[0] + radius + 4 : frameOf(scene, zookeeper.id).x + 2;
+  return { x, y: at[1], width: 0, height: 0 };
+}
+
+function arcAcross(own: Box, target: Box): WireRoute {
+  const [[, ownY], [middle, targetY]] = [centreOf(own), centreOf(target)];
+  const side = Math.sign(targetY - ownY);
+  const [fromY, toY] = [ownY + (side * own.height) / 2, targetY - side * (target.height / 2 + 1)];
+  const x = target.x + target.width - 6;
+  if (own.width > 0)
+    return [
+      [x, fromY],
+      [x + clamp(Math.abs(toY - fromY) / 3, 6, 28), (fromY + toY) / 2],
+      [x, toY],
+    ];
+  const isLevel = Math.abs(targetY - ownY) < target.height / 2 + 10;
+  return [
+    [own.x, ownY],
+    isLevel ? [own.x, targetY] : [middle, ownY],
+    isLevel ? [target.x - 1, targetY] : [middle, toY],
+  ];
 }
 
 function arcBetween(own: Box, target: Box, isTight: boolean): WireRoute {

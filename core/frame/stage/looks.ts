@@ -21,6 +21,7 @@ export const stageRules: readonly StyleRule[] = [
   when('ailing', { fill: ink('c', 12) }),
   when('planned', { fill: ink('c'), 'fill-opacity': '.2', stroke: ink('c') }),
   when('channel', { fill: 'none', stroke: ink('line'), 'stroke-opacity': '.3', 'stroke-width': '18', ...round }),
+  when('ghostly', { 'stroke-width': '1.75', 'stroke-dasharray': '3 2.5' }),
   when('round', round),
   when('struck', { 'text-decoration': 'line-through' }),
   when('medium', { 'stroke-width': '3' }),

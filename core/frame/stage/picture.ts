@@ -3,6 +3,7 @@ import { drawCard } from './draw-card.ts';
 import { drawListings } from './draw-code.ts';
 import { drawCrowd } from './draw-crowd.ts';
 import { drawFlights } from './draw-flights.ts';
+import { drawLock } from './draw-lock.ts';
 import { drawMessages } from './draw-messages.ts';
 import { drawPanel } from './draw-panel.ts';
 import { drawWire } from './draw-wires.ts';
@@ -48,6 +49,7 @@ export function pictureOf(
   if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'crowd')) drawCrowd(scene, box);
   if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'card')) drawCard(scene, box);
   for (const wire of stage.wires) drawWire(scene, wire);
+  if (stage.lock && !plan.hidesCards) drawLock(scene, stage.lock);
   drawListings(scene);
   drawFlights(scene);
   drawMessages(scene);

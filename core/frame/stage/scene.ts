@@ -5,7 +5,7 @@ import type { Pen } from './pen.ts';
 import type { StagePlan } from './plan.ts';
 import type { StageMoment } from './playback.ts';
 import type { Lifetime, Stage, StageBox, StageMessage, Status, ZooKeeperBox } from './stage.ts';
-import { hasHappened, type Instant } from './track.ts';
+import { hasHappened, indexAt, type Instant } from './track.ts';
 
 /** A picture of the stage under construction. */
 export interface Scene extends Canvas, StageMoment {
@@ -170,4 +170,11 @@ export function drawMeter(canvas: Canvas, tone: Tone, box: Box, share: number): 
 /** Whether a card has started a session after `since`, and by `now`. */
 export function hasNewSession({ sessions }: ZooKeeperBox, card: string, since: Instant, now: Instant): boolean {
   return sessions.some(({ owner, from }) => owner === card && hasHappened(from, now) && !hasHappened(from, since));
+}
+
+/** @returns since when a box has been frozen, hung or dead; undefined while it runs. */
+export function stoppedMsOf({ stage, now }: Scene, id: string): number | undefined {
+  const { condition = [] } = stage.boxes.find((box) => box.id === id) ?? {};
+  const [sinceMs, , value] = condition[indexAt(condition, now)] ?? [];
+  return value ? sinceMs : undefined;
 }

@@ -18,6 +18,15 @@ export interface Stage {
   steps: StageStep[];
   /** What a box flips to. A box's machines are those with an actor in it, and the first of them is its main one. */
   machines?: StageMachine[];
+  lock?: StageLock;
+}
+
+/** The run's only lock, lease or leadership. A contender whose belief is false has a ghost of it. */
+export interface StageLock {
+  /** The card that really has it. */
+  holder: Track<string | null>;
+  contenders: string[];
+  isLead?: boolean;
 }
 
 export type StageBox = ZooKeeperBox | PanelBox | CardBox | CrowdBox;
@@ -64,6 +73,8 @@ export interface ZooKeeperBox extends BoxBase {
   /** Only those of cards, and only in runs where a session is in danger. */
   sessions: StageSession[];
   watches: StageWatch[];
+  /** Its znodes are drawn as a line of their owners' marks, without names or watches. */
+  hidesRecipe?: boolean;
   /** How many watches the members of crowds have. Absent if they never set one, or queue for a semaphore. */
   crowdWatches?: Track<number>;
   /** For an ensemble of several. */
@@ -129,7 +140,11 @@ export type StagePart =
    * What it holds now: `9 left`. `note` is set small beside it: `was 10`. A count of things has a `shelf`, which shows how many
    * of them are really there.
    */
-  | { is: 'value'; value: Track<Status & { note?: string }>; shelf?: Track<{ counted: number; real: number }> }
+  | {
+      is: 'value';
+      value: Track<Status & { note?: string; /** The card that wrote it. */ by?: string }>;
+      shelf?: Track<{ counted: number; real: number }>;
+    }
   /** A wall clock that is this far ahead: `Bo’s clock: 3 s`. */
   | { is: 'clock'; label: string; offsetMs: number }
   /** A term that runs out, or null while there is none: `1 s left by Ana’s clock`. */
@@ -152,14 +167,36 @@ export type StagePart =
   | { is: 'gauge'; label: string; limit: number; used: Track<number> }
   /** A small meter for each member of a crowd: `5 permits each`. */
   | { is: 'meters'; label: string; limit: number; used: Track<number>[] }
-  /** How long a client has had no answer from ZooKeeper, out of its session timeout. It hangs up at the limit. */
-  | { is: 'silence'; timeoutMs: number; limitMs: number; spans: Lifetime[] }
+  | { is: 'patience'; owner: string; state: Track<Patience> }
+  | { is: 'report'; sheet: Track<ReportSheet> }
+  /** A worker's copy of a report, while it has one. */
+  | { is: 'draft'; owner: string; editMs: number; sheet: Track<DraftSheet | null> }
   /** The thread that keeps a client's session or lock alive, and how many heartbeats have arrived since its work hung. Null while it is stopped. */
   | { is: 'heartbeats'; code: string; count: Track<number | null> }
   /** A number and its label: `45 refused`. It takes its tone once it is above 0. */
   | { is: 'count'; label: string; tone: Tone; count: Track<number> };
 
 export type PartOf<Is extends StagePart['is']> = StagePart & { is: Is };
+
+/** When a connected client will hang up unless ZooKeeper answers, or else the state of its session. */
+export type Patience = number | 'connecting' | 'connected' | 'suspended' | 'expired' | 'closed';
+
+/** A line is known by its writer. */
+export interface ReportSheet {
+  writers: string[];
+  /** The lines that the last save has dropped. */
+  erased: string[];
+  /** Whose save it has refused since. */
+  refused?: string;
+}
+
+export interface DraftSheet {
+  /** The last is the owner's own line, begun at `fromMs`. */
+  writers: string[];
+  fromMs: number;
+  /** Somebody else has saved since the copy was made. */
+  isOld: boolean;
+}
 
 export interface StageEntry {
   from: Instant;

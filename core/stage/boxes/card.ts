@@ -14,11 +14,13 @@ import { countdownPart, wallClockPart } from './clocks.ts';
 import { deathsOf } from './condition.ts';
 import { copyOf } from './copies.ts';
 import { libraryParts } from './library.ts';
+import { sessionStatusOf } from './patience.ts';
+import { draftParts } from './report.ts';
 import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
 
 export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBox, 'status' | 'parts'> {
   const members = membersOf(feed, cast, role.members);
-  const speakers = speakersOf(members);
+  const speakers = speakersOf(members.filter(({ machine }) => machine === (cast.speaker ?? machine)));
   const caller = callerOf(feed, cast, members);
   const alive = statusOf(feed, cast, role, speakers, caller.status);
   const isDead = deathsOf(feed, speakers[0]!.steps, role.id);
@@ -32,6 +34,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
 
 /** A card shows the first part that its machines have. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
+  appender: draftParts,
   clock: (_feed, _cast, member, { name }) => [wallClockPart(member, name)],
   lease: (feed, _cast, member, { name }) => [countdownPart(feed, member, 'restOfLease', name)],
 };
@@ -66,6 +69,7 @@ function statusOf(
   const speaker = speakers[0]!;
   const kind = speaker.machine;
   if (kind in beliefWords) return beliefOf(feed, cast, speakers);
+  if (kind === 'session') return sessionStatusOf(feed, cast, speaker);
   if (kind === 'follower') return copyOf(feed, cast, speaker).belief;
   if (kind === 'cache') return cacheStatus(feed, speaker);
   if (kind === 'writer') return trackOf(feed, speaker.steps, (step) => writerStatus(cast, step));

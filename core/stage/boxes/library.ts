@@ -1,18 +1,17 @@
 /** What a card's client library does by itself, in the runs where that matters. */
 
 import { isInState, type Step } from '../../facts/steps.ts';
-import type { Lifetime, StagePart, Status } from '../../frame/stage/stage.ts';
-import { instantOf } from '../../frame/stage/track.ts';
+import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import type { LockClientInput } from '../../machines/lock-service/lock-client.ts';
-import { readTimeoutMs } from '../../machines/session/behaviour.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
 import type { Cast, Member } from '../cast.ts';
-import { derived, keptIf, latest, openList, openTrack, put, totalOf, trackOf } from '../fold.ts';
+import { derived, keptIf, latest, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { tickerOf } from './clocks.ts';
 import { conditionOf, deathsOf } from './condition.ts';
 import { harmsOf, toneOfKind } from './harmed.ts';
+import { patienceParts } from './patience.ts';
 import { sessionOwnersOf } from './sessions.ts';
 
 export function libraryParts(feed: Feed, cast: Cast, who: string, members: readonly Member[]): StagePart[] {
@@ -21,7 +20,9 @@ export function libraryParts(feed: Feed, cast: Cast, who: string, members: reado
   if (cast.hanging?.includes(who)) return heartbeats(feed, who, members, session.steps);
   const retry = members.find(({ machine }) => machine === 'kazooRetry');
   if (retry) return deadline(feed, cast, retry);
-  return members.some(({ machine }) => machine === 'registrar') ? silences(feed, session) : [];
+  return members.length === 1 || members.some(({ machine }) => machine === 'registrar')
+    ? patienceParts(feed, cast, session)
+    : [];
 }
 
 const tickMs = 500;
@@ -77,21 +78,4 @@ function renewals(feed: Feed, who: string, members: readonly Member[]): StagePar
   const holds = trackOf(feed, client.steps, ({ to }) => isInState(to, 'held'));
   const count = derived(feed, [holds, condition], () => (latest(holds) && !latest(condition) ? 0 : null));
   return [keptIf({ is: 'heartbeats', code: 'keep_renewing(lock)', count }, freezes)];
-}
-
-/** The silences that are long enough for the library to hang up: from the last answer to the next. */
-function silences(feed: Feed, { input, steps }: Member): StagePart[] {
-  const limitsOf = (timeoutMs = 0) => ({ timeoutMs, limitMs: readTimeoutMs(timeoutMs) });
-  const spans = openList<Lifetime>(feed);
-  const part: StagePart = { is: 'silence', ...limitsOf(numberOf(input, 'timeoutMs')), spans };
-  let silence: Lifetime | undefined;
-  steps.forEach((step) => {
-    const { event, effects, from, to } = step;
-    const grant = effects.find(({ type }) => type === 'connected');
-    if (grant) Object.assign(part, limitsOf(numberOf(grant, 'timeoutMs')));
-    if (silence && (event.type === 'received' || from === null)) silence.to ??= instantOf(step);
-    if (event.type === 'received') silence = { from: instantOf(step) };
-    if (silence && from !== to && event.type.includes('.readTimeout.')) spans.push(silence);
-  });
-  return [keptIf(part, () => spans.length > 0)];
 }

@@ -6,6 +6,7 @@ import { bankOf } from './bank.ts';
 import { countdownPart } from './clocks.ts';
 import { lockServiceParts, watchedBy } from './lock-service.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
+import { reportParts } from './report.ts';
 import { flakyServiceParts, healthOf, limiterParts, semaphoreParts, serverParts } from './services.ts';
 import { machineStatusOf } from './states.ts';
 import { contentParts, grantorParts, keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
@@ -23,6 +24,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
     ...grantorParts(feed, cast, member, 'lease'),
     countdownPart(feed, member, 'restOfTerm', 'the server'),
   ],
+  report: reportParts,
   resource: resourceParts,
   programmedStore: resourceParts,
   guardedStore: resourceParts,

@@ -28,7 +28,7 @@ import {
 } from '../fold.ts';
 import { judged, toneAt } from './harmed.ts';
 
-type Content = Status & { note?: string };
+type Content = Status & { note?: string; by?: string };
 
 const empty: Content = { text: 'empty', tone: 'done' };
 
@@ -49,26 +49,18 @@ export function writesTo({ steps }: Pick<Member, 'steps'>): Stream<Instant & Omi
 }
 
 function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<Content> {
-  const { address, machine, steps } = member;
+  const { address, machine } = member;
   const wordsAfter = cast.hindsight?.storedIn(address);
   // Several resources in one box are told apart by their names.
   const hasSiblings = membersOf(feed, cast, [participantOf(address)]).length > 1;
-  const name = hasSiblings && machine === 'resource' ? { note: machineOf(address) } : {};
+  const name = hasSiblings && machine === 'resource' ? { note: machineOf(address) } : undefined;
   const first: Content = { ...empty, text: wordsAfter?.() ?? empty.text, ...name };
   const value = openTrack(feed, first);
-  /** By reader: whether somebody else has written since it knew what is stored. */
-  const isBehind = new Map<string, boolean>();
-  steps.forEach(
-    ({ event }) => event.type === 'read' && isBehind.set(participantOf(textOf(event, 'from') ?? ''), false),
-  );
   judged(feed, writesTo(member)).forEach(({ step, who, isAccepted, isAnnouncement }) => {
     if (!isAccepted || isAnnouncement) return;
     const [before, tone] = [latest(value)!, toneAt(cast, step, 'done')];
     const text = wordsAfter?.(step) ?? `${cast.nameOf(who)}’s ${tone === 'harm' ? 'old ' : ''}write`;
-    // A lost update leaves the value that was there.
-    const was = !isBehind.get(who) && before.text !== empty.text ? { note: `was ${before.text}` } : {};
-    for (const reader of isBehind.keys()) isBehind.set(reader, reader !== who);
-    if (text !== before.text || tone !== before.tone) put(value, step, { text, tone, ...was, ...name });
+    if (text !== before.text || tone !== before.tone) put(value, step, { text, tone, ...(name ?? { by: who }) });
   });
   return value;
 }

@@ -1,0 +1,101 @@
+/** Sheets of paper whose lines carry their writers' marks: a report, a worker's copy of it, and a store's last writes. */
+import { counted } from '../../text/count.ts';
+import { type Box, textWidth } from '../figure/shape.ts';
+import { markOf } from './pen.ts';
+import { baseline, centreOf, clamp, inset, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
+import type { StagePart } from './stage.ts';
+import { indexAt, valueAt } from './track.ts';
+
+interface Row {
+  by: string;
+  tone?: string;
+  /** In place of the stroke that stands for the line's content. The first that fits is used. */
+  texts?: readonly string[];
+  isStruck?: boolean;
+  /** How much of the stroke has been written; all by default. */
+  share?: number;
+}
+
+export function drawReport(scene: Scene, part: StagePart & { is: 'report' }, room: Box): void {
+  const [sinceMs, , { writers, erased, refused }] = part.sheet[Math.max(0, indexAt(part.sheet, scene.now))]!;
+  const rows = writers.map((by): Row => ({ by }));
+  const newest = rows
+    .splice(-1)
+    .map((row) => ({ ...row, share: refused ? 1 : scene.pen.tween(scene.now.atMs - sinceMs, 300) }));
+  const lost = erased.map((by): Row => ({ by, tone: 'harm', texts: ['erased', 'lost'], isStruck: true }));
+  const turnedAway = refused ? [{ by: refused, tone: 'waits', texts: ['refused', 'no'], isStruck: true }] : [];
+  const caption = writers.length > 0 ? counted(writers.length, 'lines') : 'empty';
+  drawSheet(scene, [...rows, ...lost, ...newest, ...turnedAway], room, caption);
+}
+
+export function drawDraft(scene: Scene, part: StagePart & { is: 'draft' }, room: Box): void {
+  const draft = valueAt(part.sheet, scene.now);
+  const paper = inset(room, Math.max(0, room.width - (room.height < 60 ? 150 : 130)) / 2, 2);
+  if (!draft) return;
+  const share = clamp(((stoppedMsOf(scene, part.owner) ?? scene.now.atMs) - draft.fromMs) / part.editMs, 0, 1);
+  const rows: Row[] = [...draft.writers.slice(0, -1).map((by) => ({ by })), { by: part.owner, tone: 'calls', share }];
+  drawSheet(scene, rows, paper, draft.isOld ? 'old copy' : 'copy', draft.isOld ? 'waits' : undefined);
+}
+
+/** A stored value under the one that it has replaced, which is struck out. */
+export function drawWrites(scene: Scene, { value }: StagePart & { is: 'value' }, room: Box): void {
+  const index = indexAt(value, scene.now);
+  const [before, { by, text, tone }] = [value[index - 1]?.[2], value[index]![2]];
+  const isHarm = tone === 'harm';
+  // The mark already says whose it is.
+  const wordings = (words: string) => words.split(' ').map((_, first, all) => all.slice(first).join(' '));
+  const rows: Row[] = [{ by: by!, texts: wordings(text), tone: isHarm ? 'harm' : 'ink' }];
+  if (before?.by) rows.unshift({ by: before.by, texts: wordings(before.text), tone: 'done', isStruck: true });
+  const isTall = room.height >= 56;
+  const paper = isTall ? inset(room, -4, Math.max(0, room.height - 36 * rows.length) / 2) : room;
+  const [width, height] = isTall ? [paper.width, paper.height / rows.length] : [room.width / rows.length, room.height];
+  if (isTall) scene.pen.rect('paper', paper, 4);
+  if (!isTall && width < 100) return drawRow(scene, rows.at(-1)!, room, 8);
+  for (const [nth, row] of rows.entries()) {
+    const [x, y] = isTall ? [paper.x, paper.y + nth * height] : [paper.x + nth * width, paper.y];
+    drawRow(scene, row, { x, y, width, height }, 8);
+  }
+}
+
+/** The last rows that fit: one under the other, or side by side in a low room. */
+function drawSheet(scene: Scene, rows: readonly Row[], room: Box, caption: string, tone?: string): void {
+  const { pen } = scene;
+  const look = tone ? `strong ${tone}` : '';
+  pen.rect(tone ? `ground ${tone}` : 'paper', room, 4);
+  if (room.height < 60) {
+    const width = textWidth(caption, 12) + 6;
+    const hasCaption = room.width > width + 26;
+    const shown = rows.slice(-Math.max(1, Math.floor((room.width - (hasCaption ? width : 0) - 6) / 21)));
+    if (hasCaption) pen.text(look, [room.x + room.width - 5, centreOf(room)[1]], caption, 13, 'end');
+    for (const [index, { texts: _, ...row }] of shown.entries()) {
+      const free = index === shown.length - 1 ? room.width - index * 21 - width : 0;
+      drawRow(scene, row, { ...room, x: room.x + index * 21, width: Math.max(26, free) }, 8);
+    }
+    return;
+  }
+  const height = room.width > 90 && room.height > 120 ? 32 : 21;
+  const count = Math.floor((room.height - 20) / height);
+  const cellAt = (index: number): Box => ({ ...room, y: room.y + 2 + index * height, height });
+  for (let index = 1; index <= count; index++)
+    pen.line('hair', [room.x + 5, cellAt(index).y], [room.x + room.width - 5, cellAt(index).y]);
+  for (const [index, row] of rows.slice(-count).entries()) drawRow(scene, row, cellAt(index), height > 21 ? 11 : 8);
+  pen.text(look, [middleOf(room), (cellAt(count).y + room.y + room.height) / 2 - 1], caption);
+}
+
+function drawRow(scene: Scene, { by, tone = 'ink', texts, isStruck, share = 1 }: Row, cell: Box, radius: number): void {
+  const { pen, stage } = scene;
+  const [x, y] = [cell.x + radius * 1.6, centreOf(cell)[1]];
+  const left = x + radius * 1.6;
+  const width = cell.x + cell.width - left - 3;
+  if (isStruck && tone !== 'done') pen.rect(`tint ${tone}`, inset(cell, 2, 1), 3);
+  pen.mark(markOf(stage, by), [x, y], radius, tone);
+  if (isStruck) pen.line(`line round ${tone}`, [x - radius * 1.2, y + radius], [x + radius * 1.2, y - radius]);
+  const size = radius > 8 ? 15 : 13;
+  if (texts) {
+    const used = writeFitting(scene, texts, [left, baseline(y, size)], { look: `strong ${tone}`, size, width });
+    if (tone === 'done') pen.line('line thinly', [left, y], [left + used * 0.88, y]);
+  } else if (width * share > 12) {
+    const waves = 't5 0'.repeat(Math.floor((width * share) / 5) - 2);
+    pen.path(`line round thinly ${tone}`, `M${Math.round(left + 1)} ${Math.round(y)}q2.5 -5 5 0${waves}`);
+  }
+}

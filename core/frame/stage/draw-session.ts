@@ -1,0 +1,122 @@
+/** The two countdowns of a session: ZooKeeper's, and its client's own. */
+import type { Box } from '../figure/shape.ts';
+import { cross, type Point } from '../figure/sheet.ts';
+import { seconds } from './pen.ts';
+import { columnOf, overlaps } from './routes.ts';
+import { baseline, centreOf, frameOf, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
+import type { StagePart, StageSession, ZooKeeperBox } from './stage.ts';
+import { hasHappened, indexAt, type Instant, type Track, valueAt } from './track.ts';
+
+interface Dial {
+  at: Point;
+  radius: number;
+}
+
+const largestRadius = 60;
+
+/** Whether the only client's znode hangs under its dial. Otherwise, across, znodes have a column beside the dials. */
+export function hangsZnodes({ plan, stage }: Scene, { znodes, sessions }: ZooKeeperBox): boolean {
+  const isAlone = stage.boxes.filter(({ tier }) => tier === 'code').length === 1;
+  return (
+    plan.isAcross &&
+    isAlone &&
+    sessions.length > 0 &&
+    znodes.every(({ owner, path }) => owner && path === znodes[0]!.path)
+  );
+}
+
+/** @returns the place of the session that a card has at an instant. */
+export function dialOf(scene: Scene, zookeeper: ZooKeeperBox, owner: string, since: Instant): Dial {
+  const [frame, cell] = [frameOf(scene, zookeeper.id), columnOf(scene, zookeeper.id, owner, since)];
+  if (!scene.plan.isAcross) {
+    const radius = scene.plan.isTight ? 9 : 13;
+    const x = middleOf(cell) - Math.min(cell.width / 2 - radius - 6, 62);
+    return { at: [x, cell.y + cell.height - radius - 5], radius };
+  }
+  if (hangsZnodes(scene, zookeeper)) {
+    const radius = Math.min(largestRadius, cell.width / 2 - (cell.width < 70 ? 5 : 12), frame.height / 4);
+    return { at: [middleOf(cell), centreOf(frame)[1]], radius };
+  }
+  const share = zookeeper.hidesRecipe ? 0.28 : 0.22;
+  const radius = Math.min(36, frame.width * share - 4, cell.height / 2 - (cell.height < 60 ? 3 : 6));
+  return { at: [frame.x + frame.width * share + 2, centreOf(cell)[1]], radius };
+}
+
+/** A card's latest session, and the one before it if the two have overlapped. */
+export function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: StageSession): void {
+  const { now, plan, pen } = scene;
+  const own = zookeeper.sessions.filter(({ owner, from }) => owner === session.owner && hasHappened(from, now));
+  const hasEnded = hasHappened(session.to, now);
+  const isOld = own.at(-2) === session && overlaps(session, own.at(-1));
+  if ((own.at(-1) !== session && !isOld) || (hasEnded && !session.isExpired)) return;
+  const { at, radius } = dialOf(scene, zookeeper, session.owner, session.from);
+  const age = isOld ? 'old' : own.length > 1 ? 'new' : '';
+  const [name, tone] = [`${age} session`.trim(), valueAt(session.isLow, now) ? 'waits' : 'holds'];
+  const label = radius > 48 ? name : age || name;
+  const expiresMs = valueAt(session.expiresMs, now);
+  if (hasEnded) {
+    pen.dot('dashed', at, radius);
+    pen.ripple('ink', at, radius, now.atMs - session.to!.atMs);
+    if (radius < 24) cross(scene, 'line round', at, radius * 0.35);
+    else pen.text('strong ink', at, 'expired', radius > 36 ? 17 : 13);
+  } else if (expiresMs === undefined) pen.dial('holds', at, radius, 1, 'alive', label);
+  else drawCountdown(scene, session.expiresMs, { at, radius }, tone, label);
+  if (plan.isAcross) return;
+  const cell = columnOf(scene, zookeeper.id, session.owner, session.from);
+  const value = hasEnded ? 'expired' : expiresMs === undefined ? 'alive' : seconds(expiresMs - now.atMs);
+  const [x, size] = [at[0] + radius + 6, plan.sizes.text];
+  const look = hasEnded ? 'strong ink' : tone === 'waits' ? 'strong waits' : '';
+  const texts = [`${name}: ${value}`, `${label}: ${value}`, value];
+  writeFitting(scene, texts, [x, baseline(at[1], size)], { look, size, width: cell.x + cell.width - x - 2 });
+}
+
+/** @param dueMs each number in it refills the dial, which is then empty at that time. */
+function drawCountdown(
+  { pen, now }: Scene,
+  dueMs: Track<unknown>,
+  { at, radius }: Dial,
+  tone: string,
+  label: string,
+  atMs = now.atMs,
+): void {
+  const index = indexAt(dueMs, now);
+  const [filledMs, , due] = dueMs[index]!;
+  const [leftMs, earlierMs] = [Number(due) - atMs, Math.max(0, Number(dueMs[index - 1]?.[2]) - atMs || 0)];
+  const shownMs = earlierMs + (leftMs - earlierMs) * pen.tween(now.atMs - filledMs, 250);
+  const value = radius < 14 ? '' : radius < 24 ? `${Math.max(0, Math.round(leftMs / 1000))} s` : seconds(leftMs);
+  pen.dial(tone, at, radius, shownMs / (Number(due) - filledMs), value, label);
+  if (radius > 36) pen.ripple(tone, at, radius, now.atMs - filledMs);
+}
+
+const faces = {
+  connecting: ['waits', '…', 'connects'],
+  connected: ['holds', '', ''],
+  suspended: ['doubtful', '?', 'Disconnected'],
+  expired: ['done', '!', 'Expired'],
+  closed: ['done', '', 'closed'],
+} as const;
+
+/** How much longer a client waits for an answer before it hangs up. It stands still while the client is frozen. */
+export function drawPatience(scene: Scene, part: StagePart & { is: 'patience' }, room: Box): void {
+  const { pen, now, stage } = scene;
+  const [state = 'connecting', stoppedMs] = [valueAt(part.state, now), stoppedMsOf(scene, part.owner)];
+  const isLow = room.height < 76;
+  const radius = Math.min(largestRadius, room.width / 2 - 9, room.height / 2 - 4);
+  const at: Point = isLow ? [room.x + radius + 6, centreOf(room)[1]] : centreOf(room);
+  const condition = valueAt(stage.boxes.find(({ id }) => id === part.owner)?.condition ?? [], now);
+  if (condition === 'dead') return cross(scene, 'line heavy round', at, radius * 0.4);
+  const [ownTone, value, label] = typeof state === 'number' ? ['calls', '', 'patience'] : faces[state];
+  const [tone, inside] = [condition ? 'done' : ownTone, isLow ? '' : label];
+  if (typeof state === 'number') drawCountdown(scene, part.state, { at, radius }, tone, inside, stoppedMs);
+  else pen.dial(tone, at, radius, 1, value, inside);
+  if (state === 'connected') drawPulse(scene, tone, at, radius * 0.6, condition ? 0 : radius * 0.4);
+  const x = at[0] + radius + 8;
+  const lettering = { look: `strong ${tone}`, size: 13, width: room.x + room.width - x };
+  if (isLow) writeFitting(scene, [label, ''], [x, baseline(at[1], 13)], lettering);
+}
+
+function drawPulse({ pen }: Scene, tone: string, [x, y]: Point, reach: number, height: number): void {
+  const rises = [0, 0, -1, 1, 0, 0];
+  const points = [-1, -0.45, -0.2, 0.2, 0.45, 1].map((dx, i): Point => [x + dx * reach, y + rises[i]! * height]);
+  pen.line(`line round medium ${tone}`, ...points);
+}

@@ -1,0 +1,56 @@
+import type { CardBox, Stage, StageBox } from '../../frame/stage/stage.ts';
+import type { Track } from '../../frame/stage/track.ts';
+import type { Feed } from '../../trace/feed.ts';
+import { fieldOf, textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import { type Cast, membersOf } from '../cast.ts';
+import { derived, latest, trackOf } from '../fold.ts';
+import { isUnder, turnsOf, usesSemaphore } from './line.ts';
+import { leaseMachines } from './states.ts';
+import { holderAfter } from './stores.ts';
+import type { ZnodeLife } from './tree.ts';
+
+const lockMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', ...leaseMachines];
+
+type Holder = Track<string | null>;
+
+/** @returns the lock, if the run has exactly one, only cards contend for it, and it admits one at a time. */
+export function lockIn(feed: Feed, cast: Cast, boxes: readonly StageBox[]): Pick<Stage, 'lock'> {
+  const members = membersOf(feed, cast);
+  const locks = members.filter(({ machine }) => lockMachines.includes(machine));
+  const contenders = locks.map(({ address }) => participantOf(address));
+  const cards = boxes.filter((box): box is CardBox => box.kind === 'card' && contenders.includes(box.id));
+  const [name, another] = new Set(locks.map(({ input }) => textOf(input, 'path') ?? textOf(input, 'service') ?? ''));
+  const isShared =
+    contenders.some((who) => usesSemaphore(cast, who)) || locks.some(({ input }) => fieldOf(input, 'waitsFor'));
+  if (name === undefined || another !== undefined || cards.length < locks.length || isShared) return {};
+  const sources = [
+    firstInLine(feed, cast, name),
+    trackOf(feed, feed.records('step'), holderAfter),
+    trueBeliever(feed, cards, locks[0]!.machine === 'singleZnodeLock'),
+  ];
+  const holder = derived(feed, sources, () => sources.map(latest).find((who) => who !== undefined));
+  const isLead = members.some(({ machine }) => machine === 'election');
+  return { lock: { holder, contenders, ...(isLead && { isLead }) } };
+}
+
+function firstInLine(feed: Feed, cast: Cast, path: string): Holder {
+  let first: ZnodeLife | undefined;
+  return trackOf(feed, turnsOf(feed, cast), ({ life }) => {
+    if (!path.startsWith('/') || !isUnder(life.path, path)) return undefined;
+    if (!life.to && life.turn !== 'waits') first = life;
+    return first?.to ? null : first?.owner;
+  });
+}
+
+/** For a lock whose holder no server records. @param outlivesHolder it stays with a holder who dies, as a persistent znode does. */
+function trueBeliever(feed: Feed, cards: readonly CardBox[], outlivesHolder: boolean): Holder {
+  const isRight = ({ status }: CardBox) => latest(status)?.belief !== undefined && !latest(status)?.isFalse;
+  const statuses = cards.map(({ status }) => status);
+  let holder: CardBox | undefined;
+  return derived(feed, statuses, () => {
+    const isStuck = outlivesHolder && holder !== undefined && latest(holder.condition) === 'dead';
+    holder = cards.find(isRight) ?? (isStuck ? holder : undefined);
+    return holder?.id ?? null;
+  });
+}

@@ -1,0 +1,155 @@
+import { writerOf } from '../../core/facts/report.ts';
+import { nameOf } from '../../core/text/names.ts';
+import { count } from '../kit/knobs.ts';
+import type { Control } from '../kit/primer/controls.ts';
+import { definePrimer, type Moment } from '../kit/primer/primer.ts';
+import { type Protection, sharedReport } from './cast.ts';
+import { type Facts, judge, watch } from './facts.ts';
+
+const names = ['ana', 'bo', 'cleo'];
+
+function runButton(name: string): Control {
+  const [short, value] = [nameOf(name), names.indexOf(name) + 1];
+  return { is: 'button', label: `Run ${short}`, at: name, knob: 'run', value, disabledWhen: `${name}Busy` };
+}
+
+const freeze = {
+  is: 'fault',
+  label: 'Freeze Ana',
+  undo: 'Wake Ana',
+  at: 'ana',
+  fault: { type: 'pause', process: 'ana' },
+} as const;
+const kill = { is: 'fault', label: 'Kill Ana', at: 'ana', fault: { type: 'kill', process: 'ana' } } as const;
+
+const areIdle = ({ workers }: Facts): boolean => workers.every(({ state }) => state === 'idle');
+const isBusy = ({ workers }: Facts, who: string): boolean =>
+  workers.some(({ name, state }) => name === who && state !== 'idle');
+const anaEditing = ({ workers: [ana] }: Facts, { nowMs }: Moment): boolean =>
+  ana!.state === 'editing' && nowMs - ana!.sinceMs >= 1100;
+const longestWaiter = ({ workers }: Facts) => workers.toSorted((a, b) => b.longestWaitMs - a.longestWaitMs)[0]!;
+
+function workers(size: number, protection: Protection) {
+  const scenario = () => sharedReport(names.slice(0, size), protection);
+  // With a lock, the reader arrives when everybody has connected.
+  return protection === 'none' ? { scenario } : { scenario, startMs: 3600, chart: 'lock' };
+}
+
+const oneByOne = { restsWhen: 'needsPress', cast: { omits: ['recipe', 'sessions'] } } as const;
+
+export default definePrimer({
+  id: 'how-locks-work',
+  title: 'How locks work',
+  question: 'How do workers on different machines take turns?',
+  path: 'Locks and sessions',
+  seed: 1,
+  knobs: { run: count('Worker to run (0: all)', 0, { min: 0, max: names.length }) },
+  turns: {
+    run: (nth) =>
+      (nth === 0 ? names : names.slice(nth - 1, nth)).map((name) => ({
+        to: `${name}/appender`,
+        event: { type: 'run' },
+      })),
+  },
+  sources: ['ZooKeeper recipes, “Locks”', 'Kleppmann, How to do distributed locking (2016)'],
+  names: { report: 'The report' },
+  cast: { omits: ['recipe'] },
+  controls: {
+    ...Object.fromEntries(names.map((name) => [name, runButton(name)])),
+    all: {
+      is: 'button',
+      label: 'Run all three',
+      short: 'Run all',
+      at: 'bo',
+      knob: 'run',
+      value: 0,
+      disabledWhen: 'allBusy',
+    },
+    killHolder: { ...kill, disabledWhen: 'anaNotEditing' },
+    freezeHolder: { ...freeze, disabledWhen: 'anaNotEditing' },
+    kill: { ...kill, undo: 'Restart Ana' },
+    freeze: { ...freeze, disabledWhen: 'anaDead' },
+  },
+  watch,
+  judge,
+  conditions: {
+    ...Object.fromEntries(names.map((name) => [`${name}Busy`, (facts: Facts) => isBusy(facts, name)])),
+    allBusy: (facts) => names.every((name) => isBusy(facts, name)),
+    // The clock waits just before a save while somebody has yet to start, so that a race takes no quick fingers.
+    needsPress: (facts) =>
+      areIdle(facts) ||
+      (facts.workers.some(({ state }) => state === 'editing') && facts.workers.some(({ runs }) => runs === 0)),
+    done: (facts) => areIdle(facts) && facts.workers.every(({ saves }) => saves > 0),
+    lost: ({ loss }) => loss !== undefined,
+    contended: ({ hasOverlap }) => hasOverlap,
+    anaEditing,
+    anaNotEditing: (facts, moment) => !anaEditing(facts, moment),
+    anaDead: (_, { isOn }) => isOn('kill'),
+    anaSaved: ({ workers: [ana] }) => ana!.saves > 0,
+    movedOn: ({ expiredMs, workers }) => expiredMs !== undefined && workers.some(({ state }) => state === 'reading'),
+    overtaken: ({ workers }, { isOn }) => isOn('freezeHolder') && workers.some(({ saves }) => saves > 0),
+  },
+  numbers: {
+    tookMs: (_, { ageMs }) => ageMs('ana'),
+    culprit: ({ loss }) => nameOf(loss?.culprit ?? ''),
+    victim: ({ loss }) => nameOf(loss?.victim ?? ''),
+    saves: ({ workers }) => workers.reduce((sum, { saves }) => sum + saves, 0),
+    lines: ({ lines }) => lines.length,
+    order: ({ lines }) => [...new Set(lines.map(writerOf))].map(nameOf).join(', '),
+    waiter: (facts) => nameOf(longestWaiter(facts).name),
+    waitMs: (facts) => longestWaiter(facts).longestWaitMs,
+    sinceKillMs: (_, { ageMs }) => ageMs('killHolder'),
+    lateMs: ({ expiredMs }, { nowMs }) => nowMs - (expiredMs ?? nowMs),
+  },
+  beats: {
+    'one-worker': {
+      ...workers(1, 'none'),
+      ...oneByOne,
+      title: 'One worker',
+      controls: ['ana'],
+      showMe: { done: ['ana'] },
+    },
+    'two-workers': {
+      ...workers(2, 'none'),
+      ...oneByOne,
+      title: 'Two workers, no lock',
+      chart: 'appender',
+      controls: ['ana', 'bo'],
+      showMe: { done: ['ana', { waitMs: 1000 }, 'bo'] },
+    },
+    lock: {
+      ...workers(2, 'lock'),
+      ...oneByOne,
+      title: 'Two workers and a lock',
+      controls: ['ana', 'bo'],
+      showMe: { done: ['ana', { waitMs: 1000 }, 'bo'] },
+    },
+    line: {
+      ...workers(3, 'lock'),
+      ...oneByOne,
+      title: 'Three workers in line',
+      controls: names,
+      showMe: { done: ['bo', { waitMs: 500 }, 'cleo', { waitMs: 500 }, 'ana'] },
+    },
+    'dead-holder': {
+      ...workers(3, 'lock'),
+      title: 'The holder dies',
+      controls: ['all', 'killHolder'],
+      waitsAfter: ['anaEditing'],
+      showMe: { anaEditing: ['all'], movedOn: ['killHolder'] },
+    },
+    'frozen-holder': {
+      ...workers(3, 'lock'),
+      title: 'The holder freezes',
+      controls: ['all', 'freezeHolder'],
+      waitsAfter: ['anaEditing', 'overtaken'],
+      holdsAtReply: true,
+      showMe: { anaEditing: ['all'], overtaken: ['freezeHolder'], lost: [{ release: 'freezeHolder' }] },
+    },
+    'free-play': {
+      ...workers(3, 'versions'),
+      title: 'A lock and a version check',
+      controls: ['all', 'freeze', 'kill'],
+    },
+  },
+});

@@ -1,0 +1,129 @@
+import { isInState } from '../../core/facts/steps.ts';
+import type { Feed } from '../../core/trace/feed.ts';
+import { definePrimer } from '../kit/primer/primer.ts';
+import { oneClient } from './cast.ts';
+
+interface Facts {
+  /** The state of Ana's session machine. */
+  state: string;
+  /** When ZooKeeper last heard from her, and when it will give up or gave up. */
+  heardMs: number;
+  expiresMs: number;
+  hasExpired: boolean;
+  /** The least time that the session had left when ZooKeeper heard from her. */
+  spareMs: number;
+}
+
+function watch(feed: Feed): Facts {
+  const facts: Facts = { state: '', heardMs: 0, expiresMs: Infinity, hasExpired: false, spareMs: Infinity };
+  feed.steps('ana/session').forEach(({ to }) => (facts.state = to));
+  feed.records('session').forEach(({ atMs, change, expiresMs }) => {
+    if (change === 'expired') facts.hasExpired = true;
+    if (expiresMs === undefined) return;
+    facts.spareMs = Math.min(facts.spareMs, facts.expiresMs - atMs);
+    facts.heardMs = atMs;
+    facts.expiresMs = expiresMs;
+  });
+  return facts;
+}
+
+/** Her note is in place, and her first heartbeat is about to leave. */
+const withNote = { scenario: () => oneClient('once'), startMs: 5500, chart: 'session' };
+
+export default definePrimer({
+  id: 'how-sessions-work',
+  title: 'How sessions work',
+  question: 'How does a server know that you’re still alive?',
+  path: 'Locks and sessions',
+  seed: 1,
+  knobs: {},
+  sources: ['ZooKeeper Programmer’s Guide, “ZooKeeper Sessions” and “Ephemeral Nodes”'],
+  cast: { speaker: 'session' },
+  controls: {
+    freeze: {
+      is: 'fault',
+      label: 'Freeze Ana',
+      short: 'Freeze',
+      undo: 'Wake Ana',
+      shortUndo: 'Wake',
+      at: 'ana',
+      fault: { type: 'pause', process: 'ana' },
+      disabledWhen: 'dead',
+    },
+    kill: { is: 'fault', label: 'Kill Ana', at: 'ana', fault: { type: 'kill', process: 'ana' } },
+    restart: {
+      is: 'fault',
+      label: 'Kill',
+      undo: 'Restart',
+      at: 'ana',
+      fault: { type: 'kill', process: 'ana' },
+      disabledWhen: 'frozen',
+    },
+    cut: {
+      is: 'fault',
+      label: 'Cut the wire',
+      short: 'Cut',
+      undo: 'Mend the wire',
+      shortUndo: 'Mend',
+      at: ['ana', 'server-1'],
+      fault: { type: 'partition', between: ['ana', 'server-1'] },
+    },
+  },
+  watch,
+  conditions: {
+    dead: (_, { isOn }) => isOn('restart'),
+    frozen: (_, { isOn }) => isOn('freeze'),
+    runsLow: ({ expiresMs }, { nowMs, isOn }) => isOn('freeze') && expiresMs - nowMs <= 5000,
+    refilled: ({ heardMs }, { sinceMs }) => heardMs > sinceMs,
+    expired: ({ hasExpired }) => hasExpired,
+    connected: ({ state }) => isInState(state, 'connected'),
+    disconnected: ({ state }) => isInState(state, 'suspended'),
+    told: ({ state }) => state === 'expired',
+    fooled: ({ hasExpired, state }) => hasExpired && isInState(state, 'connected'),
+    warned: ({ hasExpired, state }) => hasExpired && !isInState(state, 'connected'),
+  },
+  numbers: {
+    spareMs: ({ spareMs }) => spareMs,
+    sinceKillMs: (_, { ageMs }) => ageMs('kill'),
+    lateMs: ({ expiresMs }, { nowMs }) => nowMs - expiresMs,
+    silentMs: ({ heardMs }, { nowMs }) => nowMs - heardMs,
+  },
+  beats: {
+    countdown: {
+      title: 'Heartbeats',
+      scenario: () => oneClient('never'),
+      startMs: 5500,
+      cast: { omits: ['patience'] },
+      controls: ['freeze'],
+      waitsAfter: ['runsLow'],
+      showMe: { runsLow: ['freeze'], refilled: [{ release: 'freeze' }] },
+    },
+    ephemeral: {
+      ...withNote,
+      title: 'An ephemeral znode',
+      cast: { omits: ['patience'] },
+      controls: ['kill'],
+      showMe: { expired: ['kill'] },
+    },
+    reconnect: {
+      ...withNote,
+      title: 'A short outage',
+      controls: ['cut'],
+      waitsAfter: ['disconnected'],
+      showMe: { disconnected: ['cut'], connected: [{ release: 'cut' }] },
+    },
+    expiry: {
+      ...withNote,
+      title: 'A long outage',
+      controls: ['cut'],
+      showMe: { expired: ['cut'], told: [{ waitMs: 2000 }, { release: 'cut' }] },
+    },
+    frozen: { ...withNote, title: 'A long pause', controls: ['freeze', 'cut'], showMe: { fooled: ['freeze'] } },
+    'free-play': {
+      ...withNote,
+      title: 'Registering in every session',
+      scenario: () => oneClient('inEverySession'),
+      controls: ['freeze', 'restart', 'cut'],
+    },
+  },
+});
