@@ -10,8 +10,7 @@ export class BreakerFacts {
   failures = 0;
   /** The count that an answer last cleared. */
   cleared = 0;
-  lastRefusalMs = -Infinity;
-  lastFailedTrialMs = -Infinity;
+  hasTrialFailed = false;
   /** Calls that have ended since the service's health last changed. */
   recent = { failed: 0, refused: 0 };
   /** How many failed while it was last half-broken. */
@@ -27,16 +26,14 @@ export class BreakerFacts {
     });
   }
 
-  #readBreaker({ atMs, event, effects, to, values }: Step): void {
+  #readBreaker({ event, effects, to, values }: Step): void {
     const state = to.split('.')[0]!;
     const failures = numberOf(values, 'failures') ?? this.failures;
-    if (this.state === 'halfOpen' && state === 'open') this.lastFailedTrialMs = atMs;
+    if (this.state === 'halfOpen' && state === 'open') this.hasTrialFailed = true;
     if (failures < this.failures) this.cleared = this.failures;
     Object.assign(this, { state, failures });
     if (event.type === 'settled' && !isSuccess(event)) this.recent.failed++;
     if (this.#isHalf) this.failedWhileHalf = this.recent.failed;
-    if (event.type !== 'call' || effects[0]?.type !== 'settled') return;
-    this.recent.refused++;
-    this.lastRefusalMs = atMs;
+    if (event.type === 'call' && effects[0]?.type === 'settled') this.recent.refused++;
   }
 }

@@ -31,8 +31,8 @@ test('without a trial, it keeps refusing calls to a healthy service', () => {
   }
 });
 
-test('after a failed trial it refuses calls, and checks with at most one thread', () => {
-  for (const play of fiftyPlays('trial')) expect(play.number('busy')).toBeLessThanOrEqual(1);
+test('a failed trial opens it again', () => {
+  for (const play of fiftyPlays('trial')) expect([play.holds('open'), play.number('busy')]).toEqual([true, 0]);
 });
 
 test('it closes within 10 s of the healing, and refuses calls until then', () => {

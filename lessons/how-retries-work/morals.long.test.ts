@@ -62,7 +62,7 @@ test('after three waves, twenty clients sleep beside an idle service', () => {
 });
 
 function burstCost(seed: number, backoff: Retrying['backoff'], queue: number) {
-  const scenario = () => retrying({ clients: 50, tries: 10, timeoutMs: 3000, workers: 5, backoff, queue }, {});
+  const scenario = () => retrying({ clients: 50, tries: 100, timeoutMs: 3000, workers: 5, backoff, queue }, {});
   const changed: Primer = { ...primer, beats: { ...primer.beats, waves: { ...primer.beats['waves']!, scenario } } };
   const play = openBeat(changed, 'waves', { seed, isDrawn: false });
   play.press({ control: 'all' });

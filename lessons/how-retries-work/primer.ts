@@ -5,7 +5,7 @@ import { doubling, fixed, jittered, retrying, type Retrying } from './cast.ts';
 import { RetryFacts } from './facts.ts';
 
 const ana = { clients: 1, backoff: fixed, timeoutMs: 3000, workers: 1, queue: Infinity };
-const crowd = { ...ana, clients: 50, tries: 10, workers: 5, queue: 20 };
+const crowd = { ...ana, clients: 50, tries: 100, workers: 5, queue: 20 };
 
 function outage(title: string, changes: Partial<Retrying>): BeatSetup {
   return {

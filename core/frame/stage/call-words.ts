@@ -7,9 +7,11 @@ import type { PartOf, StageQueue, StageTry } from './stage.ts';
 import { type Instant, type Track, valueAt } from './track.ts';
 
 export function queueWords({ length, abandoned = [] }: StageQueue, now: Instant, label = 'in the queue'): string[] {
-  const [count, dead] = [length, abandoned].map((track) => formatCount(valueAt(track, now) ?? 0));
-  const plain = [`${count} ${label}`, `${count} queued`];
-  return dead === '0' ? plain : [...plain.map((words) => `${words}, ${dead} abandoned`), plain[1]!];
+  const [count = 0, dead = 0] = [length, abandoned].map((track) => valueAt(track, now));
+  const plain = [label, 'queued'].map((words) => `${formatCount(count)} ${words}`);
+  const waste = `${formatCount(dead)} abandoned`;
+  // A few come and go too quickly to read.
+  return dead > count / 3 ? [...plain.map((words) => `${words}, ${waste}`), waste] : plain;
 }
 
 export function busyWords({ is, count, jobs }: PartOf<'slots' | 'threads'>, now: Instant): string[] {
@@ -23,7 +25,7 @@ export function tryWords({ limit, tries }: PartOf<'tries'>, now: Instant): strin
   const { phase, attempt } = valueAt(tries, now) ?? {};
   if (phase === 'idle' || limit === 1 || !attempt) return [];
   const which = `try ${attempt}${limit ? ` of ${limit}` : ''}`;
-  return phase === 'sleeping' ? [`${which} failed`, `try ${attempt} failed`] : [which];
+  return phase === 'sleeping' ? [`after ${which}`, `after try ${attempt}`] : [which];
 }
 
 export function retriesWords({ calling, sleeping }: PartOf<'retries'>, now: Instant): string[] {
@@ -43,7 +45,7 @@ export function breakerWords({ state, failures, limit }: PartOf<'breaker'>, now:
   const { position, dueMs } = valueAt(state, now) ?? {};
   if (position === 'half-open') return ['trial only'];
   if (position === 'open' && dueMs === undefined) return ['refuses calls', 'refuses'];
-  if (position === 'open') return [`trial in ${seconds(dueMs! - now.atMs)}`, seconds(dueMs! - now.atMs)];
+  if (position === 'open') return [`for ${seconds(dueMs! - now.atMs)}`];
   const count = valueAt(failures, now);
   if (count === undefined) return [];
   if (limit === undefined) return [counted(count, 'recent failures'), `${count} failed`];

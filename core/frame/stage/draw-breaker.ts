@@ -6,8 +6,9 @@ import { breakerWords } from './call-words.ts';
 import { shareLeft } from './draw-tries.ts';
 import { isTall } from './draw-work.ts';
 import { ease, faded, mix, polar } from './pen.ts';
+import { partInWire } from './plan-across.ts';
 import { switchIn } from './rooms.ts';
-import { baseline, middleOf, type Scene, writeFitting } from './scene.ts';
+import { baseline, boxesOfKind, frameOf, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, SwitchState } from './stage.ts';
 import { indexAt, recentChanges, valueAt } from './track.ts';
 
@@ -27,9 +28,18 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   const [x, returnY, bottom] = [middleOf(room), from[1] + 2 * plan.lane, room.y + room.height];
   const write = (texts: string[], y: number, look: string, size: number) =>
     writeFitting(scene, texts, [x, baseline(y, size), 'middle'], { look, size, width: room.width - 4 });
-  pen.rect(`band ${tone}`, room, 10);
-  const titles = [`Breaker: ${state.position}`, state.position];
-  write(titles.slice(Number(isSmall)), room.y + (isSmall ? 11 : 17), `strong ${tone}`, isSmall ? 13 : 15);
+  const card = boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))!;
+  if (partInWire(scene.stage, card)) {
+    pen.rect(`band ${tone}`, room, 10);
+    const titles = [`Breaker: ${state.position}`, state.position];
+    write(titles.slice(Number(isSmall)), room.y + (isSmall ? 11 : 17), `strong ${tone}`, isSmall ? 13 : 14);
+  } else {
+    // The wire runs through the card, which has the name and the state.
+    const { x: left, width } = frameOf(scene, card.id);
+    pen.line('wire', [left, from[1]], from);
+    pen.line('wire', to, [left + width, to[1]]);
+    pen.line('wire', [left, returnY], [left + width, returnY]);
+  }
   drawLever(scene, part, from, to);
   const wordsY = bottom - (isSmall ? 10 : 16);
   write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);

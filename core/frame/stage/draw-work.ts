@@ -5,7 +5,7 @@ import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { busyWords, queueWords } from './call-words.ts';
 import { mix } from './pen.ts';
-import { baseline, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
+import { baseline, boxesOfKind, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, StageJob, StageQueue } from './stage.ts';
 import { hasHappened, recentChanges, valueAt } from './track.ts';
 
@@ -20,9 +20,9 @@ export const isTall = ({ height }: Box): boolean => height >= 90;
 /** Writes a line at the foot of a room, or at its head. @returns the rest of the room. */
 export function drawCaption(scene: Scene, room: Box, texts: readonly string[], look = '', isAbove = false): Box {
   const size = scene.plan.sizes.text;
-  const height = size + (isTall(room) && !scene.plan.isTight ? 10 : 3);
+  const height = size + (isTall(room) && !scene.plan.isTight ? (isAbove ? 10 : 16) : 3);
   const y = isAbove ? room.y + height / 2 : room.y + room.height - height / 2;
-  writeFitting(scene, texts, [middleOf(room), baseline(y, size), 'middle'], { look, size, width: room.width + 6 });
+  writeFitting(scene, texts, [middleOf(room), baseline(y, size), 'middle'], { look, size, width: room.width - 4 });
   return { ...room, y: room.y + (isAbove ? height : 0), height: room.height - height };
 }
 
@@ -50,8 +50,8 @@ function wasteTone({ stage: { steps } }: Scene): Tone {
   return steps.length === 0 || steps.some(({ isHarm }) => isHarm) ? 'harm' : 'done';
 }
 
-/** Calls enter at its tail and slide along it. @returns its head. */
-function drawChannel(scene: Scene, queue: StageQueue, room: Box): Point {
+/** Calls enter at its tail and slide along it. */
+function drawChannel(scene: Scene, queue: StageQueue, room: Box): void {
   const { pen, now, plan } = scene;
   const longest = queue.places ?? queue.length.reduce((most, [, , length]) => Math.max(most, length), 1);
   const places = Math.min(mostDots, longest);
@@ -72,7 +72,6 @@ function drawChannel(scene: Scene, queue: StageQueue, room: Box): Point {
     const at = mix(spot(Math.floor(place)), spot(Math.ceil(place)), place % 1);
     pen.dot(index < Math.floor((dead * shown) / count) ? hollow : 'fill calls', at, Math.min(5.5, pitch * 0.31));
   }
-  return spot(0);
 }
 
 export function drawQueue(scene: Scene, part: PartOf<'queue'>, room: Box): void {
@@ -97,8 +96,10 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
   const { count = openPlaces } = part;
   const queue = part.queue?.places ? part.queue : undefined;
   const jobs = recentJobs(scene, part.jobs);
-  const [left, right] = captionSlots(scene, { ...part, jobs, queue }, room);
-  const head = queue && drawChannel(scene, queue, left);
+  const owner = boxesOfKind(scene.stage, 'panel').find(({ parts }) => parts.includes(part));
+  const symptom = plan.isTight ? undefined : valueAt(owner?.status ?? [], now)?.symptom;
+  const [left, right] = captionSlots(scene, { ...part, jobs, queue }, room, symptom);
+  if (queue) drawChannel(scene, queue, left);
   const { pitch, spot } = winding(right, count, count === 1 ? 96 : 44);
   const [ring, radius] = [pitch * 0.39, Math.min(plan.dotRadius, pitch * 0.19)];
   const placeOf = (slot: number) => spot(count - 1 - (slot % count));
@@ -111,8 +112,9 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
   for (const [slot, { from, dueMs = Infinity, abandoned }] of newest) {
     const waste = hasHappened(abandoned, now) ? wasteTone(scene) : undefined;
     const [ageMs, place] = [now.atMs - from.atMs, placeOf(slot)];
-    const hasQueued = queue && valueAt(queue.length, { ...from, seq: from.seq - 1 });
-    const at = mix((hasQueued ? head : scene.door) ?? place, place, pen.tween(ageMs, moveMs));
+    const arrived = pen.tween(ageMs, moveMs);
+    // A straight path from the door would cross the queue.
+    const at = mix(queue ? [place[0] - ring, place[1]] : scene.door, place, arrived);
     if (now.atMs <= dueMs)
       pen.arc(`line round ${weight} ${waste ?? 'holds'}`, place, ring, ageMs / (dueMs - from.atMs));
     pen.dot(waste ? `hollow ${waste}` : 'fill calls', at, radius);
@@ -120,13 +122,13 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
 }
 
 /** @returns the rooms that are left for the queue and for the workers. */
-function captionSlots(scene: Scene, part: PartOf<'slots'>, room: Box): [Box, Box] {
+function captionSlots(scene: Scene, part: PartOf<'slots'>, room: Box, symptom?: string): [Box, Box] {
   const { now } = scene;
   const { count, jobs, queue } = part;
   const abandoned = jobs.filter((job) => hasHappened(job.abandoned, now) && isAlive(job, now)).length;
   const waste = count ? ['working for nobody', 'for nobody'] : [`${abandoned} abandoned`];
   // A single ring, or dots without a limit, need no words.
-  const usual = (count ?? 1) > 1 ? busyWords(part, now) : [];
+  const usual = symptom ? [symptom] : (count ?? 1) > 1 ? busyWords(part, now) : [];
   const caption = (within: Box) =>
     abandoned ? drawCaption(scene, within, waste, `strong ${wasteTone(scene)}`) : drawCaption(scene, within, usual);
   if (!queue) return split(caption(room), 0);
@@ -141,7 +143,7 @@ export function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): v
   const { pen, now } = scene;
   const { count, queue } = part;
   const queued = valueAt(queue.length, now);
-  const words = queued ? [`all ${count} busy, ${queued} queued`, `${queued} queued`] : busyWords(part, now);
+  const words = queued ? [`${queued} queued for a thread`, `${queued} queued`] : busyWords(part, now);
   const [left, right] = split(
     drawCaption(scene, room, words, queued ? 'strong ink' : '', true),
     queue.places ? 0.27 : 0,

@@ -56,6 +56,8 @@ export interface Status {
   isFalse?: boolean;
   /** It is a service's bad health, and tints the whole box. */
   isAiling?: boolean;
+  /** What that does to calls: `answers nothing`. */
+  symptom?: string;
 }
 
 /** Something that exists from one record until another, or to the end of the run. */

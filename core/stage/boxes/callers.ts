@@ -62,9 +62,8 @@ function threadsOf(feed: Feed, { input, steps }: Member, timeoutMs: number | und
 
 function lastCall(settled: Typed, tookMs: number): Status {
   const failure = textOf(settled['outcome'], 'error') === 'rejected' ? 'refused' : 'failed';
-  const short = isSuccess(settled) ? 'answered' : failure;
-  const text = `${short} ${tookMs > 0 ? `after ${formatDuration(tookMs)}` : 'at once'}`;
-  return { text, short, tone: isSuccess(settled) ? 'holds' : 'done' };
+  const short = `${isSuccess(settled) ? 'answered' : failure} ${tookMs > 0 ? `in ${formatDuration(tookMs)}` : 'at once'}`;
+  return { text: `last call: ${short}`, short, tone: isSuccess(settled) ? 'holds' : 'done' };
 }
 
 const statuses: Record<StageTry['phase'], Status> = {

@@ -66,10 +66,10 @@ export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): Stage
   const hasRefused = () => refused.length > 1;
   const failures = failureCount(feed, cast, 'failed', failed);
   const parts: StagePart[] = [
-    keptIf({ is: 'count', label: 'waiting', tone: 'waits', count: open }, () => !hasRefused()),
+    keptIf({ is: 'count', label: 'waiting', tone: 'calls', count: open }, () => !hasRefused()),
     { is: 'count', label: 'answered', tone: 'done', count: answered },
     inHindsight(failures, () => {
-      if (hasRefused()) return [{ ...failures, tone: 'waits' }];
+      if (hasRefused()) return [{ ...failures, tone: 'done' }];
       return failed.length > 1 ? [{ ...failures, label: areAllRefusals ? 'refused' : 'failed' }] : [];
     }),
   ];

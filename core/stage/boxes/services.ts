@@ -117,15 +117,15 @@ export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): Stage
   return [inHindsight(slots, () => [...(isFew() ? [slots] : []), answered, ...ifCounted(failed)])];
 }
 
-const ailing = (text: string): Status => ({ text, tone: 'doubtful', isAiling: true });
+const ailing = (text: string, symptom: string): Status => ({ text, symptom, tone: 'doubtful', isAiling: true });
 
 /** It is slow or flaky compared with how it began. */
 export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Track<Status> {
   const outages: Partial<Record<string, Status>> = {
     // It has the colour of its errors, except in a finished run, where only the judge gives out that colour.
-    down: { ...ailing('down'), tone: cast.hindsight ? 'done' : 'harm' },
-    hanging: ailing('hung'),
-    halfDown: ailing('half-broken'),
+    down: { ...ailing('down', 'fails every call'), tone: cast.hindsight ? 'done' : 'harm' },
+    hanging: ailing('hung', 'answers nothing'),
+    halfDown: ailing('half-broken', 'fails every other call'),
   };
   const usual = { serviceMs: 0, failing: numberOf(input, 'failing') ?? 0 };
   let { serviceMs, failing } = usual;
@@ -135,8 +135,10 @@ export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Trac
     if (atMs === 0) usual.serviceMs = serviceMs;
     const outage = outages[to.split('.')[0]!];
     if (outage) return outage;
-    if (failing > usual.failing) return ailing('flaky');
-    return serviceMs > usual.serviceMs ? ailing('slow') : { text: 'healthy', tone: 'holds' };
+    if (failing > usual.failing) return ailing('flaky', 'fails at random');
+    return serviceMs > usual.serviceMs
+      ? ailing('slow', `takes ${formatDuration(serviceMs)} a call`)
+      : { text: 'healthy', tone: 'holds' };
   });
 }
 
