@@ -44,6 +44,8 @@ export function flightsOf(
     const wire = wires.findIndex(({ between }) => between.includes(sender) && between.includes(receiver));
     if (wire < 0 || sender === receiver) return;
     const flight = flightOf(record, wire, wires[wire]!.between[1] === sender, cast.latencyMs?.[1] ?? 0);
+    if (cast.omits?.includes('recipe') && [sender, receiver].includes('zookeeper')) hideRecipe(flight, record.message);
+    if (cast.omits?.includes('sessions') && flight.kind === 'heartbeat') return;
     if (flight.kind === 'call' && onTrial.has(flight.caller)) Object.assign(flight, { kind: 'trial', label: 'trial' });
     if (flight.isReply) flight.abandonedMs = calls.get(flight.call)?.abandonedMs;
     if (flight.call !== undefined) calls.set(flight.call, flight);
@@ -63,6 +65,15 @@ export function flightsOf(
     if (flight) flight.abandonedMs ??= atMs;
   });
   return flights;
+}
+
+const lockCalls: Readonly<Record<string, string>> = { create2: 'acquire', delete: 'release' };
+
+/** Seen from outside, a lock is acquired and released. Its other messages only keep the session alive, as heartbeats do. */
+function hideRecipe(flight: StageFlight, message: Typed): void {
+  const label = message.type === 'request' ? lockCalls[operationOf(message)] : undefined;
+  if (label !== undefined) flight.label = label;
+  else if (flight.kind !== 'error') Object.assign(flight, { kind: 'heartbeat', label: 'heartbeat' });
 }
 
 /** @returns the participants whose breaker is half-open now. */

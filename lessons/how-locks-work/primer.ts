@@ -1,14 +1,14 @@
 import { writerOf } from '../../core/facts/report.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { count } from '../kit/knobs.ts';
-import type { Control } from '../kit/primer/controls.ts';
-import { definePrimer, type Moment } from '../kit/primer/primer.ts';
+import type { BeatControl } from '../kit/primer/controls.ts';
+import { definePrimer, type BeatMoment } from '../kit/primer/primer.ts';
 import { type Protection, sharedReport } from './cast.ts';
 import { type Facts, judge, watch } from './facts.ts';
 
 const names = ['ana', 'bo', 'cleo'];
 
-function runButton(name: string): Control {
+function runButton(name: string): BeatControl {
   const [short, value] = [nameOf(name), names.indexOf(name) + 1];
   return { is: 'button', label: `Run ${short}`, at: name, knob: 'run', value, disabledWhen: `${name}Busy` };
 }
@@ -25,7 +25,7 @@ const kill = { is: 'fault', label: 'Kill Ana', at: 'ana', fault: { type: 'kill',
 const areIdle = ({ workers }: Facts): boolean => workers.every(({ state }) => state === 'idle');
 const isBusy = ({ workers }: Facts, who: string): boolean =>
   workers.some(({ name, state }) => name === who && state !== 'idle');
-const anaEditing = ({ workers: [ana] }: Facts, { nowMs }: Moment): boolean =>
+const anaEditing = ({ workers: [ana] }: Facts, { nowMs }: BeatMoment): boolean =>
   ana!.state === 'editing' && nowMs - ana!.sinceMs >= 1100;
 const longestWaiter = ({ workers }: Facts) => workers.toSorted((a, b) => b.longestWaitMs - a.longestWaitMs)[0]!;
 
@@ -52,7 +52,7 @@ export default definePrimer({
       })),
   },
   sources: ['ZooKeeper recipes, “Locks”', 'Kleppmann, How to do distributed locking (2016)'],
-  names: { report: 'The report' },
+  names: { report: 'Report' },
   cast: { omits: ['recipe'] },
   controls: {
     ...Object.fromEntries(names.map((name) => [name, runButton(name)])),
@@ -98,7 +98,7 @@ export default definePrimer({
     order: ({ lines }) => [...new Set(lines.map(writerOf))].map(nameOf).join(', '),
     waiter: (facts) => nameOf(longestWaiter(facts).name),
     waitMs: (facts) => longestWaiter(facts).longestWaitMs,
-    sinceKillMs: (_, { ageMs }) => ageMs('killHolder'),
+    sinceKillMs: ({ expiredMs = 0 }, { nowMs, ageMs }) => expiredMs - (nowMs - ageMs('killHolder')),
     lateMs: ({ expiredMs }, { nowMs }) => nowMs - (expiredMs ?? nowMs),
   },
   beats: {

@@ -27,8 +27,8 @@ function watch(feed: Feed): Facts {
   return facts;
 }
 
-/** Her note is in place, and her first heartbeat is about to leave. */
-const withNote = { scenario: () => oneClient('once'), startMs: 5500, chart: 'session' };
+/** Her note is in place, and her next heartbeat leaves in 2 s. */
+const withNote = { scenario: () => oneClient('once'), startMs: 8000, chart: 'session' };
 
 export default definePrimer({
   id: 'how-sessions-work',
@@ -84,9 +84,9 @@ export default definePrimer({
   },
   numbers: {
     spareMs: ({ spareMs }) => spareMs,
-    sinceKillMs: (_, { ageMs }) => ageMs('kill'),
+    sinceKillMs: ({ expiresMs }, { nowMs, ageMs }) => expiresMs - (nowMs - ageMs('kill')),
     lateMs: ({ expiresMs }, { nowMs }) => nowMs - expiresMs,
-    silentMs: ({ heardMs }, { nowMs }) => nowMs - heardMs,
+    frozenMs: (_, { ageMs }) => ageMs('freeze'),
   },
   beats: {
     countdown: {
@@ -96,7 +96,7 @@ export default definePrimer({
       cast: { omits: ['patience'] },
       controls: ['freeze'],
       waitsAfter: ['runsLow'],
-      showMe: { runsLow: ['freeze'], refilled: [{ release: 'freeze' }] },
+      showMe: { runsLow: [{ waitMs: 1500 }, 'freeze'], refilled: [{ release: 'freeze' }] },
     },
     ephemeral: {
       ...withNote,

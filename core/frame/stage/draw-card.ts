@@ -23,7 +23,8 @@ export function drawCard(scene: Scene, card: CardBox): void {
     parts.map(() => 1),
     6,
   );
-  if (body.width > 0) for (const [index, part] of parts.entries()) drawPart(scene, part, rooms[index]!);
+  if (body.width > 0 || parts[0]?.is === 'draft')
+    for (const [index, part] of parts.entries()) drawPart(scene, part, rooms[index]!);
   const status = valueAt(card.status, scene.now);
   const [x, y] = centreOf(foot);
   if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width + 4, plan.sizes.text);

@@ -2,7 +2,7 @@
 import { counted } from '../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
 import { markOf } from './pen.ts';
-import { baseline, centreOf, clamp, inset, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
+import { baseline, centreOf, clamp, frameOf, inset, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
 import type { StagePart } from './stage.ts';
 import { indexAt, valueAt } from './track.ts';
 
@@ -30,11 +30,22 @@ export function drawReport(scene: Scene, part: StagePart & { is: 'report' }, roo
 
 export function drawDraft(scene: Scene, part: StagePart & { is: 'draft' }, room: Box): void {
   const draft = valueAt(part.sheet, scene.now);
-  const paper = inset(room, Math.max(0, room.width - (room.height < 60 ? 150 : 130)) / 2, 2);
-  if (!draft) return;
+  if (room.width === 0) return draft ? drawPageIcon(scene, frameOf(scene, part.owner), draft.isOld) : undefined;
+  // The lock takes the card's right side.
+  const free = { ...room, width: room.width - (scene.stage.lock && room.width > 140 ? 44 : 0) };
+  const paper = inset(free, Math.max(0, free.width - 140) / 2, 2);
+  if (!draft) return scene.pen.rect('dashed thinly o2', paper, 4);
   const share = clamp(((stoppedMsOf(scene, part.owner) ?? scene.now.atMs) - draft.fromMs) / part.editMs, 0, 1);
   const rows: Row[] = [...draft.writers.slice(0, -1).map((by) => ({ by })), { by: part.owner, tone: 'calls', share }];
   drawSheet(scene, rows, paper, draft.isOld ? 'old copy' : 'copy', draft.isOld ? 'waits' : undefined);
+}
+
+/** For a card that has no room inside, on its edge. */
+function drawPageIcon({ pen }: Scene, card: Box, isOld: boolean): void {
+  const [x, y] = [card.x - 17, centreOf(card)[1]];
+  const tone = isOld ? 'waits' : 'calls';
+  pen.rect(`ground ${tone}`, { x, y: y - 12, width: 19, height: 24 }, 2);
+  for (const dy of [-5, 0, 5]) pen.line(`line thinly ${tone}`, [x + 4, y + dy], [x + 15, y + dy]);
 }
 
 /** A stored value under the one that it has replaced, which is struck out. */
@@ -89,7 +100,6 @@ function drawRow(scene: Scene, { by, tone = 'ink', texts, isStruck, share = 1 }:
   const width = cell.x + cell.width - left - 3;
   if (isStruck && tone !== 'done') pen.rect(`tint ${tone}`, inset(cell, 2, 1), 3);
   pen.mark(markOf(stage, by), [x, y], radius, tone);
-  if (isStruck) pen.line(`line round ${tone}`, [x - radius * 1.2, y + radius], [x + radius * 1.2, y - radius]);
   const size = radius > 8 ? 15 : 13;
   if (texts) {
     const used = writeFitting(scene, texts, [left, baseline(y, size)], { look: `strong ${tone}`, size, width });

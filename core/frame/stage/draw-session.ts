@@ -1,7 +1,7 @@
 /** The two countdowns of a session: ZooKeeper's, and its client's own. */
-import type { Box } from '../figure/shape.ts';
+import { type Box, px } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
-import { seconds } from './pen.ts';
+import { polar, seconds } from './pen.ts';
 import { columnOf, overlaps } from './routes.ts';
 import { baseline, centreOf, frameOf, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
 import type { StagePart, StageSession, ZooKeeperBox } from './stage.ts';
@@ -91,8 +91,8 @@ function drawCountdown(
 const faces = {
   connecting: ['waits', '…', 'connects'],
   connected: ['holds', '', ''],
-  suspended: ['doubtful', '?', 'Disconnected'],
-  expired: ['done', '!', 'Expired'],
+  suspended: ['doubtful', '?', 'redials'],
+  expired: ['done', '!', 'expired'],
   closed: ['done', '', 'closed'],
 } as const;
 
@@ -109,14 +109,29 @@ export function drawPatience(scene: Scene, part: StagePart & { is: 'patience' },
   const [tone, inside] = [condition ? 'done' : ownTone, isLow ? '' : label];
   if (typeof state === 'number') drawCountdown(scene, part.state, { at, radius }, tone, inside, stoppedMs);
   else pen.dial(tone, at, radius, 1, value, inside);
-  if (state === 'connected') drawPulse(scene, tone, at, radius * 0.6, condition ? 0 : radius * 0.4);
+  if (state === 'connected') (condition ? drawSnowflake : drawHeart)(scene, at, radius * 0.5);
   const x = at[0] + radius + 8;
   const lettering = { look: `strong ${tone}`, size: 13, width: room.x + room.width - x };
   if (isLow) writeFitting(scene, [label, ''], [x, baseline(at[1], 13)], lettering);
 }
 
-function drawPulse({ pen }: Scene, tone: string, [x, y]: Point, reach: number, height: number): void {
-  const rises = [0, 0, -1, 1, 0, 0];
-  const points = [-1, -0.45, -0.2, 0.2, 0.45, 1].map((dx, i): Point => [x + dx * reach, y + rises[i]! * height]);
-  pen.line(`line round medium ${tone}`, ...points);
+/** It beats when a heartbeat leaves. */
+function drawHeart({ pen, stage, now }: Scene, [x, y]: Point, radius: number): void {
+  const beat = stage.flights?.findLast(
+    ({ kind, isReply, from }) => kind === 'heartbeat' && !isReply && hasHappened(from, now),
+  );
+  const size = radius * (1.25 - 0.35 * pen.tween(now.atMs - (beat?.from.atMs ?? -Infinity), 500));
+  const at = (dx: number, dy: number) => `${px(x + dx * size)} ${px(y + dy * size)}`;
+  pen.path(
+    'fill calls',
+    `M${at(0, 1)}C${at(-1.9, -0.2)} ${at(-0.6, -1.35)} ${at(0, -0.42)}C${at(0.6, -1.35)} ${at(1.9, -0.2)} ${at(0, 1)}z`,
+  );
+}
+
+function drawSnowflake({ pen }: Scene, at: Point, radius: number): void {
+  for (let arm = 0; arm < 6; arm++) {
+    const point = (share: number, aside = 0) => polar(at, radius * share, arm / 6 + aside);
+    pen.line('line round', at, point(1.1));
+    pen.line('line round', point(0.92, -0.045), point(0.62), point(0.92, 0.045));
+  }
 }

@@ -35,12 +35,12 @@ export function roomsOf(scene: Pick<Scene, 'plan' | 'stage'>, box: StageBox): Ro
   return { ...rows(...twoLines, { ...inner, width: inner.width - side }), body };
 }
 
-/** @returns where a card holds the lock: at the end of its heading. */
+/** @returns where a card holds the lock: beside its copy of a report, or else at the end of its heading. */
 export function handOf(scene: Scene, card: string): { at: Point; radius: number } {
-  const { head } = roomsOf(
-    scene,
-    scene.stage.boxes.find(({ id }) => id === card)!,
-  );
+  const box = scene.stage.boxes.find(({ id }) => id === card)!;
+  const { head, body } = roomsOf(scene, box);
+  if (box.kind === 'card' && box.parts[0]?.is === 'draft' && body.width > 140)
+    return { at: [body.x + body.width - 18, body.y + body.height / 2 - 4], radius: 21 };
   const radius = Math.min(17, head.height * 0.42, head.width / 9);
   return { at: [head.x + head.width - radius, head.y + head.height / 2 + 1], radius };
 }

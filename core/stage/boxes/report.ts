@@ -7,7 +7,8 @@ import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Cast, Member } from '../cast.ts';
-import { latest, openTrack, put } from '../fold.ts';
+import { changesOf, latest, openTrack, put } from '../fold.ts';
+import { deathsOf } from './condition.ts';
 
 export function reportParts(feed: Feed, _cast: Cast, { steps }: Member): StagePart[] {
   const sheet = openTrack<ReportSheet>(feed, { writers: [], erased: [] });
@@ -24,6 +25,8 @@ export function draftParts(feed: Feed, _cast: Cast, { address, input, steps }: M
   const { name, report, editMs } = input as AppenderInput;
   const sheet = openTrack<DraftSheet | null>(feed, null);
   let isOld = false;
+  const isDead = deathsOf(feed, steps, name);
+  changesOf(isDead).forEach((now) => latest(isDead) && put(sheet, now, null));
   feed.steps(report).forEach((step) => {
     const [isOwn, draft] = [step.event['from'] === address, latest(sheet)];
     if (isOwn && step.event.type === 'read') isOld = false;
