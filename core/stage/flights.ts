@@ -4,11 +4,10 @@ import type { Feed } from '../trace/feed.ts';
 import { numberOf, operationOf, textOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { SendRecord, Typed } from '../trace/record.ts';
+import { pingXid } from '../zk/messages.ts';
 import { type Cast, membersOf } from './cast.ts';
 import { openList } from './fold.ts';
 import { boxFinder, type BoxRole } from './roles.ts';
-
-const pingXid = -2;
 
 /** By a message's type, or by the operation that it asks of ZooKeeper. The others go by that name. */
 const labels: Readonly<Record<string, string>> = {

@@ -38,11 +38,11 @@ export function drawHeading(scene: Scene, box: StageBox, mayHaveMark = true): vo
   const { head } = roomsOf(scene, box);
   const [y, radius] = [head.y + head.height / 2 + 1, clamp(head.height * 0.28, 7.5, 13)];
   const isAlone = stage.steps.length === 0 && stage.boxes.length < 3;
-  const hasMark = box.kind === 'card' && mayHaveMark && !isAlone && textWidth(box.name, 12) + 2.6 * radius < head.width;
+  const hasMark = box.kind === 'card' && mayHaveMark && !isAlone && textWidth(box.name, 12) + 2.9 * radius < head.width;
   if (hasMark) drawPortrait(scene, box, [head.x + radius * 1.2, y], radius);
   const x = head.x + (hasMark ? radius * 2.9 : 3);
   const width = head.x + head.width - x;
-  const size = textWidth(box.name, plan.sizes.name) <= width ? plan.sizes.name : 14;
+  const size = textWidth(box.name, plan.sizes.name) <= width ? plan.sizes.name : 13;
   writeFitting(scene, [box.name], [x, baseline(y, size)], { look: 'strong ink', size, width });
 }
 
@@ -52,7 +52,7 @@ function drawPortrait(scene: Scene, card: CardBox, at: Point, radius: number): v
   const [condition, timer] = [valueAt(card.condition, now), valueAt(card.timer, now)];
   if (condition === 'dead') return cross(scene, 'line thick round', at, radius * 0.65);
   pen.mark(markOf(stage, card.id), at, radius, condition === 'frozen' ? 'done' : 'ink');
-  if (condition || !timer || radius < 10) return;
+  if (condition || !timer || radius < 10 || partsInBox(stage, card).length > 0) return;
   const look = `line round ${radius > 20 ? 'heavy' : ''} ${valueAt(card.status, now)?.tone ?? ''}`;
   pen.arc(look, at, radius * 1.42, (timer.toMs - now.atMs) / (timer.toMs - timer.fromMs));
 }

@@ -66,7 +66,7 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
 
 /** Draws what surrounds the lines. @returns the room for them. */
 function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, frame: Box): Box {
-  scene.pen.rect('box', frame, 10);
+  scene.pen.rect('listing', inset(frame, 0.5), 10);
   const [thread] = owners.flatMap((box) =>
     box.kind === 'card' ? box.parts.filter(({ is }) => is === 'heartbeats') : [],
   );

@@ -21,7 +21,8 @@ const tones: Record<FlightKind, string> = {
   late: 'harm',
 };
 /** The most dots that stand for one tally of a step's traffic. */
-const mostDots = { lane: 8, fan: 50 };
+const mostDots = { lane: 5, fan: 50 };
+const longestBurstMs = 200;
 const rateWindowMs = 3000;
 
 export function drawFlights(scene: Scene): void {
@@ -169,13 +170,22 @@ function drawWords(
 function drawTraffic(scene: Scene): void {
   const { stage, step, flown } = scene;
   if (!flown) return;
+  const spanMs = step.atMs - (stage.steps[stage.steps.indexOf(step) - 1] ?? step).atMs;
   for (const [index, kind, count, first, last] of step.traffic ?? []) {
     const wire = stage.wires[index]!;
     const fan = fanOf(scene, wire);
     const isReply = kind === 'answer' || kind === 'error' || kind === 'late';
     const shown = Math.min(count, fan.length > 0 ? mostDots.fan : mostDots.lane);
+    // A burst travels with the label that counts it.
+    const label =
+      (spanMs * (last - first)) / 100 < longestBurstMs
+        ? step.messages.findIndex(
+            ({ from, to }) => from === wire.between[Number(isReply)] && to === wire.between[Number(!isReply)],
+          )
+        : -1;
     for (let nth = 0; nth < shown; nth++) {
-      const part = flown((first + ((last - first) * nth) / Math.max(1, shown - 1)) / 100, isReply);
+      const share = (first + ((last - first) * nth) / Math.max(1, shown - 1)) / 100;
+      const part = label < 0 || fan.length === 0 ? flown(share, isReply) : (scene.travelled[label] ?? 0);
       if (part <= 0 || part >= 1) continue;
       const course = courseOf(scene, wire, isReply, fan[Math.floor((nth * fan.length) / shown)]);
       drawDot(scene, kind, course, part, radiusOf(scene, { kind }), wire.between[0]);

@@ -16,7 +16,7 @@ interface Pill {
 }
 
 const [lineHeight, markWidth] = [14, 18];
-/** A wire between columns that is shorter than this has its messages above and under the boxes. */
+/** A wire between columns that is shorter than this has its long messages above and under the boxes. */
 const shortestLabelled = 60;
 
 export function drawMessages(scene: Scene): void {
@@ -73,7 +73,7 @@ function pillBox(scene: Scene, { message, route, lines, mark }: Pill, part: numb
   const [x, onWire] = pointOn(route, start + (end - start) * part);
   const side = stage.wires.some(({ between }) => between[0] === message.to && between[1] === message.from) ? 1 : -1;
   const frame = frameOf(scene, message.from);
-  const isOutside = plan.isAcross && length < shortestLabelled;
+  const isOutside = plan.isAcross && length < shortestLabelled && width > length + 24;
   const y = isOutside ? centreOf(frame)[1] + side * (frame.height / 2 + 15) : onWire + (side * extra) / 2;
   return { x: clamp(x - width / 2, 1, plan.width - width - 1), y: y - height / 2, width, height };
 }

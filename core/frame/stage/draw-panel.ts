@@ -127,7 +127,7 @@ function statusWidth(scene: Scene, panel: PanelBox, placed: Arrangement['placed'
   const { x, y, width } = frameOf(scene, panel.id);
   const { padding, head } = scene.plan.sizes;
   const beside = placed.filter(({ room }) => room.y < y + head).map(({ room }) => room.x + room.width);
-  return x + width - padding - 8 - Math.max(x + padding + nameWidth, ...beside);
+  return x + width - padding - 2 - Math.max(x + padding + nameWidth, ...beside);
 }
 
 function statusOfCount({ label, tone, count }: CountPart, now: Instant): Status {

@@ -20,9 +20,10 @@ export interface PersonMark {
   place: number;
 }
 
-/** `ana` is A, `the-shop` S, and `shop-2` 2. */
+/** `Ana` is A, `The shop` S, and `Shop 2` 2. */
 export function markOf({ boxes }: Pick<Stage, 'boxes'>, id: string): PersonMark {
-  const word = id.split('-').at(-1)!;
+  const name = boxes.find((box) => box.id === id)?.name ?? id;
+  const word = /\d$/.exec(name)?.[0] ?? name.replace(/^(the|an?) /i, '');
   const place = boxes.filter(({ tier }) => tier === 'code').findIndex((box) => box.id === id);
   return { letter: ([...word][0] ?? '').toUpperCase(), place: Math.max(0, place) };
 }

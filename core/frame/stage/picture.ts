@@ -13,6 +13,7 @@ import type { StagePlan } from './plan.ts';
 import { type LivePosition, momentOf, type StagePosition } from './playback.ts';
 import { boxesOfKind, type Scene } from './scene.ts';
 import type { Stage } from './stage.ts';
+import { hasHappened } from './track.ts';
 
 export interface StagePicture {
   shapes: Shape[];
@@ -44,11 +45,12 @@ export function pictureOf(
     slots: new Map(),
     door: [0, 0],
   };
+  // A crowd's wires start at its seats.
+  if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'crowd')) drawCrowd(scene, box);
+  for (const wire of stage.wires) drawWire(scene, wire);
   for (const box of boxesOfKind(stage, 'zookeeper')) drawZooKeeper(scene, box);
   for (const box of boxesOfKind(stage, 'panel')) drawPanel(scene, box);
-  if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'crowd')) drawCrowd(scene, box);
   if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'card')) drawCard(scene, box);
-  for (const wire of stage.wires) drawWire(scene, wire);
   if (stage.lock && !plan.hidesCards) drawLock(scene, stage.lock);
   drawListings(scene);
   drawFlights(scene);
@@ -56,9 +58,12 @@ export function pictureOf(
   return { shapes: scene.shapes, pills: scene.pills };
 }
 
-/** @returns the card that this step is about, or else the one that the last such step was about. */
+/** @returns the card at fault if this step does harm, or the one that it is about, or else the one that the last such step was about. */
 export function cardInFocus({ boxes, steps }: Stage, step: number): string | undefined {
   const cards = boxes.filter(({ tier }) => tier === 'code').map(({ id }) => id);
+  const harm = steps[step]?.isHarm ? steps[step] : undefined;
+  const blamed = boxes.filter((box) => harm && box.kind === 'card' && hasHappened(box.listing.blame?.from, harm));
+  if (blamed.length === 1) return blamed[0]!.id;
   for (let index = step; index >= 0; index--) {
     const { focus, messages } = steps[index]!;
     const card = [focus, ...messages.flatMap(({ from, to }) => [from, to])].find((id) => cards.includes(id));

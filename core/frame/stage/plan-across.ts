@@ -51,7 +51,7 @@ export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StageP
   return box.kind === 'card' ? box.parts.filter((part) => part.is !== 'heartbeats' && part !== inWire) : [];
 }
 
-/** In a chain the wires are too short for the labels of messages, which go above and under the boxes. */
+/** In a chain the wires are too short for long labels of messages, which go above and under the boxes. */
 const labelBand = 30;
 const tallestBareCard = 92;
 
@@ -86,7 +86,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
 
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
-  if (columns > 3) return 0.82 / columns;
+  if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
   if (columns === 3)
     return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.17, code: 0.23, above: 0.26 })[box.tier];
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;

@@ -69,7 +69,7 @@ export function planStage(
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(290, widest + 70)) : width;
   const listings = planCode(groups, listingWidth, isPhone);
-  const lower = Math.max(listings.height, chart ? Math.max(chartRoom.height, height * 0.42) : 0);
+  const lower = Math.max(listings.height, chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0);
   const gap = lower === 0 ? 0 : isPhone ? 4 : 12;
   const least = isAcross
     ? leastAcross(stage)
@@ -214,8 +214,9 @@ function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: 
   const heights = row.map((box) => {
     if (box.kind === 'panel') return panelHeight(box, sizes, isInline(box, row.length, width));
     if (box.kind === 'crowd') return sizes.head + 3 * sizes.line;
+    if (box.kind === 'card' && row.length === 1) return sizes === tight ? 48 : 66;
     if (box.kind === 'card')
-      return (sizes === tight ? 40 : 62) + (partsInBox(stage, box, false).length > 0 ? 2 * sizes.line + 4 : 0);
+      return (sizes === tight ? 40 : 62) + (partsInBox(stage, box, false).length > 0 ? 2 * sizes.line : 0);
     const { znodes, sessions, servers } = zookeeperRows(sizes);
     const has = (list: readonly unknown[]) => Number(list.length > 0);
     const content = box.tallies ? box.tallies.length * sizes.line + 2 : znodes * has(box.znodes);

@@ -24,14 +24,14 @@ export function roomsOf(scene: Pick<Scene, 'plan' | 'stage'>, box: StageBox): Ro
     foot: { ...sides, y: y + height - foot, height: foot },
   });
   const line = frame.height < 160 ? Math.min(sizes.head, 28) : sizes.head;
-  if (box.kind !== 'card') return rows(line, isAcross ? line : 0);
+  if (box.kind !== 'card') return isAcross ? rows(line, line) : rows(line, 0, { ...inner, height: inner.height - 4 });
   const hasParts = partsInBox(scene.stage, box, isAcross).length > 0;
   const twoLines = [inner.height * 0.54, inner.height * 0.46] as const;
   if (!hasParts && frame.height < 100) return rows(...twoLines);
   if (frame.height >= 74) return rows(...(frame.height < 100 ? ([21, 19] as const) : ([line, line] as const)));
   // A low card has its thing at its side, if anywhere.
-  const side = frame.width < 140 ? 0 : inner.height - 8;
-  const body = { x: inner.x + inner.width - side, y: inner.y + 4, width: side, height: side };
+  const side = frame.width < 140 ? 0 : frame.width < 300 ? inner.height - 8 : inner.width * 0.62;
+  const body = { x: inner.x + inner.width - side, y: inner.y + 4, width: side, height: inner.height - 8 };
   return { ...rows(...twoLines, { ...inner, width: inner.width - side }), body };
 }
 
