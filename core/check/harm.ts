@@ -24,6 +24,8 @@ export interface Harm {
   victim: string;
   /** The participant to blame, if there is one. */
   culprit?: string | undefined;
+  /** For a late write or a lost update: the participant whose write it replaces. */
+  overwritten?: string;
   /** In a reader's code: the culprit's line, from 1, and a few words to put beside it. */
   blame?: { line: number; note: string } | undefined;
   /** One sentence about this occurrence, without its first capital. */
@@ -35,7 +37,7 @@ export function harmAt(
   { seq, atMs, actor }: Pick<TraceRecord, 'seq' | 'atMs' | 'actor'>,
   kind: HarmKind,
   text: string,
-  details?: Partial<Pick<Harm, 'sinceMs' | 'victim' | 'culprit' | 'blame'>>,
+  details?: Partial<Pick<Harm, 'sinceMs' | 'victim' | 'culprit' | 'overwritten' | 'blame'>>,
 ): Harm {
   return { kind, seq, atMs, sinceMs: atMs, victim: participantOf(actor), text, ...details };
 }

@@ -1,12 +1,12 @@
 import type { Trace, TraceHeader } from '../trace/record.ts';
-import { type Cast, castOf } from './views/cast.ts';
+import { type ViewCast, castOf } from './views/cast.ts';
 import { flightsOf, type Flights } from './views/messages.ts';
 import { timersOf, type Timers } from './views/timers.ts';
 
 /** A trace, indexed so that a page can look up what may happen next at any instant. */
 export interface TraceIndex {
   header: TraceHeader;
-  cast: Cast;
+  cast: ViewCast;
   flights: Flights;
   timers: Timers;
 }

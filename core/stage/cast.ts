@@ -2,15 +2,13 @@ import type { Harm } from '../check/harm.ts';
 import type { Step } from '../facts/steps.ts';
 import type { Span } from '../frame/figure/figure.ts';
 import type { Words } from '../frame/reading/words.ts';
-import type { StagePart, Tier } from '../frame/stage/stage.ts';
-import type { Track } from '../frame/stage/track.ts';
+import type { Tier } from '../frame/stage/stage.ts';
+import type { Instant, Track } from '../frame/stage/track.ts';
 import type { Actors } from '../kernel/actor.ts';
 import type { Naming } from '../text/names.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import type { ZnodeChange } from './boxes/tree.ts';
-import type { WatchEvent } from './boxes/watches.ts';
-import type { BoxRole } from './roles.ts';
+import type { RecordOf } from '../trace/record.ts';
 
 /** What a stage knows before the first record. */
 export interface Cast extends Naming {
@@ -52,7 +50,7 @@ export interface Hindsight {
   storedIn: (resource: string) => (write?: Step) => string | undefined;
   shownToken: (token: number | undefined) => number | undefined;
   /** These stand in for the ensemble's records, in a trace that lacks them. */
-  znodeChanges: Stream<ZnodeChange> | undefined;
+  znodeChanges: Stream<TreeEvent> | undefined;
   watchEvents: Stream<WatchEvent> | undefined;
 }
 
@@ -78,5 +76,16 @@ export function spansOf({ hindsight }: Cast, lane: string, ...members: Member[])
   return hindsight?.spansOf(lane, addresses) ?? [];
 }
 
-/** Folds what one machine shows in its box. */
-export type PartBuilder = (feed: Feed, cast: Cast, member: Member, role: BoxRole) => StagePart[];
+export interface TreeEvent extends Instant, Pick<RecordOf<'znode'>, 'change' | 'path' | 'zxid'> {
+  owner?: string;
+  data?: string;
+}
+
+export interface WatchEvent extends Instant {
+  participant?: string | undefined;
+  /** In a client's trace, the participant. */
+  session: string;
+  /** `lost`: the session ends, with all of its watches. */
+  change: 'set' | 'fired' | 'lost';
+  path?: string;
+}

@@ -7,7 +7,7 @@ import { numberOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Trace } from '../trace/record.ts';
 import { type Cast, membersOf } from './cast.ts';
-import { trackOf, openTrack, put } from './fold.ts';
+import { openTrack, put, trackOf } from './fold.ts';
 import { boxFinder, type BoxRole } from './roles.ts';
 
 type Actor = StageMachine['actors'][number];
@@ -91,7 +91,7 @@ function moveIndexer(moves: MachineMove[]): (step: Step) => number | undefined {
 }
 
 /** @returns by machine, each different change of state in a run. */
-export function movesIn(trace: Trace, actors: Actors): Record<string, MachineMove[]> {
+export function movesByMachine(trace: Trace, actors: Actors): Record<string, MachineMove[]> {
   const moves: Record<string, MachineMove[]> = {};
   for (const step of stepsOf(trace)) {
     const id = actors[step.actor]?.machine.id;

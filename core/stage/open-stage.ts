@@ -1,9 +1,8 @@
-import { processesOf } from '../frame/stage/processes.ts';
 import type { CardBox, CrowdBox, Stage, StageBox, StageListing } from '../frame/stage/stage.ts';
 import type { Feed } from '../trace/feed.ts';
 import { crowdTries } from './boxes/callers.ts';
 import { cardStatusOf, speakersOf } from './boxes/card.ts';
-import { conditionOf } from './boxes/condition.ts';
+import { boxConditionOf } from './boxes/condition.ts';
 import { lockIn } from './boxes/lock.ts';
 import { panelOf } from './boxes/panel.ts';
 import { talliesIn } from './boxes/pool.ts';
@@ -48,7 +47,7 @@ export function openStage(feed: Feed, cast: Cast, code = noCode): Stage {
 
 function boxOf(feed: Feed, cast: Cast, role: BoxRole, roles: readonly BoxRole[], code: StageCode): StageBox {
   const { kind } = role;
-  const base = { ...role, condition: conditionOf(feed, processesOf(role)) };
+  const base = { ...role, condition: boxConditionOf(feed, cast, role) };
   if (kind === 'card')
     return { ...base, kind, ...cardStatusOf(feed, cast, role), ...code.card(feed, cast, role, roles) };
   if (kind === 'crowd')

@@ -1,11 +1,15 @@
-import type { StageBox, Tier } from '../frame/stage/stage.ts';
+import type { StageBox, StagePart, Tier } from '../frame/stage/stage.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { byName } from '../text/names.ts';
+import type { Feed } from '../trace/feed.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import type { Cast } from './cast.ts';
+import type { Cast, Member } from './cast.ts';
 
 /** Which box stands for which participants. */
 export type BoxRole = Pick<StageBox, 'id' | 'name' | 'kind' | 'tier' | 'members'>;
+
+/** Folds what one machine shows in its box. */
+export type PartBuilder = (feed: Feed, cast: Cast, member: Member, role: BoxRole) => StagePart[];
 
 /** A participant, with the ids of its machines. */
 interface Player {

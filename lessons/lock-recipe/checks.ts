@@ -56,6 +56,7 @@ export const lostUpdate: OutcomeReader = (trace) => {
   const harms = all.map((write) =>
     harmAt({ ...write, actor: 'resource' }, 'lost-update', `${who(write.over)}’s update is lost.`, {
       culprit: write.who,
+      overwritten: write.over,
     }),
   );
   return [note.harm(harms, `yes, ${at(lost.atMs)}`, heading)];

@@ -2,7 +2,7 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { run } from '../../core/language/index.ts';
-import { movesIn as machinesIn } from '../../core/stage/machines.ts';
+import { movesByMachine } from '../../core/stage/machines.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
@@ -45,7 +45,7 @@ export function movesIn(lesson: Model, variant: Variant): Record<string, Machine
 function summaryOf(lesson: Model, variant: Variant): { figure: Figure; moves: Record<string, MachineMove[]> } {
   return cached(['summary', lesson.id, variant.id], lesson.id, () => {
     const trace = runOf(lesson, variant);
-    return { figure: drawOnce(lesson, trace), moves: machinesIn(trace, actorsIn(lesson, trace)) };
+    return { figure: drawOnce(lesson, trace), moves: movesByMachine(trace, actorsIn(lesson, trace)) };
   });
 }
 

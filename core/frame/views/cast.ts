@@ -3,7 +3,7 @@ import { byName } from '../../text/names.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 
 /** The participants of a run, grouped by what they do. */
-export interface Cast {
+export interface ViewCast {
   /** The participants that call a service. In a run without a service, all that take a step. */
   callers: readonly string[];
   /** The actors they talk to: servers, then gates, with the service last. */
@@ -13,7 +13,7 @@ export interface Cast {
 
 const services = ['model', 'resource', 'service'] as const;
 
-export function castOf({ records }: Trace): Cast {
+export function castOf({ records }: Trace): ViewCast {
   const calling = new Set<string>();
   const stepping = new Set<string>();
   /** Participants with more than a session. The rest only set up the run, and are listed last. */

@@ -1,6 +1,6 @@
 import { type Transfer, transfersOf } from '../../facts/messages.ts';
 import type { Trace } from '../../trace/record.ts';
-import type { Cast } from './cast.ts';
+import type { ViewCast } from './cast.ts';
 import { isHandshake, operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { countUntil } from '../reading/timeline.ts';
@@ -33,13 +33,13 @@ export interface Flights {
 
 const backgroundOperations = new Set(['ping', 'connect', 'connected', 'closeSession']);
 
-export function flightsOf(trace: Trace, cast: Cast): Flights {
+export function flightsOf(trace: Trace, cast: ViewCast): Flights {
   const all = transfersOf(trace).transfers.map((transfer) => flightOf(transfer, cast));
   const longestMs = all.reduce((longest, { sentMs, endMs }) => Math.max(longest, (endMs ?? sentMs) - sentMs), 0);
   return { all, sentMs: all.map(({ sentMs }) => sentMs), longestMs };
 }
 
-function flightOf({ from, to, body, sent, ended, name, request }: Transfer, { others }: Cast): Flight {
+function flightOf({ from, to, body, sent, ended, name, request }: Transfer, { others }: ViewCast): Flight {
   // A reply that carries an error has no operation of its own.
   const label = operationOf(body.type === 'reply' && !body['body'] && request ? request.body : body);
   const asks = body.type === 'call' || body.type === 'request' || !(request || others.includes(participantOf(from)));

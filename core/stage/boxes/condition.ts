@@ -1,9 +1,12 @@
 import { faultOf, killed } from '../../facts/faults.ts';
 import type { Step } from '../../facts/steps.ts';
+import { processesOf } from '../../frame/stage/processes.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import type { Instant, Track } from '../../frame/stage/track.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
-import { picked, put, trackOf } from '../fold.ts';
+import { type Cast, membersOf } from '../cast.ts';
+import { derived, latest, merged, picked, put, trackOf } from '../fold.ts';
+import type { BoxRole } from '../roles.ts';
 
 /** @returns when all of these processes are dead, or all are at least frozen. */
 export function conditionOf(feed: Feed, processes: readonly string[]): StageBox['condition'] {
@@ -31,4 +34,19 @@ export function deathsOf(feed: Feed, steps: Stream<Step>, process: string): Trac
 
 export function killsOf(feed: Feed, processes: readonly string[]): Stream<Instant> {
   return picked(feed.records('fault'), (record) => (processes.includes(killed(record) ?? '') ? record : undefined));
+}
+
+/** @returns a box's faults, and otherwise whether its work hangs. */
+export function boxConditionOf(feed: Feed, cast: Cast, role: BoxRole): StageBox['condition'] {
+  const faults = conditionOf(feed, processesOf(role));
+  if (role.kind === 'crowd') return faults;
+  const hanging = new Set<string>();
+  const steps = merged(...membersOf(feed, cast, role.members).map((member) => member.steps));
+  const hangs = trackOf(feed, steps, ({ actor, from, to }) => {
+    if (from === to) return undefined;
+    if (/\bhanging\b/.test(to)) hanging.add(actor);
+    else if (!hanging.delete(actor)) return undefined;
+    return hanging.size > 0;
+  });
+  return derived(feed, [faults, hangs], () => latest(faults) ?? (latest(hangs) ? 'hung' : null));
 }

@@ -1,7 +1,7 @@
 import type { PanelBox } from '../../frame/stage/stage.ts';
 import type { Feed } from '../../trace/feed.ts';
-import { type Cast, membersOf, type PartBuilder } from '../cast.ts';
-import { type BoxRole, semaphoresId } from '../roles.ts';
+import { type Cast, membersOf } from '../cast.ts';
+import { type BoxRole, type PartBuilder, semaphoresId } from '../roles.ts';
 import { bankOf } from './bank.ts';
 import { countdownPart } from './clocks.ts';
 import { lockServiceParts, watchedBy } from './lock-service.ts';

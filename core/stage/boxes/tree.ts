@@ -1,10 +1,9 @@
 /** The znodes of a run, change by change. */
 
 import type { Lifetime } from '../../frame/stage/stage.ts';
-import { type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
+import { instantOf, type Track } from '../../frame/stage/track.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
-import type { RecordOf } from '../../trace/record.ts';
-import type { Cast } from '../cast.ts';
+import type { Cast, TreeEvent } from '../cast.ts';
 import { Channel, oncePerFeed, picked, trackOf } from '../fold.ts';
 import { sessionOwnersOf } from './sessions.ts';
 
@@ -19,13 +18,8 @@ export interface ZnodeLife extends Lifetime {
 /** `admitted`: it isn't first, but has one of several permits or shares a read lock. */
 type Turn = 'first' | 'admitted' | 'waits';
 
-export interface ZnodeChange extends Instant, Pick<RecordOf<'znode'>, 'change' | 'path' | 'zxid'> {
-  owner?: string;
-  data?: string;
-}
-
-export const treeOf = oncePerFeed((feed, { hindsight }: Cast): Stream<ZnodeChange & { life: ZnodeLife }> => {
-  const changes = new Channel<ZnodeChange & { life: ZnodeLife }>();
+export const treeOf = oncePerFeed((feed, { hindsight }: Cast): Stream<TreeEvent & { life: ZnodeLife }> => {
+  const changes = new Channel<TreeEvent & { life: ZnodeLife }>();
   const existing = new Map<string, ZnodeLife>();
   (hindsight?.znodeChanges ?? recordedChanges(feed)).forEach((event) => {
     const { change, path, owner } = event;
@@ -44,7 +38,7 @@ export const treeOf = oncePerFeed((feed, { hindsight }: Cast): Stream<ZnodeChang
 });
 
 /** Every server records a change when it applies it, in the order of zxids. The first server to do so counts. */
-export function recordedChanges(feed: Feed): Stream<ZnodeChange> {
+export function recordedChanges(feed: Feed): Stream<TreeEvent> {
   const owners = sessionOwnersOf(feed);
   let newest = { zxid: -1, actor: '' };
   return picked(feed.records('znode'), (record) => {

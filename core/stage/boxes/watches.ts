@@ -1,22 +1,13 @@
 import type { StageWatch, ZooKeeperBox } from '../../frame/stage/stage.ts';
-import { type Instant, instantOf } from '../../frame/stage/track.ts';
+import { instantOf } from '../../frame/stage/track.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { Cast } from '../cast.ts';
+import type { Cast, WatchEvent } from '../cast.ts';
 import { add, merged, openList, openTrack, picked } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
 import { usesSemaphore } from './line.ts';
 import { endsSession, sessionOwnersOf } from './sessions.ts';
-
-export interface WatchEvent extends Instant {
-  participant?: string | undefined;
-  /** In a client's trace, the participant. */
-  session: string;
-  /** `lost`: the session ends, with all of its watches. */
-  change: 'set' | 'fired' | 'lost';
-  path?: string;
-}
 
 /**
  * @returns the watches of the cards. Those of a crowd would be too many to draw, and are counted, except in a semaphore's

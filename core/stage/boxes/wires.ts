@@ -17,7 +17,7 @@ export function wiresOf(feed: Feed, cast: Cast, roles: readonly BoxRole[]): Stag
 }
 
 /** @returns the pairs of boxes that exchange messages, or call each other without the network. */
-function endsOf({ actors, wires = namedPairs(actors) }: Cast, roles: readonly BoxRole[]): Ends[] {
+function endsOf({ actors, wires }: Cast, roles: readonly BoxRole[]): Ends[] {
   const boxOf = boxFinder(roles);
   const pairs: Ends[] = [];
   const join = (from: BoxRole | undefined, to: BoxRole | undefined) => {
@@ -26,10 +26,20 @@ function endsOf({ actors, wires = namedPairs(actors) }: Cast, roles: readonly Bo
   };
   const all = Object.entries(actors);
   for (const [address, { machine }] of all) if (machine.id === 'session') join(boxOf(address), boxOf('ensemble'));
-  for (const [from, to] of wires) join(boxOf(from), boxOf(to));
+  for (const [from, to] of wires ?? foreseenWires(actors, roles)) join(boxOf(from), boxOf(to));
   const output = roles.find(({ members }) => members.length === 0);
   for (const [address, { machine }] of all) if (machine.id in outputs) join(boxOf(address), output);
   return pairs;
+}
+
+/** A service or a store that no actor names is taken to be used by all the code. */
+function foreseenWires(actors: Actors, roles: readonly BoxRole[]): [string, string][] {
+  const boxOf = boxFinder(roles);
+  const named = namedPairs(actors).filter(([from, to]) => boxOf(from) !== boxOf(to));
+  const wired = new Set(named.flat().map(boxOf));
+  const unnamed = roles.filter((role) => role.kind === 'panel' && !wired.has(role)).flatMap(({ members }) => members);
+  const callers = roles.filter(({ tier }) => tier === 'code').map(({ members }) => members[0]!);
+  return [...named, ...callers.flatMap((from) => unnamed.map((to): [string, string] => [from, to]))];
 }
 
 /** @returns each actor with those that its input or its wires name. Calls come first, since they give a wire its direction. */
@@ -42,7 +52,10 @@ function namedPairs(actors: Actors): [string, string][] {
     Object.entries(actors).flatMap(([from, actor]) =>
       namesIn(fieldsOf(actor)).map((to): [string, string] => [from, to]),
     );
-  return [...pairsIn(({ input, wires }) => [wires?.['call'], input]), ...pairsIn(({ wires }) => wires)];
+  return [
+    ...pairsIn(({ input, wires }) => [wires?.['consult'], wires?.['call'], wires?.['post'] ?? input]),
+    ...pairsIn(({ wires }) => wires),
+  ];
 }
 
 function stateOf(feed: Feed, cast: Cast, [caller, called]: Ends): StageWire['state'] {

@@ -37,12 +37,12 @@ export interface Line {
    */
   when?: (step: Step, moves: number, recorded: Step['values']) => boolean;
   /** The value beside it, at each record that changes it. */
-  values?: Values;
+  values?: LineValues;
   /** Looks for the harm that a known flaw of this line does. */
   flaw?: () => Blame | undefined;
 }
 
-export type Values = (feed: Feed, cast: Cast) => Stream<ValueChange>;
+export type LineValues = (feed: Feed, cast: Cast) => Stream<ValueChange>;
 
 export interface ValueChange {
   from: Instant;
@@ -88,7 +88,11 @@ export function emits({ effects }: Step, type: string): boolean {
 }
 
 /** @param read returns the text that a step sets, null if it clears the value, and undefined if it leaves it alone. */
-export function valuesIn({ own }: Program, machine: string, read: (step: Step) => string | null | undefined): Values {
+export function valuesIn(
+  { own }: Program,
+  machine: string,
+  read: (step: Step) => string | null | undefined,
+): LineValues {
   return (feed) =>
     picked(feed.steps(addressOf(own, machine) ?? ''), (step) => {
       const text = read(step);

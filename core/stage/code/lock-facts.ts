@@ -16,11 +16,11 @@ import {
   addressOf,
   type Blame,
   blameAt,
+  type LineValues,
   ownSteps,
   type Program,
   stale,
   type ValueChange,
-  type Values,
   valuesIn,
 } from './listing.ts';
 
@@ -33,14 +33,14 @@ function shortName(path: string | undefined): string | undefined {
   return path?.slice(-4);
 }
 
-export function ownZnodes(program: Program): Values {
+export function ownZnodes(program: Program): LineValues {
   return valuesIn(program, 'homemadeLock', ({ event, to }) => {
     if (to === 'idle' || to === 'failed') return null;
     return event['id'] === 'enter' ? shortName(textOf(event['body'], 'path')) : undefined;
   });
 }
 
-export function watchedZnodes(program: Program): Values {
+export function watchedZnodes(program: Program): LineValues {
   return valuesIn(program, 'homemadeLock', ({ event, effects, to }) => {
     if (to === 'idle' || to === 'failed' || (to === 'held' && event.type === 'replied')) return null;
     return shortName(textOf(effects.find(({ id }) => id === 'watch')?.['request'], 'path'));
@@ -48,7 +48,7 @@ export function watchedZnodes(program: Program): Values {
 }
 
 /** A token is stale once another client has been granted the lock after it, while this one still means to use it. */
-export function tokens({ actors }: Program, lock: string): Values {
+export function tokens({ actors }: Program, lock: string): LineValues {
   const isShared = (numberOf(actors[lock]?.input, 'permits') ?? 1) > 1;
   const rivals = isShared ? [lock] : Object.keys(actors).filter((address) => machineOf(address) === machineOf(lock));
   return (feed, cast) => {
@@ -71,7 +71,7 @@ export function tokens({ actors }: Program, lock: string): Values {
  * both values are marked as soon as both have read.
  * @param index of the step that reads.
  */
-export function readValues(program: Program, resource: string, index: number): Values {
+export function readValues(program: Program, resource: string, index: number): LineValues {
   const who = whoRuns(program);
   return (feed) => {
     const clashes = clashingReads(program, resource);

@@ -27,12 +27,12 @@ import {
   identifier,
   inputOf,
   type Lines,
+  type LineValues,
   ownSteps,
   type Program,
   seconds,
   states,
   type ValueChange,
-  type Values,
   valuesIn,
 } from './listing.ts';
 
@@ -86,7 +86,7 @@ function outdating({ trace }: Program, path: string): (step: Step) => Instant | 
 }
 
 /** A value that is out of date is false only if the program acts on it before it reads again. A finished run shows that in advance. */
-function knownValues(program: Program, machine: string, path: string): Values {
+function knownValues(program: Program, machine: string, path: string): LineValues {
   const acts = (step: Step) => emits(step, 'uses') || emits(step, 'acts');
   return (feed, cast) => {
     const readsAndActs = ownSteps(program, machine).filter((step) => knowledgeIn(step) ?? acts(step));

@@ -9,8 +9,8 @@ import type { Feed, Stream } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
-import { recordedChanges, type ZnodeChange } from '../boxes/tree.ts';
-import type { Cast, Hindsight } from '../cast.ts';
+import { recordedChanges } from '../boxes/tree.ts';
+import type { Cast, Hindsight, TreeEvent } from '../cast.ts';
 import { Channel, picked, trackOf } from '../fold.ts';
 import { boxFinder, type BoxRole, outputs, rolesOf } from '../roles.ts';
 import type { Run } from '../run.ts';
@@ -87,7 +87,7 @@ function replayed<Item extends Instant>(feed: Feed, items: readonly Item[]): Str
 }
 
 /** Before version 1.2, a record has no data, but its writer knows what it wrote. */
-function withWrittenData(changes: Stream<ZnodeChange>, trace: Trace): Stream<ZnodeChange> {
+function withWrittenData(changes: Stream<TreeEvent>, trace: Trace): Stream<TreeEvent> {
   const effects = stepsOf(trace, 'writer').flatMap((step) => step.effects);
   const written = new Map(effects.map((effect) => [effect['zxid'], textOf(effect, 'value')]));
   return picked(changes, (change) => ({ ...change, data: change.data ?? written.get(change.zxid) }));

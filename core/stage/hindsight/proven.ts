@@ -10,14 +10,13 @@ import type { Trace } from '../../trace/record.ts';
 import { fromBase64 } from '../../zk/base64.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
-import type { ZnodeChange } from '../boxes/tree.ts';
-import type { WatchEvent } from '../boxes/watches.ts';
+import type { TreeEvent, WatchEvent } from '../cast.ts';
 
 /** Limitation: a znode whose creation was never confirmed to its client is missing. */
-export function provenChanges(trace: Trace): ZnodeChange[] {
-  const changes: ZnodeChange[] = [];
-  const existing = new Map<string, ZnodeChange>();
-  const remove = (at: Instant, isGone: (created: ZnodeChange) => boolean) => {
+export function provenChanges(trace: Trace): TreeEvent[] {
+  const changes: TreeEvent[] = [];
+  const existing = new Map<string, TreeEvent>();
+  const remove = (at: Instant, isGone: (created: TreeEvent) => boolean) => {
     for (const created of [...existing.values()].filter(isGone)) {
       existing.delete(created.path);
       changes.push({ ...created, ...instantOf(at), change: 'deleted' });

@@ -76,10 +76,18 @@ function limitOf({ run }: StageCast, box: StageBox | undefined): string {
 
 export function lastSentence(cast: StageCast, candidates: readonly StepCandidate[]): string {
   const { harms, verdict } = cast.run;
-  if (harms.length > 0) return `the result: ${verdict ?? tellHarms(cast, harms).join(' ')}`;
+  if (harms.length > 0) return `the result: ${overwriteEnding(cast) ?? verdict ?? tellHarms(cast, harms).join(' ')}`;
   if (!isComplete(cast.run.trace)) return 'the run is stopped here, before its end.';
   const ofData = valueEnding(cast) ?? storeEnding(cast) ?? chargeEnding(cast);
   return `in the end, ${ofData ?? streamEnding(cast) ?? modelEnding(cast, candidates) ?? stateEnding(cast)}.`;
+}
+
+/** If a single overwrite is all the harm, its step has told who did it. This tells what it costs. */
+function overwriteEnding({ run: { harms }, name }: StageCast): string | undefined {
+  const { seq, kind, victim, overwritten } = harms[0]!;
+  if (overwritten === undefined || harms.some((harm) => harm.seq !== seq)) return undefined;
+  const lost = kind === 'lost-update' ? 'update' : 'newer write';
+  return `${name(overwritten)}’s ${lost} to ${name(victim)} is lost, and no error says so.`;
 }
 
 function valueEnding(cast: StageCast): string | undefined {

@@ -15,11 +15,12 @@ import type { OutcomeNote, OutcomeReader } from './outcome.ts';
 export const twoHolders: OutcomeReader = (trace) => [overlap(trace, 'Two holders', 'lock')];
 
 export function lateWriteHarms(writes: readonly ResourceWrite[]): Harm[] {
-  return writes
-    .filter(isLate)
-    .map(({ step, who: culprit, lateAfter }) =>
-      harmAt(step, 'late-write', `${describeLateWrite(who(culprit), who(lateAfter))}.`, { culprit }),
-    );
+  return writes.filter(isLate).map(({ step, who: culprit, lateAfter }) =>
+    harmAt(step, 'late-write', `${describeLateWrite(who(culprit), who(lateAfter))}.`, {
+      culprit,
+      overwritten: lateAfter,
+    }),
+  );
 }
 
 export const lateWrite: OutcomeReader = (trace) => {
