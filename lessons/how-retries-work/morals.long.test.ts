@@ -43,7 +43,7 @@ test('backoff recovers within 20 s from an outage that leaves fixed waits stuck'
   for (const seed of seeds) {
     const play = afterOutage('backoff', seed);
     expect(play.number('healedMs'), `seed ${seed}`).toBeLessThan(20_000);
-    expect(Number(/(\d+) retrying/.exec(play.progress.reply!.html)![1]), `seed ${seed}`).toBeGreaterThanOrEqual(20);
+    expect(Number(/(\d+) would/.exec(play.progress.reply!.html)![1]), `seed ${seed}`).toBeGreaterThanOrEqual(20);
   }
 });
 

@@ -64,6 +64,8 @@ export default definePrimer({
   conditions: {
     busy: ({ busy }) => busy.size > 0,
     quiet: ({ busy, underway }) => busy.size + underway === 0,
+    // By then, the timeline shows the last wave of the run without jitter.
+    'long-quiet': ({ busy }, { ageMs }) => busy.size === 0 && ageMs('all') > 23_000,
     answered: ({ lastMs }) => lastMs.answer >= 0,
     failed: ({ lastMs }) => lastMs.error >= 0,
     'too-late': ({ lastMs }) => lastMs.lateAnswer >= 0,
@@ -112,7 +114,7 @@ export default definePrimer({
       ghost: 'storm',
     },
     waves: { ...burst('Without jitter', doubling, 'three-waves'), holdsAtReply: true },
-    jitter: { ...burst('With jitter', jittered, 'all-answered'), ghost: 'waves' },
+    jitter: { ...burst('With jitter', jittered, 'all-answered'), ghost: 'waves', restsWhen: 'long-quiet' },
     // So many clients that at 4 requests a second, each finds one that is free: nothing holds new users back.
     limits: {
       ...outage('New users keep arriving', { clients: 100, tries: 4, backoff: jittered }),

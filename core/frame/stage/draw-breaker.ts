@@ -73,9 +73,11 @@ function drawLever({ pen, now }: Scene, { state }: Breaker, from: Point, to: Poi
 /** Its count while it is closed, its timer while it is open, and the trial that it then allows. */
 function drawProgress({ pen, now }: Scene, part: Breaker, state: SwitchState, [x, y]: Point, radius: number): void {
   const { limit = Infinity } = part;
+  // The failure that trips it stays in sight for a moment.
+  const hasJustTripped = limit <= mostDiamonds && recentChanges(part.failures, now, 1000).length > 0;
   pen.layer();
   if (state.position === 'half-open') pen.dot('fill doubtful', [x, y], radius * 1.3);
-  else if (state.dueMs !== undefined) {
+  else if (state.dueMs !== undefined && !hasJustTripped) {
     pen.dot('ground waits', [x, y], radius * 1.8);
     pen.arc('fill waits', [x, y], radius * 1.8, shareLeft(state, now), true);
   } else if (limit <= mostDiamonds) {

@@ -37,7 +37,7 @@ export function drawTries(scene: Scene, part: PartOf<'tries'>, room: Box): void 
   const [tone, words, isLarge] = [tones[phase], tryWords(part, now), isTall(room)];
   const rest = isLarge ? inset(room, 0, 14) : { ...room, width: room.height };
   const centre: Point = [middleOf(rest), rest.y + rest.height / 2];
-  const radius = clamp(Math.min(rest.width, rest.height) / 2 - 4, 4, 54);
+  const radius = clamp(Math.min(rest.width, rest.height) / 2 - 4, 4, plan.isTight ? 38 : 54);
   const isWaiting = phase === 'calling' || phase === 'sleeping';
   const ms = dueMs === undefined ? ageMs : dueMs - now.atMs;
   const time = isWaiting ? (ms < 60_000 ? seconds(ms) : formatDuration(ms)) : '';

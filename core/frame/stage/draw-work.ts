@@ -5,7 +5,7 @@ import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { busyWords, queueWords } from './call-words.ts';
 import { mix } from './pen.ts';
-import { baseline, boxesOfKind, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
+import { baseline, boxesOfKind, inset, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, StageJob, StageQueue } from './stage.ts';
 import { hasHappened, recentChanges, valueAt } from './track.ts';
 
@@ -51,12 +51,13 @@ function wasteTone({ stage: { steps } }: Scene): Tone {
 }
 
 /** Calls enter at its tail and slide along it. */
-function drawChannel(scene: Scene, queue: StageQueue, room: Box): void {
+function drawChannel(scene: Scene, queue: StageQueue, room: Box, label = ''): void {
   const { pen, now, plan } = scene;
   const longest = queue.places ?? queue.length.reduce((most, [, , length]) => Math.max(most, length), 1);
   const places = Math.min(mostDots, longest);
-  const { pitch, spot } = winding(room, places, plan.isTight ? 15 : 26);
+  const { pitch, spot } = winding(inset(room, 0, label ? 16 : 0), places, plan.isTight ? 15 : 26);
   const look = pitch >= 21 ? 'channel' : pitch >= 11.5 ? 'channel slim' : 'wire o2';
+  pen.text('', [middleOf(room), spot(0)[1] - 19], label);
   pen.layer();
   pen.line(look, spot(0), ...Array.from({ length: places }, (_, index) => spot(index)));
   const [count = 0, dead = 0] = [queue.length, queue.abandoned ?? []].map((track) => valueAt(track, now));
@@ -102,11 +103,14 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
   if (queue) drawChannel(scene, queue, left);
   const { pitch, spot } = winding(right, count, count === 1 ? 96 : 44);
   const [ring, radius] = [pitch * 0.39, Math.min(plan.dotRadius, pitch * 0.19)];
-  const placeOf = (slot: number) => spot(count - 1 - (slot % count));
+  const distance = ([x, y]: Point) => x + Math.abs(y - right.y - right.height / 2) * 1.1;
+  const places = Array.from({ length: count }, (_, index) => spot(index)).sort((a, b) => distance(a) - distance(b));
+  const placeOf = (slot: number) => places[slot % count]!;
   pen.layer();
   for (let slot = 0; slot < count; slot++)
     pen.dot(part.count ? 'paper' : 'trough', spot(slot), part.count ? ring : radius * 0.45);
-  for (const { call, slot } of jobs) if (call) scene.slots.set(call, placeOf(slot));
+  // Beside a queue, answers start at the door, or they would seem to spill out of it.
+  for (const { call, slot } of jobs) if (call && !queue) scene.slots.set(call, placeOf(slot));
   const newest = new Map(jobs.filter((job) => isAlive(job, now)).map((job) => [job.slot % count, job]));
   const weight = ring > 22 ? 'heavy' : ring > 11 ? 'medium' : '';
   for (const [slot, { from, dueMs = Infinity, abandoned }] of newest) {
@@ -126,7 +130,7 @@ function captionSlots(scene: Scene, part: PartOf<'slots'>, room: Box, symptom?: 
   const { now } = scene;
   const { count, jobs, queue } = part;
   const abandoned = jobs.filter((job) => hasHappened(job.abandoned, now) && isAlive(job, now)).length;
-  const waste = count ? ['working for nobody', 'for nobody'] : [`${abandoned} abandoned`];
+  const waste = count ? ['working for nobody', 'too late'] : [`${abandoned} abandoned`];
   // A single ring, or dots without a limit, need no words.
   const usual = symptom ? [symptom] : (count ?? 1) > 1 ? busyWords(part, now) : [];
   const caption = (within: Box) =>
@@ -148,7 +152,8 @@ export function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): v
     drawCaption(scene, room, words, queued ? 'strong ink' : '', true),
     queue.places ? 0.27 : 0,
   );
-  if (queue.places) drawChannel(scene, queue, left);
+  const isLabelled = isTall(left) && !scene.plan.isTight;
+  if (queue.places) drawChannel(scene, queue, left, isLabelled ? 'queue' : '');
   const { pitch, spot } = winding(right, count, 48);
   const radius = pitch * 0.39;
   pen.layer();
