@@ -7,7 +7,7 @@ const inCi = process.env['CI'] !== undefined;
 /** Set for the workers, each of which reads this file again: what was not found need not be looked for again. */
 const noFirefox = 'E2E_NO_FIREFOX';
 /** `npm test` visits the home page and plays lessons. The other journeys, and what is tagged @long, wait for `npm run test:all`. */
-const quick = ['home', 'story', 'same-bytes'];
+const quick = ['home', 'story', 'primer', 'same-bytes'];
 const long = new RegExp(String.raw`@long|(?<![\w-])(?!(${quick.join('|')})\.)[\w-]+\.spec\.ts`);
 
 export default defineConfig({

@@ -24,7 +24,7 @@ import { storyHtml } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 
 /** The room that a first beat's stage has at 1280 × 800 and at 360 × 660. */
-const posterSizes = { wide: { width: 752, height: 412 }, narrow: { width: 328, height: 260 } };
+const posterSizes = { wide: { width: 752, height: 350 }, narrow: { width: 328, height: 300 } };
 
 /** Each primer's page and link preview. @param root the repository. */
 export function primerTargets(root: string): Targets {

@@ -6,6 +6,7 @@
   const { player }: { player: Player } = $props();
   const { controls, needed } = $derived(player.status);
   const pointed = $derived(player.isAsking ? undefined : needed);
+  const isRunning = $derived(player.clock === 'running');
   /** Roughly how much room the full labels need, in pixels. */
   const fullWidth = $derived(
     player.beat.controls
@@ -24,7 +25,7 @@
   {@const [label, short = label] = labelsOf(control)}
   <button
     type="button"
-    class={[control.is, { on: value, pointed: control.id === pointed && !isDisabled, pressed: isPressed }]}
+    class={[control.is, { on: value, pointed: control.id === pointed && !isDisabled, pressed: isPressed && isRunning }]}
     style:--on={control.is === 'choice'
       ? `var(--${control.tone === 'harm' ? 'violated' : control.tone}-ink)`
       : undefined}
@@ -43,7 +44,7 @@
       {#each side as control (control.id)}
         {#if control.is === 'slider'}
           {@const { value, isPressed } = controls[control.id]!}
-          <label class:pointed={control.id === pointed} class:pressed={isPressed}>
+          <label class:pointed={control.id === pointed} class:pressed={isPressed && isRunning}>
             <b>{control.label}</b>
             <input
               type="range"

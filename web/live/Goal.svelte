@@ -107,6 +107,8 @@
     border-radius: 50%;
   }
   .met {
+    font-size: max(13px, 0.88em);
+    padding-left: 1.7em;
     color: var(--soft);
     font-weight: 400;
   }

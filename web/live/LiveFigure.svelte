@@ -42,7 +42,7 @@
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <figure
-  class:bare
+  class:plain={startsPlain}
   data-clock={engine && player.clock}
   onkeydown={(event) => stepByKey(player, event)}
   bind:this={figure}
@@ -85,7 +85,6 @@
     position: relative;
     display: flex;
     flex-direction: column;
-    justify-content: space-between;
     height: 100%;
     margin: 0;
     color: var(--ink);
@@ -97,7 +96,8 @@
     position: relative;
   }
   .stage {
-    flex: 6 1 200px;
+    flex: 8 1 200px;
+    max-height: 350px;
     margin-bottom: 10px;
   }
   .chart {
@@ -107,6 +107,13 @@
   .strip {
     flex: 2 0 88px;
     margin-top: 14px;
+  }
+  .plain .stage {
+    margin-top: auto;
+  }
+  .plain .strip {
+    flex-grow: 0;
+    margin-top: auto;
   }
   svg,
   .strip div {
@@ -121,9 +128,9 @@
   button {
     flex: none;
     z-index: 1;
-    align-self: end;
+    align-self: start;
     height: 40px;
-    margin-bottom: -14px;
+    margin-bottom: -8px;
     border: 0;
     padding: 0;
     background: none;

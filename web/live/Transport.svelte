@@ -70,7 +70,7 @@
 <div class="transport">
   {@render button(isRunning ? 'pause' : 'play', isRunning ? 'Pause' : 'Play', () => player.togglePause())}
   {#if !bare}{@render button('back', 'Step back', () => player.step(-1))}{/if}
-  {#if !bare || player.clock === 'paused'}{@render button('step', 'Step', () => player.step(1))}{/if}
+  {#if !bare || player.clock === 'paused'}{@render button('step', 'Step', () => player.step(1), isTouched)}{/if}
   {#if !bare}
     {@render button('fast', 'Faster', () => player.toggleFast(), isTouched)}
     <p>{note}</p>

@@ -20,6 +20,9 @@ const lingerMs = 1500;
 /** The longest that opening a link blocks the page. */
 const sliceMs = 30;
 
+/** Importing it again would take a task, and the next beat would be blank for a frame. */
+let loadingEngine: Promise<Engine> | undefined;
+
 /** A beat's play as reactive state. Whatever the reader does before the simulator has loaded is done when it arrives. */
 export class Player {
   readonly beat: PosterBeat;
@@ -68,7 +71,7 @@ export class Player {
 
   /** Loads the simulator, once. A failure becomes the `problem`. */
   load(): Promise<void> {
-    return (this.#loading ??= Promise.all([import('./engine.ts'), this.#loadPrimer()]).then(
+    return (this.#loading ??= Promise.all([(loadingEngine ??= import('./engine.ts')), this.#loadPrimer()]).then(
       ([engine, primer]) => this.#start(engine, primer),
       () => void (this.problem = 'The simulator didn’t load. Check your connection, and reload the page.'),
     ));
@@ -138,10 +141,11 @@ export class Player {
     const { play } = this.frame!;
     if (play.script && play.isAtStop && (this.#lingersMs += elapsedMs) < lingerMs) return;
     this.#lingersMs = 0;
+    const wasAtRest = play.isAtRest;
     play.advance(elapsedMs * (this.isFast ? fastSpeed : 1));
     play.prepare();
     this.#show(play);
-    if (play.isAtRest || play.isOver) this.#wait();
+    if ((play.isAtRest && !wasAtRest) || play.isOver) this.#wait();
   }
 
   async #start(engine: Engine, primer: Primer): Promise<void> {

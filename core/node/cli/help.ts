@@ -27,7 +27,8 @@ Exit status: 0 success, 1 a claim does not hold, 2 bad usage or input, 3 ZooKeep
 const details: Record<string, string> = {
   lessons: `zootrope lessons [LESSON] [--json]
 
-Lists the lessons, one on each line. Given a lesson, lists its variants, claims, and knobs with defaults, ranges and units.
+Lists the lessons, one on each line. A terminal and --json also get the primers.
+Given a lesson or a primer, lists its variants, claims, and knobs with defaults, ranges and units.
 
   --json    one JSON value on standard output, with the details of every lesson, or of the one given`,
   run: `zootrope run LESSON[/VARIANT] [options]

@@ -12,8 +12,8 @@ const early = first.pressed.map((target) => buttonsIn(first).findIndex((button) 
 
 // Replaces the prerendered HTML within one task, so nothing flickers.
 first.remove();
-const load = primers[`../../../lessons/${data.id}/primer.ts`]!;
-mount(PrimerPage, { target: document.body, props: { data, load, hash: location.hash } });
+const loading = primers[`../../../lessons/${data.id}/primer.ts`]!();
+mount(PrimerPage, { target: document.body, props: { data, load: () => loading, hash: location.hash } });
 flushSync();
 const buttons = buttonsIn(document);
 for (const at of early) buttons[at]?.click();
