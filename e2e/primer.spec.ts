@@ -10,7 +10,8 @@ const retries = 'how-retries-work.html';
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const control = (page: Page, id: string) => page.locator(`[data-control=${id}]`);
 const reply = (page: Page) => page.locator('.goal:is(.good, .bad, .plain)');
-const expectClock = (page: Page, state: string | RegExp) => expect(page.locator('figure')).toHaveAttribute('data-clock', state);
+const expectClock = (page: Page, state: string | RegExp) =>
+  expect(page.locator('figure')).toHaveAttribute('data-clock', state);
 
 async function open(page: Page, address: string): Promise<void> {
   await page.goto(address);
@@ -60,7 +61,10 @@ test.describe('with normal motion', { tag: '@long' }, () => {
     const scripts = html.match(/assets\/[\w.-]+\.js/g)!;
     const files = [html, ...scripts.map((file) => readFileSync(`dist/site/${file}`))];
     expect(files.reduce((sum, file) => sum + gzipSync(file).length, 0)).toBeLessThan(100_000);
-    await page.route(({ pathname }) => pathname.endsWith('.js') && !scripts.includes(pathname.slice(1)), (route) => route.abort());
+    await page.route(
+      ({ pathname }) => pathname.endsWith('.js') && !scripts.includes(pathname.slice(1)),
+      (route) => route.abort(),
+    );
     await page.goto(retries);
     await expect(page.getByRole('alert')).toContainText('didn’t load');
   });
@@ -116,12 +120,15 @@ test.describe('with normal motion', { tag: '@long' }, () => {
     const command = ['dist/core/node/cli.js', 'run', 'how-retries-work/retry', ...decisions];
     const out = test.info().outputPath('run.ndjson');
     const report = execFileSync(process.execPath, [...command, '--out', out], { encoding: 'utf8' });
-    const records = readFileSync(out, 'utf8').trim().split('\n').map((line) => JSON.parse(line));
+    const records = readFileSync(out, 'utf8')
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line));
     const tries = records.filter(({ kind, actor }) => kind === 'send' && actor.startsWith('ana'));
     await expect(reply(page)).toContainText(`try ${tries.length}`);
     await page.getByRole('link', { name: 'Explore this run' }).click();
-    await expect(page.getByRole('heading', { level: 1 })).toContainText('The only call is answered.');
-    expect(report).toContain('The only call is answered.');
+    await expect(page.getByRole('heading', { level: 1 })).toContainText('The only finished call is answered.');
+    expect(report).toContain('The only finished call is answered.');
   });
 });
 
@@ -166,6 +173,9 @@ function misfits(page: Page): Promise<string[]> {
       return width > 0 && (Math.min(width, height) < 40 || right > innerWidth || bottom > innerHeight);
     });
     const isSqueezed = boxOf('.stage').height < 140 || boxOf('.strip').bottom > boxOf('.words').top + 1;
-    return [...targets.map(({ outerHTML }) => outerHTML), ...(isSqueezed ? [`a stage of ${boxOf('.stage').height} px`] : [])];
+    return [
+      ...targets.map(({ outerHTML }) => outerHTML),
+      ...(isSqueezed ? [`a stage of ${boxOf('.stage').height} px`] : []),
+    ];
   });
 }

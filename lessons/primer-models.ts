@@ -1,23 +1,52 @@
 /** The primers as Explore and the command line run them. Their own pages don't load this. */
+import { isSuccess } from '../core/facts/calls.ts';
+import { stepsOf } from '../core/facts/steps.ts';
 import type { LaneOf } from '../core/frame/figure/run.ts';
 import { service } from '../core/lanes/calls.ts';
 import { lock } from '../core/lanes/lock.ts';
-import { callRows } from '../core/lanes/overload.ts';
 import { connection, session } from '../core/lanes/session.ts';
 import { activityLane } from '../core/lanes/states.ts';
+import type { Trace } from '../core/trace/record.ts';
 import type { Model } from './kit/model.ts';
-import { callOutcomes } from './kit/outcome/calls.ts';
+import { share, topic } from './kit/outcome/note.ts';
 import type { OutcomeReader } from './kit/outcome/outcome.ts';
 import { expiredSessions, lostConnections } from './kit/outcome/sessions.ts';
 import { modelOf } from './kit/primer/model.ts';
 import { primers } from './primers.ts';
 
-const calls = callRows('calls', 'Calls', ['users']);
-const answers = callOutcomes(/^users$/, 10_000);
+/** The users don't listen for results, so these are read from the outermost layer of each caller. */
+function resultsIn(trace: Trace): { atMs: number; isAnswered: boolean }[] {
+  return stepsOf(trace)
+    .filter(({ actor }) => /\/(retry|threads)$/.test(actor))
+    .flatMap(({ atMs, effects }) =>
+      effects.filter(({ type }) => type === 'settled').map((effect) => ({ atMs, isAnswered: isSuccess(effect) })),
+    );
+}
+
+const calls = [true, false].map((isAnswered): LaneOf => ({ trace }) => ({
+  id: isAnswered ? 'answered' : 'failed',
+  name: isAnswered ? 'Answered' : 'Failed',
+  marks: resultsIn(trace)
+    .filter((result) => result.isAnswered === isAnswered)
+    .map(({ atMs }) => ({ atMs, look: 'tick', tone: isAnswered ? 'holds' : 'waits' })),
+}));
+
+const answers: OutcomeReader = (trace) => {
+  const results = resultsIn(trace);
+  const answered = results.filter(({ isAnswered }) => isAnswered).length;
+  const heading = `${share(answered, results.length, 'finished calls', ['is answered', 'are answered'])}.`;
+  return [
+    topic('answered', 'Answered')(
+      'plain',
+      `${answered} of ${results.length}`,
+      results.length > 0 ? heading : 'No call has finished.',
+    ),
+  ];
+};
 
 const views: Record<string, [lanes: LaneOf[], outcome: OutcomeReader[]]> = {
-  'how-retries-work': [[service('The service'), activityLane('ana/retry'), calls], [answers]],
-  'how-breakers-work': [[service('The service'), activityLane('app/breaker', 'breaker'), calls], [answers]],
+  'how-retries-work': [[service('The service'), activityLane('ana/retry'), ...calls], [answers]],
+  'how-breakers-work': [[service('The service'), activityLane('app/breaker', 'breaker'), ...calls], [answers]],
   'how-sessions-work': [
     [session('ana', 'Ana’s session'), connection('ana')],
     [expiredSessions, lostConnections],

@@ -228,8 +228,7 @@
         pointer-events: none;
       }
       input {
-        box-sizing: border-box;
-        padding-top: 14px;
+        translate: 0 6px;
       }
     }
   }

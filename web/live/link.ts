@@ -25,7 +25,7 @@ export function parsePlay(query: string, controls: readonly BeatControl[]): { at
   const at = parameters.get('at') ?? '0';
   if (!/^\d+$/.test(at)) throw new RangeError('Its time isn’t a number of milliseconds.');
   if (Number(at) > longestPlayMs) throw new RangeError(`A play lasts at most ${longestPlayMs / 60_000} minutes.`);
-  const decisions = (parameters.get('do')?.split(';') ?? []).map((text) => {
+  const decisions = (parameters.get('do')?.split(';').filter(Boolean) ?? []).map((text) => {
     const decision = tryToParse(text);
     if (decision && controls.some((control) => canMake(control, decision))) return decision;
     throw new RangeError(`“${text.slice(0, 30)}” isn’t an action of this figure.`);

@@ -5,7 +5,7 @@ import type { Primer } from '../../lessons/kit/primer/primer.ts';
 import type { PlayStatus } from '../../lessons/kit/primer/status.ts';
 import type { PosterBeat } from './poster-beat.ts';
 
-type Engine = typeof import('./engine.ts');
+type Engine = typeof import('./simulator.ts');
 
 interface Opening {
   /** From a play's link. */
@@ -71,7 +71,7 @@ export class Player {
 
   /** Loads the simulator, once. A failure becomes the `problem`. */
   load(): Promise<void> {
-    return (this.#loading ??= Promise.all([(loadingEngine ??= import('./engine.ts')), this.#loadPrimer()]).then(
+    return (this.#loading ??= Promise.all([(loadingEngine ??= import('./simulator.ts')), this.#loadPrimer()]).then(
       ([engine, primer]) => this.#start(engine, primer),
       () => void (this.problem = 'The simulator didn’t load. Check your connection, and reload the page.'),
     ));

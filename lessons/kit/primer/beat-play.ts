@@ -1,7 +1,7 @@
 import { wordsOf } from '../../../core/cast/words.ts';
 import type { Harm } from '../../../core/check/harm.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
-import { longestPlayMs, Play, type PlayAction } from '../../../core/play/play.ts';
+import { longestPlayMs, Play, type PlayAction, rewindMs } from '../../../core/play/play.ts';
 import { timeOf, type Decision, type TimedDecision } from '../../../core/scenario/decision.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import { openStage } from '../../../core/stage/open-stage.ts';
@@ -293,6 +293,8 @@ export class BeatPlay {
     ghost.seek(run === 'ghost' ? atMs : nextOnGrid(sinceMs));
     if (run !== 'ghost')
       while (!isThere() && ghost.nowMs < atMs + patienceMs && !ghost.isOver) ghost.seek(nextOnGrid(ghost.nowMs));
+    // The timeline shows the ghost as far as it has run, which should include what the reply quotes.
+    this.#ghost?.seek(Math.min(ghost.nowMs, atMs + rewindMs));
     return referee.number(name, ghost.nowMs, sinceMs);
   }
 

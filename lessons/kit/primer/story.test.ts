@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import retries from '../../how-retries-work/primer.ts';
 import { liveBeatsIn } from './story.ts';
 
-const parse = (lines: string[], primer = retries) => liveBeatsIn(primer, lines.join('\n'), { html: String, lessons: ['lease'] });
+const parse = (lines: string[], primer = retries) =>
+  liveBeatsIn(primer, lines.join('\n'), { html: String, lessons: ['lease'] });
 const start = ['## A call {#call}', 'Ana calls.', '- goal answered: Call.'];
 
 test('a beat has its code, its goals with their misses, and a question at its place', () => {
@@ -18,7 +19,13 @@ test('a beat has its code, its goals with their misses, and a question at its pl
   expect(beat).toMatchObject({
     code: [{ isNew: false }, { text: 'new()', isNew: true }],
     goals: [{ misses: [] }, { when: 'failed', misses: [{ when: 'gave-up' }] }],
-    ask: { after: 1, answers: [{ text: 'Yes', isRight: true }, { text: 'No', isRight: false }] },
+    ask: {
+      after: 1,
+      answers: [
+        { text: 'Yes', isRight: true },
+        { text: 'No', isRight: false },
+      ],
+    },
     replies: [{ tone: 'bad', quotes: ['tookMs'] }],
   });
 });
