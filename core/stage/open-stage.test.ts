@@ -49,6 +49,15 @@ function at(data: unknown, now: Instant): unknown {
   return data.filter(exists).map((item) => at(item, now));
 }
 
+/** @returns how many values had been replaced, and how many things had ended, before this time. */
+function countOver(data: unknown, beforeMs: number): number {
+  if (typeof data !== 'object' || data === null) return 0;
+  if (Array.isArray(data) && typeof data[0]?.[0] === 'number')
+    return data.slice(1).filter(([atMs]) => atMs < beforeMs).length;
+  const hasEnded = ((data as Lifetime).to?.atMs ?? Infinity) < beforeMs;
+  return Object.values(data).reduce((sum: number, value) => sum + countOver(value, beforeMs), Number(hasEnded));
+}
+
 /** What hindsight leaves alone in these runs. */
 function contentOf({ boxes, wires }: Stage): unknown[] {
   const ofBox = (box: StageBox) => {
@@ -113,7 +122,7 @@ test.each(['ana and bo', '5 workers'])(
         { ...actor, input: { ...actor.input, rounds: 50 } },
       ]),
     );
-    const scenario = assembleScenario({ actors, script: startCues(actors), latencyMs: 10, endMs: 40_000 });
+    const scenario = assembleScenario({ actors, script: startCues(actors), latencyMs: 10, endMs: 21_000 });
     const staged = {
       actors,
       words: played.run!.words,
@@ -121,16 +130,16 @@ test.each(['ana and bo', '5 workers'])(
       harms: [],
     };
     const [whole, forgetful] = [open(staged), open(staged)];
-    const sizes: number[] = [];
+    let dueMs = 5000;
     for (const record of staged.trace.records) {
       for (const { feed } of [whole, forgetful]) feed.push(record);
-      if (record.atMs < (sizes.length + 1) * 5000) continue;
+      if (record.atMs < dueMs) continue;
+      dueMs += 5000;
       const edge = instantAt(record.atMs - 3000);
       forgetful.feed.forget(edge.atMs);
       expect(at(contentOf(forgetful.stage), edge)).toEqual(at(contentOf(whole.stage), edge));
-      sizes.push(JSON.stringify(forgetful.stage).length);
+      expect(countOver(forgetful.stage, edge.atMs)).toBe(0);
     }
-    expect(Math.max(...sizes)).toBeLessThan(1.3 * sizes[1]!);
-    expect(JSON.stringify(whole.stage).length).toBeGreaterThan(3 * sizes[1]!);
+    expect(countOver(whole.stage, 20_000)).toBeGreaterThan(200);
   },
 );

@@ -27,9 +27,9 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
   const status = derived(feed, [alive, isDead], (): Status | undefined =>
     latest(isDead) ? { text: 'was killed', tone: 'done' } : latest(alive),
   );
-  if (caller.parts.length > 0) return { status, parts: caller.parts };
   const [own] = members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []);
-  return { status, parts: own ? [own] : libraryParts(feed, cast, role.id, members) };
+  const parts = own ? [own] : libraryParts(feed, cast, role.id, members);
+  return { status, parts: parts.length > 0 ? parts : caller.parts };
 }
 
 /** A card shows the first part that its machines have. */
