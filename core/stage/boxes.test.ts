@@ -73,7 +73,7 @@ describe('a lock', () => {
     ]);
   });
 
-  test('in a recording, a znode goes only when a client is told, and a session has no meter', () => {
+  test('in a recording, a znode goes only when a client is told, and a session has no countdown', () => {
     const lines = readFileSync('lessons/two-holders/recorded/as-written.ndjson', 'utf8').trim().split('\n');
     const records = lines.slice(1).map((line) => JSON.parse(line) as TraceRecord);
     const trace: Trace = { header: JSON.parse(lines[0]!) as TraceHeader, records };
@@ -186,9 +186,11 @@ describe('what a library does by itself', () => {
     const stage = stageOf(session);
     const [part] = boxIn(stage, 'card', 'ana').parts;
     const hangUp = stage.steps.find(({ text }) => text.includes('drops the connection'))!;
-    if (part?.is !== 'silence') throw new Error('no silence is shown');
-    expect(hangUp.atMs - part.spans[0]!.from.atMs).toBeCloseTo(part.limitMs, 0);
-    expect(part.limitMs / part.timeoutMs).toBeCloseTo(2 / 3);
+    if (part?.is !== 'patience') throw new Error('no patience is shown');
+    const [answeredMs, , dueMs] = part.state.findLast(([atMs]) => atMs < hangUp.atMs - 1)!;
+    expect(dueMs).toBeCloseTo(hangUp.atMs, 0);
+    expect(hangUp.atMs - answeredMs).toBeCloseTo((session.knobs['sessionTimeoutMs']!.value * 2) / 3, 0);
+    expect(at(part.state, hangUp.atMs + 1)).toBe('suspended');
   });
 
   test('its retry runs past the deadline until the call ends', () => {

@@ -54,11 +54,11 @@ export function drawWrites(scene: Scene, { value }: StagePart & { is: 'value' },
   const [before, { by, text, tone }] = [value[index - 1]?.[2], value[index]![2]];
   const isHarm = tone === 'harm';
   // The mark already says whose it is.
-  const wordings = (words: string) => words.split(' ').map((_, first, all) => all.slice(first).join(' '));
+  const wordings = (words: string) => [words, words.replace(/^\S+’s /, '')];
   const rows: Row[] = [{ by: by!, texts: wordings(text), tone: isHarm ? 'harm' : 'ink' }];
   if (before?.by) rows.unshift({ by: before.by, texts: wordings(before.text), tone: 'done', isStruck: true });
   const isTall = room.height >= 56;
-  const paper = isTall ? inset(room, -4, Math.max(0, room.height - 36 * rows.length) / 2) : room;
+  const paper = isTall ? inset(room, 0, Math.max(0, room.height - 36 * rows.length) / 2) : room;
   const [width, height] = isTall ? [paper.width, paper.height / rows.length] : [room.width / rows.length, room.height];
   if (isTall) scene.pen.rect('paper', paper, 4);
   if (!isTall && width < 100) return drawRow(scene, rows.at(-1)!, room, 8);
@@ -102,7 +102,11 @@ function drawRow(scene: Scene, { by, tone = 'ink', texts, isStruck, share = 1 }:
   pen.mark(markOf(stage, by), [x, y], radius, tone);
   const size = radius > 8 ? 15 : 13;
   if (texts) {
-    const used = writeFitting(scene, texts, [left, baseline(y, size)], { look: `strong ${tone}`, size, width });
+    const used = writeFitting(scene, texts, [left, baseline(y, size)], {
+      look: tone === 'done' ? 'ink' : `strong ${tone}`,
+      size,
+      width,
+    });
     if (tone === 'done') pen.line('line thinly', [left, y], [left + used * 0.88, y]);
   } else if (width * share > 12) {
     const waves = 't5 0'.repeat(Math.floor((width * share) / 5) - 2);

@@ -39,7 +39,11 @@ export function dialOf(scene: Scene, zookeeper: ZooKeeperBox, owner: string, sin
   }
   const share = zookeeper.hidesRecipe ? 0.28 : 0.22;
   const radius = Math.min(36, frame.width * share - 4, cell.height / 2 - (cell.height < 60 ? 3 : 6));
-  return { at: [frame.x + frame.width * share + 2, centreOf(cell)[1]], radius };
+  if (cell.width < frame.width) {
+    const y = cell.y + cell.height * (cell.x > frame.x ? 0.75 : 0.25);
+    return { at: [frame.x + frame.width * share, y], radius };
+  }
+  return { at: [frame.x + 2 * frame.width * share - radius - 1, centreOf(cell)[1]], radius };
 }
 
 /** A card's latest session, and the one before it if the two have overlapped. */
@@ -61,12 +65,16 @@ export function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: Stag
     else pen.text('strong ink', at, 'expired', radius > 36 ? 17 : 13);
   } else if (expiresMs === undefined) pen.dial('holds', at, radius, 1, 'alive', label);
   else drawCountdown(scene, session.expiresMs, { at, radius }, tone, label);
-  if (plan.isAcross) return;
+  if (plan.isAcross) {
+    const x = at[0] - radius - 6;
+    if (radius < 32 && x - frameOf(scene, zookeeper.id).x > 28) pen.text('strong ink', [x, at[1]], age, 13, 'end');
+    return;
+  }
   const cell = columnOf(scene, zookeeper.id, session.owner, session.from);
   const value = hasEnded ? 'expired' : expiresMs === undefined ? 'alive' : seconds(expiresMs - now.atMs);
   const [x, size] = [at[0] + radius + 6, plan.sizes.text];
   const look = hasEnded ? 'strong ink' : tone === 'waits' ? 'strong waits' : '';
-  const texts = [`${name}: ${value}`, `${label}: ${value}`, value];
+  const texts = [`${name}: ${value}`, `${label}: ${value}`, age || value];
   writeFitting(scene, texts, [x, baseline(at[1], size)], { look, size, width: cell.x + cell.width - x - 2 });
 }
 
@@ -91,8 +99,8 @@ function drawCountdown(
 const faces = {
   connecting: ['waits', '…', 'connects'],
   connected: ['holds', '', ''],
-  suspended: ['doubtful', '?', 'redials'],
-  expired: ['done', '!', 'expired'],
+  suspended: ['doubtful', '?', 'Disconnected'],
+  expired: ['done', '!', 'Expired'],
   closed: ['done', '', 'closed'],
 } as const;
 
@@ -102,7 +110,7 @@ export function drawPatience(scene: Scene, part: StagePart & { is: 'patience' },
   const [state = 'connecting', stoppedMs] = [valueAt(part.state, now), stoppedMsOf(scene, part.owner)];
   const isLow = room.height < 76;
   const radius = Math.min(largestRadius, room.width / 2 - 9, room.height / 2 - 4);
-  const at: Point = isLow ? [room.x + radius + 6, centreOf(room)[1]] : centreOf(room);
+  const at: Point = isLow ? [Math.max(room.x + radius + 6, middleOf(room) - 40), centreOf(room)[1]] : centreOf(room);
   const condition = valueAt(stage.boxes.find(({ id }) => id === part.owner)?.condition ?? [], now);
   if (condition === 'dead') return cross(scene, 'line heavy round', at, radius * 0.4);
   const [ownTone, value, label] = typeof state === 'number' ? ['calls', '', 'patience'] : faces[state];

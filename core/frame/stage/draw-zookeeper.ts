@@ -327,7 +327,7 @@ function arcAcross(own: Box, target: Box): WireRoute {
   if (own.width > 0)
     return [
       [x, fromY],
-      [x + clamp(Math.abs(toY - fromY) / 3, 6, 28), (fromY + toY) / 2],
+      [x + clamp(Math.abs(toY - fromY) / 4, 6, 24), (fromY + toY) / 2],
       [x, toY],
     ];
   const isLevel = Math.abs(targetY - ownY) < target.height / 2 + 10;

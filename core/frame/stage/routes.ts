@@ -26,7 +26,8 @@ export function columnOf(scene: Scene, zookeeper: string, owner: string, at = sc
   const own = boxesOfKind(scene.stage, 'zookeeper')[0]!.sessions.filter((session) => session.owner === owner);
   if (!own.some((session, index) => overlaps(session, own[index + 1]))) return column;
   const latest = own.findLastIndex(({ from }) => hasHappened(from, at));
-  return divide(column, [1, 1], 0)[Math.max(0, latest) % 2]!;
+  const isRow = scene.plan.isAcross && column.height < frame.height / 2;
+  return (isRow ? stack : divide)(column, [1, 1], 0)[Math.max(0, latest) % 2]!;
 }
 
 function rowOf({ stage, plan }: Scene, frame: Box, owner: string): Box {

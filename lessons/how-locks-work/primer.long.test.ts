@@ -1,0 +1,88 @@
+import { describe, expect, test } from 'vitest';
+import { describeStage } from '../../core/frame/stage/describe.ts';
+import { pictureOf } from '../../core/frame/stage/picture.ts';
+import { planStage } from '../../core/frame/stage/plan.ts';
+import { instantAt } from '../../core/frame/stage/track.ts';
+import { streams } from '../../core/sim/server/streams.ts';
+import { beatsOf, openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
+import type { BeatPlay } from '../kit/primer/beat-play.ts';
+import { playAtRandom } from '../kit/primer/show-me.ts';
+import primer from './primer.ts';
+
+const seeds = Array.from({ length: 50 }, (_, index) => index + 1);
+const holdersOf = ({ stage }: BeatPlay) => stage.lock!.holder.flatMap(([, , holder]) => holder ?? []);
+const shapesAt = ({ stage }: BeatPlay, atMs: number) =>
+  pictureOf(stage, planStage(stage, { width: 752, height: 300 }), { atMs }).shapes;
+
+/** Presses each control after a delay of up to 5 s, during which the clock waits wherever the page's would. */
+function runInTurn(beat: string, seed: number, controls: readonly string[]): BeatPlay {
+  const play = openBeat(primer, beat, { seed });
+  for (const control of controls) {
+    play.press({ control });
+    for (let tick = 0; tick < seed && !play.isAtRest; tick++) play.advance(100);
+  }
+  play.seek(play.nowMs + 20_000);
+  return play;
+}
+
+describe('in fifty timings and seeds', () => {
+  test.each([
+    ['two-workers', 1, 'bad'],
+    ['lock', 2, 'good'],
+  ])('%s: two saves leave %i line(s), however slow the reader is', (beat, lines, tone) => {
+    for (const seed of seeds) {
+      const play = runInTurn(beat, seed, seed % 2 ? ['ana', 'bo'] : ['bo', 'ana']);
+      expect([play.number('saves'), play.number('lines'), play.progress.reply!.tone]).toEqual([2, lines, tone]);
+    }
+  });
+
+  test('the lock goes round in the order of asking', () => {
+    for (const seed of seeds) {
+      const order = (seed % 2 ? ['ana', 'bo'] : ['bo', 'ana']).toSpliced(seed % 3, 0, 'cleo');
+      const play = runInTurn('line', seed, order);
+      expect(holdersOf(play)).toEqual(order);
+      expect(String(play.number('order')).toLowerCase()).toBe(order.join(', '));
+    }
+  });
+
+  test('a dead holder keeps the lock until her session ends, and nothing is erased', () => {
+    for (const play of seeds.map((seed) => playBeat(primer, 'dead-holder', seed, { isDrawn: true }))) {
+      const [movedMs] = play.stage.lock!.holder.find(([, , holder]) => holder === 'bo')!;
+      expect(play.number('sinceKillMs')).toBe(movedMs - play.pressesOf('killHolder')[0]!);
+      expect(play.number('sinceKillMs')).toBeGreaterThan(4000);
+      play.seek(play.nowMs + 15_000);
+      expect([play.number('order'), play.holds('lost')]).toEqual(['Bo, Cleo', false]);
+    }
+  });
+
+  test('a frozen holder has a ghost and erases Bo’s line, unless the report checks versions', () => {
+    for (const seed of seeds) {
+      const play = playBeat(primer, 'frozen-holder', seed, { isDrawn: true });
+      const hasGhost = (atMs: number) => shapesAt(play, atMs - 1).some(({ look }) => look.includes('ghostly'));
+      expect(play.pressesOf('freezeHolder').map(hasGhost)).toEqual([false, true]);
+      expect(describeStage(play.stage, instantAt(play.nowMs)).join()).toContain('Bo’s line was erased');
+      const checked = openBeat(primer, 'free-play', { seed, decisions: play.decisions });
+      checked.seek(play.nowMs);
+      expect(describeStage(checked.stage, instantAt(play.nowMs)).join()).toContain('by Bo, and Ana’s save was refused');
+    }
+  });
+
+  test('no presses erase a line once the report checks versions', () => {
+    const plays = seeds.map((seed) => openBeat(primer, 'free-play', { seed, isDrawn: false }));
+    for (const play of plays) playAtRandom(play, 60_000, streams(play.seed)('reader'));
+    expect(plays.filter((play) => play.holds('lost'))).toEqual([]);
+    expect(plays.filter((play) => Number(play.number('lines')) > 2).length).toBeGreaterThan(25);
+  });
+});
+
+test('neither the words nor the picture give away how the lock is built', () => {
+  const play = playBeat(primer, 'dead-holder', 1, { isDrawn: true });
+  const times = seeds.map((nth) => (play.nowMs * nth) / seeds.length);
+  const shown = times.flatMap((atMs) => [
+    ...shapesAt(play, atMs).map((shape) => (shape.is === 'text' ? shape.text : '')),
+    ...describeStage(play.stage, instantAt(atMs)),
+  ]);
+  expect(shown).toContain('acquire');
+  expect(shown.join()).not.toMatch(/znode|watch|create|list|lock-\d/);
+  expect(JSON.stringify(beatsOf(primer))).not.toMatch(/ephemeral|sequential|a watch|predecessor/i);
+});
