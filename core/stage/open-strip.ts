@@ -24,7 +24,7 @@ const bandsByMachine: Record<string, Record<string, StripBand>> = {
   },
   appender: {
     reading: { text: 'reads', tone: 'calls' },
-    editing: { text: 'edits', tone: 'holds' },
+    editing: { text: 'edits', tone: 'calls' },
     saving: { text: 'saves', tone: 'calls' },
   },
   session: {

@@ -15,7 +15,7 @@ import { primers } from '../../lessons/primers.ts';
 import { markup, type PageParts, trusted } from '../html.ts';
 import { areaOf } from '../live/areas.ts';
 import type { NamedControl, PosterBeat, PrimerData } from '../live/poster-beat.ts';
-import { foreseenChart } from './charts/foreseen-chart.ts';
+import { foreseenChart, withSharedLayouts } from './charts/foreseen-chart.ts';
 import { deflateJson } from './deflate.ts';
 import { cached } from './generator/cache.ts';
 import { headTags, previewSvg } from './previews/link-previews.ts';
@@ -55,7 +55,7 @@ export function primerData(root: string, primer: Primer): PrimerData {
   const beats = readBeats(root, primer).map((beat) =>
     cached(['primer', id, beat], undefined, () => posterBeat(primer, beat)),
   );
-  return { id, title, question, beats, next: next && { id: next.id, title: next.title } };
+  return { id, title, question, beats: withSharedLayouts(beats), next: next && { id: next.id, title: next.title } };
 }
 
 /** @returns a beat at the end of its “Show me”. */
@@ -114,11 +114,22 @@ function chartOf({ primer, beat, setup, scenario }: BeatPlay): PosterBeat['chart
   if (!actors[0]) throw new RangeError(`lessons/${primer.id}/primer.ts: "${beat.id}" has no machine "${setup.chart}"`);
   // Each member of a crowd is a sample of its own.
   const plays = Array.from({ length: actors.length > 10 ? 1 : 8 }, (_, seed) => {
-    const play = new BeatPlay(primer, beat);
+    const play = seed % 2 === 0 ? new BeatPlay(primer, beat) : shownPlay(primer, beat);
     playAtRandom(play, 60_000, streams(seed)('reader'));
     return play;
   });
-  const machines = [shownPlay(primer, beat), ...plays].flatMap(({ stage }) => stage.machines ?? []);
+  // Chance rarely ends a fault between two timeouts, so each is also tried alone, for longer and longer.
+  const faults = setup.controls
+    .filter((id) => primer.controls[id]!.is === 'fault')
+    .map((control) => {
+      const play = new BeatPlay(primer, beat);
+      for (const waitMs of [4000, 6000, 8000, 10_000, 16_000].flatMap((faultMs) => [10_000, faultMs])) {
+        play.seek(play.nowMs + waitMs);
+        play.press({ control });
+      }
+      return play;
+    });
+  const machines = [shownPlay(primer, beat), ...faults, ...plays].flatMap(({ stage }) => stage.machines ?? []);
   return foreseenChart(
     actors[0].machine,
     machines.flatMap(({ id, moves }) => (id === setup.chart ? moves : [])),

@@ -14,6 +14,8 @@ export interface ChartGraph {
   arrows: ChartArrow[];
   /** For a live run: the moves that its controls are known to cause. */
   foreseen?: MachineMove[];
+  /** Moves that the layout keeps room for, so that states stay in place while a primer's chart grows. */
+  reserved?: MachineMove[];
 }
 
 export interface Chart extends ChartGraph {

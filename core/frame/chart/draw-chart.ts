@@ -39,7 +39,11 @@ export function layoutOf({ outline }: ChartScene, room: Box): FlatLayout {
  * @returns also the keys of the arrows whose words are shown.
  */
 export function drawChart(scene: ChartScene, room: Box, stage?: Stage): ChartDrawing & { labelled: string[] } {
-  const layout = layoutOf(scene, room);
+  const { routes, ...placed } = layoutOf(scene, room);
+  const layout = {
+    ...placed,
+    routes: Object.fromEntries(Object.entries(routes).filter(([key]) => key in scene.arrows)),
+  };
   const pen = new Pen();
   const arrows = Object.keys(scene.arrows).map((key) => ({ key, ...lookOfArrow(key, scene) }));
   const ranked = arrows.toSorted((a, b) => b.rank - a.rank);
@@ -157,11 +161,11 @@ function toneOf({ doesHarm, wrongNames, tone }: SceneState): string {
   return wrongNames.length > 0 ? 'waits' : tone;
 }
 
-/** Marks stand after a state's words, or else on its top edge. Somebody who is alone in the chart can do without. */
+/** Marks stand after a state's words, or else on its top edge. */
 function marksOf(state: SceneState, scene: ChartScene, layout: FlatLayout): (Box & { id: string; tone: string })[] {
   const [box, ids] = [layout.states[state.path]!, [...new Set(state.boxes)]];
   const areInside = layout.wording.texts[state.path]!.width + ids.length * markPitch + 4 <= box.width;
-  if (scene.outline.isCounted || (!areInside && scene.isSolo)) return [];
+  if (scene.outline.isCounted || scene.isSolo) return [];
   return ids.map((id, i) => ({
     id,
     tone: state.wrongNames.includes(state.names[state.boxes.indexOf(id)]!) ? toneOf(state) : 'ink',

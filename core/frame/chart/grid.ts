@@ -20,7 +20,7 @@ export interface Placement {
   cost: number;
 }
 
-const costs = { column: 1, row: 1.2, diagonal: 0.4, backwards: 0.3, crossing: 5, blocked: 9, lateStart: 1.5 };
+const costs = { column: 1, row: 1.4, diagonal: 0.4, backwards: 0.7, crossing: 5, blocked: 9, lateStart: 1.5 };
 const beamWidth = 60;
 
 /**
@@ -53,7 +53,7 @@ function costOfLast(cells: readonly Point[], added: readonly Link[], drawn: read
     const [a, b] = [cells[from]!, cells[to]!];
     const [dx, dy] = [b[0] - a[0], b[1] - a[1]];
     cost += weight * (Math.abs(dx) * costs.column + Math.abs(dy) * costs.row + (dx && dy ? costs.diagonal : 0));
-    if (from < to && (dx < 0 || dy < 0)) cost += costs.backwards;
+    if (from < to && (dx < 0 || dy < 0)) cost += weight * costs.backwards;
     if (cells.some((cell) => isBetween(cell, a, b))) cost += costs.blocked;
     for (const other of drawn) if (cross(a, b, cells[other.from]!, cells[other.to]!)) cost += costs.crossing;
   }

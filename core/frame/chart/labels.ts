@@ -40,11 +40,13 @@ export function placeLabels(
   obstacles: readonly Box[] = [],
 ): Map<string, ArrowLabel> {
   const labels = new Map<string, ArrowLabel>();
+  // A label may reach into the chart's margin.
+  const bounds = grown(room, 0, 6);
   const taken = [...Object.values(states).map((box) => grown(box, 2, 0)), ...obstacles];
   for (const [key, words] of wanted) {
     const others = Object.values(routes).filter((route) => route !== routes[key]);
     for (const label of placesAlong(routes[key]!, words)) {
-      if (!isInside(label, room) || taken.some((box) => touch(box, label))) continue;
+      if (!isInside(label, bounds) || taken.some((box) => touch(box, label))) continue;
       // A label must be nearer to its own arrow than to any other.
       if (others.some((route) => passesThrough(route, grown(label, 4, 3)))) continue;
       labels.set(key, label);
@@ -69,7 +71,7 @@ function* placesAlong(route: readonly Point[], words: string): Generator<ArrowLa
         lines,
         isOnLine: right === 0 && down === 0,
       });
-      const [aside, above] = [(width + (height * dx) / dy) / 2 + 5, (height + (width * dy) / dx) / 2 + 2];
+      const [aside, above] = [(width + ((height + 4) * dx) / dy) / 2 + 5, (height + (width * dy) / dx) / 2 + 2];
       if (dy > height) yield* [at(aside, 0), at(-aside, 0)];
       if (dx > dy && dx > width - 8) yield* [at(0, -above), at(0, above)];
       const reach = 2 * Math.min(part, 1 - part);

@@ -27,12 +27,13 @@ interface Wording {
 
 export const countWidth = 20;
 const gaps = { least: { x: 18, y: 17 }, most: { x: 190, y: 90 } };
-const costs = { unlabelled: 2, labelLine: 0.3, overflowPx: 2 };
+const costs = { unlabelled: 3, labelLine: 0.3, overflowPx: 2 };
 const wordings = [
-  { of: 'words', fontSize: 15, wrapAt: Infinity, padding: [44, 19], cost: 0 },
-  { of: 'words', fontSize: 14, wrapAt: Infinity, padding: [20, 17], cost: 0.7 },
+  { of: 'words', fontSize: 15, wrapAt: Infinity, padding: [40, 17], cost: 0 },
+  { of: 'words', fontSize: 14, wrapAt: Infinity, padding: [22, 15], cost: 0.7 },
   { of: 'words', fontSize: 13, wrapAt: Infinity, padding: [6, 10], cost: 1.5 },
   { of: 'words', fontSize: 13, wrapAt: 96, padding: [6, 5], cost: 3 },
+  { of: 'short', fontSize: 13, wrapAt: Infinity, padding: [40, 9], cost: 6 },
   { of: 'short', fontSize: 13, wrapAt: Infinity, padding: [24, 10], cost: 7 },
   { of: 'short', fontSize: 13, wrapAt: Infinity, padding: [4, 7], cost: 8 },
 ] as const;
@@ -43,7 +44,8 @@ export const layOut = memoizeRecent(60, ({ outline, room }: { outline: ChartOutl
   const links = outline.arrows.map(({ from, to, isSuccess }) => ({
     from: order.indexOf(from),
     to: order.indexOf(to),
-    weight: isSuccess ? 3 : 1,
+    // The way in and the way to success should read from left to right.
+    weight: isSuccess || (from === order[0] && to === order[1]) ? 3 : 1,
   }));
   const written = wordings.map((style) => wordingOf(outline, style));
   const labels = outline.arrows.map((arrow) => [arrowKey(arrow), arrow.words] as const);
@@ -81,7 +83,8 @@ function wordingOf({ states, isCounted }: ChartOutline, style: (typeof wordings)
   return {
     texts: Object.fromEntries(states.map(({ path }, i) => [path, texts[i]!])),
     fontSize,
-    width: Math.ceil(Math.max(0, ...texts.map(({ width }) => width))) + padding[0] + (isCounted ? countWidth : 0),
+    width:
+      Math.ceil(Math.max(0, ...texts.map(({ width }) => width))) + Math.max(padding[0], isCounted ? countWidth + 6 : 0),
     height: Math.max(1, ...texts.map(({ lines }) => lines.length)) * chartText.line + padding[1],
     cost,
   };
@@ -167,7 +170,7 @@ interface Channel {
 function routeOf(a: Point, b: Point, { size, gap, lane, isBlocked, inwards }: Channel): Point[] {
   const [dx, dy] = [b[0] - a[0], b[1] - a[1]];
   const [across, down] = [Math.sign(dx), Math.sign(dy) || inwards];
-  const [port, edge] = [across * size[0] * 0.34, down * (size[1] / 2 + 3)];
+  const [port, edge] = [across * size[0] * (lane === 0 && gap[0] > 60 ? 0.46 : 0.34), down * (size[1] / 2 + 3)];
   // The flatter two arrows are, the further apart they start.
   const slant = isBlocked ? 1 : Math.max(1, Math.abs((dx - 2 * port) / (dy - 2 * edge)));
   const shift = lane * Math.min(12 * slant, size[0] * 0.36);

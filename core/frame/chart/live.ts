@@ -4,16 +4,16 @@ import { type Shape, textWidth } from '../figure/shape.ts';
 import { Pen } from '../stage/pen.ts';
 import type { StageSize } from '../stage/plan.ts';
 import type { Stage } from '../stage/stage.ts';
-import { type Instant, instantAt } from '../stage/track.ts';
+import { type Instant, instantAt, valueAt } from '../stage/track.ts';
 import type { ChartGraph } from './chart.ts';
 import { drawChart } from './draw-chart.ts';
 import { type ChartScene, sceneOf } from './scene.ts';
 import { machineTitle } from './words.ts';
 
 const flashMs = 900;
-const titleHeight = 20;
+const titleHeight = 17;
 
-/** @returns the chart under its title. Where the last arrow has no room for its words, they stand beside the title. */
+/** @returns the chart under its title. Beside that is who can't move, or else the last event if its arrow has no room for it. */
 export function chartShapes(
   chart: ChartGraph,
   stage: Stage,
@@ -23,14 +23,17 @@ export function chartShapes(
 ): Shape[] {
   const scene = liveScene(chart, stage, now, isStill);
   const { shapes, labelled } = drawChart(scene, { x: 0, y: titleHeight, width, height: height - titleHeight }, stage);
-  const title = width < 480 ? 'State machine' : `The ${machineTitle(chart)} state machine`;
+  const title = width < 480 ? 'State machine' : `State machine: ${machineTitle(chart)}`;
   const pen = new Pen();
   pen.text('strong', [1, 9], title, 13, 'start');
   const key = scene.outline.isCounted ? undefined : scene.lit?.arrow;
-  if (key !== undefined && !labelled.includes(key)) {
-    const last = `last: ${scene.arrows[key]!.words}`;
-    if (textWidth(title + last, 13, true) < width) pen.text('ink', [width - 1, 9], last, 13, 'end');
-  }
+  const last = key === undefined || labelled.includes(key) ? '' : `last: ${scene.arrows[key]!.words}`;
+  const stopped = stage.boxes.flatMap(({ name, tier, condition }) => {
+    const fault = tier === 'code' && valueAt(condition, now);
+    return fault ? `${name} is ${fault}` : [];
+  });
+  const note = stopped.join(', ') || last;
+  if (textWidth(title + note, 13, true) < width) pen.text('ink', [width - 1, 9], note, 13, 'end');
   return [...pen.shapes, ...shapes];
 }
 

@@ -15,12 +15,13 @@ import {
 import { type ChartRemark, remarkOf } from './code.ts';
 import { type ChartOutline, type OutlineArrow, outlineOf } from './outline.ts';
 import { triggerWords } from './words.ts';
-import { permitStates } from './word-table.ts';
+import { machineWords, permitStates } from './word-table.ts';
 
 /** A machine's chart at one instant, before it is given a size. */
 export interface ChartScene {
+  /** What is laid out, which may be more than is shown. */
   outline: ChartOutline;
-  /** Only one actor runs the machine. */
+  /** The stage has only one process, so there is no need to say who is in a state. */
   isSolo?: boolean;
   states: SceneState[];
   /** By `arrowKey`. */
@@ -152,8 +153,8 @@ export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
     wayOn(actor, stateOf(actor, moves, place), Object.values(arrows), chart, place),
   );
   return {
-    outline,
-    isSolo: paths.length === 1,
+    outline: chart.reserved ? outlineOf(chart, [...shownMoves(chart, chart.reserved), ...known], isCounted) : outline,
+    isSolo: paths.length === 1 && place.stage.boxes.filter(({ tier }) => tier === 'code').length === 1,
     states,
     flashes: flashesIn(taken, place),
     arrows: machine.actors.every((actor) => hasLostWatches(actor, place)) ? withoutWatches(arrows, chart) : arrows,
@@ -293,14 +294,15 @@ function litMove(last: Taken, taken: readonly Taken[], place: ChartPlace): LitMo
  * @returns `Cleo waits`, or `Some of the 50 callers wait`. It gives no count: a lesson's compact stage loses the moves
  *   of those who leave a state and return to it between two samples.
  */
-function whoDoesWhat({ actor, move }: Taken, taken: readonly Taken[], { stage, since }: ChartPlace): string {
+function whoDoesWhat({ actor, move }: Taken, taken: readonly Taken[], { stage, machine, since }: ChartPlace): string {
   // The trace tells apart moves that the chart shows as one.
   const isAlike = (other: ShownMove): boolean => other.to === move.to && other.words === move.words;
   const alike = taken.filter((one) => isAlike(one.move) && one.actor.box === actor.box && !hasHappened(one, since));
   const count = new Set(alike.map((one) => one.actor)).size;
   const box = boxOf(stage, actor);
   const { words } = move.to!;
-  if (box?.kind !== 'crowd' || count <= 1) return `${actor.name} ${words}`;
+  const subject = machine.actors.length === 1 ? machineWords[machine.id]?.subject : undefined;
+  if (box?.kind !== 'crowd' || count <= 1) return `${subject ?? actor.name} ${words}`;
   const who = count === box.members.length ? box.name : `Some of ${box.name.replace(/^\d/, 'the $&')}`;
   return `${who} ${plural(words)}`;
 }

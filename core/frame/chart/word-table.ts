@@ -11,6 +11,8 @@ type WordTable = Readonly<Record<string, string>>;
 
 interface MachineWords {
   title?: string;
+  /** Whose states they are, if not those of the process that runs it. */
+  subject?: string;
   /** By path. It replaces a state's description, or gives a nested state that has none a box of its own. */
   states?: WordTable;
   /** By path, for a small room. By default, a state's name in the source. */
@@ -561,6 +563,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   editor: { triggers: { conflict: 'the save is refused', 'after look': 'it has seen the other edit' } },
   warehouse: { triggers: { heard: 'the store answers', 'heard [hasSiblings]': 'two versions come back' } },
   breaker: {
+    subject: 'The breaker',
     shorts: { halfOpen: 'half-open' },
     states: { closed: 'is closed (calls pass)', open: 'is open (refuses calls)', halfOpen: 'is half-open (on trial)' },
     flaws: {

@@ -48,6 +48,7 @@ export function liveStripShapes(strip: LiveStrip, view: StripView, { width, heig
   for (const at of view.pressesMs.filter((atMs) => atMs >= axis.fromMs && atMs <= axis.toMs).map(x))
     pen.polygon('ink fill', [at, floor + 4], [at + 4, floor + 11], [at - 4, floor + 11]);
   drawCursor(pen, axis, [cursor, floor + 1], seconds(view.nowMs), top);
+  if (strip.calls) drawCallKeys(sheet, rows.length * pitch + 1, floor);
   return pen.shapes;
 }
 
@@ -96,8 +97,13 @@ function hatch(pen: Pen, look: string, { x, y, width, height }: Box, pitch: numb
   }
 }
 
-/** Solid, outlined and faint, so that they differ without colour. */
-const callLooks = { answered: 'holds fill', failed: 'harm planned', pending: 'calls pale' };
+const callLooks = { answered: 'holds fill', failed: 'harm fill', pending: 'calls pale' };
+
+/** Failures are striped, so that they differ from answers without colour. */
+function drawBar(pen: Pen, look: string, box: Box): void {
+  pen.bar(look, box.x, box.y, box.width, box.height);
+  if (look === callLooks.failed) hatch(pen, 'scored o3', box, 7);
+}
 
 function drawCalls(sheet: StripSheet, calls: StripCalls, top: number, floor: number): void {
   const { pen, strip, axis, x, headMs, ghost, isNarrow } = sheet;
@@ -105,14 +111,18 @@ function drawCalls(sheet: StripSheet, calls: StripCalls, top: number, floor: num
   const shown = Array.from({ length: Math.ceil(axis.toMs / 1000) - first }, (_, i) => first + i);
   const ghostly = shown.map((second) => sentIn(ghost?.strip.calls, second));
   const most = Math.max(6, 2 * (calls.capacity ?? 0), ...ghostly, ...shown.map((second) => sentIn(calls, second)));
-  const unit = (floor - top) / most;
-  const gap = isNarrow ? 1.5 : 3;
+  const unit = (floor - top - (ghost ? 12 : 0)) / most;
+  const gap = isNarrow ? 1 : 2;
   const bar = (look: string, fromMs: number, toMs: number, base: number, count: number): void =>
-    pen.bar(look, x(fromMs), floor - (base + count) * unit, x(toMs) - x(fromMs) - gap, count * unit);
+    drawBar(pen, look, {
+      x: x(fromMs),
+      y: floor - (base + count) * unit,
+      width: x(toMs) - x(fromMs) - gap,
+      height: count * unit,
+    });
   const due = shown.map(() => 0);
   for (const dueMs of strip.retriesMs.values())
     if (dueMs >= headMs && dueMs < axis.toMs) due[Math.floor(dueMs / 1000) - first]!++;
-  for (const [i, second] of shown.entries()) bar('trough', second * 1000, (second + 1) * 1000, 0, ghostly[i]!);
   for (const [i, second] of shown.entries()) {
     const [fromMs, toMs] = [second * 1000, (second + 1) * 1000];
     let base = 0;
@@ -121,6 +131,7 @@ function drawCalls(sheet: StripSheet, calls: StripCalls, top: number, floor: num
       bar(callLooks[outcome], fromMs, Math.min(toMs, headMs), base, count);
       base += count;
     }
+    bar('trough', fromMs, toMs, base, ghostly[i]! - base);
     bar('waits planned', Math.max(fromMs, headMs), toMs, 0, Math.min(most, due[i]!));
   }
   if (calls.capacity) {
@@ -129,7 +140,6 @@ function drawCalls(sheet: StripSheet, calls: StripCalls, top: number, floor: num
     pen.text('halo', [axis.right, y - 8], isNarrow ? 'capacity' : `capacity: ${Math.floor(calls.capacity)}`, 13, 'end');
   }
   if (due.some(Boolean)) pen.text('waits strong', [x(headMs) + 6, 7], isNarrow ? 'due' : 'retries due', 13, 'start');
-  drawCallKeys(sheet, top, floor);
 }
 
 function sentIn(calls: StripCalls | undefined, second: number): number {
@@ -137,18 +147,18 @@ function sentIn(calls: StripCalls | undefined, second: number): number {
   return counts ? counts.answered + counts.failed + counts.pending : 0;
 }
 
-function drawCallKeys({ pen, axis, ghost, isNarrow }: StripSheet, top: number, floor: number): void {
+function drawCallKeys({ pen, ghost, isNarrow }: StripSheet, top: number, floor: number): void {
   const key = (look: string, [x, y]: Point, text: string): void => {
-    pen.bar(look, x, y - 4, 9, 9);
+    drawBar(pen, look, { x, y: y - 4, width: 9, height: 9 });
     pen.text('halo', [x + 13, y], text, 13, 'start');
   };
-  const hasKeys = !isNarrow && floor - top >= 44;
+  const hasKeys = !isNarrow && floor - top >= (ghost ? 58 : 44);
   pen.text('', [1, floor - (hasKeys ? 37 : 7)], isNarrow ? 'Calls' : 'Calls a second', 13, 'start');
   if (hasKeys) {
     key(callLooks.failed, [2, floor - 21], 'failed');
     key(callLooks.answered, [2, floor - 6], 'answered');
   }
-  if (ghost) key('trough', [axis.right - textWidth(ghost.label, 13) - 13, top + 5], ghost.label);
+  if (ghost) key('trough', [1, top + 5], ghost.label);
 }
 
 /** A sawtooth: each heartbeat refills the session. A dashed line shows where it will end without another. */

@@ -44,7 +44,6 @@ export interface StripView {
   nowMs: number;
   /** How far the run has come. It is after `nowMs` when the reader has gone back. */
   headMs: number;
-  spanMs?: number | undefined;
   pressesMs: readonly number[];
   /** Another run with the same presses. */
   ghost?: { label: string; strip: LiveStrip } | undefined;
@@ -52,14 +51,15 @@ export interface StripView {
 
 /** The rest of the window is for what is due. */
 const pastShare = 0.82;
-/** A play remembers a minute. */
-const longestSpanMs = 60_000 / pastShare;
+/** It keeps the past that is shown within the minute that a play remembers. */
+const mostStretch = 2.5;
 
 /** The window first stretches, to keep the reader's first press in view, and then moves. Going back within it leaves it in place. */
 export function windowOf({ calls, sessions }: LiveStrip, view: StripView, width: number): Axis {
-  const { nowMs, headMs, pressesMs, spanMs = calls || sessions ? 36_000 : 24_000 } = view;
+  const { nowMs, headMs, pressesMs } = view;
+  const spanMs = calls || sessions ? 28_000 : 18_000;
   const neededMs = (headMs - (pressesMs[0] ?? headMs) + 2000) / pastShare;
-  const shownMs = clamp(neededMs, spanMs, Math.max(spanMs, Math.min(2 * spanMs, longestSpanMs)));
+  const shownMs = clamp(neededMs, spanMs, spanMs * mostStretch);
   const fromMs = clamp(headMs - shownMs * pastShare, 0, nowMs);
   return { fromMs, toMs: fromMs + shownMs, left: width < 480 ? 52 : 94, right: width };
 }

@@ -24,6 +24,7 @@ export const stageRules: readonly StyleRule[] = [
   when('channel', { fill: 'none', stroke: ink('line'), 'stroke-opacity': '.3', 'stroke-width': '18', ...round }),
   when('ghostly', { 'stroke-width': '1.75', 'stroke-dasharray': '3 2.5' }),
   when('round', round),
+  when('scored', { stroke: ink('ground') }),
   when('struck', { 'text-decoration': 'line-through' }),
   when('medium', { 'stroke-width': '3' }),
   when('heavy', { 'stroke-width': '5' }),

@@ -1,17 +1,30 @@
 import type { AnyStateMachine } from 'xstate';
-import { arrowKey, type ChartGraph, shownMoves } from '../../../core/frame/chart/chart.ts';
+import { arrowKey, type ChartGraph, eventName, shownMoves } from '../../../core/frame/chart/chart.ts';
 import { machineWords } from '../../../core/frame/chart/word-table.ts';
 import type { MachineMove } from '../../../core/frame/stage/stage.ts';
 import { graphOf } from './graph.ts';
 
 /**
- * @param moves those that a beat's controls caused in sample plays. An arrow is named after the first that takes it.
+ * @param moves those that a beat's controls caused in sample plays. An arrow is named after the first that takes it, timers last.
  * @returns the coarse chart of a primer's beat. It keeps the other arrows too, in case the reader finds one.
  */
 export function foreseenChart(machine: AnyStateMachine, moves: readonly MachineMove[]): ChartGraph {
   const graph = graphOf(machine, machineWords[machine.id]?.coarse);
+  const isTimer = ({ event }: MachineMove): number => Number(eventName(event) !== event);
+  return { ...graph, foreseen: distinct(graph, moves).sort((a, b) => isTimer(a) - isTimer(b)) };
+}
+
+/** Gives the beats that chart one machine the same layout. */
+export function withSharedLayouts<Beat extends { chart?: ChartGraph | undefined }>(beats: readonly Beat[]): Beat[] {
+  return beats.map((beat) => {
+    const moves = beats.flatMap(({ chart }) => (chart?.id === beat.chart?.id ? (chart?.foreseen ?? []) : []));
+    return { ...beat, chart: beat.chart && { ...beat.chart, reserved: distinct(beat.chart, moves) } };
+  });
+}
+
+function distinct(graph: ChartGraph, moves: readonly MachineMove[]): MachineMove[] {
   const keys = shownMoves(graph, moves).map(({ arrow, event, to }) =>
     arrow ? `${arrowKey(arrow)} ${event}` : to?.path,
   );
-  return { ...graph, foreseen: moves.filter((_, i) => keys.indexOf(keys[i]) === i) };
+  return moves.filter((_, i) => keys.indexOf(keys[i]) === i);
 }
