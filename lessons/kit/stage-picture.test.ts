@@ -80,3 +80,31 @@ test('a lost watch is not pinned on the new session, in the picture or in its de
   expect(textsAt(stage, { step })).toContain('Ana’s old watch is gone');
   expect(describeStage(stage, stage.steps[step]!)[0]).toContain('a new one has started, with no watch');
 });
+
+describe('two workers with the same code', () => {
+  const stage = staged('two-holders');
+
+  test('share one listing', () => {
+    expect(textsAt(stage, { step: 0 }).filter((text) => text === 'lock.acquire()')).toHaveLength(1);
+  });
+
+  test('have the chart beside it on a desktop, and on a phone only when it is asked for', () => {
+    const { chart, listings } = planStage(stage, stageSizes.desktop, { chart: 'auto' });
+    expect(chart!.x).toBeGreaterThan(listings[0]!.frame.x + listings[0]!.frame.width);
+    expect(planStage(stage, stageSizes.phone, { chart: 'auto' }).chart).toBeUndefined();
+    expect(planStage(stage, stageSizes.phone, { chart: true }).chart?.width).toBe(stageSizes.phone.width);
+  });
+
+  test('are seen to send heartbeats while a step plays, except for the one that is frozen', () => {
+    const step = stage.steps.findIndex(({ text }) => /expire/.test(text));
+    const senders = stage.steps[step]!.traffic!.map(([wire, kind]) => `${stage.wires[wire]!.between[0]} ${kind}`);
+    const plan = planStage(stage, stageSizes.desktop);
+    const hasDot = (progress: number) =>
+      pictureOf(stage, plan, { step, progress }).shapes.some(
+        (shape) => shape.is === 'path' && shape.look === 'fill o1 calls',
+      );
+    expect(senders).toEqual(['bo heartbeat']);
+    expect([0.3, 1].map(hasDot)).toEqual([true, false]);
+    expect(stage.flights).toBeUndefined();
+  });
+});

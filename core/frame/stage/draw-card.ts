@@ -40,7 +40,7 @@ export function drawHeading(scene: Scene, box: StageBox, mayHaveMark = true): vo
   const isAlone = stage.steps.length === 0 && stage.boxes.length < 3;
   const hasMark = box.kind === 'card' && mayHaveMark && !isAlone && textWidth(box.name, 12) + 2.9 * radius < head.width;
   if (hasMark) drawPortrait(scene, box, [head.x + radius * 1.2, y], radius);
-  const x = head.x + (hasMark ? radius * 2.9 : 3);
+  const x = head.x + (hasMark ? radius * (radius > 11 ? 3.2 : 2.9) : 3);
   const width = head.x + head.width - x;
   const size = textWidth(box.name, plan.sizes.name) <= width ? plan.sizes.name : 13;
   writeFitting(scene, [box.name], [x, baseline(y, size)], { look: 'strong ink', size, width });

@@ -7,6 +7,7 @@ import {
   type CodeOwner,
   codeWidth,
   gutter,
+  hasNoteRow,
   hasThread,
   type PlannedListing,
   rowCount,
@@ -40,9 +41,10 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
   const open = owners.find(({ id }) => id === scene.openCard) ?? owners[0]!;
   const blamed = [open, ...owners].find(({ listing }) => blameNow(listing, scene));
   const blame = blamed?.listing.blame;
+  const culprit = owners.length > 1 ? blamed?.name : undefined;
   const cards = owners.filter((box) => box.kind === 'card');
   const room = drawSheet(scene, owners, open, frame);
-  const height = Math.min(26, room.height / rowCount(owners));
+  const height = Math.min(26, room.height / rowCount(owners, frame.width));
   const spare = Math.floor((frame.width - codeWidth(owners, scene.plan.sizes.code) - 30) / markPitch);
   const start = frame.x + gutter + markPitch * clamp(spare, 0, Math.min(2, owners.length - 1));
   const right = room.x + room.width;
@@ -54,12 +56,16 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
     if (isBlamed) drawHighlight(scene, box, 'harm', true);
     else if (!blame || !scene.step.isHarm) drawCurrent(scene, cards, index, box);
     const row = { ...box, index, start, end: drawCode(scene, code, [start, y + height / 2], right + 2 - start, 'ink') };
-    if (open.kind === 'crowd') drawHeadcount(scene, open, row);
-    if (open.kind === 'card') drawValues(scene, open, cards, { ...row, end: drawMarks(scene, cards, row) });
+    const end = drawMarks(scene, cards, row);
+    const note = isBlamed ? blame.note : undefined;
+    const isBeside = note !== undefined && !hasNoteRow(owners, frame.width);
+    if (isBeside) drawBlameNote(scene, note, [end + 8, y + height / 2], right - end - 6, '←', culprit);
+    else if (open.kind === 'crowd') drawHeadcount(scene, open, row);
+    else if (open.kind === 'card') drawValues(scene, open, cards, { ...row, end });
     y += height;
-    if (!isBlamed || blame.note === undefined) continue;
+    if (note === undefined || isBeside) continue;
     const x = start + codeWidthOf(scene, /^ */.exec(code.text)![0]);
-    drawBlameNote(scene, blame.note, [x, y + height / 2], right - x, owners.length > 1 ? blamed!.name : undefined);
+    drawBlameNote(scene, note, [x, y + height / 2], right - x, '↑', culprit);
     y += height;
   }
 }
@@ -72,7 +78,7 @@ function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, 
   );
   const bottom = frame.y + frame.height - 2 - (owners.some(hasThread) ? threadHeight : 0);
   if (thread) drawPart(scene, thread, inset({ ...frame, y: bottom - 2, height: threadHeight }, gutter, 0));
-  const spare = bottom - frame.y - rowCount(owners) * 17;
+  const spare = bottom - frame.y - rowCount(owners, frame.width) * 17;
   const top = frame.y + (spare < titleHeight ? 2 : titleHeight + Math.min(10, spare / 12));
   const same = owners.filter(({ listing }) =>
     listing.lines.every(({ text }, i) => text === open.listing.lines[i]!.text),
@@ -132,14 +138,16 @@ function drawHeadcount(scene: Scene, { places }: CrowdBox, { x, y, width, height
   if (bar.x > end + 4) drawMeter(scene, here[0]!.tone, bar, here.length / places.length);
 }
 
-/** Beside a line: the values that clash, as `Ana 10`, or else that of the open card. */
+/** Beside a line: everybody's value, as `Ana 10`. Failing that, those that clash, or else that of the open card. */
 function drawValues(scene: Scene, open: CardBox, cards: readonly CardBox[], row: Row): void {
   const valueOf = ({ name, values }: CardBox): (Status & { named?: string })[] => {
     const value = valueAt(values[row.index] ?? [], scene.now);
     return value ? [{ ...value, named: cards.length > 1 ? `${name} ${value.text}` : undefined }] : [];
   };
-  const clashing = cards.flatMap(valueOf).filter(({ isFalse }) => isFalse);
-  const values = clashing.length > 0 ? clashing : valueOf(open);
+  const all = cards.flatMap(valueOf);
+  const clashing = all.filter(({ isFalse }) => isFalse);
+  const fitAll = all.every(({ named = '' }) => tagWidth(named, 15) * all.length <= row.x + row.width - row.end);
+  const values = fitAll ? all : clashing.length > 0 ? clashing : valueOf(open);
   const [y, size] = [row.y + row.height / 2, scene.plan.sizes.text];
   let right = row.x + row.width - 2;
   for (const [place, { named, text, short, tone, isFalse }] of values.toReversed().entries()) {
@@ -148,7 +156,8 @@ function drawValues(scene: Scene, open: CardBox, cards: readonly CardBox[], row:
       (own) => own && (isFalse ? tagWidth(own, size) - 4 : textWidth(own, size, true)) <= room,
     );
     if (shown === undefined) continue;
-    if (isFalse) right -= drawTag(scene, shown, tone, [right, y, 'end'], size) + 4;
+    if (isFalse) drawTag(scene, shown, tone, [right, y, 'end'], size);
     else scene.pen.text('strong ink', [right - 2, y], shown, size, 'end');
+    right -= tagWidth(shown, size) + 4;
   }
 }

@@ -1,7 +1,7 @@
 /** Messages on their way: each one in a run without steps, and a step's traffic while that step plays. */
 import { textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
-import { cutShare } from './draw-wires.ts';
+import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
 import { fanOf, pointOn, routeOf, strandOf } from './routes.ts';
 import { clamp, frameOf, isAlive, type Scene } from './scene.ts';
@@ -64,14 +64,17 @@ function courseOf(scene: Scene, wire: StageWire, isReply: boolean, seat?: Point,
 
 /** A message that is sent into a cut waits at `stop` until the wire is mended, as with TCP. */
 function progressOf(
-  { now }: Scene,
-  { state }: StageWire,
-  { from, forMs }: StageFlight,
+  scene: Scene,
+  wire: StageWire,
+  { from, forMs, isReply }: StageFlight,
   stop: number,
 ): { part: number; isHeld: boolean } {
+  const [{ now }, { state }] = [scene, wire];
   const flown = (fromMs: number, toMs: number) => clamp((toMs - fromMs) / (forMs || 1), 0, 1);
   const part = flown(from.atMs, now.atMs);
-  if (valueAt(state, from) !== 'cut') return { part, isHeld: part === 1 };
+  // A call that a breaker has let through hurries past its switch, which may open behind it.
+  const hurries = !isReply && switchOf(scene, wire) !== undefined;
+  if (valueAt(state, from) !== 'cut') return { part: hurries ? Math.sqrt(part) : part, isHeld: part === 1 };
   const mendedMs = Math.min(now.atMs, state[indexAt(state, from) + 1]?.[0] ?? Infinity);
   const reached = Math.min(stop, flown(from.atMs, mendedMs));
   return {

@@ -42,7 +42,14 @@ export function drawHighlight(scene: Scene, row: Box, tone: Tone, isBlamed = fal
 }
 
 /** Says what is wrong with the line at fault, as a compiler would. */
-export function drawBlameNote(scene: Scene, note: string, [x, y]: Point, room: number, culprit?: string): void {
-  const named = culprit === undefined ? [] : [`↑ ${culprit}: ${note}`];
-  drawTag(scene, fitting([...named, `↑ ${note}`], room - 12, 13), 'harm', [x, y]);
+export function drawBlameNote(
+  scene: Scene,
+  note: string,
+  [x, y]: Point,
+  room: number,
+  arrow: '↑' | '←',
+  culprit?: string,
+): void {
+  const named = culprit === undefined ? [] : [`${arrow} ${culprit}: ${note}`];
+  drawTag(scene, fitting([...named, `${arrow} ${note}`], room - 12, 13), 'harm', [x, y]);
 }

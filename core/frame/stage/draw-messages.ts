@@ -44,10 +44,18 @@ function pillOf(scene: Scene, index: number, label: string): Pill {
   const mark = isToStore && isShared && cards.includes(message.from) ? markOf(stage, message.from) : undefined;
   const length = Math.abs(route[2][0] - route[0][0]);
   const room = plan.isAcross && length >= shortestLabelled ? length - (mark ? markWidth : 0) - 12 : plan.width - 42;
-  const wrapped = plan.isAcross && textWidth(label, 13) > room ? wrapLines(label, room * 1.06, 13) : [label];
+  const wrapped = plan.isAcross && textWidth(label, 13) > room ? wrapLabel(label, room) : [label];
   const fits = wrapped.length <= 2 && wrapped.every((text) => textWidth(text, 13) <= room + 10);
   const lines = fits ? wrapped : [fitting([message.short ?? label], room + 20, 13)];
   return { message, route, lines, mark, part: travelled[index] };
+}
+
+/** Breaks after a colon or a comma if it can. */
+function wrapLabel(label: string, room: number): string[] {
+  const clauses = label.split(/(?<=[:,]) /);
+  return clauses.length === 2 && clauses.every((text) => textWidth(text, 13) <= room + 10)
+    ? clauses
+    : wrapLines(label, room * 1.06, 13);
 }
 
 function isSameWire(a: StageMessage, b: StageMessage): boolean {

@@ -25,11 +25,11 @@ export function drawWire(scene: Scene, wire: StageWire): void {
 
 /** @returns how far from its caller a wire is cut, from 0 to 1. What is sent into the cut needs room to wait. */
 export function cutShare(scene: Scene, wire: StageWire): number {
-  if (switchOf(scene, wire)) return 0.8;
+  if (switchOf(scene, wire) || (scene.plan.isAcross && scene.stage.steps.length > 0)) return 0.84;
   return scene.plan.isAcross && scene.plan.isTight ? 0.72 : 0.5;
 }
 
-function switchOf(scene: Scene, { between: [id] }: StageWire): [Point, Point] | undefined {
+export function switchOf(scene: Scene, { between: [id] }: StageWire): [Point, Point] | undefined {
   const { stage, plan } = scene;
   const hasSwitch = plan.isAcross && stage.boxes.some((box) => box.id === id && partInWire(stage, box));
   return hasSwitch ? switchIn(plan, roomInWire(scene, id)) : undefined;

@@ -70,11 +70,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
     const top = areCards && hasZooKeeper ? head - 4 : band;
     const column = { x, y: room.y + top, width: widths[index]!, height: room.height - top - band };
     const areBare = areCards && boxes.every((box) => box.kind === 'card' && partsInBox(stage, box).length === 0);
-    for (const [place, row] of stack(
-      column,
-      boxes.map(() => 1),
-      isNarrow ? 4 : 8,
-    ).entries()) {
+    for (const [place, row] of stack(column, boxes.map(heightWeight), isNarrow ? 4 : 8).entries()) {
       const height = areBare ? Math.min(tallestBareCard, row.height) : row.height;
       frames.set(boxes[place]!.id, { ...row, y: row.y + (row.height - height) / 2, height });
     }
@@ -84,11 +80,15 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   return frames;
 }
 
+function heightWeight(box: StageBox): number {
+  return box.kind === 'panel' && box.parts.some(({ is }) => is === 'slots') ? 1.9 : 1;
+}
+
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
   if (columns === 3)
-    return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.17, code: 0.23, above: 0.26 })[box.tier];
+    return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.19, code: 0.22, above: 0.26 })[box.tier];
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;
   return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
 }

@@ -1,4 +1,4 @@
-import type { Box } from '../figure/shape.ts';
+import { type Box, textWidth } from '../figure/shape.ts';
 import { stack } from './plan-across.ts';
 import type { StageBox, StageListing, StageWire } from './stage.ts';
 import { shownLineCount } from './window.ts';
@@ -49,9 +49,21 @@ export function codeWidth(owners: readonly CodeOwner[], size = 13): number {
   return gutter + 6 + size * codeAdvance * Math.max(18, ...lengths);
 }
 
-/** Includes a row for the note on the line at fault. */
-export function rowCount(owners: readonly CodeOwner[]): number {
-  return shownLineCount(owners[0]!.listing) + Number(owners.some(({ listing }) => listing.blame?.note !== undefined));
+/** Whether the note on the line at fault can't stand beside that line, because it is too long or a value is there. */
+export function hasNoteRow(owners: readonly CodeOwner[], width: number): boolean {
+  return owners.some(({ kind, listing: { lines, blame }, ...box }) => {
+    const isTaken =
+      kind === 'crowd' || ('values' in box && box.values[blame?.line ?? 0]?.some(([, , value]) => value) === true);
+    const code = (lines[blame?.line ?? 0]?.text.length ?? 0) * 14 * codeAdvance;
+    return (
+      blame?.note !== undefined &&
+      (isTaken || gutter * Math.min(3, owners.length) + code + textWidth(blame.note, 13) + 36 > width)
+    );
+  });
+}
+
+export function rowCount(owners: readonly CodeOwner[], width: number): number {
+  return shownLineCount(owners[0]!.listing) + Number(hasNoteRow(owners, width));
 }
 
 export function hasThread(box: StageBox): boolean {
@@ -60,13 +72,13 @@ export function hasThread(box: StageBox): boolean {
 
 /** Puts the listings side by side if they fit, or else under each other. Failing that, those of the cards take turns. */
 export function planCode(groups: readonly CodeOwner[][], width: number, isPhone: boolean): CodePlan {
-  const heightOf = (owners: readonly CodeOwner[], line = 17) =>
-    rowCount(owners) * line + (isPhone ? 4 : titleHeight + 8) + (owners.some(hasThread) ? threadHeight : 0);
+  const heightOf = (owners: readonly CodeOwner[], line = 17, within = width) =>
+    rowCount(owners, within) * line + (isPhone ? 4 : titleHeight + 8) + (owners.some(hasThread) ? threadHeight : 0);
   const each = Math.min(widestListing, (width + gap) / groups.length - gap);
   if (groups.length < 2 || groups.every((owners) => codeWidth(owners) <= each)) {
     const left = (width + gap - groups.length * (each + gap)) / 2;
     return {
-      height: Math.max(0, ...groups.map((owners) => heightOf(owners, isPhone ? 17 : 22))),
+      height: Math.max(0, ...groups.map((owners) => heightOf(owners, isPhone ? 17 : 22, each))),
       showsAll: true,
       place: (room) =>
         groups.map((owners, i) => ({ owners, frame: { ...room, x: left + i * (each + gap), width: each } })),

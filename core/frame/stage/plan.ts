@@ -52,7 +52,7 @@ const tight: Sizes = { name: 14, text: 13, code: 13, head: 24, line: 17, padding
 const wireLengths = { shortest: 22, fair: 44, longest: 104 };
 const chartRoom = { width: 370, height: 214, leastHeight: 176 };
 /** The labels of a step's messages need this width to fit between columns. */
-const acrossFrom = 600;
+const acrossFrom = 640;
 const tallestAcross = 350;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
@@ -67,7 +67,7 @@ export function planStage(
   const groups = codeGroups(code ? stage.boxes.filter(({ tier }) => tier === 'code') : [], stage.wires);
   if (code && isAcross) groups.push(...codeGroups(stage.boxes.filter(({ tier }) => tier !== 'code')));
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
-  const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(290, widest + 70)) : width;
+  const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(320, widest + 70)) : width;
   const listings = planCode(groups, listingWidth, isPhone);
   const lower = Math.max(listings.height, chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0);
   const gap = lower === 0 ? 0 : isPhone ? 4 : 12;
@@ -206,7 +206,7 @@ export function partWeight(part: StagePart): number {
 
 function weightOf(box: StageBox): number {
   if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.tallies ? 8 : 5;
-  if (box.kind === 'panel') return Math.max(box.listing ? 8 : 3, sum(box.parts.map(partWeight)));
+  if (box.kind === 'panel') return Math.max(box.listing ? 8 : 4, sum(box.parts.map(partWeight)));
   return box.kind === 'crowd' ? 2 : 1;
 }
 

@@ -102,11 +102,13 @@ function laneBetween(scene: Scene, from: string, to: string, attempt = 0): WireR
   const lane =
     (wire?.attempts ? Math.min(12, scene.plan.lane) : scene.plan.lane) * (wire?.between[1] === from ? 1 : -1);
   const [, level] = centreOf(row ?? (a.height < b.height ? a : b));
+  // Wires that slant also cross each other, which is easier to follow with the lanes close together.
+  const spread = [a, b].every(({ y, height }) => level > y && level < y + height) ? 1 : 0.2;
   const endAt = (own: Box, other: Box): Point => {
-    const clear = Math.min(margin, own.height / 2);
+    const clear = Math.min(20, own.height / 2);
     return [
       own.x < other.x ? own.x + own.width : own.x,
-      clamp(level, own.y + clear, own.y + own.height - clear) + lane,
+      clamp(level, own.y + clear, own.y + own.height - clear) + lane * spread,
     ];
   };
   const [start, end] = [endAt(a, b), endAt(b, a)];

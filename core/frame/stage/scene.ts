@@ -131,7 +131,8 @@ export function tagWidth(text: string, size = 13): number {
 export function drawStatus(canvas: Canvas, status: Status, spot: TextAnchor, width: number, size: number): number {
   const { text, short, tone, isFalse } = status;
   if (isFalse) return drawTag(canvas, fitting([text, short], width - 12, size), tone, spot, size);
-  const look = tone === 'holds' || tone === 'harm' || status.isAiling ? `strong ${tone}` : tone;
+  const hasRoom = tone !== 'done' && textWidth(text, size) <= width;
+  const look = tone === 'holds' || tone === 'harm' || hasRoom ? `strong ${tone}` : tone;
   return writeFitting(canvas, [text, short], [spot[0], baseline(spot[1], size), spot[2]], { look, size, width });
 }
 

@@ -16,6 +16,7 @@ Three are in line.
 ## She reads {value of cleo-reads}.
 show: stage
 until: cleo-reads
+chart: folded
 So did Ana.
 
 ## She reads {corrected/value of cleo-reads}.
@@ -37,6 +38,11 @@ test('a beat rests on the step of its event, or just before it, and the next pla
   expect(sentences[question!.step + 1]).toMatch(/^Bo gives up/);
   expect(harm!.from).toBe(question!.step);
   expect(sentences[harm!.step]).toMatch(/^Cleo reads/);
+});
+
+test('a beat can fold the chart away', () => {
+  expect([harm!.foldsChart, fix!.foldsChart]).toEqual([true, undefined]);
+  expect(() => storyOf(lesson, text.replace('folded', 'no'), means)).toThrow('"chart" takes "folded"');
 });
 
 test('a stage ends with its last beat', () => {
