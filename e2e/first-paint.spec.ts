@@ -4,10 +4,10 @@ test('the home page is complete before any script is there', async ({ page }) =>
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('See why it broke.');
-  await expect(page.getByRole('img', { name: 'Bo: holds the lock' })).toBeVisible();
+  await expect(page.getByRole('img', { name: 'Your app' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeVisible();
-  await page.getByRole('link', { name: 'Who writes the report?', exact: true }).click();
-  await expect(page).toHaveURL(/two-holders\.html$/);
+  await page.getByRole('link', { name: 'See how it works' }).click();
+  await expect(page).toHaveURL(/how-breakers-work\.html$/);
 });
 
 test('a lesson asks its question before any script is there', async ({ page }) => {
@@ -37,6 +37,7 @@ test('nothing on the home page moves under its reader', async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem('zootrope:seen:two-holders/story', '4'));
     await page.goto('');
     await expect(page.getByRole('img', { name: '6 of 12 seen.' })).toBeAttached();
+    await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
     expect(await layoutShift(page)).toBe(0);
   }
 });

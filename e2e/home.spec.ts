@@ -1,72 +1,59 @@
 import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
+import { isMoving } from './is-moving.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
 
 const field = (page: Page) => page.getByRole('textbox', { name: 'What happened to you?' });
 const found = (page: Page) => page.getByRole('list', { name: 'Found' }).getByRole('link');
 
-test('the run plays once, for less than five seconds, and leaves out the answer', async ({ page }) => {
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const system = (page: Page) => page.getByRole('figure').getByRole('img');
+
+// A running system would take CPU time from the journeys beside these.
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+test('the system runs, one press trips its breaker, and it can be paused', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('');
-  const run = page.getByRole('figure').getByRole('img');
-  const style = await run.locator('.bars').evaluate((bars) => {
-    const { animationDelay, animationDuration, animationIterationCount } = getComputedStyle(bars);
-    return { seconds: parseFloat(animationDelay) + parseFloat(animationDuration), animationIterationCount };
-  });
-  expect(style.animationIterationCount).toBe('1');
-  expect(style.seconds).toBeGreaterThan(1);
-  expect(style.seconds).toBeLessThan(5);
-  await expect(run).toContainText('Who writes?');
-  await expect(run).not.toContainText('numbers');
+  await expect(button(page, 'Pause')).toBeVisible();
+  expect(await isMoving(system(page))).toBe(true);
+  await button(page, 'Break the service').click();
+  await expect(page.locator('#reply')).toContainText('The breaker tripped.');
+  await button(page, 'Pause').click();
+  expect(await isMoving(system(page))).toBe(false);
 });
 
-test('with reduced motion, the run is there at once, to be pressed and dragged', async ({ page }) => {
+test('a press counts before any script is there, and with reduced motion it shows its result', async ({ page }) => {
   const trouble = watchForTrouble(page);
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   const scripts = new EventEmitter();
   const released = once(scripts, 'release');
   await page.route('**/*.js', (route) => released.then(() => route.continue()));
   await page.goto('', { waitUntil: 'commit' });
-  const [run, reply] = [page.getByRole('figure').getByRole('img'), page.locator('#reply')];
-  await expect(run.locator('.bars')).toHaveCSS('animation-name', 'none');
-  await expect(run).not.toContainText('both think');
-  const track = (await page.locator('.track').boundingBox())!;
-  const pointAt = (seconds: number) =>
-    page.mouse.move(track.x + (track.width * (seconds - 1)) / 20, track.y + track.height / 2, { steps: 3 });
-
-  // A press on Ana's lane counts even before any script is there.
-  await pointAt(15);
-  await page.mouse.down();
-  await page.mouse.up();
+  await expect(system(page)).toContainText('closed');
+  await button(page, 'Break the service').click();
   scripts.emit('release');
-  await expect(reply).toHaveText('Frozen for 20 s, with a 10 s timeout: both think they hold the lock.');
-  await expect(run).toContainText('both think');
-  await expect(run).toHaveAccessibleName(/Both think they hold it/);
-  expect(await run.evaluate((svg) => svg.outerHTML)).not.toMatch(/numbers|late|still acts|harm/);
-
-  await pointAt(20);
-  await page.mouse.down();
-  await pointAt(9);
-  await expect(reply).toHaveText('Frozen for 9 s, with a 10 s timeout: Ana keeps the lock, and Bo waits.');
-  await page.mouse.up();
-  await expect(run).not.toContainText('both think');
-  await expect(page.getByRole('checkbox', { name: 'Freeze Ana for 20 s' })).not.toBeChecked();
-
-  for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key);
-  await expect(reply).toHaveText('Frozen for 10 s: Ana loses the lock, but wakes up before Bo takes over.');
-  for (const key of ['Tab', 'Tab', 'Space']) await page.keyboard.press(key);
-  await expect(reply).toHaveText('Frozen for 10 s, with a 4 s timeout: both think they hold the lock.');
+  await expect(page.locator('#reply')).toContainText('The breaker tripped.');
+  await expect(system(page)).not.toContainText('closed');
+  expect(await isMoving(system(page))).toBe(false);
+  await button(page, 'Heal the service').press('Enter');
+  await expect(page.locator('#reply')).toContainText(/closed it\. It refused \d+ more calls/);
+  const before = await system(page).innerHTML();
+  await button(page, 'Step').click();
+  expect(await system(page).innerHTML()).not.toBe(before);
+  await expect(page.locator('.primers').getByRole('link')).toContainText(['retries', 'breakers', 'sessions', 'locks']);
   expect(trouble).toEqual([]);
 });
 
 test('on a small phone, every reader’s way in is on the first screen', { tag: '@engines' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
   await page.goto('');
-  for (const name of ['Who writes the report?', 'For docs', 'For teams', 'For incidents'])
+  for (const name of ['See how it works', 'Look up a problem', 'For docs', 'For teams', 'For incidents'])
     await expect(page.getByRole('link', { name, exact: true }), name).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('heading', { name: 'What happened to you?' })).toBeInViewport();
+  await expect(button(page, 'Break the service')).toBeInViewport({ ratio: 1 });
+  await page.getByRole('link', { name: 'Look up a problem' }).click();
+  await expect(field(page)).toBeInViewport();
 });
 
 test('every link of the home page leads somewhere', async ({ page, request }) => {

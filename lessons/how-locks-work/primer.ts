@@ -42,6 +42,7 @@ export default definePrimer({
   title: 'How locks work',
   question: 'How do workers on different machines take turns?',
   path: 'Locks and sessions',
+  poster: { beat: 'line', atMs: 9000 },
   seed: 1,
   knobs: { run: count('Worker to run (0: all)', 0, { min: 0, max: names.length }) },
   turns: {

@@ -35,6 +35,7 @@ export default definePrimer({
   title: 'How sessions work',
   question: 'How does a server know that you’re still alive?',
   path: 'Locks and sessions',
+  poster: { beat: 'reconnect', atMs: 12_000 },
   seed: 1,
   knobs: {},
   sources: ['ZooKeeper Programmer’s Guide, “ZooKeeper Sessions” and “Ephemeral Nodes”'],

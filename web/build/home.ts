@@ -1,16 +1,24 @@
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Room } from '../../core/frame/figure/plan.ts';
+import { stageLooks } from '../../core/frame/stage/looks.ts';
 import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import { type HtmlContent, type Markup, markup, type PageParts } from '../html.ts';
+import { primers } from '../../lessons/primers.ts';
+import { type HtmlContent, type Markup, markup, type PageParts, trusted } from '../html.ts';
 import { beatsOf, cardSvg, type PageCard, untilAnswer } from './cards.ts';
-import { hero } from './home-hero.ts';
+import { heroParts, primerCard } from './home-stages.ts';
 import { lessonPoster, posterOf } from './runs.ts';
 
 /** @param root the repository. @param pages shown after the lessons. */
 export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
-  return { hero: hero(), gallery: gallery(root, pages), doors: doors() };
+  return {
+    ...heroParts(),
+    looks: markup`<style>${trusted(stageLooks)}</style>`,
+    primers: primers.map((primer) => primerCard(root, primer)),
+    gallery: gallery(root, pages),
+    doors: doors(),
+  };
 }
 
 /** A row of cards for each path of lessons, and one for the other pages. */

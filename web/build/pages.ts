@@ -62,7 +62,6 @@ const table: readonly (SinglePage | PageFamily)[] = [
     description:
       'Short lessons for engineers who use ZooKeeper locks, retries and circuit breakers. Every figure is a live run, and you can break it.',
     budgetBytes: 20_000,
-    hasFigures: true,
     parts: (root) => ({
       ...homeParts(root, cardsOf(pages.filter(({ card }) => card?.isOnHome))),
       links: links(),

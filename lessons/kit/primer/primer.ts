@@ -71,6 +71,8 @@ export interface Primer<Facts = unknown> extends Pick<
   numbers?: Readonly<Record<string, (facts: Facts, moment: BeatMoment) => number | string>>;
   /** Subscribes to a run, and reports each harm at the record that does it. */
   judge?: (feed: Feed, report: (harm: Harm) => void) => void;
+  /** The picture on its card: an instant of a beat's “Show me”. */
+  poster: { beat: string; atMs: number };
   /** By the id in `story.md`. */
   beats: Readonly<Record<string, BeatSetup>>;
 }

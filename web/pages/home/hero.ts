@@ -1,27 +1,66 @@
-/** The home page's first figure, as both the build and the browser draw it. */
-import type { Figure } from '../../../core/frame/figure/figure.ts';
-import type { Ahead } from '../../../core/frame/figure/plan.ts';
-import { describeInWords } from '../../../core/frame/figure/svg.ts';
+/** The running system at the top of the home page. It takes over from the picture that the build has drawn. */
+import { describeStage } from '../../../core/frame/stage/describe.ts';
+import { pictureOf } from '../../../core/frame/stage/picture.ts';
+import { planStage, type StagePlan } from '../../../core/frame/stage/plan.ts';
+import { instantAt } from '../../../core/frame/stage/track.ts';
+import { frameClock } from '../../live/frame-clock.ts';
+import { createPainter } from '../../stage/painter.ts';
+import { openHero, replyTo, setBroken, skipToResult } from './hero-play.ts';
 
-export const heroLesson = 'two-holders';
-/** The axis stays the same in every try, so the handle stays under the pointer. */
-export const heroEndMs = 25_000;
+/** The page's button toggles `data-on` by itself, so a press counts even if it comes before this script. */
+export function startHero(hero: HTMLElement): void {
+  const part = (id: string) => hero.querySelector<HTMLElement>(`#${id}`)!;
+  const [room, reply, toggle, pause] = [part('system'), part('reply'), part('break'), part('pause')];
+  const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
+  const paint = createPainter();
+  const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  const play = openHero();
+  let plan: StagePlan;
+  let stopClock: (() => void) | undefined;
+  let said = '';
 
-/** The figure's size in a window of 1280 × 800, and on a phone. */
-export const heroRooms = { wide: { width: 720, height: 300 }, narrow: { width: 328, height: 232 } };
+  function draw(): void {
+    paint(pictureOf(play.stage, plan, { atMs: play.nowMs, isStill: !stopClock }).shapes)(svg);
+    const html = replyTo(play);
+    if (html !== said || !stopClock) svg.ariaLabel = describeStage(play.stage, instantAt(play.nowMs)).join(' ');
+    if (html !== said && html !== reply.innerHTML) reply.innerHTML = html;
+    said = html;
+  }
 
-/** Leaves the lesson's question open: it covers the report's lane, and no write is drawn or described. */
-export function withoutAnswer(figure: Figure): { ahead: Ahead[]; description: string } {
-  const report = figure.lanes.find(({ id }) => id === 'resource')!;
-  const lateActs = figure.lanes.flatMap(({ spans }) => spans).filter(({ look, wrong }) => look === 'bar' && wrong);
-  const hints = [
-    report.name,
-    ...lateActs.map(({ says }) => says),
-    ...figure.arrows.flatMap(({ label }) => label ?? []),
-  ];
-  const sentences = describeInWords(figure).split(/(?<=\.) /);
-  return {
-    ahead: [{ lanes: [report.id], fromMs: 0, label: 'Who writes?' }],
-    description: sentences.filter((sentence) => !hints.some((hint) => sentence.includes(hint))).join(' '),
-  };
+  function advance(byMs: number): void {
+    setBroken(play, toggle.hasAttribute('data-on'));
+    play.advance(byMs);
+    draw();
+  }
+
+  function press(): void {
+    setBroken(play, toggle.hasAttribute('data-on'));
+    if (!stopClock) skipToResult(play);
+    draw();
+  }
+
+  function setPaused(isPaused: boolean): void {
+    stopClock?.();
+    stopClock = isPaused ? undefined : frameClock(room, advance);
+    pause.toggleAttribute('data-on', isPaused);
+    draw();
+  }
+
+  function resize(): void {
+    if (!room.isConnected) return;
+    plan = planStage(play.stage, { width: room.clientWidth, height: room.clientHeight });
+    draw();
+  }
+
+  svg.role = 'img';
+  resize();
+  room.replaceChildren(svg);
+  setPaused(reducedMotion.matches);
+  press();
+  new ResizeObserver(resize).observe(room);
+  toggle.addEventListener('click', press);
+  pause.addEventListener('click', () => setPaused(stopClock !== undefined));
+  part('step').addEventListener('click', () => advance(1000));
+  reducedMotion.addEventListener('change', () => reducedMotion.matches && setPaused(true));
+  pause.hidden = false;
 }

@@ -1,15 +1,18 @@
-// The page is complete without this script, which adds the first figure's tries, the field's answers, dropped files, and the reader's progress.
+// The page is complete without this script, which adds the first figure's motion, the field's answers, dropped files, and the reader's progress.
 import { seenOf } from '../../storage/storage.ts';
 import { attachSearch } from '../../search/field.ts';
 import { droppedIn } from '../incident/file-selection.ts';
-import { attachHero } from './hero-controls.ts';
 
 const field = document.querySelector<HTMLTextAreaElement>('#ask')!;
 attachSearch(document.getElementById('answers')!, field);
 // On a phone the keyboard takes half of the screen, and the answers need the other half.
 field.addEventListener('focus', () => innerWidth <= 700 && field.closest('section')!.scrollIntoView());
 document.getElementById('example')!.addEventListener('click', () => void typeExample());
-attachHero(document.querySelector('.hero figure')!, document.getElementById('reply')!);
+const hero = document.querySelector<HTMLElement>('.hero')!;
+import('./hero.ts').then(
+  ({ startHero }) => hero.isConnected && startHero(hero),
+  () => (hero.querySelector('#reply')!.textContent = 'The simulator didn’t load. Try reloading the page.'),
+);
 acceptFiles();
 showProgress();
 
@@ -40,9 +43,9 @@ function acceptFiles(): void {
 /** Shows under each started lesson how many of its beats the reader has seen. */
 function showProgress(): void {
   for (const line of document.querySelectorAll<HTMLElement>('[data-lesson]')) {
-    const numbers = (line.dataset['beats'] ?? '').split(' ').map((own) => own.split(',').map(Number));
-    const beats = numbers.length;
-    const seen = seenOf(line.dataset['lesson'] ?? '', numbers);
+    const ids = (line.dataset['beats'] ?? '').split(' ').map((own) => own.split(','));
+    const beats = ids.length;
+    const seen = seenOf(line.dataset['lesson'] ?? '', ids);
     if (!(seen > 0)) continue;
     line.role = 'img';
     line.ariaLabel = `${seen} of ${beats} seen.`;
