@@ -1,7 +1,7 @@
 /**
  * What our code costs, as ratios between contestants that are measured in the same run:
  *
- *   npm run bench [-- kernel|locks|trace|scrub|write …] [--rounds N] [--json]
+ *   npm run bench [-- kernel|locks|trace|scrub|write|live …] [--rounds N] [--json]
  *
  *   kernel   events a second through the kernel, stepped by XState and compiled
  *   locks    zootrope/client on a real ZooKeeper, beside node-zookeeper-client and kazoo: lock cycles with 1, 10 and 50
@@ -9,19 +9,29 @@
  *   trace    reading and checking a trace, beside JSON.parse
  *   scrub    the browser's CPU time for a step on the stage and for a drag of its timeline, in Explore and in a lesson
  *   write    the time from a keystroke or a drag on write.html to the painted figure
+ *   live     a running primer with fifty clients: CPU time a frame (target 6 ms), from a press to its paint (50 ms), the heap
+ *            (50 MB), and CPU time in a hidden tab and off screen (none)
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.
  */
 import { parseArgs } from 'node:util';
 import { benchKernel } from './kernel.ts';
+import { benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
 import { benchScrub } from './scrub.ts';
 import { benchTrace } from './trace.ts';
 import { benchWrite } from './write.ts';
 import type { Measured } from './rounds.ts';
 
-const benches = { kernel: benchKernel, locks: benchLocks, trace: benchTrace, scrub: benchScrub, write: benchWrite };
+const benches = {
+  kernel: benchKernel,
+  locks: benchLocks,
+  trace: benchTrace,
+  scrub: benchScrub,
+  write: benchWrite,
+  live: benchLive,
+};
 type Bench = keyof typeof benches;
 
 async function main(args: string[]): Promise<number> {

@@ -1,4 +1,5 @@
 import type { Browser, Page } from 'playwright';
+import { openMeter } from './meter.ts';
 import { interleaved, measured } from './rounds.ts';
 import { withSite } from './site.ts';
 
@@ -67,22 +68,12 @@ async function benchPage(browser: Browser, url: string, rounds: number, progress
 
 /** @returns a function that performs actions, one a frame, and gives the CPU time of each. */
 async function createMeter(page: Page): Promise<(actions: Action[]) => Promise<number[]>> {
-  const client = await page.context().newCDPSession(page);
-  await client.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const meter = await openMeter(page);
   const painted = () => page.evaluate(() => new Promise((done) => requestAnimationFrame(() => setTimeout(done))));
-  async function cpuMs(): Promise<number> {
-    const { metrics } = await client.send('Performance.getMetrics');
-    return 1000 * metrics.find(({ name }) => name === 'TaskDuration')!.value;
-  }
   return async (actions) => {
     const times: number[] = [];
     await painted();
-    for (const act of actions) {
-      const beforeMs = await cpuMs();
-      await act();
-      await painted();
-      times.push((await cpuMs()) - beforeMs);
-    }
+    for (const act of actions) times.push(await meter.cpuMs(() => act().then(painted)));
     return times;
   };
 }

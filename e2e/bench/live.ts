@@ -1,0 +1,120 @@
+import type { Page } from 'playwright';
+import { type Meter, openMeter } from './meter.ts';
+import { measured } from './rounds.ts';
+import { withSite } from './site.ts';
+
+/** Fifty clients, whose retries keep the service overloaded for good after one outage. */
+const beat = 'how-retries-work.html#storm';
+const stormAt = (atMs: number) => `${beat}?at=${atMs}&do=service=2@7000;service=0@22000`;
+const frameCount = 180;
+const idleMs = 1000;
+
+/** The cost of a running primer. Every round has fresh pages, since a first press is never warmed up either. */
+export async function benchLive(rounds: number, progress: (line: string) => void) {
+  const found = new Map<string, number[]>();
+  await withSite(async (browser, origin) => {
+    for (let round = 1; round <= rounds; round++)
+      for (const [address, measure] of [
+        [beat, atStart],
+        [stormAt(30_000), inStorm],
+        [stormAt(600_000), afterTenMinutes],
+      ] as const) {
+        const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
+        await page.goto(`${origin}/${address}`);
+        await page.locator('figure[data-clock]').waitFor({ timeout: 120_000 });
+        for (const [name, value] of Object.entries(await measure(page, await openMeter(page)))) {
+          found.set(name, [...(found.get(name) ?? []), value]);
+          progress(`  round ${round} of ${rounds}, ${name}: ${value.toPrecision(4)}`);
+        }
+        await page.close();
+      }
+  });
+  return Object.fromEntries([...found].map(([name, values]) => [name, measured(values)]));
+}
+
+async function atStart(page: Page) {
+  await play(page);
+  return { 'first press, ms': await pressMs(page) };
+}
+
+async function inStorm(page: Page, meter: Meter) {
+  await play(page);
+  return {
+    'frame, ms of CPU': await frameMs(page, meter),
+    'hidden tab, ms of CPU a second': await idleCpuMs(page, meter, setHidden),
+    'off screen, ms of CPU a second': await idleCpuMs(page, meter, setOffScreen),
+  };
+}
+
+async function afterTenMinutes(page: Page, meter: Meter) {
+  await play(page);
+  const results = {
+    'frame after 10 min, ms of CPU': await frameMs(page, meter),
+    'press after 10 min, ms': await pressMs(page),
+  };
+  const timeline = page.getByRole('slider', { name: 'Timeline' });
+  const cursor = async () => Number(await timeline.getAttribute('aria-valuenow'));
+  const [before, { width, height }] = [await cursor(), (await timeline.boundingBox())!];
+  await timeline.click({ position: { x: width / 3, y: height / 2 } });
+  if (!((await cursor()) < before)) throw new Error('the press on the timeline did not rewind the play');
+  return {
+    ...results,
+    'press after 10 min and a rewind, ms': await pressMs(page),
+    'heap after 10 min, MB': await meter.heapMb(),
+  };
+}
+
+async function play(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await frames(page, 30);
+}
+
+async function checkRunning(page: Page): Promise<void> {
+  const clock = await page.locator('figure[data-clock]').getAttribute('data-clock');
+  if (clock !== 'running') throw new Error(`the clock was ${clock} during a measurement`);
+}
+
+function frames(page: Page, count: number): Promise<void> {
+  return page.evaluate(async (count) => {
+    for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
+  }, count);
+}
+
+async function frameMs(page: Page, meter: Meter): Promise<number> {
+  const cpuMs = await meter.cpuMs(() => frames(page, frameCount));
+  await checkRunning(page);
+  return cpuMs / frameCount;
+}
+
+/** Real time from taking the service down to the end of the frame that shows it. */
+function pressMs(page: Page): Promise<number> {
+  return page.locator('[data-control=down][aria-pressed=false]').evaluate(async (button: HTMLElement) => {
+    const startMs = performance.now();
+    button.click();
+    do await new Promise(requestAnimationFrame);
+    while (button.ariaPressed !== 'true' && performance.now() < startMs + 30_000);
+    await new Promise((painted) => setTimeout(painted));
+    return performance.now() - startMs;
+  });
+}
+
+/** It includes the meter's own cost, a fraction of a millisecond. */
+async function idleCpuMs(page: Page, meter: Meter, setAway: (isAway: boolean) => void): Promise<number> {
+  const idle = () => new Promise((done) => setTimeout(done, idleMs));
+  await page.evaluate(setAway, true);
+  await idle();
+  const cpuMs = await meter.cpuMs(idle);
+  await checkRunning(page);
+  await page.evaluate(setAway, false);
+  return (1000 * cpuMs) / idleMs;
+}
+
+/** A headless tab is never hidden, so the page is only told so. That is stricter: the browser goes on offering it frames. */
+function setHidden(isHidden: boolean): void {
+  Object.defineProperty(document, 'hidden', { value: isHidden, configurable: true });
+  document.dispatchEvent(new Event('visibilitychange'));
+}
+
+function setOffScreen(isOffScreen: boolean): void {
+  document.querySelector('figure')!.style.translate = isOffScreen ? '0 -300vh' : '';
+}
