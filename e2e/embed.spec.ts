@@ -2,6 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test, type Page } from 'playwright/test';
+import { isMoving } from './is-moving.ts';
 import { servePage } from './servers/serve-page.ts';
 import { beyond, pictured, shareFigure } from './share-figure.ts';
 import { violations } from './violations.ts';
@@ -88,6 +89,36 @@ test(
     site.close();
   },
 );
+
+test('primers run live under the strictest policy, each by itself', async ({ page, context }) => {
+  const { snippet } = await shareFigure(page, '#/how-breakers-work/recover');
+  const host = await context.newPage();
+  const others = ['', 'beat="lien"'].map(
+    (beat) => `<zootrope-figure lesson="how-locks-work" ${beat}></zootrope-figure>`,
+  );
+  const options = { policy: "default-src 'self'", head: '<script src="/slides.js"></script>' };
+  const site = await open(host, module + pictured(snippet) + others.join(''), options);
+  const [one, whole] = [host.locator('[beat=recover]'), host.getByRole('group', { name: 'How locks work' })];
+  const stage = one.getByRole('figure').getByRole('img', { name: 'Your app' });
+  await expect(host.getByText('has no beat "lien"; did you mean "line"?')).toBeVisible();
+  await expect(stage).toContainText('closed');
+  await expect(one).toHaveCSS('height', `${await one.locator('> svg').getAttribute('height')}px`);
+  expect(await isMoving(stage)).toBe(false);
+  expect(await violations(host)).toEqual([]);
+
+  await one.getByRole('button', { name: 'Down' }).press('Enter');
+  await expect(stage).toContainText('open');
+  expect(await host.title()).not.toContain('Enter');
+  await expect(whole.getByRole('figure')).toHaveAttribute('data-clock', 'waiting');
+  await whole.getByRole('button', { name: 'Next' }).click();
+  await expect(whole).toContainText(/2 of \d/);
+  await expect(stage).not.toBeInViewport();
+  await host.getByText('has no beat').evaluate((note) => note.scrollIntoView());
+  await expect.poll(() => isMoving(stage)).toBe(false);
+  await expect(one.getByRole('figure')).toHaveAttribute('data-clock', 'running');
+  expect(site.trouble).toEqual([]);
+  site.close();
+});
 
 test('nothing moves when the figure takes the place of its picture, which stays where there is none', async ({
   page,

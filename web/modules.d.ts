@@ -32,7 +32,9 @@ declare module 'zootrope:statecharts' {
 
 /** Lazy imports of the lessons' files for the element. They are built separately (`web/build/plugins/figures.ts`). */
 declare module 'zootrope:figures' {
-  const files: Readonly<Record<string, () => Promise<import('./embed/live.ts').LessonFile>>>;
+  const files: Readonly<
+    Record<string, () => Promise<import('./embed/live.ts').LessonFile | import('./embed/primer.ts').PrimerFile>>
+  >;
   export default files;
   /** The styles of looks.ts, which are shorter than the code that makes them. */
   export const looks: string;
@@ -42,6 +44,11 @@ declare module 'zootrope:figures' {
     names: () => Promise<{ renamed: typeof import('./embed/renamed.ts').renamed }>;
     unknown: () => Promise<typeof import('../lessons/kit/element/unknown-lesson.ts')>;
   };
+}
+
+declare module 'virtual:embedded-styles' {
+  const css: string;
+  export default css;
 }
 
 /** Reads a blob synchronously. Only workers have it. */

@@ -1,5 +1,8 @@
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 
+/** The least height of an element that shows a primer, in pixels. Its picture has the same, so that nothing moves. */
+export const primerHeight = 780;
+
 /**
  * The target of “Open the lesson”: the `href` attribute, the lesson next to a script from another origin, or the site
  * that a self-hosted script was built for.

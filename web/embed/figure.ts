@@ -40,7 +40,7 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   });
   const box = make(
     'figure',
-    { ariaLabel: title },
+    { className: 'frame', ariaLabel: title },
     make('div', { className: 'words' }, ...spacers, words),
     picture,
     controls,
@@ -170,9 +170,6 @@ function slider(
     updateLabel();
     moved(input.valueAsNumber);
   });
-  // Slide decks would treat the drag as a swipe.
-  for (const type of ['touchstart', 'touchmove', 'pointerdown', 'pointermove'])
-    input.addEventListener(type, (event) => event.stopPropagation(), { passive: true });
   reset();
   return { element, reset, value: () => input.valueAsNumber };
 }

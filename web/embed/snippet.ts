@@ -10,15 +10,19 @@ import { formatAddress, type RunAddress } from '../address/address.ts';
  * @param site the URL of the lessons.
  */
 export function snippetOf(run: RunAddress, figure: Figure, site: string): string {
+  const picture = posterOf(figure, run.atMs ?? figure.endMs, `${run.lesson.title}: ${run.variant.title}`);
+  return elementCode(attributesOf(run), formatAddress(run), picture, site);
+}
+
+/** @param link where the figure's link leads, within the site. */
+export function elementCode(own: readonly [string, string][], link: string, picture: string, site: string): string {
   const base = new URL('.', site.replace(/[?#].*$/, ''));
   const script = new URL('embed/zootrope-figure.js', base).href;
-  const href = new URL(formatAddress(run), base).href;
-  const attributes = [...attributesOf(run), ['href', href] as const].map(
-    ([name, value]) => ` ${name}="${escaped(value)}"`,
-  );
+  const href = new URL(link, base).href;
+  const attributes = [...own, ['href', href] as const].map(([name, value]) => ` ${name}="${escaped(value)}"`);
   return `<script type="module" src="${escaped(script)}"></script>
 <zootrope-figure${attributes.join('')}>
-${posterOf(figure, run.atMs ?? figure.endMs, `${run.lesson.title}: ${run.variant.title}`)}
+${picture}
 </zootrope-figure>
 `;
 }

@@ -7,8 +7,11 @@ import { lessonLink, shadowTokens } from './attributes.ts';
 import css from './figure.css?inline';
 import { showFigure, type EmbeddedFigure } from './figure.ts';
 import type { LessonFile } from './live.ts';
+import type { LoadedFigure, PrimerFile } from './primer.ts';
 
 const name = 'zootrope-figure';
+
+const isOnSlider = ({ target }: Event): boolean => (target as Element).closest('input,[role=slider]') !== null;
 
 /** Browsers don't load modules from `file:` URLs. */
 function notLoaded(what: string): never {
@@ -21,7 +24,7 @@ function notLoaded(what: string): never {
 const missing = (): never => notLoaded('a file of this figure');
 
 /** @throws if the lesson doesn't exist or its file fails to load. */
-async function fileOf(lesson: string): Promise<LessonFile> {
+async function fileOf(lesson: string): Promise<LessonFile | PrimerFile> {
   if (!Object.hasOwn(files, lesson))
     throw new Error((await parts.unknown().catch(missing)).unknownLesson(lesson, Object.keys(files)));
   const file = await files[lesson]?.().catch(() => undefined);
@@ -41,15 +44,19 @@ function withCustomText(shown: EmbeddedFigure, text: string | null): EmbeddedFig
   return { ...shown, stops: shown.stops.map((stop, at) => (at === shown.at ? { ...stop, text } : stop)) };
 }
 
-async function loadFigure(read: AttributeReader, text: string): Promise<EmbeddedFigure> {
-  if (text !== '') return (await parts.sentences().catch(missing)).written(text, read);
-  const shown = await loadLessonFigure(read);
+async function loadFigure(read: AttributeReader, text: string): Promise<LoadedFigure> {
+  const timeline = (shown: EmbeddedFigure): LoadedFigure => ({
+    show: (container, onRest) => showFigure(container, withCustomText(shown, read('words')), onRest),
+  });
+  if (text !== '') return timeline((await parts.sentences().catch(missing)).written(text, read));
+  const file = await fileOf(read('lesson') ?? '');
+  if ('loadPrimer' in file) return file.loadPrimer(read);
+  const shown = await loadLessonFigure(read, file);
   const names = read('names');
-  return names === null ? shown : (await parts.names().catch(missing)).renamed(names, shown);
+  return timeline(names === null ? shown : (await parts.names().catch(missing)).renamed(names, shown));
 }
 
-async function loadLessonFigure(read: AttributeReader): Promise<EmbeddedFigure> {
-  const file = await fileOf(read('lesson') ?? '');
+async function loadLessonFigure(read: AttributeReader, file: LessonFile): Promise<EmbeddedFigure> {
   const { id, title, told, turn, site } = file.default;
   const run = await runOf(read, file);
   const { figure } = run;
@@ -76,7 +83,7 @@ function figureClass(): CustomElementConstructor {
   sheet.replaceSync(shadowTokens(tokens) + looks + css);
   // An error note takes only the height that it needs, whatever the page has reserved for the figure.
   const shrunk = new CSSStyleSheet();
-  shrunk.replaceSync(':host,.room{height:auto!important;overflow:auto}');
+  shrunk.replaceSync(':host,.room{height:auto!important;min-height:0!important;overflow:auto}');
 
   return class extends HTMLElement {
     static readonly observedAttributes = 'lesson variant beat at seed knobs do href caption names words'.split(' ');
@@ -115,6 +122,9 @@ function figureClass(): CustomElementConstructor {
         container.addEventListener(type, (event) => {
           if (!event.ctrlKey && !event.metaKey && !event.altKey) event.stopPropagation();
         });
+      // Slide decks would treat the drag of a slider as a swipe.
+      for (const type of ['touchstart', 'touchmove', 'pointerdown', 'pointermove'])
+        container.addEventListener(type, (event) => isOnSlider(event) && event.stopPropagation(), { passive: true });
       root.append(container);
       followPageTheme(this, container);
       return container;
@@ -133,14 +143,15 @@ function figureClass(): CustomElementConstructor {
         if (!isLatest()) return;
         const read: AttributeReader = (attribute) => this.getAttribute(attribute);
         loadFigure(read, ownText(read, this.textContent, this.querySelector('svg, img') !== null)).then(
-          (shown) => isLatest() && this.#show(withCustomText(shown, this.getAttribute('words'))),
+          (shown) => isLatest() && this.#show(shown),
           (error: unknown) => isLatest() && this.#showError(error),
         );
       });
     }
-    #show(shown: EmbeddedFigure): void {
+    #show({ sheet: own, show }: LoadedFigure): void {
       this.#clear();
-      this.#dispose = showFigure(this.#container!, shown, (detail) =>
+      if (own) this.shadowRoot!.adoptedStyleSheets = [sheet, own];
+      this.#dispose = show(this.#container!, (detail) =>
         this.dispatchEvent(new CustomEvent('zootrope-rest', { bubbles: true, composed: true, detail })),
       );
     }

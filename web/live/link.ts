@@ -1,8 +1,8 @@
-import { longestPlayMs } from '../../core/play/play.ts';
-import { formatDecision, parseDecision, type Decision } from '../../core/scenario/decision.ts';
+import { formatDecision, type Decision } from '../../core/scenario/decision.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';
 import type { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
-import { canMake, type BeatControl } from '../../lessons/kit/primer/controls.ts';
+import type { BeatControl } from '../../lessons/kit/primer/controls.ts';
+import { readPlay } from '../../lessons/kit/primer/read-play.ts';
 
 /** @returns the fragment of a link to this moment: `#backoff?at=30300&do=service=2@7000;service=0@18000`. */
 export function hashOf({ beat, nowMs, decisions }: BeatPlay): string {
@@ -24,19 +24,6 @@ export function parsePlay(query: string, controls: readonly BeatControl[]): { at
   const parameters = new URLSearchParams(query);
   const at = parameters.get('at') ?? '0';
   if (!/^\d+$/.test(at)) throw new RangeError('Its time isn’t a number of milliseconds.');
-  if (Number(at) > longestPlayMs) throw new RangeError(`A play lasts at most ${longestPlayMs / 60_000} minutes.`);
-  const decisions = (parameters.get('do')?.split(';').filter(Boolean) ?? []).map((text) => {
-    const decision = tryToParse(text);
-    if (decision && controls.some((control) => canMake(control, decision))) return decision;
-    throw new RangeError(`“${text.slice(0, 30)}” isn’t an action of this figure.`);
-  });
-  return { atMs: Number(at), decisions };
-}
-
-function tryToParse(text: string): Decision | undefined {
-  try {
-    return parseDecision(text);
-  } catch {
-    return undefined;
-  }
+  const actions = parameters.get('do')?.split(';').filter(Boolean) ?? [];
+  return { atMs: Number(at), decisions: readPlay(Number(at), actions, controls) };
 }

@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { markupOf, svgOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
 import { mermaidOf, readAt, readView, type ResolvedRun, resolveRun, staticView } from '../views/index.ts';
+import { primerNamed } from '../views/primer-runs.ts';
 import { fileBytes, fileLines, fileText, withFileErrors } from '../wire/file-lines.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import { figurePage, viewPage } from './figure-page.ts';
@@ -35,7 +36,8 @@ export async function figure([what, ...more]: string[], options: Options): Promi
     return (await import('./pages.ts')).figuresInPage(what, options);
   }
   const format = readFormat(options);
-  const view = readView(options, format === 'mermaid' ? 'messages' : 'timeline');
+  const usual = primerNamed(what?.split('/')[0]) ? 'stage' : 'timeline';
+  const view = readView(options, format === 'mermaid' ? 'messages' : usual);
   const run = what === undefined ? undefined : await runOf(what, options);
   if (what !== undefined && !run) return 2;
   return output(render(run, format, { ...options, view }), options);

@@ -1,6 +1,7 @@
 import { checkFigure } from '../docs/check-figure.ts';
 import { fencesIn } from '../docs/fences.ts';
 import { readFence } from '../docs/figure-spec.ts';
+import { withPrimerSettings } from '../docs/named-lesson.ts';
 import { diagnosticLines, printWarnings } from '../docs/report.ts';
 import { readContent } from '../docs/text-file.ts';
 import type { ResolvedRun } from '../views/index.ts';
@@ -24,6 +25,6 @@ export async function fenceAtLine(file: string, line: string): Promise<{ run?: R
   const [problem] = diagnosticLines(checked, { file, firstLine: fence.line });
   if (problem !== undefined) throw new UsageError(problem);
   printWarnings(checked.played.script, { file, firstLine: fence.line });
-  const { view, machine, beat, at = beat } = spec.settings;
+  const { view, machine, beat, at = beat } = withPrimerSettings(spec).settings;
   return { run: checked.run, options: { view: view?.value, machine: machine?.value, at: at?.value } };
 }

@@ -9,13 +9,16 @@ import {
 } from '../../../lessons/kit/element/attributes.ts';
 import { beatStops, type Stop } from '../../../lessons/kit/element/lesson-figures.ts';
 import { newNamesIn } from '../../../lessons/kit/element/new-names.ts';
+import { requestedBeat } from '../../../lessons/kit/element/primer-attributes.ts';
 import { requestedRun } from '../../../lessons/kit/element/requested-run.ts';
 import { unknownLesson } from '../../../lessons/kit/element/unknown-lesson.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { baseline, variantOf } from '../../../lessons/kit/model.ts';
 import { beatsIn, settingOf } from '../../../lessons/kit/story/markdown.ts';
+import { primers } from '../../../lessons/primers.ts';
 import { diagnosticAt } from '../../language/parse/diagnostic.ts';
+import { primerNamed, storyBeats } from '../views/primer-runs.ts';
 import { packageFile } from '../wire/version.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
 import type { PageElement } from './elements.ts';
@@ -47,7 +50,9 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
     text,
     ...(names.length > 0 && { skipped: `The page computes this element’s ${names.join(' and ')}.` }),
   });
-  if (computed.some((name) => essential.includes(name))) return result(withoutClaims());
+  // A primer's beat chooses its run.
+  const needed = primerNamed(attributes.get('lesson')) ? [...essential, 'beat'] : essential;
+  if (computed.some((name) => needed.includes(name))) return result(withoutClaims());
   try {
     if (!isClosed) throw new RangeError('it has no </zootrope-figure>, so it hides what follows');
     if (text === '') {
@@ -66,7 +71,14 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
 /** @throws {RangeError} with the note that the element would show. */
 function checkLesson(read: AttributeReader): void {
   const id = read('lesson') ?? '';
-  const known = lessons.map((lesson) => lesson.id);
+  const primer = primerNamed(id);
+  if (primer)
+    return void requestedBeat(
+      read,
+      primer,
+      storyBeats(primer).map((beat) => beat.id),
+    );
+  const known = [...lessons, ...primers].map((lesson) => lesson.id);
   const lesson = lessons[known.indexOf(id)];
   if (!lesson) throw new RangeError(unknownLesson(id, known));
   const run = requestedRun(lesson, read);

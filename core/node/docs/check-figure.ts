@@ -6,7 +6,7 @@ import type { Theme } from '../../frame/figure/paint.ts';
 import { type ResolvedRun, resolveRun, type StaticView } from '../views/index.ts';
 import { figureView } from './figure-view.ts';
 import { misspeltSetting, SettingError, withSetting, type FenceSpec } from './figure-spec.ts';
-import { playLesson, type NamedLesson } from './named-lesson.ts';
+import { playLesson, withPrimerSettings, type NamedLesson } from './named-lesson.ts';
 import { prove, type Proof, type ProveOptions } from './prove.ts';
 
 export interface CheckedFigure extends Proof {
@@ -29,6 +29,7 @@ interface FigureCheckOptions extends Pick<ProveOptions, 'seeds' | 'draws' | 'onS
 export function checkFigure(spec: FenceSpec, { theme, ...options }: FigureCheckOptions = {}): CheckedFigure {
   if (spec.mistakes?.length) return withoutRun(spec, spec.mistakes);
   try {
+    spec = withPrimerSettings(spec);
     const { view, machine, at, beat } = spec.settings;
     // These settings can only be checked against the figure.
     const draws = options.draws !== false || [view, machine, at, beat].some(Boolean);

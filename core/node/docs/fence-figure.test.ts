@@ -12,6 +12,7 @@ test.each([
   ['ana takes /a\nview: stag', /page.md:12: there is no view "stag".*stage/],
   ['view=stage\nana takes /a', /page.md:11: .*did you mean "view: stage"/],
   ['lesson: two-holders\nnames: eve=x', /page.md:12: .*no participant "Eve"/],
+  ['lesson: how-locks-work\nbeat: lien', /page.md:12: .*no beat "lien"; did you mean "line"/],
   ['seed: 1\nseed: 2', /page.md:12: "seed" is already set/],
   ['lesson: two-holders\nat: 900s', /page.md:12: "at" 900s is after the end/],
   ['view: stage\nana takes /a\nexpect a late write', /page.md:13: /],
@@ -37,6 +38,12 @@ test('a figure can expect another outcome than its lesson, and do without steps'
   const html = drawn('lesson: two-holders\nknobs: silenceMs=3000\nexpect no harm', { steps: false });
   expect(html).toContain('No harm done.');
   expect(html).not.toMatch(/<script|data-zootrope/);
+});
+
+test('a primer’s beat is played to its goal, unless the fence has presses of its own', () => {
+  const fence = 'lesson: how-locks-work\nbeat: two-workers\nexpect harm';
+  expect(drawn(fence, { steps: false })).toContain('<svg');
+  expect(() => drawn(`${fence}\ndo: ana=1@1000`)).toThrow('✗ expect harm');
 });
 
 test('both drawings name the fault beside a long name, and the verdict follows the claim that it answers', () => {

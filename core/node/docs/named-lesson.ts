@@ -1,9 +1,11 @@
 import { namedBy } from '../../../lessons/extras/playground/set.ts';
 import { choose, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { newNamesIn, withNewNames } from '../../../lessons/kit/element/new-names.ts';
+import { checkBeat } from '../../../lessons/kit/element/primer-attributes.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { whatHappened } from '../../../lessons/kit/outcome/outcome.ts';
 import { draw, play, verdicts, type Choices } from '../../../lessons/kit/run.ts';
+import { primerNamed, withShownPresses } from '../views/primer-runs.ts';
 import { findModel, lessonRun, type ResolvedRun } from '../views/resolve-run.ts';
 import { misspeltSetting, SettingError, withSetting, type FigureSettingName, type FenceSpec } from './figure-spec.ts';
 import type { Proof } from './prove.ts';
@@ -17,6 +19,18 @@ export interface NamedLesson {
   opposites: () => string[];
   /** The figure's own `expect` lines, or else the lesson's claims. */
   expected: Proof['expected'];
+}
+
+/** A primer's beat is a variant rather than a moment, and its usual view is the stage. @throws {SettingError} */
+export function withPrimerSettings(spec: FenceSpec): FenceSpec {
+  const { beat, ...settings } = spec.settings;
+  const primer = settings.lesson && primerNamed(namedBy(settings.lesson.value)[0]);
+  if (!primer) return spec;
+  if (beat && settings.variant) throw new SettingError(beat.line, 'set "variant" or "beat", not both');
+  withSetting(spec, 'beat', (id) => checkBeat(primer.id, id, Object.keys(primer.beats)));
+  if (beat) settings.variant = beat;
+  if (!settings.machine) settings.view ??= { value: 'stage', line: settings.lesson!.line };
+  return { ...spec, settings };
 }
 
 /** @param spec has a `lesson`. @throws {SettingError} */
@@ -40,7 +54,9 @@ export function playLesson(spec: FenceSpec): NamedLesson {
         );
   const opposites = (): string[] =>
     model.variants
-      .map(({ id }) => rename(whatHappened(model, play(model, choose(model, { variant: id })))))
+      .map(({ id }) =>
+        rename(whatHappened(model, play(model, withShownPresses(model, choose(model, { variant: id }))))),
+      )
       .flatMap((other) => (other.isHarmed === isHarmed ? [] : other.says));
   return { run: lessonRun(model, choices, trace, rename), says, opposites, expected };
 }
@@ -60,7 +76,7 @@ function chosenIn(spec: FenceSpec): { model: Model; choices: Choices } {
   add('knobs', () => ({ knobs }));
   add('seed', (seed) => ({ seed }));
   add('do', (decisions) => ({ decisions: decisions.match(/\S+/g) ?? [] }));
-  return { model, choices: choose(model, request) };
+  return { model, choices: withShownPresses(model, choose(model, request)) };
 }
 
 function knobsIn(text: string): [string, string][] {

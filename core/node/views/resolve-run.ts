@@ -5,6 +5,7 @@ import { ChoiceError, choose, editionOf, findLesson, readSeed, type RunRequest }
 import type { Model } from '../../../lessons/kit/model.ts';
 import { type Choices, draw, headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
 import { stageFor } from '../../../lessons/kit/stage.ts';
+import { primerModels } from '../../../lessons/primer-models.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { run, type Simulate, type TextRun } from '../../language/index.ts';
@@ -16,6 +17,7 @@ import { writeRecord } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { readDecisions } from './decisions.ts';
+import { withShownPresses } from './primer-runs.ts';
 
 interface RunChanges {
   seed?: string | undefined;
@@ -53,7 +55,8 @@ export function resolveRun(source: RunSource): ResolvedRun {
 function playLesson(name: string, { seed, set: knobs = [], decide = [], ...options }: RunChanges): ResolvedRun {
   const [id, variant] = namedBy(name);
   const model = findModel(id, { variant, knobs });
-  const choices = choose(model, { variant, seed, knobs, decisions: readDecisions(model, { variant, knobs }, decide) });
+  const decisions = readDecisions(model, { variant, knobs }, decide);
+  const choices = withShownPresses(model, choose(model, { variant, seed, knobs, decisions }));
   const header = headerOf(model, choices, { world: 'sim' });
   const trace = (options.simulate ?? simulate)({ header, scenario: scenarioOf(model, choices, header) });
   return lessonRun(model, choices, trace);
@@ -61,7 +64,9 @@ function playLesson(name: string, { seed, set: knobs = [], decide = [], ...optio
 
 /** @returns the edition of a lesson or a playground set that has this variant and these knobs. */
 export function findModel(id: string, { variant, knobs }: RunRequest): Model {
-  return editionOf(findLesson<Model>(isSet({ id }) ? allSets : lessons, id), variant, [...new Map(knobs).keys()]);
+  return editionOf(findLesson<Model>(isSet({ id }) ? allSets : [...lessons, ...primerModels], id), variant, [
+    ...new Map(knobs).keys(),
+  ]);
 }
 
 /** @param rename is applied to all that the run shows. */

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import type { EnvironmentOptions, Plugin, Rolldown } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 import { reportBudget } from './budget.ts';
+import { embeddedStyles } from './embedded-styles.ts';
 
 /** Compressed bytes for a page's first figure, and for each further lesson, before the reader interacts. */
 const budgets = { first: 20_000, further: 6000 };
@@ -14,7 +15,7 @@ export const figureEnvironments = { element: 'figure_element', lessons: 'figure_
 
 /** Figures for other pages, in `embed/` beside the site: the element, and the lessons' modules. @param root the repository. */
 export function figures(root: string, generator: Generator): Plugin[] {
-  return [environments(root), elementBuild(root), lessonsBuild(generator), elementForDevServer()];
+  return [environments(root), elementBuild(root), lessonsBuild(generator), embeddedStyles(root), elementForDevServer()];
 }
 
 function environments(root: string): Plugin {
@@ -60,6 +61,8 @@ function lessonsBuild(generator: Generator): Plugin {
     async options(options) {
       return { ...options, input: Object.fromEntries((await modules()).map((name) => [name, `/embed/${name}.js`])) };
     },
+    // Components get their styles from `embeddedStyles` instead.
+    transform: { order: 'pre', filter: { id: /\?svelte&type=style/ }, handler: () => '' },
     generateBundle(_, bundle) {
       const { root: base, build } = this.environment.config;
       const elementCode = readFileSync(resolve(base, build.outDir, `${element}.js`), 'utf8');
@@ -91,7 +94,7 @@ function optionsIn(outDir: string) {
   return (input: Record<string, string>, output: Rolldown.OutputOptions): EnvironmentOptions => ({
     // A client build would add Vite's preload helper, which these few imports don't need.
     consumer: 'server',
-    resolve: { conditions: ['browser', 'import', 'default'], noExternal: true },
+    resolve: { conditions: ['browser', 'production', 'import', 'default'], noExternal: true },
     build: {
       outDir,
       emptyOutDir: false,

@@ -3,6 +3,7 @@ export interface ZootropeFigureAttributes {
   /** Absent when the element's content describes a run in sentences. */
   lesson?: string;
   variant?: string;
+  /** A number for a lesson, or an id for a primer. */
   beat?: string | number;
   at?: string;
   seed?: string | number;

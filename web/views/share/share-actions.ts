@@ -24,8 +24,7 @@ export const shareActions: Record<string, (run: RunAddress) => Promise<string>> 
     return 'Trace saved';
   },
   async embed(run) {
-    const { baseURI: site } = document;
-    await copyText(run.lesson.isStory ? snippetOf(run, await requestFigure(run), site) : frameOf(run, 'figure', site));
+    await copyText(await embedCode(run, document.baseURI));
     return 'Code copied';
   },
   async messages(run) {
@@ -33,6 +32,11 @@ export const shareActions: Record<string, (run: RunAddress) => Promise<string>> 
     return 'Code copied';
   },
 };
+
+async function embedCode(run: RunAddress, site: string): Promise<string> {
+  if (run.lesson.isPrimer) return (await import('../../embed/primer-snippet.ts')).primerSnippet(run, site);
+  return run.lesson.isStory ? snippetOf(run, await requestFigure(run), site) : frameOf(run, 'figure', site);
+}
 
 /** @param theme follows the viewer's preference by default. */
 async function picture(run: RunAddress, theme?: 'light'): Promise<string> {

@@ -1,0 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { lessons } from '../../../lessons/index.ts';
+import type { Model } from '../../../lessons/kit/model.ts';
+import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
+import type { Primer } from '../../../lessons/kit/primer/primer.ts';
+import { playGoals } from '../../../lessons/kit/primer/show-me.ts';
+import { type LiveBeat, liveBeatsIn } from '../../../lessons/kit/primer/story.ts';
+import type { Choices } from '../../../lessons/kit/run.ts';
+import { primers } from '../../../lessons/primers.ts';
+import { packageFile } from '../wire/version.ts';
+
+export function primerNamed(id: string | undefined): Primer | undefined {
+  return primers.find((primer) => primer.id === id);
+}
+
+export function storyBeats(primer: Primer): LiveBeat[] {
+  const markdown = readFileSync(packageFile(`lessons/${primer.id}/story.md`), 'utf8');
+  return liveBeatsIn(primer, markdown, { html: (text) => text, lessons: [...lessons, ...primers].map(({ id }) => id) });
+}
+
+/** Nobody can press a static figure, so a primer's beat without decisions gets those of its “Show me”. */
+export function withShownPresses({ id }: Model, choices: Choices): Choices {
+  const primer = primerNamed(id);
+  const beat = primer && storyBeats(primer).find((beat) => beat.id === choices.variant.id);
+  if (!primer || !beat?.goals.length || choices.decisions?.length) return choices;
+  const play = new BeatPlay(primer, beat, { seed: choices.seed, isDrawn: false });
+  playGoals(play);
+  return { ...choices, decisions: play.run.finished };
+}

@@ -1,0 +1,38 @@
+import { suggestOrList } from '../../../core/text/did-you-mean.ts';
+import { timeIn } from '../../../core/trace/time-in.ts';
+import { withoutStory } from '../primer/bare-beat.ts';
+import { BeatPlay } from '../primer/beat-play.ts';
+import { readPlay } from '../primer/read-play.ts';
+import type { Primer } from '../primer/primer.ts';
+import { type AttributeReader, wordsIn } from './attributes.ts';
+
+/** @throws {RangeError} unless it is one of the primer's beats. */
+export function checkBeat(primer: string, beat: string, beats: readonly string[]): void {
+  if (!beats.includes(beat))
+    throw new RangeError(`"${primer}" has no beat "${beat}"; ${suggestOrList(beat, beats, 'its beats are')}`);
+}
+
+/**
+ * Reads the attributes of an element that shows a primer.
+ * @returns its one beat, unless it shows all, and the play to open, in the form that a link has.
+ * @throws {RangeError}
+ */
+export function requestedBeat(
+  read: AttributeReader,
+  primer: Primer,
+  beats: readonly string[],
+): { beat?: string; query?: string } {
+  const stray = ['variant', 'seed', 'knobs', 'names'].find((name) => read(name) !== null);
+  if (stray) throw new RangeError(`a primer takes no "${stray}"; choose its run with "beat", "do" and "at"`);
+  const [beat, at, actions] = [read('beat'), read('at'), wordsIn(read('do'))];
+  if (beat !== null) checkBeat(primer.id, beat, beats);
+  if (at === null && actions.length === 0) return beat === null ? {} : { beat };
+  if (beat === null) throw new RangeError(`"at" and "do" need a beat, such as beat="${beats[0]}"`);
+  const atMs = timeIn(at ?? '0s');
+  if (atMs === undefined) throw new RangeError(`"at" takes a time, such as 12s, not "${at}"`);
+  const query = `at=${Math.round(atMs)}${actions.length > 0 ? `&do=${encodeURIComponent(actions.join(';'))}` : ''}`;
+  const controls = primer.beats[beat]!.controls.map((id) => primer.controls[id]!);
+  // Opening the play checks its decisions against each other and against its limits.
+  new BeatPlay(primer, withoutStory(beat), { decisions: readPlay(atMs, actions, controls), isDrawn: false });
+  return { beat, query };
+}

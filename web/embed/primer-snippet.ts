@@ -1,0 +1,41 @@
+import { svgFile } from '../../core/frame/figure/in-page.ts';
+import { markupOf } from '../../core/frame/figure/svg.ts';
+import { formatDecision } from '../../core/scenario/decision.ts';
+import { withoutStory } from '../../lessons/kit/primer/bare-beat.ts';
+import { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
+import { canMake } from '../../lessons/kit/primer/controls.ts';
+import { stillOf } from '../../lessons/kit/primer/still.ts';
+import { primers } from '../../lessons/primers.ts';
+import type { RunAddress } from '../address/address.ts';
+import { primerHeight } from './attributes.ts';
+import { elementCode, frameOf } from './snippet.ts';
+
+/**
+ * The HTML that embeds a primer's beat, live. A run that its controls couldn't have made gets a frame instead.
+ * @param site the URL of the lessons.
+ */
+export function primerSnippet(run: RunAddress, site: string): string {
+  const primer = primers.find(({ id }) => id === run.lesson.id)!;
+  const beat = withoutStory(run.variant.id);
+  const { setup, knobs, seed } = new BeatPlay(primer, beat, { isDrawn: false });
+  const decisions = run.decisions.filter(({ type }) => type !== 'end');
+  const isPlayable =
+    run.seed === seed &&
+    Object.entries(knobs).every(([id, value]) => run.knobs[id] === value) &&
+    decisions.every((decision) => setup.controls.some((id) => canMake(primer.controls[id]!, decision)));
+  if (!isPlayable) return frameOf(run, 'figure', site);
+  const play = new BeatPlay(primer, beat, { decisions });
+  const attributes: [string, string][] = [
+    ['lesson', primer.id],
+    ['beat', beat.id],
+  ];
+  if (decisions.length > 0) {
+    play.seek(run.atMs ?? 0);
+    attributes.push(['at', `${play.nowMs}ms`], ['do', decisions.map(formatDecision).join(' ')]);
+  }
+  const svg = svgFile(stillOf(play, { width: 660, height: 380 }), { title: primer.title, theme: 'light' });
+  const properties = { ...svg.properties, display: 'block', width: '100%', height: primerHeight };
+  // The page may forbid styles.
+  const picture = markupOf({ ...svg, properties }).replace(/ style="[^"]*"/g, '');
+  return elementCode(attributes, `${primer.id}.html#${beat.id}`, picture, site);
+}

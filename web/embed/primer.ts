@@ -1,0 +1,53 @@
+import { mount, unmount } from 'svelte';
+import components from 'virtual:embedded-styles';
+import { stageLooks } from '../../core/frame/stage/looks.ts';
+import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
+import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
+import { requestedBeat } from '../../lessons/kit/element/primer-attributes.ts';
+import type { Primer } from '../../lessons/kit/primer/primer.ts';
+import legend from '../live/legend.css?inline';
+import { Player } from '../live/player.svelte.ts';
+import type { PrimerData } from '../live/poster-beat.ts';
+import { lessonLink } from './attributes.ts';
+import EmbeddedPrimer from './EmbeddedPrimer.svelte';
+
+/** A figure that is ready to be shown. */
+export interface LoadedFigure {
+  /** Its styles, besides the element's. */
+  sheet?: CSSStyleSheet;
+  /** @returns a function that removes it. */
+  show: (container: HTMLElement, onRest: (stop: Stop) => void) => () => void;
+}
+
+/** What `embed/PRIMER.js` exports. */
+export interface PrimerFile {
+  /** @throws {RangeError} for attributes that don't fit the primer. */
+  loadPrimer: (read: AttributeReader) => Promise<LoadedFigure>;
+}
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(stageLooks + legend + components);
+
+/** @param from the address of the primer's file. @param site from `SITE_URL`, if the build had it. */
+export function primerLoader(primer: Primer, data: PrimerData, from: string, site?: string): PrimerFile['loadPrimer'] {
+  const load = () => Promise.resolve(primer);
+  return async (read) => {
+    const ids = data.beats.map(({ id }) => id);
+    const { beat, query } = requestedBeat(read, primer, ids);
+    const beats = data.beats.filter(({ id }) => id === (beat ?? id));
+    // It waits for a press: motion would distract from the page around it.
+    const first = new Player(beats[0]!, load, { query, isAtRest: true });
+    await first.load();
+    if (first.problem) throw new Error(first.problem);
+    const href = lessonLink(read, primer.id, from, document.baseURI, site);
+    const props = { title: data.title, beats, first, load, href, words: read('words'), caption: read('caption') };
+    return {
+      sheet,
+      show(target, onRest) {
+        target.replaceChildren();
+        const component = mount(EmbeddedPrimer, { target, props: { ...props, onRest } });
+        return () => void unmount(component);
+      },
+    };
+  };
+}
