@@ -99,7 +99,9 @@ function arrange(scene: Scene, panel: PanelBox): Arrangement {
   const hasStatus = panel.status.some(([, , status]) => status !== null);
   const counts = panel.parts.filter((part) => part.is === 'count');
   const headed =
-    hasStatus || counts.length === panel.parts.length ? undefined : counts.find(({ tone }) => tone === 'harm');
+    hasStatus || counts.length === panel.parts.length
+      ? undefined
+      : (counts.find(({ tone }) => tone === 'harm') ?? counts.at(-1));
   const parts = panel.parts.filter((part) => part !== headed);
   if (!isInline(panel, scene.stage.boxes.filter(({ tier }) => tier === panel.tier).length, width)) {
     const room = { ...body, y: body.y + sizes.head, height: body.height - sizes.head - sizes.padding + 3 };

@@ -63,6 +63,10 @@ export function drawRetries(scene: Scene, part: PartOf<'retries'>, room: Box): v
   const scale = Math.min(1, mostDots / (calling + sleeping));
   for (let index = 0; index < mostDots; index++) {
     const tone = index < calling * scale ? 'calls' : index < calling + sleeping ? 'waits' : undefined;
-    scene.pen.dot(tone ? `ground thinly ${tone}` : 'trough', spot(index), pitch * (tone ? 0.38 : 0.15));
+    scene.pen.dot(
+      tone ? `${pitch < 10 ? 'fill' : 'ground'} ${tone}` : 'trough',
+      spot(index),
+      pitch * (tone ? 0.38 : 0.15),
+    );
   }
 }

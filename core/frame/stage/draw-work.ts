@@ -94,7 +94,7 @@ function recentJobs({ now }: Scene, jobs: readonly StageJob[]): StageJob[] {
 
 export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void {
   const { pen, now, plan } = scene;
-  const { count = openPlaces } = part;
+  const count = Math.min(mostDots, part.count ?? openPlaces);
   const queue = part.queue?.places ? part.queue : undefined;
   const jobs = recentJobs(scene, part.jobs);
   const owner = boxesOfKind(scene.stage, 'panel').find(({ parts }) => parts.includes(part));
@@ -112,8 +112,9 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
   // Beside a queue, answers start at the door, or they would seem to spill out of it.
   for (const { call, slot } of jobs) if (call && !queue) scene.slots.set(call, placeOf(slot));
   const newest = new Map(jobs.filter((job) => isAlive(job, now)).map((job) => [job.slot % count, job]));
+  const trial = scene.stage.flights?.findLast((flight) => flight.kind === 'trial' && hasHappened(flight.from, now));
   const weight = ring > 22 ? 'heavy' : ring > 11 ? 'medium' : '';
-  for (const [slot, { from, dueMs = Infinity, abandoned }] of newest) {
+  for (const [slot, { call, from, dueMs = Infinity, abandoned }] of newest) {
     const waste = hasHappened(abandoned, now) ? wasteTone(scene) : undefined;
     const [ageMs, place] = [now.atMs - from.atMs, placeOf(slot)];
     const arrived = pen.tween(ageMs, moveMs);
@@ -121,7 +122,7 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
     const at = mix(queue ? [place[0] - ring, place[1]] : scene.door, place, arrived);
     if (now.atMs <= dueMs)
       pen.arc(`line round ${weight} ${waste ?? 'holds'}`, place, ring, ageMs / (dueMs - from.atMs));
-    pen.dot(waste ? `hollow ${waste}` : 'fill calls', at, radius);
+    pen.dot(waste ? `hollow ${waste}` : `fill ${call && call === trial?.call ? 'doubtful' : 'calls'}`, at, radius);
   }
 }
 

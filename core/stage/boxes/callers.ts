@@ -12,7 +12,7 @@ import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
 import { add, derived, keptIf, latest, merged, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { mostJobs, mostSlots } from './services.ts';
-import { Work } from './work.ts';
+import { Workload } from './workload.ts';
 
 interface Caller {
   parts: StagePart[];
@@ -33,7 +33,7 @@ export function callerOf(feed: Feed, cast: Cast, members: readonly Member[]): Ca
 function threadsOf(feed: Feed, { input, steps }: Member, timeoutMs: number | undefined): Caller | undefined {
   const count = numberOf(input, 'maxConcurrent') ?? Infinity;
   if (count > mostSlots) return undefined;
-  const work = new Work(feed, numberOf(input, 'queueLength'));
+  const work = new Workload(feed, numberOf(input, 'queueLength'));
   const [status, cameMs] = [openTrack<Status>(feed, statuses.idle), new Map<string, number>()];
   const leave = (call: string, step: Step) => {
     work.dequeue(call, step);

@@ -12,7 +12,7 @@ import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
 import { forecast, inHindsight, keptIf, openTrack, put, totalOf, trackOf } from '../fold.ts';
-import { cancellationsOf, Work } from './work.ts';
+import { cancellationsOf, Workload } from './workload.ts';
 
 /** With more slots or jobs than these, a gauge takes the place of the rings. */
 export const [mostSlots, mostJobs] = [24, 1000];
@@ -49,8 +49,8 @@ function withoutIdsIfMany(jobs: StageJob[]): StageJob[] {
 
 const callIn = (message: unknown): string => textOf(message, 'call') ?? textOf(message, 'id') ?? '';
 
-function workOf(feed: Feed, { input, steps }: Member): Work {
-  const work = new Work(feed, numberOf(input, 'waitingRoom'));
+function workOf(feed: Feed, { input, steps }: Member): Workload {
+  const work = new Workload(feed, numberOf(input, 'waitingRoom'));
   steps.forEach((step) => {
     const { event, effects, from } = step;
     if (from === null) work.clear(step);
@@ -68,7 +68,7 @@ function workOf(feed: Feed, { input, steps }: Member): Work {
   return work;
 }
 
-function schedule(work: Work, effect: Typed, step: Step): void {
+function schedule(work: Workload, effect: Typed, step: Step): void {
   const job = work.jobsOf(callIn(effect)).find(({ dueMs }) => dueMs === undefined) ?? work.begin(callIn(effect), step);
   job.dueMs = step.atMs + (numberOf(effect, 'forMs') ?? 0);
 }
@@ -99,7 +99,7 @@ const ifCounted = (part: Count): Count[] => (part.count.length > 1 ? [part] : []
 export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   const layers = membersOf(feed, cast, [participantOf(member.address)]);
   if (layers.some(({ machine, input }) => machine === 'workerQueue' && capacityOf(input) <= mostSlots)) return [];
-  const [work, cancelled] = [new Work(feed), cancellationsOf(feed)];
+  const [work, cancelled] = [new Workload(feed), cancellationsOf(feed)];
   member.steps.forEach((step) => {
     const { event, effects, from } = step;
     if (from === null || event.type === 'restarted') work.clear(step);

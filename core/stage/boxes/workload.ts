@@ -24,7 +24,7 @@ export const cancellationsOf = oncePerFeed((feed: Feed) => {
 /** With a higher limit than this, a queue is drawn only as long as it gets. */
 const mostPlaces = 40;
 
-export class Work {
+export class Workload {
   readonly jobs: StageJob[];
   readonly queue: Required<StageQueue>;
   readonly busy: Track<number>;
