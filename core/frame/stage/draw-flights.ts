@@ -205,8 +205,8 @@ function drawLegend(scene: Scene, wire: StageWire, flights: readonly StageFlight
   const toMs = Math.floor(now.atMs / 500) * 500;
   const sent = flights.filter(({ from, isReply }) => !isReply && from.atMs <= toMs && from.atMs > toMs - rateWindowMs);
   const rate = Math.round((sent.length * 1000) / rateWindowMs);
-  pen.text('strong ink', [x, y + (plan.isTight ? 8 : 18)], String(rate), plan.isTight ? 17 : 26);
-  pen.text('', [x, y + (plan.isTight ? 23 : 41)], `${rate === 1 ? 'call' : 'calls'} a second`);
+  pen.text('strong ink', [x, y + (plan.isTight ? 11 : 18)], String(rate), plan.isTight ? 17 : 26);
+  pen.text('', [x, y + (plan.isTight ? 26 : 41)], `${rate === 1 ? 'call' : 'calls'} a second`);
   if (right - left < 250) return;
   let at = x - 112;
   for (const kind of ['call', 'answer', 'error', 'late'] as const) {

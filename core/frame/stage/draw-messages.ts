@@ -83,7 +83,7 @@ function pillBox(scene: Scene, { message, route, lines, mark }: Pill, part: numb
   const frame = frameOf(scene, message.from);
   const isOutside = plan.isAcross && length < shortestLabelled && width > length + 24;
   const y = isOutside ? centreOf(frame)[1] + side * (frame.height / 2 + 15) : onWire + (side * extra) / 2;
-  return { x: clamp(x - width / 2, 1, plan.width - width - 1), y: y - height / 2, width, height };
+  return { x: clamp(x - width / 2, 1, plan.width - width - 1), y: Math.max(1, y - height / 2), width, height };
 }
 
 function drawPill(scene: Scene, pill: Pill, isAnswered: boolean): void {

@@ -17,7 +17,6 @@ import {
   centreOf,
   clamp,
   curve,
-  drawDots,
   drawStatus,
   drawTag,
   frameOf,
@@ -101,10 +100,7 @@ function drawTallies(scene: Scene, tallies: NonNullable<ZooKeeperBox['tallies']>
     const lettering = { look: now > 0 ? 'strong ink' : '', size, width };
     writeFitting(scene, [`${formatCount(now)} ${label}`], [room.x, baseline(y + height / 2, size)], lettering);
     const { radius, spot } = gridOf({ x: room.x + width, y, width: room.width - width, height }, Math.max(24, now));
-    drawDots(
-      scene,
-      Array.from({ length: now }, (_, nth) => ({ at: spot(nth), radius, tone })),
-    );
+    for (let nth = 0; nth < now; nth++) scene.pen.dot(`fill ${tone}`, spot(nth), radius);
   }
 }
 
@@ -216,10 +212,7 @@ function drawQueue(scene: Scene, zookeeper: ZooKeeperBox, room: Box): void {
   ];
   drawCounts(scene, zookeeper, texts);
   const grid = gridOf(inset(room, 0, 2), Math.max(alive.length, Math.min(60, znodes.length)));
-  drawDots(
-    scene,
-    tones.map((tone, index) => ({ at: grid.spot(index), radius: grid.radius, tone })),
-  );
+  for (const [index, tone] of tones.entries()) scene.pen.dot(`fill ${tone}`, grid.spot(index), grid.radius);
 }
 
 /** Writes the first of these counts that fits, with the number of a crowd's watches if there is room. */

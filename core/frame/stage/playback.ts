@@ -34,8 +34,6 @@ export interface StageMoment {
   flown?: (share: number, isReply: boolean) => number;
   /** What ended after this instant is still drawn, as an outline. */
   since: Instant;
-  /** Things that move from place to place are `part` of the way from where they are at `from` to where they are at `to`. */
-  tween: { from: Instant; to: Instant; part: number };
 }
 
 /** A stretch of a step's animation: time passes, or a message travels. */
@@ -49,8 +47,6 @@ interface Leg {
 const onScreen = { flightMs: 520, shortestWaitMs: 200, longestWaitMs: 1300, settleMs: 300 };
 /** The longest animation that follows a change. It plays while a step settles. */
 const longestTweenMs = 600;
-/** In a long wait a crowd may move several times, so it is played in this many parts. */
-const partsOfWait = 6;
 
 /** @returns the position at a time, or at one of its records: the last step up to then. */
 export function positionAt({ steps }: Stage, atMs: number, seq = Infinity): StagePosition {
@@ -69,7 +65,7 @@ export function playingMs(stage: Stage, step: number): number {
 }
 
 function restingAt(now: Instant, step: StageStep, pace: Pace): StageMoment {
-  return { step, now, pace, rests: true, travelled: [], since: now, tween: { from: now, to: now, part: 1 } };
+  return { step, now, pace, rests: true, travelled: [], since: now };
 }
 
 export function momentOf(stage: Stage, position: StagePosition | LivePosition): StageMoment {
@@ -100,7 +96,6 @@ export function momentOf(stage: Stage, position: StagePosition | LivePosition): 
     const flown = parts[legs.findIndex((leg) => leg.message === message)]!;
     return flown < 0 ? undefined : ease(flown);
   });
-  const tween = { from, to, part: ease(part) };
   const settledMs = progress >= 1 ? 0 : now.atMs - (stage.steps[index - 1] ?? step).atMs;
   const pace = { settledMs, aheadMs: Math.max(0, parts.at(-1)!) * longestTweenMs };
   return {
@@ -111,7 +106,6 @@ export function momentOf(stage: Stage, position: StagePosition | LivePosition): 
     ...(progress < 1 && { flown: trafficClock(legs, progress) }),
     travelled,
     since: sinceOf(stage, index),
-    tween,
   };
 }
 
@@ -153,12 +147,8 @@ function legsOf({ steps }: Stage, index: number): Leg[] {
     from = to;
   };
   const wait = (until: Instant): void => {
-    const [startMs, gapMs] = [from.atMs, Math.min(until.atMs, step.atMs) - from.atMs];
-    if (gapMs < 50) return;
-    const parts = gapMs > 1500 ? partsOfWait : 1;
-    const onScreenMs = Math.min(onScreen.longestWaitMs, onScreen.shortestWaitMs + gapMs / 4) / parts;
-    for (let part = 1; part < parts; part++) advance(instantAt(startMs + (gapMs * part) / parts), onScreenMs);
-    advance(until, onScreenMs);
+    const gapMs = Math.min(until.atMs, step.atMs) - from.atMs;
+    if (gapMs >= 50) advance(until, Math.min(onScreen.longestWaitMs, onScreen.shortestWaitMs + gapMs / 4));
   };
   for (const [message, { sent, ended }] of step.messages.entries()) {
     if (!ended) continue;

@@ -85,11 +85,6 @@ interface Lettering {
 /** The site's face is narrower than `textWidth` assumes, so a text that seems this much too wide can be squeezed in unnoticed. */
 const slack = 1.15;
 
-/** Whether `writeFitting` would write all of a text. */
-export function fitsSqueezed(text: string, width: number, size: number): boolean {
-  return textWidth(text, size) <= width * slack;
-}
-
 /** Writes a text at exactly the given width. */
 export function writeStretched(canvas: Canvas, text: string, spot: TextAnchor, { look, size, width }: Lettering): void {
   const [x, y, anchor = 'start'] = spot;
@@ -138,16 +133,6 @@ export function drawStatus(canvas: Canvas, status: Status, spot: TextAnchor, wid
 
 export function dot(canvas: Canvas, look: string, [x, y]: Point, radius: number): void {
   rect(canvas, look, { x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }, radius);
-}
-
-/** Draws one path for each tone. A browser takes much longer to style and lay out an element for each dot. */
-export function drawDots({ shapes }: Canvas, dots: readonly { at: Point; radius: number; tone: string }[]): void {
-  const paths = new Map<string, string>();
-  for (const { at, radius, tone } of dots) {
-    const half = (dx: number) => `a${px(radius)} ${px(radius)} 0 0 0 ${dx * px(radius)} 0`;
-    paths.set(tone, `${paths.get(tone) ?? ''}M${px(at[0] - radius)} ${px(at[1])}${half(2)}${half(-2)}`);
-  }
-  for (const [tone, d] of paths) shapes.push({ is: 'path', look: `fill ${tone}`, d });
 }
 
 /** An arrowhead that ends at `tip` and points away from `from`. */

@@ -38,7 +38,7 @@ export function stageDrawing(stage: Stage, position: StagePosition, size: Drawin
   // With no height, a plan has the shortest wires, which leave no room for several messages.
   const height = planStage(stage, { width, height: 0 }).height + 90;
   const plan = planStage(stage, { width, height });
-  const top = Math.min(...[...plan.frames.values()].map(({ y }) => y)) * Number(!plan.isAcross);
+  const top = plan.isAcross ? 0 : Math.min(...[...plan.frames.values()].map(({ y }) => y));
   const { step, now } = momentOf(stage, position);
   return {
     view: { x: 0, y: top, width, height: plan.height - 2 * top },
