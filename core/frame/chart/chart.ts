@@ -20,6 +20,8 @@ export interface ChartGraph {
 
 export interface Chart extends ChartGraph {
   whole: WholeChart;
+  /** For a figure without a run: how many of its first arrows lessons take. */
+  usualArrows?: number;
 }
 
 export interface ChartState {

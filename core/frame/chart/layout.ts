@@ -26,7 +26,7 @@ interface Wording {
 }
 
 export const countWidth = 20;
-const gaps = { least: { x: 18, y: 17 }, most: { x: 190, y: 90 } };
+const gaps = { least: { x: 18, y: 17 }, most: { x: 190, y: 72 } };
 const costs = { unlabelled: 3, labelLine: 0.3, overflowPx: 2 };
 const wordings = [
   { of: 'words', fontSize: 15, wrapAt: Infinity, padding: [40, 17], cost: 0 },

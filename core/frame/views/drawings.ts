@@ -18,6 +18,7 @@ import { type Box, px, type Shape, textWidth, wrapLines } from '../figure/shape.
 import { placeText } from '../figure/sheet.ts';
 import { describeStage } from '../stage/describe.ts';
 import { stageRules } from '../stage/looks.ts';
+import { markOf } from '../stage/pen.ts';
 import { pictureOf } from '../stage/picture.ts';
 import { planStage } from '../stage/plan.ts';
 import { momentOf, type StagePosition } from '../stage/playback.ts';
@@ -60,7 +61,9 @@ export function sequenceDrawing(excerpt: SequenceExcerpt, step: number | undefin
 export function chartDrawing(chart: Chart, place: ChartPlace, size: DrawingSize): PageDrawing {
   const scene = sceneOf(chart, place);
   const [used, all] = [scene.states.length, chart.states.length];
-  const note = `The ${machineTitle(place.machine)} machine${used < all ? `: ${used} of its ${all} states` : ''}.`;
+  const marks = new Set(place.machine.actors.map(({ box, name }) => `${markOf(place.stage, box).letter}: ${name}`));
+  const key = scene.isSolo || scene.outline.isCounted ? '' : ` ${[...marks].join(', ')}.`;
+  const note = `The ${machineTitle(place.machine)} machine${used < all ? `: ${used} of its ${all} states` : ''}.${key}`;
   return withFootnote(fitted(drawChart(scene, roomFor(scene, size), place.stage), size, describeScene(scene)), note);
 }
 
@@ -70,8 +73,9 @@ export function machineDrawing(chart: Chart, size: DrawingSize): PageDrawing {
   const description = describeWhole(chart.whole);
   if (fitsPhone(whole))
     return withFootnote(fitted(whole, size, description, whole.view.width), `${initialMark}marks where it starts.`);
+  const wanted = chart.arrows.length > mostArrows ? chart.usualArrows || mostArrows : mostArrows;
   const scenes = chart.arrows
-    .slice(0, mostArrows)
+    .slice(0, Math.min(wanted, mostArrows))
     .map((_, last) => sceneWithoutRun(outlineWith(chart, chart.arrows.slice(0, last + 1))));
   const isLegible = (larger: ChartScene) =>
     (['narrow', 'wide'] as const).every((form) => layoutOf(larger, roomFor(larger, form)).unlabelled === 0);

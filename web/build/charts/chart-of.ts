@@ -30,5 +30,5 @@ export function withUsualFirst(chart: Chart, lessonMoves: readonly MachineMove[]
     };
     return { ...arrow, triggers: arrow.triggers.toSorted((a, b) => countOf(b) - countOf(a)) };
   });
-  return { ...chart, arrows };
+  return { ...chart, arrows, usualArrows: chart.arrows.filter((arrow) => usesOf(arrow).length > 0).length };
 }

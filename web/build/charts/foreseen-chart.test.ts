@@ -27,7 +27,7 @@ const wordsIn = (shapes: Shape[]) =>
 const [tripped, recovered] = ['trip', 'recover'].map((beat) => playBeat(breakers, beat, 1, { isDrawn: true }));
 const [small, full] = [chartOf(tripped, 'breaker'), chartOf(recovered, 'breaker')];
 const breaker = recovered.stage.machines!.find(({ id }) => id === 'breaker')!;
-const [openedMs] = breaker.actors[0].moves.find(([, , move]) => breaker.moves[move].to === 'open')!;
+const [openedMs] = breaker.actors[0].moves.find(([, , move]) => breaker.moves[move].to.startsWith('open'))!;
 
 test('a chart has the foreseen arrows before any is taken, and gains those that were not foreseen', () => {
   const before = wordsIn(draw(small, openBeat(breakers, 'trip')));
