@@ -1,9 +1,10 @@
 /** Messages on their way: each one in a run without steps, and a step's traffic while that step plays. */
+import { bisect } from '../../collections/bisect.ts';
 import { textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
-import { fanOf, pointOn, routeOf, strandOf } from './routes.ts';
+import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { clamp, frameOf, isAlive, type Scene } from './scene.ts';
 import type { FlightKind, StageFlight, StageWire } from './stage.ts';
 import { indexAt, valueAt } from './track.ts';
@@ -42,16 +43,22 @@ export function drawFlights(scene: Scene): void {
 }
 
 /** From a seat onto the wire, along it, and off it to a slot; for a reply, the other way round. */
-function courseOf(scene: Scene, wire: StageWire, isReply: boolean, seat?: Point, slot?: Point): Course {
+function coursesOn(scene: Scene, wire: StageWire, isReply: boolean): (seat?: Point, slot?: Point) => Course {
   const [caller, called] = wire.between;
   const route = isReply ? routeOf(scene, called, caller) : routeOf(scene, caller, called);
-  if (!scene.plan.isAcross) return (part) => pointOn(route, part);
-  const isCrowd = scene.stage.boxes.some(({ id, kind }) => id === caller && kind === 'crowd');
-  const ends = seat && isCrowd ? strandOf(scene, wire, seat) : isReply ? [route[2], route[0]] : [route[0], route[2]];
-  const stops = [seat, ...ends, slot].filter((stop) => stop !== undefined);
+  if (!scene.plan.isAcross) return () => (part) => pointOn(route, part);
+  const strandAt = fanOf(scene, wire).length > 0 && strandsOf(scene, wire);
+  const lane = isReply ? [route[2], route[0]] : [route[0], route[2]];
+  return (seat, slot) => {
+    const stops = [seat, ...(seat && strandAt ? strandAt(seat) : lane), slot].filter((stop) => stop !== undefined);
+    return courseThrough(isReply ? stops.reverse() : stops);
+  };
+}
+
+function courseThrough(stops: readonly Point[]): Course {
   const [first, last] = [stops[0]!, stops.at(-1)!];
   return (part) => {
-    const [x] = mix(first, last, isReply ? 1 - part : part);
+    const [x] = mix(first, last, part);
     const leg = clamp(
       stops.findLastIndex(([own]) => (x - own) * (last[0] - first[0]) >= 0),
       0,
@@ -88,6 +95,7 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
   const route = routeOf(scene, ...wire.between);
   const [cutX] = pointOn(route, cutShare(scene, wire));
   const [left, right] = [Math.min(route[0][0], route[2][0]), Math.max(route[0][0], route[2][0])];
+  const courseOf = coursesOn(scene, wire, flights[0]?.isReply ?? false);
   const isOnlyWire = stage.wires.length === 1;
   let [piled, labelX] = [0, Infinity];
   for (const flight of flights) {
@@ -95,7 +103,7 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
     const kind = now.atMs >= (flight.abandonedMs ?? Infinity) ? 'late' : flight.kind;
     const seat =
       call === undefined ? undefined : (seats.get(call) ?? seats.get(call.split('.')[0]!) ?? seats.get(caller));
-    const course = courseOf(scene, wire, isReply, seat, isReply ? slots.get(call ?? '') : undefined);
+    const course = courseOf(seat, isReply ? slots.get(call ?? '') : undefined);
     const isPill = call === undefined && isOnlyWire && wire.between[1] === 'zookeeper';
     const radius = isPill ? textWidth(flight.label, 13) / 2 + 6 : radiusOf(scene, flight);
     const [startX, endX] = [course(0)[0], course(1)[0]];
@@ -178,6 +186,7 @@ function drawTraffic(scene: Scene): void {
     const wire = stage.wires[index]!;
     const fan = fanOf(scene, wire);
     const isReply = kind === 'answer' || kind === 'error' || kind === 'late';
+    const courseOf = coursesOn(scene, wire, isReply);
     const shown = Math.min(count, fan.length > 0 ? mostDots.fan : mostDots.lane);
     // A burst travels with the label that counts it.
     const label =
@@ -190,7 +199,7 @@ function drawTraffic(scene: Scene): void {
       const share = (first + ((last - first) * nth) / Math.max(1, shown - 1)) / 100;
       const part = label < 0 || fan.length === 0 ? flown(share, isReply) : (scene.travelled[label] ?? 0);
       if (part <= 0 || part >= 1) continue;
-      const course = courseOf(scene, wire, isReply, fan[Math.floor((nth * fan.length) / shown)]);
+      const course = courseOf(fan[Math.floor((nth * fan.length) / shown)]);
       drawDot(scene, kind, course, part, radiusOf(scene, { kind }), wire.between[0]);
     }
   }
@@ -203,7 +212,8 @@ function drawLegend(scene: Scene, wire: StageWire, flights: readonly StageFlight
   const { y, height } = frameOf(scene, wire.between[0]);
   // A number that changed at every frame couldn't be read.
   const toMs = Math.floor(now.atMs / 500) * 500;
-  const sent = flights.filter(({ from, isReply }) => !isReply && from.atMs <= toMs && from.atMs > toMs - rateWindowMs);
+  const [first, last] = [toMs - rateWindowMs, toMs].map((atMs) => bisect(flights, ({ from }) => from.atMs > atMs));
+  const sent = flights.slice(first, last).filter(({ isReply }) => !isReply);
   const rate = Math.round((sent.length * 1000) / rateWindowMs);
   pen.text('strong ink', [x, y + (plan.isTight ? 11 : 18)], String(rate), plan.isTight ? 17 : 26);
   pen.text('', [x, y + (plan.isTight ? 26 : 41)], `${rate === 1 ? 'call' : 'calls'} a second`);

@@ -44,7 +44,7 @@ function pillOf(scene: Scene, index: number, label: string): Pill {
   const mark = isToStore && isShared && cards.includes(message.from) ? markOf(stage, message.from) : undefined;
   const length = Math.abs(route[2][0] - route[0][0]);
   const room = plan.isAcross && length >= shortestLabelled ? length - (mark ? markWidth : 0) - 12 : plan.width - 42;
-  const wrapped = plan.isAcross && textWidth(label, 13) > room ? wrapLabel(label, room) : [label];
+  const wrapped = plan.isAcross && textWidth(label, 13) > room + 6 ? wrapLabel(label, room) : [label];
   const fits = wrapped.length <= 2 && wrapped.every((text) => textWidth(text, 13) <= room + 10);
   const lines = fits ? wrapped : [fitting([message.short ?? label], room + 20, 13)];
   return { message, route, lines, mark, part: travelled[index] };

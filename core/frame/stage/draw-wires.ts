@@ -3,7 +3,7 @@ import { line, type Point } from '../figure/sheet.ts';
 import { mix } from './pen.ts';
 import { partInWire } from './plan-across.ts';
 import { roomInWire, switchIn } from './rooms.ts';
-import { fanOf, pointOn, routeOf, strandOf } from './routes.ts';
+import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { arrowhead, baseline, curve, dot, type Scene, writeFitting } from './scene.ts';
 import type { StageWire } from './stage.ts';
 import { hasHappened, valueAt } from './track.ts';
@@ -42,7 +42,7 @@ function drawLanes(scene: Scene, wire: StageWire, state: 'up' | 'down' | 'cut', 
   const look = state === 'down' ? 'wire dotted' : 'wire';
   const [fan, terminals] = [fanOf(scene, wire), switchOf(scene, wire)];
   if (!plan.isAcross) curve(scene, look, ...out);
-  else if (fan.length > 0) for (const seat of fan) drawStrand(scene, strandOf(scene, wire, seat));
+  else if (fan.length > 0) for (const strand of fan.map(strandsOf(scene, wire))) drawStrand(scene, strand);
   else {
     if (terminals) pen.line(look, out[0], [terminals[0][0] - 5, out[0][1]]);
     pen.line(look, terminals ? [terminals[1][0] + 5, out[0][1]] : out[0], out[2]);

@@ -124,10 +124,10 @@ export function fanOf({ stage, plan, seats }: Scene, { between }: StageWire): Po
 }
 
 /** The strands stay apart, so that calls that are in step look like a wall. */
-export function strandOf(scene: Scene, { between }: StageWire, [, y]: Point): [Point, Point] {
+export function strandsOf(scene: Scene, { between }: StageWire): (seat: Point) => [Point, Point] {
   const [start, , end] = routeOf(scene, ...between);
   const [, middle] = centreOf(frameOf(scene, between[0]));
-  return [
+  return ([, y]) => [
     [start[0], middle + (y - middle) * 0.85],
     [end[0], end[1] + scene.plan.lane + (y - middle) * 0.3],
   ];

@@ -36,7 +36,7 @@ export function boxesOfKind<Kind extends StageBox['kind']>(
 }
 
 export function isAlive({ from, to }: Lifetime, now: Instant): boolean {
-  return hasHappened(from, now) && !hasHappened(to, now);
+  return !hasHappened(to, now) && hasHappened(from, now);
 }
 
 /** Whether it is alive, or has ended so recently that it is still drawn. */
