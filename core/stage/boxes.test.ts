@@ -62,6 +62,14 @@ describe('a lock', () => {
     expect([session.owner, at(session.isLow, 3000), at(session.isLow, 8000)]).toEqual(['ana', false, true]);
   });
 
+  test('the padlock follows the truth, and each write names its writer', () => {
+    const stage = stageOf(twoHolders);
+    expect([3000, 13_000, 22_015].map((atMs) => at(stage.lock!.holder, atMs))).toEqual(['ana', 'bo', null]);
+    expect(partIn(stage, 'resource', 'value').value.map(([, , { by }]) => by)).toEqual([undefined, 'bo', 'ana']);
+  });
+
+  test('a run with several locks has no padlock', () => expect(stageOf(whichLock).lock).toBeUndefined());
+
   test('a fencing token keeps a false belief from doing harm', () => {
     const stage = stageOf(twoHolders, 'corrected');
     expect(boxIn(stage, 'card', 'ana').status.map(([, , { tone }]) => tone)).not.toContain('harm');

@@ -18,10 +18,13 @@ interface Worker {
 export interface Facts {
   workers: Worker[];
   lines: readonly string[];
+  /** When a worker was last told that its save is accepted. */
+  savedMs?: number;
   /** The first lost update. */
   loss?: { culprit: string; victim: string };
   /** Whether two workers have been busy at once. */
   hasOverlap: boolean;
+  hasRefused?: boolean;
   /** When ZooKeeper first ended a session. */
   expiredMs?: number;
 }
@@ -35,7 +38,11 @@ export function watch(feed: Feed, { actors }: Scenario): Facts {
       if (from === to) return;
       if (from === 'idle') worker.runs++;
       if (from === 'waiting') worker.longestWaitMs = Math.max(worker.longestWaitMs, atMs - worker.sinceMs);
-      if (event.type === 'written') worker.saves++;
+      if (event.type === 'written') {
+        worker.saves++;
+        facts.savedMs = atMs;
+      }
+      if (event.type === 'refused') facts.hasRefused = true;
       worker.state = to;
       worker.sinceMs = atMs;
       facts.hasOverlap ||= facts.workers.filter(({ state }) => state !== 'idle' && state !== 'leaving').length > 1;

@@ -88,7 +88,8 @@ export default definePrimer({
     anaDead: (_, { isOn }) => isOn('kill'),
     anaSaved: ({ workers: [ana] }) => ana!.saves > 0,
     movedOn: ({ expiredMs, workers }) => expiredMs !== undefined && workers.some(({ state }) => state === 'reading'),
-    overtaken: ({ workers }, { isOn }) => isOn('freezeHolder') && workers.some(({ saves }) => saves > 0),
+    overtaken: ({ workers: [ana], savedMs = 0 }) => ana!.state === 'editing' && savedMs > ana!.sinceMs,
+    refused: ({ hasRefused = false }) => hasRefused,
   },
   numbers: {
     tookMs: (_, { ageMs }) => ageMs('ana'),
@@ -151,6 +152,8 @@ export default definePrimer({
       ...workers(3, 'versions'),
       title: 'A lock and a version check',
       controls: ['all', 'freeze', 'kill'],
+      waitsAfter: ['anaEditing', 'overtaken'],
+      showMe: { anaEditing: ['all'], overtaken: ['freeze'], refused: [{ release: 'freeze' }] },
     },
   },
 });

@@ -12,6 +12,8 @@ interface Facts {
   hasExpired: boolean;
   /** The least time that the session had left when ZooKeeper heard from her. */
   spareMs: number;
+  /** How long her note was missing, once it is back. */
+  gapMs?: number;
 }
 
 function watch(feed: Feed): Facts {
@@ -23,6 +25,11 @@ function watch(feed: Feed): Facts {
     facts.spareMs = Math.min(facts.spareMs, facts.expiresMs - atMs);
     facts.heardMs = atMs;
     facts.expiresMs = expiresMs;
+  });
+  let deletedMs: number | undefined;
+  feed.records('znode').forEach(({ atMs, change }) => {
+    if (change === 'deleted') deletedMs = atMs;
+    else if (deletedMs !== undefined) facts.gapMs = atMs - deletedMs;
   });
   return facts;
 }
@@ -79,6 +86,7 @@ export default definePrimer({
     expired: ({ hasExpired }) => hasExpired,
     connected: ({ state }) => isInState(state, 'connected'),
     disconnected: ({ state }) => isInState(state, 'suspended'),
+    listedAgain: ({ gapMs }) => gapMs !== undefined,
     told: ({ state }) => state === 'expired',
     fooled: ({ hasExpired, state }) => hasExpired && isInState(state, 'connected'),
     warned: ({ hasExpired, state }) => hasExpired && !isInState(state, 'connected'),
@@ -86,6 +94,7 @@ export default definePrimer({
   numbers: {
     spareMs: ({ spareMs }) => spareMs,
     sinceKillMs: ({ expiresMs }, { nowMs, ageMs }) => expiresMs - (nowMs - ageMs('kill')),
+    gapMs: ({ gapMs = 0 }) => gapMs,
     lateMs: ({ expiresMs }, { nowMs }) => nowMs - expiresMs,
     frozenMs: (_, { ageMs }) => ageMs('freeze'),
   },
@@ -93,17 +102,18 @@ export default definePrimer({
     countdown: {
       title: 'Heartbeats',
       scenario: () => oneClient('never'),
-      startMs: 5500,
+      startMs: 6150,
       cast: { omits: ['patience'] },
       controls: ['freeze'],
       waitsAfter: ['runsLow'],
-      showMe: { runsLow: [{ waitMs: 1500 }, 'freeze'], refilled: [{ release: 'freeze' }] },
+      showMe: { runsLow: [{ waitMs: 1000 }, 'freeze'], refilled: [{ release: 'freeze' }] },
     },
     ephemeral: {
       ...withNote,
       title: 'An ephemeral znode',
       cast: { omits: ['patience'] },
       controls: ['kill'],
+      restsWhen: 'expired',
       showMe: { expired: ['kill'] },
     },
     reconnect: {
@@ -117,6 +127,7 @@ export default definePrimer({
       ...withNote,
       title: 'A long outage',
       controls: ['cut'],
+      restsWhen: 'told',
       showMe: { expired: ['cut'], told: [{ waitMs: 2000 }, { release: 'cut' }] },
     },
     frozen: { ...withNote, title: 'A long pause', controls: ['freeze', 'cut'], showMe: { fooled: ['freeze'] } },
@@ -125,6 +136,7 @@ export default definePrimer({
       title: 'Registering in every session',
       scenario: () => oneClient('inEverySession'),
       controls: ['freeze', 'restart', 'cut'],
+      showMe: { expired: ['cut'], listedAgain: [{ release: 'cut' }] },
     },
   },
 });

@@ -12,7 +12,7 @@ interface Dial {
   radius: number;
 }
 
-const largestRadius = 60;
+const largestRadius = 72;
 
 /** Whether the only client's znode hangs under its dial. Otherwise, across, znodes have a column beside the dials. */
 export function hangsZnodes({ plan, stage }: Scene, { znodes, sessions }: ZooKeeperBox): boolean {
