@@ -37,6 +37,8 @@ function open(
   return { feed, stage: openStage(feed, { ...plainNaming, actors, words, harms, ...more }, code) };
 }
 
+const isTrack = (data: object): data is Track<unknown> => typeof (data as unknown[][])[0]?.[0] === 'number';
+
 /** @returns the data with the value of each track in its place, and without what doesn't exist at this instant. */
 function at(data: unknown, now: Instant): unknown {
   if (typeof data !== 'object' || data === null) return data;
@@ -44,16 +46,15 @@ function at(data: unknown, now: Instant): unknown {
     const fields = Object.entries(data).filter(([key]) => !['to', 'end', 'isExpired'].includes(key));
     return Object.fromEntries(fields.map(([key, value]) => [key, at(value, now)]));
   }
-  if (typeof data[0]?.[0] === 'number') return valueAt(data as Track<unknown>, now) ?? [];
-  const exists = ({ from, to }: Lifetime) => !from || (hasHappened(from, now) && !hasHappened(to, now));
+  if (isTrack(data)) return valueAt(data, now) ?? [];
+  const exists = ({ from, to }: Partial<Lifetime>) => !from || (hasHappened(from, now) && !hasHappened(to, now));
   return data.filter(exists).map((item) => at(item, now));
 }
 
 /** @returns how many values had been replaced, and how many things had ended, before this time. */
 function countOver(data: unknown, beforeMs: number): number {
   if (typeof data !== 'object' || data === null) return 0;
-  if (Array.isArray(data) && typeof data[0]?.[0] === 'number')
-    return data.slice(1).filter(([atMs]) => atMs < beforeMs).length;
+  if (isTrack(data)) return data.slice(1).filter(([atMs]) => atMs < beforeMs).length;
   const hasEnded = ((data as Lifetime).to?.atMs ?? Infinity) < beforeMs;
   return Object.values(data).reduce((sum: number, value) => sum + countOver(value, beforeMs), Number(hasEnded));
 }

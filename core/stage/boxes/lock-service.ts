@@ -3,7 +3,6 @@
 import type { Step } from '../../facts/steps.ts';
 import type { PanelBox, StagePart, Status } from '../../frame/stage/stage.ts';
 import type { LockServiceInput } from '../../machines/lock-service/lock-service.ts';
-import { nameOf } from '../../text/names.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import type { Cast, Member } from '../cast.ts';

@@ -17,7 +17,7 @@ interface SessionGrant {
 }
 
 /** The ensemble's records name only sessions. Whose they are shows when a server answers the client. */
-export function sessionGrantsOf(feed: Feed): Stream<SessionGrant> {
+function sessionGrantsOf(feed: Feed): Stream<SessionGrant> {
   return picked(feed.records('send'), ({ to, message }) => {
     const id = message.type === 'connected' ? textOf(message, 'sessionId') : undefined;
     return id === undefined

@@ -5,7 +5,6 @@ import { stockReader } from '../../facts/stock.ts';
 import { type ResourceWrite, writeAt } from '../../facts/writes.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import { type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
-import { nameOf } from '../../text/names.ts';
 import { stampText } from '../../text/stamp.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
@@ -44,7 +43,7 @@ export function resourceParts(feed: Feed, cast: Cast, member: Member): StagePart
   return [stored, keptIf({ is: 'count', label: 'refused', tone: 'holds', count }, () => count.length > 1)];
 }
 
-export function writesTo({ steps }: Pick<Member, 'steps'>): Stream<Instant & Omit<ResourceWrite, 'turn'>> {
+function writesTo({ steps }: Pick<Member, 'steps'>): Stream<Instant & Omit<ResourceWrite, 'turn'>> {
   return picked(steps, (step) => (step.event.type === 'write' ? { ...writeAt(step), seq: step.seq } : undefined));
 }
 

@@ -1,6 +1,5 @@
 import type { StageZnode, Status, ZooKeeperBox } from '../../frame/stage/stage.ts';
 import type { Instant } from '../../frame/stage/track.ts';
-import { nameOf } from '../../text/names.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import { ancestorsOf, baseName } from '../../zk/paths.ts';

@@ -11,8 +11,8 @@ export function withTraffic(steps: readonly StageStep[], flights: readonly Stage
     if (!before || !step || named.has(from.seq) || (kind === 'heartbeat' && isReply)) continue;
     const percent = Math.round((100 * (from.atMs - before.atMs)) / (step.atMs - before.atMs || 1));
     const shown = isReply && abandonedMs !== undefined ? 'late' : kind;
-    const [, , count = 0, first = percent] = tallies[index]!.get(wire + shown) ?? [];
-    tallies[index]!.set(wire + shown, [wire, shown, count + 1, first, percent]);
+    const [, , count = 0, first = percent] = tallies[index]!.get(`${wire} ${shown}`) ?? [];
+    tallies[index]!.set(`${wire} ${shown}`, [wire, shown, count + 1, first, percent]);
   }
   return steps.map((step, index) => {
     // A stray request or two without a label would only raise questions.

@@ -28,7 +28,7 @@ const mostOutsideLines = 12;
 const mostCountedParents = 4;
 
 /** Every znode of the run, with when it came to the front of its line. */
-export type Lives = ReadonlyMap<ZnodeLife, Instant | undefined>;
+type Lives = ReadonlyMap<ZnodeLife, Instant | undefined>;
 
 export function livesOf(feed: Feed, cast: Cast): Lives {
   const lives = new Map<ZnodeLife, Instant | undefined>();

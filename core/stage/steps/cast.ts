@@ -1,6 +1,6 @@
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { isServer } from '../../scenario/faults.ts';
-import { type Naming, whoIs } from '../../text/names.ts';
+import type { Naming } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { usesSemaphore } from '../boxes/line.ts';
 import { leaseMachines } from '../boxes/states.ts';

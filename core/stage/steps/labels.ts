@@ -14,7 +14,6 @@ import { fromBase64 } from '../../zk/base64.ts';
 import type { Names } from '../../zk/name-list.ts';
 import { parentOf } from '../../zk/paths.ts';
 import { decodeUtf8Loosely } from '../../zk/utf8.ts';
-import { znodeName } from '../boxes/znodes.ts';
 import { isInSemaphoreCrowd, type StageCast } from './cast.ts';
 import { isStoreAnswer } from './episodes.ts';
 import { storedAt } from './telling.ts';
