@@ -1,5 +1,5 @@
 import { type Box, textWidth } from '../figure/shape.ts';
-import { cross, hatch, type Point, rect } from '../figure/sheet.ts';
+import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
 import { drawPart } from './draw-parts.ts';
 import { markOf } from './pen.ts';
 import { partInWire, partsInBox, stack } from './plan-across.ts';
@@ -27,7 +27,7 @@ export function drawCard(scene: Scene, card: CardBox): void {
     for (const [index, part] of parts.entries()) drawPart(scene, part, rooms[index]!);
   const status = valueAt(card.status, scene.now);
   const [x, y] = centreOf(foot);
-  if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width + 4, plan.sizes.text);
+  if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width, plan.sizes.text);
   const inWire = plan.isAcross && partInWire(stage, card);
   if (inWire) drawPart(scene, inWire, roomInWire(scene, card.id));
 }
@@ -67,9 +67,13 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   if (condition === 'frozen') hatch(scene, 'frost', inset(frame, 3));
   if (condition === 'hung') rect(scene, 'line thick dotted doubtful', inset(frame, 1), 10);
   if (!condition || status?.isAiling) return;
-  // On the edge, where it takes no room from the name and the belief.
-  const [right, tone] = [frame.x + frame.width, condition === 'hung' ? ('doubtful' as const) : ('ink' as const)];
-  if (frame.y < 12) drawTag(scene, condition, tone, [right - 4, frame.y + 12, 'end']);
-  else if (scene.plan.isAcross) drawTag(scene, condition, tone, [right - 34, frame.y - 1, 'end']);
-  else drawTag(scene, condition, tone, [frame.x + 6, frame.y - 5]);
+  drawTag(scene, condition, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));
+}
+
+/** On the edge or beside the box, where it takes no room from the name and the status. */
+function tagSpot({ plan }: Scene, { x, y, width, height }: Box): TextAnchor {
+  const isAtTop = y < 14;
+  if (!plan.isAcross) return [x + 6, isAtTop ? y + height + 5 : y - 5];
+  if (x + width > plan.width - 60) return [x - 4, y + 12, 'end'];
+  return isAtTop || plan.isTight ? [x + width + 4, Math.max(12, y + 2)] : [x + width - 34, y - 1, 'end'];
 }

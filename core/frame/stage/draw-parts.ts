@@ -1,5 +1,4 @@
 import { formatCount } from '../../text/count.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
 import { line, type Point, rect } from '../figure/sheet.ts';
 import { drawCode } from './draw-listing.ts';
@@ -17,7 +16,6 @@ import {
   clamp,
   drawMeter,
   drawTag,
-  isAlive,
   middleOf,
   type Scene,
   tagWidth,

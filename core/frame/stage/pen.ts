@@ -25,7 +25,7 @@ export function markOf({ boxes }: Pick<Stage, 'boxes'>, id: string): PersonMark 
   const name = boxes.find((box) => box.id === id)?.name ?? id;
   const word = /\d$/.exec(name)?.[0] ?? name.replace(/^(the|an?) /i, '');
   const place = boxes.filter(({ tier }) => tier === 'code').findIndex((box) => box.id === id);
-  return { letter: ([...word][0] ?? '').toUpperCase(), place: Math.max(0, place) };
+  return { letter: (/./u.exec(word)?.[0] ?? '').toUpperCase(), place: Math.max(0, place) };
 }
 
 const unit = (value: number): number => Math.max(0, Math.min(1, value));

@@ -106,7 +106,7 @@ export function planStage(
 /** The chart gets the row of the cards, with all the height that the other rows can spare. */
 function planFlipped(stage: Stage, { width, height }: StageSize): StagePlan {
   const [above = 0, , below = 0] = rowHeights(stage, tight, width);
-  const [over = 0, under = 0] = [above, below].map((row) => row && row + wireLengths.shortest + 4);
+  const [over = 0, under = 0] = [above, below].map((row) => row && row + wireLengths.shortest + 2);
   const chart = { x: 0, y: over, width, height: Math.max(chartRoom.leastHeight, height - over - under) };
   const size = { width, height: over + chart.height + under };
   const frames = framesInTiers(stage, { x: 0, y: 0, ...size }, [above, chart.height, below]);
