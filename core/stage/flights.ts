@@ -43,6 +43,7 @@ export function flightsOf(
     const wire = wires.findIndex(({ between }) => between.includes(sender) && between.includes(receiver));
     if (wire < 0 || sender === receiver) return;
     const flight = flightOf(record, wire, wires[wire]!.between[1] === sender, cast.latencyMs?.[1] ?? 0);
+    if ('lines' in record.message) flight.isPage = true;
     if (cast.omits?.includes('recipe') && [sender, receiver].includes('zookeeper')) hideRecipe(flight, record.message);
     if (cast.omits?.includes('sessions') && flight.kind === 'heartbeat') return;
     if (flight.kind === 'call' && onTrial.has(flight.caller)) Object.assign(flight, { kind: 'trial', label: 'trial' });

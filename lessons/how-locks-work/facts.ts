@@ -18,7 +18,7 @@ interface Worker {
 export interface Facts {
   workers: Worker[];
   lines: readonly string[];
-  /** When a worker was last told that its save is accepted. */
+  /** When the report last accepted a save. */
   savedMs?: number;
   /** The first lost update. */
   loss?: { culprit: string; victim: string };
@@ -38,17 +38,17 @@ export function watch(feed: Feed, { actors }: Scenario): Facts {
       if (from === to) return;
       if (from === 'idle') worker.runs++;
       if (from === 'waiting') worker.longestWaitMs = Math.max(worker.longestWaitMs, atMs - worker.sinceMs);
-      if (event.type === 'written') {
-        worker.saves++;
-        facts.savedMs = atMs;
-      }
+      if (event.type === 'written') worker.saves++;
       if (event.type === 'refused') facts.hasRefused = true;
       worker.state = to;
       worker.sinceMs = atMs;
       facts.hasOverlap ||= facts.workers.filter(({ state }) => state !== 'idle' && state !== 'leaving').length > 1;
     });
   }
-  feed.steps('report').forEach((step) => (facts.lines = savedBy(step)?.lines ?? facts.lines));
+  feed.steps('report').forEach((step) => {
+    const saved = savedBy(step);
+    if (saved) [facts.lines, facts.savedMs] = [saved.lines, step.atMs];
+  });
   onLoss(feed, (_, loss) => (facts.loss ??= loss));
   feed.records('session').forEach(({ change, atMs }) => {
     if (change === 'expired') facts.expiredMs ??= atMs;

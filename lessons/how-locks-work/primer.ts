@@ -9,8 +9,8 @@ import { type Facts, judge, watch } from './facts.ts';
 const names = ['ana', 'bo', 'cleo'];
 
 function runButton(name: string): BeatControl {
-  const [short, value] = [nameOf(name), names.indexOf(name) + 1];
-  return { is: 'button', label: `Run ${short}`, at: name, knob: 'run', value, disabledWhen: `${name}Busy` };
+  const value = names.indexOf(name) + 1;
+  return { is: 'button', label: `Run ${nameOf(name)}`, at: name, knob: 'run', value, disabledWhen: `${name}Busy` };
 }
 
 const freeze = {
@@ -88,11 +88,13 @@ export default definePrimer({
     anaDead: (_, { isOn }) => isOn('kill'),
     anaSaved: ({ workers: [ana] }) => ana!.saves > 0,
     movedOn: ({ expiredMs, workers }) => expiredMs !== undefined && workers.some(({ state }) => state === 'reading'),
-    overtaken: ({ workers: [ana], savedMs = 0 }) => ana!.state === 'editing' && savedMs > ana!.sinceMs,
+    // Just after another's save, while both believe that they hold the lock.
+    overtaken: ({ workers: [ana], savedMs = 0 }, { nowMs }) =>
+      nowMs > savedMs + 150 && ana!.state === 'editing' && savedMs > ana!.sinceMs,
     refused: ({ hasRefused = false }) => hasRefused,
   },
   numbers: {
-    tookMs: (_, { ageMs }) => ageMs('ana'),
+    tookMs: ({ workers: [ana] }, { nowMs, ageMs }) => ana!.sinceMs - (nowMs - ageMs('ana')),
     culprit: ({ loss }) => nameOf(loss?.culprit ?? ''),
     victim: ({ loss }) => nameOf(loss?.victim ?? ''),
     saves: ({ workers }) => workers.reduce((sum, { saves }) => sum + saves, 0),
@@ -101,7 +103,7 @@ export default definePrimer({
     waiter: (facts) => nameOf(longestWaiter(facts).name),
     waitMs: (facts) => longestWaiter(facts).longestWaitMs,
     sinceKillMs: ({ expiredMs = 0 }, { nowMs, ageMs }) => expiredMs - (nowMs - ageMs('killHolder')),
-    lateMs: ({ expiredMs }, { nowMs }) => nowMs - (expiredMs ?? nowMs),
+    lateMs: ({ expiredMs = 0, savedMs = 0 }) => savedMs - expiredMs,
   },
   beats: {
     'one-worker': {
@@ -136,6 +138,7 @@ export default definePrimer({
     'dead-holder': {
       ...workers(3, 'lock'),
       title: 'The holder dies',
+      foldsChart: true,
       controls: ['all', 'killHolder'],
       waitsAfter: ['anaEditing'],
       showMe: { anaEditing: ['all'], movedOn: ['killHolder'] },
@@ -143,6 +146,7 @@ export default definePrimer({
     'frozen-holder': {
       ...workers(3, 'lock'),
       title: 'The holder freezes',
+      foldsChart: true,
       controls: ['all', 'freezeHolder'],
       waitsAfter: ['anaEditing', 'overtaken'],
       holdsAtReply: true,
@@ -151,6 +155,7 @@ export default definePrimer({
     'free-play': {
       ...workers(3, 'versions'),
       title: 'A lock and a version check',
+      foldsChart: true,
       controls: ['all', 'freeze', 'kill'],
       waitsAfter: ['anaEditing', 'overtaken'],
       showMe: { anaEditing: ['all'], overtaken: ['freeze'], refused: [{ release: 'freeze' }] },

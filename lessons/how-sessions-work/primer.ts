@@ -35,7 +35,8 @@ function watch(feed: Feed): Facts {
 }
 
 /** Her note is in place, and her next heartbeat leaves in 2 s. */
-const withNote = { scenario: () => oneClient('once'), startMs: 8000, chart: 'session' };
+const withNote = { scenario: () => oneClient('once'), startMs: 8000 };
+const withChart = { ...withNote, chart: 'session' };
 
 export default definePrimer({
   id: 'how-sessions-work',
@@ -117,22 +118,22 @@ export default definePrimer({
       showMe: { expired: ['kill'] },
     },
     reconnect: {
-      ...withNote,
+      ...withChart,
       title: 'A short outage',
       controls: ['cut'],
       waitsAfter: ['disconnected'],
       showMe: { disconnected: ['cut'], connected: [{ release: 'cut' }] },
     },
     expiry: {
-      ...withNote,
+      ...withChart,
       title: 'A long outage',
       controls: ['cut'],
       restsWhen: 'told',
       showMe: { expired: ['cut'], told: [{ waitMs: 2000 }, { release: 'cut' }] },
     },
-    frozen: { ...withNote, title: 'A long pause', controls: ['freeze', 'cut'], showMe: { fooled: ['freeze'] } },
+    frozen: { ...withChart, title: 'A long pause', controls: ['freeze', 'cut'], showMe: { fooled: ['freeze'] } },
     'free-play': {
-      ...withNote,
+      ...withChart,
       title: 'Registering in every session',
       scenario: () => oneClient('inEverySession'),
       controls: ['freeze', 'restart', 'cut'],

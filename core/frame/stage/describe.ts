@@ -22,8 +22,9 @@ function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
   if (box.kind === 'zookeeper') return zookeeperFacts(stage, box, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now);
-  const holds = valueAt(stage.lock?.holder ?? [], now) === box.id;
-  return [holds ? `is the ${stage.lock?.isLead ? 'leader' : 'holder'}` : undefined, ...cardFacts(box, now)];
+  // For the living, their belief and whether it is false say as much as the padlock.
+  const diedHolding = valueAt(stage.lock?.holder ?? [], now) === box.id && valueAt(box.condition, now) === 'dead';
+  return [...cardFacts(box, now), diedHolding ? `is still the ${stage.lock?.isLead ? 'leader' : 'holder'}` : undefined];
 }
 
 function describeCode({ lines, blame }: StageListing, now: Instant): string {

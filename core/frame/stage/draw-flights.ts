@@ -2,6 +2,7 @@
 import { bisect } from '../../collections/bisect.ts';
 import { textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
+import { drawPage } from './draw-report.ts';
 import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
 import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
@@ -123,7 +124,8 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       ];
       if (piled++ < 3 * rows) drawDot(scene, kind, () => at, 0, radius, caller);
     } else {
-      drawDot(scene, kind, course, part, radius, caller);
+      if (flight.isPage) drawPage(scene, [x, y], radius, tones[kind], isReply ? undefined : caller);
+      else drawDot(scene, kind, course, part, radius, caller);
       const label = kind === 'late' ? (isReply ? 'too late' : '') : flight.label;
       const isNamed = kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
       const half = textWidth(label, 13) / 2;
@@ -135,7 +137,8 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
   }
 }
 
-function radiusOf({ plan }: Scene, { kind, call }: Pick<StageFlight, 'kind' | 'call'>): number {
+function radiusOf({ plan }: Scene, { kind, call, isPage }: Pick<StageFlight, 'kind' | 'call' | 'isPage'>): number {
+  if (isPage) return plan.isTight ? 13 : 18;
   if (kind === 'heartbeat') return plan.isTight ? 2.5 : 3.5;
   if (kind === 'write') return plan.isTight ? 8 : 10;
   return (

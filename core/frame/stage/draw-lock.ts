@@ -21,6 +21,9 @@ export function drawLock(scene: Scene, lock: StageLock): void {
     const [belief, { at, radius }] = [valueAt(status, now), handOf(scene, id)];
     if (belief?.isFalse && id !== holder) draw(scene, at, radius, belief.tone, 'ghost');
   }
+  // A znode that its owner has forgotten blocks the line, but nobody has the lock in hand.
+  const owner = cards.find(({ id }) => id === holder);
+  if (owner && valueAt(owner.status, now)?.tone === 'done' && !valueAt(owner.condition, now)) return;
   const home = homeOf(scene);
   const [from, to] = [before, holder].map((id) => (lock.contenders.includes(id ?? '') ? handOf(scene, id!) : home));
   // It passes through its grantor. The next in line learns of its turn from three messages, which a live run shows one by one.
@@ -99,12 +102,14 @@ export function drawLine(scene: Scene, zookeeper: ZooKeeperBox): void {
     pen.text('', [x, bottom + radius + 11], 'waiting');
   }
   let place = 0;
-  for (const { owner, from, to, status } of zookeeper.znodes) {
+  for (const { owner, from, to } of zookeeper.znodes) {
     if (owner === undefined || !hasHappened(from, now)) continue;
-    if (to && hasHappened(to, now)) place += 1 - pen.tween(now.atMs - to.atMs, tripMs);
+    // The holder's place is taken while the lock passes through it.
+    if (to && hasHappened(to, now)) place += 1 - pen.tween(now.atMs - to.atMs - (place === 0 ? 2 * tripMs : 0), tripMs);
     else {
       const size = radius * 0.88 * pen.tween(now.atMs - from.atMs, 250);
-      pen.mark(markOf(stage, owner), spot(place++), size, valueAt(status, now)?.tone);
+      pen.mark(markOf(stage, owner), spot(place), size, place < 1 ? 'holds' : 'waits');
+      place++;
     }
   }
 }

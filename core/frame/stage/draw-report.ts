@@ -1,6 +1,7 @@
 /** Sheets of paper whose lines carry their writers' marks: a report, a worker's copy of it, and a store's last writes. */
 import { counted } from '../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
 import { markOf } from './pen.ts';
 import { baseline, centreOf, clamp, frameOf, inset, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
 import type { StagePart } from './stage.ts';
@@ -17,11 +18,9 @@ interface Row {
 }
 
 export function drawReport(scene: Scene, part: StagePart & { is: 'report' }, room: Box): void {
-  const [sinceMs, , { writers, erased, refused }] = part.sheet[Math.max(0, indexAt(part.sheet, scene.now))]!;
+  const { writers = [], erased = [], refused } = valueAt(part.sheet, scene.now) ?? {};
   const rows = writers.map((by): Row => ({ by }));
-  const newest = rows
-    .splice(-1)
-    .map((row) => ({ ...row, share: refused ? 1 : scene.pen.tween(scene.now.atMs - sinceMs, 300) }));
+  const newest = rows.splice(-1);
   const lost = erased.map((by): Row => ({ by, tone: 'harm', texts: ['erased', 'lost'], isStruck: true }));
   const turnedAway = refused ? [{ by: refused, tone: 'waits', texts: ['refused', 'no'], isStruck: true }] : [];
   const caption = writers.length > 0 ? counted(writers.length, 'lines') : 'empty';
@@ -30,22 +29,28 @@ export function drawReport(scene: Scene, part: StagePart & { is: 'report' }, roo
 
 export function drawDraft(scene: Scene, part: StagePart & { is: 'draft' }, room: Box): void {
   const draft = valueAt(part.sheet, scene.now);
-  if (room.width === 0) return draft ? drawPageIcon(scene, frameOf(scene, part.owner), draft.isOld) : undefined;
+  if (room.width === 0) {
+    const card = frameOf(scene, part.owner);
+    if (draft) drawPage(scene, [card.x - 9, centreOf(card)[1]], 12, draft.isOld ? 'waits' : 'calls');
+    return;
+  }
   // The lock takes the card's right side.
   const free = { ...room, width: room.width - (scene.stage.lock && room.width > 140 ? 44 : 0) };
   const paper = inset(free, Math.max(0, free.width - 140) / 2, 2);
+  if (!draft && room.height > 150) return scene.pen.mark(markOf(scene.stage, part.owner), centreOf(room), 32);
   if (!draft) return scene.pen.rect('dashed thinly o2', paper, 4);
   const share = clamp(((stoppedMsOf(scene, part.owner) ?? scene.now.atMs) - draft.fromMs) / part.editMs, 0, 1);
   const rows: Row[] = [...draft.writers.slice(0, -1).map((by) => ({ by })), { by: part.owner, tone: 'calls', share }];
   drawSheet(scene, rows, paper, draft.isOld ? 'old copy' : 'copy', draft.isOld ? 'waits' : undefined);
 }
 
-/** For a card that has no room inside, on its edge. */
-function drawPageIcon({ pen }: Scene, card: Box, isOld: boolean): void {
-  const [x, y] = [card.x - 17, centreOf(card)[1]];
-  const tone = isOld ? 'waits' : 'calls';
-  pen.rect(`ground ${tone}`, { x, y: y - 12, width: 19, height: 24 }, 2);
-  for (const dy of [-5, 0, 5]) pen.line(`line thinly ${tone}`, [x + 4, y + dy], [x + 15, y + dy]);
+/** A copy in transit, or beside a card that has no room for it. @param by the writer of its last line. */
+export function drawPage({ pen, stage }: Scene, [x, y]: Point, radius: number, tone: string, by?: string): void {
+  const half = radius * 0.8;
+  pen.rect(`ground ${tone}`, { x: x - half, y: y - radius, width: 2 * half, height: 2 * radius }, 2);
+  if (by !== undefined) return pen.mark(markOf(stage, by), [x, y], Math.max(7.5, radius / 2));
+  for (const dy of [-half / 2, 0, half / 2])
+    pen.line(`line thinly ${tone}`, [x - half + 4, y + dy], [x + half - 4, y + dy]);
 }
 
 /** A stored value under the one that it has replaced, which is struck out. */

@@ -38,12 +38,12 @@ export function dialOf(scene: Scene, zookeeper: ZooKeeperBox, owner: string, sin
     return { at: [middleOf(cell), centreOf(frame)[1]], radius };
   }
   const share = zookeeper.hidesRecipe ? 0.28 : 0.22;
-  const radius = Math.min(36, frame.width * share - 4, cell.height / 2 - (cell.height < 60 ? 3 : 6));
+  const radius = Math.min(36, frame.width * share - 5, cell.height * 0.42);
   if (cell.width < frame.width) {
     const y = cell.y + cell.height * (cell.x > frame.x ? 0.75 : 0.25);
     return { at: [frame.x + frame.width * share, y], radius };
   }
-  return { at: [frame.x + 2 * frame.width * share - radius - 1, centreOf(cell)[1]], radius };
+  return { at: [frame.x + 2 * frame.width * share - radius - 3, centreOf(cell)[1]], radius };
 }
 
 /** A card's latest session, and the one before it if the two have overlapped. */
@@ -67,7 +67,9 @@ export function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: Stag
   else drawCountdown(scene, session.expiresMs, { at, radius }, tone, label);
   if (plan.isAcross) {
     const x = at[0] - radius - 6;
-    if (radius < 32 && x - frameOf(scene, zookeeper.id).x > 28) pen.text('strong ink', [x, at[1]], age, 13, 'end');
+    if (radius >= 32) return;
+    if (hangsZnodes(scene, zookeeper)) pen.text('', [at[0], at[1] - radius - 11], age);
+    else if (x - frameOf(scene, zookeeper.id).x > 28) pen.text('strong ink', [x, at[1]], age, 13, 'end');
     return;
   }
   const cell = columnOf(scene, zookeeper.id, session.owner, session.from);

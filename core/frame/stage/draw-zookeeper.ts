@@ -114,10 +114,11 @@ function hangZnode(scene: Scene, zookeeper: ZooKeeperBox): PlacedZnode[] {
   return [{ znode, box: { x: middleOf(frame) - width / 2, y, width, height } }];
 }
 
-/** Across, a znode is level with its owner's card. */
+/** Across, a znode is level with its owner's session. */
 function stackZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], room: Box): PlacedZnode[] {
   const pitch = Math.min(50, room.height / znodes.length);
-  const levelOf = ({ owner }: StageZnode) => centreOf(owner === undefined ? room : columnOf(scene, id, owner))[1];
+  const levelOf = ({ owner, from }: StageZnode) =>
+    centreOf(owner === undefined ? room : columnOf(scene, id, owner, from))[1];
   return spread(znodes, levelOf, [room.y, room.y + room.height], pitch).map(({ znode, middle }) => ({
     znode,
     box: { ...room, y: middle - pitch / 2 + 3, height: pitch - 6 },

@@ -316,6 +316,8 @@ export interface StageFlight extends Lifetime {
   call?: string;
   /** From when nobody waits for it. */
   abandonedMs?: number;
+  /** It carries a whole report. */
+  isPage?: boolean;
 }
 
 /** Messages of one kind on one wire. `first` and `last` say when they were sent, in percent of the time since the step before. */
