@@ -55,8 +55,8 @@ export function openStrip(feed: Feed, actors: Actors, stage: Stage, harms: LiveS
   return {
     rows: [
       ...services.flatMap((box) => healthRow(feed, box)),
-      ...(zookeeper && running('lock').length > 0 ? [holderRow(feed, zookeeper, stage)] : []),
       ...stage.boxes.flatMap((box) => cardRow(feed, box, membersIn(box))).map((row) => ({ ...row, tries })),
+      ...(zookeeper && running('lock').length > 0 ? [holderRow(feed, zookeeper, stage)] : []),
       wireRow(feed, stage),
     ],
     ...(services.length > 0 && !tries && { calls: countCalls(calls, running('workerQueue')[0]) }),

@@ -53,6 +53,10 @@
     flex-direction: column;
     gap: 8px;
   }
+  /* Here the chart gives its size to the room, not the room to the chart. */
+  dialog[open] > :global([role='group']) {
+    flex-basis: auto;
+  }
   dialog::backdrop {
     background: rgb(0 0 0 / 0.4);
   }

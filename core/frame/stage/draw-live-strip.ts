@@ -152,13 +152,14 @@ function drawCallKeys({ pen, ghost, isNarrow }: StripSheet, top: number, floor: 
     drawBar(pen, look, { x, y: y - 4, width: 9, height: 9 });
     pen.text('halo', [x + 13, y], text, 13, 'start');
   };
-  const hasKeys = !isNarrow && floor - top >= (ghost ? 58 : 44);
-  pen.text('', [1, floor - (hasKeys ? 37 : 7)], isNarrow ? 'Calls' : 'Calls a second', 13, 'start');
+  const keysHeight = ghost ? 45 : 30;
+  const hasKeys = !isNarrow && floor - top >= keysHeight + 14;
+  pen.text('', [1, floor - 7 - (hasKeys ? keysHeight : 0)], isNarrow ? 'Calls' : 'Calls a second', 13, 'start');
   if (hasKeys) {
     key(callLooks.failed, [2, floor - 21], 'failed');
     key(callLooks.answered, [2, floor - 6], 'answered');
   }
-  if (ghost) key('trough', [1, top + 5], ghost.label);
+  if (ghost) key('trough', [2, hasKeys ? floor - 36 : top + 5], ghost.label);
 }
 
 /** A sawtooth: each heartbeat refills the session. A dashed line shows where it will end without another. */
