@@ -19,7 +19,7 @@ import { manualTargets } from './manual/manual-pages.ts';
 import { mapTargets } from './maps.ts';
 import { type Head, headTags, previewSvg } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
-import { primerTargets } from './primers.ts';
+import { primerBefore, primerTargets } from './primers.ts';
 import { idleDay, lessonPoster, posterSteps, writtenRun } from './runs.ts';
 import { storyTargets } from './stories.ts';
 import { type Targets, targetsFor, type Template } from './target.ts';
@@ -71,8 +71,13 @@ const table: readonly (SinglePage | PageFamily)[] = [
     preview: { foot: 'ZooKeeper locks, retries and circuit breakers', figure: () => lessonPoster('two-holders') },
   },
   // On the dev server, a prerendered first beat would take seconds and show without its styles.
-  { folder: 'story', budgetBytes: 100_000, prerender: 'build', targets: storyTargets },
-  { folder: 'primer', budgetBytes: 50_000, prerender: 'build', targets: primerTargets },
+  {
+    folder: 'story',
+    budgetBytes: 100_000,
+    prerender: 'build',
+    targets: (root) => storyTargets(root, (id) => primerBefore(root, id)),
+  },
+  { folder: 'primer', budgetBytes: 70_000, prerender: 'build', targets: primerTargets },
   { folder: 'map', budgetBytes: 60_000, targets: mapTargets },
   { folder: 'manual', targets: manualTargets },
   {

@@ -1,15 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { streams } from '../../core/sim/server/streams.ts';
-import { describeStage } from '../../core/frame/stage/describe.ts';
 import { stageLooks } from '../../core/frame/stage/looks.ts';
-import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
-import { instantAt } from '../../core/frame/stage/track.ts';
 import { lessons } from '../../lessons/index.ts';
 import { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
 import type { Primer } from '../../lessons/kit/primer/primer.ts';
 import { playAtRandom, playGoals } from '../../lessons/kit/primer/show-me.ts';
 import { statusOf } from '../../lessons/kit/primer/status.ts';
+import { posterPlay, stillOf } from '../../lessons/kit/primer/still.ts';
 import { liveBeatsIn, type LiveBeat } from '../../lessons/kit/primer/story.ts';
 import { primers } from '../../lessons/primers.ts';
 import { markup, type PageParts, trusted } from '../html.ts';
@@ -24,7 +22,7 @@ import { storyHtml } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 
 /** The room that a first beat's stage has at 1280 × 800 and at 360 × 660. */
-const posterSizes = { wide: { width: 752, height: 350 }, narrow: { width: 328, height: 300 } };
+const posterSizes = { wide: { width: 752, height: 350 }, narrow: { width: 328, height: 262 } };
 
 /** Each primer's page and link preview. @param root the repository. */
 export function primerTargets(root: string): Targets {
@@ -58,6 +56,16 @@ export function primerData(root: string, primer: Primer): PrimerData {
   return { id, title, question, beats: withSharedLayouts(beats), next: next && { id: next.id, title: next.title } };
 }
 
+/** @returns the first primer that leads to this lesson. */
+export function primerBefore(root: string, lesson: string): Pick<Primer, 'id' | 'title'> | undefined {
+  const found = primers.find((primer) =>
+    readBeats(root, primer, String)
+      .at(-1)!
+      .lessons.some(({ id }) => id === lesson),
+  );
+  return found && { id: found.id, title: found.title };
+}
+
 /** @returns a beat at the end of its “Show me”. */
 export function shownPlay(primer: Primer, beat: LiveBeat): BeatPlay {
   const play = new BeatPlay(primer, beat);
@@ -75,12 +83,12 @@ function primerPage(data: PrimerData): PageParts {
 }
 
 function primerPreview(root: string, primer: Primer): string {
-  const play = shownPlay(primer, readBeats(root, primer)[3]!);
+  const play = posterPlay(primer, readBeats(root, primer));
   return previewSvg({ heading: primer.title, foot: primer.question, figure: (size) => posterOf(play, size).shapes });
 }
 
-function posterOf({ stage, nowMs }: BeatPlay, size: StageSize) {
-  return { ...size, shapes: pictureOf(stage, planStage(stage, size), { atMs: nowMs, isStill: true }).shapes };
+function posterOf(play: BeatPlay, size: StageSize) {
+  return { ...size, shapes: stillOf(play, size).shapes };
 }
 
 function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
@@ -89,7 +97,7 @@ function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
     ...beat,
     controls: controlsBySide(play),
     status: statusOf(play),
-    description: describeStage(play.stage, instantAt(play.nowMs)).join(' '),
+    description: stillOf(play, posterSizes.wide).description,
     poster: { wide: posterOf(play, posterSizes.wide), narrow: posterOf(play, posterSizes.narrow) },
     chart: chartOf(play),
     foldsChart: play.setup.foldsChart ?? false,

@@ -21,7 +21,8 @@
     startsPlain?: boolean;
   }
   const { player, bare = false, site, hasTransport = true, startsPlain = false }: Props = $props();
-  const { beat, engine } = $derived(player);
+  const { beat, engine, status } = $derived(player);
+  const frame = $derived(player.frame!);
   const isRunning = $derived(player.clock === 'running');
   const alert = $derived(player.problem || (player.status.limit && `${player.status.limit} Start again to play on.`));
   let isUnfolded = $derived(!beat.foldsChart);
@@ -49,7 +50,7 @@
 >
   <div class="stage">
     {#if engine}
-      <engine.PlayStage {player} />
+      <engine.PlayStage {frame} {beat} {status} onpress={(control) => player.press({ control })} />
     {:else}
       {#each Object.entries(beat.poster ?? {}) as [size, { width, height, shapes }] (size)}
         <svg class={size} viewBox="0 0 {width} {height}" role="img" aria-label={beat.description}
@@ -68,11 +69,13 @@
     {/if}
     {#if beat.chart && isUnfolded}
       <div class="chart">
-        {#if engine}<engine.PlayChart {player} />{/if}
+        {#if engine}<engine.PlayChart {frame} chart={beat.chart} />{/if}
       </div>
     {/if}
     <div class="strip">
-      {#if engine && (!startsPlain || player.status.isTouched)}<div><engine.PlayStrip {player} /></div>{/if}
+      {#if engine && (!startsPlain || player.status.isTouched)}<div>
+          <engine.PlayStrip {frame} onseek={(toMs) => player.seek(toMs)} />
+        </div>{/if}
     </div>
   {/if}
   {#if hasTransport}<Transport {player} {bare} {site} />{/if}
@@ -97,7 +100,7 @@
   }
   .stage {
     flex: 8 1 200px;
-    max-height: 350px;
+    max-height: min(350px, 80cqw);
     margin-bottom: 10px;
   }
   .chart {

@@ -2,14 +2,15 @@
   import { chartShapes } from '../../core/frame/chart/live.ts';
   import { instantAt } from '../../core/frame/stage/track.ts';
   import Canvas from './Canvas.svelte';
-  import type { Player } from './player.svelte.ts';
+  import type { PlayFrame } from '../../lessons/kit/primer/status.ts';
+  import type { ChartGraph } from '../../core/frame/chart/chart.ts';
 
-  const { player }: { player: Player } = $props();
+  const { frame, chart }: { frame: PlayFrame; chart: ChartGraph } = $props();
   let width = $state(0);
   let height = $state(0);
   const shapes = $derived.by(() => {
-    const { play, atMs, isStill } = player.frame!;
-    return width ? chartShapes(player.beat.chart!, play.stage, instantAt(atMs), { width, height }, { isStill }) : [];
+    const { play, atMs, isStill } = frame;
+    return width ? chartShapes(chart, play.stage, instantAt(atMs), { width, height }, { isStill }) : [];
   });
 </script>
 

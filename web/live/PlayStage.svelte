@@ -6,12 +6,18 @@
   import { instantAt } from '../../core/frame/stage/track.ts';
   import { areaOf } from './areas.ts';
   import Canvas from './Canvas.svelte';
-  import type { Player } from './player.svelte.ts';
+  import type { PlayFrame, PlayStatus } from '../../lessons/kit/primer/status.ts';
+  import type { PosterBeat } from './poster-beat.ts';
 
-  const { player }: { player: Player } = $props();
+  interface Props {
+    frame: PlayFrame;
+    beat: PosterBeat;
+    status: PlayStatus;
+    onpress: (control: string) => void;
+  }
+  const { frame, beat, status, onpress }: Props = $props();
   let width = $state(0);
   let height = $state(0);
-  const frame = $derived(player.frame!);
   const stage = $derived(frame.play.stage);
   const plan = $derived(width > 0 ? planStage(stage, { width, height }) : undefined);
   const shapes = $derived(plan ? pictureOf(stage, plan, frame).shapes : []);
@@ -20,9 +26,9 @@
 
   /** The most natural comes last, and so lies on top: what the goal needs, then what undoes a fault, then the first. */
   const pressable = $derived.by(() => {
-    const { controls, needed } = player.status;
+    const { controls, needed } = status;
     const rank = (id: string) => (id === needed ? 2 : controls[id]!.value);
-    return player.beat.controls
+    return beat.controls
       .flat()
       .filter(({ id, is }) => is !== 'slider' && !(is === 'choice' && controls[id]!.value))
       .reverse()
@@ -33,7 +39,7 @@
 <Canvas {shapes} {label} bind:width bind:height />
 {#each pressable as control (control.id)}
   {@const area = plan && areaOf(control, stage, plan)}
-  {@const { value, isDisabled } = player.status.controls[control.id]!}
+  {@const { value, isDisabled } = status.controls[control.id]!}
   {#if area}
     <div
       aria-hidden="true"
@@ -44,7 +50,7 @@
       style:top="{area.y}px"
       style:width="{area.width}px"
       style:height="{area.height}px"
-      onclick={() => player.press({ control: control.id })}
+      onclick={() => onpress(control.id)}
     ></div>
   {/if}
 {/each}

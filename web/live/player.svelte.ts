@@ -1,8 +1,9 @@
 import { prefersReducedMotion } from 'svelte/motion';
-import type { BeatPlay, GoalProgress } from '../../lessons/kit/primer/beat-play.ts';
+import type { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
 import type { Press } from '../../lessons/kit/primer/controls.ts';
 import type { Primer } from '../../lessons/kit/primer/primer.ts';
-import type { PlayStatus } from '../../lessons/kit/primer/status.ts';
+import type { GoalProgress } from '../../lessons/kit/primer/referee.ts';
+import type { PlayFrame, PlayStatus } from '../../lessons/kit/primer/status.ts';
 import type { PosterBeat } from './poster-beat.ts';
 
 type Engine = typeof import('./simulator.ts');
@@ -29,14 +30,14 @@ export class Player {
   /** `waiting`: until the reader presses a control. `paused`: until they press Play. */
   clock = $state<'running' | 'waiting' | 'paused'>('waiting');
   isFast = $state(false);
-  /** Replaced whenever the picture changes. */
-  frame = $state.raw<{ play: BeatPlay; atMs: number; isStill: boolean }>();
+  frame = $state.raw<PlayFrame>();
   engine = $state.raw<Engine>();
   status: PlayStatus;
   /** The index of the reader's prediction; -1 if they went on without one. */
   answer = $state<number>();
   /** A link or a download that didn't work. */
   problem = $state('');
+  /** The reader is waiting for the simulator, or for a link to replay. */
   isAwaited = $state(false);
   readonly #loadPrimer: () => Promise<Primer>;
   readonly #opening: Opening;

@@ -11,7 +11,7 @@ export interface PosterBeat extends LiveBeat {
   status: PlayStatus;
   /** The first picture, in words and in two sizes. */
   description: string;
-  poster?: Record<'wide' | 'narrow', { width: number; height: number; shapes: Shape[] }> | undefined;
+  poster?: Record<'wide' | 'narrow', { width: number; height: number; shapes: readonly Shape[] }> | undefined;
   chart?: ChartGraph | undefined;
   foldsChart: boolean;
 }

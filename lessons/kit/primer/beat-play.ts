@@ -14,17 +14,9 @@ import type { Knobs } from '../../../core/trace/record.ts';
 import { defaultKnobs } from '../knobs.ts';
 import { canMake, valueOf, type Press } from './controls.ts';
 import type { BeatSetup, BeatMoment, Primer } from './primer.ts';
-import { nextOnGrid, Referee } from './referee.ts';
+import { type GoalProgress, nextOnGrid, Referee } from './referee.ts';
 import { patienceMs, playGoals, type TimedPress } from './show-me.ts';
-import type { LiveBeat, BeatReply } from './story.ts';
-
-export interface GoalProgress {
-  /** How many goals are met at the cursor, and since when. */
-  met: number;
-  sinceMs: number;
-  /** With its numbers filled in. */
-  reply?: (BeatReply & { atMs: number; isMiss: boolean }) | undefined;
-}
+import type { LiveBeat } from './story.ts';
 
 interface Options {
   seed?: number;

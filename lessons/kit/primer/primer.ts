@@ -4,7 +4,7 @@ import type { Cast } from '../../../core/stage/cast.ts';
 import type { Feed } from '../../../core/trace/feed.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { Model } from '../model.ts';
-import type { BeatControl } from './controls.ts';
+import type { BeatControl, Press } from './controls.ts';
 
 /** The instant at which a condition or a number is evaluated. The facts include everything up to it, and nothing later. */
 export interface BeatMoment {
@@ -24,6 +24,13 @@ export type Move =
   string | { release: string } | { slide: string; to: number } | { until: string } | { waitMs: number };
 
 type CastOptions = Partial<Omit<Cast, 'actors' | 'words' | 'harms'>>;
+
+/** @returns undefined for a move that only waits. */
+export function pressOf(move: Move): Required<Press> | undefined {
+  if (typeof move === 'string') return { control: move, value: 1 };
+  if ('release' in move) return { control: move.release, value: 0 };
+  return 'slide' in move ? { control: move.slide, value: move.to } : undefined;
+}
 
 export interface BeatSetup {
   /** For Explore and the command line, and the ghost's label. */

@@ -8,6 +8,14 @@ import type { LiveBeat, BeatReply } from './story.ts';
 /** Goals are judged at a play's ticks, so that the frame rate can't change a verdict. */
 export const nextOnGrid = (afterMs: number): number => (Math.floor(afterMs / tickMs) + 1) * tickMs;
 
+export interface GoalProgress {
+  /** How many goals are met at the cursor, and since when. */
+  met: number;
+  sinceMs: number;
+  /** With its numbers filled in. */
+  reply?: (BeatReply & { atMs: number; isMiss: boolean }) | undefined;
+}
+
 /** Follows one run of a beat, and notes when each goal is met. */
 export class Referee {
   readonly metMs: number[] = [];

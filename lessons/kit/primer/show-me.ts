@@ -1,30 +1,36 @@
-import type { BeatPlay } from './beat-play.ts';
 import type { Press } from './controls.ts';
-import type { Move } from './primer.ts';
-import { nextOnGrid } from './referee.ts';
+import { type BeatSetup, type Move, pressOf, type Primer } from './primer.ts';
+import { type GoalProgress, nextOnGrid } from './referee.ts';
+import type { LiveBeat } from './story.ts';
 
 export type TimedPress = Press & { atMs: number };
 
 /** A goal that takes longer than this counts as out of reach. */
 export const patienceMs = 120_000;
 
-/** @returns undefined for a move that only waits. */
-function pressOf(move: Move): Required<Press> | undefined {
-  if (typeof move === 'string') return { control: move, value: 1 };
-  if ('release' in move) return { control: move.release, value: 0 };
-  return 'slide' in move ? { control: move.slide, value: move.to } : undefined;
+/** What a scripted reader sees of a play, and can do to it. */
+interface Playable {
+  primer: Primer;
+  beat: LiveBeat;
+  setup: BeatSetup;
+  nowMs: number;
+  progress: GoalProgress;
+  isOver: boolean;
+  isAtStop: boolean;
+  holds(condition: string): boolean;
+  valueOf(control: string): number;
+  pressesOf(control: string): number[];
+  isDisabled(control: string): boolean;
+  press(press: Press): void;
+  seek(toMs: number): void;
 }
 
-export function controlOf(move: Move): string | undefined {
-  return pressOf(move)?.control;
-}
-
-function movesFor({ setup, beat }: BeatPlay, goal: number): readonly Move[] {
+function movesFor({ setup, beat }: Playable, goal: number): readonly Move[] {
   return setup.showMe?.[beat.goals[goal]?.when ?? ''] ?? [];
 }
 
 /** @returns the control that the current goal needs next, unless it is time to wait. */
-export function neededControl(play: BeatPlay): string | undefined {
+export function neededControl(play: Playable): string | undefined {
   const { met, reply, sinceMs } = play.progress;
   if (reply) return undefined;
   const moves = movesFor(play, met);
@@ -47,7 +53,7 @@ export function neededControl(play: BeatPlay): string | undefined {
 }
 
 /** Whether a wait that began at `fromMs` has ended. */
-function isOver(move: Move, play: BeatPlay, fromMs: number): boolean {
+function isOver(move: Move, play: Playable, fromMs: number): boolean {
   if (typeof move === 'string') return true;
   if ('until' in move) return play.holds(move.until);
   return !('waitMs' in move) || play.nowMs >= fromMs + move.waitMs;
@@ -58,7 +64,7 @@ function isOver(move: Move, play: BeatPlay, fromMs: number): boolean {
  * @param reactionMs the delay before each press.
  * @returns the presses that it made.
  */
-export function playGoals(play: BeatPlay, reactionMs = () => 600): TimedPress[] {
+export function playGoals(play: Playable, reactionMs = () => 600): TimedPress[] {
   const presses: TimedPress[] = [];
   for (let goal = play.progress.met; goal === play.progress.met && goal < play.beat.goals.length; goal++) {
     const limitMs = play.nowMs + patienceMs;
@@ -82,7 +88,7 @@ export function playGoals(play: BeatPlay, reactionMs = () => 600): TimedPress[] 
 }
 
 /** Presses any control at any time, as a curious reader might. @param draw uniform in [0, 1). */
-export function playAtRandom(play: BeatPlay, forMs: number, draw: () => number): void {
+export function playAtRandom(play: Playable, forMs: number, draw: () => number): void {
   const { controls } = play.setup;
   for (const untilMs = play.nowMs + forMs; play.nowMs < untilMs;) {
     const id = controls[Math.floor(draw() * controls.length)];

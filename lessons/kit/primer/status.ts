@@ -1,4 +1,5 @@
-import type { BeatPlay, GoalProgress } from './beat-play.ts';
+import type { BeatPlay } from './beat-play.ts';
+import type { GoalProgress } from './referee.ts';
 import { neededControl } from './show-me.ts';
 
 /** What a figure's controls and goal show at an instant, as plain data. */
@@ -12,6 +13,13 @@ export interface PlayStatus {
   isTouched: boolean;
   /** Why the play can't go on. */
   limit: string | undefined;
+}
+
+/** An instant of a play to draw. A play changes in place, so each picture gets a new frame. */
+export interface PlayFrame {
+  play: BeatPlay;
+  atMs: number;
+  isStill: boolean;
 }
 
 /** How long a press by “Show me” is shown, before and after it happens. */

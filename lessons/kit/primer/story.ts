@@ -14,8 +14,7 @@ import { suggestOrList } from '../../../core/text/did-you-mean.ts';
 import { isTerm } from '../story/glossary.ts';
 import { choiceIn, itemsIn, sectionsIn, withApostrophes, withoutFence } from '../story/markdown.ts';
 import type { Item, Located, ReportProblem } from '../story/markdown.ts';
-import type { BeatSetup, Primer } from './primer.ts';
-import { controlOf } from './show-me.ts';
+import { type BeatSetup, pressOf, type Primer } from './primer.ts';
 
 export interface LiveBeat {
   id: string;
@@ -175,7 +174,11 @@ function checkSetup(setup: BeatSetup, line: number, { primer, check }: Context):
     ...moves.flatMap((move) => (typeof move === 'object' && 'until' in move ? move.until : [])),
   ];
   checkAll('control', setup.controls, Object.keys(primer.controls));
-  checkAll('control', moves.map(controlOf), setup.controls);
+  checkAll(
+    'control',
+    moves.map((move) => pressOf(move)?.control),
+    setup.controls,
+  );
   checkAll('condition', conditions, Object.keys(primer.conditions));
   checkAll('knob', knobs, Object.keys(primer.knobs));
   checkAll('turn', knobs, Object.keys(primer.turns ?? {}));

@@ -24,6 +24,8 @@ export interface Story {
   snippets?: Snippet[];
   /** Previous versions of its question, oldest first, to which readers may have a stored answer. */
   earlier?: EarlierQuestion[];
+  /** The primer that leads to it; the build adds it. */
+  primer?: { id: string; title: string } | undefined;
   /** The lesson that follows in the site's order. */
   next: { id: string; question: string };
 }

@@ -1,9 +1,10 @@
-<!-- The page header: the site, the lesson, its course, and a link to Explore. -->
+<!-- The page header: the site, the lesson, its course or primer, and a link to Explore. -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import type { Story } from '../../../lessons/kit/story/story.ts';
   import { type CurrentCourse, currentCourse } from '../course/current-course.ts';
 
-  const { title, explore }: { title: string; explore: string } = $props();
+  const { title, explore, primer }: { title: string; explore: string; primer?: Story['primer'] } = $props();
   let course = $state.raw<CurrentCourse>();
   // The prerendered page has no address.
   onMount(() => void (course = currentCourse()));
@@ -12,7 +13,8 @@
 <header class="row">
   <a class="name" href="./">Zootrope</a>
   <h1>{title}</h1>
-  {#if course}<a class="course link" href={course.href}><span>Course: {course.label}</span></a>{/if}
+  {#if course}<a class="course link" href={course.href}><span>Course: {course.label}</span></a>
+  {:else if primer}<a class="course link" href="./{primer.id}.html"><span>Primer: {primer.title}</span></a>{/if}
   <a class="explore" href={explore}>Explore this run</a>
   <button type="button" id="search">Search</button>
   <button type="button" id="theme"><span class="to-dark">Dark</span><span class="to-light">Light</span></button>
