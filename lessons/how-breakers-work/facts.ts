@@ -11,6 +11,7 @@ export class BreakerFacts {
   /** The count that an answer last cleared. */
   cleared = 0;
   hasTrialFailed = false;
+  wasLastRefused = false;
   /** Calls that have ended since the service's health last changed. */
   recent = { failed: 0, refused: 0 };
   /** How many failed while it was last half-broken. */
@@ -34,6 +35,7 @@ export class BreakerFacts {
     Object.assign(this, { state, failures });
     if (event.type === 'settled' && !isSuccess(event)) this.recent.failed++;
     if (this.#isHalf) this.failedWhileHalf = this.recent.failed;
-    if (event.type === 'call' && effects[0]?.type === 'settled') this.recent.refused++;
+    this.wasLastRefused = event.type === 'call' && effects[0]?.type === 'settled';
+    if (this.wasLastRefused) this.recent.refused++;
   }
 }

@@ -47,7 +47,7 @@ export default definePrimer({
     closed: ({ state }) => state === 'closed',
     open: ({ state }) => state === 'open',
     'half-open': ({ state }) => state === 'halfOpen',
-    freed: ({ state, threads }) => state === 'open' && threads.busy === 0,
+    freed: ({ wasLastRefused, threads }) => wasLastRefused && threads.busy === 0,
     'long-healed': (_, { isOn, ageMs }) => isOn('healthy') && ageMs('healthy') >= 4000,
     'trial-failed': ({ hasTrialFailed }) => hasTrialFailed,
     missed: ({ state, recent }, { isOn }) => isOn('half') && state === 'closed' && recent.failed >= 12,

@@ -77,7 +77,8 @@ export default definePrimer({
     'long-healed': (_, { isOn, ageMs }) => isOn('healthy') && ageMs('healthy') >= 15_000,
     stuck: ({ retrying }) => retrying.size >= 20,
     recovered: ({ retrying }, { isOn }) => isOn('healthy') && retrying.size === 0,
-    'three-waves': ({ burst, underway }) => burst.attempt >= 3 && underway === 0,
+    'three-waves': ({ burst, underway, lastMs }, { nowMs }) =>
+      burst.attempt >= 3 && underway === 0 && nowMs - lastMs.answer >= 1200,
     'all-answered': ({ burst, busy }) => burst.calls > 0 && busy.size === 0,
   },
   numbers: {
