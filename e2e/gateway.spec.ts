@@ -83,4 +83,5 @@ test('on a phone the question comes first, and the figure once the shop is open'
   await expect(day).toBeHidden();
   await page.getByRole('button', { name: 'Open the shop' }).click();
   await expect(day).toBeVisible();
+  await expect(day.getByRole('listitem').first()).toHaveText(/^[1-9]\d* served$/);
 });

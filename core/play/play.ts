@@ -86,7 +86,12 @@ export class Play<View> {
     return this.#nowMs === targetMs;
   }
 
-  /** Does one slice of the optional work that makes acting after a rewind fast. @returns false if there was none to do. */
+  /**
+   * Does one slice of the optional work that makes acting after a rewind fast.
+   * Limitation: a rewind to before every spare run, as just after another long one, makes `act` simulate from the start.
+   *
+   * @returns false if there was nothing to do.
+   */
   prepare(): boolean {
     const targetsMs = spareLagsMs
       .map((lagMs) => Math.floor((this.headMs - lagMs) / 1000) * 1000)

@@ -65,7 +65,7 @@ export function describeDecisions(
 export function actionText(decision: Decision): string {
   if (decision.type === 'turn') return 'You changed a setting during the run.';
   if (decision.type === 'end') return `You played for ${formatDuration(decision.atMs)}.`;
-  if (decision.type === 'heal') return `You ended a fault: ${describeHeal(decision.fault)}.`;
+  if (decision.type === 'heal') return `You ended a fault ${formatStart(decision.atMs)}.`;
   if (decision.type !== 'fault') return `You ${messageFaultKinds[decision.type].past} a message.`;
   const { fault } = decision;
   return `You ${simulatedFaults.get(fault.type)!.action(whoIs(partiesOf(fault)[0]))}.`;

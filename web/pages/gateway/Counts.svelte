@@ -4,10 +4,17 @@
   import { chargedAgainCosts, type Tally } from '../../../lessons/extras/gateway/tally.ts';
 
   const { tally, nowMs }: { tally: Tally; nowMs: number } = $props();
-  const came = $derived(tally.orders.filter(({ cameMs }) => cameMs <= nowMs));
-  const ended = $derived(came.filter(({ endedMs }) => endedMs <= nowMs));
+  const { came, ended, twice } = $derived(until(nowMs));
   const countOf = (fate: string) => formatCount(ended.filter((order) => order.fate === fate).length);
-  const twice = $derived(tally.chargedAgainMs.filter((atMs) => atMs <= nowMs).length);
+
+  /** The tally grows in place, so the clock has to be read even while its lists are empty. */
+  function until(untilMs: number) {
+    return {
+      came: tally.orders.filter(({ cameMs }) => cameMs <= untilMs),
+      ended: tally.orders.filter(({ endedMs }) => endedMs <= untilMs),
+      twice: tally.chargedAgainMs.filter((atMs) => atMs <= untilMs).length,
+    };
+  }
 </script>
 
 <ul>
