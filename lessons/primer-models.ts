@@ -1,5 +1,6 @@
 /** The primers as Explore and the command line run them. Their own pages don't load this. */
 import { isSuccess } from '../core/facts/calls.ts';
+import { savedBy } from '../core/facts/report.ts';
 import { stepsOf } from '../core/facts/steps.ts';
 import type { LaneOf } from '../core/frame/figure/run.ts';
 import { service } from '../core/lanes/calls.ts';
@@ -31,6 +32,14 @@ const calls = [true, false].map((isAnswered): LaneOf => ({ trace }) => ({
     .map(({ atMs }) => ({ atMs, look: 'tick', tone: isAnswered ? 'holds' : 'waits' })),
 }));
 
+const saves: LaneOf = ({ trace }) => ({
+  id: 'report',
+  name: 'The report',
+  marks: stepsOf(trace, 'report')
+    .filter(savedBy)
+    .map((step) => ({ atMs: step.atMs, look: 'dot', tone: savedBy(step)!.dropped.length > 0 ? 'harm' : 'holds' })),
+});
+
 const answers: OutcomeReader = (trace) => {
   const results = resultsIn(trace);
   const answered = results.filter(({ isAnswered }) => isAnswered).length;
@@ -51,7 +60,10 @@ const views: Record<string, [lanes: LaneOf[], outcome: OutcomeReader[]]> = {
     [session('ana', 'Ana’s session'), connection('ana')],
     [expiredSessions, lostConnections],
   ],
-  'how-locks-work': [[lock('The lock'), ...['ana', 'bo', 'cleo'].map((name) => activityLane(`${name}/appender`))], []],
+  'how-locks-work': [
+    [lock('The lock'), ...['ana', 'bo', 'cleo'].map((name) => activityLane(`${name}/appender`)), saves],
+    [],
+  ],
 };
 
 export const primerModels: readonly Model[] = primers.map((primer) => modelOf(primer, ...views[primer.id]!));

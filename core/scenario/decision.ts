@@ -191,7 +191,8 @@ export function applyDecisions(scenario: Scenario, decisions: readonly Decision[
   const end = decisions.findLast((decision) => decision.type === 'end');
   return {
     ...scenario,
-    script: [...scenario.script, ...script].sort((a, b) => a.atMs - b.atMs),
+    // A knob may also address actors that only other variants have.
+    script: [...scenario.script, ...script.filter(({ to }) => to in scenario.actors)].sort((a, b) => a.atMs - b.atMs),
     faults: [...scenario.faults, ...faults],
     ...(heals.length > 0 && { heals }),
     messageFaults: decisions.filter((decision) => 'message' in decision),

@@ -4,9 +4,12 @@ import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
 import { instantAt } from '../../core/frame/stage/track.ts';
 import { streams } from '../../core/sim/server/streams.ts';
+import { choose } from '../kit/choose.ts';
 import { beatsOf, openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/primer/beat-play.ts';
 import { playAtRandom } from '../kit/primer/show-me.ts';
+import { play as run } from '../kit/run.ts';
+import { primerModels } from '../primer-models.ts';
 import primer from './primer.ts';
 
 const seeds = Array.from({ length: 50 }, (_, index) => index + 1);
@@ -85,4 +88,12 @@ test('neither the words nor the picture give away how the lock is built', () => 
   expect(shown).toContain('acquire');
   expect(shown.join()).not.toMatch(/znode|watch|create|list|lock-\d/);
   expect(JSON.stringify(beatsOf(primer))).not.toMatch(/ephemeral|sequential|a watch|predecessor/i);
+});
+
+test('a run starts only the workers that its beat has', () => {
+  const model = primerModels.find(({ id }) => id === primer.id)!;
+  const chosen = (decision: string) => choose(model, { variant: 'two-workers', decisions: [decision] });
+  expect(() => chosen('run=3@1000')).toThrow('which "two-workers" doesn’t have');
+  const { records } = run(model, chosen('run=0@1000'));
+  expect(records.filter((record) => record.kind === 'step' && record.event.type === 'run')).toHaveLength(2);
 });

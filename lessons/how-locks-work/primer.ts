@@ -53,7 +53,7 @@ export default definePrimer({
       })),
   },
   sources: ['ZooKeeper recipes, “Locks”', 'Kleppmann, How to do distributed locking (2016)'],
-  names: { report: 'Report' },
+  names: { report: 'The report' },
   cast: { omits: ['recipe'] },
   controls: {
     ...Object.fromEntries(names.map((name) => [name, runButton(name)])),

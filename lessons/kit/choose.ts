@@ -115,6 +115,12 @@ function readDecision(lesson: Choosable, variant: Variant | VariantData, knobs: 
       );
     }
     readValue(id, turned, String(value));
+    const turn = lesson.turns![id];
+    if (typeof turn === 'function' && 'scenario' in variant) {
+      const [cues, { actors }] = [turn(value), variant.scenario(knobs, { servers: 1 })];
+      if (cues[0] && !cues.some(({ to }) => to in actors))
+        throw new ChoiceError(`"${text}" is for "${cues[0].to}", which "${variant.id}" doesn’t have`);
+    }
   }
   if ((decision.type === 'end' || decision.type === 'heal') && decision.atMs > longestPlayMs)
     throw new ChoiceError(`"${text}" is too late: a play lasts at most ${longestPlayMs / 60_000} minutes`);

@@ -43,7 +43,12 @@ export function drawHeading(scene: Scene, box: StageBox, mayHaveMark = true): vo
   const x = head.x + (hasMark ? radius * (radius > 11 ? 3.2 : 2.9) : 3);
   const width = head.x + head.width - x;
   const size = textWidth(box.name, plan.sizes.name) <= width ? plan.sizes.name : 13;
-  writeFitting(scene, [box.name], [x, baseline(y, size)], { look: 'strong ink', size, width });
+  writeFitting(
+    scene,
+    [box.name, box.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase())],
+    [x, baseline(y, size)],
+    { look: 'strong ink', size, width },
+  );
 }
 
 /** The mark, in a ring that drains while its owner waits or works. That of a dead process is a cross. */

@@ -17,9 +17,11 @@ export function drawLock(scene: Scene, lock: StageLock): void {
   const before = lock.holder[index - 1]?.[2] ?? null;
   const draw = lock.isLead ? drawCrown : drawPadlock;
   const cards = boxesOfKind(stage, 'card').filter(({ id }) => lock.contenders.includes(id));
-  for (const { id, status } of cards) {
+  for (const { id, status, condition } of cards) {
     const [belief, { at, radius }] = [valueAt(status, now), handOf(scene, id)];
-    if (belief?.isFalse && id !== holder) draw(scene, at, radius, belief.tone, 'ghost');
+    // The status of a reader's code stands still while it is frozen, and so never turns false.
+    const claims = belief?.isFalse ?? (belief?.tone === 'holds' && valueAt(condition, now) === 'frozen');
+    if (claims && id !== holder) draw(scene, at, radius, belief?.tone === 'harm' ? 'harm' : 'waits', 'ghost');
   }
   // A znode that its owner has forgotten blocks the line, but nobody has the lock in hand.
   const owner = cards.find(({ id }) => id === holder);

@@ -88,8 +88,8 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
 /** Across: the column for znodes, which leaves a margin for the arcs of watches. */
 function besideSessions(scene: Scene, { id, sessions }: ZooKeeperBox): Box {
   const { x, y, width, height } = frameOf(scene, id);
-  const [left, top] = [sessions.length > 0 ? width * 0.46 : 20, scene.plan.sizes.head - 4];
-  return { x: x + left, y: y + top, width: width - left - (sessions.length > 0 ? 10 : 20), height: height - top };
+  const [left, top] = [sessions.length > 0 ? width * 0.47 : 20, scene.plan.sizes.head - 4];
+  return { x: x + left, y: y + top, width: width - left - (sessions.length > 0 ? 8 : 20), height: height - top };
 }
 
 /** A row for each: its count, then a dot for each that it counts. */

@@ -227,7 +227,7 @@ function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: 
 
 /** The heights of the rows in ZooKeeper's box, under its heading. */
 export function zookeeperRows(sizes: Sizes): { servers: number; znodes: number; sessions: number } {
-  return sizes === tight ? { servers: 38, znodes: 30, sessions: 26 } : { servers: 50, znodes: 72, sessions: 36 };
+  return sizes === tight ? { servers: 38, znodes: 30, sessions: 24 } : { servers: 50, znodes: 72, sessions: 36 };
 }
 
 /** Whether a panel has its name and its parts in one row. */

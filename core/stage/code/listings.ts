@@ -14,7 +14,7 @@ import type { ProgramCode } from './follow.ts';
 import { addressOf, type Line, type Lines, type Program } from './listing.ts';
 import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
-import { clockCode, editorCode, orderCode } from './stores.ts';
+import { appenderCode, clockCode, editorCode, orderCode } from './stores.ts';
 import { followerCode, lookupCode, readerCode, registrarCode, taskSeekerCode, writerCode } from './znodes.ts';
 
 /** By machine. The first that a program runs is its main one. */
@@ -39,6 +39,7 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   retry: retryCode,
   breaker: breakerCode,
   callTimeout: timeoutCode,
+  appender: appenderCode,
   order: orderCode,
   clock: clockCode,
   editor: editorCode,

@@ -1,6 +1,7 @@
 /** The code of programs that change what a store holds. */
 
 import { sentMs, type Step, stepsOf } from '../../facts/steps.ts';
+import type { AppenderInput } from '../../machines/report/appender.ts';
 import type { OrderInput } from '../../machines/stock/order.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { stampText } from '../../text/stamp.ts';
@@ -17,6 +18,17 @@ import {
   seconds,
   valuesIn,
 } from './listing.ts';
+
+export function appenderCode({ own }: Program): Lines {
+  const { locks } = inputOf(own, 'appender') as AppenderInput;
+  return [
+    locks && { text: 'lock.acquire()', at: ['appender:waiting'] },
+    { text: 'copy = report.read()', at: ['appender:reading'] },
+    { text: 'copy.append(my_line)', at: ['appender:editing'] },
+    { text: 'report.save(copy)', at: ['appender:saving'] },
+    locks && { text: 'lock.release()', at: ['appender:leaving'] },
+  ];
+}
 
 export function orderCode(program: Program): Lines {
   const { stock, timeoutMs, retries, undoesInDoubt } = inputOf(program.own, 'order') as OrderInput;

@@ -43,7 +43,9 @@ const answers: Readonly<Record<string, string>> = {
 const routine = new Set(['renewed', 'busy', 'acked', 'append']);
 
 export function postTeller(cast: StageCast): Teller {
-  const stores = ['resource', 'guardedStore', 'programmedStore'].flatMap((machine) => cast.addressesOf(machine));
+  const stores = ['resource', 'guardedStore', 'programmedStore', 'report'].flatMap((machine) =>
+    cast.addressesOf(machine),
+  );
   const judged = new Map(
     stores.flatMap((store) => writesOf(cast.run.trace, store)).map((write) => [write.step, write]),
   );

@@ -2,10 +2,12 @@
 
 import { withSpawned } from '../../../core/cast/programs.ts';
 import { wordsOf } from '../../../core/cast/words.ts';
+import { claimsOf } from '../../../core/facts/claims.ts';
 import { actsOf } from '../../../core/facts/programs.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
 import { viewOf } from '../../../core/frame/figure/run.ts';
-import type { Stage, StageBox, StageZnode } from '../../../core/frame/stage/stage.ts';
+import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/frame/stage/stage.ts';
+import { setValue } from '../../../core/frame/stage/track.ts';
 import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
@@ -21,7 +23,19 @@ export function debuggedExercise(exercise: Exercise, run: ExerciseRun): Required
   const actors = withSpawned(run.actors, trace);
   const staged = { ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run) };
   const { stage, ...rest } = debuggedRun(staged, figure);
+  if (figure.lanes.some(({ id }) => id === 'lock')) stage.lock ??= builtLock(stage, trace);
   return { ...rest, stage: { ...stage, boxes: stage.boxes.map((box) => withoutUnusedZnodes(box, trace)) } };
+}
+
+/** A lock that the reader's code makes out of znodes has no machine. Its holder is the one that the timeline shows. */
+function builtLock({ boxes }: Stage, trace: Trace): StageLock {
+  const holder: StageLock['holder'] = [];
+  const claims = claimsOf(trace);
+  for (const record of trace.records.filter(({ kind }) => kind === 'znode')) {
+    const claim = claims.find(({ fromMs, toMs }) => fromMs <= record.atMs && record.atMs < toMs);
+    setValue(holder, record, claim?.participant ?? null);
+  }
+  return { holder, contenders: boxes.filter(({ kind }) => kind === 'card').map(({ id }) => id) };
 }
 
 /** An exercise also prepares empty znodes that only other solutions need. */

@@ -86,3 +86,9 @@ test('long code shows only the lines around the one at fault', async () => {
   expect(picture).toContain('31 nothing();');
   expect(picture.match(/padding/g)).toHaveLength(6);
 });
+
+test('the padlock of a reader’s persistent lock stays with its dead holder', async () => {
+  const exercise = exerciseOf('build-a-lock-1');
+  const { lock } = exerciseStage(exercise, await firstAttack(exercise, exercise.start));
+  expect(lock?.holder.at(-1)?.[2]).toBe('ana');
+});
