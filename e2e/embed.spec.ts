@@ -104,7 +104,6 @@ test('primers run live under the strictest policy, each by itself', async ({ pag
   await expect(stage).toContainText('closed');
   await expect(one).toHaveCSS('height', `${await one.locator('> svg').getAttribute('height')}px`);
   expect(await isMoving(stage)).toBe(false);
-  expect(await violations(host)).toEqual([]);
 
   await one.getByRole('button', { name: 'Down' }).press('Enter');
   await expect(stage).toContainText('open');
@@ -118,6 +117,12 @@ test('primers run live under the strictest policy, each by itself', async ({ pag
   await expect(one.getByRole('figure')).toHaveAttribute('data-clock', 'running');
   expect(site.trouble).toEqual([]);
   site.close();
+
+  // That policy would block axe.
+  const lenient = await open(host, module + pictured(snippet));
+  await expect(stage).toBeVisible();
+  expect(await violations(host)).toEqual([]);
+  lenient.close();
 });
 
 test('nothing moves when the figure takes the place of its picture, which stays where there is none', async ({

@@ -43,7 +43,7 @@ test('a figure can expect another outcome than its lesson, and do without steps'
 test('a primer’s beat is played to its goal, unless the fence has presses of its own', () => {
   const fence = 'lesson: how-locks-work\nbeat: two-workers\nexpect harm';
   expect(drawn(fence, { steps: false })).toContain('<svg');
-  expect(() => drawn(`${fence}\ndo: ana=1@1000`)).toThrow('✗ expect harm');
+  expect(() => drawn(`${fence}\ndo: run=1@1000`)).toThrow('✗ expect harm');
 });
 
 test('both drawings name the fault beside a long name, and the verdict follows the claim that it answers', () => {

@@ -62,7 +62,11 @@ function lessonsBuild(generator: Generator): Plugin {
       return { ...options, input: Object.fromEntries((await modules()).map((name) => [name, `/embed/${name}.js`])) };
     },
     // Components get their styles from `embeddedStyles` instead.
-    transform: { order: 'pre', filter: { id: /\?svelte&type=style/ }, handler: () => '' },
+    transform: {
+      order: 'post',
+      filter: { id: /\.svelte$/ },
+      handler: (code) => code.replace(/^import .*\?svelte&type=style.*$/m, ''),
+    },
     generateBundle(_, bundle) {
       const { root: base, build } = this.environment.config;
       const elementCode = readFileSync(resolve(base, build.outDir, `${element}.js`), 'utf8');
