@@ -61,7 +61,8 @@ describe('in fifty timings and seeds', () => {
   test('a frozen holder has a ghost and erases Bo’s line, unless the report checks versions', () => {
     for (const seed of seeds) {
       const play = playBeat(primer, 'frozen-holder', seed, { isDrawn: true });
-      const hasGhost = (atMs: number) => shapesAt(play, atMs - 1).some(({ look }) => look.includes('ghostly'));
+      const hasGhost = (atMs: number) =>
+        shapesAt(play, atMs - 1).some((shape) => shape.is === 'rect' && shape.look.includes('ghostly'));
       expect(play.pressesOf('freezeHolder').map(hasGhost)).toEqual([false, true]);
       expect(describeStage(play.stage, instantAt(play.nowMs)).join()).toContain('Bo’s line was erased');
       const checked = openBeat(primer, 'free-play', { seed, decisions: play.decisions });
