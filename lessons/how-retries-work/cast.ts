@@ -25,7 +25,7 @@ export interface Retrying {
   queue: number;
 }
 
-export function clientNames(clients: number): string[] {
+function clientNames(clients: number): string[] {
   return clients === 1 ? ['ana'] : Array.from({ length: clients }, (_, index) => `client-${index + 1}`);
 }
 

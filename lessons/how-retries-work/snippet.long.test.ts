@@ -24,7 +24,9 @@ test('the code to copy tries and sleeps as the last beat’s clients do, then ra
   simulateInto(records, { seed: 1, scenario });
   const steps = records.filter((record) => record.kind === 'step').filter(({ actor }) => actor === 'client-1/retry');
   const secondsIn = (state: string) =>
-    steps.flatMap(({ to, atMs }, i) => (to === state ? [expect.closeTo((steps[i + 1]!.atMs - atMs) / 1000)] : []));
+    steps.flatMap(({ to, atMs }, i) =>
+      to === state ? [expect.closeTo((steps[i + 1]!.atMs - atMs) / 1000) as unknown] : [],
+    );
   const draws = steps.flatMap(({ event }) => event['draw'] ?? []);
   expect(run({ draws, failures: 99 })).toEqual({
     timeouts: secondsIn('trying'),
