@@ -301,7 +301,7 @@ test('on a phone, an open chart follows the story and leaves the messages in vie
   expect(message.y + message.height).toBeLessThan((await machine.boundingBox())!.y);
   await expect(machine.locator('svg').getByText('holding')).toBeInViewport();
   await machine.getByRole('button', { name: 'Whole machine' }).click();
-  await expect(page.getByRole('dialog').locator('svg').getByText('idle')).toBeInViewport();
+  await expect(page.getByRole('dialog').locator('svg').getByText('held', { exact: true })).toBeInViewport();
 });
 
 test('a beat replays step by step, names each message, and returns to its words', async ({ page }) => {

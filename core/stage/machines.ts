@@ -1,6 +1,7 @@
 import { type Step, stepsOf } from '../facts/steps.ts';
 import { mostNamed } from '../frame/stage/has-chart.ts';
 import type { MachineMove, Stage, StageMachine } from '../frame/stage/stage.ts';
+import { firedTimer } from '../frame/views/timers.ts';
 import type { Actors } from '../kernel/actor.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 import { numberOf } from '../trace/fields.ts';
@@ -74,7 +75,7 @@ function timersOf(feed: Feed, steps: Stream<Step>): NonNullable<Actor['timers']>
 /** A chart drains only the timers that change a state. */
 function withTellingTimers({ timers = {}, ...actor }: Actor, { moves }: StageMachine): Actor {
   const telling = Object.entries(timers).filter(
-    ([id, track]) => track.length <= mostTimerChanges && moves.some(({ event }) => event === id),
+    ([id, track]) => track.length <= mostTimerChanges && moves.some(({ event }) => firedTimer(event) === id),
   );
   return telling.length > 0 ? { ...actor, timers: Object.fromEntries(telling) } : actor;
 }

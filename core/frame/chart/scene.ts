@@ -3,6 +3,7 @@ import { formatFirst, formatList } from '../../text/sentence.ts';
 import { mostNamed } from '../stage/has-chart.ts';
 import type { Stage, StageBox, StageMachine, Status } from '../stage/stage.ts';
 import { hasHappened, indexAt, type Instant, valueAt } from '../stage/track.ts';
+import { firedTimer } from '../views/timers.ts';
 import {
   arrowKey,
   type Chart,
@@ -233,7 +234,7 @@ function timeLeft(inside: readonly Actor[], exits: readonly ShownMove[], place: 
   const awake = inside.filter((actor) => conditionOf(actor, place) !== 'frozen');
   const shares = awake.flatMap(({ timers }) =>
     exits.flatMap(({ event }) => {
-      const track = timers?.[event] ?? [];
+      const track = timers?.[firedTimer(event) ?? ''] ?? [];
       const [setMs = 0, , dueMs] = track[indexAt(track, place.now)] ?? [];
       return dueMs && dueMs > place.now.atMs ? (dueMs - place.now.atMs) / (dueMs - setMs) : [];
     }),

@@ -377,7 +377,7 @@ export interface StageMachine {
     name: string;
     /** The index of its latest move, whose `to` is its state. */
     moves: Track<number>;
-    /** When each timer is due, by the type of its event. Absent where the machine's actors are too many to name. */
+    /** When each timer is due, by its id: `backoff@waiting`. Absent where the machine's actors are too many to name. */
     timers?: Record<string, Track<number | null>>;
   }[];
 }

@@ -106,6 +106,12 @@ test.each([
   expect(machinesOf(stage, box).map((machine) => machine.id)).toEqual(expected);
 });
 
+test('a finished run keeps the timers that drain its states', () => {
+  const lesson = findLesson(lessons, 'did-it-happen');
+  const [retry] = stageFor(lesson, runOf(lesson, variantOf(lesson, 'as-written'))).machines!;
+  expect(retry!.actors[0]!.timers).toHaveProperty(['backoff@waiting']);
+});
+
 test('a watch is no way on from the end of its session until it is set again', () => {
   const lesson = findLesson(lessons, 'lost-watch');
   const chart = graphOf(machineOf('follower'));
