@@ -27,7 +27,7 @@ export function drawCard(scene: Scene, card: CardBox): void {
     for (const [index, part] of parts.entries()) drawPart(scene, part, rooms[index]!);
   const status = valueAt(card.status, scene.now);
   const [x, y] = centreOf(foot);
-  if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width, plan.sizes.text);
+  if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width + 4, plan.sizes.text);
   const inWire = plan.isAcross && partInWire(stage, card);
   if (inWire) drawPart(scene, inWire, roomInWire(scene, card.id));
 }

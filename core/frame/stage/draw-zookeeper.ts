@@ -53,7 +53,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   if (!isTight)
     writeFitting(
       scene,
-      [zookeeper.parent],
+      [zookeeper.parent, ''],
       [frame.x + 114, baseline(frame.y + sizes.head / 2 + 2, sizes.name)],
       parent,
     );
@@ -292,7 +292,7 @@ function drawWatch(
   if (own && (scene.plan.isTight || (look.tone === 'waits' && scene.openCard !== watch.owner))) return;
   if (mayBeHerd && scene.openCard !== watch.owner) return;
   const lettering = { look: look.tone === 'waits' ? 'waits' : `strong ${look.tone}`, size: scene.plan.sizes.text };
-  const texts = [`${card.name}’s ${isOld ? 'old ' : ''}${look.word}`, look.word];
+  const texts = [`${card.name}’s ${isOld ? 'old ' : ''}${look.word}`, look.word, look.word.split(' ').at(-1)];
   if (isAcross) {
     const [side, right] = [Math.sign(from[1] - to[1]) || 1, target.box.x + target.box.width];
     const y = own ? from[1] - side * 8 : from[1] + side * Math.min(46, column.height / 2 - 7);

@@ -52,7 +52,7 @@ const tight: Sizes = { name: 14, text: 13, code: 13, head: 24, line: 17, padding
 const wireLengths = { shortest: 22, fair: 44, longest: 104 };
 const chartRoom = { width: 370, height: 214, leastHeight: 176 };
 /** The labels of a step's messages need this width to fit between columns. */
-const acrossFrom = 640;
+const acrossFrom = 620;
 const tallestAcross = 350;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
@@ -130,7 +130,7 @@ function leastAcross(stage: Stage): number {
 
 function laneOf(stage: Stage, isTight: boolean): number {
   const isStacked = columnsOf(stage).some(({ length }) => length > 1);
-  return isStacked ? (isTight ? 10 : 12) : isTight ? 15 : 21;
+  return isStacked ? (isTight ? 10 : 13) : isTight ? 15 : 21;
 }
 
 /** The more calls there can be at once, the smaller each is. */
@@ -206,7 +206,7 @@ export function partWeight(part: StagePart): number {
 
 function weightOf(box: StageBox): number {
   if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.tallies ? 8 : 5;
-  if (box.kind === 'panel') return Math.max(box.listing ? 8 : 4, sum(box.parts.map(partWeight)));
+  if (box.kind === 'panel') return Math.max(box.listing ? 11 : 4, sum(box.parts.map(partWeight)));
   return box.kind === 'crowd' ? 2 : 1;
 }
 

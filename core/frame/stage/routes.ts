@@ -100,7 +100,7 @@ function laneBetween(scene: Scene, from: string, to: string, attempt = 0): WireR
   const [a, b] = [frameOf(scene, from), frameOf(scene, to)];
   const row = wire?.attempts && attemptColumns(scene, wire.between[1])[attempt - 1];
   const lane =
-    (wire?.attempts ? Math.min(12, scene.plan.lane) : scene.plan.lane) * (wire?.between[1] === from ? 1 : -1);
+    (wire?.attempts ? Math.min(13, scene.plan.lane) : scene.plan.lane) * (wire?.between[1] === from ? 1 : -1);
   const [, level] = centreOf(row ?? (a.height < b.height ? a : b));
   // Wires that slant also cross each other, which is easier to follow with the lanes close together.
   const spread = [a, b].every(({ y, height }) => level > y && level < y + height) ? 1 : 0.2;
