@@ -20,7 +20,7 @@ async function open(page: Page, address: string): Promise<void> {
 
 test('a reader meets a goal, rewinds, and finds the play again', { tag: '@engines' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
-  await page.clock.pauseAt(0);
+  await page.clock.pauseAt(60_000);
   await open(page, retries);
   await button(page, 'Go on').click();
   await expect(page).toHaveURL(/#retry$/);
@@ -70,7 +70,7 @@ test.describe('with normal motion', { tag: '@long' }, () => {
   });
 
   test('“Show me” presses the controls in sight, and a hidden or paused figure stands still', async ({ page }) => {
-    await page.clock.pauseAt(0);
+    await page.clock.pauseAt(60_000);
     await open(page, `${retries}#retry`);
     await button(page, 'Show me').click();
     await page.clock.runFor(800);
@@ -123,7 +123,7 @@ test.describe('with normal motion', { tag: '@long' }, () => {
     const records = readFileSync(out, 'utf8')
       .trim()
       .split('\n')
-      .map((line) => JSON.parse(line));
+      .map((line) => JSON.parse(line) as { kind: string; actor: string });
     const tries = records.filter(({ kind, actor }) => kind === 'send' && actor.startsWith('ana'));
     await expect(reply(page)).toContainText(`try ${tries.length}`);
     await page.getByRole('link', { name: 'Explore this run' }).click();

@@ -36,6 +36,12 @@
 
   $effect(() => void player.load());
   $effect(() => (isRunning ? frameClock(figure, (elapsedMs) => player.tick(elapsedMs)) : undefined));
+  // A stopped clock finishes the play's background work, and then sleeps.
+  $effect(() => {
+    if (isRunning || !player.frame) return undefined;
+    const stop: () => void = frameClock(figure, () => frame.play.prepare() || stop());
+    return stop;
+  });
   $effect(() => {
     if (prefersReducedMotion.current && untrack(() => isRunning)) untrack(() => player.togglePause());
   });

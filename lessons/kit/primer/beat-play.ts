@@ -170,14 +170,14 @@ export class BeatPlay {
   /** Does one slice of a long `seek`. @returns whether it has arrived. */
   approach(toMs: number): boolean {
     const hasArrived = this.#play.approach(toMs);
-    // Reading the ghost brings it along, so that it needn't catch up all at once.
-    void this.ghost;
+    // The ghost keeps pace, so that it needn't catch up all at once.
+    this.ghost?.seek(this.nowMs);
     return hasArrived;
   }
 
-  /** Does one slice of the work that makes a press after a rewind fast. */
-  prepare(): void {
-    if (!this.#play.prepare()) this.#ghost?.prepare();
+  /** Does one slice of the work that makes a press after a rewind fast. @returns false if there was none. */
+  prepare(): boolean {
+    return this.#play.prepare() || (this.#ghost?.prepare() ?? false);
   }
 
   /** Lets “Show me” reach the next goal at once. */

@@ -53,7 +53,7 @@ interface Preview {
   /** At the foot, beside the name of the site. */
   foot: string;
   /** A timeline, or a function that draws a stage. */
-  figure: Figure | ((size: StageSize) => Shape[]);
+  figure: Figure | ((size: StageSize) => readonly Shape[]);
 }
 
 export function previewSvg({ heading, foot, figure }: Preview): string {
