@@ -32,8 +32,8 @@ test('each failed call of a burst has a retry that is due, and is then sent', ()
   const { calls, retriesMs } = play.strip;
   const due = [...retriesMs.values()];
   expect(due).toHaveLength(calls!.seconds[Math.floor(sentMs / 1000)]!.failed);
-  play.seek(due[0] + 1);
-  expect([retriesMs.size, calls!.seconds[Math.floor(due[0] / 1000)]!.pending]).toEqual([0, due.length]);
+  play.seek(due[0]! + 1);
+  expect([retriesMs.size, calls!.seconds[Math.floor(due[0]! / 1000)]!.pending]).toEqual([0, due.length]);
 });
 
 test('the lock moves on while its frozen holder still believes', () => {

@@ -45,14 +45,19 @@ test('states stay in place from beat to beat', () => {
 
 test('a timer drains the state that it ends', () => {
   const [start, half] = [0, 3000].map(
-    (ageMs) => draw(full, recovered, openedMs + ageMs).find(({ look }) => look === 'waits under')!.width,
+    (ageMs) =>
+      draw(full, recovered, openedMs + ageMs)
+        .filter((shape) => shape.is === 'rect')
+        .find(({ look }) => look === 'waits under')!.width,
   );
   expect(half / start).toBeCloseTo(0.5);
 });
 
 test('a transition flashes for a moment, unless motion is reduced, and has a sentence', () => {
   const flashes = (ageMs: number, isStill = false) =>
-    draw(full, recovered, openedMs + ageMs, isStill).some(({ look }) => look.includes('thick'));
+    draw(full, recovered, openedMs + ageMs, isStill).some(
+      (shape) => shape.is === 'path' && shape.look.includes('thick'),
+    );
   expect([flashes(-1), flashes(100), flashes(100, true), flashes(2000)]).toEqual([false, true, false, false]);
   expect(latestChange(full, recovered.stage, instantAt(openedMs + 100))).toEqual({
     atMs: openedMs,
