@@ -33,6 +33,6 @@ export function sessionStatusOf(feed: Feed, cast: Cast, member: Member): Track<S
   return derived(feed, [states, id, expired], (): Status | undefined => {
     const state = latest(states);
     const isFalse = state?.tone === 'holds' && latest(expired) === latest(id);
-    return isFalse ? { ...believing('I’m connected'), tone: 'waits', isFalse } : state;
+    return isFalse ? { ...believing('I’m connected', '“connected”'), tone: 'waits', isFalse } : state;
   });
 }
