@@ -107,6 +107,14 @@ async function bundle(root, command, libraries) {
     external: ['valibot', 'xstate', 'yaml', /^acorn/, /quickjs/],
     // A chunk that imported from the command's entry point would wait forever for its top-level await.
     preserveEntrySignatures: 'strict',
+    plugins: [
+      {
+        name: 'short-lines',
+        async generateBundle(_, files) {
+          for (const file of Object.values(files)) if (file.type === 'chunk') file.code = await inShortLines(file.code);
+        },
+      },
+    ],
     output: {
       dir,
       // As deep as wire/version.js, which finds the package's files relative to itself.
@@ -114,10 +122,27 @@ async function bundle(root, command, libraries) {
       comments: false,
       // Names that collide get a suffix, which would show in stack traces and in `connect.name`.
       keepNames: true,
-      // Line breaks stay: Node prints the whole line on which an uncaught error was thrown.
-      minify: { compress: true, mangle: true, codegen: { removeWhitespace: false } },
+      minify: true,
     },
   });
+}
+
+/**
+ * Node prints the whole line on which an uncaught error was thrown, so minified code gets line breaks where they change nothing.
+ * @type {(code: string) => Promise<string>}
+ */
+async function inShortLines(code) {
+  const { parse, tokTypes } = await import('acorn');
+  const breaksAfter = new Set([tokTypes.semi, tokTypes.comma, tokTypes.braceL]);
+  const starts = [0];
+  parse(code, {
+    ecmaVersion: 'latest',
+    sourceType: 'module',
+    onToken({ type, end }) {
+      if (breaksAfter.has(type) && end - (starts.at(-1) ?? 0) >= 80) starts.push(end);
+    },
+  });
+  return starts.map((start, at) => code.slice(start, starts[at + 1])).join('\n');
 }
 
 /**
@@ -142,7 +167,8 @@ export async function bundleGuest(root) {
 }
 
 /**
- * Deletes the declarations that no entry point's types import, so that they aren't published.
+ * Deletes the declarations that no entry point's types import, so that they aren't published, and indents the rest with
+ * tabs, since the machines' types are deeply nested.
  * @type {(root: string, entries: string[]) => void}
  */
 function pruneDeclarations(root, entries) {
@@ -152,6 +178,13 @@ function pruneDeclarations(root, entries) {
     for (const [, path] of imports) reached.add(posix.join(posix.dirname(file), `${path}.d.ts`));
   }
   for (const file of filesIn(root, outputs)) if (file.endsWith('.d.ts') && !reached.has(file)) rmSync(join(root, file));
+  for (const file of reached) {
+    const text = readFileSync(join(root, file), 'utf8');
+    writeFileSync(
+      join(root, file),
+      text.replace(/^( {4})+/gm, (indent) => '\t'.repeat(indent.length / 4)),
+    );
+  }
 }
 
 if (process.argv[1] === import.meta.filename) await buildCore();

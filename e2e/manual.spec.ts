@@ -8,7 +8,11 @@ import { violations } from './violations.ts';
 
 const site = join(import.meta.dirname, '../dist/site');
 const read = (file: string) => readFileSync(join(site, file), 'utf8');
-const built = (start = '') => readdirSync(site).filter((file) => file.startsWith(start) && file.endsWith('.html'));
+/** The site's pages, without the addresses that only redirect to one. */
+const built = (start = '') =>
+  readdirSync(site).filter(
+    (file) => file.startsWith(start) && file.endsWith('.html') && !read(file).includes('http-equiv="refresh"'),
+  );
 
 test('an author sees a live figure and the lines to copy on one screen', async ({ page, baseURL }) => {
   const trouble = watchForTrouble(page);

@@ -26,7 +26,7 @@ interface Page {
   part: string | undefined;
 }
 
-/** Released addresses of pages that were merged into another. Each serves that page, so its anchors work too. */
+/** Released addresses of pages that were merged into another. Each redirects to that page, and keeps its anchor. */
 const aliases: Readonly<Record<string, string[]>> = {
   'manual-lessons': ['manual-explore', 'manual-exercises', 'manual-writing'],
   'manual-embedding': ['manual-figures'],
@@ -36,16 +36,24 @@ const aliases: Readonly<Record<string, string[]>> = {
 
 /** Puts the README on the site as `manual.html`, and every `docs/NAME.md` as `manual-NAME.html`. @param root the repository. */
 export function manualTargets(root: string): Targets {
-  const pages = targetsFor(pagesIn(root), ({ name, markdown }) =>
-    targetsFor([name, ...(aliases[name] ?? [])], (address) => ({
-      [`${address}.html`]: {
-        kind: 'page',
-        needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(storyStep) : [],
-        make: () => manualPage(root, name),
-      },
+  const pages = targetsFor(pagesIn(root), ({ name, markdown, href, title }) => ({
+    [`${name}.html`]: {
+      kind: 'page',
+      needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(storyStep) : [],
+      make: () => manualPage(root, name),
+    },
+    ...targetsFor(aliases[name] ?? [], (alias) => ({
+      [`${alias}.html`]: { kind: 'file', make: () => redirectTo(href, title) },
     })),
-  );
+  }));
   return { ...pages, 'stage.svg': { kind: 'file', make: () => readFileSync(join(root, 'docs/stage.svg'), 'utf8') } };
+}
+
+function redirectTo(href: string, title: string): string {
+  return markup`<!doctype html><html lang="en"><meta charset="utf-8"><title>${title}</title>
+    <script>location.replace('${href}' + location.search + location.hash)</script>
+    <noscript><meta http-equiv="refresh" content="0;url=${href}"></noscript>
+    <a href="${href}">${title}</a></html>`.html;
 }
 
 const listOfBeats = 'beats and knobs';

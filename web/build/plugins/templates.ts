@@ -47,10 +47,16 @@ export function templates(root: string): Plugin {
     load: { filter, handler: (id) => readTemplate(root, basename(id, '.html')) },
     transformIndexHtml: {
       order: 'post',
-      handler: (html, { bundle = {}, chunk }) => inlineStyles(ownStylesLast(html, bundle, chunk), bundle),
+      handler(html, { bundle = {}, chunk, filename }) {
+        const ordered = ownStylesLast(html, bundle, chunk);
+        return withLinkedStyles.includes(basename(filename, '.html')) ? ordered : inlineStyles(ordered, bundle);
+      },
     },
   };
 }
+
+/** These templates have many pages, on which few visits begin. A copy of the styles in each would add 400 kB to the package. */
+const withLinkedStyles = ['manual', 'workshop', 'map', 'glossary'];
 
 const styleLink = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g;
 
