@@ -22,16 +22,16 @@ export interface LoadedFigure {
 /** What `embed/PRIMER.js` exports. */
 export interface PrimerFile {
   /** @throws {RangeError} for attributes that don't fit the primer. */
-  loadPrimer: (read: AttributeReader) => Promise<LoadedFigure>;
+  loadPrimer: ReturnType<typeof primerLoader>;
 }
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(stageLooks + legend + components);
 
 /** @param from the address of the primer's file. @param site from `SITE_URL`, if the build had it. */
-export function primerLoader(primer: Primer, data: PrimerData, from: string, site?: string): PrimerFile['loadPrimer'] {
+export function primerLoader(primer: Primer, data: PrimerData, from: string, site?: string) {
   const load = () => Promise.resolve(primer);
-  return async (read) => {
+  return async (read: AttributeReader): Promise<LoadedFigure> => {
     const ids = data.beats.map(({ id }) => id);
     const { beat, query } = requestedBeat(read, primer, ids);
     const beats = data.beats.filter(({ id }) => id === (beat ?? id));

@@ -22,7 +22,7 @@ export function storyBeats(primer: Primer): LiveBeat[] {
 export function withShownPresses({ id }: Model, choices: Choices): Choices {
   const primer = primerNamed(id);
   const beat = primer && storyBeats(primer).find((beat) => beat.id === choices.variant.id);
-  if (!primer || !beat?.goals.length || choices.decisions?.length) return choices;
+  if (!primer || !beat?.goals.length || choices.decisions.length > 0) return choices;
   const play = new BeatPlay(primer, beat, { seed: choices.seed, isDrawn: false });
   playGoals(play);
   return { ...choices, decisions: play.run.finished };

@@ -61,7 +61,7 @@ function lessonsBuild(generator: Generator): Plugin {
     async options(options) {
       return { ...options, input: Object.fromEntries((await modules()).map((name) => [name, `/embed/${name}.js`])) };
     },
-    // Components get their styles from `embeddedStyles` instead.
+    // Components get their styles from `embeddedStyles` instead. Emptying the imported sheets would empty the site's too.
     transform: {
       order: 'post',
       filter: { id: /\.svelte$/ },
