@@ -80,6 +80,8 @@
   .figure {
     flex: 1;
     min-height: 0;
+  }
+  .figure > :global(figure) {
     /* The drawing is laid out for the site's font, whose letters are smaller than those of most others. */
     font-size-adjust: 0.486;
   }
