@@ -53,11 +53,12 @@ test('the beats and knobs of every lesson can be looked up', async ({ page }) =>
 
 test('every link in the manual leads to a page, and to a heading that is there', () => {
   expect(built('manual').length).toBeGreaterThan(10);
+  const pages = built();
   const dead = built('manual').flatMap((file) =>
     Array.from(read(file).matchAll(/<a href="(?!https?:)(?:\.\/)?([^"#]*)#?([^"]*)"/g))
       .filter(([, page = '', id = '']) => {
         const to = page || file;
-        return !built().includes(to) || (to.startsWith('manual') && id !== '' && !read(to).includes(`id="${id}"`));
+        return !pages.includes(to) || (to.startsWith('manual') && id !== '' && !read(to).includes(`id="${id}"`));
       })
       .map(([link]) => `${file}: ${link}`),
   );

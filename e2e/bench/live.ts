@@ -16,7 +16,8 @@ export async function benchLive(rounds: number, progress: (line: string) => void
     for (let round = 1; round <= rounds; round++)
       for (const [address, measure] of [
         [beat, atStart],
-        [stormAt(30_000), inStorm],
+        // After the beat's reply, at which the clock would stop.
+        [stormAt(45_000), inStorm],
         [stormAt(600_000), afterTenMinutes],
       ] as const) {
         const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
