@@ -38,7 +38,7 @@ test('the needed control is pointed at, and presses that would change nothing ar
   expect(statusOf(play)).toMatchObject({ needed: undefined, controls: { send: { isDisabled: true } } });
   for (const control of ['send', 'down']) play.press({ control });
   expect(play.decisions).toHaveLength(1);
-  play.seek(6000);
+  play.seek(2500);
   expect(statusOf(play).needed).toBe('healthy');
 });
 

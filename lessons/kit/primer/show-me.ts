@@ -33,7 +33,8 @@ function movesFor({ setup, beat }: Playable, goal: number): readonly Move[] {
 export function neededControl(play: Playable): string | undefined {
   const { met, reply, sinceMs } = play.progress;
   if (reply) return undefined;
-  const moves = movesFor(play, met);
+  // A pause before the first move only paces “Show me”: the reader needn't wait for it.
+  const moves = movesFor(play, met).filter((move, at) => at > 0 || typeof move === 'string' || !('waitMs' in move));
   const pressesLeft = new Map(
     play.setup.controls.map((id) => [id, play.pressesOf(id).filter((atMs) => atMs > sinceMs)]),
   );
