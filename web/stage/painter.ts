@@ -6,11 +6,12 @@ import { elementOf } from '../../core/frame/figure/svg.ts';
  * Paints one picture after another into an <svg>, and leaves alone every element whose shape is unchanged.
  *
  * Most of a picture is the same from one step to the next. A template would match shapes by index, so one new shape
- * would make the browser restyle and lay out all that follow it.
+ * would make the browser restyle and lay out all that follow it. A path that moves keeps its element.
  */
 export function createPainter(): (shapes: readonly Shape[]) => Attachment {
   /** By shape. A picture may have the same shape several times. */
   let painted = new Map<string, Element[]>();
+  const outlines = new WeakMap<Element, string>();
 
   return (shapes) => (svg) => {
     const unused = painted;
@@ -19,6 +20,10 @@ export function createPainter(): (shapes: readonly Shape[]) => Attachment {
       const key = keyOf(shape);
       const element = unused.get(key)?.shift() ?? createElement(shape);
       if (!element) return [];
+      if (shape.is === 'path') {
+        if ((outlines.get(element) ?? shape.d) !== shape.d) element.setAttribute('d', shape.d);
+        outlines.set(element, shape.d);
+      }
       painted.set(key, [...(painted.get(key) ?? []), element]);
       return element;
     });
@@ -31,9 +36,8 @@ export function createPainter(): (shapes: readonly Shape[]) => Attachment {
   };
 }
 
-/** `JSON.stringify` would have to escape every long path. */
 function keyOf(shape: Shape): string {
-  return shape.is === 'path' ? shape.look + shape.d : Object.values(shape).join();
+  return shape.is === 'path' ? shape.look : Object.values(shape).join();
 }
 
 function createElement(shape: Shape): Element | undefined {

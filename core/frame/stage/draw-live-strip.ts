@@ -1,6 +1,6 @@
 /** Draws a live run's timeline. To the right of the run's head are only timers that are already set. */
 import { type Axis, xOf } from '../figure/axis.ts';
-import { type Box, type Shape, textWidth } from '../figure/shape.ts';
+import { type Box, px, type Shape, textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { drawCursor } from './draw-cursor.ts';
 import {
@@ -26,6 +26,7 @@ interface StripSheet extends StripView {
 
 const rowPitch = { least: 14, aboveGraph: 20, most: 30 };
 const cursorHeight = 20;
+const stripePitch = 5;
 
 export function liveStripShapes(strip: LiveStrip, view: StripView, { width, height }: StageSize): Shape[] {
   const [pen, axis] = [new Pen(), windowOf(strip, view, width)];
@@ -102,7 +103,10 @@ const callLooks = { answered: 'holds fill', failed: 'harm fill', pending: 'calls
 /** Failures are striped, so that they differ from answers without colour. */
 function drawBar(pen: Pen, look: string, box: Box): void {
   pen.bar(look, box.x, box.y, box.width, box.height);
-  if (look === callLooks.failed) hatch(pen, 'scored o3', box, 7);
+  if (look !== callLooks.failed || box.width <= 0 || box.height <= stripePitch) return;
+  // Level stripes are all alike. Computing slanted ones would take a tenth of a frame.
+  const stripes = `m${-px(box.width)} ${-stripePitch}h${px(box.width)}`.repeat((box.height - 1) / stripePitch);
+  pen.path('line thinly scored o3', `M${px(box.x + box.width)} ${px(box.y + box.height)}${stripes}`);
 }
 
 function drawCalls(sheet: StripSheet, calls: StripCalls, top: number, floor: number): void {
