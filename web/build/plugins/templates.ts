@@ -55,8 +55,8 @@ export function templates(root: string): Plugin {
   };
 }
 
-/** These templates have many pages, on which few visits begin. A copy of the styles in each would add 400 kB to the package. */
-const withLinkedStyles = ['manual', 'workshop', 'map', 'glossary'];
+/** Few visits begin on the pages of these templates. A copy of the styles in each would add 400 kB to the package. */
+const withLinkedStyles = ['manual', 'workshop', 'map', 'glossary', 'locks', 'course', 'gateway'];
 
 const styleLink = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g;
 
