@@ -9,6 +9,7 @@ import {
   gutter,
   hasNoteRow,
   hasThread,
+  loosestLine,
   type PlannedListing,
   rowCount,
   threadHeight,
@@ -44,7 +45,7 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
   const culprit = owners.length > 1 ? blamed?.name : undefined;
   const cards = owners.filter((box) => box.kind === 'card');
   const room = drawSheet(scene, owners, open, frame);
-  const height = Math.min(26, room.height / rowCount(owners, frame.width));
+  const height = Math.min(loosestLine, room.height / rowCount(owners, frame.width));
   const spare = Math.floor((frame.width - codeWidth(owners, scene.plan.sizes.code) - 30) / markPitch);
   const start = frame.x + gutter + markPitch * clamp(spare, 0, Math.min(2, owners.length - 1));
   const right = room.x + room.width;

@@ -25,6 +25,7 @@ export const gutter = 26;
 /** The height of a library's own thread, under the code. */
 export const threadHeight = 40;
 export const titleHeight = 22;
+export const loosestLine = 26;
 const [gap, tallestStack, widestListing] = [6, 250, 560];
 
 /** @returns the boxes that run the same code. One line may differ, such as that of a waiter who gives up. Boxes that call each other stay apart. */
@@ -77,11 +78,20 @@ export function planCode(groups: readonly CodeOwner[][], width: number, isPhone:
   const each = Math.min(widestListing, (width + gap) / groups.length - gap);
   if (groups.length < 2 || groups.every((owners) => codeWidth(owners) <= each)) {
     const left = (width + gap - groups.length * (each + gap)) / 2;
+    const tallest = (line: number) => Math.max(0, ...groups.map((owners) => heightOf(owners, line, each)));
     return {
-      height: Math.max(0, ...groups.map((owners) => heightOf(owners, isPhone ? 17 : 22, each))),
+      height: tallest(isPhone ? 17 : 22),
       showsAll: true,
       place: (room) =>
-        groups.map((owners, i) => ({ owners, frame: { ...room, x: left + i * (each + gap), width: each } })),
+        groups.map((owners, i) => ({
+          owners,
+          frame: {
+            ...room,
+            x: left + i * (each + gap),
+            width: each,
+            height: Math.min(room.height, tallest(loosestLine)),
+          },
+        })),
     };
   }
   const showsAll = !isPhone && groups.reduce((sum, owners) => sum + heightOf(owners), 0) <= tallestStack;
