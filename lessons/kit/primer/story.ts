@@ -8,6 +8,7 @@
  *     - answer TEXT [MISCONCEPTION]: REPLY, or  - answer TEXT ✓: REPLY
  *     - good CONDITION: REPLY          or bad, or plain; the first that fits is shown, and the last has no condition
  *     - lesson ID: TEXT                a link
+ *     - moral: SENTENCE                in the last beat: what to remember
  */
 import { withUnbrokenTimes } from '../../../core/text/count.ts';
 import { suggestOrList } from '../../../core/text/did-you-mean.ts';
@@ -28,6 +29,7 @@ export interface LiveBeat {
   ask?: { after: number; html: string; answers: { text: string; isRight: boolean; html: string }[] };
   replies: BeatReply[];
   lessons: { id: string; html: string }[];
+  moral?: string;
 }
 
 export interface BeatReply {
@@ -136,8 +138,11 @@ function addItem(beat: LiveBeat, item: Item, context: Context): void {
       check(line, 'lesson', name, context.lessons);
       beat.lessons.push({ id: name, html });
       break;
+    case 'moral':
+      beat.moral = html;
+      break;
     default:
-      check(line, 'item', kind, ['goal', 'miss', 'good', 'bad', 'plain', 'ask', 'answer', 'lesson']);
+      check(line, 'item', kind, ['goal', 'miss', 'good', 'bad', 'plain', 'ask', 'answer', 'lesson', 'moral']);
   }
 
   function replyOf(tone: BeatReply['tone']): BeatReply {

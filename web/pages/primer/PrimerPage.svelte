@@ -136,6 +136,7 @@
     <BeatCode lines={beat.snippet?.split('\n').map((text) => ({ text, isNew: false })) ?? beat.code} canCopy={isLast} />
     {#if isLast}
       <div class="stack">
+        {#if beat.moral}<p class="moral"><Prose html={beat.moral} /></p>{/if}
         <h3>Now see how it fails</h3>
         <LessonLinks lessons={beat.lessons} />
         <a class="strong" href={next ? `./${next.id}.html` : './'}>{next ? `Next: ${next.title}` : 'All lessons'}</a>
