@@ -1,5 +1,5 @@
 /** The primers as Explore and the command line run them. Their own pages don't load this. */
-import { isSuccess } from '../core/facts/calls.ts';
+import { isSkip, isSuccess } from '../core/facts/calls.ts';
 import { savedBy } from '../core/facts/report.ts';
 import { stepsOf } from '../core/facts/steps.ts';
 import type { LaneOf } from '../core/frame/figure/run.ts';
@@ -16,12 +16,13 @@ import { modelOf } from './kit/primer/model.ts';
 import { primers } from './primers.ts';
 
 /** The users don't listen for results, so these are read from the outermost layer of each caller. */
+const requestSteps = (trace: Trace) =>
+  stepsOf(trace).filter((step) => /\/(retry|threads)$/.test(step.actor) && !isSkip(step));
+
 function resultsIn(trace: Trace): { atMs: number; isAnswered: boolean }[] {
-  return stepsOf(trace)
-    .filter(({ actor }) => /\/(retry|threads)$/.test(actor))
-    .flatMap(({ atMs, effects }) =>
-      effects.filter(({ type }) => type === 'settled').map((effect) => ({ atMs, isAnswered: isSuccess(effect) })),
-    );
+  return requestSteps(trace).flatMap(({ atMs, effects }) =>
+    effects.filter(({ type }) => type === 'settled').map((effect) => ({ atMs, isAnswered: isSuccess(effect) })),
+  );
 }
 
 const calls = [true, false].map((isAnswered): LaneOf => ({ trace }) => ({
@@ -43,7 +44,9 @@ const saves: LaneOf = ({ trace }) => ({
 const answers: OutcomeReader = (trace) => {
   const results = resultsIn(trace);
   const answered = results.filter(({ isAnswered }) => isAnswered).length;
-  const heading = `${share(answered, results.length, 'finished calls', ['is answered', 'are answered'])}.`;
+  const open = requestSteps(trace).filter(({ event }) => event.type === 'call').length - results.length;
+  const rest = open > 0 ? `, and ${open} ${open === 1 ? 'is' : 'are'} unfinished` : '';
+  const heading = `${share(answered, results.length, 'finished calls', ['is answered', 'are answered'])}${rest}.`;
   return [
     topic('answered', 'Answered')(
       'plain',

@@ -80,3 +80,11 @@ const refusals = new Set(['throttled', 'refused', 'rejected', 'full', 'shed', 'o
 export function isRefusal(error: string): boolean {
   return refusals.has(error);
 }
+
+/** Whether a layer ends a call in the step in which it gets it. */
+export function turnsAway({ event, effects }: Step): boolean {
+  return event.type === 'call' && effects.some(({ type }) => type === 'settled');
+}
+
+/** A client that is still busy with one request skips its next, which is never sent. */
+export const isSkip = (step: Step): boolean => step.actor.endsWith('/retry') && step.from !== 'idle' && turnsAway(step);

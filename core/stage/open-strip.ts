@@ -1,3 +1,4 @@
+import { turnsAway } from '../facts/calls.ts';
 import type { LiveStrip, StripBand, StripCalls, StripRow } from '../frame/stage/live-strip.ts';
 import type { Stage, StageBox, ZooKeeperBox } from '../frame/stage/stage.ts';
 import { type Instant, type Track, valueAt } from '../frame/stage/track.ts';
@@ -5,6 +6,7 @@ import type { Actors } from '../kernel/actor.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 import { numberOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
+import { throughputOf } from './boxes/services.ts';
 import { type Member, membersOf } from './cast.ts';
 import { Channel, derived, latest, openTrack, trackOf } from './fold.ts';
 
@@ -59,7 +61,8 @@ export function openStrip(feed: Feed, actors: Actors, stage: Stage, harms: LiveS
       ...(zookeeper && running('lock').length > 0 ? [holderRow(feed, zookeeper, stage)] : []),
       wireRow(feed, stage),
     ],
-    ...(services.length > 0 && !tries && { calls: countCalls(calls, running('workerQueue')[0]) }),
+    ...(services.length > 0 &&
+      !tries && { calls: countCalls(calls, running('workerQueue')[0], running('breaker')[0]) }),
     ...(zookeeper && timeoutMs !== undefined && { sessions: { timeoutMs, all: zookeeper.sessions } }),
     retriesMs: retriesOf(running('retry')),
     harms,
@@ -144,15 +147,19 @@ function triesOf(feed: Feed, calls: Stream<CallNews>): Track<boolean> {
   return tries;
 }
 
-function countCalls(calls: Stream<CallNews>, workers: Member | undefined): StripCalls {
+function countCalls(calls: Stream<CallNews>, workers?: Member, breaker?: Member): StripCalls {
   const seconds: StripCalls['seconds'] = [];
   calls.forEach(({ sentMs, outcome }) => {
     const counts = (seconds[Math.floor(sentMs / 1000)] ??= { answered: 0, failed: 0, pending: 0 });
     counts[outcome]++;
     if (outcome !== 'pending') counts.pending--;
   });
-  if (!workers) return { seconds };
-  return { seconds, capacity: (numberOf(workers.input, 'servers')! * 1000) / numberOf(workers.input, 'serviceMs')! };
+  const refused: StripCalls['refused'] = [];
+  breaker?.steps.forEach((step) => {
+    const second = Math.floor(step.atMs / 1000);
+    if (turnsAway(step)) refused[second] = (refused[second] ?? 0) + 1;
+  });
+  return { seconds, refused, ...(workers && throughputOf(workers)) };
 }
 
 function retriesOf(callers: readonly Member[]): Map<string, number> {

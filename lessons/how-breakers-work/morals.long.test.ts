@@ -46,6 +46,10 @@ test('a count in a row misses every other call failing, and trips if half fail a
   for (const play of fiftyPlays('half-broken')) expect(play.number('missed')).toBeGreaterThanOrEqual(12);
 });
 
-test('a cut wire trips it while the service is healthy', () => {
-  for (const play of fiftyPlays('play')) expect(play.holds('open')).toBe(true);
+test('a slow service doesn’t trip it, and a cut wire to a healthy one does', () => {
+  for (const play of fiftyPlays('play')) {
+    const slow = openBeat(primer, 'play', { seed: play.seed, decisions: play.decisions.slice(0, 1), isDrawn: false });
+    slow.seek(play.pressesOf('healthy')[0]!);
+    expect([slow.holds('closed'), slow.number('refused'), play.holds('open')]).toEqual([true, 0, true]);
+  }
 });

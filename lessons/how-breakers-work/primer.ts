@@ -52,6 +52,7 @@ export default definePrimer({
     'trial-failed': ({ hasTrialFailed }) => hasTrialFailed,
     missed: ({ state, recent }, { isOn }) => isOn('half') && state === 'closed' && recent.failed >= 12,
     unlucky: ({ state }, { isOn }) => isOn('flaky') && state === 'open',
+    'long-slow': ({ state }, { isOn, ageMs }) => state === 'closed' && isOn('slow') && ageMs('slow') >= 10_000,
     fooled: ({ state }, { isOn }) => state === 'open' && isOn('healthy') && isOn('cut'),
   },
   numbers: {
@@ -112,7 +113,7 @@ export default definePrimer({
       ...breaker(6000),
       title: 'Free play',
       controls: ['traffic', 'cut', 'healthy', 'slow', 'down', 'hung'],
-      showMe: { fooled: ['healthy', 'cut'] },
+      showMe: { 'long-slow': ['slow'], fooled: ['healthy', 'cut'] },
     },
   },
 });

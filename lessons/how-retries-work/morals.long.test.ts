@@ -8,14 +8,14 @@ import primer from './primer.ts';
 const seeds = Array.from({ length: 50 }, (_, index) => index + 1);
 
 /** Takes the service down, and heals it up to 10 s after forty are retrying. */
-function afterOutage(beat: string, seed: number): BeatPlay {
+function afterOutage(beat: string, seed: number, forMs = 40_000): BeatPlay {
   const play = openBeat(primer, beat, { seed, isDrawn: false });
   play.advance(seed * 37);
   play.press({ control: 'down' });
   while (play.progress.met === 0 && !play.isOver) play.advance(100);
   play.seek(play.nowMs + (seed % 11) * 970);
   play.press({ control: 'healthy' });
-  play.advance(40_000);
+  play.advance(forMs);
   return play;
 }
 
@@ -48,12 +48,12 @@ test('backoff recovers within 20 s from an outage that leaves fixed waits stuck'
 });
 
 test('backoff and jitter don’t recover while new users keep arriving, until the traffic drops', () => {
-  const plays = seeds.map((seed) => afterOutage('limits', seed));
+  const plays = seeds.map((seed) => afterOutage('limits', seed, 15_000 + seed * 40));
   expect(plays.filter((play) => !play.holds('stuck')).map(({ seed }) => seed)).toEqual([]);
-  for (const play of plays.slice(0, 10)) {
+  for (const play of plays) {
     play.press({ control: 'traffic', value: 1 });
-    play.seek(play.nowMs + 30_000);
-    expect(play.holds('recovered')).toBe(true);
+    play.advance(30_000);
+    expect(play.progress.reply?.html, `seed ${play.seed}`).toContain('after you cut traffic to 1 a second');
   }
 });
 

@@ -4,6 +4,7 @@ import { type BeatSetup, definePrimer } from '../kit/primer/primer.ts';
 import { doubling, fixed, jittered, retrying, type Retrying } from './cast.ts';
 import { RetryFacts } from './facts.ts';
 
+const traffic = 4;
 const ana = { clients: 1, backoff: fixed, timeoutMs: 3000, workers: 1, queue: Infinity };
 const crowd = { ...ana, clients: 50, tries: 100, workers: 5, queue: 20 };
 
@@ -11,7 +12,7 @@ function outage(title: string, changes: Partial<Retrying>): BeatSetup {
   return {
     title,
     scenario: (knobs) => retrying({ ...crowd, ...changes }, knobs),
-    knobs: { traffic: 4 },
+    knobs: { traffic },
     startMs: 5000,
     controls: ['healthy', 'down'],
     showMe: { 'forty-retry': ['down'], 'long-healed': ['healthy'] },
@@ -29,7 +30,6 @@ function burst(title: string, backoff: Retrying['backoff'], goal: string): BeatS
     controls: ['all'],
     showMe: { [goal]: ['all'] },
     chart: 'retry',
-    foldsChart: true,
     restsWhen: 'quiet',
     stepMs: 1000,
   };
@@ -77,6 +77,7 @@ export default definePrimer({
     'long-healed': (_, { isOn, ageMs }) => isOn('healthy') && ageMs('healthy') >= 15_000,
     stuck: ({ retrying }) => retrying.size >= 20,
     recovered: ({ retrying }, { isOn }) => isOn('healthy') && retrying.size === 0,
+    eased: (_, { valueOf }) => valueOf('traffic') < traffic,
     'three-waves': ({ burst, underway, lastMs }, { nowMs }) =>
       burst.attempt >= 3 && underway === 0 && nowMs - lastMs.answer >= 1200,
     'all-answered': ({ burst, busy }) => burst.calls > 0 && busy.size === 0,
@@ -86,6 +87,8 @@ export default definePrimer({
     attempt: ({ burst }) => burst.attempt,
     calls: ({ burst }) => burst.calls,
     tookMs: ({ burst, lastMs }) => lastMs.answer - burst.atMs,
+    traffic: (_, { valueOf }) => valueOf('traffic'),
+    easedMs: (_, { ageMs }) => ageMs('traffic'),
     healedMs: (_, { ageMs }) => ageMs('healthy'),
   },
   beats: {
@@ -116,12 +119,21 @@ export default definePrimer({
       ghost: 'storm',
     },
     waves: { ...burst('Without jitter', doubling, 'three-waves'), holdsAtReply: true },
-    jitter: { ...burst('With jitter', jittered, 'all-answered'), ghost: 'waves', restsWhen: 'long-quiet' },
+    jitter: {
+      ...burst('With jitter', jittered, 'all-answered'),
+      ghost: 'waves',
+      foldsChart: true,
+      restsWhen: 'long-quiet',
+    },
     // So many clients that at 4 requests a second, each finds one that is free: nothing holds new users back.
     limits: {
       ...outage('New users keep arriving', { clients: 100, tries: 4, backoff: jittered }),
       controls: ['traffic', 'healthy', 'slow', 'down'],
-      showMe: { 'forty-retry': ['down', { slide: 'traffic', to: 4 }], 'long-healed': ['healthy'] },
+      showMe: {
+        'forty-retry': ['down', { slide: 'traffic', to: traffic }],
+        'long-healed': ['healthy'],
+        recovered: ['healthy', { slide: 'traffic', to: 1 }],
+      },
     },
   },
 });

@@ -31,8 +31,9 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   const card = boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))!;
   if (partInWire(scene.stage, card)) {
     pen.rect(`band ${tone}`, room, 10);
-    const titles = [`Breaker: ${state.position}`, state.position];
-    write(titles.slice(Number(isSmall)), room.y + (isSmall ? 11 : 17), `strong ${tone}`, isSmall ? 13 : 14);
+    const titles = isSmall ? ['Breaker'] : [`Breaker: ${state.position}`, state.position];
+    write(titles, room.y + (isSmall ? 11 : 17), `strong ${tone}`, isSmall ? 13 : 14);
+    if (isSmall && room.height >= 120) write([state.position], room.y + 25, tone, 13);
   } else {
     // The wire runs through the card, which has the name and the state.
     const { x: left, width } = frameOf(scene, card.id);
@@ -43,7 +44,7 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   drawLever(scene, part, from, to);
   const wordsY = bottom - (isSmall ? 10 : 16);
   write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);
-  drawProgress(scene, part, state, [x, (returnY + wordsY - 6) / 2], isSmall ? 4 : 7);
+  drawProgress(scene, part, state, [x, (returnY + wordsY - 6) / 2], isSmall ? 4 : 7, room.width - 10);
   drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
 }
 
@@ -53,7 +54,7 @@ function drawInCard(scene: Scene, part: Breaker, state: SwitchState, { x, y, wid
   scene.pen.line('wire', [x + 40, wireY], [x + 50, wireY]);
   drawLever(scene, part, [x + 10, wireY], [x + 40, wireY]);
   const left = width > 240 ? 150 : 56;
-  if (width > 240) drawProgress(scene, part, state, [x + 100, middleY], 5);
+  if (width > 240) drawProgress(scene, part, state, [x + 100, middleY], 5, 88);
   const lettering = { look: 'ink', size: 13, width: width - left };
   writeFitting(scene, breakerWords(part, scene.now), [x + left, baseline(middleY, 13)], lettering);
 }
@@ -70,20 +71,28 @@ function drawLever({ pen, now }: Scene, { state }: Breaker, from: Point, to: Poi
   if (index > 0) pen.ripple(tones[position], from, length / 6, now.atMs - atMs);
 }
 
-/** Its count while it is closed, its timer while it is open, and the trial that it then allows. */
-function drawProgress({ pen, now }: Scene, part: Breaker, state: SwitchState, [x, y]: Point, radius: number): void {
-  const { limit = Infinity } = part;
-  // The failure that trips it stays in sight for a moment.
-  const hasJustTripped = limit <= mostDiamonds && recentChanges(part.failures, now, 1000).length > 0;
+/** Its count of failures and, beside it, its timer while it is open or the trial that it then allows. */
+function drawProgress(
+  { pen, now }: Scene,
+  part: Breaker,
+  state: SwitchState,
+  [x, y]: Point,
+  largest: number,
+  width: number,
+): void {
+  const diamonds = part.limit !== undefined && part.limit <= mostDiamonds ? part.limit : 0;
+  const isTrial = state.position === 'half-open';
+  const radii = 3 * diamonds + (isTrial || state.dueMs !== undefined ? 4.6 : 0);
+  const radius = Math.min(largest, width / radii);
+  const at = (offset: number): Point => [x + (offset - radii / 2) * radius, y];
+  const [failures, dial] = [valueAt(part.failures, now) ?? 0, at(radii - 2.3)];
   pen.layer();
-  if (state.position === 'half-open') pen.dot('fill doubtful', [x, y], radius * 1.3);
-  else if (state.dueMs !== undefined && !hasJustTripped) {
-    pen.dot('ground waits', [x, y], radius * 1.8);
-    pen.arc('fill waits', [x, y], radius * 1.8, shareLeft(state, now), true);
-  } else if (limit <= mostDiamonds) {
-    const failures = valueAt(part.failures, now) ?? 0;
-    for (let index = 0; index < limit; index++)
-      pen.diamond(index < failures ? 'fill harm' : 'paper', [x + (index - (limit - 1) / 2) * radius * 3, y], radius);
+  for (let index = 0; index < diamonds; index++)
+    pen.diamond(index < failures ? 'fill harm' : 'paper', at(3 * index + 1.5), radius);
+  if (isTrial) pen.dot('fill doubtful', dial, radius * 1.3);
+  else if (state.dueMs !== undefined) {
+    pen.dot('ground waits', dial, radius * 1.8);
+    pen.arc('fill waits', dial, radius * 1.8, shareLeft(state, now), true);
   }
 }
 

@@ -65,13 +65,16 @@ function drawPortrait(scene: Scene, card: CardBox, at: Point, radius: number): v
 /** A box's background. A frozen box is hatched, a hung one has a heavy dotted edge, and a dead one is only an outline. */
 export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolean): void {
   const condition = valueAt(box.condition, scene.now);
-  const status = box.kind === 'panel' ? valueAt(box.status, scene.now) : undefined;
-  const plain = box.tier === 'code' ? 'plate' : status?.isAiling ? `ailing ${status.tone}` : 'box';
-  const look = condition === 'dead' ? 'dashed' : condition === 'hung' ? 'ailing doubtful' : isLit ? 'lit' : plain;
+  const status = box.kind === 'panel' || box.kind === 'card' ? valueAt(box.status, scene.now) : undefined;
+  const ailment = status?.isAiling ? status.tone : undefined;
+  // A card that ails is stuck, like a service that hangs.
+  const stuck = condition === 'hung' ? (ailment ?? 'doubtful') : box.kind === 'card' && ailment;
+  const plain = box.tier === 'code' ? 'plate' : ailment ? `ailing ${ailment}` : 'box';
+  const look = condition === 'dead' ? 'dashed' : stuck ? `ailing ${stuck}` : isLit ? 'lit' : plain;
   rect(scene, look, inset(frame, 0.75), 10);
   if (condition === 'frozen') hatch(scene, 'frost', inset(frame, 3));
-  if (condition === 'hung') rect(scene, 'line thick dotted doubtful', inset(frame, 1), 10);
-  if (!condition || status?.isAiling) return;
+  if (stuck) rect(scene, `line thick dotted ${stuck}`, inset(frame, 1), 10);
+  if (!condition || (ailment && box.kind === 'panel')) return;
   drawTag(scene, condition, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));
 }
 

@@ -6,7 +6,7 @@ import { drawPage } from './draw-report.ts';
 import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
 import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
-import { clamp, frameOf, isAlive, type Scene } from './scene.ts';
+import { boxesOfKind, clamp, frameOf, isAlive, type Scene } from './scene.ts';
 import type { FlightKind, StageFlight, StageWire } from './stage.ts';
 import { indexAt, valueAt } from './track.ts';
 
@@ -218,8 +218,16 @@ function drawLegend(scene: Scene, wire: StageWire, flights: readonly StageFlight
   const [first, last] = [toMs - rateWindowMs, toMs].map((atMs) => bisect(flights, ({ from }) => from.atMs > atMs));
   const sent = flights.slice(first, last).filter(({ isReply }) => !isReply);
   const rate = Math.round((sent.length * 1000) / rateWindowMs);
-  pen.text('strong ink', [x, y + (plan.isTight ? 11 : 18)], String(rate), plan.isTight ? 17 : 26);
-  pen.text('', [x, y + (plan.isTight ? 26 : 41)], `${rate === 1 ? 'call' : 'calls'} a second`);
+  const parts = boxesOfKind(scene.stage, 'panel').find(({ id }) => id === wire.between[1])?.parts ?? [];
+  const isOver = parts.some((part) => part.is === 'slots' && rate > (part.capacity ?? Infinity));
+  const unit = `${rate === 1 ? 'call' : 'calls'} a second${isOver && right - left >= 250 ? ': over capacity' : ''}`;
+  pen.text(
+    isOver ? 'strong harm' : 'strong ink',
+    [x, y + (plan.isTight ? 11 : 18)],
+    String(rate),
+    plan.isTight ? 17 : 26,
+  );
+  pen.text(isOver ? 'harm' : '', [x, y + (plan.isTight ? 26 : 41)], unit);
   if (right - left < 250) return;
   let at = x - 112;
   for (const kind of ['call', 'answer', 'error', 'late'] as const) {

@@ -13,7 +13,7 @@ import {
 } from './live-strip.ts';
 import { Pen, seconds } from './pen.ts';
 import type { StageSize } from './plan.ts';
-import { clamp } from './scene.ts';
+import { clamp, inset } from './scene.ts';
 
 interface StripSheet extends StripView {
   pen: Pen;
@@ -49,7 +49,7 @@ export function liveStripShapes(strip: LiveStrip, view: StripView, { width, heig
   for (const at of view.pressesMs.filter((atMs) => atMs >= axis.fromMs && atMs <= axis.toMs).map(x))
     pen.polygon('ink fill', [at, floor + 4], [at + 4, floor + 11], [at - 4, floor + 11]);
   drawCursor(pen, axis, [cursor, floor + 1], seconds(view.nowMs), top);
-  if (strip.calls) drawCallKeys(sheet, rows.length * pitch + 1, floor);
+  if (strip.calls) drawCallKeys(sheet, strip.calls, rows.length * pitch + 1, floor);
   return pen.shapes;
 }
 
@@ -98,11 +98,12 @@ function hatch(pen: Pen, look: string, { x, y, width, height }: Box, pitch: numb
   }
 }
 
-const callLooks = { answered: 'holds fill', failed: 'harm fill', pending: 'calls pale' };
+const callLooks = { answered: 'holds fill', failed: 'harm fill', pending: 'calls pale', refused: 'done line thinly' };
 
-/** Failures are striped, so that they differ from answers without colour. */
+/** Failures are striped, so that they differ from answers without colour. Refusals are hollow: they are no load. */
 function drawBar(pen: Pen, look: string, box: Box): void {
-  pen.bar(look, box.x, box.y, box.width, box.height);
+  const { x, y, width, height } = look === callLooks.refused ? inset(box, 0.6) : box;
+  pen.bar(look, x, y, width, height);
   if (look !== callLooks.failed || box.width <= 0 || box.height <= stripePitch) return;
   // Level stripes are all alike. Computing slanted ones would take a tenth of a frame.
   const stripes = `m${-px(box.width)} ${-stripePitch}h${px(box.width)}`.repeat((box.height - 1) / stripePitch);
@@ -114,7 +115,13 @@ function drawCalls(sheet: StripSheet, calls: StripCalls, top: number, floor: num
   const first = Math.floor(axis.fromMs / 1000);
   const shown = Array.from({ length: Math.ceil(axis.toMs / 1000) - first }, (_, i) => first + i);
   const ghostly = shown.map((second) => sentIn(ghost?.strip.calls, second));
-  const most = Math.max(6, 2 * (calls.capacity ?? 0), ...ghostly, ...shown.map((second) => sentIn(calls, second)));
+  const refused = shown.map((second) => calls.refused[second] ?? 0);
+  const most = Math.max(
+    6,
+    2 * (calls.capacity ?? 0),
+    ...ghostly,
+    ...shown.map((second, i) => sentIn(calls, second) + refused[i]!),
+  );
   const unit = (floor - top - (ghost ? 12 : 0)) / most;
   const gap = isNarrow ? 1 : 2;
   const bar = (look: string, fromMs: number, toMs: number, base: number, count: number): void =>
@@ -135,6 +142,7 @@ function drawCalls(sheet: StripSheet, calls: StripCalls, top: number, floor: num
       bar(callLooks[outcome], fromMs, Math.min(toMs, headMs), base, count);
       base += count;
     }
+    bar(callLooks.refused, fromMs, Math.min(toMs, headMs), base, refused[i]!);
     bar('trough', fromMs, toMs, base, ghostly[i]! - base);
     bar('waits planned', Math.max(fromMs, headMs), toMs, 0, Math.min(most, due[i]!));
   }
@@ -151,19 +159,26 @@ function sentIn(calls: StripCalls | undefined, second: number): number {
   return counts ? counts.answered + counts.failed + counts.pending : 0;
 }
 
-function drawCallKeys({ pen, ghost, isNarrow }: StripSheet, top: number, floor: number): void {
+/** Keys stand under the graph's name, and at its far end if there is no room. A phone names only ghosts and current refusals. */
+function drawCallKeys(sheet: StripSheet, { refused, capacity }: StripCalls, top: number, floor: number): void {
+  const { pen, axis, headMs, ghost, isNarrow } = sheet;
   const key = (look: string, [x, y]: Point, text: string): void => {
     drawBar(pen, look, { x, y: y - 4, width: 9, height: 9 });
     pen.text('halo', [x + 13, y], text, 13, 'start');
   };
-  const keysHeight = ghost ? 45 : 30;
-  const hasKeys = !isNarrow && floor - top >= keysHeight + 14;
-  pen.text('', [1, floor - 7 - (hasKeys ? keysHeight : 0)], isNarrow ? 'Calls' : 'Calls a second', 13, 'start');
-  if (hasKeys) {
-    key(callLooks.failed, [2, floor - 21], 'failed');
-    key(callLooks.answered, [2, floor - 6], 'answered');
-  }
-  if (ghost) key('trough', [2, hasKeys ? floor - 36 : top + 5], ghost.label);
+  const keys = isNarrow ? [] : Object.entries(callLooks).filter(([name]) => name !== 'refused' || refused.length > 0);
+  if (ghost) keys.unshift([ghost.label, 'trough']);
+  const fitting = isNarrow ? 0 : clamp(Math.floor((floor - top - 14) / 15), 0, keys.length);
+  pen.text('', [1, floor - 7 - fitting * 15], isNarrow ? 'Calls' : 'Calls a second', 13, 'start');
+  // Only one fits above the capacity's label.
+  if (capacity) keys.splice(fitting + 1);
+  const widest = Math.max(...keys.slice(fitting).map(([name]) => textWidth(name, 13)));
+  const farTop = Math.min(top + 5, floor - 7 - (keys.length - fitting - 1) * 15);
+  for (const [i, [name, look]] of keys.entries())
+    if (i < fitting) key(look, [2, floor - 6 - i * 15], name);
+    else key(look, [isNarrow ? 2 : axis.right - widest - 14, farTop + (i - fitting) * 15], name);
+  if (isNarrow && refused.length > 0 && refused.length * 1000 > headMs - 1000 && headMs < axis.toMs)
+    pen.text('halo', [sheet.x(headMs) + 4, floor - 7], 'refused', 13, 'start');
 }
 
 /** A sawtooth: each heartbeat refills the session. A dashed line shows where it will end without another. */

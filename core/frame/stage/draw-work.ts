@@ -51,7 +51,7 @@ function wasteTone({ stage: { steps } }: Scene): Tone {
 }
 
 /** Calls enter at its tail and slide along it. */
-function drawChannel(scene: Scene, queue: StageQueue, room: Box, label = ''): void {
+function drawChannel(scene: Scene, queue: StageQueue, room: Box, label = '', tone: Tone = 'calls'): void {
   const { pen, now, plan } = scene;
   const longest = queue.places ?? queue.length.reduce((most, [, , length]) => Math.max(most, length), 1);
   const places = Math.min(mostDots, longest);
@@ -71,7 +71,7 @@ function drawChannel(scene: Scene, queue: StageQueue, room: Box, label = ''): vo
   for (let index = 0; index < shown; index++) {
     const place = Math.min(places - 1, index + behind + (places - index) * (entering[shown - 1 - index]?.left ?? 0));
     const at = mix(spot(Math.floor(place)), spot(Math.ceil(place)), place % 1);
-    pen.dot(index < Math.floor((dead * shown) / count) ? hollow : 'fill calls', at, Math.min(5.5, pitch * 0.31));
+    pen.dot(index < Math.floor((dead * shown) / count) ? hollow : `fill ${tone}`, at, Math.min(5.5, pitch * 0.31));
   }
 }
 
@@ -143,18 +143,20 @@ function captionSlots(scene: Scene, part: PartOf<'slots'>, room: Box, symptom?: 
   return [drawCaption(scene, left, queueWords(queue, now)), caption(right)];
 }
 
-/** A busy thread drains towards its timeout. Past halfway, its answer is in doubt. */
+/** A busy thread drains towards its timeout. It turns amber past halfway, and all take their card's colour once none is left. */
 export function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): void {
   const { pen, now } = scene;
   const { count, queue } = part;
   const queued = valueAt(queue.length, now);
+  const status = valueAt(boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))?.status ?? [], now);
+  const alarm = status?.isAiling ? status.tone : undefined;
   const words = queued ? [`${queued} queued for a thread`, `${queued} queued`] : busyWords(part, now);
   const [left, right] = split(
-    drawCaption(scene, room, words, queued ? 'strong ink' : '', true),
+    drawCaption(scene, room, words, queued ? `strong ${alarm ?? 'ink'}` : '', true),
     queue.places ? 0.27 : 0,
   );
   const isLabelled = isTall(left) && !scene.plan.isTight;
-  if (queue.places) drawChannel(scene, queue, left, isLabelled ? 'queue' : '');
+  if (queue.places) drawChannel(scene, queue, left, isLabelled ? 'queue' : '', alarm);
   const { pitch, spot } = winding(right, count, 48);
   const radius = pitch * 0.39;
   pen.layer();
@@ -164,8 +166,8 @@ export function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): v
     scene.seats.set(call, spot(slot));
     if (!isAlive(job, now)) continue;
     const share = 1 - (now.atMs - from.atMs) / (dueMs - from.atMs);
-    const own = share < 0.5 ? 'doubtful' : 'calls';
+    const own = alarm ?? (share < 0.5 ? 'waits' : 'calls');
     pen.dot(`ground ${own}`, spot(slot), radius);
-    pen.arc(`pale ${own}`, spot(slot), radius, share, true);
+    pen.arc(`${alarm ? 'fill' : 'pale'} ${own}`, spot(slot), radius, share, true);
   }
 }

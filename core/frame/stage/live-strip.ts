@@ -32,10 +32,11 @@ export interface StripBand {
   pattern?: 'hatched' | 'dashed' | undefined;
 }
 
-/** Only calls that go out over the wire, so not those that a breaker refuses. */
 export interface StripCalls {
-  /** By the second in which they were sent. */
+  /** Those that go out over the wire, by the second in which they were sent. */
   seconds: (Record<'answered' | 'failed' | 'pending', number> | undefined)[];
+  /** Those that a breaker refuses, by the second. */
+  refused: (number | undefined)[];
   /** How many calls a second the service can answer when it is healthy. */
   capacity?: number;
 }

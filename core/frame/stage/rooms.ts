@@ -48,7 +48,7 @@ export function handOf(scene: Scene, card: string): { at: Point; radius: number 
 /** @returns the room of the part that sits in a card's wire. Its middle is between the two lanes. */
 export function roomInWire(scene: Scene, card: string): Box {
   const frame = frameOf(scene, card);
-  const [gap, width] = scene.plan.width < 520 ? [6, 66] : [scene.plan.width / 22, 120];
+  const [gap, width] = scene.plan.width < 520 ? [6, 66] : [scene.plan.width / 22, 138];
   const height = Math.min(frame.height, 200);
   return { x: frame.x + frame.width + gap, y: frame.y + (frame.height - height) / 2, width, height };
 }

@@ -153,8 +153,8 @@ export type StagePart =
   | { is: 'countdown'; label: string; termMs: number; endsMs: Track<number | null> }
   /** What it has done, such as charges or sales. The latest that fit are drawn. */
   | { is: 'entries'; entries: StageEntry[] }
-  /** A ring for each worker, and the calls that wait for one. Without a `count`, it serves any number at once. */
-  | { is: 'slots'; count?: number; jobs: StageJob[]; queue?: StageQueue }
+  /** A ring for each worker, and the calls that wait for one. Without a `count`, it serves any number at once. `capacity` is in calls a second. */
+  | { is: 'slots'; count?: number; jobs: StageJob[]; queue?: StageQueue; capacity?: number }
   /** A caller's threads. A job is due at its timeout. */
   | { is: 'threads'; count: number; jobs: StageJob[]; queue: StageQueue }
   /** A dot for each that waits: `12 in the queue`. */

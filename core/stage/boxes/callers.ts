@@ -1,6 +1,6 @@
 /** What a caller puts around its calls: threads, retries and a breaker. */
 
-import { isSuccess } from '../../facts/calls.ts';
+import { isSuccess, turnsAway } from '../../facts/calls.ts';
 import type { Step } from '../../facts/steps.ts';
 import { wordsFor } from '../../frame/reading/words.ts';
 import type { CrowdBox, StagePart, StageTry, Status, SwitchState, Timed } from '../../frame/stage/stage.ts';
@@ -26,15 +26,20 @@ export function callerOf(feed: Feed, cast: Cast, members: readonly Member[]): Ca
   const [[pool], [breaker], [timeout]] = [running('bulkhead'), running('breaker'), running('callTimeout')];
   const retries = running('retry', 'kazooRetry');
   const timeoutMs = retries.length > 0 ? undefined : numberOf(timeout?.input, 'totalMs');
-  const own = (pool && threadsOf(feed, pool, timeoutMs)) ?? retriesOf(feed, cast, retries);
+  const own = (pool && threadsOf(feed, cast, pool, timeoutMs)) ?? retriesOf(feed, cast, retries);
   return breaker ? { ...own, parts: [...own.parts, breakerPart(feed, breaker)] } : own;
 }
 
-function threadsOf(feed: Feed, { input, steps }: Member, timeoutMs: number | undefined): Caller | undefined {
+function threadsOf(
+  feed: Feed,
+  cast: Cast,
+  { input, steps }: Member,
+  timeoutMs: number | undefined,
+): Caller | undefined {
   const count = numberOf(input, 'maxConcurrent') ?? Infinity;
   if (count > mostSlots) return undefined;
   const work = new Workload(feed, numberOf(input, 'queueLength'));
-  const [status, cameMs] = [openTrack<Status>(feed, statuses.idle), new Map<string, number>()];
+  const [last, cameMs] = [openTrack<Status>(feed, statuses.idle), new Map<string, number>()];
   const leave = (call: string, step: Step) => {
     work.dequeue(call, step);
     work.end(call, step);
@@ -48,7 +53,7 @@ function threadsOf(feed: Feed, { input, steps }: Member, timeoutMs: number | und
     if (event.type === 'call') {
       work.enqueue(call, step);
       cameMs.set(call, atMs);
-    } else if (event.type === 'settled') put(status, step, lastCall(event, atMs - (cameMs.get(call) ?? atMs)));
+    } else if (event.type === 'settled') put(last, step, lastCall(event, atMs - (cameMs.get(call) ?? atMs)));
     for (const effect of effects.filter(({ type }) => type === 'settled')) leave(textOf(effect, 'call')!, step);
     for (const effect of effects.filter(({ type }) => type === 'call')) {
       const job = work.begin(textOf(effect, 'call')!, step);
@@ -57,8 +62,17 @@ function threadsOf(feed: Feed, { input, steps }: Member, timeoutMs: number | und
     work.measure();
   });
   const { jobs, queue } = work;
+  let isExhausted = false;
+  const withExhaustion = () => {
+    // It takes a few waiting calls to begin and none to end, so that a pool at its limit doesn't flicker.
+    isExhausted = (latest(queue.length) ?? 0) > (isExhausted ? 0 : 2);
+    return isExhausted ? exhausted : latest(last);
+  };
+  const status = cast.hindsight ? last : derived(feed, [last, queue.length], withExhaustion);
   return { status, parts: [keptIf({ is: 'threads', count, jobs, queue }, () => jobs.length <= mostJobs)] };
 }
+
+const exhausted: Status = { text: 'is out of threads', short: 'no threads', tone: 'harm', isAiling: true };
 
 function lastCall(settled: Typed, tookMs: number): Status {
   const failure = textOf(settled['outcome'], 'error') === 'rejected' ? 'refused' : 'failed';
@@ -139,12 +153,11 @@ const positions: Partial<Record<string, SwitchState['position']>> = {
 };
 
 function breakerPart(feed: Feed, { input, steps }: Member): StagePart {
-  const refuses = ({ event, effects }: Step) => event.type === 'call' && effects.some(({ type }) => type === 'settled');
   const part: StagePart = {
     is: 'breaker',
     state: openTrack<SwitchState>(feed, { position: 'closed' }),
     failures: openTrack(feed),
-    refused: totalOf(feed, steps, (step) => Number(refuses(step))),
+    refused: totalOf(feed, steps, (step) => Number(turnsAway(step))),
   };
   const open = fieldOf(fieldOf(input, 'rules'), 'open');
   let failures: number | undefined;

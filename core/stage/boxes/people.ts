@@ -1,6 +1,6 @@
 /** What those who ask are told. */
 
-import { errorIn, isRefusal, isSuccess } from '../../facts/calls.ts';
+import { errorIn, isRefusal, isSkip, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { type Cast, type Member, membersOf, spansOf } from '../cast.ts';
@@ -54,6 +54,7 @@ export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): Stage
   ];
   let areAllRefusals = true;
   feed.records('step').forEach((step) => {
+    if (isSkip(step) && step.event['from'] === address) return add(open, step, -1);
     for (const effect of step.effects) {
       if (effect.type === 'call' && step.actor === address) add(open, step, 1);
       if (effect.type !== 'settled' || effect['to'] !== address) continue;

@@ -2,6 +2,7 @@
 
 import { involving } from '../../check/harm.ts';
 import type { Step } from '../../facts/steps.ts';
+import type { Tone } from '../../frame/figure/figure.ts';
 import type { StageJob, StagePart, Status } from '../../frame/stage/stage.ts';
 import { type Track, valueAt } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
@@ -23,11 +24,17 @@ const boundless = 100_000;
 
 const capacityOf = (input: object): number => numberOf(input, 'limit') ?? numberOf(input, 'servers') ?? 1;
 
+/** How many calls a second its workers can answer, if all calls take equally long. */
+export function throughputOf({ input }: Member): { capacity?: number } {
+  const serviceMs = numberOf(input, 'serviceMs');
+  return serviceMs ? { capacity: (capacityOf(input) * 1000) / serviceMs } : {};
+}
+
 /** The workers of a model or a queue, and the calls that wait for one. A finished stage also counts refusals. */
 export function serverParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   const { jobs, queue, busy } = workOf(feed, member);
   const refused = countOf(feed, member, 'refused', isRefusal);
-  const slots = { is: 'slots' as const, count: capacityOf(member.input), jobs, queue };
+  const slots = { is: 'slots' as const, count: capacityOf(member.input), jobs, queue, ...throughputOf(member) };
   member.steps.forEach(({ event }) => {
     if (event.type === 'scale') slots.count = Math.max(slots.count, numberOf(event, 'servers') ?? 0);
   });
@@ -117,13 +124,14 @@ export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): Stage
   return [inHindsight(slots, () => [...(isFew() ? [slots] : []), answered, ...ifCounted(failed)])];
 }
 
-const ailing = (text: string, symptom: string): Status => ({ text, symptom, tone: 'doubtful', isAiling: true });
-
 /** It is slow or flaky compared with how it began. */
 export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Track<Status> {
+  // A fault has the colour of what it causes, except in a finished run, where only the judge gives out those colours.
+  const ailing = (text: string, symptom: string, live: Tone = 'harm', finished: Tone = 'doubtful'): Status => {
+    return { text, symptom, tone: cast.hindsight ? finished : live, isAiling: true };
+  };
   const outages: Partial<Record<string, Status>> = {
-    // It has the colour of its errors, except in a finished run, where only the judge gives out that colour.
-    down: { ...ailing('down', 'fails every call'), tone: cast.hindsight ? 'done' : 'harm' },
+    down: ailing('down', 'fails every call', 'harm', 'done'),
     hanging: ailing('hung', 'answers nothing'),
     halfDown: ailing('half-broken', 'fails every other call'),
   };
@@ -137,7 +145,7 @@ export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Trac
     if (outage) return outage;
     if (failing > usual.failing) return ailing('flaky', 'fails at random');
     return serviceMs > usual.serviceMs
-      ? ailing('slow', `takes ${formatDuration(serviceMs)} a call`)
+      ? ailing('slow', `works ${formatDuration(serviceMs)} on a call`, 'waits')
       : { text: 'healthy', tone: 'holds' };
   });
 }

@@ -1,5 +1,5 @@
 /** Calls to services, through retries, timeouts and breakers. */
-import { errorIn, isRefusal } from '../../facts/calls.ts';
+import { errorIn, isRefusal, isSkip } from '../../facts/calls.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
@@ -109,6 +109,7 @@ class CallTeller {
 
   #tellMessage(episode: Episode): Telling | undefined {
     const { received, sent } = episode;
+    if (episode.steps.some((step) => isSkip(step) && this.#isStream(step.event))) return untold;
     if (received && isHandshake(received.body)) return untold;
     if (received?.body.type === 'acquire' && received.answer?.body.type === 'admitted') return this.#tellAsk(received);
     const local = sent.filter(({ isLocal }) => isLocal);

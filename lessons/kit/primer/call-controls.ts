@@ -19,11 +19,11 @@ function health(name: (typeof healths)[number], label: string, tone: Tone): Beat
 
 export const healthControls = {
   healthy: health('healthy', 'Healthy', 'holds'),
-  slow: health('slow', 'Slow', 'doubtful'),
+  slow: health('slow', 'Slow', 'waits'),
   down: health('down', 'Down', 'harm'),
-  hung: health('hung', 'Hung', 'doubtful'),
-  half: health('half-broken', 'Half-broken', 'doubtful'),
-  flaky: health('flaky', 'Flaky', 'doubtful'),
+  hung: health('hung', 'Hung', 'harm'),
+  half: health('half-broken', 'Half-broken', 'harm'),
+  flaky: health('flaky', 'Flaky', 'harm'),
 };
 
 export function trafficControl(at: string): BeatControl {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { formatDecision } from '../../../core/scenario/decision.ts';
 import { streams } from '../../../core/sim/server/streams.ts';
+import retries from '../../how-retries-work/primer.ts';
 import { primerModels } from '../../primer-models.ts';
 import { primers } from '../../primers.ts';
 import { choose, findLesson } from '../choose.ts';
@@ -32,4 +33,11 @@ describe.each(beats)('%s/%s', (_, id, primer) => {
     const trace = simulate(model, choose(model, { variant: id, decisions: play.run.finished.map(formatDecision) }));
     expect(stageFor(model, trace).steps.length).toBeGreaterThan(1);
   });
+});
+
+test('Explore neither counts nor tells the requests that a busy client skips', () => {
+  const model = findLesson(primerModels, retries.id);
+  const trace = simulate(model, choose(model, { variant: 'storm', decisions: ['service=2@1'] }));
+  const told = JSON.stringify(stageFor(model, trace));
+  expect(told.match(/refused by client|"label":"refused"/g)).toBeNull();
 });

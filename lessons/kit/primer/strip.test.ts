@@ -19,9 +19,10 @@ test('calls that a breaker refuses are no load on the service', () => {
     ['healthy', 'hung'],
     ['closed', 'open'],
   ]);
-  const { seconds } = play.strip.calls!;
+  const { seconds, refused } = play.strip.calls!;
   expect(seconds.length).toBeLessThanOrEqual(Math.ceil(bandsOf(play, 'The breaker').at(-1)![0] / 1000));
   expect(seconds.at(-1)).toMatchObject({ answered: 0, pending: 0 });
+  expect(refused.reduce((sum = 0, count = 0) => sum + count)).toBe(play.number('refused'));
 });
 
 test('each failed call of a burst has a retry that is due, and is then sent', () => {

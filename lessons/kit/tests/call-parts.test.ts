@@ -25,6 +25,8 @@ test('a reply quotes the numbers that the picture shows', () => {
   const hang = playBeat(breakers, 'hang', 1, { isDrawn: true });
   expect(labelsOf(storm)).toContain(`${storm.number('retrying')} retrying`);
   expect(labelsOf(hang)).toContain(`${hang.number('queued')} queued for a thread`);
+  expect(labelsOf(hang)).toContain('is out of threads');
+  expect(labelsOf(storm)).toContain('calls a second: over capacity');
 });
 
 test('the dial counts down to the timeout, then to the retry, while the service works for nobody', () => {
