@@ -39,7 +39,6 @@ export function watch(feed: Feed, { actors }: Scenario): Facts {
       if (from === 'idle') worker.runs++;
       if (from === 'waiting') worker.longestWaitMs = Math.max(worker.longestWaitMs, atMs - worker.sinceMs);
       if (event.type === 'written') worker.saves++;
-      if (event.type === 'refused') facts.hasRefused = true;
       worker.state = to;
       worker.sinceMs = atMs;
       facts.hasOverlap ||= facts.workers.filter(({ state }) => state !== 'idle' && state !== 'leaving').length > 1;
@@ -48,6 +47,7 @@ export function watch(feed: Feed, { actors }: Scenario): Facts {
   feed.steps('report').forEach((step) => {
     const saved = savedBy(step);
     if (saved) [facts.lines, facts.savedMs] = [saved.lines, step.atMs];
+    else if (step.event.type === 'write') facts.hasRefused = true;
   });
   onLoss(feed, (_, loss) => (facts.loss ??= loss));
   feed.records('session').forEach(({ change, atMs }) => {

@@ -36,6 +36,7 @@ describe('in fifty timings and seeds', () => {
     for (const seed of seeds) {
       const play = runInTurn(beat, seed, seed % 2 ? ['ana', 'bo'] : ['bo', 'ana']);
       expect([play.number('saves'), play.number('lines'), play.progress.reply!.tone]).toEqual([2, lines, tone]);
+      expect(describeStage(play.stage, instantAt(play.nowMs)).join().includes('an old copy')).toBe(tone === 'bad');
     }
   });
 
@@ -67,7 +68,10 @@ describe('in fifty timings and seeds', () => {
       expect(describeStage(play.stage, instantAt(play.nowMs)).join()).toContain('Bo’s line was erased');
       const checked = openBeat(primer, 'free-play', { seed, decisions: play.decisions });
       checked.seek(play.nowMs);
-      expect(describeStage(checked.stage, instantAt(play.nowMs)).join()).toContain('by Bo, and Ana’s save was refused');
+      expect(describeStage(checked.stage, instantAt(play.nowMs)).join()).toContain(
+        'version 1, 1 line, the last by Bo, and Ana’s save of version 0 was refused',
+      );
+      expect(shapesAt(checked, play.nowMs + 1)).toContainEqual(expect.objectContaining({ text: 'old v0' }));
     }
   });
 

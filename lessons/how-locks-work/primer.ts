@@ -158,6 +158,7 @@ export default definePrimer({
       foldsChart: true,
       controls: ['all', 'freeze', 'kill'],
       waitsAfter: ['anaEditing', 'overtaken'],
+      holdsAtReply: true,
       showMe: { anaEditing: ['all'], overtaken: ['freeze'], refused: [{ release: 'freeze' }] },
     },
   },

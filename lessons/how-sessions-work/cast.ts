@@ -4,7 +4,7 @@ import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 
 const latencyMs = 500;
-const timeoutMs = 12_000;
+export const timeoutMs = 12_000;
 
 /** Ana and her session. @param registers when she creates the ephemeral znode `/ana`. */
 export function oneClient(registers: 'never' | 'once' | 'inEverySession'): Scenario {
@@ -16,7 +16,7 @@ export function oneClient(registers: 'never' | 'once' | 'inEverySession'): Scena
       registers === 'never'
         ? sessionActor('ana', client, [])
         : registered('ana', { path: '/ana', strategy: recovers ? 'ownEntry' : 'once' }, client),
-    // Expiry is rounded up to a tick. With a short one, the countdown starts at the timeout.
+    // Expiry is rounded up to a tick. With a short one, the session ends as its countdown does.
     ensemble: { tickTimeMs: 20, timeoutsMs: [timeoutMs, timeoutMs] },
     script: [],
     faults: [],

@@ -32,6 +32,7 @@ describe('in fifty timings and seeds', () => {
         expect(play.progress.reply).toMatchObject({ tone: 'good' });
         const { sessions } = zookeeperOf(play);
         const { expiresMs } = sessions[0]!;
+        for (const [atMs, , dueMs] of expiresMs) expect(dueMs).toBe(atMs + 12_000);
         const lows = expiresMs.slice(1).map(([atMs], index) => expiresMs[index]![2] - atMs);
         expect(play.number('spareMs')).toBe(Math.min(...lows));
         play.seek(play.nowMs + 20_000);

@@ -1,7 +1,7 @@
 import { isInState } from '../../core/facts/steps.ts';
 import type { Feed } from '../../core/trace/feed.ts';
 import { definePrimer } from '../kit/primer/primer.ts';
-import { oneClient } from './cast.ts';
+import { oneClient, timeoutMs } from './cast.ts';
 
 interface Facts {
   /** The state of Ana's session machine. */
@@ -24,7 +24,7 @@ function watch(feed: Feed): Facts {
     if (expiresMs === undefined) return;
     facts.spareMs = Math.min(facts.spareMs, facts.expiresMs - atMs);
     facts.heardMs = atMs;
-    facts.expiresMs = expiresMs;
+    facts.expiresMs = atMs + timeoutMs;
   });
   let deletedMs: number | undefined;
   feed.records('znode').forEach(({ atMs, change }) => {
@@ -107,7 +107,7 @@ export default definePrimer({
       cast: { omits: ['patience'] },
       controls: ['freeze'],
       waitsAfter: ['runsLow'],
-      showMe: { runsLow: [{ waitMs: 1000 }, 'freeze'], refilled: [{ release: 'freeze' }] },
+      showMe: { frozen: [{ waitMs: 1000 }, 'freeze'], runsLow: ['freeze'], refilled: [{ release: 'freeze' }] },
     },
     ephemeral: {
       ...withNote,

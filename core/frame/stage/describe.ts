@@ -61,10 +61,10 @@ function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant)
     valueAt(crowdWatches, now) ? `watches set: ${valueAt(crowdWatches, now)}` : undefined,
     ...sessions
       .filter((session) => isAlive(session, now) && session.expiresMs.length > 0)
-      .map(
-        ({ owner, expiresMs }) =>
-          `${boxName(owner)}’s session has ${formatDuration(valueAt(expiresMs, now)! - now.atMs)} left`,
-      ),
+      .map(({ owner, expiresMs }) => {
+        const leftMs = valueAt(expiresMs, now)! - now.atMs;
+        return `${boxName(owner)}’s session ${leftMs > 0 ? `has ${formatDuration(leftMs)} left` : 'ends at the next check'}`;
+      }),
     ...sessions
       .filter(({ isExpired, to }) => isExpired && hasHappened(to, now))
       .map(({ owner, from }) => {
@@ -135,9 +135,10 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       return state > now.atMs ? `waits ${formatDuration(state - now.atMs)} more for an answer` : undefined;
     }
     case 'report': {
-      const { writers = [], erased = [], refused } = valueAt(part.sheet, now) ?? {};
+      const { writers = [], erased = [], refused, version } = valueAt(part.sheet, now) ?? {};
       const losses = erased.map((who) => `, and ${nameOf(who)}’s line was erased`).join('');
-      return `${describeLines(writers)}${losses}${refused ? `, and ${nameOf(refused)}’s save was refused` : ''}`;
+      const refusal = refused ? `, and ${nameOf(refused.by)}’s save of version ${refused.version} was refused` : '';
+      return `${version === undefined ? '' : `version ${version}, `}${describeLines(writers)}${losses}${refusal}`;
     }
     case 'draft': {
       const draft = valueAt(part.sheet, now);

@@ -13,7 +13,7 @@ const tripMs = 500;
 export function drawLock(scene: Scene, lock: StageLock): void {
   const { now, pen, stage } = scene;
   const index = indexAt(lock.holder, now);
-  const [sinceMs = -Infinity, , holder = null] = lock.holder[index] ?? [];
+  const [sinceMs = -Infinity, seq = 0, holder = null] = lock.holder[index] ?? [];
   const before = lock.holder[index - 1]?.[2] ?? null;
   const draw = lock.isLead ? drawCrown : drawPadlock;
   const cards = boxesOfKind(stage, 'card').filter(({ id }) => lock.contenders.includes(id));
@@ -26,6 +26,16 @@ export function drawLock(scene: Scene, lock: StageLock): void {
   // A znode that its owner has forgotten blocks the line, but nobody has the lock in hand.
   const owner = cards.find(({ id }) => id === holder);
   if (owner && valueAt(owner.status, now)?.tone === 'done' && !valueAt(owner.condition, now)) return;
+  if (owner && scene.lockSeat) {
+    // It stays at the holder's znode until the holder learns of its turn.
+    const since = owner.status.slice(
+      Math.max(0, indexAt(owner.status, { atMs: sinceMs, seq })),
+      indexAt(owner.status, now) + 1,
+    );
+    const [learnedMs = Infinity] = since.find(([, , { tone, belief }]) => belief ?? tone !== 'waits') ?? [];
+    const [hand, part] = [handOf(scene, owner.id), pen.tween(now.atMs - Math.max(sinceMs, learnedMs), tripMs)];
+    return draw(scene, mix(scene.lockSeat, hand.at, part), 9 + (hand.radius - 9) * part, 'holds', 'held');
+  }
   const home = homeOf(scene);
   const [from, to] = [before, holder].map((id) => (lock.contenders.includes(id ?? '') ? handOf(scene, id!) : home));
   // It passes through its grantor. The next in line learns of its turn from three messages, which a live run shows one by one.
@@ -81,7 +91,7 @@ function placesOf(scene: Scene, { id, sessions }: ZooKeeperBox) {
   const frame = frameOf(scene, id);
   const room: Box = { ...frame, y: frame.y + sizes.head, height: frame.height - sizes.head };
   const radius = isAcross ? Math.min(18, room.width / 8) : 9;
-  const x = sessions.length > 0 ? room.x + room.width * 0.77 : middleOf(room);
+  const x = sessions.length > 0 ? room.x + room.width * 0.785 : middleOf(room);
   const pitch = Math.min(radius * 3.6, room.height / 4);
   const top = room.y + room.height / 2 - pitch;
   const spot = (place: number): Point =>
@@ -95,6 +105,11 @@ export function drawLine(scene: Scene, zookeeper: ZooKeeperBox): void {
   const { spot, radius, hasLabels } = placesOf(scene, zookeeper);
   const last = Math.max(1, (stage.lock?.contenders.length ?? 0) - 1);
   const isFree = !valueAt(stage.lock?.holder ?? [], now);
+  if (scene.plan.isAcross && zookeeper.sessions.length > 0) {
+    const [[x, top], half, margin] = [spot(0), radius * 1.62, radius * 1.62 + (hasLabels ? 22 : 0)];
+    const height = spot(last)[1] - top + 2 * margin - radius / 3;
+    pen.rect('plate', { x: x - half, y: top - margin, width: 2 * half, height }, 10);
+  }
   pen.line('wire dotted', spot(0), spot(last));
   for (let place = 0; place <= last; place++) pen.dot('paper', spot(place), radius * (place === 0 ? 1.5 : 0.8));
   if (!isFree) pen.dot('ground holds', spot(0), radius * 1.5);

@@ -3,12 +3,24 @@ import { counted } from '../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { markOf } from './pen.ts';
-import { baseline, centreOf, clamp, frameOf, inset, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
+import {
+  baseline,
+  centreOf,
+  clamp,
+  drawTag,
+  frameOf,
+  inset,
+  middleOf,
+  type Scene,
+  stoppedMsOf,
+  writeFitting,
+} from './scene.ts';
 import type { StagePart } from './stage.ts';
 import { indexAt, valueAt } from './track.ts';
 
 interface Row {
-  by: string;
+  /** Absent in a row that continues the one above. */
+  by?: string;
   tone?: string;
   /** In place of the stroke that stands for the line's content. The first that fits is used. */
   texts?: readonly string[];
@@ -17,21 +29,32 @@ interface Row {
   share?: number;
 }
 
+/** A lower sheet has its rows side by side. */
+const lowestSheet = 60;
+
 export function drawReport(scene: Scene, part: StagePart & { is: 'report' }, room: Box): void {
-  const { writers = [], erased = [], refused } = valueAt(part.sheet, scene.now) ?? {};
+  const { writers = [], erased = [], refused, version } = valueAt(part.sheet, scene.now) ?? {};
   const rows = writers.map((by): Row => ({ by }));
   const newest = rows.splice(-1);
   const lost = erased.map((by): Row => ({ by, tone: 'harm', texts: ['erased', 'lost'], isStruck: true }));
-  const turnedAway = refused ? [{ by: refused, tone: 'waits', texts: ['refused', 'no'], isStruck: true }] : [];
-  const caption = writers.length > 0 ? counted(writers.length, 'lines') : 'empty';
-  drawSheet(scene, [...rows, ...lost, ...newest, ...turnedAway], room, caption);
+  rows.push(...lost, ...newest);
+  if (refused) {
+    const [look, copied] = [{ tone: 'waits', isStruck: true }, `v${refused.version}`];
+    rows.push({ ...look, by: refused.by, texts: [`${copied}, not v${version}`, copied] });
+    if (room.height >= lowestSheet) rows.push({ ...look, texts: ['refused'] });
+  }
+  const size = writers.length > 0 ? counted(writers.length, 'lines') : 'empty';
+  drawSheet(scene, rows, room, version === undefined ? size : `now v${version}`, version === undefined ? '' : 'ink');
 }
 
 export function drawDraft(scene: Scene, part: StagePart & { is: 'draft' }, room: Box): void {
   const draft = valueAt(part.sheet, scene.now);
+  const version = draft?.version === undefined ? undefined : `v${draft.version}`;
   if (room.width === 0) {
     const card = frameOf(scene, part.owner);
-    if (draft) drawPage(scene, [card.x - 9, centreOf(card)[1]], 12, draft.isOld ? 'waits' : 'calls');
+    const [y, tone] = [centreOf(card)[1], draft?.isOld ? 'waits' : 'calls'] as const;
+    if (version) drawTag(scene, version, tone, [card.x + 2, y, 'end']);
+    else if (draft) drawPage(scene, [card.x - 9, y], 12, tone);
     return;
   }
   // The lock takes the card's right side.
@@ -41,7 +64,8 @@ export function drawDraft(scene: Scene, part: StagePart & { is: 'draft' }, room:
   if (!draft) return scene.pen.rect('dashed thinly o2', paper, 4);
   const share = clamp(((stoppedMsOf(scene, part.owner) ?? scene.now.atMs) - draft.fromMs) / part.editMs, 0, 1);
   const rows: Row[] = [...draft.writers.slice(0, -1).map((by) => ({ by })), { by: part.owner, tone: 'calls', share }];
-  drawSheet(scene, rows, paper, draft.isOld ? 'old copy' : 'copy', draft.isOld ? 'waits' : undefined);
+  const caption = draft.isOld ? `old ${version ?? 'copy'}` : `copy ${version ?? ''}`.trim();
+  drawSheet(scene, rows, paper, caption, draft.isOld ? 'waits' : undefined);
 }
 
 /** A copy in transit, or beside a card that has no room for it. @param by the writer of its last line. */
@@ -77,8 +101,8 @@ export function drawWrites(scene: Scene, { value }: StagePart & { is: 'value' },
 function drawSheet(scene: Scene, rows: readonly Row[], room: Box, caption: string, tone?: string): void {
   const { pen } = scene;
   const look = tone ? `strong ${tone}` : '';
-  pen.rect(tone ? `ground ${tone}` : 'paper', room, 4);
-  if (room.height < 60) {
+  pen.rect(tone === 'waits' ? `ground ${tone}` : 'paper', room, 4);
+  if (room.height < lowestSheet) {
     const width = textWidth(caption, 12) + 6;
     const hasCaption = room.width > width + 26;
     const shown = rows.slice(-Math.max(1, Math.floor((room.width - (hasCaption ? width : 0) - 6) / 21)));
@@ -101,10 +125,10 @@ function drawSheet(scene: Scene, rows: readonly Row[], room: Box, caption: strin
 function drawRow(scene: Scene, { by, tone = 'ink', texts, isStruck, share = 1 }: Row, cell: Box, radius: number): void {
   const { pen, stage } = scene;
   const [x, y] = [cell.x + radius * 1.6, centreOf(cell)[1]];
-  const left = x + radius * 1.6;
+  const left = by === undefined && cell.width < 90 ? cell.x + 5 : x + radius * 1.6;
   const width = cell.x + cell.width - left - 3;
   if (isStruck && tone !== 'done') pen.rect(`tint ${tone}`, inset(cell, 2, 1), 3);
-  pen.mark(markOf(stage, by), [x, y], radius, tone);
+  if (by !== undefined) pen.mark(markOf(stage, by), [x, y], radius, tone);
   const size = radius > 8 ? 15 : 13;
   if (texts) {
     const used = writeFitting(scene, texts, [left, baseline(y, size)], {

@@ -1,7 +1,7 @@
 /** The two countdowns of a session: ZooKeeper's, and its client's own. */
 import { type Box, px } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
-import { polar, seconds } from './pen.ts';
+import { markOf, polar, seconds } from './pen.ts';
 import { columnOf, overlaps } from './routes.ts';
 import { baseline, centreOf, frameOf, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
 import type { StagePart, StageSession, ZooKeeperBox } from './stage.ts';
@@ -58,14 +58,20 @@ export function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: Stag
   const [name, tone] = [`${age} session`.trim(), valueAt(session.isLow, now) ? 'waits' : 'holds'];
   const label = radius > 48 ? name : age || name;
   const expiresMs = valueAt(session.expiresMs, now);
+  // Its time is up, and ZooKeeper has yet to check.
+  const isDue = expiresMs !== undefined && expiresMs < now.atMs;
   if (hasEnded) {
     pen.dot('dashed', at, radius);
     pen.ripple('ink', at, radius, now.atMs - session.to!.atMs);
     if (radius < 24) cross(scene, 'line round', at, radius * 0.35);
     else pen.text('strong ink', at, 'expired', radius > 36 ? 17 : 13);
   } else if (expiresMs === undefined) pen.dial('holds', at, radius, 1, 'alive', label);
+  else if (isDue) pen.dial(tone, at, radius, 0, '0 s', 'expiring');
   else drawCountdown(scene, session.expiresMs, { at, radius }, tone, label);
   if (plan.isAcross) {
+    // Without a mark of its own, a dial would seem to belong to the nearest mark in the line.
+    if (zookeeper.hidesRecipe)
+      pen.mark(markOf(scene.stage, session.owner), polar(at, radius + 3, 0.85), radius < 24 ? 7.5 : 10);
     const x = at[0] - radius - 6;
     if (radius >= 32) return;
     if (hangsZnodes(scene, zookeeper)) pen.text('', [at[0], at[1] - radius - 11], age);
@@ -73,7 +79,8 @@ export function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: Stag
     return;
   }
   const cell = columnOf(scene, zookeeper.id, session.owner, session.from);
-  const value = hasEnded ? 'expired' : expiresMs === undefined ? 'alive' : seconds(expiresMs - now.atMs);
+  const left = expiresMs === undefined ? 'alive' : seconds(expiresMs - now.atMs);
+  const value = hasEnded ? 'expired' : isDue ? 'expiring' : left;
   const [x, size] = [at[0] + radius + 6, plan.sizes.text];
   const look = hasEnded ? 'strong ink' : tone === 'waits' ? 'strong waits' : '';
   const texts = [`${name}: ${value}`, `${label}: ${value}`, age || value];
@@ -101,7 +108,7 @@ function drawCountdown(
 const faces = {
   connecting: ['waits', '…', 'connects'],
   connected: ['holds', '', ''],
-  suspended: ['doubtful', '?', 'Disconnected'],
+  suspended: ['doubtful', '?', 'reconnects'],
   expired: ['done', '!', 'Expired'],
   closed: ['done', '', 'closed'],
 } as const;

@@ -82,6 +82,9 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
       : placeZnodes(scene, zookeeper, shown, row);
   for (const znode of placed) drawString(scene, zookeeper, znode);
   for (const znode of placed) drawZnode(scene, znode);
+  const holder = valueAt(scene.stage.lock?.holder ?? [], scene.now);
+  const first = placed.find(({ znode }) => znode.owner === holder && isAlive(znode, scene.now));
+  if (first) scene.lockSeat = [first.box.x + 4, first.box.y - 4];
   for (const watch of zookeeper.watches) drawWatch(scene, zookeeper, watch, placed, row);
 }
 

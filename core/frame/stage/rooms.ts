@@ -28,6 +28,7 @@ export function roomsOf(scene: Pick<Scene, 'plan' | 'stage'>, box: StageBox): Ro
   const hasParts = partsInBox(scene.stage, box, isAcross).length > 0;
   const twoLines = [inner.height * 0.54, inner.height * 0.46] as const;
   if (!hasParts && frame.height < 100) return rows(...twoLines);
+  if (frame.height >= 78 && frame.height < 100 && box.parts[0]?.is === 'draft') return rows(24, 25);
   if (frame.height >= 74) return rows(...(frame.height < 100 ? ([21, 19] as const) : ([line, line] as const)));
   // A low card has its thing at its side, if anywhere.
   const side = frame.width < 140 ? 0 : frame.width < 300 ? inner.height - 8 : inner.width * 0.62;
@@ -40,7 +41,7 @@ export function handOf(scene: Scene, card: string): { at: Point; radius: number 
   const box = scene.stage.boxes.find(({ id }) => id === card)!;
   const { head, body } = roomsOf(scene, box);
   if (box.kind === 'card' && box.parts[0]?.is === 'draft' && body.width > 140)
-    return { at: [body.x + body.width - 18, body.y + body.height / 2 - 4], radius: 21 };
+    return { at: [body.x + body.width - 18, body.y + body.height / 2 - 7], radius: 21 };
   const radius = Math.min(17, head.height * 0.42, head.width / 9);
   return { at: [head.x + head.width - radius, head.y + head.height / 2 + 1], radius };
 }

@@ -18,6 +18,8 @@ export interface Scene extends Canvas, StageMoment {
   slots: Map<string, Point>;
   /** Where calls enter the panel that is being drawn. */
   door: Point;
+  /** A corner of the znode that holds the lock, if that is drawn. */
+  lockSeat?: Point;
   /** The card whose code is spelled out, where there isn't room or attention for all. */
   openCard: string | undefined;
   /** Where the messages are, for pressing them. */
@@ -124,11 +126,12 @@ export function tagWidth(text: string, size = 13): number {
 
 /** Writes a status, centred on the spot's height. A false belief goes on a tag. @returns its width. */
 export function drawStatus(canvas: Canvas, status: Status, spot: TextAnchor, width: number, size: number): number {
-  const { text, short, tone, isFalse } = status;
-  if (isFalse) return drawTag(canvas, fitting([text, short], width - 12, size), tone, spot, size);
+  const { text, short, tone, isFalse, belief } = status;
+  const texts = [text, belief && short && text.replace(belief, () => short), short];
+  if (isFalse) return drawTag(canvas, fitting(texts, width - 12, size), tone, spot, size);
   const hasRoom = tone !== 'done' && textWidth(text, size) <= width;
   const look = tone === 'holds' || tone === 'harm' || hasRoom ? `strong ${tone}` : tone;
-  return writeFitting(canvas, [text, short], [spot[0], baseline(spot[1], size), spot[2]], { look, size, width });
+  return writeFitting(canvas, texts, [spot[0], baseline(spot[1], size), spot[2]], { look, size, width });
 }
 
 export function dot(canvas: Canvas, look: string, [x, y]: Point, radius: number): void {

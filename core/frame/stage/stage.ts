@@ -114,7 +114,7 @@ export interface StageSession extends Lifetime {
   /** The card whose session it is. */
   owner: string;
   isExpired?: boolean;
-  /** At each heartbeat: when ZooKeeper would expire it. Empty in a recording, which doesn't see that. */
+  /** At each heartbeat: when its timeout runs out. ZooKeeper expires it at its next check. Empty in a recording. */
   expiresMs: Track<number>;
   /** Whether a heartbeat is overdue. */
   isLow: Track<boolean>;
@@ -171,7 +171,7 @@ export type StagePart =
   | { is: 'meters'; label: string; limit: number; used: Track<number>[] }
   | { is: 'patience'; owner: string; state: Track<Patience> }
   | { is: 'report'; sheet: Track<ReportSheet> }
-  /** A worker's copy of a report, while it has one. */
+  /** A worker's copy of a report, while it has one. An old one that it has sent stays until its next run. */
   | { is: 'draft'; owner: string; editMs: number; sheet: Track<DraftSheet | null> }
   /** The thread that keeps a client's session or lock alive, and how many heartbeats have arrived since its work hung. Null while it is stopped. */
   | { is: 'heartbeats'; code: string; count: Track<number | null> }
@@ -188,8 +188,10 @@ export interface ReportSheet {
   writers: string[];
   /** The lines that the last save has dropped. */
   erased: string[];
-  /** Whose save it has refused since. */
-  refused?: string;
+  /** Only if it checks versions. */
+  version?: number;
+  /** The save that it has refused since, and the version that this was copied from. */
+  refused?: { by: string; version: number };
 }
 
 export interface DraftSheet {
@@ -198,6 +200,8 @@ export interface DraftSheet {
   fromMs: number;
   /** Somebody else has saved since the copy was made. */
   isOld: boolean;
+  /** The version that was copied, if the report checks it. */
+  version?: number;
 }
 
 export interface StageEntry {

@@ -41,12 +41,12 @@ export const sessionOwnersOf = oncePerFeed((feed): ReadonlyMap<string, string> =
 /** @returns the cards' sessions. */
 export function sessionsIn(feed: Feed, roles: readonly BoxRole[]): StageSession[] {
   const sessions = openList<StageSession>(feed, ({ expiresMs, isLow }) => [expiresMs, isLow]);
-  const open = new Map<string, { session: StageSession; overdueMs: number }>();
+  const open = new Map<string, { session: StageSession; timeoutMs: number }>();
   /** The records of sessions whose owners aren't known yet. */
   const early = new Map<string, RecordOf<'session'>[]>();
   const follow = (record: RecordOf<'session'>) => {
     const own = open.get(record.session);
-    if (own) applyRecord(own.session, record, own.overdueMs);
+    if (own) applyRecord(own.session, record, own.timeoutMs);
     if (endsSession(record)) for (const table of [open, early]) table.delete(record.session);
   };
   feed.records('session').forEach((record) => {
@@ -61,20 +61,20 @@ export function sessionsIn(feed: Feed, roles: readonly BoxRole[]): StageSession[
     if (!records || !roles.some((role) => role.kind === 'card' && role.id === owner)) return;
     const session: StageSession = { owner, from: instantOf(records[0]!), expiresMs: [], isLow: [] };
     sessions.push(session);
-    open.set(id, { session, overdueMs: overdueShare * timeoutMs });
+    open.set(id, { session, timeoutMs });
     records.forEach(follow);
   });
   return sessions;
 }
 
-function applyRecord(session: StageSession, record: RecordOf<'session'>, overdueMs: number): void {
+function applyRecord(session: StageSession, record: RecordOf<'session'>, timeoutMs: number): void {
   if (endsSession(record)) {
     dropForecasts(session.isLow, record.atMs);
     session.to = instantOf(record);
     if (record.change === 'expired') session.isExpired = true;
   } else if (record.expiresMs !== undefined) {
-    put(session.expiresMs, record, record.expiresMs);
+    put(session.expiresMs, record, Math.min(record.expiresMs, record.atMs + timeoutMs));
     put(session.isLow, record, false);
-    forecast(session.isLow, record, Math.round(record.atMs + overdueMs), true);
+    forecast(session.isLow, record, Math.round(record.atMs + overdueShare * timeoutMs), true);
   }
 }
