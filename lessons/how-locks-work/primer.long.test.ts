@@ -102,3 +102,10 @@ test('a run starts only the workers that its beat has', () => {
   const { records } = run(model, chosen('run=0@1000'));
   expect(records.filter((record) => record.kind === 'step' && record.event.type === 'run')).toHaveLength(2);
 });
+
+test('the code shows who is at each line, and nobody who is dead', () => {
+  const play = playBeat(primer, 'dead-holder', 1);
+  expect(play.pointers).toEqual(['', 'Cleo', 'Bo', '', '']);
+  play.seek(play.pressesOf('killHolder')[0]! - 1);
+  expect(play.pointers).toEqual(['', 'Bo, Cleo', '', 'Ana', '']);
+});

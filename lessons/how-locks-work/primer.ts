@@ -2,7 +2,7 @@ import { writerOf } from '../../core/facts/report.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { count } from '../kit/knobs.ts';
 import type { BeatControl } from '../kit/primer/controls.ts';
-import { definePrimer, type BeatMoment } from '../kit/primer/primer.ts';
+import { definePrimer, type BeatMoment, type CodePointers } from '../kit/primer/primer.ts';
 import { type Protection, sharedReport } from './cast.ts';
 import { type Facts, judge, watch } from './facts.ts';
 
@@ -28,6 +28,14 @@ const isBusy = ({ workers }: Facts, who: string): boolean =>
 const anaEditing = ({ workers: [ana] }: Facts, { nowMs }: BeatMoment): boolean =>
   ana!.state === 'editing' && nowMs - ana!.sinceMs >= 1100;
 const longestWaiter = ({ workers }: Facts) => workers.toSorted((a, b) => b.longestWaitMs - a.longestWaitMs)[0]!;
+
+const codeByState = { waiting: 'with lock', reading: '.read(', editing: '.append(', saving: '.save(' };
+
+function pointers({ workers }: Facts, { isOn }: BeatMoment): CodePointers {
+  const alive = workers.filter(({ name }) => name !== 'ana' || !isOn('kill'));
+  const namesIn = (wanted: string) => alive.flatMap(({ name, state }) => (state === wanted ? nameOf(name) : []));
+  return Object.fromEntries(Object.entries(codeByState).map(([state, code]) => [code, namesIn(state).join(', ')]));
+}
 
 function workers(size: number, protection: Protection) {
   const scenario = () => sharedReport(names.slice(0, size), protection);
@@ -73,6 +81,7 @@ export default definePrimer({
   },
   watch,
   judge,
+  pointers,
   conditions: {
     ...Object.fromEntries(names.map((name) => [`${name}Busy`, (facts: Facts) => isBusy(facts, name)])),
     allBusy: (facts) => names.every((name) => isBusy(facts, name)),

@@ -75,3 +75,15 @@ describe('in fifty timings and seeds', () => {
     for (const seed of seeds) expect(hasNote(pressed(beat, seed, control, forMs, 20_000))).toBe(isBack);
   });
 });
+
+test.each([
+  ['reconnect', ['on("Connected", resume_work)']],
+  ['expiry', ['on("Expired", stop_work)']],
+  ['frozen', []],
+])('in %s, the code points at the handler that was called last', (beat, lines) => {
+  const play = playBeat(primer, beat, 1);
+  const pointed = () => play.beat.code.flatMap(({ text }, line) => (play.pointers[line] ? text : []));
+  expect(pointed()).toEqual(lines);
+  play.seek(play.progress.reply!.atMs - 500);
+  expect(pointed()).toEqual(lines.map(() => 'on("Disconnected", pause_work)'));
+});

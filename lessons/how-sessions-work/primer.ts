@@ -14,11 +14,24 @@ interface Facts {
   spareMs: number;
   /** How long her note was missing, once it is back. */
   gapMs?: number;
+  /** The handler for the last event that her library has reported since it first connected. */
+  handler?: string | undefined;
 }
+
+const handlers: Partial<Record<string, string>> = {
+  suspended: 'pause_work',
+  connected: 'resume_work',
+  expired: 'stop_work',
+};
 
 function watch(feed: Feed): Facts {
   const facts: Facts = { state: '', heardMs: 0, expiresMs: Infinity, hasExpired: false, spareMs: Infinity };
-  feed.steps('ana/session').forEach(({ to }) => (facts.state = to));
+  feed.steps('ana/session').forEach(({ from, to, effects }) => {
+    facts.state = to;
+    if (from === null) facts.handler = undefined;
+    for (const { type } of effects)
+      if (facts.handler || type !== 'connected') facts.handler = handlers[type] ?? facts.handler;
+  });
   feed.records('session').forEach(({ atMs, change, expiresMs }) => {
     if (change === 'expired') facts.hasExpired = true;
     if (expiresMs === undefined) return;
@@ -79,6 +92,7 @@ export default definePrimer({
     },
   },
   watch,
+  pointers: ({ handler }) => (handler ? { [handler]: 'called last' } : {}),
   conditions: {
     dead: (_, { isOn }) => isOn('restart'),
     frozen: (_, { isOn }) => isOn('freeze'),

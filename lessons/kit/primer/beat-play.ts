@@ -1,6 +1,7 @@
 import { wordsOf } from '../../../core/cast/words.ts';
 import type { Harm } from '../../../core/check/harm.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
+import { instantAt, valueAt } from '../../../core/frame/stage/track.ts';
 import { longestPlayMs, Play, type PlayAction, rewindMs } from '../../../core/play/play.ts';
 import { timeOf, type Decision, type TimedDecision } from '../../../core/scenario/decision.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
@@ -105,6 +106,12 @@ export class BeatPlay {
     const { ending } = view.referee;
     const reply = ending && ending.atMs <= nowMs ? (view.reply ??= this.#fillIn(ending)) : undefined;
     return { met: metMs.length, sinceMs: metMs.at(-1) ?? this.startMs, reply };
+  }
+
+  /** For each line of the beat's code, the words beside it at the cursor. */
+  get pointers(): string[] {
+    const pointers = Object.entries(valueAt(this.#play.view.referee.pointers, instantAt(this.nowMs)) ?? {});
+    return this.beat.code.map(({ text }) => pointers.find(([code]) => text.includes(code))?.[1] ?? '');
   }
 
   /** Whether the clock should wait for the reader at this very instant. */

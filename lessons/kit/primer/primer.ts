@@ -23,6 +23,9 @@ export interface BeatMoment {
 export type Move =
   string | { release: string } | { slide: string; to: number } | { until: string } | { waitMs: number };
 
+/** By a piece of code: the words beside the line that has it, such as `{ 'report.read': 'Ana, Bo' }`. */
+export type CodePointers = Readonly<Record<string, string>>;
+
 type CastOptions = Partial<Omit<Cast, 'actors' | 'words' | 'harms'>>;
 
 /** @returns undefined for a move that only waits. */
@@ -76,6 +79,8 @@ export interface Primer<Facts = unknown> extends Pick<
   conditions: Readonly<Record<string, (facts: Facts, moment: BeatMoment) => boolean>>;
   /** What replies quote. One whose name ends in `Ms` is shown as a duration. */
   numbers?: Readonly<Record<string, (facts: Facts, moment: BeatMoment) => number | string>>;
+  /** Where the run is in the beat's code. */
+  pointers?: (facts: Facts, moment: BeatMoment) => CodePointers;
   /** Subscribes to a run, and reports each harm at the record that does it. */
   judge?: (feed: Feed, report: (harm: Harm) => void) => void;
   /** The picture on its card: an instant of a beat's “Show me”. */

@@ -2,7 +2,7 @@ import { instantAt, setValue, valueAt, type Track } from '../../../core/frame/st
 import { tickMs } from '../../../core/play/replay.ts';
 import type { Scenario } from '../../../core/scenario/scenario.ts';
 import type { Feed } from '../../../core/trace/feed.ts';
-import type { BeatMoment, Primer } from './primer.ts';
+import type { BeatMoment, CodePointers, Primer } from './primer.ts';
 import type { LiveBeat, BeatReply } from './story.ts';
 
 /** Goals are judged at a play's ticks, so that the frame rate can't change a verdict. */
@@ -19,6 +19,7 @@ export interface GoalProgress {
 /** Follows one run of a beat, and notes when each goal is met. */
 export class Referee {
   readonly metMs: number[] = [];
+  readonly pointers: Track<CodePointers> = [];
   /** The reply to the last goal or to a miss, and the run's own numbers at that instant. */
   ending: { reply: BeatReply; atMs: number; numbers: Map<string, number | string> } | undefined;
   readonly #primer: Primer;
@@ -68,6 +69,8 @@ export class Referee {
     if (atMs <= this.#startMs) return;
     const fits = ({ when }: Pick<BeatReply, 'when'>) => when === undefined || this.holds(when, atMs);
     for (const [when, track] of this.#tracks) setValue(track, { atMs, seq: atMs }, fits({ when }));
+    const pointers = this.#primer.pointers?.(this.#facts, this.#momentAt(atMs, this.sinceMs));
+    if (pointers) setValue(this.pointers, { atMs, seq: atMs }, pointers);
     const { goals, replies } = this.#beat;
     const goal = goals[this.metMs.length];
     if (!goal || this.ending) return;

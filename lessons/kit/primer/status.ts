@@ -8,6 +8,8 @@ export interface PlayStatus {
   controls: Record<string, { value: number; isDisabled: boolean; isPressed: boolean }>;
   /** The control that the goal needs next. */
   needed: string | undefined;
+  /** For each line of code. */
+  pointers: string[];
   isShowing: boolean;
   isRewound: boolean;
   isTouched: boolean;
@@ -40,6 +42,7 @@ export function statusOf(play: BeatPlay): PlayStatus {
     progress: play.progress,
     controls: Object.fromEntries(play.setup.controls.map((id) => [id, stateOf(id)])),
     needed: neededControl(play),
+    pointers: play.pointers,
     isShowing: script !== undefined,
     isRewound: nowMs < play.headMs,
     isTouched: play.decisions.length > 0,

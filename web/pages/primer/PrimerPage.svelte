@@ -106,7 +106,7 @@
   <main>
     <div class="words stack">
       <div class="code stack">
-        {#if beat.code.length > 0}<BeatCode lines={beat.code} canCopy={false} />{/if}
+        {#if beat.code.length > 0}<BeatCode lines={beat.code} pointers={player.status.pointers} canCopy={false} />{/if}
       </div>
       <div class="title row">
         <h2 tabindex="-1" aria-describedby="say" bind:this={heading}>{beat.heading}</h2>
