@@ -113,6 +113,8 @@ export default definePrimer({
       ...breaker(6000),
       title: 'Free play',
       controls: ['traffic', 'cut', 'healthy', 'slow', 'down', 'hung'],
+      foldsChart: true,
+      waitsAfter: ['long-slow'],
       showMe: { 'long-slow': ['slow'], fooled: ['healthy', 'cut'] },
     },
   },

@@ -30,6 +30,14 @@ test('rewinding undoes a goal, and a press there can end in a miss, from which â
   expect(play.progress.reply?.tone).toBe('good');
 });
 
+test('after a rewind, pressing the choice that is already on drops the presses that came later', () => {
+  const play = shown('retry');
+  play.seek(play.pressesOf('healthy')[0]! - 100);
+  play.press({ control: 'down' });
+  play.seek(30_000);
+  expect(play.pressesOf('healthy')).toEqual([]);
+});
+
 test('the needed control is pointed at, and presses that would change nothing are ignored', () => {
   const play = openBeat(retries, 'retry');
   expect(statusOf(play).needed).toBe('send');

@@ -245,7 +245,9 @@ export class BeatPlay {
   #act({ control: id, value: wanted }: Press): void {
     const [control, current] = [this.primer.controls[id]!, this.valueOf(id)];
     const value = wanted ?? (control.is === 'fault' ? 1 - current : 1);
-    if (value === current || this.isDisabled(id)) return;
+    // After a rewind, choosing what is already chosen means “stay like this”.
+    const dropsFuture = control.is === 'choice' && this.decisions.some((decision) => timeOf(decision) > this.nowMs);
+    if ((value === current && !dropsFuture) || this.isDisabled(id)) return;
     const action: PlayAction =
       control.is === 'fault'
         ? { type: value ? 'begin' : 'end', fault: control.fault }
