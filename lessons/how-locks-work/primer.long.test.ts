@@ -9,6 +9,7 @@ import { beatsOf, openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
 import type { BeatPlay } from '../kit/primer/beat-play.ts';
 import { playAtRandom } from '../kit/primer/show-me.ts';
 import { play as run } from '../kit/run.ts';
+import { stageFor } from '../kit/stage.ts';
 import { primerModels } from '../primer-models.ts';
 import primer from './primer.ts';
 
@@ -108,4 +109,12 @@ test('the code shows who is at each line, and nobody who is dead', () => {
   expect(play.pointers).toEqual(['', 'Cleo', 'Bo', '', '']);
   play.seek(play.pressesOf('killHolder')[0]! - 1);
   expect(play.pointers).toEqual(['', 'Bo, Cleo', '', 'Ana', '']);
+});
+
+test('in Explore, a znode whose deletion is only crossing the slow wire isn’t left behind', () => {
+  const model = primerModels.find(({ id }) => id === primer.id)!;
+  const boxesAfter = (...decisions: string[]) =>
+    JSON.stringify(stageFor(model, run(model, choose(model, { variant: 'line', decisions }))).boxes);
+  expect(boxesAfter('run=0@4000')).not.toContain('left behind');
+  expect(boxesAfter('run=0@4000', 'kill:ana@7000')).toContain('left behind');
 });

@@ -124,5 +124,12 @@ function markLeftBehind(znode: StageZnode, run: Run, life: ZnodeLife, lives: Liv
 function leftAt({ trace, endMs }: Run, { path, owner, from, to }: ZnodeLife): Instant | undefined {
   const death = faultRecordsOf(trace).find((record) => record.seq > from.seq && killed(record) === owner);
   const left = placesOf(trace).find((place) => place.path === path)?.left ?? death;
-  return left && left.seq > from.seq && (to?.atMs ?? endMs) - left.atMs >= noticeableMs ? left : undefined;
+  const longMs = Math.max(noticeableMs, roundTripMs(trace));
+  return left && left.seq > from.seq && (to?.atMs ?? endMs) - left.atMs >= longMs ? left : undefined;
+}
+
+/** Estimated from the run's first message. */
+function roundTripMs({ records }: Run['trace']): number {
+  const arrival = records.find(({ kind, cause }) => kind === 'arrive' && cause !== null);
+  return arrival ? 2 * (arrival.atMs - records[arrival.cause!]!.atMs) : 0;
 }
