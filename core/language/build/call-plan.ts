@@ -51,8 +51,9 @@ export function callPlanOf(participants: Participants, faults = writtenFaults(pa
   );
   const lastMs = Math.max(startMs, ...changes.map(({ fromMs, forMs = 0 }) => fromMs + forMs));
   const openMs = changes.length > 0 ? (breaker?.forMs ?? 0) : 0;
-  // A breaker closes after up to ten trial calls.
-  const recoveredMs = lastMs + openMs + Math.max(aftermathMs, (breaker ? 11 : 1) * gapMs + 1000);
+  // By default, a breaker closes after up to ten trial calls.
+  const trials = breaker ? Math.max(10, findInAny(resources, 'probe')?.count ?? 0) : 0;
+  const recoveredMs = lastMs + openMs + Math.max(aftermathMs, (trials + 1) * gapMs + 1000);
   const lastingMs = changes.filter(({ forMs }) => forMs === undefined).map(({ fromMs }) => Math.max(startMs, fromMs));
   const noticedMs = Math.max(-Infinity, ...lastingMs) + noticingMs(participants, gapMs / periodic.length);
   const neededMs = Math.max(recoveredMs, noticedMs + aftermathMs);

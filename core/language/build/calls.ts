@@ -112,12 +112,18 @@ function staggeredStarts(clients: readonly Participant[], everyMs: number): Reco
 /** The sentence chooses the breaker: cockatiel's for failures in a row, a homemade one for a count, resilience4j's for a rate. */
 export function breakerRules(actions: readonly Action[]): BreakerRules | undefined {
   const [failures, share] = [findAction(actions, 'open'), findAction(actions, 'openAt')];
-  if (failures?.inARow) return cockatielConsecutive({ threshold: failures.failures, halfOpenAfterMs: failures.forMs });
+  const trials = findAction(actions, 'probe')?.count;
+  if (failures?.inARow)
+    return cockatielConsecutive({
+      threshold: failures.failures,
+      halfOpenAfterMs: failures.forMs,
+      halfOpenSampling: { calls: trials ?? 1, threshold: 0 },
+    });
   if (failures)
     return breakerAsWritten({
       failureThreshold: failures.failures,
       recoveryTimeoutMs: failures.forMs,
-      halfOpenRequests: 3,
+      halfOpenRequests: trials,
     });
   if (!share) return undefined;
   const { percent, least, window, forMs } = share;
@@ -129,6 +135,7 @@ export function breakerRules(actions: readonly Action[]): BreakerRules | undefin
     minimumNumberOfCalls: least,
     failureRateThreshold: percent,
     waitDurationInOpenStateMs: forMs,
+    permittedNumberOfCallsInHalfOpenState: trials,
   });
 }
 

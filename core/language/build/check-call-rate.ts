@@ -33,7 +33,7 @@ export function checkCallRate(participants: Participants): Diagnostic[] {
     calls > limits.calls
       ? `${Math.round(calls)} calls in ${forMs / 1000} s; the limit is ${limits.calls}`
       : `up to ${Math.round(withRetries)} calls in ${forMs / 1000} s with retries; the limit is ${limits.tries}`;
-  const [rate] = /\b(?:\d+(?:\.\d+)? times (?:a|per) second|every \d\S* ?m?s)\b/i.exec(text) ?? [];
+  const [rate] = /\b(?:\d+(?:\.\d+)? times (?:a|per) (?:second|minute)|every \d\S* ?m?s)\b/i.exec(text) ?? [];
   const perSecond = Math.floor(1000 / plan.gapMs / Math.max(calls / limits.calls, withRetries / limits.tries));
   if (rate === undefined || perSecond < 1) return [diagnosticAt(line, 'limit', `That’s ${total}`)];
   const slower = `${perSecond} times a second`;

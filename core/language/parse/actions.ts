@@ -45,6 +45,8 @@ export type Action =
   /** A service's latency or failure rate, which reverts after `forMs`. */
   | { does: 'last'; ms: number; forMs?: number }
   | { does: 'fail'; calls: number; of: number; forMs?: number }
+  /** The calls by which a half-open breaker decides. */
+  | { does: 'probe'; count: number }
   | { does: 'open'; failures: number; inARow: boolean; forMs: number }
   | { does: 'openAt'; percent: number; least: number; window: { calls: number } | { ms: number }; forMs: number };
 
@@ -62,7 +64,14 @@ function action<P extends string>(pattern: P, example: string, build: (...values
 const stopWhen = (news: 'disconnected' | 'expired') =>
   form<Action>(`stop when ${news}`, `stop when ${news}`, () => ({ does: 'stopWhen', news }));
 
-const callAtRate = (target: string, rate: number): Action => ({ does: 'call', target, everyMs: 1000 / rate });
+const callsPer =
+  (perMs: number, isRandom?: true) =>
+  (target: string, count: number): Action => ({
+    does: 'call',
+    target,
+    everyMs: perMs / count,
+    ...(isRandom && { isRandom }),
+  });
 const failShare = (calls: number, forMs?: number): Action => ({ does: 'fail', calls, of: 100, forMs });
 const serve = (count: number): Action => ({ does: 'serve', count });
 const rateOf =
@@ -134,14 +143,16 @@ export const actionForms: readonly Form<Action>[] = [
     target,
     everyMs,
   })),
-  action('call {word} {count} time second', 'call payments 100 times a second', callAtRate),
-  action('call {word} {count} time per second', 'call payments 100 times a second', callAtRate),
-  action('call {word} {count} time second at random', 'call payments 2 times a second at random', (target, rate) => ({
-    does: 'call',
-    target,
-    everyMs: 1000 / rate,
-    isRandom: true,
-  })),
+  action('call {word} {count} time second', 'call payments 100 times a second', callsPer(1000)),
+  action('call {word} {count} time per second', 'call payments 100 times a second', callsPer(1000)),
+  action('call {word} {count} time minute', 'call payments 100 times a minute', callsPer(60_000)),
+  action('call {word} {count} time per minute', 'call payments 100 times a minute', callsPer(60_000)),
+  action('call {word} {count} time second at random', 'call payments 2 times a second at random', callsPer(1000, true)),
+  action(
+    'call {word} {count} time minute at random',
+    'call payments 100 times a minute at random',
+    callsPer(60_000, true),
+  ),
   action('call {word} at once', 'call payments at once', (target) => ({ does: 'call', target, withinMs: 0 })),
   action('call {word} within {time}', 'call payments within 10 s', (target, withinMs) => ({
     does: 'call',
@@ -212,6 +223,7 @@ export const actionForms: readonly Form<Action>[] = [
     'opens after 5 failures in a row for 30 s',
     (failures, forMs) => ({ does: 'open', failures, inARow: true, forMs }),
   ),
+  action('use {count} trial call', 'uses 3 trial calls', (count) => ({ does: 'probe', count })),
 ];
 
 const actionVerbs = [...new Set(actionForms.map(firstWord))];
