@@ -1,4 +1,5 @@
 import { escaped } from '../../text/escaped.ts';
+import { printable } from '../../text/printable.ts';
 import type { Figure } from './figure.ts';
 import { shapesOf } from './layout.ts';
 import { looks } from './looks.ts';
@@ -76,7 +77,9 @@ export function elementOf(shape: Shape, paint: (is: string, look: string) => Pro
 }
 
 export function element(tagName: string, properties: Properties, ...children: (Element | string)[]): Element {
-  const nodes = children.map((child) => (typeof child === 'string' ? { type: 'text' as const, value: child } : child));
+  const nodes = children.map((child) =>
+    typeof child === 'string' ? { type: 'text' as const, value: printable(child) } : child,
+  );
   return { type: 'element', tagName, properties, children: nodes };
 }
 

@@ -2,6 +2,7 @@
 import { formatClock } from '../../text/duration.ts';
 import { initialMark, type WholeChart } from '../chart/chart.ts';
 import { wrapLines } from '../figure/shape.ts';
+import { printable } from '../../text/printable.ts';
 import { arrowLabel, hasNote, type SequenceExcerpt } from './sequence.ts';
 
 export function mermaidSequence({ columns, rows, omitted }: SequenceExcerpt): string {
@@ -50,5 +51,7 @@ function indent(lines: readonly string[]): string[] {
 
 /** Mermaid reads `#59;` as a character. Two dollar signs would begin a formula. */
 function escape(text: string): string {
-  return text.replace(/\s+/g, ' ').replace(/[#;:<>&"`%{}[\]\\*_@]|\$(?=\$)/g, (sign) => `#${sign.charCodeAt(0)};`);
+  return printable(text)
+    .replace(/\s+/g, ' ')
+    .replace(/[#;:<>&"`%{}[\]\\*_@]|\$(?=\$)/g, (sign) => `#${sign.charCodeAt(0)};`);
 }

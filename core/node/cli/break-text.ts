@@ -6,6 +6,7 @@ import { formatCount } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import { diagnosticLines } from '../docs/report.ts';
 import { readText, locationOf } from '../docs/text-file.ts';
+import { writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
 import type { Options } from './options.ts';
@@ -20,7 +21,7 @@ export async function breakText(file: string, { json, another = [], ...others }:
   const text = await readText(file);
   const played = withProgress((bar) => run(text, { simulate: simulateShowing(bar) }));
   if (played.diagnostics.length > 0) {
-    process.stderr.write(`${diagnosticLines({ played }, locationOf(file)).join('\n')}\n`);
+    writeErr(`${diagnosticLines({ played }, locationOf(file)).join('\n')}\n`);
     return 2;
   }
   const known: string[] = [];
@@ -37,7 +38,7 @@ export async function breakText(file: string, { json, another = [], ...others }:
   }
   const { runs = 1, isDone = true, harm = broken ? undefined : failureIn(played), lines = [] } = broken ?? {};
   const link = broken?.text === undefined ? undefined : linkTo(broken.text);
-  if (json) process.stdout.write(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone })}\n`);
+  if (json) writeOut(`${JSON.stringify({ harm: harm ?? null, add: lines, link, runs, isDone })}\n`);
   else if (broken) early.finish(formatAnswer(broken, known));
   else early.finish(`It goes wrong as it stands: ${harm}\n`);
   return harm === undefined ? 0 : 1;

@@ -11,6 +11,7 @@ import { type RunWithDecisions, excludingHarms } from '../../search/attempts.ts'
 import { search, defaultLimits, type SearchReport } from '../../search/search.ts';
 import { type Counterexample, withoutWakeOrder } from '../../search/singles.ts';
 import { decisionsOf, searchLabels, type Candidate } from '../../search/candidates.ts';
+import { writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
 import { type Options, readSetting } from './options.ts';
@@ -46,7 +47,7 @@ export async function breakRun([what, ...more]: string[], options: Options): Pro
     report = await runSearch();
   }
   const answer = { lesson, choices, report, known, words };
-  if (options.json) process.stdout.write(`${JSON.stringify(answerAsJson(answer))}\n`);
+  if (options.json) writeOut(`${JSON.stringify(answerAsJson(answer))}\n`);
   else early.finish(`${formatAnswer(answer)}The goal: ${lesson.story.goalClaim.statement}\n`);
   return report.found.length > 0 || report.calm.verdict === 'broken' ? 1 : 0;
 }

@@ -19,6 +19,7 @@ import { writeTrace } from '../../trace/ndjson.ts';
 import type { ProgramSource } from '../../trace/record.ts';
 import { readContent } from '../docs/text-file.ts';
 import { openNodeSandbox, withinTime } from '../sandbox.ts';
+import { writeTo } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { refuseAccessWithoutOn } from './ensemble-access.ts';
 import { findExercise, playOnEnsemble } from './exercise-runs.ts';
@@ -146,5 +147,5 @@ function verdictLines({ verdict, text, notTried, marks }: ExerciseVerdict, sourc
 }
 
 function print(lines: readonly string[], stream: NodeJS.WritableStream = process.stdout): void {
-  for (const line of lines) stream.write(`${line}\n`);
+  for (const line of lines) writeTo(stream, `${line}\n`);
 }

@@ -4,6 +4,7 @@ import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
 import { mermaidOf, readAt, readView, type ResolvedRun, resolveRun, staticView } from '../views/index.ts';
 import { primerNamed } from '../views/primer-runs.ts';
 import { fileBytes, fileLines, fileText, withFileErrors } from '../wire/file-lines.ts';
+import { writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import { figurePage, viewPage } from './figure-page.ts';
 import { isText } from './is-text.ts';
@@ -56,7 +57,7 @@ async function figureOfFence(file: string, line: string, given: Options): Promis
 }
 
 function output(text: string, { out }: Options): number {
-  if (out === undefined) process.stdout.write(text);
+  if (out === undefined) writeOut(text);
   else saveText(out, text);
   return 0;
 }

@@ -3,6 +3,7 @@ import { primerModels } from '../../../lessons/primer-models.ts';
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { formatColumns } from '../../text/sentence.ts';
+import { writeOut } from '../wire/terminal.ts';
 import type { Options } from './options.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { isLesson } from '../../../lessons/kit/lesson.ts';
@@ -14,8 +15,8 @@ export function listLessons([id, ...more]: string[], { json }: Options): number 
   const listed = lesson
     ? { lessons: [summary(lesson)] }
     : { lessons: lessons.map(summary), primers: primerModels.map(summary) };
-  if (json) process.stdout.write(`${JSON.stringify(listed)}\n`);
-  else process.stdout.write(`${lesson ? page(lesson) : overview()}\n`);
+  if (json) writeOut(`${JSON.stringify(listed)}\n`);
+  else writeOut(`${lesson ? page(lesson) : overview()}\n`);
   return 0;
 }
 

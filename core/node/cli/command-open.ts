@@ -27,6 +27,7 @@ import type { NamedIncident } from '../../incident/explain.ts';
 import { filesAt } from '../incident/find-files.ts';
 import { temporaryStore } from '../incident/temporary-store.ts';
 import { fastText, useNative } from '../wire/native.ts';
+import { writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { incidentJson, incidentPage, incidentPicture, lessonReference, whyLine } from './incident-output.ts';
 import { lessonsForLog } from './lessons-for-log.ts';
@@ -63,13 +64,13 @@ function report(sources: IncidentSources, paths: string[], options: Options): nu
   }
   if (options.json) {
     if (options.out !== undefined) savePicture(options.out, first, history);
-    process.stdout.write(`${JSON.stringify(incidentJson(incidents, history))}\n`);
+    writeOut(`${JSON.stringify(incidentJson(incidents, history))}\n`);
     return 0;
   }
-  process.stdout.write(`${reportLines(reportOf(first, history), whyLine(first)).join('\n')}\n`);
+  writeOut(`${reportLines(reportOf(first, history), whyLine(first)).join('\n')}\n`);
   const out = options.out ?? freeName();
   savePicture(out, first, history);
-  process.stdout.write(`The picture: ${out}\n${othersIn(incidents, history)}`);
+  writeOut(`The picture: ${out}\n${othersIn(incidents, history)}`);
   showFile(out);
   return 0;
 }
@@ -146,10 +147,10 @@ function reportClientLogs(sources: IncidentSources, paths: string[], { json }: O
     const why = logs.length > 0 ? explainNoDiagnosis(logs, sources) : [whyNoHistory(paths, servers.others)];
     throw new UsageError([...why, ...notes].join('; '));
   }
-  if (json) process.stdout.write(`${JSON.stringify({ clients: judged, notes })}\n`);
+  if (json) writeOut(`${JSON.stringify({ clients: judged, notes })}\n`);
   else {
     const lines = judged.map(({ name, judgement }) => `${logs.length > 1 ? `${name}: ` : ''}${judgement.text}`);
-    process.stdout.write(`${[...lines, ...notes.map((note) => `${note}.`)].join('\n')}\n`);
+    writeOut(`${[...lines, ...notes.map((note) => `${note}.`)].join('\n')}\n`);
   }
   return 0;
 }

@@ -5,6 +5,7 @@ import { controlPort } from '../serve/trial/control-port.ts';
 import { largestScriptMb, readScript } from '../serve/trial/fault-script.ts';
 import { startTrial, type Trial } from '../serve/trial/trial.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
+import { writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import { whenToldToStop } from './exit-status.ts';
 import { type Options, readNumber } from './options.ts';
@@ -24,11 +25,11 @@ export async function serveCommand(operands: string[], options: Options): Promis
   const told = whenToldToStop('fails');
   const { tickTimeMs } = settings;
   const about = { connectString, servers, tickTimeMs, pid: process.pid, control: controller?.url };
-  process.stdout.write(`${options.json ? JSON.stringify(about) : connectString}\n`);
-  if (!isLoopback(settings.host)) process.stderr.write(`zootrope: anyone who can reach ${settings.host} can use it\n`);
+  writeOut(`${options.json ? JSON.stringify(about) : connectString}\n`);
+  if (!isLoopback(settings.host)) writeErr(`zootrope: anyone who can reach ${settings.host} can use it\n`);
   const many = settings.servers === 1 ? 'one server' : `${settings.servers} servers`;
   const where = controller ? `; faults: ${controller.url}` : '';
-  process.stderr.write(`zootrope: a simulated ZooKeeper, ${many}, in memory only; Ctrl-C ends it${where}\n`);
+  writeErr(`zootrope: a simulated ZooKeeper, ${many}, in memory only; Ctrl-C ends it${where}\n`);
   await Promise.race([told, ...(controller ? [controller.stopped] : [])]);
   try {
     return trial ? reportTrial(trial, options) : 0;
@@ -40,7 +41,7 @@ export async function serveCommand(operands: string[], options: Options): Promis
 function startScriptedTrial(settings: ServeSettings, { script, check: claims = [] }: Options): Promise<Trial> {
   const text = script === undefined ? '' : fileText(script, fileBytes(script, largestScriptMb));
   const faults = readScript(text, script ?? '', serverNames(settings.servers));
-  if (script !== undefined && faults.length === 0) process.stderr.write(`zootrope: ${script} has no faults\n`);
+  if (script !== undefined && faults.length === 0) writeErr(`zootrope: ${script} has no faults\n`);
   for (const claim of claims) asUsage('--check: ', () => readClaim(claim));
   return listening('port', settings.host, () => startTrial(settings, { faults, claims }));
 }

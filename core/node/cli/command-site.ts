@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { isIPv6, type AddressInfo } from 'node:net';
 import { join, extname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 import { whenToldToStop } from './exit-status.ts';
@@ -29,8 +30,8 @@ export async function siteCommand(operands: string[], options: Options, folder =
     throw new UsageError(`port ${port} of ${host} ${why}; --port N and --host ADDRESS choose others`);
   });
   const stopped = whenToldToStop('fails');
-  process.stdout.write(`http://${isIPv6(host) ? `[${host}]` : host}:${(server.address() as AddressInfo).port}/\n`);
-  process.stderr.write('Open this address in a browser. Ctrl-C stops the server.\n');
+  writeOut(`http://${isIPv6(host) ? `[${host}]` : host}:${(server.address() as AddressInfo).port}/\n`);
+  writeErr('Open this address in a browser. Ctrl-C stops the server.\n');
   await stopped;
   server.close();
   server.closeAllConnections();

@@ -3,13 +3,13 @@ import { timeIn } from '../../trace/time-in.ts';
 import { readClaim } from '../serve/trial/lock-claim.ts';
 import { attempt, brokenIn, attemptHarm, type ProgramRun, type ProgramUnderTest } from '../serve/try/attempt.ts';
 import { firstRun } from '../serve/try/first-run.ts';
+import { inColour, writeErr, writeOut, writeTo } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import { catchInterruption } from './exit-status.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { waitingFor } from './progress.ts';
 import { trialPage } from './report-trial.ts';
-import { styleText } from 'node:util';
 import { counted } from '../../text/count.ts';
 import { readFault } from '../serve/trial/fault-script.ts';
 
@@ -43,7 +43,7 @@ function readLimit(text: string): number {
 async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out }: Options): Promise<number> {
   // With --json, the readable report goes to stderr.
   const output = json ? process.stderr : process.stdout;
-  const say = (...lines: string[]) => void output.write(lines.map((line) => `${line}\n`).join(''));
+  const say = (...lines: string[]) => writeTo(output, lines.map((line) => `${line}\n`).join(''));
   note('running it without faults');
   const { calm, action, faults } = await waitingFor('the first run', firstRun(subject, limitMs));
   const { tookMs } = calm.ended;
@@ -76,7 +76,7 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
   const found = withoutFault !== undefined || tried.some(({ broken }) => broken > 0);
   const untried = faults.slice(tried.length);
   say(...(withoutFault === undefined ? summaryOf(tried, untried) : [`✗ broken without any fault: ${withoutFault}`]));
-  if (json) process.stdout.write(`${JSON.stringify({ found, withoutFault, faults: tried, untried })}\n`);
+  if (json) writeOut(`${JSON.stringify({ found, withoutFault, faults: tried, untried })}\n`);
   if (out !== undefined && page !== undefined) {
     saveText(out, page);
     say(`The first run that broke: ${out}`);
@@ -85,7 +85,7 @@ async function tryFaults(subject: ProgramUnderTest, limitMs: number, { json, out
 }
 
 function note(text: string): void {
-  process.stderr.write(`zootrope: ${text}\n`);
+  writeErr(`zootrope: ${text}\n`);
 }
 
 /** The result of several runs with the same fault, as `--json` prints it. */
@@ -120,7 +120,7 @@ export function resultLines({ fault, runs, broken, why, missed }: FaultResult, c
   const colour = runs === 0 ? 'yellow' : verdict.colour;
   const others = runs === 0 ? '' : 'in the other runs it did not happen: ';
   const notes = [...why.slice(0, 1), ...(missed === undefined ? [] : [`${others}${missed}`])];
-  return [`${coloured ? styleText(colour, head) : head}  ${fault}`, ...notes.map((note) => `    ${note}`)];
+  return [`${coloured ? inColour(colour, head) : head}  ${fault}`, ...notes.map((note) => `    ${note}`)];
 }
 
 /** @param untried faults that an interrupt prevented. */

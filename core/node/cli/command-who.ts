@@ -3,6 +3,7 @@ import { connect, type ErrorName, Unreachable, type ZooKeeper, ZooKeeperError } 
 import { type Connection, connectionsOf, inspectLock, type LockSnapshot } from '../incident/inspect-lock.ts';
 import { explainLogin } from '../wire/explain-login.ts';
 import { type ConnectString, hostPort, readOnOption, type ServerAddress } from '../wire/servers.ts';
+import { writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { checkReachable } from '../wire/reach.ts';
 import { withTls } from '../wire/tls.ts';
@@ -93,7 +94,7 @@ async function follow(
     try {
       const connections = await connectionsOfAll(observers);
       const snapshot = await inspectLock(zk, path, { data, onChange: stopped && onChange });
-      process.stdout.write(`${whoReport(path, snapshot, { connections, data, json })}\n`);
+      writeOut(`${whoReport(path, snapshot, { connections, data, json })}\n`);
     } catch (error) {
       if (!(error instanceof ZooKeeperError)) throw error;
       const isOurs = error.name === 'ConnectionLoss' || error.name === 'SessionExpired';
@@ -103,7 +104,7 @@ async function follow(
     if (!stopped) return true;
     const next = await Promise.race([changed, ended, stopped]);
     if (next !== 'changed') return next;
-    process.stdout.write(json ? '' : '\n');
+    writeOut(json ? '' : '\n');
   }
 }
 
@@ -112,7 +113,7 @@ async function warnIfUnreachable(server: ServerAddress): Promise<void> {
   try {
     await checkReachable([server], connectWithinMs);
   } catch (error) {
-    process.stderr.write(`zootrope: ${(error as Error).message}; trying again\n`);
+    writeErr(`zootrope: ${(error as Error).message}; trying again\n`);
   }
 }
 

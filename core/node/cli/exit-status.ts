@@ -2,6 +2,7 @@
 import { constants } from 'node:os';
 import { debuglog, inspect } from 'node:util';
 import { fileError } from '../wire/file-lines.ts';
+import { writeErr } from '../wire/terminal.ts';
 
 const exit = { noAnswer: 2, unreachable: 3 } as const;
 
@@ -48,21 +49,21 @@ function statusOf(signal: NodeJS.Signals | undefined): number {
 function onOutputError(error: NodeJS.ErrnoException): void {
   // A reader that has seen enough (`| head`) doesn't change the result, so the command goes on to find it.
   if (error.code === 'EPIPE') return;
-  if (!process.exitCode) process.stderr.write(`zootrope: ${fileError('standard output', error, 'write').message}\n`);
+  if (!process.exitCode) writeErr(`zootrope: ${fileError('standard output', error, 'write').message}\n`);
   fail(exit.noAnswer);
 }
 
 function reportError(thrown: unknown): void {
   const error: NodeJS.ErrnoException = thrown instanceof Error ? thrown : new Error(String(thrown));
   if (expected.includes(error.name)) {
-    process.stderr.write(`zootrope: ${error.message}\n`);
+    writeErr(`zootrope: ${error.message}\n`);
     fail(error.name === 'Unreachable' ? exit.unreachable : exit.noAnswer);
   } else if (error.syscall !== undefined && error.path !== undefined) {
     // Whatever writes a file words its own errors.
     reportError(fileError(error.path, error, 'read'));
   } else {
     const stack = debuglog('zootrope').enabled ? `\n${inspect(error)}` : '; NODE_DEBUG=zootrope shows where';
-    process.stderr.write(`zootrope: internal error (${error.message.split('\n')[0]})${stack}\n`);
+    writeErr(`zootrope: internal error (${error.message.split('\n')[0]})${stack}\n`);
     // The command may have left servers or timers behind.
     process.exit(exit.noAnswer);
   }

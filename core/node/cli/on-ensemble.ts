@@ -5,6 +5,7 @@ import type { LiveRun } from '../live/run-live.ts';
 import { checkReachable } from '../wire/reach.ts';
 import type { ConnectString } from '../wire/servers.ts';
 import { withTls } from '../wire/tls.ts';
+import { writeErr } from '../wire/terminal.ts';
 import { readAccess } from './ensemble-access.ts';
 import { catchInterruption } from './exit-status.ts';
 import type { Options } from './options.ts';
@@ -74,7 +75,7 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
     throw error;
   } finally {
     bar.clear();
-    for (const note of await waitingFor('cleaning up', sandbox.cleanUp())) process.stderr.write(`zootrope: ${note}\n`);
+    for (const note of await waitingFor('cleaning up', sandbox.cleanUp())) writeErr(`zootrope: ${note}\n`);
     interruption.release();
   }
 }

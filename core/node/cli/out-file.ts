@@ -10,7 +10,9 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs';
+import { isatty } from 'node:tty';
 import { withFileErrors } from '../wire/file-lines.ts';
+import { withVisibleControls } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { writeHeader, writeRecord } from '../../trace/ndjson.ts';
 import type { TraceHeader, TraceRecord } from '../../trace/record.ts';
@@ -29,6 +31,7 @@ const standardOutput = 1;
 function outFile(file: string) {
   const writing = <T>(write: () => T) => withFileErrors(file, write, 'write');
   const { descriptor, part } = writing(() => open(file));
+  const isTerminal = isatty(descriptor);
   let isOpen = true;
 
   function close(): void {
@@ -37,7 +40,7 @@ function outFile(file: string) {
   }
 
   return {
-    write: (text: string) => writing(() => writeFileSync(descriptor, text)),
+    write: (text: string) => writing(() => writeFileSync(descriptor, isTerminal ? withVisibleControls(text) : text)),
     /** Replaces the file with what was written. */
     keep(): void {
       writing(close);

@@ -12,6 +12,7 @@ import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, u
 import { largestPageMb, readContent } from '../docs/text-file.ts';
 import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
+import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
@@ -30,8 +31,8 @@ export function checkPages(files: string[], options: Options): number {
     );
     return checked.map((result) => report(result, Number(seeds), { json, write, strict }));
   });
-  if (json) process.stdout.write(`${JSON.stringify({ texts: results.map(({ summary }) => summary) })}\n`);
-  else process.stdout.write(`${summaryLine(files.length, results)}\n`);
+  if (json) writeOut(`${JSON.stringify({ texts: results.map(({ summary }) => summary) })}\n`);
+  else writeOut(`${summaryLine(files.length, results)}\n`);
   return Math.max(0, ...results.map(({ status }) => status));
 }
 
@@ -113,12 +114,11 @@ function report(
   if (!json) {
     const place = { file, firstLine: line };
     printWarnings({ warnings }, place);
-    for (const diagnostic of diagnosticLines(proof, place)) process.stderr.write(`${diagnostic}\n`);
-    for (const found of findingLines(proof, place, runs, process.stdout.isTTY)) process.stdout.write(`${found}\n`);
-    for (const warning of untestedLines(proof, place, process.stdout.isTTY)) process.stdout.write(`${warning}\n`);
-    if (skipped) process.stdout.write(`${file}:${line}: ? Not tested. ${skipped}\n`);
-    if (isOld)
-      process.stdout.write(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write updates it\n`);
+    for (const diagnostic of diagnosticLines(proof, place)) writeErr(`${diagnostic}\n`);
+    for (const found of findingLines(proof, place, runs, process.stdout.isTTY)) writeOut(`${found}\n`);
+    for (const warning of untestedLines(proof, place, process.stdout.isTTY)) writeOut(`${warning}\n`);
+    if (skipped) writeOut(`${file}:${line}: ? Not tested. ${skipped}\n`);
+    if (isOld) writeOut(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write updates it\n`);
   }
   const isUntested = proof.untested.length > 0 || skipped !== undefined;
   return {
@@ -137,12 +137,13 @@ export async function figuresInPage(file: string, { at, out, page = file }: Opti
       (bar) => `${drawnPage(text, page, (line, part) => bar.update(`${page}:${line}`, part))}\n`,
     );
     const drawn = syntaxOf(page) === 'mdx' ? asMdx(html, text) : html;
-    if (out === undefined) process.stdout.write(drawn);
-    else saveText(out, drawn);
+    if (out !== undefined) saveText(out, drawn);
+    // A site generator gets the author's own text unchanged.
+    else process.stdout.write(process.stdout.isTTY ? withVisibleControls(drawn) : drawn);
     return 0;
   } catch (error) {
     if (!(error instanceof FenceError)) throw error;
-    process.stderr.write(`${error.message}\n`);
+    writeErr(`${error.message}\n`);
     return 1;
   }
 }

@@ -1,3 +1,5 @@
+import { withVisibleControls } from '../wire/terminal.ts';
+
 export interface Progress {
   /** Cheap enough to call in a loop. @param part from 0 to 1, where it's known. */
   update: (label: string, part?: number) => void;
@@ -30,7 +32,7 @@ export function progress(out: Terminal = process.stderr, nowMs: () => number = (
       if (!out.isTTY || nowMs() < dueMs) return;
       dueMs = nowMs() + redrawMs;
       isShown = true;
-      out.write(erase + lineOf(label, part, out.columns || 80));
+      out.write(erase + lineOf(withVisibleControls(label).replace(/\s/g, ' '), part, out.columns || 80));
     },
     clear() {
       if (!isShown) return;

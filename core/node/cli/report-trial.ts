@@ -1,5 +1,6 @@
 import { missedFaults, trialOutcome, type Trial } from '../serve/trial/trial.ts';
 import { trialIncident } from '../serve/trial/trial-incident.ts';
+import { writeOut } from '../wire/terminal.ts';
 import { claimLine } from './report.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
@@ -20,13 +21,13 @@ export function reportTrial(trial: Trial, { out, json }: Options): number {
   } catch (error) {
     failure = error as Error;
   }
-  if (json) process.stdout.write(`${JSON.stringify(outcome)}\n`);
+  if (json) writeOut(`${JSON.stringify(outcome)}\n`);
   else {
     const lines = outcome.claims.map((claim) => claimLine(claim, process.stdout.isTTY));
     lines.push(...missedFaults(outcome.faults));
     if (out !== undefined && !failure)
       lines.push(page === undefined ? 'No lock was used, so there is no picture' : `The picture: ${out}`);
-    process.stdout.write(lines.map((line) => `${line}\n`).join(''));
+    writeOut(lines.map((line) => `${line}\n`).join(''));
   }
   if (failure) throw failure;
   return outcome.passed ? 0 : 1;

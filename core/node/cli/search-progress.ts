@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { formatCount } from '../../text/count.ts';
+import { writeTo } from '../wire/terminal.ts';
 import { catchInterruption } from './exit-status.ts';
 import { progress, type Terminal } from './progress.ts';
 
@@ -58,14 +59,14 @@ export function earlyAnswer({ stdout, stderr }: { stdout: Terminal; stderr: Term
   return {
     show(answer: string): void {
       if (stdout.isTTY) shown = answer;
-      (stdout.isTTY ? stdout : stderr).write(answer);
-      stderr.write('zootrope: still looking for a smaller fault; Ctrl-C stops\n');
+      writeTo(stdout.isTTY ? stdout : stderr, answer);
+      writeTo(stderr, 'zootrope: still looking for a smaller fault; Ctrl-C stops\n');
     },
     /** @param page the final answer, then the rest. An answer that is still on the screen isn't repeated. */
     finish(page: string): void {
-      if (shown === undefined) stdout.write(page);
-      else if (page.startsWith(shown)) stdout.write(`Found no smaller fault.\n${page.slice(shown.length)}`);
-      else stdout.write(`\nFound a smaller fault:\n${page}`);
+      if (shown === undefined) writeTo(stdout, page);
+      else if (page.startsWith(shown)) writeTo(stdout, `Found no smaller fault.\n${page.slice(shown.length)}`);
+      else writeTo(stdout, `\nFound a smaller fault:\n${page}`);
     },
   };
 }

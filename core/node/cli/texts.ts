@@ -6,6 +6,7 @@ import type { TextRun } from '../../language/index.ts';
 import { headlineOf } from '../../language/judge/verdict.ts';
 import { prove } from '../docs/prove.ts';
 import { readText, locationOf } from '../docs/text-file.ts';
+import { writeErr, writeTo } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
@@ -19,8 +20,12 @@ export async function runText(
   { seed, out, json, steps: withSteps, ...others }: Options,
 ): Promise<number> {
   const [stray] = Object.keys(others).filter((name) => name !== 'on' || others.on !== 'sim');
-  if (stray !== undefined)
-    throw new UsageError(`--${stray} applies only to lessons; in a text, write it as a sentence`);
+  if (stray !== undefined) {
+    const advice = ['set', 'decide'].includes(stray)
+      ? 'in a text, write it as a sentence'
+      : 'a text is always simulated, as it is written';
+    throw new UsageError(`--${stray} applies only to lessons; ${advice}`);
+  }
   const text = await readText(file);
   const place = locationOf(file);
   const chosen = seed === undefined ? undefined : readSeed(seed);
@@ -33,11 +38,11 @@ export async function runText(
     trace.keep();
   }
   const output = process[out !== undefined && isStandardOutput(out) ? 'stderr' : 'stdout'];
-  const print = (lines: readonly string[]) => output.write(lines.map((line) => `${line}\n`).join(''));
+  const print = (lines: readonly string[]) => writeTo(output, lines.map((line) => `${line}\n`).join(''));
   const steps = withSteps ? (await import('../../language/stage.ts')).stageOfText(played)?.steps : undefined;
   const assumed = assumptionsOf(text, played);
   if (json) print([JSON.stringify({ ...jsonReport(proof, text), assumed, steps: steps && stepsAsJson(steps) })]);
-  else if (played.diagnostics.length > 0) process.stderr.write(`${diagnosticLines(proof, place).join('\n')}\n`);
+  else if (played.diagnostics.length > 0) writeErr(`${diagnosticLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = headlineOf(played, proof)!;
     print([
@@ -58,6 +63,6 @@ export async function playTextFile(file: string, seed: string | undefined): Prom
   const chosen = seed === undefined ? undefined : readSeed(seed);
   const proof = withProgress((bar) => prove(text, { seed: chosen, simulate: simulateShowing(bar) }));
   if (proof.played.figure) return proof.played;
-  process.stderr.write(`${diagnosticLines(proof, locationOf(file)).join('\n')}\n`);
+  writeErr(`${diagnosticLines(proof, locationOf(file)).join('\n')}\n`);
   return undefined;
 }

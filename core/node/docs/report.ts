@@ -1,6 +1,6 @@
-import { styleText } from 'node:util';
 import type { Diagnostic } from '../../language/parse/diagnostic.ts';
 import type { Script } from '../../language/parse/script.ts';
+import { inColour, writeErr } from '../wire/terminal.ts';
 import type { Proof } from './prove.ts';
 
 /** Where a text comes from. */
@@ -28,14 +28,14 @@ export function diagnosticLines({ played }: Pick<Proof, 'played'>, { file, first
 
 /** Writes to standard error, so that it never mixes with a figure or JSON. */
 export function printWarnings({ warnings = [] }: Pick<Script, 'warnings'>, { file, firstLine }: TextLocation): void {
-  for (const { line, says } of warnings) process.stderr.write(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
+  for (const { line, says } of warnings) writeErr(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
 }
 
 const marks = { holds: ['✓', 'green'], fails: ['✗', 'red'], untested: ['?', 'yellow'] } as const;
 
 function markOf(result: keyof typeof marks, color: boolean): string {
   const [sign, style] = marks[result];
-  return color ? styleText(style, sign) : sign;
+  return color ? inColour(style, sign) : sign;
 }
 
 /** @returns a line for each `expect`, and for each fault that never triggers. @param runs how many seeds were tried. */

@@ -3,6 +3,7 @@ import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { arch, freemem, homedir, hostname, release, totalmem, type, userInfo } from 'node:os';
 import { version as ownVersion } from '../wire/version.ts';
+import { writeErr } from '../wire/terminal.ts';
 import { ClientConnection } from './client-connection.ts';
 import { fourLetterWord, type ServerConfig } from './four-letter-words.ts';
 import { traffic } from './connection-stats.ts';
@@ -53,7 +54,7 @@ export async function servedPort(settings: PortSettings, ensemble: WallClockEnse
         if (perAddress.get(address) === 0) perAddress.delete(address);
         ensemble.disconnected(server, id);
       },
-      failed: (error) => void process.stderr.write(`zootrope: ${server}: ${(error as Error).stack}\n`),
+      failed: (error) => writeErr(`zootrope: ${server}: ${(error as Error).stack}\n`),
       answerTo(word) {
         const answer = fourLetterWord(word);
         return answer && ((mask) => answer(report(), mask));

@@ -1,6 +1,7 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
+import { printable } from '../../../text/printable.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 
 export interface ProgramExit {
@@ -101,7 +102,9 @@ async function outputOf(child: Child): Promise<string> {
 
 /** Java and Node print the stack after the error. */
 function lastLineIn(output: string): string {
-  const lines = output.split('\n').filter((line) => /\w/.test(line));
+  const lines = printable(output)
+    .split(/[\r\n]/)
+    .filter((line) => /\w/.test(line));
   const unindented = lines.filter((line) => !/^(\s|Node\.js v)/.test(line));
   return ((unindented.length > 0 ? unindented : lines).at(-1) ?? '').trim().slice(0, 200);
 }
