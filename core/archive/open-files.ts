@@ -14,6 +14,7 @@ import {
   type EntryStore,
   type StoredFile,
 } from './stored-file.ts';
+import { blockBytes, isTarHeader } from './tar-header.ts';
 
 export interface OpenOptions {
   store: EntryStore;
@@ -43,10 +44,10 @@ export async function openFiles(stored: readonly StoredFile[], options: OpenOpti
 
   async function open(file: StoredFile, usage: Usage, depth: number): Promise<NamedFile[]> {
     const unpacked = await unpackerOf(file);
-    const named = namedFile(file, unpacked, note);
+    const head = headOf(unpacked);
     try {
-      const read = await archiveReaderOf(file, named.head, unpacked);
-      if (!read) return [named];
+      const read = await archiveReaderOf(file, head, unpacked);
+      if (!read) return [namedFile(file, head, unpacked, note)];
       if (depth === limits.depth) throw new ArchiveError(`is inside ${depth} other archives; unpack it first`);
       const files: NamedFile[][] = [];
       for (const entry of await unpack(file.name, read, usage, { store, note }))
@@ -68,28 +69,37 @@ export async function openFiles(stored: readonly StoredFile[], options: OpenOpti
 type Pieces = NamedFile['pieces'];
 
 async function unpackerOf(file: StoredFile): Promise<Pieces> {
-  const magic = String.fromCharCode(...firstBytes(file.chunks(0, 8), 8));
-  if (magic.startsWith('\u0082SNAPPY')) return () => unpackedSnappy(file.chunks());
-  if (!magic.startsWith('\u001f\u008b')) return () => file.chunks();
-  const { gunzipped } = await import('./gzip.ts');
-  return () => gunzipped(file.chunks());
+  const magic = firstBytes(file.chunks(0, 8), 8);
+  if (String.fromCharCode(...magic).startsWith('\u0082SNAPPY')) return () => unpackedSnappy(file.chunks());
+  return isGzip(magic) ? gunzipperOf(() => file.chunks()) : () => file.chunks();
 }
 
-function namedFile({ name, bytes }: StoredFile, unpacked: Pieces, note: OpenOptions['note']): NamedFile {
-  function* pieces(onDamage: () => void): Generator<Uint8Array> {
-    try {
-      yield* unpacked();
-    } catch (error) {
-      if (!(error instanceof ArchiveError || error instanceof WireError)) throw error;
-      onDamage();
-    }
+const isGzip = (head: Uint8Array): boolean => head[0] === 0x1f && head[1] === 0x8b;
+
+async function gunzipperOf(pieces: Pieces): Promise<Pieces> {
+  const { gunzipped } = await import('./gzip.ts');
+  return () => gunzipped(pieces());
+}
+
+function* untilDamaged(pieces: Pieces, onDamage?: (error: Error) => void): Generator<Uint8Array> {
+  try {
+    yield* pieces();
+  } catch (error) {
+    if (!(error instanceof ArchiveError || error instanceof WireError)) throw error;
+    onDamage?.(error);
   }
+}
+
+const headOf = (pieces: Pieces): Uint8Array => firstBytes(untilDamaged(pieces), blockBytes);
+
+function namedFile(
+  { name, bytes }: StoredFile,
+  head: Uint8Array,
+  pieces: Pieces,
+  note: OpenOptions['note'],
+): NamedFile {
   const report = () => note(`${name} is damaged or cut off, so part of it may be missing or wrong`);
-  const head = firstBytes(
-    pieces(() => undefined),
-    headBytes,
-  );
-  return { name, bytes, head, pieces: () => pieces(report) };
+  return { name, bytes, head: head.subarray(0, headBytes), pieces: () => untilDamaged(pieces, report) };
 }
 
 type ArchiveReader = (visitor: EntryVisitor) => Promise<void>;
@@ -101,10 +111,17 @@ async function archiveReaderOf(file: StoredFile, head: Uint8Array, pieces: Piece
     const { readZip } = await import('./zip.ts');
     return (visitor) => readZip(file, visitor);
   }
-  // The magic of POSIX and of GNU. Both end with a zero, unlike a word in a log.
-  if (/^[^]{257}ustar(?: {2})?\0/.test(String.fromCharCode(...head))) {
+  // A web server may gzip a .tgz again.
+  const tar = isGzip(head) ? await gunzipperOf(pieces) : pieces;
+  if (isTarHeader(tar === pieces ? head : headOf(tar))) {
     const { readTar } = await import('./tar.ts');
-    return (visitor) => readTar(pieces(), visitor);
+    return (visitor) =>
+      readTar(
+        untilDamaged(tar, (error) => {
+          throw damagedArchive(error);
+        }),
+        visitor,
+      );
   }
   if (bundleName.test(file.name) && !isHidden(file.name)) throw damagedArchive();
   return undefined;

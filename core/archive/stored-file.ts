@@ -7,14 +7,17 @@ export interface StoredFile {
   chunks: (from?: number, to?: number) => Iterable<Uint8Array>;
 }
 
+/** A chunk's memory may be reused once the next is requested. */
+type EntryContent = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
 /** Temporary storage for a file from an archive. It takes no name, so no entry can choose where it is written. */
-export type EntryStore = (content: AsyncIterable<Uint8Array>) => Promise<Omit<StoredFile, 'name'>>;
+export type EntryStore = (content: EntryContent) => Promise<Omit<StoredFile, 'name'>>;
 
 /** What the reader of an archive calls for its entries, one at a time. */
 export interface EntryVisitor {
   /** Counts an entry against the limits before it is unpacked. @throws {ArchiveError} */
   reserve(bytes: number): void;
-  file(name: string, content: AsyncIterable<Uint8Array>): Promise<void>;
+  file(name: string, content: EntryContent): Promise<void>;
   /** @param why as in `it is a link`. */
   skip(name: string, why: string): void;
 }

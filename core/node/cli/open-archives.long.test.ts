@@ -49,6 +49,12 @@ test.each<[string, string, () => Uint8Array | Promise<Uint8Array>]>([
   ['a tar', 'a.tar', () => tar(all)],
   ['a tar.gz', 'a.tar.gz', () => tgz(all)],
   ['a tgz padded with zeros', 'a.tgz', async () => Buffer.concat([await tgz(all), Buffer.alloc(9000)])],
+  ['a tar gzipped twice', 'a.tgz', async () => gzipSync(await tgz(all))],
+  [
+    'two tars in one file',
+    'a.tar',
+    async () => Buffer.concat([await tar({ 'log.1': log }), await tar({ 'ana.log': ana, 'ben.log': ben })]),
+  ],
   ['an archive without an extension', 'download', () => tgz(all)],
   [
     'archives and a log of two gzip members in a zip',
