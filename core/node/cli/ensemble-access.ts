@@ -4,7 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { getSystemErrorMap } from 'node:util';
 import { decodeText } from '../../text/decode.ts';
 import type { PlainCredential } from '../live/ensemble-sandbox.ts';
-import { type TlsOptions, withTls } from '../wire/tls.ts';
+import { refuseKeyStore, type TlsOptions, withTls } from '../wire/tls.ts';
 import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { type Options, readAuth } from './options.ts';
 
@@ -45,6 +45,7 @@ async function readPem(option: string, file: string): Promise<string> {
     throw new UsageError(`--${option}: cannot read ${what}: ${getSystemErrorMap().get(errno)?.[1] ?? code}`);
   });
   if (bytes.length > maxPemBytes) throw new UsageError(`--${option}: ${file} is over 1 MB, too large for a PEM file`);
+  asUsage('', () => refuseKeyStore(option, bytes, '--'), TypeError);
   const text = decodeText(bytes);
   if (option === 'key' && /BEGIN ENCRYPTED|,ENCRYPTED/.test(text))
     throw new UsageError(`--key: ${file} is encrypted; decrypt it with "openssl pkey"`);

@@ -73,7 +73,7 @@ describe.runIf(canRun)('TLS', () => {
   test('who reads a lock and asks for the connections', async () => {
     const zk = await client(`${byAddress()}/app`, {
       name: 'ana',
-      tls: { ...contents(trusted), servername: 'localhost' },
+      tls: { ...contents(trusted), servername: 'localhost.' },
     });
     await zk.lock('/lock');
     const { stdout } = await callZootrope(

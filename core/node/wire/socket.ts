@@ -1,6 +1,7 @@
 /** Sockets to a server, with or without TLS. */
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
+import { printable } from '../../text/printable.ts';
 import type { ServerAddress } from './servers.ts';
 
 /** @param onReady is called when it may be written to: with TLS, once the server's certificate is verified. */
@@ -32,7 +33,9 @@ export function tlsMismatch({ tls }: ServerAddress, socket: Socket, error: Socke
   if (!tls) return undefined;
   if (tls.connection.rejectUnauthorized && (socket as Partial<TLSSocket>).authorizationError)
     return error.code === 'ERR_TLS_CERT_ALTNAME_INVALID'
-      ? `its certificate is for another name: ${printable(error.reason ?? error.message)}`
+      ? `its certificate is for another name: ${printable(error.reason ?? error.message)
+          .replace(/\s+/g, ' ')
+          .trim()}`
       : `its certificate is not trusted: ${error.message}${isIssuerUnknown(error) ? '; pass its authority as tls.ca or --ca' : ''}`;
   if (/ALERT_PROTOCOL_VERSION|UNSUPPORTED_PROTOCOL/.test(error.code ?? ''))
     return 'it supports none of the TLS versions that the client allows';
@@ -45,11 +48,6 @@ export function tlsMismatch({ tls }: ServerAddress, socket: Socket, error: Socke
 
 function isIssuerUnknown({ code = '' }: SocketError): boolean {
   return /SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY_LEAF)/.test(code);
-}
-
-/** The names in a certificate come from a server that we don't trust. */
-function printable(text: string): string {
-  return text.replace(/\p{C}/gu, '').trim();
 }
 
 interface Answer {

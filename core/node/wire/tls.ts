@@ -11,6 +11,7 @@ const optionNames = [
   'pfx',
   'passphrase',
   'crl',
+  'allowPartialTrustChain',
   'ciphers',
   'minVersion',
   'maxVersion',
@@ -43,7 +44,8 @@ export function withTls(
     const connection: ConnectionOptions = {
       secureContext,
       rejectUnauthorized: options.rejectUnauthorized !== false,
-      servername: isIP(name) > 0 ? undefined : name,
+      // RFC 6066 allows neither an address nor a trailing dot here.
+      servername: isIP(name) > 0 ? undefined : name.replace(/\.$/, ''),
       // The host that is dialled may be a proxy, or one address of the name.
       checkServerIdentity: (_dialled, certificate) => checkName(name, certificate),
     };
@@ -59,6 +61,7 @@ function checkShape(options: TlsOptions): void {
     servername: 'string',
     checkServerIdentity: 'function',
     rejectUnauthorized: 'boolean',
+    allowPartialTrustChain: 'boolean',
   };
   for (const [name, value] of Object.entries<unknown>(options)) {
     if (value === undefined) continue;
@@ -70,6 +73,11 @@ function checkShape(options: TlsOptions): void {
 
 function secureContextOf(options: TlsOptions, prefix: string): SecureContext {
   const [cert, key] = [`${prefix}cert`, `${prefix}key`];
+  for (const name of ['ca', 'cert', 'key', 'pfx'] as const) refuseKeyStore(name, options[name], prefix);
+  if (typeof options.pfx === 'string' || textOf(options.pfx).includes('-----BEGIN'))
+    throw new TypeError(
+      `${prefix}pfx must be the bytes of a PKCS #12 file, not a file name or text: readFileSync('client.p12')`,
+    );
   if ((options.cert === undefined) !== (options.key === undefined))
     throw new TypeError(`a client certificate needs both ${cert} and ${key}`);
   // Node ignores a `ca` that it can't read, and an empty key.
@@ -79,16 +87,40 @@ function secureContextOf(options: TlsOptions, prefix: string): SecureContext {
   if (options.key !== undefined && !Array.isArray(options.key) && !textOf(options.key).includes('PRIVATE KEY-----'))
     throw new TypeError(`${key} must hold a private key in PEM format (BEGIN PRIVATE KEY)`);
   try {
-    return createSecureContext(options);
+    const { allowPartialTrustChain = lacksRoot(options.ca) } = options;
+    return createSecureContext({ ...options, allowPartialTrustChain });
   } catch (error) {
     const { code, reason, message } = error as Error & { code?: string; reason?: string };
     const why =
       code === 'ERR_OSSL_X509_KEY_VALUES_MISMATCH'
         ? `${key} is not the key of ${cert}`
-        : `the certificate, key or passphrase cannot be used: ${reason ?? message.split('. Received')[0]}`;
+        : message === 'mac verify failure'
+          ? `${prefix}passphrase is missing, or is not the password of ${prefix}pfx`
+          : `the certificate, key or passphrase cannot be used: ${reason ?? message.split('. Received')[0]}`;
     // oxlint-disable-next-line preserve-caught-error -- Node's own message may quote the value.
     throw new TypeError(why);
   }
+}
+
+/** @throws {TypeError} saying how to convert a key store that this option can't take. */
+export function refuseKeyStore(option: string, value: unknown, prefix: string): void {
+  const magic = value instanceof Uint8Array ? Buffer.from(value.subarray(0, 8)).toString('hex') : '';
+  const toPkcs12 = '"keytool -importkeystore -srckeystore FILE -destkeystore store.p12"';
+  const toPem = `"openssl pkcs12 -in store.p12 ${option === 'key' ? '-nocerts -nodes' : '-nokeys'} -out ${option}.pem"`;
+  if (/^(feedfeed|cececece)/.test(magic)) {
+    const steps = option === 'pfx' ? toPkcs12 : `${toPkcs12}, then ${toPem}`;
+    throw new TypeError(`${prefix}${option} is a Java key store (JKS); convert it with ${steps}`);
+  }
+  // An ASN.1 sequence that starts with version 3.
+  if (option !== 'pfx' && /^30(80|82.{4}|83.{6})020103/.test(magic))
+    throw new TypeError(`${prefix}${option} is a PKCS #12 key store; convert it to PEM with ${toPem}`);
+}
+
+/** Whether an authority is named without its issuer. Java trusts it as it is, while OpenSSL by default insists on the root. */
+function lacksRoot(ca: TlsOptions['ca']): boolean {
+  const pems = [ca].flat().flatMap((file) => textOf(file).split(/(?=-----BEGIN )/));
+  const authorities = pems.filter(isCertificate).map((pem) => new X509Certificate(pem));
+  return authorities.some(({ issuer }) => !authorities.some(({ subject }) => subject === issuer));
 }
 
 function isCertificate(value: unknown): boolean {
