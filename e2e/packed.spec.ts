@@ -148,9 +148,10 @@ import { connect } from 'zootrope/client';
 import { expect, test as zooTest } from 'zootrope/playwright';
 const test = mergeTests(base.extend<{ path: string }>({ path: '/lock' }), zooTest);
 test.use({ zooOptions: { check: '/report under /lock' } });
-test('broken check', async ({ zoo, path }) => {
+test('check broken after the last verdict', async ({ zoo, path }) => {
   const [ana, ben] = [await connect(zoo.connectString), await connect(zoo.connectString)];
   await ana.lock(path);
+  expect((await zoo.verdict()).status).toBe('unknown');
   await ben.create('/report');
   await Promise.all([ana.close(), ben.close()]);
 });
@@ -208,7 +209,7 @@ for (const type of ['module', 'commonjs'])
       expect(Object.fromEntries(results), stdout).toEqual({
         'an editor whose session expired cannot save': ['passed'],
         ...(isThorough && {
-          'broken check': ['failed', 'zootrope-verdict', 'zootrope-figure'],
+          'check broken after the last verdict': ['failed', 'zootrope-verdict', 'zootrope-figure'],
           'unused path': ['failed', 'zootrope-verdict'],
           'missed fault': ['failed', 'zootrope-verdict'],
           'failed assertion': ['failed', 'zootrope-verdict'],

@@ -13,7 +13,7 @@ import { startEnsemble, type TestEnsemble, type TestEnsembleOptions, type TestVe
 export interface ZooFixtures {
   /** The options of `startEnsemble`. Set them with `test.use`, or under `use` in the configuration. */
   zooOptions: TestEnsembleOptions;
-  /** This test's ensemble. Unless the test calls `verdict`, a broken check, a check of an unused path or a missed fault fails it. */
+  /** This test's ensemble. A broken check that `verdict` hasn't reported fails the test. Unless it calls `verdict`, so does an unused path or a missed fault. */
   zoo: TestEnsemble;
 }
 
@@ -25,23 +25,27 @@ export const test: ReturnType<typeof Playwright.test.extend<ZooFixtures>> = play
   zooOptions: [{}, { option: true }],
   zoo: async ({ zooOptions }, use, testInfo) => {
     const zoo = await startEnsemble(zooOptions);
-    let verdictCalls = 0;
+    let lastSeen: TestVerdict | undefined;
     await use({
       ...zoo,
-      verdict() {
-        verdictCalls++;
-        return zoo.verdict();
+      async verdict() {
+        lastSeen = await zoo.verdict();
+        return structuredClone(lastSeen);
       },
     });
     await zoo.close();
     if (testInfo.status === 'skipped') return;
     const verdict = await zoo.verdict();
-    const hasMistake = missedFaults(verdict.faults).length > 0 || verdict.claims.some(({ unused }) => unused);
-    const failsTest = verdictCalls === 0 && (verdict.status === 'broken' || hasMistake);
+    const failsTest = hasUnseenFailure(verdict, lastSeen);
     if (failsTest || testInfo.status !== 'passed') await attachRun(testInfo, verdict, await zoo.figure());
     if (failsTest) throw new Error(verdict.why);
   },
 });
+
+function hasUnseenFailure({ claims, faults }: TestVerdict, lastSeen: TestVerdict | undefined): boolean {
+  if (claims.some(({ verdict }, at) => verdict === 'broken' && lastSeen?.claims[at]?.verdict !== 'broken')) return true;
+  return !lastSeen && (missedFaults(faults).length > 0 || claims.some(({ unused }) => unused));
+}
 
 async function attachRun(testInfo: Playwright.TestInfo, verdict: TestVerdict, svg: string | undefined): Promise<void> {
   await testInfo.attach('zootrope-verdict', {
