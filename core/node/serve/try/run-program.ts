@@ -1,4 +1,4 @@
-import { type ChildProcessByStdio, spawn } from 'node:child_process';
+import { type ChildProcessByStdio, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { printable } from '../../../text/printable.ts';
@@ -24,9 +24,11 @@ interface RunLimits {
 
 /** How long a program may take to end when it is asked to. */
 const graceMs = 2000;
+const hasGroups = process.platform !== 'win32';
 
 /**
  * Runs a program in a process group of its own. The whole group is killed when the program ends, or when we do.
+ * Limitation: Windows has no groups, so there a process that outlives the program is not found.
  *
  * @throws {UsageError} when it cannot be started.
  */
@@ -35,11 +37,11 @@ export async function runProgram(command: readonly string[], { env, limitMs, sto
   const child = await start(command, env);
   const exited = once(child, 'exit') as Promise<[number | null, NodeJS.Signals | null]>;
   const output = outputOf(child);
-  const kill = () => signalGroup(child.pid!, 'SIGKILL');
+  const kill = () => signalAll(child, 'SIGKILL');
   process.once('exit', kill);
   let killTimer: NodeJS.Timeout | undefined;
   const end = () => {
-    signalGroup(child.pid!, 'SIGTERM');
+    signalAll(child, 'SIGTERM');
     killTimer ??= setTimeout(kill, graceMs);
   };
   // A plain timer: Node 20 may garbage-collect an `AbortSignal.timeout` inside `AbortSignal.any`, which then never fires.
@@ -60,7 +62,7 @@ type Child = ChildProcessByStdio<null, Readable, Readable>;
 
 async function start([file = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): Promise<Child> {
   try {
-    const child = spawn(file, args, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(file, args, { env, detached: hasGroups, stdio: ['ignore', 'pipe', 'pipe'] });
     await once(child, 'spawn');
     return child;
   } catch (error) {
@@ -75,11 +77,15 @@ const reasons: Record<string, string> = {
   E2BIG: 'its arguments are too long',
 };
 
-function signalGroup(leader: number, signal: NodeJS.Signals): void {
+function signalAll(child: Child, signal: NodeJS.Signals): void {
+  // Once the program has ended, its id may belong to another process.
+  if (!hasGroups && child.exitCode === null && child.signalCode === null)
+    spawnSync('taskkill', ['/pid', String(child.pid), '/T', '/F'], { stdio: 'ignore', timeout: graceMs });
   try {
-    process.kill(-leader, signal);
+    process.kill(-child.pid!, signal);
   } catch {
-    // The group has no processes left.
+    // The group is empty, or there are no groups.
+    child.kill(signal);
   }
 }
 
