@@ -27,13 +27,29 @@ function inTimeFrom(firstInTime: number): Promise<number> {
   );
 }
 
-test('a busy machine leaves a late run open, and says so', async () => {
-  const announced = onBusyMachine('');
-  expect(await inTimeFrom(2)).toBe(1);
-  expect(announced()).toContain('left open');
-});
+test.for([
+  ['pass', 'skip'],
+  ['fail', 'fail'],
+] as const)(
+  'on a busy machine, a late test that would %s is reported as %s',
+  async ([state, reported], { task, onTestFinished }) => {
+    // These hooks run in reverse order, around that of `inTime`. The result is reset, so that this test itself counts.
+    let own = task.result!;
+    onTestFinished(() => {
+      const { result } = task;
+      Object.assign(task, { result: own });
+      expect(result?.state).toBe(reported);
+    });
+    onBusyMachine('');
+    expect(await inTimeFrom(2)).toBe(1);
+    onTestFinished(() => {
+      own = task.result!;
+      Object.assign(task, { result: { state } });
+    });
+  },
+);
 
-test('CI leaves nothing open: one of five runs has to be in time', async () => {
+test('CI skips nothing: one of five runs has to be in time', async () => {
   const announced = onBusyMachine('true');
   expect(await inTimeFrom(5)).toBe(5);
   expect(announced()).toContain('run 4 of at most 5 was late');

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import type { TestContext } from 'vitest';
 import { announce, isCi } from './finding.ts';
 
 /** How long it is tried whether a process gets a processor, and which part of that time it has to get: beside a few others it does. */
@@ -8,16 +9,21 @@ const mostRuns = 5;
 const patienceMs = 30_000;
 
 /**
- * Makes a real run and checks what depends on how quick the machine was: that something took no longer than it may, or that what was to go
- * wrong did. A run that was late for once is made again. On a machine that is too busy to be in time at all this says nothing, and isn't
- * asked: what must hold in every run is for the caller to check, on the run that comes back.
+ * Makes a real run, checks what depends on the machine's speed, and repeats a run that was late. On a busy machine it returns the late
+ * run instead: the caller can still check what must always hold, and the test is reported as skipped unless that fails.
  *
- * CI leaves nothing open, or its own load could switch these checks off unnoticed: there, one of the runs has to be in time.
+ * CI never skips, or its own load could switch these checks off unnoticed.
  *
  * @param check throws when the run was late.
  * @param isReal a simulated run is never late: it has to be right at once.
+ * @param context needed to skip a concurrent test.
  */
-export async function inTime<T>(run: () => Promise<T>, check: (result: T) => void, isReal = true): Promise<T> {
+export async function inTime<T>(
+  run: () => Promise<T>,
+  check: (result: T) => void,
+  isReal = true,
+  context?: TestContext,
+): Promise<T> {
   for (let runs = 1; ; runs++) {
     const result = await run();
     try {
@@ -26,8 +32,11 @@ export async function inTime<T>(run: () => Promise<T>, check: (result: T) => voi
     } catch (error) {
       if (!isReal) throw error;
       const why = String(error).split('\n')[0];
-      if (!isCi() && isBusy()) {
-        announce(`this machine is too busy to be in time, so this is left open: ${why}`);
+      const test = !isCi() && isBusy() && (context ?? (await currentTest()));
+      if (test) {
+        const note = `skipped, because this machine is too busy to be in time: ${why}`;
+        announce(note);
+        test.onTestFinished(({ task }) => test.skip(task.result?.state === 'pass', note));
         return result;
       }
       if (runs === mostRuns) throw error;
@@ -35,6 +44,12 @@ export async function inTime<T>(run: () => Promise<T>, check: (result: T) => voi
       await untilCalm();
     }
   }
+}
+
+async function currentTest(): Promise<TestContext | undefined> {
+  // Loaded late, because scripts import this file too.
+  const test = (await import('vitest')).TestRunner.getCurrentTest();
+  return test?.concurrent ? undefined : test?.context;
 }
 
 async function untilCalm(): Promise<void> {

@@ -31,13 +31,15 @@ function runOnEnsemble(id: string, { code, store }: ProgramSource, ...options: s
 }
 
 describe.skipIf(zookeeper === null)('on a real ZooKeeper', () => {
-  test.concurrent.each(exercises.filter((exercise) => firstSettings(exercise).zk))(
+  test.concurrent.for(exercises.filter((exercise) => firstSettings(exercise).zk))(
     'the reference solution of $id holds, and its trace replays',
-    async ({ id, edits }) => {
+    async ({ id, edits }, context) => {
       const trace = join(folder, `${id}.ndjson`);
       const { exit } = await inTime(
         () => runOnEnsemble(id, edits.find(({ holds }) => holds)!.source, '--out', trace),
         (result) => expect(result).toEqual({ exit: 0, output: expect.stringMatching(/^It held in one run on a real/) }),
+        true,
+        context,
       );
       expect(await zootrope('check', trace)).toEqual({ exit, output: expect.stringContaining('on a real ensemble') });
     },

@@ -101,19 +101,19 @@ describe.skipIf(!java)('on three servers', () => {
   });
   afterAll(() => ensemble.stop());
 
-  test.concurrent.each(runs)(
+  test.concurrent.for(runs)(
     '$id: every claim holds',
-    async (row) => {
+    // Some take more than a minute, and may have to be made again.
+    { timeout: 900_000 },
+    async (row, context) => {
       const next = () => {
         const first = begun.get(row.id);
         begun.delete(row.id);
         return first ?? run(row);
       };
-      const missed = await inTime(next, (missed) => expect(missed).toEqual([]));
+      const missed = await inTime(next, (missed) => expect(missed).toEqual([]), true, context);
       if (row.variant.id === 'corrected') expect(missed.filter(({ id }) => always.includes(id))).toEqual([]);
     },
-    // Some take more than a minute, and may have to be made again.
-    900_000,
   );
 
   test('and none of them leaves a znode behind', async () => {

@@ -2,7 +2,7 @@
  * Four ways in which clients for Node are known to go wrong, and ours must not: against the simulated ensemble and against
  * Apache ZooKeeper behind a proxy that fails in the same way at the same time.
  */
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, type TestContext } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { replay } from '../../kernel/replay.ts';
@@ -45,18 +45,18 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
   const waits = name === 'live' ? test.concurrent : test;
 
   /** @param check of a run in which everything came when it should. */
-  async function run(scenario: Scenario, check: (trace: Trace) => void): Promise<void> {
-    const trace = await inTime(() => arm(scenario), check, name === 'live');
+  async function run(context: TestContext, scenario: Scenario, check: (trace: Trace) => void): Promise<void> {
+    const trace = await inTime(() => arm(scenario), check, name === 'live', context);
     expect(replay(trace, scenario.actors)).toEqual(trace);
   }
 
   waits(
     'half-open link: it says so within two thirds of its timeout, and learns of the end when the link is back',
-    async () => {
+    async (context) => {
       const timeoutMs = 1000;
       const silence: Fault = { type: 'partition', between: ['ana', 'server-1'], fromMs: 1000, toMs: 2800 };
       const ana = { ana: { timeoutMs, servers: 1 } };
-      await run(sessions(ana, { script: [], faults: [silence], endMs: 8000 }), (trace) => {
+      await run(context, sessions(ana, { script: [], faults: [silence], endMs: 8000 }), (trace) => {
         expect(types(trace, 'ana')).toEqual(['connected', 'suspended', 'expired']);
         const suspendedMs = firstTold(trace, 'ana', 'suspended')!;
         expect(suspendedMs).toBeGreaterThan(1000);
@@ -79,9 +79,9 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
     return sessions(both, { script, endMs: 5000 });
   }
 
-  waits('ping starvation: a client that only hears keeps its session, and hears every event', async () => {
+  waits('ping starvation: a client that only hears keeps its session, and hears every event', async (context) => {
     const watched = Array.from({ length: 40 }, fresh);
-    await run(starve(watched), (trace) => {
+    await run(context, starve(watched), (trace) => {
       const heard = toldBy(trace, 'ana').filter(({ effect }) => effect.type === 'notified');
       expect(heard.map(({ effect }) => effect['path'])).toEqual(watched);
       expect(types(trace, 'ana')).not.toContain('suspended');
@@ -89,8 +89,8 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
     });
   });
 
-  waits('ping starvation: one whose pings are put off by hearing, as in kazoo 2.8, loses it', async () => {
-    await run(starve(Array.from({ length: 40 }, fresh), clientPresets.kazoo28), (trace) => {
+  waits('ping starvation: one whose pings are put off by hearing, as in kazoo 2.8, loses it', async (context) => {
+    await run(context, starve(Array.from({ length: 40 }, fresh), clientPresets.kazoo28), (trace) => {
       const suspendedMs = firstTold(trace, 'ana', 'suspended')!;
       expect(suspendedMs).toBeGreaterThan(400 + 1000 - slackMs);
       expect(suspendedMs).toBeLessThan(400 + 1000 + 200 + slackMs);
@@ -98,7 +98,7 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
     });
   });
 
-  waits('cut in mid-frame: it resumes the same session, and takes nothing of the half frame along', async () => {
+  waits('cut in mid-frame: it resumes the same session, and takes nothing of the half frame along', async (context) => {
     const path = fresh();
     const data = Buffer.from('x'.repeat(5000)).toString('base64');
     const cut: Fault = { type: 'cut', between: ['ana', 'server-1'], fromMs: 500, toMs: 900 };
@@ -109,7 +109,7 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
       closes(3600, 'ana'),
     ];
     const ana = { ana: { timeoutMs: 4000, servers: 1 } };
-    await run(sessions(ana, { script, faults: [cut], endMs: 6000 }), (trace) => {
+    await run(context, sessions(ana, { script, faults: [cut], endMs: 6000 }), (trace) => {
       expect(replies(trace, 'ana')).toEqual([
         ['create', null],
         ['cut off', 'ConnectionLoss'],
@@ -123,7 +123,7 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
     });
   });
 
-  test('large reply: a list that is longer than ZooKeeper’s own clients take', async () => {
+  test('large reply: a list that is longer than ZooKeeper’s own clients take', async (context) => {
     const children = Array.from({ length: 500 }, (_, index) => `${'n'.repeat(2200)}-${1000 + index}`);
     const root = fresh();
     const script = [
@@ -134,7 +134,7 @@ describe.each(Object.entries(arms))('%s', (name, arm) => {
       closes(5000, 'ana'),
     ];
     const both = { ana: { timeoutMs: 4000, servers: 1 }, bo: { timeoutMs: 4000, servers: 1 } };
-    await run(sessions(both, { script, endMs: 8000 }), (trace) => {
+    await run(context, sessions(both, { script, endMs: 8000 }), (trace) => {
       const list = toldBy(trace, 'ana').find(({ effect }) => effect['id'] === 'list')?.effect;
       const body = list?.['body'] as Extract<ReplyBody, { op: 'getChildren' }>;
       expect([...body.children].toSorted()).toEqual(children);
