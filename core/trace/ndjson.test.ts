@@ -125,11 +125,7 @@ describe('read', () => {
     ],
     ['a kind from Object', withLine(3, lines[2]!.replace('"send"', '"toString"')), /^line 3: "kind" is "toString"/],
     ['no kind', withLine(3, '{"seq":1}'), /^line 3: "kind" is missing/],
-    [
-      'a missing field',
-      withLine(3, lines[2]!.replace('"to":', '"too":')),
-      /^line 3: "to" of this send is missing; it must be/,
-    ],
+    ['a missing field', withLine(3, lines[2]!.replace('"to":', '"too":')), /^line 3: "to" of this send is missing$/],
     [
       'a field of another type',
       withLine(2, lines[1]!.replace('"idle"', '7')),

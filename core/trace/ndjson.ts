@@ -153,6 +153,8 @@ function shown(value: unknown): string {
 /** @returns a message such as `"atMs" of this step is "soon"; it must be number`. */
 function problemIn(where: string, issue: v.BaseIssue<unknown>): string {
   const path = v.getDotPath(issue) ?? '';
+  // For a missing key, valibot expects the key's own name.
+  if (issue.path?.at(-1)?.origin === 'key' && issue.input === undefined) return `"${path}" of ${where} is missing`;
   const wanted = {
     integer: 'an integer',
     min_value: 'at least 0',

@@ -26,12 +26,16 @@ export function mermaidSequence({ columns, rows, omitted }: SequenceExcerpt): st
 export function mermaidStates({ layout, texts }: WholeChart): string {
   const paths = Object.keys(layout.states);
   const idOf = (path: string) => `s${paths.indexOf(path)}`;
+  const ends = Object.keys(layout.arrows).map((key) => key.split('>') as [string, string]);
+  // Mermaid 11 drops an arrow from a state to one inside it, so that starts at an extra inner state.
+  const inward = ends.filter(([from, to]) => to.startsWith(`${from}.`));
   const statesIn = (parent: string): string[] =>
     paths
       .filter((path) => path.split('.').slice(0, -1).join('.') === parent)
       .flatMap((path) => {
         const [name = '', ...words] = texts[path]!;
         const inner = statesIn(path);
+        if (inward.some(([from]) => from === path)) inner.push(`state "(any state here)" as ${idOf(path)}any`);
         const label = [name.replace(initialMark, ''), words.join(' ')].filter(Boolean).map(escape);
         const state = `state "${label.join(inner.length > 0 ? ' · ' : '<br/>')}" as ${idOf(path)}`;
         return [
@@ -39,9 +43,10 @@ export function mermaidStates({ layout, texts }: WholeChart): string {
           ...(name.startsWith(initialMark) ? [`[*] --> ${idOf(path)}`] : []),
         ];
       });
-  const arrows = Object.keys(layout.arrows).map(
-    (key) => `${key.split('>').map(idOf).join(' --> ')}: ${escape(texts[key]!.join(' '))}`,
-  );
+  const arrows = ends.map((pair) => {
+    const [from, to] = pair.map(idOf);
+    return `${from}${inward.includes(pair) ? 'any' : ''} --> ${to}: ${escape(texts[pair.join('>')]!.join(' '))}`;
+  });
   return ['stateDiagram-v2', ...indent([...statesIn(''), ...arrows])].join('\n');
 }
 

@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { decodeText } from '../../text/decode.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { element, markupOf, type Element } from '../../frame/figure/svg.ts';
+import { printable } from '../../text/printable.ts';
 import { fencesIn } from './fences.ts';
 import { checkFigure } from './check-figure.ts';
 import { readFence } from './figure-spec.ts';
@@ -55,7 +56,7 @@ function checkedFigure(text: string, at: TextLocation, options: FenceOptions): E
   printWarnings(played.script, place);
   const failing = { ...proof, expected: expected.filter(({ holds }) => !holds) };
   const problems = [...diagnosticLines(proof, place), ...findingLines(failing, place, seeds, false)];
-  if (strict && problems.length > 0) throw new FenceError(`zootrope\n${problems.join('\n')}`);
+  if (strict && problems.length > 0) throw new FenceError(`zootrope\n${printable(problems.join('\n'))}`);
   const inWords = element(
     'details',
     { style: 'text-align:start' },

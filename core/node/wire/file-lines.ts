@@ -22,7 +22,8 @@ export function* fileLines(file: string): Generator<FileLine, void> {
   useNative();
   let [number, share, rest] = [0, 0, ''];
   for (const piece of decodePieces(piecesOf(file, (part) => (share = part)))) {
-    if (rest.length > longestLineMb * megabyte || (number === 0 && piece.includes('\0'))) throw notText(file);
+    if (number === 0 && piece.includes('\0')) throw notText(file);
+    checkSize(`line ${number + 1} of ${file}`, rest.length, longestLineMb);
     const lines = piece.split('\n');
     lines[0] = rest + lines[0]!;
     rest = lines.pop()!;
