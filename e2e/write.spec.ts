@@ -377,7 +377,7 @@ test('an outage in one’s own words gets the nearest example, and a verdict onl
   const own = 'Our worker held the Redis lock during a 45 s GC pause.\nThen pgbouncer restarted.';
   await open(page, own);
   const nearest = page.getByRole('region', { name: 'Not your text' });
-  await expect(nearest).toContainText('45 s');
+  await expect(nearest).toContainText('take the lock on Redis');
   await expect(nearest).toContainText('What can’t be simulated');
   await expect(nearest.locator('svg text').first()).toBeVisible();
   await expect(page.locator('main')).not.toContainText(/true\./i);

@@ -9,7 +9,7 @@
  * lanes, with one file for each kind of run. play.ts simulates until the story is over, unjudged-run.ts draws it, and run.ts asks
  * judge/ whether the expectations hold.
  *
- * parse/ and build/ import no later stage. Only this file and nearest.ts import suggest/, and only a text with diagnostics goes through it, so a valid
+ * parse/ and build/ import no later stage. Only a text with diagnostics goes through suggest/, so a valid
  * text never depends on its heuristics. lazy.ts is the same pipeline for a page that must load little code.
  */
 import { buildSetup } from './build/builders.ts';

@@ -35,8 +35,10 @@ export interface Diagnostic {
   suggestion?: string;
   /** The suggestion replaces the whole text. */
   replacesText?: boolean;
-  /** How the author's words were read. `parse` appends these to the message as well. */
+  /** Hints, and how the author's words were read. `parse` appends these to the message as well. */
   notes?: readonly string[];
+  /** The message without its notes. */
+  headline?: string;
 }
 
 export function diagnosticAt(line: number, code: DiagnosticCode, message: string): Diagnostic {
@@ -46,14 +48,17 @@ export function diagnosticAt(line: number, code: DiagnosticCode, message: string
 /** Thrown for a sentence that doesn't parse. */
 export class ParseError extends Error {
   readonly code: DiagnosticCode;
-  constructor(code: DiagnosticCode, message: string) {
+  /** The part of the sentence that is at fault, if that is known. */
+  readonly words: string | undefined;
+  constructor(code: DiagnosticCode, message: string, words?: string) {
     super(message);
     this.code = code;
+    this.words = words;
   }
 }
 
 export function notUnderstood(words: string): ParseError {
-  return new ParseError('not-understood', `“${words}” isn’t understood`);
+  return new ParseError('not-understood', `“${words}” isn’t understood`, words);
 }
 
 export const syntaxError = (message: string) => new ParseError('syntax', message);

@@ -1,5 +1,5 @@
 /** Finds a Spring configuration, as YAML or properties, among the lines of a text. */
-import type { parseAllDocuments } from 'yaml';
+import type { parseDocument } from 'yaml';
 
 /** A value, and the keys that lead to it. A dotted key counts as several. */
 export interface Property {
@@ -7,15 +7,20 @@ export interface Property {
   value: string;
 }
 
-let parseYaml: typeof parseAllDocuments | undefined;
+let parseYaml: typeof parseDocument | undefined;
 
 /** The parser is large and few texts need it, so it is loaded only on request. */
 export async function loadYaml(): Promise<void> {
-  parseYaml ??= (await import('yaml')).parseAllDocuments;
+  parseYaml ??= (await import('yaml')).parseDocument;
 }
 
 const keyLine = /^\s*["']?(?:[A-Za-z_[][\w.[\]-]*|<<)["']?\s*[:=]/;
 const propertyLine = /^\s*([\w.[\]-]+)\s*(?:=|:(?=\S))(.*)$/;
+const documentStart = /^\s*[#!]?---\s*(?:#.*)?$/;
+/** `3 s: kill api` is a sentence even if it is indented, and `3ds:` is a key. */
+const sentenceStart = /^\s*(?:expect |\d(?![\w.-]*:\s*\S*\s*$|[\w.-]*:\s*[#{"']))/i;
+/** Maven's `@name@` and Helm's `{{ name }}` are replaced before Spring reads the file. */
+const placeholder = /(?<=(?::|^\s*-) +)(?:@[\w.-]+@|\{\{).*/;
 const indentOf = (line: string): number => line.search(/\S/);
 
 /** @returns two copies of the text's lines, each with the other's lines left blank. No sentence starts with one word and a colon. */
@@ -28,8 +33,8 @@ export function splitConfiguration(text: string): { configuration: string[]; sen
     const line = written.replaceAll('\t', '  ').replace(/\s/g, ' ');
     if (line.trim() === '' || /^\s*```/.test(line)) continue;
     const isInside =
-      blockIndent !== undefined && (indentOf(line) > blockIndent || /^\s*(?:#|[\]}]|- \S+\s*$)/.test(line));
-    if (keyLine.test(line) || line.trim() === '---' || (isInside && !/^\s*(?:\d|expect )/i.test(line))) {
+      blockIndent !== undefined && (indentOf(line) > blockIndent || /^\s*(?:[#!\]}]|- \S+\s*$)/.test(line));
+    if (keyLine.test(line) || documentStart.test(line) || (isInside && !sentenceStart.test(line))) {
       blockIndent = Math.min(blockIndent ?? Infinity, indentOf(line));
       configuration[at] = line;
     } else {
@@ -40,25 +45,43 @@ export function splitConfiguration(text: string): { configuration: string[]; sen
   return { configuration, sentences };
 }
 
-/** @returns the properties of each YAML document, or why they can't be read. */
-export function readConfiguration(lines: readonly string[]): Property[][] | { problem: string } {
+/** Why a configuration can't be translated. */
+export class Unresolved extends Error {}
+
+/** Spring ignores case, hyphens and underscores. */
+export const canonical = (key = ''): string => key.replace(/[-_]/g, '').toLowerCase();
+
+export function valueOf(properties: readonly Property[], key: string): string | undefined {
+  return properties.findLast(({ path }) => canonical(path.join('.')) === canonical(key))?.value;
+}
+
+/** @returns each document, with the profile that it is limited to. @throws {Unresolved} */
+export function readConfiguration(lines: readonly string[]): { profile?: string; properties: Property[] }[] {
+  const starts = [0, ...lines.flatMap((line, at) => (documentStart.test(line) ? at + 1 : []))];
+  return starts.map((start, at) => {
+    const properties = readDocument(lines.slice(start, (starts[at + 1] ?? Infinity) - 1), start);
+    const conditions = ['config.activate.on-profile', 'config.activate.on-cloud-platform', 'profiles'];
+    return { profile: conditions.map((key) => valueOf(properties, `spring.${key}`)).find(Boolean), properties };
+  });
+}
+
+function readDocument(lines: readonly string[], linesBefore: number): Property[] {
   const properties = lines.flatMap((line) => {
     const [, key, value = ''] = propertyLine.exec(line) ?? [];
     return key === undefined ? [] : { path: pathOf(key), value: value.replace(/\s#.*/, '').trim() };
   });
-  const yaml = lines.map((line) => (propertyLine.test(line) || /^\s*#/.test(line) ? '' : line));
-  if (yaml.every((line) => line === '')) return [properties];
-  if (!parseYaml) return { problem: '“zootrope run” and the page write.html turn it into a sentence' };
+  const yaml = lines.map((line) =>
+    propertyLine.test(line) || /^\s*[#!]/.test(line) ? '' : line.replace(placeholder, (text) => JSON.stringify(text)),
+  );
+  if (yaml.every((line) => line === '')) return properties;
+  if (!parseYaml) throw new Unresolved('“zootrope run” and the page write.html turn it into a sentence');
   try {
-    return parseYaml(dedented(yaml).join('\n'), { schema: 'failsafe', merge: true, logLevel: 'silent' }).map(
-      (document) => {
-        const [error] = document.errors;
-        if (error) throw error;
-        return [...flattened(document.toJS(), []), ...properties];
-      },
-    );
+    const source = '\n'.repeat(linesBefore) + dedented(yaml).join('\n');
+    const document = parseYaml(source, { schema: 'failsafe', merge: true, logLevel: 'silent' });
+    if (document.errors[0]) throw document.errors[0];
+    return [...flattened(document.toJS(), []), ...properties];
   } catch (error) {
-    return { problem: `Its YAML can’t be read: ${(error as Error).message.replace(/:?\n[^]*/, '')}` };
+    throw new Unresolved(`Its YAML can’t be read: ${(error as Error).message.replace(/:?\n[^]*/, '')}`);
   }
 }
 
@@ -70,7 +93,8 @@ function dedented(lines: readonly string[]): string[] {
   return lines.map((line) => line.slice(indent));
 }
 
-const pathOf = (key: string): string[] => key.split(/[.[\]]/).filter(Boolean);
+/** Brackets protect the dots in `[pay.v1]`. */
+const pathOf = (key: string): string[] => key.match(/(?<=\[)[^\]]+|[^.[\]]+/g) ?? [];
 
 /** An alias can make a mapping contain itself. */
 const maxDepth = 20;
@@ -78,7 +102,7 @@ const maxDepth = 20;
 function flattened(node: unknown, path: readonly string[]): Property[] {
   if (path.length > maxDepth) throw new RangeError('it is nested too deeply');
   if (typeof node === 'string') return [{ path, value: node }];
-  if (Array.isArray(node)) return [{ path, value: '[…]' }];
+  if (Array.isArray(node)) return [{ path, value: node.join(', ') }];
   if (node === null || typeof node !== 'object') return [{ path, value: '' }];
   return Object.entries(node).flatMap(([key, child]) => flattened(child, [...path, ...pathOf(key)]));
 }

@@ -1,7 +1,8 @@
 import { ParseError } from '../parse/diagnostic.ts';
 import { parseSentence } from '../parse/parse-sentence.ts';
 import { replaceTokens, tokenize, type Token } from '../parse/tokens.ts';
-import { holdingTime, rearrangements, synonyms, type Edit } from './edits.ts';
+import { applyEdits, holdingTime, rearrangements, synonyms, type Edit } from './edits.ts';
+import { nearestForm } from './nearest-form.ts';
 import { intendedWord, keywords } from './typos.ts';
 
 export interface Rewording {
@@ -18,8 +19,10 @@ export interface TextContext {
 
 /** @returns the sentence with as few typos, synonyms and slips of form corrected as make it parse; undefined if none do. */
 export function correctSentence(sentence: string, { names, mayHaveTtl }: TextContext): Rewording | undefined {
-  const typos = typosIn(sentence, new Set([...keywords, ...names]));
-  const parses = (edits: readonly Edit[]) => isSentence(applyEdits(sentence, edits), names);
+  const error = errorIn(sentence, names);
+  if (!error) return { text: sentence, notes: [] };
+  const typos = typosIn(sentence, new Set([...keywords, ...names]), nearestForm(sentence, error, names));
+  const parses = (edits: readonly Edit[]) => !errorIn(applyEdits(sentence, edits), names);
   let edits = [...typos, ...synonyms, ...rearrangements, ...(mayHaveTtl ? [] : [holdingTime])];
   if (!parses(edits)) return undefined;
   // A word that was taken for a typo or a synonym may be the author's name for something.
@@ -41,16 +44,14 @@ export function correctNames(line: string, known: ReadonlySet<string>): string {
   }, line);
 }
 
-function typosIn(sentence: string, known: ReadonlySet<string>): Edit[] {
+/** @param nearest decides between keywords: `fro` may be `for` or `from`. */
+function typosIn(sentence: string, known: ReadonlySet<string>, nearest = ''): Edit[] {
+  const expected = new Set(nearest.split(' ').filter((word) => keywords.has(word)));
   const words = new Set(sentence.toLowerCase().match(/[a-z][\w-]*/g));
   return [...words].flatMap((word) => {
-    const replacement = intendedWord(word, known);
+    const replacement = known.has(word) ? undefined : (intendedWord(word, expected) ?? intendedWord(word, known));
     return replacement === undefined ? [] : { find: new RegExp(`(?<![\\w/-])${word}(?![\\w-])`, 'gi'), replacement };
   });
-}
-
-function applyEdits(sentence: string, edits: readonly Edit[]): string {
-  return edits.reduce((text, { find, replacement }) => text.replace(find, replacement), sentence);
 }
 
 function changesAt(sentence: string, edits: readonly Edit[], at: number): boolean {
@@ -58,12 +59,12 @@ function changesAt(sentence: string, edits: readonly Edit[], at: number): boolea
   return applyEdits(before, [edits[at]!]) !== before;
 }
 
-function isSentence(text: string, names: readonly string[]): boolean {
+export function errorIn(text: string, names: readonly string[]): ParseError | undefined {
   try {
     parseSentence(text, names);
-    return true;
+    return undefined;
   } catch (error) {
-    if (error instanceof ParseError) return false;
+    if (error instanceof ParseError) return error;
     throw error;
   }
 }

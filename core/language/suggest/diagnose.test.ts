@@ -1,5 +1,8 @@
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse } from '../index.ts';
+import { errorIn } from './correct-sentence.ts';
+import { nearestForm, sampleSentences } from './nearest-form.ts';
 
 const lock = 'ana and bo take /lock, work 5 s, write the report';
 const calls = 'web calls api 10 times a second';
@@ -14,6 +17,10 @@ test.each([
   [lock, '2 s: puase anna for 20', '2 s: pause ana for 20 s'],
   [lock, 'sesion timeout 10s', 'session timeout 10s'],
   ['', 'worker1 grabs /jobs for 5 s', 'worker1 takes /jobs, works 5 s'],
+  [lock, '2 s: pause ana fro 20 s', '2 s: pause ana for 20 s'],
+  [lock, 'the session timeout is 10 s', 'session timeout 10 s'],
+  [lock, 'tickTime 6000', 'tickTime 6000 ms'],
+  [lock, 'maxSessionTimeout: 90000', 'maxSessionTimeout 90000 ms'],
   [lock, 'bo crashes at 3 s', '3 s: kill bo'],
   [lock, 'at 2 s freeze ana 20 s', '2 s: pause ana for 20 s'],
   [lock, 'when ana acquires the lock: kill ana', 'when ana gets the lock: kill ana'],
@@ -52,9 +59,9 @@ test.each([
 });
 
 test.each([
-  [lock, 'the leader is CPU throttled for 30s', /^“[^”]*” isn’t understood$/],
-  [lock, 'there is no lock', /^“[^”]*” isn’t understood$/],
-  [lock, 'Postgres is slow today', /^“[^”]*” isn’t understood$/],
+  [lock, 'the leader is CPU throttled for 30s', /^“[^”]*” isn’t understood\. (?:The nearest form|A sentence reads)/],
+  [lock, 'there is no lock', /^“[^”]*” isn’t understood\. (?:The nearest form|A sentence reads)/],
+  [lock, 'Postgres is slow today', /^“[^”]*” isn’t understood\. (?:The nearest form|A sentence reads)/],
   [lock, 'they reach Postgres through PgBouncer', /pooler can’t be simulated/],
   [`${lock}. client redisson`, 'leaseTime 5 s', /Redisson doesn’t renew/],
   [calls, 'web tries 5 times with exponential backoff', /backs off from/],
@@ -63,7 +70,7 @@ test.each([
   [calls, 'api has a rate limit of 100 per minute', /allows 300 calls a minute/],
   [calls, 'errorThresholdPercentage: 50,', /only from resilience4j/],
   [lock, 'syncLimit=5', /Of zoo.cfg, only/],
-  ['queue takes /lock', 'queue hums', /^“[^”]*” isn’t understood$/],
+  ['queue takes /lock', 'queue hums', /^“[^”]*” isn’t understood\. (?:The nearest form|A sentence reads)/],
 ])('after %j, the reason for refusing “%s” is true', (start, line, message) => {
   expect(lastLine(start, line)?.message).toMatch(message);
 });
@@ -71,4 +78,37 @@ test.each([
 test('a name that is declared in a line with a typo is not reported as unknown', () => {
   const { diagnostics } = parse('ana and bo taek /lock\nexpect bo holds the lock');
   expect(diagnostics).toMatchObject([{ line: 1, suggestion: 'ana and bo take /lock' }]);
+});
+
+const names = ['ana', 'api', 'breaker'];
+
+test('every form that can be shown parses', () => {
+  expect(sampleSentences.filter((sentence) => errorIn(sentence, names))).toEqual([]);
+});
+
+test('with a stray word, a sentence is nearest to its own form', () => {
+  for (const sentence of sampleSentences) {
+    const line = sentence.replace(/(?=: kill ana$)(?<!2 s)|$/, ' somehow');
+    expect.soft(nearestForm(line, errorIn(line, names)!, names)).toBe(sentence);
+  }
+});
+
+const mutations: ((words: string[], at: number) => string[])[] = [
+  (words, at) => words.toSpliced(at, 1),
+  (words, at) => words.toSpliced(at, 0, 'is'),
+  (words, at) => words.with(at, 'blah'),
+  (words, at) => words.with(at, words[at]!.replace(/(.)(.)$/, '$2$1')),
+  (words, at) => [...words.slice(at), ...words.slice(0, at)],
+];
+
+test('a mutated sentence that isn’t understood gets a correction, or a form that parses', () => {
+  const parts = [fc.constantFrom(...sampleSentences), fc.constantFrom(...mutations), fc.nat()] as const;
+  const property = fc.property(...parts, (sentence, mutate, at) => {
+    const words = sentence.split(' ');
+    const found = lastLine(lock, mutate(words, at % words.length).join(' '));
+    fc.pre(['not-understood', 'unknown-event', 'uncheckable', 'syntax'].includes(found?.code ?? ''));
+    const shown = found!.suggestion ?? /“(.*?)”/.exec(found!.notes!.at(-1)!)![1]!;
+    expect(errorIn(shown, names)).toBeUndefined();
+  });
+  fc.assert(property, { seed: 1, numRuns: 100 });
 });

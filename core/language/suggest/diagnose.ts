@@ -1,6 +1,6 @@
 /**
  * The entry of suggest/, and the only place that offers a suggestion. A line gets one only if it differs from what the author wrote by
- * nothing but typos, synonyms, units and punctuation, and if the text runs with it. Otherwise the message says what is known to be true.
+ * nothing but typos, synonyms, units and punctuation, and if the text runs with it. Otherwise the message shows the nearest form.
  */
 import { buildSetup } from '../build/builders.ts';
 import { exampleDeclaration } from '../build/check-script.ts';
@@ -10,8 +10,9 @@ import { checkLength, guessNames, parseText } from '../parse/parse-text.ts';
 import type { Script } from '../parse/script.ts';
 import { hostNamed, hostOfClient } from '../parse/services.ts';
 import { normalizedLines, splitSentences, tokenize } from '../parse/tokens.ts';
-import { correctNames, correctSentence, type Rewording } from './correct-sentence.ts';
+import { correctNames, correctSentence, errorIn, type Rewording } from './correct-sentence.ts';
 import { hintFor, pastedHint } from './hints.ts';
+import { nearestForm } from './nearest-form.ts';
 import { translateResilience4j, type Translation } from './resilience4j.ts';
 
 /** @returns the diagnostics of a text that doesn't parse or validate, with their suggestions. */
@@ -30,7 +31,8 @@ export function diagnose(text: string): Diagnostic[] {
 }
 
 function withNotes(diagnostic: Diagnostic): Diagnostic {
-  return { ...diagnostic, message: [diagnostic.message, ...(diagnostic.notes ?? [])].reduce(append) };
+  const { message, notes } = diagnostic;
+  return notes ? { ...diagnostic, headline: message, message: notes.reduce(append, message) } : diagnostic;
 }
 
 const append = (text: string, next: string): string => `${text}${text.endsWith('?') ? '' : '.'} ${next}`;
@@ -41,7 +43,10 @@ function offerTranslation({ line, message, notes, lines }: Translation): Diagnos
   if (!lines) return diagnostic;
   const { corrections, errors } = correctText(lines);
   const [error] = errors.values();
-  if (error) return { ...diagnostic, notes: [...notes, `With it, the text doesn’t run yet: ${error.message}`] };
+  if (error) {
+    const { message: why } = withNotes(explain(error, lines, parseText(lines.join('\n')).script));
+    return { ...diagnostic, notes: [...notes, `With it, the text doesn’t run yet: ${why}`] };
+  }
   const suggestion = lines.map((written, at) => corrections.get(at + 1)?.text ?? written).join('\n');
   const more = [...corrections.values()].flatMap((correction) => correction.notes);
   return { ...diagnostic, suggestion, replacesText: true, notes: [...notes, ...more] };
@@ -55,27 +60,34 @@ function diagnoseLines(lines: readonly string[]): Diagnostic[] {
     suggestion: text,
     ...(notes.length > 0 && { notes }),
   }));
-  const refusals = [...errors.values()].map((error, at) => explain(error, lines[error.line - 1]!, script, at === 0));
+  const refusals = [...errors.values()].map((error) => explain(error, lines, script));
   return [...offers, ...refusals].sort((a, b) => a.line - b.line);
 }
 
 /** These say no more than that a line isn't understood. */
 const vagueCodes: readonly Diagnostic['code'][] = ['not-understood', 'unknown-event', 'uncheckable', 'syntax'];
 
-function explain({ line, code, message }: Diagnostic, written: string, script: Script, isFirst: boolean): Diagnostic {
-  if (!vagueCodes.includes(code)) return { line, code, message };
+function explain(diagnostic: Diagnostic, lines: readonly string[], script: Script): Diagnostic {
+  if (!vagueCodes.includes(diagnostic.code)) return diagnostic;
+  const written = lines[diagnostic.line - 1]!;
+  const names = guessNames(splitSentences(lines));
+  const [nearest] = splitSentences([written]).flatMap(({ text }) => {
+    const error = errorIn(text, names);
+    return error ? [nearestForm(text, error, names)] : [];
+  });
+  const usual = /^expect\b/i.test(written) ? expectationExamples(script) : sentenceExamples;
+  const form = nearest === undefined ? usual : `The nearest form is “${nearest}”`;
   const found = hintFor(
     written,
     script.declarations.flatMap(({ names }) => names),
   );
-  const isExpectation = /^expect\b/i.test(written);
-  const start =
-    isFirst && script.declarations.length === 0 ? `Who does what is written as in “${exampleDeclaration}”` : undefined;
-  const hint = found?.hint ?? (isExpectation ? expectationExamples(script) : start);
-  return { line, code: found?.isUnsupported ? 'unsupported' : code, message: hint ? append(message, hint) : message };
+  const code = found?.isUnsupported ? 'unsupported' : diagnostic.code;
+  return { ...diagnostic, code, notes: found ? [found.hint, form] : [form] };
 }
 
-function expectationExamples({ declarations: [first] }: Script): string | undefined {
+const sentenceExamples = `A sentence reads like “${exampleDeclaration}” or “2 s: pause ana for 20 s”`;
+
+function expectationExamples({ declarations: [first] }: Script): string {
   const who = first?.names[0];
   const examples: Partial<Record<string, string>> = {
     take: `“expect ${who} is done before 15 s” or “expect no deadlock”`,
@@ -84,8 +96,7 @@ function expectationExamples({ declarations: [first] }: Script): string | undefi
     call: '“expect no failed call” or “expect at most 9 calls”',
     pay: `“expect 1 charge” or “expect ${who} gives up”`,
   };
-  const found = examples[first?.actions[0]?.does ?? ''];
-  return found && `An expectation reads like ${found}`;
+  return `An expectation reads like ${examples[first?.actions[0]?.does ?? ''] ?? '“expect no lost update”'}`;
 }
 
 interface LineRewording extends Rewording {

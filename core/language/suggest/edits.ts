@@ -1,4 +1,5 @@
 /** The edits that a suggestion is made of. Each holds for every sentence that it matches; a guess doesn't belong here. */
+import { settingForms } from '../parse/settings.ts';
 
 export interface Edit {
   find: RegExp;
@@ -13,6 +14,11 @@ const edit = (find: string, replacement: string, note?: string): Edit => ({
   ...(note !== undefined && { note }),
 });
 
+export function applyEdits(sentence: string, edits: readonly Edit[]): string {
+  return edits.reduce((text, { find, replacement }) => text.replace(find, replacement), sentence);
+}
+
+const setting = settingForms.flatMap(({ pattern }) => /^[a-z ]+(?= \{\w+\}$)/.exec(pattern) ?? []).join('|');
 const time = String.raw`(?:\d*[.,]?\d+ ?(?:ms|s|secs?|seconds?|min|minutes?)|\d+:\d\d)`;
 const beforeLock = '(?= /| (?:the |a )?lock)';
 const who = String.raw`((?:the )?[\w-]+)`;
@@ -62,6 +68,25 @@ export const synonyms: readonly Edit[] = [
   edit(`${faultStart}${who} is (?:partitioned|isolated)`, 'partition $1'),
 ];
 
+/** Words that only point to a form. They choose a hint, and never make a suggestion. */
+export const relatedWords: readonly Edit[] = [
+  edit('capacity|concurren\\w+|bulkhead|pool|threads|connections|handles?', 'serves calls at a time'),
+  edit('rate[- ]?limit\\w*|429s?|bucket|quotas?', 'allows calls'),
+  edit('idempoten\\w+', 'uses key'),
+  edit('retr(?:y|ies|ied)(?! budget)|attempts', 'tries'),
+  edit('back-?off', 'backs off from'),
+  edit('half-open|probes?', 'uses trial calls'),
+  edit('backlog', 'queue'),
+  edit('requests?', '$& calls'),
+  edit('(?<!session )time(?:[sd]? )?out', '$& gives up'),
+  edit('(?<=^expect .*)(?:latency|p\\d\\d)', 'waits longer'),
+  edit('(?<!network )(?:slow\\w*|latency)', 'takes 1 s'),
+  edit('split.brain', 'false leader'),
+  edit('elect(?:s|ion)?', 'stands for leader'),
+  edit('gc|freezes?|frozen?|stalls?', 'pause'),
+  edit('crashe[sd]|die[sd]|(?:is|goes) down|outage', 'kill'),
+];
+
 /** With a TTL or another service, `for 30 s` could as well be the lock's lifetime. */
 export const holdingTime: Edit = edit(
   String.raw`(?<!\bworks? .*)(take(s?) (?:/\S+|the lock)) for (${time})(?!.*\bworks? )`,
@@ -75,7 +100,8 @@ const inSeconds = 'A number without a unit is read as seconds';
 
 /** Units, punctuation and the position of the time. */
 export const rearrangements: readonly Edit[] = [
-  edit('^(session timeout|network delay|ttl)(?: ?[=:] ?| is | of )(\\d\\S*)', '$1 $2'),
+  edit(String.raw`^(?:set )?(?:the )?(${setting})(?: ?[=:] ?| is | of | to )(\S+)`, '$1 $2'),
+  edit(String.raw`(?<=(?:tickTime|(?:min|max)SessionTimeout) )(\d{3,})$`, '$1 ms', 'zoo.cfg counts in milliseconds'),
   edit(
     String.raw`(?<=\b(?:for|works?|at|before|session timeout|ttl|show) )(${seconds})(?=$|, |: | for )`,
     '$1 s',

@@ -2,19 +2,6 @@
 
 type Hint = readonly [words: RegExp, hint: string];
 
-const serves = '(?:handles?|serves?|answers?|process(?:es)?|accepts?|allows?|sustains?|can (?:only )?(?:do|take))';
-
-const capacity = new RegExp(
-  [
-    'capacity|concurrency|bulkhead|overloaded|(?:thread|connection) pool',
-    String.raw`(?<!path )${serves} (?:\w+ ){0,3}\d[\d,]* ?(?:rps|qps|concurrent\w*|parallel|req\w*|calls?|quer(?:y|ies)|at a time|at once|per second|a second)`,
-    '(?:requests?|calls?) (?:at a time|at once|in parallel|in flight|concurrently)|(?:concurrent|parallel) (?:requests|calls)',
-    String.raw`(?<!path )has \d+ (?:threads|workers|connections|slots)`,
-  ]
-    .map((words) => String.raw`\b(?:${words})\b`)
-    .join('|'),
-);
-
 /** Things that no sentence can express. */
 const unsupported: readonly Hint[] = [
   [
@@ -28,12 +15,11 @@ const unsupported: readonly Hint[] = [
   ],
   [/\bretry-after\b/, 'Callers ignore Retry-After here. A fixed wait is written as in “waits 2 s between tries”'],
   [
-    /\b(?:(?:from|to|into) (?:a |the )?queue|message queues?|enqueues?|dequeues?)\b/,
+    /\b(?:(?:from|to|into) (?:a |the )?queue|message queues?|enqueues?|dequeues?|kafka|rabbitmq|sqs|consumer lag|redeliver\w*)\b/,
     'There are no message queues here',
   ],
   [/\b(?:sagas?|transactions?|roll(?:s|ed)? ?back)\b/, 'There are no transactions here'],
   [/\b(?:falls?|fell) ?backs?\b/, 'A fallback can’t be simulated here. The lesson “latency-aware-cache” has one'],
-  [/\b(?:kafka|rabbitmq|sqs|consumer lag|redeliver\w*)\b/, 'There are no message queues here'],
   [
     /\bcach(?:es?|ed|ing)\b(?!-\d)/,
     'What a cache holds can’t be simulated here. The lesson “latency-aware-cache” has a cache',
@@ -52,54 +38,26 @@ const unsupported: readonly Hint[] = [
   ],
 ];
 
-/** How the language writes something. */
+/** What the nearest form doesn't tell. */
 const spellings: readonly Hint[] = [
   [
     /\b(?:no|without an?|without) (?:ttl|expiry)\b|\bttl (?:forever|never|none)\b/,
     'For a Redis lock that never expires, add the line “client redis-py-default”',
   ],
   [
-    /^(?!.*\b(?:lock|redis)).*(?:\bkeys? (?:\w+ ){0,2}(?:expir|ttl)|\bforg[eo]t\w* (?:\w+ ){0,2}key)/,
-    'Idempotency keys that expire are written as in “the bank keeps keys for 60 s”',
-  ],
-  [
     /\b(?:quorum|majority)\b|\b(?:kill|crash|los[et])\w* (?:(?:\d|two|three) (?:of \w+ )?(?:servers|nodes)|server \d)/,
     'ZooKeeper’s “3 servers” lose their quorum with “kill server-1 and server-2”. Another service’s servers count as one, as in “kill the server for 20 s”. No lock or lead changes hands meanwhile',
   ],
   [/^expect\b.*\b(?:forever|starves)\b/, 'An endless wait is written as in “expect bo never holds the lock”'],
-  [/\bidempoten/, 'An idempotency key is written as in “shop pays the bank, tries 3 times, uses a key”'],
   [
     /\blease[ _-]?time\b|\block\(\d+, ?timeunit/,
     'With a leaseTime, Redisson doesn’t renew its lock. Write that where the lock is taken, as in “ana takes /lock with a TTL of 5 s”',
   ],
   [
-    /\bretry budgets?\b|\bretries (?:are |is )?(?:limited|capped) (?:to|at) [\d.]+ ?%/,
-    'A retry budget is written as in “web calls api, tries 3 times, uses a retry budget of 10 %”',
+    /^(?!expect\b).*\bretr(?:y|ies)\b(?!.*(?:budget|%))/,
+    'The first try counts too: two retries are written “tries 3 times”',
   ],
-  [
-    /\b(?:rate[- ]?limit\w*|429s?|token bucket|leaky bucket|quotas?)\b|\b(?:allows?|limit(?:ed|s)?|throttle[ds]|capped|rejects|refuses|sheds) (?:\w+ ){0,3}\d[\d,]* ?(?:rps|qps|(?:requests?|calls?)(?: a | per |\/)\w+)/,
-    'A rate limit counts in fixed windows, and is written as in “the model allows 300 calls a minute”',
-  ],
-  [capacity, 'A service’s capacity is written as in “the model serves 5 calls at a time, takes 200 ms”'],
-  [/\bjitter\b/, 'Jitter is written as in “web calls api, tries 3 times, uses jitter”'],
-  [
-    /\b(?:queues?|backlog)\b/,
-    'A service’s queue is written as in “the model serves 5 calls at a time, queues 20 calls”',
-  ],
-  [
-    /\bbacks?[- ]?off\b/,
-    'Exponential backoff is written as in “backs off from 1 s to 8 s”, and a fixed wait as in “waits 2 s between tries”',
-  ],
-  [/^(?!expect\b).*\bretr(?:y|ies)\b/, 'The first try counts too: two retries are written “tries 3 times”'],
   [/\bfrom \d.* (?:to|until) \d/, 'A period is written as its start and its length, as in “10 s: kill api for 30 s”'],
-  [
-    /^expect\b.*\b(?:wait\w*|latency|p\d\d)\b/,
-    'The time that a call takes is written as in “expect nobody waits longer than 5 s”',
-  ],
-  [
-    /^expect\b.*(?<!false )\b(?:leaders?|split.brain)\b/,
-    'A split brain is written “expect a false leader”, and a time without a leader as in “expect nobody leads at 20 s”',
-  ],
   [/^expect\b.*\bwithin \d/, 'Times count from the start of the run, as in “expect bo holds the lock before 15 s”'],
   [
     /\b(?:lease[ _-]?duration|renew[ _-]?deadline|retry[ _-]?period)/,
@@ -108,11 +66,6 @@ const spellings: readonly Hint[] = [
   [
     /^(?:on|using) [\w-]+$|^(?=.*\b(?:locks?|leases?|lead\w*)\b).*\b(?:redis|etcd|kubernetes|k8s|postgres(?:ql)?)\b/,
     'A lock or an election runs on ZooKeeper, Redis, etcd, Kubernetes or Postgres, as in “ana and bo take the lock on Redis”',
-  ],
-  [/^(?!expect\b).*\bbreaker\b/, 'A breaker is written as in “the breaker opens after 5 failures for 30 s”'],
-  [
-    /^(?!expect\b).*\b(?:pause|freeze|partition) [\w-]+$/,
-    'A pause or a partition needs a length, as in “2 s: pause ana for 20 s”',
   ],
   [/, (?:ttl|network delay) \d/, 'A setting has a line of its own, as in “ttl 30 s”'],
   [/^(?:\/\/|--)/, 'A comment begins with #'],
@@ -138,7 +91,7 @@ const pasted: readonly Hint[] = [
     'A breaker’s options are read only from resilience4j’s YAML or properties. Write them as in “the breaker opens at 50 % of at least 20 calls in 60 s for 30 s”',
   ],
   [
-    /^(?:tickTime|initLimit|syncLimit|dataDir|clientPort|(?:min|max)SessionTimeout|server\.\d+)\s*=/i,
+    /^(?:tickTime|initLimit|syncLimit|dataDir|clientPort|(?:min|max)SessionTimeout|server\.\d+)\s*=|^(?:init|sync)Limit\b/i,
     'Of zoo.cfg, only tickTime, minSessionTimeout and maxSessionTimeout are read, as in “tickTime=3000”. Leave out the other lines; an ensemble is written “3 servers”',
   ],
   [

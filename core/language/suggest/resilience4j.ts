@@ -1,8 +1,16 @@
 /** Translates one circuit breaker of a pasted resilience4j configuration. Source of the defaults: its `CircuitBreakerConfig`. */
+import { counted } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import { parseText } from '../parse/parse-text.ts';
-import { formatTime, normalizedLines, tokenize } from '../parse/tokens.ts';
-import { readConfiguration, splitConfiguration, type Property } from './configuration.ts';
+import { formatTime, normalizedLines } from '../parse/tokens.ts';
+import {
+  canonical,
+  readConfiguration,
+  splitConfiguration,
+  Unresolved,
+  valueOf,
+  type Property,
+} from './configuration.ts';
 
 export interface Translation {
   /** Where the configuration begins. */
@@ -38,9 +46,6 @@ function durationMs(value: string): number | undefined {
   return ms >= 1 ? ms : undefined;
 }
 
-/** Spring ignores case, hyphens and underscores. */
-const canonical = (key = ''): string => key.replace(/[-_]/g, '').toLowerCase();
-
 /** The keys that a sentence has. */
 const keys = {
   failureRateThreshold: { byDefault: '50', read: percent, wanted: 'a percentage such as 50' },
@@ -52,13 +57,14 @@ const keys = {
   slidingWindowSize: { byDefault: '100', read: count, wanted: 'a whole number from 1' },
   minimumNumberOfCalls: { byDefault: '100', read: count, wanted: 'a whole number from 1' },
   waitDurationInOpenState: { byDefault: '60s', read: durationMs, wanted: 'a duration such as 10s, 500ms or PT1M30S' },
+  permittedNumberOfCallsInHalfOpenState: { byDefault: '10', read: count, wanted: 'a whole number from 1' },
 };
 type Key = keyof typeof keys;
 type Values = { [K in Key]: NonNullable<ReturnType<(typeof keys)[K]['read']>> };
 
 const allKeys = Object.keys(keys) as Key[];
 const readKeys = [...allKeys, 'baseConfig'].map(canonical);
-const breakerKeys = [...allKeys, 'slowCallRateThreshold', 'permittedNumberOfCallsInHalfOpenState'].map(canonical);
+const breakerKeys = [...allKeys, 'slowCallRateThreshold'].map(canonical);
 
 /** A whole application.yml fits. */
 const maxCharacters = 50_000;
@@ -74,33 +80,59 @@ export function translateResilience4j(text: string): Translation | undefined {
   if (!hasResilience4j(text)) return undefined;
   const { configuration, sentences } = splitConfiguration(text);
   const line = configuration.findIndex(Boolean) + 1;
-  const refusal = (why: string) => ({ line, message: `That’s a resilience4j configuration. ${why}`, notes: [] });
-  const documents = readConfiguration(configuration);
-  if ('problem' in documents) return refusal(documents.problem);
-  const [found, ...later] = documents.map(groupsIn).filter(({ groups }) => groups.length > 0);
-  if (!found) return refusal('It has no circuit breaker, and nothing else is read');
-  const others = normalizedLines(sentences.join('\n'));
-  const chosen = chooseBreaker(found.groups, others);
-  const { settings, notes: inherited } = settingsOf(chosen, found.groups);
-  const { values, notes: assumed, problems } = readValues(settings);
-  const which = chosen.name === '' ? '' : `This is the ${chosen.isShared ? 'config' : 'instance'} “${chosen.name}”`;
-  if (!values) return refusal([which, ...problems].filter(Boolean).join('. '));
-  const sentence = sentenceOf(values);
-  const caller = missingCaller(chosen.name, others);
+  try {
+    const others = normalizedLines(sentences.join('\n'));
+    const { name, sentence, notes, caveats } = readBreaker(configuration, others);
+    const caller = missingCaller(name, others);
+    if (caller !== '') notes.push(`“${caller}” is added, since a breaker needs a caller`);
+    const lines = others
+      .toSpliced(line - 1, 1, caller, sentence, ...caveats.map((each) => `# ${each}`))
+      .filter(Boolean);
+    return { line, message: `As a sentence, that is “${sentence}”`, notes: [...notes, ...caveats], lines };
+  } catch (error) {
+    if (!(error instanceof Unresolved)) throw error;
+    return { line, message: 'This resilience4j configuration can’t be translated', notes: [error.message] };
+  }
+}
+
+/** The `caveats` say how the real breaker may differ from the sentence, so they stay in the text as comments. */
+function readBreaker(configuration: readonly string[], lines: readonly string[]) {
+  const { properties, used, skipped } = activeProperties(configuration);
+  const { groups, outside } = groupsIn(properties);
+  if (groups.length === 0) throw new Unresolved('There is no circuit breaker among the keys that were recognized');
+  const chosen = chooseBreaker(groups, lines);
+  const chain = inheritanceOf(chosen, groups);
+  const settings: Settings = new Map(chain.toReversed().flatMap((group) => [...group.settings]));
+  const { values, fallbacks } = readValues(settings, properties);
+  const titleOf = ({ isShared, name }: Group) => (name ? `the ${isShared ? 'config' : 'instance'} “${name}”` : []);
   const unread = [...settings].filter(([key]) => !readKeys.includes(key)).map(([, { key }]) => key);
-  const siblings = found.groups.filter((group) => group !== chosen && !group.isShared).map(({ name }) => `“${name}”`);
-  const ignored = [...unread, ...found.outside];
+  const siblings = groups.filter((group) => group !== chosen && !group.isShared).map(({ name }) => `“${name}”`);
+  const unset = allKeys.filter((name) => !settings.has(canonical(name)));
   const notes = [
-    which,
-    ...inherited,
-    ignored.length > 0 ? `Ignored: ${ignored.join(', ')}` : '',
-    siblings.length > 0 ? `Other instances, which aren’t read: ${siblings.join(', ')}` : '',
-    later.length > 0 ? 'Later YAML documents aren’t read' : '',
-    ...assumed,
-    caller === '' ? '' : `“${caller}” is added, since a breaker needs a caller`,
+    ...listed('Read from', [...chain.flatMap(titleOf), ...used]),
+    ...listed('Other instances, which aren’t read:', siblings),
+    ...listed('resilience4j’s default is used for', unset),
   ];
-  const lines = others.toSpliced(line - 1, 1, caller, sentence).filter(Boolean);
-  return { ...refusal(`As a sentence: “${sentence}”`), notes: notes.filter(Boolean), lines };
+  const caveats = [...listed('Ignored:', [...unread, ...outside, ...skipped]), ...listed('Assumed unset:', fallbacks)];
+  return { name: chosen.name, sentence: sentenceOf(values), notes, caveats };
+}
+
+const listed = (label: string, items: string[]): string[] =>
+  items.length > 0 ? [`${label} ${formatList(items)}`] : [];
+
+/** Later documents win. One for a profile counts if the file activates it, or if it is the first and no other has a breaker. */
+function activeProperties(configuration: readonly string[]) {
+  const all = readConfiguration(configuration);
+  const common = all.flatMap(({ profile, properties }) => (profile ? [] : properties));
+  const names = (valueOf(common, 'spring.profiles.active') ?? 'default').split(/, */);
+  const active = all.filter(({ profile }) => !profile || profile.split(/, */).some((name) => names.includes(name)));
+  const relevant = all.filter(({ properties }) => groupsIn(properties).groups.length > 0);
+  if (!relevant.some((each) => active.includes(each))) active.push(...relevant.slice(0, 1));
+  const profiles = (isActive: boolean) =>
+    relevant.flatMap((each) =>
+      each.profile && active.includes(each) === isActive ? `the profile “${each.profile}”` : [],
+    );
+  return { properties: active.flatMap(({ properties }) => properties), used: profiles(true), skipped: profiles(false) };
 }
 
 /** By canonical key: the key as it was written, and its value. */
@@ -113,7 +145,7 @@ interface Group {
   settings: Settings;
 }
 
-/** @returns the breakers, and the keys that belong to none. */
+/** @returns the breakers, and resilience4j's other modules. */
 function groupsIn(properties: readonly Property[]): { groups: Group[]; outside: string[] } {
   const groups = new Map<string, Group>();
   const outside = new Set<string>();
@@ -126,7 +158,7 @@ function groupsIn(properties: readonly Property[]): { groups: Group[]; outside: 
   for (const { path, value } of properties) {
     const keyAt = keyIndexOf(path, parents);
     if (keyAt === undefined) {
-      if (value !== '') outside.add(path.slice(0, 2).join('.'));
+      if (value !== '' && path.includes('resilience4j')) outside.add(path.slice(0, 2).join('.'));
       continue;
     }
     const name = canonical(path[keyAt - 1]) === 'circuitbreaker' ? '' : (path[keyAt - 1] ?? '');
@@ -154,51 +186,47 @@ function keyIndexOf(path: readonly string[], parents: ReadonlySet<string>): numb
   return section === 0 || canonical(path[section - 1]) === 'circuitbreaker' ? section + 2 : undefined;
 }
 
-/** The instance that the text names, or else the first. */
+/** The instance or config that the text calls, or else the first instance, or else `default`. */
 function chooseBreaker(groups: readonly Group[], lines: readonly string[]): Group {
-  const words = lines
-    .filter((line) => !line.startsWith('#'))
-    .flatMap(tokenize)
-    .map(({ text }) => canonical(text));
-  const instances = groups.filter(({ isShared }) => !isShared);
-  const candidates = instances.length > 0 ? instances : groups;
-  const called = words.filter((_, at) => /^calls?$/.test(words[at - (words[at - 1] === 'the' ? 2 : 1)] ?? ''));
-  const among = (names: readonly string[]) => candidates.find(({ name }) => names.includes(canonical(name)));
-  return among(called) ?? among(words) ?? candidates[0]!;
+  const rank = ({ isShared, name }: Group) => (isShared ? (name === 'default' ? 1 : 2) : 0);
+  const ranked = groups.toSorted((a, b) => rank(a) - rank(b));
+  const called = lines.map((line) => canonical(/^[^#]*?\bcalls? (?:the )?([\w.-]*\w)/i.exec(line)?.[1] ?? '#'));
+  return ranked.find(({ name }) => called.includes(canonical(name))) ?? ranked[0]!;
 }
 
-/** An instance's own settings win over its `baseConfig`, or over `default` if it names none. */
-function settingsOf(chosen: Group, groups: readonly Group[]): { settings: Settings; notes: string[] } {
-  const chain = [chosen];
-  const notes: string[] = [];
-  for (const group of chain) {
-    const named = group.settings.get('baseconfig')?.value;
-    const wanted = named ?? (group.isShared ? undefined : 'default');
-    const base = groups.find(({ name, isShared }) => isShared && name === wanted);
-    if (base && !chain.includes(base)) {
-      chain.push(base);
-      notes.push(`It inherits from the config “${base.name}”`);
-    } else if (!base && named !== undefined)
-      notes.push(`Its baseConfig “${named}” wasn’t pasted, and may set other values`);
+/**
+ * An instance inherits from its `baseConfig`, or else from the config of its own name alone, or else from `default`.
+ * Source: `CommonCircuitBreakerConfigurationProperties.createCircuitBreakerConfig`.
+ */
+function inheritanceOf(chosen: Group, groups: readonly Group[]): Group[] {
+  const config = (wanted: string) => groups.find(({ name, isShared }) => isShared && name === wanted);
+  const baseOf = ({ settings }: Group) => settings.get('baseconfig')?.value;
+  const implied = chosen.isShared || baseOf(chosen) ? undefined : (config(chosen.name) ?? config('default'));
+  const chain = implied ? [chosen, implied] : [chosen];
+  if (implied?.name === chosen.name) return chain;
+  for (let name = baseOf(chain.at(-1)!); name; name = baseOf(chain.at(-1)!)) {
+    const base = config(name);
+    if (!base) throw new Unresolved(`Its baseConfig “${name}” is missing. Paste that too`);
+    if (chain.includes(base)) throw new Unresolved(`The config “${name}” inherits from itself`);
+    chain.push(base);
   }
-  return { settings: new Map(chain.toReversed().flatMap(({ settings }) => [...settings])), notes };
+  return chain;
 }
 
-function readValues(settings: Settings): { values: Values | undefined; notes: string[]; problems: string[] } {
-  const notes: string[] = [];
-  const problems: string[] = [];
+/** @returns the values, and the variables whose fallbacks they use. */
+function readValues(settings: Settings, properties: readonly Property[]): { values: Values; fallbacks: string[] } {
+  const fallbacks: string[] = [];
   const entries = allKeys.map((name) => {
     const { byDefault, read, wanted } = keys[name];
     const { key = name, value = byDefault } = settings.get(canonical(name)) ?? {};
-    const [, fallback] = /^\$\{[^:{}]+:([^{}]+)\}$/.exec(value) ?? [];
-    if (fallback !== undefined) notes.push(`The variable in ${key} can’t be read, so its fallback ${fallback} is used`);
-    const result = read(fallback ?? value);
-    if (result === undefined) problems.push(`The value “${value}” of ${key} can’t be read: write ${wanted}`);
+    const [, variable, fallback] = /^\$\{([^:{}]+)(?::([^{}]+))?\}$/.exec(value) ?? [];
+    const defined = variable && valueOf(properties, variable);
+    if (variable && defined === undefined) fallbacks.push(variable);
+    const result = read(defined ?? fallback ?? value);
+    if (result === undefined) throw new Unresolved(`The value “${value}” of ${key} can’t be read: write ${wanted}`);
     return [name, result];
   });
-  const unset = allKeys.filter((name) => !settings.has(canonical(name)));
-  if (unset.length > 0) notes.push(`resilience4j’s default is used for ${formatList(unset)}`);
-  return { values: problems.length === 0 ? (Object.fromEntries(entries) as Values) : undefined, notes, problems };
+  return { values: Object.fromEntries(entries) as Values, fallbacks };
 }
 
 function sentenceOf(values: Values): string {
@@ -206,7 +234,10 @@ function sentenceOf(values: Values): string {
   const last = least < size ? `at least ${least} of the last ${size} calls` : `the last ${size} calls`;
   const calls = values.slidingWindowType === 'timebased' ? `at least ${least} calls in ${size} s` : last;
   const wait = waitMs <= 60_000 ? `${waitMs / 1000} s` : formatTime(waitMs);
-  return `the breaker opens at ${values.failureRateThreshold} % of ${calls} for ${wait}`;
+  const trials = values.permittedNumberOfCallsInHalfOpenState;
+  const isUsual = String(trials) === keys.permittedNumberOfCallsInHalfOpenState.byDefault;
+  const halfOpen = isUsual ? '' : `, uses ${counted(trials, 'trial calls')}`;
+  return `the breaker opens at ${values.failureRateThreshold} % of ${calls} for ${wait}${halfOpen}`;
 }
 
 /** @returns a line that calls the instance; empty if the text has a caller. */

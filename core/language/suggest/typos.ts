@@ -28,7 +28,7 @@ const lookalikes =
  * word, since in a short one it often makes a real word (`plays`, `leaks`). The first letter and the digits must be right: `ever` is not
  * `never`, and `worker-3` is not `worker-2`.
  */
-function isTypoOf(word: string, meant: string): boolean {
+export function isTypoOf(word: string, meant: string): boolean {
   if (word === meant || meant.length < 3 || digitsOf(word) !== digitsOf(meant)) return false;
   let at = 0;
   while (word[at] === meant[at]) at++;

@@ -47,6 +47,7 @@
       {shown.message}
     </h2>
     {#if shown.sentences !== undefined}<p>{shown.sentences}</p>{/if}
+    {#each shown.notes ?? [] as note, at (at)}<div class="muted">{note}.</div>{/each}
     {#if status?.action?.note}<div class="muted">{status.action.note}</div>{/if}
     {#if status?.action || status?.breakable || status?.map || hasFailed || canUndo}
       <div class="row wrap no-print">
@@ -107,10 +108,12 @@
     margin-top: 8px;
     font-size: 17px;
     line-height: 1.5;
+    overflow-wrap: anywhere;
     white-space: pre-line;
     text-indent: 24px hanging each-line;
   }
   .muted {
+    overflow-wrap: anywhere;
     margin-top: 8px;
   }
   .row {

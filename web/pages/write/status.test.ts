@@ -34,7 +34,7 @@ test('corrections are offered together, or the first diagnostic is shown', () =>
 
 test('what a correction changes is shown before the reader accepts it', () => {
   const status = statusFor(`${late}\n40 s: pause bo for 1`);
-  expect(status?.message).toBe('Did you mean this? A number without a unit is read as seconds.');
+  expect(status?.notes).toEqual(['A number without a unit is read as seconds']);
 });
 
 test('the run is described even if an expectation doesn’t parse', () => {

@@ -7,6 +7,8 @@ export interface StatusLine {
   /** `True.`, `Not quite.` and the like, before the rest. */
   lead?: string;
   message: string;
+  /** Listed under the message. */
+  notes?: readonly string[];
   action?: Fix;
   /** The sentences suggested in place of a pasted configuration. */
   sentences?: string;
@@ -21,17 +23,19 @@ export function statusLineOf(answer: Omit<TextAnswer, 'judged' | 'untested'>): S
   const { text, diagnostics, corrected, verdict, fix, mapLink } = answer;
   if (text.trim() === '') return { is: 'empty', message: 'Write who does what, or start with an example.' };
   const [first, ...others] = diagnostics;
-  const notes = diagnostics.flatMap(({ notes = [] }) => notes.map((note) => ` ${note}.`)).join('');
+  const notes = [...new Set(diagnostics.flatMap(({ notes = [] }) => notes))].filter(
+    (note) => !corrected?.includes(note),
+  );
   if (first?.replacesText && corrected !== undefined) {
     const action = { label: 'Use these sentences', text: corrected };
-    return { is: 'mistaken', message: `Was it like this?${notes}`, action, sentences: corrected };
+    return { is: 'mistaken', message: 'Was it like this?', notes, action, sentences: corrected };
   }
   const label = others.length > 0 ? 'Accept all corrections' : 'Accept the correction';
   const accept = corrected !== undefined && { action: { label, text: corrected } };
   if (first && !verdict) {
     const where = text.trim().includes('\n') ? `Line ${first.line}: ` : '';
-    const message = accept ? `Did you mean this?${notes}` : `${where}${first.message}.`;
-    return { is: 'mistaken', message, ...accept };
+    if (accept) return { is: 'mistaken', message: 'Did you mean this?', notes, ...accept };
+    return { is: 'mistaken', message: `${where}${first.headline ?? first.message}.`, notes: first.notes };
   }
   if (!verdict) return undefined;
   const { lead, detail: message = verdict.says } = verdict;

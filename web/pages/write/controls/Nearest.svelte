@@ -54,14 +54,9 @@
       </ul>
     {/if}
     <p class="example">{nearest.text}</p>
-    {#if nearest.differences?.length}
-      <ul class="differences" aria-label="How it differs from your text">
-        {#each nearest.differences as what (what)}<li>{what}</li>{/each}
-      </ul>
-    {/if}
     <div class="row wrap no-print">
       <button type="button" class="chip" onclick={() => onput(nearest!.text)}>Use this example</button>
-      <span class="muted">It simulates only what these lines say.</span>
+      <span class="muted">Then press its names and numbers to change them.</span>
     </div>
     {#if nearest.figure}
       <div class="picture"><Figure figure={nearest.figure} title="The example’s run, not yours" /></div>
@@ -103,11 +98,6 @@
     padding-left: 18px;
     font: 15px/1.4 var(--sans);
     list-style: disc;
-  }
-  .differences {
-    margin-bottom: 12px;
-    color: var(--waits-ink);
-    overflow-wrap: anywhere;
   }
   .example {
     margin: 10px 0;

@@ -1,13 +1,12 @@
 /** A worker of its own, so that a list never delays the figure, and the page's first load doesn't pay for it. */
 import { additions, choicesAt, completionsAt, stepNumber } from '../../../../core/language/edit/index.ts';
 import { run } from '../../../../core/language/index.ts';
-import { nearestExample, type NearestExample } from '../../../../core/language/nearest.ts';
 import { onJob } from '../../../worker.ts';
+import { nearestExample } from './nearest-example.ts';
 
 /** Has no verdict, which could be mistaken for one on the author's text. @param corrected is nearer than any example. */
 function nearestRun(source: string, corrected: string | undefined) {
-  const example: NearestExample =
-    corrected === undefined ? nearestExample(source) : { text: corrected, unsupported: [] };
+  const example = corrected === undefined ? nearestExample(source) : { text: corrected, unsupported: [] };
   return { ...example, figure: run(example.text).figure };
 }
 
