@@ -26,6 +26,7 @@ import type { RunOptions } from './unjudged-run.ts';
 
 export { runIn } from './play.ts';
 export type { TextRun } from './run.ts';
+export { hintFor } from './suggest/hints.ts';
 export type { Simulate } from './unjudged-run.ts';
 
 /** Loads what `parse` needs to translate a configuration that is pasted into this text, if there is one. */

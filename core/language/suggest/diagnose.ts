@@ -82,7 +82,9 @@ function explain(diagnostic: Diagnostic, lines: readonly string[], script: Scrip
     script.declarations.flatMap(({ names }) => names),
   );
   const code = found?.isUnsupported ? 'unsupported' : diagnostic.code;
-  return { ...diagnostic, code, notes: found ? [found.hint, form] : [form] };
+  const needsStart = script.declarations.length === 0 && written === lines.find((line) => /^[^#]/.test(line));
+  const hint = found?.hint ?? (needsStart && nearest && `Who does what is written as in “${exampleDeclaration}”`);
+  return { ...diagnostic, code, notes: hint ? [hint, form] : [form] };
 }
 
 const sentenceExamples = `A sentence reads like “${exampleDeclaration}” or “2 s: pause ana for 20 s”`;
@@ -96,7 +98,7 @@ function expectationExamples({ declarations: [first] }: Script): string {
     call: '“expect no failed call” or “expect at most 9 calls”',
     pay: `“expect 1 charge” or “expect ${who} gives up”`,
   };
-  return `An expectation reads like ${examples[first?.actions[0]?.does ?? ''] ?? '“expect no lost update”'}`;
+  return `An expectation reads like ${examples[first?.actions[0]?.does ?? ''] ?? '“expect no lost update” or “expect no failed call”'}`;
 }
 
 interface LineRewording extends Rewording {

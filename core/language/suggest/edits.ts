@@ -70,21 +70,24 @@ export const synonyms: readonly Edit[] = [
 
 /** Words that only point to a form. They choose a hint, and never make a suggestion. */
 export const relatedWords: readonly Edit[] = [
-  edit('capacity|concurren\\w+|bulkhead|pool|threads|connections|handles?', 'serves calls at a time'),
+  edit('capacity|concurren\\w+|bulkhead|pool|threads|connections|handles?|can do', 'serves calls at a time'),
   edit('rate[- ]?limit\\w*|429s?|bucket|quotas?', 'allows calls'),
-  edit('idempoten\\w+', 'uses key'),
+  edit('keys? (?:\\w+ )?(?:expire[sd]?|ttl)', 'keeps keys for'),
+  edit('(?:pays? .*)?idempoten[\\w-]+', 'uses key'),
+  edit('use(?= curator| kazoo)', 'client'),
+  edit('(?<=^expect .*)within', 'before'),
   edit('retr(?:y|ies|ied)(?! budget)|attempts', 'tries'),
-  edit('back-?off', 'backs off from'),
+  edit('back-?off', 'backs off from 1 s'),
   edit('half-open|probes?', 'uses trial calls'),
   edit('backlog', 'queue'),
   edit('requests?', '$& calls'),
-  edit('(?<!session )time(?:[sd]? )?out', '$& gives up'),
+  edit('(?<!session |breaker .*)time(?:[sd]? )?out', '$& gives up'),
   edit('(?<=^expect .*)(?:latency|p\\d\\d)', 'waits longer'),
   edit('(?<!network )(?:slow\\w*|latency)', 'takes 1 s'),
   edit('split.brain', 'false leader'),
   edit('elect(?:s|ion)?', 'stands for leader'),
   edit('gc|freezes?|frozen?|stalls?', 'pause'),
-  edit('crashe[sd]|die[sd]|(?:is|goes) down|outage', 'kill'),
+  edit('crashe[sd]|die[sd]|(?<!steps? )down|outage', 'kill'),
 ];
 
 /** With a TTL or another service, `for 30 s` could as well be the lock's lifetime. */

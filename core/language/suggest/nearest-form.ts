@@ -24,7 +24,8 @@ function subjectOf(example: string): string {
 
 const actions = actionForms.map(({ example }) => `${subjectOf(example)} ${inSingular(example)}`);
 const events = eventForms.map(({ example }) => `${/open|close/.test(example) ? 'the breaker' : 'ana'} ${example}`);
-const claims = [...events, ...counters.flatMap(({ singular, plural }) => [`no ${singular}`, `at most 2 ${plural}`])];
+const counts = counters.filter(({ id }) => id !== 'holder' && id !== 'leader');
+const claims = [...events, ...counts.flatMap(({ singular, plural }) => [`no ${singular}`, `at most 2 ${plural}`])];
 
 /** A whole sentence for each form. Of two that are equally near, the earlier wins. */
 export const sampleSentences: readonly string[] = [
@@ -38,33 +39,33 @@ export const sampleSentences: readonly string[] = [
 
 const isValue = (word: string): boolean => word.startsWith('{');
 
+const sampleNames = ['ana', 'api', 'payments', 'bank', 'report', 'prices'];
+
 const samples = sampleSentences.map((sentence) => ({
   sentence,
-  words: wordsOf(sentence.replace(/^2 s: |: .*/, '')).filter((word) => isValue(word) || isKeyword(word)),
+  words: wordsOf(sentence.replace(/^2 s: |: .*/, '')).filter((word) => !sampleNames.includes(word)),
 }));
 
-function isKeyword(word: string): boolean {
-  return word === 'breaker' || keywords.has(word) || keywords.has(word.replace(/s$/, ''));
-}
+const vocabulary = new Set(samples.flatMap(({ words }) => words));
 
-const fillers = 'expect when is it that at to of for from in on with by no most after before'.split(' ');
+const fillers = 'expect when is it that than over at to of for from in on with by no most after before'.split(' ');
 const isTelling = (word: string): boolean => !isValue(word) && !fillers.includes(word);
 
 function resembles(written: string, word: string): boolean {
   if (isVerb(written, word) || isVerb(word, written)) return true;
   const stem = (each: string) => each.replace(/(?<=...)(?:ing|e[sd]?|s)$/, '');
-  if (isKeyword(written) || isValue(written)) return false;
+  if (vocabulary.has(written) || keywords.has(written)) return false;
   return stem(written) === stem(word) || isTypoOf(written, word) || isTypoOf(written, word.replace(/s$/, ''));
 }
 
-/** Shared words count for a form, its verb most, and missing words against it. */
-function scoreOf(words: readonly string[], written: readonly string[]): number {
+/** Shared words count for a form, its verb most, and missing words against it. @param written what each word resembles. */
+function scoreOf(words: readonly string[], written: readonly string[][]): number {
   const left = [...written];
   const verbAt = words.findIndex(isTelling);
   let [score, isRelated] = [0, false];
   for (const [at, word] of words.entries()) {
     const weight = at === verbAt ? 4 : isTelling(word) || word === '{path}' ? 3 : 1;
-    const found = left.findIndex((each) => resembles(each, word));
+    const found = left.findIndex((each) => each.includes(word));
     score += found === -1 ? -weight / 3 : weight;
     if (found !== -1) left.splice(found, 1);
     isRelated ||= found !== -1 && weight > 1;
@@ -79,11 +80,12 @@ export function nearestForm(sentence: string, error: ParseError, names: readonly
   const wrong = isTrigger ? sentence.split(': ')[0]! : (error.words ?? sentence).replace(/^\d[^:]*: /, '');
   const written = wordsOf(applyEdits(wrong, [...synonyms, ...relatedWords]));
   const unnamed = written.filter((word) => word === 'breaker' || !names.includes(word));
+  const alike = unnamed.map((each) => [...vocabulary].filter((word) => resembles(each, word)));
   const scores = samples.map(({ words }) => {
     const fits = isExpectation ? words[0] === 'expect' : isTrigger === (words[0] === 'when');
     // Without `expect`, a line is seldom meant as a claim.
     const penalty = !isExpectation && words[0] === 'expect' ? 2.5 : 0;
-    return fits ? scoreOf(words, unnamed) - penalty : -Infinity;
+    return fits ? scoreOf(words, alike) - penalty : -Infinity;
   });
   const best = Math.max(...scores);
   if (best === -Infinity) return isTrigger ? `when ${events[0]}: kill ana` : undefined;
