@@ -11,7 +11,7 @@ import type { BandOf } from '../frame/figure/run.ts';
  * Two of these believe at the same time that they hold what only one can have. The band shows harm from the first
  * harm within it that has a culprit.
  *
- * @param label `both think they hold it`; `short` where there is little room: `two holders`.
+ * @param label `both think they hold it`; `short` where there is little room: `both claim it`. Either is followed by the overlap's length.
  * @param machine whose states tell what they believe.
  * @param leastMs a shorter overlap is left out, unless it does harm.
  */
@@ -57,13 +57,13 @@ export function harms(between: [string, string], label: string, short: string): 
 }
 
 /** A closed breaker lets calls through to a service that hangs, so callers wait. */
-export function waitsOn(between: [breaker: string, service: string], label: string, short: string): BandOf {
+export function waitsOn(between: [breaker: string, service: string]): BandOf {
   return (lanes, _harms, { trace }) => {
     const moves = breakerOf(trace)?.moves;
     const silent = lanes.find(({ id }) => id === between[1])?.spans.filter(({ look }) => look === 'silent') ?? [];
     const waits = moves ? intersect(periodsIn('closed', moves), silent) : [];
     const startsMs = waits.map(({ fromMs }) => fromMs);
-    return bandsAt(waits, { between, label, short }, startsMs);
+    return bandsAt(waits, { between, label: 'callers wait' }, startsMs);
   };
 }
 
@@ -71,7 +71,7 @@ export function waitsOn(between: [breaker: string, service: string], label: stri
 export function outage(who: string, between: [string, string]): BandOf {
   return (_lanes, _harms, run) =>
     faultIntervals(run.trace, 'partition', who).map((stretch): Band => {
-      return { between, ...stretch, tone: 'doubtful', label: 'network down', short: 'down' };
+      return { between, ...stretch, tone: 'doubtful', label: 'network down', short: 'no network' };
     });
 }
 

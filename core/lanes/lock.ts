@@ -94,7 +94,7 @@ function seenByServer({ trace, endMs }: RunView, participant: string): Countdown
     if (last && record.change === 'expired') last.dueMs = record.atMs;
     lasts.delete(record.session);
     if (record.expiresMs === undefined) continue;
-    const next = { fromMs: record.atMs, dueMs: record.expiresMs, endsMs: endMs };
+    const next = { fromMs: record.atMs, dueMs: record.expiresMs, endsMs: Math.min(endMs, trace.records.at(-1)!.atMs) };
     lasts.set(record.session, next);
     counts.push(next);
   }

@@ -13,14 +13,8 @@ import { arrowsOf, type Message } from './messages.ts';
  * A payer's attempts, with a mark for each timeout, and what it reports in the end.
  *
  * @param address of the retry.
- * @param concludes the message for a success and for a failure: `Thank you`. Its last word is the short label.
  */
-export function attemptsLane(
-  id: string,
-  name: string,
-  address: string,
-  concludes: Record<'succeeded' | 'failed', string>,
-): LaneOf {
+export function attemptsLane(id: string, name: string, address: string): LaneOf {
   return (run) => {
     const steps = stepsOf(run.trace, address).filter(({ from, to }) => from !== to);
     const gaveUp = steps.filter(
@@ -29,11 +23,8 @@ export function attemptsLane(
     const spans = steps.map((step): LookChange => {
       const { atMs, effects } = step;
       const outcome = textOf(effects.find(({ type }) => type === 'settled')?.['outcome'], 'type');
-      if (outcome === 'succeeded' || outcome === 'failed') {
-        const says = `“${concludes[outcome]}”`;
-        const tone = outcome === 'failed' ? 'done' : 'holds';
-        return { atMs, ...ground(tone, says, `“${concludes[outcome].split(' ').at(-1)}”`) };
-      }
+      if (outcome === 'succeeded') return { atMs, ...ground('holds', '“Thank you”', '“Thanks”') };
+      if (outcome === 'failed') return { atMs, ...ground('done', '“Payment failed”', '“failed”') };
       const mark = markOf(run, step);
       if (mark === 'calls') return { atMs, look: 'thin', tone: 'waits', says: 'waits for an answer' };
       return { ...blank, atMs, says: mark === 'backs-off' ? 'will try again' : '' };

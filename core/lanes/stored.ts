@@ -30,7 +30,7 @@ export function stored(id: string, name: string, what: string): LaneOf {
       const arrow = writeArrow(run, id, write, number, newest);
       if (write.isAccepted) newest = Math.max(newest, number ?? 0);
       if (write.lateAfter !== undefined) return { ...arrow, tone: 'harm', label: 'late write', short: 'late' };
-      return write.overwrites ? { ...arrow, tone: 'harm', label: 'lost update', short: 'lost' } : arrow;
+      return write.overwrites ? { ...arrow, tone: 'harm', label: 'lost update' } : arrow;
     });
     const lost = arrowsOf(run, 'resource', ({ sent, arrivedMs }) => {
       return sent.to === 'resource' && arrivedMs === null ? { to: id } : undefined;

@@ -48,3 +48,9 @@ pause the model for 60 s`;
   const { figure } = run(text);
   expect(figure!.lanes.map(({ id, rows }) => `${id}: ${rows}`)).toEqual(['app: 1', 'api: 2', 'service: 1']);
 });
+
+test('a figure ends with its run, so a healthy leader has no countdown', () => {
+  const played = run('ana and bo stand for leader, write the prices every 2 s\n5 s: pause ana for 20 s');
+  expect(played.figure!.endMs).toBe(played.run!.endMs);
+  expect(played.figure!.lanes.flatMap(({ wedges }) => wedges)).toHaveLength(1);
+});

@@ -3,12 +3,17 @@ import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import type { Run } from '../stage/run.ts';
 import { stageOf } from '../stage/stage-of.ts';
+import { formatDuration } from '../text/duration.ts';
 import { harmsOf } from './judge/harms.ts';
+import { occurrences } from './judge/occurrences.ts';
 import type { TextRun } from './run.ts';
 
 /** @returns the stage of a text's run; undefined for a text with diagnostics, which has no run. */
-export function stageOfText({ run, setup }: Pick<TextRun, 'run' | 'setup'>): Stage | undefined {
-  return run && setup && stageOf(stagedRunOfText({ run, setup }));
+export function stageOfText(played: TextRun): Stage | undefined {
+  const { run, setup } = played;
+  const stage = run && setup && stageOf(stagedRunOfText({ run, setup }));
+  if (stage) noteExpectations(stage, played);
+  return stage;
 }
 
 export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | 'setup'>>): Run {
@@ -16,4 +21,37 @@ export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | '
   // The text's own figure may end before the run does, and a figure leaves out what happens at its very end.
   const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: run, endMs: run.endMs + 1 };
   return { ...run, harms, actors: setup.actors, figure: figureOf(run.trace, spec) };
+}
+
+/** With more occurrences than this, only the verdict is noted, which counts them. */
+const mostNoted = 5;
+
+/** Adds each verdict's sentence to the step that decides it. One that only the whole run can confirm goes to the last. */
+export function noteExpectations(stage: Stage, { script, judged = [], run, setup }: TextRun): void {
+  for (const [at, { holds, says, atMs = Infinity, failsAtMs = atMs }] of judged.entries()) {
+    const { claim } = script.expects[at]!;
+    const needsWholeRun = 'how' in claim ? claim.how !== 'ever' : claim.least === 0;
+    const decidedMs = !holds ? failsAtMs : needsWholeRun ? Infinity : atMs;
+    note(stage, decidedMs, says);
+    const counted = 'counter' in claim ? occurrences(claim.counter, run!, setup!) : [];
+    if (counted.length > mostNoted) continue;
+    for (const later of counted.filter((occurrence) => occurrence.atMs > decidedMs))
+      note(stage, later.atMs, run!.capitalize(`${later.says}, at ${formatDuration(later.atMs)}.`));
+  }
+}
+
+function note(stage: Stage, atMs: number, sentence: string): void {
+  const index = stepOfEvent(stage, atMs);
+  const next = stage.steps[index]!;
+  const beginsMs = Math.min(next.atMs, ...next.messages.map(({ sent }) => sent.atMs));
+  const step = beginsMs > atMs + 0.5 ? (stage.steps[index - 1] ?? next) : next;
+  step.expected = step.expected ? `${step.expected} ${sentence}` : sentence;
+}
+
+/** @returns the first step that shows what happens at a time; of several in one millisecond, the one that does harm. */
+export function stepOfEvent({ steps }: Stage, atMs: number): number {
+  // Some verdicts round their times.
+  const harm = steps.findIndex((step) => step.isHarm && Math.abs(step.atMs - atMs) <= 0.5);
+  const first = harm >= 0 ? harm : steps.findIndex((step) => step.atMs >= atMs - 0.5);
+  return first >= 0 ? first : steps.length - 1;
 }

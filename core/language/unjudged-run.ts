@@ -129,7 +129,9 @@ function drawFigure({ settings }: Script, { setup, run, injected, coversMs }: Pl
     mayBeStuck &&
     setup.lanes.some((lane) => lane(run)?.spans?.some(({ tone, toMs }) => tone === 'waits' && toMs >= run.endMs));
   const endMs = roundedUp(Math.max(lastMs * 1.08, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
-  return figureOf(run.trace, { ...spec, endMs });
+  // Past the end of a run that was still busy, everybody would seem to stop.
+  const knownMs = Math.min(endMs, Math.max(run.endMs, coversMs));
+  return { ...figureOf(run.trace, { ...spec, endMs: knownMs }), roundedEndMs: endMs };
 }
 
 /** Long enough to see that a wait outlasts any usual timeout. */

@@ -26,5 +26,5 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
 function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {
   const { flights = [], ...stage } = finishedStage(run);
   const narration = narrationOf(run, stage.boxes);
-  return { stage: { ...stage, steps: withTraffic(stageSteps(narration), flights) }, narration };
+  return { stage: { ...stage, steps: withTraffic(stageSteps(narration, stage.wires), flights) }, narration };
 }

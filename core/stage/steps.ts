@@ -5,7 +5,7 @@
  */
 import type { Transfer } from '../facts/messages.ts';
 import { isAct } from '../check/harm.ts';
-import type { StageBox, StageStep } from '../frame/stage/stage.ts';
+import type { StageBox, StageMessage, StageStep, StageWire } from '../frame/stage/stage.ts';
 import { instantOf, valueAt } from '../frame/stage/track.ts';
 import { operationOf } from '../trace/fields.ts';
 import type { TraceRecord } from '../trace/record.ts';
@@ -35,17 +35,18 @@ export function narrationOf(run: Run, boxes: readonly StageBox[]): RunNarration 
   return { run, cast, episodes, candidates };
 }
 
-export function stageSteps({ run, cast, candidates }: RunNarration): StageStep[] {
+export function stageSteps({ run, cast, candidates }: RunNarration, wires: readonly StageWire[]): StageStep[] {
   const { boxes } = cast;
   const { records } = run.trace;
   const code = (boxes.find(({ tier }) => tier === 'code') ?? boxes[0])?.id ?? '';
   const start = lastAtRest(cast, candidates);
   const steps: StageStep[] = [
-    { ...instantOf(start), text: run.capitalize(firstSentence(cast)), focus: code, messages: [] },
+    { ...instantOf(start), text: run.capitalize(firstSentence(cast, wires)), focus: code, messages: [] },
   ];
   let waiting: Transfer[] = [];
+  const drawn = new Set<Transfer>();
   for (const passage of fold(cast, candidates)) {
-    const step = stepOf(cast, passage, steps.at(-1)!.atMs, waiting);
+    const step = stepOf(cast, passage, steps.at(-1)!.atMs, pillsOf(cast, passage, waiting, drawn));
     const shown = passage.candidates.flatMap(({ told }) => told.transfers);
     waiting = [...new Set([...waiting, ...shown])].filter(
       (transfer) => operationOf(transfer.body) !== 'ping' && isOnItsWay(transfer, step.seq),
@@ -74,7 +75,7 @@ function lastAtRest({ run, machineAt }: StageCast, candidates: readonly StepCand
   return records[Math.min(records.find(begins)?.seq ?? records.length, firstTold) - 1] ?? { atMs: 0, seq: 0 };
 }
 
-function stepOf(cast: StageCast, passage: Passage, sinceMs: number, waiting: readonly Transfer[]): StageStep {
+function stepOf(cast: StageCast, passage: Passage, sinceMs: number, messages: StageMessage[]): StageStep {
   const { is, candidates } = passage;
   const last = candidates.at(-1)!;
   const line = is === 'single' ? lineOf(last) : undefined;
@@ -87,9 +88,10 @@ function stepOf(cast: StageCast, passage: Passage, sinceMs: number, waiting: rea
     text: [cast.run.capitalize(text), ...tellHarms(cast, untold)].join(' '),
     focus: (harm ?? last).box.id,
     ...(line !== undefined && { line }),
-    messages: pillsOf(cast, passage, waiting),
+    messages,
     ...(harm && { isHarm: true }),
     ...(isFault && { isFault }),
+    ...(candidates.some(({ told }) => told.rank === 'change' || told.rank === 'always') && { isChange: true }),
   };
 }
 

@@ -40,7 +40,7 @@ function testsIn(moves: Breaker['moves']): Arrow[] {
 /** A short label would stand beside a pause, where the breaker is closed. Only one that is stuck has room for it. */
 export const refusals: BandOf = (lanes, found, run) => {
   const label = run.trace.header.variant === 'recovery' ? 'still open' : 'refuses calls to a healthy service';
-  const short = run.trace.header.variant === 'stuck' ? 'refuses calls' : label;
+  const short = run.trace.header.variant === 'stuck' ? 'needless refusals' : label;
   return harms(['service', 'breaker'], label, short)(lanes, found, run);
 };
 
@@ -49,6 +49,6 @@ export function breakerFigure(rulesOf: (variant: string, knobs: Knobs) => Breake
   const lane = breaker('The breaker', (found, { variant, knobs }) => countsOfBreaker(found, rulesOf(variant, knobs)));
   return {
     lanes: [service('The service'), lane],
-    bands: [harms(['service', 'breaker'], 'refuses calls to a healthy service', 'refuses calls')],
+    bands: [harms(['service', 'breaker'], 'refuses calls to a healthy service', 'needless refusals')],
   };
 }

@@ -141,10 +141,7 @@ export default lesson({
     'ana-is-thanked': (record) => record.kind === 'step' && record.actor === ana && isSuccess(record.event),
   },
   axisMs: 14_000,
-  lanes: [
-    theBank,
-    attemptsLane('shop', 'The shop', 'shop/retry', { succeeded: 'Thank you', failed: 'Payment failed' }),
-  ],
+  lanes: [theBank, attemptsLane('shop', 'The shop', 'shop/retry')],
   remedies: {
     'ask-first': {
       title: 'Ask the bank before trying again',

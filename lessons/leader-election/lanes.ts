@@ -56,7 +56,7 @@ export const countdown: LaneOf = ({ trace }) => {
   );
   const last = heard.at(-1);
   if (!last) return undefined;
-  const words = { label: 'time left since her last heartbeat', short: 'since last heartbeat' };
+  const words = { label: 'time left since her last heartbeat', short: 'time left' };
   return {
     id: 'zookeeper',
     name: 'ZooKeeper',

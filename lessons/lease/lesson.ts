@@ -120,7 +120,7 @@ export default lesson({
     beliefs('bo', leased),
     stored('resource', 'The report', 'report'),
   ],
-  bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'two holders', 'lock', 0)],
+  bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'both claim it', 'lock', 0)],
   remedies: {
     margin: {
       title: 'Stop a second early',

@@ -2,7 +2,6 @@ import type { Arrow, Band, Mark, Span } from '../../core/frame/figure/figure.ts'
 import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { requestsIn, type RequestInterval } from '../../core/facts/calls.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
-import { noticeableMs } from '../../core/facts/overlaps.ts';
 import { expiriesOf } from '../../core/facts/sessions.ts';
 import { effectsIn, stepsOf, type Interval } from '../../core/facts/steps.ts';
 import { during, ground, inTurn, isIn, blank, type LookChange } from '../../core/frame/figure/spans.ts';
@@ -16,15 +15,13 @@ export const price: LaneOf = (run) => {
   const notifications = stepsOf(run.trace, follower).filter(({ event }) => event.type === 'notified');
   const unwatched = sessionSpans(run).filter(({ tone }) => tone !== 'holds');
   const missed = prices.slice(1).filter(({ step }) => isIn(unwatched, step.atMs));
-  // Low bars have no room for a price, so the arrows say it.
-  const priceAt = (atMs: number) => prices.findLast(({ step }) => step.atMs <= atMs + noticeableMs)?.value ?? 'fires';
   const arrow = (atMs: number): Arrow => ({ from: 'price', to: 'ana', sentMs: atMs, arrivedMs: atMs, tone: 'calls' });
   return {
     id: 'price',
     name: 'The price',
     spans: inTurn(prices.map(({ step, value }) => ({ atMs: step.atMs, ...ground('done', value) }))),
     arrows: [
-      ...notifications.map(({ atMs }) => ({ ...arrow(atMs), label: 'watch fires', short: priceAt(atMs) })),
+      ...notifications.map(({ atMs }) => ({ ...arrow(atMs), label: 'watch fires', short: 'fires' })),
       ...missed.map(({ step }) => {
         return { ...arrow(step.atMs), to: 'session', refused: true, label: 'nobody is told', short: 'not told' };
       }),

@@ -72,7 +72,7 @@ function lostHeartbeats({ trace: { records } }: RunView): Arrow[] {
     const sent = record.kind === 'lost' ? records[record.cause ?? -1] : undefined;
     if (sent?.kind !== 'send' || sent.actor !== 'bo/session' || textOf(sent.message['request'], 'op') !== 'ping')
       return [];
-    const words = { label: 'heartbeat: lost', short: 'heartbeat' };
+    const words = { label: 'heartbeat: lost', short: 'lost' };
     return [{ from: 'bo', to: 'place', sentMs: sent.atMs, arrivedMs: null, tone: 'calls', ...words }];
   });
 }

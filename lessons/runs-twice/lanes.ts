@@ -33,15 +33,19 @@ export const billed: LaneOf = (run) => {
   const some = (count: number, words: string) => (count < customers ? `${count} of ${customers} ${words}` : words);
   const changes: LookChange[] = [{ atMs: 0, ...ground('done', 'no bill yet', 'none') }];
   const byFirst = firsts.filter(({ who }) => who === firsts[0]?.who).length;
-  const once = { ...ground('holds', some(byFirst, 'billed once'), 'once'), says: 'billed once' };
-  const twice = { ...ground('harm', some(seconds.length, 'billed twice'), 'twice'), says: 'billed twice' };
+  const once = { ...ground('holds', some(byFirst, 'billed once'), some(byFirst, 'once')), says: 'billed once' };
+  const twice = {
+    ...ground('harm', some(seconds.length, 'billed twice'), some(seconds.length, 'twice')),
+    says: 'billed twice',
+  };
   if (firsts[0]) changes.push({ atMs: firsts[0].atMs, ...once });
   if (seconds[0]) changes.push({ atMs: seconds[0].atMs, ...twice });
   else if (firsts.length < customers && isComplete(run.trace)) {
     // It's final once the last replica has made up its mind, or is dead.
     const decidedMs = stepsOf(run.trace, 'job').findLast(({ from, to }) => from !== to)?.atMs ?? 0;
     const atMs = Math.max(decidedMs, faultIntervals(run.trace, 'kill', 'ana')[0]?.fromMs ?? 0);
-    changes.push({ atMs, ...ground('harm', some(customers - firsts.length, 'never billed'), 'left out') });
+    const unbilled = customers - firsts.length;
+    changes.push({ atMs, ...ground('harm', some(unbilled, 'never billed'), some(unbilled, 'left out')) });
   } else if (firsts.length === customers && byFirst < customers)
     changes.push({ atMs: firsts.at(-1)!.atMs, ...ground('holds', 'all billed once', 'all once') });
   const arrows = billingRequestsIn(run.trace).map(({ who, atMs, isSecond, isDropped }, at, all): Arrow => {

@@ -32,7 +32,7 @@ export const modelLoad: LaneOf = (run) => {
   const { limit, retryMs, quotaPerMinute } = run.trace.header.knobs;
   const refused = throttledCalls(run.trace);
   const keepsUp = { ...ground('holds', `up to ${limit} at a time`), label: `serves up to ${limit} at a time` };
-  const refuses = { ...ground('harm', 'refuses calls', 'refuses'), label: `serves ${limit}, refuses the rest` };
+  const refuses = { ...ground('harm', 'refuses calls', 'full'), label: `serves ${limit}, refuses the rest` };
   const changes = refused.flatMap(({ atMs }, at): LookChange[] => {
     const calmMs = atMs + 2 * retryMs!;
     const isLast = (refused[at + 1]?.atMs ?? Infinity) > calmMs;

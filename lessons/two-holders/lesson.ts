@@ -76,7 +76,7 @@ export default lesson({
     beliefs('bo', lostLock),
     stored('resource', 'The report', 'numbers'),
   ],
-  bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'two holders')],
+  bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'both claim it')],
   remedies: {
     'short-session': {
       title: 'A shorter timeout: 4 s',

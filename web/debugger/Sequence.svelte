@@ -1,7 +1,7 @@
-<!-- The steps as a message sequence chart, with time running downwards. A step without a message shows its sentence. -->
+<!-- The steps as a message sequence chart, with time running downwards. -->
 <script lang="ts">
   import type { Stage } from '../../core/frame/stage/stage.ts';
-  import { type SequenceArrow, sequenceOf } from '../../core/frame/views/sequence.ts';
+  import { hasNote, type SequenceArrow, sequenceOf } from '../../core/frame/views/sequence.ts';
   import { formatClock } from '../../core/text/duration.ts';
   import { keepInView } from './keep-in-view.ts';
 
@@ -49,9 +49,9 @@
           <span class="lifelines" class:none={columns.length === 0}>
             {#each arrows as each, at (at)}
               {@render arrow(each)}
-            {:else}
-              <span class="note" class:harm={step.isHarm}>{step.text}</span>
             {/each}
+            {#if hasNote({ step, arrows })}<span class="note" class:harm={step.isHarm}>{step.text}</span>{/if}
+            {#if step.expected}<b class="note">{step.expected}</b>{/if}
           </span>
         </button>
       </li>

@@ -10,7 +10,7 @@ const widths = [280, 308, 343, 359, 375, 420];
 
 test.each(widths)('at %i px, a band says what it is, not only how long', (width) => {
   for (const height of [280, 420])
-    expect(textsAt(width, height).map(({ text }) => text)).toContain('false holder for 4.5 s');
+    expect(textsAt(width, height).map(({ text }) => text)).toContain('both claim it for 4.5 s');
 });
 
 test.each(widths)('at %i px, a label keeps clear of its lane’s name', (width) => {

@@ -8,6 +8,8 @@ export interface Figure {
   /** When the run began, in milliseconds since 1970; the axis then shows the time of day, in UTC. */
   startedAtMs?: number;
   endMs: number;
+  /** A time from `endMs` up to this one may be asked for, and shows the end. */
+  roundedEndMs?: number;
   lanes: Lane[];
   bands: Band[];
   arrows: Arrow[];

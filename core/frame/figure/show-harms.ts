@@ -32,18 +32,12 @@ export function hasHarmTone({ spans = [], marks = [] }: Partial<Lane>): boolean 
   return [...spans, ...marks].some(({ tone }) => tone === 'harm');
 }
 
-const shortLabels: Partial<Record<Harm['kind'], string>> = {
-  deadlock: 'deadlock',
-  misled: 'not true',
-  never: 'for good',
-};
-
 /** Marks a harm in the lane of somebody involved, or else in one of its own. A lane that counts its marks can't take another. */
 function withMark(lanes: readonly Lane[], { kind, victim, culprit, text }: Harm, atMs: number): Lane[] {
   const marked = (lane: Lane): Lane => ({
     ...lane,
     marks: [...lane.marks, { atMs, look: 'stop', tone: 'harm' }],
-    notes: [...(lane.notes ?? []), { atMs, text: text.slice(0, -1), short: shortLabels[kind] ?? 'harm' }],
+    notes: [...(lane.notes ?? []), { atMs, text: text.slice(0, -1), short: kind === 'deadlock' ? kind : 'harm' }],
   });
   const own = lanes.find(
     ({ id, counts, stairs }) => (id === victim || id === culprit) && (!counts || stairs.length > 0),

@@ -61,7 +61,7 @@ function drawRow(
 ): void {
   const middle = y + height / 2;
   const between = (fromMs: number, toMs: number): Box => ({ x: x(fromMs), y, width: x(toMs) - x(fromMs) - 1, height });
-  const shortName = row.name.replace(/^\S+ (\p{Ll})/u, (_, first: string) => first.toUpperCase());
+  const shortName = row.name.replace(/^(?:The|Your|\d+) (\p{Ll})/u, (_, first: string) => first.toUpperCase());
   pen.text('', [1, middle], isNarrow ? shortName : row.name, 13, 'start');
   for (const [i, [fromMs, , band]] of row.bands.entries())
     if (band) drawBand(pen, band, between(fromMs, row.bands[i + 1]?.[0] ?? headMs));

@@ -240,7 +240,7 @@ function watchLook(
   scene: Scene,
   { watches }: ZooKeeperBox,
   watch: StageWatch,
-): { tone: Tone; word: string } | undefined {
+): { tone: Tone; word: string; short?: string } | undefined {
   const { now, step } = scene;
   if (isAlive(watch, now)) return { tone: 'waits', word: 'watch' };
   const isLatest =
@@ -248,10 +248,12 @@ function watchLook(
       ({ owner, path, from }) => owner === watch.owner && path === watch.path && hasHappened(from, now),
     ) === watch;
   // The absence of a lost watch is the point, so it stays until a new one is set.
-  if (watch.end === 'lost' && isLatest) return { tone: 'done', word: 'watch is gone' };
+  if (watch.end === 'lost' && isLatest) return { tone: 'done', word: 'watch is gone', short: 'no watch' };
   if (watch.end !== 'fired' || !isLatest || !isShown(watch, scene)) return undefined;
   const isUnderWay = step.messages.some(({ to, ended }) => to === watch.owner && !hasHappened(ended, now));
-  return isUnderWay ? { tone: 'calls', word: 'watch fires' } : { tone: 'done', word: 'watch has fired' };
+  return isUnderWay
+    ? { tone: 'calls', word: 'watch fires', short: 'fires' }
+    : { tone: 'done', word: 'watch has fired', short: 'fired' };
 }
 
 /** An arc from the watcher's own znode, or from its session, to the znode that it watches. */
@@ -295,7 +297,7 @@ function drawWatch(
   if (own && (scene.plan.isTight || (look.tone === 'waits' && scene.openCard !== watch.owner))) return;
   if (mayBeHerd && scene.openCard !== watch.owner) return;
   const lettering = { look: look.tone === 'waits' ? 'waits' : `strong ${look.tone}`, size: scene.plan.sizes.text };
-  const texts = [`${card.name}’s ${isOld ? 'old ' : ''}${look.word}`, look.word, look.word.split(' ').at(-1)];
+  const texts = [`${card.name}’s ${isOld ? 'old ' : ''}${look.word}`, look.word, look.short];
   if (isAcross) {
     const [side, right] = [Math.sign(from[1] - to[1]) || 1, target.box.x + target.box.width];
     const y = own ? from[1] - side * 8 : from[1] + side * Math.min(46, column.height / 2 - 7);

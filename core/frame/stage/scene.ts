@@ -67,13 +67,14 @@ export function baseline(y: number, size: number): number {
   return y + size * 0.34;
 }
 
-/** @returns the first text that fits, or else the last one cut short. */
+/** @returns the first text that fits, or else the last one cut short, but never within a number. */
 export function fitting(texts: readonly (string | undefined)[], width: number, size: number, isBold = false): string {
   const given = texts.filter((text) => text !== undefined);
   let text = given.find((candidate) => textWidth(candidate, size, isBold) <= width);
   if (text !== undefined) return text;
   text = given.at(-1) ?? '';
-  while (text !== '' && textWidth(`${text}…`, size, isBold) > width) text = text.slice(0, -1).trimEnd();
+  while (text !== '' && textWidth(`${text}…`, size, isBold) > width)
+    text = text.replace(/(\d[\d.,]*|.)$/su, '').trimEnd();
   return text.length < 2 ? '' : `${text}…`;
 }
 

@@ -47,7 +47,7 @@ interface BoxBase {
 /** A few words and their colour. */
 export interface Status {
   text: string;
-  /** A fallback of at most 14 characters, for when the text is too long. */
+  /** Says the same in about 14 characters, for when the text is too long. */
   short?: string;
   tone: Tone;
   /** What is believed, if it is a belief: `I hold the lock`. */
@@ -343,6 +343,10 @@ export interface StageStep extends Instant {
   isHarm?: boolean;
   /** A fault begins or ends in this step, or the scenario hangs or slows something. */
   isFault?: boolean;
+  /** A state or a belief changes in this step. */
+  isChange?: boolean;
+  /** Sentences on what a text's `expect` lines name, if it happens in this step or before the next. */
+  expected?: string;
 }
 
 export interface StageMessage {
@@ -366,6 +370,8 @@ export interface StageMessage {
   name?: string;
   /** The attempt on whose wire it travels, from 1. */
   attempt?: number;
+  /** The calls that it answers, if no step shows them. */
+  request?: Pick<StageMessage, 'label' | 'sent'>;
 }
 
 /** A state machine, and every process that runs it. */

@@ -5,6 +5,8 @@ import { arrowhead, clamp, writeFitting } from '../stage/scene.ts';
 import { arrowLabel, hasNote, type Sequence, type SequenceArrow } from './sequence.ts';
 
 const [size, lineHeight] = [13, 16];
+/** The names are repeated after this many pixels, so that some are on screen wherever a page is scrolled to. */
+const headsEvery = 480;
 
 /** A sequence diagram under construction, from the top down. */
 interface Diagram extends Canvas {
@@ -13,6 +15,8 @@ interface Diagram extends Canvas {
   width: number;
   lifelines: number[];
   y: number;
+  /** The top of the latest row of names. */
+  headsY: number;
 }
 
 /** @param current the index of the row to mark, if any. */
@@ -24,17 +28,19 @@ export function drawSequence(
   const times = rows.map(({ step }) => formatClock(step.atMs, rows.at(-1)!.step.atMs));
   const left = Math.max(...times.map((time) => textWidth(time, 12))) + 8;
   const lifelines = columns.map((_, i) => left + ((i + 0.5) * (width - left)) / columns.length);
-  const diagram: Diagram = { shapes: [], left, width: width - left, lifelines, y: 0 };
+  const diagram: Diagram = { shapes: [], left, width: width - left, lifelines, y: 0, headsY: 0 };
   const behind: Canvas = { shapes: [] };
-  const tops = drawHeads(
-    diagram,
-    columns.map(({ name }) => name),
-  );
+  const names = columns.map(({ name }) => name);
+  const tops = drawHeads(diagram, names);
   for (const [i, row] of rows.entries()) {
+    if (diagram.y - diagram.headsY > headsEvery && i < rows.length - 1) drawHeads(diagram, names);
     const top = diagram.y;
     if (times[i] !== times[i - 1]) placeText(diagram, 'done', times[i]!, 12, [0, top + 18]);
     for (const arrow of row.arrows) drawArrow(diagram, arrow);
-    if (hasNote(row)) drawNote(diagram, row, lifelines[columns.findIndex(({ id }) => id === row.step.focus)]);
+    const { focus, text, isHarm, isFault, expected } = row.step;
+    const x = lifelines[columns.findIndex(({ id }) => id === focus)];
+    if (hasNote(row)) drawNote(diagram, text, isHarm ? 'tint harm' : isFault ? 'tint waits' : 'box', x);
+    if (expected) drawNote(diagram, expected, 'tint calls', x);
     if (i === current) rect(behind, 'hollow calls', { x: -5, y: top, width: width + 10, height: diagram.y - top }, 6);
   }
   const [highlight] = behind.shapes;
@@ -48,11 +54,12 @@ function drawHeads(diagram: Diagram, names: readonly string[]): number[] {
   const pitch = diagram.width / names.length;
   const wanted = names.map((name) => textWidth(name, size, true) + 12);
   const levels = Math.min(3, Math.ceil(Math.max(...wanted) / pitch));
-  diagram.y = levels * 28 + 2;
+  diagram.headsY = diagram.y && diagram.y + 6;
+  diagram.y = diagram.headsY + levels * 28 + 2;
   return names.map((name, i) => {
     const width = Math.min(Math.max(wanted[i]!, Math.min(pitch - 8, 96)), levels * pitch - 2, diagram.width);
     const x = clamp(diagram.lifelines[i]! - width / 2, 0, diagram.left + diagram.width - width);
-    const y = (i % levels) * 28;
+    const y = diagram.headsY + (i % levels) * 28;
     rect(diagram, 'paper', { x, y, width, height: 24 }, 6);
     writeFitting(diagram, [name], [x + width / 2, y + 16.5, 'middle'], { look: 'ink strong', size, width: width - 6 });
     return y + 24;
@@ -73,10 +80,9 @@ function drawArrow(diagram: Diagram, { message, from, to }: SequenceArrow): void
   diagram.y = y + 6;
 }
 
-function drawNote(diagram: Diagram, { step }: Sequence['rows'][number], x = diagram.left + diagram.width / 2): void {
-  const ground = step.isHarm ? 'tint harm' : step.isFault ? 'tint waits' : 'box';
+function drawNote(diagram: Diagram, text: string, ground: string, x = diagram.left + diagram.width / 2): void {
   diagram.y += 3;
-  drawLabel(diagram, step.text, x, { look: 'ink', ground, padding: 3 });
+  drawLabel(diagram, text, x, { look: 'ink', ground, padding: 3 });
   diagram.y += 3;
 }
 

@@ -53,7 +53,7 @@ export function stageDrawing(stage: Stage, position: StagePosition, size: Drawin
 export function sequenceDrawing(excerpt: SequenceExcerpt, step: number | undefined, size: DrawingSize): PageDrawing {
   const { width } = pageRooms[size];
   const { height, ...drawn } = drawSequence(excerpt, width, step === undefined ? undefined : step - excerpt.first);
-  const description = excerpt.rows.map((row) => row.step.text).join(' ');
+  const description = excerpt.rows.flatMap((row) => [row.step.text, row.step.expected ?? []].flat()).join(' ');
   return withFootnote({ view: { x: 0, y: 0, width, height }, ...drawn, rules, description }, excerpt.omitted);
 }
 

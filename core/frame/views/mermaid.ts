@@ -17,6 +17,7 @@ export function mermaidSequence({ columns, rows, omitted }: SequenceExcerpt): st
       return `p${from}${arrow}p${to}: ${escape(arrowLabel(message))}`;
     }),
     ...(hasNote(row) ? [note(`${formatClock(row.step.atMs, rows.at(-1)!.step.atMs)} · ${row.step.text}`)] : []),
+    ...(row.step.expected ? [note(row.step.expected)] : []),
   ]);
   const participants = names.map((name, i) => `participant p${i} as ${escape(name)}`);
   return ['sequenceDiagram', ...indent([...participants, ...body, note(omitted)])].join('\n');

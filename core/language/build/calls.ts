@@ -96,8 +96,8 @@ function breakerSetup({ clients, resources, names }: Participants, rules: Breake
       breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs),
     ],
     bands: [
-      harms(['service', 'breaker'], 'refuses calls to a healthy service', 'refuses calls'),
-      waitsOn(['breaker', 'service'], 'callers wait', 'wait'),
+      harms(['service', 'breaker'], 'refuses calls to a healthy service', 'needless refusals'),
+      waitsOn(['breaker', 'service']),
     ],
   };
 }

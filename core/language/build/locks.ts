@@ -142,7 +142,7 @@ function lockFigure(participants: Participants, permits: number): Lanes {
     return { lanes: [...names.map((name) => permitLane(name, permits)), ...resourceLanes(participants)] };
   return {
     lanes: [lock('The lock'), ...names.map(inLine), ...resourceLanes(participants)],
-    bands: [bothHold(names, 'both think they hold it', 'false holder')],
+    bands: [bothHold(names, 'both think they hold it', 'both claim it')],
   };
 }
 

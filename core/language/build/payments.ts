@@ -49,13 +49,7 @@ export function paymentSetup({ clients, resources }: Participants): BuiltSetup {
       event: { type: 'slow', serviceMs: action?.ms ?? defaultChargeMs },
     })),
     faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
-    lanes: [
-      attemptsLane(name, displayName(name, names), `${name}/retry`, {
-        succeeded: 'Thank you',
-        failed: 'Payment failed',
-      }),
-      charges(displayName(bank, names), charging),
-    ],
+    lanes: [attemptsLane(name, displayName(name, names), `${name}/retry`), charges(displayName(bank, names), charging)],
     inject({ type, forMs }, fromMs) {
       // A `cut` between a and b loses the next message from b to a.
       const toMs = fromMs + (forMs ?? 600_000);

@@ -77,7 +77,7 @@ export function serviceSetup(participants: Participants): BuiltSetup {
     bands: [
       isElection
         ? bothHold(names, 'both lead', 'two lead')
-        : bothHold(names, 'both think they hold it', 'false holder'),
+        : bothHold(names, 'both think they hold it', 'both claim it'),
     ],
   };
 }
@@ -196,7 +196,7 @@ function serviceLane(name: string): LaneOf {
     spans = during(spans, faultIntervals(run.trace, 'pause', serviceAddress), away('frozen'));
     spans = during(spans, faultIntervals(run.trace, 'kill', serviceAddress), away('down'));
     const jumps = faultRecordsOf(run.trace).filter(({ fault }) => fault.type === 'skew');
-    const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps', short: 'clock' }));
+    const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps' }));
     return { id: serviceAddress, name, spans, notes };
   };
 }

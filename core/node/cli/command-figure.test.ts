@@ -93,7 +93,7 @@ test('a text and its trace give the same Mermaid', async () => {
   writeFileSync(text, 'ana takes /lock, works 1 s');
   await callZootrope('run', text, '--seed', '3', '--out', trace);
   const drawn = await callZootrope('figure', text, '--seed', '3', '--format', 'mermaid');
-  expect(drawn.stdout).toMatch(/^sequenceDiagram\n.*p1->>p0: join the line\n/s);
+  expect(drawn.stdout).toMatch(/^sequenceDiagram\n.*p0->>p\d: join the line\n/s);
   expect(await callZootrope('figure', trace, '--format', 'mermaid')).toEqual(drawn);
 });
 

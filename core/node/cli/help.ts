@@ -108,7 +108,8 @@ that is not true, it says where and exits with 1.
   --set KNOB=VALUE         as for "zootrope run"
   --decide DECISION        as for "zootrope run"
   --at TIME|BEAT           shows the run up to a time, such as 12s or 800ms, or up to a beat of the lesson, by its
-                           number (default: the whole run; for a stage or a statechart, the first harm)
+                           number (default: the whole run; for a stage or a statechart, what is expected
+                           or the first harm)
   --out FILE               writes a .svg, .html or .mmd file (default: standard output). The HTML page also lists the events
   --line N                 draws only the fence at that line of a page, with its settings
   --page PAGE.md           with "-": the name of the page on standard input, for example after another tool has processed it

@@ -7,9 +7,9 @@ import { packageFile } from '../wire/version.ts';
 import type { ResolvedRun } from './resolve-run.ts';
 
 /** @returns the time that `12s` or the number of a story's beat stands for. @throws {UsageError} */
-export function readAt(at: string, { lesson, trace }: ResolvedRun, endMs: number): number {
+export function readAt(at: string, { lesson, trace, figure }: ResolvedRun, endMs: number): number {
   const atMs = timeIn(at);
-  if (atMs !== undefined && atMs <= endMs) return atMs;
+  if (atMs !== undefined && atMs <= Math.max(endMs, figure.roundedEndMs ?? 0)) return Math.min(atMs, endMs);
   if (atMs !== undefined) throw new UsageError(`--at ${at} is after the end of the figure, which is at ${endMs} ms`);
   const model = lesson?.model;
   if (!model || !isLesson(model))

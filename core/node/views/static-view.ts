@@ -151,7 +151,7 @@ function showStage(run: ResolvedRun): Shown {
   const stage = run.stage();
   return {
     steps: [...stage.steps.keys()],
-    usual: keyStep(stage),
+    usual: keyStep(stage) ?? Math.max(0, stage.steps.length - 2),
     draw: (position, size) => stageDrawing(stage, position, size),
   };
 }
@@ -165,14 +165,7 @@ function showMessages(run: ResolvedRun, asked?: StagePosition): Shown {
 }
 
 function excerptAround(stage: Stage, asked: StagePosition | undefined): SequenceExcerpt {
-  return excerptOf(
-    stage,
-    asked?.step ??
-      Math.max(
-        0,
-        stage.steps.findIndex(({ isHarm }) => isHarm),
-      ),
-  );
+  return excerptOf(stage, asked?.step ?? keyStep(stage) ?? 0);
 }
 
 function showChart(run: ResolvedRun, _asked: StagePosition | undefined, request: ViewRequest): Shown {
@@ -186,8 +179,9 @@ function showChart(run: ResolvedRun, _asked: StagePosition | undefined, request:
   return { ...showStage(run), draw };
 }
 
-/** @returns the first harm, or else the last thing that happens before the end. */
-function keyStep({ steps }: Stage): number {
-  const harm = steps.findIndex(({ isHarm }) => isHarm);
-  return harm >= 0 ? harm : Math.max(0, steps.length - 2);
+/** @returns the first step that an `expect` names, preferably one with harm; or else the first harm. */
+function keyStep({ steps }: Stage): number | undefined {
+  const named = steps.slice(1, -1).filter(({ expected }) => expected);
+  const step = named.find(({ isHarm }) => isHarm) ?? named[0] ?? steps.find(({ isHarm }) => isHarm);
+  return step && steps.indexOf(step);
 }

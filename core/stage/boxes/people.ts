@@ -33,7 +33,7 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
     const [told, truth] = [latest(isToldPaid), latest(hasPaid) ?? false];
     if (told === undefined) return latest(states);
     const words = told
-      ? { text: 'is told it worked', short: 'told: paid' }
+      ? { text: 'is told it worked', short: 'told: worked' }
       : { text: 'is told it failed', short: 'told: failed' };
     if (told === truth) return { ...words, tone: told ? 'holds' : 'done' };
     return { ...words, tone: 'waits', isFalse: true, note: truth ? 'but has paid' : 'but hasn’t paid' };

@@ -23,7 +23,7 @@ export const leaseMachines: readonly string[] = ['lease', 'leaseAsWritten', 'lea
 
 export const longestShort = 14;
 
-export function believing(belief: string, short = belief.slice(0, longestShort)): Omit<Status, 'tone'> {
+export function believing(belief: string, short = belief): Omit<Status, 'tone'> {
   return { text: `believes: ${belief}`, short, belief };
 }
 

@@ -9,7 +9,6 @@ import { boxFinder, type BoxRole } from '../roles.ts';
 import { killsOf } from './condition.ts';
 import { copyOf } from './copies.ts';
 import { isUnder, turnsOf } from './line.ts';
-import { longestShort } from './states.ts';
 import { treeOf, type ZnodeLife } from './tree.ts';
 
 export const leftBehind = (cast: Cast, life: ZnodeLife): Status => ({
@@ -115,5 +114,5 @@ function ownerStatus(cast: Cast, life: ZnodeLife): Status {
   const text = whose(cast, life);
   if (!life.turn) return { text, tone: 'holds' };
   if (life.turn === 'waits') return { text, tone: 'waits' };
-  return { text: `${text}, and ${life.turn}`, short: text.slice(0, longestShort), tone: 'holds' };
+  return { text: `${text}, and ${life.turn}`, short: text, tone: 'holds' };
 }

@@ -2,7 +2,7 @@
 import { deathOf } from '../../facts/faults.ts';
 import { effectsIn, isComplete, stepsOf } from '../../facts/steps.ts';
 import { wordsFor } from '../../frame/reading/words.ts';
-import type { StageBox } from '../../frame/stage/stage.ts';
+import type { StageBox, StageWire } from '../../frame/stage/stage.ts';
 import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
@@ -32,7 +32,7 @@ const purposes: readonly (readonly [machines: readonly string[], purpose: string
 /** The machines of services that answer calls. */
 const callees = ['model', 'endpoint', 'charge', 'flakyService', 'workerQueue'];
 
-export function firstSentence(cast: StageCast): string {
+export function firstSentence(cast: StageCast, wires: readonly StageWire[]): string {
   const { boxes, run } = cast;
   const list = (some: readonly StageBox[]) => formatList(some.map((box) => nameOfBox(run, box)));
   const areMany = (some: readonly StageBox[]) => some.length > 1 || some[0]?.kind === 'crowd';
@@ -54,6 +54,10 @@ export function firstSentence(cast: StageCast): string {
   const callers = below.filter((box) => running('asker', 'arrivals').includes(box));
   if (above.length > 0 && callers.length > 0)
     return `calls from ${list(callers)} go through ${list(code)} to ${list(above)}.${limit}`;
+  const relays = code.filter(({ id }) => wires.some(({ between }) => between[1] === id));
+  const origins = code.filter((box) => !relays.includes(box));
+  if (running(...callees).length > 0 && relays.length > 0 && origins.length > 0)
+    return `calls from ${list(origins)} go through ${list(relays)} to ${list(running(...callees))}.${limit}`;
   // A warehouse reads the store, and has no dealings with those who write to it.
   const used = [...above, ...below].filter((box) => !running('warehouse').includes(box));
   if (used.length === 0) return `the run begins with ${list(code)}.`;

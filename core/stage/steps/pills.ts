@@ -8,15 +8,23 @@ import { instantOf } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
 import { numberOf, operationOf } from '../../trace/fields.ts';
 import { toneOfKind } from '../boxes/harmed.ts';
+import { longestShort } from '../boxes/states.ts';
 import type { StageCast } from './cast.ts';
 import type { Passage } from './fold.ts';
 import { labelOf, wakeUp } from './labels.ts';
 
 const mostPills = 3;
-const longestShort = 14;
 
-/** @param waiting the messages that earlier steps have left on their way. */
-export function pillsOf(cast: StageCast, { is, candidates }: Passage, waiting: readonly Transfer[]): StageMessage[] {
+/**
+ * @param waiting the messages that earlier steps have left on their way.
+ * @param drawn those that any step has shown so far. This step's are added.
+ */
+export function pillsOf(
+  cast: StageCast,
+  { is, candidates }: Passage,
+  waiting: readonly Transfer[],
+  drawn: Set<Transfer>,
+): StageMessage[] {
   const { seq } = candidates.at(-1)!.episode.last;
   const transfers = new Set(candidates.flatMap(({ told }) => told.transfers));
   const harmful = new Set(
@@ -40,9 +48,15 @@ export function pillsOf(cast: StageCast, { is, candidates }: Passage, waiting: r
     seq,
     true,
   );
-  return [...left.slice(0, mostPills - own.length), ...own].map((group) =>
-    pillOf(cast, group, seq, toneOf(group.find((transfer) => harmful.has(transfer)) ?? group[0]!)),
-  );
+  const shown = [...left.slice(0, mostPills - own.length), ...own];
+  for (const transfer of shown.flat()) drawn.add(transfer);
+  return shown.map((group) => {
+    const pill = pillOf(cast, group, seq, toneOf(group.find((transfer) => harmful.has(transfer)) ?? group[0]!));
+    const calls = group.flatMap(({ request }) => (request?.body.type === 'call' && !drawn.has(request) ? request : []));
+    if (calls.length === 0) return pill;
+    const { label, sent } = pillOf(cast, calls, seq, 'calls');
+    return { ...pill, request: { label, sent } };
+  });
 }
 
 export function isOnItsWay({ ended: arrival, answer, sent, to }: Transfer, seq: number): boolean {
@@ -110,7 +124,7 @@ function pillOf(cast: StageCast, group: readonly Transfer[], seq: number, tone: 
       short: short.length > longestShort ? `${short.slice(0, longestShort - 1)}…` : short,
     }),
     tone,
-    sent: instantOf(first.sent),
+    sent: instantOf(group.map(({ sent }) => sent).reduce((a, b) => (b.seq < a.seq ? b : a))),
     ...(ended && { ended: instantOf(ended) }),
     ...(ended?.kind === 'lost' && { isLost: true }),
     ...(ended && last.body.type === 'write' && last.answer?.body.type === 'refused' && { isRefused: true }),

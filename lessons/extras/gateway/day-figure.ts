@@ -67,7 +67,8 @@ function moveSpans(moves: readonly KnobTurn[]): Span[] {
   const instants = [...new Set(moves.map(({ atMs }) => atMs))];
   return instants.map((fromMs, at) => {
     const texts = moves.filter(({ atMs }) => atMs === fromMs).map(textOf);
-    const stretch = { fromMs, toMs: instants[at + 1] ?? endMs, label: texts.join(', '), short: texts[0]! };
+    const short = texts.length > 1 ? `${texts[0]!}, …` : undefined;
+    const stretch = { fromMs, toMs: instants[at + 1] ?? endMs, label: texts.join(', '), short };
     return { ...stretch, look: 'ground', tone: 'calls', says: '' };
   });
 }

@@ -113,7 +113,7 @@ export const leases = setOf({
       ...names.map((name) => beliefs(name, leased)),
       stored('resource', 'The resource', 'numbers'),
     ],
-    bands: [bothHold(names, 'both think they hold it', 'two holders')],
+    bands: [bothHold(names, 'both think they hold it', 'both claim it')],
   },
   knobs,
   variants: {

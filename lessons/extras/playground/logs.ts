@@ -125,7 +125,7 @@ export const logs = setOf({
   outcome: [logOutcome],
   figure: {
     lanes: [decided, ...nodes.map((node) => beliefs(node, leading))],
-    bands: [bothHold(nodes, 'both think they lead', 'two leaders', 'log')],
+    bands: [bothHold(nodes, 'both think they lead', 'two claim to lead', 'log')],
   },
   knobs,
   variants: { 'nodes-3': among(3), 'nodes-5': among(5), 'nodes-7': among(7) },

@@ -55,7 +55,7 @@ const timedCalls: LaneOf = (run) => {
     const took = formatDuration(call.toMs - call.fromMs);
     // Consecutive successful calls need no label.
     if (span.tone === 'holds' && states[at - 2]?.tone === 'holds') return span;
-    return { ...span, label: `${what} after ${took}`, short: took };
+    return { ...span, label: `${what} after ${took}`, short: what };
   });
   const calls = states.filter(({ tone }) => tone === 'calls');
   const overdue = calls

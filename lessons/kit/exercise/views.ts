@@ -25,7 +25,11 @@ export function exerciseFigure(exercise: Exercise, run: ExerciseRun): Figure {
   const read = lanes.flatMap((lane) => lane(view) ?? []);
   const ids = read.map(({ id }) => id);
   const holders = lanes.includes(claimedLock) ? people.filter((who) => ids.includes(who)) : [];
-  const bands = [bothHold(holders, 'both think they hold it', 'two holders'), bothWork(run), ...(exercise.bands ?? [])];
+  const bands = [
+    bothHold(holders, 'both think they hold it', 'both claim it'),
+    bothWork(run),
+    ...(exercise.bands ?? []),
+  ];
   const [harm] = harms;
   const hasPlace = read.some(hasHarmTone) || bothWork(run)([], harms, view).length > 0;
   const shown = harm && !hasPlace ? withBlame(lanes, run, harm) : lanes;

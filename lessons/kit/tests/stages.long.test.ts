@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { pictureProblems } from '../../../core/frame/fixtures/picture-problems.ts';
+import { shortLabelProblems } from '../../../core/frame/fixtures/short-label-problems.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { run } from '../../../core/language/index.ts';
@@ -39,6 +40,7 @@ const longRun = 400;
 function problemsOf(stage: Stage, trace: Trace, actors: Actors): string[] {
   const problems = [
     ...stepProblems(stage, trace),
+    ...shortLabelProblems(stage),
     ...codeProblems(stage, trace, actors),
     ...pictureProblems(stage, isFull),
   ];
@@ -55,7 +57,11 @@ function problemsIn(model: Model, trace: Trace): string[] {
   const staged = stagedRun(model, trace);
   const stage = stageOf(staged);
   const { harms, facts } = whatHappened(model, trace);
-  const problems = [...problemsOf(stage, trace, staged.actors), ...harmProblems(harms, stage, staged.figure)];
+  const problems = [
+    ...problemsOf(stage, trace, staged.actors),
+    ...harmProblems(harms, stage, staged.figure),
+    ...shortLabelProblems(staged.figure),
+  ];
   if (facts.some(({ is }) => is === 'harm') !== harms.length > 0) problems.push('the facts and the harms disagree');
   return problems.map((problem) => `${model.id}/${variant}, seed ${seed} ${decisions.join(' ')}: ${problem}`);
 }
@@ -141,6 +147,7 @@ test.each([...exampleTexts, ...moreTexts])('the text $name', ({ text }) => {
   expect([
     ...problemsOf(stage, played.run!.trace, setup.actors),
     ...harmProblems(harms, stage, played.figure!),
+    ...shortLabelProblems(played.figure),
   ]).toEqual([]);
   expect(stageOfText({ ...played, setup: { ...setup, lanes: recoloured(setup.lanes, 'harm') } })!.steps).toEqual(
     stage.steps,

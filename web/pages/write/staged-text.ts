@@ -2,7 +2,7 @@ import { processesOf } from '../../../core/frame/stage/processes.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
 import { run } from '../../../core/language/index.ts';
 import { faultKindsOf, outlastingMs, type PlayedText } from '../../../core/language/offer-faults.ts';
-import { stagedRunOfText } from '../../../core/language/stage.ts';
+import { noteExpectations, stagedRunOfText, stepOfEvent } from '../../../core/language/stage.ts';
 import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
 import type { PageFaults } from '../../debugger/what-if/options.ts';
 import { runWithoutFaultyExpectations } from './answer.ts';
@@ -21,6 +21,7 @@ export function stageText(text: string): { staged: StagedText; played: PlayedTex
   const { script, setup, scenario, run: view, figure, judged } = result;
   if (!setup || !scenario || !view || !figure) return undefined;
   const debugged = debuggedRun(stagedRunOfText({ run: view, setup }), figure);
+  noteExpectations(debugged.stage, result);
   const played = { text, script, setup, scenario, run: view };
   const failed = judged?.find(({ holds }) => !holds);
   const failingStep = failed && stepOfEvent(debugged.stage, failed.failsAtMs ?? failed.atMs ?? Infinity);
@@ -39,12 +40,4 @@ function faultsIn(played: PlayedText, { boxes }: Stage): StagedText['faults'] {
     lengthMs: outlastingMs(played),
     delayMs: 2000,
   };
-}
-
-/** @returns the first step that shows what happens at a time; of several in one millisecond, the one that does harm. */
-function stepOfEvent({ steps }: Stage, atMs: number): number {
-  // Some verdicts round their times.
-  const harm = steps.findIndex((step) => step.isHarm && Math.abs(step.atMs - atMs) <= 0.5);
-  const first = harm >= 0 ? harm : steps.findIndex((step) => step.atMs >= atMs - 0.5);
-  return first >= 0 ? first : steps.length - 1;
 }

@@ -59,7 +59,7 @@ export const locks = setOf({
   outcome: [twoHolders, lateWrite, stuckInLine, gaveUp],
   figure: {
     lanes: [lock('The lock'), ...names.map((name) => beliefs(name)), stored('resource', 'The resource', 'numbers')],
-    bands: [bothHold(names, 'both think they hold it', 'two holders')],
+    bands: [bothHold(names, 'both think they hold it', 'both claim it')],
   },
   knobs,
   variants: {
