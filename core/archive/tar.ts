@@ -158,7 +158,8 @@ class TarInput {
   }
 
   skip(bytes: number): void {
-    for (const _ of this.take(bytes));
+    const pieces = this.take(bytes);
+    while (pieces.next().done !== true);
   }
 
   /** Padding need not be whole blocks. @returns whether anything follows it. */
