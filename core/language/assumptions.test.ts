@@ -55,6 +55,28 @@ test('writing out an assumption removes it and changes no verdict', { timeout: 0
   for (const outline of fc.sample(outlines, { seed: 1, numRuns })) checkWrittenOut(write(outline, ['ana', 'bo', 'cy']));
 });
 
+const outage = 'web calls api every 2 s\nkill api for 5 s\nexpect the breaker closes before 13 s\nthe breaker opens';
+
+test.each([
+  [`${outage} at 50 % of the last 2 calls for 7 s`, '10 trial calls', '1 trial call'],
+  [`${outage} after 2 failures for 7 s`, '3 trial calls', '1 trial call'],
+  [`${outage} after 2 failures in a row for 7 s`, '1 trial call', '2 trial calls'],
+  [
+    'web calls api every 5 s\napi takes 3 s\nthe breaker opens at 50 % of the last 2 calls for 7 s\nexpect the breaker opens',
+    'limit of 1 min',
+    'limit of 2 s',
+  ],
+  [
+    'web calls api every 3 s, tries 2 times, uses a retry budget of 20 %\n30 s: kill api for 1 s\nexpect no failed call',
+    '2 min',
+    '2 s',
+  ],
+])('%j assumes %s, and %s changes its verdict', (text, usual, other) => {
+  const played = run(text, { draws: false });
+  const written = assumptionsOf(text, played).find(({ says }) => says.endsWith(usual))!.text!;
+  expect(verdicts(run(written.replace(usual, other), { draws: false }))).toEqual([!verdicts(played)![0]]);
+});
+
 test('a payer that is restarted is said not to pay again', () => {
   const text = 'shop pays the bank\nthe bank takes 1 s\n1 s: kill shop for 3 s\nexpect 1 charge';
   const played = run(text);
@@ -68,6 +90,16 @@ test.each([
     'shop pays bank, uses a key, tries 2 times, waits 1 min between tries\nlose a reply to shop\nexpect 1 charge',
   ],
   ['never renewed', 'ana takes /a with a TTL of 3 s, works 5 s\nexpect ana loses the lock'],
+  [
+    'the rate limit counts in fixed windows',
+    '4 users call api within 1 min\napi allows 2 calls a minute\nexpect 2 throttled calls',
+  ],
+  ['Retry-After is ignored', '2 users call api, try 2 times\napi allows 1 call a minute\nexpect a failed call'],
+  ['evenly spaced calls', 'web calls api 30 times a minute\napi serves 1 call at a time\nexpect no failed call'],
+  ['no fencing', 'ana and bo take /a, work 4 s, write the log\n2 s: pause ana for 20 s\nexpect a late write'],
+  ['no lock timeout', 'ana and bo take /a, work 9 s\nexpect bo is done'],
+  ['leads on when disconnected', 'ana and bo stand for leader\n4 s: partition ana for 20 s\nexpect a false leader'],
+  ['registers only at startup', 'api registers /api\n4 s: expire api\nexpect api is missing at the end'],
   ['no timeout', 'web calls api\napi takes 3 s\nexpect web succeeds'],
 ])('“%s” has an alternative, which changes the verdict', (says, text) => {
   const played = run(text);

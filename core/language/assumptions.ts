@@ -5,14 +5,18 @@ import { nextWait, type Backoff } from '../machines/retry/backoff.ts';
 import type { RetryPolicy } from '../machines/retry/policy.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
 import type { Scenario } from '../scenario/scenario.ts';
+import { counted } from '../text/count.ts';
 import { formatDuration } from '../text/duration.ts';
 import { writtenName } from '../text/names.ts';
 import { sentenceAbout, startingAt, withLines, withSentences } from './assumptions-text.ts';
 import {
+  allActions,
   callChain,
   calleeOf,
   findAction,
   findInAny,
+  firstCallers,
+  isBreaker,
   participantsOf,
   runKindOf,
   type Participant,
@@ -22,9 +26,11 @@ import { callPlanOf, type CallPlan } from './build/call-plan.ts';
 import { presetOf } from './build/service-support.ts';
 import type { Setup } from './build/setup.ts';
 import { validate } from './build/validate.ts';
+import { overloadDefaults } from './build/overload-defaults.ts';
+import { tokenCheckFor } from './judge/remedies.ts';
 import type { Action } from './parse/actions.ts';
 import { parseText } from './parse/parse-text.ts';
-import type { Script } from './parse/script.ts';
+import { isAboutRecovery, type Script } from './parse/script.ts';
 import { formatTime, tokenize } from './parse/tokens.ts';
 import type { TextRun } from './run.ts';
 
@@ -52,16 +58,32 @@ export function assumptionsOf(text: string, played: TextRun): Assumption[] {
   if (!setup || !scenario) return [];
   const context = { ...participantsOf(script), text, played, setup, scenario };
   const topics = setup.holds
-    ? [sessions, leases, holders, starts, faultTimes, servers]
-    : [restarts, starts, rate, faultTimes, calledService, tries, waits, retryExtras, keyExpiry, breaker, sessions];
+    ? [sessions, leases, holders, starts, faultTimes, servers, safeguards]
+    : [
+        restarts,
+        starts,
+        rate,
+        spacing,
+        faultTimes,
+        calledService,
+        tries,
+        waits,
+        retryExtras,
+        keyExpiry,
+        breaker,
+        sessions,
+        servers,
+        modelRules,
+      ];
   return [...topics, wholeRun]
     .flatMap((topic) => topic(context))
     .flatMap((found) => found || [])
-    .map(({ says, text: written, alternative }) => ({
-      says,
-      ...(written && canReplace(context, written) && { text: written }),
-      ...(alternative && validScript(context, alternative.text) && { alternative }),
-    }));
+    .map(({ says, text, alternative }) => {
+      if (text && canReplace(context, text)) return { says, text };
+      // Writing it out changes the run, but still lets the author set it.
+      const other = alternative ?? (text && text !== context.text && { says, text });
+      return { says, ...(other && validScript(context, other.text) && { alternative: other }) };
+    });
 }
 
 function validScript({ setup }: Context, text: string): Script | undefined {
@@ -100,6 +122,11 @@ function inputOf<Id extends keyof Inputs>({ setup }: Context, machine: Id, owner
 
 const setting = ({ text }: Context, says: string): Assumption => ({ says, text: withLines(text, says) });
 
+/** An assumption that another text would change. @param text by default, this one with `instead` as a line. */
+function unless(context: Context, says: string, instead: string, text = withLines(context.text, instead)): Assumption {
+  return { says, alternative: { says: instead, text } };
+}
+
 const without = (clients: readonly Participant[], ...verbs: Action['does'][]): Participant[] =>
   clients.filter(({ actions }) => !actions.some(({ does }) => verbs.includes(does)));
 
@@ -123,7 +150,7 @@ function about(context: Context, who: readonly Participant[], says: string, clau
 /** An assumption that some clients don't do something. @param clause makes them do it. */
 function lacking(context: Context, who: readonly Participant[], says: string, clause: string): Assumption | undefined {
   const found = about(context, who, says, clause);
-  return found && { says: found.says, alternative: { says: clause, text: found.text! } };
+  return found && unless(context, found.says, clause, found.text);
 }
 
 function sessions(context: Context): Found {
@@ -145,10 +172,10 @@ function servers(context: Context): Found {
   } = context;
   if (!ensemble || faults.length === 0) return [];
   const isKazoo = inputOf(context, 'session')?.behaviour === clientPresets.kazoo28;
-  const hitsServer = faults.some(({ fault }) => !fault.targets.some((name) => context.names.includes(name)));
   return [
-    hitsServer && !settings.servers && setting(context, `${ensemble.servers} server`),
-    isKazoo && !settings.client && setting(context, 'client kazoo'),
+    !settings.servers && setting(context, `${ensemble.servers} server`),
+    !settings.client &&
+      (isKazoo ? setting(context, 'client kazoo') : unless(context, 'ZooKeeper 3.8’s Java client', 'client curator')),
     !settings.tickMs && setting(context, `tickTime ${formatTime(ensemble.tickTimeMs!)}`),
   ];
 }
@@ -165,9 +192,11 @@ function leases(context: Context): Found {
   const renewed = (ms: number) =>
     withSentences(text, (sentence) => sentence.replace(/\brenews? it\b(?! every)/i, `$& every ${formatTime(ms)}`));
   return [
-    preset ? !settings.client && setting(context, `client ${preset}`) : { says: `a lock as on ${rules.service}` },
+    preset
+      ? !settings.client && setting(context, `client ${preset}`)
+      : unless(context, `a lock as on ${rules.service}`, 'on etcd'),
     // Redisson stops renewing a lock that is given a TTL.
-    ttl !== false && (preset === 'redisson' ? { says: ttl } : setting(context, ttl)),
+    ttl !== false && (preset === 'redisson' ? unless(context, ttl, 'ttl 10 s') : setting(context, ttl)),
     everyMs !== undefined && {
       says: `renewed every ${formatDuration(everyMs)}`,
       text: preset ? undefined : renewed(Math.round(everyMs)),
@@ -185,23 +214,33 @@ function leases(context: Context): Found {
 function holders(context: Context): Found {
   const { setup, clients, faults } = context;
   if (setup.holds === 'registrar') {
-    const strategyOf = (name: string) => inputOf(context, 'registrar', name)?.strategy;
+    const using = (strategy: string) =>
+      clients.filter(({ name }) => inputOf(context, 'registrar', name)?.strategy === strategy);
     return [
-      about(
-        context,
-        clients.filter(({ name }) => strategyOf(name) === 'once'),
-        'registers only at startup',
-      ),
+      lacking(context, using('once'), 'registers only at startup', 'wait for the old entry'),
+      lacking(context, using('everySession'), 'doesn’t wait for the old entry', 'wait for the old entry'),
     ];
   }
   const silent = without(clients, 'stopWhen', 'goOn');
   const inputIn = (machine: 'errand' | 'lockHolder') => inputOf(context, machine, silent[0]?.name);
   const program = inputIn('errand') ?? inputIn('lockHolder');
+  if (!program && faults.length > 0)
+    return [lacking(context, silent, 'leads on when disconnected', 'stop when disconnected')];
   if (!program || setup.paths?.length === 0 || (faults.length === 0 && !setup.termMs)) return [];
   return [
     program.stopsOn === 'loss'
       ? about(context, silent, 'stops when the lease is lost', 'stop when expired')
       : about(context, silent, 'works on if the lock is lost', 'ignore the loss'),
+  ];
+}
+
+function safeguards(context: Context): Found {
+  const { clients, written, checks, faults, setup } = context;
+  const waiters = without(clients, 'giveUp').filter(({ actions }) => findAction(actions, 'take'));
+  const canLose = faults.length > 0 || setup.termMs !== undefined;
+  return [
+    canLose && written !== undefined && !checks && unless(context, 'no fencing', tokenCheckFor(written)),
+    clients.length > 1 && lacking(context, waiters, 'no lock timeout', 'give up after 5 s'),
   ];
 }
 
@@ -212,7 +251,7 @@ function starts(context: Context): Found {
   const { setup, clients, text } = context;
   const startOf = (name: string) => setup.starts[name] ?? setup.starts['customer'];
   const untimed = clients.filter(({ name, atMs }) => atMs === undefined && startOf(name) !== undefined);
-  if (setup.calling || untimed.length === 0) return [];
+  if (untimed.length === 0) return [];
   const timesMs = [...new Set(untimed.map(({ name }) => startOf(name)!))];
   const isMany = timesMs.length > 3;
   const when = isMany ? seconds([Math.min(...timesMs), Math.max(...timesMs)], ' to ') : seconds(timesMs);
@@ -226,6 +265,8 @@ function starts(context: Context): Found {
   });
   const one = `one ${findInAny(clients, 'pay') ? 'payment' : 'call'}${untimed.length > 1 ? ' each' : ''},`;
   const who = untimed.length > 1 ? 'they start' : `${writtenName(untimed[0]!.name)} starts`;
+  // A start of their own moves the end of the calls.
+  if (setup.calling) return [unless(context, `${who} at ${when}`, 'a start that you set', written)];
   return [{ says: `${setup.holds ? who : one} at ${when}`, text: isMany && !setup.sources ? undefined : written }];
 }
 
@@ -241,6 +282,17 @@ function rate(context: Context): Found {
     isOpen(declaration?.actions) ? sentence.replace(/ calls? (?:the |an? )?[^\s,]+/i, `$& ${every}`) : undefined,
   );
   return [{ says: `a call ${every}`, text }];
+}
+
+function spacing(context: Context): Found {
+  const call = allActions(context.clients).find(
+    (action) => action.does === 'call' && action.everyMs && !action.isRandom,
+  );
+  const random = context.text.replace(
+    /\b(?:a|per) (?:second|minute)(?<=(?:times?|once|twice) \w+ \w+)|\bevery [\d.,]+ ?[a-z]+/gi,
+    (rate) => `${rate.replace(/^per/, 'a')} at random`,
+  );
+  return [call && context.setup.sources && unless(context, 'evenly spaced calls', 'at random', random)];
 }
 
 function faultTimes({ played: { injected = [] }, text }: Context): Found {
@@ -279,7 +331,9 @@ function calledService(context: Context): Found {
     findInAny(resources, 'serve') &&
       !findInAny(resources, 'queue') &&
       setting(context, `${name} queues ${waitingRoom} calls`),
-    findInAny(resources, 'allow') && { says: 'the rate limit counts in fixed windows' },
+    findInAny(resources, 'allow') &&
+      !findInAny(resources, 'bucket') &&
+      unless(context, 'the rate limit counts in fixed windows', `${name} uses a token bucket`),
     path !== undefined && !findInAny(resources, 'permit') && setting(context, `${path} has ${setup.permits} permit`),
   ];
 }
@@ -295,7 +349,12 @@ function tries(context: Context): Found {
     after
       ? about(context, patient, `gives up ${after}`, `give up ${after}`)
       : lacking(context, patient, 'no timeout', 'give up after 2 s'),
-    about(context, without(clients, 'try'), 'one try', isSayable ? 'try 1 time' : undefined),
+    (isSayable ? about : lacking)(
+      context,
+      without(clients, 'try'),
+      'one try',
+      isSayable ? 'try 1 time' : 'try 3 times',
+    ),
   ];
 }
 
@@ -320,7 +379,7 @@ function waits(context: Context): Found {
   // `back off` makes it a text about overload, which calls for longer and draws other random failures.
   const isSayable =
     runKindOf(context) === 'overload' || !(context.setup.calling ?? findInAny(context.resources, 'fail'));
-  return [about(context, retriers, says, isSayable ? clause : undefined)];
+  return [(isSayable ? about : lacking)(context, retriers, says, clause)];
 }
 
 /** @param retry how many waits came before. */
@@ -339,23 +398,61 @@ function retryExtras(context: Context): Found {
       says: `waits double up to ${cap}`,
       text: text.replace(/\bbacks? off from [\d.,]+ ?[a-z]+\b(?! to)/gi, `$& to ${cap}`),
     },
-    runKindOf(context) === 'overload' && lacking(context, without(retriers, 'jitter'), 'no jitter', 'use jitter'),
-    windowMs !== undefined && { says: `the budget counts the last ${formatTime(windowMs)}` },
+    findInAny(clients, 'call') && lacking(context, without(retriers, 'jitter'), 'no jitter', 'use jitter'),
+    findInAny(context.resources, 'allow') &&
+      lacking(context, without(retriers, 'retryAfter'), 'Retry-After is ignored', 'use Retry-After'),
+    windowMs !== undefined &&
+      !findInAny(clients, 'budget')!.windowMs && {
+        says: `the budget counts the last ${formatTime(windowMs)}`,
+        text: text.replace(/\bbudget of [\d.,]+ ?%/gi, `$& in ${formatTime(windowMs)}`),
+      },
     findInAny(clients, 'pay') && lacking(context, without(retriers, 'useKey'), 'no idempotency key', 'use a key'),
   ];
 }
 
-function keyExpiry({ clients, resources, text }: Context): Found {
+function keyExpiry(context: Context): Found {
+  const { clients, resources } = context;
   if (!findInAny(clients, 'useKey') || findInAny(resources, 'keepKeys')) return [];
   const says = `${writtenName(findInAny(clients, 'pay')!.target)} keeps keys for 60 s`;
-  return [{ says: 'keys never expire', alternative: { says, text: withLines(text, says) } }];
+  return [unless(context, 'keys never expire', says)];
 }
 
 function breaker(context: Context): Found {
   const rules = inputOf(context, 'breaker')?.rules;
+  if (!rules) return [];
+  const { resources, text } = context;
+  const {
+    halfOpen: { permits, closes },
+    slowMs,
+  } = rules;
+  const uses = (says: string) => ({
+    says,
+    text: withLines(text, `the ${writtenName(resources.find(isBreaker)!.name)} uses ${says}`),
+  });
   return [
-    rules?.window.kind === 'cumulative' && { says: 'the failures needn’t be in a row' },
-    rules && context.clients.length > 1 && { says: 'one breaker for all callers' },
+    rules.window.kind === 'cumulative' &&
+      unless(
+        context,
+        'the failures needn’t be in a row',
+        'in a row',
+        text.replace(/\bfailures?(?= for)/gi, '$& in a row'),
+      ),
+    !findInAny(resources, 'probe') && uses(counted('successes' in closes ? closes.successes : permits!, 'trial calls')),
+    slowMs !== undefined && !findInAny(resources, 'slowCall') && uses(`a slow call limit of ${formatTime(slowMs)}`),
+  ];
+}
+
+/** These are part of what the text's words mean, so no sentence changes them. */
+function modelRules({ clients, resources, played }: Context): Found {
+  const { lateMs, calmMs } = overloadDefaults;
+  const isShared = firstCallers(clients).length > 1;
+  return [
+    isShared && resources.some(isBreaker) && { says: 'one breaker for all callers' },
+    isShared && without(clients, 'cap', 'pace', 'budget').length === 0 && { says: 'the callers share their limits' },
+    findInAny(resources, 'queue') && findInAny(clients, 'giveUp') && { says: 'abandoned calls stay in the queue' },
+    played.script.expects.some(({ claim }) => isAboutRecovery(claim)) && {
+      says: `a recovery is ${formatTime(calmMs)} with no call failed or ${formatTime(lateMs)} late`,
+    },
   ];
 }
 

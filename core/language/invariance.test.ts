@@ -6,9 +6,14 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { simulate } from '../sim/simulate.ts';
+import { validate } from './build/validate.ts';
+import { tryParse } from './edit/draft.ts';
+import { samplesOf } from './edit/phrases.ts';
 import { outlines, write, type Outline } from './fixtures/generated-texts.ts';
-import { run, type Simulate, type TextRun } from './index.ts';
+import { parse, run, type Simulate, type TextRun } from './index.ts';
 import { coverageOf } from './judge/untested.ts';
+import { counters, eventForms } from './parse/events.ts';
+import { runScript } from './run.ts';
 
 const numRuns = Number(process.env['ZOOTROPE_TEXTS'] ?? 12);
 const usualNames = ['ana', 'bo', 'cy'];
@@ -56,6 +61,61 @@ test('other names, another order of lines, `show` and one more expectation chang
     expect(verdicts(changed).slice(1).toReversed(), changed).toEqual(verdicts(write(outline, usualNames)));
   });
   fc.assert(property, { seed: 1, numRuns });
+});
+
+/** Pairs that exclude each other, for every counter and event of the grammar. */
+const opposites: string[][] = [
+  ...counters.flatMap(({ singular, plural }) => [
+    [`a ${singular}`, `no ${singular}`],
+    [`at least 3 ${plural}`, `at most 2 ${plural}`],
+  ]),
+  ...samplesOf(eventForms).flatMap(({ words }) => [
+    ...['@0', '@1', '@2', 'the breaker'].flatMap((who) => [
+      [`${who} ${words}`, `${who} never ${words}`],
+      [`${who} always ${words}`, `${who} never ${words}`],
+      [`${who} ${words} at least 2 times`, `${who} ${words} at most 1 time`],
+    ]),
+    [`somebody ${words}`, `nobody ${words}`],
+    [`everybody ${words}`, `nobody ${words}`],
+    [`at least 2 ${words}`, `at most 1 ${words}`],
+  ]),
+];
+
+test('a claim and its negation never both pass', { timeout: 0 }, () => {
+  const bounds = fc.constantFrom(
+    '',
+    '',
+    'before 15 s',
+    'after 4 s',
+    'after 38 s',
+    'at 9 s',
+    'at the end',
+    'before 150 s',
+  );
+  for (const [outline, bound] of fc.sample(fc.tuple(outlines, bounds), { seed: 3, numRuns: Math.ceil(numRuns / 2) })) {
+    const text = write({ ...outline, expects: [] }, usualNames);
+    const { script, setup } = parse(text);
+    const expects = opposites.flatMap(([claim, negation]) => {
+      // What happens in a longer run refutes a plain “never” too.
+      const isPlain = bound === 'before 150 s' && !negation!.includes('at most');
+      const lines = [`expect ${claim} ${bound}`, `expect ${negation} ${isPlain ? '' : bound}`];
+      const pair = lines.flatMap((line) => {
+        const parsed = tryParse(write({ clients: [], others: [], expects: [line] }, usualNames), setup!.names);
+        return parsed && 'expectation' in parsed ? [{ line: 0, ...parsed.expectation }] : [];
+      });
+      const isValid =
+        pair.length === 2 && validate({ ...script, expects: pair }, () => setup!).diagnostics.length === 0;
+      return isValid ? pair : [];
+    });
+    const judged = runScript({ ...script, expects }, setup!, { draws: false }).judged!;
+    // “Nobody writes at the end” is reported as not tested.
+    const passes = (at: number) => judged[at]!.holds && !(bound === 'at the end' && judged[at]!.isVacuous);
+    const both = judged.flatMap(({ text: claim }, at) =>
+      at % 2 === 0 && passes(at) && passes(at + 1) ? `${claim} | ${judged[at + 1]!.text}` : [],
+    );
+    expect(expects.length, text).toBeGreaterThan(0);
+    expect.soft(both, text).toEqual([]);
+  }
 });
 
 const factor = 2;

@@ -11,7 +11,7 @@ import type { NextFault } from './judge/next-fault.ts';
 import type { JudgedScript } from './judge/untested.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
 import { limits } from './parse/limits.ts';
-import type { Assertion, Script } from './parse/script.ts';
+import { isAboutRecovery, type Assertion, type Script } from './parse/script.ts';
 import { endOfFault, playScript, type Played } from './play.ts';
 
 export type Simulate = typeof simulateQuietly;
@@ -31,11 +31,13 @@ export interface UnjudgedRun extends Omit<JudgedScript, 'judged'> {
   scenario: Scenario;
   /** For each `expect`, in order: the run to judge it on, and what that run leaves out. */
   evidence: readonly (Pick<Played, 'run' | 'setup'> & { cut: CutShort | undefined })[];
+  /** The same with twice as long a run for the expectations about a recovery, if the limits allow. */
+  extended: () => UnjudgedRun | undefined;
 }
 
 /**
- * An expectation that names a time after the end of the story gets a longer run of its own, and `show` may have one drawn, so neither
- * changes another verdict.
+ * An expectation that names a time after the end of the story gets a longer run of its own, and `show` may have one drawn. Those about
+ * a recovery share a run, since a later failure undoes it.
  */
 export function runUnjudged(
   script: Script,
@@ -58,26 +60,36 @@ export function runUnjudged(
   const story = playFor();
   const covering = longerRuns(story, playFor);
   const timesMs = script.expects.map(({ claim }) => timeNeeded(claim, setup));
-  const evidence = timesMs.map((timeMs) => {
-    const own = covering(timeMs);
-    return { run: own.run, setup: own.setup, cut: cutBefore(timeMs, own) };
-  });
-  const longest = covering(Math.max(0, ...timesMs));
-  const { showMs = 0 } = script.settings;
-  const drawn = draws && (showMs > longest.coversMs ? playFor(showMs) : longest);
-  const { scenario, run, injected } = longest;
-  const { idle, cut } = story;
-  return {
-    script,
-    setup: longest.setup,
-    scenario,
-    run,
-    evidence,
-    injected,
-    idle,
-    ...(drawn && { draw: (judge) => drawFigure(script, drawn, judge) }),
-    ...(cut && { cut }),
+  const recovers = script.expects.map(({ claim }) => isAboutRecovery(claim));
+  const watchedUntil = (recoveryMs: number): UnjudgedRun => {
+    const evidence = timesMs.map((timeMs, at) => {
+      const own = covering(recovers[at] ? recoveryMs : timeMs);
+      return { run: own.run, setup: own.setup, cut: cutBefore(timeMs, own) };
+    });
+    const extended = () => {
+      const { coversMs } = covering(recoveryMs);
+      const longer = covering(coversMs + 1);
+      return longer.coversMs > coversMs && !longer.cut ? watchedUntil(coversMs + 1) : undefined;
+    };
+    const longest = covering(Math.max(recoveryMs, ...timesMs));
+    const { showMs = 0 } = script.settings;
+    const drawn = draws && (showMs > longest.coversMs ? playFor(showMs) : longest);
+    const { scenario, run, injected } = longest;
+    const { idle, cut } = story;
+    return {
+      script,
+      setup: longest.setup,
+      scenario,
+      run,
+      evidence,
+      extended,
+      injected,
+      idle,
+      ...(drawn && { draw: (judge) => drawFigure(script, drawn, judge) }),
+      ...(cut && { cut }),
+    };
   };
+  return watchedUntil(Math.max(0, ...timesMs.filter((_, at) => recovers[at])));
 }
 
 /** @returns a function that gives a run that lasts past a time, if one can. Lengths double, so that there are few of them. */

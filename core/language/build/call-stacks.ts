@@ -96,7 +96,7 @@ function addSource(actors: Actors, caller: Participant, participants: Participan
 
 function longestCallMs(actions: readonly Action[]): number {
   const tries = triesOf(actions);
-  if (tries === Infinity || (findAction(actions, 'pace') ?? findAction(actions, 'cap'))) return Infinity;
+  if (tries === Infinity || actions.some(({ does }) => ['pace', 'cap', 'retryAfter'].includes(does))) return Infinity;
   const { baseMs, windowCapMs = baseMs } = backoffOf(actions);
   const waitMs = Math.min(windowCapMs, baseMs * (1 << Math.min(30, Math.max(0, tries - 2))));
   return tries * (findAction(actions, 'giveUp')?.ms ?? Infinity) + (tries - 1) * waitMs;
@@ -138,6 +138,7 @@ function retryLayerOf(client: Participant, participants: Participants): Layer {
   const hasTimeoutBelow = sharedLayers(client, participants).some(({ name }) => name === 'timeout');
   const tryTimeoutMs = hasTimeoutBelow ? undefined : findAction(actions, 'giveUp')?.ms;
   const policy = { ...asWritten, totalCalls: triesOf(actions), backoff: backoffOf(actions) };
+  if (findAction(actions, 'retryAfter')) policy.retryAfter = 'added';
   return layers.retryLayer(network, { ...policy, ...(tryTimeoutMs && { tryTimeoutMs }) });
 }
 
@@ -155,7 +156,7 @@ function backoffOf(actions: readonly Action[]): Waits {
 function sharedLayers({ actions }: Participant, { resources }: Participants): Layer[] {
   const [budget, cap, pace] = [findAction(actions, 'budget'), findAction(actions, 'cap'), findAction(actions, 'pace')];
   const [rules, timeout] = [breakerRules(allActions(resources)), findAction(actions, 'giveUp')];
-  const windowMs = overloadDefaults.budgetWindowMs;
+  const windowMs = budget?.windowMs ?? overloadDefaults.budgetWindowMs;
   return [
     budget && layers.retryBudgetLayer(network, { budget: ratioBudget({ ratio: budget.percent / 100, windowMs }) }),
     cap && layers.bulkheadLayer(network, { maxConcurrent: cap.count, queueLength: endlessQueue }),

@@ -136,6 +136,7 @@ export function breakerRules(actions: readonly Action[]): BreakerRules | undefin
     failureRateThreshold: percent,
     waitDurationInOpenStateMs: forMs,
     permittedNumberOfCallsInHalfOpenState: trials,
+    slowCallDurationThresholdMs: findAction(actions, 'slowCall')?.ms,
   });
 }
 

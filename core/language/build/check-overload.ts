@@ -55,7 +55,7 @@ function lockProblem(client: Participant, { clients, resources, settings }: Part
 }
 
 function retryProblem({ actions }: Participant): string | undefined {
-  if (hasAny(actions, 'wait', 'backOff', 'jitter', 'budget') && !hasAny(actions, 'try'))
+  if (hasAny(actions, 'wait', 'backOff', 'jitter', 'budget', 'retryAfter') && !hasAny(actions, 'try'))
     return 'That needs retries: add “tries 3 times”';
   if (hasAny(actions, 'wait') && hasAny(actions, 'backOff')) return 'Give either a fixed wait or a backoff, not both';
   if (findAction(actions, 'giveUp')?.ms === 0) return 'A timeout must be longer than 0 s';
@@ -95,6 +95,8 @@ function resourceProblem(resource: Participant, { clients, resources }: Particip
     return `That can be said only of the called service, here ${writtenName(target)}`;
   if (hasAny(actions, 'queue') && !findInAny(resources, 'serve'))
     return 'A queue needs a capacity: add “serves 5 calls at a time”';
+  if (hasAny(actions, 'bucket') && !hasAny(actions, 'allow'))
+    return 'A token bucket needs a rate limit: add “allows 5 calls a second”';
   if (isBreaker(resource) && resources.find(isBreaker) !== resource) return 'A text has one breaker';
   const withPermits = resources.filter((other) => hasAny(other.actions, 'permit'));
   return withPermits.indexOf(resource) > 0 ? 'The same thing is said twice' : undefined;

@@ -208,6 +208,8 @@ function checkPossible(line: number, what: Observable, setup: Setup, topic: Topi
     return inapplicable(
       'This text is about calls: expect something like “no throttled call” or “nobody waits longer than 5 s”',
     );
+  if (topic === 'stand' && ['worker', 'holder', 'falseHolder'].includes(what))
+    return inapplicable('This text is about an election: write “expect no false leader”');
   const itsTopic = topics.find((other) => observables[other].includes(what))!;
   return isInTopic ? undefined : needsTopic(line, itsTopic);
 }

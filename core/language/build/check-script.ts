@@ -100,8 +100,8 @@ const rules: Record<Topic, { noun: string; actions: readonly Verb[]; properties:
   register: { noun: 'a registration', actions: ['waitForOld'], properties: [] },
   call: {
     noun: 'calls',
-    actions: ['take', 'giveUp', 'try', 'wait', 'backOff', 'jitter', 'budget', 'cap', 'pace'],
-    properties: ['last', 'fail', 'open', 'openAt', 'probe', 'serve', 'queue', 'allow', 'permit'],
+    actions: ['take', 'giveUp', 'try', 'wait', 'backOff', 'jitter', 'budget', 'retryAfter', 'cap', 'pace'],
+    properties: ['last', 'fail', 'open', 'openAt', 'probe', 'slowCall', 'bucket', 'serve', 'queue', 'allow', 'permit'],
   },
   pay: { noun: 'a payment', actions: ['giveUp', 'try', 'wait', 'useKey'], properties: ['last', 'keepKeys'] },
 };
@@ -287,8 +287,15 @@ function checkResource(resource: Participant, clients: readonly Participant[], t
     return diagnosticAt(line, 'duplicate', 'The same thing is said twice');
   if (findAction(actions, 'open') && findAction(actions, 'openAt'))
     return diagnosticAt(line, 'duplicate', 'A breaker has one rule for opening: a count of failures, or a share');
-  if (findAction(actions, 'probe') && !isBreaker(resource))
-    return diagnosticAt(line, 'invalid-action', 'That needs “the breaker opens after 5 failures for 30 s”');
+  if (
+    (findAction(actions, 'probe') && !isBreaker(resource)) ||
+    (findAction(actions, 'slowCall') && !findAction(actions, 'openAt'))
+  )
+    return diagnosticAt(
+      line,
+      'invalid-action',
+      'That needs a breaker that “opens at 50 % of the last 100 calls for 30 s”',
+    );
   if (atMs !== undefined && !actions.every(({ does }) => does === 'last' || does === 'fail'))
     return diagnosticAt(line, 'invalid-action', 'That applies to the whole run, and needs no time');
   if (

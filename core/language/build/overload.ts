@@ -75,7 +75,9 @@ function limitedService(target: string, resources: readonly Participant[]): Retu
   });
   const top = quota
     ? rateLimitLayer(workers, {
-        quota: { kind: 'fixedWindow', quota: quota.count, windowMs: quota.perMs },
+        quota: findInAny(resources, 'bucket')
+          ? { kind: 'tokenBucket', capacity: quota.count, intervalMs: quota.perMs / quota.count }
+          : { kind: 'fixedWindow', quota: quota.count, windowMs: quota.perMs },
         maxWaitMs: 0,
       })
     : workers;

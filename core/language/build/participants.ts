@@ -108,6 +108,8 @@ const overloadVerbs: readonly Action['does'][] = [
   'backOff',
   'jitter',
   'budget',
+  'retryAfter',
+  'bucket',
   'cap',
   'pace',
   'take',

@@ -1,7 +1,7 @@
 import { counters } from '../parse/events.ts';
 import { formatTime, type Token } from '../parse/tokens.ts';
 import { twinsOf, verbEdits } from './declarations.ts';
-import { accept, draftOf, replace, type TextDraft, type Splice } from './draft.ts';
+import { accept, draftOf, offer, replace, type TextDraft, type Splice } from './draft.ts';
 import { isNumber, spanAt, type Phrase, type SentenceOutline } from './outline.ts';
 
 /** @param ranges each is a step, and the value up to which it is used. */
@@ -60,12 +60,28 @@ function withValue(
   value: number,
 ): string | undefined {
   const nth = phrase.tokens.filter(isNumber).indexOf(token);
+  if (phrase.role === 'setting' && phrase.tokens[0]!.text === 'session' && nth === 0)
+    return withSessionTimeout(draft, phrase, value);
   const verbs = phrase.role === 'subject' ? verbEdits(draft.text, sentence, value) : [];
   const edits = [...numberEdits(phrase, nth, value), ...verbs];
   const alone = accept(draft, { label: '', edits });
   if (alone || phrase.role !== 'action') return alone?.text;
   const others = twinsOf(draft, phrase).flatMap(({ twin }) => numberEdits(twin, nth, value));
   return others.length > 0 ? accept(draft, { label: '', edits: [...edits, ...others] })?.text : undefined;
+}
+
+/** Beyond what the servers grant, their bound is written out and moves along. */
+function withSessionTimeout(draft: TextDraft, phrase: Phrase, ms: number): string | undefined {
+  const [timeout, bound] = phrase.tokens.filter(isNumber) as [Token, Token?];
+  const [time, rest] = [formatTime(ms), { from: timeout.from, to: phrase.to }];
+  const edits = [
+    replace(bound?.value === timeout.value ? rest : timeout, time),
+    ...['max', 'min'].map((end) => replace(rest, `${time} with ${end}SessionTimeout ${time}`)),
+  ];
+  return offer(
+    draft,
+    edits.map((edit) => ({ label: '', edits: [edit] })),
+  )[0]?.text;
 }
 
 function numberEdits(phrase: Phrase, nth: number, value: number): Splice[] {

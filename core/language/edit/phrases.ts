@@ -85,7 +85,7 @@ export function clausesFor(draft: TextDraft, own: readonly Action[]): FormSample
 export function ownerOf(draft: TextDraft, { does }: Action): string | undefined {
   if (does === 'permit') return lockPaths(draft.clients)[0];
   if (does === 'check') return draft.written && spell(draft, draft.written);
-  if (['open', 'openAt', 'probe'].includes(does)) return findInAny(draft.clients, 'call') && 'the breaker';
+  if (['open', 'openAt', 'probe', 'slowCall'].includes(does)) return findInAny(draft.clients, 'call') && 'the breaker';
   return calledService(draft);
 }
 

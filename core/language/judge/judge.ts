@@ -49,13 +49,37 @@ export interface Judgement {
 
 export function judge({ claim }: Pick<Expectation, 'claim'>, run: RunView, setup: Setup): Judgement {
   const plain = inPlainForm(claim);
-  const { says, ...judgement } = inViewOfCalls(judgementOf(plain, run, setup), plain, run, setup);
+  const first = judgementOf(plain, run, setup);
+  const objection = first.holds && 'how' in claim ? objectionTo(claim, run, setup) : undefined;
+  const { says, ...judgement } = inViewOfCalls(objection ?? first, plain, run, setup);
   // “Not quite” has said it already.
   const part = judgement.isClose ? undefined : partOf(plain.bound, run, setup);
   const warning =
     part && splitBrain(plain, judgement.holds, plain.bound?.isUpTo ? { ...part, fromMs: 0 } : part, run, setup);
   if (warning === undefined) return { ...judgement, says: run.capitalize(says) };
   return { ...judgement, says: `${run.capitalize(says)} ${warning}`, hasWarning: true };
+}
+
+/** A group's event, and `always closes`, are read as states. Such a claim also needs the event to happen at the time it names. */
+function objectionTo({ event, how, bound }: EventAssertion, run: RunView, setup: Setup): Judgement | undefined {
+  if (!bound || event.isState) return undefined;
+  const isAtEnd = 'atMs' in bound.than && bound.than.atMs === Infinity;
+  const least = event.count?.least ?? 0;
+  if (how === 'never' && isAtEnd && event.who === 'somebody') {
+    const all = ever({ ...event, who: 'everybody', count: { least: Infinity, most: Infinity } }, run, setup);
+    return all.holds
+      ? { holds: true, isVacuous: true, says: 'That happens earlier: name a period, as in “after 30 s”.' }
+      : undefined;
+  }
+  if (bound.is === 'after' && least > 0 && least < Infinity) {
+    const since = headcount({ event, how, bound }, run, setup);
+    return since.holds ? undefined : since;
+  }
+  const needsEvent = how === 'always' ? event.does === 'close' : least === Infinity && bound.is === 'at' && !isAtEnd;
+  const none =
+    needsEvent &&
+    judgementOf({ event: event.count ? alone(event, 'somebody') : event, how: 'never', bound }, run, setup);
+  return none && none.holds ? { ...none, holds: false } : undefined;
 }
 
 /** Corrects a judgement for calls that are never made or never answered, and adds what was measured. */

@@ -1,9 +1,11 @@
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
+import { counted } from '../../text/count.ts';
 import { writtenName } from '../../text/names.ts';
+import { sentenceAbout } from '../assumptions-text.ts';
 import type { Action } from '../parse/actions.ts';
 import { presetOf } from '../build/service-support.ts';
 import type { Script, Assertion, CountAssertion } from '../parse/script.ts';
-import { findInAny } from '../build/participants.ts';
+import { findAction, findInAny } from '../build/participants.ts';
 import { lockHarms } from './occurrences.ts';
 
 /** @returns sentences that may fix a text and that it doesn't have yet. */
@@ -26,8 +28,25 @@ export function remediesFor({ declarations, settings }: Script): string[] {
   ];
 }
 
+/** @returns lines that may keep callers within a service's limits. */
+export function overloadRemedies({ declarations }: Script): string[] {
+  const [quota, capacity] = [findInAny(declarations, 'allow'), findInAny(declarations, 'serve')];
+  const service = declarations.find(({ actions }) => findAction(actions, 'allow') ?? findAction(actions, 'serve'));
+  if (!service) return [];
+  const callers = declarations.filter(({ actions }) => findAction(actions, 'call')?.target === service.names[0]);
+  const keep = (count: number, per: string) => `keep to ${counted(count, 'calls')} ${per}`;
+  // At exactly the limit, the network's jitter can push a call into the next window.
+  const paces = quota
+    ? [quota.count, Math.floor(0.9 * quota.count)].map((count) =>
+        keep(count, quota.perMs === 1000 ? 'a second' : 'a minute'),
+      )
+    : [];
+  const clauses = [...paces, ...(capacity ? [keep(capacity.count, 'at a time')] : []), 'use Retry-After'];
+  return clauses.map((clause) => callers.map((caller) => sentenceAbout(caller, clause)).join('\n'));
+}
+
 /** `the report checks tokens`, `the invoices check tokens`. */
-function tokenCheckFor(what: string): string {
+export function tokenCheckFor(what: string): string {
   if (what.startsWith('/')) return `${what} checks tokens`;
   return `the ${what} ${/[^siu]s$/.test(what) ? 'check' : 'checks'} tokens`;
 }
@@ -42,8 +61,9 @@ export function withSentence(text: string, { declarations }: Script, sentence: s
 
 /** Whether harm was done, expected or not. @param holds whether the expectation is met. */
 export function isHarm(claim: Assertion, holds: boolean): boolean {
-  if (!isAboutHarm(claim)) return false;
+  if (!('counter' in claim)) return false;
   const { counter, least, most } = claim;
+  if (!isAboutHarm(claim) && counter.id !== 'throttledCall' && counter.id !== 'failedCall') return false;
   if (counter.id === 'charge') return holds ? least > 1 : most === 1;
   return holds ? least > 0 : most === 0;
 }

@@ -1,6 +1,6 @@
 /** The service decides who holds a lock or leads. An answer that rests on that alone must not hide a client that acts otherwise. */
 import { intersect } from '../../facts/intervals.ts';
-import { lapsesOf } from '../../facts/overlaps.ts';
+import { beliefsOf, findOverlaps, lapsesOf } from '../../facts/overlaps.ts';
 import type { Interval } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
@@ -25,7 +25,7 @@ export function splitBrain(
   const belief = falseBeliefs(run, setup, part).find(isMeant);
   const role = setup.holds === 'election' ? 'leader' : 'holder';
   if (belief)
-    return `That is only the service’s view: ${nameInSentence(belief.who, setup)} is a false ${role} ${formatInterval(belief, run)}.`;
+    return `That is only the service’s view: ${nameInSentence(belief.who, setup)} is a false ${role} ${formatInterval(belief, run)}. To check for that, write “expect no false ${role}”.`;
   if (setup.holds !== 'lock' || setup.isGuarded === false) return undefined;
   const work = workAfterLoss(run, setup).find((period) => isMeant(period) && intersect([period], [part]).length > 0);
   if (work) return warning(work.who, `works on without the lock ${formatInterval(work, run)}`);
@@ -33,8 +33,18 @@ export function splitBrain(
   return stray && warning(stray.who, `writes without the lock at ${formatDuration(stray.atMs)}`);
 }
 
+/** @returns a sentence if two act as leader at once. */
+export function describeRivals(run: RunView, setup: Setup): string | undefined {
+  if (setup.holds !== 'election') return undefined;
+  const overlap = findOverlaps(beliefsOf(run.trace, setup.believer ?? 'election')).find(
+    ({ fromMs, toMs }) => toMs - fromMs > momentMs,
+  );
+  const names = overlap?.beliefs.map(({ who }) => run.nameOf(who)).join(' and ');
+  return overlap && run.capitalize(`${names} both act as leader ${formatInterval(overlap, run)}.`);
+}
+
 /** A client may know that its lock is gone, while its program goes on. */
-function workAfterLoss(run: RunView, setup: Setup): (Interval & { who: string })[] {
+export function workAfterLoss(run: RunView, setup: Setup): (Interval & { who: string })[] {
   const holdings = holdersOf(run, setup);
   return setup.names.flatMap((who) => {
     const losses = timesOf({ who, does: 'lose' }, run, setup);

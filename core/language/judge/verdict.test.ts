@@ -82,6 +82,9 @@ test.each([
 const outage = 'the breaker opens after 2 failures for 5 s\n5 s: kill pay for 8 s';
 
 test.each([
+  'ana and bo take /a, work 2 s, write the log\nexpect at least 2 write after 3 s',
+  'ana and bo take /a, work 2 s, write the log\nexpect everybody writes at 9 s',
+  `web calls pay every 2 s\n${outage}\nexpect the breaker always closes before 4 s`,
   'ana takes /lock, works 5 s\n2 s: kill ana\nexpect ana never loses the lock',
   '3 apis register /services/api\nexpect at least 5 are always listed after 5 s',
   'api registers /services/api\n0 s: partition api for 5 s\nexpect api is never missing',
@@ -123,14 +126,20 @@ const twoLeaders = 'ana and bo stand for leader | 4 s: partition ana for 20 s';
 const worksOn = 'ana, bo and cy take /a, work 20 s | /a has 2 permits | 4 s: partition ana for 20 s';
 
 test.each([
-  [`${twoLeaders} | expect bo leads | expect at most 1 leads`, /^True.* Ana is a false leader from 14 s on/],
+  [
+    `${twoLeaders} | expect bo leads | expect at most 1 leads`,
+    /^Only technically.* Ana is a false leader from 14 s on/,
+  ],
   [`${twoLeaders} | expect more than 1 leads`, /^Not true.* Ana is a false leader/],
-  [`${twoLeaders} | expect ana never leads after 16 s`, /^True.* Ana is a false leader/],
-  [`${twoLeaders} | expect at most 1 always leads before 9 s`, /^True. At most 1 leads from 0 ms on.$/],
+  [`${twoLeaders} | expect ana never leads after 16 s`, /^Only technically.* Ana is a false leader/],
+  [`${twoLeaders} | expect at most 1 always leads before 9 s`, /^True.* Ana and Bo both act as leader from 14 s/],
   ['ana and bo stand for leader | 4 s: kill ana | expect at most 1 leads', /^True. At most 1 leads from 0 ms on.$/],
-  ['ana and bo take /a on Redis, work 12 s | expect fewer than 2 hold the lock', /^True.* Ana is a false holder/],
-  [`${worksOn} | expect at most 2 holders`, /^True.* Ana works on without the lock from 14 s/],
-  [`${worksOn} | expect no false holder`, /^True.* Ana works on without the lock/],
+  [
+    'ana and bo take /a on Redis, work 12 s | expect fewer than 2 hold the lock',
+    /^Only technically.* Ana is a false holder/,
+  ],
+  [`${worksOn} | expect at most 2 holders`, /^Only technically.* Ana works on without the lock from 14 s/],
+  [`${worksOn} | expect no false holder`, /^Only technically.* Ana works on without the lock/],
 ])('a verdict hides no split brain, and invents none: %s', (text, says) => {
   expect(verdictOn(text)).toMatch(says);
 });
@@ -154,4 +163,39 @@ test('a fault says so if its target has lost the race for the lock around a call
   );
   expect(ana).toContain('hits a waiter: Ana');
   expect(bo).toBe('True. All 2 calls are answered.');
+});
+
+test.each(['at most 1 leads', 'bo leads', 'a false leader'])('“%s” holds in a split brain, with a warning', (claim) => {
+  const played = run(`${twoLeaders} | expect ${claim}`.replaceAll(' | ', '\n'), { draws: false });
+  expect(verdictOf(played)).toMatchObject({ is: 'true', hasWarning: true, isWell: false });
+});
+
+test.each([
+  ['web calls db every 2 s | db serves 1 call at a time, takes 3 s, queues the rest', 'The queue is still growing'],
+  ['web calls db every 2 s, keeps to 20 calls a minute', 'The queue is still growing'],
+  ['30 s: web calls db every 2 s | db allows 27 calls a minute', 'above the rate limit'],
+  ['web calls db every 20 s | db serves 1 call at a time, takes 25 s, queues the rest', 'The queue is still growing'],
+  [
+    'web calls db every 1 s at random | db serves 1 call at a time, takes 700 ms, queues the rest',
+    'Nothing goes wrong.',
+  ],
+  [worksOn, 'Ana works on without a permit'],
+  ['web calls db every 2 s | db serves 1 call at a time, queues the rest', 'Nothing goes wrong.'],
+])('without an expectation, %s: %s', (text, says) => {
+  expect(verdictOn(text)).toContain(says);
+});
+
+const spike = 'web calls api every 5 s | 3 s: 15 users call api at once | api allows 14 calls a minute';
+
+test.each([
+  [`${spike} | expect api never recovers`, /^Not true.* recovers at 60 s/],
+  [`${spike} | expect api recovers before 62 s`, /^True/],
+  ['web calls api every 5 s | 50 s: kill api for 20 s | expect api recovers', /^True.* at 70 s/],
+  ['web calls api every 5 s | 50 s: kill api | expect api never recovers', /^True/],
+  [
+    '30 s: web calls db every 2 s | db allows 27 calls a minute | expect no throttled call | expect a throttled call before 2 min',
+    /^Not true/,
+  ],
+])('the end of a run decides nothing: %s', (text, says) => {
+  expect(verdictOn(text)).toMatch(says);
 });

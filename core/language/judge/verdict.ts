@@ -3,6 +3,8 @@ import { formatDuration } from '../../text/duration.ts';
 import { writtenName } from '../../text/names.ts';
 import { holdersOf, timesOf, jobsDone } from './event-times.ts';
 import { closeCall } from './close-call.ts';
+import { describeExcess } from './excess-load.ts';
+import { describeRivals, workAfterLoss } from './split-brain.ts';
 import { harmsOf } from './harms.ts';
 import { lostRace } from './lost-race.ts';
 import { counters, type Counter } from '../parse/events.ts';
@@ -26,6 +28,8 @@ export interface Verdict {
   offer?: string;
   /** Everything is as expected and no harm is done, so a search for faults makes sense. */
   isWell?: boolean;
+  /** It is true, but no all-clear: there is a split brain, or a load that can't last. */
+  hasWarning?: boolean;
 }
 
 type Remark = Pick<Verdict, 'says' | 'offer' | 'isWell'>;
@@ -39,14 +43,20 @@ export function verdictOf(played: JudgedScript, coverage = coverageOf(played)): 
   const verdict = headlineOf(played, coverage);
   if (verdict?.is !== 'true' || played.judged!.some(({ isClose }) => isClose)) return verdict;
   const [run, setup] = [played.run!, played.setup!];
-  return { ...verdict, isWell: !troubleIn(run, setup) };
+  return { ...verdict, isWell: !verdict.hasWarning && !troubleIn(run, setup) };
 }
 
 /** The verdict's words. For a text that is true, this skips the search for other harm, which takes long in a long run. */
 export function headlineOf(played: JudgedScript, coverage: Coverage): Verdict | undefined {
   const { judged, run, setup, injected = [] } = played;
   if (!judged || !run || !setup) return undefined;
-  const verdict = plainVerdict(judged, coverage, run, setup);
+  const verdict = plainVerdict(
+    judged,
+    coverage,
+    run,
+    setup,
+    describeRivals(run, setup) ?? describeExcess(played.script, run, setup),
+  );
   // “Only by luck” and “Not quite” have said it already.
   const isPlain = verdict.is !== 'untested' && !judged.some(({ isClose }) => isClose);
   const close = isPlain ? (lostRace(injected, run, setup) ?? closeCall(injected, run, setup)) : undefined;
@@ -55,11 +65,13 @@ export function headlineOf(played: JudgedScript, coverage: Coverage): Verdict | 
   return { ...verdict, says: `${says} ${close}`, ...(detail !== undefined && { detail: `${detail} ${close}` }) };
 }
 
+/** @param warning what the verdict must not hide, with or without an expectation. */
 function plainVerdict(
   judged: NonNullable<JudgedScript['judged']>,
   { untested, undecided }: Coverage,
   run: RunView,
   setup: Setup,
+  warning: string | undefined,
 ): Verdict {
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
   if (wrong) return answer('untrue', wrong.isClose ? 'Not quite.' : 'Not true.', wrong);
@@ -71,16 +83,20 @@ function plainVerdict(
   // Of several true expectations, prefer one with a warning, then one that the figure can show.
   const shown =
     judged.find(({ hasWarning }) => hasWarning) ?? judged.find(({ atMs }) => atMs !== undefined) ?? judged[0];
-  if (!shown) return { is: 'open', ...remarkOn(run, setup) };
-  return answer('true', 'True.', shown);
+  if (!shown) return { is: 'open', ...remarkOn(run, setup, warning) };
+  if (shown.hasWarning) return { ...answer('true', 'Only technically.', shown), hasWarning: true };
+  if (warning === undefined) return answer('true', 'True.', shown);
+  return { ...answer('true', 'True.', { says: `${shown.says} ${warning}` }), hasWarning: true };
 }
 
 const unwanted: readonly Counter['id'][] = [...lockHarms, 'refusedCall', 'throttledCall'];
 
 /** For a text without an expectation: the worst thing that happened, and an expectation that describes it. */
-function remarkOn(run: RunView, setup: Setup): Remark {
+function remarkOn(run: RunView, setup: Setup, warning: string | undefined): Remark {
   const well = { isWell: true, says: 'Nothing goes wrong.', ...(setup.written && { offer: 'expect no late write' }) };
-  return troubleIn(run, setup) ?? lossIn(run, setup) ?? unfinished(run, setup) ?? well;
+  const remark = troubleIn(run, setup) ?? lossIn(run, setup) ?? unfinished(run, setup);
+  if (warning === undefined) return remark ?? well;
+  return { ...remark, says: remark ? `${remark.says} ${warning}` : warning };
 }
 
 /** Harm, or a risk of it such as a false holder. */
@@ -115,7 +131,11 @@ function failures(run: RunView, setup: Setup): Remark | undefined {
 function lossIn(run: RunView, setup: Setup): Remark | undefined {
   const { holds, permits } = setup;
   if (holds === 'registrar') return absence(run, setup);
-  if (holds === undefined || permits > 1) return undefined;
+  if (holds === undefined) return undefined;
+  if (permits > 1) {
+    const [work] = workAfterLoss(run, setup);
+    return work && { says: `${run.nameOf(work.who)} works on without a permit ${formatInterval(work, run)}.` };
+  }
   const [first] = timesOf({ who: 'somebody', does: 'lose' }, run, setup);
   if (!first) return undefined;
   const next = holdersOf(run, setup).find(({ fromMs }) => fromMs >= first.fromMs);

@@ -29,7 +29,8 @@ export type Action =
   /** The first wait, which doubles up to `capMs`. */
   | { does: 'backOff'; ms: number; capMs?: number }
   | { does: 'jitter' }
-  | { does: 'budget'; percent: number }
+  | { does: 'budget'; percent: number; windowMs?: number }
+  | { does: 'retryAfter' }
   /** The callers' own limits, for which calls wait: concurrent calls, and a rate. */
   | { does: 'cap'; count: number }
   | { does: 'pace'; count: number; perMs: number }
@@ -37,6 +38,7 @@ export type Action =
   | { does: 'serve'; count: number }
   | { does: 'queue'; length: number }
   | { does: 'allow'; count: number; perMs: number }
+  | { does: 'bucket' }
   | { does: 'useKey' }
   /** How long after a charge the service remembers its idempotency key. */
   | { does: 'keepKeys'; forMs: number }
@@ -47,6 +49,7 @@ export type Action =
   | { does: 'fail'; calls: number; of: number; forMs?: number }
   /** The calls by which a half-open breaker decides. */
   | { does: 'probe'; count: number }
+  | { does: 'slowCall'; ms: number }
   | { does: 'open'; failures: number; inARow: boolean; forMs: number }
   | { does: 'openAt'; percent: number; least: number; window: { calls: number } | { ms: number }; forMs: number };
 
@@ -153,6 +156,9 @@ export const actionForms: readonly Form<Action>[] = [
     'call payments 100 times a minute at random',
     callsPer(60_000, true),
   ),
+  action('call {word} every {time} at random', 'call payments every 500 ms at random', (target, ms) =>
+    callsPer(ms, true)(target, 1),
+  ),
   action('call {word} at once', 'call payments at once', (target) => ({ does: 'call', target, withinMs: 0 })),
   action('call {word} within {time}', 'call payments within 10 s', (target, withinMs) => ({
     does: 'call',
@@ -173,6 +179,12 @@ export const actionForms: readonly Form<Action>[] = [
   action('back off from {time} to {time}', 'back off from 1 s to 8 s', (ms, capMs) => ({ does: 'backOff', ms, capMs })),
   action('use jitter', 'use jitter', () => ({ does: 'jitter' })),
   action('use retry budget of {share}', 'use a retry budget of 10 %', (percent) => ({ does: 'budget', percent })),
+  action('use retry budget of {share} in {time}', 'use a retry budget of 10 % in 60 s', (percent, windowMs) => ({
+    does: 'budget',
+    percent,
+    windowMs,
+  })),
+  action('use retry-after', 'use Retry-After', () => ({ does: 'retryAfter' })),
   action('keep to {count} call at time', 'keep to 5 calls at a time', (count) => ({ does: 'cap', count })),
   action('keep to {count} call second', 'keep to 5 calls a second', rateOf('pace', 1000)),
   action('keep to {count} call minute', 'keep to 300 calls a minute', rateOf('pace', 60_000)),
@@ -190,6 +202,7 @@ export const actionForms: readonly Form<Action>[] = [
   action('allow {count} call per second', 'allows 5 calls a second', rateOf('allow', 1000)),
   action('allow {count} call minute', 'allows 300 calls a minute', rateOf('allow', 60_000)),
   action('allow {count} call per minute', 'allows 300 calls a minute', rateOf('allow', 60_000)),
+  action('use token bucket', 'uses a token bucket', () => ({ does: 'bucket' })),
   action('fail {count} of {count} call', 'fails 1 of 1000 calls', (calls, of) => ({
     does: 'fail',
     calls,
@@ -224,6 +237,7 @@ export const actionForms: readonly Form<Action>[] = [
     (failures, forMs) => ({ does: 'open', failures, inARow: true, forMs }),
   ),
   action('use {count} trial call', 'uses 3 trial calls', (count) => ({ does: 'probe', count })),
+  action('use slow call limit of {time}', 'uses a slow call limit of 2 s', (ms) => ({ does: 'slowCall', ms })),
 ];
 
 const actionVerbs = [...new Set(actionForms.map(firstWord))];

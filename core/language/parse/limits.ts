@@ -49,7 +49,8 @@ export function checkNumbers(tokens: readonly Token[]): void {
 /** @throws {ParseError} for a number that this action can't have. */
 export function checkAction(action: Action): void {
   if (countOf(action) === 0) throw exceeds('That count is at least 1');
-  if (action.does === 'budget' && action.percent === 0) throw exceeds('A retry budget is more than 0 %');
+  if (action.does === 'budget' && (action.percent === 0 || action.windowMs === 0))
+    throw exceeds('A retry budget is more than 0 %, in more than 0 s');
   if (action.does === 'backOff' && (action.ms === 0 || action.ms > (action.capMs ?? Infinity)))
     throw exceeds('A backoff grows from a short wait to a longer one, as in “back off from 1 s to 8 s”');
   if (action.does === 'fail' && (action.of === 0 || action.calls > action.of))

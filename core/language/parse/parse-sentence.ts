@@ -72,7 +72,9 @@ function parseDeclaration(line: string, all: readonly Token[], when: Trigger | u
   });
   if (when && !('atMs' in when))
     throw syntaxError('Only a fault can wait for an event; this needs a time, as in “3 s:”');
-  const most = actions.some(({ does }) => does === 'call') ? limits.callers : limits.participants;
+  // A line without a topic may add to the callers of an earlier one.
+  const has = (...verbs: Action['does'][]) => actions.some(({ does }) => verbs.includes(does));
+  const most = has('take', 'read', 'stand', 'register', 'pay') && !has('call') ? limits.participants : limits.callers;
   if (subjects.length > most) throw new ParseError('limit', tooManyParticipants);
   actions.forEach(checkAction);
   return { names: subjects, isCrowd, ...(when && { atMs: when.atMs }), actions };

@@ -56,6 +56,8 @@ export type CountAssertion = { counter: Counter; least: number; most: number; bo
 export type FrequencyAssertion = { event: ScriptEvent; least: number; most: number; bound?: Bound };
 export type EventAssertion = { event: ScriptEvent; how: 'ever' | 'never' | 'always'; bound?: Bound };
 
+export const isAboutRecovery = (claim: Assertion): boolean => 'event' in claim && claim.event.does === 'recover';
+
 /** Limits an assertion to a part of the run. */
 export interface Bound {
   is: 'before' | 'after' | 'at';

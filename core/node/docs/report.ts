@@ -31,7 +31,12 @@ export function printWarnings({ warnings = [] }: Pick<Script, 'warnings'>, { fil
   for (const { line, says } of warnings) writeErr(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
 }
 
-const marks = { holds: ['✓', 'green'], fails: ['✗', 'red'], untested: ['?', 'yellow'] } as const;
+const marks = {
+  holds: ['✓', 'green'],
+  fails: ['✗', 'red'],
+  untested: ['?', 'yellow'],
+  warns: ['!', 'yellow'],
+} as const;
 
 function markOf(result: keyof typeof marks, color: boolean): string {
   const [sign, style] = marks[result];
@@ -41,7 +46,8 @@ function markOf(result: keyof typeof marks, color: boolean): string {
 /** @returns a line for each `expect`, and for each fault that never triggers. @param runs how many seeds were tried. */
 export function findingLines(proof: Proof, { file, firstLine }: TextLocation, runs: number, color: boolean): string[] {
   return [...proof.expected, ...proof.idle].map(({ line, text, holds, message, failed }) => {
-    const passing = proof.undecided.includes(line) ? 'untested' : 'holds';
+    const warns = proof.played.judged?.some((judged) => judged.line === line && judged.hasWarning);
+    const passing = proof.undecided.includes(line) ? 'untested' : warns ? 'warns' : 'holds';
     const mark = markOf(holds ? passing : 'fails', color);
     const isFlaky = failed.length > 0 && failed.length < runs;
     const share = isFlaky ? ` (fails in ${failed.length} of ${runs} runs, one of them with seed ${failed[0]})` : '';

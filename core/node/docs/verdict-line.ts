@@ -20,6 +20,7 @@ export interface VerdictLine {
 const leads: Readonly<Record<string, Verdict['is']>> = {
   True: 'true',
   'Only by luck': 'true',
+  'Only technically': 'true',
   'Not true': 'untrue',
   'Not quite': 'untrue',
   'Not tested': 'untested',

@@ -146,6 +146,8 @@
             <p class="untested" title={gap.says}>{gapNotes[gap.code]}</p>
           {:else if judgement?.isUndecided && judged.length > 1}
             <p class="untested">? {judgement.says}</p>
+          {:else if judgement?.holds && judgement.hasWarning && judged.length > 1}
+            <p class="untested">! {judgement.says}</p>
           {:else if judgement && judged.length > 1}
             <p class={judgement.holds ? 'holds' : 'breaks'}>{judgement.holds ? '✓' : '✗'} {judgement.says}</p>
           {/if}

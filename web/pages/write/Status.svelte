@@ -101,6 +101,7 @@
   .untrue b {
     color: var(--violated-ink);
   }
+  .warning b,
   .untested b {
     color: var(--waits-ink);
   }

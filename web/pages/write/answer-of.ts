@@ -14,10 +14,11 @@ export function answerOf(text: string, result: TextRun): TextAnswer {
   const mapLink = findMappedFault(script.faults)?.labels.link;
   return {
     ...firstAnswer(text, result),
-    judged: judged.map(({ line, holds, says }) => ({
+    judged: judged.map(({ line, holds, says, hasWarning }) => ({
       line,
       holds,
       says,
+      hasWarning,
       isUndecided: coverage.undecided.includes(line),
     })),
     untested: coverage.untested,

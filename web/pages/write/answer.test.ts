@@ -53,6 +53,14 @@ test.each([
     'ana and bo take /lock, read the stock, work 2 s, write the stock',
   ],
   ['ana takes /a, takes /b\nbo takes /b, takes /a\nexpect a deadlock', 'bo takes /a, takes /b'],
+  [
+    '4 users call api at once\napi allows 2 calls a minute\nexpect no throttled call',
+    '4 users keep to 2 calls a minute',
+  ],
+  [
+    '4 users call api at once\napi serves 1 call at a time\nexpect everybody succeeds',
+    '4 users keep to 1 call at a time',
+  ],
 ])('%j is prevented by “%s”', (harmful, sentence) => {
   const { fix } = moreOf(harmful);
   expect(fix?.text.split('\n')).toContain(sentence);

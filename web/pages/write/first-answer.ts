@@ -20,7 +20,7 @@ export interface TextAnswer {
   /** The label of the link to the map of its fault, if that has one. */
   mapLink?: string;
   /** One for each `expect` line. */
-  judged: readonly { line: number; holds: boolean; says: string; isUndecided: boolean }[];
+  judged: readonly { line: number; holds: boolean; says: string; isUndecided: boolean; hasWarning?: boolean }[];
   untested: readonly Untested[];
   warnings?: TextRun['script']['warnings'];
   /** A change that prevents the harm, or makes the expectations true. */

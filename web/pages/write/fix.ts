@@ -1,6 +1,7 @@
 import { run, type TextRun } from '../../../core/language/index.ts';
+import { findInAny } from '../../../core/language/build/participants.ts';
 import type { Counter } from '../../../core/language/parse/events.ts';
-import { isHarm, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
+import { isHarm, overloadRemedies, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
 import type { Script } from '../../../core/language/parse/script.ts';
 import { formatTime, tokenize } from '../../../core/language/parse/tokens.ts';
@@ -27,7 +28,7 @@ export function* findFix(text: string, result: TextRun): Generator<void, Fix | u
 /** Adds a sentence that may prevent the harm. */
 function preventions(text: string, { script, judged = [] }: TextRun): Fix[] {
   const harms = script.expects.filter(({ claim }, at) => isHarm(claim, judged[at]?.holds ?? false));
-  if (harms.length === 0) return [];
+  if (harms.length === 0 && judged.every(({ holds }) => holds)) return [];
   const lines = text.split('\n');
   // An expectation of harm becomes an expectation of none.
   for (const { line, text: written, claim } of harms) {
@@ -35,10 +36,12 @@ function preventions(text: string, { script, judged = [] }: TextRun): Fix[] {
     lines[line - 1] = lines[line - 1]!.replace(written, id === 'charge' ? 'expect 1 charge' : `expect no ${singular}`);
   }
   const expected = lines.join('\n');
-  const all = [
-    inLockOrder(lines, script),
-    ...remediesFor(script).map((sentence) => withSentence(expected, script, sentence)),
-  ];
+  const add = (sentence: string) => withSentence(expected, script, sentence);
+  const isOfCalls = findInAny(script.declarations, 'call') !== undefined;
+  if (!isOfCalls && harms.length === 0) return [];
+  const all = isOfCalls
+    ? overloadRemedies(script).map(add)
+    : [inLockOrder(lines, script), ...remediesFor(script).map(add)];
   return all.map((fixed) => ({ label: 'What would prevent it?', text: fixed }));
 }
 
@@ -67,11 +70,9 @@ function falseRivals(text: string, { script, judged = [] }: TextRun): Fix[] {
 
 /** Varies the breaker's numbers, the smallest change first. */
 function breakerVariants(text: string, { script, judged = [] }: TextRun): Fix[] {
-  const breaker = script.declarations.find(({ actions }) =>
-    actions.some(({ does }) => does === 'open' || does === 'openAt'),
-  );
-  const action = breaker?.actions.find((action) => action.does === 'open' || action.does === 'openAt');
-  if (!breaker || !action || judged.every(({ holds }) => holds)) return [];
+  const action = findInAny(script.declarations, 'open') ?? findInAny(script.declarations, 'openAt');
+  const breaker = action && script.declarations.find(({ actions }) => actions.includes(action));
+  if (!breaker || judged.every(({ holds }) => holds)) return [];
   const lines = text.split('\n');
   const before = lines[breaker.line - 1]!;
   const tokens = tokenize(before);

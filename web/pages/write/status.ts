@@ -3,7 +3,7 @@ import type { Fix } from './fix.ts';
 
 /** The sentence under the text, and its button. */
 export interface StatusLine {
-  is: 'true' | 'untrue' | 'untested' | 'open' | 'mistaken' | 'empty';
+  is: 'true' | 'warning' | 'untrue' | 'untested' | 'open' | 'mistaken' | 'empty';
   /** `True.`, `Not quite.` and the like, before the rest. */
   lead?: string;
   message: string;
@@ -46,7 +46,7 @@ export function statusLineOf(answer: Omit<TextAnswer, 'judged' | 'untested'>): S
       ? fix
       : { label: `Add “${verdict.offer}”`, text: `${text.trimEnd()}\n${verdict.offer}` };
   return {
-    is: verdict.is,
+    is: verdict.hasWarning ? 'warning' : verdict.is,
     message,
     ...(lead !== undefined && { lead }),
     ...(action && { action }),
