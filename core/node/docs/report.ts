@@ -18,11 +18,12 @@ export function exitStatus({ played, expected, idle }: Proof): 0 | 1 | 2 {
 
 /** @returns the diagnostics with their suggestions, each with a `file:line` that editors and terminals can open. */
 export function diagnosticLines({ played }: Pick<Proof, 'played'>, { file, firstLine }: TextLocation): string[] {
-  return played.diagnostics.map(({ line, message, suggestion, replacesText }) => {
+  return played.diagnostics.map(({ line, message, headline = message, notes = [], suggestion, replacesText }) => {
+    const says = replacesText ? [headline, ...notes].join('\n  ') : message;
     const [first = '', ...more] = suggestion?.split('\n') ?? [];
     const what = replacesText ? 'try this for the whole text' : 'try';
     const tip = more.length === 0 ? first : ['', first, ...more].join('\n    ');
-    return `${file}:${line + firstLine - 1}: ${message}${suggestion === undefined ? '' : `\n  ${what}: ${tip}`}`;
+    return `${file}:${line + firstLine - 1}: ${says}${suggestion === undefined ? '' : `\n  ${what}: ${tip}`}`;
   });
 }
 
