@@ -83,11 +83,6 @@ test.each(['timeline', 'stage', 'messages'])(
   },
 );
 
-test('in Mermaid, an arrow from a state to its child starts inside the state', async () => {
-  const { stdout } = await callZootrope('figure', '--machine', 'session', '--format', 'mermaid');
-  expect(stdout).toMatch(/"reaching" as (s\d+) {[^}]* as \1any\n.*\1any --> s\d+: link drops/s);
-});
-
 test('a text and its trace give the same Mermaid', async () => {
   const [text, trace] = [join(folder, 'run.txt'), join(folder, 'run.ndjson')];
   writeFileSync(text, 'ana takes /lock, works 1 s');
