@@ -111,7 +111,9 @@ async function bundle(root, command, libraries) {
       {
         name: 'short-lines',
         async generateBundle(_, files) {
-          for (const file of Object.values(files)) if (file.type === 'chunk') file.code = await inShortLines(file.code);
+          // Minifying leaves an empty import in Rolldown's runtime, which browsers load with zootrope/machines.
+          for (const file of Object.values(files))
+            if (file.type === 'chunk') file.code = await inShortLines(file.code.replace(/^import"node:module";/, ''));
         },
       },
     ],

@@ -3,10 +3,12 @@ import type { CreateMode, MultiOp, RequestedAcl } from '../../zk/messages.ts';
 import { validatePath } from '../../zk/paths.ts';
 import { isAnyArrayBuffer } from 'node:util/types';
 import { createFlags } from '../../zk/wire-codes.ts';
-import { inspect } from 'node:util';
 import { setImmediate } from 'node:timers/promises';
 import type { Watcher } from './listeners.ts';
+import { ArgumentError, formatValue, validFunction, validOptions } from './valid-options.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
+
+export { ArgumentError, formatValue, validFunction, validOptions };
 
 /**
  * Validated here because, with a chroot in front, the server would take a malformed path for a different one.
@@ -38,11 +40,6 @@ export function validWord<Word extends string>(word: unknown, table: Record<Word
   throw new ArgumentError(`${what} must be one of ${Object.keys(table).join(', ')}, not ${formatValue(word)}`);
 }
 
-export function validFunction<F>(given: F, what: string): F {
-  if (typeof given !== 'function') throw new ArgumentError(`${what} must be a function, not ${formatValue(given)}`);
-  return given;
-}
-
 /** Null and false mean no watcher, as in other clients. */
 export function validWatcher(watcher: unknown): Watcher | undefined {
   if (watcher === undefined || watcher === null || watcher === false) return undefined;
@@ -70,42 +67,6 @@ export function validAcl(acl: unknown): RequestedAcl[] {
     const owner = id === null ? null : validText(id, 'id');
     return { perms: validNumber(perms, 'perms'), scheme: validText(scheme, 'scheme'), id: owner };
   });
-}
-
-/** @throws {ArgumentError} for anything but an object with these fields: an ignored option would only be noticed much later. */
-export function validOptions(given: unknown, names: readonly string[], what = 'options'): void {
-  if (!isRecord(given, names))
-    throw new ArgumentError(`${what} must be { ${names.join(', ')} }, not ${formatValue(given)}`);
-  for (const name of Object.keys(given)) {
-    if (names.includes(name) || given[name] === undefined) continue;
-    throw new ArgumentError(
-      `${what} can have ${nearest(name, names) ?? names.join(', ')}, but not ${formatValue(name)}`,
-    );
-  }
-}
-
-/** An AbortSignal, array or date is not a record, even with no fields of its own; an AbortController has a `signal`. */
-function isRecord(given: unknown, names: readonly string[]): given is Record<string, unknown> {
-  if (typeof given !== 'object' || given === null) return false;
-  return Object.prototype.toString.call(given) === '[object Object]' || names.some((name) => name in given);
-}
-
-/** The valid name closest to a wrong one, such as `timeoutMs` for `sessionTimeout`. */
-function nearest(wrong: string, names: readonly string[]): string | undefined {
-  const likely = names.map((name) => ({ name, likeness: likeness(plain(wrong), plain(name)) }));
-  const best = likely.reduce((best, candidate) => (candidate.likeness > best.likeness ? candidate : best));
-  return best.likeness > 2 ? best.name : undefined;
-}
-
-const plain = (name: string) => name.toLowerCase().replace(/[^a-z]/g, '');
-
-/** The length of the longest common substring; a common prefix counts twice. */
-function likeness(a: string, b: string): number {
-  let [piece, beginning] = [0, 0];
-  for (let from = 0; from < a.length; from++)
-    while (from + piece < a.length && b.includes(a.slice(from, from + piece + 1))) piece++;
-  while (beginning < a.length && a[beginning] === b[beginning]) beginning++;
-  return Math.max(piece, 2 * beginning);
 }
 
 /** A znode's data. Text is stored as UTF-8, anything else as its bytes. Null differs from empty, and comes back as null. */
@@ -189,12 +150,6 @@ function isSequential(mode: CreateMode): boolean {
   return flags === 2 || flags === 3 || flags === 6;
 }
 
-/**
- * A caller passed an invalid argument. JavaScript lets callers pass anything, and a bad value in a request would fail
- * inside a socket callback, where no caller can catch it.
- */
-export class ArgumentError extends TypeError {}
-
 /** Makes each function fail as its callers expect: with a rejected promise and an error that names the call. */
 export function rejecting<Calls extends object>(calls: Calls): Calls {
   const all = Object.entries(calls as Record<string, (...given: unknown[]) => Promise<unknown>>);
@@ -211,11 +166,6 @@ function rejectingCall(name: string, call: (...given: unknown[]) => Promise<unkn
       return rejectNextTurn(failure);
     }
   };
-}
-
-/** A value for an error message: `42`, `'/a'`, `[Array]`. An object's contents may be secret. */
-export function formatValue(value: unknown): string {
-  return inspect(value, { depth: -1, maxStringLength: 100 });
 }
 
 /**

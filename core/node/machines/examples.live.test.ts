@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { servePage } from '../../../e2e/servers/serve-page.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const page = readFileSync(join(root, 'docs/machines.md'), 'utf8');
@@ -19,6 +20,9 @@ symlinkSync(root, join(project, 'node_modules/zootrope'));
 for (const name of ['xstate', '@statelyai', '@types'])
   symlinkSync(join(root, 'node_modules', name), join(project, 'node_modules', name));
 
+const site = await servePage({ '/quote': '42' }, '');
+afterAll(() => site.close());
+
 const node = (...args: string[]) => promisify(execFile)(process.execPath, args, { cwd: project, timeout: 120_000 });
 const run = (code: string) => node('--input-type=module', '--eval', code);
 const inspects = (code: string) => code.includes('@statelyai/inspect');
@@ -29,7 +33,9 @@ test.for(examples.filter((code) => !inspects(code)))(
     if (code.includes('sessionOn') && !zookeeper) skip();
     const expected = [...code.matchAll(/console\.log.* \/\/ (.*)$/gm)].map(([, line]) => `${line}\n`);
     expect(expected).not.toEqual([]);
-    expect(await run(code.replace('127.0.0.1:2181', zookeeper ?? ''))).toEqual({
+    expect(
+      await run(code.replace('127.0.0.1:2181', zookeeper ?? '').replace('http://localhost:3000', site.origin)),
+    ).toEqual({
       stdout: expected.join(''),
       stderr: '',
     });

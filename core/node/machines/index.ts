@@ -2,41 +2,40 @@
 
 export {
   adaptiveLimit,
-  breakerCorrected,
   bulkhead,
   circuitBreaker,
   hedge,
   rateLimit,
   retry,
   retryBudget,
-  retryCorrected,
   timeout,
   type BreakerState,
   type CircuitBreaker,
   type Policy,
   type StackOptions,
 } from './policies.ts';
+export { http } from './http.ts';
 export { PolicyError, type ErrorMeaning } from './policy-error.ts';
 export type { CallContext, CallOptions } from './work.ts';
 export type { StateChange } from './host.ts';
 
 export { aimd, gradient2, vegas } from '../../machines/limit/adaptive-limit-rules.ts';
 export {
+  awsRetryQuota,
+  awsRetryQuota2026,
+  breakerCorrected,
   cockatielConsecutive,
   cockatielCount,
   cockatielSampling,
-  opossum,
-  resilience4j,
-} from '../../machines/breaker/libraries.ts';
-export type { BreakerRules } from '../../machines/breaker/rules.ts';
-export type { RetryPolicy } from '../../machines/retry/policy.ts';
-export {
-  awsRetryQuota,
-  awsRetryQuota2026,
   finagleBudget,
   grpcThrottling,
+  opossum,
   ratioBudget,
-} from '../../machines/retry/budget.ts';
+  resilience4j,
+  retryCorrected,
+} from './presets.ts';
+export type { BreakerRules } from '../../machines/breaker/rules.ts';
+export type { RetryPolicy } from '../../machines/retry/policy.ts';
 
 export {
   adaptiveLimitMachine,

@@ -8,11 +8,7 @@
  * errors pass through unchanged; a call that a policy ends fails with a PolicyError.
  */
 
-import {
-  breakerCorrected as corrected,
-  type BreakerCorrectedOptions,
-  type BreakerRules,
-} from '../../machines/breaker/rules.ts';
+import type { BreakerCorrectedOptions, BreakerRules } from '../../machines/breaker/rules.ts';
 import type { AdaptiveLimitInput } from '../../machines/limit/adaptive-limit.ts';
 import type { BulkheadInput } from '../../machines/limit/bulkhead.ts';
 import type { CallTimeoutInput } from '../../machines/calls/call-timeout.ts';
@@ -26,7 +22,12 @@ import type { Layer } from '../../machines/stack/stack.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { meaningOf, type ErrorMeaning } from './policy-error.ts';
 import type { StackedPolicy, StateChange } from './host.ts';
-import { stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
+import { ArgumentError, validFunction } from '../client/valid-options.ts';
+import { httpCalls, httpMeaningOf } from './http.ts';
+import { stackShape, wrapperShapes } from './option-shapes.ts';
+import { breakerCorrected } from './presets.ts';
+import { validShape } from './valid-shape.ts';
+import { plainCalls, stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
 
 /** Any function, async or not. One more parameter than it is called with gets a CallContext. */
 export type WorkFunction = (...args: never[]) => unknown;
@@ -71,25 +72,15 @@ export interface CircuitBreaker<F extends WorkFunction> extends Policy<F> {
 
 type Without<Input> = Partial<Omit<Input, 'name'>> & StackOptions;
 
-/** Existing programs rely on a breaker that stays open for up to a minute. The lessons' breaker retries sooner. */
-export function breakerCorrected({
-  openForMs = { firstMs: 5000, factor: 2, maxMs: 60_000 },
-  ...options
-}: BreakerCorrectedOptions = {}): BreakerRules {
-  return corrected({ openForMs, ...options });
-}
-
-/** A policy for `retryMachine`: by default three calls with full jitter, within 30 s. `undefined` removes a time limit. */
-export function retryCorrected(changes: Partial<RetryPolicy> = {}): RetryPolicy {
-  return { ...boundedRetry, ...changes };
-}
-
 /** @param options either complete `rules`, such as a preset's, or changes to the corrected rules. */
 export function circuitBreaker<F extends WorkFunction>(
   work: F,
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
 ): CircuitBreaker<F> {
-  const rules = 'rules' in options ? options.rules : breakerCorrected(options);
+  const { rules: complete, ...changes }: { rules?: BreakerRules } = ownOptions('circuitBreaker', options);
+  const [change] = Object.keys(changes);
+  if (complete && change) throw new ArgumentError(`circuitBreaker: options can have rules or ${change}, but not both`);
+  const rules = complete ?? breakerCorrected(changes);
   const { policy, stack, stacked } = addPolicy(work, options, (below) => layers.breakerLayer(below, rules));
   const types = ['isolate', 'disable', 'observe', 'trip', 'reset'];
   const commands = Object.fromEntries(types.map((type) => [type, () => stack.host.command(stacked, { type })]));
@@ -102,14 +93,16 @@ export function circuitBreaker<F extends WorkFunction>(
  * done twice.
  */
 export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPolicy> & StackOptions = {}): Policy<F> {
-  const given = defined(options);
-  const usual = { ...boundedRetry, retryOn: [...transientErrors, 'error'], whenUnsure: 'always' } as const;
+  const given = ownOptions('retry', options);
+  const whenUnsure = httpCalls.has(work) ? 'ifIdempotent' : 'always';
+  const usual = { ...boundedRetry, retryOn: [...transientErrors, 'error'], whenUnsure } as const;
   return addPolicy(work, options, (below) => layers.retryLayer(below, { ...usual, ...given })).policy;
 }
 
 /** Goes between a retry and the layers below, and limits retries to a share of the calls. */
 export function retryBudget<F extends WorkFunction>(work: F, options: Without<RetryBudgetInput> = {}): Policy<F> {
-  return addPolicy(work, options, (below) => layers.retryBudgetLayer(below, defined(options))).policy;
+  const given = ownOptions('retryBudget', options);
+  return addPolicy(work, options, (below) => layers.retryBudgetLayer(below, given)).policy;
 }
 
 /** Limits the number of concurrent calls. */
@@ -117,12 +110,16 @@ export function bulkhead<F extends WorkFunction>(
   work: F,
   options: Without<BulkheadInput> & { maxConcurrent: number },
 ): Policy<F> {
-  return addPolicy(work, options, (below) => layers.bulkheadLayer(below, defined(options))).policy;
+  // Existing programs pass `queue: 0`, which is not an option but describes the default.
+  const hasNoQueue = (options as { queue?: unknown } | undefined)?.queue === 0;
+  const given = ownOptions('bulkhead', hasNoQueue ? { ...options, queue: undefined } : options);
+  return addPolicy(work, options, (below) => layers.bulkheadLayer(below, given)).policy;
 }
 
 /** Adapts the concurrency limit to what the service can handle. */
 export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
-  return addPolicy(work, options, (below) => layers.adaptiveLimitLayer(below, defined(options))).policy;
+  const given = ownOptions('adaptiveLimit', options);
+  return addPolicy(work, options, (below) => layers.adaptiveLimitLayer(below, given)).policy;
 }
 
 /** Limits the rate of calls. */
@@ -130,7 +127,8 @@ export function rateLimit<F extends WorkFunction>(
   work: F,
   options: Without<LimiterPolicyInput> & Pick<LimiterPolicyInput, 'quota'>,
 ): Policy<F> {
-  return addPolicy(work, options, (below) => layers.rateLimitLayer(below, defined(options))).policy;
+  const given = ownOptions('rateLimit', options);
+  return addPolicy(work, options, (below) => layers.rateLimitLayer(below, given)).policy;
 }
 
 /**
@@ -138,7 +136,8 @@ export function rateLimit<F extends WorkFunction>(
  * function that reports `connected`, and `readTimeoutMs` for one that reports `progressed` (see CallContext).
  */
 export function timeout<F extends WorkFunction>(work: F, options: Without<CallTimeoutInput> = {}): Policy<F> {
-  return addPolicy(work, options, (below) => layers.timeoutLayer(below, defined(options))).policy;
+  const given = ownOptions('timeout', options);
+  return addPolicy(work, options, (below) => layers.timeoutLayer(below, given)).policy;
 }
 
 /**
@@ -146,8 +145,9 @@ export function timeout<F extends WorkFunction>(work: F, options: Without<CallTi
  * twice.
  */
 export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInput> = {}): Policy<F> {
-  const given = defined(options);
-  const usual = { totalCalls: 2, hedges: 'everything', nonFatal: [...transientErrors, 'error'] } as const;
+  const given = ownOptions('hedge', options);
+  const hedges = httpCalls.has(work) ? 'idempotent' : 'everything';
+  const usual = { totalCalls: 2, hedges, nonFatal: [...transientErrors, 'error'] } as const;
   return addPolicy(work, options, (below) => layers.hedgeLayer(below, { ...usual, ...given })).policy;
 }
 
@@ -161,11 +161,12 @@ const stackings = new WeakMap<WorkFunction, Stacking>();
 /** Adds a policy to the stack that `work` belongs to, or starts a new stack. */
 function addPolicy<F extends WorkFunction>(
   work: F,
-  { meaningOf: meaning = meaningOf, onRecord }: StackOptions,
+  { meaningOf: meaning = httpCalls.has(work) ? httpMeaningOf : meaningOf, onRecord }: StackOptions,
   layerOver: (below: Layer) => Layer,
 ): Stacking & { policy: Policy<F> } {
-  const below = stackings.get(work);
-  const stack = below?.stack ?? stackOver(work as unknown as (...args: unknown[]) => unknown, meaning);
+  const below = stackings.get(validFunction(work, 'the first argument of a wrapper'));
+  const prepareHttp = httpCalls.get(work);
+  const stack = below?.stack ?? stackOver(prepareHttp ?? plainCalls(work as never), meaning);
   const { host, ask } = stack;
   if (onRecord) host.machines.onRecord(onRecord);
   const stacked = host.add(layerOver(layers.endpointLayer('')), below?.stacked);
@@ -176,11 +177,16 @@ function addPolicy<F extends WorkFunction>(
   const { subscribe, actors } = host.machines;
   const policy = Object.assign(caller(), { with: caller, subscribe, actors }) as unknown as Policy<F>;
   stackings.set(policy, { stack, stacked });
+  if (prepareHttp) httpCalls.set(policy, prepareHttp);
   return { policy, stack, stacked };
 }
 
-/** The policy's own options. */
-function defined<O extends StackOptions>({ meaningOf: _, onRecord: __, ...options }: O): Omit<O, keyof StackOptions> {
-  const given = Object.entries(options).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(given) as Omit<O, keyof StackOptions>;
+/** Validates a wrapper's options, and returns those that are set and belong to its machine. */
+function ownOptions<O extends StackOptions>(
+  wrapper: keyof typeof wrapperShapes,
+  options: O,
+): Omit<O, keyof StackOptions> {
+  const valid = validShape(options, { ...wrapperShapes[wrapper], ...stackShape }, `${wrapper}: options`);
+  const own = Object.entries(valid).filter(([name, value]) => value !== undefined && !(name in stackShape));
+  return Object.fromEntries(own) as Omit<O, keyof StackOptions>;
 }

@@ -28,23 +28,41 @@ export interface CallOptions {
   key?: string;
 }
 
-type Work = (...args: unknown[]) => unknown;
+/** How to carry out one call. */
+export interface PreparedCall {
+  options: CallOptions;
+  /** @param context costs an AbortController, so it is made on demand. */
+  attempt(context: () => CallContext): unknown;
+  /** Whether a result counts as a failure. If it is the last, the caller still gets it as a result. */
+  isFailure?: (result: unknown) => boolean;
+  /** Frees a result or error that the caller will never see. */
+  discard?: (answer: unknown) => void;
+}
+
+export type Prepare = (args: unknown[], options: CallOptions) => PreparedCall;
+
+export function plainCalls(work: (...args: unknown[]) => unknown): Prepare {
+  return (args, options) => ({
+    options,
+    attempt: (context) => (work.length > args.length ? work(...args, context()) : work(...args)),
+  });
+}
 
 interface PendingCall {
-  args: readonly unknown[];
+  prepared: PreparedCall;
   /** The function's results and errors, by the name of the attempt. */
-  answers: Map<string, unknown>;
+  answers: Map<string, { value: unknown; isThrown: boolean }>;
   resolve(value: unknown): void;
   reject(reason: unknown): void;
 }
 
 export interface Stack {
   host: PolicyHost;
-  ask(policy: StackedPolicy, args: readonly unknown[], options?: CallOptions): Promise<unknown>;
+  ask(policy: StackedPolicy, args: unknown[], options?: CallOptions): Promise<unknown>;
 }
 
 /** Connects a function to a stack of policies. Its results stay here; only their names pass through the machines. */
-export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeaning): Stack {
+export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => ErrorMeaning): Stack {
   const pending = new Map<string, PendingCall>();
   /** The running calls, each with a controller if the function takes a context. */
   const busy = new Map<string, AbortController | undefined>();
@@ -55,28 +73,31 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
     const caller = pending.get(rootCallOf(call));
     // The caller has cancelled, and this policy is about to learn that.
     if (!caller) return;
-    const { args } = caller;
-    const controller = work.length > args.length ? new AbortController() : undefined;
-    busy.set(call, controller);
+    const { prepared } = caller;
+    discardAnswers(caller, (earlier) => parentOf(earlier) === parentOf(call));
+    busy.set(call, undefined);
     const reporter = (type: CallProgress['type']) => () => {
       if (busy.has(call)) host.progress({ type, call }, cause);
     };
-    const answer = (value: unknown, outcome: Outcome) => {
-      if (!busy.delete(call)) return;
-      caller.answers.set(call, value);
-      host.settle({ type: 'settled', call, to: from, outcome }, cause);
+    const answer = (value: unknown, isThrown: boolean, outcome: Outcome) => {
+      if (!busy.has(call) || !pending.has(rootCallOf(call))) prepared.discard?.(value);
+      else caller.answers.set(call, { value, isThrown });
+      if (busy.delete(call)) host.settle({ type: 'settled', call, to: from, outcome }, cause);
     };
-    const succeed = (value: unknown) => answer(value, { type: 'succeeded', value: call });
-    const fail = (thrown: unknown) => {
-      const { reason, meaning } = classify(thrown, meaningOf);
+    const succeed = (value: unknown) =>
+      prepared.isFailure?.(value) ? fail(value, false) : answer(value, false, { type: 'succeeded', value: call });
+    const fail = (value: unknown, isThrown = true) => {
+      const { reason, meaning } = classify(value, meaningOf);
       const outcome: CausedFailure = { type: 'failed', ...meaning, cause: call };
-      answer(reason, outcome);
+      answer(reason, isThrown || reason !== value, outcome);
     };
-    const contextOf = ({ signal }: AbortController): CallContext => {
-      return { signal, call, connected: reporter('connected'), progressed: reporter('progressed') };
+    const context = (): CallContext => {
+      const controller = new AbortController();
+      busy.set(call, controller);
+      return { signal: controller.signal, call, connected: reporter('connected'), progressed: reporter('progressed') };
     };
     try {
-      const value = controller ? work(...args, contextOf(controller)) : work(...args);
+      const value = prepared.attempt(context);
       if (isPromise(value)) value.then(succeed, fail);
       else succeed(value);
     } catch (thrown) {
@@ -95,21 +116,27 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
     if (!caller) return;
     pending.delete(call);
     const answered = causeOf(outcome);
-    if (outcome.type === 'succeeded') caller.resolve(caller.answers.get(answered!));
-    else caller.reject(answered === undefined ? new PolicyError(outcome) : caller.answers.get(answered));
+    discardAnswers(caller, (attempt) => attempt !== answered);
+    const answer = caller.answers.get(answered ?? '');
+    if (!answer) caller.reject(new PolicyError(outcome as Failure));
+    else if (answer.isThrown) caller.reject(answer.value);
+    else caller.resolve(answer.value);
   }
 
   return {
     host,
-    async ask(policy, args, { signal, ...options } = {}) {
+    async ask(policy, args, given = {}) {
+      const prepared = prepare(args, given);
+      const { signal, ...options } = prepared.options;
       signal?.throwIfAborted();
       const call = `call#${++calls}`;
       let cancel = () => {};
       try {
         return await new Promise((resolve, reject) => {
-          pending.set(call, { args, answers: new Map(), resolve, reject });
+          const caller: PendingCall = { prepared, answers: new Map(), resolve, reject };
+          pending.set(call, caller);
           cancel = () => {
-            pending.delete(call);
+            if (pending.delete(call)) discardAnswers(caller, () => true);
             host.cancel(policy, call);
             reject(signal!.reason as Error);
           };
@@ -121,6 +148,14 @@ export function stackOver(work: Work, meaningOf: (thrown: unknown) => ErrorMeani
       }
     },
   };
+}
+
+function discardAnswers({ answers, prepared }: PendingCall, isUnwanted: (attempt: string) => boolean): void {
+  for (const [attempt, { value }] of answers) {
+    if (!isUnwanted(attempt)) continue;
+    answers.delete(attempt);
+    prepared.discard?.(value);
+  }
 }
 
 /** The user's classifier may throw on an error that it didn't expect. The attempt must still end, and free its permits. */
@@ -146,6 +181,11 @@ function causeOf(outcome: Outcome): string | undefined {
 /** @returns `call#3` for `call#3.1.2`. */
 function rootCallOf(call: string): string {
   return call.split('.', 1)[0]!;
+}
+
+/** @returns `call#3.1` for `call#3.1.2`. */
+function parentOf(call: string): string {
+  return call.replace(/\.\d+$/, '');
 }
 
 function isPromise(answer: unknown): answer is PromiseLike<unknown> {

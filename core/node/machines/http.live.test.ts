@@ -1,0 +1,106 @@
+import { once } from 'node:events';
+import { createServer, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
+import { expect, onTestFinished, test } from 'vitest';
+import { circuitBreaker, hedge, http, retry, retryBudget, timeout } from './index.ts';
+
+/** Gives these replies in turn, and repeats the last. */
+async function serve(...replies: (number | ((response: ServerResponse) => unknown))[]) {
+  const bodies: string[] = [];
+  const server = createServer((request, response) => {
+    void text(request).then((body) => {
+      const reply = replies[bodies.push(body) - 1] ?? replies.at(-1)!;
+      if (typeof reply === 'number') response.writeHead(reply).end(`reply ${bodies.length}`);
+      else reply(response);
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, bodies };
+}
+
+async function throwing(url: string, init?: RequestInit): Promise<Response> {
+  const response = await fetch(url, init);
+  if (!response.ok) throw Object.assign(new Error(`HTTP ${response.status}`), { response });
+  return response;
+}
+
+const atOnce = { backoff: { kind: 'none' } } as const;
+const request = retry(http(fetch), atOnce);
+const reset = (response: ServerResponse) => response.destroy();
+const post = { method: 'POST', body: 'order' };
+const keyed = { ...post, headers: { 'Idempotency-Key': 'k' } };
+
+test.for([408, 429, 500, 503])('%i is retried, and the last response or error reaches the caller', async (status) => {
+  const { url, bodies } = await serve(reset, status);
+  const response = await request(url);
+  expect([response.status, await response.text()]).toEqual([status, 'reply 3']);
+  await expect(retry(http(throwing), atOnce)(url)).rejects.toThrow(`HTTP ${status}`);
+  expect(bodies).toHaveLength(6);
+});
+
+test.for([fetch, throwing])('a 404 is not an outage, but a 502 is (%#)', async (send) => {
+  const { url, bodies } = await serve(404, 404, 502);
+  const breaker = circuitBreaker(http(send), { minimumCalls: 2, slowMs: Infinity });
+  const call = () => retry(breaker, atOnce)(url);
+  await Promise.allSettled([call(), call()]);
+  expect([breaker.state, bodies.length]).toEqual(['closed', 2]);
+  await expect(call()).rejects.toMatchObject({ error: 'rejected' });
+});
+
+test.for([429, 503, reset])('a POST or PATCH without a key is sent once (%#)', async (reply) => {
+  const { url, bodies } = await serve(reply);
+  await Promise.allSettled([
+    request(url, post),
+    request(new Request(url, { method: 'PATCH' })),
+    request(new Request(url, keyed), { headers: {} }),
+    hedge(timeout(http(fetch)), { hedgingDelayMs: 0 })(url, post),
+  ]);
+  expect(bodies).toHaveLength(4);
+});
+
+test('with a key, every attempt has the body, but a stream is sent once', async () => {
+  const { url, bodies } = await serve(503);
+  await request(new URL(url), keyed);
+  await request(new Request(url, keyed));
+  const streamed = { ...keyed, body: new Blob(['order']).stream(), duplex: 'half' } as const;
+  expect((await request(url, streamed)).status).toBe(503);
+  expect(bodies).toEqual(Array(7).fill('order'));
+});
+
+test.for([
+  ['60', 429],
+  [new Date(Date.now() + 3_600_000).toUTCString(), 429],
+  ['0', 200],
+  ['Sun, 06 Nov 1994 08:49:37 GMT', 200],
+  ['soon', 200],
+] as const)('Retry-After ends the retries only if it is past the deadline (%#)', async ([after, status]) => {
+  const { url } = await serve((response) => response.writeHead(429, { 'Retry-After': after }).end(), 200);
+  expect((await request(url)).status).toBe(status);
+});
+
+test('a discarded body is released before the next attempt ends', async () => {
+  let closed: Promise<unknown>;
+  const { url } = await serve(
+    (response) => {
+      closed = once(response, 'close');
+      response.writeHead(503).write('endless');
+    },
+    (response) => closed.then(() => response.end('ok')),
+  );
+  expect(await (await request(url)).text()).toBe('ok');
+});
+
+test('the last response is readable when a budget refuses the retry', async () => {
+  const { url } = await serve(503);
+  expect(await (await retry(retryBudget(http(fetch)), atOnce)(url)).text()).toBe('reply 1');
+});
+
+test('the request’s own signal cancels the call', async () => {
+  const stop = new AbortController();
+  const { url, bodies } = await serve(() => stop.abort(new Error('enough')));
+  const breaker = circuitBreaker(http(fetch), { minimumCalls: 1, slowMs: Infinity });
+  await expect(retry(breaker, atOnce)(url, { signal: stop.signal })).rejects.toThrow('enough');
+  expect([breaker.state, bodies.length]).toEqual(['closed', 1]);
+});
