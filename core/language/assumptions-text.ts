@@ -1,5 +1,4 @@
 /** The edits that write an assumption into a text. */
-import { writtenName } from '../text/names.ts';
 import { isActionVerb } from './parse/actions.ts';
 import { inSingular, withoutArticles } from './parse/form.ts';
 import { parseSentence, parseSubjects } from './parse/parse-sentence.ts';
@@ -7,8 +6,6 @@ import { guessNames } from './parse/parse-text.ts';
 import type { Declaration } from './parse/script.ts';
 import { findHost } from './parse/services.ts';
 import { formatTime, normalizedLines, splitSentences, tokenize } from './parse/tokens.ts';
-
-type Subjects = Pick<Declaration, 'names' | 'isCrowd'>;
 
 const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 
@@ -18,14 +15,6 @@ export function withLines(text: string, ...added: string[]): string {
   return linesOf(text)
     .toSpliced(last + 1 || Infinity, 0, ...added)
     .join('\n');
-}
-
-/** @param clause in the plural, such as `try once`. */
-export function sentenceAbout({ names, isCrowd }: Subjects, clause: string): string {
-  const written = names.map(writtenName);
-  if (names.length === 1) return `${written[0]} ${inSingular(clause)}`;
-  if (isCrowd) return `${names.length} ${written[0]!.replace(/-1$/, 's')} ${clause}`;
-  return `${written.slice(0, -1).join(', ')} and ${written.at(-1)} ${clause}`;
 }
 
 /** @param edit gets each sentence of a valid text, and returns undefined to keep it. */

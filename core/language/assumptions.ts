@@ -8,7 +8,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { counted } from '../text/count.ts';
 import { formatDuration } from '../text/duration.ts';
 import { writtenName } from '../text/names.ts';
-import { sentenceAbout, startingAt, withLines, withSentences } from './assumptions-text.ts';
+import { startingAt, withLines, withSentences } from './assumptions-text.ts';
 import {
   allActions,
   callChain,
@@ -27,7 +27,7 @@ import { presetOf } from './build/service-support.ts';
 import type { Setup } from './build/setup.ts';
 import { validate } from './build/validate.ts';
 import { overloadDefaults } from './build/overload-defaults.ts';
-import { tokenCheckFor } from './judge/remedies.ts';
+import { sentenceAbout, tokenCheckFor } from './judge/remedies.ts';
 import type { Action } from './parse/actions.ts';
 import { parseText } from './parse/parse-text.ts';
 import { isAboutRecovery, type Script } from './parse/script.ts';

@@ -1,10 +1,10 @@
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
 import { counted } from '../../text/count.ts';
 import { writtenName } from '../../text/names.ts';
-import { sentenceAbout } from '../assumptions-text.ts';
+import { inSingular } from '../parse/form.ts';
 import type { Action } from '../parse/actions.ts';
 import { presetOf } from '../build/service-support.ts';
-import type { Script, Assertion, CountAssertion } from '../parse/script.ts';
+import type { Script, Assertion, CountAssertion, Declaration } from '../parse/script.ts';
 import { findAction, findInAny } from '../build/participants.ts';
 import { lockHarms } from './occurrences.ts';
 
@@ -43,6 +43,14 @@ export function overloadRemedies({ declarations }: Script): string[] {
     : [];
   const clauses = [...paces, ...(capacity ? [keep(capacity.count, 'at a time')] : []), 'use Retry-After'];
   return clauses.map((clause) => callers.map((caller) => sentenceAbout(caller, clause)).join('\n'));
+}
+
+/** @param clause in the plural, such as `try once`. */
+export function sentenceAbout({ names, isCrowd }: Pick<Declaration, 'names' | 'isCrowd'>, clause: string): string {
+  const written = names.map(writtenName);
+  if (names.length === 1) return `${written[0]} ${inSingular(clause)}`;
+  if (isCrowd) return `${names.length} ${written[0]!.replace(/-1$/, 's')} ${clause}`;
+  return `${written.slice(0, -1).join(', ')} and ${written.at(-1)} ${clause}`;
 }
 
 /** `the report checks tokens`, `the invoices check tokens`. */

@@ -1,5 +1,4 @@
 import { run, type TextRun } from '../../../core/language/index.ts';
-import { findInAny } from '../../../core/language/build/participants.ts';
 import type { Counter } from '../../../core/language/parse/events.ts';
 import { isHarm, overloadRemedies, remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
@@ -26,9 +25,10 @@ export function* findFix(text: string, result: TextRun): Generator<void, Fix | u
 }
 
 /** Adds a sentence that may prevent the harm. */
-function preventions(text: string, { script, judged = [] }: TextRun): Fix[] {
+function preventions(text: string, { script, setup, judged = [] }: TextRun): Fix[] {
   const harms = script.expects.filter(({ claim }, at) => isHarm(claim, judged[at]?.holds ?? false));
-  if (harms.length === 0 && judged.every(({ holds }) => holds)) return [];
+  const isOverloaded = setup?.sources && judged.some(({ holds }) => !holds);
+  if (harms.length === 0 && !isOverloaded) return [];
   const lines = text.split('\n');
   // An expectation of harm becomes an expectation of none.
   for (const { line, text: written, claim } of harms) {
@@ -37,9 +37,7 @@ function preventions(text: string, { script, judged = [] }: TextRun): Fix[] {
   }
   const expected = lines.join('\n');
   const add = (sentence: string) => withSentence(expected, script, sentence);
-  const isOfCalls = findInAny(script.declarations, 'call') !== undefined;
-  if (!isOfCalls && harms.length === 0) return [];
-  const all = isOfCalls
+  const all = setup?.sources
     ? overloadRemedies(script).map(add)
     : [inLockOrder(lines, script), ...remediesFor(script).map(add)];
   return all.map((fixed) => ({ label: 'What would prevent it?', text: fixed }));
@@ -70,7 +68,9 @@ function falseRivals(text: string, { script, judged = [] }: TextRun): Fix[] {
 
 /** Varies the breaker's numbers, the smallest change first. */
 function breakerVariants(text: string, { script, judged = [] }: TextRun): Fix[] {
-  const action = findInAny(script.declarations, 'open') ?? findInAny(script.declarations, 'openAt');
+  const action = script.declarations
+    .flatMap(({ actions }) => actions)
+    .find((own) => own.does === 'open' || own.does === 'openAt');
   const breaker = action && script.declarations.find(({ actions }) => actions.includes(action));
   if (!breaker || judged.every(({ holds }) => holds)) return [];
   const lines = text.split('\n');
