@@ -153,7 +153,7 @@ function bandsOf({ lost, successor }: Incident, { aftermath, fromMs }: FigureWin
       fromMs: successor.fromMs - fromMs,
       toMs: endMs - fromMs,
       label: 'both believe they hold it',
-      short: 'two holders',
+      short: 'both claim it',
       ...(harmMs !== undefined && { harmsFromMs: harmMs - fromMs }),
     },
   ];

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
+import { paintOf } from '../frame/figure/paint.ts';
 import { shortLabelProblems } from '../frame/fixtures/short-label-problems.ts';
 import { drawSequence } from '../frame/views/draw-sequence.ts';
+import { sequenceDrawing } from '../frame/views/drawings.ts';
 import { mermaidSequence } from '../frame/views/mermaid.ts';
 import { excerptOf } from '../frame/views/sequence.ts';
 import { run } from './index.ts';
@@ -51,4 +53,10 @@ test('short labels keep long names whole', () => {
 test('calls that overtake each other are drawn once', () => {
   const { rows } = diagramOf('9 users call api at once, try 2 times\napi allows 2 calls a second');
   expect(rows.flatMap(({ arrows }) => arrows).filter(({ message }) => message.label === '9 calls')).toHaveLength(1);
+});
+
+test('every line of a diagram is painted', () => {
+  const { shapes, rules } = sequenceDrawing(breaker, undefined, 'wide');
+  const looks = new Set(shapes.filter(({ is }) => is === 'path').map(({ look }) => look));
+  expect([...looks].filter((look) => Object.keys(paintOf('path', look, 'light', rules)).length === 0)).toEqual([]);
 });

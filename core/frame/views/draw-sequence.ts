@@ -74,7 +74,7 @@ function drawArrow(diagram: Diagram, { message, from, to }: SequenceArrow): void
   const y = diagram.y + 4;
   const direction = target < start ? -1 : 1;
   const end = isLost ? start + (target - start) * 0.75 : target;
-  line(diagram, `${isLost || !ended ? 'dashed' : 'route'} ${tone}`, [start, y], [end - direction * 6, y]);
+  line(diagram, `${isLost || !ended ? 'dashed' : 'line thinly'} ${tone}`, [start, y], [end - direction * 6, y]);
   if (isLost) cross(diagram, 'line harm', [end, y], 4);
   else arrowhead(diagram, `fill ${tone}`, [end - direction, y], [end, y], 7);
   diagram.y = y + 6;
