@@ -17,6 +17,7 @@ test.for<[Wrapper, unknown, string]>([
   ['retry', { retries: 0 }, "retry: options can have totalCalls, but not 'retries'"],
   ['retry', { maxAttempts: 5 }, 'have totalCalls, but'],
   ['retry', { minTimeout: 5 }, 'have backoff, but'],
+  ['retry', { totalMs: 5 }, 'have deadlineMs, but'],
   ['retry', { timeout: 5 }, 'have tryTimeoutMs, but'],
   ['retry', { bakcoff: fixed }, 'have backoff, but'],
   ['retry', { backoff: 200 }, "backoff must be an object such as { kind: 'exponential', baseMs, factor, … }, not 200"],
@@ -58,6 +59,7 @@ test.for<[Wrapper, unknown]>([
   ['retry', all.retryCorrected({ deadlineMs: undefined })],
   ['circuitBreaker', { slowMs: Infinity, slowShare: 101, openForMs: 0, ignored: [], rules: undefined }],
   ['bulkhead', { maxConcurrent: 2.5, queue: 0, maxWaitMs: null }],
+  ['retry', { totalCalls: 2, totalMs: 500, maxConcurrent: 5 }],
   ['hedge', { hedgingDelayMs: Infinity }],
   ['retryBudget', { budget: all.awsRetryQuota2026() }],
 ])('%s accepts %o', async ([name, options]) => {

@@ -186,7 +186,13 @@ function ownOptions<O extends StackOptions>(
   wrapper: keyof typeof wrapperShapes,
   options: O,
 ): Omit<O, keyof StackOptions> {
-  const valid = validShape(options, { ...wrapperShapes[wrapper], ...stackShape }, `${wrapper}: options`);
-  const own = Object.entries(valid).filter(([name, value]) => value !== undefined && !(name in stackShape));
+  const shape = wrapperShapes[wrapper];
+  const given = Object.keys({ ...options });
+  // One object may configure several wrappers.
+  const isShared = given.some((name) => name in shape);
+  const others = Object.values(wrapperShapes).flatMap(Object.entries<unknown>);
+  const shared = Object.fromEntries(others.filter(([name]) => isShared && given.includes(name)));
+  const valid = validShape(options, { ...shared, ...shape, ...stackShape }, `${wrapper}: options`);
+  const own = Object.entries(valid).filter(([name, value]) => value !== undefined && name in shape);
   return Object.fromEntries(own) as Omit<O, keyof StackOptions>;
 }
