@@ -1,7 +1,10 @@
-import { namedError, runCallback } from './errors.ts';
+import { GuestDOMException } from './error-classes.ts';
+import { runCallback } from './errors.ts';
 import { startTimer } from './timers.ts';
+import { current } from './turn.ts';
 
-type Listener = (this: GuestAbortSignal, event: { type: 'abort' }) => unknown;
+type Handler = (this: GuestAbortSignal, event: object) => unknown;
+type Listener = Handler | { handleEvent(event: object): unknown };
 
 export class GuestAbortSignal {
   aborted = false;
@@ -9,9 +12,18 @@ export class GuestAbortSignal {
   onabort: Listener | null = null;
   readonly listeners = new Set<Listener>();
 
+  static abort(reason?: unknown): GuestAbortSignal {
+    const controller = new GuestAbortController();
+    controller.abort(reason);
+    return controller.signal;
+  }
+
   static timeout(delayMs: number): GuestAbortSignal {
     const controller = new GuestAbortController();
-    startTimer(() => controller.abort(namedError('TimeoutError', 'The operation was aborted due to timeout')), delayMs);
+    startTimer(
+      () => controller.abort(new GuestDOMException('The operation was aborted due to timeout', 'TimeoutError')),
+      delayMs,
+    );
     return controller.signal;
   }
 
@@ -28,8 +40,9 @@ export class GuestAbortSignal {
     if (this.aborted) throw this.reason;
   }
 
-  addEventListener(_type: 'abort', listener: Listener): void {
-    this.listeners.add(listener);
+  addEventListener(_type: 'abort', listener: Listener, options?: { signal?: GuestAbortSignal }): void {
+    if (!options?.signal?.aborted) this.listeners.add(listener);
+    options?.signal?.listeners.add(() => this.listeners.delete(listener));
   }
 
   removeEventListener(_type: 'abort', listener: Listener): void {
@@ -40,11 +53,12 @@ export class GuestAbortSignal {
 export class GuestAbortController {
   readonly signal = new GuestAbortSignal();
 
-  abort(reason: unknown = namedError('AbortError', 'This operation was aborted')): void {
+  abort(reason: unknown = new GuestDOMException('This operation was aborted', 'AbortError')): void {
     const { signal } = this;
     if (signal.aborted) return;
     Object.assign(signal, { aborted: true, reason });
+    const event = { type: 'abort', target: signal, currentTarget: signal, timeStamp: current.nowMs };
     for (const listener of [signal.onabort, ...signal.listeners])
-      runCallback(() => listener?.call(signal, { type: 'abort' }));
+      runCallback(() => (typeof listener === 'function' ? listener.call(signal, event) : listener?.handleEvent(event)));
   }
 }

@@ -22,30 +22,64 @@ export function rememberCaller<T>(result: T): T {
 export function crash(thrown: unknown): void {
   // Without the memory for an error, QuickJS throws null.
   if (thrown === null) return crash(namedError('InternalError', 'out of memory'));
+  if (thrown !== current.mistake?.error) logMistake();
   const { line, ...error } = describeError(thrown instanceof Error ? thrown : new Error(textOf(thrown)));
   emit({ type: 'threw', ...error }, line);
   exit();
 }
 
-/** Logs the first mistake that a process catches, since `catch {}` hides a typo as well as a lost connection. */
-export function noteCaught(thrown: unknown): unknown {
-  if (!(thrown instanceof Error) || !programMistakes.includes(thrown.name) || current.counts.mistakes++ > 0)
-    return thrown;
-  const { line, name, message } = describeError(thrown);
-  emit({ type: 'logged', text: `Caught a mistake in line ${line}: ${name}: ${message}` }, line);
+/** Sees an error on its way out of a function, or into a promise's handler. */
+export function noteThrown(thrown: unknown): unknown {
+  if (thrown instanceof Error && programMistakes.includes(thrown.name))
+    current.mistake ??= { error: thrown, call: current.call };
   return thrown;
+}
+
+/** Logs the first mistake that a process survives, since whatever hides a lost connection hides a typo as well. */
+export function logMistake(): void {
+  if (!current.mistake || current.counts.mistakes++ > 0) return;
+  const { line, name, message } = describeError(current.mistake.error);
+  emit({ type: 'logged', text: `Caught a mistake in line ${line}: ${name}: ${message}` }, line);
+}
+
+export function noteCaught(thrown: unknown): unknown {
+  if (noteThrown(thrown) === current.mistake?.error) logMistake();
+  return thrown;
+}
+
+export function watched<T>(run: () => T): T {
+  try {
+    return run();
+  } catch (error) {
+    throw noteThrown(error);
+  }
+}
+
+/** `catch`, `finally`, `allSettled`, `race` and the rest all go through `then`. */
+export function watchPromises(): void {
+  const { then } = Promise.prototype;
+  Object.defineProperty(Promise.prototype, 'then', {
+    value(this: Promise<unknown>, onValue?: (value: unknown) => unknown, onError?: (error: unknown) => unknown) {
+      return then.call(
+        this,
+        typeof onValue === 'function' ? (value) => watched(() => onValue(value)) : null,
+        typeof onError === 'function' ? (error) => watched(() => onError(noteThrown(error))) : null,
+      );
+    },
+  });
 }
 
 function describeError(error: Error): { line: number; name: string; message: string } {
   const line = callingLines.get(error) ?? Number(/reader:(\d+)/.exec(error.stack ?? '')?.[1] ?? current.line);
-  const message = error.message === 'not a function' ? `${current.call} is not a function` : error.message;
+  const { call } = current.mistake?.error === error ? current.mistake : current;
+  const message = error.message === 'not a function' ? `${call} is not a function` : error.message;
   return { line, name: textOf(error.name), message: textOf(message) };
 }
 
 /**
  * Takes a value that nobody keeps. If it is a promise that rejects, the process crashes.
  *
- * Limitation: QuickJS doesn't report unhandled rejections, so a promise that is stored and never awaited fails silently.
+ * Limitation: QuickJS doesn't report unhandled rejections, so a promise that is stored and never awaited crashes nothing.
  */
 export function discard<T>(value: T): T {
   if (value instanceof Promise) value.catch(crash);

@@ -6,9 +6,8 @@
 import { programLimits, type ProcessSetup, type ProgramEvent } from '../machines/program/protocol.ts';
 import { ArgumentError } from '../node/client/arguments.ts';
 import { HeldLock, warnedPaths } from '../node/client/lock.ts';
-import { ZooKeeperError } from '../node/client/zookeeper-error.ts';
 import { guestClient, type GuestClient } from './client.ts';
-import { crash, discard, noteCaught, runCallback, textOf } from './errors.ts';
+import { crash, discard, logMistake, noteCaught, noteThrown, runCallback, textOf, watched } from './errors.ts';
 import { installGlobals } from './globals.ts';
 import { harden } from './harden.ts';
 import { services } from './services.ts';
@@ -39,11 +38,12 @@ const markers = {
   },
   condition: noteCondition,
   caught: noteCaught,
+  thrown: noteThrown,
   discard,
   discarding(callback: unknown): unknown {
     if (typeof callback !== 'function') return callback;
     return function (this: unknown, ...given: unknown[]): unknown {
-      return discard(callback.apply(this, given) as unknown);
+      return discard(watched(() => callback.apply(this, given) as unknown));
     };
   },
 };
@@ -61,7 +61,7 @@ const processes = new Map<number, RunningProcess>();
 let program: { code: Compiled<Promise<unknown>>; store: Compiled<unknown> };
 
 installGlobals();
-harden([markers, ZooKeeperError, ArgumentError, HeldLock]);
+harden([markers, ArgumentError, HeldLock]);
 
 export function load(code: typeof program.code, store: typeof program.store): void {
   program = { code, store };
@@ -82,7 +82,8 @@ export function deliver(id: number, json: string): void {
 
 /** Ends the turn, after the host has run the promise callbacks. */
 export function finish(): string {
-  const json = JSON.stringify(endTurn());
+  logMistake();
+  const json = JSON.stringify({ ...endTurn(), hasMistake: current.mistake && true });
   if (json.length <= programLimits.outputPerTurn) return json;
   return JSON.stringify({ exceeded: { line: current.line, message: 'This sends too much data at once.' } });
 }
@@ -105,6 +106,8 @@ function newProcess(setup: ProcessSetup, nowMs: number): RunningProcess {
     isAlive: true,
     counts: { points: 0, ids: 0, jobs: 0, logs: 0, mistakes: 0, turnsAtOnce: 0 },
     pending: new Map(),
+    timers: new Map(),
+    labels: new Map(),
     stage: 'idle',
     memory: { highest: 0 },
   };

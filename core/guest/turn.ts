@@ -7,6 +7,12 @@ import {
   type ProgramEvent,
 } from '../machines/program/protocol.ts';
 
+export interface GuestTimer {
+  start(): number;
+  waitId: number;
+  hasRef: boolean;
+}
+
 export interface GuestProcess {
   readonly setup: ProcessSetup;
   /** Tells a restarted process from its predecessor. */
@@ -20,6 +26,11 @@ export interface GuestProcess {
   readonly counts: { points: number; ids: number; jobs: number; logs: number; mistakes: number; turnsAtOnce: number };
   /** Timers and calls to services, by id. */
   readonly pending: Map<string, (event: ProgramEvent) => void>;
+  readonly timers: Map<number, GuestTimer>;
+  /** The stopwatches and counters of `console`. */
+  readonly labels: Map<string, number>;
+  /** The first mistake that was thrown, and the call that was the latest then. */
+  mistake?: { error: Error; call: string };
 }
 
 type WithoutLine<Effect> = Effect extends ProgramEffect ? Omit<Effect, 'line'> : never;

@@ -6,11 +6,20 @@
  *   f(a, $$.call(3, 'f', b))   line 3 calls `f`, whichever lines its arguments have run
  *   if ($$.condition(…))       the code makes a decision
  *   $$.caught(error)           a `catch` is about to get this error
+ *   $$.thrown(error)           it leaves an async function or meets a `finally`, so it may get lost
  *   $$.discard(f())            nobody keeps this value, so a rejection would be unhandled
  *   $$.discarding(callback)    nobody keeps what this callback returns
  */
 
-import { parse, type AnyNode, type CallExpression, type Node, type Position, type Program } from 'acorn';
+import {
+  parse,
+  type AnyNode,
+  type CallExpression,
+  type Function as FunctionNode,
+  type Node,
+  type Position,
+  type Program,
+} from 'acorn';
 import { full } from 'acorn-walk';
 import { programLimits } from '../machines/program/protocol.ts';
 import { formatCount } from '../text/count.ts';
@@ -44,6 +53,19 @@ export function instrument(source: string, part: keyof ProgramSource): string {
 
 const noImports = 'There is nothing to import: the exercise’s calls are already defined.';
 
+const noTypes = 'This looks like TypeScript. Exercises are plain JavaScript, so remove the types.';
+const typeName = /(?:string|number|boolean|void|any|unknown|never|object|[A-Z][a-z]\w*|T)\b(?![.(])/.source;
+const typeArguments = new RegExp(String.raw`<${typeName}[\w\s,|<>[\]]*>\(`);
+
+/** Matches a line in which `§` marks where the parser gave up. */
+const typeSyntax = new RegExp(
+  [
+    String.raw`§\??\s*:\s*(?:${typeName}|\(.*=>|\{ *\w+\??: *${typeName})`,
+    /(?:const|let|var) \w+ ?§:|§ ?(?:as|satisfies|implements) |[\w)\]]§!/.source,
+    /§(?:interface|enum|private|public) \w|\b(?:type|declare|abstract|private|public|protected|readonly) §\w/.source,
+  ].join('|'),
+);
+
 function parseBody(source: string, part: keyof ProgramSource): Program {
   try {
     return parse(source, {
@@ -62,6 +84,8 @@ function parseBody(source: string, part: keyof ProgramSource): Program {
     if (/^\s*(await\s+)?using\s/.test(text))
       throw new ProgramError('“using” isn’t supported here. Use try and finally.', part, line);
     if (/^\s*import\b/.test(text)) throw new ProgramError(noImports, part, line);
+    const marked = `${text.slice(0, loc?.column)}§${text.slice(loc?.column)}`;
+    if (typeSyntax.test(marked) || typeArguments.test(text)) throw new ProgramError(noTypes, part, line);
     throw new ProgramError(`SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '').replace(/\p{Cc}/gu, ' ')}`, part, line);
   }
 }
@@ -97,14 +121,21 @@ function wrapsOf(node: AnyNode, source: string): Wrap[] {
     case 'ForOfStatement':
       return [asBlock(node.body)];
     case 'TryStatement':
-      return node.handler ? [[node.block, '{try', 'catch(e){throw $$.caught(e)}}']] : [];
+      return [[node.block, '{try', `catch(e){throw $$.${node.handler ? 'caught' : 'thrown'}(e)}}`]];
     case 'ArrowFunctionExpression':
-      return node.expression ? [asExpression(node.body)] : [];
+    case 'FunctionDeclaration':
+    case 'FunctionExpression':
+      return [...(node.expression ? [asExpression(node.body)] : []), ...(node.async ? asyncWraps(node, source) : [])];
     case 'AwaitExpression':
       return [[node, `$$.resume(${lineOf(node)},`, ')']];
     case 'ExpressionStatement':
       return /^(Call|Chain|New|Logical|Conditional)Expression$/.test(node.expression.type)
         ? [discarded(node.expression)]
+        : [];
+    // `new Promise<string>(…)` parses as two comparisons, and would fail with a puzzling message.
+    case 'BinaryExpression':
+      return node.operator === '<' && source.slice(node.left.end).search(typeArguments) === 0
+        ? [[node, `((()=>{throw new SyntaxError('${noTypes}')})(),`, ')']]
         : [];
     case 'UnaryExpression':
       return node.operator === 'void' ? [discarded(node.argument)] : [];
@@ -115,6 +146,15 @@ function wrapsOf(node: AnyNode, source: string): Wrap[] {
     default:
       return [];
   }
+}
+
+function asyncWraps({ body }: FunctionNode, source: string): Wrap[] {
+  const handler = 'catch(e){throw $$.thrown(e)}}';
+  if (body.type !== 'BlockStatement') return [[body, '{try{return', `}${handler}`]];
+  // A function's body may declare a function's name twice, but a `try` block may not.
+  const names = body.body.flatMap((node) => (node.type === 'FunctionDeclaration' ? node.id.name : []));
+  const mayClash = new Set(names).size < names.length || (names.length > 0 && /\bvar\b/.test(source));
+  return mayClash ? [] : [[body, '{try', handler]];
 }
 
 function branchWraps(branch?: Node | null): Wrap[] {

@@ -49,6 +49,8 @@ type GuestExport = (typeof guestExports)[number];
 const tooMuchMemory = `This needs more than the ${programLimits.memoryBytes / 1024 / 1024} MB of memory that an exercise has.`;
 
 export class Sandbox {
+  /** Whether any process has thrown one of `programMistakes`, caught or not. */
+  hasSeenMistake = false;
   readonly #context: QuickJSContext;
   readonly #guest: Record<GuestExport, QuickJSHandle>;
   /** A machine's context has only its history. The live process is a cache, which is rebuilt from that if needed. */
@@ -110,7 +112,8 @@ export class Sandbox {
     return this.#guarded(event.type === 'write' ? 'store' : 'code', () => {
       this.#call('deliver', this.#context.newNumber(id), this.#context.newString(JSON.stringify({ setup, event })));
       this.#unwrap(this.#context.runtime.executePendingJobs());
-      const { effects, exceeded } = JSON.parse(this.#read('finish')) as TurnOutput;
+      const { effects, exceeded, hasMistake } = JSON.parse(this.#read('finish')) as TurnOutput;
+      if (hasMistake) this.hasSeenMistake = true;
       if (exceeded) throw new ProgramError(exceeded.message, this.#running, exceeded.line);
       const starved = effects.find((effect) => effect.type === 'threw' && effect.message === 'out of memory');
       if (starved) throw new ProgramError(tooMuchMemory, this.#running, starved.line);
@@ -150,5 +153,6 @@ export class Sandbox {
 
 interface TurnOutput {
   effects: ProgramEffect[];
+  hasMistake?: true;
   exceeded?: { line: number; message: string };
 }

@@ -62,7 +62,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
     'The key must be the same on both replicas, and different for each customer and each night.',
     'Pass { key: today + customer } to bill.',
   ],
-  notTried: 'lost messages, or both replicas dying',
+  notTried: 'lost messages, both replicas dying, or a job that runs past midnight',
   scenes: {
     usual,
     late: {

@@ -22,7 +22,7 @@ const usual = { starts, serviceMs: 1000, dueMs: 15_500 };
 
 export const timingNotLoadExercise: Exercise<ModelScene> = {
   id: 'timing-not-load',
-  goal: 'Fifty callers share five slots. Nobody is refused, and it takes at most 50% longer than the model needs: 15 s for calls of 1 s.',
+  goal: 'Fifty callers share five slots, and some may die. Nobody is refused, and it takes at most 50% longer than the model needs: 15 s for calls of 1 s.',
   titles: { code: 'What each of the fifty callers runs' },
   start: { code },
   calls: [

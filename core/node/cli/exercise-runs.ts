@@ -18,6 +18,7 @@ import type { Check } from '../../check/verdict.ts';
 import { effectsIn, isComplete, stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { programSessionMs, type RunTurn } from '../../machines/program/protocol.ts';
+import { usesLaterFeatures } from '../../sandbox/later-features.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import type { TraceHeader } from '../../trace/record.ts';
@@ -93,9 +94,12 @@ async function prepareZnodes(
 }
 
 /** What `zootrope check` needs for a trace with code in its header. Its one claim is the exercise's goal. */
-export async function programSource(header: TraceHeader): Promise<Reported & { actors: Actors }> {
+export async function programSource(
+  header: TraceHeader,
+): Promise<Reported & { actors: Actors; mayDiffer: () => boolean }> {
   const exercise = findExercise(header.lesson);
-  const program = loadProgram(await openNodeSandbox(), exercise, header.program!);
+  const sandbox = await openNodeSandbox();
+  const program = loadProgram(sandbox, exercise, header.program!);
   const { actors } = asUsage('', () => scenarioFor(program, header));
   const goal: Check = (trace) => {
     const failure = failureOf(exercise, sceneRun(exercise, trace));
@@ -103,5 +107,7 @@ export async function programSource(header: TraceHeader): Promise<Reported & { a
     return failure ? { verdict: 'broken', why: failure.text } : { verdict: 'holds' };
   };
   const claims = [{ id: 'goal', statement: exercise.goal, check: () => goal }];
-  return { model: { id: exercise.id, outcome: [] }, variant: { id: header.variant, claims }, actors };
+  // An earlier sandbox reported fewer mistakes, and had fewer globals.
+  const mayDiffer = (): boolean => sandbox.hasSeenMistake || usesLaterFeatures(program.source);
+  return { model: { id: exercise.id, outcome: [] }, variant: { id: header.variant, claims }, actors, mayDiffer };
 }

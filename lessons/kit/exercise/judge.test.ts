@@ -1,7 +1,9 @@
+import { runInThisContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
 import { actsOf } from '../../../core/facts/programs.ts';
 import { stepsOf } from '../../../core/facts/steps.ts';
 import { openNodeSandbox, withinTime } from '../../../core/node/sandbox.ts';
+import { instrument } from '../../../core/sandbox/instrument.ts';
 import { rememberTurns } from '../../../core/sandbox/remember-turns.ts';
 import { parseDecision } from '../../../core/scenario/decision.ts';
 import { withDuration } from '../../../core/search/strikes.ts';
@@ -102,6 +104,7 @@ describe('the sandbox', () => {
     ["work.constructor('return process')();", "ReferenceError: 'process' is not defined"],
     ["await import('fs');", 'Line 1: There is nothing to import'],
     ["await using lock = await zk.lock('/a');", 'Line 1: “using” isn’t supported'],
+    ['await new Promise<string>(() => {});', 'This looks like TypeScript'],
     ['const $$ = 1;', 'Line 1: The name $$ is reserved'],
     ['if (true) {\n\n', 'Line 1: SyntaxError: Unexpected token'],
     [';'.repeat(4001), 'the limit is 4,000 characters'],
@@ -132,6 +135,73 @@ describe('the sandbox', () => {
     expect(await output(code)).toEqual(['Caught a mistake in line 2: TypeError: zk.exist is not a function']);
   });
 
+  test.each([
+    'await sleep(1).then(() => zk.exist()).catch(() => {});',
+    'await typo().then(null, () => {});',
+    'await Promise.allSettled([typo(), sleep(1)]);',
+    'await Promise.any([typo(), sleep(1)]);',
+    'await Promise.race([sleep(1), sleep(9).then(typo)]);',
+    '[1, 2].map(typo);',
+    'try { zk.exist(); } finally { return String(1); }',
+  ])('logs the typo that %j swallows', async (code) => {
+    expect(await output(`const typo = async () => zk.exist(); ${code}`)).toEqual([
+      'Caught a mistake in line 1: TypeError: zk.exist is not a function',
+    ]);
+  });
+
+  test('doesn’t call a mistake caught if it ends the process', async () => {
+    expect(await output('await Promise.all([(async () => zk.exist())()]);')).toEqual(['zk.exist is not a function']);
+  });
+
+  test('has classes for errors, which the code may extend or replace', async () => {
+    const code = `const error = await zk.delete('/a').catch((error) => error);
+      class Mine extends NoNode {}
+      class TimeoutError extends Error {}
+      console.log([NoNode, ZooKeeperError, NodeExists, Mine, TimeoutError].map((kind) => error instanceof kind));`;
+    expect(await output(code)).toEqual(['[true,true,false,false,false]']);
+  });
+
+  test('encodes as Node does', async () => {
+    const values = `[
+      ...['hex', 'base64', 'base64url', 'latin1'].map((name) => Buffer.from('é?>~').toString(name)),
+      Buffer.concat([Buffer.from('c3a9', 'hex'), Buffer.from('Pz5-fg', 'base64url')]).toString('utf8', 0, 5),
+      new TextDecoder().decode(new TextEncoder().encode('a€').subarray(1)), btoa('é'), atob('6Q'),
+      Buffer.byteLength('€'), Buffer.from('a').compare(Buffer.alloc(2)), Buffer.isBuffer(''),
+    ]`;
+    expect(await output(`console.log(${values})`)).toEqual([JSON.stringify(runInThisContext(values))]);
+  });
+
+  test('has timers that are numbers with Node’s methods, and abort events', async () => {
+    const code = `console.time();
+      const timer = setInterval(() => { console.timeLog(); clearInterval(String(timer)); }, 100).unref();
+      AbortSignal.timeout(50).onabort = ({ target }) => console.log(target.reason instanceof TimeoutError, typeof timer.refresh());
+      await sleep(500);`;
+    expect(await output(code)).toEqual(['true number', 'default: 150ms']);
+  });
+
+  test.each([
+    "const lock: string = '/job';",
+    'async function take(path: string) {}',
+    'const take = async (path): Promise<void> => {};',
+    'function take(path?: string) {}',
+    'try {} catch (error: any) {}',
+    'show((error as Error).name);',
+    'show(data!.toString());',
+    'interface Order {}',
+    'type Id = string;',
+    'class Lock { private path }',
+    'new Map<string, number>();',
+  ])('recognizes TypeScript in %j', (code) => {
+    expect(() => instrument(code, 'code')).toThrow('TypeScript');
+  });
+
+  test.each(['bill(customer, key: today);', 'f({ a: Infinity b: 2 });', 'f(; // as string'])(
+    'sees no types in %j',
+    (code) => {
+      expect(() => instrument(code, 'code')).toThrow('SyntaxError');
+    },
+  );
+
   test('has the run’s clock and seed', async () => {
     const code =
       'await sleep(1000); console.log(new Date().toISOString(), new Date(2026, 0, 1, 5).getUTCHours(), Math.random());';
@@ -145,6 +215,7 @@ describe('the sandbox', () => {
       outer: for (const i of [1, 2, 3]) for (;;) { if (i === 2) continue outer; else seen.push(i); break }
       switch (seen.length) { case 2: void(seen.push(...[4]),0); default: do seen?.push(5,); while (false) }
       class Failure extends Error { constructor() { super(); this.name = 'Failure' } }
+      await (async () => { function twice() {} function twice() {} })()
       const work = () => ({ six: 6 })
       console.log(seen, work( /* none */ ).six, \`\${await 7}\`, new Failure().name) // the end`;
     expect(await output(code)).toEqual(['[1,3,4,5] 6 7 Failure']);
