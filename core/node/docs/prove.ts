@@ -1,5 +1,6 @@
-import { run, type TextRun, type Simulate } from '../../language/index.ts';
+import { parse, run, type TextRun, type Simulate } from '../../language/index.ts';
 import { coverageOf, type Coverage } from '../../language/judge/untested.ts';
+import { collectGarbage } from './collect-garbage.ts';
 
 /** The result of an `expect` line, or of a fault that never triggers. */
 interface LineResult {
@@ -23,7 +24,7 @@ export interface Proof extends Coverage {
 }
 
 /** A seed decides when messages arrive, and the order of simultaneous events. */
-const seedsOf = (first: number, count: number) => [first, ...Array.from({ length: count - 1 }, (_, at) => 100 + at)];
+const otherSeeds = (count: number): number[] => Array.from({ length: count }, (_, at) => 100 + at);
 
 export interface ProveOptions {
   seed?: number;
@@ -38,13 +39,21 @@ export interface ProveOptions {
 
 /** Runs a text with one seed or several. Limitation: seeds are samples, so a pass is evidence and not a proof. */
 export function prove(text: string, { seed = 7, seeds = 1, onSeed, ...options }: ProveOptions = {}): Proof {
-  const played = run(text, { ...options, seed });
-  if (played.diagnostics.length > 0) return { played, expected: [], idle: [], ...coverageOf(played) };
-  const hasNothingToCheck = played.script.expects.length + played.script.faults.length === 0;
-  const runs = seedsOf(seed, hasNothingToCheck ? 1 : seeds).map((other, done) => {
+  const { script, setup, diagnostics } = parse(text);
+  if (!setup) return { played: { script, diagnostics }, expected: [], idle: [], ...coverageOf({ script }) };
+  const runWith = (done: number, settings: { seed: number; draws?: boolean }): TextRun => {
     onSeed?.(done);
-    return { seed: other, ...(other === seed ? played : run(text, { ...options, seed: other, draws: false })) };
+    collectGarbage();
+    return run(text, { ...options, ...settings });
+  };
+  const hasNothingToCheck = script.expects.length + script.faults.length === 0;
+  // Only one trace is in memory at a time: the others leave just their results, and the run that is kept comes last.
+  const others = otherSeeds(hasNothingToCheck ? 0 : seeds - 1).map((other, done) => {
+    const { judged, idle } = runWith(done, { seed: other, draws: false });
+    return { seed: other, judged, idle };
   });
+  const played = runWith(others.length, { seed });
+  const runs = [{ seed, ...played }, ...others];
   const expected = played.script.expects.map(({ line, text: claim }, at) => {
     const failed = runs.filter(({ judged }) => !judged![at]!.holds);
     // A failure is more informative than the first run's success.
