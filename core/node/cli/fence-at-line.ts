@@ -1,6 +1,7 @@
 import { checkFigure } from '../docs/check-figure.ts';
 import { fencesIn } from '../docs/fences.ts';
 import { readFence } from '../docs/figure-spec.ts';
+import { syntaxOf } from '../docs/markdown.ts';
 import { withPrimerSettings } from '../docs/named-lesson.ts';
 import { diagnosticLines, printWarnings } from '../docs/report.ts';
 import { readContent } from '../docs/text-file.ts';
@@ -14,7 +15,7 @@ import type { Options } from './options.ts';
  * @throws {UsageError}
  */
 export async function fenceAtLine(file: string, line: string): Promise<{ run?: ResolvedRun; options: Options }> {
-  const fences = fencesIn(await readContent(file));
+  const fences = fencesIn(await readContent(file), syntaxOf(file));
   const fence = fences.find((fence) => Number(line) >= fence.line - 1 && Number(line) <= fence.lastLine);
   if (!fence) {
     const others = fences.length > 0 ? `try ${fences.map((fence) => fence.line).join(', ')}` : 'it has none';

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -16,6 +17,26 @@ const fence = (text: string, before = '') =>
     .map((line) => before + line)
     .join('\n');
 const says = 'True. Ana writes the report over Bo’s, at 22 s.';
+
+test('many seeds take little more memory than one', () => {
+  const page = join(folder, 'busy.md');
+  const calls = 'web calls api 40 times a second, gives up after 1 s, tries 2 times';
+  writeFileSync(page, fence(`${calls}\nthe breaker opens after 5 failures for 10 s\n10 s: kill api for 5 s`));
+  const reporter = 'data:text/javascript,process.on("exit", () => console.error(process.resourceUsage().maxRSS))';
+  const peakOf = (seeds: string): number => {
+    const command = ['--import', reporter, 'dist/core/node/cli.js', 'check', page, '--seeds', seeds];
+    return Number(spawnSync(process.execPath, command, { encoding: 'utf8' }).stderr);
+  };
+  expect(peakOf('8') / peakOf('1')).toBeLessThan(1.5);
+}, 120_000);
+
+test('a fence that ends with its quotation is closed before its verdict', async () => {
+  const page = join(folder, 'open.md');
+  const closed = fence(`${late}\nexpect a late write`, '> ');
+  writeFileSync(page, `${closed.replace(/\n.*$/, '')}\n\nAfter.\n`);
+  expect(await callZootrope('check', page, '--write', '--seeds', '1')).toMatchObject({ exit: 0 });
+  expect(readFileSync(page, 'utf8')).toBe(`${closed}\n>\n> > ${says}\n\nAfter.\n`);
+});
 
 test('a verdict is written under each fence, once, and nothing else changes', async () => {
   const page = join(folder, 'locks.md');

@@ -3,10 +3,11 @@ import { isUtf8 } from 'node:buffer';
 import { counted } from '../../text/count.ts';
 import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-element.ts';
 import { checkFigure } from '../docs/check-figure.ts';
-import { scanPage, syntaxOf, type PageElement } from '../docs/elements.ts';
+import { scanPage, type PageElement } from '../docs/elements.ts';
 import { fencesIn, type Fence, fenceWarnings } from '../docs/fences.ts';
 import { withJsxStyles } from '../docs/jsx-styles.ts';
 import { readFence } from '../docs/figure-spec.ts';
+import { syntaxOf } from '../docs/markdown.ts';
 import { prove } from '../docs/prove.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, untestedLines } from '../docs/report.ts';
 import { largestPageMb, readContent } from '../docs/text-file.ts';
@@ -52,7 +53,7 @@ function figuresIn(file: string, page: string): (Fence | PageElement | Pick<Fenc
   if (file.toLowerCase().endsWith('.txt')) return [{ line: 1, text: page }];
   const syntax = syntaxOf(file);
   const { elements, comments } = scanPage(page, syntax);
-  const fences = syntax === 'html' ? [] : fencesIn(page);
+  const fences = syntax === 'html' ? [] : fencesIn(page, syntax);
   const shown = fences.filter(({ line }) => !comments.some(([from, to]) => from < line && line < to));
   return [...shown, ...elements].sort((a, b) => a.line - b.line);
 }
@@ -86,7 +87,7 @@ function checkPage(
     const lineEnd = bytes.includes('\r\n') ? '\r\n' : '\n';
     if (written.join('\n') !== page) saveText(file, written.map((line) => line + lineEnd).join(''));
   }
-  const warnings = syntaxOf(file) === 'html' ? [] : fenceWarnings(page);
+  const warnings = syntaxOf(file) === 'html' ? [] : fenceWarnings(page, syntaxOf(file));
   return [
     ...checked,
     ...warnings.map(({ line, message }) => ({ file, line, text: '', proof: withoutClaims(), skipped: message })),

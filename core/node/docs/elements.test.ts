@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { scanPage, type PageSyntax } from './elements.ts';
+import { scanPage } from './elements.ts';
+import type { PageSyntax } from './markdown.ts';
 
 const element = '<zootrope-figure lesson="lease"></zootrope-figure>';
 

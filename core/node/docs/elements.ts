@@ -2,9 +2,7 @@
  * Finds `<zootrope-figure>` in the source of a page. Limitation: this scans for tags and doesn't render the page, so it
  * can't see what a component or an include adds.
  */
-import { onlyLineBreaks, withoutCodeBlocks } from './markdown-code.ts';
-
-export type PageSyntax = 'markdown' | 'mdx' | 'html';
+import { decodeEntities, onlyLineBreaks, parseMarkdown, type PageSyntax } from './markdown.ts';
 
 export interface PageElement {
   /** Of its opening tag, from 1. */
@@ -16,10 +14,6 @@ export interface PageElement {
   /** The attributes whose values the page computes; `content` for its text, and `...` for spread attributes. */
   computed: string[];
   isClosed: boolean;
-}
-
-export function syntaxOf(file: string): PageSyntax {
-  return /\.html?$/i.test(file) ? 'html' : /\.mdx$/i.test(file) ? 'mdx' : 'markdown';
 }
 
 const literal = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`(?:[^`\\]|\\[^])*`/.source;
@@ -49,7 +43,7 @@ interface PageScan {
 export function scanPage(page: string, syntax: PageSyntax): PageScan {
   const found: PageScan = { elements: [], comments: [] };
   if (!/<zootrope-figure|\{\s*\/\*/i.test(page)) return found;
-  const source = syntax === 'html' ? page : withoutCodeBlocks(page, syntax === 'markdown');
+  const source = syntax === 'html' ? page : withoutCodeBlocks(page, syntax);
   const token = new RegExp(tokens[syntax].join('|'), 'gi');
   const unclosed = new Set<string>();
   let [line, counted] = [1, 0];
@@ -74,6 +68,25 @@ export function scanPage(page: string, syntax: PageSyntax): PageScan {
   return found;
 }
 
+/** @returns a page with its front matter and code blocks as empty lines, and without the marks of quotations. */
+function withoutCodeBlocks(page: string, syntax: PageSyntax): string {
+  const { lines, blocks } = parseMarkdown(page, syntax);
+  let codeEnd = 0;
+  for (const { type, map, info, content } of blocks) {
+    const [from, to] = map!;
+    if (type === 'blockquote_open')
+      for (let at = from; at < to; at++) lines[at] = lines[at]!.replace(/^[-*+\d.)\s]*> ?/, '');
+    if (type !== 'fence' && type !== 'code_block') continue;
+    const previous = lines.slice(codeEnd, from).findLast((line) => line.trim() !== '') ?? '';
+    lines.fill('', from, to);
+    codeEnd = to;
+    // Docusaurus unwraps `mdx-code-block`, and a fence that an element starts with is that element's text.
+    if (info.trim() === 'mdx-code-block' || /^\s*<zootrope-figure[^<>]*(?<!\/)>\s*$/.test(previous))
+      for (const [at, line] of content.split('\n').slice(0, -1).entries()) lines[from + 1 + at] = line;
+  }
+  return lines.join('\n');
+}
+
 const attribute = new RegExp(
   String.raw`${braces}|([^\s=/]+)(?:\s*=\s*(?:"([^"]*)"|'([^']*)'|(${braces})|(\S+)))?`,
   'g',
@@ -86,7 +99,7 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
   const computed: string[] = [];
   for (const [, written = 'v-bind', double, single, expression, bare] of source.matchAll(attribute)) {
     const name = written.toLowerCase().replace(/^(v-bind)?:/, '');
-    const text = decoded(double ?? single ?? bare ?? '');
+    const text = decodeEntities(double ?? single ?? bare ?? '');
     const code = name === written.toLowerCase() ? expression?.slice(1, -1) : text;
     const value = code === undefined ? text : constantIn(code);
     if (name === 'v-bind') computed.push('...');
@@ -96,7 +109,7 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
   const markup = [htmlComment, /<\/[^<>]*>/.source, tag, /&#?\w+;/.source];
   const parts = new RegExp([...markup, ...(syntax === 'html' ? [] : [mdxComment, braces])].join('|'), 'gi');
   const content = inner.replace(parts, (part) => {
-    if (part.startsWith('&')) return decoded(part);
+    if (part.startsWith('&')) return decodeEntities(part);
     if (/^<|^\{\s*\/\*/.test(part)) return onlyLineBreaks(part);
     const value = constantIn(part.slice(1, -1));
     if (value === undefined && syntax !== 'mdx') return part;
@@ -120,41 +133,4 @@ function constantIn(expression: string): string | undefined {
   return code
     .slice(1, -1)
     .replace(/\\([^])/g, (_, sign: string) => ({ n: '\n', t: '\t', r: '', '\n': '' })[sign] ?? sign);
-}
-
-/** Limitation: only the names of signs that sentences and attributes use. Others stay as they are written. */
-const entities = new Map(
-  Object.entries({
-    amp: '&',
-    lt: '<',
-    gt: '>',
-    quot: '"',
-    apos: "'",
-    nbsp: '\u00a0',
-    thinsp: '\u2009',
-    sol: '/',
-    colon: ':',
-    comma: ',',
-    period: '.',
-    num: '#',
-    percnt: '%',
-    equals: '=',
-    commat: '@',
-    lsquo: '‘',
-    rsquo: '’',
-    ldquo: '“',
-    rdquo: '”',
-    ndash: '–',
-    mdash: '—',
-    times: '×',
-    NewLine: '\n',
-  }),
-);
-
-function decoded(html: string): string {
-  return html.replace(/&(?:#(\d+|x[\da-f]+)|(\w+));/gi, (written, digits?: string, name?: string) => {
-    if (name !== undefined) return entities.get(name) ?? written;
-    const point = Number(`0${digits}`);
-    return point <= 0x10ffff ? String.fromCodePoint(point) : written;
-  });
 }

@@ -7,6 +7,7 @@ import { printable } from '../../text/printable.ts';
 import { fencesIn } from './fences.ts';
 import { checkFigure } from './check-figure.ts';
 import { readFence } from './figure-spec.ts';
+import { syntaxOf } from './markdown.ts';
 import { stepperUrl } from './stepper-script.ts';
 import { steppable } from './steps.ts';
 import { findingLines, diagnosticLines, printWarnings, type TextLocation } from './report.ts';
@@ -102,7 +103,7 @@ function isDevServer(): boolean {
 /** Many tools strip the front matter before they count lines, so the fence is looked up in the file. */
 function lineOf(text: string, { file, firstLine }: TextLocation): number {
   if (!existsSync(file)) return firstLine;
-  const all = fencesIn(decodeText(readFileSync(file)));
+  const all = fencesIn(decodeText(readFileSync(file)), syntaxOf(file));
   return all.find((fence) => fence.line >= firstLine && fence.text.trim() === text.trim())?.line ?? firstLine;
 }
 
@@ -114,7 +115,7 @@ function lineOf(text: string, { file, firstLine }: TextLocation): number {
  */
 export function drawnPage(page: string, file: string, onFence?: (line: number, part: number) => void): string {
   const lines: (string | undefined)[] = page.split('\n');
-  const fences = fencesIn(page);
+  const fences = fencesIn(page, syntaxOf(file));
   for (const [at, { line, lastLine, before, text }] of fences.entries()) {
     onFence?.(line, at / fences.length);
     const figure = fenceMarkup(text, { file, firstLine: line });

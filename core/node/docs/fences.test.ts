@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { fencesIn, fenceWarnings } from './fences.ts';
+import type { PageSyntax } from './markdown.ts';
 
 const page = `---
 title: Locks
@@ -45,8 +46,32 @@ test('the fences of a page are found with their lines, wherever they stand', () 
     { line: 6, text: 'ana takes /lock\n  bo takes /lock', lastLine: 8, before: '' },
     { line: 13, text: 'ana takes /a\n~~~', lastLine: 15, before: '   ' },
     { line: 18, text: 'ana takes /b', lastLine: 19, before: '> ' },
-    { line: 38, text: 'never closed', lastLine: 39, before: '' },
+    { line: 38, text: 'never closed', lastLine: 38, before: '', missingMark: '```' },
   ]);
+});
+
+/** Puts a fence in place of each `@`, in the same list or quotation. */
+const withFences = (outline: string): string => outline.replace(/^(.*)@/gm, '$1```zootrope\n$1text\n$1```');
+
+test.each<[PageSyntax, string, number[]]>([
+  ['markdown', 'Write this:\n\n    @\n\n\t@', []],
+  ['markdown', '- item\n\n      @\n\n> quote\n>\n>     @\n\n    @', []],
+  ['markdown', '> ```zootrope\n> text\n\nafter\n\n@', [2, 7]],
+  ['markdown', '- ```js\n  open\n- item\n\n  @', [6]],
+  ['markdown', '```md\n> ```\n    ```\n```\n@', [6]],
+  ['markdown', '---\nsample: |\n  @\n---\n<pre>\n@\n</pre>', []],
+  ['markdown', '1. one\n    - two\n\n        @', [5]],
+  ['markdown', '!!! note\n    @\n\n    === "Tab"\n\n        @\n\n???+ tip\n\n        @', [3, 9]],
+  ['markdown', 'Term\n:   meaning\n\n    @\n\n[^1]: note\n\n    @', [5, 11]],
+  ['markdown', '<details>\n<summary>More</summary>\n@\n</details>', [4]],
+  ['markdown', '<Tabs>\n  <Tab\n    value="a"\n  >\n    @\n  </Tab>\n</Tabs>', [6]],
+  ['markdown', '<br>\n\nWrite this:\n\n    @', []],
+  ['markdown', '<details>\n<summary>More</summary>\n  Text\n    @\n</details>', [5]],
+  ['markdown', '- <!-- open\n\n@', [4]],
+  ['mdx', '<Tab>\n    ```zootrope\ntext\n          ```\n</Tab>\n@', [3, 7]],
+  ['mdx', 'Text\n    @\n\n- item\n\n        @', [3, 9]],
+])('in %s, %j has fences at lines %j', (syntax, outline, lines) => {
+  expect(fencesIn(withFences(outline), syntax)).toMatchObject(lines.map((line) => ({ line, text: 'text' })));
 });
 
 test('line ends are no part of a text', () => {

@@ -1,66 +1,51 @@
 import { didYouMean } from '../../text/did-you-mean.ts';
+import { parseMarkdown, type PageSyntax } from './markdown.ts';
 
 /** The sentences between ```` ```zootrope ```` and ```` ``` ```` of a Markdown page. */
 export interface Fence {
   /** Where its text begins in the page, from 1. */
   line: number;
   text: string;
-  /** The line that closes it. */
+  /** The line that closes it, or else its last. */
   lastLine: number;
   /** The text before its opening mark: the list or quotation that it is in. */
   before: string;
+  /** The mark that would close it, if it just ends with its page, list or quotation. */
+  missingMark?: string;
 }
 
-interface OpenFence extends Pick<Fence, 'line' | 'before'> {
-  mark: string;
-  lines: string[];
-}
-
-const opening = /^((?:[ \t>]|[-*+] |\d+[.)] )*)(`{3,}|~{3,})[ \t]*([^\s`]*)[^`]*$/;
-
-/** @returns the fences of a page that are named `zootrope`, except those inside another fence or an HTML comment. */
-export function fencesIn(
-  page: string,
-  isWanted: (name: string, opening: string) => boolean = (name) => name === 'zootrope',
-): Fence[] {
-  const found: OpenFence[] = [];
-  let open: OpenFence | undefined;
-  let isComment = false;
-  for (const [at, line] of page.split(/\r?\n/).entries()) {
-    if (open) {
-      const [, mark = ''] = /^[ \t>]*(`{3,}|~{3,})[ \t]*$/.exec(line) ?? [];
-      if (mark.startsWith(open.mark)) open = undefined;
-      else open.lines.push(withoutIndent(line, open.before));
-      continue;
-    }
-    if (/^\s*<!--/.test(line)) isComment = true;
-    const [, before = '', mark, name = ''] = isComment ? [] : (opening.exec(line) ?? []);
-    if (line.includes('-->')) isComment = false;
-    if (mark === undefined) continue;
-    open = { mark, before, line: at + 2, lines: [] };
-    if (isWanted(name, line)) found.push(open);
-  }
-  return found.map(({ line, lines, before }) => {
-    return { line, text: lines.join('\n').trimEnd(), lastLine: line + lines.length, before };
+function allFences(page: string, syntax: PageSyntax): { name: string; info: string; fence: Fence }[] {
+  if (!/```|~~~/.test(page)) return [];
+  const { lines, blocks } = parseMarkdown(page, syntax);
+  return blocks.flatMap(({ type, map, info, content, markup }) => {
+    if (type !== 'fence') return [];
+    const [from, to] = map!;
+    const fence: Fence = {
+      line: from + 2,
+      text: content.trimEnd(),
+      lastLine: to,
+      before: lines[from]!.split(markup)[0]!,
+    };
+    if (content.split('\n').length === to - from) fence.missingMark = markup;
+    return { name: info.trim().split(/\s/)[0]!, info, fence };
   });
 }
 
+/** @returns the fences of a page that are named `zootrope`, except those in code samples and HTML comments. */
+export function fencesIn(page: string, syntax: PageSyntax = 'markdown'): Fence[] {
+  return allFences(page, syntax).flatMap(({ name, fence }) => (name === 'zootrope' ? fence : []));
+}
+
 /** Opening lines that a build accepts in silence, although they don't do what their author meant. */
-export function fenceWarnings(page: string): { line: number; message: string }[] {
-  const warn = (message: string, fences: Fence[]) => fences.map(({ line }) => ({ line: line - 1, message }));
-  const misspelt = fencesIn(page, (name) => name !== 'zootrope' && didYouMean(name, ['zootrope']) !== undefined);
-  const withSettings = fencesIn(
-    page,
-    (name, opening) => name === 'zootrope' && /\b(view|lesson|machine) ?[=:]/.test(opening),
+export function fenceWarnings(page: string, syntax: PageSyntax = 'markdown'): { line: number; message: string }[] {
+  const all = allFences(page, syntax);
+  const warn = (message: string, fences: typeof all) => fences.map(({ fence }) => ({ line: fence.line - 1, message }));
+  const misspelt = all.filter(({ name }) => name !== 'zootrope' && didYouMean(name, ['zootrope']) !== undefined);
+  const withSettings = all.filter(
+    ({ name, info }) => name === 'zootrope' && /\b(view|lesson|machine) ?[=:]/.test(info),
   );
   return [
     ...warn('This fence is not drawn; did you mean "zootrope"?', misspelt),
     ...warn('Settings on this line are ignored; put them inside the fence, as in "view: stage".', withSettings),
   ];
-}
-
-function withoutIndent(line: string, before: string): string {
-  let at = 0;
-  while (at < before.length && /[ \t>]/.test(line[at] ?? '')) at++;
-  return line.slice(at);
 }

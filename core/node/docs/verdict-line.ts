@@ -36,7 +36,7 @@ const linked = /^> \[.*\]\((\S*)\/write\.html#text=\S*\)$/;
  */
 export function verdictLine(
   lines: readonly string[],
-  { text, lastLine, before }: Fence,
+  { text, lastLine, before, missingMark }: Fence,
   proof: CheckedFigure,
   site?: string,
 ): VerdictLine | undefined {
@@ -64,7 +64,8 @@ export function verdictLine(
   }
   if (verdict.is === 'open' && host === undefined) return undefined;
   const empty = indent.trimEnd();
-  return { at: lastLine, due: isApart ? [empty, due] : [empty, due, empty] };
+  const closing = missingMark === undefined ? [] : [indent + missingMark];
+  return { at: lastLine, due: [...closing, empty, due, ...(isApart ? [] : [empty])] };
 }
 
 /** A verdict quotes its text's paths. Not every dialect lets a backslash escape `<`, `&` or a brace, but all read references. */

@@ -1,0 +1,93 @@
+/** The blocks of a page, as CommonMark reads them, with rules for what MkDocs and MDX add. */
+import MarkdownIt, { type StateBlock, type Token } from 'markdown-it';
+
+export type PageSyntax = 'markdown' | 'mdx' | 'html';
+
+export function syntaxOf(file: string): PageSyntax {
+  return /\.html?$/i.test(file) ? 'html' : /\.mdx$/i.test(file) ? 'mdx' : 'markdown';
+}
+
+/** Keeps the line breaks, so that what follows stays on its line. */
+export const onlyLineBreaks = (text: string): string => text.replace(/[^\n]+/g, '');
+
+/** `containers` has the lines whose indented blocks are content, each with the deepest column at which that can start. */
+type Dialect = { isMdx: boolean; containers: Map<number, number> };
+
+const textAt = ({ src, bMarks, tShift, eMarks }: StateBlock, line: number): string =>
+  src.slice(bMarks[line]! + tShift[line]!, eMarks[line]);
+
+const leavesList = (state: StateBlock, line: number): boolean =>
+  state.listIndent >= 0 && !state.isEmpty(line) && state.sCount[line]! < state.blkIndent;
+
+/** Replaces CommonMark's HTML blocks, since MkDocs and MDX read Markdown inside all other tags. */
+function rawHtml(state: StateBlock, line: number, end: number, isProbe: boolean): boolean {
+  const [opening, tag] = /^<(?:!--|(pre|script|style|textarea)(?=[\s>]|$)(?!.*\/>))/.exec(textAt(state, line)) ?? [];
+  if (opening === undefined) return false;
+  while (line < end - 1 && !leavesList(state, line + 1) && !textAt(state, line).includes(tag ? `</${tag}` : '-->'))
+    line++;
+  if (!isProbe) state.line = line + 1;
+  return true;
+}
+
+/** Admonitions, tabs, footnotes, definitions, and the tags of templates. */
+const containerMark = /^(?:(?:!!!|\?\?\?\+?|===[+!]*|:{3,}|\/{3,}) *[\w"{]|\[\^.*\]:|: |\{%|\{\{[<%])/;
+const openTag = /^<[a-z][\w.-]*(?=[\s>]|$)(?!.*(?:<\/|\/>))|^<summary|<zootrope-figure[^>]*$/i;
+
+function containerLine(state: StateBlock, line: number, end: number, isProbe: boolean): boolean {
+  const { isMdx, containers } = state.env as Dialect;
+  const isTag = openTag.test(textAt(state, line));
+  // Text that is indented under a tag must not become a paragraph, which would take in a deeper fence.
+  const isUnderTag = containers.get(line - 1) === Infinity && state.sCount[line]! > state.blkIndent;
+  if (!isMdx && !isTag && !isUnderTag && !containerMark.test(textAt(state, line))) return false;
+  if (isProbe) return true;
+  containers.set(line, isTag || isUnderTag ? Infinity : state.sCount[line]! + 4);
+  // A formatter may put the `>` that ends a tag at the start of a line, where it is no quotation.
+  while (isTag && line < end - 1 && /^[^>]+$|<[^<>]*$/.test(textAt(state, line))) containers.set(++line, Infinity);
+  state.line = line + 1;
+  return true;
+}
+
+/** Takes what would be indented code, if it is in a container or in MDX. */
+function indentedContent(state: StateBlock, line: number, end: number): boolean {
+  const { isMdx, containers } = state.env as Dialect;
+  const { blkIndent, sCount } = state;
+  if (sCount[line]! < blkIndent + 4) return false;
+  const encloses = (at: number): boolean => sCount[at]! < (containers.has(at) ? sCount[line]! : blkIndent + 1);
+  let parent = line - 1;
+  while (parent >= 0 && (state.isEmpty(parent) || !encloses(parent))) parent--;
+  const indent = Math.min(sCount[line]!, isMdx ? Infinity : (containers.get(parent) ?? 0));
+  if (indent <= blkIndent) return false;
+  state.blkIndent = indent;
+  state.level++;
+  state.md.block.tokenize(state, line, end);
+  state.level--;
+  state.blkIndent = blkIndent;
+  return true;
+}
+
+/** In MDX, the lines of a fence may have any indentation. This aligns them, and leaves them to the parser's own rule. */
+function alignMdxFence(state: StateBlock, line: number, end: number): false {
+  const [mark] = /^(?:`{3,}(?!.*`)|~{3,})/.exec(textAt(state, line)) ?? [];
+  if (mark === undefined || !(state.env as Dialect).isMdx) return false;
+  while (++line < end && !leavesList(state, line)) {
+    state.sCount[line] = state.blkIndent;
+    if (textAt(state, line).startsWith(mark)) break;
+  }
+  return false;
+}
+
+const parser = new MarkdownIt().disable(['inline', 'reference', 'table']);
+parser.block.ruler.before('code', 'indented_content', indentedContent);
+parser.block.ruler.before('fence', 'align_mdx_fence', alignMdxFence);
+parser.block.ruler.at('html_block', rawHtml, { alt: ['paragraph', 'blockquote'] });
+parser.block.ruler.before('lheading', 'container_line', containerLine, { alt: ['paragraph'] });
+
+export const decodeEntities = (html: string): string =>
+  html.replace(/&#?\w+;/g, (entity) => parser.utils.unescapeAll(entity));
+
+/** @returns the page's lines, with its front matter left empty, and its blocks, whose `map` is a range of those lines. */
+export function parseMarkdown(page: string, syntax: PageSyntax): { lines: string[]; blocks: Token[] } {
+  const body = page.replace(/\r\n?/g, '\n').replace(/^---\n(?=[\w#"'])[^]*?\n---(?=\n|$)/, onlyLineBreaks);
+  const dialect: Dialect = { isMdx: syntax === 'mdx', containers: new Map() };
+  return { lines: body.split('\n'), blocks: parser.parse(`${body}\n`, dialect).filter(({ map }) => map) };
+}
