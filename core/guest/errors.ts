@@ -58,7 +58,7 @@ export function watched<T>(run: () => T): T {
 /** `catch`, `finally`, `allSettled`, `race` and the rest all go through `then`. */
 export function watchPromises(): void {
   const { then } = Promise.prototype;
-  Object.defineProperty(Promise.prototype, 'then', {
+  Reflect.defineProperty(Promise.prototype, 'then', {
     value(this: Promise<unknown>, onValue?: (value: unknown) => unknown, onError?: (error: unknown) => unknown) {
       return then.call(
         this,
