@@ -99,7 +99,7 @@ test('a log line is explained first, and the lessons follow', async ({ page }) =
   await field(page).fill(
     '2026-12-17 21:27:54,806 WARN Client session timed out, have not heard from server in 26680ms for session id 0x100',
   );
-  await expect(page.getByRole('status')).toContainText('26680 ms is two thirds of 40 s');
+  await expect(page.getByRole('status')).toContainText('26.7 s is two thirds of 40 s');
   await expect(found(page).first()).toContainText('Is your session gone?');
   await expect(found(page).last()).toContainText('Who held the lock?');
 });

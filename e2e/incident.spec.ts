@@ -152,7 +152,7 @@ test('pasted lines of a client say whose silence it was', async ({ page }) => {
   const lines = page.getByLabel('Or paste lines of a log');
   await lines.fill('Client session timed out, have not heard from server in 6667ms for sessionid 0x1000');
   await page.getByRole('button', { name: 'Read these lines' }).click();
-  await expect(answer(page)).toContainText('6667 ms is two thirds of 10 s');
+  await expect(answer(page)).toContainText('6.7 s is two thirds of 10 s');
 });
 
 test('a log that says nothing by itself is kept until the server’s files are there', async ({ page }) => {

@@ -2,7 +2,7 @@
 import { bisect } from '../collections/bisect.ts';
 import type { Ephemeral, TimeRange } from './ephemeral.ts';
 import type { ClientLog, LogEntry, LossDiagnosis } from './client-log/client-log.ts';
-import { diagnoseLoss } from './client-log/diagnose.ts';
+import { accountOfLosses } from './client-log/diagnose.ts';
 import { baseName } from '../zk/paths.ts';
 import type { EphemeralHolding } from './incident.ts';
 import { clockDoubt } from './clock-doubt.ts';
@@ -198,7 +198,7 @@ const nearMs = 1000;
 
 function causeOfExpiry(log: ClientLog, lostMs: number): LossDiagnosis['whose'] | undefined {
   const loss = log.losses.find(({ expiry }) => expiry && expiry.atMs > lostMs - nearMs);
-  return loss && diagnoseLoss({ ...log, served: [], losses: [loss] })?.whose;
+  return loss && accountOfLosses({ ...log, isRecognised: true, served: [], losses: [loss] })?.whose;
 }
 
 /** A silence of this share of the session timeout may have cost the session. */

@@ -3,6 +3,8 @@ import { expect, test } from 'vitest';
 import { encodeUtf8 } from '../zk/utf8.ts';
 import { serverLog } from './fixtures/server-log.ts';
 import { classifyFiles, readSources, explainSources } from './sources.ts';
+import { nameLogs } from './match-clients.ts';
+import { fewNotes } from './wording.ts';
 import type { NamedFile } from './files.ts';
 
 const servers = serverLog(`
@@ -76,7 +78,7 @@ test('unusable files are named, but a server’s usual files are not', () => {
   const others = [png, textFile('incident/notes.md', 'Ana says …'), textFile('incident/myid', '1')];
   const { leftOut } = classifyFiles([...servers, ...others], () => false);
   expect(leftOut).toEqual([
-    'Ignored, because they were not recognised as a server’s file or a log: incident/shot.png (a picture), incident/notes.md',
+    'Ignored incident/shot.png (a picture), incident/notes.md: not recognised as a server’s file or a log',
   ]);
 });
 
@@ -142,4 +144,23 @@ test.each(['incident.tbz2', 'ana.log.2.zst'])('%s is called an archive', (name) 
   expect(classifyFiles([...servers, textFile(name, 'packed')], () => true).leftOut[0]).toContain(
     `${name} (an archive)`,
   );
+});
+
+test('a log is named with enough folders to tell it from its namesakes', () => {
+  expect(nameLogs(['x/a/logs/app.log', 'x/a/logs/old/app.log.1', 'x/b/logs/app.log', 'x/b/gc.log'])).toEqual([
+    { name: 'a/app', file: 'a/logs/app.log' },
+    { name: 'a/app', file: 'a/logs/old/app.log.1' },
+    { name: 'b/app', file: 'b/logs/app.log' },
+    { name: 'gc', file: 'gc.log' },
+  ]);
+});
+
+test('many unrelated logs share one note', () => {
+  const logs = Array.from({ length: 50 }, (_, i) => textFile(`pods/p${i}/app.log`, '2026-12-17 02:00:00 INFO started'));
+  const found = classifyFiles([...servers, ...logs], () => false);
+  const history = readSources(found, { path: () => true });
+  explainSources(found, history, { sessionHint: () => '' });
+  expect(fewNotes(history.notes)).toEqual([
+    'p0/app.log names none of the sessions involved, and was left out (and 49 more like it)',
+  ]);
 });

@@ -5,6 +5,7 @@ import { zoneOfOffset } from './client-log/clock-offset.ts';
 import { baseName } from '../zk/paths.ts';
 import { type Ephemeral, type TimeRange, isLoss } from './ephemeral.ts';
 import { formatLongDuration } from '../text/duration.ts';
+import { formatFirst } from '../text/sentence.ts';
 import type { ClientEvidence } from './explain.ts';
 import { type DiagnosedClient, diagnoseLogs } from './client-log/diagnose.ts';
 import { readClientLogs } from './client-log/read-client-logs.ts';
@@ -15,7 +16,7 @@ import { decodeLines, decodeText } from '../text/decode.ts';
 /** Files with the same `name` belong to one client. */
 export interface ClientFile extends Pick<NamedFile, 'pieces'> {
   name: string;
-  /** The file’s own name, without its folders; not for pasted lines. */
+  /** The file’s name, with enough folders to tell it from others; not for pasted lines. */
   file?: string;
   /** Its session, if the user named it. */
   session?: string;
@@ -36,24 +37,28 @@ export function clientOf(file: string): string {
  * Instances of one program use the same file name, so `host-1/app.log` and `host-2/app.log` belong to `host-1/app` and
  * `host-2/app`. A nested folder, such as `old`, belongs to the same client.
  *
- * @returns the client's name for each file.
+ * @returns for each path, its client, and its end from the first folder that tells it from its namesakes.
  */
-export function clientNames(files: readonly string[]): string[] {
-  const folderOf = (file: string) =>
-    file
-      .split(/[/\\]/)
-      .slice(0, -1)
-      .filter((part) => part !== '.');
-  const namesakes = groupBy(files, clientOf);
-  return files.map((file) => {
-    const name = clientOf(file);
-    const folders = namesakes.get(name)!.map(folderOf);
-    const own = folderOf(file);
-    const parts = folders.map((other) => other.findIndex((part, at) => at < own.length && part !== own[at]));
-    const differing = own.filter((_, at) => parts.includes(at));
-    return [...differing, name].join('/');
+export function nameLogs(paths: readonly string[]): Pick<ClientFile, 'name' | 'file'>[] {
+  const routes = paths.map((path) => {
+    const folders = path.split(/[/\\]/).filter((part) => part !== '.');
+    folders[folders.length - 1] = leaf;
+    return folders.map((folder, at) => ({ folder, parent: [clientOf(path), ...folders.slice(0, at)].join('/') }));
+  });
+  const children = new Map<string, Set<string>>();
+  for (const { parent, folder } of routes.flat())
+    children.set(parent, (children.get(parent) ?? new Set<string>()).add(folder));
+  return paths.map((path, at) => {
+    const steps = routes[at]!.slice(0, -1).map(({ folder, parent }) => ({ folder, siblings: children.get(parent)! }));
+    const differing = steps.filter(({ siblings }) => siblings.size > (siblings.has(leaf) ? 2 : 1));
+    const fork = steps.findIndex(({ siblings }) => siblings.size > 1);
+    const join = (own: typeof steps, last: string): string => [...own.map(({ folder }) => folder), last].join('/');
+    return { name: join(differing, clientOf(path)), file: join(fork < 0 ? [] : steps.slice(fork), fileName(path)) };
   });
 }
+
+/** Stands for the files in a folder, beside its subfolders. */
+const leaf = '/';
 
 /** Whether this may be a program's log. @param isNamed the user named this file itself, and not just its folder. */
 export function isClientLog({ name, head }: NamedFile, isNamed: boolean): boolean {
@@ -98,13 +103,6 @@ function logOf({ name, file, pieces }: ClientFile): LogFile {
 /** Diagnoses each log on its own, for when there is no history. */
 export function diagnoseClients(files: readonly ClientFile[]): DiagnosedClient[] {
   return diagnoseLogs(files.map(logOf), { aheadMs });
-}
-
-/** @returns what to call a log in a note: its files' names, if it has any. */
-export function titleOfLog({ name }: Pick<ClientLog, 'name'>, files: readonly ClientFile[]): string {
-  const [first, ...others] = new Set(files.flatMap((own) => (own.name === name ? (own.file ?? []) : [])));
-  if (first === undefined) return `${name}’s log`;
-  return others.length === 0 ? first : `${first} (with ${others.join(', ')})`;
 }
 
 /** A log that names no session, and the candidates. */
@@ -153,19 +151,18 @@ export function readClients(
   const unmatched: Unmatched[] = [];
   const claims = logs.flatMap((log) => {
     if (log.served.length > 0) return [];
-    const title = titleOfLog(log, files);
     const sessions = sessionsOf(log);
     if (sessions.length === 0) {
-      const offered = candidatesFor(log, title, ephemerals);
-      notes.push(offered ? `${offered.message}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log, title));
+      const offered = candidatesFor(log, ephemerals);
+      notes.push(offered ? `${offered.message}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log));
       if (offered) unmatched.push({ name: log.name, sessions: offered.sessions });
     } else {
-      notes.push(...doubtsAbout(log, title));
-      clocks.push(...conversionOf(log, title));
+      notes.push(...doubtsAbout(log));
+      clocks.push(...conversionOf(log));
     }
     return sessions.map((session) => ({ session, log }));
   });
-  return { evidence: settleClaims(claims, notes), addresses, notes, clocks, unmatched };
+  return { evidence: settleClaims(claims, notes), addresses, notes: [...new Set(notes)], clocks, unmatched };
 }
 
 /** @returns a function that finds a log's own sessions among those of the ephemerals. */
@@ -191,19 +188,18 @@ function sessionFinder(
 /** Gives each session to one log, or to none. @param notes gets a sentence for each claim that is dropped. */
 function settleClaims(claims: readonly { session: string; log: ClientLog }[], notes: string[]): ClientEvidence[] {
   const sessionsOf = new Map<ClientLog, Set<string>>();
-  for (const [session, all] of groupBy(claims, (claim) => claim.session)) {
-    const logs = all.map((claim) => claim.log);
+  for (const [session, own] of groupBy(claims, (claim) => claim.session)) {
+    const logs = own.map((claim) => claim.log);
     const log = logs.reduce((a, b) => (b.entries.length > a.entries.length ? b : a));
     const others = logs.filter((other) => other !== log);
     if (!others.every((other) => isCopyOf(other, log))) {
-      notes.push(
-        `The logs of ${logs.map(({ name }) => name).join(' and ')} both claim session ${session}, so both are ignored`,
-      );
+      const names = logs.map(({ name }) => name);
+      const [who, all] = names.length > 2 ? [formatFirst(names, 2), 'all'] : [names.join(' and '), 'both'];
+      notes.push(`The logs of ${who} ${all} claim session ${session}, so ${all} are ignored`);
       continue;
     }
     sessionsOf.set(log, (sessionsOf.get(log) ?? new Set<string>()).add(session));
-    const copies = others.map(({ name }) => `The log of ${name} is a copy of that of ${log.name}, and was left out`);
-    notes.push(...copies.filter((note) => !notes.includes(note)));
+    for (const { name } of others) notes.push(`The log of ${name} is a copy of that of ${log.name}, and was left out`);
   }
   return [...sessionsOf].map(([log, sessions]) => ({ log, sessions }));
 }
@@ -217,7 +213,7 @@ function isCopyOf({ entries }: ClientLog, original: ClientLog): boolean {
 }
 
 /** @returns why its times may be wrong. */
-function doubtsAbout({ clock: { knownBy, strayMs }, covers }: ClientLog, title: string): string[] {
+function doubtsAbout({ clock: { knownBy, strayMs }, covers, title }: ClientLog): string[] {
   if (strayMs !== undefined)
     return [
       `The times in ${title} are ${formatLongDuration(Math.abs(strayMs))} ${strayMs > 0 ? 'later' : 'earlier'} than ZooKeeper’s record of the ` +
@@ -230,7 +226,7 @@ function doubtsAbout({ clock: { knownBy, strayMs }, covers }: ClientLog, title: 
 }
 
 /** @returns how its times have been converted, if they have. */
-function conversionOf({ clock: { offMs } }: ClientLog, title: string): string[] {
+function conversionOf({ clock: { offMs }, title }: ClientLog): string[] {
   const zoneMs = zoneOfOffset(offMs, Infinity);
   // The day of a log without dates was a guess.
   if (zoneMs === undefined) return [];
@@ -252,15 +248,14 @@ function zoneText(zoneMs: number): string {
 /** How many candidates are suggested for a log that names no session. */
 const maxOffered = 5;
 
-function whyUnknown({ covers }: ClientLog, title: string): string {
+function whyUnknown({ covers, title }: ClientLog): string {
   if (covers.length === 0) return `${title} has no line with a date and a time, and was left out`;
   return `${title} names none of the sessions involved, and was left out`;
 }
 
 /** @returns the candidates for a log that names no session. */
 function candidatesFor(
-  { sessions, covers }: ClientLog,
-  title: string,
+  { sessions, covers, title }: ClientLog,
   ephemerals: readonly Ephemeral[],
 ): { message: string; sessions: string[] } | undefined {
   if (covers.length === 0 || sessions.length === 0 || sessions.some(({ id }) => id !== undefined)) return undefined;

@@ -5,7 +5,7 @@ import type { Aftermath } from './aftermath.ts';
 import { type Incident, lastMs } from './incident.ts';
 import { knownAt } from './znode-paths.ts';
 import type { ServerHistory } from './read-history.ts';
-import { formatDayAndTime, formatIsoTime } from './wording.ts';
+import { formatDayAndTime, formatIsoTime, fewNotes } from './wording.ts';
 import type { NamedIncident } from './explain.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
@@ -77,7 +77,7 @@ export function sessionsInvolved(
 
 /** Notes about the files that cast no doubt on the result. */
 export function asidesOf({ asides = [] }: ServerHistory): string[] {
-  return asides.map((aside) => `${aside}.`);
+  return fewNotes(asides).map((aside) => `${aside}.`);
 }
 
 /** Why ZooKeeper got no heartbeats. */
@@ -125,7 +125,7 @@ export function doubtsOf(
   { incident: { queue, purpose }, aftermath }: NamedIncident,
   toMs: number,
 ): string[] {
-  const doubts = [...notes, ...clockNotes(aftermath)].map((note) => `${note}.`);
+  const doubts = [...fewNotes(notes), ...clockNotes(aftermath)].map((note) => `${note}.`);
   for (const gap of gaps.slice(0, maxGaps))
     doubts.push(`Transactions are missing between ${formatIsoTime(gap.fromMs)} and ${formatIsoTime(gap.toMs)}.`);
   if (gaps.length > maxGaps) {

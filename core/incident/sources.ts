@@ -3,21 +3,20 @@ import {
   type Hints,
   type Unmatched,
   type ClientFile,
-  clientNames,
+  nameLogs,
   diagnoseClients,
   isClientLog,
   readClients,
-  titleOfLog,
 } from './match-clients.ts';
 import type { DiagnosedClient } from './client-log/diagnose.ts';
-import { whyNoDiagnosis } from './client-log/why-no-diagnosis.ts';
+import { summariseLogs, whyNoDiagnosis } from './client-log/summary.ts';
 import { namesFromData } from './names.ts';
 import { formatFirst } from '../text/sentence.ts';
 import { type HistoryQuery, type ServerHistory, readHistory } from './read-history.ts';
 import { historyOfTraces, isTrace, readClientTraces, type ClientTraceFile } from './client-trace.ts';
 import { fileName, type NamedFile, type ServerFiles, serverFilesIn } from './files.ts';
 import { unreadTimeNotes } from './period.ts';
-import { formatIsoTime } from './wording.ts';
+import { fewNotes, formatIsoTime } from './wording.ts';
 import { type NamedIncident, explainIncidents } from './explain.ts';
 import { isTransactionLog } from '../zk/disk/log-record.ts';
 import { baseName } from '../zk/paths.ts';
@@ -27,7 +26,7 @@ export interface IncidentSources {
   traces: ClientTraceFile[];
   /** Client logs, by the client that wrote them. */
   clients: ClientFile[];
-  /** A sentence about the files that are of no use here, if there are any. */
+  /** Sentences about the files that are of no use here. */
   leftOut: string[];
   /** A sentence for each file that may matter, but wasn't read whole. Damage shows, and is added, while files are read. */
   unread: Set<string>;
@@ -48,12 +47,12 @@ export function classifyFiles(
   const logs = servers.others.filter(isLog);
   const ignored = servers.others.filter((file) => !isTrace(file) && !isLog(file));
   for (const file of ignored.filter(isMeantAsLog)) unread.add(`${file.name} was left out: ${whyNoLog(file)}`);
-  const names = clientNames(logs.map(({ name }) => name));
+  const names = nameLogs(logs.map(({ name }) => name));
   return {
     servers,
     traces: readClientTraces(traces),
-    clients: logs.map(({ name, pieces }, at) => ({ name: names[at]!, file: fileName(name), pieces })),
-    leftOut: describeIgnoredFiles(ignored.filter((file) => !isMeantAsLog(file))),
+    clients: logs.map(({ pieces }, at) => ({ ...names[at]!, pieces })),
+    leftOut: describeIgnoredFiles(ignored.filter((file) => !isMeantAsLog(file) && !usual.test(baseName(file.name)))),
     unread,
   };
 }
@@ -63,11 +62,12 @@ export function skippedIn({ unread, leftOut }: IncidentSources): string[] {
   return [...unread, ...leftOut];
 }
 
-/** Diagnoses the clients' logs, for when there is no history. One that the answer would leave out gets a note. */
-export function diagnoseSources({ clients, unread }: IncidentSources): DiagnosedClient[] {
+/** Diagnoses the clients' logs, for when no history shows an incident. One that the answer would leave out gets a note. */
+export function diagnoseSources({ servers, clients, unread }: IncidentSources): DiagnosedClient[] {
+  if (servers.snapshots.length > 0) unread.add('The snapshots show no lock, and the transaction logs are missing');
   const logs = diagnoseClients(clients);
   if (logs.some(({ judgement }) => judgement))
-    for (const log of logs) if (!log.judgement) unread.add(`${titleOfLog(log, clients)}: ${whyNoDiagnosis([log])}`);
+    for (const log of logs) if (!log.judgement) unread.add(`${log.title}: ${whyNoDiagnosis([log])}`);
   return logs;
 }
 
@@ -92,7 +92,7 @@ export function explainSources(
   sources: IncidentSources,
   history: ServerHistory,
   options: IncidentOptions,
-): { incidents: NamedIncident[]; unmatched: Unmatched[] } {
+): { incidents: NamedIncident[]; unmatched: Unmatched[]; onlyLogsAnswer: boolean } {
   const ephemerals = history.queues.flatMap((queue) => queue.ephemerals);
   const fromData = namesFromData(ephemerals);
   const clients = readClients(sources.clients, ephemerals, { fromData, sessionHint: options.sessionHint });
@@ -110,7 +110,12 @@ export function explainSources(
   if (sources.unread.size > 0)
     for (const { incident, headline } of incidents)
       if (!incident.lost) headline.text += ' Not every file could be read.';
-  return { incidents, unmatched: clients.unmatched };
+  // The servers' files show no events here, so they mustn't hide what the other logs say.
+  const summary =
+    history.isMoment || incidents.length === 0 ? summariseLogs(diagnoseClients(sources.clients)) : undefined;
+  if (summary) history.asides.unshift(`From the text logs: ${summary.headline} ${summary.detail.slice(0, -1)}`);
+  const onlyLogsAnswer = summary !== undefined && history.isMoment === true && incidents.length === 0;
+  return { incidents, unmatched: clients.unmatched, onlyLogsAnswer };
 }
 
 /** @returns a sentence for each trace that adds nothing to the servers' history. */
@@ -124,7 +129,7 @@ function strangeTraces({ traces }: IncidentSources, { queues, source }: ServerHi
 
 /** @returns why no incident was found. @param whole the unfiltered history, if only a part was asked for. */
 export function whyNoIncidents(history: ServerHistory, whole?: ServerHistory): string {
-  const skipped = [...history.notes, ...(history.asides ?? [])];
+  const skipped = fewNotes([...history.notes, ...(history.asides ?? [])]);
   if (history.isMoment)
     return [
       'the transaction logs are missing, and the snapshots alone show no lock, election, semaphore or registration' +
@@ -157,7 +162,7 @@ export function whyNoHistory(paths: readonly string[], files: readonly NamedFile
     const file = files.find(({ name }) => name === path);
     return file ? nameWithKind(file) : path;
   });
-  return `no transaction log in ${named.join(', ')}; a server keeps them in version-2/ below its dataLogDir, or else its dataDir`;
+  return `no transaction log in ${formatFirst(named, mostOthers)}; a server keeps them in version-2/ below its dataLogDir, or else its dataDir`;
 }
 
 const archiveKind = 'an archive';
@@ -196,14 +201,11 @@ function whyNoLog({ head }: NamedFile): string {
   return isTransactionLog(head) ? 'it begins with no transaction' : 'its beginning is damaged, or it is no log';
 }
 
-/** @returns a sentence naming the unused files that the user may have expected to be read. */
-function describeIgnoredFiles(others: readonly NamedFile[]): string[] {
-  const missed = others.filter(({ name }) => !usual.test(baseName(name)));
-  if (missed.length === 0) return [];
-  const names = missed.map(nameWithKind).join(', ');
-  return [
-    `Ignored, because ${missed.length === 1 ? 'it was' : 'they were'} not recognised as a server’s file or a log: ${names}`,
-  ];
+/** A few files share a sentence. Many get one each, so that `fewNotes` can count them. */
+function describeIgnoredFiles(files: readonly NamedFile[]): string[] {
+  const names = files.map(nameWithKind);
+  const lists = names.length > 0 && names.length <= mostOthers ? [names.join(', ')] : names;
+  return lists.map((list) => `Ignored ${list}: not recognised as a server’s file or a log`);
 }
 
 /** @returns `shot.png (a picture)` */

@@ -1,4 +1,5 @@
 /** Types and phrases that headlines, timelines and reports share. All times are written in UTC. */
+import { groupBy } from '../collections/group-by.ts';
 import { timeOfDay } from '../frame/figure/axis.ts';
 import type { Ephemeral, TimeRange } from './ephemeral.ts';
 import type { Aftermath } from './aftermath.ts';
@@ -64,4 +65,18 @@ export function formatDay(atMs: number): string {
 /** @returns `2026-12-17 21:27:52 UTC`. */
 export function formatDayAndTime(atMs: number): string {
   return formatIsoTime(atMs).replace(/T(.{8}).*/, ' $1 UTC');
+}
+
+const mostAlike = 3;
+const mostNotes = 12;
+
+/** Shortens a list of notes for display. Each names a file and ends with its reason, so one stands for many that end alike. */
+export function fewNotes(notes: readonly string[]): string[] {
+  const groups = [...groupBy(notes, (note) => note.split(' ').slice(-5).join(' ')).values()];
+  const few = groups.flatMap((own) =>
+    own.length > mostAlike ? `${own[0]} (and ${own.length - 1} more like it)` : own,
+  );
+  return few.length > mostNotes + 1
+    ? [...few.slice(0, mostNotes), `${few.length - mostNotes} more notes omitted`]
+    : few;
 }

@@ -69,7 +69,7 @@ test.each([
   [
     'all servers stopped, client 3.9.5',
     [established, hungUp, opening, `${closed}ConnectException: Connection refused`, java(9930)],
-    'found no server for 9930 ms and gave up its session',
+    '9.9 s without contact, the client gave up its session',
   ],
   [
     'the server stopped, and an attempt timed out',
@@ -79,7 +79,7 @@ test.each([
   [
     'one of three attempts timed out',
     [established, `${closed}IOException: reset`, opening, java(2003)],
-    'it tried once more, and no server answered',
+    'failed: no answer in time',
   ],
   ['there has never been a session', [java(9948).replace('0x100000', '0x0')], 'was trying to connect'],
 ])('a client that lost its server before was not standing still: %s', (_, lines, says) => {
@@ -90,8 +90,8 @@ test.each([
 test('the first silence decides, in the words of any version', () => {
   const since393 = `${closed}ConnectionTimeoutException: Client connection timed out, have not heard from server in 4006ms for session id 0x100000`;
   const log = [established, since393, opening, java(8012)].join('\n');
-  expect(readLog(log)?.says).toContain('4006 ms is two thirds of your session timeout of 6 s');
-  expect(readLog([since393, opening, java(8012)].join('\n'))?.says).toContain('4006 ms is two thirds of 6 s');
+  expect(readLog(log)?.says).toContain('4 s is two thirds of your session timeout of 6 s');
+  expect(readLog([since393, opening, java(8012)].join('\n'))?.says).toContain('4 s is two thirds of 6 s');
   expect(readLog([established, java(9152)].join('\n'))?.says).toContain('Your own process was paused');
 });
 

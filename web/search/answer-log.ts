@@ -1,5 +1,5 @@
 import { diagnoseLogs } from '../../core/incident/client-log/diagnose.ts';
-import { whyNoDiagnosis } from '../../core/incident/client-log/why-no-diagnosis.ts';
+import { whyNoDiagnosis } from '../../core/incident/client-log/summary.ts';
 import { matchLessons } from '../../lessons/extras/match-lessons.ts';
 import type { SearchEntry } from '../build/search-index.ts';
 import { isPastedLog } from './query-kind.ts';

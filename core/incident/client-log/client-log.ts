@@ -1,4 +1,5 @@
 import type { TimeRange } from '../ephemeral.ts';
+import type { FindingDetails, FindingKind } from './explain-finding.ts';
 
 /**
  * What the log of one process shows about its ZooKeeper sessions and its work.
@@ -12,6 +13,8 @@ import type { TimeRange } from '../ephemeral.ts';
 export interface ClientLog {
   /** As given, or the pod's name if one file has several processes' lines, as from `kubectl logs -l`. */
   name: string;
+  /** What to call it in a note: its files' names, if it has any. */
+  title: string;
   /** From the first line to the last of each file, in order. */
   covers: TimeRange[];
   /** The longest intervals without a line, in order. */
@@ -28,8 +31,10 @@ export interface ClientLog {
   created: string[];
   /** In order. */
   losses: LostConnection[];
+  /** The lines that report them, and the expiries. */
+  problems: LogMessage[];
   /** Pauses of the process that its own log reports, such as a long garbage collection or a late timer. */
-  pauses: Pause[];
+  pauses: LogMessage[];
   /** Session events, lock events and writes, in order. */
   entries: LogEntry[];
   /** Whether any entry is clearly a write. If none is, the program probably uses words that we don't recognise. */
@@ -42,51 +47,27 @@ export interface ClientLog {
   askedTimeoutsMs: number[];
   /** Whether any line is certainly from ZooKeeper, one of its client libraries, or a program's report about them. */
   isRecognised: boolean;
-  /** The timestamps of the recognised lines as the log writes them, so that a reader can search for them. */
-  writtenTimes: ReadonlyMap<number, string>;
   /** The first warnings and errors, or else the first lines: enough to look for lessons that match. */
   excerpt: string;
 }
 
-/** `explain-finding.ts` says what each means. */
-export type FindingKind =
-  | 'xidOverflow'
-  | 'emptyServer'
-  | 'serverBehind'
-  | 'cannotLoad'
-  | 'diskFull'
-  | 'unimplemented'
-  | 'loginRequired'
-  | 'loginFailed'
-  | 'loginSkipped'
-  | 'tlsOnOneSide'
-  | 'tlsFailed'
-  | 'largeRequest'
-  | 'largeResponse'
-  | 'foreignServer'
-  | 'foreignClient'
-  | 'tooManyConnections'
-  | 'readOnly'
-  | 'slowDisk'
-  | 'serverPaused'
-  | 'peerUnreachable'
-  | 'leaderLost'
-  | 'followerLost'
-  | 'notServing'
-  | 'clientLeft';
-
-/** A run of lines that name the same problem, from the first to the last. */
-export interface LogFinding extends TimeRange {
-  kind: FindingKind;
+/** A recognised line, or several that say the same. */
+export interface LogLines {
   count: number;
-  /** The largest length, duration or limit that they give; 0 if they give none. */
-  amount: number;
-  /** The address or zxid that they are about. */
-  subject: string | undefined;
-  /** Whether some of them are about another subject. */
-  isMixed: boolean;
-  /** One of the lines, for quoting. */
+  atMs: number;
+  lastMs: number;
+  /** The first and last timestamps as the log writes them, so that a reader can search for them. */
+  time: string | undefined;
+  lastTime: string | undefined;
+  /** Where the first is: the file, with the pod if it has several. */
+  file: string;
+  /** One of them without its timestamp, for quoting. */
   text: string;
+}
+
+/** Lines that name a problem outright. */
+export interface LogFinding extends LogLines, FindingDetails {
+  kind: FindingKind;
 }
 
 /** The correction that has been applied to a log's times. */
@@ -106,83 +87,95 @@ export interface ClockCorrection {
 
 export interface OwnSession {
   /** As in `0x10000075abc0000`; undefined if the library doesn't log it, as kazoo doesn't at its usual level. */
-  id: string | undefined;
+  id?: string;
   /** When the log first mentions it: when it was opened, unless the log starts later. */
   fromMs: number;
   /** Whether the log shows that it was opened then. */
   opened: boolean;
   /** As negotiated with the server. */
-  timeoutMs: number | undefined;
+  timeoutMs?: number;
   /** When the client learned that it had expired, or closed it. */
-  toMs: number | undefined;
+  toMs?: number;
   end: 'expired' | 'closed' | undefined;
 }
 
-export interface ConnectionFailure {
-  atMs: number;
+/** `reasonLabels` says what each means. */
+export type FailureReason = 'silent' | 'hungUp' | 'refused' | 'unreachable' | 'unresolved' | 'unknown';
+
+/** What a message's wording shows. */
+export interface MessageTraits {
   /**
-   *   connected    it had a session and lost the connection
-   *   connecting   it was trying to reach a server
-   *   handshake    it had reached one, and was waiting for the connect response
+   *   timedOut   the Java client heard nothing for too long, which may or may not end the session
+   *   gaveUp     the session is over by the client's own clock
+   *   closing    the program has begun to close its session
+   *   active     a line that only a connected client logs
+   *   reached    it shows only that the log is a client's
+   *   server…    from a server's log
    */
-  phase: 'connected' | 'connecting' | 'handshake';
-  /**
-   *   silent        the server was silent for too long
-   *   hungUp        the server closed the connection
-   *   refused       nothing was listening at that address
-   *   unreachable   no route to the host
-   *   unresolved    the host's name couldn't be resolved
-   */
-  why: 'silent' | 'hungUp' | 'refused' | 'unreachable' | 'unresolved' | 'unknown';
+  kind:
+    | 'clientCreated'
+    | 'connecting'
+    | 'connected'
+    | 'failed'
+    | 'expired'
+    | 'timedOut'
+    | 'gaveUp'
+    | 'closing'
+    | 'closed'
+    | 'paused'
+    | 'znodeCreated'
+    | 'active'
+    | 'reached'
+    | 'serverAccepted'
+    | 'serverClosed'
+    | 'serverExpired';
+  /** What got no answer, if the client wasn't simply waiting for any sign of the server. */
+  awaited?: 'heartbeat' | 'request';
+  /** The library also logs this when the program closes its session. */
+  isAlsoOnClose?: true;
+  /** How late the process noticed a timeout; 0 if only a running process can log this. */
+  lateMs?: number;
+  /** The client was not connected at that time. */
+  isAttempt?: true;
+  /** Logged by an application or wrapper, perhaps late. Used only if the library logged no such event. */
+  isSecondhand?: true;
+}
+
+/** A line about a connection or a session. */
+export interface LogMessage extends LogLines, MessageTraits {
+  why: FailureReason;
+  /** Whether the line alone shows that it is about ZooKeeper. */
+  isCertain: boolean;
   /** The kind of host that Java marked as `<unresolved>`, which it does since version 14. */
   unresolvedHost: 'name' | 'needsNoDns' | undefined;
-  /** What got no answer, if the client wasn't simply waiting for any sign of the server. */
-  awaited: 'heartbeat' | 'request' | undefined;
   /** How long the server had been silent, by the client's own count. */
   silentMs: number | undefined;
-  /** The client's timeout in this phase; undefined if the log doesn't show it. */
-  limitMs: number | undefined;
-  /** How late the process noticed the timeout, by its own log; 0 if it was on time. */
-  lateMs: number | undefined;
-  /** The line, for quoting. */
-  text: string;
-  /** Whether only the application reported it, perhaps late, and not the library. */
-  isSecondhand: boolean;
+  pausedMs: number;
+  session: string | undefined;
+  timeoutMs: number | undefined;
+  address: string | undefined;
+  path: string | undefined;
 }
 
-/** A lost connection, and what happened to the session. If the log shows only the expiry, `why` is `unknown`. */
-export interface LostConnection extends ConnectionFailure {
+/** The first line about a lost connection, and what followed. If the log shows only the expiry, `why` is `unknown`. */
+export interface LostConnection extends Omit<LogMessage, 'session'> {
+  /** Whether the client had a connection, or was trying to get one. */
+  phase: 'connected' | 'connecting';
   session: OwnSession | undefined;
-  /** When this connection was established, if the log shows it. */
-  connectedMs: number | undefined;
-  /** Whether the library logs the same line when the program closes its session. */
-  isAlsoOnClose: boolean;
-  /** Failed attempts to reconnect. Of a long series, only the first ones and the last are kept. */
-  attempts: ConnectionFailure[];
-  /** The number of attempts, including those not kept. */
-  tried: number;
+  /** Whether the log shows the connection being established. */
+  wasConnected: boolean;
+  /** The reasons that later lines give for failing to connect, up to `lastMs`. */
+  retries: Set<FailureReason>;
   /** When it was connected again, and with which session. */
-  backMs: number | undefined;
-  backWith: OwnSession | undefined;
+  backMs?: number;
+  backWith?: OwnSession;
   /** How it learned that the session had expired meanwhile. */
-  expiry: Expiry | undefined;
+  expiry?: Expiry;
 }
 
-export interface Expiry {
-  atMs: number;
+export interface Expiry extends Pick<LogMessage, 'atMs' | 'silentMs' | 'text'> {
   /** Whether a server reported it, or the client gave up by its own clock without reaching one. */
   by: 'server' | 'client';
-  /** How long it had been disconnected, if the line says so. */
-  silentMs: number | undefined;
-  /** The line, for quoting. */
-  text: string;
-}
-
-export interface Pause extends TimeRange {
-  /** Known even if the line has no timestamp. */
-  lengthMs: number;
-  /** The line, for quoting. */
-  text: string;
 }
 
 export interface LogEntry {
@@ -212,9 +205,9 @@ export interface ServedSession {
   address: string | undefined;
   timeoutMs: number | undefined;
   /** When the server last lost or closed the connection. */
-  hungUpMs: number | undefined;
-  /** When the server expired the session. */
-  expiredMs: number | undefined;
+  hungUpMs?: number;
+  /** The line in which the server expired it. */
+  expiry?: LogMessage;
 }
 
 /** Files with the same `name` belong to one client, such as `app.log.1` and `app.log`. Their order doesn't matter. */

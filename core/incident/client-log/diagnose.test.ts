@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LossDiagnosis } from './client-log.ts';
 import { diagnoseLogs } from './diagnose.ts';
-import { whyNoDiagnosis } from './why-no-diagnosis.ts';
+import { summariseLogs, whyNoDiagnosis } from './summary.ts';
 
 const read = (text: string) => diagnoseLogs([{ name: 'app', lines: () => text.split('\n') }]);
 const verdict = (text: string) => read(text)[0]?.judgement;
@@ -14,7 +14,7 @@ const java: Row[] = [
     'a server falls silent, another one answers',
     'ensemble',
     [
-      '6668 ms is two thirds of your session timeout of 10 s',
+      '6.7 s is two thirds of your session timeout of 10 s',
       'server or the network was silent',
       'survived',
       '1.1 s after',
@@ -30,7 +30,7 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client session timed ou
   [
     'a pause that cost the session, in Kafka’s words',
     'client',
-    ['6712 ms is more than two thirds of your session timeout of 6 s', 'was paused'],
+    ['6.7 s is more than two thirds of your session timeout of 6 s', 'was paused'],
     `[2018-11-06 23:00:00,016] INFO Session establishment complete on server zk1/10.0.0.1:2181, sessionid = 0x15b8f32a075e8e7, negotiated timeout = 6000 (org.apache.zookeeper.ClientCnxn)
 [2018-11-06 23:07:05,016] INFO Client session timed out, have not heard from server in 6712ms for sessionid 0x15b8f32a075e8e7, closing socket connection and attempting reconnect (org.apache.zookeeper.ClientCnxn)
 [2018-11-06 23:07:05,357] INFO zookeeper state changed (Disconnected) (org.I0Itec.zkclient.ZkClient)
@@ -41,19 +41,14 @@ org.apache.zookeeper.ClientCnxn$SessionTimeoutException: Client session timed ou
   [
     'the only server doesn’t answer the second attempt, and the lines between are missing',
     'ensemble',
-    ['trying to connect', 'within 6004 ms'],
+    ['trying to connect', 'didn’t answer in time'],
     `Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 6000
 Client session timed out, have not heard from server in 6004ms for session id 0x1000`,
   ],
   [
     'all servers down, since 3.9.3',
     'ensemble',
-    [
-      '6670 ms is two thirds of your session timeout of 10 s',
-      'tried once more',
-      'found no server for 13341 ms',
-      'own clock',
-    ],
+    ['6.7 s is two thirds of your session timeout of 10 s', 'no answer in time', '13.3 s without contact', 'own clock'],
     `17-Dec-2026 02:10:00.000 INFO [main-SendThread(zk1:2181)] org.apache.zookeeper.ClientCnxn Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 10000
 17-Dec-2026 02:11:06.670 WARN [main-SendThread(zk1:2181)] org.apache.zookeeper.ClientCnxn Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException or SessionTimeoutException.
 org.apache.zookeeper.ClientCnxn$ConnectionTimeoutException: Client connection timed out, have not heard from server in 6670ms for session id 0x1000
@@ -67,7 +62,7 @@ org.apache.zookeeper.ClientCnxn$ConnectionTimeoutException: Client connection ti
   [
     'a pause longer than the session, since 3.9.3',
     'client',
-    ['23011 ms is more than two thirds', 'was paused'],
+    ['23 s is more than two thirds', 'was paused'],
     `2026-12-17T02:10:00.000Z INFO ClientCnxn - Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 10000
 2026-12-17T02:11:23.011Z WARN ClientCnxn - Client session timed out, have not heard from server in 23011ms for session id 0x1000
 2026-12-17T02:11:23.012Z WARN ClientCnxn - Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException or SessionTimeoutException.`,
@@ -75,7 +70,7 @@ org.apache.zookeeper.ClientCnxn$ConnectionTimeoutException: Client connection ti
   [
     'a rolling restart',
     'ensemble',
-    ['The server closed the connection', 'tried 2 more times, and was refused', 'survived'],
+    ['server was down', 'connection refused', 'survived'],
     `26/12/17 02:10:00 INFO zookeeper.ClientCnxn: Session establishment complete on server zk1/10.0.0.1:2181, sessionid = 0x1000, negotiated timeout = 30000
 26/12/17 02:11:00 INFO zookeeper.ClientCnxn: Unable to read additional data from server sessionid 0x1000, likely server has closed socket, closing socket connection and attempting reconnect
 26/12/17 02:11:01 INFO zookeeper.ClientCnxn: Opening socket connection to server zk1/10.0.0.1:2181. Will not attempt to authenticate using SASL (unknown error)
@@ -121,7 +116,7 @@ org.apache.zookeeper.ClientCnxn$EndOfStreamException: channel for sessionid 0x10
   [
     'a collection after the loss is not its cause',
     'ensemble',
-    ['6667 ms is two thirds of your session timeout'],
+    ['6.7 s is two thirds of your session timeout'],
     `2026-12-17 02:10:00.000 INFO ClientCnxn : Session establishment complete on server zk1/10.0.0.1:2181, session id = 0x1000, negotiated timeout = 10000
 2026-12-17 02:11:04.100 WARN ClientCnxn : Client session timed out, have not heard from server in 6667ms for session id 0x1000
 2026-12-17 02:11:04.900 INFO ClientCnxn : Session establishment complete on server zk2/10.0.0.2:2181, session id = 0x1000, negotiated timeout = 10000
@@ -136,7 +131,7 @@ org.apache.zookeeper.ClientCnxn$EndOfStreamException: channel for sessionid 0x10
   [
     'one of two clients in a process',
     'client',
-    ['9152 ms is more than two thirds of your session timeout of 10 s'],
+    ['9.2 s is more than two thirds of your session timeout of 10 s'],
     `2026-12-17 02:10:00,000 INFO ClientCnxn: Session establishment complete on server zk1/10.0.0.1:2181, sessionid = 0x1000, negotiated timeout = 10000
 2026-12-17 02:10:01,000 INFO ClientCnxn: Session establishment complete on server zk1/10.0.0.1:2181, sessionid = 0x2000, negotiated timeout = 40000
 2026-12-17 02:11:09,152 WARN ClientCnxn: Client session timed out, have not heard from server in 9152ms for sessionid 0x1000`,
@@ -169,7 +164,7 @@ const curator: Row[] = [
   [
     'no server for a whole timeout',
     'ensemble',
-    ['After 30000 ms without contact', 'own clock'],
+    ['After 30 s without contact', 'own clock'],
     `[WARN] 2022-12-28 21:55:58.593 org.apache.zookeeper.ClientCnxn:[1108] - Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection.
 java.io.IOException: Connection reset by peer
 [INFO] 2022-12-28 21:55:58.709 org.apache.curator.framework.state.ConnectionStateManager:[251] - State change: SUSPENDED
@@ -180,7 +175,7 @@ java.io.IOException: Connection reset by peer
   [
     'exceptions show that the process went on trying',
     'ensemble',
-    ['tried once more', '20 s after'],
+    ['no answer in time', '20 s after'],
     `2026-12-17 02:10:00,000 [main-EventThread] INFO  o.a.c.f.s.ConnectionStateManager - State change: SUSPENDED
 2026-12-17 02:10:12,000 [Curator-Framework-0] ERROR o.a.c.ConnectionState - Connection timed out for connection string (zk1:2181) and timeout (15000) / elapsed (15012)
 2026-12-17 02:10:20,000 [main-EventThread] INFO  o.a.c.f.s.ConnectionStateManager - State change: LOST`,
@@ -195,7 +190,7 @@ java.io.IOException: Connection reset by peer
   [
     'suspended and back',
     'unknown',
-    ['The connection was lost', 'survived', '2.1 s after'],
+    ['was lost.', 'survived', '2.1 s after'],
     `02:10:00.000 INFO ConnectionStateManager - State change: CONNECTED
 02:11:00.000 INFO ConnectionStateManager - State change: SUSPENDED
 02:11:02.100 INFO ConnectionStateManager - State change: RECONNECTED`,
@@ -221,7 +216,7 @@ const kazoo: Row[] = [
   [
     'a busy program stops, and its session is gone when it goes on',
     'client',
-    ['95 ms later the session had already expired', 'was paused', 'log is silent before that'],
+    ['95 ms after', 'the session had already expired', 'was paused', 'log is silent before that'],
     `2026-12-17 02:10:00,000 INFO kazoo.client: Zookeeper connection established, state: CONNECTED
 ${ticks('10', 50)}
 2026-12-17 02:11:02,000 WARNING kazoo.client: Connection dropped: socket connection broken
@@ -241,7 +236,7 @@ ${ticks('10', 60)}
   [
     'a server that is down for longer than the session lasts',
     'ensemble',
-    ['closed the connection', 'tried 2 more times, and was refused', '14 s after the connection broke'],
+    ['server was down', 'connection refused', '14 s after'],
     `WARNING 2026-12-17 02:11:00,000 kazoo.client Connection dropped: socket connection broken
 INFO 2026-12-17 02:11:00,001 kazoo.client Zookeeper connection lost
 INFO 2026-12-17 02:11:00,100 kazoo.client Connecting to 10.0.0.1(10.0.0.1):2181, use_ssl: False
@@ -321,7 +316,7 @@ ${ticks('10', 60).replaceAll('-', '/').replaceAll(',500', '')}
   [
     'the server is restarted',
     'ensemble',
-    ['The server closed the connection', 'tried once more, and was refused', 'survived'],
+    ['server was down', 'connection refused', 'survived'],
     `time="2026-12-17T02:10:00Z" level=info msg="authenticated: id=72057597046030337, timeout=10000"
 time="2026-12-17T02:11:00Z" level=info msg="recv loop terminated: EOF"
 time="2026-12-17T02:11:00Z" level=info msg="failed to connect to 10.0.0.1:2181: dial tcp 10.0.0.1:2181: connect: connection refused"
@@ -350,7 +345,7 @@ const others: Row[] = [
   [
     'another session, though nobody says that the first one expired',
     'ensemble',
-    ['refused', 'continued with a new session, 30 s after'],
+    ['refused', 'Another session was established, 30 s after'],
     `2026/12/17 02:10:00 authenticated: id=1000, timeout=10000
 2026/12/17 02:11:00 recv loop terminated: EOF
 2026/12/17 02:11:01 failed to connect to 10.0.0.1:2181: dial tcp 10.0.0.1:2181: connect: connection refused
@@ -469,7 +464,7 @@ const evidence: Row[] = [
   [
     'Go is turned away again and again',
     'ensemble',
-    ['lost its data', 'waiting may not help'],
+    ['lost its data', 'over the next 98 s'],
     lines(series(50, 10, (time) => [at(time, 'connected to 10.0.0.1:2181'), at(time, 'authentication failed: EOF')])),
   ],
   [
@@ -481,7 +476,7 @@ const evidence: Row[] = [
   [
     'the next session’s timeout shows a silent server',
     'ensemble',
-    ['12005 ms is two thirds of 18 s'],
+    ['12 s is two thirds of 18 s'],
     lines(silence('11:00,000', 12_005), granted('11:02,000', '0x2000', 18_000)),
   ],
   [
@@ -540,7 +535,7 @@ const evidence: Row[] = [
   [
     'a pause detector alone',
     'client',
-    ['paused for 31 s', 'longest of 2'],
+    ['paused for 31 s', '02:10:00'],
     lines(
       at('10:00,000', 'WARN util.Sleeper: We slept 34000ms instead of 3000ms'),
       at('20:00,000', 'WARN util.Sleeper: We slept 9000ms instead of 3000ms'),
@@ -549,13 +544,13 @@ const evidence: Row[] = [
   [
     'a hang-up after every connection',
     'ensemble',
-    ['5 times', 'jute.maxbuffer'],
+    ['5 lines', 'jute.maxbuffer'],
     lines(series(5, 10, (time) => [opening(time), granted(time, '0x1000', 10_000), hangUp(time)])),
   ],
   [
     'a long outage, and then a server that turns the client away',
     'ensemble',
-    ['tried 90 more times', 'waiting may not help', 'lost its data'],
+    ['3 min 19 s: connection refused and connection dropped', 'lost its data'],
     lines(
       granted('09:00,000', '0x1000', 10_000),
       hangUp('09:59,000'),
@@ -579,7 +574,7 @@ const evidence: Row[] = [
   [
     'expiries are counted',
     'unknown',
-    ['last of 3 sessions', 'starting at 2026-12-17 02:10:00,000'],
+    ['session 0x1030', '3 lines until 2026-12-17 02:30:00,000'],
     lines(
       ['10', '20', '30'].map((minute) =>
         server(`${minute}:00,000`, `Expiring session 0x10${minute}, timeout of 6000ms exceeded`),
@@ -662,7 +657,7 @@ const named: Row[] = [
   [
     'a slow disk',
     'ensemble',
-    ['disk was slow', 'up to 3.9 s', '2 times'],
+    ['disk was slow', 'up to 3.9 s', '2 lines'],
     lines(
       [3932, 1200].map((ms, i) =>
         server(
@@ -746,7 +741,11 @@ const attempts: Row[] = [
 describe.each(Object.entries({ java, curator, kazoo, c, go, others, evidence, named, attempts }))('%s', (_, rows) => {
   test.each(rows)('%s: %s', (_title, whose, says, log) => {
     const found = verdict(log)!;
-    expect(found.text).toSatisfy((text: string) => says.every((part) => text.includes(part)), says.join(' | '));
+    const places = summariseLogs(read(log))!.items.map(({ where }) => where);
+    expect([found.text, ...places].join(' ')).toSatisfy(
+      (text: string) => says.every((part) => text.includes(part)),
+      says.join(' | '),
+    );
     expect(found.whose).toBe(whose);
   });
 });
@@ -804,7 +803,7 @@ test('a paused client isn’t said to have searched for a server', () => {
   );
   const { text } = verdict(lines(granted('10:00,000', '0x1000', 6000), silence('11:00,000', 12_643), since393))!;
   expect(text).toContain('was paused');
-  expect(text).not.toContain('found no server');
+  expect(text).not.toContain('Attempts');
 });
 
 test.each([
@@ -843,3 +842,89 @@ Unable to read additional data from server sessionid 0x1000, likely server has c
   expect(text).toContain('too new for the server');
   expect(text).not.toContain('wrong port');
 });
+
+describe('a clean shutdown', () => {
+  const eof = 'Unable to read additional data from server sessionid 0x1000, likely server has closed socket';
+  const thrown = 'An exception was thrown while closing send thread for session 0x1000';
+  const shutdowns = Object.entries({
+    'Java 3.8': [`${thrown}.\nEndOfStreamException: ${eof}`, 'Session: 0x1000 closed'],
+    'Java 3.4': [`${thrown} : ${eof}`],
+    Netty: [`${thrown}.\nEndOfStreamException: channel for sessionid 0x1000 is lost`],
+    'a pending request': ['Session: 0x1000 closed', 'KeeperErrorCode = Session expired for /a'],
+    Curator: ['backgroundOperationsLoop exiting', 'KeeperErrorCode = ConnectionLoss for /a'],
+    Kafka: ['[ZooKeeperClient Kafka server] Closing.', eof],
+    kazoo: ['kazoo.client Closing connection to zk1:2181', 'kazoo.client Connection dropped: socket connection broken'],
+    C: ['Closing zookeeper sessionId=0x1000', 'zk retcode=-4, errno=112(Host is down): failed while receiving'],
+    Go: ['closing zk connection', 'recv loop terminated: EOF'],
+    Node: ['closing the ZooKeeper client', 'zookeeper state: DISCONNECTED'],
+  }).map(([name, texts]) => [name, texts.map((text) => at('30:00,000', `INFO ${text}`))] as const);
+  const start = granted('09:00,000', '0x1000', 300_000);
+  const outage = [start, hangUp('10:00,000'), refused('13:58,000'), granted('14:00,000', '0x1000', 300_000)];
+
+  test.each(shutdowns)('is no failure, and hides none: %s', (_, shutdown) => {
+    expect(verdict(lines(shutdown))).toBeUndefined();
+    expect(verdict(lines(start, shutdown))).toBeUndefined();
+    expect(verdict(lines(outage, shutdown))?.text).toMatch(/refused.*4 min after/);
+  });
+
+  test('that can’t be told from a hang-up hides no outage', () => {
+    expect(verdict(lines(outage, at('30:00,000', 'recv loop terminated: EOF')))?.text).toContain('refused');
+  });
+
+  test('of several Go sessions in turn is no outage', () => {
+    expect(verdict(lines(series(3, 10, (time) => [at(time, 'recv loop terminated: EOF')])))?.whose).toBe('unknown');
+  });
+
+  test('of one session excuses no other', () => {
+    const log = lines(start, client('10:00,000', 'Session: 0x2000 closed'), hangUp('10:00,100'));
+    expect(verdict(log)?.whose).toBe('ensemble');
+  });
+});
+
+test('a long outage over Netty lists every refusal, also between a server’s lines', () => {
+  const lost = (time: string) => closing(time, 'EndOfStreamException: channel for sessionid 0x1000 is lost');
+  const attempt = (time: string) => [
+    opening(time),
+    client(time, "future isn't success.\njava.net.ConnectException: Connection refused"),
+    lost(time),
+  ];
+  const other = server(
+    '09:30,000',
+    'Established session 0x2000 with negotiated timeout 6000 for client /10.0.0.9:5000',
+  );
+  const log = lines(granted('09:00,000', '0x1000', 18_000), other, lost('09:58,000'), series(144, 10, attempt));
+  expect(summariseLogs(read(log))).toMatchObject({
+    headline: 'The connection dropped and new ones were refused, which suggests that a server was down.',
+    items: [
+      { says: 'Connection dropped.', where: 'app at 2026-12-17 02:09:58,000' },
+      { says: 'Connection refused.', where: 'app at 2026-12-17 02:10:00,000; 144 lines until 2026-12-17 02:14:46,000' },
+    ],
+  });
+});
+
+test('many logs get the worst as the headline, and a short list', () => {
+  const files = Array.from({ length: 50 }, (_, i) => ({
+    name: `p${i}`,
+    file: `p${i}/app.log`,
+    lines: () => [silence('11:00,000', 6_702_815 + i)],
+  }));
+  const { detail, items } = summariseLogs(diagnoseLogs(files))!;
+  expect(detail).toMatch(/1 h 52 min.*See p49\/app\.log/);
+  expect(items).toHaveLength(2);
+  expect(items[1]!.where).toContain('one of 49');
+});
+
+test.each(['Notification time out: 3200', 'Connection broken for id 3, my id = 1, error ='])(
+  '%s is about an election',
+  (text) => {
+    expect(verdict(server('11:00,000', text))?.text).toContain('election');
+  },
+);
+
+test.each(['\x1b(B\x1b[m', '\x1b]0;job\x07', '\x1b]8;;file:a\x1b\\', '\x1b[?25l', '\x1b[38:5:1m', '\x1b7', '\b\x07'])(
+  '%j is stripped from text and JSON',
+  (escape) => {
+    const message = `Unable to load database on disk${escape} now`;
+    for (const log of [message, JSON.stringify({ message })]) expect(verdict(log)?.text).toContain('on disk now”');
+  },
+);

@@ -1,81 +1,102 @@
 /** Says what went wrong according to logs alone. The site's search, `zootrope open` and the incident page all ask here. */
 import { groupBy } from '../../collections/group-by.ts';
-import type { ClientLog, LogFinding, LogFile, LossDiagnosis, LostConnection, ReadOptions } from './client-log.ts';
+import { capitalize } from '../../text/sentence.ts';
+import type {
+  ClientLog,
+  LogFinding,
+  LogFile,
+  LogLines,
+  LossDiagnosis,
+  LostConnection,
+  ReadOptions,
+} from './client-log.ts';
 import { explainExpiry } from './explain-expiry.ts';
 import { meanings } from './explain-finding.ts';
-import { describePause, explainLoss } from './explain-loss.ts';
-import { mergeFindings } from './findings.ts';
+import { describePause, explainLoss, mayBeShutdown, reasonLabels } from './explain-loss.ts';
+import { mergeFindings, mergeLines } from './findings.ts';
+import { firstSentence } from './format.ts';
 import { readClientLogs } from './read-client-logs.ts';
 
-/** What the log of one process says. */
-export interface DiagnosedClient extends Pick<ClientLog, 'name' | 'isRecognised' | 'excerpt'> {
-  /** Absent if no line that we recognise reports a problem. */
+/** What the log of one process says. The optional fields are absent if no line that we recognise reports a problem. */
+export interface DiagnosedClient extends Pick<ClientLog, 'name' | 'title' | 'isRecognised' | 'excerpt'> {
+  /** The main problem, with its time and a mention of the others. */
   judgement?: LossDiagnosis;
+  main?: Account;
+  /** The lines that report problems, by what they say, in the order of their first appearance. */
+  lines?: (LogLines & { says: string })[];
+  /** Whether the program closed the last session that it opened. */
+  isClosed: boolean;
+}
+
+/** The diagnosis of one problem. */
+interface Account extends LossDiagnosis {
+  /** The lines that it starts from. */
+  source: LogLines & { kind: string };
+  /** For choosing between logs: how long it lasted, as far as known. Negative if it may be harmless. */
+  weightMs: number;
 }
 
 /** @returns an entry for each process: those that lost a session first, and those without a diagnosis last. */
 export function diagnoseLogs(files: readonly LogFile[], options?: ReadOptions): DiagnosedClient[] {
   const rank = ({ judgement }: DiagnosedClient): number => (judgement ? Number(judgement.expired) : -1);
   return readClientLogs(files, options)
-    .map((log): DiagnosedClient => {
-      const { name, isRecognised, excerpt } = log;
-      const judgement = (isRecognised ? diagnoseLoss(log) : undefined) ?? diagnosePause(log);
-      return { name, isRecognised, excerpt, ...(judgement && { judgement }) };
-    })
+    .map(diagnose)
     .sort((a, b) => rank(b) - rank(a));
 }
-
-/** A diagnosis, and the findings that it has already used. */
-type Account = LossDiagnosis & { used?: LogFinding['kind'] };
 
 /** More would bury the main answer. */
 const mostAsides = 2;
 
-/**
- * Explains the main problem in a log that is known to be ZooKeeper's, and mentions the others.
- *
- * @returns undefined if no line that we recognise reports one.
- */
-export function diagnoseLoss(log: ClientLog): LossDiagnosis | undefined {
+function diagnose(log: ClientLog): DiagnosedClient {
+  const { name, title, isRecognised, excerpt } = log;
+  const client = { name, title, isRecognised, excerpt, isClosed: log.sessions.at(-1)?.end === 'closed' };
   const findings = summarise(log.findings);
   const serious = findings.filter(({ kind }) => meanings[kind].effect !== 'minor');
+  const accounts = [accountOfLosses(log), accountOfExpiries(log), accountOfFinding(serious[0]), accountOfPause(log)];
   const main =
-    accountOfLosses(log) ??
-    accountOfExpiries(log) ??
-    accountOfFinding(serious[0], log) ??
-    diagnosePause(log) ??
-    accountOfFinding(findings[0], log);
-  if (!main) return undefined;
-  const { used, ...diagnosis }: Account = main;
-  const asides = serious.filter(({ kind }) => kind !== used).slice(0, mostAsides);
-  const also = asides.map((finding) => ` Also in this log: ${describeFinding(finding, log)}`);
-  return { ...diagnosis, text: `${diagnosis.text}${also.join('')}` };
+    accounts.find((account) => account && account.weightMs >= 0) ?? accounts[0] ?? accountOfFinding(findings[0]);
+  if (!main) return client;
+  const { source, whose, expired, atMs, silentMs, timeoutMs } = main;
+  const asides = serious.filter(({ kind }) => kind !== source.kind).slice(0, mostAsides);
+  const also = asides.map((finding) => ` Also in this log: ${meanings[finding.kind].says(finding)}`).join('');
+  const text = `${main.text}${source.time === undefined ? '' : ` Logged at ${source.time}.`}${also}`;
+  const judgement = { text, whose, expired, atMs: Number.isNaN(atMs) ? undefined : atMs, silentMs, timeoutMs };
+  return { ...client, judgement, main, lines: isRecognised ? linesOf(log, serious) : [] };
+}
+
+function linesOf({ problems, served }: ClientLog, findings: readonly LogFinding[]): DiagnosedClient['lines'] {
+  const messages = [...problems, ...served.flatMap(({ expiry }) => expiry ?? [])];
+  const groups = groupBy(messages, ({ kind, why }) => (kind === 'failed' ? reasonLabels[why] : 'session expired'));
+  return [
+    ...[...groups].map(([label, lines]) => ({ ...lines.reduce(mergeLines), says: `${capitalize(label)}.` })),
+    ...findings.map((finding) => ({ ...finding, says: firstSentence(meanings[finding.kind].says(finding)) })),
+  ].sort((a, b) => a.atMs - b.atMs);
 }
 
 /** @returns one finding for each kind, the most telling first. */
 function summarise(findings: readonly LogFinding[]): LogFinding[] {
   const byKind = groupBy(findings, ({ kind }): string => kind);
-  for (const { kind } of findings) byKind.delete(meanings[kind].covers ?? '');
+  // TLS on one side also makes the handshake fail.
+  if (byKind.has('tlsOnOneSide')) byKind.delete('tlsFailed');
   return Object.keys(meanings).flatMap((kind) => byKind.get(kind)?.reduce(mergeFindings) ?? []);
 }
 
 /** Explains the last session that was lost, or else the longest disconnection. */
-function accountOfLosses(log: ClientLog): Account | undefined {
-  if (log.losses.length === 0) return undefined;
-  const expired = log.losses.filter(({ expiry }) => expiry);
-  const loss = expired.at(-1) ?? log.losses.reduce((a, b) => (goneMs(a) > goneMs(b) ? a : b));
-  const facts = { expired: expired.length > 0, silentMs: loss.silentMs, timeoutMs: loss.session?.timeoutMs };
-  const named = accountOfFinding(findingBehind(loss, log), log);
+export function accountOfLosses(log: ClientLog): Account | undefined {
+  const { losses, isRecognised } = log;
+  if (losses.length === 0 || !isRecognised) return undefined;
+  const loss = losses.findLast(({ expiry }) => expiry) ?? losses.reduce((a, b) => (goneMs(a) > goneMs(b) ? a : b));
+  const facts = { expired: loss.expiry !== undefined, silentMs: loss.silentMs, timeoutMs: loss.session?.timeoutMs };
+  const named = accountOfFinding(findingBehind(loss, log));
   if (named) return { ...named, ...facts, expired: named.expired || facts.expired };
-  const { text, whose } = explainLoss(loss, log);
-  const count =
-    expired.length > 1
-      ? describeCount(`the last of ${expired.length} sessions that were lost`, expired[0]!.atMs, log)
-      : describeCount(log.losses.length > 1 && `one of ${log.losses.length} disconnections`, log.losses[0]!.atMs, log);
-  return { ...facts, ...dated(loss.atMs), whose, text: `${text}${describeTime(loss.atMs, log)}${count}` };
+  return { ...facts, ...explainLoss(loss, log), atMs: loss.atMs, source: loss, weightMs: goneMs(loss) };
 }
 
-const goneMs = ({ silentMs = 0, atMs, backMs = Infinity }: LostConnection): number => silentMs + (backMs - atMs || 0);
+/** Only as long as the lines show: a client that never came back may have exited. */
+function goneMs(loss: LostConnection): number {
+  const { silentMs = 0, atMs, lastMs, backMs = lastMs, backWith, session } = loss;
+  return mayBeShutdown(loss) ? -1 : silentMs + ((backWith === session ? backMs : lastMs) - atMs || 0);
+}
 
 /** The line that names a cause may come a little before or after the one about the connection. */
 const nearMs = 5000;
@@ -83,9 +104,8 @@ const nearMs = 5000;
 /** @returns the finding that names why the connection was closed. A silence or an expiry has causes of its own. */
 function findingBehind(loss: LostConnection, { findings }: ClientLog): LogFinding | undefined {
   const isClosed = (loss.why === 'hungUp' || loss.why === 'unknown') && !loss.expiry;
-  const endMs = loss.attempts.at(-1)?.atMs ?? loss.atMs;
-  const near = findings.filter(({ kind, fromMs, toMs }) => {
-    const isElsewhere = toMs < loss.atMs - nearMs || fromMs > endMs + nearMs;
+  const near = findings.filter(({ kind, atMs, lastMs }) => {
+    const isElsewhere = lastMs < loss.atMs - nearMs || atMs > loss.lastMs + nearMs;
     return !isElsewhere && (kind === 'xidOverflow' || (isClosed && meanings[kind].effect === 'closes'));
   });
   const [first] = summarise(near);
@@ -94,61 +114,30 @@ function findingBehind(loss: LostConnection, { findings }: ClientLog): LogFindin
 
 /** Explains the last session that a server expired. */
 function accountOfExpiries(log: ClientLog): Account | undefined {
-  const ended = log.served.filter(({ expiredMs }) => expiredMs !== undefined);
-  const last = ended.sort((a, b) => a.expiredMs! - b.expiredMs!).at(-1);
-  if (!last) return undefined;
-  const { timeoutMs, expiredMs = NaN } = last;
-  const { whose, text } = explainExpiry(last, log);
-  const among = ended.length > 1 && `the last of ${ended.length} sessions that expired`;
-  return {
-    text: `${text}${describeTime(expiredMs, log)}${describeCount(among, ended[0]!.expiredMs!, log)}`,
-    whose,
-    expired: true,
-    ...dated(expiredMs),
-    silentMs: timeoutMs,
-    timeoutMs,
-  };
+  const ended = log.served.filter(({ expiry }) => expiry);
+  const last = ended.sort((a, b) => a.expiry!.atMs - b.expiry!.atMs).at(-1);
+  if (!last?.expiry) return undefined;
+  const { atMs, timeoutMs } = last.expiry;
+  const cause = explainExpiry(last, last.expiry, log);
+  return { ...cause, expired: true, atMs, silentMs: timeoutMs, timeoutMs, source: last.expiry, weightMs: 0 };
 }
 
-function accountOfFinding(finding: LogFinding | undefined, log: ClientLog): Account | undefined {
-  if (!finding) return undefined;
-  const { kind, toMs } = finding;
-  const expired = kind === 'xidOverflow';
-  const whose = expired || meanings[kind].effect === 'minor' ? 'unknown' : 'ensemble';
-  return { text: describeFinding(finding, log), whose, expired, ...dated(toMs), used: kind };
-}
-
-function describeFinding(finding: LogFinding, log: ClientLog): string {
-  const { kind, count, fromMs, toMs } = finding;
-  const [first, last] = [log.writtenTimes.get(fromMs), log.writtenTimes.get(toMs)];
-  const span = first !== undefined && last !== undefined ? `, from ${first} to ${last}` : '';
-  return `${meanings[kind].says(finding)}${count > 1 ? ` Logged ${count} times${span}.` : describeTime(toMs, log)}`;
+function accountOfFinding(source: LogFinding | undefined): Account | undefined {
+  if (!source) return undefined;
+  const { says, effect } = meanings[source.kind];
+  const expired = source.kind === 'xidOverflow';
+  const whose = expired || effect === 'minor' ? 'unknown' : 'ensemble';
+  return { text: says(source), whose, expired, atMs: source.lastMs, source, weightMs: effect === 'minor' ? -1 : 0 };
 }
 
 /** The shortest session timeout that a server grants by default. */
 const longPauseMs = 4000;
 
 /** A long pause is an answer by itself, whatever the program uses for its locks. */
-function diagnosePause(log: ClientLog): LossDiagnosis | undefined {
-  const long = log.pauses.filter(({ lengthMs }) => lengthMs >= longPauseMs);
-  if (long.length === 0) return undefined;
-  const pause = long.reduce((a, b) => (b.lengthMs > a.lengthMs ? b : a));
-  const risk = 'Any session, lease or lock with a shorter timeout may have expired meanwhile.';
-  const count = describeCount(long.length > 1 && `the longest of ${long.length} reported pauses`, long[0]!.toMs, log);
-  const text = `${describePause(pause)} ${risk}${describeTime(pause.toMs, log)}${count}`;
-  return { text, whose: 'client', expired: false, ...dated(pause.toMs), silentMs: pause.lengthMs };
-}
-
-const dated = (atMs: number): Pick<LossDiagnosis, 'atMs'> => ({ atMs: Number.isNaN(atMs) ? undefined : atMs });
-
-function describeTime(atMs: number, { writtenTimes }: ClientLog): string {
-  const time = writtenTimes.get(atMs);
-  return time === undefined ? '' : ` Logged at ${time}.`;
-}
-
-/** @param among such as `one of 3 disconnections`; false if there is only one. */
-function describeCount(among: string | false, firstMs: number, { writtenTimes }: ClientLog): string {
-  if (among === false) return '';
-  const first = writtenTimes.get(firstMs);
-  return ` It’s ${among}${first === undefined ? '' : `, starting at ${first}`}.`;
+function accountOfPause({ pauses }: ClientLog): Account | undefined {
+  const [source] = pauses.toSorted((a, b) => b.pausedMs - a.pausedMs);
+  if (!source || source.pausedMs < longPauseMs) return undefined;
+  const { atMs, pausedMs } = source;
+  const text = `${describePause(source)} Any session, lease or lock with a shorter timeout may have expired meanwhile.`;
+  return { text, whose: 'client', expired: false, atMs, silentMs: pausedMs, source, weightMs: pausedMs };
 }

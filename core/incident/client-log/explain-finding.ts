@@ -1,6 +1,17 @@
 /** What each kind of finding means. */
 import { formatLongDuration } from '../../text/duration.ts';
-import type { LogFinding, FindingKind } from './client-log.ts';
+
+/** What the lines of a finding give. */
+export interface FindingDetails {
+  /** The largest length, duration or limit that they give; 0 if they give none. */
+  amount: number;
+  /** The address or zxid that they are about. */
+  subject: string | undefined;
+  /** Whether some of them are about another subject. */
+  isMixed: boolean;
+}
+
+type Details = FindingDetails & { count: number; atMs: number; lastMs: number; text: string };
 
 interface Meaning {
   /**
@@ -9,15 +20,13 @@ interface Meaning {
    *   minor    often harmless, so it is mentioned only if the log shows nothing else
    */
   effect?: 'closes' | 'stalls' | 'minor';
-  /** A vaguer finding that comes with this one, and adds nothing. */
-  covers?: FindingKind;
-  says: (finding: LogFinding) => string;
+  says: (finding: Details) => string;
 }
 
 const restartClients = 'Such a client is refused until it is restarted, or creates a new ZooKeeper handle.';
 
 /** The most telling first. */
-export const meanings: Readonly<Record<FindingKind, Meaning>> = {
+const table = {
   xidOverflow: {
     effect: 'closes',
     says: () =>
@@ -46,7 +55,6 @@ export const meanings: Readonly<Record<FindingKind, Meaning>> = {
     says: ({ text }) => `Authentication failed: “${text}”. Check the credentials and SASL settings on both sides.`,
   },
   tlsOnOneSide: {
-    covers: 'tlsFailed',
     effect: 'closes',
     says: () =>
       'One side expected TLS and received unencrypted bytes. Check the port and whether both sides have TLS enabled; a plain health check looks the same.',
@@ -96,6 +104,15 @@ export const meanings: Readonly<Record<FindingKind, Meaning>> = {
   },
   leaderLost: { says: () => 'The server lost its connection to the leader. The leader’s log may say why.' },
   followerLost: { says: () => 'The leader lost its connection to a follower. The follower’s log may say why.' },
+  electionWaiting: {
+    says: () =>
+      'The server timed out waiting for votes in an election. A few timeouts are normal while servers start, but it serves nobody until a quorum agrees.',
+  },
+  peerLost: {
+    effect: 'minor',
+    says: ({ subject }) =>
+      `The server’s election connection to server ${subject} ended. Either may have stopped or been cut off.`,
+  },
   notServing: {
     effect: 'closes',
     says: () => 'The server was up but not serving requests: it had no quorum, or was starting or stopping.',
@@ -113,16 +130,19 @@ export const meanings: Readonly<Record<FindingKind, Meaning>> = {
     says: () =>
       'A client closed its connection to the server. The server’s log doesn’t say why: possible causes include a client that exited or timed out, and a health check.',
   },
-};
+} satisfies Record<string, Meaning>;
+
+export type FindingKind = keyof typeof table;
+export const meanings: Readonly<Record<FindingKind, Meaning>> = table;
 
 /** A server that is catching up is behind for seconds. */
 const catchUpMs = 60_000;
 
-function explainBehind({ subject, fromMs, toMs }: LogFinding): string {
+function explainBehind({ subject, atMs, lastMs }: Details): string {
   const refused = `The server refused a client because it is behind: the client has seen zxid ${subject}, and the server’s data is older.`;
   const lost = 'has lost data, was restored from a backup, or belongs to another ensemble';
-  if (toMs - fromMs > catchUpMs)
-    return `${refused} It still did so after ${formatLongDuration(toMs - fromMs)}, so most likely it ${lost}. ${restartClients}`;
+  if (lastMs - atMs > catchUpMs)
+    return `${refused} It still did so after ${formatLongDuration(lastMs - atMs)}, so most likely it ${lost}. ${restartClients}`;
   return `${refused} That passes if the server is only catching up. If it goes on, the server probably ${lost}, and the client has to be restarted.`;
 }
 

@@ -1,46 +1,99 @@
 /** Explains one lost connection in a client's log. Where the log doesn't decide, it lists possible causes. */
-import { formatLongDuration } from '../../text/duration.ts';
-import type { ClientLog, ConnectionFailure, Expiry, LossCause, LostConnection, Pause } from './client-log.ts';
-import { describeGivingUp, describeReconnection } from './describe-reconnection.ts';
+import { formatPreciseDuration } from './format.ts';
+import { formatList } from '../../text/sentence.ts';
+import type { ClientLog, Expiry, FailureReason, LogMessage, LossCause, LostConnection } from './client-log.ts';
 import { cannotTell, explainMeasuredSilence, explainSilence, linesBefore, pauseCauses } from './explain-silence.ts';
 
+export const reasonLabels: Readonly<Record<FailureReason, string>> = {
+  refused: 'connection refused',
+  silent: 'no answer in time',
+  hungUp: 'connection dropped',
+  unreachable: 'no route to the server',
+  unresolved: 'host name not resolved',
+  unknown: 'connection failed',
+};
+
 export function explainLoss(loss: LostConnection, log: ClientLog): LossCause {
+  const { whose, text } = causeOf(loss, log);
+  return { whose, text: `${text}${describeRetries(loss)}${describeOutcome(loss)}` };
+}
+
+/** Whether the program may simply have closed its session. */
+export function mayBeShutdown(loss: LostConnection): boolean {
+  const isQuiet = loss.phase === 'connected' && loss.why !== 'silent' && loss.retries.size === 0 && !loss.expiry;
+  const isResumed = loss.wasConnected && loss.backWith === loss.session;
+  return loss.isAlsoOnClose === true && isQuiet && !isResumed;
+}
+
+function causeOf(loss: LostConnection, log: ClientLog): LossCause {
   const pause = pauseAt(loss, log.pauses);
-  if (pause) return { whose: 'client', text: `${describePause(pause)}${describeReconnection(loss)}` };
-  if (loss.phase !== 'connected') return explainAttempt(loss);
+  if (pause) return { whose: 'client', text: describePause(pause) };
+  if (loss.phase !== 'connected') return explainAttempt(loss, log);
   if (loss.silentMs !== undefined) return explainMeasuredSilence(loss, loss.silentMs, log);
   if (loss.why === 'silent') return explainSilence(loss, log);
   if (loss.expiry) return explainLostSession(loss, loss.expiry, log);
-  return loss.why === 'hungUp' ? explainHangUp(loss, log) : explainBareLoss(loss);
+  if (mayBeShutdown(loss))
+    return { whose: 'unknown', text: 'The connection ended, as it also does when a program closes its session.' };
+  if (loss.why === 'hungUp') return { whose: 'ensemble', text: explainHangUp(loss) };
+  // Libraries throw or log the same if they never had a connection.
+  const orNever = loss.wasConnected || loss.session?.id ? '' : ', or never established';
+  const alive = loss.backWith ? '' : ' The session may still be alive.';
+  return {
+    whose: 'unknown',
+    text: `The connection to ZooKeeper was lost${orNever}.${alive} These lines don’t say why.`,
+  };
 }
 
-export function describePause({ lengthMs, text }: Pause): string {
-  return `Your own process was paused for ${formatLongDuration(lengthMs)}. From its log: “${text}”.`;
+function describeRetries({ retries, atMs, lastMs }: LostConnection): string {
+  if (retries.size === 0) return '';
+  const reasons = formatList([...retries].flatMap((why) => (why === 'unknown' ? [] : reasonLabels[why])));
+  const span = lastMs > atMs ? ` over the next ${formatPreciseDuration(lastMs - atMs)}` : '';
+  return ` Attempts to connect failed${span}${reasons && `: ${reasons}`}.`;
+}
+
+function describeOutcome(loss: LostConnection): string {
+  const { atMs, session, backMs, backWith, expiry, retries, text } = loss;
+  const endMs = expiry?.atMs ?? backMs ?? NaN;
+  const later = endMs > atMs ? `, ${formatPreciseDuration(endMs - atMs)} after the failure` : '';
+  if (expiry?.by === 'client') {
+    const silence = expiry.silentMs === undefined ? 'a whole session timeout' : formatPreciseDuration(expiry.silentMs);
+    return ` After ${silence} without contact, the client gave up its session by its own clock.`;
+  }
+  if (expiry) return expiry.text === text ? '' : ` The client learned that the session had expired${later}.`;
+  if (!backWith) return retries.size > 0 ? ' The log doesn’t show this client connecting again.' : '';
+  if (mayBeShutdown(loss)) return '';
+  if (backWith === session) return ` The session survived: the client reconnected in time${later}.`;
+  return ` ${session ? 'Another' : 'A'} session was established${later}.`;
+}
+
+export function describePause({ pausedMs, text }: LogMessage): string {
+  return `Your own process was paused for ${formatPreciseDuration(pausedMs)}. From its log: “${text}”.`;
 }
 
 /** A client pings often enough that a pause must fill about half of the silence. One that came later is not the cause. */
-function pauseAt(loss: LostConnection, pauses: readonly Pause[]): Pause | undefined {
+function pauseAt(loss: LostConnection, pauses: readonly LogMessage[]): LogMessage | undefined {
   const { atMs, session, expiry, silentMs, phase, why } = loss;
   if (phase !== 'connected' && why !== 'silent') return undefined;
   const spanMs = silentMs ?? session?.timeoutMs ?? 10_000;
   const endMs = expiry?.atMs ?? atMs;
-  return pauses.find(({ fromMs, toMs, lengthMs }) => {
-    const isElsewhere = toMs < atMs - spanMs || (fromMs + toMs) / 2 > endMs;
-    return !isElsewhere && lengthMs >= 0.45 * spanMs;
+  return pauses.find(({ atMs: toMs, pausedMs }) => {
+    const isElsewhere = toMs < atMs - spanMs || toMs - pausedMs / 2 > endMs;
+    return !isElsewhere && pausedMs >= 0.45 * spanMs;
   });
 }
 
 const turnedAwayCauses =
   'Possible causes include a server that is starting or has no quorum, its connection limit, a port that expects TLS, rejected credentials, a proxy with no server behind it, and a server that has lost its data and refuses its old clients until they are restarted. The server’s log should say which.';
 
-const attemptTexts: Readonly<Record<ConnectionFailure['why'], string>> = {
+const attemptTexts: Readonly<Record<FailureReason, string>> = {
   refused:
     'The connection was refused: nothing was listening at that address. Possible causes include a server that is down or still starting, and a wrong address or port.',
   unreachable:
     'The server was unreachable: there was no route to its address. Possible causes include a host that is down, a firewall and a wrong address.',
   unresolved: 'The server was unreachable: its name couldn’t be resolved. Check the host name and DNS.',
-  hungUp: 'The server closed the connection before granting a session.',
-  silent: 'The client was trying to connect, and a server didn’t answer in time.',
+  hungUp: `The server closed the connection before granting a session. ${turnedAwayCauses}`,
+  silent:
+    'The client was trying to connect, and a server didn’t answer in time. Possible causes include a wrong address, a firewall, a slow name lookup, and a server that is down, overloaded or stuck.',
   unknown: 'The client was trying to connect, and failed. These lines don’t say why.',
 };
 
@@ -48,134 +101,52 @@ const attemptTexts: Readonly<Record<ConnectionFailure['why'], string>> = {
 const oldClient =
   'a ZooKeeper 3.4 client library on Java 14 or later, which can’t resolve any address (upgrade the library)';
 
-function explainUnresolved(loss: LostConnection): LossCause {
-  const after = describeReconnection(loss);
-  if (loss.unresolvedHost === 'needsNoDns') {
-    const text = `The client couldn’t resolve an address that needs no DNS, so it never contacted that server. Possible causes include ${oldClient}, and a stray character in the connect string.${after}`;
+function explainAttempt({ why, silentMs = 0, session, unresolvedHost }: LostConnection, log: ClientLog): LossCause {
+  if (why === 'unresolved' && unresolvedHost === 'needsNoDns') {
+    const text = `The client couldn’t resolve an address that needs no DNS, so it never contacted that server. Possible causes include ${oldClient}, and a stray character in the connect string.`;
     return { whose: 'unknown', text };
   }
-  const other = loss.unresolvedHost ? ` If they are right, the cause may be ${oldClient}.` : '';
-  return { whose: 'ensemble', text: `${attemptTexts.unresolved}${other}${after}` };
-}
-
-function explainAttempt(loss: LostConnection): LossCause {
-  if (loss.why === 'unresolved') return explainUnresolved(loss);
-  const { why, silentMs, limitMs = Infinity, session } = loss;
-  const after = describeReconnection(loss);
-  if (silentMs === undefined) {
-    const causes = why === 'hungUp' || isTurnedAway(loss) ? ` ${describeTurningAway(loss)}` : '';
-    return { whose: why === 'unknown' ? 'unknown' : 'ensemble', text: `${attemptTexts[why]}${after}${causes}` };
+  if (silentMs > 1.5 * (session?.timeoutMs ?? log.askedTimeoutsMs.at(-1) ?? Infinity)) {
+    const text = `The client was trying to connect, and waited ${formatPreciseDuration(silentMs)}, longer than it should. Possible causes include a slow name lookup and a pause in your own process.`;
+    return { whose: 'unknown', text };
   }
-  const within = `The client was trying to connect, and had no answer within ${silentMs} ms.`;
-  if (silentMs > 1.5 * (session?.timeoutMs ?? limitMs)) {
-    const causes =
-      'That is longer than it should wait: possible causes include a slow name lookup and a pause in your own process.';
-    return { whose: 'unknown', text: `${within} ${causes}${after}` };
-  }
-  const causes =
-    'Possible causes include a wrong address, a firewall, a slow name lookup, and a server that is down, overloaded or stuck.';
-  return { whose: 'ensemble', text: `${within} ${causes}${after}` };
+  const other = why === 'unresolved' && unresolvedHost ? ` If they are right, the cause may be ${oldClient}.` : '';
+  return { whose: why === 'unknown' ? 'unknown' : 'ensemble', text: `${attemptTexts[why]}${other}` };
 }
 
-/** Whether the last that the log shows is a server accepting the connection and closing it again. */
-function isTurnedAway({ attempts, backMs, expiry }: LostConnection): boolean {
-  return backMs === undefined && !expiry && attempts.at(-1)?.why === 'hungUp';
-}
+const closed = 'The server closed the connection, or the network cut it.';
+const down = 'The connection dropped and new ones were refused, which suggests that a server was down.';
 
-/** An election or a restart is over sooner. */
-const lastingMs = 60_000;
-
-function describeTurningAway(loss: LostConnection): string {
-  if (!isTurnedAway(loss)) return turnedAwayCauses;
-  const lastedMs = loss.attempts.at(-1)!.atMs - loss.atMs;
-  const when = lastedMs > 1000 ? `After ${formatLongDuration(lastedMs)}` : 'At the end';
-  const advice = lastedMs > lastingMs ? ', so waiting may not help' : '';
-  return `${when}, a server was accepting the connection and closing it again${advice}. ${turnedAwayCauses}`;
-}
-
-/** A hang-up this soon after connecting is probably the answer to something that the client sent. */
-const soonMs = 5000;
-const fewestInPattern = 3;
-const perhapsClosed =
-  'The connection ended. This library logs the same when the program closes its session, so these lines don’t show whether anything failed.';
-
-function explainHangUp(loss: LostConnection, { losses }: ClientLog): LossCause {
-  const ensemble = (text: string): LossCause => ({ whose: 'ensemble', text });
-  if (loss.isAlsoOnClose && loss.tried === 0 && loss.backWith !== loss.session)
-    return { whose: 'unknown', text: perhapsClosed };
-  const closed = `The server closed the connection, or the network cut it.${describeReconnection(loss)}`;
-  if (isTurnedAway(loss)) return ensemble(`${closed} ${describeTurningAway(loss)}`);
-  if (loss.attempts.some(({ why }) => why === 'refused'))
-    return ensemble(`${closed} A refusal suggests that a server was down, for example for a restart.`);
-  const isSoon = ({ why, connectedMs, atMs }: LostConnection): boolean =>
-    why === 'hungUp' && connectedMs !== undefined && !(atMs - connectedMs > soonMs);
-  const count = losses.filter(isSoon).length;
-  const rejected =
-    'a request larger than jute.maxbuffer or too new for the server, a server that requires authentication';
-  if (count >= fewestInPattern && count >= losses.length / 2)
-    return ensemble(
-      `The server accepted the session and then closed the connection again, ${count} times, so reconnecting doesn’t help. Possible causes include ${rejected}, a proxy, and an ensemble that keeps losing its quorum. The server’s log should say which.`,
-    );
-  const causes = loss.tried > 0 ? 'a restart, an election' : `a restart, an election, ${rejected}`;
-  const pause =
-    loss.tried === 0 && loss.backMs === undefined ? ', a pause in your own process that cost the session' : '';
-  // A port that has granted a session is the right one.
-  const route =
-    (loss.connectedMs ?? loss.backMs ?? loss.session?.id) === undefined ? 'a proxy and a wrong port' : 'and a proxy';
-  return ensemble(`${closed} Possible causes include ${causes}${pause}, ${route}. The server’s log should say which.`);
-}
-
-/** The log has only a change of state or an exception. Libraries throw or log the same if they never had a connection. */
-function explainBareLoss(loss: LostConnection): LossCause {
-  const after = describeReconnection(loss);
-  const lost =
-    loss.connectedMs === undefined && (loss.isSecondhand || loss.session?.id === undefined)
-      ? 'The connection to ZooKeeper was lost, or never established.'
-      : 'The connection was lost.';
-  const rest = after || ' The session may still be alive.';
-  return { whose: 'unknown', text: `${lost}${rest} These lines don’t say why; the client library’s own lines may.` };
+function explainHangUp({ retries, backWith }: LostConnection): string {
+  if (!backWith && [...retries].at(-1) === 'hungUp') return `${closed} ${turnedAwayCauses}`;
+  if (retries.has('refused')) return down;
+  if (retries.size > 0) return closed;
+  const pause = backWith ? '' : ', a pause in your own process that cost the session';
+  return `${closed} Possible causes include a restart, an election, a request larger than jute.maxbuffer or too new for the server, a server that requires authentication${pause}, and a proxy. The server’s log should say which.`;
 }
 
 function explainLostSession(loss: LostConnection, expiry: Expiry, log: ClientLog): LossCause {
-  if (loss.text === expiry.text) {
-    const gone = expiry.by === 'client' ? describeGivingUp(expiry, false) : 'The session is gone.';
-    const text = `${gone} These lines don’t say why: the ones about the lost connection are missing.`;
-    return { whose: 'unknown', text };
-  }
-  const sinceMs = expiry.atMs - loss.atMs;
-  const isSudden = sinceMs <= suddenMs(loss) && expiry.by === 'server';
-  if (isSudden && !loss.attempts.some(({ why }) => why === 'refused')) return explainSuddenExpiry(loss, sinceMs, log);
-  const broke =
-    loss.why === 'hungUp' ? 'The server closed the connection, or the network cut it.' : 'The connection was lost.';
-  const text = `${broke}${describeReconnection(loss)}`;
-  const wasOutage = !isSudden && (loss.tried > 0 || (expiry.by === 'client' && loss.why === 'hungUp'));
+  if (loss.text === expiry.text) return { whose: 'unknown', text: 'The session is gone. These lines don’t say why.' };
+  // A running client notices a silence a third of the timeout before the expiry. The shortest usual timeout is 4 s.
+  const isSudden = expiry.by === 'server' && expiry.atMs - loss.atMs <= (loss.session?.timeoutMs ?? 4500) / 3;
+  if (loss.retries.has('refused')) return { whose: isSudden ? 'unknown' : 'ensemble', text: down };
+  if (isSudden) return explainSuddenExpiry(loss, log);
+  const text = loss.why === 'hungUp' ? closed : 'The connection was lost.';
+  const wasOutage = loss.retries.size > 0 || (expiry.by === 'client' && loss.why === 'hungUp');
   return wasOutage ? { whose: 'ensemble', text } : { whose: 'unknown', text: `${text} ${cannotTell}` };
 }
 
-/** A running client notices a silence this long before the expiry. The shortest usual timeout is 4 s. */
-const suddenMs = ({ session }: LostConnection): number => (session?.timeoutMs ?? 4500) / 3;
-
-/**
- * A running client drops a silent connection after two thirds of the timeout, a third before the session can expire. If
- * it learns of both at once, it was paused, or the session ended for a reason other than its silence.
- *
- * @param sinceMs from the disconnection to the news of the expiry.
- */
-function explainSuddenExpiry(loss: LostConnection, sinceMs: number, log: ClientLog): LossCause {
-  const soon = sinceMs > 0 ? ` ${formatLongDuration(sinceMs)} later` : '';
-  const expired = `The connection broke, and${soon} the session had already expired.`;
+/** A client that learns of the disconnection and the expiry at once was paused, unless something else ended its session. */
+function explainSuddenExpiry(loss: LostConnection, log: ClientLog): LossCause {
+  const expired = 'When the connection broke, the session had already expired';
   // Some libraries don't detect silence themselves, and the application may report it late.
-  if (loss.isSecondhand) return { whose: 'unknown', text: `${expired} ${cannotTell}` };
+  if (loss.isSecondhand) return { whose: 'unknown', text: `${expired}. ${cannotTell}` };
   const before = linesBefore(loss.atMs, loss.session?.timeoutMs ?? 10_000, log);
   const others = 'a server that was stalled or cut off from its leader, and another client that closed the session';
-  if (before === 'ran') {
-    const text = `${expired} Your own process was running: it logged until then. Possible causes include ${others}.`;
-    return { whose: 'unknown', text };
-  }
-  if (before === 'unknown') {
-    const text = `${expired} Possible causes include a pause in your own process, ${others}. The server’s log should say which.`;
-    return { whose: 'unknown', text };
-  }
-  const paused = `A running client would have noticed long before, so most likely your own process was paused. ${pauseCauses}`;
-  return { whose: 'client', text: `${expired} ${paused} Its log is silent before that, too.` };
+  const texts = {
+    ran: `${expired}. Your own process was running: it logged until then. Possible causes include ${others}.`,
+    unknown: `${expired}. Possible causes include a pause in your own process, ${others}.`,
+    paused: `${expired}: most likely your own process was paused. Its log is silent before that. ${pauseCauses}`,
+  };
+  return { whose: before === 'paused' ? 'client' : 'unknown', text: texts[before] };
 }

@@ -6,18 +6,17 @@
  * and 3.9.5.
  */
 import type { TimeRange } from '../ephemeral.ts';
-import { formatLongDuration } from '../../text/duration.ts';
+import { formatPreciseDuration as formatMs } from './format.ts';
 import type { ClientLog, LossCause, LostConnection } from './client-log.ts';
-import { describeReconnection } from './describe-reconnection.ts';
 
 export const pauseCauses = 'Typical causes are a garbage collection, swapping, a VM migration or a debugger.';
 export const cannotTell =
   'These lines don’t show which side went silent: the server, the network, or your own process in a pause such as a garbage collection.';
-const youWerePaused = `Your own process was paused and noticed the timeout late. ${pauseCauses}`;
+const youWerePaused = 'Your own process was paused and noticed the timeout late.';
 const serverWasSilent = 'the server or the network was silent';
 
 /** A busy machine can be this late without being paused. */
-const toleratedMs = (limitMs = 0): number => Math.max(0.05 * limitMs, 250);
+const toleratedMs = (limitMs: number): number => Math.max(0.05 * limitMs, 250);
 
 /** Whether a timer that was set to `limitMs` explains the silence, to the precision of an idle machine. */
 const isExactly = (silentMs: number, limitMs: number): boolean =>
@@ -38,11 +37,9 @@ const isAttemptUnder = (silentMs: number, timeoutMs: number): boolean =>
 /** For the Java client, which logs how long it heard nothing. */
 export function explainMeasuredSilence(loss: LostConnection, silentMs: number, log: ClientLog): LossCause {
   const ownMs = ownTimeout(loss, log);
-  const { whose, text } =
-    ownMs === undefined
-      ? (byOtherTimeouts(loss, silentMs, log) ?? withoutTimeout(loss, silentMs, log))
-      : byTimeout(loss, ownMs, `your session timeout of ${formatLongDuration(ownMs)}`, log);
-  return { whose, text: `${text}${describeReconnection(loss)}` };
+  return ownMs === undefined
+    ? (byOtherTimeouts(loss, silentMs, log) ?? withoutTimeout(loss, silentMs, log))
+    : byTimeout(loss, ownMs, `your session timeout of ${formatMs(ownMs)}`, log);
 }
 
 function ownTimeout({ session }: LostConnection, { served }: ClientLog): number | undefined {
@@ -54,11 +51,15 @@ function byTimeout(loss: LostConnection, timeoutMs: number, timeout: string, log
   const { silentMs = 0 } = loss;
   const lateMs = silentMs - twoThirds(timeoutMs);
   if (isRoughly(silentMs, twoThirds(timeoutMs)))
-    return { whose: 'ensemble', text: `${silentMs} ms is two thirds of ${timeout}: ${serverWasSilent}.` };
-  if (lateMs < 0) return { whose: 'unknown', text: `The client heard nothing for ${silentMs} ms. ${cannotTell}` };
-  const late = `${silentMs} ms is more than two thirds of ${timeout}.`;
+    return {
+      whose: 'ensemble',
+      text: `A silence of ${formatMs(silentMs)} is two thirds of ${timeout}: ${serverWasSilent}.`,
+    };
+  if (lateMs < 0)
+    return { whose: 'unknown', text: `The client heard nothing for ${formatMs(silentMs)}. ${cannotTell}` };
+  const late = `A silence of ${formatMs(silentMs)} is more than two thirds of ${timeout}.`;
   if (linesBefore(loss.atMs, lateMs, log) === 'ran') return { whose: 'unknown', text: `${late} ${threadWasLate}` };
-  return { whose: 'client', text: `${late} ${youWerePaused}` };
+  return { whose: 'client', text: `${youWerePaused} ${late} ${pauseCauses}` };
 }
 
 const threadWasLate =
@@ -74,7 +75,7 @@ function byOtherTimeouts(loss: LostConnection, silentMs: number, log: ClientLog)
   // The lost session may have had a timeout of its own, or may have been reconnecting.
   const isTimer = usualTimeoutsMs.some((usualMs) => isExactly(silentMs, twoThirds(usualMs)));
   if (fitting === undefined && (isTimer || isAttemptUnder(silentMs, timeoutMs))) return undefined;
-  return byTimeout(loss, timeoutMs, `${formatLongDuration(timeoutMs)}, the session timeout elsewhere in this log`, log);
+  return byTimeout(loss, timeoutMs, `${formatMs(timeoutMs)}, the session timeout elsewhere in this log`, log);
 }
 
 function withoutTimeout({ atMs, expiry }: LostConnection, silentMs: number, log: ClientLog): LossCause {
@@ -84,48 +85,47 @@ function withoutTimeout({ atMs, expiry }: LostConnection, silentMs: number, log:
   // The line in which a client gives up its session doesn't follow the rule of two thirds.
   if (isPlausible && expiry?.silentMs !== silentMs && isExactly(silentMs, twoThirds(wholeMs)))
     return unknown(
-      `${silentMs} ms is two thirds of ${wholeMs / 1000} s. If that’s your session timeout, ${serverWasSilent}. If not, the client may have been looking for a server, or your own process was paused.`,
+      `A silence of ${formatMs(silentMs)} is two thirds of ${wholeMs / 1000} s. If that’s your session timeout, ${serverWasSilent}. If not, the client may have been looking for a server, or your own process was paused.`,
     );
-  const unnamed = `The client heard nothing for ${silentMs} ms, and these lines don’t name its session timeout.`;
+  const unnamed = `The client heard nothing for ${formatMs(silentMs)}, and these lines don’t name its session timeout.`;
   if (usualTimeoutsMs.some((timeoutMs) => isAttemptUnder(silentMs, timeoutMs)))
     return unknown(`${unnamed} So round a number suggests an attempt to connect that got no answer.`);
   const before = linesBefore(atMs, silentMs, log);
   if (before === 'ran') return unknown(`${unnamed} ${threadWasLate}`);
-  const irregular = `${silentMs} ms doesn’t match two thirds of a usual session timeout`;
-  const likely = `Most likely your own process was paused. ${pauseCauses}`;
-  if (before === 'paused') return { whose: 'client', text: `${irregular}, and the log has a gap there. ${likely}` };
+  const irregular = `A silence of ${formatMs(silentMs)} doesn’t match two thirds of a usual session timeout`;
+  const likely = `Most likely your own process was paused. ${irregular}`;
+  if (before === 'paused') return { whose: 'client', text: `${likely}, and the log has a gap there. ${pauseCauses}` };
   if (usualTimeoutsMs.some((timeoutMs) => isRoughly(silentMs, twoThirds(timeoutMs))))
     return unknown(
       `${unnamed} If that is well above two thirds of the timeout, your own process was paused. If it is about two thirds, ${serverWasSilent}.`,
     );
   const unless =
     'It’s also possible that the client was not connected at the time: the preceding lines would show that.';
-  return { whose: 'client', text: `${irregular}. ${likely} ${unless}` };
+  return { whose: 'client', text: `${likely}. ${pauseCauses} ${unless}` };
 }
 
 /** For libraries that don't log how long the server was silent. */
 export function explainSilence(loss: LostConnection, log: ClientLog): LossCause {
-  const { lateMs, limitMs, atMs, session } = loss;
+  const { lateMs, atMs, session } = loss;
   const heard = describeWait(loss);
-  const after = describeReconnection(loss);
-  if (lateMs !== undefined && lateMs > toleratedMs(limitMs)) {
-    const text = `${heard} It noticed that ${formatLongDuration(lateMs)} late. ${youWerePaused}${after}`;
+  if (lateMs !== undefined && lateMs > toleratedMs(twoThirds(session?.timeoutMs ?? 0))) {
+    const text = `${youWerePaused} ${heard} That was ${formatMs(lateMs)} late. ${pauseCauses}`;
     return { whose: 'client', text };
   }
-  if (loss.awaited === 'request') return { whose: 'unknown', text: `${heard} ${slowRequest}${after}` };
+  if (loss.awaited === 'request') return { whose: 'unknown', text: `${heard} ${slowRequest}` };
   if (lateMs !== undefined)
-    return { whose: 'ensemble', text: `${heard} Your own process was on time: ${serverWasSilent}.${after}` };
-  if (loss.tried > 0) return { whose: 'ensemble', text: `${heard}${after}` };
+    return { whose: 'ensemble', text: `${heard} Your own process was on time: ${serverWasSilent}.` };
+  if (loss.retries.size > 0) return { whose: 'ensemble', text: heard };
   if (linesBefore(atMs, session?.timeoutMs ?? 10_000, log) === 'ran')
-    return { whose: 'ensemble', text: `${heard} Your own process kept logging: ${serverWasSilent}.${after}` };
-  return { whose: 'unknown', text: `${heard}${after} ${cannotTell}` };
+    return { whose: 'ensemble', text: `${heard} Your own process kept logging: ${serverWasSilent}.` };
+  return { whose: 'unknown', text: `${heard} ${cannotTell}` };
 }
 
 const slowRequest = 'Possible causes include a slow or overloaded server, the network, and an overloaded client.';
 
-function describeWait({ awaited, limitMs }: LostConnection): string {
+function describeWait({ awaited, session }: LostConnection): string {
   if (awaited) return `A ${awaited} got no answer in time.`;
-  const length = limitMs === undefined ? '' : ` of ${formatLongDuration(1.5 * limitMs)}`;
+  const length = session?.timeoutMs === undefined ? '' : ` of ${formatMs(session.timeoutMs)}`;
   return `Your client heard nothing for two thirds of its session timeout${length} and closed the connection.`;
 }
 

@@ -4,8 +4,9 @@
  * Sources: `ZooKeeperServer`, `NIOServerCnxn`, `NettyServerCnxn*`, `FileTxnLog`, `QuorumCnxManager`, `ClientCnxn*` and
  * `ZooKeeperSaslClient` of Apache ZooKeeper 3.4 to 3.9, and the clients that `messages.ts` lists.
  */
-import type { LogFinding, FindingKind } from './client-log.ts';
-import { quoted, quotedRecord } from './messages.ts';
+import type { LogFinding, LogLines } from './client-log.ts';
+import type { FindingKind } from './explain-finding.ts';
+import { quoted } from './messages.ts';
 
 interface FindingPattern {
   kind: FindingKind;
@@ -50,6 +51,8 @@ const patterns: readonly FindingPattern[] = [
   { kind: 'diskFull', regex: /No space left on device/, isGeneric: true },
   { kind: 'cannotLoad', regex: /Unable to load database on disk|No snapshot found, but there are log entries/ },
   { kind: 'peerUnreachable', regex: /Cannot open (?:secure )?channel to \d+ at election address (?<subject>[^\s,]+)/ },
+  { kind: 'electionWaiting', regex: /Notification time out: \d+/ },
+  { kind: 'peerLost', regex: /Connection broken for id (?<subject>\d+), my id/ },
   { kind: 'leaderLost', regex: /Exception when (?:following|observing) the leader/ },
   { kind: 'followerLost', regex: /Unexpected exception causing shutdown while sock still open/ },
   { kind: 'clientLeft', regex: /Unable to read additional data from client/ },
@@ -57,7 +60,7 @@ const patterns: readonly FindingPattern[] = [
 
 /** Every pattern contains one of these and most lines contain none, so this is a fast pre-filter. */
 export const mayBeFinding =
-  /overflow|zxid|Unimplemented|Refusing|Too many|not running|serving|uthenticat|Sasl|SASL|Auth|AUTH|SSL|Ssl|handshake|Len error|Packet len|max buffer|fsync|pause in|No space|Unable to|No snapshot|election|the leader|sock still/;
+  /overflow|zxid|Unimplemented|Refusing|Too many|not running|serving|uthenticat|Sasl|SASL|Auth|AUTH|SSL|Ssl|handshake|Len error|Packet len|max buffer|fsync|pause in|No space|Unable to|No snapshot|election|the leader|sock still|Notification time|broken for/;
 
 /** The loggers and threads of ZooKeeper's servers and client libraries, and the line in which a client gives up. */
 const ownRecord =
@@ -67,22 +70,14 @@ const ownRecord =
  * @param text a line without its timestamp.
  * @param head the first line of its record, which names the logger.
  */
-export function findingIn(text: string, head: string, atMs: number): LogFinding | undefined {
+export function findingIn(text: string, head: string, lineOf: (text: string) => LogLines): LogFinding | undefined {
   for (const { kind, regex, isGeneric } of patterns) {
     const match = regex.exec(text);
     if (!match || (isGeneric && !ownRecord.test(head))) continue;
     const { amount: digits, subject } = match.groups ?? {};
     const amount = Number(digits ?? 0);
-    return {
-      kind: isStrayBytes(amount) ? (strayKinds[kind] ?? kind) : kind,
-      fromMs: atMs,
-      toMs: atMs,
-      count: 1,
-      isMixed: false,
-      amount,
-      subject: subject && quoted(subject),
-      text: quotedRecord(text),
-    };
+    const actual = isStrayBytes(amount) ? (strayKinds[kind] ?? kind) : kind;
+    return { kind: actual, isMixed: false, amount, subject: subject && quoted(subject), ...lineOf(text) };
   }
   return undefined;
 }
@@ -103,13 +98,18 @@ export function addFinding(runs: Map<FindingKind, LogFinding[]>, finding: LogFin
   const own = runs.get(finding.kind) ?? [];
   runs.set(finding.kind, own);
   const last = own.at(-1);
-  if (!last || finding.fromMs - last.toMs > sameRunMs) own.push(finding);
+  if (!last || finding.atMs - last.lastMs > sameRunMs) own.push(finding);
   else own[own.length - 1] = mergeFindings(last, finding);
 }
 
 /** @returns one finding for both, with the details of the larger or else the later one. */
 export function mergeFindings(earlier: LogFinding, later: LogFinding): LogFinding {
-  const worse = earlier.amount > later.amount ? earlier : later;
+  const { amount, subject, text } = earlier.amount > later.amount ? earlier : later;
   const isMixed = earlier.isMixed || later.isMixed || earlier.subject !== later.subject;
-  return { ...worse, isMixed, fromMs: earlier.fromMs, toMs: later.toMs, count: earlier.count + later.count };
+  return { ...mergeLines(earlier, later), amount, subject, text, isMixed };
+}
+
+export function mergeLines<Lines extends LogLines>(first: Lines, other: Lines): Lines {
+  const { lastMs, lastTime } = other.lastMs < first.lastMs ? first : other;
+  return { ...first, lastMs, lastTime, count: first.count + other.count };
 }

@@ -1,4 +1,4 @@
-import type { ConnectionFailure } from './client-log.ts';
+import type { FailureReason, LogLines, LogMessage, MessageTraits } from './client-log.ts';
 
 /**
  * Recognises the messages that client libraries log about their connection and session, and that servers log about
@@ -13,47 +13,14 @@ import type { ConnectionFailure } from './client-log.ts';
  * it.
  */
 
-interface MessagePattern {
-  /**
-   *   timedOut   the Java client heard nothing for too long, which may or may not end the session
-   *   gaveUp     the session is over by the client's own clock
-   *   active     a line that only a connected client logs
-   *   reached    it shows only that the log is a client's
-   *   server…    from a server's log
-   */
-  kind:
-    | 'clientCreated'
-    | 'connecting'
-    | 'handshake'
-    | 'connected'
-    | 'failed'
-    | 'expired'
-    | 'timedOut'
-    | 'gaveUp'
-    | 'closed'
-    | 'paused'
-    | 'znodeCreated'
-    | 'active'
-    | 'reached'
-    | 'serverAccepted'
-    | 'serverClosed'
-    | 'serverExpired';
+interface MessagePattern extends MessageTraits {
   /** Its named groups fill the fields of a `LogMessage`. */
   regex: RegExp;
-  why?: ConnectionFailure['why'];
-  awaited?: ConnectionFailure['awaited'];
-  /** The library also logs this when the program closes its session. */
-  isAlsoOnClose?: true;
+  why?: FailureReason;
   /** Other programs, or people, write the same words. */
   isGeneric?: true;
-  /** Only a running process can log this: it checked in time, and nothing had arrived. */
-  isOnTime?: true;
   /** The part of `pausedMs` that is normal, unless the line gives it as `usualMs`. */
   usualMs?: number;
-  /** The client was not connected at that time. */
-  isAttempt?: true;
-  /** Logged by an application or wrapper, perhaps late. Used only if the library logged no such event. */
-  isSecondhand?: true;
 }
 
 const id = String.raw`(?<session>0x[0-9a-fA-F]+)`;
@@ -67,6 +34,8 @@ const concat = (...parts: (RegExp | string)[]) =>
 
 const patterns: readonly MessagePattern[] = [
   // The Java client, up to 3.9.2 and since.
+  { kind: 'closed', regex: concat(/exception was thrown while closing send thread for session /, id) },
+  { kind: 'closing', regex: concat(/Closing (?:client for )?session: /, id) },
   {
     kind: 'failed',
     why: 'silent',
@@ -112,10 +81,10 @@ const patterns: readonly MessagePattern[] = [
   },
   {
     kind: 'clientCreated',
-    regex: /Initiating client connection, (?:connectString|host)=(?<servers>\S+) sessionTimeout=(?<askedMs>\d+)/,
+    regex: /Initiating client connection, (?:connectString|host)=\S+ sessionTimeout=(?<timeoutMs>\d+)/,
   },
   { kind: 'connecting', regex: /Opening socket connection to server/ },
-  { kind: 'handshake', regex: /Socket connection established(?:,| to )/, isGeneric: true },
+  { kind: 'connecting', regex: /Socket connection established(?:,| to )/, isGeneric: true },
   { kind: 'closed', regex: concat(/Session: /, id, / closed/) },
   {
     kind: 'znodeCreated',
@@ -155,7 +124,7 @@ const patterns: readonly MessagePattern[] = [
     regex: /[Cc]onnection dropped: outstanding heartbeat ping not received/,
     awaited: 'heartbeat',
     why: 'silent',
-    isOnTime: true,
+    lateMs: 0,
   },
   { kind: 'failed', regex: /[Cc]onnection dropped: socket connection broken/, why: 'hungUp' },
   { kind: 'failed', regex: /Connection dropped: (?:socket |invalid server)|kazoo.*Connection dropped/ },
@@ -180,17 +149,16 @@ const patterns: readonly MessagePattern[] = [
   // It writes "refused" whatever made the attempt fail. Only errno tells why.
   { kind: 'failed', regex: /server refused to accept the client/, isAttempt: true },
   { kind: 'failed', regex: /zk retcode=-?\d+|ZOO_ERROR@handle_socket_error_msg/ },
-  { kind: 'handshake', regex: /initiated connection to server/, isGeneric: true },
-  { kind: 'connecting', regex: /Initiated connection to server/, isGeneric: true },
+  { kind: 'connecting', regex: /[Ii]nitiated connection to server/, isGeneric: true },
   { kind: 'paused', regex: /Exceeded deadline by (?<pausedMs>\d+)ms/ },
-  { kind: 'closed', regex: concat(/Closing zookeeper sessionId=/, id) },
+  { kind: 'closed', regex: concat(/(?:Closing zookeeper|Freeing zookeeper resources for) session[Ii]d=/, id) },
   // go-zookeeper.
   { kind: 'connected', regex: /[Aa]uthenticated: id=(?<session>-?\d+), timeout=(?<timeoutMs>\d+)/ },
   {
     kind: 'expired',
     regex: /authentication (?:failed|expired): .*session has been expired|session has been expired by the server/,
   },
-  { kind: 'failed', regex: /[Rr]ecv loop terminated: .*EOF/, isAlsoOnClose: true },
+  { kind: 'failed', regex: /[Rr]ecv loop terminated: .*(?:EOF|use of closed network connection)/, isAlsoOnClose: true },
   { kind: 'failed', regex: /[Rr]ecv loop terminated: / },
   { kind: 'failed', regex: /(?:^\s*|msg"?[=:]")[Aa]uthentication failed: EOF/, isAttempt: true },
   { kind: 'failed', regex: /[Ff]ailed to connect to \S*:2181: dial|[Aa]uthentication failed: zk: /, isAttempt: true },
@@ -251,6 +219,16 @@ const patterns: readonly MessagePattern[] = [
     isSecondhand: true,
     isGeneric: true,
   },
+  // A shutdown in Curator, kazoo, Kafka, zkclient and ClickHouse, and in other programs' words.
+  { kind: 'closing', regex: /backgroundOperationsLoop exiting|kazoo.*Closing connection to|state:Closed type:None/ },
+  { kind: 'closing', regex: /\[ZooKeeperClient[^\]]*\] Closing|Terminate ZkClient|Finalizing session.*Destructor/ },
+  {
+    kind: 'closing',
+    regex: concat(
+      `(?:[Cc]losing|[Ss]topping|[Ss]hutting down) (?:the )?(?:${zooKeeper} (?:client|connection|session)|connection to ${zooKeeper})`,
+    ),
+    isGeneric: true,
+  },
   { kind: 'reached', regex: /[Cc]onnected to \S+:2181\b/ },
   // Pause detectors: JVM, Hadoop, HBase, HikariCP, Akka.
   { kind: 'paused', regex: /Detected pause in JVM or host machine.*pause of approximately (?<pausedMs>\d+)\s*ms/ },
@@ -294,7 +272,7 @@ const patterns: readonly MessagePattern[] = [
 ];
 
 /** Why a connection failed, in the line that says so or in the exception below it. */
-const reasons: readonly (readonly [RegExp, ConnectionFailure['why']])[] = [
+const reasons: readonly (readonly [RegExp, FailureReason])[] = [
   [/[Cc]onnection refused|ECONNREFUSED|errno=111\b/, 'refused'],
   [/UnknownHost|UnresolvedAddress|not resolvable|[Nn]o such host|ENOTFOUND|Name or service not known/, 'unresolved'],
   [/[Nn]o route to host|[Nn]etwork (?:is )?unreachable|EHOSTUNREACH|errno=1(?:01|13)\b/, 'unreachable'],
@@ -305,37 +283,11 @@ const reasons: readonly (readonly [RegExp, ConnectionFailure['why']])[] = [
   ],
 ];
 
-/** A line that matched one of the patterns. */
-export interface LogMessage {
-  atMs: number;
-  kind: MessagePattern['kind'];
-  isSecondhand: boolean;
-  isAttempt: boolean;
-  /** Whether the line alone shows that it is about ZooKeeper. */
-  isCertain: boolean;
-  awaited: ConnectionFailure['awaited'];
-  isAlsoOnClose: boolean;
-  /** The line without its timestamp, for quoting. */
-  text: string;
-  why: ConnectionFailure['why'];
-  unresolvedHost: ConnectionFailure['unresolvedHost'];
-  session: string | undefined;
-  timeoutMs: number | undefined;
-  silentMs: number | undefined;
-  lateMs: number | undefined;
-  pausedMs: number | undefined;
-  servers: number | undefined;
-  address: string | undefined;
-  path: string | undefined;
-  /** How many more of the same followed and were dropped. */
-  repeats: number;
-}
-
 const withoutGroupNames = (regex: RegExp) => regex.source.replace(/\(\?<\w+>/g, '(?:');
 const anyPattern = new RegExp(patterns.map(({ regex }) => withoutGroupNames(regex)).join('|'));
 /** Every pattern contains one of these and most lines contain none, so this is a fast pre-filter. */
 const hints =
-  /ession|onnect|heard from|retcode|ZOO_E|CONNECT|SESSION|[Ss]tate\b|State[A-Z]|ocket|with id|xid|deadline|uthentic|terminated|[Tt]ime-?out|[Pp]ause|slept|clock leap|were stopped|GC |was delayed|SUSPENDED|EXPIRED|LOST|zk: |uspended|xpired|resolve|future isn/;
+  /ession|onnect|heard from|retcode|ZOO_E|CONNECT|SESSION|[Ss]tate\b|State[A-Z]|ocket|with id|xid|deadline|uthentic|terminated|[Tt]ime-?out|[Pp]ause|slept|clock leap|were stopped|GC |was delayed|SUSPENDED|EXPIRED|LOST|zk: |uspended|xpired|resolve|future isn|losing|topping|hutting|Loop exiting|ZkClient/;
 /** @returns whether `parseMessage` will match this text. */
 export const mayBeMessage = (text: string) => hints.test(text) && anyPattern.test(text);
 const maxQuoteLength = 300;
@@ -354,55 +306,34 @@ const isAboutZooKeeper = (text: string, atMs: number): boolean =>
   namesZooKeeper.test(text) && (!Number.isNaN(atMs) || level.test(text));
 
 /** @param text a line without its timestamp. */
-export function parseMessage(text: string, atMs: number): LogMessage | undefined {
-  for (const pattern of patterns) {
-    const {
-      kind,
-      regex,
-      why,
-      awaited,
-      isOnTime,
-      isGeneric,
-      usualMs = 0,
-      isAttempt = false,
-      isSecondhand = false,
-    } = pattern;
-    const groups = regex.exec(text);
-    if (!groups) continue;
-    const fields: Record<string, string | undefined> = groups.groups ?? {};
-    const number = (name: string) => (fields[name] === undefined ? undefined : Number(fields[name].replace(',', '.')));
-    const [minutes = 0, seconds = 0, ms = 0] = ['pausedMin', 'pausedS', 'pausedMs'].map(number);
-    const pausedMs = 60_000 * minutes + 1000 * seconds + ms - (number('usualMs') ?? usualMs);
-    return {
-      atMs,
-      kind,
-      isSecondhand,
-      isAttempt,
-      isCertain: kind !== 'paused' && (!isGeneric || isAboutZooKeeper(text, atMs)),
-      awaited,
-      isAlsoOnClose: pattern.isAlsoOnClose ?? false,
-      text: quotedRecord(text),
-      why: why ?? reasonIn(text),
-      unresolvedHost: unresolvedHostIn(text),
-      session: fields['session'] && hexOf(fields['session']),
-      timeoutMs: number('timeoutMs') ?? number('askedMs'),
-      silentMs: number('silentMs'),
-      lateMs: isOnTime ? 0 : number('lateMs'),
-      pausedMs: kind === 'paused' ? pausedMs : undefined,
-      servers: fields['servers']?.split(',').length,
-      address: fields['address'] && quoted(fields['address']),
-      path: fields['path'] && quoted(fields['path']),
-      repeats: 0,
-    };
-  }
-  return undefined;
+export function parseMessage(text: string, line: LogLines): LogMessage | undefined {
+  const pattern = patterns.find(({ regex }) => regex.test(text));
+  if (!pattern) return undefined;
+  const { regex, why = reasonIn(text), isGeneric, usualMs = 0, ...traits } = pattern;
+  const fields: Record<string, string | undefined> = regex.exec(text)!.groups ?? {};
+  const number = (name: string) => (fields[name] === undefined ? undefined : Number(fields[name].replace(',', '.')));
+  const [minutes = 0, seconds = 0, ms = 0] = ['pausedMin', 'pausedS', 'pausedMs'].map(number);
+  return {
+    why,
+    isCertain: traits.kind !== 'paused' && (!isGeneric || isAboutZooKeeper(text, line.atMs)),
+    unresolvedHost: unresolvedHostIn(text),
+    session: fields['session'] && hexOf(fields['session']),
+    timeoutMs: number('timeoutMs'),
+    silentMs: number('silentMs'),
+    lateMs: number('lateMs'),
+    pausedMs: 60_000 * minutes + 1000 * seconds + ms - (number('usualMs') ?? usualMs),
+    address: fields['address'] && quoted(fields['address']),
+    path: fields['path'] && quoted(fields['path']),
+    ...line,
+    ...traits,
+  };
 }
 
-export function reasonIn(text: string): ConnectionFailure['why'] {
+export function reasonIn(text: string): FailureReason {
   return reasons.find(([regex]) => regex.test(text))?.[1] ?? 'unknown';
 }
 
-function unresolvedHostIn(text: string): ConnectionFailure['unresolvedHost'] {
+function unresolvedHostIn(text: string): LogMessage['unresolvedHost'] {
   if (!text.includes('/<unresolved>')) return undefined;
   return /(?<![\w.-])(?:\d{1,3}(?:\.\d{1,3}){3}|localhost)\/<unresolved>/.test(text) ? 'needsNoDns' : 'name';
 }

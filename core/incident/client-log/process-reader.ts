@@ -1,7 +1,8 @@
 import type { TimeRange } from '../ephemeral.ts';
-import type { LogFinding, FindingKind, LogEntry } from './client-log.ts';
-import { addFinding, findingIn, mayBeFinding } from './findings.ts';
-import { type LogMessage, mayBeMessage, parseMessage, quoted, reasonIn } from './messages.ts';
+import type { LogFinding, LogEntry, LogLines, LogMessage } from './client-log.ts';
+import type { FindingKind } from './explain-finding.ts';
+import { addFinding, findingIn, mayBeFinding, mergeLines } from './findings.ts';
+import { mayBeMessage, parseMessage, quoted, quotedRecord, reasonIn } from './messages.ts';
 import type { Timestamp } from './timestamps.ts';
 import { textOfJson } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
@@ -13,7 +14,6 @@ export interface ProcessLog {
   knownBy: Timestamp['knownBy'];
   messages: LogMessage[];
   findings: Map<FindingKind, LogFinding[]>;
-  writtenTimes: Map<number, string>;
   work: LogEntry[];
   firstLines: string[];
   firstErrors: string[];
@@ -34,10 +34,10 @@ const manyQuotes = 200_000;
 /** Garbage collections are frequent, and short ones never cost a session. */
 const shortestPauseMs = 1000;
 const maxSilences = 10_000;
-/** After this many failed attempts in a row, only the last one and their number are kept. */
+/** After this many lines about attempts in a row, those that say the same are merged. */
 const maxInRow = 60;
 
-const attemptKinds = new Set<LogMessage['kind']>(['failed', 'connecting', 'handshake', 'reached']);
+const attemptKinds = new Set<LogMessage['kind']>(['failed', 'connecting', 'reached']);
 const excerptLines = 20;
 const sampledLines = 20_000;
 const isError = /\b(?:WARN|WARNING|ERROR|FATAL|SEVERE)\b|Exception|[Ee]rror|^[WEF]\d{4} /;
@@ -50,7 +50,6 @@ export class ProcessReader {
     knownBy: 'none',
     messages: [],
     findings: new Map(),
-    writtenTimes: new Map(),
     work: [],
     firstLines: [],
     firstErrors: [],
@@ -58,6 +57,7 @@ export class ProcessReader {
   };
   readonly #matters: (atMs: number) => boolean;
   readonly #file: string | undefined;
+  readonly #place: string;
   #lastMs = NaN;
   #shortestMs = 1000;
   #row = 0;
@@ -71,7 +71,8 @@ export class ProcessReader {
   #failure: LogMessage | undefined;
 
   /** @param matters whether to keep work at this time in a very long log. */
-  constructor(matters: (atMs: number) => boolean, file?: string) {
+  constructor(matters: (atMs: number) => boolean, file: string | undefined, place: string) {
+    this.#place = place;
     this.#matters = matters;
     this.#file = file;
   }
@@ -87,7 +88,7 @@ export class ProcessReader {
     const isCandidate = mayBeMessage(line);
     if (!isCandidate && !this.#failure && (isSkipped || !mayBeWork.test(line))) return;
     const text = line.startsWith('{') ? textOfJson(line) : line;
-    const message = isCandidate ? parseMessage(text, this.#lastMs) : undefined;
+    const message = isCandidate ? parseMessage(text, this.#lineOf(text)) : undefined;
     // A server's pause is a finding, and mustn't be taken for the client's.
     if (isFinding && message?.kind === 'paused') return;
     const continues = isContinuation.test(text) || (!stamp && !Number.isNaN(this.#lastMs) && !isMessage.test(text));
@@ -124,20 +125,19 @@ export class ProcessReader {
 
   /** @returns whether the line names a problem. */
   #readFinding(line: string): boolean {
-    const finding = findingIn(line.startsWith('{') ? textOfJson(line) : line, this.#head, this.#lastMs);
+    const finding = findingIn(line.startsWith('{') ? textOfJson(line) : line, this.#head, this.#lineOf);
     if (!finding || this.#hasFinding) return finding !== undefined;
     this.#hasFinding = true;
     addFinding(this.log.findings, finding);
-    this.#keepTime();
     return true;
   }
 
-  #keepTime(): void {
-    if (!this.#stamp || this.log.writtenTimes.size >= manyQuotes) return;
-    const written = quoted(this.#head.slice(this.#stamp.from, this.#stamp.end));
-    const isEpoch = /^[\d.,]+$/.test(written);
-    this.log.writtenTimes.set(this.#lastMs, isEpoch ? new Date(this.#lastMs).toISOString() : written);
-  }
+  readonly #lineOf = (text: string): LogLines => {
+    const atMs = this.#lastMs;
+    const written = this.#stamp && quoted(this.#head.slice(this.#stamp.from, this.#stamp.end));
+    const time = written && /^[\d.,]+$/.test(written) ? new Date(atMs).toISOString() : written;
+    return { count: 1, atMs, lastMs: atMs, time, lastTime: time, file: this.#place, text: quotedRecord(text) };
+  };
 
   /** @returns whether a continuation line only adds to the failure above it. */
   #explainsFailure(message: LogMessage | undefined, text: string): boolean {
@@ -157,13 +157,11 @@ export class ProcessReader {
     const { kind } = message;
     const last = messages.at(-1);
     if (kind === 'active' && last?.kind === 'active' && last.session === message.session) return;
-    if (kind === 'paused' && message.pausedMs! < shortestPauseMs) return;
+    if (kind === 'paused' && message.pausedMs < shortestPauseMs) return;
+    // Only now is the previous message complete: its reason may have been in the lines below it.
+    if (last && this.#row > maxInRow) mergeLast(messages, last);
     this.#row = attemptKinds.has(kind) ? this.#row + 1 : 0;
-    if (this.#row > maxInRow && kind !== 'failed') return;
-    // The latest attempt stands for those before it, since it shows how the series ended.
-    if (this.#row > maxInRow && last?.kind === 'failed') message.repeats = messages.pop()!.repeats + 1;
     messages.push(message);
-    if (this.#row <= maxInRow) this.#keepTime();
   }
 
   #readWork(text: string): void {
@@ -173,6 +171,13 @@ export class ProcessReader {
     if (kind)
       work.push({ atMs: this.#lastMs, kind, text: work.length < manyQuotes ? quoted(text) : '', file: this.#file });
   }
+}
+
+/** Merges the last message into a recent one that says the same, if there is one. */
+function mergeLast(messages: LogMessage[], last: LogMessage): void {
+  const fields = ['kind', 'why', 'session', 'isSecondhand', 'isCertain'] as const;
+  const recent = messages.slice(-maxInRow, -1).findLast((other) => fields.every((key) => other[key] === last[key]));
+  if (recent) Object.assign(recent, mergeLines(recent, messages.pop()!));
 }
 
 /** The exception below a failure says more about it. */

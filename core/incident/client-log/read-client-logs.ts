@@ -1,9 +1,17 @@
 import { groupBy } from '../../collections/group-by.ts';
 import type { TimeRange } from '../ephemeral.ts';
-import type { ClientLog, ClockCorrection, LogEntry, LogFile, ReadOptions, ServedSession } from './client-log.ts';
+import type {
+  ClientLog,
+  ClockCorrection,
+  LogEntry,
+  LogFile,
+  LogMessage,
+  ReadOptions,
+  ServedSession,
+} from './client-log.ts';
 import { clockCorrection } from './clock-offset.ts';
-import { reconstructSessions } from './sessions.ts';
-import type { LogMessage } from './messages.ts';
+import { readSessions } from './sessions.ts';
+import { formatFirst } from '../../text/sentence.ts';
 import { type ProcessLog, ProcessReader } from './process-reader.ts';
 import { timestampReader } from './timestamps.ts';
 import { headingOf, sourceOfJson, unwrap, unwrapAfterTimestamp, joinJsonRecords } from './unwrap.ts';
@@ -24,18 +32,25 @@ export function readClientLogs(files: readonly LogFile[], options: ReadOptions =
 
 /** @param offMs how far the logs' clock is ahead, if known. */
 function readClient(name: string, files: readonly LogFile[], options: ReadOptions, offMs: number) {
-  const processes = new Map<string, ProcessLog[]>();
-  for (const file of files)
-    for (const [source, parts] of readFile(file, options, offMs))
-      for (const [count, logs] of byProcess(parts).entries()) {
-        const key = count === 0 ? source : `${source || name} (${count + 1})`;
-        processes.set(key, [...(processes.get(key) ?? []), ...logs]);
-      }
-  return [...processes].map(([source, logs]) => ({
-    log: clientLogOf(processes.size === 1 ? name : source || name, logs, options),
-    isPartial: logs.some(({ isPartial }) => isPartial),
-  }));
+  const parts = files
+    .flatMap((file) => [...readFile(file, options, offMs)])
+    .flatMap(([source, own]) =>
+      byProcess(own).map((logs, at) => ({ logs, source, key: at === 0 ? source : `${source || name} (${at + 1})` })),
+    );
+  const processes = groupBy(parts, ({ key }) => key);
+  const [first = `${name}’s log`, ...others] = new Set(files.flatMap(({ file }) => file ?? []));
+  const title = others.length === 0 ? first : `${first} (with ${formatFirst(others, 2)})`;
+  return [...processes].map(([key, own]) => {
+    const logs = own.flatMap((part) => part.logs);
+    const names =
+      processes.size === 1
+        ? { name, title }
+        : { name: key || name, title: `${own[0]!.source || 'A part'} of ${title}` };
+    return { log: clientLogOf(names, logs, options), isPartial: logs.some(({ isPartial }) => isPartial) };
+  });
 }
+
+type Names = Pick<ClientLog, 'name' | 'title'>;
 
 /**
  * Where times jump back, another file was appended: an older one from the same process or, if both cover the same time,
@@ -58,7 +73,7 @@ const longestLine = 10_000;
 const jumpMs = 60_000;
 
 /** @returns each process's lines, in several parts if the times jump back. */
-function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number): Map<string, ProcessLog[]> {
+function readFile({ name, lines, file }: LogFile, options: ReadOptions, offMs: number): Map<string, ProcessLog[]> {
   const { around = [], openedMs, aheadMs } = options;
   const nearMs = around.at(-1)?.toMs ?? (openedMs?.size ? Math.max(...openedMs.values()) : options.nearMs);
   const matters = (atMs: number) => around.some(({ fromMs, toMs }) => atMs - offMs >= fromMs && atMs - offMs <= toMs);
@@ -80,7 +95,7 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
     const source = pod ?? (isJson ? sourceOfJson(line) : rest.source) ?? (stamp ? '' : last);
     let reader = readers.get(source);
     if (!reader || (stamp && stamp.atMs < reader.log.span.toMs - jumpMs)) {
-      reader = new ProcessReader(matters, file);
+      reader = new ProcessReader(matters, file, `${file ?? name}${source && ` (${source})`}`);
       readers.set(source, reader);
       found.set(source, [...(found.get(source) ?? []), reader.log]);
     }
@@ -90,24 +105,27 @@ function readFile({ lines, file }: LogFile, options: ReadOptions, offMs: number)
   return found;
 }
 
-function clientLogOf(name: string, parts: readonly ProcessLog[], options: ReadOptions): ClientLog {
+function clientLogOf(names: Names, parts: readonly ProcessLog[], options: ReadOptions): ClientLog {
   const inOrder = parts.toSorted((a, b) => a.span.fromMs - b.span.fromMs);
   const knownBy = inOrder.find((log) => log.knownBy !== 'none')?.knownBy ?? 'none';
-  const { sessions } = reconstructSessions(inOrder.flatMap(({ messages }) => messages));
-  const log = joinParts(name, inOrder, clockCorrection(sessions, knownBy, options) ?? { knownBy, offMs: 0 });
+  const { sessions } = readSessions(inOrder.flatMap(({ messages }) => messages));
+  const log = joinParts(names, inOrder, clockCorrection(sessions, knownBy, options) ?? { knownBy, offMs: 0 });
   const clock = options.correctionOf?.(log);
-  return clock ? joinParts(name, inOrder, clock) : log;
+  return clock ? joinParts(names, inOrder, clock) : log;
 }
 
-function joinParts(name: string, inOrder: readonly ProcessLog[], clock: ClockCorrection): ClientLog {
+function joinParts(names: Names, inOrder: readonly ProcessLog[], clock: ClockCorrection): ClientLog {
   const logs = clock.offMs === 0 ? inOrder : inOrder.map((log) => shifted(log, clock.offMs));
   const messages = logs.flatMap((log) => log.messages);
   const findings = logs.flatMap((log) => [...log.findings.values()].flat());
-  const { entries, ...reconstructed } = reconstructSessions(messages);
+  const { entries, ...sessions } = readSessions(messages);
   return {
-    ...reconstructed,
-    name,
+    ...sessions,
+    ...names,
     clock,
+    pauses: messages.filter(({ kind }) => kind === 'paused'),
+    askedTimeoutsMs: messages.flatMap(({ kind, timeoutMs }) => (kind === 'clientCreated' ? [timeoutMs!] : [])),
+    created: messages.flatMap(({ path }) => path ?? []),
     covers: logs.map(({ span }) => span).filter(({ fromMs }) => !Number.isNaN(fromMs)),
     silences: logs.flatMap(({ silences }) => silences),
     entries: [...entries, ...distinctWork(logs)].sort((a, b) => a.atMs - b.atMs),
@@ -115,7 +133,6 @@ function joinParts(name: string, inOrder: readonly ProcessLog[], clock: ClockCor
     served: servedIn(messages),
     findings,
     isRecognised: findings.length > 0 || messages.some(({ isCertain }) => isCertain),
-    writtenTimes: new Map(logs.flatMap(({ writtenTimes }) => [...writtenTimes])),
     excerpt: logs
       .flatMap(({ firstLines, firstErrors }) => (firstErrors.length > 0 ? firstErrors : firstLines))
       .join('\n'),
@@ -125,41 +142,40 @@ function joinParts(name: string, inOrder: readonly ProcessLog[], clock: ClockCor
 /** Files may overlap, such as a log and an earlier copy of it. An entry that is in both counts once. */
 function distinctWork(logs: readonly ProcessLog[]): LogEntry[] {
   const keyOf = ({ atMs, text }: LogEntry) => `${atMs} ${text}`;
-  return logs.flatMap(({ work, span }, at) => {
-    const before = logs.slice(0, at).filter((log) => log.span.toMs >= span.fromMs);
-    const known = new Set(before.flatMap((log) => log.work.filter(({ atMs }) => atMs >= span.fromMs).map(keyOf)));
-    return known.size === 0 ? work : work.filter((entry) => !known.has(keyOf(entry)));
+  const known = new Set<string>();
+  return logs.flatMap(({ work }, at) => {
+    const fresh = known.size === 0 ? work : work.filter((entry) => !known.has(keyOf(entry)));
+    const nextMs = logs[at + 1]?.span.fromMs ?? Infinity;
+    for (const entry of fresh) if (!(entry.atMs < nextMs)) known.add(keyOf(entry));
+    return fresh;
   });
 }
 
 function shifted(log: ProcessLog, byMs: number): ProcessLog {
-  const moved = <T extends TimeRange>(range: T): T => ({
-    ...range,
-    fromMs: range.fromMs - byMs,
-    toMs: range.toMs - byMs,
-  });
+  const moved = ({ fromMs, toMs }: TimeRange): TimeRange => ({ fromMs: fromMs - byMs, toMs: toMs - byMs });
+  const lines = <T extends { atMs: number; lastMs: number }>(own: T): T => ({ ...at(own), lastMs: own.lastMs - byMs });
   const at = <T extends { atMs: number }>(entry: T): T => ({ ...entry, atMs: entry.atMs - byMs });
   return {
     ...log,
     span: moved(log.span),
     silences: log.silences.map(moved),
-    messages: log.messages.map(at),
+    messages: log.messages.map(lines),
     work: log.work.map(at),
-    findings: new Map([...log.findings].map(([kind, runs]) => [kind, runs.map(moved)])),
-    writtenTimes: new Map([...log.writtenTimes].map(([atMs, time]) => [atMs - byMs, time])),
+    findings: new Map([...log.findings].map(([kind, runs]) => [kind, runs.map(lines)])),
   };
 }
 
 function servedIn(messages: readonly LogMessage[]): ServedSession[] {
   const served = new Map<string, ServedSession>();
-  for (const { kind, session, address, timeoutMs, atMs } of messages) {
+  for (const message of messages) {
+    const { kind, session, address, timeoutMs, atMs } = message;
     if (session === undefined || (kind !== 'serverAccepted' && kind !== 'serverClosed' && kind !== 'serverExpired'))
       continue;
-    const entry = served.get(session) ?? { session, address, timeoutMs, hungUpMs: undefined, expiredMs: undefined };
+    const entry = served.get(session) ?? { session, address, timeoutMs };
     entry.address ??= address;
     entry.timeoutMs ??= timeoutMs;
     if (kind === 'serverClosed') entry.hungUpMs = atMs;
-    if (kind === 'serverExpired') entry.expiredMs = atMs;
+    if (kind === 'serverExpired') entry.expiry = message;
     served.set(session, entry);
   }
   return [...served.values()];

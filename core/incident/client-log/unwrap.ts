@@ -1,5 +1,6 @@
 /** Strips what terminals, containers and log collectors add to a line. */
 import { plainSpaces } from '../../text/decode.ts';
+import { printable } from '../../text/printable.ts';
 
 export interface Unwrapped {
   /** The pod or docker compose service that the line is prefixed with. */
@@ -7,9 +8,7 @@ export interface Unwrapped {
   text: string;
 }
 
-// oxlint-disable-next-line no-control-regex -- colour codes are control characters
-const colours = /\u001b\[[\d;]*[A-Za-z]/g;
-const beyondAscii = /[\u0080-\uffff]/;
+const unusual = /[^\t -~]/;
 const levels = /^(?:trace|debug|info|notice|warn|warning|error|fatal|severe|critical|main)$/i;
 /** The names that `kubectl logs --prefix`, `docker compose logs`, `docker service logs`, stern and grep put before each line. */
 const prefixes = [
@@ -28,9 +27,7 @@ export function headingOf(line: string): string | undefined {
 export function unwrap(line: string): Unwrapped {
   let text = line;
   if (text.includes('\0')) text = text.replaceAll('\0', '').replace(/^\ufffd+/, '');
-  if (text.includes('\u001b')) text = text.replace(colours, '');
-  if (text.endsWith('\r')) text = text.slice(0, -1);
-  if (beyondAscii.test(text)) text = plainSpaces(text);
+  if (unusual.test(text)) text = plainSpaces(printable(text).replaceAll('\r', ''));
   // Most lines begin with their time.
   if (/^(?:\d{4}[-/]|\[?\d\d)/.test(text)) return { source: undefined, text };
   for (const prefix of prefixes) {
@@ -71,7 +68,7 @@ export function textOfJson(line: string): string {
     return line;
   }
   const values = fields.map((field) => entry[field]).filter((value) => value !== undefined && value !== null);
-  return values.map(asText).join(' ');
+  return printable(values.map(asText).join(' '));
 }
 
 /** @returns the pod, or the host and process, that wrote the line. */

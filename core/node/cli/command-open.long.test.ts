@@ -141,7 +141,7 @@ test.each([
   [[], '"open" takes files or folders of a ZooKeeper server: '],
   [['no/such/folder'], 'no/such/folder does not exist'],
   [['.github'], 'no transaction log in .github; '],
-  [[join(fixture, 'ben.log')], 'ben.log: Zootrope recognises some of these lines as ZooKeeper’s, but can’t tell '],
+  [[join(fixture, 'ben.log')], 'ben.log: The program closed its own session, and no line '],
   [[fixture, '--from', 'noon'], '--from takes a time such as 2026-12-17T21:40, in UTC, not "noon"'],
   [[fixture, '--from', '2026-12-18', '--to', '2026-12-17 01:00+02:00'], '--from 2026-12-18 is later than --to '],
   [[fixture, '--path', '/other'], 'these logs have no lock, election, semaphore or registration '],
@@ -159,4 +159,11 @@ test('another program’s log gets no diagnosis, but the lesson that matches it,
   const { exit, stderr } = await zootrope('open', log);
   expect(exit).toBe(2);
   expect(stderr).toMatch(/recognises none of these lines.*Did it happen/);
+});
+
+test('a snapshot that shows nothing doesn’t replace a log’s diagnosis', async () => {
+  writeFileSync(join(folder, 'snapshot.7.gz'), 'cut off');
+  const { exit, stdout } = await callZootrope('open', folder, join(fixture, 'ana.log'));
+  expect(exit).toBe(0);
+  expect(stdout).toMatch(/^.*your own process was paused[^]*transaction logs are missing/);
 });

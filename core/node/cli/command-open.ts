@@ -17,8 +17,10 @@ import {
   whyNoHistory,
 } from '../../incident/sources.ts';
 import type { DiagnosedClient } from '../../incident/client-log/diagnose.ts';
-import { whyNoDiagnosis } from '../../incident/client-log/why-no-diagnosis.ts';
-import { clientOf, isClientLog, titleOfLog } from '../../incident/match-clients.ts';
+import { summariseLogs, whyNoDiagnosis } from '../../incident/client-log/summary.ts';
+import { fewNotes } from '../../incident/wording.ts';
+import { formatFirst } from '../../text/sentence.ts';
+import { clientOf, isClientLog } from '../../incident/match-clients.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
 import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
@@ -52,7 +54,7 @@ function report(sources: IncidentSources, paths: string[], options: Options): nu
   if (!hasHistory(sources)) return reportClientLogs(sources, paths, options);
   const query = queryOf(options, sources.clients.length > 0);
   const history = readAll(sources, query);
-  const { incidents } = explainSources(sources, history, {
+  const { incidents, onlyLogsAnswer } = explainSources(sources, history, {
     sinceMs: query.fromMs,
     data: options.data,
     sessionHint: (session) => `pass the right session in place of the name, as in --client ${session}=FILE`,
@@ -60,6 +62,7 @@ function report(sources: IncidentSources, paths: string[], options: Options): nu
   const [first] = incidents;
   if (!first) {
     const isFiltered = (options.path ?? options.from ?? options.to) !== undefined;
+    if (onlyLogsAnswer && !isFiltered) return reportClientLogs(sources, paths, options);
     throw new UsageError(whyNoIncidents(history, isFiltered ? readAll(sources, { path: () => true }) : undefined));
   }
   if (options.json) {
@@ -139,24 +142,25 @@ function readClientOption(given: string): { name: string; file: string; session?
 
 /** With only clients' logs, we can still say why a session was lost. */
 function reportClientLogs(sources: IncidentSources, paths: string[], { json }: Options): number {
-  const { servers } = sources;
   const logs = diagnoseSources(sources);
   const notes = skippedIn(sources);
-  const judged = logs.flatMap(({ name, judgement }) => (judgement ? [{ name, judgement }] : []));
-  if (judged.length === 0) {
-    const why = logs.length > 0 ? explainNoDiagnosis(logs, sources) : [whyNoHistory(paths, servers.others)];
-    throw new UsageError([...why, ...notes].join('; '));
+  const summary = summariseLogs(logs);
+  if (!summary) {
+    const why = logs.length > 0 ? explainNoDiagnosis(logs) : [whyNoHistory(paths, sources.servers.others)];
+    throw new UsageError([...why, ...fewNotes(notes)].join('; '));
   }
-  if (json) writeOut(`${JSON.stringify({ clients: judged, notes })}\n`);
-  else {
-    const lines = judged.map(({ name, judgement }) => `${logs.length > 1 ? `${name}: ` : ''}${judgement.text}`);
-    writeOut(`${[...lines, ...notes.map((note) => `${note}.`)].join('\n')}\n`);
-  }
+  const clients = logs.flatMap(({ name, main, judgement }) =>
+    main ? { name, file: main.source.file, judgement } : [],
+  );
+  const items = summary.items.map(({ says, where }) => `  - ${says} (${where})`);
+  const lines = [summary.headline, summary.detail, ...items, ...fewNotes(notes).map((note) => `${note}.`)];
+  writeOut(`${json ? JSON.stringify({ clients, notes }) : lines.join('\n')}\n`);
   return 0;
 }
 
-function explainNoDiagnosis(logs: readonly DiagnosedClient[], { clients }: IncidentSources): string[] {
-  const why = `${logs.map((log) => titleOfLog(log, clients)).join(', ')}: ${whyNoDiagnosis(logs)}`;
+function explainNoDiagnosis(logs: readonly DiagnosedClient[]): string[] {
+  const titles = logs.map(({ title }) => title);
+  const why = `${formatFirst(titles, 3)}: ${whyNoDiagnosis(logs)}`;
   if (logs.some(({ isRecognised }) => isRecognised))
     return [why, 'who held a lock is in the server’s files: add its version-2 folder'];
   const matching = lessonsForLog(logs.map(({ excerpt }) => excerpt).join('\n'));

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import type { DiagnosedClient } from '../../../core/incident/client-log/diagnose.ts';
-  import { whyNoDiagnosis } from '../../../core/incident/client-log/why-no-diagnosis.ts';
+  import { summariseLogs, whyNoDiagnosis } from '../../../core/incident/client-log/summary.ts';
   import OpenFiles from './OpenFiles.svelte';
 
   interface Props extends ComponentProps<typeof OpenFiles> {
@@ -11,18 +11,17 @@
     findLessons?: ((log: string) => Promise<{ href: string; title: string }[]>) | undefined;
   }
   const { judged, leftOut, findLessons, ...files }: Props = $props();
-  const [first, ...others] = $derived(judged.filter(({ judgement }) => judgement));
+  const summary = $derived(summariseLogs(judged));
 </script>
 
 <OpenFiles {...files} />
 <article>
-  {#if first}
-    <h1 tabindex="-1" class:long={first.judgement!.text.length > 200}>
-      {judged.length > 1 ? `${first.name}: ` : ''}{first.judgement!.text}
-    </h1>
-    {#each others as { name, judgement } (name)}<p><strong>{name}:</strong> {judgement!.text}</p>{/each}
-  {:else}
-    <h1 tabindex="-1">{whyNoDiagnosis(judged)}.</h1>
+  <h1 tabindex="-1">{summary?.headline ?? `${whyNoDiagnosis(judged)}.`}</h1>
+  {#if summary}
+    <p>{summary.detail}</p>
+    <ul>
+      {#each summary.items as item (item)}<li>{item.says} <small>{item.where}</small></li>{/each}
+    </ul>
   {/if}
   {#if judged.some(({ isRecognised }) => isRecognised)}
     <p>
@@ -40,7 +39,7 @@
     {/await}
     <p>If this program uses ZooKeeper, add its client library’s log or the server’s files.</p>
   {/if}
-  {#each leftOut as text (text)}<p>{text}.</p>{/each}
+  {#each leftOut as text (text)}<p><small>{text}.</small></p>{/each}
 </article>
 
 <style>
@@ -54,12 +53,19 @@
     line-height: 1.25;
     letter-spacing: -0.01em;
   }
-  h1.long {
-    font-size: 21px;
-    line-height: 1.4;
-    font-weight: 560;
+  li {
+    padding: 8px 0;
+    border-top: 1px solid var(--hair);
+    list-style: none;
   }
-  p {
+  small {
+    display: block;
+    color: var(--soft);
+    font: 14px/1.4 var(--sans);
+  }
+  p,
+  ul {
+    padding: 0;
     margin-top: 18px;
   }
   @media (max-width: 700px) {

@@ -24,6 +24,8 @@
   }
   const { places, place, incident, lessons, unmatched, onpick, onmatch, ...files }: Props = $props();
   const { report, drawing, isLoss, needsLog } = $derived(incident);
+  /** Answering one makes room for the next. */
+  const mostQuestions = 5;
   const path = $derived(places[place]!.path);
   const lesson = $derived(lessons.find(({ explains }) => explains === incident.topic)!);
   const why = $derived(isLoss ? 'Why this happens' : 'How this works');
@@ -88,7 +90,7 @@
           <p>Whether a client went on after it had lost the lock: its own log can tell. Drop it here, too.</p>
         {/if}
         {#each report.doubts as text (text)}<p>{text}</p>{/each}
-        {#each files.isOpen ? unmatched : [] as { name, sessions } (name)}
+        {#each files.isOpen ? unmatched.slice(0, mostQuestions) : [] as { name, sessions } (name)}
           <p class="whose">
             Whose log is {name}?
             {#each sessions as session (session)}

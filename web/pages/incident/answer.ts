@@ -13,7 +13,7 @@ import type { DiagnosedClient } from '../../../core/incident/client-log/diagnose
 import type { Unmatched } from '../../../core/incident/match-clients.ts';
 import { shortOutcome, type IncidentReport, reportOf, incidentTime } from '../../../core/incident/report.ts';
 import { type NamedFile, Unreadable } from '../../../core/incident/files.ts';
-import type { IncidentTopic } from '../../../core/incident/wording.ts';
+import { fewNotes, type IncidentTopic } from '../../../core/incident/wording.ts';
 
 /** The name of pasted lines, and of the client that wrote them. */
 export const pasted = 'client (pasted)';
@@ -64,12 +64,13 @@ export function openIncident(
   unread = new Set<string>(),
 ): IncidentAnswer {
   const found = classifyFiles(files, isNamed, unread);
-  if (!hasHistory(found)) {
+  const fromLogs = (): IncidentAnswer => {
     const judged = diagnoseSources(found);
-    const leftOut = skippedIn(found);
+    const leftOut = fewNotes(skippedIn(found));
     if (judged.length > 0) return { judged, leftOut, places: [], unmatched: [], incidentAt: noPlace };
     throw new Unreadable([explainNothing(files), ...leftOut].join('; '));
-  }
+  };
+  if (!hasHistory(found)) return fromLogs();
   // Clients are also recognised by what their znodes hold.
   const read = readSources(found, { path: () => true, data: found.clients.length > 0 });
   for (const client of found.clients) {
@@ -77,7 +78,8 @@ export function openIncident(
     if (session !== undefined) client.session = session;
     if (client.name === pasted) delete client.file;
   }
-  const { incidents, unmatched } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  const { incidents, unmatched, onlyLogsAnswer } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  if (onlyLogsAnswer) return fromLogs();
   if (incidents.length === 0) throw new Unreadable(whyNoIncidents(read));
   return {
     judged: [],

@@ -1,0 +1,54 @@
+/** The answer for any number of logs, as the command and the page show it: one headline and a short list. */
+import { groupBy } from '../../collections/group-by.ts';
+import { firstSentence } from './format.ts';
+import type { LogLines } from './client-log.ts';
+import type { DiagnosedClient } from './diagnose.ts';
+
+interface LogSummary {
+  headline: string;
+  detail: string;
+  /** The recognised lines of the log with the worst problem, and then the other logs' problems. */
+  items: { says: string; where: string }[];
+}
+
+const mostLines = 5;
+const mostOthers = 3;
+
+/** @returns undefined if no log has a diagnosis. */
+export function summariseLogs(logs: readonly DiagnosedClient[]): LogSummary | undefined {
+  // An answer from the browser's history may have only a name and a judgement.
+  const [worst, ...others] = logs
+    .flatMap(({ name, judgement, main, lines = [] }) => (judgement ? { name, ...judgement, ...main, lines } : []))
+    .sort((a, b) => Number(b.expired) - Number(a.expired) || (b.weightMs ?? 0) - (a.weightMs ?? 0));
+  if (!worst) return undefined;
+  const { text, lines } = worst;
+  const placeIn = ({ source, name }: typeof worst): string => (source ? placeOf(source) : name);
+  const headline = firstSentence(text);
+  const own = lines.map((line) => ({ says: line.says, where: describeLines(line) }));
+  const elsewhere = [...groupBy(others, (other) => firstSentence(other.text))].map(([says, [first, ...same]]) => {
+    const where = `${placeIn(first!)}${same.length > 0 ? `, one of ${same.length + 1} such logs` : ''}`;
+    return { says: says === headline ? 'The same problem elsewhere.' : says, where };
+  });
+  const items = [...own.slice(0, mostLines), ...elsewhere.slice(0, mostOthers)];
+  const rest = [...own.slice(mostLines), ...elsewhere.slice(mostOthers)];
+  if (rest[0]) items.push(rest[1] ? { says: `${rest.length} more problems.`, where: `see ${rest[0].where}` } : rest[0]);
+  return { headline, detail: `${text.slice(headline.length)} See ${placeIn(worst)}.`.trim(), items };
+}
+
+const placeOf = ({ file, time }: LogLines): string => (time === undefined ? file : `${file} at ${time}`);
+
+function describeLines(lines: LogLines): string {
+  const { count, time, lastTime } = lines;
+  return count === 1
+    ? placeOf(lines)
+    : `${placeOf(lines)}; ${count} lines${lastTime && lastTime !== time ? ` until ${lastTime}` : ''}`;
+}
+
+/** The answer if no log has a diagnosis. Unknown lines may report anything, so it never says that all was well. */
+export function whyNoDiagnosis(logs: readonly DiagnosedClient[]): string {
+  const known = logs.filter(({ isRecognised }) => isRecognised);
+  if (known.length === 0) return 'Zootrope recognises none of these lines, so it can’t tell what happened';
+  return known.every(({ isClosed }) => isClosed)
+    ? 'The program closed its own session, and no line that Zootrope recognises reports a problem'
+    : 'Zootrope recognises some of these lines as ZooKeeper’s, but can’t tell from them whether anything went wrong';
+}
