@@ -21,7 +21,6 @@ const shared = {
  * Among the waiting ones, those that start many processes alternate with those that start few.
  */
 const longest = [
-  'lessons/kit/tests/lessons.test.ts',
   'core/node/cli.test.ts',
   'core/node/cli/command-try.test.ts',
   'core/node/serve/serve.test.ts',

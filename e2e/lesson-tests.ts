@@ -7,6 +7,7 @@ const listTests = ['tests/stories.test.ts', 'tests/stored-names.test.ts', 'tests
 /** Tests that repeat for every lesson, with its id in their titles. */
 const perLessonTests = [
   'tests/lessons.test.ts',
+  'tests/lessons.long.test.ts',
   'tests/fifty-seeds.long.test.ts',
   'tests/fifty-runs.long.test.ts',
   'tests/hashes.long.test.ts',

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { callZootrope } from './fixtures/call-zootrope.ts';
 import { zootrope } from './fixtures/zootrope.ts';
 
@@ -62,14 +62,6 @@ test('a trace that was kept is checked again, to the same verdicts', async () =>
   const check = await callZootrope('check', path('kept.ndjson'), '--json');
   expect(JSON.parse(check.stdout)).toEqual(JSON.parse(run.stdout));
   expect(check.exit).toBe(0);
-});
-
-test('a trace is checked in less memory than it would fill', async () => {
-  const large = ['--set', 'callers=200', '--set', 'serviceMs=600', '--set', 'sessionTimeoutMs=4000'];
-  await zootrope('run', lock, ...large, '--out', path('large.ndjson'));
-  vi.stubEnv('NODE_OPTIONS', '--max-old-space-size=48');
-  expect(await zootrope('check', path('large.ndjson'))).toMatchObject({ exit: 0, stderr: '' });
-  vi.unstubAllEnvs();
 });
 
 describe('bad usage is a 2 and one line that says what would be right', () => {

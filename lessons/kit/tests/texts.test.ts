@@ -1,16 +1,12 @@
 /** A lesson and its text describe the same run twice, so they are compared at many settings. */
 import { describe, expect, test } from 'vitest';
-import { callsTo } from '../../../core/facts/calls.ts';
-import { callOutcomes, throttlesOf } from '../../../core/facts/overload.ts';
 import type { Figure, Span } from '../../../core/frame/figure/figure.ts';
 import { run } from '../../../core/language/index.ts';
-import { simulate } from '../../../core/sim/simulate.ts';
-import { streams } from '../../../core/sim/server/streams.ts';
-import type { Knobs, Trace } from '../../../core/trace/record.ts';
+import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
-import { throttledCalls } from '../../timing-not-load/checks.ts';
 import { findLesson } from '../choose.ts';
 import { runOf } from '../fixtures/means.ts';
+import { randomKnobs, testSameCalls } from '../fixtures/same-calls.ts';
 import { defaultKnobs } from '../knobs.ts';
 import { textForKnobs, type Lesson } from '../lesson.ts';
 import { baseline } from '../model.ts';
@@ -18,19 +14,6 @@ import { draw } from '../run.ts';
 
 /** The two runs draw different network delays. */
 const toleranceMs = 50;
-
-/** Draws a value for each knob that the text expresses, or for which it gives a range. */
-function randomKnobs(lesson: Lesson, seed: number): Knobs {
-  const random = streams(seed)('text');
-  const drawn = Object.entries(lesson.knobs).flatMap(([id, knob]) => {
-    const range = lesson.text!.ranges?.[id];
-    if (!range && textForKnobs(lesson, { [id]: knob.value + 1 }) === textForKnobs(lesson)) return [];
-    const [min, max] = range ?? [knob.min, knob.max];
-    const { step = 1 } = knob;
-    return [[id, min + step * Math.floor(random() * ((max - min) / step + 1))] as const];
-  });
-  return { ...defaultKnobs(lesson), ...Object.fromEntries(drawn) };
-}
 
 function barsOf({ lanes }: Figure, id: string, endMs: number): Span[] {
   const { spans } = lanes.find((lane) => lane.id === id)!;
@@ -84,38 +67,8 @@ describe.each(lessons.filter(({ text }) => text))('$id', (lesson) => {
   });
 });
 
-const fiftySeeds = Array.from({ length: 50 }, (_, at) => at + 1);
-const timesOf = (events: readonly { atMs: number }[]) => events.map(({ atMs }) => Math.round(atMs));
-
-test('timing-not-load and its text make and throttle calls at the same times, at 50 random settings', () => {
-  const lesson = findLesson(lessons, 'timing-not-load');
-  for (const seed of fiftySeeds) {
-    // Network delays would decide the races differently.
-    const knobs = { ...randomKnobs(lesson, seed), latencyMs: 0 };
-    const text = `${lesson.text!.write(knobs)}\nnetwork delay 0 ms`;
-    const [ofLesson, ofText] = [runOf(lesson, baseline, lesson.seed, knobs), run(text, { draws: false }).run!.trace];
-    expect(timesOf(callsTo(ofText, 'service')), text).toEqual(timesOf(callsTo(ofLesson, 'model')));
-    expect(timesOf(throttlesOf(ofText)), text).toEqual(timesOf(throttledCalls(ofLesson)));
-  }
-});
-
-test('retry-storm and its text make and answer calls at the same times, at 50 random settings', () => {
-  const lesson = findLesson(lessons, 'retry-storm');
-  // The lesson's users make a fixed number of calls, which may be over before its 70 s are.
-  const endMs = 50_000;
-  const early = (events: readonly { atMs: number }[]) => timesOf(events).filter((atMs) => atMs < endMs);
-  const answers = (trace: Trace, source: string) =>
-    early(callOutcomes(trace, [source]).flatMap(({ result, toMs }) => (result === 'answered' ? [{ atMs: toMs }] : [])));
-  const stopsEarly: typeof simulate = ({ header, scenario }) => simulate({ header, scenario: { ...scenario, endMs } });
-  for (const seed of fiftySeeds) {
-    const knobs = randomKnobs(lesson, seed);
-    const text = lesson.text!.write(knobs);
-    const ofLesson = runOf(lesson, baseline, lesson.seed, knobs);
-    const ofText = run(text, { draws: false, simulate: stopsEarly }).run!.trace;
-    expect(early(callsTo(ofText, 'service')), text).toEqual(early(callsTo(ofLesson, 'the-model')));
-    expect(answers(ofText, 'web/client'), text).toEqual(answers(ofLesson, 'users/client'));
-  }
-});
+// texts.long.test.ts continues to 50.
+testSameCalls([1, 2, 3]);
 
 test('orphan-lock draws Bo’s empty place in ZooKeeper’s lane, and its text draws it in his own', () => {
   const lesson = findLesson(lessons, 'orphan-lock');
