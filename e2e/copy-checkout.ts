@@ -3,7 +3,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const repository = join(import.meta.dirname, '..');
-const sources = ['core', 'lessons', 'web', 'docs', 'e2e/snippets', 'README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'];
+const sources = [
+  'core',
+  'lessons',
+  'web',
+  'docs',
+  'e2e/snippets',
+  'README.md',
+  'CONTRIBUTING.md',
+  'CHANGELOG.md',
+  'THIRD-PARTY-NOTICES.txt',
+];
 const configs = ['package.json', 'package-lock.json', 'tsconfig.json', 'vite.config.ts', 'build-core.js'];
 
 /** @returns a temporary copy of all that the site is made from, for a test that edits it. It shares the packages and the cached runs. */

@@ -74,6 +74,7 @@ export function generatedFiles(root: string, generator: Generator): Plugin {
             wanted.map(async ([name, { template }]) => [name, await builtContent(bundle, name, template)] as const),
           ),
         );
+        files.set('assets/THIRD-PARTY-NOTICES.txt', readFileSync(`${root}/THIRD-PARTY-NOTICES.txt`));
         files.set('assets/OFL.txt', readFileSync(`${root}/web/style/fonts/OFL.txt`));
         for (const name of Object.keys(bundle)) {
           if (!name.endsWith('.html') || files.has(name)) continue;
