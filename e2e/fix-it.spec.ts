@@ -143,7 +143,7 @@ test('after a failed download the presses work, and then code that held can be a
   page,
   context,
 }) => {
-  await context.route('**/*.wasm', (route) => route.abort());
+  await context.route('**/*.wasm-*', (route) => route.abort());
   await page.goto(beat);
   await run(page, 'return');
   await expect(verdict(page)).toContainText('the download failed');

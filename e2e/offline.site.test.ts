@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
 
@@ -13,4 +13,13 @@ test('no script that is cached at the first visit needs one that is cached on de
     );
   expect(needed).toContainEqual(expect.stringContaining('.worker'));
   expect(needed.filter((file) => !cached.includes(file))).toEqual([]);
+});
+
+test('embed/ can be copied alone: it imports only its own files', () => {
+  const files = readdirSync('dist/site/embed').map((file) => `./${file}`);
+  const needed = files.flatMap((file) =>
+    [...read(`embed/${file}`).matchAll(/(?:from|import\(?)["`](\.[^"`]+\.js)/g)].map(([, path]) => path!),
+  );
+  expect(needed).toContain('./two-holders-live.js');
+  expect(needed.filter((file) => !files.includes(file))).toEqual([]);
 });

@@ -24,7 +24,10 @@ const takenWith = '156.';
 function decisiveOf(lesson: Lesson): Moment {
   const choices = choose(lesson, {});
   const { lesson: id, variant, knobs } = headerOf(lesson, choices, { world: 'sim' });
-  const [answer] = runJob({ lesson: id, variant, knobs, decisions: [], task: { kind: 'run', seed: lesson.seed } });
+  const [answer] = runJob(
+    { lesson: id, variant, knobs, decisions: [], task: { kind: 'run', seed: lesson.seed } },
+    lessons,
+  );
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   const { moments } = answer.run.index;
   return moments.findLast(({ decisive }) => decisive) ?? moments.at(-1)!;

@@ -1,6 +1,7 @@
 import type { Actors } from '../kernel/actor.ts';
 import { type HomemadeLockInput, homemadeLockMachine } from '../machines/lock/homemade-lock.ts';
-import { type LockSettings, sessionActor } from './zookeeper.ts';
+import { sessionActor } from './session.ts';
+import type { LockSettings } from './zookeeper.ts';
 
 export type WaitingStyle = Omit<HomemadeLockInput, 'path' | 'contender'>;
 

@@ -1,10 +1,10 @@
 /** Actors that use kazoo's lock and client. */
 
 import type { Actors } from '../kernel/actor.ts';
-import type { LockHolderInput } from '../machines/lock/holder.ts';
 import { kazooLockMachine } from '../machines/lock/kazoo-lock.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
-import { holding, sessionActor, type LockSettings } from './zookeeper.ts';
+import { sessionActor } from './session.ts';
+import type { LockSettings } from './zookeeper.ts';
 
 /** The input of kazoo's lock: it has no permits, and its GUID is derived from its owner's name. */
 export type KazooLockSettings = Omit<LockSettings, 'permits'> & { acquireTimeoutMs?: number };
@@ -29,11 +29,6 @@ export function kazooLockOf(name: string, asker: string, settings: KazooLockSett
 /** @returns the path of the first znode in the line of kazoo's lock, for the contender that came first. */
 export function kazooPlace(name: string, path: string): string {
   return `${path}/${guidOf(name)}__lock__0000000000`;
-}
-
-/** A lock holder under kazoo's lock and on kazoo's client, as written. */
-export function kazooLockHolder(input: LockHolderInput, settings: KazooLockSettings): Actors {
-  return { ...holding(input), ...kazooLockOf(input.name, `${input.name}/caller`, settings) };
 }
 
 /** 32 hexadecimal digits unique to a name: its character codes, padded with zeros. Those of a long name end in a hash of all. */

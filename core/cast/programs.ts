@@ -7,7 +7,7 @@ import { programSessionMs, recipeAddress, recipeCommands, type SpawnRecipe } fro
 import { clientPresets } from '../machines/session/behaviour.ts';
 import type { Trace, Typed } from '../trace/record.ts';
 import { recipeActors } from './client-recipes.ts';
-import { sessionActor } from './zookeeper.ts';
+import { sessionActor } from './session.ts';
 
 const announcements = [
   ...['ran', 'interrupted', 'returned', 'threw', 'logged', 'gaveUp', 'usedRandom'],

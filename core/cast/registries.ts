@@ -5,7 +5,7 @@ import { lookupMachine } from '../machines/registry/lookup.ts';
 import { registrarMachine, type RegistrarInput } from '../machines/registry/registrar.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
 import type { SessionInput } from '../machines/session/events.ts';
-import { sessionActor } from './zookeeper.ts';
+import { sessionActor } from './session.ts';
 
 /** A service with an entry in a registry. By default, its client opens a new session when one expires. */
 export function registered(name: string, input: RegistrarInput, client: SessionInput): Actors {

@@ -2,7 +2,8 @@ import { named } from './groups.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { taskWorkerMachine, type TaskWorkerInput } from '../machines/tasks/task-worker.ts';
 import type { Cue } from '../scenario/scenario.ts';
-import { lockActor, sessionActor } from './zookeeper.ts';
+import { sessionActor } from './session.ts';
+import { lockActor } from './zookeeper.ts';
 
 /** Worker effects that need no recipient. */
 const announced = [

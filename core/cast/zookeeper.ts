@@ -8,8 +8,8 @@ import { lockMachine, type LockInput } from '../machines/lock/lock.ts';
 import { lockHolderMachine, type LockHolderInput } from '../machines/lock/holder.ts';
 import { modelMachine, type ModelInput } from '../machines/workload/model.ts';
 import { resourceMachine, type ResourceInput } from '../machines/lock/resource.ts';
-import { sessionMachine } from '../machines/session/session.ts';
-import type { SessionInput } from '../machines/session/events.ts';
+import { kazooLockOf, type KazooLockSettings } from './kazoo.ts';
+import { sessionActor } from './session.ts';
 
 /** A caller that goes straight to the model, or asks the limiter first. */
 export function plainCaller(input: CallerInput): Actors {
@@ -22,19 +22,6 @@ export interface LockSettings {
   permits: number;
   sessionTimeoutMs: number;
   servers: number;
-}
-
-/** A client's session at `name/session`. Its effects go to `subscribers`, except those that are wired elsewhere. */
-export function sessionActor(
-  name: string,
-  input: SessionInput,
-  subscribers: string[],
-  others: Record<string, string[]> = {},
-): Actors {
-  const effects = ['connected', 'suspended', 'expired', 'replied', 'notified'];
-  const subscribed = Object.fromEntries(effects.map((effect) => [effect, subscribers]));
-  const wires = { ...subscribed, closed: [], authFailed: [], ...others };
-  return { [`${name}/session`]: { machine: sessionMachine, input, wires } };
 }
 
 /** A lock at `name/lock`, which doesn't tell `asker` about doubt or loss. */
@@ -85,6 +72,11 @@ export function lockWithSession(name: string, asker: string, settings: HolderLoc
 /** A worker that holds a lock and writes to a resource; its caller is told to `start`, and to `hang`. */
 export function lockHolder(input: LockHolderInput, settings: HolderLockSettings): Actors {
   return { ...holding(input), ...lockWithSession(input.name, `${input.name}/caller`, settings) };
+}
+
+/** A lock holder under kazoo's lock and on kazoo's client, as written. */
+export function kazooLockHolder(input: LockHolderInput, settings: KazooLockSettings): Actors {
+  return { ...holding(input), ...kazooLockOf(input.name, `${input.name}/caller`, settings) };
 }
 
 /** Lock holders whose processes have other work afterwards, so their sessions stay open. */

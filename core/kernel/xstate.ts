@@ -88,29 +88,31 @@ export interface StepResult extends StepOutput {
 /** More transitions than this for one event mean a loop. */
 export const maxIterations = 100;
 
-/** The scope that XState's logic requires: an actor that never runs, and a list that collects the actions. */
-const inert = createActor(createMachine({}), {
-  inspect(seen) {
-    if (seen.type !== '@xstate.microstep') return;
-    microsteps.push({ transitions: seen._transitions, after: seen.snapshot as AnyMachineSnapshot });
-  },
-});
 /** The transitions that XState selected in the latest step, and where each set of them led. */
 const microsteps: { transitions: readonly AnyTransitionDefinition[]; after: AnyMachineSnapshot }[] = [];
 const caught: Action[] = [];
-const scope: Parameters<AnyStateMachine['transition']>[2] = {
-  self: inert,
-  system: inert.system,
-  id: '',
-  sessionId: '',
-  logger: () => {},
-  defer: () => {},
-  stopChild: () => {},
-  emit: () => {},
-  actionExecutor: (action) => {
-    caught.push(action);
-  },
-};
+let scope: ReturnType<typeof createScope> | undefined;
+
+/** The scope that XState's logic requires: an actor that never runs, and a list that collects the actions. */
+function createScope(): Parameters<AnyStateMachine['transition']>[2] {
+  const inert = createActor(createMachine({}), {
+    inspect(seen) {
+      if (seen.type !== '@xstate.microstep') return;
+      microsteps.push({ transitions: seen._transitions, after: seen.snapshot as AnyMachineSnapshot });
+    },
+  });
+  return {
+    self: inert,
+    system: inert.system,
+    id: '',
+    sessionId: '',
+    logger: () => {},
+    defer: () => {},
+    stopChild: () => {},
+    emit: () => {},
+    actionExecutor: (action) => void caught.push(action),
+  };
+}
 
 /** Prepares a machine for stepping. @throws with the reason, if it would not replay or would fail silently. */
 export function loadMachine(machine: AnyStateMachine): AnyStateMachine {
@@ -121,12 +123,12 @@ export function loadMachine(machine: AnyStateMachine): AnyStateMachine {
 }
 
 export function begin(machine: AnyStateMachine, input: object): StepResult {
-  return catching(() => machine.getInitialSnapshot(scope, input) as AnyMachineSnapshot);
+  return catching(() => machine.getInitialSnapshot((scope ??= createScope()), input) as AnyMachineSnapshot);
 }
 
 /** One step: the machine receives an event. Pure even though `scope` is shared: nothing in it outlives the call. */
 export function stepMachine(machine: AnyStateMachine, snapshot: AnyMachineSnapshot, event: Typed): StepResult {
-  return catching(() => machine.transition(snapshot, event, scope) as AnyMachineSnapshot);
+  return catching(() => machine.transition(snapshot, event, (scope ??= createScope())) as AnyMachineSnapshot);
 }
 
 export function reference(machine: AnyStateMachine): MachineStepper {

@@ -31,8 +31,10 @@ function trackRequests(page: Page): { open: Set<Request>; started: number } {
   page.on('request', (request) => {
     requests.started++;
     isLeaving ||= request.isNavigationRequest();
-    // A worker's requests never finish if it is terminated first, and its job is tracked anyway.
-    if (!request.url().includes('.worker')) requests.open.add(request);
+    // A worker's requests never finish if it is terminated first, and its job is tracked anyway. Workers share chunks
+    // with embedded figures, which are waited for.
+    const ofWorker = /elsewhere|embed/.test(page.url()) ? /\.worker/ : /\.worker|\/embed\/shared-/;
+    if (!ofWorker.test(request.url())) requests.open.add(request);
   });
   page.on('requestfinished', (request) => requests.open.delete(request));
   page.on('requestfailed', (request) => requests.open.delete(request));

@@ -2,7 +2,7 @@ import { actorsFor } from '../../core/cast/groups.ts';
 import { homemadeLock, type WaitingStyle } from '../../core/cast/homemade-lock.ts';
 import { harmAt, neverHappens } from '../../core/check/harm.ts';
 import { everyoneWakes, wokenAtOnce } from '../../core/check/herd.ts';
-import { sessionActor } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/session.ts';
 import { getsTheLock } from '../../core/check/handed-on.ts';
 import { mutualExclusion } from '../../core/check/mutual-exclusion.ts';
 import { all, type Check, reached } from '../../core/check/verdict.ts';

@@ -1,4 +1,5 @@
-import { lockActor, sessionActor } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/session.ts';
+import { lockActor } from '../../core/cast/zookeeper.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { appenderMachine } from '../../core/machines/report/appender.ts';
 import { reportMachine } from '../../core/machines/report/report.ts';

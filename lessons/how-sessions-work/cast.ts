@@ -1,5 +1,5 @@
 import { registered } from '../../core/cast/registries.ts';
-import { sessionActor } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/session.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
 

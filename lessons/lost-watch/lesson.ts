@@ -5,7 +5,7 @@ import { writerMachine } from '../../core/machines/znode/writer.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { sessionActor } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/session.ts';
 import { ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { outage } from '../../core/lanes/bands.ts';
 import { lesson } from '../kit/lesson.ts';

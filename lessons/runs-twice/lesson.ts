@@ -6,7 +6,7 @@ import { lockMachine } from '../../core/machines/lock/lock.ts';
 import { scheduledJobMachine, type ScheduledJobInput } from '../../core/machines/lock/scheduled-job.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { elector } from '../../core/cast/elections.ts';
-import { sessionActor } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/session.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';

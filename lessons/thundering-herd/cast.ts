@@ -6,7 +6,8 @@ import { timeoutLayer, zooKeeperCall } from '../../core/machines/stack/layers.ts
 import { stack } from '../../core/machines/stack/stack.ts';
 import { type TaskSeekerInput, taskSeekerMachine } from '../../core/machines/tasks/task-seeker.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
-import { lockActor, sessionActor } from '../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../core/cast/session.ts';
+import { lockActor } from '../../core/cast/zookeeper.ts';
 import { poolFiller, createCue } from '../../core/cast/task-pool.ts';
 import { newTask, shop } from './checks.ts';
 

@@ -9,6 +9,7 @@ import { judgeInSteps, verdictOfRun } from '../../lessons/kit/exercise/judge.ts'
 import { loadProgram, playExercise } from '../../lessons/kit/exercise/play.ts';
 import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
 import { exerciseFigure } from '../../lessons/kit/exercise/views.ts';
+import { gunzip } from '../gunzip.ts';
 import { nextTask, onJob } from '../worker.ts';
 import type { CodeOutcome, StagedOutcome } from './outcome.ts';
 
@@ -29,7 +30,7 @@ export type EngineReply = OpponentProgress | CodeOutcome | StagedOutcome;
 async function compileQuickJs(): Promise<WebAssembly.Module> {
   const response = await fetch(wasmUrl).catch(() => undefined);
   if (!response?.ok) throw new Error('the download failed');
-  const bytes = await response.arrayBuffer();
+  const bytes = await (await gunzip(response)).arrayBuffer();
   try {
     return await WebAssembly.compile(bytes);
   } catch (cause) {

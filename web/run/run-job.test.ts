@@ -9,9 +9,10 @@ import type { RunJob } from './job.ts';
 
 const lesson = lessons.find(({ id }) => id === 'timing-not-load')!;
 const job = { lesson: lesson.id, variant: 'burst', knobs: { ...defaultKnobs(lesson), callers: 8 }, decisions: [] };
+const repliesTo = (asked: RunJob) => runJob(asked, lessons);
 
 test('a run comes with its index and its verdicts', () => {
-  const [answer, ...more] = runJob({ ...job, task: { kind: 'run', seed: 7 } });
+  const [answer, ...more] = repliesTo({ ...job, task: { kind: 'run', seed: 7 } });
   expect(more).toEqual([]);
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   expect(answer.run.index.cast.callers).toHaveLength(8);
@@ -20,17 +21,17 @@ test('a run comes with its index and its verdicts', () => {
 });
 
 test('replies can be cloned', () => {
-  for (const answer of runJob({ ...job, variant: 'lock', task: { kind: 'run', seed: 7 } }))
+  for (const answer of repliesTo({ ...job, variant: 'lock', task: { kind: 'run', seed: 7 } }))
     expect(structuredClone(answer)).toEqual(answer);
 });
 
 test('a check replies once per seed', () => {
-  const answers = [...runJob({ ...job, task: { kind: 'check', seeds: [1, 2, 3] } })];
+  const answers = [...repliesTo({ ...job, task: { kind: 'check', seeds: [1, 2, 3] } })];
   expect(answers.map((answer) => answer.kind === 'checked' && answer.seed)).toEqual([1, 2, 3]);
 });
 
 test('a saved run is the file that the command line would write', () => {
-  const [answer] = runJob({ ...job, task: { kind: 'save', seed: 7 } });
+  const [answer] = repliesTo({ ...job, task: { kind: 'save', seed: 7 } });
   if (answer?.kind !== 'saved') throw new Error(JSON.stringify(answer));
   const trace = readTrace(answer.ndjson);
   expect(trace.truncated).toBe(false);
@@ -39,20 +40,20 @@ test('a saved run is the file that the command line would write', () => {
 
 test('killing a process that isn’t in the run changes nothing', () => {
   const task = { kind: 'save', seed: 7 } as const;
-  const kill = (process: string) => [...runJob({ ...job, decisions: [parseDecision(`kill:${process}@5`)], task })];
-  expect(kill('caller-9')).toEqual([...runJob({ ...job, task })]);
-  expect(kill('caller-8')).not.toEqual([...runJob({ ...job, task })]);
+  const kill = (process: string) => [...repliesTo({ ...job, decisions: [parseDecision(`kill:${process}@5`)], task })];
+  expect(kill('caller-9')).toEqual([...repliesTo({ ...job, task })]);
+  expect(kill('caller-8')).not.toEqual([...repliesTo({ ...job, task })]);
 });
 
 test('an unknown lesson is an error', () => {
   const job: RunJob = { lesson: 'no-such', variant: 'x', knobs: {}, decisions: [], task: { kind: 'run', seed: 1 } };
-  expect(() => [...runJob(job)]).toThrow('there is no lesson no-such/x');
+  expect(() => [...repliesTo(job)]).toThrow('there is no lesson no-such/x');
 });
 
 test('the run of a lesson comes with its figure, past the end of the run, and its events are decisive', () => {
   const knobs = { sessionTimeoutMs: 10_000, silentFromMs: 2000, silenceMs: 60_000, workMs: 4500, latencyMs: 10 };
   const task = { kind: 'run', seed: 7 } as const;
-  const [answer] = runJob({ lesson: 'two-holders', variant: 'as-written', knobs, decisions: [], task });
+  const [answer] = repliesTo({ lesson: 'two-holders', variant: 'as-written', knobs, decisions: [], task });
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   const { figure, index } = answer.run;
   expect(figure.lanes.map(({ name }) => name)).toEqual(['The lock', 'Ana', 'Bo', 'The report']);
@@ -63,15 +64,15 @@ test('the run of a lesson comes with its figure, past the end of the run, and it
 });
 
 test('a recording gives the recorded run, and any other file is an error', () => {
-  const [run] = runJob({ ...job, task: { kind: 'run', seed: 7 } });
-  const [saved] = runJob({ ...job, task: { kind: 'save', seed: 7 } });
+  const [run] = repliesTo({ ...job, task: { kind: 'run', seed: 7 } });
+  const [saved] = repliesTo({ ...job, task: { kind: 'save', seed: 7 } });
   if (run?.kind !== 'run' || saved?.kind !== 'saved') throw new Error('neither run nor file');
-  const [read] = runJob({ ...job, task: { kind: 'read', ndjson: saved.ndjson } });
+  const [read] = repliesTo({ ...job, task: { kind: 'read', ndjson: saved.ndjson } });
   if (read?.kind !== 'run') throw new Error(JSON.stringify(read));
   expect(read.run.index.moments).toEqual(run.run.index.moments);
   expect(read.run.findings).toEqual(run.run.findings);
   const html = { kind: 'read', ndjson: '<!doctype html>' } as const;
-  expect(() => [...runJob({ ...job, task: html })]).toThrow(/^line 1: this is not a trace/);
+  expect(() => [...repliesTo({ ...job, task: html })]).toThrow(/^line 1: this is not a trace/);
 });
 
 describe('a story’s run, changed by the reader', () => {
@@ -91,7 +92,7 @@ describe('a story’s run, changed by the reader', () => {
     [15_000, 'shortest', 'harm'],
     [20_000, 'late after 20\u00a0s', 'harm'],
   ])('frozen for %i ms: %s', (silenceMs, html, grade) => {
-    const [answer] = runJob(turned(silenceMs));
+    const [answer] = repliesTo(turned(silenceMs));
     expect(answer).toMatchObject({ kind: 'tried', html, grade, figure: { endMs: 25_000 } });
   });
 
@@ -102,7 +103,7 @@ describe('a story’s run, changed by the reader', () => {
       { when: 'else', html: 'fine' },
     ];
     const say = (knobs: RunJob['knobs']) => [
-      ...runJob({ ...job, knobs, task: { ...job.task, answers } as RunJob['task'] }),
+      ...repliesTo({ ...job, knobs, task: { ...job.task, answers } as RunJob['task'] }),
     ];
     expect(say({ workMs: 8000 })).toMatchObject([{ html: 'longer' }]);
     expect(say({ workMs: 7000 })).toMatchObject([{ html: 'fine' }]);
@@ -111,7 +112,7 @@ describe('a story’s run, changed by the reader', () => {
   test('many runs of a remedy come in the order of their danger, each with what is needed to open it', () => {
     const task = { kind: 'strokes', runs: 12 } as const;
     const strokes = (variant: string) =>
-      [...runJob({ ...turned(0), variant, task })].map((answer) => {
+      [...repliesTo({ ...turned(0), variant, task })].map((answer) => {
         if (answer.kind !== 'stroke') throw new Error(JSON.stringify(answer));
         return answer.stroke;
       });
@@ -125,7 +126,7 @@ describe('a story’s run, changed by the reader', () => {
 
   test('its figure can be drawn again', () => {
     const task = { kind: 'draw', seed: 7 } as const;
-    expect([...runJob({ ...job, task })]).toMatchObject([{ kind: 'drawn', figure: { lanes: expect.any(Array) } }]);
+    expect([...repliesTo({ ...job, task })]).toMatchObject([{ kind: 'drawn', figure: { lanes: expect.any(Array) } }]);
   });
 
   test('a playground set has no story to run', () => {

@@ -19,7 +19,6 @@ import {
   type Choices,
 } from '../../lessons/kit/run.ts';
 import { stagedRun } from '../../lessons/kit/stage.ts';
-import { lessons } from '../../lessons/index.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { gradedRuns } from '../../lessons/kit/story/fifty-runs.ts';
@@ -28,7 +27,7 @@ import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Runs a job and yields its replies. @throws when the lesson doesn't exist or can't be run that way. */
-export function* runJob(job: RunJob, known: readonly Model[] = lessons): Generator<RunReply> {
+export function* runJob(job: RunJob, known: readonly Model[]): Generator<RunReply> {
   const { task } = job;
   const { lesson, variant } = find(job, known);
   const chosen = choicesIn(job, variant);

@@ -1,4 +1,3 @@
-import { lessons } from '../../lessons/index.ts';
 import { isSet } from '../../lessons/extras/playground/set.ts';
 import type { Model } from '../../lessons/kit/model.ts';
 import { onJob } from '../worker.ts';
@@ -9,9 +8,12 @@ onJob<RunJob, RunReply>(async (job, reply) => {
   for (const result of runJob(job, await modelsFor(job.lesson))) reply(result);
 });
 
-/** Sets and primers are loaded only for their own runs. */
+const lessons = import.meta.glob<Model>(['../../lessons/*/lesson.ts', '!**/kit/*'], { import: 'default' });
+
+/** Loads only what the run needs. */
 async function modelsFor(id: string): Promise<readonly Model[]> {
-  if (lessons.some((lesson) => lesson.id === id)) return lessons;
+  const loadLesson = lessons[`../../lessons/${id}/lesson.ts`];
+  if (loadLesson) return [await loadLesson()];
   if (isSet({ id })) return (await import('../../lessons/extras/playground/sets.ts')).allSets;
   return (await import('../../lessons/primer-models.ts')).primerModels;
 }

@@ -4,7 +4,7 @@ import { joinIntervals } from '../../facts/intervals.ts';
 import { effectsIn, stepsOf } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { lockMachine } from '../../machines/lock/lock.ts';
-import { sessionActor } from '../../cast/zookeeper.ts';
+import { sessionActor } from '../../cast/session.ts';
 import { kazooLockOf } from '../../cast/kazoo.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs } from '../../lanes/beliefs.ts';

@@ -13,7 +13,8 @@ import { leaseZnodeMachine } from '../../../core/machines/agreement/lease-znode.
 import { leaseMachine } from '../../../core/machines/agreement/lease.ts';
 import { naiveConsensusMachine } from '../../../core/machines/agreement/naive-consensus.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
-import { resource, sessionActor } from '../../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../../core/cast/session.ts';
+import { resource } from '../../../core/cast/zookeeper.ts';
 import { logNodes, tablesOf } from '../../../core/cast/replicated-log.ts';
 import { choice, count, ms } from '../../kit/knobs.ts';
 import { twoHolders, lateWrite } from '../../kit/outcome/locks.ts';

@@ -1,7 +1,7 @@
 /** What several exercises put around the reader's code. */
 
 import { bank, withStatement } from '../../../core/cast/calls.ts';
-import { sessionActor } from '../../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../../core/cast/session.ts';
 import { chargesOf } from '../../../core/facts/charges.ts';
 import { actsOf, type CodePlace } from '../../../core/facts/programs.ts';
 import type { Step } from '../../../core/facts/steps.ts';

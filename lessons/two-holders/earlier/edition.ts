@@ -7,8 +7,7 @@ import { reached } from '../../../core/check/verdict.ts';
 import { learnsLate } from '../checks.ts';
 import type { LockHolderInput } from '../../../core/machines/lock/holder.ts';
 import { type Fault, serverNames } from '../../../core/scenario/faults.ts';
-import { lockHolder, resource } from '../../../core/cast/zookeeper.ts';
-import { kazooLockHolder } from '../../../core/cast/kazoo.ts';
+import { kazooLockHolder, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import type { Edition } from '../../kit/model.ts';
 import { ms, sessionTimeoutKnob } from '../../kit/knobs.ts';
 

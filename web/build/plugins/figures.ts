@@ -10,7 +10,7 @@ const budgets = { first: 20_000, further: 6000 };
 
 const element = 'zootrope-figure';
 
-/** Two builds, in this order. The element must work as a classic script, so it has no imports; the lessons share chunks. */
+/** Two builds, in this order. The element must work as a classic script, so it has no imports; the lessons share chunks with the workers. */
 export const figureEnvironments = { element: 'figure_element', lessons: 'figure_lessons' };
 
 /** Figures for other pages, in `embed/` beside the site: the element, and the lessons' modules. @param root the repository. */
@@ -23,16 +23,16 @@ function environments(root: string): Plugin {
     name: 'zootrope:figure-environments',
     apply: 'build',
     config({ root: base = '.', build: { outDir = 'dist' } = {} }) {
-      const options = optionsIn(resolve(base, outDir, 'embed'));
       return {
         environments: {
-          [figureEnvironments.element]: options(
-            { [element]: `${root}/web/embed/${element}.ts` },
+          [figureEnvironments.element]: optionsIn(
+            resolve(base, outDir, 'embed'),
+            `${root}/web/embed/${element}.ts`,
             // A classic script's top-level names are global, so a second copy on the page would clash.
-            { codeSplitting: false, format: 'iife' },
+            { codeSplitting: false, format: 'iife', entryFileNames: '[name].js' },
           ),
           // A placeholder entry, until the generator has listed the others.
-          [figureEnvironments.lessons]: options({ names: '/embed/names.js' }, { codeSplitting: true }),
+          [figureEnvironments.lessons]: optionsIn(resolve(base, outDir), '/embed/names.js'),
         },
       };
     },
@@ -59,7 +59,7 @@ function lessonsBuild(generator: Generator): Plugin {
     name: 'zootrope:lesson-figures',
     applyToEnvironment: ({ name }) => name === figureEnvironments.lessons,
     async options(options) {
-      return { ...options, input: Object.fromEntries((await modules()).map((name) => [name, `/embed/${name}.js`])) };
+      return { ...options, input: (await modules()).map((name) => `/embed/${name}.js`) };
     },
     // Components get their styles from `embeddedStyles` instead. Emptying the imported sheets would empty the site's too.
     transform: {
@@ -69,11 +69,11 @@ function lessonsBuild(generator: Generator): Plugin {
     },
     generateBundle(_, bundle) {
       const { root: base, build } = this.environment.config;
-      const elementCode = readFileSync(resolve(base, build.outDir, `${element}.js`), 'utf8');
+      const elementCode = readFileSync(resolve(base, build.outDir, `embed/${element}.js`), 'utf8');
       for (const output of Object.values(bundle)) {
-        const isLesson = output.type === 'chunk' && output.isEntry && `${output.name}-live.js` in bundle;
+        const isLesson = output.type === 'chunk' && output.isEntry && `embed/${output.name}-live.js` in bundle;
         if (!isLesson) continue;
-        const file = `embed/${output.fileName}`;
+        const file = output.fileName;
         reportBudget(this, `embed/${element}.js with ${file}`, [elementCode, output.code], budgets.first);
         reportBudget(this, file, [output.code], budgets.further);
       }
@@ -94,11 +94,12 @@ function elementForDevServer(): Plugin {
   };
 }
 
-function optionsIn(outDir: string) {
-  return (input: Record<string, string>, output: Rolldown.OutputOptions): EnvironmentOptions => ({
+function optionsIn(outDir: string, input: string, output: Rolldown.OutputOptions = {}): EnvironmentOptions {
+  return {
     // A client build would add Vite's preload helper, which these few imports don't need.
     consumer: 'server',
-    resolve: { conditions: ['browser', 'production', 'import', 'default'], noExternal: true },
+    keepProcessEnv: false,
+    resolve: { conditions: ['module', 'browser', 'production', 'import', 'default'], noExternal: true },
     build: {
       outDir,
       emptyOutDir: false,
@@ -110,12 +111,7 @@ function optionsIn(outDir: string) {
       cssTarget: ['chrome123', 'firefox121', 'safari17.5'],
       reportCompressedSize: false,
       emitAssets: true,
-      rolldownOptions: {
-        input,
-        preserveEntrySignatures: 'strict',
-        // Chunks are hashed: a cached older entry must never import a different chunk under the same name.
-        output: { ...output, entryFileNames: '[name].js', chunkFileNames: 'shared-[hash].js' },
-      },
+      rolldownOptions: { input, output, platform: 'browser', preserveEntrySignatures: 'allow-extension' },
     },
-  });
+  };
 }

@@ -55,8 +55,8 @@ export function templates(root: string): Plugin {
   };
 }
 
-/** Few visits begin on the pages of these templates. A copy of the styles in each would add 400 kB to the package. */
-const withLinkedStyles = ['manual', 'workshop', 'map', 'glossary', 'locks', 'course', 'gateway'];
+/** These templates have many pages, or few visits begin on them. A copy of the styles in each would add 900 kB to the package. */
+const withLinkedStyles = ['story', 'manual', 'workshop', 'map', 'glossary', 'locks', 'course', 'gateway'];
 
 const styleLink = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g;
 

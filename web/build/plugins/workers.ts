@@ -1,63 +1,117 @@
 import { posix } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { build, normalizePath, type Plugin, type Rolldown } from 'vite';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { neededBy } from './budget.ts';
-import { guestScript } from './guest.ts';
+import { figureEnvironments } from './figures.ts';
 
 const workerUrl = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
+const isWorker = (id?: string | null): boolean => id?.endsWith('.worker.ts') === true;
 
-/** Bundles the workers together. Vite would give each its own copy of the simulator. @param root the repository. */
-export function sharedWorkers(root: string): Plugin {
+/** Bundles the workers with the embedded figures. Vite would give each its own copy of the simulator. @param root the repository. */
+export function sharedWorkers(root: string): Plugin[] {
+  let onBundled!: (bundle: Rolldown.OutputBundle) => void;
+  const bundled = new Promise<Rolldown.OutputBundle>((resolve) => (onBundled = resolve));
+  return [bundleWorkers(root, onBundled), linkWorkers(bundled.then(filesOfWorkers))];
+}
+
+function bundleWorkers(root: string, onBundled: (bundle: Rolldown.OutputBundle) => void): Plugin {
+  let embedded: Set<string>;
+  let groupOf: (id: string) => string | null;
+
+  function chunkFileNames({ name, moduleIds }: Rolldown.PreRenderedChunk): string {
+    // People copy `embed/` alone. The hash keeps a cached older entry from importing a different chunk.
+    if (/^(shared|rolldown)-/.test(name) || moduleIds.every((id) => embedded.has(id))) return 'embed/shared-[hash].js';
+    // The service worker knows the exercises' engine by this name.
+    const isEngine = moduleIds.some((id) => /quickjs|\/lessons\/[\w-]+\/exercise/.test(id));
+    return `assets/${isEngine ? 'engine' : '[name]'}.worker-[hash].js`;
+  }
+
+  return {
+    name: 'zootrope:bundle-workers',
+    applyToEnvironment: ({ name }) => name === figureEnvironments.lessons,
+    options(options) {
+      const workers = globSync('web/**/*.worker.ts', { cwd: root, absolute: true }).sort();
+      return { ...options, input: [...(options.input as string[]), ...workers] };
+    },
+    buildEnd() {
+      const figures = [...this.getModuleIds()].filter((id) => id.includes('/web/embed/'));
+      embedded = importedBy(this, figures, 'all');
+      groupOf = firstFigureGroups(this, normalizePath(root));
+    },
+    outputOptions: (options) => ({
+      ...options,
+      entryFileNames: ({ facadeModuleId }) =>
+        isWorker(facadeModuleId) ? 'assets/[name]-[hash].js' : 'embed/[name].js',
+      chunkFileNames,
+      codeSplitting: {
+        includeDependenciesRecursively: false,
+        groups: [{ debugName: 'first figure', name: (id) => groupOf(id) }],
+      },
+    }),
+    writeBundle: (_, bundle) => onBundled(bundle),
+  };
+}
+
+/** What a text's first figure needs comes in a few large files, which compress better. Lessons don't need the language's. */
+function firstFigureGroups(graph: Rolldown.PluginContext, root: string): (id: string) => string | null {
+  const neededFor = (file: string) => importedBy(graph, [`${root}/core/${file}.ts`], 'static');
+  const always = neededFor('language/lazy');
+  const [locks, calls] = [neededFor('language/build/locks'), neededFor('language/build/calls')];
+  // Lessons on locks import the model, and would get all call policies with it.
+  const model = neededFor('machines/workload/model');
+  function usersOf(id: string): string | undefined {
+    if (always.has(id) || (locks.has(id) && calls.has(id))) return 'all';
+    if (calls.has(id)) return model.has(id) ? 'model' : 'calls';
+    return locks.has(id) ? 'locks' : undefined;
+  }
+  return (id) => {
+    const users = usersOf(id);
+    const [, part = 'simulator'] = /\/core\/(language|text)\//.exec(id) ?? [];
+    return !users || id.endsWith('/lazy.ts') ? null : `shared-${part}-${users}`;
+  };
+}
+
+function importedBy(graph: Rolldown.PluginContext, entries: string[], imports: 'static' | 'all'): Set<string> {
+  const reached = new Set(entries);
+  for (const id of reached) {
+    const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {};
+    for (const next of [...importedIds, ...(imports === 'all' ? dynamicallyImportedIds : [])]) reached.add(next);
+  }
+  return reached;
+}
+
+type WorkerFile = Pick<Rolldown.OutputChunk, 'fileName' | 'facadeModuleId' | 'code'>;
+
+function filesOfWorkers(bundle: Rolldown.OutputBundle): WorkerFile[] {
+  const chunks = Object.values(bundle).filter((file) => file.type === 'chunk');
+  const reached = new Set(chunks.filter(({ facadeModuleId }) => isWorker(facadeModuleId)));
+  for (const { imports, dynamicImports } of reached)
+    for (const name of [...imports, ...dynamicImports]) if (bundle[name]?.type === 'chunk') reached.add(bundle[name]);
+  return [...reached].map((chunk) => {
+    const { fileName, facadeModuleId, code, imports } = chunk;
+    // A worker can't preload. Naming its indirect imports too gets them all in one round trip.
+    const indirect = isWorker(facadeModuleId) ? neededBy(chunk, bundle).slice(1 + imports.length) : [];
+    return { fileName, facadeModuleId, code: code + indirect.map((file) => `\nimport"../${file.fileName}";`).join('') };
+  });
+}
+
+/** Adds the workers' files to the pages' bundle, so that the service worker caches them too. */
+function linkWorkers(files: Promise<WorkerFile[]>): Plugin {
   const urls = new Map<string, string>();
   return {
-    name: 'zootrope:shared-workers',
+    name: 'zootrope:link-workers',
     apply: 'build',
     enforce: 'pre',
     applyToEnvironment: ({ name }) => name === 'client',
-    async buildStart() {
-      const bundle = await bundleWorkers(root);
-      for (const [fileName, file] of Object.entries(bundle)) {
-        const source = file.type === 'chunk' ? withAllImports(file, bundle) : file.source;
-        const reference = this.emitFile({ type: 'asset', fileName, source });
-        if (file.type === 'chunk' && file.isEntry)
-          urls.set(normalizePath(file.facadeModuleId!), `import.meta.ROLLUP_FILE_URL_${reference}`);
-      }
-    },
     transform: {
       filter: { code: '.worker.ts' },
-      handler: (code, id) =>
-        code.replace(workerUrl, (url, path: string) => urls.get(posix.join(id, '..', path)) ?? url),
+      async handler(code, id) {
+        for (const { fileName, facadeModuleId, code: source } of (await files).splice(0)) {
+          const reference = this.emitFile({ type: 'asset', fileName, source });
+          if (facadeModuleId) urls.set(normalizePath(facadeModuleId), `import.meta.ROLLUP_FILE_URL_${reference}`);
+        }
+        return code.replace(workerUrl, (url, path: string) => urls.get(posix.join(id, '..', path)) ?? url);
+      },
     },
   };
-}
-
-async function bundleWorkers(root: string): Promise<Rolldown.OutputBundle> {
-  const rolldownOptions = {
-    // A text's first figure waits for play.worker.ts, and shared chunks would add 11 kB to that download.
-    input: globSync('web/**/*.worker.ts', { cwd: root, absolute: true, ignore: '**/play.worker.ts' }).sort(),
-    output: { entryFileNames: 'assets/[name]-[hash].js', chunkFileNames },
-  };
-  const { output } = (await build({
-    root,
-    configFile: false,
-    logLevel: 'warn',
-    plugins: [guestScript(root)],
-    // A client build would add Vite's preload helper, which needs a window.
-    ssr: { target: 'webworker', noExternal: true },
-    experimental: { renderBuiltUrl: (file) => ({ runtime: `new URL('../${file}', import.meta.url).href` }) },
-    build: { ssr: true, ssrEmitAssets: true, write: false, minify: true, target: 'es2023', rolldownOptions },
-  })) as Rolldown.RolldownOutput;
-  return Object.fromEntries(output.map((file) => [file.fileName, file]));
-}
-
-function chunkFileNames({ moduleIds, isDynamicEntry }: Rolldown.PreRenderedChunk): string {
-  // The service worker knows the exercises' engine by this name.
-  const name = moduleIds.some((id) => /quickjs|\/lessons\/[\w-]+\/exercise/.test(id)) ? 'engine' : '[name]';
-  return `assets/${name}${isDynamicEntry ? '' : '.worker'}-[hash].js`;
-}
-
-/** A worker can't preload. Naming its indirect imports too gets them all in one round trip. */
-function withAllImports(chunk: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): string {
-  const indirect = chunk.isEntry ? neededBy(chunk, bundle).slice(1 + chunk.imports.length) : [];
-  return chunk.code + indirect.map(({ fileName }) => `\nimport"../${fileName}";`).join('');
 }

@@ -1,8 +1,7 @@
 /** Workers that share a lock and write to the resource it protects. */
 
 import { actorsFor } from '../../../../core/cast/groups.ts';
-import { kazooLockHolder } from '../../../../core/cast/kazoo.ts';
-import { lockHolder, resource } from '../../../../core/cast/zookeeper.ts';
+import { kazooLockHolder, lockHolder, resource } from '../../../../core/cast/zookeeper.ts';
 import { stepsInto } from '../../../../core/facts/steps.ts';
 import { bothHold } from '../../../../core/lanes/bands.ts';
 import { beliefs } from '../../../../core/lanes/beliefs.ts';

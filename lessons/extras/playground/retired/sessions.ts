@@ -5,7 +5,7 @@ import { actorsFor } from '../../../../core/cast/groups.ts';
 import { connection } from '../../../../core/lanes/session.ts';
 import { clientPresets, type ClientPreset } from '../../../../core/machines/session/behaviour.ts';
 import type { Cue, Scenario } from '../../../../core/scenario/scenario.ts';
-import { sessionActor } from '../../../../core/cast/zookeeper.ts';
+import { sessionActor } from '../../../../core/cast/session.ts';
 import { expiredSessions, lostConnections } from '../../../kit/outcome/sessions.ts';
 import { networkKnobs, setOf, staged } from '../set.ts';
 

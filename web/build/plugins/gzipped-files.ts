@@ -3,14 +3,14 @@ import { basename } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 
-/** Puts the recordings into the built site gzipped, at under a tenth of their size. `fetchRecording` unpacks them. */
-export function compressedRecordings(): Plugin {
+/** Puts the recordings and QuickJS into the built site gzipped. `gunzip` unpacks them. */
+export function gzippedFiles(): Plugin {
   return {
-    name: 'zootrope:compressed-recordings',
+    name: 'zootrope:gzipped-files',
     apply: 'build',
     enforce: 'pre',
     load: {
-      filter: { id: /\.ndjson\?url$/ },
+      filter: { id: /\.(ndjson|wasm)\?url$/ },
       handler(id) {
         const file = id.replace(/\?url$/, '');
         const source = gzipSync(readFileSync(file), { level: 9 });
