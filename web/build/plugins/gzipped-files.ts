@@ -15,7 +15,10 @@ export function gzippedFiles(): Plugin {
         const file = id.replace(/\?url$/, '');
         const source = gzipSync(readFileSync(file), { level: 9 });
         const reference = this.emitFile({ type: 'asset', name: `${basename(file, '.ndjson')}.gz`, source });
-        return `export default import.meta.ROLLUP_FILE_URL_${reference};`;
+        const url = `import.meta.ROLLUP_FILE_URL_${reference}`;
+        if (this.environment.name === 'client') return `export default ${url};`;
+        // Workers are bundled like server code, for which Vite gives a path from the site's root.
+        return `export default new URL('../' + ${url}, import.meta.url).href;`;
       },
     },
   };
