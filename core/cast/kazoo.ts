@@ -4,10 +4,14 @@ import type { Actors } from '../kernel/actor.ts';
 import { kazooLockMachine } from '../machines/lock/kazoo-lock.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
 import { sessionActor } from './session.ts';
-import type { LockSettings } from './zookeeper.ts';
 
 /** The input of kazoo's lock: it has no permits, and its GUID is derived from its owner's name. */
-export type KazooLockSettings = Omit<LockSettings, 'permits'> & { acquireTimeoutMs?: number };
+export interface KazooLockSettings {
+  path: string;
+  sessionTimeoutMs: number;
+  servers: number;
+  acquireTimeoutMs?: number;
+}
 
 /** kazoo's lock and client, as written. The lock reports no doubt or loss, so the asker gets the client's session events. */
 export function kazooLockOf(name: string, asker: string, settings: KazooLockSettings): Actors {

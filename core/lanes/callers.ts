@@ -1,12 +1,13 @@
 import { participantOf } from '../trace/participant-of.ts';
-import type { LaneOf, LaneRead, RunView } from '../frame/figure/run.ts';
+import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { requestsIn } from '../facts/calls.ts';
-import { stepsOf, effectsIn } from '../facts/steps.ts';
+import { stepsOf } from '../facts/steps.ts';
 import { markOf } from './states.ts';
-import type { Mark, Span, Lane } from '../frame/figure/figure.ts';
+import type { Lane } from '../frame/figure/figure.ts';
 import { textOf } from '../trace/fields.ts';
 import { type LookChange, ground, inTurn } from '../frame/figure/spans.ts';
 import { counted } from '../text/count.ts';
+import { type CallerTurn, turns } from './turns.ts';
 
 /**
  * A thin row for each of many callers, in the order in which they are served: how long each waited, with a
@@ -27,31 +28,6 @@ export function callers(id: string, name: string): LaneOf {
       return { askedMs: calls[0]!.atMs, fromMs, toMs, wastedMs, waits: { tone, says: 'waits' } };
     });
     return { id, name, ...turns(all, 'is served'), counts: 'refused calls' };
-  };
-}
-
-export interface CallerTurn {
-  askedMs: number;
-  fromMs: number;
-  toMs: number;
-  /** When it made a wasted request. */
-  wastedMs: readonly number[];
-  /** How the row looks while it waits. */
-  waits: Pick<Span, 'tone' | 'says'>;
-}
-
-/** A thin row for each caller in the order of their turns, with its wait, its turn, and a tick for each wasted request. */
-export function turns(unsorted: readonly CallerTurn[], says: string): Pick<LaneRead, 'rows' | 'spans' | 'marks'> {
-  const all = unsorted.toSorted((a, b) => (a.fromMs === b.fromMs ? 0 : a.fromMs - b.fromMs));
-  return {
-    rows: all.length,
-    spans: all.flatMap(({ askedMs, fromMs, toMs, waits }, row): Span[] => [
-      { row, fromMs: askedMs, toMs: fromMs, look: 'thin', ...waits },
-      { row, fromMs, toMs, look: 'bar', tone: 'holds', says },
-    ]),
-    marks: all.flatMap(({ wastedMs }, row) =>
-      wastedMs.map((atMs): Mark => ({ row, atMs, look: 'tick', tone: 'harm' })),
-    ),
   };
 }
 
@@ -113,26 +89,5 @@ export function queue(id: string, name: string, address: string): LaneOf {
       return { ...span, atMs: span.fromMs, ...(hasCaughtUp && { says: 'has caught up' }) };
     });
     return { id, name, spans: inTurn(changes) };
-  };
-}
-
-/** Increments closer together than this fraction of the elapsed time are drawn as one. */
-const tooClose = 1 / 1000;
-
-/**
- * A running total.
- *
- * @param counts what is counted: `requests`.
- * @param effect the type of the effects that are counted: `submit`.
- */
-export function total(id: string, name: string, counts: string, effect: string): LaneOf {
-  return (run) => {
-    const stairs: Lane['stairs'] = [];
-    for (const [i, { atMs }] of effectsIn(stepsOf(run.trace), effect).entries()) {
-      const last = stairs.at(-1);
-      if (last && atMs - last.atMs < atMs * tooClose) last.count = i + 1;
-      else stairs.push({ atMs, count: i + 1 });
-    }
-    return { id, name, stairs, counts };
   };
 }

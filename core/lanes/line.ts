@@ -5,7 +5,7 @@ import { during } from '../frame/figure/spans.ts';
 import { beliefs } from './beliefs.ts';
 import { stopAt, markOf } from './states.ts';
 import { textOf } from '../trace/fields.ts';
-import { type CallerTurn, turns } from './callers.ts';
+import { type CallerTurn, turns } from './turns.ts';
 
 /** A place that is cleared within this time is not worth showing. */
 const soonMs = 500;

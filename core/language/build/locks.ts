@@ -12,7 +12,7 @@ import { inLine, waitingLine } from '../../lanes/line.ts';
 import { lock, lockSpans } from '../../lanes/lock.ts';
 import { stopAt } from '../../lanes/states.ts';
 import { stored } from '../../lanes/stored.ts';
-import { total } from '../../lanes/callers.ts';
+import { total } from '../../lanes/total.ts';
 import { crossingMs, deadlocksIn, whyNoDeadlock, type HoldingsAt } from './deadlocks.ts';
 import {
   exceedsKazoo,

@@ -4,7 +4,7 @@ import { actorsFor } from '../../../core/cast/groups.ts';
 import { homemadeLock } from '../../../core/cast/homemade-lock.ts';
 import { everyoneWakes, wokenAtOnce } from '../../../core/check/herd.ts';
 import { reached } from '../../../core/check/verdict.ts';
-import { total } from '../../../core/lanes/callers.ts';
+import { total } from '../../../core/lanes/total.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { holding, lockHolder, resource } from '../../../core/cast/zookeeper.ts';
 import { crowding, namesOf } from '../cast.ts';

@@ -2,7 +2,7 @@
 
 import { actorsFor, named } from '../../../core/cast/groups.ts';
 import { type Check, reached } from '../../../core/check/verdict.ts';
-import { total } from '../../../core/lanes/callers.ts';
+import { total } from '../../../core/lanes/total.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { taskRulesAsWritten, expectedWins, type TaskRules } from '../../../core/machines/tasks/task-rules.ts';
 import { type Edition } from '../../kit/model.ts';
