@@ -57,6 +57,6 @@ test('calls that overtake each other are drawn once', () => {
 
 test('every line of a diagram is painted', () => {
   const { shapes, rules } = sequenceDrawing(breaker, undefined, 'wide');
-  const looks = new Set(shapes.filter(({ is }) => is === 'path').map(({ look }) => look));
+  const looks = new Set(shapes.flatMap((shape) => (shape.is === 'path' ? shape.look : [])));
   expect([...looks].filter((look) => Object.keys(paintOf('path', look, 'light', rules)).length === 0)).toEqual([]);
 });
