@@ -1,3 +1,4 @@
+import { formatTime } from '../parse/tokens.ts';
 import { formatList } from '../../text/sentence.ts';
 import { counted } from '../../text/count.ts';
 import { joinIntervals } from '../../facts/intervals.ts';
@@ -160,8 +161,7 @@ function judgementOf(claim: Assertion, run: RunView, setup: Setup): Judgement {
   if ('counter' in claim) return judgeCount(claim, part, run, setup);
   if ('least' in claim) return often(claim, part, run, setup);
   if (claim.how === 'never') return never(claim, part, run, setup);
-  const opposite = opposites[claim.event.does];
-  return opposite ? everyTime(claim, opposite, part, run, setup) : always(claim, part, run, setup);
+  return (claim.event.does in opposites ? everyTime : always)(claim, part, run, setup);
 }
 
 /** `at most 2 give up`, `3 succeed before 5 s`: an upper limit on how many do something, at once or in turn. */
@@ -279,16 +279,10 @@ function describeNone(
 const opposites: Partial<Record<ScriptEvent['does'], ScriptEvent['does']>> = { succeed: 'giveUp', giveUp: 'succeed' };
 
 /** `web always succeeds`: it does at least once, and never fails. */
-function everyTime(
-  claim: EventAssertion,
-  opposite: ScriptEvent['does'],
-  part: Interval,
-  run: RunView,
-  setup: Setup,
-): Judgement {
+function everyTime(claim: EventAssertion, part: Interval, run: RunView, setup: Setup): Judgement {
   const { bound } = claim;
   const event = claim.event.count ? { ...alone(claim.event, 'somebody'), isState: false } : claim.event;
-  const exception = never({ ...claim, event: { ...event, does: opposite } }, part, run, setup);
+  const exception = never({ ...claim, event: { ...event, does: opposites[event.does]! } }, part, run, setup);
   if (!exception.holds) return exception;
   const times = timesOf(event, run, setup);
   const [first] = times.filter(touches(part));
@@ -396,8 +390,15 @@ function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): J
   const covers = ({ fromMs, toMs }: Interval) => fromMs <= atMs && atMs <= toMs;
   // Verdicts round their times, so “at 22 s” has to match what is shown as 22 s.
   const matches = (time: Interval) => covers(time) || formatDuration(time.fromMs) === formatDuration(atMs);
+  // Rounding must not make both `somebody` and `nobody` true. A fault strikes a microsecond after its time.
+  const hasOpposite = ['somebody', 'nobody'].includes(event.who) && ['hold', 'lead'].includes(event.does);
+  const nobody = { who: 'nobody', does: event.does, path: event.path };
+  const isFree = hasOpposite && isIn(timesOf(nobody, run, setup), atMs + 0.001);
+  const isRefuted = hasOpposite && isFree !== (event.who === 'nobody');
   // A count that has been passed by then doesn't match.
-  const now = times.find((time) => matches(time) && (!event.count || time.toMs > atMs));
+  const now = times.find((time) => !isRefuted && matches(time) && (!event.count || time.toMs > atMs));
+  if (isRefuted && isFree && times.some(matches))
+    return { holds: false, says: `${describeEvent(event, setup).never} at exactly ${formatTime(atMs)}.`, atMs };
   const holder = event.who === 'nobody' && !now && holdersOf(run, setup, event.path).find(covers);
   if (holder) {
     const { does } = describeEvent({ ...event, who: holder.participant }, setup);

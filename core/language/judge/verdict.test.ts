@@ -199,3 +199,14 @@ test.each([
 ])('the end of a run decides nothing: %s', (text, says) => {
   expect(verdictOn(text)).toMatch(says);
 });
+
+test.each([
+  ['30 s', false],
+  ['30.4 s', true],
+  ['35 s', true],
+  ['35.4 s', false],
+])('at %s, either somebody or nobody holds the lock', (time, isHeld) => {
+  const claims = ['somebody', 'nobody'].map((who) => `expect ${who} holds the lock at ${time}`);
+  const { judged } = run(['30 s: ana takes /lock, works 5 s', ...claims].join('\n'), { draws: false });
+  expect(judged!.map(({ holds }) => holds)).toEqual([isHeld, !isHeld]);
+});
