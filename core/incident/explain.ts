@@ -136,15 +136,11 @@ function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity,
     .slice(-maxCompared)
     .flatMap((loss) => {
       const client = logs.get(loss.lost.ephemeral.session)!;
+      const { log } = client;
       const aftermath =
-        'sureUntilMs' in client.log
-          ? aftermathFromTrace(client.log, loss.lost)
-          : aftermathFromLog(
-              client.log,
-              loss.lost,
-              otherHoldings(loss, client.log, holds.get(client)),
-              limitsAt(loss.lost, history),
-            );
+        'sureUntilMs' in log
+          ? aftermathFromTrace(log, loss.lost)
+          : aftermathFromLog(log, loss.lost, otherHoldings(loss, log, holds.get(client)), limitsAt(loss.lost, history));
       return aftermath ? [{ ...loss, aftermath, harm: harmOf(loss, aftermath) }] : [];
     });
   const most = Math.max(...compared.map(({ harm }) => harm));

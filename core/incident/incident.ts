@@ -64,7 +64,7 @@ export function worstLoss(losses: readonly LockLoss[]): LockLoss | undefined {
 }
 
 /** Servers expire sessions in batches, once per tick. */
-const tickMs = 2000;
+export const tickMs = 2000;
 
 /**
  * ZooKeeper ends a session when it has heard nothing for the whole session timeout. If the client was next in line for less time than that,

@@ -1,3 +1,4 @@
+import { tickMs } from './incident.ts';
 import { groupBy } from '../collections/group-by.ts';
 import type { Ephemeral } from './ephemeral.ts';
 import { decodeUtf8Loosely } from '../zk/utf8.ts';
@@ -8,8 +9,6 @@ export type NameOf = (session: string) => string;
 
 /** The end of a session id, long enough to tell most clients apart. The first session of every server ends in 0000. */
 const leastDigits = 4;
-/** The default interval at which a server expires sessions. */
-const tickMs = 2000;
 
 /**
  * @param ephemerals all that appear together, so that no two clients get the same name.

@@ -1,5 +1,5 @@
 import type { Figure } from '../frame/figure/figure.ts';
-import { textWidth } from '../frame/figure/shape.ts';
+import { fillLines } from '../frame/figure/shape.ts';
 import { svgOf } from '../frame/figure/svg.ts';
 import { escaped } from '../text/escaped.ts';
 
@@ -16,7 +16,7 @@ interface PictureOptions {
 
 /** @returns a standalone SVG with the headline above the figure. */
 export function incidentSvg(figure: Figure, { title, lead, height, theme }: PictureOptions): string {
-  const lines = wrapped(lead, width - 4 * margin);
+  const lines = fillLines(lead, width - 4 * margin, size);
   const top = 40 + lines.length * lineHeight + 10;
   const text = (line: string, at: number, look = '') => `<text x="${margin}" y="${at}"${look}>${escaped(line)}</text>`;
   const inner = svgOf(figure, { width: width - 2 * margin, height, title, nowMs: figure.endMs, theme });
@@ -28,14 +28,4 @@ export function incidentSvg(figure: Figure, { title, lead, height, theme }: Pict
     `<rect class="page" width="${width}" height="${all}"/><g class="lead">${text(title, 30, ' font-weight="bold"')}` +
     `${lines.map((line, at) => text(line, 56 + at * lineHeight)).join('')}</g>${inner.replace('<svg ', `<svg x="${margin}" y="${top}" `)}</svg>\n`
   );
-}
-
-function wrapped(text: string, maxWidth: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1) ?? ''} ${word}`.trimStart();
-    if (lines.length > 0 && textWidth(longer, size) <= maxWidth) lines[lines.length - 1] = longer;
-    else lines.push(word);
-  }
-  return lines;
 }

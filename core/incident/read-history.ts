@@ -8,7 +8,7 @@ import { EphemeralTracker, type TrackerOptions } from './ephemeral-tracker.ts';
 import { type Findings, merge } from './merge.ts';
 import { type DiskFile, fileName, type ServerFiles } from './files.ts';
 import { formatLongDuration } from '../text/duration.ts';
-import { formatIsoTime } from './wording.ts';
+import { formatIsoTime, type NarrationOptions } from './wording.ts';
 
 export interface HistoryQuery extends TrackerOptions, Reading {
   toMs?: number;
@@ -16,7 +16,7 @@ export interface HistoryQuery extends TrackerOptions, Reading {
   onProgress?: (part: number, atMs: number) => void;
 }
 
-export interface ServerHistory {
+export interface ServerHistory extends Pick<NarrationOptions, 'outages' | 'isMoment' | 'shownMs'> {
   queues: EphemeralQueue[];
   /** The times of the first and the last transaction. */
   fromMs: number;
@@ -42,14 +42,8 @@ export interface ServerHistory {
   asides?: string[];
   /** Set if it comes from clients' traces, which show beliefs, and not from the servers. */
   source?: 'clients';
-  /** Between the last transaction before a restart or a new leader, and the first after it. */
-  outages?: TimeRange[];
-  /** There is no log, only a snapshot of one moment. */
-  isMoment?: true;
   /** Clients' addresses by session, if a server's own log has them. */
   addresses?: ReadonlyMap<string, string>;
-  /** Converts steady time to what the leader's clock showed. They differ if that clock was set back. */
-  shownMs?: (atMs: number) => number;
 }
 
 /** The first zxids of a standalone server and of an ensemble. */
@@ -143,11 +137,8 @@ export function readHistory(files: ServerFiles, query: HistoryQuery): ServerHist
 
 function discardedNotes(count: number): string[] {
   if (count === 0) return [];
-  return [
-    count === 1
-      ? '1 transaction was never committed, and is left out'
-      : `${count} transactions were never committed, and are left out`,
-  ];
+  const [was, is] = count === 1 ? ['transaction was', 'is'] : ['transactions were', 'are'];
+  return [`${count} ${was} never committed, and ${is} left out`];
 }
 
 /** There is no log: the last snapshot says who held at that time. */

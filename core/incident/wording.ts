@@ -33,7 +33,7 @@ export interface Period {
 export interface NarrationOptions extends Period {
   nameOf: NameOf;
   aftermath?: Aftermath | undefined;
-  /** When the ensemble may have been unreachable, according to its logs. */
+  /** When the ensemble may have been unreachable: between the transactions around a restart or a new leader. */
   outages?: readonly TimeRange[];
   /** There is only a snapshot, which shows a single moment. */
   isMoment?: boolean | undefined;

@@ -1,3 +1,4 @@
+import { toHexId } from '../../zk/int64.ts';
 import type { FailureReason, LogLines, LogMessage, MessageTraits } from './client-log.ts';
 
 /**
@@ -317,7 +318,8 @@ export function parseMessage(text: string, line: LogLines): LogMessage | undefin
     why,
     isCertain: traits.kind !== 'paused' && (!isGeneric || isAboutZooKeeper(text, line.atMs)),
     unresolvedHost: unresolvedHostIn(text),
-    session: fields['session'] && hexOf(fields['session']),
+    // ZooKeeper's servers write ids in hex; Go, Python and ClickHouse in decimal, perhaps as signed numbers.
+    session: fields['session'] && toHexId(BigInt(fields['session'])),
     timeoutMs: number('timeoutMs'),
     silentMs: number('silentMs'),
     lateMs: number('lateMs'),
@@ -336,9 +338,4 @@ export function reasonIn(text: string): FailureReason {
 function unresolvedHostIn(text: string): LogMessage['unresolvedHost'] {
   if (!text.includes('/<unresolved>')) return undefined;
   return /(?<![\w.-])(?:\d{1,3}(?:\.\d{1,3}){3}|localhost)\/<unresolved>/.test(text) ? 'needsNoDns' : 'name';
-}
-
-/** ZooKeeper's servers write ids in hex; Go, Python and ClickHouse in decimal, perhaps as signed numbers. */
-function hexOf(session: string): string {
-  return `0x${BigInt.asUintN(64, BigInt(session)).toString(16)}`;
 }

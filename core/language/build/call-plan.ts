@@ -45,7 +45,10 @@ export function callPlanOf(participants: Participants, faults = writtenFaults(pa
   const periodic = clients.filter((client) => callGapMs(client, resources));
   if (periodic.length === 0) return undefined;
   const gapMs = findInAny(periodic, 'call')?.everyMs ?? 1000;
-  const changes = [...faults, ...resources.flatMap(changesOf)];
+  const changes = [
+    ...faults.map(({ fault: { forMs }, fromMs }) => ({ fromMs, forMs })),
+    ...resources.flatMap(changesOf),
+  ];
   const startMs = Math.max(
     ...clients.map(({ atMs = 0, actions }) => atMs + (findAction(actions, 'call')?.withinMs ?? 0)),
   );
@@ -63,8 +66,8 @@ export function callPlanOf(participants: Participants, faults = writtenFaults(pa
   return { gapMs, lastMs, neededMs, wantedMs, longestMs, forMs: Math.min(wantedMs, longestMs) };
 }
 
-function writtenFaults({ faults }: Participants): Change[] {
-  return faults.map(({ when, fault: { forMs } }) => ({ fromMs: 'atMs' in when ? when.atMs : when.byMs, forMs }));
+function writtenFaults({ faults }: Participants): readonly { fault: FaultSentence; fromMs: number }[] {
+  return faults.map(({ when, fault }) => ({ fault, fromMs: 'atMs' in when ? when.atMs : when.byMs }));
 }
 
 function changesOf({ atMs = 0, actions }: Participant): Change[] {

@@ -24,7 +24,7 @@ import {
   type Participants,
 } from './participants.ts';
 import { callPlanOf } from './call-plan.ts';
-import { displayName, mergeActors, serviceChanges, type BuiltSetup, type FaultAt, type Setup } from './setup.ts';
+import { displayName, latencyCues, mergeActors, serviceChanges, type BuiltSetup, type FaultAt } from './setup.ts';
 
 /** Callers of a service that may fail or hang. They can have a timeout, retries or a shared breaker. */
 export function callSetup(participants: Participants): BuiltSetup {
@@ -35,12 +35,8 @@ export function callSetup(participants: Participants): BuiltSetup {
 export function withCallPlan(participants: Participants, build: (untilMs: number) => BuiltSetup): BuiltSetup {
   const plan = callPlanOf(participants);
   if (!plan) return build(0);
-  const calling: Setup['calling'] = {
-    planFor: (faults) =>
-      callPlanOf(
-        participants,
-        faults.map(({ fault: { forMs }, fromMs }) => ({ fromMs, forMs })),
-      )!,
+  const calling: BuiltSetup['calling'] = {
+    planFor: (faults) => callPlanOf(participants, faults)!,
     until: (forMs) => build(forMs).actors,
   };
   return { ...build(plan.forMs), calling };
@@ -147,7 +143,7 @@ function chainSetup({ clients, resources }: Participants, untilMs: number): Buil
   const target = calleeOf(last)!;
   const { setup, actors } = calledService(target, resources);
   const { everyMs } = findAction(first.actions, 'call')!;
-  const [limitMs, times] = timeoutAndTries(first);
+  const [limitMs, times] = [timeoutOf(first), retriesOf(first.actions).totalCalls];
   // A caller with one call and one try needs no layers of its own.
   const onlyWaits = everyMs === undefined && times === 1;
   const bottom: Layer = { ...endpointLayer('service'), name: `${last.name}/call` };
@@ -176,7 +172,7 @@ function chainSetup({ clients, resources }: Participants, untilMs: number): Buil
       ...(everyMs === undefined
         ? (onlyWaits ? chain.slice(1) : chain).map(triesLane)
         : [calls(first.name, displayName(first.name, names), source)]),
-      service(displayName(target, names), 'service', timeoutAndTries(last)[0]),
+      service(displayName(target, names), 'service', timeoutOf(last)),
     ],
   };
 }
@@ -184,7 +180,7 @@ function chainSetup({ clients, resources }: Participants, untilMs: number): Buil
 /** Each concurrent call needs its own actors, which slow the run down, so this is a tight bound. */
 function maxCallsAtOnce(chain: readonly Participant[], everyMs: number): number {
   const longestMs = chain.reduceRight((belowMs, client) => {
-    const [limitMs, times] = timeoutAndTries(client);
+    const [limitMs, times] = [timeoutOf(client), retriesOf(client.actions).totalCalls];
     const fixedMs = findAction(client.actions, 'wait')?.ms;
     const waitsMs = Array.from({ length: times - 1 }, (_, at) => fixedMs ?? Math.min(10_000, 1000 * power(2, at)));
     return times * Math.min(limitMs || Infinity, belowMs) + waitsMs.reduce((sum, ms) => sum + ms, 0);
@@ -192,13 +188,11 @@ function maxCallsAtOnce(chain: readonly Participant[], everyMs: number): number 
   return Math.ceil(Math.min(60_000, longestMs) / everyMs) + 1;
 }
 
-function timeoutAndTries({ actions }: Participant): [limitMs: number, times: number] {
-  return [findAction(actions, 'giveUp')?.ms ?? 0, findAction(actions, 'try')?.times ?? 1];
-}
+const timeoutOf = ({ actions }: Participant): number => findAction(actions, 'giveUp')?.ms ?? 0;
 
 /** A caller that gives up doesn't cancel, so the layers below keep working on the call. */
 function addLayer(below: Layer, client: Participant): Layer {
-  const [totalMs] = timeoutAndTries(client);
+  const totalMs = timeoutOf(client);
   const tries = retriesOf(client.actions);
   const wait = {
     ...timeoutLayer(below, { totalMs, callersDeadline: 'ignored', onTimeout: 'abandons' }),
@@ -219,10 +213,7 @@ export function calledService(target: string, resources: readonly Participant[])
   const setup: Omit<BuiltSetup, 'actors' | 'starts' | 'lanes'> = {
     served: 'service',
     cues: [
-      ...serviceChanges(declarations, 'last', (action) => ({
-        to: 'service',
-        event: { type: 'slow', serviceMs: action?.ms ?? 0 },
-      })),
+      ...latencyCues(declarations),
       ...serviceChanges(declarations, 'fail', (action) => ({
         to: 'service',
         event: { type: 'fails', failing: action ? action.calls / action.of : 0 },
@@ -247,10 +238,6 @@ const isOutage = ({ fault }: FaultAt) => outageTypes.some((type) => type === fau
 /** The service is well only when all of its outages are over. Paused or partitioned, its callers hear nothing either way. */
 function healthCue(outages: readonly FaultAt[], atMs: number): Cue {
   const current = outages.filter(({ fault: { forMs = Infinity }, fromMs }) => fromMs <= atMs && atMs < fromMs + forMs);
-  if (current.length === 0) return { atMs, to: 'service', event: { type: 'recovered' } };
-  return {
-    atMs,
-    to: 'service',
-    event: { type: current.some(({ fault }) => fault.type === 'kill') ? 'broke' : 'hung' },
-  };
+  const trouble = current.some(({ fault }) => fault.type === 'kill') ? 'broke' : 'hung';
+  return { atMs, to: 'service', event: { type: current.length === 0 ? 'recovered' : trouble } };
 }

@@ -1,6 +1,6 @@
 import { writtenName } from '../../text/names.ts';
 import { capitalize } from '../../text/sentence.ts';
-import type { Action } from '../parse/actions.ts';
+import { objectOf, type Action } from '../parse/actions.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import type { Script } from '../parse/script.ts';
 import { hostOfClient, serviceOf } from '../parse/services.ts';
@@ -277,10 +277,11 @@ function releasesUnheld(actions: readonly Action[]): boolean {
 function checkResource(resource: Participant, clients: readonly Participant[], topic: Topic): Diagnostic | undefined {
   const { name, line, actions, atMs } = resource;
   const { noun, properties } = rules[topic];
+  const invalid = (message: string) => diagnosticAt(line, 'invalid-action', message);
   if (actions.some(({ does }) => !properties.includes(does))) {
     const isClient = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
     const message = isClient ? `${name} needs ${noun} first` : `That doesn’t go with ${noun}`;
-    return diagnosticAt(line, 'invalid-action', message);
+    return invalid(message);
   }
   // Only properties with a value can contradict each other.
   if (hasDuplicates(actions.filter((action) => Object.keys(action).length > 1)))
@@ -291,26 +292,16 @@ function checkResource(resource: Participant, clients: readonly Participant[], t
     (findAction(actions, 'probe') && !isBreaker(resource)) ||
     (findAction(actions, 'slowCall') && !findAction(actions, 'openAt'))
   )
-    return diagnosticAt(
-      line,
-      'invalid-action',
-      'That needs a breaker that “opens at 50 % of the last 100 calls for 30 s”',
-    );
+    return invalid('That needs a breaker that “opens at 50 % of the last 100 calls for 30 s”');
   if (atMs !== undefined && !actions.every(({ does }) => does === 'last' || does === 'fail'))
-    return diagnosticAt(line, 'invalid-action', 'That applies to the whole run, and needs no time');
+    return invalid('That applies to the whole run, and needs no time');
   if (
     topic === 'call' &&
     findAction(actions, 'permit') &&
     !lockPaths(clients).includes(name === 'lock' ? '/lock' : name)
   )
-    return diagnosticAt(
-      line,
-      'invalid-action',
-      'Only a lock that the callers take has permits; a service “serves 5 calls at a time”',
-    );
-  const known = allActions(clients).flatMap((action) =>
-    'path' in action ? [action.path] : 'what' in action ? [action.what] : 'target' in action ? [action.target] : [],
-  );
+    return invalid('Only a lock that the callers take has permits; a service “serves 5 calls at a time”');
+  const known = allActions(clients).flatMap((action) => objectOf(action) ?? []);
   if (name === 'breaker' || known.includes(name) || (name === 'lock' && known.includes('/lock'))) return undefined;
   const message = `There is no ${name} here; this text has ${[...new Set(known)].join(', ')}`;
   return diagnosticAt(line, 'unknown-name', message);

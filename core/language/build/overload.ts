@@ -22,7 +22,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { displayName, serviceChanges, sessionOptions, type BuiltSetup } from './setup.ts';
+import { displayName, latencyCues, sessionOptions, type BuiltSetup } from './setup.ts';
 
 const queueAddress = 'service/queue';
 
@@ -91,10 +91,7 @@ function limitedService(target: string, resources: readonly Participant[]): Retu
     ...stack('service', top, { callers: ['service'] }),
   };
   const usual: Participant = { name: target, line: 0, isCrowd: false, actions: [{ does: 'last', ms: serviceMs }] };
-  const times = serviceChanges(capacity ? [usual, ...resources] : resources, 'last', (action) => ({
-    to: 'service',
-    event: { type: 'slow', serviceMs: action?.ms ?? 0 },
-  }));
+  const times = latencyCues(capacity ? [usual, ...resources] : resources);
   const inject: BuiltSetup['inject'] = (fault, fromMs, all = [{ fault, fromMs }]) => {
     const cues = plain.setup.inject!(fault, fromMs, all)?.cues;
     const pauses = all.filter((other) => other.fault.type === 'pause' && other.fault.targets.includes(target));

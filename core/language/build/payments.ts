@@ -7,7 +7,7 @@ import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { attemptsLane, charges } from '../../lanes/payments.ts';
 import { findAction, findInAny, retriesOf, type Participants } from './participants.ts';
-import { displayName, serviceChanges, type BuiltSetup } from './setup.ts';
+import { displayName, latencyCues, type BuiltSetup } from './setup.ts';
 
 const defaultChargeMs = 100;
 
@@ -44,10 +44,7 @@ export function paymentSetup({ clients, resources }: Participants): BuiltSetup {
       },
     } satisfies Actors,
     starts: { customer: atMs },
-    cues: serviceChanges(declarations, 'last', (action) => ({
-      to: charging,
-      event: { type: 'slow', serviceMs: action?.ms ?? defaultChargeMs },
-    })),
+    cues: latencyCues(declarations, charging, defaultChargeMs),
     faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
     lanes: [attemptsLane(name, displayName(name, names), `${name}/retry`), charges(displayName(bank, names), charging)],
     inject({ type, forMs }, fromMs) {

@@ -199,6 +199,9 @@ export function serviceChanges<Does extends Change['does']>(
   });
 }
 
+export const latencyCues = (declarations: readonly Participant[], to = 'service', usualMs = 0): Cue[] =>
+  serviceChanges(declarations, 'last', (action) => ({ to, event: { type: 'slow', serviceMs: action?.ms ?? usualMs } }));
+
 /** A participant's name at the start of a sentence: `The bank`, `Payments`. */
 export function displayName(name: string, names: readonly string[]): string {
   const naming = namingOf(names);

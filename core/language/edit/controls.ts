@@ -1,4 +1,4 @@
-import { actionForms, type Action } from '../parse/actions.ts';
+import { actionForms, objectOf, type Action } from '../parse/actions.ts';
 import { matchAny } from '../parse/form.ts';
 import { isNumber, outlineOf, subjectsOf, withRole, type Phrase } from './outline.ts';
 import type { Control } from './types.ts';
@@ -14,18 +14,6 @@ export function controlsIn(text: string): Control[] {
 }
 
 export const actionIn = ({ tokens }: Pick<Phrase, 'tokens'>): Action | undefined => matchAny(actionForms, tokens);
-
-/** The lock, resource or service that an action names. */
-export function objectOf(action: Action | undefined): string | undefined {
-  if (!action) return undefined;
-  return 'path' in action
-    ? action.path
-    : 'what' in action
-      ? action.what
-      : 'target' in action
-        ? action.target
-        : undefined;
-}
 
 /** Each number and name is a control, and so is each run of words between them. */
 function controlsOf({ role, tokens }: Phrase, names: ReadonlySet<string | undefined>): Control[] {

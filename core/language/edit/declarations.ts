@@ -1,8 +1,9 @@
 /** Proposals for a sentence that says who does what. */
+import { formatList } from '../../text/sentence.ts';
 import { topics } from '../build/participants.ts';
-import type { Action } from '../parse/actions.ts';
+import { objectOf, type Action } from '../parse/actions.ts';
 import { tokenize } from '../parse/tokens.ts';
-import { actionIn, objectOf } from './controls.ts';
+import { actionIn } from './controls.ts';
 import { insertAt, lineEndOf, removal, replace, type TextDraft, type Splice, type ProposedEdit } from './draft.ts';
 import { isNumber, subjectsIn, subjectsOf, textOf, withRole, type Phrase, type SentenceOutline } from './outline.ts';
 import { calledService, clausesFor, conjugate, ownerOf, propertySamples, spell, type FormSample } from './phrases.ts';
@@ -223,12 +224,7 @@ export function subjectProposals(draft: TextDraft, sentence: SentenceOutline): P
   const [spare, crowd] = calledService(draft) ? [spareNames.caller, 'callers'] : [spareNames.client, 'workers'];
   const own = isNumber(subject.tokens[0]!) ? [] : subjectsOf(sentence).map((name) => spell(draft, name));
   const names = [...own, ...unusedIn(text, spare)];
-  const lists = [1, 2, 3].map((count) =>
-    names
-      .slice(0, count)
-      .join(', ')
-      .replace(/, (?!.*,)/, ' and '),
-  );
+  const lists = [1, 2, 3].map((count) => formatList(names.slice(0, count)));
   const proposals = [...lists, `5 ${crowd}`, `20 ${crowd}`].map((label) => ({
     label,
     group: 'Who',

@@ -2,13 +2,12 @@
 import { serverNames } from '../../scenario/faults.ts';
 import { writtenName } from '../../text/names.ts';
 import { allActions, findInAny, isBreaker, lockPaths } from '../build/participants.ts';
-import { actionForms, type Action } from '../parse/actions.ts';
+import { actionForms, objectOf, type Action } from '../parse/actions.ts';
 import { faultForms, type FaultSentence } from '../parse/faults.ts';
 import { firstWord, inSingular, isVerb, matchAny, type Form } from '../parse/form.ts';
 import { clientsOn, serviceOf } from '../parse/services.ts';
 import { settingForms } from '../parse/settings.ts';
 import { formatTime, tokenize } from '../parse/tokens.ts';
-import { objectOf } from './controls.ts';
 import { uniqueBy, type TextDraft } from './draft.ts';
 import { subjectsOf } from './outline.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { actionForms } from '../parse/actions.ts';
 import { counters, eventForms } from '../parse/events.ts';
 import { faultForms } from '../parse/faults.ts';
-import { firstWord, matchAny, matchForm, withoutArticles, type Form } from '../parse/form.ts';
+import { firstWord, matchAny, withoutArticles, type Form } from '../parse/form.ts';
 import { parseText } from '../parse/parse-text.ts';
 import { settingForms } from '../parse/settings.ts';
 import { tokenize } from '../parse/tokens.ts';
@@ -48,7 +48,7 @@ test('every form of the grammar can be reached by presses from an empty text', {
     for (const { role, tokens } of phrasesIn(text.replace(/.+/g, blankSeen))) {
       const forms = tables[role] ?? [];
       const words = role === 'claim' ? withoutArticles(tokens).slice(1) : tokens;
-      const form = forms.find((other) => matchForm(other, words));
+      const form = forms.find((other) => matchAny([other], words));
       if (!form) continue;
       missing.delete(meanings.get(form)!);
       // To save time, a form is pressed once, and only if that may lead to a missing one. Payments allow fewer, so they count apart.

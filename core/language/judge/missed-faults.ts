@@ -15,7 +15,7 @@ import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
-import type { RecordOf, Trace } from '../../trace/record.ts';
+import type { Trace } from '../../trace/record.ts';
 import { messageEnds, type Setup } from '../build/setup.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import { calledName, clientsIn } from './event-times.ts';
@@ -53,12 +53,9 @@ function overlaps(a: Interval, b: Interval): boolean {
 
 const instant = ({ atMs }: { atMs: number }): Interval => ({ fromMs: atMs, toMs: atMs });
 
-function sendsIn({ records }: Trace): RecordOf<'send'>[] {
-  return records.filter((record) => record.kind === 'send');
-}
-
 function countSent(trace: Trace, from: string | undefined, to: string | undefined, fromMs: number): number {
-  return sendsIn(trace).filter(
+  const sends = trace.records.filter((record) => record.kind === 'send');
+  return sends.filter(
     (send) => send.atMs >= fromMs - 0.0005 && participantOf(send.actor) === from && participantOf(send.to) === to,
   ).length;
 }
@@ -144,8 +141,7 @@ function whyInactive(who: string, span: Interval, run: RunView, setup: Setup): s
     owner === who && span.fromMs <= record.atMs && record.atMs <= (nextMs ?? -1);
   if (lastMs === undefined && expiriesOf(run.trace).some(isExpiry)) return undefined;
   const name = nameInSentence(who, setup);
-  const isDeath = ({ atMs }: { atMs: number }) => atMs === lastMs;
-  if (lastMs !== undefined && deathsOf(run.trace, who).some(isDeath))
+  if (lastMs !== undefined && faultRecordsOf(run.trace).some((fault) => fault.atMs === lastMs && killed(fault) === who))
     return `${name} has been dead since ${formatDuration(lastMs)}`;
   if (nextMs === undefined && lastMs !== undefined) return `${name} is done at ${formatDuration(lastMs)}`;
   if (nextMs !== undefined && lastMs === undefined) return `${name} starts only at ${formatDuration(nextMs)}`;
@@ -169,10 +165,6 @@ function around(intervals: readonly Interval[], span: Interval): { lastMs?: numb
     else found.nextMs = Math.min(found.nextMs ?? Infinity, fromMs);
   }
   return found;
-}
-
-function deathsOf(trace: Trace, who: string): RecordOf<'fault'>[] {
-  return faultRecordsOf(trace).filter((record) => killed(record) === who);
 }
 
 const restingMarks: readonly StateMark[] = ['idle', 'done', 'lost'];

@@ -50,13 +50,7 @@ export function verdictOf(played: JudgedScript, coverage = coverageOf(played)): 
 export function headlineOf(played: JudgedScript, coverage: Coverage): Verdict | undefined {
   const { judged, run, setup, injected = [] } = played;
   if (!judged || !run || !setup) return undefined;
-  const verdict = plainVerdict(
-    judged,
-    coverage,
-    run,
-    setup,
-    describeRivals(run, setup) ?? describeExcess(played.script, run, setup),
-  );
+  const verdict = plainVerdict(played, coverage, run, setup);
   // “Only by luck” and “Not quite” have said it already.
   const isPlain = verdict.is !== 'untested' && !judged.some(({ isClose }) => isClose);
   const close = isPlain ? (lostRace(injected, run, setup) ?? closeCall(injected, run, setup)) : undefined;
@@ -65,14 +59,8 @@ export function headlineOf(played: JudgedScript, coverage: Coverage): Verdict | 
   return { ...verdict, says: `${says} ${close}`, ...(detail !== undefined && { detail: `${detail} ${close}` }) };
 }
 
-/** @param warning what the verdict must not hide, with or without an expectation. */
-function plainVerdict(
-  judged: NonNullable<JudgedScript['judged']>,
-  { untested, undecided }: Coverage,
-  run: RunView,
-  setup: Setup,
-  warning: string | undefined,
-): Verdict {
+function plainVerdict({ script, judged = [] }: JudgedScript, coverage: Coverage, run: RunView, setup: Setup): Verdict {
+  const { untested, undecided } = coverage;
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
   if (wrong) return answer('untrue', wrong.isClose ? 'Not quite.' : 'Not true.', wrong);
   const [gap] = untested;
@@ -83,6 +71,8 @@ function plainVerdict(
   // Of several true expectations, prefer one with a warning, then one that the figure can show.
   const shown =
     judged.find(({ hasWarning }) => hasWarning) ?? judged.find(({ atMs }) => atMs !== undefined) ?? judged[0];
+  // The verdict must not hide this, with or without an expectation.
+  const warning = describeRivals(run, setup) ?? describeExcess(script, run, setup);
   if (!shown) return { is: 'open', ...remarkOn(run, setup, warning) };
   if (shown.hasWarning) return { ...answer('true', 'Only technically.', shown), hasWarning: true };
   if (warning === undefined) return answer('true', 'True.', shown);

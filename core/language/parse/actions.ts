@@ -53,6 +53,14 @@ export type Action =
   | { does: 'open'; failures: number; inARow: boolean; forMs: number }
   | { does: 'openAt'; percent: number; least: number; window: { calls: number } | { ms: number }; forMs: number };
 
+/** The lock, resource or service that an action names. */
+export function objectOf(action: Action | undefined): string | undefined {
+  if (!action) return undefined;
+  if ('path' in action) return action.path;
+  if ('what' in action) return action.what;
+  return 'target' in action ? action.target : undefined;
+}
+
 /** The values of a pattern's slots, in order: `[string, number]` for `write {thing} every {time}`. */
 type SlotValues<Pattern> = Pattern extends `${string}{${infer Slot}}${infer Rest}`
   ? [Slot extends 'time' | 'count' | 'share' ? number : string, ...SlotValues<Rest>]
@@ -63,9 +71,6 @@ function action<P extends string>(pattern: P, example: string, build: (...values
   const plain = ({ kind, text, value }: Value) => (kind === 'word' || kind === 'path' ? text : value);
   return form(pattern, example, (values) => build(...(values.map(plain) as SlotValues<P>)));
 }
-
-const stopWhen = (news: 'disconnected' | 'expired') =>
-  form<Action>(`stop when ${news}`, `stop when ${news}`, () => ({ does: 'stopWhen', news }));
 
 const callsPer =
   (perMs: number, isRandom?: true) =>
@@ -122,8 +127,8 @@ export const actionForms: readonly Form<Action>[] = [
     everyMs,
   })),
   action('give up after {time}', 'give up after 5 s', (ms) => ({ does: 'giveUp', ms })),
-  stopWhen('disconnected'),
-  stopWhen('expired'),
+  action('stop when disconnected', 'stop when disconnected', () => ({ does: 'stopWhen', news: 'disconnected' })),
+  action('stop when expired', 'stop when expired', () => ({ does: 'stopWhen', news: 'expired' })),
   action('ignore loss', 'ignore the loss', () => ({ does: 'goOn' })),
   action('repeat {count} time', 'repeat 3 times', (times) => ({ does: 'repeat', times })),
   action('stay connected', 'stay connected', () => ({ does: 'stay' })),

@@ -48,13 +48,7 @@ export function isVerb(word: string, verb: string): boolean {
   return (verb.endsWith('y') && word === `${verb.slice(0, -1)}ies`) || (verb === 'have' && word === 'has');
 }
 
-/** The form must use up all the tokens. */
-export function matchForm<Node>({ pattern, build }: Form<Node>, tokens: readonly Token[]): Node | undefined {
-  const values = matchParts(pattern.split(' '), withoutArticles(tokens), true);
-  return values && build(values);
-}
-
-/** The first form that matches wins. */
+/** The first form that uses up all the tokens wins. */
 export function matchAny<Node>(forms: readonly Form<Node>[], tokens: readonly Token[]): Node | undefined {
   const words = withoutArticles(tokens);
   for (const { pattern, build } of forms) {

@@ -1,7 +1,7 @@
 import { isActionVerb } from './actions.ts';
 import { diagnosticAt, ParseError, type Diagnostic } from './diagnostic.ts';
 import { faultForms } from './faults.ts';
-import { matchForm, withoutArticles } from './form.ts';
+import { matchAny, withoutArticles } from './form.ts';
 import { limits } from './limits.ts';
 import { withNamesakesMarked } from './namesakes.ts';
 import { parseSentence, parseSubjects } from './parse-sentence.ts';
@@ -98,7 +98,7 @@ export function guessNames(sentences: readonly SourceSentence[]): string[] {
   const found = sentences.flatMap(({ text }) => {
     const all = withoutArticles(findHost(tokenize(text)).rest);
     const tokens = all.slice(all.findIndex(({ text }) => text === ':') + 1);
-    const isFaultOrSetting = [...faultForms, ...settingForms].some((form) => matchForm<unknown>(form, tokens));
+    const isFaultOrSetting = matchAny<unknown>([...faultForms, ...settingForms], tokens);
     if (isFaultOrSetting || jobDuration.test(text) || /^(#|expect)/i.test(text)) return [];
     const { subjects, verbAt } = parseSubjects(tokens);
     if (!isActionVerb(tokens[verbAt]?.text)) return [];

@@ -13,7 +13,6 @@ const unsupported: readonly Hint[] = [
     /\b(?:del|delet\w+) (?:[\w'’]+ ){0,3}lock\b|\b(?:without checking|not check|n.t check) (?:\w+ )?owner/,
     'Deleting another client’s lock can’t be simulated here: “let go” always checks the owner',
   ],
-  [/\bretry-after\b/, 'Callers ignore Retry-After here. A fixed wait is written as in “waits 2 s between tries”'],
   [
     /\b(?:(?:from|to|into) (?:a |the )?queue|message queues?|enqueues?|dequeues?|kafka|rabbitmq|sqs|consumer lag|redeliver\w*)\b/,
     'There are no message queues here',

@@ -1,7 +1,7 @@
 /** Parses scripts for `serve`: the fault sentences of the language, with the names and events of real clients. */
 import { eventForms } from '../../../language/parse/events.ts';
 import { parseFaultSentence, type FaultSentence } from '../../../language/parse/faults.ts';
-import { form, matchForm, type Form, type Value } from '../../../language/parse/form.ts';
+import { form, matchAny, type Form, type Value } from '../../../language/parse/form.ts';
 import { tokenize, type Token } from '../../../language/parse/tokens.ts';
 import { canInject, classifyTarget, describeRefusal, faultKinds, isServer } from '../../../scenario/faults.ts';
 import { plainSpaces } from '../../../text/decode.ts';
@@ -129,7 +129,7 @@ function parseTrigger(text: string): Pick<ServedFault, 'afterMs' | 'event'> {
   if (who === undefined) return { afterMs: parseTime(text) };
   // Unlike a path in a text, that of a real znode may contain punctuation.
   const tokens = action.split(' ').flatMap((word) => (word.startsWith('/') ? [pathToken(word)] : tokenize(word)));
-  const event = triggerForms.map((form) => matchForm(form, tokens)).find(Boolean);
+  const event = matchAny(triggerForms, tokens);
   if (!event)
     throw new RangeError(`serve can't wait for "${who} ${action}"; try ${who} holds /lock, or ${who} writes /report`);
   return { afterMs: after === undefined ? 0 : parseTime(after), event: { who, ...event } };
