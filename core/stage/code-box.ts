@@ -36,7 +36,7 @@ export function listingsOf(run: Run): NamedListing[] {
   return listed.flatMap((role) => {
     const { id, name, kind, tier } = role;
     const members = kind === 'crowd' ? role.members.slice(0, 1) : role.members;
-    const own = () => listingOf(programOf(members, run.actors, run.trace, roles), run);
+    const own = () => listingOf(programOf(members, run, roles), run);
     const listing = tier === 'code' ? shown([own()], members, run, roles, false) : panelCode(role, run);
     return listing ? [{ id, name, ...listing }] : [];
   });
@@ -46,8 +46,8 @@ export function listingsOf(run: Run): NamedListing[] {
  * Limitation: a few lines are listed only in runs that reach them, so an open run lacks them.
  * @returns the code for `openStage`. The trace of an open run has only its header.
  */
-export function stageCode({ trace, baseline }: Pick<Run, 'trace' | 'baseline'>): StageCode {
-  const coded = (cast: Cast): CodeCast => ({ ...cast, trace, baseline });
+export function stageCode({ trace, baseline, language }: Pick<Run, 'trace' | 'baseline' | 'language'>): StageCode {
+  const coded = (cast: Cast): CodeCast => ({ ...cast, trace, baseline, language });
   return {
     card: (feed, cast, role, roles) =>
       runsSource(cast, role) ? sourceCard(feed, coded(cast), role) : cardCode(feed, role, coded(cast), roles),
@@ -59,7 +59,7 @@ export function stageCode({ trace, baseline }: Pick<Run, 'trace' | 'baseline'>):
 }
 
 function cardCode(feed: Feed, role: BoxRole, run: CodeCast, roles: readonly BoxRole[]): ReturnType<StageCode['card']> {
-  const program = programOf(role.members, run.actors, run.trace, roles);
+  const program = programOf(role.members, run, roles);
   const listing = listingOf(program, run);
   const [line, timer] = [openTrack(feed, -1), openTrack<Interval | null>(feed, null)];
   positionsOf(feed, program, listing).forEach((position) => {
@@ -79,7 +79,7 @@ function crowdCode(
   run: CodeCast,
   roles: readonly BoxRole[],
 ): Pick<CrowdBox, 'listing' | 'places'> {
-  const programs = members.map((member) => programOf([member], run.actors, run.trace, roles));
+  const programs = members.map((member) => programOf([member], run, roles));
   const listings = programs.map((program) => listingOf(program, run));
   const first = listings[0]!;
   const served = servedSteps(feed, members);
@@ -92,10 +92,13 @@ function crowdCode(
   return { listing: shown(alike, members.slice(0, 1), run, roles), places };
 }
 
-function panelCode({ members }: BoxRole, { actors, baseline, trace, harms }: CodeCast): StageListing | undefined {
+function panelCode(
+  { members }: BoxRole,
+  { actors, baseline, trace, harms, language }: CodeCast,
+): StageListing | undefined {
   const checksIn = (all: Actors) =>
     Object.values(ownedBy(members, all))
-      .map(checksOf)
+      .map((actor) => checksOf(actor, language))
       .find((own) => own.length > 0) ?? [];
   const lines = checksIn(actors);
   if (lines.length === 0) return undefined;
@@ -135,7 +138,7 @@ function shown(
 ): StageListing {
   const textsOf = ({ lines }: ProgramCode) => lines.map((line) => fit(line, isNarrow));
   const listing = listings[0]!;
-  const original = run.baseline && programCode(programOf(members, run.baseline, run.trace, roles, run.whoIs));
+  const original = run.baseline && programCode(programOf(members, { ...run, actors: run.baseline }, roles, run.whoIs));
   const lines = markChanges(textsOf(listing), textsOf(original && isVersionOf(original, listing) ? original : listing));
   const [blame] = listings
     .flatMap((own) => own.lines.map(({ flaw }, line) => ({ line, found: flaw?.() })))
@@ -154,7 +157,7 @@ function widthOf(isNarrow: boolean, hasValue: boolean): number {
 function fit({ text, values }: Line, isNarrow: boolean): string {
   const width = widthOf(isNarrow, values !== undefined);
   const wordings = [text].flat();
-  const bare = wordings.map((wording) => wording.replace(/ {2}# .*/, ''));
+  const bare = wordings.map((wording) => wording.replace(/( {2}#| +\/\/) .*/, ''));
   return [...wordings, ...bare].find(({ length }) => length <= width) ?? `${bare.at(-1)!.slice(0, width - 1)}…`;
 }
 

@@ -10,6 +10,8 @@ export interface Run extends RunView {
   figure: Figure;
   /** The actors of the variant that this one is a remedy for. Lines of code that differ from theirs are marked. */
   baseline?: Actors;
+  /** Of its listings; Python by default. */
+  language?: 'javascript' | undefined;
   /** What its judge has found, in the order of their records. */
   harms: readonly Harm[];
   /** The judge's sentence on all of them. By default, they are listed. */

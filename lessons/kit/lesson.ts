@@ -18,6 +18,8 @@ export interface Lesson extends Model {
   topic: string;
   /** Reading time. */
   minutes: number;
+  /** Of the code on its stage; Python by default. A lesson with an exercise is in JavaScript. */
+  language?: 'javascript' | undefined;
   /** Incident reports on this topic link to the lesson. */
   explains?: IncidentTopic | undefined;
   /** Explains lines from a reader's own log. Returns undefined for lines it doesn't recognize. */
@@ -127,7 +129,17 @@ interface LessonParts<K extends string, C extends string>
     EditionParts<K, C>,
     Pick<
       Lesson,
-      'id' | 'title' | 'topic' | 'question' | 'path' | 'turns' | 'replaysSince' | 'explains' | 'readLog' | 'sources'
+      | 'id'
+      | 'title'
+      | 'topic'
+      | 'question'
+      | 'path'
+      | 'turns'
+      | 'replaysSince'
+      | 'explains'
+      | 'language'
+      | 'readLog'
+      | 'sources'
     > {
   /** `omniscient` if the run does something that can't be done to a real ensemble. Defaults to `client`. */
   vantage?: Model['vantage'];
@@ -180,6 +192,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     ...(parts.replaysSince && { replaysSince: parts.replaysSince }),
     topic: parts.topic,
     minutes: parts.minutes ?? 6,
+    language: parts.language,
     explains: parts.explains,
     readLog: parts.readLog,
     text: parts.text,

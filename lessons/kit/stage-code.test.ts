@@ -41,7 +41,7 @@ test.each([
   ['lock-recipe', ['cleo: if prev := before(me): assumes I’m next']],
   ['lock-recipe/corrected', []],
   ['lock-recipe/holder', []],
-  ['two-holders', ['ana: save(report) assumes I hold it']],
+  ['two-holders', ['ana: await report.write(text); assumes I hold it']],
   ['two-holders/long-session', []],
   ['two-holders/corrected', []],
   ['lost-watch', ['ana: watch=refresh) assumes it will fire']],
@@ -72,7 +72,7 @@ test.each([
 
 test.each([
   ['lock-recipe/corrected', ['while']],
-  ['two-holders/corrected', ['token =', 'token', 'if token < newest: refuse()', 'newest = token']],
+  ['two-holders/corrected', ['lock.token', 'if (token < highest) return false;', 'highest = token;']],
   ['lost-watch/corrected', ['on_new_session(refresh)']],
   ['lost-watch/also-reads', ['on_new_session(refresh)']],
   ['did-it-happen/corrected', ['key=order.id', 'if key in seen: return seen[key]']],

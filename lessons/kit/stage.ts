@@ -23,7 +23,8 @@ export function stagedRun(lesson: Model, trace: Trace): Run {
   const figure = draw(lesson, trace, run.endMs + 1, run.words);
   const whoIs = (id: string) => (isLesson(lesson) ? lesson.story.names[id] : undefined) ?? run.whoIs(id);
   const { harms, says } = whatHappened(lesson, trace);
-  return { ...run, whoIs, actors, figure, harms, verdict: says, baseline: baselineActors(lesson, trace) };
+  const language = isLesson(lesson) ? lesson.language : undefined;
+  return { ...run, language, whoIs, actors, figure, harms, verdict: says, baseline: baselineActors(lesson, trace) };
 }
 
 /** A remedy, or another variant that is claimed to reach the lesson's goal. */

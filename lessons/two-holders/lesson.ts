@@ -52,6 +52,7 @@ export default lesson({
   topic: 'Fencing tokens',
   question: 'Ana holds the lock and freezes for 20 s. Who writes the report?',
   path: 'Locks and sessions',
+  language: 'javascript',
   explains: 'overlapping-holders',
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,

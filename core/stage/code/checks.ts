@@ -10,6 +10,7 @@ import type { ResourceInput } from '../../machines/lock/resource.ts';
 import type { StockInput } from '../../machines/stock/stock.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import type { Actor } from '../../kernel/actor.ts';
+import type { Program } from './listing.ts';
 import { lostWrites } from './stores.ts';
 
 const undoLines: Record<StockInput['checks'], string> = {
@@ -20,10 +21,13 @@ const undoLines: Record<StockInput['checks'], string> = {
 };
 
 /** @returns no lines for an actor that checks nothing. */
-export function checksOf({ machine, input }: Actor): string[] {
+export function checksOf({ machine, input }: Actor, language?: Program['language']): string[] {
   switch (machine.id) {
     case 'resource':
-      return (input as ResourceInput).checks ? ['if token < newest: refuse()', 'newest = token'] : [];
+      if (!(input as ResourceInput).checks) return [];
+      return language === 'javascript'
+        ? ['if (token < highest) return false;', 'highest = token;']
+        : ['if token < highest: refuse()', 'highest = token'];
     case 'guardedStore':
       return ['if writer != holder: refuse()'];
     case 'workerQueue': {

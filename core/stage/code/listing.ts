@@ -11,10 +11,10 @@ import { picked } from '../fold.ts';
 import type { Run } from '../run.ts';
 
 /** A cast, with what its code is worded from. */
-export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline'>;
+export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'language'>;
 
 /** The machines behind one box. */
-export interface Program {
+export interface Program extends Pick<Run, 'language'> {
   /** Its own actors. */
   own: Actors;
   /** All actors of the run. */
@@ -28,6 +28,8 @@ export interface Program {
 export interface Line {
   /** With several wordings, the first that fits the card is used. */
   text: string | readonly string[];
+  /** Replaces `text` in a JavaScript program, where `false` leaves the line out. */
+  js?: Line['text'] | false;
   /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
   at?: readonly string[];
   /**

@@ -53,7 +53,10 @@ const maxLines = 6;
 export function programCode(program: Program): ProgramCode | undefined {
   const main = Object.keys(listings).find((machine) => addressOf(program.own, machine) !== undefined);
   if (main === undefined) return undefined;
-  const lines = listings[main]!(program).filter((line) => line !== false);
+  const lines = listings[main]!(program).flatMap((line) => {
+    const text = line && (program.language === 'javascript' ? (line.js ?? line.text) : line.text);
+    return text === false ? [] : [{ ...line, text }];
+  });
   return lines.length <= maxLines ? { main, lines } : undefined;
 }
 

@@ -92,22 +92,29 @@ export function lockHolderCode(program: Program): Lines {
   return [
     {
       text: serviceLock ?? acquireText(program, lock, hasToken ? 'token = ' : ''),
+      js: 'const lock = await zk.lock(path);',
       at: ['lockHolder:waiting'],
       ...(hasToken && { values: tokens(program, lock) }),
     },
     stopLine(program, isBuildLimited ? unlimited : input),
-    writes > 1 && { text: `for _ in range(${writes}):` },
+    writes > 1 && { text: `for _ in range(${writes}):`, js: `for (let n = 0; n < ${writes}; n++)` },
     {
       text: nouns.map((noun) => `${indent}${noun} = build(${limit})`),
+      js: writes === 1 && 'const text = await work();',
       at: states('lockHolder', 'calling.working calling.hanging'),
       ...(holdWithinMs === undefined && { flaw: () => endlessWork(program) }),
     },
     {
       text: nouns.map((noun) => `${indent}${save}(${noun}${hasToken ? ', token' : ''})`),
-      at: ['lockHolder:calling.writing'],
+      js: `${indent}await report.write(${writes > 1 ? 'await work()' : 'text'}${hasToken ? ', lock.token' : ''});`,
+      at: [program.language && writes > 1 ? 'lockHolder:calling' : 'lockHolder:calling.writing'],
       flaw: () => unfencedWrite(program, [resource]),
     },
-    { text: rounds > 1 ? `${release}  # ${rounds} rounds` : release, at: ['lockHolder:leaving'] },
+    {
+      text: rounds > 1 ? `${release}  # ${rounds} rounds` : release,
+      js: 'await lock.release();',
+      at: ['lockHolder:leaving'],
+    },
   ];
 }
 
@@ -165,7 +172,8 @@ function stopLine(program: Program, { stopsOn, holdWithinMs, yields, resource }:
     holdWithinMs !== undefined && `after=${seconds(holdWithinMs)}`,
   ].filter((reason) => reason !== false);
   const comment = reasons.join() === 'LOST' ? '  # a callback' : '';
-  return reasons.length > 0 && { text: `stop_when(${reasons.join(', ')})${comment}`, at };
+  const js = `lock.on('${stopsOn === 'doubt' ? 'doubtful' : 'lost'}', stopWork);`;
+  return reasons.length > 0 && { text: `stop_when(${reasons.join(', ')})${comment}`, js, at };
 }
 
 /** A line for each step of the list, and one for each lock that it still has at the end. */

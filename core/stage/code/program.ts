@@ -1,6 +1,5 @@
 import type { Actors } from '../../kernel/actor.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import type { Trace } from '../../trace/record.ts';
 import type { BoxRole } from '../roles.ts';
 import { identifier, type Program } from './listing.ts';
 
@@ -10,8 +9,7 @@ import { identifier, type Program } from './listing.ts';
  */
 export function programOf(
   members: readonly string[],
-  actors: Actors,
-  trace: Trace,
+  { actors, trace, language }: Pick<Program, 'actors' | 'trace' | 'language'>,
   roles: readonly BoxRole[],
   whoIs = (id: string) => id,
 ): Program {
@@ -19,7 +17,7 @@ export function programOf(
     const who = participantOf(address);
     return identifier(roles.find((role) => role.kind !== 'crowd' && role.members.includes(who))?.name ?? whoIs(who));
   };
-  return { own: firstClient(ownedBy(members, actors)), actors, trace, nounOf };
+  return { own: firstClient(ownedBy(members, actors)), actors, trace, language, nounOf };
 }
 
 /** A crowd asks once for each member, so the addresses are grouped only once. */
