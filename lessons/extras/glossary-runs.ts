@@ -5,20 +5,18 @@ import type { TermId } from '../kit/story/glossary.ts';
 export interface GlossaryExample extends Excerpt {
   /** What to see in the figure, in a sentence. */
   caption: string;
-  /** The number of the story's beat that shows this run. Without one, the link opens the run itself. */
-  beat?: number;
 }
 
 const frozenHolder = { lesson: 'two-holders', lanes: ['lock', 'ana', 'bo'] };
 const fenced = { lesson: 'two-holders', variant: 'corrected', lanes: ['ana', 'bo', 'resource'] };
 const fivePermits = { lesson: 'timing-not-load', variant: 'semaphore' };
+const storm = { lesson: 'retry-storm', variant: 'crowd' };
+const limitedQueries = { lesson: 'latency-aware-cache', variant: 'limited', toMs: 25_000 };
 const serverBehind = { lesson: 'stale-read', lanes: ['server-3', 'server-1'] };
 
 export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   availability: {
-    lesson: 'retry-storm',
-    variant: 'crowd',
-    beat: 7,
+    ...storm,
     caption: 'Every question is answered until the model slows down. Soon none is, even after it recovers.',
   },
   backoff: {
@@ -28,25 +26,23 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
     toMs: 3500,
     caption: 'Five tries. Each wait is twice as long as the one before.',
   },
-  believes: { ...frozenHolder, beat: 3, caption: 'The lock is Bo’s now, and Ana still believes it’s hers.' },
+  believes: { ...frozenHolder, caption: 'The lock is Bo’s now, and Ana still believes it’s hers.' },
   breaker: {
     lesson: 'circuit-breaker',
     variant: 'limit',
     caption: 'The service hangs, calls time out, and the breaker opens.',
   },
   bulkhead: {
-    lesson: 'latency-aware-cache',
-    variant: 'limited',
-    toMs: 25_000,
+    ...limitedQueries,
     caption: 'Only a few queries may go to the database at once. The rest are refused, so no long queue forms.',
   },
   'client-library': {
     lesson: 'registration',
     variant: 'frozen',
-    beat: 5,
     caption: 'Ana’s session ends. kazoo opens a new one by itself, without her znode.',
   },
-  czxid: { ...fenced, beat: 13, caption: 'Each holder’s token is the czxid of their znode, drawn here as 1 and 2.' },
+  consensus: { ...serverBehind, caption: 'Two servers of three agree on the change. The third learns of it later.' },
+  czxid: { ...fenced, caption: 'Each holder’s token is the czxid of their znode, drawn here as 1 and 2.' },
   deadline: {
     lesson: 'kazoo-retry',
     toMs: 10_000,
@@ -54,21 +50,18 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   },
   ensemble: {
     ...serverBehind,
-    beat: 2,
     caption: 'An ensemble of three. Two servers go on while the third is cut off.',
   },
   ephemeral: {
     lesson: 'registration',
-    beat: 3,
     caption: 'Ana’s znode outlives her process, and goes with its session.',
   },
   fallback: {
     lesson: 'latency-aware-cache',
     toMs: 25_000,
-    beat: 3,
     caption: 'Redis hangs, so every query goes to the database, which can’t keep up.',
   },
-  'fencing-token': { ...fenced, beat: 13, caption: 'The report has seen Bo’s 2, so it refuses Ana’s 1.' },
+  'fencing-token': { ...fenced, caption: 'The report has seen Bo’s 2, so it refuses Ana’s 1.' },
   generation: {
     lesson: 'playground/breakers',
     variant: 'corrected',
@@ -83,12 +76,10 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   heartbeat: {
     lesson: 'dead-holder',
     lanes: ['lock', 'heartbeats', 'ana'],
-    beat: 2,
     caption: 'Ana’s heartbeats go on while her work hangs, and stop when she is killed.',
   },
   holds: {
     ...frozenHolder,
-    beat: 3,
     caption: 'The top bar is what ZooKeeper says: first Ana holds the lock, then Bo.',
   },
   'hybrid-clock': {
@@ -99,12 +90,10 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   idempotent: {
     lesson: 'did-it-happen',
     variant: 'corrected',
-    beat: 13,
     caption: 'The shop asks again with the same key. The bank charges once.',
   },
   invariant: {
     ...frozenHolder,
-    beat: 3,
     caption: '“At most one believes they hold the lock” is false during the band.',
   },
   jitter: {
@@ -118,43 +107,41 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   'lamport-clock': {
     lesson: 'clocks',
     variant: 'counter-busy',
-    beat: 12,
     caption: 'Bo’s server has heard of Ana’s write, so his gets a higher number.',
   },
-  'last-write-wins': { lesson: 'clocks', beat: 2, caption: 'Bo writes last, but his clock is slow. The typo stays.' },
+  'last-write-wins': { lesson: 'clocks', caption: 'Bo writes last, but his clock is slow. The typo stays.' },
   leader: {
     lesson: 'leader-election',
     lanes: ['ana', 'bo'],
-    beat: 3,
     caption: 'Ana is cut off and Bo is elected. For a while, both lead.',
   },
   lease: {
     lesson: 'lease',
     lanes: ['lease', 'ana'],
-    beat: 2,
     caption: 'Ana’s renewal is lost. Her lease expires, and Bo gets it.',
   },
+  'load-shedding': {
+    ...limitedQueries,
+    caption: 'Queries beyond the limit are refused, and the database keeps up with the rest.',
+  },
+  'metastable-failure': { ...storm, caption: 'The slowdown ends, but retries keep the model overloaded.' },
   partition: {
     lesson: 'session',
-    beat: 2,
     caption: 'Ana and ZooKeeper are both running. The network between them is down.',
   },
-  permit: { ...fivePermits, beat: 8, caption: 'Fifty callers, a row each. Each calls only while it holds a permit.' },
+  permit: { ...fivePermits, caption: 'Fifty callers, a row each. Each calls only while it holds a permit.' },
   quorum: {
     ...serverBehind,
-    beat: 2,
     caption: 'Two servers of three have the new address. That’s enough to confirm it.',
   },
   'retry-budget': {
     lesson: 'retry-storm',
     variant: 'both',
-    beat: 9,
     caption: 'Few calls are retried while the model is slow, so answers come back when it recovers.',
   },
   saga: {
     lesson: 'partial-failure',
     variant: 'corrected',
-    beat: 5,
     caption: 'Ana’s card is declined, so her order puts the book back. A second undo changes nothing.',
   },
   seed: {
@@ -163,23 +150,21 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
     lanes: ['caller-1'],
     caption: 'These calls come at random, and at the same moments each time you open this run.',
   },
-  semaphore: { ...fivePermits, beat: 8, caption: 'Five permits: fifty callers are served five at a time.' },
+  semaphore: { ...fivePermits, caption: 'Five permits: fifty callers are served five at a time.' },
   sequential: {
     lesson: 'lock-recipe',
     variant: 'crowd',
     lanes: ['workers'],
     caption: 'Twenty workers get the lock in the order of their znodes’ numbers.',
   },
-  session: { lesson: 'session', beat: 3, caption: 'Ana’s session outlives her connection, until the timeout is up.' },
+  session: { lesson: 'session', caption: 'Ana’s session outlives her connection, until the timeout is up.' },
   stale: {
     lesson: 'stale-read',
     lanes: ['server-3', 'server-1', 'bo'],
-    beat: 3,
     caption: 'Bo’s server is behind, and answers with the old address.',
   },
   suspended: {
     lesson: 'session',
-    beat: 3,
     caption: 'Ana is disconnected. Her session ends meanwhile, and she can’t know.',
   },
   sync: {
@@ -190,7 +175,6 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   },
   throttle: {
     lesson: 'timing-not-load',
-    beat: 2,
     caption: 'Fifty call at once. The model takes five and refuses the rest.',
   },
   timeout: {
@@ -207,18 +191,15 @@ export const examples: Readonly<Record<TermId, GlossaryExample>> = {
   watch: {
     lesson: 'lost-watch',
     lanes: ['price', 'session', 'ana'],
-    beat: 3,
     caption: 'Ana’s watch fires for the first change. It ends with her session, so nobody tells her of the second.',
   },
   znode: {
     lesson: 'stale-read',
     lanes: ['ana', 'server-3'],
-    beat: 2,
     caption: 'Ana creates a znode with an address in it, then changes it: version 0, then 1.',
   },
   zxid: {
     ...serverBehind,
-    beat: 2,
     caption: 'Every server applies changes in zxid order. Bo’s gets to the second one later.',
   },
 };

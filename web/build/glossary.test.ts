@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { choose } from '../../lessons/kit/choose.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
@@ -15,6 +14,7 @@ const shows: Record<TermId, string> = {
   breaker: '"open"',
   bulkhead: 'Refused',
   'client-library': 'missing',
+  consensus: 'The majority',
   czxid: '1 < 2',
   deadline: 'error after 6',
   ensemble: 'The majority',
@@ -33,6 +33,8 @@ const shows: Record<TermId, string> = {
   'last-write-wins': 'still the typo',
   leader: 'both lead',
   lease: 'lost',
+  'load-shedding': 'Refused',
+  'metastable-failure': 'no answer',
   partition: '"down"',
   permit: 'is served',
   quorum: 'The majority',
@@ -53,14 +55,6 @@ const shows: Record<TermId, string> = {
   zxid: 'they disagree',
 };
 
-/** @returns the variants that a beat draws: those that it lists, or else the story's own while it plays. */
-function variantsAt(lesson: string, beat: string): string[] {
-  const story = readFileSync(new URL(`../../lessons/${lesson}/story.md`, import.meta.url), 'utf8');
-  const text = story.split(/^## /m).find((section) => new RegExp(`\\{#${beat}[ }]`).test(section)) ?? '';
-  if (/^(compare|real|end):/.test(text)) return [...text.matchAll(/^- ([\w-]+)/gm)].map(([, variant]) => variant!);
-  return /^until:/m.test(text) ? [/^run: (.+)$/m.exec(text)?.[1] ?? 'as-written'] : [];
-}
-
 describe.each(Object.keys(glossary) as TermId[])('%s', (id) => {
   const example = examples[id];
 
@@ -71,19 +65,14 @@ describe.each(Object.keys(glossary) as TermId[])('%s', (id) => {
     );
   });
 
-  test('its link opens the same run, or a beat that draws it', () => {
+  test('its link opens the same run', () => {
     const [lesson, choices] = chosenBy(example);
     const { pathname, hash } = new URL(drawnOf(example).href, 'https://site.example/');
-    if (pathname === '/explore.html') {
-      const [path, query] = hash.split('?');
-      const { v: _version, seed, ...knobs } = Object.fromEntries(new URLSearchParams(query));
-      expect(path).toBe(`#/${lesson.id}/${choices.variant.id}`);
-      expect(choose(lesson, { variant: choices.variant.id, seed, knobs: Object.entries(knobs) })).toEqual(choices);
-    } else {
-      expect(pathname).toBe(`/${lesson.id}.html`);
-      expect(variantsAt(lesson.id, hash.slice(1))).toContain(choices.variant.id);
-      expect(choices).toEqual(choose(lesson, { variant: choices.variant.id }));
-    }
+    expect(pathname).toBe('/explore.html');
+    const [path, query] = hash.split('?');
+    const { v: _version, seed, ...knobs } = Object.fromEntries(new URLSearchParams(query));
+    expect(path).toBe(`#/${lesson.id}/${choices.variant.id}`);
+    expect(choose(lesson, { variant: choices.variant.id, seed, knobs: Object.entries(knobs) })).toEqual(choices);
   });
 });
 

@@ -3,20 +3,22 @@ import { svgContent } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';
+import { isLesson } from '../../lessons/kit/lesson.ts';
 import { dataModule } from './deflate.ts';
 import { excerptOf } from './runs.ts';
 import { type Targets, targetsFor } from './target.ts';
 
-/** The figure and link beside a glossary term. */
+/** The figure and links beside a glossary term. */
 export interface Drawn {
   /** The inside of an SVG of this size. */
   drawing: string;
   width: number;
   height: number;
   caption: string;
+  /** The run in Explore. */
   href: string;
-  /** The link's text. */
-  opens: string;
+  /** Absent for a run from the playground. */
+  lesson: { id: string; title: string } | undefined;
 }
 
 /** Makes `import { drawn } from 'zootrope:glossary'` give each word's figure, so that the page runs nothing. */
@@ -36,15 +38,12 @@ export function glossaryTargets(): Targets {
 const width = 328;
 
 export function drawnOf(example: GlossaryExample): Drawn {
-  const { caption, beat } = example;
-  const [lesson, choices] = chosenBy(example);
+  const { caption } = example;
+  const [model, choices] = chosenBy(example);
   const figure = excerptOf(example);
   const room = { width, height: heightOf(figure) };
-  const link =
-    beat === undefined
-      ? { href: `./${linkTo(lesson, choices)}`, opens: `Explore this run of “${lesson.title}”` }
-      : { href: `./${lesson.id}.html#${beat}`, opens: `See it in “${lesson.title}”` };
-  return { drawing: svgContent(figure, room), ...room, caption, ...link };
+  const lesson = isLesson(model) ? { id: model.id, title: model.title } : undefined;
+  return { drawing: svgContent(figure, room), ...room, caption, href: `./${linkTo(model, choices)}`, lesson };
 }
 
 /** Room for the axis and each lane, with more for stacked rows and for labels between lanes. */

@@ -32,13 +32,19 @@ export const glossary = {
     term: 'bulkhead',
     definition:
       'A limit on the calls in progress to one dependency, so that it can’t tie up all your threads when it’s slow. Further calls wait in a short queue, or are refused.',
-    also: 'BulkheadFullException, isolation, load shedding',
+    also: 'BulkheadFullException, isolation',
   },
   'client-library': {
     term: 'Curator, kazoo',
     definition:
       'Client libraries for ZooKeeper: Curator for Java, kazoo for Python. They reconnect for you, and come with locks and elections.',
     also: 'client library, recipes',
+  },
+  consensus: {
+    term: 'consensus',
+    definition:
+      'How servers agree on one value, or one order of changes, even if some of them fail. Each decision costs at least a round trip to a majority.',
+    also: 'Paxos, Raft, Zab, atomic broadcast',
   },
   czxid: {
     term: 'czxid',
@@ -130,6 +136,17 @@ export const glossary = {
     also: 'master, primary',
   },
   lease: { term: 'lease', definition: 'A right that expires unless it is renewed in time.', also: 'TTL, lock timeout' },
+  'load-shedding': {
+    term: 'load shedding',
+    definition: 'Refusing some calls at once when there are too many, so that the rest are answered in time.',
+    also: 'admission control, bounded queue',
+  },
+  'metastable-failure': {
+    term: 'metastable failure',
+    definition:
+      'An outage that outlasts its trigger, because the system’s own reaction, such as retrying, keeps it overloaded.',
+    also: 'death spiral, congestion collapse',
+  },
   partition: {
     term: 'partition',
     definition: 'Two machines are both running and can’t reach each other.',

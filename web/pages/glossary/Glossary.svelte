@@ -10,17 +10,32 @@
     term: string | null;
   }
   const { term }: Props = $props();
-  const terms = Object.entries(glossary);
-  const scrollTo = (block: ScrollLogicalPosition) => (element: HTMLElement) => element.scrollIntoView({ block });
+  const terms = Object.entries(glossary).sort(([, a], [, b]) => a.term.localeCompare(b.term, 'en'));
+  let asked: HTMLElement | undefined;
+  const scrollTo = (block: ScrollLogicalPosition) => (element: HTMLElement) => {
+    asked = element;
+    element.scrollIntoView({ block });
+  };
 </script>
 
 <svelte:head><svelte:element this={"style"}>{looks}</svelte:element></svelte:head>
 
+{#snippet indexLink(id: string, text: string)}
+  <!-- A link to the current address doesn't navigate, so it has to scroll by itself. -->
+  <a class="row link" href="./explore.html#/glossary/{id}" onclick={() => id === term && asked?.scrollIntoView()}
+    >{text}</a
+  >
+{/snippet}
+
 <main>
   <h1>Glossary</h1>
+  <nav aria-label="Terms">
+    {#each terms as [id, { term: word }] (id)}{@render indexLink(id, word)}{/each}
+    {@render indexLink('fallacies', 'The eight fallacies')}
+  </nav>
   <dl>
     {#each terms as [id, { term: word, definition }] (id)}
-      {@const { drawing, width, height, caption, href, opens } = drawn[id]!}
+      {@const { drawing, width, height, caption, href, lesson } = drawn[id]!}
       <div class:asked={id === term} {@attach id === term && scrollTo('center')}>
         <dt><a class="row" href="./explore.html#/glossary/{id}">{word}</a></dt>
         <dd>{definition}</dd>
@@ -28,7 +43,13 @@
           <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn when the site was built -->
           <svg {width} {height} viewBox="0 0 {width} {height}" aria-hidden="true">{@html drawing}</svg>
         </dd>
-        <dd class="run muted">{caption} <a class="row" {href}>{opens}</a></dd>
+        <dd class="run muted">
+          {caption}
+          <span class="wrap"
+            ><a class="row" {href}>Explore this run</a>
+            {#if lesson}<a class="row" href="./{lesson.id}.html">Lesson: {lesson.title}</a>{/if}</span
+          >
+        </dd>
       </div>
     {/each}
   </dl>
@@ -45,6 +66,16 @@
   h1 {
     padding: 0 16px 16px;
     font-size: 34px;
+  }
+  nav {
+    display: block;
+    columns: 140px;
+    column-gap: 16px;
+    padding: 0 16px 28px;
+    font: 16px/1.2 var(--sans);
+  }
+  .wrap {
+    column-gap: 24px;
   }
   dl {
     margin: 0;
@@ -68,6 +99,7 @@
     width: fit-content;
     min-width: 40px;
     min-height: 40px;
+    break-inside: avoid;
   }
   dt a {
     font-size: 21px;
