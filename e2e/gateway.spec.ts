@@ -31,7 +31,7 @@ test('a day is played by keyboard, and its link shows somebody else the same day
   for (const title of ['The model is slow.', 'Answers get lost.', 'Flash sale.', 'You’re on television.']) {
     await page.keyboard.press('Space');
     await runsFor(27);
-    await expect(heading).toHaveText(/^You served [\d,]+\.$/);
+    await expect(heading).toHaveText(/^You served [\d,]+ this round\.$/);
     await page.keyboard.press('Space');
     await expect(heading).toHaveText(title);
   }
@@ -83,5 +83,5 @@ test('on a phone the question comes first, and the figure once the shop is open'
   await expect(day).toBeHidden();
   await page.getByRole('button', { name: 'Open the shop' }).click();
   await expect(day).toBeVisible();
-  await expect(day.getByRole('listitem').first()).toHaveText(/^[1-9]\d* served$/);
+  await expect(day.getByRole('listitem').first()).toHaveText(/^[1-9]\d* served today$/);
 });

@@ -18,7 +18,7 @@
 </script>
 
 <ul>
-  <li class="served"><b>{countOf('served')}</b> served</li>
+  <li class="served"><b>{countOf('served')}</b> served today</li>
   <li class="waiting"><b>{came.length - ended.length}</b> waiting</li>
   <li class="lost"><b>{countOf('lost')}</b> gave up</li>
   <li class="away"><b>{countOf('turned away')}</b> turned away</li>
@@ -29,7 +29,7 @@
   ul {
     display: grid;
     /* Nothing moves when a number grows. */
-    grid-template-columns: 142px 108px 122px 152px auto;
+    grid-template-columns: 176px 108px 122px 152px auto;
     align-items: baseline;
     /* On a phone, this reserves room for a second line. */
     min-height: 40px;
@@ -66,7 +66,7 @@
   }
   @media (max-width: 700px) {
     ul {
-      grid-template-columns: 126px 100px auto;
+      grid-template-columns: 132px 94px auto;
       align-content: start;
       font-size: 13px;
     }

@@ -1,20 +1,28 @@
 <!-- The verdict on a round: what became of the orders, and what our settings make of the same round. -->
 <script lang="ts">
   import { counted, formatCount } from '../../../core/text/count.ts';
-  import { changeText, type GameIncident, type GameSetting, movesAt } from '../../../lessons/extras/gateway/rules.ts';
+  import { type GameIncident, type GameSetting, movesAt } from '../../../lessons/extras/gateway/rules.ts';
   import { roundOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
   import { ourDay } from './days.ts';
 
   const { tally, incident }: { tally: Tally; incident: GameIncident } = $props();
   const round = $derived(roundOf(tally, incident));
+  const phrases: Record<GameSetting, (value: number) => string> = {
+    line: (people) => `a line of ${people}`,
+    atOnce: (calls) => `${calls} calls at once`,
+    hangUpMs: (ms) => `a ${ms / 1000}\u00a0s timeout`,
+    retries: () => 'retries',
+  };
   const ourMoves = $derived(
-    movesAt(incident, 'remedy').map(({ knob, value }) => changeText(knob as GameSetting, value)),
+    new Intl.ListFormat('en-GB').format(
+      movesAt(incident, 'remedy').map(({ knob, value }) => phrases[knob as GameSetting](value)),
+    ),
   );
   /** A round counts as won from this share of our score. */
   const closeEnough = 0.97;
 </script>
 
-<h1>You served {formatCount(round.served)}.</h1>
+<h1>You served {formatCount(round.served)} this round.</h1>
 <p>
   {formatCount(round.lost)} gave up, and {formatCount(round.turnedAway)} were turned away.
   {#if round.chargedAgain > 0}<b>{formatCount(round.chargedAgain)} paid twice.</b>{/if}
@@ -25,9 +33,7 @@
   {@const isWon = round.score >= closeEnough * ours.score}
   <p class="reply" data-mark={isWon ? 'holds' : 'waits'}>
     <strong
-      >{isWon ? 'Well done.' : 'It can be done better.'} We served {formatCount(ours.served)} ({ourMoves.join(
-        ', ',
-      )}).</strong
+      >{isWon ? 'Well done.' : 'It can be done better.'} We served {formatCount(ours.served)} with {ourMoves}.</strong
     >
     {incident.remedy.text}
   </p>
