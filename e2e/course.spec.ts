@@ -3,7 +3,7 @@ import { readyCourses } from '../lessons/extras/courses.ts';
 import { violations } from './violations.ts';
 
 test('a team opens a ready course, changes it, and keeps its plan', async ({ page }) => {
-  const [{ name, lessons }] = readyCourses as [(typeof readyCourses)[number]];
+  const [{ name, primers, lessons }] = readyCourses as [(typeof readyCourses)[number]];
   await page.goto('course.html');
   await expect(page.getByRole('heading', { level: 2 })).toHaveText(readyCourses.map((ready) => ready.name));
   await page.getByRole('link', { name: `Open the course: ${name}` }).click();
@@ -13,7 +13,7 @@ test('a team opens a ready course, changes it, and keeps its plan', async ({ pag
   await page.getByRole('button', { name: 'Change this course' }).click();
   await page.getByRole('checkbox', { name: /Black Friday/ }).check();
   await page.getByRole('button', { name: 'See it as others will' }).click();
-  await expect(page.getByRole('heading', { level: 2 })).toHaveCount(lessons.length + 1);
+  await expect(page.getByRole('heading', { level: 2 })).toHaveCount(primers.length + lessons.length + 1);
   await page.getByRole('link', { name: 'Workshop plan' }).click();
   await expect(page.getByRole('heading', { level: 2 }).last()).toContainText('–45 min');
 
@@ -67,6 +67,22 @@ test('somebody puts a course together, and somebody else follows its link', asyn
   await page.goto(`${page.url()}#9`);
   await page.getByRole('link', { name: 'Next in On call' }).click();
   await expect(page).toHaveURL(/session\.html/);
+});
+
+test('a ready course begins with its primer, which leads on to the first lesson', async ({ page }) => {
+  await page.goto('course.html');
+  await page.getByRole('link', { name: 'Open the course: Charge once' }).click();
+  await page.getByRole('link', { name: 'Begin' }).click();
+  await expect(page).toHaveURL(/how-retries-work\.html/);
+  await page
+    .getByRole('link', { name: /^Beat \d+ of/ })
+    .last()
+    .click();
+  await page.getByRole('button', { name: 'Finish' }).click();
+  await expect(page.getByRole('link', { name: 'Next in Charge once' })).toHaveAttribute(
+    'href',
+    /did-it-happen\.html\?course=/,
+  );
 });
 
 test('a link with lessons that there aren’t says so, and shows the others', async ({ page }) => {

@@ -4,9 +4,9 @@ export interface ReadyCourse {
   id: string;
   name: string;
   audience: string;
+  /** The course begins with them. For a workshop, people play them beforehand. */
+  primers: readonly string[];
   lessons: readonly WorkshopLesson[];
-  /** Set if it ends with the game. */
-  gameMinutes?: number;
 }
 
 export interface WorkshopLesson {
@@ -16,6 +16,8 @@ export interface WorkshopLesson {
   discuss: readonly [string, string];
   /** What to search a team's code for, as Markdown. */
   search: string;
+  /** Set if the game follows it. */
+  gameMinutes?: number;
 }
 
 export const workshopMinutes = 45;
@@ -25,6 +27,7 @@ export const readyCourses: readonly ReadyCourse[] = [
     id: 'locks',
     name: 'What a lock can’t do',
     audience: 'For teams that guard a job or a write with a distributed lock.',
+    primers: ['how-sessions-work', 'how-locks-work'],
     lessons: [
       {
         id: 'build-a-lock',
@@ -60,6 +63,7 @@ export const readyCourses: readonly ReadyCourse[] = [
     id: 'overload',
     name: 'Surviving overload',
     audience: 'For teams whose service calls a model, a database or an API that can slow down.',
+    primers: ['how-retries-work', 'how-breakers-work'],
     lessons: [
       {
         id: 'timing-not-load',
@@ -70,6 +74,7 @@ export const readyCourses: readonly ReadyCourse[] = [
         ],
         search:
           '`Promise.all`, `gather(`, `RateLimiter` or `429`. What caps the calls in progress, across all replicas?',
+        gameMinutes: 10,
       },
       {
         id: 'retry-storm',
@@ -92,12 +97,12 @@ export const readyCourses: readonly ReadyCourse[] = [
           '`CircuitBreaker`, `failure_count` or `threshold`. Do old failures expire, and does a call that hangs count?',
       },
     ],
-    gameMinutes: 10,
   },
   {
     id: 'payments',
     name: 'Charge once, ship once',
     audience: 'For teams whose calls move money, stock or messages.',
+    primers: ['how-retries-work'],
     lessons: [
       {
         id: 'did-it-happen',

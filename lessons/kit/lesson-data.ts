@@ -89,14 +89,14 @@ export function cardOf({ id, title, question, path, minutes, explains, variants 
 export interface CourseCard extends Pick<Model, 'question'> {
   /** A lesson's id, or the address of another page: `gateway.html`. */
   id: string;
-  /** Only lessons have one. */
+  /** Only lessons and primers have one. */
   topic?: string;
   /** The heading it's listed under. */
   path: string;
   /** 0 for a page without a fixed length. */
   minutes: number;
-  /** For each beat of its story: its number, then those of the beats that it has replaced. */
-  beats: number[][];
+  /** For each beat of its story: its number (a primer's has an id), then those of the beats that it has replaced. */
+  beats: (number | string)[][];
   /** The picture of its run, as HTML. */
   poster: string;
 }

@@ -7,7 +7,10 @@ import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
 import { beatsIn } from '../../lessons/kit/story/markdown.ts';
+import { primers } from '../../lessons/primers.ts';
 import { type Markup, markup, trusted } from '../html.ts';
+import { primerSvg } from './home-stages.ts';
+import { readBeats } from './primers.ts';
 import { lessonPoster, posterOf } from './runs.ts';
 
 export interface PageCard {
@@ -18,7 +21,7 @@ export interface PageCard {
   minutes?: number;
 }
 
-/** Everything that can be picked for a course: the lessons, then the other pages. @param root the repository. */
+/** Everything that can be picked for a course: the primers, the lessons, then the other pages. @param root the repository. */
 export function courseCards(root: string, pages: readonly PageCard[]): CourseCard[] {
   const others: PageCard[] = [
     ...pages,
@@ -26,6 +29,20 @@ export function courseCards(root: string, pages: readonly PageCard[]): CourseCar
     { file: 'explore.html#/glossary', question: 'The glossary', figure: lessonPoster('two-holders', 'corrected') },
   ];
   return [
+    ...primers.map((primer) => {
+      const beats = readBeats(root, primer).map(({ id }) => [id]);
+      const poster = primerSvg(root, primer).html;
+      // A beat takes about a minute.
+      return {
+        id: primer.id,
+        topic: 'Primer',
+        question: primer.title,
+        path: 'Primers',
+        minutes: beats.length,
+        beats,
+        poster,
+      };
+    }),
     ...lessons.map((lesson) => {
       const { id, topic, question, path, minutes } = lesson;
       return { id, topic, question, path, minutes, beats: beatsOf(root, id), poster: cardSvg(posterOf(lesson)).html };

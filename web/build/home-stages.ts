@@ -23,12 +23,19 @@ export function heroParts(): PageParts {
 export function primerCard(root: string, primer: Primer): Markup {
   const { id, title, question } = primer;
   const beats = readBeats(root, primer);
-  const picture = cached(['primer card', id, beats], undefined, () => drawn(posterPlay(primer, beats), cardRoom));
   return markup`<li><a href="./${id}.html" data-card>
-    <svg class="primer-stage" viewBox="0 0 ${cardRoom.width} ${cardRoom.height}" aria-hidden="true">${trusted(picture)}</svg>
+    ${primerSvg(root, primer)}
     <h3>${title}</h3><p>${question}</p>
     <span class="seen" data-lesson="${id}" data-beats="${beats.map((beat) => beat.id).join(' ')}"></span>
   </a></li>`;
+}
+
+export function primerSvg(root: string, primer: Primer): Markup {
+  const beats = readBeats(root, primer);
+  const picture = cached(['primer card', primer.id, beats], undefined, () =>
+    drawn(posterPlay(primer, beats), cardRoom),
+  );
+  return markup`<svg class="primer-stage" viewBox="0 0 ${cardRoom.width} ${cardRoom.height}" aria-hidden="true">${trusted(picture)}</svg>`;
 }
 
 function drawn(play: BeatPlay, room: StageSize): string {

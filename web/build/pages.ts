@@ -180,7 +180,6 @@ const table: readonly (SinglePage | PageFamily)[] = [
     description:
       'Short lessons in which every figure is a run of the real state machines, in an order somebody chose for you.',
     picture: 'index',
-    hasFigures: true,
     parts: (root) => ({ cards: deflateJson(courseCards(root, cardsOf(pages))) }),
     needs: Object.keys(posterSteps),
     search: {

@@ -91,12 +91,12 @@ const gameRows: readonly Row[] = [
 
 function planPage(root: string, ready: ReadyCourse): PageParts {
   const link = (to: string, text: string) => markup`<a href="${stepLink({ to }, courseOf(ready))}">${text}</a>`;
-  const slots: Slot[] = ready.lessons.map((part) => {
+  const slots: Slot[] = ready.lessons.flatMap((part) => {
     const lesson = findLesson(lessons, part.id);
-    return { title: link(part.id, lesson.title), minutes: part.minutes, rows: lessonRows(root, lesson, part) };
+    const slot = { title: link(part.id, lesson.title), minutes: part.minutes, rows: lessonRows(root, lesson, part) };
+    if (!part.gameMinutes) return [slot];
+    return [slot, { title: link(gamePage, game.question), minutes: part.gameMinutes, rows: gameRows }];
   });
-  if (ready.gameMinutes)
-    slots.push({ title: link(gamePage, game.question), minutes: ready.gameMinutes, rows: gameRows });
   slots.push({
     title: 'Where do we have this?',
     minutes: workshopMinutes - minutesOf(slots),
@@ -114,7 +114,7 @@ function planPage(root: string, ready: ReadyCourse): PageParts {
   return sheetParts(ready, {
     name: planName(ready),
     heading: `${ready.name}: a ${workshopMinutes}-minute workshop`,
-    description: `${ready.audience} This plan has the answers, so play the lessons first.`,
+    description: `${ready.audience} Send the primers ahead. This plan has the answers.`,
     other: markup`<a class="quiet link" href="./${summaryName(ready)}.html">Summary</a>`,
     sections: [slotHtml('Before', 'Set up the room', setup), timed],
   });

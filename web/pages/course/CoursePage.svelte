@@ -1,5 +1,6 @@
 <!-- Shows the course in the page's link, or edits it. Without one, it offers the ready courses. -->
 <script lang="ts">
+  import { stageLooks } from '../../../core/frame/stage/looks.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
   import { formatCourse, lessonOfStep, parseCourse, type Course } from './course.ts';
   import { isKnown } from './entries.ts';
@@ -35,7 +36,11 @@
 </script>
 
 <svelte:window onhashchange={follow} />
-<svelte:head><title>{course.name === '' ? 'A course' : course.name} · Zootrope</title></svelte:head>
+<svelte:head
+  ><title>{course.name === '' ? 'A course' : course.name} · Zootrope</title><svelte:element this={"style"}
+    >{stageLooks}</svelte:element
+  ></svelte:head
+>
 
 {#if unknown.length > 0}
   <p role="alert">This site has no lesson “{unknown.join('”, “')}”. The others are here.</p>

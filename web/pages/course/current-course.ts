@@ -1,4 +1,4 @@
-import { type Course, parseCourse } from './course.ts';
+import { type Course, parseCourse, stepAfter, stepLink } from './course.ts';
 
 export interface CurrentCourse extends Course {
   /** Its name, or `your course`. */
@@ -13,4 +13,13 @@ export function currentCourse(): CurrentCourse | undefined {
   if (link === null) return undefined;
   const { name, steps } = parseCourse(link);
   return { name, steps, label: name === '' ? 'your course' : name, href: `./course.html#${link}` };
+}
+
+/** @returns the link with which a reader who came from a course continues it, after this lesson or primer. */
+export function nextInCourse(id: string): { href: string; text: string } | undefined {
+  const course = currentCourse();
+  const step = course && stepAfter(course, id);
+  if (!course || step === undefined) return undefined;
+  if (step === null) return { href: course.href, text: `Back to ${course.label}` };
+  return { href: stepLink(step, course), text: `Next in ${course.label}` };
 }

@@ -6,15 +6,16 @@ import { courseOf, readyCourseIn } from './ready.ts';
 
 test.each(readyCourses)('$id leaves time to discuss each lesson, and five minutes for the team’s own code', (ready) => {
   for (const { id, minutes } of ready.lessons) expect(minutes, id).toBeGreaterThan(findLesson(lessons, id).minutes);
-  const planned = ready.lessons.reduce((sum, { minutes }) => sum + minutes, ready.gameMinutes ?? 0);
+  const planned = ready.lessons.reduce((sum, { minutes, gameMinutes = 0 }) => sum + minutes + gameMinutes, 0);
   expect(workshopMinutes - planned).toBe(5);
 });
 
 test.each(readyCourses)(
-  '$id keeps its plan when it is renamed or extended, but not without one of its lessons',
+  '$id keeps its plan when it is renamed, extended or without its primers, but not without one of its lessons',
   (ready) => {
     const { name, steps } = courseOf(ready);
     expect(readyCourseIn({ name: 'Ours', steps: [{ to: 'https://wiki.example/' }, ...steps] })).toBe(ready);
-    expect(readyCourseIn({ name, steps: steps.slice(1) })).toBeUndefined();
+    expect(readyCourseIn({ name, steps: steps.slice(ready.primers.length) })).toBe(ready);
+    expect(readyCourseIn({ name, steps: steps.slice(0, -1) })).toBeUndefined();
   },
 );

@@ -9,6 +9,7 @@
   import type { PrimerData } from '../../live/poster-beat.ts';
   import Transport from '../../live/Transport.svelte';
   import { markSeen } from '../../storage/storage.ts';
+  import { nextInCourse } from '../course/current-course.ts';
   import Header from '../story/Header.svelte';
   import { admitLateFonts } from '../story/late-fonts.ts';
   import { directionOf } from '../story/navigation.svelte.ts';
@@ -26,6 +27,9 @@
   const props: Props = $props();
   const { data, load, hash = '' } = untrack(() => props);
   const { beats, next } = data;
+  const onward = next
+    ? { href: `./${next.id}.html`, text: `Next: ${next.title}` }
+    : { href: './', text: 'All lessons' };
   const ids = beats.map(({ id }) => id);
   let player = $state.raw(playerAt(hash, hash !== ''));
   const { beat } = $derived(player);
@@ -135,11 +139,12 @@
     </form>
     <BeatCode lines={beat.snippet?.split('\n').map((text) => ({ text, isNew: false })) ?? beat.code} canCopy={isLast} />
     {#if isLast}
+      {@const { href, text } = nextInCourse(data.id) ?? onward}
       <div class="stack">
         {#if beat.moral}<p class="moral"><Prose html={beat.moral} /></p>{/if}
         <h3>Now see how it fails</h3>
         <LessonLinks lessons={beat.lessons} />
-        <a class="strong" href={next ? `./${next.id}.html` : './'}>{next ? `Next: ${next.title}` : 'All lessons'}</a>
+        <a class="strong" {href}>{text}</a>
       </div>
     {/if}
   </dialog>
