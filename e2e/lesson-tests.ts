@@ -2,10 +2,11 @@ import { join } from 'node:path';
 import { createVitest } from 'vitest/node';
 
 /** Tests of the whole list of lessons. They simulate nothing, so they run unfiltered. */
-const listTests = ['tests/stories.test.ts', 'tests/stored-names.test.ts', 'tests/listed.test.ts'];
+const listTests = ['tests/stored-names.test.ts', 'tests/listed.test.ts'];
 
 /** Tests that repeat for every lesson, with its id in their titles. */
 const perLessonTests = [
+  'tests/stories.test.ts',
   'tests/lessons.test.ts',
   'tests/lessons.long.test.ts',
   'tests/fifty-seeds.long.test.ts',

@@ -1,8 +1,9 @@
-import type { Knobs } from '../../core/trace/record.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { requestedRun } from '../../lessons/kit/element/requested-run.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { variantOf } from '../../lessons/kit/model.ts';
-import { tried } from '../run/reader-turn.ts';
+import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
+import { replyToTry } from '../../lessons/kit/story/turn.ts';
 import type { FigureRun, LessonFigures, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 
@@ -13,9 +14,11 @@ export function live(lesson: Lesson) {
   return {
     /** Simulates the story's run with the reader's change. @returns its figure, and the story's reply as HTML. */
     attempt({ id }: FigureRun, { knob, stepMs, knobs, answers }: FigureTurn, valueMs: number, endMs: number) {
-      const oneLess: Knobs = { [knob]: valueMs - stepMs };
-      const task = { kind: 'try', endMs, answers, oneLess } as const;
-      return tried(lesson, variantOf(lesson, id), { ...knobs, [knob]: valueMs }, task);
+      const run = (ms: number): Trace =>
+        play(lesson, choicesOf(lesson, variantOf(lesson, id), { ...knobs, [knob]: ms }));
+      const trace = run(valueMs);
+      const { html } = replyToTry(lesson, answers, trace, () => run(valueMs - stepMs));
+      return { figure: draw(lesson, trace, endMs), html };
     },
     run: (read: AttributeReader): FigureRun => requestedRun(lesson, read),
   };

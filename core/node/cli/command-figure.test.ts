@@ -42,10 +42,7 @@ test('a page has the figure and its events, and asks for no other file', async (
 test.each([
   [['two-folders'], 'there is no lesson "two-folders"; did you mean "two-holders"?'],
   [['two-holders/wrong'], '"two-holders" has no variant "wrong"; it has: as-written, '],
-  [
-    ['two-holders', '--at', '99'],
-    '--at 99: "two-holders" has no beat 99; it has 1, 2, 10, 3, 11, 4, 5, 14, 16, 13, 15, 9\n',
-  ],
+  [['two-holders', '--at', '99'], '--at 99: "two-holders" has no beat 99; it has 0, 1, 2, 3, 4, '],
   [['two-holders/corrected', '--at', '4'], '--at 4: "late-write" never happens in two-holders/corrected\n'],
   [['two-holders', '--at', 'noon'], '--at takes a time, such as 12s, or the number of a beat, not "noon"\n'],
   [['two-holders', '--at', '90s'], '--at 90s is after the end of the figure, which is at 25000 ms\n'],

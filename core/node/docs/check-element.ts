@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { lessons } from '../../../lessons/index.ts';
 import {
   type AttributeReader,
@@ -7,19 +6,16 @@ import {
   stopsFor,
   textStops,
 } from '../../../lessons/kit/element/attributes.ts';
-import { beatStops, type Stop } from '../../../lessons/kit/element/lesson-figures.ts';
 import { newNamesIn } from '../../../lessons/kit/element/new-names.ts';
 import { requestedBeat } from '../../../lessons/kit/element/primer-attributes.ts';
 import { requestedRun } from '../../../lessons/kit/element/requested-run.ts';
 import { unknownLesson } from '../../../lessons/kit/element/unknown-lesson.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
-import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { baseline, variantOf } from '../../../lessons/kit/model.ts';
-import { beatsIn, settingOf } from '../../../lessons/kit/story/markdown.ts';
 import { primers } from '../../../lessons/primers.ts';
 import { diagnosticAt } from '../../language/parse/diagnostic.ts';
 import { primerNamed, storyBeats } from '../views/primer-runs.ts';
-import { packageFile } from '../wire/version.ts';
+import { readFigureText } from '../views/read-figure-text.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
 import type { PageElement } from './elements.ts';
 import { prove, type Proof, type ProveOptions } from './prove.ts';
@@ -85,19 +81,11 @@ function checkLesson(read: AttributeReader): void {
   const editions = { seed: lesson.seed, ...(lesson.earlier && { earlier: Object.keys(lesson.earlier.knobs) }) };
   const knobs = defaultKnobs(lesson, variantOf(lesson, baseline));
   const isStoryRun = (read('variant') ?? baseline) === baseline && isPrebuilt(read, editions, { knobs });
-  stopsFor(read, { id, beats: untimedBeats(lesson), ...(isStoryRun && { told: run }) }, run);
+  // Only their numbers are checked.
+  const beats = readFigureText(lesson).stops.map((stop) => ({ ...stop, atMs: 0 }));
+  stopsFor(read, { id, beats, ...(isStoryRun && { told: run }) }, run);
   const names = read('names');
   if (names !== null) newNamesIn(names, run.figure);
-}
-
-/** Only their numbers are checked, and those are known without compiling the story. */
-function untimedBeats({ id }: Lesson): Stop[] {
-  const outlines = beatsIn(readFileSync(packageFile(`lessons/${id}/story.md`), 'utf8')).map((beat) => ({
-    ...beat,
-    kind: beat.kind.replace(' ', '-'),
-    isOfOwnRun: (settingOf(beat, 'run')?.text ?? baseline) === baseline,
-  }));
-  return beatStops(outlines, ({ heading }) => ({ text: heading, atMs: 0 }));
 }
 
 export function withoutClaims(...mistakes: string[]): Proof {

@@ -1,9 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { isLesson } from '../../../lessons/kit/lesson.ts';
-import { restOf } from '../../../lessons/kit/story/numbers.ts';
+import { stillOf } from '../../../lessons/kit/element/figure-text.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { asUsage, UsageError } from '../wire/usage-error.ts';
-import { packageFile } from '../wire/version.ts';
+import { readFigureText } from './read-figure-text.ts';
 import type { ResolvedRun } from './resolve-run.ts';
 
 /** @returns the time that `12s` or the number of a story's beat stands for. @throws {UsageError} */
@@ -15,6 +14,5 @@ export function readAt(at: string, { lesson, trace, figure }: ResolvedRun, endMs
   if (!model || !isLesson(model))
     throw new UsageError(`for ${model ? 'this run' : 'a text'}, --at takes a time such as 12s, not "${at}"`);
   if (!/^\d+$/.test(at)) throw new UsageError(`--at takes a time, such as 12s, or the number of a beat, not "${at}"`);
-  const story = readFileSync(packageFile(`lessons/${model.id}/story.md`), 'utf8');
-  return asUsage(`--at ${at}: `, () => restOf(model, story, trace, Number(at)));
+  return asUsage(`--at ${at}: `, () => stillOf(model, readFigureText(model), trace, Number(at)));
 }

@@ -146,7 +146,7 @@ function plotIn(text: string, lesson: Lesson, trace: Trace): NonNullable<ReaderT
  * @returns that knob with its value. @throws {RangeError} when the lesson has no such knob, or the value is out of
  * range.
  */
-function valueIn(text: string, lesson: Lesson): Knobs {
+export function valueIn(text: string, lesson: Lesson): Knobs {
   const [, id = text, value = ''] = /^(\w+) (.+)$/.exec(text) ?? [];
   const { knobs } = choose(lesson, { knobs: [[id, String(timeIn(value) ?? value)]] });
   return { [id]: knobs[id]! };

@@ -64,7 +64,7 @@ test.each(lessons.map(({ id }) => id))(
     const remedies = rowsOf(id).map(({ remedy }) => remedy);
     const scores = rowsOf(id).map((row) => countOf(row, 'well'));
     // A story with an exercise names no winner.
-    const winner = ticked ? scores[remedies.indexOf(ticked.key.replace(' ✓', ''))] : Math.max(...scores);
+    const winner = ticked ? scores[remedies.indexOf(ticked.key.split(' ')[0]!)] : Math.max(...scores);
     expect(winner, `${remedies.join(', ')}: ${scores.join(', ')}`).toBe(Math.max(...scores));
     expect(winner).toBeGreaterThan(scores[0]!);
   },

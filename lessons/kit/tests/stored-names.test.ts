@@ -50,7 +50,10 @@ function storyNames(id: string): Names {
   const text = readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8');
   const beats = beatsIn(text, () => undefined);
   const former = new URL(`../../${id}/earlier/question.md`, import.meta.url);
-  const asked = [beats[0]!, ...(existsSync(former) ? beatsIn(readFileSync(former, 'utf8'), () => undefined) : [])];
+  const asked = [
+    beats.find(({ kind }) => kind === 'ask')!,
+    ...(existsSync(former) ? beatsIn(readFileSync(former, 'utf8'), () => undefined) : []),
+  ];
   const newCase = newCaseIn(
     beats.find(({ kind }) => kind === 'new case')!,
     choiceOf,

@@ -4,7 +4,6 @@ import { Lexer, type MarkedToken, type Token } from 'marked';
 import { lessons } from '../../../lessons/index.ts';
 import { type HtmlContent, type Markup, markup, type PageParts, toHtml, trusted } from '../../html.ts';
 import { headTags } from '../previews/link-previews.ts';
-import { storyStep, makeStory } from '../stories.ts';
 import { type Targets, targetsFor } from '../target.ts';
 import { manualHtml, type Section, scrolling } from './manual-html.ts';
 import type { Knob } from '../../../lessons/kit/knobs.ts';
@@ -39,7 +38,7 @@ export function manualTargets(root: string): Targets {
   const pages = targetsFor(pagesIn(root), ({ name, markdown, href, title }) => ({
     [`${name}.html`]: {
       kind: 'page',
-      needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(storyStep) : [],
+      needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(({ id }) => `embed/${id}.js`) : [],
       make: () => manualPage(root, name),
     },
     ...targetsFor(aliases[name] ?? [], (alias) => ({
@@ -127,7 +126,7 @@ function contentsHtml(pages: readonly Page[], current: Page, sections: readonly 
 /** @returns the values that an embedded figure's `beat`, `knobs` and `variant` can have. */
 function beatsAndKnobs(root: string, lesson: Lesson): Markup {
   const { id, title, variants } = lesson;
-  const { beats, told } = lessonFigures(lesson, makeStory(root, lesson));
+  const { beats, told } = lessonFigures(root, lesson);
   const knobs = Object.entries<Knob>(lesson.knobs).filter(([, { isIdle }]) => !isIdle);
   const beatRows = beats.map(({ beat, text }) => [code(beat), markup`<a href="./${id}.html#${beat}">${text}</a>`]);
   const knobRows = knobs.map(([name, knob]) => [code(name), knob.label, code(told.knobs[name]), rangeOf(knob)]);
