@@ -9,6 +9,7 @@ import type { Naming } from '../text/names.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { RecordOf } from '../trace/record.ts';
+import type { StoryScene } from './run.ts';
 
 /** What a stage knows before the first record. */
 export interface Cast extends Naming {
@@ -39,6 +40,7 @@ export interface Cast extends Naming {
   hanging?: readonly string[];
   /** The network's shortest and longest one-way delay. */
   latencyMs?: readonly [number, number];
+  scene?: StoryScene | undefined;
   hindsight?: Hindsight;
 }
 

@@ -45,7 +45,8 @@ export function flightsOf(
     const flight = flightOf(record, wire, wires[wire]!.between[1] === sender, cast.latencyMs?.[1] ?? 0);
     if ('lines' in record.message) flight.isPage = true;
     if (cast.omits?.includes('recipe') && [sender, receiver].includes('zookeeper')) hideRecipe(flight, record.message);
-    if (cast.omits?.includes('sessions') && flight.kind === 'heartbeat') return;
+    const hasNoDial = cast.omits?.includes('sessions') ?? cast.scene?.sessions?.includes(flight.caller) === false;
+    if (hasNoDial && flight.kind === 'heartbeat') return;
     if (flight.kind === 'call' && onTrial.has(flight.caller)) Object.assign(flight, { kind: 'trial', label: 'trial' });
     if (flight.isReply) flight.abandonedMs = calls.get(flight.call)?.abandonedMs;
     if (flight.call !== undefined) calls.set(flight.call, flight);

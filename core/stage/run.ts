@@ -3,6 +3,18 @@ import type { Figure } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';
 import type { Actors } from '../kernel/actor.ts';
 
+/** Keeps a story's picture the same in every run. Without it, a stage shows what matters in that one run. */
+export interface StoryScene {
+  /** Participants that get no box. */
+  hides?: readonly string[];
+  /** The cards whose sessions get a dial in ZooKeeper. */
+  sessions?: readonly string[];
+  /** Whether a client's own countdown is drawn. */
+  hasPatience?: boolean;
+  /** The cards whose code is listed. */
+  code?: readonly string[];
+}
+
 /** A judged run of a lesson, a text or an exercise. Its trace may still be growing. */
 export interface Run extends RunView {
   actors: Actors;
@@ -12,6 +24,7 @@ export interface Run extends RunView {
   baseline?: Actors;
   /** Of its listings; Python by default. */
   language?: 'javascript' | undefined;
+  scene?: StoryScene | undefined;
   /** What its judge has found, in the order of their records. */
   harms: readonly Harm[];
   /** The judge's sentence on all of them. By default, they are listed. */

@@ -77,13 +77,13 @@ export const buildALockExercises: Exercise<LockScene>[] = [
       {
         label: 'Make it ephemeral',
         source: race('ephemeral', poll),
-        why: 'A dead holder’s znode goes with its session. A slow holder still sends heartbeats, and keeps the lock.',
+        why: 'A dead holder’s znode goes with its session. A long job keeps the lock, as long as its heartbeats arrive.',
         holds: true,
       },
       {
         label: 'Delete it after 10 s',
         source: race('persistent', `${evict}\n${poll}`),
-        why: 'A znode’s age can’t tell a dead holder from a slow one. Heartbeats can.',
+        why: 'An old znode may belong to a long job. This takes the lock from a holder who is still sending heartbeats.',
       },
     ],
     hints: [

@@ -17,7 +17,8 @@ import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 import { enters, hears, last } from '../kit/story/events.ts';
 import { lockLane, stuck, workerLane } from './lanes.ts';
 
-const names = ['ana', 'bo', 'cleo', 'dan'];
+const named = ['ana', 'bo', 'cleo', 'dan'];
+const names = Array.from({ length: 20 }, (_, at) => named[at] ?? `worker-${at + 1}`);
 const knobs = {
   workers: count('Workers', 2, { min: 2, max: names.length }, 'workers'),
   diesAtMs: ms('Ana dies at', 2500, { min: 0, max: 6000, step: 100 }, 'never'),
@@ -84,10 +85,11 @@ export default lesson({
   topic: 'Distributed locks',
   question: 'Can you build a lock that we can’t break?',
   path: 'Locks and sessions',
-  minutes: 12,
+  minutes: 10,
+  scene: { sessions: ['ana'] },
   knobs,
   cast: workersWith(race({ mode: 'persistent', pollMs })),
-  starts: { bo: 800, cleo: 1400, dan: 2000 },
+  starts: Object.fromEntries(names.map((name, at) => [name, 200 + 600 * Math.min(at, 3)])),
   faults: ({ diesAtMs }) => (diesAtMs > 0 ? [{ type: 'kill', process: 'ana', fromMs: diesAtMs }] : []),
   events: {
     'bo-waits': enters('bo/lock', 'trying.waiting'),
@@ -96,9 +98,9 @@ export default lesson({
     'bo-is-notified': hears('bo/lock', 'notified'),
     'znode-deleted': (record) => record.kind === 'znode' && record.change === 'deleted',
   },
-  endMs: ({ sessionTimeoutMs }) => sessionTimeoutMs + 20_000,
+  endMs: ({ sessionTimeoutMs, workers }) => sessionTimeoutMs + Math.max(20_000, 4000 * workers),
   axisMs: 13_000,
-  lanes: [lockLane, ...names.map(workerLane)],
+  lanes: [lockLane, ...named.map(workerLane)],
   bands: [stuck],
   remedies: {
     ephemeral: {
@@ -126,6 +128,12 @@ export default lesson({
       cast: workersWith(queue({ pollMs })),
       knobs: { workers: 3, diesAtMs: 0 },
     },
+    'next-in-line': {
+      title: 'Everyone watches the one ahead',
+      summary: 'A release wakes only the next in line.',
+      cast: workersWith(queue({ watches: 'predecessor' })),
+      knobs: { workers: 4, diesAtMs: 0 },
+    },
     'looks-once': {
       title: 'A line, without a second look',
       summary: 'Bo gives up, and Cleo thinks it’s her turn.',
@@ -148,7 +156,7 @@ export default lesson({
     'takes-turns': {
       statement: 'The last worker gets the lock, and no two hold it at once.',
       check: all(lastGetsTheLock, mutualExclusion()),
-      of: ['ephemeral', 'watching', 'herd', 'line', 'corrected'],
+      of: ['ephemeral', 'watching', 'herd', 'line', 'next-in-line', 'corrected'],
     },
     'all-wake': { statement: 'One release wakes everyone who waits.', check: everyoneWakes, of: ['herd'] },
     'two-believe': {
@@ -159,7 +167,7 @@ export default lesson({
     'one-wakes': {
       statement: 'A deleted znode wakes one worker at most.',
       check: wokenAtOnce(1),
-      of: ['corrected'],
+      of: ['next-in-line', 'corrected'],
     },
   },
   sources: ['ZooKeeper recipes, “Locks”', 'kazoo 2.8.0, Lock._inner_acquire'],

@@ -3,6 +3,7 @@ import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { assembleScenario, startCues, type Cue, type EnsembleSettings } from '../../core/scenario/scenario.ts';
+import type { StoryScene } from '../../core/stage/run.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incident/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
@@ -20,6 +21,7 @@ export interface Lesson extends Model {
   minutes: number;
   /** Of the code on its stage; Python by default. A lesson with an exercise is in JavaScript. */
   language?: 'javascript' | undefined;
+  scene?: StoryScene | undefined;
   /** Incident reports on this topic link to the lesson. */
   explains?: IncidentTopic | undefined;
   /** Explains lines from a reader's own log. Returns undefined for lines it doesn't recognize. */
@@ -94,6 +96,7 @@ interface VariantParts<K extends string> extends Partial<RunParts<K>> {
   /** For a remedy, what it costs. */
   summary: string;
   knobs?: Partial<Settings<K>>;
+  ensemble?: EnsembleSettings;
   /** Where its figure's time axis ends, or begins and ends, if that differs from the baseline. */
   axisMs?: Variant['axisMs'];
 }
@@ -138,6 +141,7 @@ interface LessonParts<K extends string, C extends string>
       | 'replaysSince'
       | 'explains'
       | 'language'
+      | 'scene'
       | 'readLog'
       | 'sources'
     > {
@@ -193,6 +197,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     topic: parts.topic,
     minutes: parts.minutes ?? 6,
     language: parts.language,
+    scene: parts.scene,
     explains: parts.explains,
     readLog: parts.readLog,
     text: parts.text,

@@ -92,6 +92,7 @@ export default lesson({
   topic: 'The lock recipe',
   question: 'The one before you in line gives up. Is it your turn?',
   path: 'Locks and sessions',
+  minutes: 5,
   explains: 'orderly-queue',
   replaysSince: '1.2',
   knobs,

@@ -66,6 +66,8 @@ export default lesson({
   topic: 'Watches',
   question: 'You follow a setting. You reconnect. Will you hear of a change?',
   path: 'Locks and sessions',
+  language: 'javascript',
+  scene: { sessions: ['ana'], code: ['ana'] },
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,
     outageMs: ms('Ana is cut off for', 13_000, { min: 0, max: 50_000, step: 500 }),
@@ -78,6 +80,8 @@ export default lesson({
     outageMs === 0 ? [] : cutOff('ana', servers, outageFromMs, outageFromMs + outageMs),
   events: {
     'heartbeat-is-sent': firstHeartbeatInOutage,
+    'first-read': emits(follower, 'knows'),
+    'hears-sale-price': (record) => emits(follower, 'knows')(record) && record.atMs > saleFromMs,
     'sale-ends': last(isPriceSet),
     'ana-reconnects': last(isConnected),
     'hears-new-price': newPriceHeard,

@@ -72,6 +72,8 @@ export default lesson({
   topic: 'Orphaned znodes',
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
+  language: 'javascript',
+  scene: { hides: ['resource'], sessions: ['bo'] },
   explains: 'blocked-queue',
   knobs,
   cast: line(),

@@ -34,6 +34,8 @@ export default lesson({
   topic: 'Service discovery',
   question: 'I restarted. Am I still on the list?',
   path: 'Locks and sessions',
+  language: 'javascript',
+  scene: { hides: ['a-client'], sessions: ['ana'], hasPatience: false },
   explains: 'membership',
   knobs: {
     sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 20_000, step: 1000 }),
@@ -48,6 +50,7 @@ export default lesson({
   },
   events: {
     'entry-goes': (record) => entered(record, 'lookup', 'missing') && record.atMs > 1000,
+    registers: (record) => isReply(record, null),
     'already-exists': (record) => isReply(record, 'NodeExists'),
     'registers-again': (record) => isReply(record, null) && record.atMs > 1000,
   },

@@ -8,7 +8,7 @@ import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
-import { withKnobs } from '../kit/story/events.ts';
+import { enters, withKnobs } from '../kit/story/events.ts';
 import { lesson } from '../kit/lesson.ts';
 import { ana, anasSession, listing } from './lanes.ts';
 import { readLog } from './read-log.ts';
@@ -35,12 +35,16 @@ const listed =
     ...lookup('a-client', path, servers),
   });
 
+const raisedLimit = { cast: listed({ asksMs: 900_000 }), ensemble: { timeoutsMs: [4000, 900_000] } } as const;
+
 export default lesson({
   id: 'session',
   title: 'Disconnected',
   topic: 'Session expiry',
   question: 'You’re disconnected. Is your session gone?',
   path: 'Locks and sessions',
+  minutes: 5,
+  scene: { hides: ['a-client'], sessions: ['ana'], hasPatience: true },
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,
     trouble: choice('Ana', ['is cut off', 'freezes']),
@@ -60,6 +64,7 @@ export default lesson({
       (record, { silentFromMs }) =>
         record.kind === 'send' && record.actor === 'ana/session' && record.atMs > silentFromMs!,
     ),
+    registers: enters('ana/registrar', 'registered'),
     'heard-again': { find: heardAgain },
   },
   endMs: 75_000,
@@ -98,6 +103,17 @@ export default lesson({
       title: 'The Java client since 3.9.3',
       summary: 'It logs “Client connection timed out”, and says Expired by its own clock after 4/3 of the timeout.',
       cast: listed({ behaviour: zooKeeper393 }),
+    },
+    'raised-limit': {
+      title: 'A 15 min session, granted',
+      summary: 'With maxSessionTimeout raised on the server, her session outlasts the outage.',
+      ...raisedLimit,
+    },
+    'dead-and-listed': {
+      title: 'A 15 min session, and a crash',
+      summary: 'Ana is dead, and clients are still sent to her.',
+      ...raisedLimit,
+      faults: ({ silentFromMs }) => [{ type: 'kill', process: 'ana', fromMs: silentFromMs }],
     },
   },
   danger: { silenceMs: [1000, 60_000], trouble: [0, 1], silentFromMs: [2000, 8000] },
@@ -146,7 +162,7 @@ show 25 s`,
     'back-on-the-list': {
       statement: 'In the end, clients find Ana.',
       check: foundInTheEnd,
-      of: ['long-session', 'quarter-hour', 'frozen', 'corrected'],
+      of: ['long-session', 'quarter-hour', 'frozen', 'corrected', 'raised-limit', 'dead-and-listed'],
     },
   },
   sources: [

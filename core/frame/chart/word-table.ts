@@ -99,11 +99,13 @@ const lockFlaws = {
 const lockFixes = {
   token: { words: 'changes no arrow. The store now refuses a holder that is out of date' },
 };
+const registersAgain = { words: 'registers again in each new session' };
 const retryStates = { drawing: 'picks a random wait' };
 
 export const machineWords: Readonly<Record<string, MachineWords>> = {
   session: {
     shorts: { suspended: 'disconnected' },
+    successes: ['received [accepts]'],
     triggers: {
       received: 'the server answers',
       'received > suspended': 'a reply is out of order',
@@ -255,7 +257,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'watcher',
     states: { following: 'uses its cached value' },
     fixes: {
-      'on_new_session(refresh': { arrow: 'following>reading', words: 'adds a way back to reading that needs no watch' },
+      'onNewSession(refresh': { arrow: 'following>reading', words: 'adds a way back to reading that needs no watch' },
     },
     flaws: {
       [flawNotes.lostWatch]: {
@@ -466,8 +468,9 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       [flawNotes.registersOnce]: { words: 'stays in “is registered”, whatever becomes of the session' },
     },
     fixes: {
-      'watch(register': { words: 'waits for the old znode to go, and then registers' },
-      on_every_session: { words: 'registers again in each new session' },
+      'whenGone(': { words: 'waits for the old znode to go, and then registers' },
+      on_every_session: registersAgain,
+      onEverySession: registersAgain,
     },
     triggers: {
       withdraw: 'it is told to leave',

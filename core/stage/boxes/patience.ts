@@ -10,8 +10,8 @@ import type { Cast, Member } from '../cast.ts';
 import { derived, keptIf, latest, trackOf } from '../fold.ts';
 import { believing, machineStatusOf } from './states.ts';
 
-/** A finished run shows it only if it runs out. */
-export function patienceParts(feed: Feed, { omits }: Cast, { address, steps }: Member): StagePart[] {
+/** By default, a finished run shows it only if it runs out. */
+export function patienceParts(feed: Feed, { omits, scene }: Cast, { address, steps }: Member): StagePart[] {
   let hasRunOut = false;
   const state = trackOf(feed, steps, ({ event, from, to, set = {} }): Patience | undefined => {
     hasRunOut ||= from !== to && event.type.includes('.readTimeout.');
@@ -20,7 +20,7 @@ export function patienceParts(feed: Feed, { omits }: Cast, { address, steps }: M
     if (omits?.includes('patience')) return 'connected';
     return Object.entries(set).find(([timer]) => timer.startsWith('readTimeout'))?.[1];
   });
-  return [keptIf({ is: 'patience', owner: participantOf(address), state }, () => hasRunOut)];
+  return [keptIf({ is: 'patience', owner: participantOf(address), state }, () => scene?.hasPatience ?? hasRunOut)];
 }
 
 /** Its state, which is a false belief while it says “connected” of a session that has expired. */

@@ -1,4 +1,4 @@
-/** A worker that takes a homemade lock, in JavaScript: the code of the lock exercises, shortened to fit a card. */
+/** A worker that takes a lock, in JavaScript: the code of the lock exercises, shortened to fit a card. */
 
 import { expiriesOf } from '../../facts/sessions.ts';
 import { flawNotes } from '../../frame/stage/flaw-notes.ts';
@@ -7,7 +7,7 @@ import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
 import type { SingleZnodeLockInput } from '../../machines/lock/single-znode-lock.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { blameAt, inputOf, type Lines, ownSteps, type Program, states } from './listing.ts';
-import { ownZnodes, trespass, watchedZnodes } from './lock-facts.ts';
+import { abandonedZnode, ownZnodes, trespass, watchedZnodes } from './lock-facts.ts';
 
 export function javascriptLockCode(program: Program): Lines {
   const single = inputOf(program.own, 'singleZnodeLock') as SingleZnodeLockInput | undefined;
@@ -40,8 +40,7 @@ function expiryAsHolder(program: Program): Instant | undefined {
 function queueLines(program: Program): Lines {
   const { assumesTurn, pollMs } = inputOf(program.own, 'homemadeLock') as HomemadeLockInput;
   return [
-    { text: 'me = await zk.create(…);', at: ['errand:waiting'], values: ownZnodes(program) },
-    { text: '// Is anyone ahead of me?' },
+    { text: 'me = await takeNumber();', at: ['errand:waiting'], values: ownZnodes(program) },
     {
       text: `${assumesTurn ? 'if' : 'while'} (prev = await ahead(me))`,
       at: ['homemadeLock:queued.looking'],
@@ -52,6 +51,26 @@ function queueLines(program: Program): Lines {
       at: states('homemadeLock', 'queued.watching queued.waiting withdrawing'),
       values: watchedZnodes(program),
     },
+  ];
+}
+
+export function hasImpatientWaiter({ actors }: Program): boolean {
+  return Object.values(actors).some(({ input }) => 'acquireTimeoutMs' in input || 'acquireWithinMs' in input);
+}
+
+/** Spells out a library's lock, to show how a waiter leaves its line. */
+export function leavingCode(program: Program, lock: string): Lines {
+  const { id } = program.actors[lock]!.machine;
+  const closes = Object.values(program.own).some(({ wires }) => wires?.['close']?.length);
+  return [
+    { text: 'const me = await joinLine();', at: states(id, id === 'lock' ? 'joining' : 'trying.creating') },
+    { text: ['patienceMs', 'ms'].map((ms) => `if (await waitForTurn(me, ${ms}))`), at: ['lockHolder:waiting'] },
+    { text: '  await work();', at: states('lockHolder', 'calling stopped') },
+    { text: 'try { await zk.delete(me); }', at: [`${id}:cleaning`, 'lockHolder:leaving'] },
+    id === 'lock'
+      ? { text: 'catch (e) { retryIfLost(e); }' }
+      : { text: 'catch {} // it’s ephemeral', flaw: () => abandonedZnode(program, lock) },
+    closes && { text: 'await zk.close();' },
   ];
 }
 

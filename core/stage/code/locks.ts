@@ -12,7 +12,7 @@ import type { OrdersInput } from '../../machines/lock/orders.ts';
 import type { ScheduledJobInput } from '../../machines/lock/scheduled-job.ts';
 import type { ListedStep, StepListInput } from '../../machines/lock/step-list.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
-import { javascriptLockCode } from './javascript-locks.ts';
+import { hasImpatientWaiter, javascriptLockCode, leavingCode } from './javascript-locks.ts';
 import {
   addressOf,
   identifier,
@@ -76,6 +76,7 @@ export function lockHolderCode(program: Program): Lines {
   const input = inputOf(program.own, 'lockHolder') as LockHolderInput;
   const { resource, writes = 1, rounds = 1, keeps } = input;
   const lock = lockOf(program, 'lockHolder');
+  if (program.language === 'javascript' && hasImpatientWaiter(program)) return leavingCode(program, lock);
   if (lostCleanup(program, lock)) return givingUpCode(program, lock, resource);
   const hasToken = isFenced(program, resource) && program.actors[lock]?.machine.id !== 'kazooLock';
   const isGuarded = program.actors[resource]?.machine.id === 'guardedStore';

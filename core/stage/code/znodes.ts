@@ -36,37 +36,38 @@ import {
   valuesIn,
 } from './listing.ts';
 
+/** Always in JavaScript. kazoo would behave differently: it also calls a watcher when the connection drops. */
 export function followerCode(program: Program): Lines {
   const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower') as FollowerInput;
-  const name = `app.${identifier(path)}`;
+  const name = identifier(path);
   const setsWatch = !isPersistent && pollMs === undefined;
   const missed = () => missedChange(program, path, inNewSession === 'watches');
   const watching = ['follower:watching'];
   return [
-    { text: 'def refresh():' },
+    { text: 'const refresh = async () =>' },
     {
-      text: [`"${path}"`, 'path'].map((what) => `  ${name} = zk.get(${what}${setsWatch ? ',' : ')'}`),
+      text: `  ${name} = await zk.getData(${setsWatch ? '' : 'path);'}`,
       at: states('follower', 'reading waiting'),
       values: knownValues(program, 'follower', path),
     },
     setsWatch && {
-      text: '      watch=refresh)',
+      text: `    '${path}', refresh); // watch`,
       ...(inNewSession === undefined && { flaw: () => blameAt(missed(), flawNotes.lostWatch) }),
     },
     isPersistent === true && {
-      text: [`zk.add_watch("${path}", refresh)`, 'zk.add_watch(path, refresh)'],
+      text: 'await zk.addWatch(path, refresh);',
       at: watching,
       ...(inNewSession === undefined &&
         pollMs === undefined && { flaw: () => blameAt(missed(), 'goes with the session') }),
     },
-    { text: pollMs === undefined ? 'refresh()' : `every(${seconds(pollMs)}, refresh)` },
-    inNewSession === 'reads' && { text: 'on_new_session(refresh)' },
+    { text: pollMs === undefined ? 'await refresh();' : `setInterval(refresh, ${pollMs});` },
+    inNewSession === 'reads' && { text: 'onNewSession(refresh);' },
     inNewSession === 'watches' && {
-      text: 'on_new_session(set_watch)',
+      text: 'onNewSession(setWatch);',
       at: watching,
       ...(pollMs === undefined && { flaw: () => blameAt(missed(), flawNotes.noReread) }),
     },
-    { text: `while True: serve(${name})`, at: ['follower:following'] },
+    { text: `onOrder(() => charge(${name}));`, at: ['follower:following'] },
   ];
 }
 
@@ -140,11 +141,17 @@ export function writerCode(program: Program): Lines {
   return [
     {
       text: [`zk.create("${path}", "${value}")`, `zk.create("${path}", first)`, 'zk.create(path, first)'],
+      js: `await zk.create('${path}', '${value}');`,
       at: ['writer:creating'],
     },
-    { text: 'for value in changes():', at: states('writer', tells ? 'resting' : 'resting telling') },
+    {
+      text: 'for value in changes():',
+      js: 'for await (const value of changes)',
+      at: states('writer', tells ? 'resting' : 'resting telling'),
+    },
     {
       text: [`  zk.set("${path}", value)`, '  zk.set(path, value)'],
+      js: '  await zk.setData(path, value);',
       at: ['writer:writing'],
       values: valuesIn(program, 'writer', ({ event }) =>
         event.type === 'change' ? textOf(event, 'value') : undefined,
@@ -192,36 +199,49 @@ function outdatedAct(program: Program, path: string, wasStale: boolean): Instant
   return outdated && outdated.seq < act.seq && outdated.seq < read.seq === wasStale ? act : undefined;
 }
 
-/** A run in which the znode already exists shows how the code handles that. Any other shows how it connects. */
+const catchClauses: Record<RegistrarInput['strategy'], string> = {
+  once: '{} // probably already there',
+  everySession: '{} // probably already there',
+  replacing: '{ await replace(path); }',
+  ownEntry: '{ whenGone(path, register); }',
+};
+
+/** In Python, a run in which the znode already exists shows how the code handles that. Any other shows how it connects. */
 export function registrarCode(program: Program): Lines {
   const { path, strategy, restores } = inputOf(program.own, 'registrar') as RegistrarInput;
   const { timeoutMs, behaviour } = inputOf(program.own, 'session') as SessionInput;
   const existing = { once: 'pass', everySession: 'pass', replacing: 'replace()', ownEntry: '' }[strategy];
   const repeats = strategy === 'everySession' || strategy === 'ownEntry';
   const withdraws = stepsOf(program.trace, 'registrar').some(({ event }) => event.type === 'withdraw');
-  const handles = withdraws || stepsOf(program.trace, 'registrar').some(({ event }) => event['error'] === 'NodeExists');
+  const isJs = program.language === 'javascript';
+  const handles =
+    isJs || withdraws || stepsOf(program.trace, 'registrar').some(({ event }) => event['error'] === 'NodeExists');
   const settings = `timeout=${seconds(timeoutMs)}${behaviour?.afterExpiry === 'opensAnother' ? ', reopen=True' : ''}`;
   const handling = states('registrar', 'registering.deleting registering.looking registering.waiting');
   return [
     !handles && { text: [`zk = connect(${settings})`, `connect(timeout=${seconds(timeoutMs)})`] },
-    { text: 'def register():' },
+    { text: 'def register():', js: 'async function register() {' },
     {
       text: [`"${path}"`, 'path'].map((what) => `  ${handles ? 'try: ' : ''}create_ephemeral(${what})`),
+      js: '  try { await createEphemeral(path); }',
       at: [...states('registrar', 'registering.making registering.makingList'), ...(handles ? [] : handling)],
     },
     handles && {
       text: existing
         ? `  except NodeExists: ${existing}`
         : ['  except NodeExists: watch(register)', '  except: watch(register)'],
+      js: `  catch ${catchClauses[strategy]}`,
       at: handling,
       ...(existing === 'pass' && { flaw: () => blameAt(takesOldZnode(program, path), flawNotes.oldZnode) }),
     },
+    isJs && { text: '}' },
     {
       text: repeats ? 'on_every_session(register)' : 'register()',
+      js: repeats ? 'onEverySession(register);' : 'await register();',
       at: ['registrar:away'],
       ...(!repeats && { flaw: () => blameAt(losesOwnZnode(program), flawNotes.registersOnce) }),
     },
-    { text: restores ? 'serve(on_deleted=register)' : 'serve()', at: ['registrar:registered'] },
+    { text: restores ? 'serve(on_deleted=register)' : 'serve()', js: 'serve();', at: ['registrar:registered'] },
     withdraws && { text: 'delete_if_mine(path)', at: ['registrar:withdrawing'] },
   ];
 }
@@ -248,12 +268,13 @@ function losesOwnZnode(program: Program): Instant | undefined {
   return expiriesOf(program.trace).find((expiry) => expiry.who === who && expiry.record.seq > registered.seq)?.record;
 }
 
-export function lookupCode({ own }: Program): Lines {
+export function lookupCode({ own, language }: Program): Lines {
   const { path } = inputOf(own, 'lookup') as LookupInput;
   return [
-    { text: 'while True:', at: ['lookup:away'] },
-    { text: [`  look_up("${path}")`, '  look_up(path)'], at: ['lookup:looking'] },
-    { text: '  wait_for_change()', at: states('lookup', 'found missing') },
+    { text: 'while True:', js: 'while (true) {', at: ['lookup:away'] },
+    { text: [`  look_up("${path}")`, '  look_up(path)'], js: '  await lookUp(path);', at: ['lookup:looking'] },
+    { text: '  wait_for_change()', js: '  await nextChange(path);', at: states('lookup', 'found missing') },
+    language === 'javascript' && { text: '}' },
   ];
 }
 

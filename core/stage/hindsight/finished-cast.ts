@@ -28,7 +28,7 @@ export function boxCastOf(run: Run): Cast {
     boxes: figure.lanes
       .filter(({ id }) => ids.has(id))
       .map(({ id, name }) => ({ id, name: name.replace(/ \(.*\)$/, '') })),
-    hidden: Object.keys(actors).filter((address) => isUnused(run, address)),
+    hidden: [...Object.keys(actors).filter((address) => isUnused(run, address)), ...(run.scene?.hides ?? [])],
     servers: Math.max(servers.size, trace.header.servers ?? 1),
   };
 }

@@ -52,7 +52,8 @@ export function reviseZooKeeper(box: ZooKeeperBox, run: Run, roles: readonly Box
     box.sessions = box.sessions.filter(({ from }) => owners.has(textOf(run.trace.records[from.seq], 'session') ?? ''));
   }
   for (const { isLow } of box.sessions) dropForecasts(isLow, run.endMs);
-  box.sessions = needsSessions(box, run.trace, cards) ? box.sessions.sort((a, b) => a.from.seq - b.from.seq) : [];
+  const shown = run.scene?.sessions ?? (needsSessions(box, run.trace, cards) ? cards : []);
+  box.sessions = box.sessions.filter(({ owner }) => shown.includes(owner)).sort((a, b) => a.from.seq - b.from.seq);
 }
 
 /** If no session is ever in danger, their meters would only distract. */

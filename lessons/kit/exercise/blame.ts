@@ -77,8 +77,6 @@ function culprit({ spans, marks }: Lane, { trace, failure }: ExerciseRun, harm: 
   );
   return {
     marks: ticks.some(isHarm) ? ticks : [...marks, { atMs, look: 'dot', tone: 'harm' }],
-    notes: [
-      ticks.filter(isHarm).length > 1 ? { atMs, text: `${note} at each red tick`, short: note } : { atMs, text: note },
-    ],
+    notes: [{ atMs, text: note }],
   };
 }
