@@ -4,7 +4,7 @@ import type { BreakerRules } from '../machines/breaker/rules.ts';
 import { arrivalsMachine } from '../machines/workload/arrivals.ts';
 import { flakyServiceMachine } from '../machines/workload/flaky-service.ts';
 import * as layers from '../machines/stack/call-layers.ts';
-import { stack } from '../machines/stack/stack.ts';
+import { type Layer, stack } from '../machines/stack/stack.ts';
 import type { Cue } from '../scenario/scenario.ts';
 
 export interface Traffic {
@@ -17,21 +17,27 @@ export interface Traffic {
   limitMs: number;
 }
 
-/** Callers at a steady rate, the breaker they share, and the service behind it. */
-export function behindBreaker(callers: readonly string[], rules: BreakerRules, traffic: Traffic): Actors {
+/** Callers at a steady rate, the breaker they share, and the service behind it. @param around wraps the breaker. */
+export function behindBreaker(
+  callers: readonly string[],
+  rules: BreakerRules,
+  traffic: Traffic,
+  around = (breaker: Layer): Layer => breaker,
+): Actors {
   const { perSecond, forMs, failing, limitMs } = traffic;
   const gapMs = (callers.length * 1000) / perSecond;
+  const call = layers.endpointLayer('service');
+  const below = limitMs > 0 ? layers.timeoutLayer(call, { totalMs: limitMs }) : call;
+  const top = around(layers.breakerLayer(below, rules));
   const clients = actorsFor(callers, (caller) => {
     const input = { name: `${caller}/client`, gapMs, calls: Math.ceil(forMs / gapMs) };
     return {
-      [input.name]: { machine: arrivalsMachine, input, wires: { call: ['breaker/breaker'] }, reachesFrozen: true },
+      [input.name]: { machine: arrivalsMachine, input, wires: { call: [`breaker/${top.name}`] }, reachesFrozen: true },
     };
   });
-  const call = layers.endpointLayer('service');
-  const below = limitMs > 0 ? layers.timeoutLayer(call, { totalMs: limitMs }) : call;
   // Enough for every call that can be in flight before the first one times out.
   const callsAtOnce = Math.ceil((perSecond * Math.min(limitMs, forMs)) / 1000) + callers.length;
-  const breaker = stack('breaker', layers.breakerLayer(below, rules), { callsAtOnce });
+  const breaker = stack('breaker', top, { callsAtOnce });
   return { ...clients, ...breaker, ...flakyService(failing) };
 }
 

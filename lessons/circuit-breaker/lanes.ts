@@ -15,11 +15,13 @@ export const failingService = amendLane(service('The service'), ({ marks: [first
   first ? { notes: [{ atMs: first.atMs, text: 'a call fails' }] } : {},
 );
 
+const recovering = ['recovery', 'outage', 'fallback'];
+
 /** An open period is too narrow for its band's label, so a note on the breaker's lane carries it. */
 export function namingRefusals(laneOf: LaneOf): LaneOf {
   return amendLane(laneOf, ({ spans }, run) => {
     const moves = breakerOf(run.trace)?.moves ?? [];
-    if (run.trace.header.variant === 'recovery') return { arrows: testsIn(moves) };
+    if (recovering.includes(run.trace.header.variant)) return { arrows: testsIn(moves) };
     const open = periodsIn('open', moves);
     const pauses = spans.filter(({ tone, fromMs }) => tone === 'harm' && isIn(open, fromMs));
     return { notes: pauses.map(({ fromMs }) => ({ atMs: fromMs, text: 'refuses calls' })) };
@@ -39,7 +41,7 @@ function testsIn(moves: Breaker['moves']): Arrow[] {
 
 /** A short label would stand beside a pause, where the breaker is closed. Only one that is stuck has room for it. */
 export const refusals: BandOf = (lanes, found, run) => {
-  const label = run.trace.header.variant === 'recovery' ? 'still open' : 'refuses calls to a healthy service';
+  const label = recovering.includes(run.trace.header.variant) ? 'still open' : 'refuses calls to a healthy service';
   const short = run.trace.header.variant === 'stuck' ? 'needless refusals' : label;
   return harms(['service', 'breaker'], label, short)(lanes, found, run);
 };

@@ -1,6 +1,6 @@
 import { reached } from '../../core/check/verdict.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
-import { fallbackMachine } from '../../core/machines/calls/fallback.ts';
+import { fallbackLayer } from '../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { asker } from '../../core/cast/calls.ts';
@@ -31,9 +31,7 @@ const comesMs = ({ downMs }: Knobs) => failsMs + 10 + downMs;
 const shopping =
   (layers: (below: Layer, knobs: Knobs) => Layer) =>
   (knobs: Knobs, { servers }: { servers: number }): Actors => {
-    const below = layers(read(knobs, servers), knobs);
-    const input = { value: 'the last list' };
-    const top: Layer = { name: 'fallback', machine: fallbackMachine, input, kind: 'perCall', below };
+    const top = fallbackLayer(layers(read(knobs, servers), knobs), 'the last list');
     return { ...asker('bo', shop, { patienceMs: knobs.patienceMs }), ...stack('ana', top, { callers: ['bo/asker'] }) };
   };
 

@@ -1,10 +1,11 @@
 /** The captions of workers, queues, retries and breakers. The longest wording comes first, and a screen reader gets that one. */
 
 import { counted, formatCount } from '../../text/count.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { seconds } from './pen.ts';
 import { isAlive } from './scene.ts';
-import type { PartOf, StageQueue, StageTry } from './stage.ts';
-import { type Instant, type Track, valueAt } from './track.ts';
+import type { PartOf, StageQueue, StageTry, StageWindow } from './stage.ts';
+import { indexAt, type Instant, type Track, valueAt } from './track.ts';
 
 export function queueWords({ length, abandoned = [] }: StageQueue, now: Instant, label = 'in the queue'): string[] {
   const [count = 0, dead = 0] = [length, abandoned].map((track) => valueAt(track, now));
@@ -41,13 +42,34 @@ export function countRetrying(tries: readonly Track<StageTry>[], now: Instant): 
 }
 
 /** What a breaker is counting or waiting for. */
-export function breakerWords({ state, failures, limit }: PartOf<'breaker'>, now: Instant): string[] {
+export function breakerWords({ state, failures, limit, window }: PartOf<'breaker'>, now: Instant): string[] {
   const { position, dueMs } = valueAt(state, now) ?? {};
   if (position === 'half-open') return ['trial only'];
   if (position === 'open' && dueMs === undefined) return ['refuses calls', 'refuses'];
-  if (position === 'open') return [`for ${seconds(dueMs! - now.atMs)}`];
+  if (position === 'open') return [`${window ? 'trial in' : 'for'} ${seconds(dueMs! - now.atMs)}`];
+  if (window?.opensAt) return [`opens at ${window.opensAt}%`];
   const count = valueAt(failures, now);
   if (count === undefined) return [];
   if (limit === undefined) return [counted(count, 'recent failures'), `${count} failed`];
   return [`${count} of ${limit} failures`, `${count} of ${limit}`];
+}
+
+/** The calls that a breaker counts now, or counted when it opened. */
+export function countedCalls(
+  { calls, counting, keeps }: StageWindow,
+  now: Instant,
+): Record<'fromMs' | 'toMs' | 'total' | 'failures', number> {
+  const { fromMs: startMs = 0, toMs = now.atMs } = valueAt(counting, now) ?? {};
+  const fromMs = typeof keeps === 'number' ? Math.max(startMs, toMs - keeps) : startMs;
+  const ended = calls
+    .slice(0, indexAt(calls, now) + 1)
+    .filter(([atMs, , outcome]) => atMs > fromMs && atMs <= toMs && outcome !== 'refused');
+  return { fromMs, toMs, total: ended.length, failures: ended.filter(([, , outcome]) => outcome === 'failed').length };
+}
+
+export function windowWords(window: StageWindow, now: Instant): string {
+  const { total, failures } = countedCalls(window, now);
+  if (window.keeps === 'consecutive') return `${failures} failed in a row`;
+  if (window.keeps === 'cumulative') return `${failures} of ${counted(total, 'calls')} failed`;
+  return `${formatDuration(window.keeps)} window: ${Math.floor((100 * failures) / Math.max(1, total))}% failed`;
 }

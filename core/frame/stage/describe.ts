@@ -1,6 +1,14 @@
 import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { breakerWords, busyWords, countRetrying, queueWords, retriesWords, tryWords } from './call-words.ts';
+import {
+  breakerWords,
+  busyWords,
+  countRetrying,
+  queueWords,
+  retriesWords,
+  tryWords,
+  windowWords,
+} from './call-words.ts';
 import { nameOf } from '../../text/names.ts';
 import { clockWords } from './clock-words.ts';
 import { hasNewSession, isAlive } from './scene.ts';
@@ -128,7 +136,13 @@ function describePart(part: StagePart, now: Instant): string | undefined {
     case 'retries':
       return retriesWords(part, now)[0];
     case 'breaker':
-      return [`the switch is ${valueAt(part.state, now)?.position}`, ...breakerWords(part, now).slice(0, 1)].join(', ');
+      return [
+        `the switch is ${valueAt(part.state, now)?.position}`,
+        breakerWords(part, now)[0],
+        part.window && windowWords(part.window, now),
+      ]
+        .filter(Boolean)
+        .join(', ');
     case 'patience': {
       const state = valueAt(part.state, now);
       if (typeof state !== 'number') return state === 'suspended' ? 'tries to reconnect' : undefined;

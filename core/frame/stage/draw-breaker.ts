@@ -4,9 +4,10 @@ import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { breakerWords } from './call-words.ts';
 import { shareLeft } from './draw-tries.ts';
+import { drawWindow } from './draw-window.ts';
 import { isTall } from './draw-work.ts';
 import { ease, faded, mix, polar } from './pen.ts';
-import { partInWire } from './plan-across.ts';
+import { partInWire, windowHeight } from './plan-across.ts';
 import { switchIn } from './rooms.ts';
 import { baseline, boxesOfKind, frameOf, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, SwitchState } from './stage.ts';
@@ -22,13 +23,14 @@ const [mostDiamonds, mostBounces, bounceMs] = [5, 6, 600];
 export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   const { pen, now, plan } = scene;
   const state = valueAt(part.state, now) ?? { position: 'closed' };
-  if (!isTall(room)) return drawInCard(scene, part, state, room);
+  const card = boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))!;
+  if (part.window && plan.isAcross) drawWindow(scene, part.window, windowRoom(scene, frameOf(scene, card.id)));
+  else if (!isTall(room)) return drawInCard(scene, part, state, room);
   const [tone, isSmall] = [tones[state.position], room.width < 96];
   const [from, to] = switchIn(plan, room);
   const [x, returnY, bottom] = [middleOf(room), from[1] + 2 * plan.lane, room.y + room.height];
   const write = (texts: string[], y: number, look: string, size: number) =>
     writeFitting(scene, texts, [x, baseline(y, size), 'middle'], { look, size, width: room.width - 4 });
-  const card = boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))!;
   if (partInWire(scene.stage, card)) {
     pen.rect(`band ${tone}`, room, 10);
     const titles = isSmall ? ['Breaker'] : [`Breaker: ${state.position}`, state.position];
@@ -37,6 +39,7 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   } else {
     // The wire runs through the card, which has the name and the state.
     const { x: left, width } = frameOf(scene, card.id);
+    pen.rect(`band ${tone}`, frameOf(scene, card.id), 10);
     pen.line('wire', [left, from[1]], from);
     pen.line('wire', to, [left + width, to[1]]);
     pen.line('wire', [left, returnY], [left + width, returnY]);
@@ -44,8 +47,14 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   drawLever(scene, part, from, to);
   const wordsY = bottom - (isSmall ? 10 : 16);
   write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);
-  drawProgress(scene, part, state, [x, (returnY + wordsY - 6) / 2], isSmall ? 4 : 7, room.width - 10);
+  if (wordsY - returnY > 24)
+    drawProgress(scene, part, state, [x, (returnY + wordsY - 6) / 2], isSmall ? 4 : 7, room.width - 10);
   drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
+}
+
+function windowRoom({ stage, plan: { width, isTight } }: Scene, card: Box): Box {
+  const gap = isTight ? 5 : 14;
+  return { x: 0, y: card.y + card.height + gap, width, height: windowHeight(stage, width) - gap };
 }
 
 function drawInCard(scene: Scene, part: Breaker, state: SwitchState, { x, y, width, height }: Box): void {

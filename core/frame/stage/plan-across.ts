@@ -51,6 +51,12 @@ export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StageP
   return box.kind === 'card' ? box.parts.filter((part) => part.is !== 'heartbeats' && part !== inWire) : [];
 }
 
+/** A breaker's window runs under all the columns. */
+export function windowHeight({ boxes }: Stage, width: number): number {
+  const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
+  return hasWindow ? (width < 520 ? 56 : 98) : 0;
+}
+
 /** In a chain the wires are too short for long labels of messages, which go above and under the boxes. */
 const labelBand = 30;
 const tallestBareCard = 92;
@@ -68,7 +74,12 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   for (const [index, boxes] of columns.entries()) {
     const areCards = boxes.length > 1 && boxes[0]!.tier === 'code';
     const top = areCards && hasZooKeeper ? head - 4 : band;
-    const column = { x, y: room.y + top, width: widths[index]!, height: room.height - top - band };
+    const column = {
+      x,
+      y: room.y + top,
+      width: widths[index]!,
+      height: room.height - top - band - windowHeight(stage, room.width),
+    };
     const areBare = areCards && boxes.every((box) => box.kind === 'card' && partsInBox(stage, box).length === 0);
     for (const [place, row] of stack(column, boxes.map(heightWeight), isNarrow ? 4 : 8).entries()) {
       const height = areBare ? Math.min(tallestBareCard, row.height) : row.height;

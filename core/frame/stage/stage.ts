@@ -164,7 +164,14 @@ export type StagePart =
   /** A dot for each of the many calls that a process retries at once. */
   | { is: 'retries'; calling: Track<number>; sleeping: Track<number> }
   /** A switch in the wire. One that trips on a share of its calls has no `limit`. */
-  | { is: 'breaker'; state: Track<SwitchState>; limit?: number; failures: Track<number>; refused: Track<number> }
+  | {
+      is: 'breaker';
+      state: Track<SwitchState>;
+      limit?: number;
+      failures: Track<number>;
+      refused: Track<number>;
+      window?: StageWindow;
+    }
   /** How much of a limit is used: `50 of 300 a minute`. */
   | { is: 'gauge'; label: string; limit: number; used: Track<number> }
   /** A small meter for each member of a crowd: `5 permits each`. */
@@ -238,6 +245,18 @@ export interface StageTry extends Timed {
 
 export interface SwitchState extends Timed {
   position: 'closed' | 'open' | 'half-open';
+}
+
+/** What a breaker remembers. */
+export interface StageWindow {
+  /** An entry for every call, when it ends. */
+  calls: Track<'answered' | 'failed' | 'refused'>;
+  /** When it last started counting, and when it opened. */
+  counting: Track<{ fromMs: number; toMs?: number }>;
+  /** For how many milliseconds a call counts, if it ever expires. */
+  keeps: number | 'cumulative' | 'consecutive';
+  /** The percentage of failures that opens it. */
+  opensAt?: number;
 }
 
 export interface StageJob extends Lifetime {

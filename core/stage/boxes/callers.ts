@@ -8,9 +8,11 @@ import type { Track } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
-import { add, derived, keptIf, latest, merged, openTrack, put, totalOf, trackOf } from '../fold.ts';
+import { add, derived, inHindsight, keptIf, latest, merged, openTrack, put, totalOf, trackOf } from '../fold.ts';
+import { windowOf } from './breaker-window.ts';
 import { mostJobs, mostSlots } from './services.ts';
 import { Workload } from './workload.ts';
 
@@ -27,7 +29,7 @@ export function callerOf(feed: Feed, cast: Cast, members: readonly Member[]): Ca
   const retries = running('retry', 'kazooRetry');
   const timeoutMs = retries.length > 0 ? undefined : numberOf(timeout?.input, 'totalMs');
   const own = (pool && threadsOf(feed, cast, pool, timeoutMs)) ?? retriesOf(feed, cast, retries);
-  return breaker ? { ...own, parts: [...own.parts, breakerPart(feed, breaker)] } : own;
+  return breaker ? { ...own, parts: [...own.parts, breakerPart(feed, cast, breaker)] } : own;
 }
 
 function threadsOf(
@@ -152,7 +154,11 @@ const positions: Partial<Record<string, SwitchState['position']>> = {
   halfOpen: 'half-open',
 };
 
-function breakerPart(feed: Feed, { input, steps }: Member): StagePart {
+/** The ticks of more calls than this would merge. */
+const mostTicks = 1000;
+
+function breakerPart(feed: Feed, cast: Cast, member: Member): StagePart {
+  const { address, input, steps } = member;
   const part: StagePart = {
     is: 'breaker',
     state: openTrack<SwitchState>(feed, { position: 'closed' }),
@@ -174,7 +180,8 @@ function breakerPart(feed: Feed, { input, steps }: Member): StagePart {
     if (to === 'open.resting' && (from !== to || isProlonged)) put(part.state, step, { position, ...rest(open, step) });
     else if (from !== to) put(part.state, step, { position, ...timerOf(step) });
   });
-  return part;
+  const window = cast.hindsight && participantOf(address) === 'breaker' ? windowOf(feed, member) : undefined;
+  return inHindsight(part, () => [window && window.calls.length <= mostTicks ? { ...part, window } : part]);
 }
 
 /** A breaker that checks the time at each call sets no timer, so its wait is known only if it never varies. */

@@ -3,6 +3,7 @@
 import { errorIn, isRefusal, isSkip, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import type { Feed } from '../../trace/feed.ts';
+import { textOf } from '../../trace/fields.ts';
 import { type Cast, type Member, membersOf, spansOf } from '../cast.ts';
 import { emits, inputOf } from '../code/listing.ts';
 import { add, derived, inHindsight, keptIf, latest, merged, openTrack, totalOf, trackOf } from '../fold.ts';
@@ -46,12 +47,9 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
  * that it refuses are counted apart from those that fail.
  */
 export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): StagePart[] {
-  const [open, answered, failed, refused] = [
-    openTrack(feed, 0),
-    openTrack(feed, 0),
-    openTrack(feed, 0),
-    openTrack(feed, 0),
-  ];
+  const counter = () => openTrack(feed, 0);
+  const [open, answered, failed, refused, cached] = [counter(), counter(), counter(), counter(), counter()];
+  const fallback = textOf(inputOf(cast.actors, 'fallback'), 'value');
   let areAllRefusals = true;
   feed.records('step').forEach((step) => {
     if (isSkip(step) && step.event['from'] === address) return add(open, step, -1);
@@ -59,23 +57,29 @@ export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): Stage
       if (effect.type === 'call' && step.actor === address) add(open, step, 1);
       if (effect.type !== 'settled' || effect['to'] !== address) continue;
       const isRefused = step.event.type === 'call' && cast.actors[step.actor]?.machine.id === 'breaker';
+      const isCached = fallback !== undefined && textOf(effect['outcome'], 'value') === fallback;
       areAllRefusals &&= isSuccess(effect) || isRefusal(errorIn(effect) ?? '');
       add(open, step, -1);
-      add(isSuccess(effect) ? answered : isRefused ? refused : failed, step, 1);
+      add(isCached ? cached : isSuccess(effect) ? answered : isRefused ? refused : failed, step, 1);
     }
   });
-  const hasRefused = () => refused.length > 1;
   const failures = failureCount(feed, cast, 'failed', failed);
-  const parts: StagePart[] = [
-    keptIf({ is: 'count', label: 'waiting', tone: 'calls', count: open }, () => !hasRefused()),
-    { is: 'count', label: 'answered', tone: 'done', count: answered },
-    inHindsight(failures, () => {
-      if (hasRefused()) return [{ ...failures, tone: 'done' }];
-      return failed.length > 1 ? [{ ...failures, label: areAllRefusals ? 'refused' : 'failed' }] : [];
-    }),
+  const waiting: StagePart = { is: 'count', label: 'waiting', tone: 'calls', count: open };
+  const answers: StagePart = { is: 'count', label: 'answered', tone: 'done', count: answered };
+  if (!inputOf(cast.actors, 'breaker')) {
+    const named = () => (failed.length > 1 ? [{ ...failures, label: areAllRefusals ? 'refused' : 'failed' }] : []);
+    return [waiting, answers, inHindsight(failures, named)];
+  }
+  const hasRefused = () => refused.length > 1;
+  const isStuck = () => !hasRefused() && latest(open)! > 0;
+  return [
+    keptIf(waiting, isStuck),
+    answers,
+    inHindsight(failures, () => [hasRefused() || failures.tone !== 'harm' ? { ...failures, tone: 'done' } : failures]),
+    fallback === undefined
+      ? keptIf(failureCount(feed, cast, 'refused', refused), () => !isStuck())
+      : { is: 'count', label: 'cached', tone: 'holds', count: cached },
   ];
-  if (!inputOf(cast.actors, 'breaker')) return parts;
-  return [...parts, keptIf(failureCount(feed, cast, 'refused', refused), hasRefused)];
 }
 
 export function pollerParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {

@@ -28,10 +28,15 @@ const isFailure = ({ event }: Step) => event.type === 'settled' && !isSuccess(ev
 
 export function breakerCode(program: Program): Lines {
   const { window, trips, open } = (inputOf(program.own, 'breaker') as { rules: BreakerRules }).rules;
+  const fallsBack = addressOf(program.own, 'fallback') !== undefined;
   const passing = states('breaker', 'closed halfOpen disabled observing');
   const call = callText(program, 'breaker').map((text) => `try: ${text}`);
   return [
-    { text: 'if is_open(): refuse()', at: states('breaker', 'open isolated'), when: ({ from, to }) => from === to },
+    {
+      text: `if is_open(): ${fallsBack ? 'return cached' : 'refuse()'}`,
+      at: states('breaker', 'open isolated'),
+      when: ({ from, to }) => from === to,
+    },
     { text: call, at: passing, when: (step) => emits(step, 'call') || (step.from !== step.to && !isFailure(step)) },
     {
       text: `except Error: failures += 1${windowComment(window)}`,
@@ -41,10 +46,11 @@ export function breakerCode(program: Program): Lines {
     },
     window.kind === 'consecutive' && { text: 'else: failures = 0' },
     ...tripLines(program, trips, open),
+    fallsBack && { text: 'if failed: return cached' },
   ];
 }
 
-/** A plain count fits on one line with the opening. A rate or a random time needs two. */
+/** One condition fits on a line with the opening. Several, or a random time, need two lines. */
 function tripLines(program: Program, trips: readonly Threshold[], open: BreakerRules['open']): Lines {
   const { firstMs, factor, maxMs, jitter } = open;
   const at = states('breaker', 'open isolated');
@@ -56,11 +62,11 @@ function tripLines(program: Program, trips: readonly Threshold[], open: BreakerR
     trips.find(({ of }) => of === 'failures'),
     'calls',
   );
-  if (limit === undefined || jitter > 0)
+  if ((limit === undefined && (trips.length > 1 || factor > 1)) || jitter > 0)
     return [{ text: tests.map((test) => `if ${test}:`) }, { text: `  open_for(${time})`, at }];
   const countIn = ({ values }: Step) => numberOf(values, 'failures')?.toString().concat(` of ${limit}`);
-  const values = valuesIn(program, 'breaker', countIn);
-  return [{ text: tests.map((test) => `if ${test}: open_for(${time})`), at, values }];
+  const values = limit !== undefined && { values: valuesIn(program, 'breaker', countIn) };
+  return [{ text: tests.map((test) => `if ${test}: open_for(${time})`), at, ...values }];
 }
 
 function conditionOf(trip: Threshold): string {
@@ -76,7 +82,7 @@ function windowComment(window: WindowKind): string {
 }
 
 /** A service that answers this share of its calls is healthy. */
-const healthyShare = 0.95;
+const healthyShare = 0.9;
 
 /** @returns where the breaker first opens, if the service has been healthy, and has just answered a call. */
 function needlessOpening(program: Program): Instant | undefined {
