@@ -23,6 +23,11 @@ export function affectedBy({ fault: { process, between } }: RecordOf<'fault'>): 
   return typeof process === 'string' ? [process] : [];
 }
 
+/** Whether it is a freeze or a partition that ends as it begins, and so has no effect. */
+export function isEmptyFault({ fault }: RecordOf<'fault'>): boolean {
+  return (fault.type === 'pause' || fault.type === 'partition') && fault['toMs'] === fault['fromMs'];
+}
+
 export const faultRecordsOf = oncePerTrace(({ records }): readonly RecordOf<'fault'>[] =>
   records.filter((record) => record.kind === 'fault'),
 );

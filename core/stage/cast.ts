@@ -42,6 +42,8 @@ export interface Cast extends Naming {
   latencyMs?: readonly [number, number];
   scene?: StoryScene | undefined;
   hindsight?: Hindsight;
+  /** All runs of a story have the same parts, so none may depend on what happens in this one. */
+  isStory?: boolean;
 }
 
 /** What only a finished run can tell the folds. */

@@ -2,6 +2,7 @@ import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
 import { finishedStage } from './hindsight.ts';
+import { streamOf } from './hindsight/stream.ts';
 import { thinBoxes } from './hindsight/thin.ts';
 import { withTraffic } from './hindsight/traffic.ts';
 import type { Run } from './run.ts';
@@ -21,6 +22,15 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
   const why = causesOf(narration, stage.steps);
   thinBoxes(stage.boxes, stage.steps);
   return { stage, why };
+}
+
+/** @returns the stage for playing in continuous time, at `speed` seconds of the run a second. */
+export function streamingStage(run: Run, speed: number): Stage {
+  const stage = finishedStage(run);
+  const narration = narrationOf(run, stage.boxes);
+  stage.steps = stageSteps(narration, stage.wires);
+  for (const wire of stage.wires) delete wire.attempts;
+  return { ...stage, ...streamOf(stage, narration.episodes.transfers, speed) };
 }
 
 function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {

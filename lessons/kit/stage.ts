@@ -3,7 +3,8 @@ import { viewOf } from '../../core/frame/figure/run.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Run } from '../../core/stage/run.ts';
-import { stageOf } from '../../core/stage/stage-of.ts';
+import { stageOf, streamingStage } from '../../core/stage/stage-of.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
 import { isLesson, type Lesson } from './lesson.ts';
@@ -14,6 +15,20 @@ import { actorsIn, draw } from './run.ts';
 /** @returns the stage for any run of a lesson. */
 export function stageFor(lesson: Model, trace: Trace): Stage {
   return stageOf(stagedRun(lesson, trace));
+}
+
+/** @returns a stage with the same boxes and parts as the lesson's other runs. With a `speed`, it plays in continuous time. */
+export function storyStage(lesson: Lesson, trace: Trace, { speed }: { speed?: number | undefined } = {}): Stage {
+  const run = { ...stagedRun(lesson, trace), scene: { sessions: sessionsAtRisk(lesson), ...lesson.scene } };
+  return { ...(speed === undefined ? stageOf(run) : streamingStage(run, speed)), isStory: true };
+}
+
+/** Everybody's, if the lesson's own run has a fault or a hang. An ensemble of several needs the room for its servers. */
+function sessionsAtRisk(lesson: Lesson): string[] {
+  const variant = variantOf(lesson, baseline);
+  const { actors, ensemble, faults, script } = variant.scenario(defaultKnobs(lesson, variant), { servers: 1 });
+  const isAtRisk = faults.length > 0 || script.some(({ event }) => event.type === 'hang');
+  return isAtRisk && (ensemble?.servers ?? 1) === 1 ? Object.keys(actors).map(participantOf) : [];
 }
 
 export function stagedRun(lesson: Model, trace: Trace): Run {

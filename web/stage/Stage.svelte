@@ -5,7 +5,7 @@
   import { hasChart } from '../../core/frame/stage/has-chart.ts';
   import { pictureOf } from '../../core/frame/stage/picture.ts';
   import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
-  import type { StagePosition } from '../../core/frame/stage/playback.ts';
+  import { momentOf, type StagePosition } from '../../core/frame/stage/playback.ts';
   import type { Stage, StageBox, StageMessage } from '../../core/frame/stage/stage.ts';
   import Shapes from '../figure/Shapes.svelte';
   import { createPainter } from './painter.ts';
@@ -19,6 +19,12 @@
     flipped?: string | undefined;
     /** Leaves the chart out until it is asked for. Otherwise it is shown wherever there is room. */
     isFolded?: boolean;
+    /** With false, there are no listings, and the system fills the room. */
+    code?: boolean | undefined;
+    /** The boxes to look at, or `code`. The rest is dimmed. */
+    look?: readonly string[] | undefined;
+    /** Another run, whose values at the same instant are shown where they differ. */
+    ghost?: Stage | undefined;
     /** Replaces flipping as the effect of pressing a box. */
     boxAction?: { label: (box: StageBox) => string | undefined; press: (box: StageBox, target: HTMLElement) => void };
     /** Makes messages pressable. */
@@ -30,6 +36,7 @@
     open,
     flipped = $bindable(),
     isFolded = false,
+    code = true,
     boxAction,
     messageAction,
   }: StageProps = $props();
@@ -42,13 +49,17 @@
   /** On a large screen everything is drawn larger, type included. */
   const zoom = $derived(Math.max(1, Math.min(width / 800, height / 540, 1.7)));
   const { step, atMs, seq = Infinity } = $derived(position);
-  const now = $derived(atMs === undefined ? stage.steps[step]! : { atMs, seq });
+  const now = $derived.by(() => {
+    // A story may rest halfway through a step, and must not give its end away.
+    if (stage.isStory) return momentOf(stage, position).now;
+    return atMs === undefined ? stage.steps[step]! : { atMs, seq };
+  });
   const isAtRest = $derived(position.progress === undefined);
   const flippable = $derived(stage.boxes.filter(({ id }) => hasChart(stage, id)));
   const isFlipped = $derived(flippable.some(({ id }) => id === flipped));
-  const chart = $derived(isFlipped || (!isFolded && flippable.some(({ tier }) => tier === 'code') && 'auto'));
+  const chart = $derived(isFlipped || (code && !isFolded && flippable.some(({ tier }) => tier === 'code') && 'auto'));
   const plan = $derived(
-    width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, { chart }) : undefined,
+    width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, { chart, code }) : undefined,
   );
 
   const picture = $derived(plan && pictureOf(stage, plan, position, open));
@@ -92,7 +103,7 @@
 </script>
 
 {#snippet assumed(name: string, size: StageSize)}
-  {@const assumedPlan = planStage(stage, size, { chart })}
+  {@const assumedPlan = planStage(stage, size, { chart, code })}
   <svg class={name} viewBox="0 0 {size.width} {assumedPlan.height}" aria-hidden="true">
     <Shapes shapes={pictureOf(stage, assumedPlan, position, open).shapes} />
   </svg>

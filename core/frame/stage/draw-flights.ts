@@ -7,6 +7,7 @@ import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
 import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { boxesOfKind, clamp, frameOf, isAlive, type Scene } from './scene.ts';
+import { screenMsOf } from './screen-clock.ts';
 import type { FlightKind, StageFlight, StageWire } from './stage.ts';
 import { indexAt, valueAt } from './track.ts';
 
@@ -26,12 +27,18 @@ const tones: Record<FlightKind, string> = {
 const mostDots = { lane: 5, fan: 50 };
 const longestBurstMs = 200;
 const rateWindowMs = 3000;
+/** A reply stays this long where it has arrived, so that a stop shows what caused it. */
+const lingerMs = 60;
 
 export function drawFlights(scene: Scene): void {
   const { stage, now, pen } = scene;
   pen.layer();
   if (!stage.flights) return drawTraffic(scene);
-  const underWay = stage.flights.filter((flight) => isAlive(flight, now));
+  const screenMs = stage.clock ? screenMsOf(stage.clock, now.atMs) : 0;
+  const underWay = stage.flights.filter((flight) => {
+    const { onScreenMs: shown, isReply } = flight;
+    return shown ? shown[0] < screenMs && screenMs <= shown[1] + (isReply ? lingerMs : 1) : isAlive(flight, now);
+  });
   for (const [index, wire] of stage.wires.entries()) {
     for (const isReply of [false, true])
       drawLane(
@@ -39,21 +46,40 @@ export function drawFlights(scene: Scene): void {
         wire,
         underWay.filter((flight) => flight.wire === index && flight.isReply === isReply),
       );
-    if (fanOf(scene, wire).length > 0) drawLegend(scene, wire, stage.flights);
+    if (stage.wires.length === 1 && fanOf(scene, wire).length > 0) drawLegend(scene, wire, stage.flights);
   }
 }
 
 /** From a seat onto the wire, along it, and off it to a slot; for a reply, the other way round. */
-function coursesOn(scene: Scene, wire: StageWire, isReply: boolean): (seat?: Point, slot?: Point) => Course {
+function coursesOn(
+  scene: Scene,
+  wire: StageWire,
+  isReply: boolean,
+): (seat?: Point, slot?: Point, scatter?: number) => Course {
   const [caller, called] = wire.between;
   const route = isReply ? routeOf(scene, called, caller) : routeOf(scene, caller, called);
-  if (!scene.plan.isAcross) return () => (part) => pointOn(route, part);
+  if (!scene.plan.isAcross)
+    return (seat, _slot, scatter) => (part) => {
+      const [x, y] = pointOn(route, part);
+      if (scatter === undefined) return [x, y];
+      // A row's wire has one lane, so calls keep to its left and answers to its right. A crowd's spread out to their seats.
+      return [
+        x + (seat ? (seat[0] - x) * (1 - 0.5 * (isReply ? 1 - part : part)) : (isReply ? 14 : -14) + scatter * 7),
+        y,
+      ];
+    };
   const strandAt = fanOf(scene, wire).length > 0 && strandsOf(scene, wire);
   const lane = isReply ? [route[2], route[0]] : [route[0], route[2]];
-  return (seat, slot) => {
-    const stops = [seat, ...(seat && strandAt ? strandAt(seat) : lane), slot].filter((stop) => stop !== undefined);
+  return (seat, slot, scatter = 0) => {
+    const own = lane.map(([x, y]): Point => [x, y + scatter * scene.plan.lane * 0.4]);
+    const stops = [seat, ...(seat && strandAt ? strandAt(seat) : own), slot].filter((stop) => stop !== undefined);
     return courseThrough(isReply ? stops.reverse() : stops);
   };
+}
+
+/** @returns how far a dot strays from its lane, from -1 to 1, so that those of a dense stream don't hide each other. */
+function scatterOf({ from, kind }: StageFlight): number {
+  return kind === 'heartbeat' ? 0 : ((from.seq * from.seq) % 101) / 50 - 1;
 }
 
 function courseThrough(stops: readonly Point[]): Course {
@@ -74,10 +100,15 @@ function courseThrough(stops: readonly Point[]): Course {
 function progressOf(
   scene: Scene,
   wire: StageWire,
-  { from, forMs, isReply }: StageFlight,
+  { from, forMs, isReply, onScreenMs }: StageFlight,
   stop: number,
 ): { part: number; isHeld: boolean } {
   const [{ now }, { state }] = [scene, wire];
+  if (onScreenMs) {
+    const [leavesMs, arrivesMs] = onScreenMs;
+    const share = (screenMsOf(scene.stage.clock!, now.atMs) - leavesMs) / (arrivesMs - leavesMs);
+    return { part: Math.min(valueAt(state, from) === 'cut' ? stop : 1, share), isHeld: false };
+  }
   const flown = (fromMs: number, toMs: number) => clamp((toMs - fromMs) / (forMs || 1), 0, 1);
   const part = flown(from.atMs, now.atMs);
   // A call that a breaker has let through hurries past its switch, which may open behind it.
@@ -103,12 +134,14 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
     const { call, caller, isReply } = flight;
     const kind = now.atMs >= (flight.abandonedMs ?? Infinity) ? 'late' : flight.kind;
     const seat =
-      call === undefined ? undefined : (seats.get(call) ?? seats.get(call.split('.')[0]!) ?? seats.get(caller));
-    const course = courseOf(seat, isReply ? slots.get(call ?? '') : undefined);
-    const isPill = call === undefined && isOnlyWire && wire.between[1] === 'zookeeper';
+      call === undefined
+        ? stage.clock && seats.get(caller)
+        : (seats.get(call) ?? seats.get(call.split('.')[0]!) ?? seats.get(caller));
+    const course = courseOf(seat, isReply ? slots.get(call ?? '') : undefined, stage.clock && scatterOf(flight));
+    const isPill = !stage.clock && call === undefined && isOnlyWire && wire.between[1] === 'zookeeper';
     const radius = isPill ? textWidth(flight.label, 13) / 2 + 6 : radiusOf(scene, flight);
     const [startX, endX] = [course(0)[0], course(1)[0]];
-    const stop = Math.max(0, Math.abs(cutX - startX) - 13 - radius) / Math.abs(endX - startX);
+    const stop = plan.isAcross ? Math.max(0, Math.abs(cutX - startX) - 13 - radius) / Math.abs(endX - startX) : 0.3;
     const { part, isHeld } = progressOf(scene, wire, flight, stop);
     const [[x, y], side] = [course(part), isReply ? 1 : -1];
     if (isPill) {
@@ -184,7 +217,7 @@ function drawWords(
 function drawTraffic(scene: Scene): void {
   const { stage, step, flown } = scene;
   if (!flown) return;
-  const spanMs = step.atMs - (stage.steps[stage.steps.indexOf(step) - 1] ?? step).atMs;
+  const spanMs = step.atMs - (stage.steps.findLast(({ seq }) => seq < step.seq) ?? step).atMs;
   for (const [index, kind, count, first, last] of step.traffic ?? []) {
     const wire = stage.wires[index]!;
     const fan = fanOf(scene, wire);
@@ -216,8 +249,8 @@ function drawLegend(scene: Scene, wire: StageWire, flights: readonly StageFlight
   // A number that changed at every frame couldn't be read.
   const toMs = Math.floor(now.atMs / 500) * 500;
   const [first, last] = [toMs - rateWindowMs, toMs].map((atMs) => bisect(flights, ({ from }) => from.atMs > atMs));
-  const sent = flights.slice(first, last).filter(({ isReply }) => !isReply);
-  const rate = Math.round((sent.length * 1000) / rateWindowMs);
+  const sent = flights.slice(first, last).filter((flight) => !flight.isReply && flight.kind !== 'heartbeat');
+  const rate = Math.round((sent.reduce((sum, { count = 1 }) => sum + count, 0) * 1000) / rateWindowMs);
   const parts = boxesOfKind(scene.stage, 'panel').find(({ id }) => id === wire.between[1])?.parts ?? [];
   const isOver = parts.some((part) => part.is === 'slots' && rate > (part.capacity ?? Infinity));
   const unit = `${rate === 1 ? 'call' : 'calls'} a second${isOver && right - left >= 250 ? ': over capacity' : ''}`;

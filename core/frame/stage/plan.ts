@@ -63,7 +63,9 @@ export function planStage(
 ): StagePlan {
   const { width, height } = size;
   const isPhone = width < 520;
-  const isAcross = code ? width >= acrossFrom && suitsAcross(stage) : stage.wires.length > 0;
+  // Dots need less room between columns than labels do.
+  const isWide = width >= acrossFrom || (stage.clock !== undefined && stage.boxes.length === 2);
+  const isAcross = stage.steps.length > 0 || code ? isWide && suitsAcross(stage) : stage.wires.length > 0;
   const groups = codeGroups(code ? stage.boxes.filter(({ tier }) => tier === 'code') : [], stage.wires);
   if (code && isAcross) groups.push(...codeGroups(stage.boxes.filter(({ tier }) => tier !== 'code')));
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));

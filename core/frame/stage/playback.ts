@@ -22,7 +22,7 @@ export interface LivePosition {
 
 /** A position, resolved for drawing. */
 export interface StageMoment {
-  /** A blank one at a live position. */
+  /** It has no words or messages in continuous time, or while only time passes. */
   step: StageStep;
   pace: Pace;
   now: Instant;
@@ -45,6 +45,8 @@ interface Leg {
 }
 
 const onScreen = { flightMs: 520, shortestWaitMs: 200, longestWaitMs: 1300, settleMs: 300 };
+/** A story's reader watches dials drain, and presses buttons meanwhile. */
+const inStories = { flightMs: 480, shortestWaitMs: 400, longestWaitMs: 3600, settleMs: 300 };
 /** The longest animation that follows a change. It plays while a step settles. */
 const longestTweenMs = 600;
 
@@ -64,6 +66,21 @@ export function playingMs(stage: Stage, step: number): number {
   return legsOf(stage, step).reduce((sum, leg) => sum + leg.onScreenMs, 0);
 }
 
+/** @returns how long a step has played when it reaches a time. */
+export function playedMsAt(stage: Stage, step: number, atMs: number): number {
+  return onScreenAt(legsOf(stage, step), atMs);
+}
+
+function onScreenAt(legs: readonly Leg[], atMs: number): number {
+  const shareOf = ({ from, to }: Leg) =>
+    atMs > from.atMs ? Math.min(1, (atMs - from.atMs) / (to.atMs - from.atMs)) : 0;
+  return legs.reduce((sum, leg) => sum + leg.onScreenMs * shareOf(leg), 0);
+}
+
+function blankStep(now: Instant): StageStep {
+  return { ...now, text: '', focus: '', messages: [] };
+}
+
 function restingAt(now: Instant, step: StageStep, pace: Pace): StageMoment {
   return { step, now, pace, rests: true, travelled: [], since: now };
 }
@@ -71,10 +88,16 @@ function restingAt(now: Instant, step: StageStep, pace: Pace): StageMoment {
 export function momentOf(stage: Stage, position: StagePosition | LivePosition): StageMoment {
   if (!('step' in position)) {
     const now = instantAt(position.atMs);
-    return restingAt(now, { ...now, text: '', focus: '', messages: [] }, position.isStill ? still : moving);
+    return restingAt(now, blankStep(now), position.isStill ? still : moving);
   }
   const { step: index, progress = 1, atMs, seq = Infinity } = position;
   const step = stage.steps[index]!;
+  if (stage.clock) {
+    const now = { atMs: atMs ?? step.atMs, seq };
+    // Playback may stop at a step or where the clock waits, so what changes there isn't left half drawn.
+    const stopMs = Math.max(step.atMs, stage.clock.stretches.findLast(({ fromMs }) => fromMs <= now.atMs)?.fromMs ?? 0);
+    return restingAt(now, blankStep(now), { settledMs: now.atMs - stopMs, aheadMs: 0 });
+  }
   // The step's sentence is still shown, so its messages stay too.
   if (atMs !== undefined)
     return { ...restingAt({ atMs, seq }, step, still), travelled: momentOf(stage, { step: index }).travelled };
@@ -98,8 +121,9 @@ export function momentOf(stage: Stage, position: StagePosition | LivePosition): 
   });
   const settledMs = progress >= 1 ? 0 : now.atMs - (stage.steps[index - 1] ?? step).atMs;
   const pace = { settledMs, aheadMs: Math.max(0, parts.at(-1)!) * longestTweenMs };
+  const isWaiting = stage.isStory && current === 0 && legs.length > 1 && legs[0]!.message === undefined;
   return {
-    step,
+    step: isWaiting ? { ...step, text: '', focus: '', isHarm: false } : step,
     now,
     pace,
     rests: progress >= 1,
@@ -111,16 +135,11 @@ export function momentOf(stage: Stage, position: StagePosition | LivePosition): 
 
 /** Real latency is too short to see, so a request sets out early to arrive at its time, and a reply leaves then. */
 function trafficClock(legs: readonly Leg[], progress: number): NonNullable<StageMoment['flown']> {
-  const onScreenAt = (atMs: number) =>
-    legs.reduce(
-      (sum, { from, to, onScreenMs }) =>
-        sum + (atMs > from.atMs ? onScreenMs * Math.min(1, (atMs - from.atMs) / (to.atMs - from.atMs)) : 0),
-      0,
-    );
-  const [startMs, endMs, totalMs] = [legs[0]!.from.atMs, legs.at(-1)!.to.atMs, onScreenAt(Infinity)];
+  const [startMs, endMs, totalMs] = [legs[0]!.from.atMs, legs.at(-1)!.to.atMs, onScreenAt(legs, Infinity)];
   const flightMs = Math.min(onScreen.flightMs, totalMs / 3);
   return (share, isReply) => {
-    const turnsMs = flightMs + (onScreenAt(startMs + (endMs - startMs) * share) / totalMs) * (totalMs - 2 * flightMs);
+    const turnsMs =
+      flightMs + (onScreenAt(legs, startMs + (endMs - startMs) * share) / totalMs) * (totalMs - 2 * flightMs);
     return (progress * totalMs - turnsMs) / flightMs + Number(!isReply);
   };
 }
@@ -132,7 +151,8 @@ function sinceOf({ steps }: Stage, index: number): Instant {
   return before.findLast((step) => messages.every(({ sent }) => !hasHappened(sent, step))) ?? before[0] ?? steps[0]!;
 }
 
-function legsOf({ steps }: Stage, index: number): Leg[] {
+function legsOf({ steps, isStory }: Stage, index: number): Leg[] {
+  const { flightMs, shortestWaitMs, longestWaitMs, settleMs } = isStory ? inStories : onScreen;
   const step = steps[index]!;
   const legs: Leg[] = [];
   let from: Instant = steps[index - 1] ?? step;
@@ -148,16 +168,17 @@ function legsOf({ steps }: Stage, index: number): Leg[] {
   };
   const wait = (until: Instant): void => {
     const gapMs = Math.min(until.atMs, step.atMs) - from.atMs;
-    if (gapMs >= 50) advance(until, Math.min(onScreen.longestWaitMs, onScreen.shortestWaitMs + gapMs / 4));
+    if (gapMs >= 50) advance(until, Math.min(longestWaitMs, shortestWaitMs + gapMs / 4));
   };
   for (const [message, { sent, ended }] of step.messages.entries()) {
     if (!ended) continue;
     wait(sent);
     from = within(sent);
-    advance(ended, onScreen.flightMs, message);
+    advance(ended, flightMs, message);
   }
   wait(step);
   from = step;
-  advance(step, onScreen.settleMs);
+  // Without a message to watch, a story's step still needs time to be noticed.
+  advance(step, settleMs + (isStory && step.messages.length === 0 ? flightMs : 0));
   return legs;
 }

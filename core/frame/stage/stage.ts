@@ -1,4 +1,5 @@
 import type { Tone } from '../figure/figure.ts';
+import type { ScreenClock } from './screen-clock.ts';
 import type { Instant, Track } from './track.ts';
 
 /**
@@ -12,13 +13,17 @@ export interface Stage {
   /** From left to right within each tier, in the order of the timeline's lanes. */
   boxes: StageBox[];
   wires: StageWire[];
-  /** Only while there are no steps, which have their `traffic` instead. */
+  /** Only in continuous time. Otherwise the steps have their `traffic`. */
   flights?: StageFlight[];
   /** The first is the run at rest before anything happens, and the last is its end. Their `seq` ascends strictly. */
   steps: StageStep[];
   /** What a box flips to. A box's machines are those with an actor in it, and the first of them is its main one. */
   machines?: StageMachine[];
   lock?: StageLock;
+  /** It is one of a story's runs, which share a layout, and whose waits are long enough to watch. */
+  isStory?: boolean;
+  /** For a finished run that plays in continuous time. */
+  clock?: ScreenClock;
 }
 
 /** The run's only lock, lease or leadership. A contender whose belief is false has a ghost of it. */
@@ -341,6 +346,10 @@ export interface StageFlight extends Lifetime {
   abandonedMs?: number;
   /** It carries a whole report. */
   isPage?: boolean;
+  /** When it is drawn leaving and arriving, by the stage's `clock`. */
+  onScreenMs?: [number, number];
+  /** How many messages of a dense stream it stands for; 1 by default. */
+  count?: number;
 }
 
 /** Messages of one kind on one wire. `first` and `last` say when they were sent, in percent of the time since the step before. */

@@ -1,4 +1,4 @@
-import { faultOf, killed } from '../../facts/faults.ts';
+import { faultOf, isEmptyFault, killed } from '../../facts/faults.ts';
 import type { Step } from '../../facts/steps.ts';
 import { processesOf } from '../../frame/stage/processes.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
@@ -15,7 +15,7 @@ export function conditionOf(feed: Feed, processes: readonly string[]): StageBox[
   const track: StageBox['condition'] = trackOf(feed, feed.records('fault'), (record) => {
     const { type, process = '' } = faultOf(record);
     const own = faults.get(process);
-    if (!own || (type !== 'kill' && type !== 'pause')) return undefined;
+    if (!own || isEmptyFault(record) || (type !== 'kill' && type !== 'pause')) return undefined;
     own[type] = Math.max(0, own[type] + (record.change === 'begins' ? 1 : -1));
     const all = [...faults.values()];
     if (all.every(({ kill }) => kill > 0)) return 'dead';

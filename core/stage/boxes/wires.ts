@@ -1,4 +1,4 @@
-import { faultOf } from '../../facts/faults.ts';
+import { faultOf, isEmptyFault } from '../../facts/faults.ts';
 import { wordsFor } from '../../frame/reading/words.ts';
 import { processesOf } from '../../frame/stage/processes.ts';
 import type { StageWire } from '../../frame/stage/stage.ts';
@@ -93,7 +93,7 @@ function cutsOf(feed: Feed, [caller, called]: Ends): Track<boolean> {
   return trackOf(feed, feed.records('fault'), (record) => {
     const { type, process = '', between, toMs } = faultOf(record);
     const lasts = type === 'partition' || (type === 'disconnect' && toMs !== undefined && called.kind === 'zookeeper');
-    if (!lasts || called.members.length === 0) return undefined;
+    if (!lasts || isEmptyFault(record) || called.members.length === 0) return undefined;
     const key = Array.isArray(between) ? between.join(' ') : process;
     if (record.change === 'begins') active.push(key);
     else if (active.includes(key)) active.splice(active.indexOf(key), 1);

@@ -50,6 +50,7 @@ export function finishedCast(feed: Feed, run: Run): Cast {
     leader: elected.every(({ actor }) => actor === elected[0]!.actor) ? elected[0]?.actor : undefined,
     clients: clientsOf(trace),
     hanging: roles.map(({ id }) => id).filter((id) => hangOf(trace, id)),
+    isStory: run.scene !== undefined,
     hindsight: hindsightOf(feed, run),
   };
 }

@@ -1,5 +1,5 @@
 /** Faults, what a scenario does to a service, and elections in an ensemble. */
-import { affectedBy } from '../../facts/faults.ts';
+import { affectedBy, isEmptyFault } from '../../facts/faults.ts';
 import { faultWords } from '../../frame/narration/world-events.ts';
 import { isServer } from '../../scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -16,7 +16,7 @@ export function faultTeller(cast: StageCast): Teller {
   const active = new Map<string, FaultRecord>();
   return (episode) => {
     const { first } = episode;
-    if (first.kind !== 'fault') return undefined;
+    if (first.kind !== 'fault' || isEmptyFault(first)) return undefined;
     const records = episode.changes.filter((record) => record.kind === 'fault');
     const [who = '', other = ''] = affectedBy(first);
     const wasActive = active.has(JSON.stringify(first.fault));
