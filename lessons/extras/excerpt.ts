@@ -1,4 +1,3 @@
-import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { choose, findLesson } from '../kit/choose.ts';
 import { lessons } from '../index.ts';
@@ -23,17 +22,4 @@ export function chosenBy({ lesson: id, variant, knobs = {} }: Excerpt): [Model, 
   const lesson = findLesson<Model>([...lessons, ...allSets], id);
   const overrides = Object.entries(knobs).map(([knob, value]): [string, string] => [knob, String(value)]);
   return [lesson, choose(lesson, { variant, knobs: overrides })];
-}
-
-/** @returns these lanes, and what is drawn between them. @throws {RangeError} for a lane that the figure doesn't have. */
-export function withLanes(figure: Figure, ids: readonly string[] | undefined): Figure {
-  if (!ids) return figure;
-  const missing = ids.find((id) => !figure.lanes.some((lane) => lane.id === id));
-  if (missing !== undefined) throw new RangeError(`the figure has no lane "${missing}"`);
-  return {
-    ...figure,
-    lanes: figure.lanes.filter(({ id }) => ids.includes(id)),
-    bands: figure.bands.filter(({ between }) => between.every((id) => ids.includes(id))),
-    arrows: figure.arrows.filter(({ from, to }) => ids.includes(from) && ids.includes(to)),
-  };
 }

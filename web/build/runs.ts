@@ -1,11 +1,12 @@
 /** The runs and figures that several pages show. Each is simulated once and cached. */
 import type { Figure } from '../../core/frame/figure/figure.ts';
+import { withLanes } from '../../core/frame/figure/with-lanes.ts';
 import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { run } from '../../core/language/index.ts';
 import { movesByMachine } from '../../core/stage/machines.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
-import { chosenBy, withLanes, type Excerpt } from '../../lessons/extras/excerpt.ts';
+import { chosenBy, type Excerpt } from '../../lessons/extras/excerpt.ts';
 import { openDay } from '../../lessons/extras/gateway/day.ts';
 import { dayFigure } from '../../lessons/extras/gateway/day-figure.ts';
 import { endMs } from '../../lessons/extras/gateway/rules.ts';

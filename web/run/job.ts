@@ -4,9 +4,9 @@ import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
-import type { KnobGrip, ReaderTurn } from '../../lessons/kit/story/story.ts';
-import type { GradedRun, RunGrade } from '../../lessons/kit/story/fifty-runs.ts';
-import type { Measure } from '../../lessons/kit/story/numbers.ts';
+import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
+import type { GradedRun } from '../../lessons/kit/story/fifty-runs.ts';
+import type { Take } from '../../lessons/kit/story/take.ts';
 import { createWorker, type LazyWorker } from '../worker.ts';
 
 /** A job for `run.worker.ts`. Lessons contain functions, so both sides look them up by id. */
@@ -25,23 +25,12 @@ export type RunTask =
   | { kind: 'read'; ndjson: string }
   /** Checks the claims, with one reply per seed. */
   | { kind: 'check'; seeds: readonly number[] }
-  /**
-   * A story's run as the reader has changed it. The figure ends at `endMs`, so that the axis doesn't move.
-   * `oneLess` has the knob that was turned one step lower.
-   */
-  | ({ kind: 'try'; oneLess: Knobs } & TurnTask)
-  /** Finds the knob value that a story asks its reader to look for. */
-  | ({ kind: 'find'; grip: KnobGrip } & TurnTask)
-  /** Measures what a turn plots at each of a knob's values, with one reply each. */
-  | ({ kind: 'curve'; knob: string; values: readonly number[] } & TurnTask)
+  /** A beat's run as the reader has changed it. */
+  | { kind: 'take'; script: BeatScript; pick: ReaderPick }
   /** The lesson's run at full size, with one reply per part. */
   | { kind: 'full-size' }
   /** This many runs of a variant, the least dangerous first, with one reply each. */
   | { kind: 'strokes'; runs: number };
-
-interface TurnTask extends Pick<ReaderTurn, 'answers' | 'plot'> {
-  endMs: number;
-}
 
 export type ClaimFinding = Finding & { id: string; statement: string };
 
@@ -59,20 +48,7 @@ export interface RunReplies {
   save: { kind: 'saved'; ndjson: string };
   draw: { kind: 'drawn'; figure: Figure };
   check: { kind: 'checked'; seed: number; findings: ClaimFinding[] };
-  try: {
-    kind: 'tried';
-    figure: Figure;
-    html: string;
-    isSought: boolean;
-    grade: RunGrade;
-    variant: string;
-    knobs: Knobs;
-    text: string | undefined;
-    /** What the turn plots. */
-    measure: Measure | undefined;
-  };
-  find: RunReplies['try'];
-  curve: { kind: 'point'; value: number; measure: Measure; grade: RunGrade };
+  take: { kind: 'take'; take: Take };
   'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
   strokes: { kind: 'stroke'; stroke: GradedRun };
 }

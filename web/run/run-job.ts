@@ -22,7 +22,7 @@ import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { gradedRuns } from '../../lessons/kit/story/fifty-runs.ts';
-import { curve, findByTurning, tried } from './reader-turn.ts';
+import { takeOf } from '../../lessons/kit/story/take.ts';
 import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
@@ -42,12 +42,8 @@ export function* runJob(job: RunJob, known: readonly Model[]): Generator<RunRepl
   } else if (task.kind === 'check') {
     for (const seed of task.seeds)
       yield { kind: 'checked', seed, findings: verdicts(variant, run(seed)).map(withoutRecords) };
-  } else if (task.kind === 'try') {
-    yield tried(storyLesson(lesson), variant, job.knobs, task);
-  } else if (task.kind === 'find') {
-    yield findByTurning(storyLesson(lesson), variant, job.knobs, task);
-  } else if (task.kind === 'curve') {
-    yield* curve(storyLesson(lesson), variant, job.knobs, task);
+  } else if (task.kind === 'take') {
+    yield { kind: 'take', take: takeOf(storyLesson(lesson), task.script, task.pick) };
   } else if (task.kind === 'draw') {
     yield { kind: 'drawn', figure: draw(lesson, run(task.seed)) };
   } else if (task.kind === 'full-size') {

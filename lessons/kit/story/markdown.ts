@@ -6,16 +6,13 @@ import type { EarlierQuestion } from './story.ts';
  *     ## KIND: HEADING {#4}       links, figures and saved progress use this number, so it never changes
  *                                 KIND is one of `kinds` below; without one the figure plays
  *     ## HEADING {#10 #4 #7}      beat 10 has replaced beats 4 and 7: links to them open it
- *     until: ana-freezes          settings, one per line, right under the heading
- *     run: crowd                  a beat that asks or plays may show another variant; write its numbers as {crowd/NAME}
- *     code: shop bank             shows the code of these boxes of the stage above a timeline
- *     recording: as-written       a switch on a timeline, to this variant's run on a real ZooKeeper
+ *     from: ana-freezes           settings, one per line, right under the heading
  *     exercise: two-holders       what a "fix it" beat shows, from `lessons/exercises.ts`
  *     The beat's text, in Markdown.
- *     - KEY: TEXT                 choices, replies to a try, or runs to show, depending on the kind
+ *     - KEY: TEXT                 stops, choices, replies or runs to show, depending on the kind
  *
- * The settings of "your turn" and "break it" are in `turn.ts`, those of "new case" in `new-case.ts`, and those of a beat with
- * `show: stage` in `stage-cues.ts`.
+ * The settings of a beat on the stage are in `script.ts`, and those of "new case" in `new-case.ts`. Settings above the first
+ * heading apply to all beats.
  */
 export interface BeatText {
   kind: BeatKind;
@@ -38,35 +35,32 @@ export interface Located {
   line: number;
 }
 
-/** `until: ana-freezes`, or with a lane of the figure: `press ana: Kill Ana`. */
+/** `until: ana-freezes`, or with a box of the stage: `press ana: Kill Ana`. */
 export interface BeatSetting extends Located {
   key: string;
-  lane: string;
+  box: string;
 }
 
 export interface Item extends Located {
   key: string;
 }
 
-const turnSettings = ['run', 'axis', 'set', 'press', 'arrow', 'drag', 'steps', 'plot'] as const;
+const sharedSettings = ['run', 'set', 'speed', 'axis', 'lanes', 'show', 'open'];
+const stageSettings = [...sharedSettings, 'from', 'until', 'ghost'];
+const controlSettings = [...stageSettings, 'press', 'now', 'hold', 'release', 'slider'];
 
-/** What may appear under each kind of heading. */
+/** The settings that may appear under each kind of heading. */
 const kinds = {
-  ask: { settings: ['until', 'axis', 'answered', 'box', 'run', 'show', 'open', 'code'], items: true },
-  watch: {
-    settings: ['from', 'until', 'axis', 'tree', 'run', 'show', 'open', 'chart', 'code', 'recording'],
-    items: false,
-  },
-  'your turn': { settings: [...turnSettings], items: true },
-  'break it': { settings: [...turnSettings, 'fixes'], items: true },
-  'fix it': { settings: ['exercise'], items: false },
-  remedies: { settings: [], items: true },
-  compare: { settings: [], items: true },
-  'new case': { settings: ['mark'], items: true },
-  end: { settings: [], items: true },
-} as const satisfies Record<string, { settings: readonly string[]; items: boolean }>;
+  watch: [...controlSettings, 'tree'],
+  ask: controlSettings,
+  'your turn': controlSettings,
+  remedies: [...stageSettings, 'slider'],
+  'fix it': ['exercise'],
+  'new case': ['mark'],
+  end: ['set', 'axis', 'lanes'],
+};
 
-export type BeatKind = keyof typeof kinds;
+type BeatKind = keyof typeof kinds;
 
 /** Reports a problem to the author, with its line. */
 export type ReportProblem = (line: number, problem: string) => void;
@@ -75,15 +69,20 @@ export type ReportProblem = (line: number, problem: string) => void;
 export type Attempt = <T>(line: number, fallback: T, make: () => T) => T;
 
 export function beatsIn(markdown: string, report: ReportProblem = () => {}): BeatText[] {
-  const sections = sectionsIn(markdown, (line) => report(line, 'a story begins with a beat: "## ask: …?"'));
-  return sections.map((section, at) => beatIn(section, at + 1, report));
+  const preamble: Located[] = [];
+  const sections = sectionsIn(markdown, (line, text) => preamble.push({ line, text }));
+  const shared = settingsIn(preamble, sharedSettings, report);
+  for (const { line } of preamble.slice(shared.length)) report(line, 'only settings may come before the first "##"');
+  return sections
+    .map((section, at) => beatIn(section, at + 1, report))
+    .map((beat) => ({ ...beat, settings: [...shared, ...beat.settings] }));
 }
 
 /** @returns each heading with the lines under it. @param reportStray is called for text before the first heading. */
-export function sectionsIn(markdown: string, reportStray: (line: number) => void): Located[][] {
+export function sectionsIn(markdown: string, reportStray: ReportProblem): Located[][] {
   const lines = markdown.split(/\r?\n/).map((text, at): Located => ({ text, line: at + 1 }));
   const starts = lines.flatMap(({ text }, at) => (text.startsWith('## ') ? [at] : []));
-  for (const { text, line } of lines.slice(0, starts[0])) if (text.trim() !== '') reportStray(line);
+  for (const { text, line } of lines.slice(0, starts[0])) if (text.trim() !== '') reportStray(line, text);
   return starts.map((start, at) => lines.slice(start, starts[at + 1]));
 }
 
@@ -98,15 +97,14 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
     report(line, `unknown kind of beat "${kind}"; expected one of: ${Object.keys(kinds).join(', ')}`);
     return { kind: 'watch', number, was, heading, line, settings: [], body: { text: '', line }, items: [] };
   }
-  const settings = settingsIn(rest, kind, report);
+  const settings = settingsIn(rest, kinds[kind], report);
   const { prose: under, fence } = withoutFence(rest.slice(settings.length));
   if (fence && kind !== 'new case') report(line, 'only "new case" has a fenced block');
-  const firstItem = kinds[kind].items ? under.findIndex((located) => located.text.startsWith('- ')) : -1;
+  const firstItem = under.findIndex((located) => located.text.startsWith('- '));
   const words = firstItem === -1 ? under : under.slice(0, firstItem);
   const paragraphs = words.map((located) => located.text).join('\n');
   const body = { text: paragraphs.trim(), line: words[0]?.line ?? line };
   if (heading.trim() === '') report(line, 'a beat needs a heading that states its point');
-  if (body.text === '' && kind !== 'end' && kind !== 'fix it') report(line, 'a beat needs text');
   const items = firstItem === -1 ? [] : itemsIn(under.slice(firstItem), report);
   return { kind, number, was, heading, line, settings, body, items, ...(fence && { fence }) };
 }
@@ -130,26 +128,20 @@ function isKind(text: string): text is BeatKind {
   return Object.hasOwn(kinds, text);
 }
 
-function settingsIn(lines: readonly Located[], kind: BeatKind, report: ReportProblem): BeatSetting[] {
+function settingsIn(lines: readonly Located[], known: readonly string[], report: ReportProblem): BeatSetting[] {
   const settings: BeatSetting[] = [];
-  const known: readonly string[] = kinds[kind].settings;
   for (const { text, line } of lines) {
-    const [, key, lane = '', value] = /^([a-z]+)(?: ([a-z][\w-]*))?: (.+)$/.exec(text) ?? [];
-    if (key === undefined || value === undefined || (lane && !known.includes(key))) break;
-    if (!known.includes(key))
-      report(line, `"${kind}" has no setting "${key}:"; its settings are: ${known.join(', ') || 'none'}`);
-    settings.push({ key, lane, text: value.trim(), line });
+    const [, key, box = '', value] = /^([a-z]+)(?: ([a-z][\w-]*))?: (.+)$/.exec(text) ?? [];
+    if (key === undefined || value === undefined || (box && !known.includes(key))) break;
+    if (!known.includes(key)) report(line, `there is no setting "${key}:" here; expected one of: ${known.join(', ')}`);
+    settings.push({ key, box, text: value.trim(), line });
   }
   return settings;
 }
 
-/** @returns a setting that occurs once in a beat. */
+/** @returns a beat's own setting, or else the story's. */
 export function settingOf({ settings }: Pick<BeatText, 'settings'>, key: string): BeatSetting | undefined {
-  return settings.find((setting) => setting.key === key);
-}
-
-export function isOnStage(beat: BeatText): boolean {
-  return settingOf(beat, 'show')?.text === 'stage';
+  return settings.findLast((setting) => setting.key === key);
 }
 
 /** A list item may continue on the following lines. */

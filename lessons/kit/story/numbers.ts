@@ -5,7 +5,7 @@
  *     {bo-takes-the-lock - ana-freezes}       the time between: 10 s
  *     {silenceMs}                             a knob: 20 s
  *     {two-believe}                           what a claim’s check measured: 9 s
- *     {corrected/bo-takes-the-lock}           the same in another run: a variant, or `recorded`
+ *     {corrected/bo-takes-the-lock}           the same in another run: a variant, or `ghost`
  *     {value of cleo-reads}                   the number that the event's message carries: 10
  *     {token of bo-writes}                    its fencing token, numbered as in the figures: 2
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
@@ -17,14 +17,13 @@ import { amountOf } from './amount-of.ts';
 import { recordOf } from './events.ts';
 import type { Lesson } from '../lesson.ts';
 import { drawOnce } from './draw-once.ts';
-import { beatsIn, settingOf } from './markdown.ts';
 
 /** @returns another run by its name. @throws {RangeError} when there is none. */
 export type RunOf = (name: string) => Trace;
 
 /** @throws {RangeError} with a one-line message, for a name that is not an event of the run, a knob or a claim. */
 export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf): string {
-  return text.replace(/\{(~?)\s*([^{}]+?)\s*\}/g, (_, rounded: string, names: string) => {
+  return text.replace(/\{(?! )(~?)\s*([^{}]+?)\s*\}/g, (_, rounded: string, names: string) => {
     if (names.startsWith('danger/')) return rangeOf(names.slice('danger/'.length), lesson);
     const [value, less] = names.split(' - ').map((name) => {
       const [run, ...rest] = name.split('/').reverse();
@@ -33,28 +32,6 @@ export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf)
     const amount = value!.amount - (less?.amount ?? 0);
     return amountOf(rounded ? Math.round(amount / 1000) * 1000 : amount, value!.unit);
   });
-}
-
-/** An amount of null: one of the events never happens. */
-export interface Measure {
-  amount: number | null;
-  unit: string;
-}
-
-/**
- * Evaluates a placeholder for a plot, in any run that a reader may make. A claim that measures nothing counts as 0.
- *
- * @param names a claim, a knob or an event, or the difference of two. @throws {RangeError} for any other name.
- */
-export function measure(names: string, lesson: Lesson, trace: Trace): Measure {
-  const [value, less = { amount: 0 }] = names.split(' - ').map((name): Measure => {
-    if (Object.hasOwn(lesson.knobs, name)) return quantity(name, lesson, trace);
-    const found = claimOf(name, lesson)?.check(trace.header.knobs)(trace);
-    if (found) return { amount: found.measured ?? 0, unit: found.unit ?? '' };
-    return { amount: recordOf(name, lesson.story.events, trace)?.atMs ?? null, unit: 'ms' };
-  });
-  const { amount, unit } = value!;
-  return { amount: amount === null || less.amount === null ? null : amount - less.amount, unit };
 }
 
 function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number; unit: string } {
@@ -111,24 +88,4 @@ export function untilIn(text: string): { event: string; offsetMs: number; isJust
   const [, seconds = '0', side, event = text] = /^(?:([\d.]+) s|just(?= before)) (before|after) (.+)$/.exec(text) ?? [];
   const offsetMs = (side === 'before' ? -1000 : 1000) * Number(seconds);
   return { event, offsetMs, isJustBefore: text.startsWith('just before ') };
-}
-
-/**
- * @param beat its number, as in a link to a lesson: `two-holders.html#4`.
- * @returns the instant at which the figure stops in that beat; the end for a beat that plays nothing.
- * @throws {RangeError} when there is no such beat, or this run never gets there.
- */
-export function restOf(lesson: Lesson, markdown: string, trace: Trace, beat: number): number {
-  const beats = beatsIn(markdown);
-  const found = beats.find(({ number, was }) => number === beat || was.includes(beat));
-  if (!found)
-    throw new RangeError(`"${lesson.id}" has no beat ${beat}; it has ${beats.map(({ number }) => number).join(', ')}`);
-  const until = settingOf(found, 'until');
-  try {
-    if (until) return momentIn(until.text, lesson, trace);
-  } catch (error) {
-    // A beat that plays another run may rest at an event that this one lacks.
-    if (!(error instanceof RangeError) || !settingOf(found, 'run')) throw error;
-  }
-  return drawOnce(lesson, trace).endMs;
 }

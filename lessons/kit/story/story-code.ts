@@ -1,5 +1,4 @@
-/** The stage's code where a story shows it without the stage: above a timeline, and as the diff of a fix. */
-import { memoize } from '../../../core/search/memoize.ts';
+/** What a fix changes in the stage's code. */
 import { listingsOf, type NamedListing } from '../../../core/stage/code-box.ts';
 import { type DiffLine, diffOf } from '../../../core/stage/code/changes.ts';
 import type { Lesson } from '../lesson.ts';
@@ -7,33 +6,13 @@ import { baseline, variantOf } from '../model.ts';
 import { stagedRun } from '../stage.ts';
 import { amountOf } from './amount-of.ts';
 import type { RunOf } from './numbers.ts';
-import type { FixDiff, BeatListing } from './story.ts';
+import type { FixDiff } from './story.ts';
 
-export interface StoryCode {
-  /** @param nowMs the line at fault is marked if it has done harm by then. @throws {RangeError} for a box without code. */
-  listing: (box: string, variant: string, nowMs: number) => BeatListing;
-  fix: (variant: string) => FixDiff;
-}
-
-/** @param smallRunOf a diff needs only the code, which the lesson's small run has, too. */
-export function createStoryCode(lesson: Lesson, runOf: RunOf, smallRunOf: RunOf): StoryCode {
-  const listingsIn = memoize((variant: string) => listingsOf(stagedRun(lesson, runOf(variant))));
-  const codeIn = memoize((variant: string) => listingsOf(stagedRun(lesson, smallRunOf(variant))));
-
-  function listing(box: string, variant: string, nowMs: number): BeatListing {
-    const all = listingsIn(variant);
-    const found = all.find(({ id }) => id === box);
-    if (!found) throw new RangeError(`"code" takes boxes that have some: ${all.map(({ id }) => id).join(', ')}`);
-    const { name, lines, blame } = found;
-    return { name, lines, ...(blame && blame.from.atMs <= nowMs && { blame: { line: blame.line, note: blame.note } }) };
-  }
-
-  function fix(id: string): FixDiff {
-    const diff = codeDiff(codeIn(baseline), codeIn(id));
-    return { id, name: variantOf(lesson, id).title, diff: diff.length > 0 ? diff : settingsDiff(lesson, id) };
-  }
-
-  return { listing, fix };
+/** @param original the variant that the fix is compared with. */
+export function fixDiff(lesson: Lesson, runOf: RunOf, id: string, original = baseline): FixDiff {
+  const codeIn = (variant: string) => listingsOf(stagedRun(lesson, runOf(variant)));
+  const diff = codeDiff(codeIn(original), codeIn(id));
+  return { id, name: variantOf(lesson, id).title, diff: diff.length > 0 ? diff : settingsDiff(lesson, id) };
 }
 
 /**

@@ -1,40 +1,25 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
+import { withLanes } from '../../../core/frame/figure/with-lanes.ts';
 import { memoize } from '../../../core/search/memoize.ts';
-import { withUnbrokenTimes } from '../../../core/text/count.ts';
-import type { Knobs, Trace } from '../../../core/trace/record.ts';
+import type { Trace } from '../../../core/trace/record.ts';
 import type { ExerciseTask } from '../exercise/exercise.ts';
-import { isTerm } from './glossary.ts';
 import { type Lesson, textForKnobs } from '../lesson.ts';
-import { baseline, variantOf, type Model } from '../model.ts';
-import type { TurnReply, Beat, Choice, FixDiff, Offer, Story, ReaderTurn, DangerLabel, Remedy } from './story.ts';
-import { choicesOf, draw, play } from '../run.ts';
+import { variantOf, type Model } from '../model.ts';
+import { draw } from '../run.ts';
 import { drawOnce } from './draw-once.ts';
-import {
-  type Attempt,
-  beatsIn,
-  type BeatText,
-  choiceIn,
-  idOfChoice,
-  isOnStage,
-  type Item,
-  type Located,
-  type ReportProblem,
-  settingOf,
-  withApostrophes,
-} from './markdown.ts';
+import { isTerm } from './glossary.ts';
+import { beatsIn, choiceIn, idOfChoice, settingOf, withApostrophes } from './markdown.ts';
+import type { Attempt, BeatText, Item, Located, ReportProblem } from './markdown.ts';
 import { newCaseIn } from './new-case.ts';
-import { fillIn, momentIn, type RunOf } from './numbers.ts';
-import { createStageCues, type StageCues } from './stage-cues.ts';
-import { createStoryCode, type StoryCode } from './story-code.ts';
-import { timeIn } from '../../../core/trace/time-in.ts';
-import { isCalledFor, setBy, turnIn, withControls } from './turn.ts';
+import { isCalledFor } from './replies.ts';
+import { scriptIn, stopOrReplyIn } from './script.ts';
+import { fixDiff } from './story-code.ts';
+import type { Beat, BeatScript, Choice, DangerLabel, Remedy, ScriptStop, Story, TurnReply } from './story.ts';
+import { pickedRun, type StorySimulator } from './take.ts';
 
 /** The services that the site's build provides to `storyOf`. */
 export interface BuildServices {
-  /** Runs a variant under the lesson's own seed, with its own knobs unless others are given. */
-  simulate: (variant: string, knobs?: Knobs) => Trace;
-  /** The variant's run on a real ensemble, if there is one. */
-  recorded: (variant: string) => Trace | undefined;
+  simulate: StorySimulator;
   /** Markdown to HTML; `inline` omits the enclosing paragraph. */
   html: (markdown: string, form: 'blocks' | 'inline') => string;
   /** A call and every call it triggers, as HTML. @throws {RangeError} when the run doesn't have it. */
@@ -55,48 +40,9 @@ export function storyOf(lesson: Lesson, markdown: string, services: BuildService
   const problems = uncheckedClaims(lesson, services.code);
   const report: ReportProblem = (line, problem) => problems.push(`lessons/${lesson.id}/story.md:${line}: ${problem}`);
   const beats = beatsIn(withApostrophes(markdown), report);
-  if (beats[0]?.kind !== 'ask') report(beats[0]?.line ?? 1, 'the first beat must be a question: "## ask: …?"');
+  if (beats[0]?.number !== 0) report(beats[0]?.line ?? 1, 'the first beat shows the system working: "## … {#0}"');
+  if (beats[1]?.kind !== 'ask') report(beats[1]?.line ?? 1, 'the second beat must be a question: "## ask: …?"');
   if (beats.at(-1)?.kind !== 'end') report(beats.at(-1)?.line ?? 1, 'the last beat is "## end: …"');
-  const context = createContext(lesson, services, report);
-  const story: Story = {
-    id: lesson.id,
-    title: lesson.title,
-    question: lesson.question,
-    path: lesson.path,
-    description: beats[0] ? plainText(context, beats[0].body) : '',
-    figure: context.figure(baseline),
-    beats: beats.map((beat) => compileBeat(context, withControls(beat, beats))),
-    next: { id: services.next.id, question: services.next.question },
-    text: textForKnobs(lesson),
-  };
-  if (beats.some(isOnStage)) story.stages = context.cues.stages();
-  if (lesson.story.map) story.map = lesson.story.map.link;
-  if (problems.length > 0) throw new StoryError([...new Set(problems)].join('\n'));
-  return story;
-}
-
-/** What every part of compiling a story needs. */
-interface Context {
-  lesson: Lesson;
-  services: BuildServices;
-  report: ReportProblem;
-  attempt: Attempt;
-  /** By the name of a variant, `recorded`, or `recorded/VARIANT`. Each run is made only once. */
-  runOf: RunOf;
-  figure: (run: string) => Figure;
-  cues: StageCues;
-  code: StoryCode;
-}
-
-function createContext(lesson: Lesson, services: BuildServices, report: ReportProblem): Context {
-  const runOf = memoize((name: string) => {
-    const [, variant = baseline] = /^recorded(?:\/(.+))?$/.exec(name) ?? [];
-    const trace = name.startsWith('recorded')
-      ? services.recorded(variant)
-      : services.simulate(variantOf(lesson, name).id);
-    if (!trace) throw new RangeError(`there is no recording of "${variant}": npm run record ${lesson.id}/${variant}`);
-    return trace;
-  });
   const attempt: Attempt = (line, fallback, make) => {
     try {
       return make();
@@ -106,63 +52,165 @@ function createContext(lesson: Lesson, services: BuildServices, report: ReportPr
       return fallback;
     }
   };
-  const cues = createStageCues(lesson, runOf, report, attempt);
-  const { small } = lesson.story;
-  const smallRunOf = Object.keys(small).length > 0 ? (id: string) => services.simulate(id, small) : runOf;
-  const code = createStoryCode(lesson, runOf, smallRunOf);
-  return { lesson, services, report, attempt, runOf, cues, code, figure: (run) => drawOnce(lesson, runOf(run)) };
+  const shared = { lesson, services: { ...services, simulate: memoize(services.simulate) }, report, attempt };
+  const contexts = beats.map(({ settings }): Context => ({ ...shared, script: scriptIn(settings, lesson, attempt) }));
+  const opening = beats
+    .slice(0, 2)
+    .flatMap(({ heading, body }, at) =>
+      [...(at === 0 ? [heading] : []), body.text].map((text) => plainText(contexts[at]!, { ...body, text })),
+    );
+  const story: Story = {
+    id: lesson.id,
+    title: lesson.title,
+    question: lesson.question,
+    path: lesson.path,
+    description: opening.filter(Boolean).join(' '),
+    beats: beats.map((beat, at) => compileBeat(contexts[at]!, beat)),
+    next: { id: services.next.id, question: services.next.question },
+    text: textForKnobs(lesson),
+  };
+  if (lesson.story.map) story.map = lesson.story.map.link;
+  if (problems.length > 0) throw new StoryError([...new Set(problems)].join('\n'));
+  return story;
+}
+
+/** What compiling a beat needs. */
+interface Context {
+  lesson: Lesson;
+  services: BuildServices;
+  report: ReportProblem;
+  attempt: Attempt;
+  script: BeatScript;
+}
+
+/** A beat's own words quote the run that “Show me” would play. */
+function runIn({ lesson, script, services }: Context, pick = script.shown) {
+  return pickedRun(lesson, script, pick, services.simulate);
+}
+
+function withVariant(context: Context, variant: string): Context {
+  return { ...context, script: { ...context.script, variant: variantOf(context.lesson, variant).id, shown: {} } };
 }
 
 function compileBeat(context: Context, text: BeatText): Beat {
-  const { lesson, services, attempt, runOf, figure } = context;
+  const { lesson, services, attempt, report } = context;
   const { kind, items, line } = text;
-  const run = settingOf(text, 'run');
-  const variant = run ? attempt(run.line, baseline, () => variantOf(lesson, run.text).id) : baseline;
-  const cue = context.cues.cueOf(text, variant);
-  const common = {
+  const words = {
     number: text.number,
     ...(text.was.length > 0 && { was: text.was }),
-    ...(variant !== baseline && { run: { variant, figure: figure(variant) } }),
-    ...(cue && { cue }),
     heading: plainText(context, { text: text.heading, line }),
     html: services.html(fillNumbers(context, text.body), 'blocks'),
   };
+  const own = items.filter((item) => item.key !== 'rule' && !stopOrReplyIn(item, ''));
   switch (kind) {
-    case 'ask':
-      return { ...common, kind, ...playback(context, text, variant), ...question(context, text, variant) };
-    case 'watch': {
-      const call = settingOf(text, 'tree');
-      const tree =
-        call && attempt(call.line, '', () => services.tree(call.text, runOf(baseline), figure(baseline).lanes));
-      return { ...common, kind, ...playback(context, text, variant), ...(tree !== undefined && { tree }) };
+    case 'ask': {
+      const choices = own.map((item) => compileChoice(context, item));
+      if (choices.filter(({ right }) => right).length !== 1) report(line, 'one choice is right: "- ANSWER ✓: REPLY"');
+      if (context.script.options.length === 0) report(line, 'the reader causes the fault: "press BOX: LABEL"');
+      return { ...words, kind, choices, ...staging(context, text) };
     }
+    case 'watch':
     case 'your turn':
-      return { ...common, kind: 'your-turn', ...axisOf(context, text), turn: readerTurn(context, text, [variant]) };
-    case 'break it': {
-      const fixes = fixesIn(context, text);
-      const variants = fixes.map(({ id }) => id);
-      return {
-        ...common,
-        kind: 'your-turn',
-        ...axisOf(context, text),
-        turn: readerTurn(context, text, variants),
-        fixes,
-      };
+      for (const item of own) report(item.line, 'expected "- at MOMENT:", "- if EVENT:", "- else:" or "- rule:"');
+      return { ...words, kind: kind === 'watch' ? kind : 'your-turn', ...staging(context, text) };
+    case 'remedies': {
+      const remedies = own.flatMap((item) => attempt(item.line, [], () => [addRemedy(context, item)]));
+      if (own.length > 3 || remedies.filter(({ wins }) => wins).length !== 1)
+        report(line, 'list at most three remedies, of which one wins: "- ID ✓: WHY"');
+      const scoring = { runs: 50, danger: dangerOf(lesson), outcomes: lesson.story.outcomes };
+      return { ...words, kind, remedies, ...scoring, ...staging(context, text) };
     }
     case 'new case':
-      return {
-        ...common,
-        kind: 'new-case',
-        ...newCaseIn(text, (item) => compileChoice(context, item), context.report),
-      };
+      return { ...words, kind: 'new-case', ...newCaseIn(text, (item) => compileChoice(context, item), report) };
     case 'fix it':
-      return { ...common, kind: 'fix-it', exercise: exerciseIn(context, text) };
-    case 'remedies':
-      return { ...common, kind, ...remediesIn(context, text) };
-    case 'compare':
+      return { ...words, kind: 'fix-it', exercise: exerciseIn(context, text) };
     case 'end':
-      return { ...common, kind, figures: items.map((item) => titledFigure(context, item)) };
+      if (items.length === 0) report(line, 'the end shows one or two runs: "- VARIANT [TITLE]: NOTE"');
+      return {
+        ...words,
+        kind,
+        figures: items.flatMap((item) => attempt(item.line, [], () => [endFigure(context, item)])),
+      };
   }
+}
+
+const shows = ['code', 'nothing', 'chart', 'timeline'] as const;
+
+/** Completes the script of a beat on the stage, and checks it against the runs that a reader can pick. */
+function staging(context: Context, text: BeatText) {
+  const { lesson, services, script, attempt, report } = context;
+  const [from, until, lanes, show, tree] = ['from', 'until', 'lanes', 'show', 'tree'].map((key) =>
+    settingOf(text, key),
+  );
+  const { trace } = runIn(context);
+  for (const item of text.items) attempt(item.line, undefined, () => addItem(context, item));
+  const momentOf = ({ line, text }: Located) =>
+    attempt(line, 0, () => inAnyRun(context, {}, (run) => run.find(text).atMs));
+  if (from) script.fromMs = momentOf(from);
+  if (until) momentOf(until);
+  if (lanes) attempt(lanes.line, undefined, () => withLanes(drawOnce(lesson, trace), script.lanes));
+  for (const option of script.options) {
+    const { fill, find } = runIn(context, { option: option.id });
+    option.label = attempt(text.line, '', () => fill(option.label));
+    attempt(text.line, undefined, () => option.hold && find(option.hold.from));
+  }
+  const shown = shows.find((name) => name === (show?.text ?? 'code'));
+  if (!shown) report(show!.line, `"show" takes one of: ${shows.join(', ')}`);
+  const rule = text.items.find(({ key }) => key === 'rule');
+  return {
+    script,
+    show: shown ?? 'code',
+    open: settingOf(text, 'open')?.text,
+    tree: tree && attempt(tree.line, '', () => services.tree(tree.text, trace, drawOnce(lesson, trace).lanes)),
+    rule: rule && inlineHtml(context, rule),
+  };
+}
+
+function addItem(context: Context, item: Item): void {
+  const { lesson, services, script } = context;
+  const found = stopOrReplyIn(item, services.html(checkTerms(item.text), 'inline'));
+  if (!found) return;
+  const ids = script.options.map(({ id }) => id);
+  if (found.option !== undefined && !ids.includes(found.option))
+    throw new RangeError(`there is no press or remedy "${found.option}"; expected one of: ${ids.join(', ')}`);
+  inAnyRun(context, found, ({ trace, find, fill }) => {
+    if ('at' in found ? find(found.at) : isCalledFor(found, lesson, trace)) fill(found.html);
+  });
+  if ('at' in found) script.stops.push(found);
+  else script.replies.push(found);
+}
+
+/** Reads the first run that allows it, of those that an item is for. @throws {RangeError} the first run's error, if none does. */
+function inAnyRun<T>(
+  context: Context,
+  item: Partial<ScriptStop | TurnReply>,
+  read: (run: ReturnType<typeof runIn>) => T,
+): T {
+  const { options, slider, shown } = context.script;
+  const ids = item.option === undefined ? [shown.option, ...options.map(({ id }) => id), undefined] : [item.option];
+  const values = [shown.value, ...(slider?.steps.map(({ value }) => value) ?? [])];
+  let first: RangeError | undefined;
+  for (const pick of values.flatMap((value) => ids.map((option) => ({ option, value })))) {
+    try {
+      return read(runIn(context, pick));
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error;
+      first ??= error;
+    }
+  }
+  throw first!;
+}
+
+/** `- corrected [Number the holders] ✓: WHY` is a variant, its button, and the reason for its score. */
+function addRemedy(context: Context, item: Item): Remedy {
+  const { lesson, services, script } = context;
+  const [, id = item.key, label, tick] = /^(\S+)(?: \[(.+)\])?( ✓)?$/.exec(item.key) ?? [];
+  const { title, summary } = variantOf(lesson, id);
+  script.options.push({ id, label: label ?? title, variant: id, knobs: {} });
+  script.ghost ??= script.variant;
+  if (tick) script.shown = { option: id };
+  const fix = fixDiff(lesson, (variant) => services.simulate(variant, script.knobs), id, script.ghost);
+  return { ...fix, cost: summary, why: inlineHtml(withVariant(context, id), item), wins: tick !== undefined };
 }
 
 function exerciseIn({ services: { exercises }, report }: Context, text: BeatText): string {
@@ -170,43 +218,6 @@ function exerciseIn({ services: { exercises }, report }: Context, text: BeatText
   const task = exercises.find(({ id }) => id === exercise);
   if (!task) report(line, `this beat needs "exercise: ID", with one of: ${exercises.map(({ id }) => id).join(', ')}`);
   return exercise;
-}
-
-/** `until: EVENT` is where the figure stops. */
-function playback(context: Context, text: BeatText, variant: string) {
-  const { lesson, report, attempt, runOf } = context;
-  const [until, code, recording] = ['until', 'code', 'recording'].map((key) => settingOf(text, key));
-  if (!until) report(text.line, 'this beat needs "until: EVENT"');
-  const restsMs = until ? attempt(until.line, 0, () => momentIn(until.text, lesson, runOf(variant))) : 0;
-  const listings = (boxes: string) => boxes.split(' ').map((box) => context.code.listing(box, variant, restsMs));
-  const recorded = (run: string) => ({ title: runOf(run).header.ensemble ?? 'ZooKeeper', figure: context.figure(run) });
-  return {
-    restsMs,
-    ...axisOf(context, text),
-    ...(code && attempt(code.line, undefined, () => ({ code: listings(code.text) }))),
-    ...(recording && attempt(recording.line, undefined, () => ({ recording: recorded(`recorded/${recording.text}`) }))),
-  };
-}
-
-/** `axis: 2 s` zooms in on the start of a long run. */
-function axisOf({ report }: Context, text: BeatText): { axisMs?: number } {
-  const axis = settingOf(text, 'axis');
-  const axisMs = axis && timeIn(axis.text);
-  if (axis && axisMs === undefined) report(axis.line, '"axis" takes the time at which it ends: "axis: 2 s"');
-  return axisMs === undefined ? {} : { axisMs };
-}
-
-/** `box: ana bo` draws the question over these lanes. `answered: EVENT` is when the run has answered it. */
-function question(context: Context, text: BeatText, variant: string) {
-  const { lesson, report, attempt, runOf, figure } = context;
-  const choices = text.items.map((item) => compileChoice(context, item));
-  if (choices.filter(({ right }) => right).length !== 1) report(text.line, 'one choice is right: "- ANSWER ✓: REPLY"');
-  const [box, answered] = [settingOf(text, 'box'), settingOf(text, 'answered')];
-  const lanes = figure(variant).lanes.map(({ id }) => id);
-  if (box?.text.split(' ').some((id) => !lanes.includes(id)))
-    report(box.line, `"box" takes lanes: ${lanes.join(', ')}`);
-  const answeredMs = answered && attempt(answered.line, 0, () => momentIn(answered.text, lesson, runOf(variant)));
-  return { ...(box && { box: box.text.split(' ') }), choices, ...(answeredMs !== undefined && { answeredMs }) };
 }
 
 function compileChoice(context: Context, item: Item): Choice {
@@ -218,94 +229,26 @@ function compileChoice(context: Context, item: Item): Choice {
   return { id: id ?? idOfChoice(text), text, reply, right: misconception === undefined };
 }
 
-function fixesIn({ lesson, attempt, code }: Context, text: BeatText): FixDiff[] {
-  const { text: named = lesson.story.remedies.slice(1).join(', '), line = text.line } = settingOf(text, 'fixes') ?? {};
-  return named.split(', ').flatMap((id) => attempt(line, [], () => [code.fix(variantOf(lesson, id).id)]));
-}
-
-/** @param variants those that the reader can change. */
-function readerTurn(context: Context, text: BeatText, variants: readonly string[]): ReaderTurn {
-  const { lesson, services, report, attempt, runOf, figure } = context;
-  const [first = baseline] = variants;
-  const lanes = figure(first).lanes.map(({ id }) => id);
-  const turn = turnIn(text.settings, lesson, lanes, runOf(first), attempt);
-  const hasKnob = [turn, ...turn.offers].some(({ grips }) => grips.length > 0) || turn.stepped !== undefined;
-  if (turn.offers.length === 0 && !hasKnob)
-    report(text.line, `"${text.kind}" needs "press LANE: WORDS", "drag LANE: KNOB" or "steps: KNOB 1, 2, 3"`);
-  if (turn.plot && !hasKnob) report(text.line, '"plot:" needs "drag" or "steps:" for its horizontal axis');
-  // The story's run is one that the reader can make, unless it lies outside a handle's range.
-  const storyKnobs = runOf(first).header.knobs;
-  const isReachable = turn.grips.every(
-    ({ knob, minMs, maxMs }) => storyKnobs[knob]! >= minMs && storyKnobs[knob]! <= maxMs,
-  );
-  const runsOf = memoize((variant: string) => [
-    isReachable ? runOf(variant) : services.simulate(variant, turn.knobs),
-    ...turn.offers.map(({ knobs }) => services.simulate(variant, { ...turn.knobs, ...knobs })),
-  ]);
-  const items = text.items.map((item) => {
-    const [, variant, key = item.key] = /^([\w-]+)\/(.+)$/.exec(item.key) ?? [];
-    if (variant === undefined || variants.includes(variant)) return { ...item, key, variant };
-    report(item.line, `"${variant}" is not tried here; expected one of: ${variants.join(', ')}`);
-    return { ...item, key, variant: undefined };
-  });
-  const answers = items
-    .filter(({ key }) => key !== 'rule')
-    .map((item) => turnReply(context, item, turn.offers, runsOf(item.variant ?? first)));
-  const rules = items
-    .filter(({ key }) => key === 'rule')
-    .map((item) => ({ ...(item.variant && { variant: item.variant }), html: inlineHtml(context, item) }));
-  return { ...turn, answers, rules };
-}
-
-/** A reply's numbers are filled in for each try. This only checks that they can be, in the first run that it fits. */
-function turnReply(
-  context: Context,
-  item: Item & { variant: string | undefined },
-  offers: readonly Offer[],
-  runs: readonly Trace[],
-): TurnReply {
-  const { lesson, services, attempt } = context;
-  const { key, variant } = item;
-  const when = key.replace(/ ✗$/, '');
-  const knobs = setBy(offers.find(({ words }) => [words, `just ${words}`].includes(when)));
-  const reply = {
-    when,
-    html: services.html(item.text, 'inline'),
-    ...(knobs && { knobs }),
-    ...(variant && { variant }),
-    ...(when !== key && { isAmiss: true as const }),
-  };
-  const findRun = () => runs.find((trace) => isCalledFor(reply, lesson, trace));
-  fillNumbers(context, item, attempt(item.line, undefined, findRun) ?? runs[0]);
-  return reply;
-}
-
-/** The key names a run, optionally with a title: `frozen`, `as-written [Network down]`, `earlier/all` of the earlier edition. */
-function titledFigure(context: Context, item: Item) {
-  const { lesson, attempt, runOf, figure } = context;
-  return attempt(item.line, { title: '', note: '', figure: figure(baseline) }, () => {
-    const [, run = item.key, title] = /^(\S+) \[(.+)\]$/.exec(item.key) ?? [];
-    if (lesson.earlier && run.startsWith('earlier/')) {
-      const variant = variantOf(lesson.earlier, run.slice('earlier/'.length));
-      const drawn = draw(lesson.earlier, play(lesson.earlier, choicesOf(lesson.earlier, variant)));
-      return { title: title ?? variant.title, note: inlineHtml(context, item), figure: drawn };
-    }
-    const { header } = runOf(run);
-    const defaultTitle = header.ensemble ?? variantOf(lesson, header.variant).title;
-    return { title: title ?? defaultTitle, note: inlineHtml(context, item, runOf(run)), figure: figure(run) };
-  });
+/** The key names a variant, optionally with a title: `frozen`, `as-written [Network down]`. */
+function endFigure(context: Context, item: Item) {
+  const { lesson, script } = context;
+  const [, id = item.key, title = variantOf(lesson, id).title] = /^(\S+) \[(.+)\]$/.exec(item.key) ?? [];
+  const own = withVariant(context, id);
+  const figure = withLanes(draw(lesson, runIn(own).trace, script.axisMs), script.lanes);
+  return { title, note: inlineHtml(own, item), figure };
 }
 
 /** Works line by line, so that an error is reported at the right line. */
-function fillNumbers({ lesson, attempt, runOf }: Context, { text, line }: Located, trace = runOf(baseline)): string {
-  const lines = text
+function fillNumbers(context: Context, { text, line }: Located): string {
+  const { fill } = runIn(context);
+  return text
     .split('\n')
-    .map((source, at) => attempt(line + at, source, () => checkTerms(fillIn(source, lesson, trace, runOf))));
-  return withUnbrokenTimes(lines.join('\n'));
+    .map((source, at) => context.attempt(line + at, source, () => checkTerms(fill(source))))
+    .join('\n');
 }
 
-function inlineHtml(context: Context, text: Located, trace?: Trace): string {
-  return context.services.html(fillNumbers(context, text, trace), 'inline');
+function inlineHtml(context: Context, text: Located): string {
+  return context.services.html(fillNumbers(context, text), 'inline');
 }
 
 /** Strips links and emphasis. */
@@ -320,37 +263,6 @@ function checkTerms(text: string): string {
   for (const [, term = ''] of text.matchAll(/\]\(#term:([^)]*)\)/g))
     if (!isTerm(term)) throw new RangeError(`the glossary has no term "${term}"`);
   return text;
-}
-
-/**
- * Reads the list of a remedies beat. Each line is shown once its remedy has had its fifty runs.
- *
- *     - careful: She wrote before she heard.                    why it lost
- *     - corrected ✓: The report refuses her, however late.      why it won
- */
-function remediesIn(context: Context, { items }: BeatText) {
-  const { lesson, report } = context;
-  const { remedies: ids, inTime, outcomes } = lesson.story;
-  const idOf = (key: string) => key.replace(/ ✓$/, '');
-  for (const { key, line } of items)
-    if (!ids.includes(idOf(key))) report(line, `unknown remedy "${idOf(key)}"; expected one of: ${ids.join(', ')}`);
-  const remedies = ids.map((id): Remedy => {
-    const cost = variantOf(lesson, id).summary;
-    const item = items.find(({ key }) => idOf(key) === id);
-    return {
-      ...context.code.fix(id),
-      cost,
-      why: item ? inlineHtml(context, item) : '',
-      wins: item?.key.endsWith('✓') ?? false,
-    };
-  });
-  return {
-    remedies,
-    runs: 50,
-    danger: dangerOf(lesson),
-    canBeLate: inTime !== undefined,
-    ...(outcomes && { outcomes }),
-  };
 }
 
 /** Describes the first danger knob, by which the runs are sorted. */

@@ -1,5 +1,4 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import type { CodeLine, Stage } from '../../../core/frame/stage/stage.ts';
 import type { DiffLine } from '../../../core/stage/code/changes.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 
@@ -11,11 +10,7 @@ export interface Story {
   path: string;
   /** One or two sentences for a link preview and for search. */
   description: string;
-  /** The story's run; each `watch` beat plays more of it. */
-  figure: Figure;
   beats: Beat[];
-  /** By variant, for the beats that show the stage. */
-  stages?: Record<string, Stage>;
   /** The story's run in the sentence language. Absent if the lesson has no text. */
   text?: string | undefined;
   /** The text of the link to its map: `See every freeze`. Absent if it has no map. */
@@ -53,64 +48,96 @@ interface Words {
   heading: string;
   /** Paragraphs under the heading, as HTML. */
   html: string;
-  /** The variant that it asks about or plays, if that isn't the story's run. */
-  run?: { variant: string; figure: Figure };
-  /** Set if it shows the stage instead of the timeline. */
-  cue?: StageCue;
-  /** Shown above the timeline. */
-  code?: BeatListing[];
-  /** The same run on a real ZooKeeper, which the reader can switch the timeline to. */
-  recording?: { title: string; figure: Figure };
 }
 
-export interface BeatListing {
-  /** Whose code it is. */
-  name: string;
-  lines: CodeLine[];
-  /** The line at fault, from 0, once the harm is done. */
-  blame?: { line: number; note?: string | undefined };
-}
+export type Beat =
+  | StagedBeat
+  | (Words &
+      (
+        | ({ kind: 'new-case' } & NewCase)
+        /** The page loads the exercise when it is needed. */
+        | { kind: 'fix-it'; exercise: string }
+        | { kind: 'end'; figures: { title: string; note: string; figure: Figure }[] }
+      ));
 
-/** The part of a run's stage that a beat shows. Steps are given by their index. */
-export interface StageCue {
-  /** It plays the steps after this one. */
-  from: number;
-  /** The first step of a replay: the fault that leads to the beat's steps, or else the first of them. */
-  replayFrom: number;
-  /** It rests here, and the reader can't step further. */
-  step: number;
+export type StagedBeat = Words & {
+  script: BeatScript;
+  /** What is drawn under the system. */
+  show: 'nothing' | 'code' | 'chart' | 'timeline';
   /** The card whose code is spelled out. */
-  open?: string;
-  /** The statechart is left out until the reader asks for it. */
-  foldsChart?: boolean;
+  open?: string | undefined;
+  /** HTML that replaces the stage after the last stop. */
+  tree?: string | undefined;
+  /** What the reader's tries add up to, as HTML. */
+  rule?: string | undefined;
+} & (
+    | { kind: 'watch' | 'your-turn' }
+    | { kind: 'ask'; choices: Choice[] }
+    | { kind: 'remedies'; remedies: Remedy[]; runs: number; danger: DangerLabel; outcomes?: Outcomes | undefined }
+  );
+
+export interface StoryRun {
+  variant: string;
+  /** Those that differ from the variant's. */
+  knobs: Knobs;
 }
 
-export type Beat = Words &
-  /** The reply to the reader's answer comes with the first beat that plays as far as `answeredMs`, else with the last that plays. */
-  (
-    | { kind: 'ask'; restsMs: number; axisMs?: number; choices: Choice[]; answeredMs?: number; box?: string[] }
-    /**
-     * The figure plays to `restsMs`, then the text appears. `axisMs` ends the axis early, to zoom in on the start.
-     * `tree` is HTML that replaces the figure once the text appears.
-     */
-    | { kind: 'watch'; restsMs: number; axisMs?: number; tree?: string }
-    /** With `fixes`, the reader attacks the one they choose. */
-    | { kind: 'your-turn'; turn: ReaderTurn; axisMs?: number; fixes?: FixDiff[] }
-    | ({ kind: 'new-case' } & NewCase)
-    /** The page loads the exercise when it is needed. */
-    | { kind: 'fix-it'; exercise: string }
-    | {
-        kind: 'remedies';
-        remedies: Remedy[];
-        runs: number;
-        danger: DangerLabel;
-        canBeLate: boolean;
-        outcomes?: Outcomes;
-      }
-    | { kind: 'compare'; figures: { title: string; note: string; figure: Figure }[] }
-    /** Without figures of its own, it shows the story's run. */
-    | { kind: 'end'; figures: { title: string; note: string; figure: Figure }[] }
-  );
+/** A beat's run, the ways to change it, and what to say about it. `script.ts` explains the settings. */
+export interface BeatScript extends StoryRun {
+  from?: string | undefined;
+  /** Stands in for `from` in a run that lacks its event. */
+  fromMs: number;
+  until?: string | undefined;
+  speed?: number | undefined;
+  axisMs?: number | undefined;
+  lanes?: string[] | undefined;
+  ghost?: string | undefined;
+  options: StoryOption[];
+  slider?: StorySlider | undefined;
+  stops: ScriptStop[];
+  replies: TurnReply[];
+  /** What “Show me” picks. */
+  shown: ReaderPick;
+}
+
+/** A press, or a remedy. */
+export interface StoryOption extends StoryRun {
+  id: string;
+  label: string;
+  /** Pressing this box has the same effect. */
+  box?: string;
+  /** The knob that is set to the instant of the press. */
+  now?: string;
+  /** The knob that says how long the fault lasts, and the event at which it begins. */
+  hold?: { knob: string; from: string };
+  /** The label while the fault lasts. */
+  release?: string;
+}
+
+export interface StorySlider {
+  label: string;
+  knob: string;
+  steps: { value: number; name: string }[];
+}
+
+/** What the reader has done in a beat. */
+export interface ReaderPick {
+  option?: string | undefined;
+  /** The slider's. */
+  value?: number | undefined;
+  pressedMs?: number | undefined;
+  heldMs?: number | undefined;
+}
+
+export interface ScriptStop {
+  at: string;
+  /** Limits it to one option. */
+  option?: string | undefined;
+  /** Boxes, or `code`. */
+  look: string[];
+  /** With placeholders for numbers from the run. */
+  html: string;
+}
 
 export interface DangerLabel {
   /** `Ana is frozen for`. */
@@ -141,68 +168,13 @@ export interface NewCase {
   isByLine: boolean;
 }
 
-/** What the reader can do to the run. Knobs set outside an offer apply from the start. */
-export interface ReaderTurn extends Turned {
-  offers: Offer[];
-  stepped?: SteppedKnob;
-  /** The replies to a try; the first that fits is shown. See `replyToTry`, which the worker calls. */
-  answers: TurnReply[];
-  /** What each try leaves a dot for. `quantity` is a placeholder without its braces. */
-  plot?: { label: string; quantity: string };
-  /** What the tries add up to, as HTML. The first that fits the variant is shown. */
-  rules: { variant?: string; html: string }[];
-}
-
-/** Knobs that differ from the story's run, and handles for dragging them. */
-export interface Turned {
-  knobs: Knobs;
-  grips: KnobGrip[];
-}
-
-/** Offered when the reader presses a participant in the figure: `Kill Ana`. */
-export interface Offer extends Turned {
-  lane: string;
-  words: string;
-  arrow?: OfferArrow;
-}
-
-/** The message that an offer is about: the `nth` arrow that leaves a lane, from 1. */
-export interface OfferArrow {
-  from: string;
-  nth: number;
-}
-
-/** A handle that sets a time knob by dragging along the axis. */
-export interface KnobGrip {
-  lane: string;
-  knob: string;
-  /** The knob's label: `Ana is frozen for`. */
-  label: string;
-  /** The instant that its time counts from, or the knob that sets that instant; 0 for an absolute moment of the run. */
-  after: number | string;
-  minMs: number;
-  maxMs: number;
-  stepMs: number;
-}
-
-/** A knob with a few fixed values, shown as a slider under the text. */
-export interface SteppedKnob {
-  /** The knob's label: `Calls a second`. */
-  label: string;
-  knob: string;
-  unit: string;
-  /** Its values are named choices, not amounts. */
-  isChoice: boolean;
-  steps: { value: number; name: string }[];
-}
-
 export interface TurnReply {
   /** An event or a claim of the lesson, `just EVENT` if one step less would not cause it, or `else`. */
   when: string;
   /** The run is a failure, even if it reaches the lesson's goal. */
-  isAmiss?: true;
-  /** Limits it to one fix. */
-  variant?: string;
+  isAmiss?: boolean;
+  /** Limits it to one option. */
+  option?: string | undefined;
   /** Alternatively, the knobs that an offer sets: this answers a reader who took the offer. */
   knobs?: Knobs;
   /** With placeholders for numbers from the run. */
@@ -225,16 +197,6 @@ export interface Remedy extends FixDiff {
   /** Explains its score in the fifty runs, as HTML. */
   why: string;
   wins: boolean;
-}
-
-/** Whether this reply is for what the reader is asked to find: an offer, or the smallest value that causes an event. */
-export function isWanted({ when }: TurnReply): boolean {
-  return when.startsWith('just ');
-}
-
-/** @returns the reply to what the reader is asked to find in this variant, if anything. */
-export function wantedIn(answers: readonly TurnReply[], variant: string): TurnReply | undefined {
-  return answers.find((answer) => isWanted(answer) && (answer.variant ?? variant) === variant);
 }
 
 /** A lesson's own names for how a run ends. `late` also follows a count: `13 stuck`. */
