@@ -60,7 +60,8 @@ export function contender(who: string): LaneOf {
 export function bothWork(names: readonly string[]): BandOf {
   return (lanes, harms, run) =>
     bothHold(names, 'both work', 'both in')(lanes, harms, run).map((band) => {
-      return { ...band, label: `${band.between.map(run.nameOf).join(' and ')} ${band.label}` };
+      const short = band.between.map(run.nameOf).join(' and ');
+      return { ...band, label: `${short} ${band.label}`, short };
     });
 }
 

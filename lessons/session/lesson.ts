@@ -1,6 +1,5 @@
 import { foundInTheEnd, registeredInVain } from '../../core/check/found-in-the-end.ts';
 import { reached, didNotHappen, type Finding } from '../../core/check/verdict.ts';
-import { sessionRecordsOf } from '../../core/facts/sessions.ts';
 import { entered, isComplete, stepsOf, effectsIn, endMsOf, stepsWith } from '../../core/facts/steps.ts';
 import { network } from '../../core/lanes/session.ts';
 import type { RegistrarInput } from '../../core/machines/registry/registrar.ts';
@@ -65,7 +64,6 @@ export default lesson({
         record.kind === 'send' && record.actor === 'ana/session' && record.atMs > silentFromMs!,
     ),
     registers: enters('ana/registrar', 'registered'),
-    'heard-again': { find: heardAgain },
   },
   endMs: 75_000,
   readLog,
@@ -171,16 +169,6 @@ show 25 s`,
     'ClientCnxn.SendThread of Apache ZooKeeper 3.8.0',
   ],
 });
-
-/** ZooKeeper renews Ana's first session for the first time after the trouble. */
-function heardAgain(trace: Trace): TraceRecord | undefined {
-  const { silentFromMs = 0, silenceMs = 0 } = trace.header.knobs;
-  const records = sessionRecordsOf(trace, 'ana');
-  return records.find(
-    ({ session, expiresMs, atMs }) =>
-      session === records[0]!.session && expiresMs !== undefined && atMs >= silentFromMs + silenceMs,
-  );
-}
 
 /** Ana's session ends, and she doesn't open a new one. Measures the time without a session, up to the end of the run. */
 function leftWithoutSession(trace: Trace): Finding {

@@ -143,6 +143,10 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       ]
         .filter(Boolean)
         .join(', ');
+    case 'price':
+      return undefined;
+    case 'stock':
+      return `counts ${valueAt(part.count, now)?.counted}, and has ${valueAt(part.count, now)?.real}`;
     case 'patience': {
       const state = valueAt(part.state, now);
       if (typeof state !== 'number') return state === 'suspended' ? 'tries to reconnect' : undefined;

@@ -3,6 +3,7 @@ import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
 import { line, type Point, rect } from '../figure/sheet.ts';
 import { drawCode } from './draw-listing.ts';
 import { drawDraft, drawReport, drawWrites } from './draw-report.ts';
+import { drawPrice, drawStock } from './draw-goods.ts';
 import { drawPatience } from './draw-session.ts';
 import { type ClockPart, clockWords, readingOf } from './clock-words.ts';
 import { stack } from './plan-across.ts';
@@ -37,6 +38,8 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'meters') drawMeters(scene, part, room);
   else if (part.is === 'queue') drawQueue(scene, part, room);
   else if (part.is === 'gauge') drawGauge(scene, part, room);
+  else if (part.is === 'price') drawPrice(scene, part, room);
+  else if (part.is === 'stock') drawStock(scene, part, room);
   else if (part.is === 'patience') drawPatience(scene, part, room);
   else if (part.is === 'report') drawReport(scene, part, room);
   else if (part.is === 'draft') drawDraft(scene, part, room);

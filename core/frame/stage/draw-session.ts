@@ -79,12 +79,17 @@ export function drawSession(scene: Scene, zookeeper: ZooKeeperBox, session: Stag
     return;
   }
   const cell = columnOf(scene, zookeeper.id, session.owner, session.from);
-  const left = expiresMs === undefined ? 'alive' : seconds(expiresMs - now.atMs);
+  const left = expiresMs === undefined ? 'alive' : timeLeft(expiresMs - now.atMs);
   const value = hasEnded ? 'expired' : isDue ? 'expiring' : left;
   const [x, size] = [at[0] + radius + 6, plan.sizes.text];
   const look = hasEnded ? 'strong ink' : tone === 'waits' ? 'strong waits' : '';
   const texts = [`${name}: ${value}`, `${label}: ${value}`, age || value];
   writeFitting(scene, texts, [x, baseline(at[1], size)], { look, size, width: cell.x + cell.width - x - 2 });
+}
+
+function timeLeft(ms: number): string {
+  const whole = Math.ceil(ms / 1000);
+  return whole < 100 ? seconds(ms) : `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`;
 }
 
 /** @param dueMs each number in it refills the dial, which is then empty at that time. */
@@ -100,7 +105,7 @@ function drawCountdown(
   const [filledMs, , due] = dueMs[index]!;
   const [leftMs, earlierMs] = [Number(due) - atMs, Math.max(0, Number(dueMs[index - 1]?.[2]) - atMs || 0)];
   const shownMs = earlierMs + (leftMs - earlierMs) * pen.tween(now.atMs - filledMs, 250);
-  const value = radius < 14 ? '' : radius < 24 ? `${Math.max(0, Math.round(leftMs / 1000))} s` : seconds(leftMs);
+  const value = radius < 14 ? '' : radius < 24 ? `${Math.max(0, Math.round(leftMs / 1000))} s` : timeLeft(leftMs);
   pen.dial(tone, at, radius, shownMs / (Number(due) - filledMs), value, label);
   if (radius > 36) pen.ripple(tone, at, radius, now.atMs - filledMs);
 }
@@ -108,7 +113,7 @@ function drawCountdown(
 const faces = {
   connecting: ['waits', '…', 'connects'],
   connected: ['holds', '', ''],
-  suspended: ['doubtful', '?', 'reconnects'],
+  suspended: ['doubtful', '?', 'Disconnected'],
   expired: ['done', '!', 'Expired'],
   closed: ['done', '', 'closed'],
 } as const;

@@ -196,6 +196,8 @@ const partWeights: Record<StagePart['is'], number> = {
   queue: 3.6,
   gauge: 4,
   patience: 4,
+  price: 4,
+  stock: 5,
   report: 5,
   draft: 4,
   heartbeats: 4,

@@ -38,11 +38,13 @@ const shorter: Record<string, readonly string[]> = {
 
 /** Ten minutes pass in them, and Ana still hangs: that is all there is to see. */
 const tooLong = ['dead-holder/hung', 'dead-holder/impatient'];
+/** These servers have the default `maxSessionTimeout`. */
+const notGranted = ['session/raised-limit', 'session/dead-and-listed'];
 
 const runs = lessons
   .filter((lesson: Model) => lesson.vantage === 'client')
   .flatMap((lesson: Model) => lesson.variants.map((variant) => ({ id: `${lesson.id}/${variant.id}`, lesson, variant })))
-  .filter(({ id }) => !tooLong.includes(id));
+  .filter(({ id }) => !tooLong.includes(id) && !notGranted.includes(id));
 
 /** The runs mostly wait. Many more at a time would delay each other whenever they start together. */
 const atOnce = 16;

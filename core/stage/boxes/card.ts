@@ -35,6 +35,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
 /** A card shows the first part that its machines have. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   appender: draftParts,
+  follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
   clock: (_feed, _cast, member, { name }) => [wallClockPart(member, name)],
   lease: (feed, _cast, member, { name }) => [countdownPart(feed, member, 'restOfLease', name)],
 };

@@ -7,6 +7,7 @@ import { countdownPart } from './clocks.ts';
 import { lockServiceParts, watchedBy } from './lock-service.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
 import { reportParts } from './report.ts';
+import { salesParts } from './sales.ts';
 import { flakyServiceParts, healthOf, limiterParts, semaphoreParts, serverParts } from './services.ts';
 import { machineStatusOf } from './states.ts';
 import { contentParts, grantorParts, keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
@@ -25,7 +26,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
     countdownPart(feed, member, 'restOfTerm', 'the server'),
   ],
   report: reportParts,
-  resource: resourceParts,
+  resource: (feed, cast, member) => salesParts(feed, cast, member) ?? resourceParts(feed, cast, member),
   programmedStore: resourceParts,
   guardedStore: resourceParts,
   idempotencyStore: keyParts,

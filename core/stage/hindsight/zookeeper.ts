@@ -75,7 +75,9 @@ function reviseZnodes(box: ZooKeeperBox, run: Run, roles: readonly BoxRole[], li
   const parents = new Set(box.znodes.flatMap(({ path }) => ancestorsOf(path)));
   const leaves = box.znodes.filter(({ path }) => !parents.has(path));
   const [inLine, others] = [leaves.filter(isInLine), leaves.filter((znode) => !isInLine(znode))];
-  const areMany = new Set(others.map(({ path }) => path)).size > mostOutsideLines || leaves.some(isOf('crowd'));
+  const isContested = inLine.length === 0 && others.every(({ path }) => path === others[0]!.path);
+  const areMany =
+    new Set(others.map(({ path }) => path)).size > mostOutsideLines || (leaves.some(isOf('crowd')) && !isContested);
   const drawn = areMany ? inLine : leaves;
   const [parent, another] = new Set(drawn.map(({ path }) => parentOf(path)));
   // A znode without siblings goes by its whole path.
