@@ -11,7 +11,7 @@ const root = join(import.meta.dirname, '..');
 test('the template’s story builds', () => {
   const read = (file: string) => readFileSync(join(root, 'lessons/kit/fixtures/template', file), 'utf8');
   const { beats } = storyOf(template, read('story.md'), { ...meansFor(template), code: read('lesson.ts') });
-  expect(beats.map(({ kind }) => kind)).toEqual(['ask', 'watch', 'remedies', 'new-case', 'end']);
+  expect(beats.map(({ kind }) => kind)).toEqual(['watch', 'ask', 'watch', 'remedies', 'new-case', 'end']);
 });
 
 test.each([

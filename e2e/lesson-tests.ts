@@ -9,6 +9,7 @@ const perLessonTests = [
   'tests/stories.test.ts',
   'tests/lessons.test.ts',
   'tests/lessons.long.test.ts',
+  'tests/takes.long.test.ts',
   'tests/fifty-seeds.long.test.ts',
   'tests/fifty-runs.long.test.ts',
   'tests/hashes.long.test.ts',

@@ -4,7 +4,7 @@ import { breaksIn, fieldsOf } from './compare.ts';
 test.each([
   ['a new field', { a: 1 }, { a: 1, b: 2 }],
   ['a longer list', { a: [1] }, { a: [1, 2] }],
-  ['a longer story', { beats: 9 }, { beats: 11 }],
+  ['a retold story', { beats: 9 }, { beats: 7 }],
   ['other words', { said: 'no' }, { said: 'never' }],
   ['a wider range', { min: { atMost: 2 }, max: { atLeast: 5 } }, { min: { atMost: 1 }, max: { atLeast: 6 } }],
 ])('%s is no break', (_what, then, now) => {
@@ -13,7 +13,7 @@ test.each([
 
 test.each([
   [{ a: 1 }, undefined, 'it is gone'],
-  [{ beats: 9 }, { beats: 8 }, 'beats was 9, is 8'],
+  [{ beats: 9 }, {}, 'beats is gone'],
   [{ a: { b: false } }, { a: {} }, 'a b is gone'],
   [{ a: [true] }, { a: [false] }, 'a 0 was true, is false'],
   [{ a: { b: 1 } }, { a: null }, 'a was {"b":1}, is null'],

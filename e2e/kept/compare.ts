@@ -10,8 +10,8 @@ export function breaksIn(then: unknown, now: unknown, path: readonly string[] = 
   const name = path.join(' ') || 'it';
   if (now === undefined) return [`${name} is gone`];
   const changed = [`${name} was ${JSON.stringify(then)}, is ${JSON.stringify(now)}`];
-  // A story may gain beats. stories.ts checks where each of its old numbers leads.
-  if (name === 'beats' && Number(now) > Number(then)) return [];
+  // The number of a story's beats isn't promised. stories.ts checks where each of its old numbers leads.
+  if (name === 'beats') return [];
   if (!isObject(then) || !isObject(now)) return changed;
   // The range of a knob may grow.
   if ('atMost' in then) return Number(now['atMost']) <= Number(then['atMost']) ? [] : changed;

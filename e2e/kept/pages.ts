@@ -21,7 +21,7 @@ interface KeptPage {
   leadsTo?: string[];
   /** A selector. */
   has?: string;
-  /** The address still names a beat after the first. */
+  /** The address still names a beat after the question. */
   isBeat?: boolean;
   /** The page looks different without `storage`. */
   changesThePage?: boolean;
@@ -64,7 +64,7 @@ function conditionsOf(page: Page, { shows = [], code, leadsTo, has, isBeat }: Ke
       (await linksOn(page)).some((link) => leadsTo.every((part) => link.includes(part))),
     );
   if (has) conditions.set(`has ${has}`, async () => (await page.locator(has).count()) > 0);
-  if (isBeat) conditions.set('stays past the question', () => /#(?!1$)\d+$/.test(page.url()));
+  if (isBeat) conditions.set('stays past the question', () => /#(?![01]$)\d+$/.test(page.url()));
   return conditions;
 }
 

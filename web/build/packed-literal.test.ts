@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
 import lesson from '../../lessons/timing-not-load/lesson.ts';
 import type { Story } from '../../lessons/kit/story/story.ts';
-import { parseStory, withoutRepeats } from '../pages/story/story-data.ts';
+import { parseStory, packStory } from '../pages/story/story-data.ts';
 import { deflateJson } from './deflate.ts';
 import { packedLiteral } from './packed-literal.ts';
 
@@ -26,8 +26,8 @@ test('fractions, zeros, missing fields and nested values come back unchanged', (
 });
 
 test('a story’s page packs the figure too, and reads it back', () => {
-  const story = { figure, beats: [{ run: { figure } }] } as unknown as Story;
-  const json = JSON.stringify(withoutRepeats(story));
-  expect(parseStory(deflateJson(withoutRepeats(story)))).toEqual(story);
+  const story = { beats: [{ figures: [{ figure }] }] } as unknown as Story;
+  const json = JSON.stringify(packStory(story));
+  expect(parseStory(deflateJson(packStory(story)))).toEqual(story);
   expect(json.length).toBeLessThan(JSON.stringify(figure).length / 2);
 });

@@ -11,7 +11,8 @@ import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { baseline, variantOf } from '../../lessons/kit/model.ts';
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { beatsIn, choiceIn } from '../../lessons/kit/story/markdown.ts';
-import { createStoryCode } from '../../lessons/kit/story/story-code.ts';
+import { stopOrReplyIn } from '../../lessons/kit/story/script.ts';
+import { fixDiff } from '../../lessons/kit/story/story-code.ts';
 import type { FixDiff, Story } from '../../lessons/kit/story/story.ts';
 import { type HtmlContent, type Markup, markup, type PageParts, trusted } from '../html.ts';
 import { formatCourse, gamePage, stepLink } from '../pages/course/course.ts';
@@ -77,7 +78,7 @@ const setup: readonly Row[] = [
   ],
   [
     'Clicker',
-    'Forward and back (PageDown, PageUp) turn the steps. On the opening question, forward answers “Not sure”. Keep the laptop in reach to answer, drag and edit.',
+    'Forward and back (PageDown, PageUp) turn the steps. On the question, forward answers “Not sure”. Keep the laptop in reach to answer, pick and edit.',
   ],
   [
     'Each lesson',
@@ -133,7 +134,8 @@ function slotHtml(time: string, title: HtmlContent, rows: readonly Row[]): Marku
 function lessonRows(root: string, lesson: Lesson, { discuss, search }: WorkshopLesson): Row[] {
   const { heading, choices } = makeStory(root, lesson, 'markdown').beats.find((beat) => beat.kind === 'ask')!;
   const at = choices.findIndex(({ right }) => !right);
-  const { misconception } = choiceIn(textOf(root, lesson)[0]!.items[at]!.key);
+  const written = textOf(root, lesson)[1]!.items.filter((item) => !stopOrReplyIn(item, ''));
+  const { misconception } = choiceIn(written[at]!.key);
   const { text, reply } = choices[at]!;
   return [
     ['Ask', markup`${heading} <b>${choices.find(({ right }) => right)!.text}.</b>`],
@@ -175,9 +177,9 @@ function fixOf(root: string, lesson: Lesson): Fix {
   const { beats } = makeStory(root, lesson, 'markdown');
   const winner = beats.find((beat) => beat.kind === 'remedies')?.remedies.find(({ wins }) => wins);
   const variant = winner?.id ?? textOf(root, lesson).at(-1)!.items.at(-1)?.key.split(' ')[0] ?? 'corrected';
-  return cached(['fix', lesson.id, variant], lesson.id, () => {
+  return cached(['fix', lesson.id, variant, winner], lesson.id, () => {
     const run = (id: string) => runOf(lesson, variantOf(lesson, id), lesson.story.small);
-    const fix = createStoryCode(lesson, run, run).fix(variant);
+    const fix = winner ?? fixDiff(lesson, run, variant);
     const listings = [variant, baseline].flatMap((id) => listingsOf(stagedRun(lesson, run(id))));
     const ownerOf = ({ text }: DiffLine) => listings.find(({ lines }) => lines.some((line) => line.text === text));
     const changed = fix.diff.filter(({ sign }) => sign === '+').map(ownerOf)[0]?.lines ?? [];

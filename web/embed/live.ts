@@ -17,7 +17,7 @@ export function live(lesson: Lesson) {
       const run = (ms: number): Trace =>
         play(lesson, choicesOf(lesson, variantOf(lesson, id), { ...knobs, [knob]: ms }));
       const trace = run(valueMs);
-      const { html } = replyToTry(lesson, answers, trace, () => run(valueMs - stepMs));
+      const html = replyToTry(lesson, answers, trace, () => run(valueMs - stepMs));
       return { figure: draw(lesson, trace, endMs), html };
     },
     run: (read: AttributeReader): FigureRun => requestedRun(lesson, read),

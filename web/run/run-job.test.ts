@@ -75,44 +75,11 @@ test('a recording gives the recorded run, and any other file is an error', () =>
   expect(() => [...repliesTo({ ...job, task: html })]).toThrow(/^line 1: this is not a trace/);
 });
 
-describe('a story’s run, changed by the reader', () => {
-  const turned = (silenceMs: number): RunJob => {
-    const answers = [
-      { when: 'just late-write', html: 'shortest' },
-      { when: 'late-write', html: 'late after {silenceMs}' },
-      { when: 'else', html: 'fine' },
-    ];
-    const task = { kind: 'try', endMs: 25_000, answers, oneLess: { silenceMs: silenceMs - 500 } } as const;
-    return { lesson: 'two-holders', variant: 'as-written', knobs: { silenceMs }, decisions: [], task };
-  };
-
-  test.each([
-    [5000, 'fine', 'well'],
-    [14_500, 'fine', 'late'],
-    [15_000, 'shortest', 'harm'],
-    [20_000, 'late after 20\u00a0s', 'harm'],
-  ])('frozen for %i ms: %s', (silenceMs, html, grade) => {
-    const [answer] = repliesTo(turned(silenceMs));
-    expect(answer).toMatchObject({ kind: 'tried', html, grade, figure: { endMs: 25_000 } });
-  });
-
-  test('an offer has its own answer: it is known by the knobs that it sets', () => {
-    const job = turned(20_000);
-    const answers = [
-      { when: 'Work longer', knobs: { workMs: 8000 }, html: 'longer' },
-      { when: 'else', html: 'fine' },
-    ];
-    const say = (knobs: RunJob['knobs']) => [
-      ...repliesTo({ ...job, knobs, task: { ...job.task, answers } as RunJob['task'] }),
-    ];
-    expect(say({ workMs: 8000 })).toMatchObject([{ html: 'longer' }]);
-    expect(say({ workMs: 7000 })).toMatchObject([{ html: 'fine' }]);
-  });
-
+describe('a story’s runs', () => {
   test('many runs of a remedy come in the order of their danger, each with what is needed to open it', () => {
     const task = { kind: 'strokes', runs: 12 } as const;
     const strokes = (variant: string) =>
-      [...repliesTo({ ...turned(0), variant, task })].map((answer) => {
+      [...repliesTo({ lesson: 'two-holders', knobs: {}, decisions: [], variant, task })].map((answer) => {
         if (answer.kind !== 'stroke') throw new Error(JSON.stringify(answer));
         return answer.stroke;
       });

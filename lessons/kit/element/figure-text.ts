@@ -42,7 +42,7 @@ export function figureTextOf(lesson: Lesson, story: string, figure: string | und
   const plain = `## Stops
 - 1 [0 s]: ${lesson.question}
 - ${beats.flat().find((beat) => beat > 1)} [the end]: ${variantOf(lesson, baseline).title}`;
-  const sections = sectionsIn(withApostrophes(figure ?? plain), fail);
+  const sections = sectionsIn(withApostrophes(figure ?? plain), (line) => fail(line));
   const list = (name: string): Item[] => {
     const [, ...lines] = sections.find(([heading]) => heading!.text === `## ${name}`) ?? [];
     return itemsIn(lines.slice(lines.findIndex(({ text }) => text.startsWith('- '))), fail);

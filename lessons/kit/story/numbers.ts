@@ -13,6 +13,7 @@
  */
 import { shownToken } from '../../../core/facts/fencing-numbers.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
+import { timeIn } from '../../../core/trace/time-in.ts';
 import { amountOf } from './amount-of.ts';
 import { recordOf } from './events.ts';
 import type { Lesson } from '../lesson.ts';
@@ -80,7 +81,7 @@ export function firstRecordOf(event: string, { story, id }: Lesson, trace: Trace
 export function momentIn(text: string, lesson: Lesson, trace: Trace): number {
   if (text === 'the end') return drawOnce(lesson, trace).endMs;
   const { event, offsetMs } = untilIn(text);
-  return momentOf(event, lesson, trace) + offsetMs;
+  return timeIn(text) ?? momentOf(event, lesson, trace) + offsetMs;
 }
 
 /** `just before` is a step earlier on the stage, and the same instant on the timeline. */

@@ -20,27 +20,20 @@ export function valueIn(text: string, lesson: Lesson): Knobs {
 }
 
 /**
- * The reply to a reader's try: the first answer that fits its run, as HTML, and whether that's what they were asked to find.
+ * The reply to a reader's try: the first answer that fits its run, as HTML.
  *
  * @param oneLess simulates the run with the dragged knob one step lower, which "just" compares with.
  */
-export function replyToTry(
-  lesson: Lesson,
-  answers: readonly TurnReply[],
-  trace: Trace,
-  oneLess: () => Trace,
-): { html: string; isSought: boolean } {
+export function replyToTry(lesson: Lesson, answers: readonly TurnReply[], trace: Trace, oneLess: () => Trace): string {
   const answer = answers.find((answer) => {
     if (!isCalledFor(answer, lesson, trace)) return false;
-    return !isWanted(answer) || answer.knobs !== undefined || !isCalledFor(answer, lesson, oneLess());
+    return !isWanted(answer) || !isCalledFor(answer, lesson, oneLess());
   });
-  if (!answer) return { html: '', isSought: false };
-  return { html: fillIn(answer.html, lesson, trace, () => trace), isSought: isWanted(answer) };
+  return answer ? fillIn(answer.html, lesson, trace, () => trace) : '';
 }
 
-/** Whether the offer was taken, the event happens, or the claim holds. @throws {RangeError} when it is none of these. */
-export function isCalledFor({ when, knobs }: TurnReply, lesson: Lesson, trace: Trace): boolean {
-  if (knobs) return Object.entries(knobs).every(([id, value]) => trace.header.knobs[id] === value);
+/** Whether the event happens or the claim holds. @throws {RangeError} when it is neither. */
+export function isCalledFor({ when }: TurnReply, lesson: Lesson, trace: Trace): boolean {
   const what = when.replace(/^just /, '');
   if (what === 'else') return true;
   const claim = claimOf(what, lesson);

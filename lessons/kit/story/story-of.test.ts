@@ -3,53 +3,51 @@ import { meansFor, runOf } from '../fixtures/means.ts';
 import lesson from '../../two-holders/lesson.ts';
 import { storyOf } from './story-of.ts';
 import breaker from '../../circuit-breaker/lesson.ts';
-import { draw } from '../run.ts';
-import { fillIn, measure, momentOf } from './numbers.ts';
+import { memoize } from '../../../core/search/memoize.ts';
+import { fillIn } from './numbers.ts';
+import type { RemediesBeat } from './story.ts';
 
-const means = meansFor(lesson);
+const means = { ...meansFor(lesson), simulate: memoize(meansFor(lesson).simulate) };
 
-const whole = `## ask: Who writes?
-until: ana-freezes
+const whole = `axis: 30 s
+## They take turns. {#0}
+## ask: Who writes?
+set: silenceMs 0 s
+press ana: Freeze Ana for {silenceMs}
+set: silenceMs 20 s
 One morning it's wrong.
 - Only Bo [the lock protects the report]: No: it does not.
-- Bo, and Ana over it ✓: After {silenceMs}.
-
-## Both think they hold it.
-until: 1 s before late-write
-Bo got it at {bo-takes-the-lock}, {~ bo-takes-the-lock - ana-freezes} after she froze for 20 s.
-
+- Bo, and Ana over it ✓: After {~ bo-takes-the-lock - ana-freezes}.
+- at 1 s before late-write [ana code]: She wakes after {silenceMs}.
 ## end: Check the number.
+- as-written [Frozen]: Late.
+- corrected: Refused at {~ write-refused}.
 `;
 
-test('a beat rests at its event, and numbers come from the run', () => {
+/** Compiles one more beat, whose heading is on line 11. */
+const beatIn = (text: string) => storyOf(lesson, whole.replace('## end', `${text}\n\n## end`), means).beats[2];
+
+test('a question quotes the run of its press, and leaves the numbers of its stops to the reader’s run', () => {
   const { beats, description } = storyOf(lesson, whole, means);
-  expect(description).toBe('One morning it’s wrong.');
-  expect(beats.map((beat) => ('restsMs' in beat ? Math.round(beat.restsMs) : null))).toEqual([2000, 21_013, null]);
-  expect(beats[0]).toMatchObject({
+  expect(description).toContain('One morning it’s wrong.');
+  expect(beats[1]).toMatchObject({
     choices: [
       { text: 'Only Bo', right: false, reply: 'No: it does not.' },
-      { text: 'Bo, and Ana over it', right: true, reply: 'After 20\u00a0s.' },
+      { text: 'Bo, and Ana over it', right: true, reply: 'After 10\u00a0s.' },
     ],
+    script: {
+      knobs: { silenceMs: 0 },
+      options: [{ box: 'ana', label: 'Freeze Ana for 20\u00a0s', knobs: { silenceMs: 20_000 } }],
+      stops: [{ at: '1 s before late-write', look: ['ana', 'code'], html: 'She wakes after {silenceMs}.' }],
+    },
   });
-  expect(beats[1]).toMatchObject({ html: 'Bo got it at 12\u00a0s, 10\u00a0s after she froze for 20\u00a0s.' });
 });
 
-test('a beat can rest on what a call has set off', () => {
-  const text = whole.replace('until: 1 s before late-write', '$&\ntree: ana/lock#1');
-  expect(storyOf(lesson, text, means).beats[1]).toMatchObject({
-    restsMs: expect.closeTo(21_013, 0),
+test('a beat has the story’s settings unless it has its own', () => {
+  expect(beatIn('## Look.')).toMatchObject({ show: 'code', script: { axisMs: 30_000, variant: 'as-written' } });
+  expect(beatIn('## Look.\naxis: 9 s\nrun: corrected\nfrom: 1 s after ana-freezes\ntree: ana/lock#1')).toMatchObject({
+    script: { axisMs: 9000, variant: 'corrected', fromMs: 3000 },
     tree: 'ana/lock#1',
-  });
-});
-
-test('a beat can play another run, and rests at that run’s event', () => {
-  const text = whole.replace('until: 1 s before late-write', 'run: short-session\nuntil: bo-takes-the-lock');
-  const [ask, beat] = storyOf(lesson, text, means).beats;
-  expect(ask).not.toHaveProperty('run');
-  const trace = runOf(lesson, 'short-session');
-  expect(beat).toMatchObject({
-    run: { variant: 'short-session', figure: draw(lesson, trace) },
-    restsMs: momentOf('bo-takes-the-lock', lesson, trace),
   });
 });
 
@@ -58,111 +56,50 @@ test('a formatter may put an empty line under a heading', () => {
   expect(storyOf(lesson, formatted, means)).toEqual(storyOf(lesson, whole, means));
 });
 
-test('a compared run has the title of its variant, or one of its own', () => {
-  const compare = '## compare: Look.\nLook!\n- as-written [Frozen]: Late.\n- corrected: Refused.\n\n';
-  const beat = storyOf(lesson, whole.replace('## end', `${compare}## end`), means).beats[2];
-  const corrected = lesson.variants.find(({ id }) => id === 'corrected')!.title;
-  expect(beat).toMatchObject({ figures: [{ title: 'Frozen', note: 'Late.' }, { title: corrected }] });
-});
-
-test('the end of a session is an event of ZooKeeper’s, long before its client is told', () => {
-  const text = whole.replace('{bo-takes-the-lock}', '{ana-is-expired} and {ana-is-told}');
-  expect(storyOf(lesson, text, means).beats[1]).toMatchObject({
-    html: expect.stringMatching(/^Bo got it at 12\u00a0s and 22\.\d\u00a0s,/),
+test('a run at the end has its own numbers, and its variant’s title unless it is given one', () => {
+  const { title } = lesson.variants.find(({ id }) => id === 'corrected')!;
+  expect(storyOf(lesson, whole, means).beats[2]).toMatchObject({
+    figures: [{ title: 'Frozen' }, { title, note: 'Refused at 22\u00a0s.', figure: { endMs: 30_000 } }],
   });
 });
 
-test('the fifty runs are sorted by a time, or by a number of something', () => {
-  const remedies = '## remedies: Which helps?\nFifty runs.\n\n';
-  const text = whole.replace('## end', `${remedies}## end`);
-  expect(storyOf(lesson, text, means).beats[2]).toMatchObject({ danger: { label: 'Ana is frozen for', isTime: true } });
-  const line = { ...lesson, knobs: { ...lesson.knobs, silenceMs: { ...lesson.knobs['silenceMs']!, unit: 'workers' } } };
-  expect(storyOf(line, text, means).beats[2]).toMatchObject({ danger: { isTime: false } });
+test('the end of a session is an event of ZooKeeper’s, long before its client is told', () => {
+  expect(beatIn('## Look.\n{ana-is-expired} and {ana-is-told}')!.html).toMatch(/^12\u00a0s and 22\.\d\u00a0s/);
 });
 
-test('a “your turn” beat needs only a slider and settings', () => {
-  const turn = '## your turn: Freeze her.\nset: workMs 1 s\nsteps: silenceMs 5000, 20000\nHow long?\n- else: Fine.\n\n';
-  const { beats } = storyOf(lesson, whole.replace('## end', `${turn}## end`), means);
-  expect(beats[2]).toMatchObject({ kind: 'your-turn', turn: { stepped: { knob: 'silenceMs' } } });
-});
+describe('remedies', () => {
+  const text = `## remedies: Which helps?
+- long-session: Too short.
+- corrected [A token] ✓: Always.
+- corrected/at write-refused: Refused.`;
 
-const beatIn = (text: string) => storyOf(lesson, whole.replace('## end', `${text}\n\n## end`), means).beats[2];
-
-test('a slider starts at its first step, and names a knob that there is', () => {
-  const turn = '## your turn: Freeze her.\nsteps: silenceMs 5000, 20000\nHow long?\n- else: Fine.';
-  expect(beatIn(turn)).toMatchObject({ turn: { knobs: { silenceMs: 5000 } } });
-  expect(() => beatIn(turn.replace('silenceMs 5000, 20000', 'calls 1, 2'))).toThrow(
-    /:12: "steps:" takes "KNOB 1, 2, 3"; knobs are: sessionTimeoutMs, /,
-  );
-});
-
-describe('break it', () => {
-  const turns = `## your turn: Freeze her.
-drag ana: silenceMs after ana-freezes
-plot: Two holders for {two-believe}
-How long?
-- rule: Longer than {sessionTimeoutMs}.
-
-## break it: Attack it.
-fixes: corrected, long-session
-Try.
-- corrected/write-refused: Refused at {write-refused}.
-- corrected/rule: No pause is too long.
-- else: Fine.`;
-  const attack = (text: string) => storyOf(lesson, whole.replace('## end', `${text}\n\n## end`), means).beats[3];
-
-  test('has the controls of “your turn”, and replies and rules for single fixes', () => {
-    expect(beatIn(turns)).toMatchObject({ turn: { answers: [], rules: [{ html: 'Longer than 10\u00a0s.' }] } });
-    expect(attack(turns)).toMatchObject({
-      turn: {
-        grips: [{ knob: 'silenceMs' }],
-        plot: { label: 'Two holders for', quantity: 'two-believe' },
-        answers: [{ when: 'write-refused', variant: 'corrected' }, { when: 'else' }],
-        rules: [{ variant: 'corrected', html: 'No pause is too long.' }],
+  test('each is a button that plays against the beat’s own run, and “Show me” picks the winner', () => {
+    expect(beatIn(text)).toMatchObject({
+      danger: { label: 'Ana is frozen for', isTime: true },
+      script: {
+        ghost: 'as-written',
+        shown: { option: 'corrected' },
+        options: [{ variant: 'long-session' }, { variant: 'corrected', label: 'A token' }],
       },
     });
   });
 
-  test('an offer can name its arrow', () => {
-    const withArrow = (nth: string) =>
-      attack(turns.replace('plot:', `press ana: Freeze\nset: silenceMs 5 s\narrow bo: ${nth}\nplot:`));
-    expect(withArrow('2')).toMatchObject({ turn: { offers: [{ arrow: { from: 'bo', nth: 2 } }] } });
-    expect(() => withArrow('undo')).toThrow(/takes a number/);
-  });
-
-  test('shows a fix as a diff of the stage’s code, or else of its settings', () => {
-    const beat = attack(turns);
-    const diffs =
-      beat?.kind === 'your-turn' ? beat.fixes!.map(({ diff }) => diff.map((line) => line.sign + line.text)) : [];
-    expect(diffs[0]).toEqual(expect.arrayContaining(['-save(report)', '+save(report, token)', '+newest = token']));
-    const owners = beat?.kind === 'your-turn' ? beat.fixes![0]!.diff.map(({ owner }) => owner) : [];
-    expect(owners[0]).toBe('Ana, Bo');
-    expect(owners.at(-1)).not.toBe(owners[0]);
-    expect(diffs[0]!.join()).not.toContain('build()');
-    expect(diffs[1]).toEqual(['-Session timeout: 10\u00a0s', '+Session timeout: 40\u00a0s']);
+  test('each has a diff of the stage’s code, or else of its settings', () => {
+    const { remedies } = beatIn(text) as RemediesBeat;
+    const [settings, code] = remedies.map(({ diff }) => diff.map((line) => line.sign + line.text));
+    expect(settings).toEqual(['-Session timeout: 10\u00a0s', '+Session timeout: 40\u00a0s']);
+    expect(code).toContain('+await report.write(text, lock.token);');
+    expect(code!.join()).not.toContain('work()');
+    expect(new Set(remedies[1]!.diff.map(({ owner }) => owner)).size).toBe(2);
   });
 
   test.each([
-    ['corrected/rule', 'careful/rule', /:21: "careful" is not tried here; expected one of: corrected, long-session/],
-    ['{two-believe}', '{three-believe}', /:13: no event "three-believe"/],
-    [' {two-believe}', '', /:13: "plot:" takes a label and a number/],
-  ])('%s changed to %s is named with its line', (right, wrong, problem) => {
-    expect(() => attack(turns.replace(right, wrong))).toThrow(problem);
+    ['corrected/at', 'careful/at', /:14: there is no press or remedy "careful"/],
+    ['corrected/at', 'long-session/at', /:14: "write-refused" never happens in two-holders\/long-session/],
+    [' ✓', '', /:11: list at most three remedies, of which one wins/],
+  ])('%j changed to %j is named with its line', (right, wrong, problem) => {
+    expect(() => beatIn(text.replace(right, wrong))).toThrow(problem);
   });
-});
-
-test('a plot measures a run in which its event never happens', () => {
-  const trace = runOf(lesson, 'corrected');
-  expect(measure('late-write - ana-freezes', lesson, trace)).toEqual({ amount: null, unit: 'ms' });
-  expect(measure('ana-wakes-up - ana-freezes', lesson, trace)).toEqual({ amount: 20_000, unit: 'ms' });
-});
-
-test('code above a timeline marks the line at fault only once it has done harm', () => {
-  const coded = (until: string) => beatIn(`## Look.\nuntil: ${until}\ncode: ana\nrecording: as-written\nLook!`)!;
-  expect(coded('1 s before late-write').code).toEqual([{ name: 'Ana', lines: expect.any(Array) }]);
-  const { code, recording } = coded('the end');
-  expect(code![0]!.lines[code![0]!.blame!.line]).toEqual({ text: 'save(report)' });
-  expect(recording!.title).toMatch(/ZooKeeper/);
 });
 
 describe('new case', () => {
@@ -215,76 +152,34 @@ key = b'{id}'
 
 describe('your turn', () => {
   const turn = `## your turn: Freeze her.
-set: silenceMs 0 s
-press ana: Freeze Ana for {silenceMs}
-set: silenceMs 5 s
-drag ana: silentFromMs
-drag ana: silenceMs from 1 s to 20 s after silentFromMs
-press bo: Give Bo more work
-set: workMs 8 s
-How long?
-- Give Bo more work: He works for {workMs}, until {bo-lets-go}.
-- just late-write: Late.
+slider: workMs 1 s, 8 s
+press ana: Freeze
+now: silentFromMs
+hold: silenceMs from ana-freezes
+- Freeze/if two-believe ✗: Both.
+- else: Fine.
+- rule: Longer than {sessionTimeoutMs}.`;
 
-`;
-  const told = (text: string) => {
-    const beat = storyOf(lesson, whole.replace('## end', `${text}## end`), means).beats[2];
-    if (beat?.kind !== 'your-turn') throw new Error(JSON.stringify(beat));
-    return beat.turn;
-  };
-
-  test('several can be pressed; an offer sets knobs and may bring handles', () => {
-    const { knobs, grips, offers, answers } = told(turn);
-    expect({ knobs, grips }).toEqual({ knobs: { silenceMs: 0 }, grips: [] });
-    expect(offers).toMatchObject([
-      {
-        lane: 'ana',
-        words: 'Freeze Ana for 5\u00a0s',
-        knobs: { silenceMs: 5000, silentFromMs: 2000 },
-        grips: [
-          { knob: 'silentFromMs', after: 0, minMs: 500, maxMs: 60_000 },
-          { knob: 'silenceMs', after: 'silentFromMs', minMs: 1000, maxMs: 20_000, label: 'Ana is frozen for' },
-        ],
+  test('has a slider, presses, replies and a rule', () => {
+    expect(beatIn(turn)).toMatchObject({
+      rule: 'Longer than 10\u00a0s.',
+      script: {
+        slider: { knob: 'workMs', steps: [{ value: 1000, name: '1\u00a0s' }, { value: 8000 }] },
+        options: [{ now: 'silentFromMs', hold: { knob: 'silenceMs', from: 'ana-freezes' } }],
+        replies: [{ option: 'Freeze', when: 'two-believe', isAmiss: true }, { when: 'else' }],
       },
-      { lane: 'bo', words: 'Give Bo more work', knobs: { workMs: 8000 }, grips: [] },
-    ]);
-    expect(answers).toMatchObject([{ knobs: { workMs: 8000 } }, { when: 'just late-write' }]);
-  });
-
-  test('a handle above the first offer is there from the start, and begins where the run that is told has it', () => {
-    const { knobs, grips } = told('## your turn: Wake her.\ndrag ana: silenceMs after ana-freezes\nWhen?\n\n');
-    expect(knobs).toEqual({ silenceMs: 20_000 });
-    expect(grips).toMatchObject([{ lane: 'ana', after: expect.closeTo(2000, -1) }]);
-  });
-
-  test('an answer to an offer may speak of what happens only then', () => {
-    const cut = turn.replace('workMs 8 s', 'silenceMs 0 s').replace('{bo-lets-go}', '{ana-lets-go}');
-    expect(told(cut).answers[0]!.html).toContain('{ana-lets-go}');
+    });
   });
 
   test.each([
-    [
-      'press bo',
-      'press cleo',
-      /:17: "press" takes a lane of the figure: "press lock: …"; the lanes are: lock, ana, bo, /,
-    ],
-    ['set: workMs 8 s\n', '', /:17: "press" needs "set:" or "drag" below it, or it does nothing/],
-    ['workMs 8 s', 'work 8 s', /:18: "two-holders" has no knob "work"; did you mean "workMs"/],
-    ['workMs 8 s', 'workMs 80 s', /:18: knob "workMs" takes a whole number from 100 to 20000 \(ms\), not "80000"/],
-    [
-      'drag ana: silentFromMs\n',
-      'drag ana: calls\n',
-      /:15: "drag" takes "KNOB from 1 s to 9 s after EVENT"; knobs are: /,
-    ],
-    ['after silentFromMs', 'after ana-sleeps', /:16: no event "ana-sleeps"/],
-    ['- Give Bo more work', '- Give Bo less work', /:20: no event "Give Bo less work"/],
-  ])('%s changed to %s is named with its line', (right, wrong, problem) => {
-    expect(turn).toContain(right);
-    expect(() => told(turn.replace(right, wrong))).toThrow(problem);
-  });
-
-  test('nothing to do is named, too', () => {
-    expect(() => told('## your turn: Look.\nLook!\n\n')).toThrow(/:11: "your turn" needs "press LANE: WORDS", "drag /);
+    ['workMs', 'calls', /:12: unknown knob "calls"; expected one of: /],
+    ['8 s', '80 s', /:12: knob "workMs" takes a whole number from 100 to 20000 \(ms\), not "80000"/],
+    ['press ana: Freeze\n', '', /:13: "now" belongs below "press"/],
+    [' from ana-freezes', '', /:15: "hold" takes "KNOB from EVENT"/],
+    ['two-believe', 'three-believe', /:16: no event "three-believe"/],
+    ['else', 'otherwise', /:17: expected "- at MOMENT:"/],
+  ])('%j changed to %j is named with its line', (right, wrong, problem) => {
+    expect(() => beatIn(turn.replace(right, wrong))).toThrow(problem);
   });
 });
 
@@ -298,48 +193,20 @@ test('a claim that nothing checks is named with its line', () => {
 });
 
 test.each([
-  [
-    'an unknown event',
-    'until: ana-freezes',
-    'until: ana-sleeps',
-    /^lessons\/two-holders\/story.md:2: no event "ana-sleeps"; there are: late-write, /,
-  ],
-  [
-    'an event that never happens',
-    '1 s before late-write',
-    'write-refused',
-    /:8: "write-refused" never happens in two-holders\/as-written$/,
-  ],
-  ['a beat without words', "One morning it's wrong.\n", '', /:1: a beat needs text$/],
-  ['a beat without a heading', '## Both think they hold it.', '## ', /:7: a beat needs a heading/],
-  [
-    'a kind of beat that there is not',
-    '## Both',
-    '## quiz: Both',
-    /:7: unknown kind of beat "quiz"; expected one of: ask, /,
-  ],
-  [
-    'a setting of another beat',
-    'until: ana-freezes',
-    'lane: ana',
-    /:2: "ask" has no setting "lane:"; its settings are: until/,
-  ],
-  ['an axis that ends at no time', 'until: ana-freezes', 'until: ana-freezes\naxis: soon', /:3: "axis" takes the time/],
-  ['an unknown number', '{silenceMs}', '{pauseMs}', /:5: no event "pauseMs"/],
-  [
-    'a word that the glossary does not have',
-    'wrong.',
-    '[wrong](#term:wrong).',
-    /:3: the glossary has no term "wrong"$/,
-  ],
-  ['two right answers', '[the lock protects the report]', '✓', /:1: one choice is right/],
-  [
-    'a choice that is neither right nor explained',
-    ' [the lock protects the report]',
-    '',
-    /:4: a choice names its misconception/,
-  ],
-  ['no question', '## ask: Who writes?', '## Who writes?', /:1: the first beat must be a question/],
+  ['an unknown event', 'late-write', 'ana-sleeps', /^lessons\/two-holders\/story.md:10: no event "ana-sleeps"; there/],
+  ['an event that never happens', 'late-write', 'write-refused', /:10: "write-refused" never happens in /],
+  ['a beat without a heading', 'They take turns.', '', /:2: a beat needs a heading/],
+  ['an unknown kind of beat', '## They', '## quiz: They', /:2: unknown kind of beat "quiz"; expected one of: /],
+  ['a setting of another beat', 'set: silenceMs 0 s', 'mark: 1', /:4: there is no setting "mark:" here/],
+  ['text before the first beat', 'axis: 30 s', 'Hello.', /:1: only settings may come before/],
+  ['an axis that ends at no time', '30 s', 'soon', /:1: write it as in "axis: 30 s"/],
+  ['an unknown number', 'after {silenceMs}', '{pauseMs}', /:10: no event "pauseMs"/],
+  ['an unknown term', 'wrong.', '[wrong](#term:wrong).', /:7: the glossary has no term "wrong"$/],
+  ['two right answers', '[the lock protects the report]', '✓', /:3: one choice is right/],
+  ['an unexplained choice', ' [the lock protects the report]', '', /:8: a choice names its misconception/],
+  ['no opener', ' {#0}', '', /:2: the first beat shows the system working/],
+  ['no question', '## ask: ', '## ', /:3: the second beat must be a question/],
+  ['a question without a press', 'press ana: Freeze Ana for {silenceMs}\n', '', /:3: the reader causes the fault/],
 ])('%s is named with its line', (_, right, wrong, problem) => {
   expect(whole).toContain(right);
   expect(() => storyOf(lesson, whole.replace(right, wrong), means)).toThrow(problem);

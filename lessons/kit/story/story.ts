@@ -175,8 +175,6 @@ export interface TurnReply {
   isAmiss?: boolean;
   /** Limits it to one option. */
   option?: string | undefined;
-  /** Alternatively, the knobs that an offer sets: this answers a reader who took the offer. */
-  knobs?: Knobs;
   /** With placeholders for numbers from the run. */
   html: string;
 }

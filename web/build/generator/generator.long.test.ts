@@ -57,6 +57,6 @@ test('after an edit to what all lessons share, all are run again', async () => {
 });
 
 test('a mistake in a story is reported with its file and line', async () => {
-  edit('lessons/lease/story.md', /^until: .*/m, 'until: pigs-fly');
+  edit('lessons/lease/story.md', /^- at [^:]*/m, '- at pigs-fly');
   await expect(build()).rejects.toThrow(/^lessons\/lease\/story\.md:\d+: .*pigs-fly/);
 });
