@@ -137,7 +137,8 @@ describe('a znode with data', () => {
 
 test('ZooKeeper counts a pool’s tasks and claims, and its queue fills once workers are idle', () => {
   const stage = stageOf(thunderingHerd);
-  const countsAt = (atMs: number) => boxIn(stage, 'zookeeper').tallies!.map(({ count }) => at(count, atMs));
+  const { tasks, claims, queue } = boxIn(stage, 'zookeeper').pool!;
+  const countsAt = (atMs: number) => [at(tasks, atMs), at(claims, atMs), at(queue!, atMs)?.length];
   expect(countsAt(7000).slice(0, 2)).toEqual([24, 24]);
   expect(countsAt(7000)[2]).toBeLessThan(3);
   expect(countsAt(23_000).slice(0, 2)).toEqual([8, 8]);

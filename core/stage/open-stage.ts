@@ -5,7 +5,7 @@ import { cardStatusOf, speakersOf } from './boxes/card.ts';
 import { boxConditionOf } from './boxes/condition.ts';
 import { lockIn } from './boxes/lock.ts';
 import { panelOf } from './boxes/panel.ts';
-import { talliesIn } from './boxes/pool.ts';
+import { poolIn } from './boxes/pool.ts';
 import { serversIn } from './boxes/servers.ts';
 import { sessionsIn } from './boxes/sessions.ts';
 import { stateOf } from './boxes/states.ts';
@@ -64,7 +64,7 @@ function boxOf(feed: Feed, cast: Cast, role: BoxRole, roles: readonly BoxRole[],
     sessions: cast.omits?.includes('sessions') ? [] : sessionsIn(feed, roles),
     ...watchesIn(feed, cast, roles),
     servers: serversIn(feed, cast, role),
-    ...talliesIn(feed, cast, roles),
+    ...poolIn(feed, cast, roles),
   };
 }
 

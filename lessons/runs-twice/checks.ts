@@ -1,40 +1,20 @@
 import { harmAt, neverHappens } from '../../core/check/harm.ts';
 import { isComplete, stepsWith } from '../../core/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
-import { participantOf } from '../../core/trace/participant-of.ts';
+import { type Bill, billReader } from '../../core/facts/bills.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { no, share, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
 export const customers = 4;
 
-interface Bill {
-  seq: number;
-  atMs: number;
-  /** The replica that sent it. */
-  who: string;
-  /** The customer already has one. */
-  isSecond: boolean;
-  /** Its idempotency key has been used, so it doesn't reach the customer. */
-  isDropped: boolean;
-}
-
 /** The bills that reach a customer. */
 export function billsIn(trace: Trace): Bill[] {
   return billingRequestsIn(trace).filter(({ isDropped }) => !isDropped);
 }
 
-/** Limitation: the billing service is no actor, so it can't fail. Its one rule, a bill for each key, is applied here. */
 export function billingRequestsIn(trace: Trace): Bill[] {
-  const [billed, keys] = [new Set<unknown>(), new Set<unknown>()];
-  return stepsWith(trace, 'did').map(({ seq, atMs, actor, effects }) => {
-    const { item, key } = effects.find(({ type }) => type === 'did')!;
-    const isSecond = billed.has(item);
-    const isDropped = key !== undefined && keys.has(key);
-    billed.add(item);
-    keys.add(key);
-    return { seq, atMs, who: participantOf(actor), isSecond, isDropped };
-  });
+  return stepsWith(trace, 'did').flatMap(billReader());
 }
 
 export const nobodyTwice: Check = (trace) => {

@@ -1,5 +1,6 @@
 import { beliefsApart } from '../../core/check/mutual-exclusion.ts';
 import { all, reached } from '../../core/check/verdict.ts';
+import { stepsWith } from '../../core/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { latch } from '../../core/machines/lock/election.ts';
 import { lockMachine } from '../../core/machines/lock/lock.ts';
@@ -10,7 +11,7 @@ import { sessionActor } from '../../core/cast/session.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
-import { enters, hears } from '../kit/story/events.ts';
+import { emits, enters, hears } from '../kit/story/events.ts';
 import { customers, nobodyLeftOut, nobodyTwice, billedTwice, leftOut } from './checks.ts';
 import { billed, note, replica } from './lanes.ts';
 
@@ -63,6 +64,7 @@ export default lesson({
   topic: 'Scheduled jobs',
   question: 'Two replicas, one lock, one nightly job. How often does it run?',
   path: 'Locks and sessions',
+  language: 'javascript',
   knobs: {
     lateMs: ms('Bo starts later by', 300, { min: 0, max: 60_000, step: 100 }),
     jobMs: ms('The job takes', 1000, { min: 200, max: 5000, step: 200 }),
@@ -78,7 +80,13 @@ export default lesson({
   ],
   faults: ({ fate, crashMs }): Fault[] =>
     fate === 0 ? [] : [{ type: 'kill', process: 'ana', fromMs: midnightMs + crashMs }],
-  events: { midnight: hears('ana/job', 'due'), 'bo-skips': enters('bo/job', 'skipped') },
+  events: {
+    midnight: hears('ana/job', 'due'),
+    'bo-skips': enters('bo/job', 'skipped'),
+    'first-bill': emits('ana/job', 'did'),
+    'bo-bills': emits('bo/job', 'did'),
+    'last-bill': { find: (trace) => stepsWith(trace, 'did').at(-1) },
+  },
   endMs: 100_000,
   axisMs: [1500, 6000],
   // Where there is a note, it takes the lock's lane: five lanes don't fit on a phone.

@@ -11,7 +11,7 @@ import { lockActor } from '../../core/cast/zookeeper.ts';
 import { poolFiller, createCue } from '../../core/cast/task-pool.ts';
 import { newTask, shop } from './checks.ts';
 
-export type Idling = Pick<TaskSeekerInput, 'whenIdle' | 'jitters'>;
+export type Idling = Pick<TaskSeekerInput, 'whenIdle' | 'jitters' | 'skipsClaimed'>;
 type Knobs = Readonly<Record<'poolSize' | 'longTasks' | 'sleepMs' | 'shopWaitsMs' | 'newTaskAtMs', number>>;
 
 const path = '/tasks';

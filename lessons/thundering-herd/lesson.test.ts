@@ -55,3 +55,9 @@ test('where all watch, the figure has a line for each task that ends, and says w
   expect(new Set(marks.map(({ atMs }) => atMs)).size).toBe(16);
   expect(new Set(spans.flatMap(({ label }) => label ?? []))).toEqual(new Set(['all wake', 'no changes']));
 });
+
+test('skipping claimed tasks is what spares the shop, and watching in place of sleeping harms it again', () => {
+  const [polling, watching] = [run('unclaimed'), run('watch')];
+  expect(fewClaimsFail(polling).verdict).toBe('holds');
+  expect([polling, watching].map((trace) => shopIsServed(trace).verdict)).toEqual(['holds', 'broken']);
+});

@@ -17,6 +17,7 @@ export default lesson({
   topic: 'Thundering herd',
   question: 'The workers run out of tasks. Does ZooKeeper get a rest?',
   path: 'Locks and sessions',
+  minutes: 5,
   // A real server's capacity can't be set.
   vantage: 'omniscient',
   knobs: {
@@ -44,12 +45,11 @@ export default lesson({
   axisMs: [allBusyMs, endMs],
   lanes: [workers, load, shopFront],
   remedies: {
-    jitter: {
-      title: 'Add jitter to the sleep',
-      summary: 'One more line of code.',
-      cast: pool({ ...asWritten, jitters: true }),
+    unclaimed: {
+      title: 'Skip the claimed tasks',
+      summary: 'Every idle worker reads two lists after each sleep.',
+      cast: pool({ ...asWritten, skipsClaimed: true }),
     },
-    faster: { title: 'A ZooKeeper twice as fast', summary: 'Bigger machines.', knobs: { capacity: 100 } },
     watch: {
       title: 'Watch the list for changes',
       summary: 'Every idle worker reads two lists at every change.',
@@ -60,9 +60,21 @@ export default lesson({
       summary: 'A lock, and new tasks are taken one at a time.',
       cast: pool({ ...asWritten, whenIdle: 'linesUp' }),
     },
-    rarely: { title: 'Sleep for 30 s', summary: 'Idle workers are slow to react.', knobs: { sleepMs: 30_000 } },
+    'watch-faster': {
+      title: 'Watch, on a ZooKeeper twice as fast',
+      summary: 'Bigger machines.',
+      knobs: { capacity: 100 },
+      cast: pool({ ...asWritten, whenIdle: 'watches' }),
+    },
   },
   variants: {
+    jitter: {
+      title: 'Add jitter to the sleep',
+      summary: 'One more line of code.',
+      cast: pool({ ...asWritten, jitters: true }),
+    },
+    faster: { title: 'A ZooKeeper twice as fast', summary: 'Bigger machines.', knobs: { capacity: 100 } },
+    rarely: { title: 'Sleep for 30 s', summary: 'Idle workers are slow to react.', knobs: { sleepMs: 30_000 } },
     six: {
       title: 'Six workers',
       summary: 'The same code with few workers, as it was recorded on a real ZooKeeper.',

@@ -86,7 +86,8 @@ export const throttled: OutcomeReader = (trace) => {
   );
   const refused = harms.length;
   const callers = new Set(trace.records.map(({ actor }) => actor).filter((actor) => actor.endsWith('/caller'))).size;
-  const done = stepsInto(trace, 'caller', 'done');
+  const rested = stepsInto(trace, 'caller', 'idle').filter(({ from }) => from !== null);
+  const done = [...new Set([...stepsInto(trace, 'caller', 'done'), ...rested].map(({ actor }) => actor))];
   const lastMs = stepsOf(trace, 'model').findLast(({ event }) => event.type === 'worked')?.atMs;
   const served = topic('served', 'Callers served');
   const some = `${formatCount(done.length)} of ${formatCount(callers)}`;

@@ -1,21 +1,19 @@
-import { throttledCalls } from './checks.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { callsTo } from '../../core/facts/calls.ts';
-import { type LookChange, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { callers } from '../../core/lanes/callers.ts';
 
 /** What share of the run a refused call takes in the figure: it's over too soon to be seen. */
 export const refusalShare = 1 / 70;
 
 /** A row for each caller, with a block for each refused call, and the name of what they wait for. */
-export const namedCallers = amendLane(callers('callers', 'The callers'), ({ spans, marks }, run) => {
+const callerRows = amendLane(callers('callers', 'The callers'), ({ spans, marks }, run) => {
   const { variant } = run.trace.header;
   const named = spans.map((span): Span => {
     if (span.look !== 'thin') return span;
     if (span.tone !== 'harm') return { ...span, label: `waits for ${awaited[variant] ?? 'its turn'}` };
-    return { ...span, label: variant === 'by-the-second' ? 'refused' : 'refused, tries again' };
+    return { ...span, label: ['by-the-second', 'three-tries'].includes(variant) ? 'refused' : 'refused, tries again' };
   });
   const refusals = marks.map(({ row = 0, atMs }): Span => {
     const toMs = atMs + run.endMs * refusalShare;
@@ -24,23 +22,18 @@ export const namedCallers = amendLane(callers('callers', 'The callers'), ({ span
   return { spans: [...named, ...refusals] };
 });
 
+/** A row has room for only one answer. */
+export const namedCallers: LaneOf = (run) => (run.trace.header.variant === 'drifting' ? undefined : callerRows(run));
+
 /** By variant. */
 const awaited: Readonly<Record<string, string>> = { semaphore: 'a permit', lock: 'the lock' };
 
-/** Whether the model has had to refuse calls lately, and above that how many it has had, served or refused. */
-export const modelLoad: LaneOf = (run) => {
-  const { limit, retryMs, quotaPerMinute } = run.trace.header.knobs;
-  const refused = throttledCalls(run.trace);
-  const keepsUp = { ...ground('holds', `up to ${limit} at a time`), label: `serves up to ${limit} at a time` };
-  const refuses = { ...ground('harm', 'refuses calls', 'full'), label: `serves ${limit}, refuses the rest` };
-  const changes = refused.flatMap(({ atMs }, at): LookChange[] => {
-    const calmMs = atMs + 2 * retryMs!;
-    const isLast = (refused[at + 1]?.atMs ?? Infinity) > calmMs;
-    return [{ atMs, ...refuses }, ...(isLast ? [{ atMs: calmMs, ...keepsUp }] : [])];
-  });
-  const stairs = callsTo(run.trace, 'model').map(({ atMs }, at) => ({ atMs, count: at + 1 }));
-  const spans = inTurn([{ atMs: 0, ...keepsUp }, ...changes]);
-  // The quota also gives the stairs of all runs the same scale.
-  const quota = { count: quotaPerMinute!, label: `quota: ${quotaPerMinute} a minute` };
-  return { id: 'calls', name: 'The model', spans, stairs, counts: 'total calls', limit: quota };
+/** The calls that reach the model in each second, served or refused. */
+export const modelLoad: LaneOf = ({ trace, endMs }) => {
+  const { limit, serviceMs } = trace.header.knobs;
+  const counts = Array<number>(Math.ceil(endMs / 1000) + 1).fill(0);
+  for (const { atMs } of callsTo(trace, 'model')) counts[Math.floor(atMs / 1000)]!++;
+  const stairs = counts.map((count, second) => ({ atMs: 1000 * second, count }));
+  const count = Number(((limit! * 1000) / serviceMs!).toPrecision(2));
+  return { id: 'calls', name: 'Calls a second', stairs, limit: { count, label: `room for ${count}` } };
 };

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
+import { expiriesOf } from '../../core/facts/sessions.ts';
+import { stepsInto } from '../../core/facts/steps.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { choose } from '../kit/choose.ts';
 import { draw, play, verdicts } from '../kit/run.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
-import { allServedIn } from './checks.ts';
+import { allServedIn, someTurnedAway, throttledCalls } from './checks.ts';
 
 function run(variant: string, set: Record<string, number> = {}, seed = lesson.seed): Trace {
   const knobs = Object.entries(set).map(([id, value]) => [id, String(value)] as const);
@@ -78,4 +80,28 @@ test('one who never had an answer breaks it, unless the trace was cut short', ()
     expected: 2,
   });
   expect(allServedIn(2, [0, 9])(story([called], { cutShort: true }))).toMatchObject({ verdict: 'unknown' });
+});
+
+test('jitter alone spares the model no refusals: it takes backoff to do that', () => {
+  const [fixed, alone, both] = ['as-written', 'jitter-alone', 'jitter'].map((id) => throttledCalls(run(id)).length);
+  expect(alone).toBeGreaterThanOrEqual(fixed!);
+  expect(both).toBeLessThan(0.8 * fixed!);
+});
+
+test('with three tries, only three rounds of five get an answer', () => {
+  expect(someTurnedAway(run('three-tries')).measured).toBe(35);
+});
+
+test('timers that start evenly spread make a burst in every later round', () => {
+  const timesMs = throttledCalls(run('drifting')).map(({ atMs }) => atMs);
+  expect(timesMs[0]).toBeGreaterThan(15_000);
+  expect(timesMs.filter((atMs, at) => atMs - (timesMs[at - 1] ?? 0) > 4000)).toHaveLength(3);
+});
+
+test('a dead holder’s permit is passed on when its session expires', () => {
+  const trace = run('holder-dies');
+  const [held, expiry] = [stepsInto(trace, 'lock', 'held'), expiriesOf(trace)[0]!.record];
+  expect(held[0]!.actor).toBe('caller-1/lock');
+  expect(held.find(({ seq }) => seq > expiry.seq)!.atMs - expiry.atMs).toBeLessThan(100);
+  expect(stepsInto(trace, 'caller', 'done')).toHaveLength(49);
 });

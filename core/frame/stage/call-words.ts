@@ -4,7 +4,7 @@ import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { seconds } from './pen.ts';
 import { isAlive } from './scene.ts';
-import type { PartOf, StageQueue, StageTry, StageWindow } from './stage.ts';
+import type { PartOf, StagePool, StageQueue, StageTry, StageWindow } from './stage.ts';
 import { indexAt, type Instant, type Track, valueAt } from './track.ts';
 
 export function queueWords({ length, abandoned = [] }: StageQueue, now: Instant, label = 'in the queue'): string[] {
@@ -72,4 +72,10 @@ export function windowWords(window: StageWindow, now: Instant): string {
   if (window.keeps === 'consecutive') return `${failures} failed in a row`;
   if (window.keeps === 'cumulative') return `${failures} of ${counted(total, 'calls')} failed`;
   return `${formatDuration(window.keeps)} window: ${Math.floor((100 * failures) / Math.max(1, total))}% failed`;
+}
+
+export function poolWords({ tasks, claims, queue }: StagePool, now: Instant): string[] {
+  const [all = 0, claimed = 0] = [tasks, claims].map((track) => valueAt(track, now));
+  const waiting = queue ? [`${valueAt(queue, now)?.length ?? 0} in the queue`] : [];
+  return [`${counted(all, 'tasks')}, ${Math.max(0, all - claimed)} free`, ...waiting];
 }

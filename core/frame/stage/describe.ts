@@ -4,6 +4,7 @@ import {
   breakerWords,
   busyWords,
   countRetrying,
+  poolWords,
   queueWords,
   retriesWords,
   tryWords,
@@ -47,7 +48,7 @@ function describeCode({ lines, blame }: StageListing, now: Instant): string {
 }
 
 function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant): Facts {
-  const { servers, znodes, sessions, watches, crowdWatches = [], tallies = [] } = zookeeper;
+  const { servers, znodes, sessions, watches, crowdWatches = [], pool } = zookeeper;
   const boxName = (owner: string) => boxes.find(({ id }) => id === owner)?.name;
   const alive = znodes.filter((znode) => isAlive(znode, now));
   const isFew = alive.length <= 6 && !zookeeper.hidesRecipe;
@@ -59,7 +60,7 @@ function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant)
         .filter(Boolean)
         .join(', '),
     ),
-    ...tallies.map(({ label, count }) => `${valueAt(count, now) ?? 0} ${label}`),
+    ...(pool ? poolWords(pool, now) : []),
     ...(isFew ? alive.map(({ name, status }) => `${name} (${valueAt(status, now)?.text})`) : [summary]),
     ...watches
       .filter((watch) => isFew && isAlive(watch, now))
@@ -126,6 +127,10 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       const latest = part.entries.filter(({ from }) => hasHappened(from, now)).slice(-4);
       return latest.map(({ label, status }) => `${label} ${valueAt(status, now)?.text ?? ''}`.trim()).join(', ');
     }
+    case 'bills':
+      return `${counted(part.bills.filter((bill) => !bill.isDropped && hasHappened(bill, now)).length, 'bills')} for ${part.customers} customers`;
+    case 'outcomes':
+      return undefined;
     case 'meters':
       return part.label;
     case 'slots':

@@ -26,8 +26,19 @@ export function drawCrowd(scene: Scene, crowd: CrowdBox): void {
     scene.seats.set(member, seat);
     drawMember(scene, crowd, index, seat, radius);
   }
-  const retrying = countRetrying(crowd.tries ?? [], scene.now);
-  if (retrying > 0 && foot.height > 0) drawCaption(scene, foot, [`${retrying} retrying`], 'strong ink', true);
+  if (foot.height > 0) drawCaption(scene, foot, tallyOf(scene, crowd), 'strong ink', true);
+}
+
+/** The longest wording comes first. */
+function tallyOf({ now, stage }: Scene, { tries = [], fates = [] }: CrowdBox): string[] {
+  const ended = fates.map((fate) => valueAt(fate, now));
+  const isPool = stage.boxes.some((box) => box.kind === 'zookeeper' && box.pool);
+  const counts = [
+    ...['answered', 'gave up', 'died'].map((word) => ({ word, count: ended.filter((fate) => fate === word).length })),
+    { word: isPool ? 'asleep' : 'retrying', count: countRetrying(tries, now) },
+  ];
+  const words = counts.filter(({ count }) => count > 0).map(({ count, word }) => `${count} ${word}`);
+  return [words.join(', '), words.at(-1) ?? ''];
 }
 
 /** Like the seeds of a sunflower, or in rows where the room is low. */
@@ -47,7 +58,10 @@ function seatsIn(room: Box, count: number): { radius: number; spot: (index: numb
 
 function drawMember({ pen, now }: Scene, crowd: CrowdBox, index: number, seat: Point, radius: number): void {
   const current = tryAt(crowd.tries?.[index] ?? [], now);
-  const { phase, ageMs } = current;
+  const fate = valueAt(crowd.fates?.[index] ?? [], now);
+  if (fate === 'gave up') return pen.diamond('fill harm', seat, radius * 0.85);
+  if (fate === 'died') return pen.mark({ letter: '×', place: 0 }, seat, radius * 1.15);
+  const { phase, ageMs } = fate ? { phase: fate, ageMs: 0 } : current;
   const place = valueAt(crowd.places[index] ?? [], now);
   const tone = phase === 'calling' ? 'calls' : phase === 'idle' ? (place?.tone ?? 'done') : 'done';
   if (phase === 'sleeping') {
@@ -57,7 +71,7 @@ function drawMember({ pen, now }: Scene, crowd: CrowdBox, index: number, seat: P
   else if (phase === 'answered') {
     pen.dot(ageMs < freshMs ? 'ground holds' : 'band holds', seat, radius);
     pen.tick(`line round holds ${ageMs < freshMs ? '' : 'thinly'}`, seat, radius * 0.45);
-    pen.ripple('holds', seat, radius, ageMs);
+    if (!fate) pen.ripple('holds', seat, radius, ageMs);
   } else if (phase !== 'idle' && ageMs < 2 * freshMs) pen.diamond('fill harm', seat, radius * 0.7);
   else pen.dot('trough', seat, radius * 0.8);
 }

@@ -8,6 +8,8 @@ import { drawPatience } from './draw-session.ts';
 import { type ClockPart, clockWords, readingOf } from './clock-words.ts';
 import { stack } from './plan-across.ts';
 import { drawBreaker } from './draw-breaker.ts';
+import { drawBills } from './draw-bills.ts';
+import { drawOutcomes } from './draw-pool.ts';
 import { drawRetries, drawTries } from './draw-tries.ts';
 import { drawQueue, drawSlots, drawThreads } from './draw-work.ts';
 import { divide } from './plan.ts';
@@ -35,6 +37,8 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'tries') drawTries(scene, part, room);
   else if (part.is === 'retries') drawRetries(scene, part, room);
   else if (part.is === 'breaker') drawBreaker(scene, part, room);
+  else if (part.is === 'bills') drawBills(scene, part, room);
+  else if (part.is === 'outcomes') drawOutcomes(scene, part, room);
   else if (part.is === 'meters') drawMeters(scene, part, room);
   else if (part.is === 'queue') drawQueue(scene, part, room);
   else if (part.is === 'gauge') drawGauge(scene, part, room);

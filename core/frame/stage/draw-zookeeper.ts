@@ -5,6 +5,7 @@ import { line, type Point, rect } from '../figure/sheet.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawLine } from './draw-lock.ts';
 import { gridOf } from './draw-parts.ts';
+import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
 import { dialOf, drawSession, hangsZnodes } from './draw-session.ts';
 import { mix } from './pen.ts';
@@ -53,7 +54,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   if (!isTight)
     writeFitting(
       scene,
-      [zookeeper.parent, ''],
+      [zookeeper.pool ? '' : zookeeper.parent, ''],
       [frame.x + 114, baseline(frame.y + sizes.head / 2 + 2, sizes.name)],
       parent,
     );
@@ -62,9 +63,9 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   const room = isAcross
     ? besideSessions(scene, zookeeper)
     : { ...inset(frame, sizes.padding, 0), y: top, height: rows.znodes };
-  if (zookeeper.tallies) {
+  if (zookeeper.pool) {
     drawCounts(scene, zookeeper, []);
-    return drawTallies(scene, zookeeper.tallies, { ...room, height: zookeeper.tallies.length * sizes.line });
+    return drawPool(scene, zookeeper.pool, roomsOf(scene, zookeeper).body);
   }
   const height = isTight ? 26 : 46;
   const row = { ...inset(frame, 4, 0), y: top + rows.znodes - height - (isTight ? 2 : 8), height };
@@ -93,18 +94,6 @@ function besideSessions(scene: Scene, { id, sessions }: ZooKeeperBox): Box {
   const { x, y, width, height } = frameOf(scene, id);
   const [left, top] = [sessions.length > 0 ? width * 0.47 : 20, scene.plan.sizes.head - 4];
   return { x: x + left, y: y + top, width: width - left - (sessions.length > 0 ? 8 : 20), height: height - top };
-}
-
-/** A row for each: its count, then a dot for each that it counts. */
-function drawTallies(scene: Scene, tallies: NonNullable<ZooKeeperBox['tallies']>, room: Box): void {
-  const [height, width, size] = [room.height / tallies.length, scene.plan.isTight ? 78 : 110, scene.plan.sizes.text];
-  for (const [index, { label, tone, count }] of tallies.entries()) {
-    const [y, now] = [room.y + index * height, valueAt(count, scene.now) ?? 0];
-    const lettering = { look: now > 0 ? 'strong ink' : '', size, width };
-    writeFitting(scene, [`${formatCount(now)} ${label}`], [room.x, baseline(y + height / 2, size)], lettering);
-    const { radius, spot } = gridOf({ x: room.x + width, y, width: room.width - width, height }, Math.max(24, now));
-    for (let nth = 0; nth < now; nth++) scene.pen.dot(`fill ${tone}`, spot(nth), radius);
-  }
 }
 
 /** The latest znode, under its session. It leaves an outline when it's deleted. */

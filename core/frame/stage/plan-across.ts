@@ -13,10 +13,14 @@ export function stack(column: Box, weights: readonly number[], gap: number): Box
   });
 }
 
-/** Cards that each call the next get a column each. */
+/** Cards that each call the next get a column each. A panel that calls ZooKeeper stands under its other clients. */
 export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
+  const isClient = ({ id, kind }: StageBox) =>
+    kind === 'panel' && wires.some(({ between }) => between[0] === id && between[1] === 'zookeeper');
   const [below = [], code = [], above = []] = ['below', 'code', 'above'].map((tier) =>
-    boxes.filter((box) => box.tier === tier),
+    boxes
+      .filter((box) => (isClient(box) ? 'code' : box.tier) === tier)
+      .sort((a, b) => Number(isClient(a)) - Number(isClient(b))),
   );
   const isChain = code
     .slice(1)
@@ -29,7 +33,8 @@ export function suitsAcross(stage: Stage): boolean {
   const columns = columnsOf(stage);
   const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
   const mostBeside = (box: StageBox) => {
-    if (box.kind === 'zookeeper') return box.servers.length > 0 ? 0 : 1;
+    if (box.kind === 'zookeeper')
+      return box.servers.length > 0 ? 0 : stage.boxes.some(({ kind }) => kind === 'crowd') ? 2 : 1;
     return box.kind === 'card' && partsInBox(stage, box).length === 0 ? 4 : 2;
   };
   return (
@@ -72,7 +77,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   const frames = new Map<string, Box>();
   let x = 0;
   for (const [index, boxes] of columns.entries()) {
-    const areCards = boxes.length > 1 && boxes[0]!.tier === 'code';
+    const areCards = boxes.length > 1 && boxes[0]!.kind === 'card';
     const top = areCards && hasZooKeeper ? head - 4 : band;
     const column = {
       x,
@@ -92,6 +97,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
 }
 
 function heightWeight(box: StageBox): number {
+  if (box.kind === 'crowd') return 2.8;
   return box.kind === 'panel' && box.parts.some(({ is }) => is === 'slots') ? 1.9 : 1;
 }
 

@@ -202,6 +202,8 @@ const partWeights: Record<StagePart['is'], number> = {
   draft: 4,
   heartbeats: 4,
   count: 1.5,
+  bills: 5,
+  outcomes: 2,
 };
 
 export function partWeight(part: StagePart): number {
@@ -209,7 +211,7 @@ export function partWeight(part: StagePart): number {
 }
 
 function weightOf(box: StageBox): number {
-  if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.tallies ? 8 : 5;
+  if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.pool ? 8 : 5;
   if (box.kind === 'panel') return Math.max(box.listing ? 11 : 4, sum(box.parts.map(partWeight)));
   return box.kind === 'crowd' ? 2 : 1;
 }
@@ -223,7 +225,7 @@ function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: 
       return (sizes === tight ? 40 : 62) + (partsInBox(stage, box, false).length > 0 ? 2 * sizes.line : 0);
     const { znodes, sessions, servers } = zookeeperRows(sizes);
     const has = (list: readonly unknown[]) => Number(list.length > 0);
-    const content = box.tallies ? box.tallies.length * sizes.line + 2 : znodes * has(box.znodes);
+    const content = box.pool ? 4 * sizes.line : znodes * has(box.znodes);
     return sizes.head + content + sessions * has(box.sessions) + servers * has(box.servers) + 4;
   });
   return Math.max(0, ...heights);

@@ -1,3 +1,4 @@
+import type { Bill } from '../../facts/bills.ts';
 import type { Tone } from '../figure/figure.ts';
 import type { ScreenClock } from './screen-clock.ts';
 import type { Instant, Track } from './track.ts';
@@ -86,8 +87,15 @@ export interface ZooKeeperBox extends BoxBase {
   crowdWatches?: Track<number>;
   /** For an ensemble of several. */
   servers: StageServer[];
-  /** For a pool of workers, rows of dots in place of the znodes: `8 tasks`, `12 queued`. */
-  tallies?: { label: string; tone: Tone; count: Track<number> }[];
+  /** For a pool of workers, in place of the znodes. */
+  pool?: StagePool;
+}
+
+export interface StagePool {
+  tasks: Track<number>;
+  claims: Track<number>;
+  /** The requests that wait for a server, oldest first: `w` for a worker's, and `o` for another client's. Absent in a recording. */
+  queue?: Track<string>;
 }
 
 export interface StageServer {
@@ -181,6 +189,10 @@ export type StagePart =
   | { is: 'gauge'; label: string; limit: number; used: Track<number> }
   /** A small meter for each member of a crowd: `5 permits each`. */
   | { is: 'meters'; label: string; limit: number; used: Track<number>[] }
+  /** Customers, numbered from 1, and the bills that are sent to them. */
+  | { is: 'bills'; customers: number; bills: Bill[]; /** From when a missing bill will never come. */ closed?: Instant }
+  /** A tick or a diamond for each of the latest calls: `+` and `-`. */
+  | { is: 'outcomes'; latest: Track<string> }
   | { is: 'patience'; owner: string; state: Track<Patience> }
   /** A tag with the cached value that a card believes. */
   | { is: 'price'; value: Track<Status> }
@@ -323,6 +335,8 @@ export interface CrowdBox extends BoxBase {
   places: Track<{ line: number; tone: Tone }>[];
   /** For each member, if they retry. */
   tries?: Track<StageTry>[];
+  /** For each member, if they have one call to make: how that has ended. */
+  fates?: Track<'answered' | 'gave up' | 'died' | null>[];
 }
 
 /** Two boxes that exchange messages. */

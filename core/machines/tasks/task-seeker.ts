@@ -58,6 +58,8 @@ export interface TaskSeekerInput {
   /** How long each task takes. An unlisted task never ends. */
   lengthsMs: Readonly<Record<string, number>>;
   whenIdle: 'sleeps' | 'watches' | 'linesUp';
+  /** One that sleeps also reads the claims first, as the others always do. */
+  skipsClaimed?: boolean;
   sleepMs: number;
   /** Whether each sleep is drawn from 0 to twice `sleepMs`. */
   jitters: boolean;
@@ -92,6 +94,7 @@ export const taskSeekerMachine = setup({
     ...replyGuards<Purpose>(),
     hasUntried: ({ context }) => context.untried.length > 0,
     sleeps: ({ context }) => context.whenIdle === 'sleeps',
+    triesAll: ({ context }) => context.whenIdle === 'sleeps' && !context.skipsClaimed,
     jitters: ({ context }) => context.jitters,
     watches: ({ context }) => watches(context),
     isFirst: ({ context }) => context.isFirst,
@@ -151,7 +154,7 @@ export const taskSeekerMachine = setup({
             { guard: when('answered', 'list-open'), target: '#taskSeeker.sleeping' },
           ],
         ),
-        listed: { always: [{ guard: 'sleeps', target: 'choosing' }, { target: 'checking' }] },
+        listed: { always: [{ guard: 'triesAll', target: 'choosing' }, { target: 'checking' }] },
         checking: requesting('listClaims', [
           { guard: when('done', 'list-claims'), target: 'choosing', actions: 'skipClaimed' },
           { guard: when('answered', 'list-claims'), target: '#taskSeeker.sleeping' },

@@ -61,3 +61,15 @@ test('with jitter it waits a random part of a window that doubles up to its cap'
   });
   expect(waits).toEqual([500, 1000, 1500]);
 });
+
+test('it gives up when its last try is refused', () => {
+  const ana = drive(callerMachine, { name: 'ana', gate: 'none', retryMs: 1000, tries: 2, callTimeoutMs: 30_000 });
+  expect(ana.hear({ type: 'start' }).hear(throttled(1)).state()).toBe('backingOff');
+  expect(ana.wait('retryWait').hear(throttled(2)).state()).toBe('refused');
+});
+
+test('one that repeats makes a new call when it is started again', () => {
+  const ana = drive(callerMachine, { name: 'ana', gate: 'none', retryMs: 1000, repeats: true, callTimeoutMs: 30_000 });
+  ana.hear({ type: 'start' }).hear({ type: 'answered', call: 'ana#1' });
+  expect(ana.hear({ type: 'start' }).effects()).toMatchObject([{ message: { call: 'ana#2' } }]);
+});

@@ -33,6 +33,10 @@ export interface CallerInput {
   retryMs: number;
   /** With it, each wait is random: up to `retryMs` at first, then up to twice as long each time, and at most this. */
   jitterCapMs?: number;
+  /** It gives up once this try is refused. No limit by default. */
+  tries?: number;
+  /** After an answer, it can be started again. Not for a caller with a lock or a limit on tries. */
+  repeats?: boolean;
   /** After this long without an answer the call is given up; it may have been served. */
   callTimeoutMs: number;
 }
@@ -65,6 +69,8 @@ export const callerMachine = setup({
     hasNoGate: ({ context }) => context.gate === 'none',
     hasJitter: ({ context }) => context.jitterCapMs !== undefined,
     hasNoLock: ({ context }) => context.gate !== 'lock',
+    isLastTry: ({ context }) => context.attempt >= (context.tries ?? Infinity),
+    repeats: ({ context }) => context.repeats === true,
     isOurs: ({ context, event }) => (event as { call: string }).call === callId(context),
   },
   actions: {
@@ -87,7 +93,7 @@ export const callerMachine = setup({
   states: {
     idle: {
       tags: 'idle',
-      description: 'hasn’t started',
+      description: 'is idle',
       on: { start: [{ guard: 'hasNoGate', target: 'calling' }, { target: 'waiting' }] },
     },
     waiting: {
@@ -102,10 +108,12 @@ export const callerMachine = setup({
       entry: 'call',
       on: {
         answered: [
+          { guard: and(['isOurs', 'repeats']), target: 'idle', actions: 'countAttempt' },
           { guard: and(['isOurs', 'hasNoLock']), target: 'done' },
           { guard: 'isOurs', target: 'leaving' },
         ],
         throttled: [
+          { guard: and(['isOurs', 'isLastTry']), target: 'refused' },
           { guard: and(['isOurs', 'hasJitter']), target: 'drawing' },
           { guard: 'isOurs', target: 'backingOff' },
         ],

@@ -13,6 +13,7 @@ import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
 import { add, derived, inHindsight, keptIf, latest, merged, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { windowOf } from './breaker-window.ts';
+import { deathsOf } from './condition.ts';
 import { mostJobs, mostSlots } from './services.ts';
 import { Workload } from './workload.ts';
 
@@ -138,14 +139,23 @@ function retriesOf(feed: Feed, cast: Cast, copies: readonly Member[]): Caller {
 }
 
 /** A `caller` also takes locks and permits, which its place shows, so only its sleeps are followed. */
-export function crowdTries(feed: Feed, cast: Cast, participants: readonly string[]): Pick<CrowdBox, 'tries'> {
-  const members = membersOf(feed, cast, participants).filter(({ machine }) => ['retry', 'caller'].includes(machine));
+export function crowdTries(feed: Feed, cast: Cast, participants: readonly string[]): Pick<CrowdBox, 'tries' | 'fates'> {
+  const members = membersOf(feed, cast, participants).filter(({ machine }) =>
+    ['retry', 'caller', 'taskSeeker'].includes(machine),
+  );
   if (members.length !== participants.length) return {};
   const sleep = (step: Step): StageTry =>
     phaseOf(cast, step) === 'sleeping' ? { phase: 'sleeping', ...timerOf(step) } : { phase: 'idle' };
   const follow = (member: Member) =>
     member.machine === 'retry' ? triesOf(feed, cast, member) : trackOf(feed, member.steps, sleep, { phase: 'idle' });
-  return { tries: members.map(follow) };
+  const fates = members[0]?.machine === 'caller' && { fates: members.map((member) => fateOf(feed, member)) };
+  return { tries: members.map(follow), ...fates };
+}
+
+function fateOf(feed: Feed, { address, steps }: Member): NonNullable<CrowdBox['fates']>[number] {
+  const outcome = trackOf(feed, steps, ({ to }) => (to === 'done' ? 'answered' : to === 'refused' ? 'gave up' : null));
+  const isDead = deathsOf(feed, steps, participantOf(address));
+  return derived(feed, [outcome, isDead], () => latest(outcome) ?? (latest(isDead) ? 'died' : null));
 }
 
 const positions: Partial<Record<string, SwitchState['position']>> = {

@@ -1,12 +1,15 @@
 /** What those who ask are told. */
 
+import { billReader } from '../../facts/bills.ts';
 import { errorIn, isRefusal, isSkip, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
+import { instantOf } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
+import { numberOf } from '../../trace/fields.ts';
 import { textOf } from '../../trace/fields.ts';
 import { type Cast, type Member, membersOf, spansOf } from '../cast.ts';
-import { emits, inputOf } from '../code/listing.ts';
-import { add, derived, inHindsight, keptIf, latest, merged, openTrack, totalOf, trackOf } from '../fold.ts';
+import { inputOf } from '../code/listing.ts';
+import { add, changesOf, derived, inHindsight, keptIf, latest, merged, openTrack, totalOf, trackOf } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
 import { copyOf } from './copies.ts';
 import { failureCount, withHarms } from './harmed.ts';
@@ -84,7 +87,11 @@ export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): Stage
 
 export function pollerParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {
   const count = totalOf(feed, steps, ({ event }) => Number(event.type === 'settled' && !isSuccess(event)));
-  return [failureCount(feed, cast, 'failed', count)];
+  let signs = '';
+  const outcomes = trackOf(feed, steps, ({ event }) =>
+    event.type === 'settled' ? (signs = signs.slice(-11) + (isSuccess(event) ? '+' : '-')) : undefined,
+  );
+  return [{ is: 'outcomes', latest: outcomes }, failureCount(feed, cast, 'failed', count)];
 }
 
 const mostOrders = 200;
@@ -98,14 +105,11 @@ export function outputParts(feed: Feed, cast: Cast, { id }: BoxRole): StagePart[
     return [inHindsight({ is: 'entries', entries }, () => [{ is: 'entries', entries: entries.slice(0, mostOrders) }])];
   }
   const jobs = members.filter(({ machine }) => machine === 'scheduledJob');
-  if (!cast.hindsight) {
-    const count = totalOf(feed, merged(...jobs.map(({ steps }) => steps)), (step) => Number(emits(step, 'did')));
-    return [{ is: 'count', label: 'done', tone: 'done', count }];
-  }
-  const spans = spansOf(cast, id, ...jobs);
-  const value = derived(feed, [spans], (): Status | undefined => {
-    const span = latest(spans);
-    return span ? { text: span.says, tone: span.tone } : undefined;
+  const part: StagePart = { is: 'bills', customers: numberOf(jobs[0]?.input, 'items') ?? 0, bills: [] };
+  const [read, spans] = [billReader(), spansOf(cast, id, ...jobs)];
+  merged(...jobs.map(({ steps }) => steps)).forEach((step) => part.bills.push(...read(step)));
+  changesOf(spans).forEach((now) => {
+    if (latest(spans)?.tone === 'harm' && !part.bills.some(({ isSecond }) => isSecond)) part.closed ??= instantOf(now);
   });
-  return [{ is: 'value', value }];
+  return [part];
 }

@@ -34,19 +34,49 @@ import {
 import { acquireText, lockOf, releaseText } from './locks.ts';
 
 export function callerCode(program: Program): Lines {
-  const { gate, retryMs, jitterCapMs } = inputOf(program.own, 'caller') as CallerInput;
+  const { gate, retryMs, jitterCapMs, tries } = inputOf(program.own, 'caller') as CallerInput;
   const lock = lockOf(program, 'caller');
   const model = program.nounOf('model');
-  const wait =
-    jitterCapMs === undefined ? seconds(retryMs) : `jitter(${seconds(retryMs)}, cap=${seconds(jitterCapMs)})`;
   const at = ['caller:waiting'];
+  const permits = numberOf(inputOf(program.own, 'lock'), 'permits');
+  const shared = `const turn = await zk.${permits === 1 ? 'lock(path)' : `semaphore(path, ${permits})`};`;
+  const wait = (unit: (ms: number) => string, random: string) => {
+    if (jitterCapMs === undefined) return unit(retryMs);
+    return jitterCapMs > retryMs
+      ? `jitter(${unit(retryMs)}, ${unit(jitterCapMs)})`
+      : `${random} * ${unit(jitterCapMs)}`;
+  };
   return [
-    gate === 'none' && { text: '# no limiter' },
+    gate === 'none' && { text: '# no limiter', js: '// no limiter' },
     gate === 'limiter' && { ...limiterLine(program), at },
-    gate === 'lock' && { ...(localSemaphoreLine(program) ?? { text: acquireText(program, lock) }), at },
-    { text: [`while ${model}.call() == REFUSED:`, 'while call() == REFUSED:'], at: ['caller:calling'] },
-    { text: `  sleep(${wait})`, at: states('caller', 'drawing backingOff') },
-    gate === 'lock' && { text: releaseText(program, lock), at: ['caller:leaving'] },
+    gate === 'lock' && {
+      ...(localSemaphoreLine(program) ?? {
+        text: acquireText(program, lock),
+        js: [shared, shared.replace('path', 'p')],
+      }),
+      at,
+    },
+    {
+      text: [`while ${model}.call() == REFUSED:`, 'while call() == REFUSED:'],
+      js: `while ((await ${model}.call()).refused) {`,
+      at: ['caller:calling'],
+    },
+    tries !== undefined && {
+      text: `  give_up_after(tries=${tries})`,
+      js: `  if (++tries === ${tries}) throw Error();`,
+      at: ['caller:refused'],
+    },
+    {
+      text: `  sleep(${wait(seconds, 'random()')})`,
+      js: `  await sleep(${wait(String, 'Math.random()')});`,
+      at: states('caller', 'drawing backingOff'),
+    },
+    program.language === 'javascript' && { text: '}' },
+    gate === 'lock' && {
+      text: releaseText(program, lock),
+      js: permits ? 'await turn.release();' : 'local.release();',
+      at: ['caller:leaving'],
+    },
   ];
 }
 
@@ -56,6 +86,7 @@ function limiterLine(program: Program): Line {
   const rate = quota && rateOf(quota);
   return {
     text: rate ? [`limiter.acquire()  # ${rate}`, `limit()  # ${rate}`] : 'limiter.acquire()',
+    js: 'await limiter.acquire();',
     flaw: () => blameAt(firstRefusal(program), flawNotes.unboundedCalls),
   };
 }
@@ -65,6 +96,7 @@ function localSemaphoreLine(program: Program): Line | undefined {
   if (permits === undefined) return undefined;
   return {
     text: [`semaphore.acquire()  # ${permits} per process`, 'semaphore.acquire()'],
+    js: `await local.acquire(); // ${permits} per process`,
     flaw: () => blameAt(firstRefusal(program), 'counts one process'),
   };
 }

@@ -322,25 +322,26 @@ export function electionCode(program: Program): Lines {
 
 export function scheduledJobCode(program: Program): Lines {
   const { gate, note, keyPrefix, lingerMs = 0 } = inputOf(program.own, 'scheduledJob') as ScheduledJobInput;
-  const gates = { waits: 'lock.acquire()', tries: 'if not try_lock(): return', leads: 'if not is_leader: return' };
-  const noting: Line = { text: [`  create("${note?.path}")`, '  create(note)'], at: ['scheduledJob:noting'] };
+  const gates = {
+    waits: 'const lock = await zk.lock(path);',
+    tries: 'const lock = await tryLock(path);',
+    leads: 'if (!isLeader) return;',
+  };
+  const noting: Line = { text: 'if (!done) await zk.create(note);', at: ['scheduledJob:noting'] };
   const lingering = ['scheduledJob:lingering'];
-  const [indent, at] = [note ? '  ' : '', ['scheduledJob:working']];
-  const loop = `${indent}for c in customers:`;
-  const billing: Lines =
-    keyPrefix === undefined
-      ? [{ text: `${loop} bill(c)`, at, flaw: () => repeatedItem(program) }]
-      : [{ text: loop }, { text: `${indent}  bill(c, key=today + c.id)`, at }];
   return [
     { text: gates[gate], at: ['scheduledJob:waiting'] },
-    note !== undefined && {
-      text: [`if not exists("${note.path}"):`, 'if not exists(note):'],
-      at: ['scheduledJob:checking'],
-    },
+    gate === 'tries' && !note && { text: 'if (!lock) return;' },
+    note !== undefined && { text: 'const done = await zk.exists(note);', at: ['scheduledJob:checking'] },
     note?.when === 'before' && noting,
-    ...billing,
+    { text: `${note ? 'if (!done) ' : ''}for (const c of customers)` },
+    {
+      text: `  await bill(c${keyPrefix === undefined ? '' : ', { key: today + c }'});`,
+      at: ['scheduledJob:working'],
+      flaw: () => (keyPrefix === undefined ? repeatedItem(program) : undefined),
+    },
     note?.when === 'after' && noting,
-    lingerMs > 0 && { text: `sleep(${seconds(lingerMs)})`, at: lingering },
-    { text: gate === 'leads' ? 'return' : 'lock.release()', at: lingering },
+    lingerMs > 0 && { text: `await sleep(${lingerMs});`, at: lingering },
+    { text: gate === 'leads' ? 'return;' : 'await lock.release();', at: lingering },
   ];
 }

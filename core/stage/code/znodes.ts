@@ -279,7 +279,7 @@ export function lookupCode({ own, language }: Program): Lines {
 }
 
 export function taskSeekerCode(program: Program): Lines {
-  const { whenIdle, sleepMs, jitters } = inputOf(program.own, 'taskSeeker') as TaskSeekerInput;
+  const { whenIdle, sleepMs, jitters, skipsClaimed } = inputOf(program.own, 'taskSeeker') as TaskSeekerInput;
   const idling = {
     sleeps: jitters ? `sleep(uniform(0, ${seconds(2 * sleepMs)}))` : `sleep(${seconds(sleepMs)})`,
     watches: 'wait_for_change()',
@@ -290,7 +290,7 @@ export function taskSeekerCode(program: Program): Lines {
   return [
     { text: 'while True:' },
     {
-      text: `  tasks = ${whenIdle === 'sleeps' ? 'all' : 'unclaimed'}_tasks()`,
+      text: `  tasks = ${whenIdle === 'sleeps' && !skipsClaimed ? 'all' : 'unclaimed'}_tasks()`,
       at: states('taskSeeker', 'seeking.listing seeking.checking'),
     },
     {

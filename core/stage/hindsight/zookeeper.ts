@@ -44,7 +44,7 @@ export function reviseZooKeeper(box: ZooKeeperBox, run: Run, roles: readonly Box
   if (run.trace.header.vantage === 'client') {
     // A recording sees neither the servers nor the requests that wait for them.
     box.servers = [];
-    box.tallies?.pop();
+    delete box.pool?.queue;
     box.sessions = cards.flatMap((card) => provenSessions(run.trace, card));
   } else {
     // A session whose client never heard of it would be mistaken for the one that the client uses.
