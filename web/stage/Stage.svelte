@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Box } from '../../core/frame/figure/shape.ts';
   import { describeStage } from '../../core/frame/stage/describe.ts';
+  import { drawGhost, ghostReadings } from '../../core/frame/stage/draw-ghost.ts';
   import { hasChart } from '../../core/frame/stage/has-chart.ts';
   import { pictureOf } from '../../core/frame/stage/picture.ts';
   import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
@@ -37,6 +38,8 @@
     flipped = $bindable(),
     isFolded = false,
     code = true,
+    look,
+    ghost,
     boxAction,
     messageAction,
   }: StageProps = $props();
@@ -46,8 +49,8 @@
   const paint = createPainter();
   let root: HTMLElement;
   let [width, height] = $state([0, 0]);
-  /** On a large screen everything is drawn larger, type included. */
-  const zoom = $derived(Math.max(1, Math.min(width / 800, height / 540, 1.7)));
+  /** On a large screen, or without code, everything is drawn larger, type included. */
+  const zoom = $derived(Math.max(1, Math.min(width / (code ? 800 : 680), height / (code ? 540 : 400), 1.7)));
   const { step, atMs, seq = Infinity } = $derived(position);
   const now = $derived.by(() => {
     // A story may rest halfway through a step, and must not give its end away.
@@ -62,7 +65,9 @@
     width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, { chart, code }) : undefined,
   );
 
-  const picture = $derived(plan && pictureOf(stage, plan, position, open));
+  const picture = $derived(
+    plan && pictureOf(stage, plan, position, open, { look, overlay: ghost && ((scene) => drawGhost(scene, ghost)) }),
+  );
   const pressablePills = $derived(
     isAtRest && messageAction ? picture?.pills.filter(({ message }) => message.name) : [],
   );
@@ -166,6 +171,9 @@
   {/if}
   <ul class="unseen" aria-label="On the stage">
     {#each describeStage(stage, now) as sentence, i (i)}<li>{sentence}</li>{/each}
+    {#each ghost ? ghostReadings(stage, ghost, now.atMs) : [] as { box, text } (box.id)}<li>
+        {box.name}, before: {text}.
+      </li>{/each}
   </ul>
 </div>
 

@@ -9,7 +9,7 @@ import { headlineOf } from './words.ts';
 
 export interface ArrowLabel extends Box {
   lines: string[];
-  /** It interrupts its own line. */
+  /** It interrupts its own line, for want of room beside it. */
   isOnLine: boolean;
 }
 
@@ -45,7 +45,7 @@ export function placeLabels(
   const taken = [...Object.values(states).map((box) => grown(box, 2, 0)), ...obstacles];
   for (const [key, words] of wanted) {
     const others = Object.values(routes).filter((route) => route !== routes[key]);
-    for (const label of placesAlong(routes[key]!, words)) {
+    for (const label of [...placesAlong(routes[key]!, words)].sort((a, b) => Number(a.isOnLine) - Number(b.isOnLine))) {
       if (!isInside(label, bounds) || taken.some((box) => touch(box, label))) continue;
       // A label must be nearer to its own arrow than to any other.
       if (others.some((route) => passesThrough(route, grown(label, 4, 3)))) continue;

@@ -15,7 +15,12 @@ export function drawCard(scene: Scene, card: CardBox): void {
   const { body, foot } = roomsOf(scene, card);
   const parts = partsInBox(stage, card, plan.isAcross);
   const hasPortrait = parts.length === 0 && body.height >= 40;
-  drawPlate(scene, card, frameOf(scene, card.id), stage.steps.length === 0 || card.id === scene.openCard);
+  drawPlate(
+    scene,
+    card,
+    frameOf(scene, card.id),
+    stage.steps.length === 0 || stage.isStory === true || card.id === scene.openCard,
+  );
   drawHeading(scene, card, !hasPortrait);
   if (hasPortrait) drawPortrait(scene, card, centreOf(body), Math.min(28, body.height / 3));
   const rooms = (body.width > body.height ? divide : stack)(

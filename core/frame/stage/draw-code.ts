@@ -108,20 +108,28 @@ function lineInView(scene: Scene, box: CodeOwner, blamed: number | undefined): n
   return toldLine(scene, box) ?? last?.[2] ?? 0;
 }
 
+/** The line with a card's mark and its highlight. */
+function markedLine(scene: Scene, card: CardBox): number | undefined {
+  const { now, step, stage } = scene;
+  // In a story, which doesn't rest at every step, the mark would jump back and forth.
+  const isTold = scene.rests && now.atMs === step.atMs && !stage.isStory;
+  return (isTold ? toldLine(scene, card) : undefined) ?? valueAt(card.line, now);
+}
+
 function drawCurrent(scene: Scene, cards: readonly CardBox[], index: number, row: Box): void {
-  const { now, step, rests, openCard } = scene;
+  const { now, stage, openCard } = scene;
   const card = cards.find(({ id }) => id === openCard);
-  if (!card) return;
-  const told = rests && now.atMs === step.atMs ? toldLine(scene, card) : undefined;
+  if (!card || stage.clock) return;
   const tone = valueAt(card.status, now)?.tone ?? 'done';
-  if (index === (told ?? valueAt(card.line, now))) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone);
+  if (index === markedLine(scene, card)) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone);
 }
 
 /** Marks fill the gutter, and the rest follow the code. @returns where the line then ends. */
-function drawMarks({ pen, stage, now }: Scene, cards: readonly CardBox[], row: Row): number {
+function drawMarks(scene: Scene, cards: readonly CardBox[], row: Row): number {
+  const { pen, stage, now } = scene;
   const inGutter = Math.floor((row.start - row.x) / markPitch);
   let { end } = row;
-  for (const [place, { id, condition }] of cards.filter(({ line }) => valueAt(line, now) === row.index).entries()) {
+  for (const [place, { id, condition }] of cards.filter((card) => markedLine(scene, card) === row.index).entries()) {
     if (place >= inGutter && end + markPitch > row.x + row.width) break;
     if (place >= inGutter) end += markPitch;
     const x = place < inGutter ? row.x + 10 + place * markPitch : end - 5;

@@ -46,7 +46,7 @@ export function drawFlights(scene: Scene): void {
         wire,
         underWay.filter((flight) => flight.wire === index && flight.isReply === isReply),
       );
-    if (stage.wires.length === 1 && fanOf(scene, wire).length > 0) drawLegend(scene, wire, stage.flights);
+    if (!stage.clock && fanOf(scene, wire).length > 0) drawLegend(scene, wire, stage.flights);
   }
 }
 
@@ -249,8 +249,8 @@ function drawLegend(scene: Scene, wire: StageWire, flights: readonly StageFlight
   // A number that changed at every frame couldn't be read.
   const toMs = Math.floor(now.atMs / 500) * 500;
   const [first, last] = [toMs - rateWindowMs, toMs].map((atMs) => bisect(flights, ({ from }) => from.atMs > atMs));
-  const sent = flights.slice(first, last).filter((flight) => !flight.isReply && flight.kind !== 'heartbeat');
-  const rate = Math.round((sent.reduce((sum, { count = 1 }) => sum + count, 0) * 1000) / rateWindowMs);
+  const sent = flights.slice(first, last).filter(({ isReply }) => !isReply);
+  const rate = Math.round((sent.length * 1000) / rateWindowMs);
   const parts = boxesOfKind(scene.stage, 'panel').find(({ id }) => id === wire.between[1])?.parts ?? [];
   const isOver = parts.some((part) => part.is === 'slots' && rate > (part.capacity ?? Infinity));
   const unit = `${rate === 1 ? 'call' : 'calls'} a second${isOver && right - left >= 250 ? ': over capacity' : ''}`;

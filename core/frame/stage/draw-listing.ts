@@ -24,12 +24,10 @@ export function drawCode(scene: Scene, { text, changed }: CodeLine, [x, y]: Poin
   if (changed && changed[0] < shown.length) {
     const [from, to] = [Math.max(changed[0], shown.search(/\S/)), Math.min(changed[1], shown.length)];
     const height = Math.min(size + 5, scene.plan.sizes.line);
-    rect(
-      scene,
-      'ground holds',
-      { x: x + from * letter - 2, y: y - height / 2, width: (to - from) * letter + 4, height },
-      3,
-    );
+    // An outline would run through the brackets beside it.
+    const mark = { x: x + from * letter, y: y - height / 2, width: (to - from) * letter, height };
+    rect(scene, 'under holds', mark, 2);
+    rect(scene, 'fill holds', { ...mark, y: mark.y + height - 1.5, height: 1.5 });
   }
   const lettering = { look: `mono ${changed ? 'ink' : look}`, size, width: shown.length * letter };
   writeStretched(scene, shown, [x, baseline(y, size)], lettering);

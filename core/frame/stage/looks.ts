@@ -23,6 +23,8 @@ export const stageRules: readonly StyleRule[] = [
   when('planned', { fill: ink('c'), 'fill-opacity': '.2', stroke: ink('c') }),
   when('channel', { fill: 'none', stroke: ink('line'), 'stroke-opacity': '.3', 'stroke-width': '18', ...round }),
   when('ghostly', { 'stroke-width': '1.75', 'stroke-dasharray': '3 2.5' }),
+  when('dim', { opacity: '.55' }),
+  when('spotlight', { fill: 'none', stroke: ink('ink'), 'stroke-width': '4', 'stroke-opacity': '.22' }),
   when('round', round),
   when('scored', { stroke: ink('ground') }),
   when('struck', { 'text-decoration': 'line-through' }),

@@ -11,13 +11,20 @@ import { drawZooKeeper } from './draw-zookeeper.ts';
 import { Pen } from './pen.ts';
 import type { StagePlan } from './plan.ts';
 import { type LivePosition, momentOf, type StagePosition } from './playback.ts';
-import { boxesOfKind, type Scene } from './scene.ts';
-import type { Stage } from './stage.ts';
+import { boxesOfKind, frameOf, inset, type Scene } from './scene.ts';
+import type { Stage, StageBox } from './stage.ts';
 import { hasHappened } from './track.ts';
 
 export interface StagePicture {
   shapes: Shape[];
   pills: Scene['pills'];
+}
+
+interface Emphasis {
+  /** The boxes to look at, or `code`. The rest is dimmed. */
+  look?: readonly string[] | undefined;
+  /** Draws on top of the finished picture. */
+  overlay?: ((scene: Scene) => void) | undefined;
 }
 
 /**
@@ -29,9 +36,13 @@ export function pictureOf(
   plan: StagePlan,
   position: StagePosition | LivePosition,
   open?: string,
+  { look = [], overlay }: Emphasis = {},
 ): StagePicture {
-  const openCard = open ?? cardInFocus(stage, 'step' in position ? position.step : -1);
   const moment = momentOf(stage, position);
+  // While only time passes, the focus stays where it was. In continuous time it would flicker.
+  const told = 'step' in position && !stage.clock ? position.step - Number(moment.step.focus === '') : -1;
+  const lookedAt = stage.clock && stage.boxes.find(({ id, tier }) => tier === 'code' && look.includes(id));
+  const openCard = open ?? lookedAt?.id ?? cardInFocus(stage, told);
   const pen = new Pen([], moment.pace);
   const scene: Scene = {
     ...moment,
@@ -45,17 +56,41 @@ export function pictureOf(
     slots: new Map(),
     door: [0, 0],
   };
+  const drawBoxes = <Box extends StageBox>(boxes: Box[], draw: (scene: Scene, box: Box) => void): void => {
+    for (const box of boxes) {
+      if (look.includes(box.id)) pen.rect('spotlight', inset(frameOf(scene, box.id), -1.5), 12);
+      dimUnless(look.length === 0 || look.includes(box.id), pen, () => draw(scene, box));
+    }
+  };
   // A crowd's wires start at its seats.
-  if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'crowd')) drawCrowd(scene, box);
+  if (!plan.hidesCards) drawBoxes(boxesOfKind(stage, 'crowd'), drawCrowd);
   for (const wire of stage.wires) drawWire(scene, wire);
-  for (const box of boxesOfKind(stage, 'zookeeper')) drawZooKeeper(scene, box);
-  for (const box of boxesOfKind(stage, 'panel')) drawPanel(scene, box);
-  if (!plan.hidesCards) for (const box of boxesOfKind(stage, 'card')) drawCard(scene, box);
+  drawBoxes(boxesOfKind(stage, 'zookeeper'), drawZooKeeper);
+  drawBoxes(boxesOfKind(stage, 'panel'), drawPanel);
+  if (!plan.hidesCards) drawBoxes(boxesOfKind(stage, 'card'), drawCard);
   if (stage.lock && !plan.hidesCards) drawLock(scene, stage.lock);
-  drawListings(scene);
+  if (look.includes('code'))
+    for (const frame of new Set(plan.listings.map((own) => own.frame))) pen.rect('spotlight', inset(frame, -1.5), 12);
+  dimUnless(look.length === 0 || look.includes('code'), pen, () => drawListings(scene));
   drawFlights(scene);
   drawMessages(scene);
+  overlay?.(scene);
   return { shapes: scene.shapes, pills: scene.pills };
+}
+
+/** Areas and lines fade. Words and their tags keep their contrast: they only turn from black to grey. Harm is never dimmed. */
+function dimUnless(isLookedAt: boolean, pen: Pen, draw: () => void): void {
+  if (isLookedAt) return draw();
+  const first = pen.shapes.length;
+  pen.layer();
+  draw();
+  pen.layer();
+  for (const shape of pen.shapes.slice(first)) {
+    if (!('look' in shape) || shape.look.includes('harm')) continue;
+    const isRead =
+      shape.is === 'text' || shape.look.includes('solid') || (shape.is === 'rect' && shape.look.includes('fill'));
+    shape.look = isRead ? shape.look.replace(/\bink\b/, '') : `${shape.look} dim`;
+  }
 }
 
 /** @returns the card at fault if this step does harm, or the one that it is about, or else the one that the last such step was about. */

@@ -53,7 +53,9 @@ const wireLengths = { shortest: 22, fair: 44, longest: 104 };
 const chartRoom = { width: 370, height: 214, leastHeight: 176 };
 /** The labels of a step's messages need this width to fit between columns. */
 const acrossFrom = 620;
-const tallestAcross = 350;
+const [tallestAcross, tallestInStory] = [350, 470];
+/** Under a story's boxes, for the tags that compare them with another run. */
+const ghostRoom = 16;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
 export function planStage(
@@ -64,25 +66,38 @@ export function planStage(
   const { width, height } = size;
   const isPhone = width < 520;
   // Dots need less room between columns than labels do.
-  const isWide = width >= acrossFrom || (stage.clock !== undefined && stage.boxes.length === 2);
+  const isWide = width >= acrossFrom || (stage.clock !== undefined && columnsOf(stage).length <= 3);
   const isAcross = stage.steps.length > 0 || code ? isWide && suitsAcross(stage) : stage.wires.length > 0;
   const groups = codeGroups(code ? stage.boxes.filter(({ tier }) => tier === 'code') : [], stage.wires);
   if (code && isAcross) groups.push(...codeGroups(stage.boxes.filter(({ tier }) => tier !== 'code')));
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(320, widest + 70)) : width;
   const listings = planCode(groups, listingWidth, isPhone);
-  const lower = Math.max(listings.height, chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0);
-  const gap = lower === 0 ? 0 : isPhone ? 4 : 12;
+  // A fix may have a line more than the bug, and the boxes must not move for it.
+  const reserved =
+    stage.isStory && code && isAcross
+      ? Math.min(isPhone ? 106 : 184, height - leastAcross(stage, isPhone) - ghostRoom)
+      : 0;
+  const lower = Math.max(
+    listings.height,
+    reserved,
+    chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0,
+  );
+  const gap = stage.isStory && (isAcross || !code) ? ghostRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
   const least = isAcross
-    ? leastAcross(stage)
+    ? leastAcross(stage, isPhone)
     : tiersHeight(stage, tight, width, chart ? wireLengths.fair : wireLengths.shortest);
   const fits = widest <= listingWidth && least + gap + lower <= height;
   if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code });
   if (chart && !fits) return planFlipped(stage, size);
 
-  const free = code ? Math.max(least, height - lower - gap) : height;
+  const free = code || stage.steps.length > 0 ? Math.max(least, height - lower - gap) : height;
   const isTight = isPhone || (!isAcross && tiersHeight(stage, roomy, width, wireLengths.fair) > free);
-  const most = isAcross ? tallestAcross : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest);
+  const most = isAcross
+    ? stage.isStory
+      ? tallestInStory
+      : tallestAcross
+    : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest);
   const system = { x: 0, y: Math.max(0, free - most) / 2, width, height: Math.min(free, most) };
   const under = { x: 0, y: system.y + system.height + gap, width: listingWidth, height: lower };
   const placed = listings.place(under);
@@ -126,7 +141,8 @@ function planFlipped(stage: Stage, { width, height }: StageSize): StagePlan {
   };
 }
 
-function leastAcross(stage: Stage): number {
+function leastAcross(stage: Stage, isPhone: boolean): number {
+  if (isPhone) return 160;
   return Math.max(220, ...columnsOf(stage).map(({ length }) => roomy.head + length * 52));
 }
 
@@ -136,8 +152,8 @@ function laneOf(stage: Stage, isTight: boolean): number {
 }
 
 /** The more calls there can be at once, the smaller each is. */
-function dotRadiusOf({ boxes, steps }: Stage): number {
-  if (boxes.some(({ kind }) => kind === 'crowd')) return 5.5;
+function dotRadiusOf({ boxes, steps, clock }: Stage): number {
+  if (clock || boxes.some(({ kind }) => kind === 'crowd')) return 5.5;
   const hasThreads = boxes.some((box) => box.kind === 'card' && box.parts.some(({ is }) => is === 'threads'));
   return hasThreads || steps.length > 0 ? 7 : 12;
 }

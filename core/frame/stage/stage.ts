@@ -372,8 +372,6 @@ export interface StageFlight extends Lifetime {
   isPage?: boolean;
   /** When it is drawn leaving and arriving, by the stage's `clock`. */
   onScreenMs?: [number, number];
-  /** How many messages of a dense stream it stands for; 1 by default. */
-  count?: number;
 }
 
 /** Messages of one kind on one wire. `first` and `last` say when they were sent, in percent of the time since the step before. */

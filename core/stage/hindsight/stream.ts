@@ -65,9 +65,9 @@ function thinned(exchanges: readonly Exchange[], speed: number): Exchange[] {
     const lane = `${first.wire} ${first.caller} ${first.kind}`;
     const before = latest.get(lane);
     const isClose = before !== undefined && first.from.atMs - before.from.atMs < closestMs * speed;
-    if (!isClose || first.kind === 'error' || reply?.kind === 'error') return latest.set(lane, first);
-    before.count = (before.count ?? 1) + 1;
-    return false;
+    if (isClose && first.kind !== 'error' && reply?.kind !== 'error') return false;
+    latest.set(lane, first);
+    return true;
   });
 }
 

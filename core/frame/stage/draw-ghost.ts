@@ -1,0 +1,85 @@
+/** What another run shows at the same instant, on a dashed tag at the edge of the box where it differs. */
+import { formatCount } from '../../text/count.ts';
+import { type Box, touch } from '../figure/shape.ts';
+import { textBox } from '../figure/sheet.ts';
+import { centreOf, clamp, frameOf, type Scene, tagWidth } from './scene.ts';
+import type { Stage, StageBox, StagePart, Status } from './stage.ts';
+import { type Instant, instantAt, type Track, valueAt } from './track.ts';
+
+const [mostTags, tagHeight] = [2, 19];
+
+/** @returns what is worth comparing in a part. */
+function readingsOf(part: StagePart, now: Instant): Status[] {
+  if (part.is === 'count') return part.tone === 'calls' ? [] : countOf(part.count, part, now);
+  if (part.is === 'breaker') return countOf(part.refused, { label: 'refused', tone: 'waits' }, now);
+  if (part.is === 'value') return [valueAt(part.value, now) ?? []].flat();
+  if (part.is === 'entries') return part.entries.flatMap(({ status }) => valueAt(status, now) ?? []).filter(isHarm);
+  const queue = part.is === 'queue' ? part : 'queue' in part ? part.queue : undefined;
+  return queue ? countOf(queue.length, { label: 'queued', tone: 'waits' }, now) : [];
+}
+
+function countOf(
+  count: Track<number>,
+  { label, tone }: { label: string; tone: Status['tone'] },
+  now: Instant,
+): Status[] {
+  const value = valueAt(count, now) ?? 0;
+  return value > 0 ? [{ text: `${formatCount(value)} ${label}`, tone }] : [];
+}
+
+const isHarm = ({ tone }: Status): boolean => tone === 'harm';
+
+function readingsIn(box: StageBox | undefined, now: Instant): Status[] {
+  if (box?.kind === 'zookeeper') return (box.tallies ?? []).slice(-1).flatMap((own) => countOf(own.count, own, now));
+  if (!box || box.kind === 'crowd') return [];
+  const status = valueAt(box.status, now);
+  return [...box.parts.flatMap((part) => readingsOf(part, now)), ...(status && isHarm(status) ? [status] : [])];
+}
+
+/** @returns at most one difference for each box. Only harm and waiting matter, and harm comes first. */
+export function ghostReadings(stage: Stage, ghost: Stage, atMs: number): (Status & { box: StageBox })[] {
+  // The runs number their records differently.
+  const now = instantAt(atMs);
+  const differences = stage.boxes.flatMap((box) => {
+    const own = readingsIn(box, now).map(({ text }) => text);
+    const other = readingsIn(
+      ghost.boxes.find(({ id }) => id === box.id),
+      now,
+    ).filter(({ text }) => text !== '' && !own.includes(text));
+    const reading = other.find(isHarm) ?? other.find(({ tone }) => tone === 'waits');
+    return reading ? [{ ...reading, box }] : [];
+  });
+  return differences
+    .sort((a, b) => Number(isHarm(b)) - Number(isHarm(a)))
+    .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index)
+    .slice(0, mostTags);
+}
+
+export function drawGhost(scene: Scene, ghost: Stage): void {
+  const { stage, plan, pen, now, shapes, pills } = scene;
+  const taken = shapes.flatMap((shape) =>
+    shape.is === 'text' ? textBox(shape.text, shape.x, shape.y, shape.size, shape.anchor, false) : [],
+  );
+  taken.push(...pills.map(({ box }) => box));
+  for (const { box, text, short = text, tone } of ghostReadings(stage, ghost, now.atMs)) {
+    const frame = frameOf(scene, box.id);
+    const words = `before: ${tagWidth(text) < frame.width ? text : short}`;
+    const tag = placesAround(frame, tagWidth(words) + 4, plan.width).find(
+      (place) => place.y >= 0 && !taken.some((other) => touch(place, other)),
+    );
+    if (!tag) continue;
+    taken.push(tag);
+    pen.rect(`outlined ghostly ${tone}`, tag, 6);
+    pen.text(`strong ${tone}`, centreOf(tag), words);
+  }
+}
+
+/** On the lower edge if possible, or else the upper. */
+function placesAround(frame: Box, width: number, stageWidth: number): Box[] {
+  return [frame.y + frame.height - 5, frame.y - tagHeight + 5].flatMap((y) =>
+    (frame.width > 2 * width ? [0.95, 0.05] : [0.5, 1, 0]).map((share) => {
+      const x = clamp(frame.x + (frame.width - width) * share, 1, stageWidth - width - 1);
+      return { x, y, width, height: tagHeight };
+    }),
+  );
+}
