@@ -14,7 +14,7 @@ import { findLibraries } from './zookeeper/libraries.ts';
 import { deadHolder, leaderElection, lockRecipe, orphanLock, runsTwice, twoHolders } from './zookeeper/lock-trials.ts';
 import { startProgram } from './zookeeper/program.ts';
 import { kazooRetry, staleRead, thunderingHerd, timingNotLoad } from './zookeeper/request-trials.ts';
-import { lostWatch, registration, session } from './zookeeper/session-trials.ts';
+import { lostWatch, plainKazooWatch, registration, session } from './zookeeper/session-trials.ts';
 import type { Stage, Trial } from './zookeeper/trial.ts';
 
 /** The longest come first, so that the others run while those wait. */
@@ -89,6 +89,15 @@ describe.skipIf(zookeeper === null).concurrent('on a real ZooKeeper', () => {
   });
 
   const isSkipped = (name: string) => !libraries[name]!.found && (ci === '' || ci === 'false');
+
+  test.skipIf(isSkipped('kazoo'))(
+    'kazoo calls a plain watcher on disconnection, and its read fails after an expiry',
+    async (context) => {
+      await plainKazooWatch(
+        await stageFor('kazoo', join(import.meta.dirname, 'zookeeper/plain_watch.py'), [], context),
+      );
+    },
+  );
 
   for (const [lesson, claim, trial] of trials)
     for (const [name, { missing }] of Object.entries(libraries))

@@ -15,14 +15,14 @@ interface Dial {
 const largestRadius = 72;
 
 /** Whether the only client's znode hangs under its dial. Otherwise, across, znodes have a column beside the dials. */
-export function hangsZnodes({ plan, stage }: Scene, { znodes, sessions }: ZooKeeperBox): boolean {
+export function hangsZnodes({ plan, stage }: Scene, zookeeper: ZooKeeperBox): boolean {
   const isAlone = stage.boxes.filter(({ tier }) => tier === 'code').length === 1;
-  return (
-    plan.isAcross &&
-    isAlone &&
-    sessions.length > 0 &&
-    znodes.every(({ owner, path }) => owner && path === znodes[0]!.path)
-  );
+  return plan.isAcross && isAlone && zookeeper.sessions.length > 0 && isOnePath(zookeeper);
+}
+
+/** Whether the run's znodes are all ephemeral, and take turns at one path. */
+export function isOnePath({ znodes }: ZooKeeperBox): boolean {
+  return znodes.every(({ owner, path }) => owner && path === znodes[0]!.path);
 }
 
 /** @returns the place of the session that a card has at an instant. */

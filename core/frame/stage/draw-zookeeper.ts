@@ -7,14 +7,15 @@ import { drawLine } from './draw-lock.ts';
 import { gridOf } from './draw-parts.ts';
 import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
-import { dialOf, drawSession, hangsZnodes } from './draw-session.ts';
-import { mix } from './pen.ts';
+import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
+import { mix, polar } from './pen.ts';
 import { zookeeperRows } from './plan.ts';
 import { roomsOf } from './rooms.ts';
 import { columnOf, type WireRoute } from './routes.ts';
 import {
   arrowhead,
   baseline,
+  boxesOfKind,
   centreOf,
   clamp,
   curve,
@@ -73,6 +74,8 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   const isCrowded = zookeeper.znodes.some(({ owner }) =>
     scene.stage.boxes.some(({ id, kind }) => id === owner && kind === 'crowd'),
   );
+  if (isCrowded && isAcross && zookeeper.parent === undefined && isOnePath(zookeeper))
+    return drawContested(scene, zookeeper);
   if (isCrowded || shown.length > (isAcross ? room.height / lowestZnode : row.width / narrowestZnode))
     return drawQueue(scene, zookeeper, { ...room, height: room.height - (isAcross ? sizes.line : 0) });
   drawCounts(scene, zookeeper, []);
@@ -96,18 +99,39 @@ function besideSessions(scene: Scene, { id, sessions }: ZooKeeperBox): Box {
   return { x: x + left, y: y + top, width: width - left - (sessions.length > 0 ? 8 : 20), height: height - top };
 }
 
+/** The one znode that a crowd races for, with a ray for each watch on it. */
+function drawContested(scene: Scene, zookeeper: ZooKeeperBox): void {
+  const { body } = roomsOf(scene, zookeeper);
+  const [[x, y], reach] = [centreOf(body), Math.min(body.width, body.height) / 2 - 4];
+  const most = Math.max(...scene.stage.boxes.map(({ members }) => members.length)) - 1;
+  for (let nth = 0; nth < (valueAt(zookeeper.crowdWatches ?? [], scene.now) ?? 0); nth++) {
+    scene.pen.line('line waits', [x, y], polar([x, y], reach, nth / most));
+    scene.pen.dot('fill waits', polar([x, y], reach, nth / most), 4);
+  }
+  const znode = zookeeper.znodes.find((own) => isAlive(own, scene.now));
+  scene.pen.layer();
+  scene.pen.dot(znode ? 'ground holds' : 'dashed', [x, y], reach * 0.48);
+  scene.pen.text(znode ? 'strong ink' : '', [x, y], znode?.name ?? 'free', scene.plan.sizes.name);
+  drawCounts(scene, zookeeper, []);
+}
+
 /** The latest znode, under its session. It leaves an outline when it's deleted. */
 function hangZnode(scene: Scene, zookeeper: ZooKeeperBox): PlacedZnode[] {
   const znode = zookeeper.znodes.findLast(({ from }) => hasHappened(from, scene.now));
   if (!znode) return [];
   const frame = frameOf(scene, zookeeper.id);
-  const [width, height] = [Math.min(frame.width - 12, 180), clamp(frame.height / 8, 21, 32)];
-  const y = frame.y + frame.height - height * 1.3;
+  const width = Math.min(frame.width - 12, 180);
+  const height = scene.stage.isStory && frame.height > 250 ? 44 : clamp(frame.height / 8, 21, 32);
+  const y = frame.y + frame.height - height - Math.min(10, height * 0.3);
   return [{ znode, box: { x: middleOf(frame) - width / 2, y, width, height } }];
 }
 
 /** Across, a znode is level with its owner's session. */
 function stackZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], room: Box): PlacedZnode[] {
+  if (scene.stage.isStory && znodes.length === 1 && znodes[0]!.hasData) {
+    const lowerHalf = { ...frameOf(scene, id), y: room.y + room.height / 2, height: room.height / 2 };
+    return [{ znode: znodes[0]!, box: inset(lowerHalf, 14, Math.max(4, lowerHalf.height / 2 - 44)) }];
+  }
   const pitch = Math.min(50, room.height / znodes.length);
   const levelOf = ({ owner, from }: StageZnode) =>
     centreOf(owner === undefined ? room : columnOf(scene, id, owner, from))[1];
@@ -149,7 +173,8 @@ function placeZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZ
     ...znodes.flatMap(({ hasData, status }) => (hasData ? status.map(([, , { text }]) => text.length) : [])),
   );
   const widest = (scene.plan.isTight && scene.plan.width < 520 ? 104 : 156) + (longest > 5 ? 56 : 0);
-  const pitch = Math.min(widest + 8, row.width / znodes.length);
+  const cards = scene.stage.isStory ? boxesOfKind(scene.stage, 'card').length : 0;
+  const pitch = Math.min(widest + 8, row.width / Math.max(cards, znodes.length));
   const columnFor = ({ owner, from }: StageZnode) =>
     middleOf(owner === undefined ? row : columnOf(scene, id, owner, from));
   return spread(znodes, columnFor, [row.x, row.x + row.width], pitch).map(({ znode, middle }) => ({
@@ -166,7 +191,10 @@ function drawZnode(scene: Scene, { znode, box }: PlacedZnode): void {
   const lettering = { look: isGone ? '' : 'ink', size: plan.sizes.text, width };
   const isTinted = status.tone === 'holds' || (status.tone === 'harm' && !znode.hasData);
   rect(scene, isGone ? 'dashed' : isTinted ? `ground ${status.tone}` : 'paper', box, 7);
-  if (znode.hasData && !isGone && (box.width > 140 || box.height < 38)) {
+  if (znode.hasData && !isGone && box.height > 60) {
+    scene.pen.text('', [x, y - 22], znode.name, plan.sizes.text);
+    scene.pen.text('strong ink', [x, y + 11], status.text, 36);
+  } else if (znode.hasData && !isGone && (box.width > 140 || box.height < 38)) {
     const [right, size] = [box.x + box.width - 8, plan.isTight ? 14 : 18];
     const used =
       status.tone === 'harm' && textWidth(status.text, size) < width / 2
@@ -318,18 +346,15 @@ function arcAcross(own: Box, target: Box): WireRoute {
       [x + clamp(Math.abs(toY - fromY) / 4, 6, 24), (fromY + toY) / 2],
       [x, toY],
     ];
+  const endX = Math.min(x, Math.max(middle, own.x + 40));
   const isLevel = Math.abs(targetY - ownY) < target.height / 2 + 10;
-  return [
-    [own.x, ownY],
-    isLevel ? [own.x, targetY] : [middle, ownY],
-    isLevel ? [target.x - 1, targetY] : [middle, toY],
-  ];
+  return [[own.x, ownY], isLevel ? [own.x, targetY] : [endX, ownY], isLevel ? [target.x - 1, targetY] : [endX, toY]];
 }
 
 function arcBetween(own: Box, target: Box, isTight: boolean): WireRoute {
   const side = Math.sign(target.x - own.x);
   const [from, to] = [middleOf(own) + side * own.width * 0.28, middleOf(target) - side * target.width * 0.28];
-  const rise = clamp(Math.abs(to - from) / 4, 14, isTight ? 20 : 40);
+  const rise = clamp(Math.abs(to - from) / 4, isTight ? 10 : 14, isTight ? 12 : 40);
   return [
     [from, own.y],
     [(from + to) / 2, own.y - rise],

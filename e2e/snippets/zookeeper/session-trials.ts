@@ -63,3 +63,20 @@ export const lostWatch: Trial = async ({ zk, start }) => {
   });
   expect(ana.network.sessions.size).toBeGreaterThan(1);
 };
+
+export const plainKazooWatch: Trial = async ({ zk, start }) => {
+  const price = await zk.create('/price', 'first');
+  const ana = await start(briefMs);
+  await ana.says('applies first');
+
+  ana.network.goesDown();
+  await ana.says('logs event NONE');
+  await expires(ana);
+  await zk.setData(price, 'missed');
+  ana.network.comesBack();
+  await ana.says('logs SessionExpiredError');
+  await until(() => ana.network.sessions.size > 1);
+  const sentBefore = ana.network.sent.length;
+  await until(() => ana.network.sent.slice(sentBefore).some(({ op }) => op === 'ping'));
+  expect(ana.said).toEqual(['applies first', 'serves', 'logs event NONE', 'logs SessionExpiredError']);
+};

@@ -89,6 +89,12 @@ test('a run without faults shows the way that a fault would take', () => {
   expect(arrows.map(arrowKey)).toEqual(expect.arrayContaining(['held>doubtful', 'held>lost']));
 });
 
+test('a session that only expires still shows the way back to connected', () => {
+  const graph = graphOf(machineOf('session'));
+  const { arrows } = outlineOf(graph, shownMoves(graph, [{ from: 'suspended', to: 'expired', event: 'received' }]));
+  expect(arrows).toContainEqual(expect.objectContaining({ from: 'suspended', to: 'connected' }));
+});
+
 test('a chart that is too large for its room grows downwards, and leads its arrows around the states', () => {
   const graph = graphOf(machineOf('lock'));
   const layout = layoutOf(sceneWithoutRun(outlineWith(graph, graph.arrows)), { ...room, width: 328, height: 80 });
@@ -132,10 +138,10 @@ test('a watch is no way on from the end of its session until it is set again', (
 test.each([
   ['lock-recipe', 'as-written', 'if prev := before(me):', 'znode ahead deleted'],
   ['two-holders', 'as-written', 'save(report)', ''],
-  ['lost-watch', 'as-written', 'watch=refresh', '~watch fires'],
-  ['lost-watch', 'only-watches', 'on_new_session(set_watch)', 'request ends'],
-  ['orphan-lock', 'as-written', 'except ConnectionLoss: pass', 'delete works or fails'],
-  ['registration', 'as-written', 'except NodeExists: pass', 'gets NodeExists'],
+  ['lost-watch', 'as-written', "'/price', refresh", '~watch fires'],
+  ['lost-watch', 'only-watches', 'onNewSession(setWatch);', 'request ends'],
+  ['orphan-lock', 'as-written', 'catch {}', 'delete works or fails'],
+  ['registration', 'as-written', 'catch {}', 'gets NodeExists'],
   ['did-it-happen', 'as-written', 'try: return charge(order)', 'time to retry'],
   ['timing-not-load', 'as-written', 'limiter.acquire()', 'turn comes'],
 ])('the chart of %s/%s blames “%s” and its arrow, but not in advance', (id, variant, code, label) => {
