@@ -69,6 +69,7 @@ export default lesson({
     'late-write': writtenLate('ana', 'bo'),
     'write-refused': refused('ana'),
     'bo-is-heard': heartbeatDuringFreeze,
+    'ana-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'ana')?.step },
     'bo-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'bo')?.step },
   },
   axisMs: 25_000,

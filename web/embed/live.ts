@@ -3,7 +3,7 @@ import { requestedRun } from '../../lessons/kit/element/requested-run.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { variantOf } from '../../lessons/kit/model.ts';
 import { choicesOf, draw, play } from '../../lessons/kit/run.ts';
-import { replyToTry } from '../../lessons/kit/story/turn.ts';
+import { replyToTry } from '../../lessons/kit/story/replies.ts';
 import type { FigureRun, LessonFigures, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 

@@ -1,4 +1,4 @@
-<!-- The choices for the question. Pressing one answers it and starts the figure. -->
+<!-- The choices for the question. Pressing one answers it. -->
 <script lang="ts">
   import type { Choice } from '../../../lessons/kit/story/story.ts';
   import { notSure } from './answer.svelte.ts';
@@ -6,14 +6,12 @@
   interface Props {
     choices: readonly Choice[];
     chosen: string | null;
-    /** On a phone, two choices share a row. */
-    isCompact: boolean;
     onanswer: (answer: string) => void;
   }
-  const { choices, chosen, isCompact, onanswer }: Props = $props();
+  const { choices, chosen, onanswer }: Props = $props();
 </script>
 
-<div class:paired={isCompact}>
+<div class="paired">
   <ol>
     {#each choices as { text }, i (text)}
       <li>
@@ -24,7 +22,7 @@
     {/each}
   </ol>
   <button type="button" class="quiet" aria-pressed={chosen === notSure} onclick={() => onanswer(notSure)}>
-    Not sure: show me
+    Not sure
   </button>
 </div>
 
@@ -40,7 +38,7 @@
     justify-content: space-between;
     gap: 12px;
     width: 100%;
-    min-height: 60px;
+    min-height: 52px;
     font: 0.9rem/1.3 var(--serif);
   }
   li button:hover,
@@ -54,13 +52,6 @@
     margin-top: 6px;
   }
   @media (max-width: 900px) {
-    ol {
-      margin-top: 10px;
-    }
-    li button {
-      min-height: 46px;
-      font-size: 17px;
-    }
     .quiet {
       height: 40px;
       margin-top: 0;
@@ -83,8 +74,8 @@
       height: 100%;
       min-height: 40px;
       padding-inline: 6px;
-      font-size: 16px;
-      line-height: 1.15;
+      font-size: 15px;
+      line-height: 1.1;
       text-align: center;
     }
     .paired .digit {

@@ -1,9 +1,9 @@
-<!-- The links at the end of a story: the next lesson, Explore, Share and Again. -->
+<!-- The links at the end of a story: the next lesson, and other ways into this one. -->
 <script lang="ts">
   import type { Story } from '../../../lessons/kit/story/story.ts';
   import { textFragment } from '../../address/text-link.ts';
   import { copyLink } from '../../storage/clipboard.ts';
-  import { stepLink, stepAfter, exploreLink } from '../course/course.ts';
+  import { stepLink, stepAfter } from '../course/course.ts';
   import { currentCourse } from '../course/current-course.ts';
 
   interface Props {
@@ -38,14 +38,13 @@
     {next.text}</a
   >
   <span>
-    <a class="quiet" class:spare={sentences} href={exploreLink(story.id, 'as-written', story.figure.endMs)}
-      >Explore this run</a
-    >
+    <a class="quiet" href="./{story.id}-read.html">One page</a>
+    {#if story.map}<a class="quiet spare" href="./{story.id}-map.html{location.search}">{story.map}</a>{/if}
     {#if sentences}
       <a class="quiet" href="./write.html{textFragment(sentences)}">Try it with your numbers</a>
     {/if}
     <button type="button" class="quiet" onclick={share}><span aria-live="polite">{shared}</span></button>
-    <a class="quiet" href="#1">Again</a>
+    <a class="quiet spare" href="#0">Again</a>
   </span>
 </div>
 
@@ -72,7 +71,6 @@
     display: flex;
     gap: 26px;
   }
-  /* The page's head has this link, too. */
   @media (max-width: 600px) {
     .spare {
       display: none;

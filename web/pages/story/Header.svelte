@@ -4,7 +4,14 @@
   import type { Story } from '../../../lessons/kit/story/story.ts';
   import { type CurrentCourse, currentCourse } from '../course/current-course.ts';
 
-  const { title, explore, primer }: { title: string; explore: string; primer?: Story['primer'] } = $props();
+  interface Props {
+    title: string;
+    explore: string;
+    /** The address of the lesson as one page. */
+    page?: string;
+    primer?: Story['primer'];
+  }
+  const { title, explore, page, primer }: Props = $props();
   let course = $state.raw<CurrentCourse>();
   // The prerendered page has no address.
   onMount(() => void (course = currentCourse()));
@@ -16,6 +23,7 @@
   {#if course}<a class="course link" href={course.href}><span>Course: {course.label}</span></a>
   {:else if primer}<a class="course link" href="./{primer.id}.html"><span>Primer: {primer.title}</span></a>{/if}
   <a class="explore" href={explore}>Explore this run</a>
+  {#if page}<a class="whole" href={page}>One page</a>{/if}
   <button type="button" id="search">Search</button>
   <button type="button" id="theme"><span class="to-dark">Dark</span><span class="to-light">Light</span></button>
 </header>
@@ -46,7 +54,8 @@
       font-size: 13px;
       white-space: nowrap;
     }
-    .course {
+    .course,
+    .whole {
       display: none;
     }
     h1 {

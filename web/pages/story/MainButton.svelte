@@ -9,15 +9,15 @@
     /** The number of the previous beat. */
     back: number | undefined;
     onclick: () => void;
-    children: Snippet;
+    children?: Snippet;
   }
   const { label, isModest, back, onclick, children }: Props = $props();
 </script>
 
 <div class="go row">
   <button type="button" class="strong" class:modest={isModest} {onclick}>{label}</button>
-  <a class="quiet" href="#{back}">Back</a>
-  {@render children()}
+  {#if back !== undefined}<a class="quiet" href="#{back}">Back</a>{/if}
+  {@render children?.()}
 </div>
 
 <style>
@@ -34,9 +34,11 @@
       flex: 1;
       order: 2;
       min-width: 0;
+      height: 42px;
+      padding: 0;
     }
     .go :global(.quiet) {
-      min-width: 64px;
+      min-width: 44px;
     }
   }
 </style>

@@ -6,7 +6,7 @@
   import Prose from './Prose.svelte';
 
   interface Props {
-    figures: (Beat & { kind: 'compare' })['figures'];
+    figures: (Beat & { kind: 'end' })['figures'];
     /** On a small phone, shows one run at a time. The captions switch between them. */
     canFold?: boolean;
   }

@@ -15,21 +15,3 @@
   <strong>{lead}</strong>
   <Prose html={reply} />
 </div>
-
-<style>
-  div {
-    margin-top: 18px;
-    border-radius: 0 8px 8px 0;
-    padding: 10px 14px;
-    background: var(--panel);
-    font: max(15px, 0.85rem)/1.42 var(--sans);
-  }
-  @media (max-width: 900px) {
-    div {
-      margin-top: 8px;
-      padding: 6px 10px;
-      font-size: 15px;
-      line-height: 1.34;
-    }
-  }
-</style>

@@ -1,10 +1,12 @@
 import { mount } from 'svelte';
+import '../../live/legend.css';
 import { parseStory } from './story-data.ts';
 import StoryPage from './StoryPage.svelte';
 
 const [data, first] = ['story', 'first'].map((id) => document.getElementById(id));
 if (!data || !first) throw new Error('story.html has no #story or no #first');
 const story = parseStory(data.textContent);
+const poster = first.hidden ? undefined : first.querySelector('.stage-view')?.outerHTML;
 // Replaces the prerendered HTML within one task, so nothing flickers.
 first.remove();
-mount(StoryPage, { target: document.body, props: { story, hash: location.hash } });
+mount(StoryPage, { target: document.body, props: { story, poster, hash: location.hash } });

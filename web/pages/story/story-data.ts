@@ -4,7 +4,9 @@ import { isLongList, isPacked, pack, unpack } from '../../packed-list.ts';
 
 /** @returns the story for its page, with the long lists of its figures packed. */
 export function packStory(story: Story): unknown {
-  return JSON.parse(JSON.stringify(story, (_, value: unknown) => (isLongList(value) ? pack(value) : value)));
+  return JSON.parse(
+    JSON.stringify(story, (key, value: unknown) => (key !== 'shapes' && isLongList(value) ? pack(value) : value)),
+  );
 }
 
 /** Reads what `packStory` made, and the build compressed. */
