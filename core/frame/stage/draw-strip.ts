@@ -18,7 +18,7 @@ export function stripHeight({ lanes }: Figure): number {
     (sum, { rows, stairs, cells }) => sum + (rows > 1 || stairs.length > 0 || cells ? 2 : 1),
     0,
   );
-  return Math.min(5, rows) * 16 + stripMargins.bottom;
+  return Math.max(Math.min(5, rows), Math.min(8, lanes.length)) * 16 + stripMargins.bottom;
 }
 
 /**
@@ -35,9 +35,12 @@ export function stripShapes(figure: Figure, steps: readonly StageStep[], nowMs: 
   };
   const { axis, places, stairs } = planOf(figure, room);
   const canvas: Canvas = { shapes: shapesOf(figure, room) };
-  let free = -Infinity;
-  for (const { lane, y, height } of places) {
-    const middle = clamp(height > 0 ? y + height / 2 : y - stairs / 2, 7, room.height);
+  let free = 7;
+  const allFit = places.length * 13 <= room.height;
+  for (const [i, { lane, y, height }] of places.entries()) {
+    const own = clamp(height > 0 ? y + height / 2 : y - stairs / 2, 7, room.height);
+    // The names of thin lanes move apart, so that none is dropped.
+    const middle = allFit ? clamp(own, free, room.height - 13 * (places.length - 1 - i)) : own;
     if (middle < free) continue;
     writeFitting(canvas, [lane.name, lane.name.replace(/ \(.*\)$/, '')], [-stripMargins.left, baseline(middle, 13)], {
       look: '',
