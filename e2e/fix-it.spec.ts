@@ -19,6 +19,8 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
   await page.goto(beat);
   await expect(verdict(page)).toBeInViewport({ ratio: 1 });
+  await expect(editor(page)).toBeInViewport({ ratio: 1 });
+  await expect(button(page, 'Break it yourself')).toBeInViewport();
   await button(page, 'Check the lock first').click();
   await expect(verdict(page)).toContainText('Broken. Your check was right when it ran.');
   await expect(page.getByText(/^Ana freezes .* here$/)).toBeVisible();
@@ -26,6 +28,7 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   expect(await violations(page)).toEqual([]);
   await button(page, 'The run').click();
   await button(page, 'Step through it').click();
+  await expect(button(page, 'Back to the code')).toBeVisible();
   await expect(caption(page)).toContainText('Ana freezes');
   await button(page, 'Why?').click();
   await expect(page.getByRole('list', { name: 'Causes' })).toContainText('Ana freezes');
@@ -35,6 +38,7 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   await expect(caption(page)).toContainText('2 of');
   await page.keyboard.press('Escape');
   await expect(button(page, 'Step through it')).toBeFocused();
+  await button(page, 'Timeline').click();
   await button(page, 'Send the lock’s number').click();
   await expect(verdict(page)).toContainText('It held through');
   await expect(page.getByText(/the starting code\. Ana freezes/)).toBeVisible();
@@ -57,8 +61,8 @@ test('the longest exercise is solved by keyboard, and nothing scrolls', async ({
   await page.keyboard.press('3');
   await expect(verdict(page)).toContainText('It held through');
   for (const [width, height, tabs] of [
-    [1280, 800, ['The run', 'What you can use']],
-    [360, 660, ['Goal', 'Code', 'The run', 'Calls']],
+    [1280, 800, ['The run', 'Timeline', 'What you can use']],
+    [360, 660, ['Goal', 'Code', 'The run', 'Timeline', 'Calls']],
   ] as const) {
     await page.setViewportSize({ width, height });
     for (const tab of tabs) {
@@ -84,10 +88,21 @@ test('where WebAssembly is refused, one line says so', async ({ page, context })
   );
 });
 
+test('the starting code opens on its harm, and can be attacked by hand', async ({ page }) => {
+  await page.goto(beat);
+  await expect(caption(page)).toContainText('Ana writes to the report');
+  await button(page, 'Break it yourself').click();
+  await expect(verdict(page)).toContainText('press a card');
+  await button(page, 'Ana: add a fault').click();
+  await page.getByRole('menuitem').first().click();
+  await expect(verdict(page)).toContainText('Ana freezes');
+});
+
 test('a message can be dropped by hand', async ({ page }) => {
   await page.goto('did-it-happen.html#14');
   await button(page, 'Send a key').click();
   await button(page, 'Break it yourself').click();
+  await expect(button(page, 'Back to the code')).toBeVisible();
   await expect(caption(page)).toContainText('1 of');
   await page.keyboard.press('ArrowRight');
   await page

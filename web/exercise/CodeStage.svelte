@@ -1,4 +1,4 @@
-<!-- The debugger for one run of the reader's code. If the code held, a fault changes the run's plan. -->
+<!-- The debugger for one run of the reader's code. A fault changes the run's plan. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
   import type { Decision } from '../../core/scenario/decision.ts';
@@ -28,7 +28,9 @@
   const { debugged, run, verdict } = $derived(branches.at(-1) ?? first);
   const { stage, index } = $derived(debugged);
   const targets = $derived(index ? [...index.cast.callers, ...index.cast.others] : []);
-  const canBreak = $derived(first.verdict.verdict === 'holds' && index !== undefined);
+  const canBreak = $derived(index !== undefined);
+  const isUntouched = $derived(canBreak && branches.length === 0);
+  const prompt = 'Step to any moment, then press a card or a message to break something.';
   const debugging = new Debugging(() => debugged);
   untrack(() => debugging.cursor.go(firstStep));
 
@@ -61,8 +63,9 @@
     <div class="said" class:repeated={!canBreak}>
       <CodeVerdict
         {engine}
-        verdict={canBreak && branches.length === 0 ? undefined : verdict}
-        prompt="Step to any moment, then press a card or a message to break something."
+        verdict={isUntouched && verdict.verdict === 'holds' ? undefined : verdict}
+        why={isUntouched ? prompt : undefined}
+        {prompt}
       />
     </div>
     {#if branches.length > 0}

@@ -19,8 +19,9 @@
     preparedSources,
     type StagedOutcome,
   } from './outcome.ts';
+  import RunPreview from './RunPreview.svelte';
 
-  type Pane = 'goal' | 'code' | 'run' | 'calls';
+  type Pane = 'goal' | 'code' | 'run' | 'timeline' | 'calls';
 
   interface Props {
     prepared: PreparedExercise;
@@ -49,31 +50,27 @@
   const narrowScreen = matchMedia('(max-width: 900px)');
   let isNarrow = $state(narrowScreen.matches);
   /** A narrow screen shows one pane at a time. A wide one always shows the goal and the code, beside one of the others. */
-  let chosenPane = $state<Pane>('goal');
+  let chosenPane = $state<Pane>('code');
   let root: HTMLElement;
   let mainButton: HTMLElement;
   const outcome = $derived(
     outcomes[preparedAt] ?? (judged && isSameSource(judged.source, source) ? judged : undefined),
   );
   const holds = $derived(outcome?.verdict.verdict === 'holds');
-  const tabs = $derived<[Pane, string][]>(
-    isNarrow
-      ? [
-          ['goal', 'Goal'],
-          ['code', 'Code'],
-          ['run', 'The run'],
-          ['calls', 'Calls'],
-        ]
-      : [
-          ['run', 'The run'],
-          ['calls', 'What you can use'],
-        ],
-  );
-  const pane = $derived.by((): Pane => {
-    if (isNarrow) return chosenPane === 'run' && !outcome?.run ? 'code' : chosenPane;
-    // While the reader types there is no run to draw, and the calls take its place.
-    return chosenPane === 'calls' || !outcome?.run ? 'calls' : 'run';
+  const edited = $derived(editedLines(source.code, task.start.code));
+  const labels = $derived({
+    goal: 'Goal',
+    code: 'Code',
+    run: 'The run',
+    timeline: 'Timeline',
+    calls: isNarrow ? 'Calls' : 'What you can use',
   });
+  const tabs = $derived<Pane[]>(isNarrow ? ['goal', 'code', 'run', 'timeline', 'calls'] : ['run', 'timeline', 'calls']);
+  const canShow = (id: Pane) => outcome?.run !== undefined || (id !== 'run' && id !== 'timeline');
+  /** While the reader types there is no run to draw, and the calls take its place. */
+  const pane = $derived(
+    ([chosenPane, 'code', 'run'] as const).find((id) => tabs.includes(id) && canShow(id)) ?? 'calls',
+  );
   const action = $derived.by(() => {
     if (engine.progress) return { label: 'Stop', press: () => engine.stop() };
     return outcome?.run
@@ -109,7 +106,7 @@
     engine.stop();
     draft.replace(preparedSources(task)[at]!);
     tried = [...tried, at];
-    if (pane !== 'run') chosenPane = 'code';
+    if (pane !== 'timeline') chosenPane = 'code';
     void tick().then(() => root.querySelector('.changed')?.scrollIntoView({ block: 'nearest' }));
   }
 
@@ -131,26 +128,28 @@
     const found = await engine.run({ id: task.id, source, rematch: outcomes[0]!.run!.plan });
     if (!found) return;
     judged = { ...found, source };
-    chosenPane = found.run && found.verdict.verdict !== 'error' ? 'run' : 'code';
+    chosenPane = 'code';
   }
 
   const play = (plan: RunPlan) => engine.run<StagedOutcome>({ id: task.id, source, plan });
 
-  async function loadStage(): Promise<StagedOutcome | undefined> {
-    engine.stop();
-    try {
-      return { ...outcome!, debugged: { ...(await stages[preparedAt]!()).default, figure: outcome!.run!.figure } };
-    } catch {
-      engine.stop('The steps didn’t load. Try reloading the page.');
-      return undefined;
-    }
+  /** @returns undefined if the download fails, or if typed code has no stage. */
+  async function stageOf({ run, debugged }: CodeOutcome): Promise<CodeOutcome['debugged']> {
+    const loaded = await stages[preparedAt]?.().catch(() => undefined);
+    return loaded ? { ...loaded.default, figure: run!.figure } : debugged;
+  }
+
+  async function loadStage(shown: CodeOutcome): Promise<StagedOutcome | undefined> {
+    const debugged = await stageOf(shown);
+    engine.stop(debugged ? '' : 'The steps didn’t load. Try reloading the page.');
+    return debugged && { ...shown, debugged };
   }
 
   /** @param plan for the engine to run. Without it, the prepared stage is loaded. @param step to open at. */
   async function openStage(plan: RunPlan | undefined, step?: number): Promise<void> {
-    const found = await (plan ? play(plan) : loadStage());
+    const found = await (plan ? play(plan) : loadStage(outcome!));
     if (!found || staged) return;
-    firstStep = step ?? openingStep(found.debugged.stage, editedLines(source.code, task.start.code));
+    firstStep = step ?? openingStep(found.debugged.stage, edited);
     staged = found;
     // So that the browser's Back returns to the code.
     history.pushState(null, '');
@@ -170,12 +169,9 @@
 
 {#snippet tabRow()}
   <div class="tabs row no-print" role="group" aria-label="Show">
-    {#each tabs as [id, label] (id)}
-      <button
-        type="button"
-        aria-pressed={pane === id}
-        disabled={id === 'run' && !outcome?.run}
-        onclick={() => (chosenPane = id)}>{label}</button
+    {#each tabs as id (id)}
+      <button type="button" aria-pressed={pane === id} disabled={!canShow(id)} onclick={() => (chosenPane = id)}
+        >{labels[id]}</button
       >
     {/each}
   </div>
@@ -188,7 +184,13 @@
 {/snippet}
 
 {#if staged}<CodeStage first={staged} {firstStep} {engine} {play} onleave={() => history.back()} />{/if}
-<div class="exercise" data-pane={pane} hidden={staged !== undefined} bind:this={root}>
+<div
+  class="exercise"
+  class:untouched={preparedAt === 0}
+  data-pane={pane}
+  hidden={staged !== undefined}
+  bind:this={root}
+>
   {#if isNarrow}{@render tabRow()}{/if}
   <div class="work stack">
     <div class="task">
@@ -241,9 +243,16 @@
       <ul class="calls muted" aria-label="What you can use" tabindex="0">
         {#each task.calls as [usage, description] (usage)}<li><code>{usage}</code> {description}</li>{/each}
       </ul>
-    {:else if pane === 'run' && outcome?.run}
+    {:else if (pane === 'run' || pane === 'timeline') && outcome?.run && !staged}
       {#if outcome.run.caption}<p class="caption muted">{outcome.run.caption}</p>{/if}
-      <div class="timeline stack"><Figure figure={outcome.run.figure} title="The run of this code" /></div>
+      <div class="picture stack">
+        {#await pane === 'run' && stageOf(outcome) then run}
+          {#if run}{#key run}<RunPreview {run} {edited} code={isNarrow} />{/key}{:else}<Figure
+              figure={outcome.run.figure}
+              title="The run of this code"
+            />{/if}
+        {/await}
+      </div>
     {/if}
     {@render hint()}
     <div class="said">
@@ -260,11 +269,13 @@
       <button type="button" class="strong" class:modest={outcome?.run} bind:this={mainButton} onclick={action.press}
         >{action.label}</button
       >
-      {#if holds}
-        <button type="button" class="quiet link" onclick={() => openStage({ ...outcome!.run!.plan, decisions: [] }, 0)}
-          >Break it yourself</button
+      {#if outcome?.run}
+        <button
+          type="button"
+          class="strong modest"
+          onclick={() => openStage({ ...outcome!.run!.plan, decisions: [] }, 0)}>Break it yourself</button
         >
-      {:else if !outcome?.run}
+      {:else}
         <span class="muted shortcut">Ctrl or ⌘ + Enter in the editor</span>
       {/if}
     </div>
@@ -275,7 +286,7 @@
 <style>
   .exercise:not([hidden]) {
     display: grid;
-    grid-template: 'work result' minmax(0, 1fr) 'exits result' auto / min(50%, 760px) minmax(0, 1fr);
+    grid-template: 'work result' minmax(0, 1fr) 'exits result' auto / min(45%, 760px) minmax(0, 1fr);
     column-gap: 32px;
     height: 100%;
     min-height: 520px;
@@ -364,7 +375,7 @@
       opacity: 0.5;
     }
   }
-  .timeline {
+  .picture {
     flex: 1;
   }
   li + li {
@@ -396,9 +407,13 @@
     .result {
       display: contents;
     }
-    .exercise:not([data-pane='goal']) :is(.task, .links, .hint, .edits .muted),
+    .exercise:not([data-pane='goal']) :is(.links, .hint, .edits .muted),
+    .exercise:not([data-pane='goal'], .untouched[data-pane='code']) .task,
+    [data-pane='code'] .task :global(.say > :not(h2)),
     .exercise:not([data-pane='code']) .editors,
-    .exercise:not([data-pane='run']) .has-run,
+    .exercise:not([data-pane='run'], .untouched[data-pane='code']) .has-run,
+    :is([data-pane='goal'], [data-pane='run']) .said:has(:global([data-verdict])),
+    [data-pane='run'] :is(.edits, .caption),
     [data-pane='calls'] :is(.said, .edits, .actions),
     [data-pane='code'] .said :global(.not-tried),
     .shortcut {
@@ -414,6 +429,16 @@
     .said {
       min-height: 0;
       margin-top: auto;
+    }
+    [data-pane='goal'] .links {
+      margin-bottom: auto;
+    }
+    .actions {
+      column-gap: 6px;
+      .strong {
+        flex: 1;
+        padding: 0;
+      }
     }
     .edits,
     .exits {
@@ -436,17 +461,11 @@
       height: 44px;
     }
   }
-  /* A taller phone has room for the code under the goal. */
-  @media screen and (max-width: 900px) and (min-height: 720px) {
-    .exercise[data-pane='goal'] .work .editors {
-      display: block;
-    }
-  }
   @media print {
     .exercise:not([hidden]) {
       display: block;
     }
-    .timeline {
+    .picture {
       flex: 0 0 300px;
     }
   }

@@ -8,6 +8,7 @@ import type { Exercise } from '../../lessons/kit/exercise/exercise.ts';
 import { judgeInSteps, verdictOfRun } from '../../lessons/kit/exercise/judge.ts';
 import { loadProgram, playExercise } from '../../lessons/kit/exercise/play.ts';
 import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
+import { debuggedExercise } from '../../lessons/kit/exercise/stage.ts';
 import { exerciseFigure } from '../../lessons/kit/exercise/views.ts';
 import { gunzip } from '../gunzip.ts';
 import { nextTask, onJob } from '../worker.ts';
@@ -68,18 +69,23 @@ onJob<EngineJob, EngineReply>(async ({ id, source, plan, rematch }, reply) => {
   if (!source) return warmUp(exercise);
   hasHadCode = true;
   nextSandbox = nextTask().then(open);
+  reply({ runs: 0, part: 0 });
   if (plan) {
-    const { debuggedExercise } = await import('../../lessons/kit/exercise/stage.ts');
-    reply({ runs: 0, part: 0 });
     const run = playExercise(loadProgram(sandbox, exercise, source), plan);
     const debugged = debuggedExercise(exercise, run);
     reply({ verdict: verdictOfRun(exercise, run), run: { plan, figure: debugged.figure }, debugged });
     return;
   }
-  reply({ runs: 0, part: 0 });
   const steps = judgeInSteps(sandbox, exercise, source);
   let step = steps.next();
   for (; !step.done; step = steps.next()) reply(step.value);
   const { verdict, run, caption } = withRematch(step.value, rematch);
-  reply({ verdict, run: run && { plan: run.plan, figure: exerciseFigure(exercise, run), caption } });
+  if (!run) return reply({ verdict });
+  // Runaway code can leave a trace that takes seconds to stage.
+  const debugged = verdict.verdict === 'error' || run.isCutShort ? undefined : debuggedExercise(exercise, run);
+  reply({
+    verdict,
+    run: { plan: run.plan, figure: debugged?.figure ?? exerciseFigure(exercise, run), caption },
+    debugged,
+  });
 });

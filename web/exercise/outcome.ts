@@ -10,6 +10,7 @@ export interface CodeOutcome {
   verdict: ExerciseVerdict;
   /** Absent if the code couldn't run. */
   run?: { plan: RunPlan; figure: Figure; caption?: string | undefined } | undefined;
+  debugged?: DebuggedRun | undefined;
 }
 
 export interface StagedOutcome extends CodeOutcome {

@@ -1,4 +1,4 @@
-/** The stage of an exercise's run. It is apart from the timeline, so that a verdict doesn't wait for its code to load. */
+/** The stage of an exercise's run. */
 
 import { withSpawned } from '../../../core/cast/programs.ts';
 import { wordsOf } from '../../../core/cast/words.ts';

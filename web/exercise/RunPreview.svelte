@@ -1,0 +1,29 @@
+<!-- The judged run on the stage, up to its first harm or its end. -->
+<script lang="ts">
+  import { onMount, untrack } from 'svelte';
+  import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
+  import StagePlayer from '../stage/StagePlayer.svelte';
+  import { createStepper } from '../stage/stepper.svelte.ts';
+  import { openingStep } from './opening-step.ts';
+
+  interface Props {
+    run: DebuggedRun;
+    /** For each line, whether the reader has changed it. The starting code's run doesn't play by itself. */
+    edited: readonly boolean[];
+    /** Lists the code, for when the editor is out of sight. */
+    code: boolean;
+  }
+  const props: Props = $props();
+  const {
+    run: { stage, figure },
+    edited,
+  } = untrack(() => props);
+  const longestPlayMs = 8000;
+  const harm = stage.steps.findIndex(({ isHarm }) => isHarm);
+  const last = harm < 0 ? stage.steps.length - 1 : harm;
+  const stepper = createStepper(() => stage, undefined, edited.includes(true) ? openingStep(stage, edited) : last);
+
+  onMount(() => stepper.playTo(last, longestPlayMs));
+</script>
+
+<StagePlayer {stage} {figure} {stepper} code={props.code} isFolded />
