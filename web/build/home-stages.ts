@@ -1,4 +1,5 @@
 /** The home page's pictures of the stage: its running system before any script has loaded, and the primers' cards. */
+import type { Shape } from '../../core/frame/figure/shape.ts';
 import { elementOf, markupOf } from '../../core/frame/figure/svg.ts';
 import type { StageSize } from '../../core/frame/stage/plan.ts';
 import type { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
@@ -38,9 +39,10 @@ export function primerSvg(root: string, primer: Primer): Markup {
   return markup`<svg class="primer-stage" viewBox="0 0 ${cardRoom.width} ${cardRoom.height}" aria-hidden="true">${trusted(picture)}</svg>`;
 }
 
-function drawn(play: BeatPlay, room: StageSize): string {
-  const elements = stillOf(play, room).shapes.flatMap((shape) =>
-    elementOf(shape, (_, look) => ({ 'data-look': look })),
-  );
+const drawn = (play: BeatPlay, room: StageSize): string => shapesSvg(stillOf(play, room).shapes);
+
+/** @returns the content of an SVG, for a page that has `stageLooks`. */
+export function shapesSvg(shapes: readonly Shape[]): string {
+  const elements = shapes.flatMap((shape) => elementOf(shape, (_, look) => ({ 'data-look': look })));
   return elements.map(markupOf).join('');
 }

@@ -20,6 +20,7 @@ import { mapTargets } from './maps.ts';
 import { type Head, headTags, previewSvg } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
 import { primerBefore, primerTargets } from './primers.ts';
+import { readTargets } from './reading/read-page.ts';
 import { idleDay, lessonPoster, posterSteps, writtenRun } from './runs.ts';
 import { storyTargets } from './stories.ts';
 import { type Targets, targetsFor, type Template } from './target.ts';
@@ -77,6 +78,7 @@ const table: readonly (SinglePage | PageFamily)[] = [
     prerender: 'build',
     targets: (root) => storyTargets(root, (id) => primerBefore(root, id)),
   },
+  { folder: 'read', targets: readTargets },
   { folder: 'primer', budgetBytes: 70_000, prerender: 'build', targets: primerTargets },
   { folder: 'map', budgetBytes: 60_000, targets: mapTargets },
   { folder: 'manual', targets: manualTargets },

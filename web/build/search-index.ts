@@ -6,7 +6,7 @@ import { primers } from '../../lessons/primers.ts';
 import { dataModule } from './deflate.ts';
 import { manualEntries } from './manual/manual-pages.ts';
 import { pages } from './pages.ts';
-import { storyStep } from './stories.ts';
+import { outlineStep } from './reading/outline.ts';
 import type { Targets } from './target.ts';
 import { lessonText, primerText } from './text-files.ts';
 
@@ -27,7 +27,7 @@ export interface SearchEntry {
 /** Makes `import { entries } from 'zootrope:search'` give the search index's entries. @param root the repository. */
 export function searchTargets(root: string): Targets {
   const make = (): string => dataModule(entriesOf(root), 'entries');
-  return { 'zootrope:search': { kind: 'module', needs: lessons.map(storyStep), make } };
+  return { 'zootrope:search': { kind: 'module', needs: lessons.map(outlineStep), make } };
 }
 
 function entriesOf(root: string): SearchEntry[] {

@@ -1,20 +1,19 @@
 import { glossary } from '../../lessons/kit/story/glossary.ts';
-import { exercises } from '../../lessons/exercises.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import type { Primer } from '../../lessons/kit/primer/primer.ts';
 import { primers } from '../../lessons/primers.ts';
 import { cached } from './generator/cache.ts';
 import { readBeats, shownPlay } from './primers.ts';
+import { type OutlineBlock, outlineStep, storyOutline } from './reading/outline.ts';
 import { makeStory, storyStep, withoutLinks } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
-import type { Beat, Snippet } from '../../lessons/kit/story/story.ts';
 
 /** `ID.md` for every lesson and primer, and `llms.txt` with a list of them (https://llmstxt.org). @param root the repository. */
 export function textTargets(root: string): Targets {
   return {
     ...targetsFor(lessons, (lesson) => ({
-      [`${lesson.id}.md`]: { kind: 'file', needs: [storyStep(lesson)], make: () => lessonText(root, lesson) },
+      [`${lesson.id}.md`]: { kind: 'file', needs: [outlineStep(lesson)], make: () => lessonText(root, lesson) },
     })),
     ...targetsFor(primers, (primer) => ({
       [`${primer.id}.md`]: { kind: 'file', make: () => primerText(root, primer) },
@@ -40,8 +39,9 @@ const about = `# Zootrope
 
 /** @returns a lesson as Markdown, filled in with the numbers of its runs. @param root the repository. */
 export function lessonText(root: string, lesson: Lesson): string {
-  const { question, description, path, beats, snippets = [] } = makeStory(root, lesson, 'markdown');
-  const parts = [...beats.flatMap(beatText), ...snippets.flatMap(snippetText)];
+  const story = makeStory(root, lesson, 'markdown');
+  const { question, description, path } = story;
+  const parts = storyOutline(lesson, story).flatMap(blockText).filter(Boolean);
   return [`# ${question}`, `> ${path}. ${description}`, ...parts].join('\n\n') + '\n';
 }
 
@@ -58,48 +58,21 @@ export function primerText(root: string, primer: Primer): string {
   return [`# ${primer.title}`, `> ${primer.question}`, ...parts.filter(Boolean)].join('\n\n') + '\n';
 }
 
-function fenced(lines: readonly string[], language = ''): string {
-  return [`\`\`\`${language}`, ...lines, '```'].join('\n');
-}
+const fenced = (lines: readonly string[]): string => ['```', ...lines, '```'].join('\n');
 
-function snippetText({ library, html, code, ranWith }: Snippet): string[] {
-  return [`### The fix in ${library}`, html, fenced([code]), `Tested with ${ranWith}.`];
-}
-
-function beatText(beat: Beat): string[] {
-  const points = pointsOf(beat).map(([key, text]) => `- **${key}**: ${text}`);
-  return [
-    `## ${beat.heading}`,
-    beat.html,
-    ...(beat.kind === 'fix-it' ? exerciseText(beat.exercise) : []),
-    ...(beat.code ?? []).map(({ lines }) => fenced(lines.map(({ text }) => text))),
-    ...(beat.kind === 'new-case' ? [fenced(beat.lines)] : []),
-    points.join('\n'),
-  ].filter((part) => part !== '');
-}
-
-function exerciseText(id: string): string[] {
-  const { goal, start, edits } = exercises.find((exercise) => exercise.id === id)!;
-  const points = edits.map(({ label, holds, why }) => `- **${label} (${holds ? 'holds' : 'fails'})**: ${why}`);
-  return [`Goal: ${goal}`, fenced([start.code], 'js'), points.join('\n')];
-}
-
-/** What the page shows as buttons, rows or figures. */
-function pointsOf(beat: Beat): (readonly [string, string])[] {
-  switch (beat.kind) {
-    case 'ask':
-    case 'new-case':
-      return beat.choices.map(({ text, right, reply }) => [`${text} (${right ? 'right' : 'wrong'})`, reply]);
-    case 'remedies':
-      return beat.remedies.map(({ name, why, cost }) => [name, why === '' ? cost : `${why} Cost: ${cost}`]);
-    case 'your-turn':
-      return beat.turn.rules.map(({ variant, html }) => [
-        beat.fixes?.find(({ id }) => id === variant)?.name ?? 'The rule',
-        html,
-      ]);
-    case 'compare':
-      return beat.figures.map(({ title, note }) => [title, note]);
-    default:
+function blockText(block: OutlineBlock): string[] {
+  switch (block.is) {
+    case 'beat':
+      return [`## ${block.beat.heading}`, block.beat.html];
+    case 'paragraph':
+      return [[block.label && `**${block.label}**`, block.text, block.html].filter(Boolean).join(' ')];
+    case 'stops':
+      return [block.html.map((text, at) => `${at + 1}. ${text}`).join('\n')];
+    case 'code':
+      return [fenced(block.lines)];
+    case 'stage':
       return [];
+    case 'folded':
+      return [`### ${block.summary}`, ...block.blocks.flatMap(blockText)];
   }
 }

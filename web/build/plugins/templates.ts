@@ -18,6 +18,7 @@ export function readTemplate(root: string, folder: string): string {
   const html = readFileSync(`${root}/web/pages/${folder}/page.html`, 'utf8');
   if (html.startsWith('<!doctype')) return fillTemplate(html, { site });
   const [, head = '', body] = /^(?:<head>(.*?)<\/head>)?(.*)$/s.exec(html)!;
+  const script = `/pages/${folder}/main.ts`;
   return `<!doctype html>
 <html lang="en">
   <head>
@@ -25,7 +26,7 @@ export function readTemplate(root: string, folder: string): string {
     <link rel="stylesheet" href="/style/story.css" />
     <link rel="stylesheet" href="/style/site.css" />
     ${head}
-    <script type="module" src="/pages/${folder}/main.ts"></script>
+    ${existsSync(`${root}/web${script}`) ? `<script type="module" src="${script}"></script>` : ''}
   </head>
   <body>${header} ${body}</body>
 </html>`;
@@ -56,7 +57,7 @@ export function templates(root: string): Plugin {
 }
 
 /** These templates have many pages, or few visits begin on them. A copy of the styles in each would add 900 kB to the package. */
-const withLinkedStyles = ['story', 'manual', 'workshop', 'map', 'glossary', 'locks', 'course', 'gateway'];
+const withLinkedStyles = ['story', 'read', 'manual', 'workshop', 'map', 'glossary', 'locks', 'course', 'gateway'];
 
 const styleLink = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g;
 

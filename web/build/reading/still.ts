@@ -1,0 +1,34 @@
+import { describeStage } from '../../../core/frame/stage/describe.ts';
+import { pacingOf } from '../../../core/frame/stage/pacing.ts';
+import { pictureOf } from '../../../core/frame/stage/picture.ts';
+import { planStage } from '../../../core/frame/stage/plan.ts';
+import { momentOf } from '../../../core/frame/stage/playback.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import { storyStage } from '../../../lessons/kit/stage.ts';
+import type { StagedBeat } from '../../../lessons/kit/story/story.ts';
+import { takeWords } from '../../../lessons/kit/story/take.ts';
+import { type Markup, markup, responsiveSvg } from '../../html.ts';
+import { shapesSvg } from '../home-stages.ts';
+import { simulatorFor } from './outline.ts';
+
+/** Draws a beat's stage at its last stop. The opener's is drawn at its first, while the system is still at work. */
+export function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): Markup {
+  const simulate = simulatorFor(lesson);
+  const { variant, knobs, stops, until } = takeWords(lesson, script, script.shown, simulate);
+  const stage = storyStage(lesson, simulate(variant, knobs), { speed: script.speed });
+  const pacing = pacingOf(stage, script.speed);
+  const stop = number === 0 ? 0 : stops.length - 1;
+  const position = pacing.positionAt(pacing.screenMsAt(stops[stop] ?? until));
+  const code = show === 'code' || show === 'chart';
+  const plans = {
+    wide: planStage(stage, { width: 720, height: code ? 470 : 330 }, { code }),
+    small: planStage(stage, { width: 328, height: code ? 430 : 330 }, { code }),
+  };
+  const description = describeStage(stage, momentOf(stage, position).now).join(' ');
+  const drawings = responsiveSvg(plans, description, (plan) =>
+    shapesSvg(pictureOf(stage, plan, position, open).shapes),
+  );
+  return markup`<figure>${drawings}<figcaption class="muted">
+    ${stops.length > 1 && `At step ${stop + 1}. `}<a class="no-print" href="./${lesson.id}.html#${number}">Watch it run</a>
+  </figcaption></figure>`;
+}
