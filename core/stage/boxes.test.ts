@@ -47,7 +47,7 @@ describe('a lock', () => {
     expect(znodes.map(({ status }) => at(status, 2000)?.text)).toEqual(['Ana’s, and first', 'Bo’s', 'Cleo’s']);
     expect(at(boxIn(stage, 'card', 'cleo').status, 4100)).toMatchObject({ tone: 'waits', isFalse: true });
     expect(isEverFalse(boxIn(stage, 'card', 'ana').status)).toBe(false);
-    expect(last(partIn(stage, 'resource', 'value').value)).toMatchObject({ text: '9, not 8', tone: 'harm' });
+    expect(last(partIn(stage, 'resource', 'page').value)).toMatchObject({ text: '9, not 8', tone: 'harm' });
     expect(sessions).toEqual([]);
   });
 
@@ -65,7 +65,7 @@ describe('a lock', () => {
   test('the padlock follows the truth, and each write names its writer', () => {
     const stage = stageOf(twoHolders);
     expect([3000, 13_000, 22_015].map((atMs) => at(stage.lock!.holder, atMs))).toEqual(['ana', 'bo', null]);
-    expect(partIn(stage, 'resource', 'value').value.map(([, , { by }]) => by)).toEqual([undefined, 'bo', 'ana']);
+    expect(partIn(stage, 'resource', 'page').value.map(([, , { by }]) => by)).toEqual([undefined, 'bo', 'ana']);
   });
 
   test('a run with several locks has no padlock', () => expect(stageOf(whichLock).lock).toBeUndefined());
@@ -73,12 +73,11 @@ describe('a lock', () => {
   test('a fencing token keeps a false belief from doing harm', () => {
     const stage = stageOf(twoHolders, 'corrected');
     expect(boxIn(stage, 'card', 'ana').status.map(([, , { tone }]) => tone)).not.toContain('harm');
-    const newest = boxIn(stage, 'panel', 'resource').parts[1] as Extract<StagePart, { is: 'value' }>;
-    expect(newest.value.map(([, , { text, note }]) => [text, note])).toEqual([
-      ['newest = 0', undefined],
-      ['newest = 2', undefined],
-      ['newest = 2', '1 < 2: refused'],
-    ]);
+    const { fence, refusal, value } = partIn(stage, 'resource', 'page');
+    expect(fence!.map(([, , highest]) => highest)).toEqual([0, 2]);
+    expect(last(refusal)).toEqual({ by: 'ana', token: 1 });
+    expect(last(value)).toMatchObject({ by: 'bo', note: 'as of 12 s' });
+    expect(stage.lock!.tokens!.map(last)).toEqual([1, 2]);
   });
 
   test('in a recording, a znode goes only when a client is told, and a session has no countdown', () => {
@@ -216,7 +215,9 @@ describe('what a library does by itself', () => {
     const { parts, line, listing } = boxIn(stageOf(deadHolder), 'card', 'ana');
     const [part] = parts;
     if (part?.is !== 'heartbeats') throw new Error('no heartbeats are shown');
-    expect([5000, 17_000, 66_000].map((ms) => valueAt(part.count, instantAt(ms)))).toEqual([0, 4, null]);
+    expect([5000, 17_000].map((ms) => at(part.beats, ms))).toEqual([1, 5]);
+    expect(last(part.beats)).toBe(at(part.beats, 65_000));
+    expect([60_000, 66_000].map((ms) => at(part.work, ms)?.hungMs)).toEqual([5000, undefined]);
     expect(valueAt(line, instantAt(60_000))).toBe(listing.blame?.line);
   });
 });
@@ -227,10 +228,11 @@ test('a store shows which stamps it compared, and is blamed only if the last wri
   expect(stages.map((stage) => boxIn(stage, 'panel', 'store').listing?.blame?.line)).toEqual([undefined, 0]);
 });
 
-test('a lock service says that the previous lock expired, unless it was released', () => {
-  const lockAt = (id: string, atMs: number) => at(partIn(stageOf(whichLock, id), id, 'value').value, atMs);
-  expect(lockAt('etcd', 11_000)).toMatchObject({ text: 'Bo’s lock', note: 'Ana’s expired' });
-  expect(lockAt('postgres', 33_000)).not.toHaveProperty('note');
+test('while its holder hangs, only a lock that nothing renews runs down', () => {
+  const stage = stageOf(whichLock, 'hung');
+  const parts = ['redis', 'etcd', 'kubernetes', 'postgres'].map((id) => partIn(stage, id, 'countdown'));
+  expect(parts.map(({ holder }) => at(holder!, 12_000))).toEqual(['bo', 'ana', 'ana', 'ana']);
+  expect(parts.map(({ endsMs }) => at(endsMs, 9000) !== at(endsMs, 1000))).toEqual([false, true, true, false]);
 });
 
 test('a registration is blamed for the line that loses its znode, and its fix for none', () => {

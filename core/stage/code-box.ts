@@ -36,7 +36,7 @@ export function listingsOf(run: Run): NamedListing[] {
   return listed.flatMap((role) => {
     const { id, name, kind, tier } = role;
     const members = kind === 'crowd' ? role.members.slice(0, 1) : role.members;
-    const own = () => listingOf(programOf(members, run, roles), run);
+    const own = () => listingOf(programOf(members, run, roles, run.whoIs), run);
     const listing = tier === 'code' ? shown([own()], members, run, roles, false) : panelCode(role, run);
     return listing ? [{ id, name, ...listing }] : [];
   });
@@ -59,7 +59,7 @@ export function stageCode({ trace, baseline, language }: Pick<Run, 'trace' | 'ba
 }
 
 function cardCode(feed: Feed, role: BoxRole, run: CodeCast, roles: readonly BoxRole[]): ReturnType<StageCode['card']> {
-  const program = programOf(role.members, run, roles);
+  const program = programOf(role.members, run, roles, run.whoIs);
   const listing = listingOf(program, run);
   const [line, timer] = [openTrack(feed, -1), openTrack<Interval | null>(feed, null)];
   positionsOf(feed, program, listing).forEach((position) => {

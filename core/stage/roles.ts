@@ -43,7 +43,7 @@ export function rolesOf(cast: Cast): BoxRole[] {
     machines.every((machine) => copied.has(machine)) && stemOf(id) !== id && byId.has(stemOf(id));
   const merged = new Map<string, Player & { members: string[] }>();
   for (const player of players) {
-    const id = isCopy(player) ? stemOf(player.id) : player.id;
+    const id = isCopy(player) || stemOf(player.id) === cast.scene?.cluster ? stemOf(player.id) : player.id;
     const group = merged.get(id) ?? { id, machines: [], members: [] };
     group.machines = [...new Set([...group.machines, ...player.machines])];
     group.members.push(player.id);

@@ -54,6 +54,7 @@ export default lesson({
     isHung(knobs) && knobs.killedAfterMs > 0 ? [kill(knobs.atMs + knobs.killedAfterMs)] : faults(knobs),
   script,
   names: { resource: 'the report' },
+  scene: { omits: ['recipe'], hanging: ['ana', 'bo'], wires: ['ana', 'bo'].map((who) => [who, 'resource']) },
   events: {
     'ana-hangs': hears('ana/caller', 'hang'),
     'ana-is-still-heard': { find: (trace) => heartbeatWhileHung(trace, 'ana') },

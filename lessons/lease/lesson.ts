@@ -80,7 +80,7 @@ export default lesson({
   question: 'Her clock says the lease has one second left. May she write?',
   path: 'Agreement and time',
   vantage: 'omniscient',
-  names: { grantor: 'the server' },
+  names: { grantor: 'the server', node: '3 replicas' },
   knobs,
   cast: workers(naive),
   starts: { ana: asksMs, bo: 3000 },
@@ -92,6 +92,7 @@ export default lesson({
     ...(frozenMs > 0 ? [{ type: 'pause' as const, process: 'ana', fromMs: 7500, toMs: 7500 + frozenMs }] : []),
   ],
   endMs: 30_000,
+  scene: { code: ['ana'], cluster: 'node', wires: [['bo', 'resource']] },
   events: {
     'ana-asks': emits('ana/caller', 'acquire'),
     'ana-has-the-lease': emits('ana/lock', 'held'),

@@ -65,6 +65,7 @@ export default lesson({
   faults: ({ silentFromMs, silenceMs }) => [
     { type: 'pause', process: 'ana', fromMs: silentFromMs, toMs: silentFromMs + silenceMs },
   ],
+  scene: { omits: ['recipe'], hanging: ['ana', 'bo'] },
   events: {
     'late-write': writtenLate('ana', 'bo'),
     'write-refused': refused('ana'),

@@ -24,6 +24,7 @@ export default lesson({
   faults: (knobs) => chosenFault(knobs).faults,
   endMs: 75_000,
   names: { resource: 'the report' },
+  scene: { hanging: ['ana', 'bo'] },
   events: {
     ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, emits(`bo/${id}/lock`, 'held')])),
     'redis-expires': emits('redis', 'ended'),

@@ -12,6 +12,8 @@ import {
 } from './call-words.ts';
 import { nameOf } from '../../text/names.ts';
 import { clockWords } from './clock-words.ts';
+import { timeLeftMs } from './draw-lease.ts';
+import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
 import { hasHappened, type Instant, valueAt } from './track.ts';
@@ -121,7 +123,6 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       return shelf ? `${text}, and ${shelf.real} on the shelf` : text;
     }
     case 'clock':
-    case 'countdown':
       return clockWords(part, now)[0];
     case 'entries': {
       const latest = part.entries.filter(({ from }) => hasHappened(from, now)).slice(-4);
@@ -168,7 +169,16 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       return draft ? `has ${draft.isOld ? 'an old' : 'a'} copy with ${describeLines(draft.writers)}` : undefined;
     }
     case 'heartbeats':
-      return valueAt(part.count, now) === null ? undefined : `another thread runs ${part.code}`;
+      return `has sent ${counted(valueAt(part.beats, now) ?? 0, 'heartbeats')}`;
+    case 'page':
+      return describePage(part, now);
+    case 'countdown': {
+      const [leftMs, holder] = [timeLeftMs(part, now), valueAt(part.holder ?? [], now)];
+      const term = leftMs !== undefined && `${seconds(leftMs)} left ${part.label}`;
+      return [holder && `held by ${nameOf(holder)}`, term].filter(Boolean).join(', ');
+    }
+    case 'rounds':
+      return `${counted(Math.max(...part.logs.map((log) => valueAt(log, now)?.length ?? 0)), 'rounds')} of consensus`;
     case 'gauge':
       return `${formatCount(valueAt(part.used, now) ?? 0)} of ${formatCount(part.limit)} ${part.label}`;
     case 'queue':
@@ -176,6 +186,12 @@ function describePart(part: StagePart, now: Instant): string | undefined {
     default:
       return `${formatCount(valueAt(part.count, now) ?? 0)} ${part.label}`;
   }
+}
+
+function describePage({ name, value, fence, refusal }: StagePart & { is: 'page' }, now: Instant): string {
+  const [page, refused] = [valueAt(value, now), valueAt(refusal, now)];
+  const checks = [fence && `highest token ${valueAt(fence, now)}`, refused && `${nameOf(refused.by)} was refused`];
+  return [name, page?.text, page?.note, ...checks].filter(Boolean).join(', ');
 }
 
 function describeLines(writers: readonly string[]): string {

@@ -1,6 +1,7 @@
 import { type Box, textWidth } from '../figure/shape.ts';
 import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
 import { drawPart } from './draw-parts.ts';
+import { drawLowPulse } from './draw-pulse.ts';
 import { markOf } from './pen.ts';
 import { partInWire, partsInBox, stack } from './plan-across.ts';
 import { divide } from './plan.ts';
@@ -12,7 +13,7 @@ import { valueAt } from './track.ts';
 /** A person or a process: its mark and name, its thing, and what it believes. */
 export function drawCard(scene: Scene, card: CardBox): void {
   const { stage, plan } = scene;
-  const { body, foot } = roomsOf(scene, card);
+  const { head, body, foot } = roomsOf(scene, card);
   const parts = partsInBox(stage, card, plan.isAcross);
   const hasPortrait = parts.length === 0 && body.height >= 40;
   drawPlate(
@@ -30,6 +31,8 @@ export function drawCard(scene: Scene, card: CardBox): void {
   );
   if (body.width > 0 || parts[0]?.is === 'draft')
     for (const [index, part] of parts.entries()) drawPart(scene, part, rooms[index]!);
+  if (!plan.isAcross && card.parts[0]?.is === 'heartbeats')
+    drawLowPulse(scene, card.parts[0], frameOf(scene, card.id), head);
   const status = valueAt(card.status, scene.now);
   const [x, y] = centreOf(foot);
   // Only words that can't be shortened enough may reach into the card's padding.

@@ -1,18 +1,15 @@
 /** The code under the system. Each listing is drawn once, with the marks of those who run it at their lines. */
 import { type Box, textWidth } from '../figure/shape.ts';
 import { blameNow, codeWidthOf, drawBlameNote, drawCode, drawHighlight } from './draw-listing.ts';
-import { drawPart } from './draw-parts.ts';
 import { markOf } from './pen.ts';
 import {
   type CodeOwner,
   codeWidth,
   gutter,
   hasNoteRow,
-  hasThread,
   loosestLine,
   type PlannedListing,
   rowCount,
-  threadHeight,
   titleHeight,
 } from './plan-code.ts';
 import { clamp, drawMeter, drawTag, inset, type Scene, tagWidth, writeFitting } from './scene.ts';
@@ -74,11 +71,7 @@ function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
 /** Draws what surrounds the lines. @returns the room for them. */
 function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, frame: Box): Box {
   scene.pen.rect('listing', inset(frame, 0.5), 10);
-  const [thread] = owners.flatMap((box) =>
-    box.kind === 'card' ? box.parts.filter(({ is }) => is === 'heartbeats') : [],
-  );
-  const bottom = frame.y + frame.height - 2 - (owners.some(hasThread) ? threadHeight : 0);
-  if (thread) drawPart(scene, thread, inset({ ...frame, y: bottom - 2, height: threadHeight }, gutter, 0));
+  const bottom = frame.y + frame.height - 2;
   const spare = bottom - frame.y - rowCount(owners, frame.width) * 17;
   const top = frame.y + (spare < titleHeight ? 2 : titleHeight + Math.min(10, spare / 12));
   const same = owners.filter(({ listing }) =>

@@ -22,6 +22,9 @@ export function drawLock(scene: Scene, lock: StageLock): void {
     // The status of a reader's code stands still while it is frozen, and so never turns false.
     const claims = belief?.isFalse ?? (belief?.tone === 'holds' && valueAt(condition, now) === 'frozen');
     if (claims && id !== holder) draw(scene, at, radius, belief?.tone === 'harm' ? 'harm' : 'waits', 'ghost');
+    const token = valueAt(lock.tokens?.[lock.contenders.indexOf(id)] ?? [], now);
+    if (token !== undefined && belief?.belief)
+      pen.text(`strong ${belief.tone}`, [at[0] - radius - 2, at[1] + 1], `#${token}`, radius > 11 ? 17 : 13, 'end');
   }
   // A znode that its owner has forgotten blocks the line, but nobody has the lock in hand.
   const owner = cards.find(({ id }) => id === holder);

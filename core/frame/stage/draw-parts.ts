@@ -1,9 +1,11 @@
 import { formatCount } from '../../text/count.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
 import { line, type Point, rect } from '../figure/sheet.ts';
-import { drawCode } from './draw-listing.ts';
-import { drawDraft, drawReport, drawWrites } from './draw-report.ts';
 import { drawPrice, drawStock } from './draw-goods.ts';
+import { drawDraft, drawReport } from './draw-report.ts';
+import { drawCountdown, drawRounds } from './draw-lease.ts';
+import { drawStoredPage } from './draw-page.ts';
+import { drawPulse } from './draw-pulse.ts';
 import { drawPatience } from './draw-session.ts';
 import { type ClockPart, clockWords, readingOf } from './clock-words.ts';
 import { stack } from './plan-across.ts';
@@ -13,24 +15,14 @@ import { drawOutcomes } from './draw-pool.ts';
 import { drawRetries, drawTries } from './draw-tries.ts';
 import { drawQueue, drawSlots, drawThreads } from './draw-work.ts';
 import { divide } from './plan.ts';
-import {
-  arrowhead,
-  baseline,
-  clamp,
-  drawMeter,
-  drawTag,
-  middleOf,
-  type Scene,
-  tagWidth,
-  writeFitting,
-} from './scene.ts';
+import { baseline, clamp, drawMeter, drawTag, middleOf, type Scene, tagWidth, writeFitting } from './scene.ts';
 import type { PartOf, StageEntry, StagePart, Status } from './stage.ts';
 import { hasHappened, valueAt } from './track.ts';
 
 /** @param columns where the wire of each attempt ends, if a call has several. */
 export function drawPart(scene: Scene, part: StagePart, room: Box, columns: readonly Box[] = []): void {
   if (part.is === 'value') drawValue(scene, part, room);
-  else if (part.is === 'clock' || part.is === 'countdown') drawClock(scene, part, room);
+  else if (part.is === 'clock') drawClock(scene, part, room);
   else if (part.is === 'entries') drawEntries(scene, part, room, columns);
   else if (part.is === 'slots') drawSlots(scene, part, room);
   else if (part.is === 'threads') drawThreads(scene, part, room);
@@ -47,25 +39,16 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'patience') drawPatience(scene, part, room);
   else if (part.is === 'report') drawReport(scene, part, room);
   else if (part.is === 'draft') drawDraft(scene, part, room);
-  else if (part.is === 'heartbeats') drawHeartbeats(scene, part, room);
+  else if (part.is === 'heartbeats') drawPulse(scene, part, room);
+  else if (part.is === 'page') drawStoredPage(scene, part, room);
+  else if (part.is === 'countdown') drawCountdown(scene, part, room);
+  else if (part.is === 'rounds') drawRounds(scene, part, room);
   else drawCount(scene, part, room);
-}
-
-/** A second thread, with a marker of its own. */
-function drawHeartbeats(scene: Scene, part: PartOf<'heartbeats'>, { x, y, width }: Box): void {
-  const count = valueAt(part.count, scene.now);
-  const news = count === null ? 'stopped' : count ? `${count} sent since the hang` : undefined;
-  const texts = [news && `library’s thread: ${news}`, 'library’s thread'];
-  line(scene, 'wire dotted', [x, y + 3], [x + width, y + 3]);
-  writeFitting(scene, texts, [x, baseline(y + 15, 13)], { look: '', size: 13, width });
-  drawCode(scene, { text: part.code }, [x, y + 33], width + 12, count === null ? '' : 'ink');
-  if (count !== null) arrowhead(scene, 'solid holds', [0, y + 33], [x - 3, y + 33], 8);
 }
 
 function drawValue(scene: Scene, part: PartOf<'value'>, room: Box): void {
   const value = valueAt(part.value, scene.now);
   if (!value) return;
-  if (value.by !== undefined) return drawWrites(scene, part, room);
   const shelf = valueAt(part.shelf ?? [], scene.now);
   if (shelf) return drawShelf(scene, shelf, room);
   if (room.height > 60) return drawTallValue(scene, value, room);

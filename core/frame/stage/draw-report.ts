@@ -1,4 +1,4 @@
-/** Sheets of paper whose lines carry their writers' marks: a report, a worker's copy of it, and a store's last writes. */
+/** Sheets of paper whose lines carry their writers' marks: a report, and a worker's copy of it. */
 import { counted } from '../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
@@ -16,7 +16,7 @@ import {
   writeFitting,
 } from './scene.ts';
 import type { StagePart } from './stage.ts';
-import { indexAt, valueAt } from './track.ts';
+import { valueAt } from './track.ts';
 
 interface Row {
   /** Absent in a row that continues the one above. */
@@ -77,26 +77,6 @@ export function drawPage({ pen, stage }: Scene, [x, y]: Point, radius: number, t
     pen.line(`line thinly ${tone}`, [x - half + 4, y + dy], [x + half - 4, y + dy]);
 }
 
-/** A stored value under the one that it has replaced, which is struck out. */
-export function drawWrites(scene: Scene, { value }: StagePart & { is: 'value' }, room: Box): void {
-  const index = indexAt(value, scene.now);
-  const [before, { by, text, tone }] = [value[index - 1]?.[2], value[index]![2]];
-  const isHarm = tone === 'harm';
-  // The mark already says whose it is.
-  const wordings = (words: string) => [words, words.replace(/^\S+’s /, '')];
-  const rows: Row[] = [{ by: by!, texts: wordings(text), tone: isHarm ? 'harm' : 'ink' }];
-  if (before?.by) rows.unshift({ by: before.by, texts: wordings(before.text), tone: 'done', isStruck: true });
-  const isTall = room.height >= 56;
-  const paper = isTall ? inset(room, 0, Math.max(0, room.height - 36 * rows.length) / 2) : room;
-  const [width, height] = isTall ? [paper.width, paper.height / rows.length] : [room.width / rows.length, room.height];
-  if (isTall) scene.pen.rect('paper', paper, 4);
-  if (!isTall && width < 100) return drawRow(scene, rows.at(-1)!, room, 8);
-  for (const [nth, row] of rows.entries()) {
-    const [x, y] = isTall ? [paper.x, paper.y + nth * height] : [paper.x + nth * width, paper.y];
-    drawRow(scene, row, { x, y, width, height }, 8);
-  }
-}
-
 /** The last rows that fit: one under the other, or side by side in a low room. */
 function drawSheet(scene: Scene, rows: readonly Row[], room: Box, caption: string, tone?: string): void {
   const { pen } = scene;
@@ -127,16 +107,11 @@ function drawRow(scene: Scene, { by, tone = 'ink', texts, isStruck, share = 1 }:
   const [x, y] = [cell.x + radius * 1.6, centreOf(cell)[1]];
   const left = by === undefined && cell.width < 90 ? cell.x + 5 : x + radius * 1.6;
   const width = cell.x + cell.width - left - 3;
-  if (isStruck && tone !== 'done') pen.rect(`tint ${tone}`, inset(cell, 2, 1), 3);
+  if (isStruck) pen.rect(`tint ${tone}`, inset(cell, 2, 1), 3);
   if (by !== undefined) pen.mark(markOf(stage, by), [x, y], radius, tone);
   const size = radius > 8 ? 15 : 13;
   if (texts) {
-    const used = writeFitting(scene, texts, [left, baseline(y, size)], {
-      look: tone === 'done' ? 'ink' : `strong ${tone}`,
-      size,
-      width,
-    });
-    if (tone === 'done') pen.line('line thinly', [left, y], [left + used * 0.88, y]);
+    writeFitting(scene, texts, [left, baseline(y, size)], { look: `strong ${tone}`, size, width });
   } else if (width * share > 12) {
     const waves = 't5 0'.repeat(Math.floor((width * share) / 5) - 2);
     pen.path(`line round thinly ${tone}`, `M${Math.round(left + 1)} ${Math.round(y)}q2.5 -5 5 0${waves}`);

@@ -33,6 +33,7 @@ export function suitsAcross(stage: Stage): boolean {
   const columns = columnsOf(stage);
   const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
   const mostBeside = (box: StageBox) => {
+    if (box.kind === 'panel' && box.parts[0]?.is === 'countdown') return 4;
     if (box.kind === 'zookeeper')
       return box.servers.length > 0 ? 0 : stage.boxes.some(({ kind }) => kind === 'crowd') ? 2 : 1;
     return box.kind === 'card' && partsInBox(stage, box).length === 0 ? 4 : 2;
@@ -50,10 +51,12 @@ export function partInWire({ boxes }: Stage, box: StageBox): StagePart | undefin
   return isAlone && box.kind === 'card' ? box.parts.find(({ is }) => is === 'breaker') : undefined;
 }
 
-/** A library's thread is drawn with the code. */
+/** In rows, a card's heartbeats take no room of their own. */
 export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StagePart[] {
   const inWire = isAcross ? partInWire(stage, box) : undefined;
-  return box.kind === 'card' ? box.parts.filter((part) => part.is !== 'heartbeats' && part !== inWire) : [];
+  return box.kind === 'card'
+    ? box.parts.filter((part) => (isAcross || part.is !== 'heartbeats') && part !== inWire)
+    : [];
 }
 
 /** A breaker's window runs under all the columns. */

@@ -22,8 +22,6 @@ export interface CodePlan {
 export const codeAdvance = 0.56;
 /** From a listing's edge to its code: room for one person's mark. */
 export const gutter = 26;
-/** The height of a library's own thread, under the code. */
-export const threadHeight = 40;
 export const titleHeight = 22;
 export const loosestLine = 26;
 const [gap, tallestStack, widestListing] = [6, 250, 560];
@@ -67,14 +65,10 @@ export function rowCount(owners: readonly CodeOwner[], width: number): number {
   return shownLineCount(owners[0]!.listing) + Number(hasNoteRow(owners, width));
 }
 
-export function hasThread(box: StageBox): boolean {
-  return box.kind === 'card' && box.parts.some(({ is }) => is === 'heartbeats');
-}
-
 /** Puts the listings side by side if they fit, or else under each other. Failing that, those of the cards take turns. */
 export function planCode(groups: readonly CodeOwner[][], width: number, isPhone: boolean): CodePlan {
   const heightOf = (owners: readonly CodeOwner[], line = 17, within = width) =>
-    rowCount(owners, within) * line + (isPhone ? 4 : titleHeight + 8) + (owners.some(hasThread) ? threadHeight : 0);
+    rowCount(owners, within) * line + (isPhone ? 4 : titleHeight + 8);
   const each = Math.min(widestListing, (width + gap) / groups.length - gap);
   if (groups.length < 2 || groups.every((owners) => codeWidth(owners) <= each)) {
     const left = (width + gap - groups.length * (each + gap)) / 2;

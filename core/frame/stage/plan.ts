@@ -217,6 +217,8 @@ const partWeights: Record<StagePart['is'], number> = {
   report: 5,
   draft: 4,
   heartbeats: 4,
+  page: 3,
+  rounds: 5,
   count: 1.5,
   bills: 5,
   outcomes: 2,

@@ -33,6 +33,8 @@ export interface StageLock {
   holder: Track<string | null>;
   contenders: string[];
   isLead?: boolean;
+  /** Each contender's fencing token, if a store checks them. */
+  tokens?: Track<number>[];
 }
 
 export type StageBox = ZooKeeperBox | PanelBox | CardBox | CrowdBox;
@@ -157,13 +159,34 @@ export type StagePart =
    */
   | {
       is: 'value';
-      value: Track<Status & { note?: string; /** The card that wrote it. */ by?: string }>;
+      value: Track<Status & { note?: string }>;
       shelf?: Track<{ counted: number; real: number }>;
     }
   /** A wall clock that is this far ahead: `Bo’s clock: 3 s`. */
   | { is: 'clock'; label: string; offsetMs: number }
-  /** A term that runs out, or null while there is none: `1 s left by Ana’s clock`. */
-  | { is: 'countdown'; label: string; termMs: number; endsMs: Track<number | null> }
+  /** A store that workers overwrite. `fence` is the highest token that it has seen, if it checks them. `name` tells it from others in its box. */
+  | {
+      is: 'page';
+      name?: string;
+      value: Track<StagePage>;
+      fence?: Track<number>;
+      refusal: Track<{ by: string; token?: number } | null>;
+    }
+  /**
+   * A term that runs out, or null while there is none: `1 s left by Ana’s clock`. A card's has an `owner`, and a server's a `holder`.
+   * Without `termMs`, the lock lasts as long as a connection.
+   */
+  | {
+      is: 'countdown';
+      label: string;
+      short?: string;
+      termMs?: number;
+      endsMs: Track<number | null>;
+      owner?: string;
+      holder?: Track<string | null>;
+    }
+  /** The requests in each replica's log. */
+  | { is: 'rounds'; logs: Track<string[]>[] }
   /** What it has done, such as charges or sales. The latest that fit are drawn. */
   | { is: 'entries'; entries: StageEntry[] }
   /** A ring for each worker, and the calls that wait for one. Without a `count`, it serves any number at once. `capacity` is in calls a second. */
@@ -200,8 +223,13 @@ export type StagePart =
   | { is: 'report'; sheet: Track<ReportSheet> }
   /** A worker's copy of a report, while it has one. An old one that it has sent stays until its next run. */
   | { is: 'draft'; owner: string; editMs: number; sheet: Track<DraftSheet | null> }
-  /** The thread that keeps a client's session or lock alive, and how many heartbeats have arrived since its work hung. Null while it is stopped. */
-  | { is: 'heartbeats'; code: string; count: Track<number | null> }
+  /** A holder's job, beside a count of the heartbeats or renewals that another thread has sent. */
+  | {
+      is: 'heartbeats';
+      owner: string;
+      beats: Track<number>;
+      work: Track<{ fromMs: number; toMs: number; hungMs?: number } | null>;
+    }
   /** A number and its label: `45 refused`. It takes its tone once it is above 0. */
   | { is: 'count'; label: string; tone: Tone; count: Track<number> };
 
@@ -216,6 +244,13 @@ export interface StockCount {
 
 /** When a connected client will hang up unless ZooKeeper answers, or else the state of its session. */
 export type Patience = number | 'connecting' | 'connected' | 'suspended' | 'expired' | 'closed';
+
+export interface StagePage extends Status {
+  /** The card that wrote it. */
+  by?: string;
+  /** When its writer began the work: `as of 12 s`. */
+  note?: string;
+}
 
 /** A line is known by its writer. */
 export interface ReportSheet {

@@ -10,9 +10,10 @@ import { derived, latest, merged, trackOf } from '../fold.ts';
 import type { BoxRole, PartBuilder } from '../roles.ts';
 import { beliefOf, beliefWords } from './belief.ts';
 import { callerOf } from './callers.ts';
-import { countdownPart, wallClockPart } from './clocks.ts';
+import { wallClockPart } from './clocks.ts';
 import { deathsOf } from './condition.ts';
 import { copyOf } from './copies.ts';
+import { leaseParts } from './leases.ts';
 import { libraryParts } from './library.ts';
 import { sessionStatusOf } from './patience.ts';
 import { draftParts } from './report.ts';
@@ -37,7 +38,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   appender: draftParts,
   follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
   clock: (_feed, _cast, member, { name }) => [wallClockPart(member, name)],
-  lease: (feed, _cast, member, { name }) => [countdownPart(feed, member, 'restOfLease', name)],
+  lease: leaseParts,
 };
 
 /** Machines that say more about a process than those around them, the most telling first. */

@@ -1,23 +1,22 @@
 /** What a card's client library does by itself, in the runs where that matters. */
 
-import { isInState, type Step } from '../../facts/steps.ts';
-import type { StagePart, Status } from '../../frame/stage/stage.ts';
-import type { LockClientInput } from '../../machines/lock-service/lock-client.ts';
+import type { PartOf, StagePart, Status } from '../../frame/stage/stage.ts';
 import { formatDuration } from '../../text/duration.ts';
-import type { Feed, Stream } from '../../trace/feed.ts';
+import type { Feed } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import { pingXid } from '../../zk/messages.ts';
 import type { Cast, Member } from '../cast.ts';
-import { derived, keptIf, latest, openTrack, put, totalOf, trackOf } from '../fold.ts';
+import { latest, openTrack, put, totalOf } from '../fold.ts';
 import { tickerOf } from './clocks.ts';
-import { conditionOf, deathsOf } from './condition.ts';
+import { killsOf } from './condition.ts';
 import { harmsOf, toneOfKind } from './harmed.ts';
 import { patienceParts } from './patience.ts';
-import { sessionOwnersOf } from './sessions.ts';
 
 export function libraryParts(feed: Feed, cast: Cast, who: string, members: readonly Member[]): StagePart[] {
   const session = members.find(({ machine }) => machine === 'session');
-  if (!session) return renewals(feed, who, members);
-  if (cast.hanging?.includes(who)) return heartbeats(feed, who, members, session.steps);
+  if (cast.hanging?.includes(who)) return [pulse(feed, who, members)];
+  if (!session) return [];
   const retry = members.find(({ machine }) => machine === 'kazooRetry');
   if (retry) return deadline(feed, cast, retry);
   return members.length === 1 || members.some(({ machine }) => machine === 'registrar')
@@ -52,30 +51,19 @@ function deadline(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[]
   return [{ is: 'value', value }];
 }
 
-/** A recording doesn't see heartbeats arrive. */
-function heartbeats(feed: Feed, who: string, members: readonly Member[], steps: Stream<Step>): StagePart[] {
-  const owners = sessionOwnersOf(feed);
-  let hasHung = false;
-  for (const member of members)
-    member.steps.forEach(({ event, from, to }) => (hasHung ||= event.type === 'hang' && from !== to));
-  const total = totalOf(feed, feed.records('session'), ({ change, session }) =>
-    Number(hasHung && change === 'touched' && owners.get(session) === who),
+function pulse(feed: Feed, owner: string, members: readonly Member[]): StagePart {
+  const beats = totalOf(feed, feed.records('send'), ({ actor, message }) =>
+    Number(participantOf(actor) === owner && (message.type === 'renew' || message['xid'] === pingXid)),
   );
-  const isDead = deathsOf(feed, steps, who);
-  const isClosed = trackOf(feed, steps, ({ to }) => to === 'closing' || to === 'closed');
-  const count = derived(feed, [total, isDead, isClosed], () =>
-    latest(isDead) || latest(isClosed) ? null : latest(total),
-  );
-  return [keptIf({ is: 'heartbeats', code: 'send_heartbeats()', count }, () => total.length > 1)];
-}
-
-/** The thread that renews a service's lock, if a freeze stops it. */
-function renewals(feed: Feed, who: string, members: readonly Member[]): StagePart[] {
-  const [client, another] = members.filter(({ machine }) => machine === 'lockClient');
-  if (!client || another || (client.input as LockClientInput).rules.watches !== 'thread') return [];
-  const condition = conditionOf(feed, [who]);
-  const freezes = () => condition.some(([, , value]) => value === 'frozen');
-  const holds = trackOf(feed, client.steps, ({ to }) => isInState(to, 'held'));
-  const count = derived(feed, [holds, condition], () => (latest(holds) && !latest(condition) ? 0 : null));
-  return [keptIf({ is: 'heartbeats', code: 'keep_renewing(lock)', count }, freezes)];
+  const work: PartOf<'heartbeats'>['work'] = openTrack(feed, null);
+  const worker = members.findLast(({ machine }) => machine === 'lockHolder' || machine === 'errand');
+  worker?.steps.forEach((step) => {
+    const [, toMs] = Object.entries(step.set ?? {}).find(([timer]) => timer.endsWith('working')) ?? [];
+    const job = latest(work);
+    if (toMs !== undefined) put(work, step, { fromMs: step.atMs, toMs });
+    else if (step.to.endsWith('hanging')) put(work, step, job ? { hungMs: step.atMs, ...job } : null);
+    else if (!/(working|writing)$/.test(step.to)) put(work, step, null);
+  });
+  killsOf(feed, [owner]).forEach((kill) => put(work, kill, null));
+  return { is: 'heartbeats', owner, beats, work };
 }

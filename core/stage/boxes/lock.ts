@@ -1,13 +1,14 @@
+import type { Step } from '../../facts/steps.ts';
 import type { CardBox, Stage, StageBox } from '../../frame/stage/stage.ts';
 import type { Track } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
-import { fieldOf, textOf } from '../../trace/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { type Cast, membersOf } from '../cast.ts';
 import { derived, latest, trackOf } from '../fold.ts';
 import { isUnder, turnsOf, usesSemaphore } from './line.ts';
 import { leaseMachines } from './states.ts';
-import { holderAfter } from './stores.ts';
+import { holderAfter, tokenNumbersOf } from './stores.ts';
 import type { ZnodeLife } from './tree.ts';
 
 const lockMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', ...leaseMachines];
@@ -31,7 +32,17 @@ export function lockIn(feed: Feed, cast: Cast, boxes: readonly StageBox[]): Pick
   ];
   const holder = derived(feed, sources, () => sources.map(latest).find((who) => who !== undefined));
   const isLead = members.some(({ machine }) => machine === 'election');
-  return { lock: { holder, contenders, ...(isLead && { isLead }) } };
+  const numbered = tokenNumbersOf(feed, cast);
+  const tokenAfter = ({ effects }: Step) =>
+    numbered(
+      numberOf(
+        effects.find(({ type }) => type === 'held'),
+        'token',
+      ),
+    );
+  const isFenced = members.some(({ input }) => fieldOf(input, 'checks') === true);
+  const tokens = isFenced && { tokens: locks.map(({ steps }) => trackOf(feed, steps, tokenAfter)) };
+  return { lock: { holder, contenders, ...tokens, ...(isLead && { isLead }) } };
 }
 
 function firstInLine(feed: Feed, cast: Cast, path: string): Holder {

@@ -3,14 +3,13 @@ import type { Feed } from '../../trace/feed.ts';
 import { type Cast, membersOf } from '../cast.ts';
 import { type BoxRole, type PartBuilder, semaphoresId } from '../roles.ts';
 import { bankOf } from './bank.ts';
-import { countdownPart } from './clocks.ts';
-import { lockServiceParts, watchedBy } from './lock-service.ts';
+import { leaseParts, lockServiceParts, roundParts } from './leases.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
 import { reportParts } from './report.ts';
 import { salesParts } from './sales.ts';
 import { flakyServiceParts, healthOf, limiterParts, semaphoreParts, serverParts } from './services.ts';
 import { machineStatusOf } from './states.ts';
-import { contentParts, grantorParts, keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
+import { contentParts, keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
 
 /** By machine. A machine without a row shows nothing. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
@@ -21,10 +20,8 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   limiterPolicy: (feed, cast, member) =>
     member.address.includes('/') && !member.address.startsWith('service/') ? [] : limiterParts(feed, cast, member),
   lockService: lockServiceParts,
-  leaseGrantor: (feed, cast, member) => [
-    ...grantorParts(feed, cast, member, 'lease'),
-    countdownPart(feed, member, 'restOfTerm', 'the server'),
-  ],
+  leaseGrantor: leaseParts,
+  leaseReplica: roundParts,
   report: reportParts,
   resource: (feed, cast, member) => salesParts(feed, cast, member) ?? resourceParts(feed, cast, member),
   programmedStore: resourceParts,
@@ -49,10 +46,9 @@ export function panelOf(feed: Feed, cast: Cast, role: BoxRole): Pick<PanelBox, '
   if (members.length === 0) return { status: [], parts: outputParts(feed, cast, role) };
   const bank = members.find(({ machine }) => machine === 'charge');
   if (bank) return bankOf(feed, cast, bank);
-  const lockService = members.find(({ machine }) => machine === 'lockService');
   const service = members.find(({ machine }) => machine === 'flakyService');
   return {
-    status: service ? healthOf(feed, cast, service) : lockService ? watchedBy(feed, lockService) : [],
+    status: service ? healthOf(feed, cast, service) : [],
     parts: members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []),
   };
 }

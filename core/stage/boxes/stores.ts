@@ -3,7 +3,7 @@
 import type { Step } from '../../facts/steps.ts';
 import { stockReader } from '../../facts/stock.ts';
 import { type ResourceWrite, writeAt } from '../../facts/writes.ts';
-import type { StagePart, Status } from '../../frame/stage/stage.ts';
+import type { StagePage, StagePart, Status } from '../../frame/stage/stage.ts';
 import { type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
 import { stampText } from '../../text/stamp.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
@@ -12,7 +12,6 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import { type Cast, type Hindsight, type Member, membersOf, spansOf } from '../cast.ts';
 import {
   beforeStart,
-  changesOf,
   derived,
   forecast,
   keptIf,
@@ -22,44 +21,53 @@ import {
   openTrack,
   picked,
   put,
-  totalOf,
   trackOf,
 } from '../fold.ts';
 import { judged, toneAt } from './harmed.ts';
 
-type Content = Status & { note?: string; by?: string };
+type Content = Status & { note?: string };
 
 const empty: Content = { text: 'empty', tone: 'done' };
 
-/** The last write that a resource accepted, in the timeline's words where it has them, and its newest token or else its refusals. */
+/** The last write that a resource accepted, in the timeline's words where it has them, and what it has refused since. */
 export function resourceParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
-  const stored: StagePart = { is: 'value', value: lastWriteOf(feed, cast, member) };
-  if (!member.address.includes('/') && fieldOf(member.input, 'checks') === true)
-    return [stored, newestToken(feed, cast, member)];
-  const count = totalOf(feed, writesTo(member), ({ isAccepted, isAnnouncement }) =>
-    Number(!isAccepted && !isAnnouncement),
+  const { address, machine, input } = member;
+  const numbered = tokenNumbersOf(feed, cast);
+  const refusal = trackOf(feed, writesTo(member), ({ isAccepted, who, token }) =>
+    isAccepted ? null : { by: who, token: numbered(token) },
   );
-  if (member.machine === 'resource' && !fieldOf(member.input, 'checks')) return [stored];
-  return [stored, keptIf({ is: 'count', label: 'refused', tone: 'holds', count }, () => count.length > 1)];
+  const highest = trackOf(
+    feed,
+    writesTo(member),
+    ({ isAccepted, token }) => (isAccepted ? numbered(token) : undefined),
+    0,
+  );
+  const fence = fieldOf(input, 'checks') === true ? highest : undefined;
+  // A resource that one of several lock services guards has that service's id.
+  const name =
+    machine === 'resource' && address.includes('/')
+      ? cast.boxes?.find(({ id }) => id === machineOf(address))?.name
+      : undefined;
+  return [{ is: 'page', name, value: lastWriteOf(feed, cast, member), fence, refusal }];
 }
 
 function writesTo({ steps }: Pick<Member, 'steps'>): Stream<Instant & Omit<ResourceWrite, 'turn'>> {
   return picked(steps, (step) => (step.event.type === 'write' ? { ...writeAt(step), seq: step.seq } : undefined));
 }
 
-function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<Content> {
-  const { address, machine } = member;
-  const wordsAfter = cast.hindsight?.storedIn(address);
-  // Several resources in one box are told apart by their names.
-  const hasSiblings = membersOf(feed, cast, [participantOf(address)]).length > 1;
-  const name = hasSiblings && machine === 'resource' ? { note: machineOf(address) } : undefined;
-  const first: Content = { ...empty, text: wordsAfter?.() ?? empty.text, ...name };
-  const value = openTrack(feed, first);
+function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<StagePage> {
+  const wordsAfter = cast.hindsight?.storedIn(member.address);
+  const value = openTrack<StagePage>(feed, { ...empty, text: wordsAfter?.() ?? empty.text });
+  const notes = new Map<unknown, string>();
+  for (const { address, steps } of membersOf(feed, cast).filter(({ machine }) => machine === 'lockHolder'))
+    steps.forEach(({ from, to, atMs }) => {
+      if (to === 'calling.working' && from !== to) notes.set(address, `as of ${Math.floor(atMs / 1000)} s`);
+    });
   judged(feed, writesTo(member)).forEach(({ step, who, isAccepted, isAnnouncement }) => {
     if (!isAccepted || isAnnouncement) return;
-    const [before, tone] = [latest(value)!, toneAt(cast, step, 'done')];
-    const text = wordsAfter?.(step) ?? `${cast.nameOf(who)}’s ${tone === 'harm' ? 'old ' : ''}write`;
-    if (text !== before.text || tone !== before.tone) put(value, step, { text, tone, ...(name ?? { by: who }) });
+    const [tone, short] = [toneAt(cast, step, 'done'), `${cast.nameOf(who)}’s`];
+    const text = cast.scene?.writes?.[who] ?? wordsAfter?.(step) ?? `${short} ${tone === 'harm' ? 'old ' : ''}write`;
+    put(value, step, { text, short, tone, by: who, note: notes.get(step.event['from']) });
   });
   return value;
 }
@@ -76,42 +84,10 @@ export const tokenNumbersOf = oncePerFeed((feed, { hindsight }: Cast): Hindsight
   return (token) => numbers.get(token) ?? token;
 });
 
-/** The variable `newest` of the resource's code, and the comparison that failed if the last write was refused. */
-function newestToken(feed: Feed, cast: Cast, member: Member): StagePart {
-  const value = openTrack<Content>(feed, { text: 'newest = 0', tone: 'done' });
-  let newest = 0;
-  const numbered = tokenNumbersOf(feed, cast);
-  writesTo(member).forEach((write) => {
-    const token = numbered(write.token);
-    if (write.isAccepted) newest = Math.max(newest, token ?? 0);
-    const why = token === undefined ? 'no token' : `${token} < ${newest}`;
-    const refusal = write.isAccepted ? {} : { note: `${why}: refused` };
-    put(value, write.step, { text: `newest = ${newest}`, tone: 'done', ...refusal });
-  });
-  return { is: 'value', value };
-}
-
 /** @returns who has a grantor's lock or lease after its step: null if nobody does, and undefined if that doesn't change. */
 export function holderAfter({ effects }: Step): string | null | undefined {
   const last = effects.findLast(({ type }) => type === 'leased' || type === 'ended');
   return last && (last.type === 'leased' ? participantOf(textOf(last, 'holder') ?? '') : null);
-}
-
-export function grantorParts(feed: Feed, { nameOf }: Cast, { steps }: Member, noun: string): StagePart[] {
-  const whose = (owner: string) => ({ text: `${owner}’s ${noun}`, short: `${owner}’s` });
-  const free: Content = { ...whose('nobody'), tone: 'done' };
-  const value = openTrack(feed, free);
-  const expiries = trackOf(feed, steps, ({ effects }) => {
-    const end = effects.find(({ type }) => type === 'ended');
-    return end && (end['why'] === 'expired' ? participantOf(textOf(end, 'holder') ?? '') : null);
-  });
-  const holders = trackOf(feed, steps, holderAfter);
-  changesOf(holders).forEach((now) => {
-    const [holder = null, loser] = [latest(holders), latest(expiries)];
-    const note = loser && loser !== holder ? { note: `${nameOf(loser)}’s expired` } : {};
-    put(value, now, holder === null ? free : { ...whose(nameOf(holder)), tone: 'holds', ...note });
-  });
-  return [{ is: 'value', value }];
 }
 
 /** For a machine that reports its content with an effect. The timeline's words come first. */

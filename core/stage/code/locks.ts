@@ -83,13 +83,41 @@ export function lockHolderCode(program: Program): Lines {
   const stored = isGuarded ? identifier(resource) : program.nounOf(resource);
   const nouns = [stored === 'resource' ? 'result' : stored, 'result'];
   const save = isGuarded ? 'save_if_holder' : 'save';
-  const indent = writes > 1 ? '  ' : '';
   // With a single piece of work, the time limit is shown on the line that it interrupts.
   const { holdWithinMs, ...unlimited } = input;
   const isBuildLimited = holdWithinMs !== undefined && writes === 1;
   const limit = isBuildLimited ? `timeout=${seconds(holdWithinMs)}` : '';
   const serviceLock = hasToken ? undefined : serviceLockText(program, lock);
-  const release = `${keeps ? 'if stopped: ' : ''}${serviceLock ? 'lock.release()' : releaseText(program, lock)}`;
+  const isLease = addressOf(program.own, 'lease') !== undefined;
+  const [indent, ending] = isBuildLimited ? ['  ', 'finally: '] : ['', keeps && !isLease ? 'if stopped: ' : ''];
+  const release = `${ending}${serviceLock ? 'lock.release()' : releaseText(program, lock)}`;
+  const [token, jsToken] = hasToken ? [', token', ', lock.token'] : ['', ''];
+  const endless = () => (holdWithinMs === undefined ? endlessWork(program) : undefined);
+  const unfenced = () => unfencedWrite(program, [resource]);
+  const job: Lines = [
+    isBuildLimited && { text: 'try:' },
+    {
+      text: nouns.map((noun) => `${indent}${noun} = build(${limit})`),
+      js: 'const text = await work();',
+      at: states('lockHolder', 'calling.working calling.hanging'),
+      flaw: endless,
+    },
+    {
+      text: nouns.map((noun) => `${indent}${save}(${noun}${token})`),
+      js: `await report.write(text${jsToken});`,
+      at: ['lockHolder:calling.writing'],
+      flaw: unfenced,
+    },
+  ];
+  const loop: Lines = [
+    { text: `for _ in range(${writes}):`, js: `for (let n = 0; n < ${writes}; n++)` },
+    {
+      text: `  ${save}(build()${token})`,
+      js: `  await report.write(await work()${jsToken});`,
+      at: ['lockHolder:calling'],
+      flaw: () => endless() ?? unfenced(),
+    },
+  ];
   return [
     {
       text: serviceLock ?? acquireText(program, lock, hasToken ? 'token = ' : ''),
@@ -98,19 +126,7 @@ export function lockHolderCode(program: Program): Lines {
       ...(hasToken && { values: tokens(program, lock) }),
     },
     stopLine(program, isBuildLimited ? unlimited : input),
-    writes > 1 && { text: `for _ in range(${writes}):`, js: `for (let n = 0; n < ${writes}; n++)` },
-    {
-      text: nouns.map((noun) => `${indent}${noun} = build(${limit})`),
-      js: writes === 1 && 'const text = await work();',
-      at: states('lockHolder', 'calling.working calling.hanging'),
-      ...(holdWithinMs === undefined && { flaw: () => endlessWork(program) }),
-    },
-    {
-      text: nouns.map((noun) => `${indent}${save}(${noun}${hasToken ? ', token' : ''})`),
-      js: `${indent}await report.write(${writes > 1 ? 'await work()' : 'text'}${hasToken ? ', lock.token' : ''});`,
-      at: [program.language && writes > 1 ? 'lockHolder:calling' : 'lockHolder:calling.writing'],
-      flaw: () => unfencedWrite(program, [resource]),
-    },
+    ...(writes > 1 || (isLease && !isBuildLimited) ? loop : job),
     {
       text: rounds > 1 ? `${release}  # ${rounds} rounds` : release,
       js: 'await lock.release();',
@@ -157,7 +173,10 @@ function givingUpCode(program: Program, lock: string, resource: string): Lines {
 }
 
 /** What interrupts a holder's work. */
-function stopLine(program: Program, { stopsOn, holdWithinMs, yields, resource }: LockHolderInput): Line | false {
+function stopLine(
+  program: Program,
+  { stopsOn, holdWithinMs, yields, resource, writes = 1 }: LockHolderInput,
+): Line | false {
   const lease = inputOf(program.own, 'lease') as LeaseInput | undefined;
   const at = ['lockHolder:stopped'];
   if (lease && stopsOn !== 'nothing' && holdWithinMs === undefined) {
@@ -168,12 +187,12 @@ function stopLine(program: Program, { stopsOn, holdWithinMs, yields, resource }:
   }
   const reasons = [
     stopsOn === 'doubt' && 'IN_DOUBT',
-    stopsOn === 'loss' && 'LOST',
+    stopsOn === 'loss' && writes > 1 && 'LOST',
     yields === true && 'ASKED',
     holdWithinMs !== undefined && `after=${seconds(holdWithinMs)}`,
   ].filter((reason) => reason !== false);
   const comment = reasons.join() === 'LOST' ? '  # a callback' : '';
-  const js = `lock.on('${stopsOn === 'doubt' ? 'doubtful' : 'lost'}', stopWork);`;
+  const js = stopsOn === 'doubt' ? 'lock.signal.onabort = stopWork;' : "zk.on('expired', stopWork);";
   return reasons.length > 0 && { text: `stop_when(${reasons.join(', ')})${comment}`, js, at };
 }
 
@@ -299,20 +318,24 @@ export function electionCode(program: Program): Lines {
   const { whenInDoubt, termMs, requeues } = inputOf(program.own, 'election') as ElectionInput;
   const orders = inputOf(program.own, 'orders') as OrdersInput | undefined;
   const hasEpoch = orders?.to.some((to) => isFenced(program, to)) === true;
+  const token = hasEpoch ? 'token' : '';
   const doubtful = whenInDoubt === 'goesOn' ? [] : ['election:doubtful'];
   const hasTimer = ownSteps(program, 'election').some(({ event, cause }) => event.type === 'resign' && cause === null);
   const term = termMs === undefined ? '' : `at_most=${seconds(termMs)}`;
-  const unchecked = hasTimer ? 'not timer.is_up()' : 'not api.refused';
+  const unchecked = hasTimer ? 'not timer.is_up()' : 'not refused';
   const condition = doubtful.length > 0 || term ? `is_leader(${term})` : unchecked;
   return [
-    { text: 'wait_to_lead()', at: states('election', 'standing withdrawing') },
-    hasEpoch && { text: 'api.token = my_token()', values: tokens(program, lockOf(program, 'election')) },
-    orders?.announces === true && { text: 'api.announce()', at: ['orders:announcing'] },
+    {
+      text: `${hasEpoch ? 'token = ' : ''}wait_to_lead()`,
+      at: states('election', 'standing withdrawing'),
+      ...(hasEpoch && { values: tokens(program, lockOf(program, 'election')) }),
+    },
+    orders?.announces === true && { text: `tell_everyone(${token})`, at: ['orders:announcing'] },
     !orders &&
       doubtful.length > 0 && { text: `${whenInDoubt === 'pauses' ? 'pause' : 'stop'}_when(IN_DOUBT)`, at: doubtful },
     { text: orders ? `while ${condition}:` : `lead(${term})`, at: ['election:leading', ...doubtful] },
     orders !== undefined && {
-      text: ['send_update', 'send'].map((call) => `  api.${call}(); sleep(${seconds(orders.everyMs)})`),
+      text: ['send_update', 'send'].map((call) => `  ${call}(${token}); sleep(${seconds(orders.everyMs)})`),
       at: ['orders:ordering'],
       flaw: () => unfencedWrite(program, orders.to, flawNotes.unfencedLeader),
     },

@@ -24,6 +24,7 @@ export function boxCastOf(run: Run): Cast {
   const servers = new Set(trace.records.filter(({ kind }) => kind === 'ensemble').map(({ actor }) => actor));
   return {
     ...run,
+    omits: run.scene?.omits,
     // A box has no room for a lane's remark: `Redis (a clock)` → `Redis`.
     boxes: figure.lanes
       .filter(({ id }) => ids.has(id))
@@ -34,7 +35,8 @@ export function boxCastOf(run: Run): Cast {
 }
 
 /** Every run with a lock has a resource, also if its holders write nothing. */
-function isUnused({ trace, figure, actors }: Run, id: string): boolean {
+function isUnused({ trace, figure, actors, scene }: Run, id: string): boolean {
+  if (scene?.wires?.flat().includes(id)) return false;
   if (actors[id]!.machine.id !== 'resource' || figure.lanes.some((lane) => lane.id === id)) return false;
   return !trace.records.some((record) => record.kind === 'send' && participantOf(record.to) === id);
 }
@@ -46,11 +48,11 @@ export function finishedCast(feed: Feed, run: Run): Cast {
   const elected = trace.records.filter((record) => record.kind === 'ensemble' && record.change === 'leading');
   return {
     ...cast,
-    wires: usedWires(trace, roles),
+    wires: [...(run.scene?.wires ?? []), ...usedWires(trace, roles)],
     leader: elected.every(({ actor }) => actor === elected[0]!.actor) ? elected[0]?.actor : undefined,
     clients: clientsOf(trace),
-    hanging: roles.map(({ id }) => id).filter((id) => hangOf(trace, id)),
     isStory: run.scene !== undefined,
+    hanging: run.scene?.hanging ?? roles.map(({ id }) => id).filter((id) => hangOf(trace, id)),
     hindsight: hindsightOf(feed, run),
   };
 }

@@ -145,7 +145,8 @@ function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who:
 /** @returns what a store holds at an instant, as its box shows it. */
 export function storedAt({ boxOf }: StageCast, store: string, now: Instant): string | undefined {
   const box = boxOf(store);
-  const part = box?.kind === 'panel' ? box.parts.find((shown) => shown.is === 'value') : undefined;
+  const part =
+    box?.kind === 'panel' ? box.parts.find((shown) => shown.is === 'value' || shown.is === 'page') : undefined;
   return part && valueAt(part.value, now)?.text;
 }
 

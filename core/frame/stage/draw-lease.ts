@@ -1,0 +1,66 @@
+/** How long a lock or a lease has left, and the rounds of consensus that it costs. */
+import { counted } from '../../text/count.ts';
+import type { Box } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
+import { markOf, seconds } from './pen.ts';
+import { divide } from './plan.ts';
+import { baseline, centreOf, type Scene, writeFitting } from './scene.ts';
+import type { PartOf } from './stage.ts';
+import { type Instant, valueAt } from './track.ts';
+
+/** @returns undefined while no term runs. */
+export function timeLeftMs({ endsMs, termMs = 0 }: PartOf<'countdown'>, now: Instant): number | undefined {
+  const dueMs = valueAt(endsMs, now) ?? undefined;
+  return dueMs === undefined ? undefined : Math.max(0, Math.min(termMs, dueMs - now.atMs));
+}
+
+/** A large dial has its reading inside. A small one has the holder's mark, and its reading at its side. */
+export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box): void {
+  const { pen, now, stage } = scene;
+  const [leftMs, holder] = [timeLeftMs(part, now), valueAt(part.holder ?? [], now)];
+  const reading = leftMs === undefined ? '' : seconds(leftMs);
+  const share = part.termMs ? (leftMs ?? 0) / part.termMs : Number(Boolean(holder));
+  const card = stage.boxes.find(({ id }) => id === part.owner);
+  const tone = card?.kind === 'card' && valueAt(card.status, now)?.isFalse ? 'waits' : share > 0 ? 'holds' : 'done';
+  const [middleX, y] = centreOf(room);
+  if (room.height >= (part.holder ? 150 : 60)) {
+    const radius = Math.min(72, room.width / 2 - 4, room.height / 2 - (part.holder ? 42 : 2));
+    pen.dial(tone, [middleX, y], radius, share, reading || (holder ? 'open' : ''), reading && 'left');
+    if (holder) pen.mark(markOf(stage, holder), [middleX, y - radius - 24], 15, 'holds');
+    const lettering = { look: '', size: 13, width: room.width };
+    if (part.holder) writeFitting(scene, [part.label, part.short, ''], [middleX, y + radius + 24, 'middle'], lettering);
+    return;
+  }
+  const radius = Math.min(20, room.height / 2 - 1, Math.max(13, room.width / 5));
+  const centre: Point = [room.x + radius + 2, y];
+  const [x, width] = [centre[0] + radius * 1.4, room.width - 2.4 * radius - 2];
+  const hasLabel = width >= 70 && (part.holder !== undefined || reading !== '');
+  const size = width >= 44 ? scene.plan.sizes.name : 13;
+  pen.dial(tone, centre, radius, share);
+  if (holder) pen.mark(markOf(stage, holder), centre, Math.max(7.5, radius * 0.55));
+  const texts = [reading || (holder ? 'open' : part.holder ? 'free' : ''), ''];
+  writeFitting(scene, texts, [x, baseline(y - (hasLabel ? 8 : 0), size)], { look: `strong ${tone}`, size, width });
+  if (hasLabel) writeFitting(scene, [part.label, part.short, ''], [x, y + 14], { look: '', size: 13, width });
+}
+
+/** Each replica's log is a stack that grows by one entry a round. */
+export function drawRounds(scene: Scene, { logs }: PartOf<'rounds'>, room: Box): void {
+  const { pen, now } = scene;
+  const entries = logs.map((log) => valueAt(log, now) ?? []);
+  const rounds = Math.max(...entries.map(({ length }) => length));
+  pen.text('strong ink', [centreOf(room)[0], room.y + 12], counted(rounds, 'rounds'), room.width > 120 ? 24 : 15);
+  const pitch = (room.height - 32) / Math.max(16, rounds);
+  const columns = divide(
+    { ...room, y: room.y + 30, height: room.height - 30 },
+    logs.map(() => 1),
+    4,
+  );
+  for (const [index, column] of columns.entries()) {
+    pen.rect('plate', column, 4);
+    for (const [place, request] of entries[index]!.entries()) {
+      const cell = { ...column, y: column.y + column.height - (place + 1) * pitch, height: pitch - 2 };
+      pen.rect(`ground ${request === 'renew' ? 'holds' : 'calls'}`, cell, 3);
+      if (pitch >= 16 && cell.width >= 50) pen.text('ink', centreOf(cell), request);
+    }
+  }
+}
