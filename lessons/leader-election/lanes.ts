@@ -21,7 +21,7 @@ const leads = ({ look, tone }: Span) => tone === 'holds' && (look === 'bar' || l
 const stepsDown = ({ look, tone }: Span) => look === 'thin' && (tone === 'calls' || tone === 'doubtful');
 
 /** @returns the step in which a new leader announces itself, if some receiver never answers. */
-export function unansweredAnnouncement(trace: Trace, who: string): Step | undefined {
+function unansweredAnnouncement(trace: Trace, who: string): Step | undefined {
   const last = stepsOf(trace, `${who}/orders`).findLast(({ from, to }) => from !== to);
   return last?.to === 'announcing' ? last : undefined;
 }

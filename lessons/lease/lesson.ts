@@ -13,7 +13,7 @@ import { logNodes, tablesOf } from '../../core/cast/replicated-log.ts';
 import { resource } from '../../core/cast/zookeeper.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { refused, emits, hears, last, writtenLate } from '../kit/story/events.ts';
+import { emits, hears, last, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { rounds } from './lanes.ts';
 
@@ -78,6 +78,7 @@ export default lesson({
   title: 'Lease',
   topic: 'Leases',
   question: 'Her clock says the lease has one second left. May she write?',
+  minutes: 5,
   path: 'Agreement and time',
   vantage: 'omniscient',
   names: { grantor: 'the server', node: '3 replicas' },
@@ -106,12 +107,9 @@ export default lesson({
     'next-write': { find: ({ records }) => records.filter(hears('resource', 'write'))[1] },
     'lease-ends': emits('grantor', 'ended'),
     'late-write': writtenLate('ana', 'bo'),
-    'frozen-write': {
-      find: (trace) => (trace.header.knobs['frozenMs'] ? writtenLate('ana', 'bo').find(trace) : undefined),
-    },
+    'ana-renews': hears('ana/lock', 'renewed'),
     'last-write': last(hears('resource', 'write')),
     'ana-stops': emits('ana/lock', 'lost'),
-    'write-refused': refused('ana'),
   },
   axisMs: 14_000,
   lanes: [

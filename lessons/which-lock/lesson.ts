@@ -1,19 +1,19 @@
+import { isLate, writesOf } from '../../core/facts/writes.ts';
 import { lesson } from '../kit/lesson.ts';
-import { citedBy, emits, withKnobs } from '../kit/story/events.ts';
+import { citedBy, emits } from '../kit/story/events.ts';
 import { knobs, locks, only, otherStarts, starts, faultChoice, chosenFault, workers } from './cast.ts';
 import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite, eachLock } from './checks.ts';
-import { historiesOf, workTimesOut } from './history.ts';
+import { historiesOf } from './history.ts';
 import { ana, bo, lockLane } from './lanes.ts';
 
 const holdWithinMs = 10_000;
-
-const stopsWork = [faultChoice('Ana freezes'), faultChoice('Ana hangs')];
 
 export default lesson({
   id: 'which-lock',
   title: 'Which lock?',
   topic: 'Lock services',
   question: 'Redis, etcd, Kubernetes or PostgreSQL: which lock is safe?',
+  minutes: 5,
   path: 'Locks and sessions',
   vantage: 'omniscient',
   knobs,
@@ -30,8 +30,7 @@ export default lesson({
     'redis-expires': emits('redis', 'ended'),
     'etcd-expires': emits('etcd', 'ended'),
     'bo-is-stuck': { find: (trace) => (historiesOf(trace).some(isStuck) ? trace.records.at(-1) : undefined) },
-    'work-times-out': workTimesOut,
-    'good-job-cancelled': withKnobs((record, { trouble }) => workTimesOut(record) && !stopsWork.includes(trouble!)),
+    'late-in-postgres': { find: (trace) => writesOf(trace, 'resource/postgres').find(isLate)?.step },
     'write-refused': {
       find: (trace) =>
         historiesOf(trace)
