@@ -31,9 +31,7 @@ export interface NamedListing extends StageListing, Pick<BoxRole, 'id' | 'name'>
 /** @returns the code of every box that has some, worded for a wide card. Much cheaper than the whole stage. */
 export function listingsOf(run: Run): NamedListing[] {
   const roles = rolesOf(boxCastOf(run));
-  // Several lock services check a write each in its own way, and only the caller's code is common to them.
-  const listed = hasSeveralServices(run.actors) ? roles.filter(({ tier }) => tier === 'code') : roles;
-  return listed.flatMap((role) => {
+  return roles.flatMap((role) => {
     const { id, name, kind, tier } = role;
     const members = kind === 'crowd' ? role.members.slice(0, 1) : role.members;
     const own = () => listingOf(programOf(members, run, roles, run.whoIs), run);
@@ -101,7 +99,8 @@ function panelCode(
       .map((actor) => checksOf(actor, language))
       .find((own) => own.length > 0) ?? [];
   const lines = checksIn(actors);
-  if (lines.length === 0) return undefined;
+  // Several lock services check a write each in its own way, and only the caller's code is common to them.
+  if (lines.length === 0 || hasSeveralServices(actors)) return undefined;
   const [blame] = Object.entries(ownedBy(members, actors)).flatMap(
     ([address, actor]) => blameOf(address, actor, trace) ?? [],
   );

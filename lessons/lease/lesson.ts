@@ -81,7 +81,7 @@ export default lesson({
   minutes: 5,
   path: 'Agreement and time',
   vantage: 'omniscient',
-  names: { grantor: 'the server', node: '3 replicas' },
+  names: { grantor: 'the server', node: 'the cluster' },
   knobs,
   cast: workers(naive),
   starts: { ana: asksMs, bo: 3000 },

@@ -23,7 +23,7 @@ export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box
   const card = stage.boxes.find(({ id }) => id === part.owner);
   const tone = card?.kind === 'card' && valueAt(card.status, now)?.isFalse ? 'waits' : share > 0 ? 'holds' : 'done';
   const [middleX, y] = centreOf(room);
-  if (room.height >= (part.holder ? 150 : 60)) {
+  if (room.height >= (part.holder ? 150 : 56)) {
     const radius = Math.min(72, room.width / 2 - 4, room.height / 2 - (part.holder ? 42 : 2));
     pen.dial(tone, [middleX, y], radius, share, reading || (holder ? 'open' : ''), reading && 'left');
     if (holder) pen.mark(markOf(stage, holder), [middleX, y - radius - 24], 15, 'holds');
@@ -31,10 +31,10 @@ export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box
     if (part.holder) writeFitting(scene, [part.label, part.short, ''], [middleX, y + radius + 24, 'middle'], lettering);
     return;
   }
-  const radius = Math.min(20, room.height / 2 - 1, Math.max(13, room.width / 5));
+  const radius = Math.max(11, Math.min(20, room.height / 2 - 1, room.width / 6));
   const centre: Point = [room.x + radius + 2, y];
   const [x, width] = [centre[0] + radius * 1.4, room.width - 2.4 * radius - 2];
-  const hasLabel = width >= 70 && (part.holder !== undefined || reading !== '');
+  const hasLabel = width >= 70 && room.height >= 26 && (reading !== '' || Boolean(holder));
   const size = width >= 44 ? scene.plan.sizes.name : 13;
   pen.dial(tone, centre, radius, share);
   if (holder) pen.mark(markOf(stage, holder), centre, Math.max(7.5, radius * 0.55));

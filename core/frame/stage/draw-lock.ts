@@ -1,9 +1,10 @@
 /** The lock as one thing that moves to its holder, its ghosts, and the line that waits for it. */
+import type { Tone } from '../figure/figure.ts';
 import { type Box, px } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { markOf, mix } from './pen.ts';
 import { handOf } from './rooms.ts';
-import { boxesOfKind, centreOf, frameOf, middleOf, type Scene } from './scene.ts';
+import { boxesOfKind, centreOf, drawTag, frameOf, middleOf, type Scene } from './scene.ts';
 import type { StageLock, ZooKeeperBox } from './stage.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 
@@ -23,8 +24,9 @@ export function drawLock(scene: Scene, lock: StageLock): void {
     const claims = belief?.isFalse ?? (belief?.tone === 'holds' && valueAt(condition, now) === 'frozen');
     if (claims && id !== holder) draw(scene, at, radius, belief?.tone === 'harm' ? 'harm' : 'waits', 'ghost');
     const token = valueAt(lock.tokens?.[lock.contenders.indexOf(id)] ?? [], now);
-    if (token !== undefined && belief?.belief)
-      pen.text(`strong ${belief.tone}`, [at[0] - radius - 2, at[1] + 1], `#${token}`, radius > 11 ? 17 : 13, 'end');
+    // Elsewhere, the labels of messages need the room, and carry the token.
+    if (stage.clock && scene.plan.isAcross && token !== undefined && belief && belief.tone !== 'done')
+      drawToken(scene, token, belief.tone, frameOf(scene, id));
   }
   // A znode that its owner has forgotten blocks the line, but nobody has the lock in hand.
   const owner = cards.find(({ id }) => id === holder);
@@ -50,6 +52,11 @@ export function drawLock(scene: Scene, lock: StageLock): void {
   const at = mix(mix(from!.at, home.at, back), to!.at, part);
   const radius = from!.radius + (to!.radius - from!.radius) * part;
   draw(scene, at, radius, holder === null ? 'done' : 'holds', holder === null ? 'free' : 'held');
+}
+
+/** It hangs from the card's left edge, where its writes leave. */
+function drawToken(scene: Scene, token: number, tone: Tone, { x, y, width }: Box): void {
+  drawTag(scene, width > 140 ? `token ${token}` : String(token), tone, [x + 3, y + 13, 'end']);
 }
 
 /** Where the lock comes from and goes back to. Only ZooKeeper's line has room to show it while it's free. */
@@ -118,14 +125,19 @@ export function drawLine(scene: Scene, zookeeper: ZooKeeperBox): void {
   if (!isFree) pen.dot('ground holds', spot(0), radius * 1.5);
   if (hasLabels) {
     const [[x, top], [, bottom]] = [spot(0), spot(last)];
-    pen.text(isFree ? '' : 'strong holds', [x, top - radius * 1.5 - 11], isFree ? 'free' : 'holder');
+    pen.text(
+      isFree ? '' : 'strong holds',
+      [x, top - radius * 1.5 - 11],
+      isFree ? 'free' : stage.lock?.isLead ? 'leader' : 'holder',
+    );
     pen.text('', [x, bottom + radius + 11], 'waiting');
   }
   let place = 0;
   for (const { owner, from, to } of zookeeper.znodes) {
     if (owner === undefined || !hasHappened(from, now)) continue;
     // The holder's place is taken while the lock passes through it.
-    if (to && hasHappened(to, now)) place += 1 - pen.tween(now.atMs - to.atMs - (place === 0 ? 2 * tripMs : 0), tripMs);
+    if (to && hasHappened(to, now))
+      place += 1 - pen.tween(now.atMs - to.atMs - (place === 0 && stage.steps.length === 0 ? 2 * tripMs : 0), tripMs);
     else {
       const size = radius * 0.88 * pen.tween(now.atMs - from.atMs, 250);
       pen.mark(markOf(stage, owner), spot(place), size, place < 1 ? 'holds' : 'waits');

@@ -8,28 +8,28 @@ import { indexAt, valueAt } from './track.ts';
 type PagePart = PartOf<'page'>;
 
 /** A lower room has everything in one row. */
-const lowestPage = 84;
+const lowestPage = 54;
 const fold = 12;
 
 export function drawStoredPage(scene: Scene, part: PagePart, room: Box): void {
   const index = indexAt(part.value, scene.now);
-  const [writtenMs, , page] = part.value[index]!;
-  const landing = scene.pen.tween(scene.now.atMs - writtenMs, 300);
-  if (room.height < lowestPage) return drawSlip(scene, part, page, room);
-  const fenceHeight = !part.fence ? 0 : room.height > 200 ? 84 : 42;
-  const before = room.height > 200 ? part.value[index - 1]?.[2] : undefined;
-  const top = room.y + (room.height > 200 ? 28 : 0);
-  const height = Math.min(190, room.y + room.height - top - fenceHeight);
+  const [, , page] = part.value[index]!;
+  if (room.height < lowestPage || (part.name && room.height < 130)) return drawSlip(scene, part, page, room);
+  const fenceHeight = !part.fence ? 0 : room.height > 230 ? 84 : room.height > 110 ? 42 : 22;
+  const hasPile = room.height > 150;
+  const before = hasPile ? part.value[index - 1]?.[2] : undefined;
+  const top = room.y + (hasPile ? 28 : 0);
+  const height = Math.min(230, room.y + room.height - top - fenceHeight);
   const paper = inset({ ...room, y: top, height }, Math.max(0, room.width - 150) / 2, 0);
   if (before?.by && before.by !== page.by) drawReplaced(scene, before, page, { ...inset(paper, 4, 0), y: room.y });
   drawPaper(scene, page, paper);
-  drawContent(scene, page, paper, landing);
+  drawContent(scene, page, paper);
   drawFence(scene, part, { ...room, y: top + height, height: fenceHeight });
 }
 
 function drawPaper({ pen }: Scene, { tone }: StagePage, { x, y, width, height }: Box): void {
-  const [right, bottom, corner] = [x + width, y + height, Math.min(fold, height / 4)];
-  const look = tone === 'harm' ? 'ground harm round' : 'paper round';
+  const [right, bottom, corner] = [x + width, y + height, Math.min(fold, height / 4, width / 10)];
+  const look = tone === 'done' ? 'paper round' : `ground ${tone} round`;
   pen.layer();
   pen.polygon(look, [x, y], [right - corner, y], [right, y + corner], [right, bottom], [x, bottom]);
   pen.layer();
@@ -38,22 +38,30 @@ function drawPaper({ pen }: Scene, { tone }: StagePage, { x, y, width, height }:
 
 const inkOf = ({ tone }: StagePage): string => (tone === 'harm' ? 'harm' : 'ink');
 
-/** @param landing how far the write has been drawn, from 0 to 1. */
-function drawContent(scene: Scene, page: StagePage, paper: Box, landing: number): void {
+function drawContent(scene: Scene, page: StagePage, paper: Box): void {
   const { pen, stage } = scene;
   const { by, text, short, note } = page;
-  const [x, width, ink] = [middleOf(paper), paper.width - 8, inkOf(page)];
+  const [x, width, ink] = [middleOf(paper), paper.width * 0.91, inkOf(page)];
   if (by === undefined) return pen.text('', centreOf(paper), text);
-  const radius = Math.min(22, paper.height / 6, paper.width / 4);
-  const size = text.length <= 4 ? Math.round(radius * 1.7) : scene.plan.sizes.text;
+  const radius = Math.max(8, Math.min(22, paper.height / 6, paper.width / 4));
+  if (note === undefined && text.length <= 4) return drawFigure(scene, page, paper);
+  const size = scene.plan.sizes.text;
   const textY = paper.y + 2.9 * radius + size / 2;
-  pen.mark(markOf(stage, by), [x, paper.y + 1.55 * radius], radius * (0.6 + 0.4 * landing), ink);
+  pen.mark(markOf(stage, by), [x, paper.y + 1.55 * radius], radius, ink);
   writeFitting(scene, [text, short, ''], [x, baseline(textY, size), 'middle'], { look: `strong ${ink}`, size, width });
   if (note === undefined || paper.height < 90) return;
   writeFitting(scene, [note, ''], [x, textY + 23, 'middle'], { look: ink, size: 13, width });
-  const waves = 't6 0'.repeat(Math.max(0, Math.floor(((width - 22) * landing) / 6)));
+  const waves = 't6 0'.repeat(Math.max(0, Math.floor((width - 22) / 6)));
   for (let y = textY + 44; y < paper.y + paper.height - 12; y += 16)
     pen.path(`line round thinly o3 ${ink}`, `M${Math.round(paper.x + 12)} ${Math.round(y)}q3 -5 6 0${waves}`);
+}
+
+/** A short value, such as a price, fills the page beside its writer's mark. */
+function drawFigure({ pen, stage }: Scene, page: StagePage, paper: Box): void {
+  const [[x, y], size] = [centreOf(paper), Math.round(Math.min(paper.width * 0.32, paper.height * 0.7))];
+  const radius = Math.max(7.5, size * 0.3);
+  pen.mark(markOf(stage, page.by!), [paper.x + radius * 1.5, y], radius, inkOf(page));
+  pen.text(`strong ${inkOf(page)}`, [x + radius * 1.15, y], page.text, size);
 }
 
 /** The page before shows its top edge. It is struck out if it should have stayed. */
@@ -61,23 +69,27 @@ function drawReplaced(scene: Scene, before: StagePage, { tone }: StagePage, pape
   const lettering = { look: tone === 'harm' ? 'ink struck' : '', size: 13, width: paper.width - 32 };
   scene.pen.rect('paper', paper, 2);
   scene.pen.mark(markOf(scene.stage, before.by!), [paper.x + 14, paper.y + 14], 8, 'done');
-  writeFitting(scene, [before.note, before.text, ''], [paper.x + 28, paper.y + 19], lettering);
+  writeFitting(scene, [before.note, before.text, before.short, ''], [paper.x + 28, paper.y + 19], lettering);
 }
 
 function drawSlip(scene: Scene, part: PagePart, page: StagePage, room: Box): void {
-  const fenceWidth = part.fence && room.width > 130 ? Math.min(100, room.width * 0.55) : 0;
-  const paper = { ...room, width: room.width - fenceWidth };
-  const isNamed = part.name !== undefined && room.height >= 44;
+  const fenceWidth = part.fence && !part.name && room.width > 130 ? Math.min(100, room.width * 0.55) : 0;
+  const paper = inset({ ...room, width: room.width - fenceWidth }, part.name && room.width < 70 ? -4 : 0, 0);
+  const isNamed = part.name !== undefined && room.height >= 36;
   const isRefused = fenceWidth === 0 && valueAt(part.refusal, scene.now);
   const [x, y] = [paper.x + (page.by ? 28 : 8), centreOf(paper)[1] + (isNamed ? 9 : 0)];
   const size = page.text.length <= 4 ? 17 : 13;
   const lettering = { look: page.by ? `strong ${inkOf(page)}` : '', size, width: paper.x + paper.width - x - 4 };
   const whole = page.note && `${page.text}, ${page.note}`;
-  drawPaper(scene, page, paper);
+  drawPaper(scene, isRefused ? { ...page, tone: 'holds' } : page, paper);
   if (isNamed)
-    writeFitting(scene, [part.name, ''], [paper.x + 6, y - 17], { look: '', size: 13, width: paper.width - 12 });
+    writeFitting(scene, [part.name, ''], [paper.x + (paper.width < 80 ? 2 : 6), y - 13], {
+      look: '',
+      size: 13,
+      width: paper.width - 4,
+    });
   if (page.by) scene.pen.mark(markOf(scene.stage, page.by), [paper.x + 14, y], 8, inkOf(page));
-  if (isRefused) scene.pen.tick('line round medium holds', [x + 6, y], 6);
+  if (isRefused && page.by) writeFitting(scene, ['kept', ''], [x, baseline(y, size)], lettering);
   else if (page.by ?? !isNamed)
     writeFitting(scene, [whole, page.text, page.short, ''], [x, baseline(y, size)], lettering);
   if (fenceWidth > 0) drawFence(scene, part, { ...room, x: paper.x + paper.width + 4, width: fenceWidth - 4 });
@@ -90,7 +102,7 @@ function drawFence(scene: Scene, { fence, refusal }: PagePart, room: Box): void 
   const [x, middle] = centreOf(room);
   const [isTall, isLow] = [room.height > 60, room.height < 40];
   const lettering = { look: isTall ? '' : 'strong ink', size: 13, width: room.width };
-  const texts = ['highest token', 'highest'].map((words) => (isTall ? words : `${words} ${highest}`));
+  const texts = ['highest token', 'highest', 'max'].map((words) => (isTall ? words : `${words} ${highest}`));
   if (!isLow || !refused)
     writeFitting(scene, texts, [x, baseline(isLow ? middle : room.y + 13, 13), 'middle'], lettering);
   if (isTall) scene.pen.text('strong ink', [x, middle], String(highest), 30);

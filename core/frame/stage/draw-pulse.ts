@@ -10,13 +10,13 @@ const shownMs = 10_000;
 
 export function drawPulse(scene: Scene, part: PartOf<'heartbeats'>, body: Box): void {
   const room = inset(body, 4, 2);
-  const hasLabels = room.height >= 64;
-  const [barY, traceY] = hasLabels ? [room.y + 17, room.y + 44] : [room.y + 2, room.y + 13];
+  const hasLabels = room.height >= 54;
+  const [indent, traceY] = hasLabels ? [38, room.y + 33] : [0, room.y + 15];
   if (hasLabels) {
     scene.pen.text('', [room.x, room.y + 6], 'work', 13, 'start');
-    scene.pen.text('', [room.x, room.y + 37], 'heartbeat', 13, 'start');
+    scene.pen.text('', [room.x, room.y + 24], 'heartbeat', 13, 'start');
   }
-  drawProgress(scene, part, { ...room, y: barY, height: 9 });
+  drawProgress(scene, part, { x: room.x + indent, y: room.y + 2, width: room.width - indent, height: 9 });
   drawCardiogram(scene, part, { ...room, y: traceY, height: Math.min(44, room.y + room.height - traceY) });
 }
 
@@ -34,7 +34,10 @@ function drawProgress(scene: Scene, { owner, work }: PartOf<'heartbeats'>, bar: 
 
 function drawCardiogram({ pen, now }: Scene, { beats }: PartOf<'heartbeats'>, { x, y, width, height }: Box): void {
   const [level, spread] = [y + height * 0.7, Math.min(4, width / 24)];
-  const recent = beats.slice(1, indexAt(beats, now) + 1).filter(([atMs]) => now.atMs - atMs < shownMs);
+  // Beats for several locks may come too close together to draw apart.
+  const recent = beats
+    .slice(1, indexAt(beats, now) + 1)
+    .filter(([atMs], before) => now.atMs - atMs < shownMs && atMs - beats[before]![0] > 900);
   const spikes = recent.flatMap(([atMs]): Point[] => {
     const left = x + (width - 3 * spread) * (1 - (now.atMs - atMs) / shownMs);
     return [level, y + 1, y + height, level].map((spikeY, index) => [left + index * spread, spikeY]);

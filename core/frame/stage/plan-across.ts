@@ -100,6 +100,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
 }
 
 function heightWeight(box: StageBox): number {
+  if (box.kind === 'card' && box.parts[0]?.is === 'countdown' && box.listing.lines.length > 0) return 1.7;
   if (box.kind === 'crowd') return 2.8;
   return box.kind === 'panel' && box.parts.some(({ is }) => is === 'slots') ? 1.9 : 1;
 }

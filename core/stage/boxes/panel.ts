@@ -34,7 +34,8 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   registerReplica: contentParts,
   sagaReplica: contentParts,
   warehouse: stateParts,
-  log: (feed, cast, member) => [{ is: 'value', value: machineStatusOf(feed, cast, member) }],
+  log: (feed, cast, member, { members }) =>
+    members.length > 1 ? [] : [{ is: 'value', value: machineStatusOf(feed, cast, member) }],
   asker: askerParts,
   poller: pollerParts,
   arrivals: arrivalParts,
