@@ -203,12 +203,10 @@ describe('what a library does by itself', () => {
 
   test('its retry runs past the deadline until the call ends', () => {
     const [part] = boxIn(stageOf(kazooRetry), 'card', 'ana').parts;
-    if (part?.is !== 'value') throw new Error('no deadline is shown');
-    expect([1100, 4010, 20_000].map((ms) => at(part.value, ms)?.text.replace(/\s/g, ' '))).toEqual([
-      '500 ms before the deadline',
-      '2.5 s past the deadline',
-      '6.2 s past the deadline',
-    ]);
+    if (part?.is !== 'stopwatch') throw new Error('no deadline is shown');
+    expect(part).toMatchObject({ deadlineMs: 500, tone: 'harm' });
+    expect(at(part.call, 4010)).toEqual({ fromMs: 1010 });
+    expect(at(part.call, 20_000)?.toMs).toBeCloseTo(7677, 0);
   });
 
   test('its heartbeats go on while the work stays on its line, until the process dies', () => {

@@ -13,6 +13,7 @@ import { boGetsThePage, callsInTime, customerLeaves } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { call, customer, kazoo, shop } from './lanes.ts';
 import { patient, read, withDeadline } from './layers.ts';
+import { workers, workerStarts } from './workers.ts';
 
 const knobs = {
   deadlineMs: ms('The deadline', 500, { min: 100, max: 20_000, step: 100 }),
@@ -35,6 +36,20 @@ const shopping =
     return { ...asker('bo', shop, { patienceMs: knobs.patienceMs }), ...stack('ana', top, { callers: ['bo/asker'] }) };
   };
 
+const withTimeout = shopping((below, knobs) => withDeadline()(patient(below, knobs), knobs));
+
+/** ZooKeeper serves ten requests a second, and Bo comes once all the workers have started. */
+const amongWorkers = (haveTimeouts: boolean) => ({
+  knobs: { outageMs: 0 },
+  ensemble: { requestMs: 100 },
+  starts: { ...workerStarts, bo: 11_000 },
+  axisMs: 14_000,
+  cast: (knobs: Knobs, place: { servers: number }): Actors => ({
+    ...withTimeout(knobs, place),
+    ...workers(haveTimeouts, place.servers),
+  }),
+});
+
 const secondTry: Match = (record) =>
   record.kind === 'step' && record.actor === 'ana/call' && record.event['attempt'] === 2;
 
@@ -46,12 +61,6 @@ const returnsAsBefore = withKnobs((record, settings) => {
   return returns(record) && isTurned('deadlineMs') && !isTurned('sessionTimeoutMs');
 });
 
-/** The call has waited for a connection: it returns only after the outage. */
-const returnsWithNetwork = withKnobs((record, settings) => {
-  const knobs = settings as Knobs;
-  return returns(record) && record.atMs >= comesMs(knobs) + knobs.outageMs - 100 && knobs.outageMs > 0;
-});
-
 const inTime = callsInTime(shop);
 
 export default lesson({
@@ -60,6 +69,8 @@ export default lesson({
   topic: 'Deadlines',
   question: 'My deadline is 0.5 s. What decides when the call returns?',
   path: 'Overload',
+  minutes: 4,
+  scene: { sessions: ['ana'] },
   knobs,
   cast: shopping(withDeadline()),
   starts: (knobs) => ({ bo: comesMs(knobs) }),
@@ -71,7 +82,6 @@ export default lesson({
     'ana-asks': emits(shop, 'call'),
     'the-call-returns': returns,
     'returns-as-before': returnsAsBefore,
-    'waits-out-the-outage': returnsWithNetwork,
     'second-try': secondTry,
     'bo-has-his-page': enters('bo/asker', 'answered'),
     'bo-leaves': enters('bo/asker', 'gone'),
@@ -86,7 +96,7 @@ export default lesson({
     each: {
       title: 'A timeout on the call itself',
       summary: 'The request can’t be taken back: ZooKeeper may still carry it out.',
-      cast: shopping((below, knobs) => withDeadline()(patient(below, knobs), knobs)),
+      cast: withTimeout,
     },
     sooner: {
       title: 'A shorter deadline: 0.1 s',
@@ -115,6 +125,16 @@ export default lesson({
       summary: 'The connection is gone by then, and kazoo keeps the call until it has a new one.',
       knobs: { downMs: 8000, outageMs: 14_000 },
     },
+    overloaded: {
+      title: 'Workers overload ZooKeeper',
+      summary: 'They back off after an error, but a slow answer isn’t one.',
+      ...amongWorkers(false),
+    },
+    'backs-off': {
+      title: 'The workers time out, and back off',
+      summary: 'A worker that backs off does no work for 15 s.',
+      ...amongWorkers(true),
+    },
   },
   danger: { outageMs: [50, 30_000, 'low'], downMs: [0, 10_000] },
   calm: { outageMs: 0 },
@@ -136,7 +156,11 @@ export default lesson({
       of: ['as-written', 'no-retries', 'sooner', 'long-session', 'same-outage', 'later'],
     },
     'in-time': { statement: 'The call ends at most 0.1 s after its deadline.', check: inTime, of: ['each'] },
-    'gets-the-page': { statement: 'Bo gets his page before he leaves.', check: boGetsThePage, of: ['each'] },
+    'gets-the-page': {
+      statement: 'Bo gets his page before he leaves.',
+      check: boGetsThePage,
+      of: ['each', 'overloaded', 'backs-off'],
+    },
   },
   earlier,
   sources: [

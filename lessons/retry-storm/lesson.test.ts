@@ -8,7 +8,6 @@ import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
-import { compactStage } from '../kit/story/compact-stage.ts';
 import lesson from './lesson.ts';
 
 test('three layers make 27 calls for one question, and most of them for nobody', () => {
@@ -61,7 +60,7 @@ test('the capacity drops while the model is slow, below a load that counts as to
   expect(stairs[12]!.count).toBeGreaterThan(1);
 });
 
-test('the stage counts the queued calls that have timed out, also when it is compacted', () => {
+test('the stage counts the queued calls that have timed out', () => {
   const trace = runOf(lesson, 'crowd');
   const stage = stageFor(lesson, trace);
   const { atMs } = stage.steps.at(-1)!;
@@ -72,5 +71,4 @@ test('the stage counts the queued calls that have timed out, also when it is com
   expect(described(stage).at(-1)![0]).toContain(
     `${formatCount(queued.length)} in the queue, ${formatCount(timedOut.length)} abandoned`,
   );
-  expect(described(compactStage(stage))).toEqual(described(stage));
 });

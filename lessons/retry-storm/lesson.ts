@@ -1,5 +1,4 @@
 import { reached } from '../../core/check/verdict.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { askerLane, calls, tries } from '../../core/lanes/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
@@ -56,24 +55,9 @@ function onceFast(matches: Match): { find: (trace: Trace) => TraceRecord | undef
   return { find: ({ records }) => records.slice(records.findLastIndex(hears('the-model', 'slow'))).find(matches) };
 }
 
-const newCall = onceFast(hears('the-model', 'call'));
 const queueDrains = onceFast(
   (record) => record.kind === 'step' && record.actor === 'the-model' && record.to === 'free',
 );
-
-/** The model answers the first call that came after the slowdown. */
-function newCallIsAnswered(trace: Trace): TraceRecord | undefined {
-  const arrival = newCall.find(trace);
-  const call = arrival?.kind === 'step' ? arrival.event['call'] : undefined;
-  return stepsOf(trace, 'the-model').find(({ event }) => event.type === 'worked' && event['id'] === call);
-}
-
-/** The queue drains, but only after the model has been fast for longer than Ana would wait. */
-function drainsLate(trace: Trace): TraceRecord | undefined {
-  const { stumbleFromMs, stumbleMs, patienceMs } = trace.header.knobs as Knobs;
-  const drained = queueDrains.find(trace);
-  return drained && drained.atMs > stumbleFromMs + stumbleMs + patienceMs ? drained : undefined;
-}
 
 export default lesson({
   id: 'retry-storm',
@@ -81,6 +65,7 @@ export default lesson({
   topic: 'Retry storms',
   question: 'The model is briefly slow. When does the app recover?',
   path: 'Overload',
+  minutes: 5,
   knobs,
   cast: asking(),
   starts: { ana: 1000 },
@@ -94,10 +79,7 @@ export default lesson({
     'model-slows': hears('the-model', 'slow'),
     'model-is-fast-again': last(hears('the-model', 'slow')),
     'next-answer': onceFast(hears('the-model', 'worked')),
-    'new-call': newCall,
-    'new-call-is-answered': { find: newCallIsAnswered },
     'queue-drains': queueDrains,
-    'drains-late': { find: drainsLate },
     'app-gives-up': emits('app', 'settled'),
   },
   axisMs: forMs,

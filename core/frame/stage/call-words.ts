@@ -75,7 +75,27 @@ export function windowWords(window: StageWindow, now: Instant): string {
 }
 
 export function poolWords({ tasks, claims, queue }: StagePool, now: Instant): string[] {
-  const [all = 0, claimed = 0] = [tasks, claims].map((track) => valueAt(track, now));
+  const [all = 0, claimed = 0] = [tasks, claims].map((track) => valueAt(track ?? [], now));
   const waiting = queue ? [`${valueAt(queue, now)?.length ?? 0} in the queue`] : [];
+  if (!tasks) return waiting;
   return [`${counted(all, 'tasks')}, ${Math.max(0, all - claimed)} free`, ...waiting];
+}
+
+export function jarWords(tokens: number): string {
+  return counted(Math.floor(tokens), 'tokens');
+}
+
+export function elapsedMs({ call }: PartOf<'stopwatch'>, now: Instant): number {
+  const { fromMs = now.atMs, toMs = now.atMs } = valueAt(call, now) ?? {};
+  return toMs - fromMs;
+}
+
+export function stopwatchWords(part: PartOf<'stopwatch'>, now: Instant): string[] {
+  const isLate = Math.round(elapsedMs(part, now)) > part.deadlineMs;
+  return isLate ? ['past the deadline', 'overdue'] : [`deadline: ${seconds(part.deadlineMs)}`, 'in time'];
+}
+
+export function memoryWords({ keys }: PartOf<'memory'>, now: Instant): string[] {
+  const known = keys.filter((key) => (valueAt(key, now)?.untilMs ?? 0) > now.atMs).length;
+  return [`${formatCount(known)} of ${formatCount(keys.length)} known`, `${formatCount(known)} known`];
 }

@@ -5,6 +5,10 @@ import {
   busyWords,
   countRetrying,
   poolWords,
+  elapsedMs,
+  jarWords,
+  memoryWords,
+  stopwatchWords,
   queueWords,
   retriesWords,
   tryWords,
@@ -141,6 +145,14 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       return tryWords(part, now)[0];
     case 'retries':
       return retriesWords(part, now)[0];
+    case 'multiplier':
+      return part.tokens
+        ? `${jarWords(valueAt(part.tokens, now) ?? 0)} for retries`
+        : `tries ${counted(part.limit, 'times')}`;
+    case 'stopwatch':
+      return `the call has taken ${formatDuration(elapsedMs(part, now))}, ${stopwatchWords(part, now)[0]}`;
+    case 'memory':
+      return memoryWords(part, now)[0];
     case 'breaker':
       return [
         `the switch is ${valueAt(part.state, now)?.position}`,

@@ -15,18 +15,22 @@ const places = 24;
 
 /** A square for each task, which is green once claimed, and the queue. A neighbour's request bears its mark. */
 export function drawPool(scene: Scene, pool: StagePool, room: Box): void {
-  const { pen, now, stage } = scene;
+  const { pen, now } = scene;
+  if (!pool.tasks) return drawRequests(scene, pool, drawCaption(scene, room, poolWords(pool, now), 'ink', true));
   const rooms = scene.plan.isAcross ? stack(room, [1, 2.4], 4) : divide(room, [1, 1], 4);
   const [shelf, hall] = poolWords(pool, now).map((text, at) => drawCaption(scene, rooms[at]!, [text], 'ink', true));
-  const [tasks = 0, claims = 0] = [pool.tasks, pool.claims].map((track) => valueAt(track, now));
+  const [tasks = 0, claims = 0] = [pool.tasks, pool.claims].map((track) => valueAt(track ?? [], now));
   const count = Math.max(places, tasks);
   const grid = winding(shelf!, count, 20);
   for (let nth = 0; nth < tasks; nth++) {
     const [[x, y], half] = [grid.spot(count - 1 - nth), grid.pitch * 0.36];
     pen.bar(nth < claims ? 'ground holds' : 'solid ink', x - half, y - half, 2 * half, 2 * half);
   }
-  if (!hall) return;
-  const queue = valueAt(pool.queue!, now) ?? '';
+  if (hall) drawRequests(scene, pool, hall);
+}
+
+function drawRequests({ pen, now, stage }: Scene, pool: StagePool, hall: Box): void {
+  const queue = valueAt(pool.queue ?? [], now) ?? '';
   const length = Math.max(places, queue.length);
   const { pitch, spot } = winding(hall, length, 34);
   pen.line(pitch >= 21 ? 'channel' : 'channel slim', ...Array.from({ length }, (_, nth) => spot(nth)));

@@ -76,7 +76,7 @@ function drawChannel(scene: Scene, queue: StageQueue, room: Box, label = '', ton
 }
 
 export function drawQueue(scene: Scene, part: PartOf<'queue'>, room: Box): void {
-  drawChannel(scene, part, drawCaption(scene, room, queueWords(part, scene.now, part.label)));
+  drawChannel(scene, part, drawCaption(scene, room, queueWords(part, scene.now, part.label)), '', part.tone);
 }
 
 function split(room: Box, share: number): [Box, Box] {
@@ -138,7 +138,10 @@ function captionSlots(scene: Scene, part: PartOf<'slots'>, room: Box, symptom?: 
     abandoned ? drawCaption(scene, within, waste, `strong ${wasteTone(scene)}`) : drawCaption(scene, within, usual);
   if (!queue) return split(caption(room), 0);
   if (isTall(room))
-    return split(drawCaption(scene, caption(room), queueWords(queue, now), '', true), count! > 6 ? 0.45 : 0.68);
+    return split(
+      drawCaption(scene, caption(room), queueWords(queue, now), '', true),
+      count! > 6 ? 0.45 : count === 1 ? 0.76 : 0.68,
+    );
   const [left, right] = split(room, count! > 2 ? 0.5 : 0.72);
   return [drawCaption(scene, left, queueWords(queue, now)), caption(right)];
 }

@@ -75,7 +75,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   const isNarrow = room.width < 520;
   const widths = columns.map(([first]) => room.width * shareOf(stage, first!, columns.length, isNarrow));
   const wire = (room.width - widths.reduce((sum, width) => sum + width, 0)) / Math.max(1, columns.length - 1);
-  const band = columns.length > 3 ? labelBand : 0;
+  const band = columns.length > 3 && !stage.clock ? labelBand : 0;
   const hasZooKeeper = stage.boxes.some(({ kind }) => kind === 'zookeeper');
   const frames = new Map<string, Box>();
   let x = 0;
@@ -107,6 +107,7 @@ function heightWeight(box: StageBox): number {
 
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
+  if (columns > 4 && stage.clock) return { below: 0.55, code: 0.6, above: 1.5 }[box.tier] / columns;
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
   if (columns === 3)
     return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.19, code: 0.22, above: 0.26 })[box.tier];

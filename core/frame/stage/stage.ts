@@ -94,8 +94,9 @@ export interface ZooKeeperBox extends BoxBase {
 }
 
 export interface StagePool {
-  tasks: Track<number>;
-  claims: Track<number>;
+  /** Absent if the workers only poll. */
+  tasks?: Track<number>;
+  claims?: Track<number>;
   /** The requests that wait for a server, oldest first: `w` for a worker's, and `o` for another client's. Absent in a recording. */
   queue?: Track<string>;
 }
@@ -194,11 +195,17 @@ export type StagePart =
   /** A caller's threads. A job is due at its timeout. */
   | { is: 'threads'; count: number; jobs: StageJob[]; queue: StageQueue }
   /** A dot for each that waits: `12 in the queue`. */
-  | ({ is: 'queue'; label: string } & StageQueue)
+  | ({ is: 'queue'; label: string; tone?: Tone } & StageQueue)
   /** A dial for the timeout and the backoff of one call. `limit` is its number of tries. */
   | { is: 'tries'; limit?: number; tries: Track<StageTry> }
   /** A dot for each of the many calls that a process retries at once. */
   | { is: 'retries'; calling: Track<number>; sleeping: Track<number> }
+  /** A layer that tries each call up to `limit` times, and the retries that its budget affords. */
+  | { is: 'multiplier'; limit: number; tokens?: Track<number> }
+  /** The latest call against its deadline. It takes its tone once it is overdue. */
+  | { is: 'stopwatch'; deadlineMs: number; tone: Tone; call: Track<{ fromMs: number; toMs?: number }> }
+  /** For each key of a cache: until when its last answer is kept, and when that was last served. */
+  | { is: 'memory'; keys: Track<{ untilMs?: number; servedMs?: number }>[] }
   /** A switch in the wire. One that trips on a share of its calls has no `limit`. */
   | {
       is: 'breaker';

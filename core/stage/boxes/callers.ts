@@ -5,15 +5,18 @@ import type { Step } from '../../facts/steps.ts';
 import { wordsFor } from '../../frame/reading/words.ts';
 import type { CrowdBox, StagePart, StageTry, Status, SwitchState, Timed } from '../../frame/stage/stage.ts';
 import type { Track } from '../../frame/stage/track.ts';
+import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
+import { emits } from '../code/listing.ts';
 import { add, derived, inHindsight, keptIf, latest, merged, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { windowOf } from './breaker-window.ts';
 import { deathsOf } from './condition.ts';
+import { tokensOf } from './budget.ts';
 import { mostJobs, mostSlots } from './services.ts';
 import { Workload } from './workload.ts';
 
@@ -127,6 +130,7 @@ function retriesOf(feed: Feed, cast: Cast, copies: readonly Member[]): Caller {
     const status = derived(feed, [tries], () => statuses[latest(tries)!.phase]);
     return { status, parts: [{ is: 'tries', tries, ...(limit < Infinity && { limit }) }] };
   }
+  if (cast.isStory) return multiplierOf(feed, cast, copies, limit);
   const counts = { calling: openTrack(feed, 0), sleeping: openTrack(feed, 0) };
   const phases = new Map<string, string>();
   merged(...copies.map(({ steps }) => steps)).forEach((step) => {
@@ -138,10 +142,21 @@ function retriesOf(feed: Feed, cast: Cast, copies: readonly Member[]): Caller {
   return { parts: [{ is: 'retries', ...counts }] };
 }
 
+function multiplierOf(feed: Feed, cast: Cast, copies: readonly Member[], limit: number): Caller {
+  const tokens = tokensOf(feed, cast, copies[0]!);
+  const calls = totalOf(feed, merged(...copies.map(({ steps }) => steps)), (step) => {
+    // A retry that the budget refuses is never sent.
+    const isRefused = tokens !== undefined && textOf(step.event['outcome'], 'error') === 'overBudget';
+    return Number(emits(step, 'call')) - Number(isRefused);
+  });
+  const status = derived(feed, [calls], (): Status => ({ text: counted(latest(calls)!, 'calls'), tone: 'calls' }));
+  return { status, parts: [{ is: 'multiplier', limit, ...(tokens && { tokens }) }] };
+}
+
 /** A `caller` also takes locks and permits, which its place shows, so only its sleeps are followed. */
 export function crowdTries(feed: Feed, cast: Cast, participants: readonly string[]): Pick<CrowdBox, 'tries' | 'fates'> {
   const members = membersOf(feed, cast, participants).filter(({ machine }) =>
-    ['retry', 'caller', 'taskSeeker'].includes(machine),
+    ['retry', 'caller', 'taskSeeker', 'poller'].includes(machine),
   );
   if (members.length !== participants.length) return {};
   const sleep = (step: Step): StageTry =>

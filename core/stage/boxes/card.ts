@@ -15,6 +15,7 @@ import { deathsOf } from './condition.ts';
 import { copyOf } from './copies.ts';
 import { leaseParts } from './leases.ts';
 import { libraryParts } from './library.ts';
+import { memoryParts } from './memory.ts';
 import { sessionStatusOf } from './patience.ts';
 import { draftParts } from './report.ts';
 import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
@@ -37,6 +38,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   appender: draftParts,
   follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
+  cache: memoryParts,
   clock: (_feed, _cast, member, { name }) => [wallClockPart(member, name)],
   lease: leaseParts,
 };
@@ -73,11 +75,11 @@ function statusOf(
   if (kind in beliefWords) return beliefOf(feed, cast, speakers);
   if (kind === 'session') return sessionStatusOf(feed, cast, speaker);
   if (kind === 'follower') return copyOf(feed, cast, speaker).belief;
-  if (kind === 'cache') return cacheStatus(feed, speaker);
+  if (kind === 'cache') return cast.isStory ? [] : cacheStatus(feed, speaker);
   if (kind === 'writer') return trackOf(feed, speaker.steps, (step) => writerStatus(cast, step));
   if (kind.startsWith('idempotency'))
     return trackOf(feed, speaker.steps, requestStatus, { text: 'is ready', tone: 'done' });
-  if (speakers.length > 1) return callsInProgress(feed, cast, speakers);
+  if (speakers.length > 1) return (cast.isStory && ofCalls) || callsInProgress(feed, cast, speakers);
   return laneStatusOf(feed, cast, role, speaker, ofCalls ?? machineStatusOf(feed, cast, speaker));
 }
 

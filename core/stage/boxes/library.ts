@@ -1,16 +1,14 @@
 /** What a card's client library does by itself, in the runs where that matters. */
 
-import type { PartOf, StagePart, Status } from '../../frame/stage/stage.ts';
-import { formatDuration } from '../../text/duration.ts';
+import type { PartOf, StagePart } from '../../frame/stage/stage.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { pingXid } from '../../zk/messages.ts';
 import type { Cast, Member } from '../cast.ts';
 import { latest, openTrack, put, totalOf } from '../fold.ts';
-import { tickerOf } from './clocks.ts';
 import { killsOf } from './condition.ts';
-import { harmsOf, toneOfKind } from './harmed.ts';
+import { harmsOf } from './harmed.ts';
 import { patienceParts } from './patience.ts';
 
 export function libraryParts(feed: Feed, cast: Cast, who: string, members: readonly Member[]): StagePart[] {
@@ -24,31 +22,19 @@ export function libraryParts(feed: Feed, cast: Cast, who: string, members: reado
     : [];
 }
 
-const tickMs = 500;
-
-/** How far a retry's call is from its deadline, or past it. */
 function deadline(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] {
   const deadlineMs = numberOf(input, 'deadlineMs') ?? Infinity;
   if (deadlineMs === Infinity) return [];
-  const statusAfter = (ms: number): Status => {
-    const gap = formatDuration(Math.abs(ms - deadlineMs));
-    if (Math.round(ms) === deadlineMs) return { text: 'right at the deadline', tone: 'done' };
-    return ms > deadlineMs
-      ? { text: `${gap} past the deadline`, tone: toneOfKind(cast, 'too-late') }
-      : { text: `${gap} before the deadline`, tone: 'done' };
-  };
-  const value = openTrack<Status>(feed, { text: '', tone: 'done' });
-  const ticker = tickerOf(feed, value, statusAfter, tickMs);
+  const part: StagePart = { is: 'stopwatch', deadlineMs, tone: 'waits', call: openTrack(feed) };
   steps.forEach((step) => {
-    if (step.from === 'idle' && step.to !== 'idle') ticker.start(step);
-    const tookMs = step.to === 'idle' ? ticker.stop(step) : undefined;
-    if (tookMs !== undefined) put(value, step, statusAfter(tookMs));
+    const call = latest(part.call);
+    if (step.from === 'idle' && step.to !== 'idle') put(part.call, step, { fromMs: step.atMs });
+    if (step.to === 'idle' && call) put(part.call, step, { toMs: step.atMs, ...call });
   });
-  // The ticks were forecast before an open run's judge could find this.
   harmsOf(feed, cast).forEach(({ kind }) => {
-    if (kind === 'too-late') for (const [, , status] of value) if (status.tone === 'waits') status.tone = 'harm';
+    if (kind === 'too-late') part.tone = 'harm';
   });
-  return [{ is: 'value', value }];
+  return [part];
 }
 
 function pulse(feed: Feed, owner: string, members: readonly Member[]): StagePart {

@@ -47,7 +47,9 @@ export function panelOf(feed: Feed, cast: Cast, role: BoxRole): Pick<PanelBox, '
   if (members.length === 0) return { status: [], parts: outputParts(feed, cast, role) };
   const bank = members.find(({ machine }) => machine === 'charge');
   if (bank) return bankOf(feed, cast, bank);
-  const service = members.find(({ machine }) => machine === 'flakyService');
+  const service = members.find(
+    ({ machine }) => machine === 'flakyService' || (cast.isStory && machine === 'workerQueue'),
+  );
   return {
     status: service ? healthOf(feed, cast, service) : [],
     parts: members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []),

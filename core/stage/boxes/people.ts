@@ -20,10 +20,22 @@ export function stateParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
   return [{ is: 'value', value: laneStatusOf(feed, cast, role, member, machineStatusOf(feed, cast, member)) }];
 }
 
+/** A person's state, and whether their answer came from a fallback. */
+function pageParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
+  const fallback = textOf(inputOf(cast.actors, 'fallback'), 'value');
+  const state = laneStatusOf(feed, cast, role, member, machineStatusOf(feed, cast, member));
+  const note = trackOf(feed, member.steps, ({ event, to }) => {
+    if (to !== 'answered') return undefined;
+    return textOf(event['outcome'], 'value') === fallback ? 'with old data' : 'with fresh data';
+  });
+  const noted = () => latest(state) && { ...latest(state)!, note: latest(note) };
+  return [{ is: 'value', value: derived(feed, [state, note], noted) }];
+}
+
 /** A customer who pays is told whether it worked, and that may be untrue. */
 export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
   const bank = membersOf(feed, cast).find(({ machine }) => machine === 'charge');
-  if (!bank) return stateParts(feed, cast, member, role);
+  if (!bank) return (inputOf(cast.actors, 'fallback') ? pageParts : stateParts)(feed, cast, member, role);
   const states = machineStatusOf(feed, cast, member);
   const hasPaid = trackOf(
     feed,

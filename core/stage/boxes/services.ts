@@ -12,6 +12,7 @@ import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
+import { inputOf } from '../code/listing.ts';
 import { forecast, inHindsight, keptIf, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { cancellationsOf, Workload } from './workload.ts';
 
@@ -21,6 +22,9 @@ export const [mostSlots, mostJobs] = [24, 1000];
 const fewJobs = 40;
 /** So many slots only stand in for a service without a capacity, and aren't shown. */
 const boundless = 100_000;
+
+/** A story's queues have this many places in every run, so that two runs can be compared. */
+const storyPlaces = 150;
 
 const capacityOf = (input: object): number => numberOf(input, 'limit') ?? numberOf(input, 'servers') ?? 1;
 
@@ -38,6 +42,7 @@ export function serverParts(feed: Feed, cast: Cast, member: Member): StagePart[]
   member.steps.forEach(({ event }) => {
     if (event.type === 'scale') slots.count = Math.max(slots.count, numberOf(event, 'servers') ?? 0);
   });
+  if (cast.isStory && member.machine === 'workerQueue') return [{ ...slots, queue: { ...queue, places: storyPlaces } }];
   const load = (): StagePart[] => {
     const [{ count }, hasQueued] = [slots, queue.length.length > 1];
     if (count <= mostSlots && jobs.length <= mostJobs)
@@ -116,6 +121,8 @@ export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): Stage
       if (effect.type === 'post') work.end(callIn(effect['message']), step);
     }
   });
+  if (cast.isStory && inputOf(cast.actors, 'cache'))
+    return [{ is: 'queue', label: 'unanswered', length: work.busy, places: storyPlaces, tone: 'doubtful' }];
   const isInTime = (effect: Typed) => sends('answered')(effect) && !cancelled.has(callIn(effect['message']));
   const answered = countOf(feed, member, 'answered', isInTime);
   const failed = countOf(feed, member, 'failed', sends('refused'));
@@ -135,12 +142,12 @@ export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Trac
     hanging: ailing('hung', 'answers nothing'),
     halfDown: ailing('half-broken', 'fails every other call'),
   };
-  const usual = { serviceMs: 0, failing: numberOf(input, 'failing') ?? 0 };
+  const usual = { serviceMs: numberOf(input, 'serviceMs') ?? 0, failing: numberOf(input, 'failing') ?? 0 };
   let { serviceMs, failing } = usual;
   return trackOf(feed, steps, ({ atMs, event, to }): Status => {
     serviceMs = numberOf(event, 'serviceMs') ?? serviceMs;
     failing = numberOf(event, 'failing') ?? failing;
-    if (atMs === 0) usual.serviceMs = serviceMs;
+    if (atMs === 0 && !('serviceMs' in input)) usual.serviceMs = serviceMs;
     const outage = outages[to.split('.')[0]!];
     if (outage) return outage;
     if (failing > usual.failing) return ailing('flaky', 'fails at random');

@@ -135,20 +135,26 @@ const namedLayers: Readonly<Record<string, string>> = {
   retryBudget: 'budget',
 };
 
+/** @returns the timeout among these layers, and what they ask of ZooKeeper, as kazoo spells it. */
+function requestOf(layers: readonly Actor[]): { op?: string; path?: string; timeoutMs?: number } {
+  const inputBelow = (id: string) => layers.find((layer) => layer.machine.id === id)?.input;
+  const request = fieldOf(inputBelow('zookeeper-call'), 'request');
+  const op = textOf(request, 'op')?.replace('getData', 'get').replace('getChildren', 'get_children');
+  return { op, path: textOf(request, 'path'), timeoutMs: numberOf(inputBelow('callTimeout'), 'totalMs') };
+}
+
 /** @returns the wordings of the call that a machine makes, with the timeout of a layer below it. */
 export function callText(program: Program, machine: string, extra: readonly string[] = []): string[] {
   const { layers, callee } = pathFrom(program, addressOf(program.own, machine)!);
-  const inputBelow = (id: string) => layers.find((layer) => layer.machine.id === id)?.input;
-  const timeoutMs = numberOf(inputBelow('callTimeout'), 'totalMs');
+  const { op, timeoutMs } = requestOf(layers);
   const args = [...extra, ...(isLimit(timeoutMs) ? [`timeout=${seconds(timeoutMs)}`] : [])];
-  const op = textOf(fieldOf(inputBelow('zookeeper-call'), 'request'), 'op');
   const call = (name: string, ...first: string[]) => `${name}(${[...first, ...args].join(', ')})`;
   const via = layers
     .slice(1)
     .flatMap((layer) => namedLayers[layer.machine.id] ?? [])
     .slice(hasBudget(program, machine) ? 1 : 0);
   if (via.length > 0) return [call(`with_${via.join('_')}`, 'call'), call(`${via[0]}.call`), `${via[0]}.call(…)`];
-  if (op !== undefined) return [call(op.replace(/[A-Z]/g, '_$&').toLowerCase()), call('zk.call'), 'zk.call(…)'];
+  if (op !== undefined) return [call(op), call('zk.call'), 'zk.call(…)'];
   if (pays(program)) return [call('charge', 'order'), call('charge'), 'charge(…)'];
   return [...(callee === '' ? [] : [call(`${program.nounOf(callee)}.call`)]), call('call'), 'call(…)'];
 }
@@ -245,7 +251,7 @@ export function retryCode(program: Program): Lines {
       ...loopLine(program, 'retry', totalCalls),
       ...(multiplies && { flaw: () => blameAt(lastAttempt(program, totalCalls), 'retries the retries') }),
     },
-    hasBudget(program, 'retry') && { text: '  if attempt: spend_budget()' },
+    hasBudget(program, 'retry') && { text: '  if attempt: take_token()' },
     addressOf(program.own, 'askFirst') !== undefined && {
       text: ['  if attempt and is_paid(order): return', '  if attempt and paid(): return'],
       at: ['askFirst:asking'],
@@ -299,27 +305,40 @@ function repeatedCharge(program: Program): Instant | undefined {
 }
 
 export function kazooRetryCode(program: Program): Lines {
-  const { totalCalls, deadlineMs } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
-  const fallsBack = addressOf(program.own, 'fallback') !== undefined;
-  const { layers } = pathFrom(program, addressOf(program.own, 'kazooRetry')!);
-  const timesOut = layers.some(
-    ({ machine, input }) => machine.id === 'callTimeout' && isLimit(numberOf(input, 'totalMs')),
-  );
+  const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
+  const options = [
+    totalCalls !== 2 && `max_tries=${isLimit(totalCalls) ? totalCalls - 1 : -1}`,
+    isLimit(deadlineMs) && `deadline=${seconds(deadlineMs)}`,
+  ].filter((option) => option !== false);
+  // kazoo's own retry lets a timeout through.
+  const name = retryOn.includes('timeout') ? 'RetryTimeouts' : 'KazooRetry';
+  const retry = `${name}(${options.join(', ')})`;
+  const isLong = retry.length > 32;
+  const { start, wait } = kazooCall(program, 'kazooRetry');
+  const onError = addressOf(program.own, 'fallback') === undefined ? 'fail()' : 'show(old_list)';
   return [
-    loopLine(program, 'kazooRetry', totalCalls),
-    { text: callText(program, 'kazooRetry').map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
     {
-      text: timesOut
-        ? ['  except (ConnectionLoss, Timeout): pass', '  except Error: pass']
-        : '  except ConnectionLoss: pass',
-    },
-    isLimit(deadlineMs) && {
-      text: [`  if elapsed + wait >= ${seconds(deadlineMs)}: break`, '  if past_deadline(): break'],
+      text: isLong ? `retry = ${name}(${options[0]},` : `retry = ${retry}`,
+      at: states('kazooRetry', 'drawing sleeping'),
       flaw: () => blameAt(missedDeadline(program, deadlineMs), 'only between tries'),
     },
-    { text: '  sleep(wait)', at: states('kazooRetry', 'drawing sleeping') },
-    { text: `raise RetryFailedError${fallsBack ? '  # falls back' : ''}`, at: ['kazooRetry:idle'], when: givesUp },
+    isLong && { text: `  ${options[1]})` },
+    { text: 'def read():' },
+    start,
+    { text: wait.map((call) => `  return ${call}`), at: ['kazooRetry:trying'] },
+    { text: 'try: show(retry(read))' },
+    { text: `except Exception: ${onError}`, at: ['kazooRetry:idle'], when: givesUp },
   ];
+}
+
+/** kazoo's blocking calls take no timeout, so a call that has one is started on a line of its own. */
+function kazooCall(program: Program, machine: string): { start: Line | false; wait: string[] } {
+  const { op, path, timeoutMs } = requestOf(pathFrom(program, addressOf(program.own, machine)!).layers);
+  if (op === undefined) return { start: false, wait: callText(program, machine) };
+  const wordings = (name: string) => [`zk.${name}("${path}")`, `zk.${name}(path)`, `${name}()`];
+  if (!isLimit(timeoutMs)) return { start: false, wait: wordings(op) };
+  const start = { text: wordings(`${op}_async`).map((call) => `  call = ${call}`) };
+  return { start, wait: [`call.get(timeout=${seconds(timeoutMs)})`] };
 }
 
 /** A timer on a real machine fires a little late. */
@@ -339,9 +358,13 @@ function missedDeadline(program: Program, deadlineMs: number): Instant | undefin
 
 export function pollerCode(program: Program): Lines {
   const { calls, workMs, backOffMs } = inputOf(program.own, 'poller') as PollerInput;
+  const { start, wait } = addressOf(program.own, 'kazooRetry')
+    ? { start: false as const, wait: ['retry(read)'] }
+    : kazooCall(program, 'poller');
   return [
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
-    { text: callText(program, 'poller').map((call) => `  try: ${call}`), at: ['poller:asking'] },
+    start,
+    { text: wait.map((call) => `  try: ${call}`), at: ['poller:asking'] },
     { text: `  except Error: sleep(${seconds(backOffMs)})`, at: ['poller:backingOff'] },
     { text: `  else: work(${seconds(workMs)})`, at: ['poller:working'] },
   ];
