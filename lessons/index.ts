@@ -12,6 +12,7 @@ import lockRecipe from './lock-recipe/lesson.ts';
 import lostWatch from './lost-watch/lesson.ts';
 import orphanLock from './orphan-lock/lesson.ts';
 import partialFailure from './partial-failure/lesson.ts';
+import quorumWrite from './quorum-write/lesson.ts';
 import registration from './registration/lesson.ts';
 import retryStorm from './retry-storm/lesson.ts';
 import runsTwice from './runs-twice/lesson.ts';
@@ -46,6 +47,7 @@ export const lessons: readonly Lesson[] = [
   didItHappen,
   idempotency,
   partialFailure,
+  quorumWrite,
   lease,
   clocks,
 ];

@@ -87,6 +87,10 @@ export const keyLines: Readonly<Record<string, KeyLine>> = {
   'partial-failure/Undo.java': ['WHERE NOT orders.undone', ''],
   'partial-failure/undo.ts': ['WHERE NOT orders.undone', ''],
 
+  'quorum-write/write.py': ['"unknown"', '"failed"'],
+  'quorum-write/Write.java': ['"unknown"', '"failed"'],
+  'quorum-write/write.ts': [`'unknown'`, `'failed'`],
+
   'registration/registered.py': [', watch=register', ''],
   'registration/Registered.java': ['entry.start();', plainEntry.java],
   'registration/registered.ts': [register, plainEntry.ts],

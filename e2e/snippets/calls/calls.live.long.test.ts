@@ -15,6 +15,7 @@ import { findLanguages, type Language } from './languages.ts';
 import { breakerOnFailures, breakerOnSilence, latencyAwareCache, retryStorm } from './load-trials.ts';
 import { didItHappen, idempotency, partialFailure } from './payment-trials.ts';
 import { startProgram, type Program } from './program.ts';
+import { quorumWrite } from './quorum-trial.ts';
 import { startService } from './service.ts';
 import { clocks, lease } from './time-trials.ts';
 import type { Stage, Trial } from './trial.ts';
@@ -30,6 +31,7 @@ const trials: [lesson: string, claim: string, trial: Trial][] = [
   ['idempotency', 'one charge for three requests at once, though the server dies', idempotency],
   ['clocks', 'a correction from a slow clock is kept, and no write is lost in silence', clocks],
   ['partial-failure', 'an undo that comes twice puts the book back once', partialFailure],
+  ['quorum-write', 'a write whose OKs are lost is resent, and never reported as failed', quorumWrite],
 ];
 
 const lessons = [...new Set(trials.map(([lesson]) => lesson))];

@@ -1,22 +1,14 @@
 import { asker } from '../../../core/cast/calls.ts';
-import { harmAt, neverHappens } from '../../../core/check/harm.ts';
-import { stepsOf, effectsIn } from '../../../core/facts/steps.ts';
 import { reached } from '../../../core/check/verdict.ts';
-import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../../core/frame/figure/run.ts';
-import { during, ground, inTurn, type Look } from '../../../core/frame/figure/spans.ts';
-import { fieldOf, textOf } from '../../../core/trace/fields.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import { askerLane } from '../../../core/lanes/calls.ts';
-import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';
 import { quorumOf, type QuorumForm } from '../../../core/machines/quorum/quorum-of.ts';
 import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Edition } from '../../kit/model.ts';
 import { choice, ms } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
-import { at, topic, recordOf } from '../../kit/outcome/note.ts';
-import type { OutcomeReader } from '../../kit/outcome/outcome.ts';
-import { asTold } from './checks.ts';
+import { matchesAnswer, servers, toldOfChange } from '../../quorum-write/checks.ts';
+import { serverLanes } from '../../quorum-write/lanes.ts';
 
 const fates = ['yes', 'no', 'answer lost', 'cut off'] as const;
 type Fate = (typeof fates)[number];
@@ -29,7 +21,6 @@ const knobs = {
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
-const servers = ['server-1', 'server-2', 'server-3'];
 const fatesOf = ({ first, second, third }: Knobs): [string, Fate][] =>
   [first, second, third].map((fate, at) => [servers[at]!, fates[fate]!]);
 
@@ -65,37 +56,7 @@ function changing(form: QuorumForm, quorum = 2) {
   };
 }
 
-const matchesAnswer = asTold('ana/asker', servers);
 const answerLost = { second: fates.indexOf('answer lost') };
-
-/** For a change on three servers. */
-const toldOfChange: OutcomeReader = (trace) => {
-  const goal = matchesAnswer(trace);
-  const note = topic('told', 'Ana is told');
-  const settled = stepsOf(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
-  const unheard = 'Ana never hears how it ended.';
-  if (!settled && goal.verdict === 'broken') return [note.harm([neverHappens(trace, 'ana', unheard)], 'nothing')];
-  if (!settled) return [note('open', 'nothing', unheard)];
-  const { type, error } = settled.event['outcome'] as { type: string; error?: string };
-  const word = type === 'succeeded' ? 'it worked' : error === 'unknown' ? 'the result is unknown' : 'it failed';
-  const heard = note('plain', `${word}, ${at(settled.atMs)}`, undefined, settled.atMs);
-  if (goal.measured === undefined) return [heard];
-  const servers = topic('servers', 'Servers with the change');
-  const { measured: count } = goal;
-  const have = `${['no server', 'one server', 'two servers'][count] ?? 'all three'} ${count > 1 ? 'have' : 'has'} the change`;
-  const answer = count === 0 ? 'none' : String(count);
-  if (goal.verdict === 'holds') return [heard, servers('well', answer, [`Ana is told ${word}`, `and ${have}.`])];
-  const record = recordOf(trace, goal)!;
-  if (goal.records?.[0] === settled.seq)
-    return [
-      heard,
-      servers.harm([harmAt(settled, 'misled', `${have}.`)], answer, [`Ana is told ${word}`, `but ${have}.`]),
-    ];
-  const undone = topic('undone', 'Undo of a change that was never made');
-  const [what, when] = ['A server undoes a change it never made', at(record.atMs)];
-  const harm = harmAt(record, 'broken-rule', `${what}.`);
-  return [undone.harm([harm], `yes, ${when}`, [what, `${when}.`]), heard, servers('plain', answer)];
-};
 
 /** The lesson as it was released: a change on three servers, which is rolled back. */
 const released = edition({
@@ -105,7 +66,7 @@ const released = edition({
   starts: { ana: asksMs },
   endMs: 8000,
   axisMs: 2400,
-  lanes: [askerLane('ana', 'Ana', 'ana/asker'), ...servers.map((server, at) => counter(server, `Server ${at + 1}`))],
+  lanes: [askerLane('ana', 'Ana', 'ana/asker'), ...serverLanes],
   remedies: {
     all: {
       title: 'All three must say yes',
@@ -158,53 +119,3 @@ const released = edition({
 
 export const earlier: Edition = { ...released, outcome: [toldOfChange] };
 
-/**
- * What one server has: a counter that a change takes from 0 to 1, with what it is asked and answers. It does harm below 0, and
- * when it keeps a change of which Ana was told that it failed.
- *
- * @param id the server's address, which is also the lane's id.
- */
-function counter(id: string, name: string): LaneOf {
-  return (run) => {
-    const values = effectsIn(stepsOf(run.trace, id), 'has');
-    const changes = values.map(({ atMs, effect }) => {
-      return { atMs, ...has(String(effect['value']).replace('-', '−')) };
-    });
-    const spans = inTurn([{ atMs: 0, ...has('0') }, ...changes]);
-    const failed = stepsOf(run.trace, 'ana/asker').find(({ event }) => isFailure(event['outcome']));
-    const wrong = failed ? [{ fromMs: failed.atMs, toMs: Infinity }] : [];
-    const isKept = ({ toMs }: Span) => toMs === Infinity && Number(values.at(-1)?.effect['value'] ?? 0) !== 0;
-    return {
-      id,
-      name,
-      spans: during(
-        spans,
-        wrong,
-        (span) => isKept(span) && { tone: 'harm', label: `stays at ${span.label}`, short: span.label },
-      ),
-      arrows: arrowsOf(run, id, lookOf),
-    };
-  };
-}
-
-function has(value: string): Look {
-  return ground(value === '0' ? 'done' : value.startsWith('−') ? 'harm' : 'holds', value);
-}
-
-/** A definite failure, as opposed to an unknown result. */
-function isFailure(outcome: unknown): boolean {
-  return textOf(outcome, 'type') === 'failed' && textOf(outcome, 'error') !== 'unknown';
-}
-
-const requests = ['apply', 'perform', 'store', 'rollback', 'undo'];
-const answers = ['applied', 'performed', 'stored', 'undone'];
-
-/** Styles requests to a server and their confirmations. A refusal is marked at the end of the request's arrow. */
-function lookOf({ sent, arrivedMs, heard }: Message): Partial<Arrow> | undefined {
-  const { type } = sent.message;
-  if (![...requests, ...answers].includes(type)) return undefined;
-  if (arrivedMs === null) return answers.includes(type) ? { label: 'OK lost', short: 'lost' } : { label: 'lost' };
-  const said = heard?.effects.map((effect) => textOf(fieldOf(effect, 'message'), 'type') ?? '') ?? [];
-  if (said.includes('refused') || said.includes('failed')) return { refused: true, label: 'refused' };
-  return ['rollback', 'undo'].includes(type) ? { label: 'undo' } : {};
-}
