@@ -32,7 +32,7 @@ export interface Cast extends Naming {
   wires?: readonly (readonly [string, string])[];
   /** How many servers ZooKeeper has; 1 by default. */
   servers?: number;
-  /** The one of three servers that leads throughout. It stands in the middle. */
+  /** The one of three servers that leads throughout. */
   leader?: string | undefined;
   /** By server, the clients that talk only to it. */
   clients?: ReadonlyMap<string, string[]>;

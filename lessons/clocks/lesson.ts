@@ -26,18 +26,26 @@ interface Clocks {
 
 const shipping: Actors = { [warehouse]: { machine: warehouseMachine, input: { name: warehouse, store } } };
 
+type Edits = Record<'writesAtMs' | 'hears', number>;
+
+/** When Bo learns of the typo. */
+const learnsAtMs = ({ writesAtMs }: Edits) => (anaWritesAtMs + writesAtMs) / 2;
+
+/** No machine hears the phone call, so it leaves no record. The stage draws it from Bo's input. */
+const phoneCall = (knobs: Edits) => (knobs.hears === onThePhone ? { phoned: { by: 'ana', atMs: learnsAtMs(knobs) } } : {});
+
 /** Ana and Bo each use their own server. @param decides which clock in a timestamp orders the writes. */
 const servers =
   (decides: DecidingClock, { accuracy = 1, maxOffsetMs = Infinity }: Clocks = {}) =>
-  ({ stampedMs, writesAtMs }: { stampedMs: number; writesAtMs: number }): Actors => {
+  (knobs: Edits & { stampedMs: number }): Actors => {
     const rules = { ...hybridCorrected, maxOffsetMs };
-    const server = (name: string, offsetMs: number) => {
-      const input = { name, wall: { ...trueClock, offsetMs }, rules, keepAheadMs: 0 };
+    const server = (name: string, offsetMs: number, more = {}) => {
+      const input = { name, wall: { ...trueClock, offsetMs }, rules, keepAheadMs: 0, ...more };
       return { machine: clockNodeMachine, input, wires: { stamped: [], refused: [] }, clocked: true };
     };
     return {
       ana: server('ana', 0),
-      bo: server('bo', (stampedMs - writesAtMs) / accuracy),
+      bo: server('bo', (knobs.stampedMs - knobs.writesAtMs) / accuracy, phoneCall(knobs)),
       [store]: { machine: stampedStoreMachine, input: { clock: decides }, wires: { kept: [], dropped: [] } },
       ...shipping,
     };
@@ -46,9 +54,9 @@ const servers =
 const saves = (to: string, id: string, atMs: number): Cue => ({ atMs, to, event: { type: 'say', id, to: store } });
 
 /** Ana saves the typo, Bo may look at it, he corrects it, and the parcel leaves. */
-function edits(knobs: Record<'writesAtMs' | 'hears' | 'shipsAfterMs', number>): Cue[] {
+function edits(knobs: Edits & { shipsAfterMs: number }): Cue[] {
   const { writesAtMs, shipsAfterMs } = knobs;
-  const looks = { atMs: (anaWritesAtMs + writesAtMs) / 2, to: store, event: { type: 'read', by: 'bo' } };
+  const looks = { atMs: learnsAtMs(knobs), to: store, event: { type: 'read', by: 'bo' } };
   return [
     saves('ana', 'typo', anaWritesAtMs),
     ...(knobs.hears === byLooking ? [looks] : []),
@@ -59,9 +67,9 @@ function edits(knobs: Record<'writesAtMs' | 'hears' | 'shipsAfterMs', number>): 
 
 /** No clock decides: each write names the version that it replaces. */
 const versioned = {
-  cast: (): Actors => ({
+  cast: (knobs: Edits): Actors => ({
     ana: { machine: editorMachine, input: { corrects: null, looksMs: 800 } },
-    bo: { machine: editorMachine, input: { corrects: 'typo', looksMs: 800 } },
+    bo: { machine: editorMachine, input: { corrects: 'typo', looksMs: 800, ...phoneCall(knobs) } },
     [store]: { machine: versionedStoreMachine, input: {}, wires: { kept: [], refused: [] }, disk: ['id', 'version'] },
     ...shipping,
   }),
@@ -86,12 +94,16 @@ const today = lesson({
     bosWrites: count('Earlier writes on Bo’s server', 0, { min: 0, max: 20 }),
     shipsAfterMs: ms('The parcel leaves after', 2000, { min: 1000, max: 5000, step: 100 }),
   },
+  minutes: 5,
   vantage: 'omniscient',
   cast: servers('wall'),
   script: (knobs) => [...earlier('ana', knobs.anasWrites), ...earlier('bo', knobs.bosWrites), ...edits(knobs)],
   axisMs: 12_000,
   events: {
     'ana-writes': hears('ana', 'say'),
+    'typo-arrives': emits(store, 'kept'),
+    'bo-looks': hears('bo', 'heard'),
+    'correction-is-kept': last(emits(store, 'kept')),
     'bo-writes': hears('bo', 'say'),
     'correction-arrives': last(hears(store, 'heard')),
     'bo-is-refused': emits(store, 'refused'),

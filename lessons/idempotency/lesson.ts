@@ -76,6 +76,8 @@ export default lesson({
   topic: 'Idempotency keys',
   question: 'Same key, three requests at once. How many charges?',
   path: 'Agreement and time',
+  language: 'javascript',
+  minutes: 7,
   vantage: 'omniscient',
   knobs,
   cast: selling(lookFirst()),

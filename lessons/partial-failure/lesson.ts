@@ -1,3 +1,4 @@
+import { entered } from '../../core/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { orderMachine, type OrderInput } from '../../core/machines/stock/order.ts';
 import { stockMachine, type StockInput } from '../../core/machines/stock/stock.ts';
@@ -61,6 +62,7 @@ export default lesson({
   topic: 'Sagas',
   question: 'Her card is declined, so the last book goes back. How many can buy it?',
   path: 'Agreement and time',
+  minutes: 5,
   vantage: 'omniscient',
   knobs,
   latencyMs: 200,
@@ -70,6 +72,11 @@ export default lesson({
   endMs: 30_000,
   events: {
     'answer-lost': loses('undo’s answer'),
+    'first-undo': hears('stock', 'undo'),
+    'undo-lost': loses('undo'),
+    'bo-pays': enters('bo/order', 'paid'),
+    'cleo-is-refused': enters('cleo/order', 'refused'),
+    'last-sale': last((record) => entered(record, 'order', 'paid')),
     'last-undo': last(hears('stock', 'undo')),
     'cleo-pays': enters('cleo/order', 'paid'),
     'order-lost': loses('order'),

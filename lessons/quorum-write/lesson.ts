@@ -6,8 +6,8 @@ import type { Fault } from '../../core/scenario/faults.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { emits, hears, last, type Match } from '../kit/story/events.ts';
-import { isSaved, matchesAnswer, servers, toldOfChange } from './checks.ts';
-import { answer, serverLanes } from './lanes.ts';
+import { isSaved, matchesAnswer, servers, toldOfChange } from '../kit/quorum/checks.ts';
+import { answer, serverLanes } from '../kit/quorum/lanes.ts';
 
 const fates = ['confirms', 'OK lost', 'refuses'] as const;
 const [confirms, okLost, refuses] = [0, 1, 2];

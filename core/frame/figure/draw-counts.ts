@@ -101,10 +101,13 @@ export function drawMarks(sheet: Sheet, { lane, y, height }: LanePosition): void
   const middle = y + height / 2;
   // Marks are small when a lane has many; a decisive one is not.
   const reach = lane.marks.length > 3 ? Math.min(4, height * 0.28) : Math.min(8, height * 0.45);
+  let freeX = 0;
   for (const { atMs, look, tone } of lane.marks) {
     if (atMs > sheet.nowMs) continue;
     const half = Math.max(reach, 1);
-    const at = Math.min(Math.max(x(sheet, atMs), half), sheet.room.width - half);
+    const at = Math.min(Math.max(x(sheet, atMs), half, freeX), sheet.room.width - half);
+    // The reader has to be able to count a few charges, however close together they are.
+    if (look === 'dot' && lane.counts !== undefined && lane.marks.length <= 5) freeX = at + 2 * reach + 1;
     const ink = tone === 'done' ? 'ink' : tone;
     const box = { x: at - reach, y: middle - reach, width: 2 * reach, height: 2 * reach };
     if (look === 'dot') rect(sheet, `fill halo ${tone}`, box, reach);

@@ -15,7 +15,7 @@ import {
   windowWords,
 } from './call-words.ts';
 import { nameOf } from '../../text/names.ts';
-import { clockWords } from './clock-words.ts';
+import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
@@ -126,8 +126,10 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       const [text, shelf] = [valueAt(part.value, now)?.text, valueAt(part.shelf ?? [], now)];
       return shelf ? `${text}, and ${shelf.real} on the shelf` : text;
     }
+    case 'votes':
+      return `answers: ${part.votes.map((vote) => valueAt(vote, now)).join(', ')}`;
     case 'clock':
-      return clockWords(part, now)[0];
+      return clockReadings(part, now).map(([value, label]) => `${value} (${label})`).join(', ');
     case 'entries': {
       const latest = part.entries.filter(({ from }) => hasHappened(from, now)).slice(-4);
       return latest.map(({ label, status }) => `${label} ${valueAt(status, now)?.text ?? ''}`.trim()).join(', ');

@@ -7,11 +7,13 @@ import { drawCountdown, drawRounds } from './draw-lease.ts';
 import { drawStoredPage } from './draw-page.ts';
 import { drawPulse } from './draw-pulse.ts';
 import { drawPatience } from './draw-session.ts';
-import { type ClockPart, clockWords, readingOf } from './clock-words.ts';
 import { stack } from './plan-across.ts';
 import { drawBreaker } from './draw-breaker.ts';
 import { drawBills } from './draw-bills.ts';
 import { drawOutcomes } from './draw-pool.ts';
+import { drawClock } from './draw-clock.ts';
+import { drawThing } from './draw-thing.ts';
+import { drawVotes } from './draw-votes.ts';
 import { drawMemory } from './draw-memory.ts';
 import { drawStopwatch } from './draw-stopwatch.ts';
 import { drawMultiplier, drawRetries, drawTries } from './draw-tries.ts';
@@ -25,6 +27,7 @@ import { hasHappened, valueAt } from './track.ts';
 export function drawPart(scene: Scene, part: StagePart, room: Box, columns: readonly Box[] = []): void {
   if (part.is === 'value') drawValue(scene, part, room);
   else if (part.is === 'clock') drawClock(scene, part, room);
+  else if (part.is === 'votes') drawVotes(scene, part, room);
   else if (part.is === 'entries') drawEntries(scene, part, room, columns);
   else if (part.is === 'slots') drawSlots(scene, part, room);
   else if (part.is === 'threads') drawThreads(scene, part, room);
@@ -54,6 +57,7 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
 function drawValue(scene: Scene, part: PartOf<'value'>, room: Box): void {
   const value = valueAt(part.value, scene.now);
   if (!value) return;
+  if (part.on && room.height >= 24) return drawThing(scene, part.on, value, room);
   const shelf = valueAt(part.shelf ?? [], scene.now);
   if (shelf) return drawShelf(scene, shelf, room);
   if (room.height > 60) return drawTallValue(scene, value, room);
@@ -104,26 +108,6 @@ function drawShelf(scene: Scene, { counted, real }: { counted: number; real: num
     else line(scene, 'paper', [thing.x + width / 5, thing.y], [thing.x + width / 5, bottom - 1]);
   }
   line(scene, 'line done', [room.x, bottom], [room.x + room.width - 8, bottom]);
-}
-
-/** A wall clock's dial goes round in this time. */
-const dialMs = 10_000;
-
-/** The reading, with a dial: a countdown's drains, and a wall clock's fills. */
-function drawClock(scene: Scene, part: ClockPart, room: Box): void {
-  const ms = readingOf(part, scene.now);
-  if (ms === undefined) return;
-  const share = part.is === 'clock' ? (ms % dialMs) / dialMs : ms / part.termMs;
-  const [radius, y] = [Math.min(22, room.height / 2 - 3, room.width / 7), room.y + room.height / 2];
-  const [x, width] = [room.x + 2 * radius + 12, room.width - 2 * radius - 12];
-  scene.pen.dial('done', [room.x + radius + 4, y], radius, 0);
-  scene.pen.arc(part.is === 'clock' ? 'fill done' : 'fill holds', [room.x + radius + 4, y], radius - 3, share, true);
-  writeFitting(scene, clockWords(part, scene.now).slice(1), [x, y - 2], {
-    look: 'strong ink',
-    size: scene.plan.sizes.name,
-    width,
-  });
-  writeFitting(scene, [part.label], [x, y + 13], { look: '', size: 13, width });
 }
 
 function drawEntries(scene: Scene, { entries }: PartOf<'entries'>, room: Box, columns: readonly Box[]): void {

@@ -201,6 +201,7 @@ function sideBySide(boxes: readonly StageBox[], row: Box, gap: number): [string,
 const partWeights: Record<StagePart['is'], number> = {
   value: 3,
   clock: 4,
+  votes: 4,
   countdown: 4,
   entries: 5,
   slots: 5,
@@ -259,7 +260,7 @@ export function zookeeperRows(sizes: Sizes): { servers: number; znodes: number; 
 
 /** Whether a panel has its name and its parts in one row. */
 export function isInline({ tier, parts }: PanelBox, count: number, width: number): boolean {
-  return tier === 'below' && width / count >= 300 && !parts.some((part) => 'shelf' in part);
+  return tier === 'below' && width / count >= 300 && !parts.some((part) => 'shelf' in part || 'on' in part);
 }
 
 function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {

@@ -50,11 +50,12 @@ export function overlaps(session: StageSession, next: StageSession | undefined):
 export function serverCells(scene: Scene, { id, servers }: ZooKeeperBox): Box[] {
   const { sizes, isTight } = scene.plan;
   const [frame, rows] = [inset(frameOf(scene, id), sizes.padding, 0), zookeeperRows(sizes)];
-  const [extra, above] = servers[0]?.copy ? [rows.znodes, isTight ? 12 : 22] : [0, 0];
+  const [above, below] = servers[0]?.copy ? (isTight ? [9, 4] : [16, 8]) : [0, 4];
+  const height = (servers[0]?.copy ? frame.height - sizes.head : rows.servers) - above - below;
   return divide(
-    { ...frame, y: frame.y + sizes.head + above, height: rows.servers + extra - above - (extra > 50 ? 10 : 4) },
+    { ...frame, y: frame.y + sizes.head + above, height },
     servers.map(() => 1),
-    servers[0]?.link ? frame.width / 12 : 6,
+    servers[0]?.link ? frame.width / (isTight ? 20 : 9) : 6,
   );
 }
 

@@ -108,7 +108,7 @@ export interface StageServer {
   status: Track<Status>;
   /** Its own copy of the run's only znode. The copies are drawn in place of that znode. */
   copy?: Track<{ data: string; version: number }>;
-  /** For a follower beside a leader that never changes: what has last happened between them. `doubtful` means cut. */
+  /** For a follower of a leader that never changes: what has last happened between them. `doubtful` means cut. */
   link?: Track<Status | null>;
   /** The cards that talk only to it. Their wires end at it. */
   clients: string[];
@@ -161,10 +161,19 @@ export type StagePart =
   | {
       is: 'value';
       value: Track<Status & { note?: string }>;
+      /** The thing that the value is written on. */
+      on?: 'disk' | 'parcel';
       shelf?: Track<{ counted: number; real: number }>;
     }
-  /** A wall clock that is this far ahead: `Bo’s clock: 3 s`. */
-  | { is: 'clock'; label: string; offsetMs: number }
+  /** What orders a process's writes: a wall clock that is this far ahead, counters, or both. `phoned` is news that bypasses them. */
+  | {
+      is: 'clock';
+      offsetMs?: number;
+      counters: { label: string; value: Track<string> }[];
+      phoned?: { by: string; atMs: number };
+    }
+  /** What each replica has answered to a write. `none` means that the writer has stopped waiting. */
+  | { is: 'votes'; votes: Track<'waiting' | 'OK' | 'no' | 'none'>[] }
   /** A store that workers overwrite. `fence` is the highest token that it has seen, if it checks them. `name` tells it from others in its box. */
   | {
       is: 'page';

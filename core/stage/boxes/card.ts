@@ -10,13 +10,14 @@ import { derived, latest, merged, trackOf } from '../fold.ts';
 import type { BoxRole, PartBuilder } from '../roles.ts';
 import { beliefOf, beliefWords } from './belief.ts';
 import { callerOf } from './callers.ts';
-import { wallClockPart } from './clocks.ts';
+import { clockParts } from './clocks.ts';
 import { deathsOf } from './condition.ts';
-import { copyOf } from './copies.ts';
+import { copyOf, parcelParts } from './copies.ts';
 import { leaseParts } from './leases.ts';
 import { libraryParts } from './library.ts';
 import { memoryParts } from './memory.ts';
 import { sessionStatusOf } from './patience.ts';
+import { voteParts } from './quorum.ts';
 import { draftParts } from './report.ts';
 import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
 
@@ -39,7 +40,12 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   appender: draftParts,
   follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
   cache: memoryParts,
-  clock: (_feed, _cast, member, { name }) => [wallClockPart(member, name)],
+  clock: clockParts,
+  editor: clockParts,
+  reader: parcelParts,
+  quorumAsWritten: voteParts,
+  register: voteParts,
+  saga: voteParts,
   lease: leaseParts,
 };
 

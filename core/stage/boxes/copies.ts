@@ -1,6 +1,7 @@
 /** A follower's copy of a znode, and the orders that are filled from it. */
 
-import type { StageEntry, Status } from '../../frame/stage/stage.ts';
+import type { Step } from '../../facts/steps.ts';
+import type { StageEntry, StagePart, Status } from '../../frame/stage/stage.ts';
 import { instantOf, type Track } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
@@ -44,4 +45,13 @@ export function copyOf(feed: Feed, cast: Cast, { address, input, steps }: Member
     return { ...words, tone: 'waits', isFalse: true };
   });
   return { path, belief: withHarms(feed, cast, participantOf(address), belief), uses };
+}
+
+/** A reader's parcel, addressed with what it has read. */
+export function parcelParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {
+  const labelAfter = (step: Step): Status | undefined => {
+    const effect = step.effects.findLast(({ type }) => type === 'knows' || type === 'acts');
+    return effect && { text: String(effect['value']), tone: effect.type === 'acts' ? toneAt(cast, step, 'holds') : 'done' };
+  };
+  return [{ is: 'value', on: 'parcel', value: trackOf(feed, judged(feed, steps), labelAfter, { text: 'no label', tone: 'done' }) }];
 }

@@ -5,11 +5,12 @@ import { type BoxRole, type PartBuilder, semaphoresId } from '../roles.ts';
 import { bankOf } from './bank.ts';
 import { leaseParts, lockServiceParts, roundParts } from './leases.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
+import { replicaParts } from './quorum.ts';
 import { reportParts } from './report.ts';
 import { salesParts } from './sales.ts';
 import { flakyServiceParts, healthOf, limiterParts, semaphoreParts, serverParts } from './services.ts';
 import { machineStatusOf } from './states.ts';
-import { contentParts, keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
+import { keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
 
 /** By machine. A machine without a row shows nothing. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
@@ -30,10 +31,10 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   stock: stockParts,
   'stamped-store': stampedParts,
   'versioned-store': stampedParts,
-  quorumReplica: contentParts,
-  registerReplica: contentParts,
-  sagaReplica: contentParts,
-  warehouse: stateParts,
+  quorumReplica: replicaParts,
+  registerReplica: replicaParts,
+  sagaReplica: replicaParts,
+  warehouse: (...all) => stateParts(...all).map((part) => ({ ...part, on: 'parcel' })),
   log: (feed, cast, member, { members }) =>
     members.length > 1 ? [] : [{ is: 'value', value: machineStatusOf(feed, cast, member) }],
   asker: askerParts,

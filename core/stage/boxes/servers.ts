@@ -1,6 +1,5 @@
 import { affectedBy } from '../../facts/faults.ts';
 import type { StageServer, Status } from '../../frame/stage/stage.ts';
-import { byName } from '../../text/names.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import type { RecordOf } from '../../trace/record.ts';
@@ -46,11 +45,7 @@ export function serversIn(feed: Feed, cast: Cast, { members }: BoxRole): StageSe
   });
   const leader = servers.find(({ id }) => id === cast.leader);
   if (!leader?.copy || servers.length !== 3) return servers;
-  const [left, right] = servers
-    .filter((server) => server !== leader)
-    .sort((a, b) => byName(a.clients[0] ?? '', b.clients[0] ?? ''))
-    .map((follower) => ({ ...follower, link: linkOf(feed, follower.id, leader.id, changes) }));
-  return [left!, leader, right!];
+  return servers.map((server) => server === leader ? server : { ...server, link: linkOf(feed, server.id, leader.id, changes) });
 }
 
 /** A cut holds up the leader's changes, and a follower's `sync`, which asks the leader to flush them. */

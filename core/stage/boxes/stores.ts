@@ -91,10 +91,6 @@ export function holderAfter({ effects }: Step): string | null | undefined {
 }
 
 /** For a machine that reports its content with an effect. The timeline's words come first. */
-export function contentParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
-  return [{ is: 'value', value: contentOf(feed, cast, member) }];
-}
-
 function contentOf(feed: Feed, cast: Cast, member: Member): Track<Content> {
   const { address, input, steps } = member;
   const delivered = numberOf(input, 'delivered');
@@ -136,7 +132,7 @@ export function stampedParts(feed: Feed, cast: Cast, member: Member): StagePart[
     if (outcome?.type !== 'kept') return undefined;
     const beaten = stored;
     stored = replaces === undefined ? stamp : String(replaces + 1);
-    if (clock === 'lamport' && beaten !== '0') return `${stored} > ${beaten}`;
+    if (clock !== undefined && clock !== 'vector' && beaten !== '0') return `${stored} > ${beaten}`;
     return `${clock === undefined ? 'version' : 'stamp'} ${stored}`;
   });
   const content = contentOf(feed, cast, member);
@@ -144,16 +140,15 @@ export function stampedParts(feed: Feed, cast: Cast, member: Member): StagePart[
     const [shown, note] = [latest(content), latest(notes)];
     return shown && note !== undefined ? { ...shown, note } : shown;
   });
-  return [{ is: 'value', value }];
+  return [{ is: 'value', on: 'disk', value }];
 }
 
 function reportedContent({ effects }: Step): Content | undefined {
   const report = effects.findLast(({ type }) => type === 'has' || type === 'kept');
   if (!report) return undefined;
-  const { count, stored, value } = report;
+  const { count, stored } = report;
   if (typeof count === 'number') return { text: `${count} left`, tone: 'done' };
-  if (Array.isArray(stored)) return { text: stored.join(', '), tone: 'done' };
-  return { text: `has ${typeof value === 'string' ? value : JSON.stringify(value ?? null)}`, tone: 'done' };
+  return Array.isArray(stored) ? { text: stored.join(', '), tone: 'done' } : undefined;
 }
 
 const mostKeys = 3;
@@ -188,7 +183,7 @@ export function keyParts(feed: Feed, _cast: Cast, { steps }: Member): StagePart[
       forecast(value, step, untilMs, { ...absent, note });
     }
   });
-  return values.map((value) => keptIf({ is: 'value', value }, () => value.length > 0));
+  return values.map((value) => keptIf({ is: 'value', on: 'disk', value }, () => value.length > 0));
 }
 
 function contentAfter(request: unknown, result: unknown): Content | undefined {

@@ -223,7 +223,28 @@ function givesUp({ from, effects }: Step): boolean {
   return from !== 'idle' && effects.some((effect) => effect.type === 'settled' && !isSuccess(effect));
 }
 
+/** The loop of the exercise on payments. */
+function javascriptPaymentCode(program: Program): Lines {
+  const { totalCalls, tryTimeoutMs } = inputOf(program.own, 'retry') as RetryPolicy;
+  const hasKey = sendsKeys(program);
+  return [
+    { ...loopLine(program, 'retry', totalCalls), text: `for (let i = 0; i < ${totalCalls}; i++)` },
+    addressOf(program.own, 'askFirst') === undefined
+      ? { text: `  try { // times out after ${formatDuration(tryTimeoutMs ?? Infinity)}` }
+      : { text: '  try { if (!i || !(await wasCharged()))', at: ['askFirst:asking'] },
+    {
+      text: `    await bank.charge(order${hasKey ? ', { key }' : ''});`,
+      at: ['retry:trying'],
+      ...(!hasKey && { flaw: () => blameAt(repeatedCharge(program), flawNotes.unsafeRetry) }),
+    },
+    { text: "    return 'paid';" },
+    { text: '  } catch { await backOff(); }', at: states('retry', 'drawing waiting') },
+    { text: "return 'failed';", at: ['retry:idle'], when: givesUp },
+  ];
+}
+
 export function retryCode(program: Program): Lines {
+  if (program.language === 'javascript' && pays(program)) return javascriptPaymentCode(program);
   const { totalCalls, backoff, tryTimeoutMs, deadlineMs, retryOn } = inputOf(program.own, 'retry') as RetryPolicy;
   const hasKey = pays(program) && sendsKeys(program);
   const totalMs = Math.min(deadlineMs ?? Infinity, outerTimeoutMs(program, 'retry'));
@@ -374,6 +395,8 @@ export function timeoutCode(program: Program): Lines {
   const { connectTimeoutMs, readTimeoutMs } = inputOf(program.own, 'callTimeout') as CallTimeoutInput;
   const keys = ownSteps(program, 'callTimeout').some(({ event }) => event['key'] !== undefined) ? ['key'] : [];
   const fallsBack = addressOf(program.own, 'fallback') !== undefined;
+  if (program.language === 'javascript' && pays(program))
+    return [{ text: 'await charge(order, key);', at: states('callTimeout', 'connecting reading') }, { text: 'ship(order);' }];
   return [
     isLimit(readTimeoutMs) && { text: `READ_TIMEOUT = ${seconds(readTimeoutMs)}` },
     { text: 'try:' },

@@ -14,6 +14,7 @@ import type { ProgramCode } from './follow.ts';
 import { addressOf, type Line, type Lines, type Program } from './listing.ts';
 import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
+import { registerCode, rollbackCode, sagaCode } from './quorums.ts';
 import { appenderCode, clockCode, editorCode, orderCode } from './stores.ts';
 import { followerCode, lookupCode, readerCode, registrarCode, taskSeekerCode, writerCode } from './znodes.ts';
 
@@ -43,6 +44,9 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   order: orderCode,
   clock: clockCode,
   editor: editorCode,
+  quorumAsWritten: rollbackCode,
+  saga: sagaCode,
+  register: registerCode,
   asker: askerCode,
   arrivals: arrivalsCode,
 };

@@ -51,7 +51,7 @@ export function orderCode(program: Program): Lines {
 /** By logical clock: what a node does with a stamp that it reads, and how it makes its own. */
 const logicalClocks: Readonly<Record<string, readonly [onRead: string, stamp: string]>> = {
   lamport: ['n = max(n, t) + 1', 'stamp = n = n + 1'],
-  hybrid: ['seen = max(seen, t)', 'stamp = max(now(), seen + 1)'],
+  hybrid: ['tick(max(now(), t))', 'stamp = tick(now())  # seen, count'],
   vector: ['v = merge(v, t)', 'v[me] += 1; stamp = v'],
 };
 

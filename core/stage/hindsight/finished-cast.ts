@@ -11,6 +11,7 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { recordedChanges } from '../boxes/tree.ts';
 import type { Cast, Hindsight, TreeEvent } from '../cast.ts';
+import { inputOf } from '../code/listing.ts';
 import { Channel, picked, trackOf } from '../fold.ts';
 import { boxFinder, type BoxRole, outputs, rolesOf } from '../roles.ts';
 import type { Run } from '../run.ts';
@@ -46,11 +47,16 @@ export function finishedCast(feed: Feed, run: Run): Cast {
   const cast = boxCastOf(run);
   const roles = rolesOf(cast);
   const elected = trace.records.filter((record) => record.kind === 'ensemble' && record.change === 'leading');
+  const clients = clientsOf(trace);
+  const serverOf = (id: string) => [...clients].find(([, own]) => own.includes(id))?.[0] ?? '';
+  const hasCopies = cast.servers === 3 && inputOf(run.actors, 'reader') !== undefined;
   return {
     ...cast,
+    // Each client stands under the copy that it reads.
+    ...(hasCopies && { boxes: cast.boxes?.toSorted((a, b) => byName(serverOf(a.id), serverOf(b.id))) }),
     wires: [...(run.scene?.wires ?? []), ...usedWires(trace, roles)],
     leader: elected.every(({ actor }) => actor === elected[0]!.actor) ? elected[0]?.actor : undefined,
-    clients: clientsOf(trace),
+    clients,
     isStory: run.scene !== undefined,
     hanging: run.scene?.hanging ?? roles.map(({ id }) => id).filter((id) => hangOf(trace, id)),
     hindsight: hindsightOf(feed, run),

@@ -142,6 +142,12 @@ const postLabels: Readonly<Record<string, Label>> = {
   standing: ['vote for me'],
   voted: ['vote'],
   acked: ['ok'],
+  apply: ['write'],
+  perform: ['write'],
+  store: ['write'],
+  applied: ['OK'],
+  performed: ['OK'],
+  stored: ['OK'],
   notOwned: ['not yours'],
   vacant: ['free'],
 };

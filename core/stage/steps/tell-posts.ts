@@ -5,6 +5,7 @@ import { writesOf } from '../../facts/writes.ts';
 import { spaced } from '../../frame/reading/words.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf } from '../../trace/participant-of.ts';
+import { votesByAnswer } from '../boxes/quorum.ts';
 import type { StageCast } from './cast.ts';
 import { isStoreAnswer, type Episode } from './episodes.ts';
 import { checkedToken, labelOf } from './labels.ts';
@@ -138,7 +139,7 @@ function tellChange(cast: StageCast, episode: Episode, transfer: Transfer): Tell
   if (isValue && !isCopy && cast.boxOf(from)?.tier === 'below')
     return telling(to, `${other} reads ${what} from ${name}.`, `reads ${name}`, { transfers: [transfer] });
   const has = effectIn(episode, 'has')?.effect;
-  const amount = numberOf(has, 'count') ?? numberOf(has, 'value');
+  const amount = numberOf(has, 'count') ?? textOf(has, 'value');
   if (amount !== undefined)
     return say(`${arrives}, which now has ${amount}${has && 'count' in has ? ' left' : ''}`, does);
   return withReaction(cast, episode, { ...say(arrives, does), text: arrives }, to);
@@ -156,7 +157,8 @@ function tellArrival(cast: StageCast, episode: Episode, transfer: Transfer): Tel
   const [name, other] = [cast.name(to), cast.name(from)];
   const template = Object.hasOwn(answers, body.type) ? answers[body.type] : undefined;
   const isAcknowledgement = request !== undefined && writes.has(request.body.type);
-  if (isAcknowledgement && (template === undefined || body.type === 'refused') && !reactionOf(cast, episode, to))
+  const isVote = body.type in votesByAnswer && machineOf(to) === 'quorum';
+  if (isAcknowledgement && !isVote && (template === undefined || body.type === 'refused') && !reactionOf(cast, episode, to))
     return untold;
   const more = {
     transfers: isAcknowledgement ? [transfer] : exchange(transfer),

@@ -5,7 +5,7 @@ import { draw, verdicts } from '../../kit/run.ts';
 import current from '../lesson.ts';
 import { type Line, story } from '../../../core/check/fixtures/story.ts';
 import { claimed } from '../../../core/check/fixtures/played.ts';
-import { asTold } from '../../quorum-write/checks.ts';
+import { asTold } from '../../kit/quorum/checks.ts';
 
 const lesson = current.earlier!;
 const [yes, no, answerLost, cutOff] = [0, 1, 2, 3] as const;

@@ -7,8 +7,8 @@ import type { Fault } from '../../../core/scenario/faults.ts';
 import type { Edition } from '../../kit/model.ts';
 import { choice, ms } from '../../kit/knobs.ts';
 import { edition } from '../../kit/lesson.ts';
-import { matchesAnswer, servers, toldOfChange } from '../../quorum-write/checks.ts';
-import { serverLanes } from '../../quorum-write/lanes.ts';
+import { matchesAnswer, servers, toldOfChange } from '../../kit/quorum/checks.ts';
+import { serverLanes } from '../../kit/quorum/lanes.ts';
 
 const fates = ['yes', 'no', 'answer lost', 'cut off'] as const;
 type Fate = (typeof fates)[number];

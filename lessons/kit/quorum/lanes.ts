@@ -1,9 +1,9 @@
-import { stepsOf, effectsIn } from '../../core/facts/steps.ts';
-import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
-import type { LaneOf } from '../../core/frame/figure/run.ts';
-import { blank, during, ground, inTurn, type Look, type LookChange } from '../../core/frame/figure/spans.ts';
-import { arrowsOf, type Message } from '../../core/lanes/messages.ts';
-import { fieldOf, textOf } from '../../core/trace/fields.ts';
+import { stepsOf, effectsIn } from '../../../core/facts/steps.ts';
+import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
+import type { LaneOf } from '../../../core/frame/figure/run.ts';
+import { blank, during, ground, inTurn, type Look, type LookChange } from '../../../core/frame/figure/spans.ts';
+import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';
+import { fieldOf, textOf } from '../../../core/trace/fields.ts';
 import { matchesAnswer, servers } from './checks.ts';
 
 /** What Ana is told, and whether the servers bear it out. */

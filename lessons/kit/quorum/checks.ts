@@ -1,9 +1,9 @@
-import { harmAt, neverHappens } from '../../core/check/harm.ts';
-import { isComplete, stepsOf, stepsWith } from '../../core/facts/steps.ts';
-import { restarted } from '../../core/facts/faults.ts';
-import { type Check, didNotHappen, type Finding } from '../../core/check/verdict.ts';
-import { at, topic, recordOf } from '../kit/outcome/note.ts';
-import type { OutcomeReader } from '../kit/outcome/outcome.ts';
+import { harmAt, neverHappens } from '../../../core/check/harm.ts';
+import { isComplete, stepsOf, stepsWith } from '../../../core/facts/steps.ts';
+import { restarted } from '../../../core/facts/faults.ts';
+import { type Check, didNotHappen, type Finding } from '../../../core/check/verdict.ts';
+import { at, topic, recordOf } from '../outcome/note.ts';
+import type { OutcomeReader } from '../outcome/outcome.ts';
 
 export const servers = ['server-1', 'server-2', 'server-3'];
 
