@@ -133,7 +133,7 @@ function shown(
   members: readonly string[],
   run: CodeCast,
   roles: readonly BoxRole[],
-  isNarrow = roles.filter(({ tier }) => tier === 'code').length >= 3,
+  isNarrow = run.language !== 'javascript' && roles.filter(({ tier }) => tier === 'code').length >= 3,
 ): StageListing {
   const textsOf = ({ lines }: ProgramCode) => lines.map((line) => fit(line, isNarrow));
   const listing = listings[0]!;

@@ -32,7 +32,8 @@ type Edits = Record<'writesAtMs' | 'hears', number>;
 const learnsAtMs = ({ writesAtMs }: Edits) => (anaWritesAtMs + writesAtMs) / 2;
 
 /** No machine hears the phone call, so it leaves no record. The stage draws it from Bo's input. */
-const phoneCall = (knobs: Edits) => (knobs.hears === onThePhone ? { phoned: { by: 'ana', atMs: learnsAtMs(knobs) } } : {});
+const phoneCall = (knobs: Edits) =>
+  knobs.hears === onThePhone ? { phoned: { by: 'ana', atMs: learnsAtMs(knobs) } } : {};
 
 /** Ana and Bo each use their own server. @param decides which clock in a timestamp orders the writes. */
 const servers =

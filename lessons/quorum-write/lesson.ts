@@ -35,7 +35,13 @@ const writing =
     const waits = { timeoutMs: knobs.timeoutMs, retryMs: 400 };
     return {
       ...asker('ana', 'ana/quorum', { patienceMs: 60_000, payload: form === 'saga' ? '+20' : '20' }),
-      ...quorumOf(form, { coordinators: ['ana'], callers: ['ana/asker'], nodes: Object.fromEntries(nodes), quorum, waits }),
+      ...quorumOf(form, {
+        coordinators: ['ana'],
+        callers: ['ana/asker'],
+        nodes: Object.fromEntries(nodes),
+        quorum,
+        waits,
+      }),
     };
   };
 
@@ -74,7 +80,11 @@ export default lesson({
   },
   lanes: [answer, ...serverLanes],
   remedies: {
-    all: { title: 'Require all three OKs', summary: 'Any one server can block every write.', cast: writing('asWritten', 3) },
+    all: {
+      title: 'Require all three OKs',
+      summary: 'Any one server can block every write.',
+      cast: writing('asWritten', 3),
+    },
     saga: {
       title: 'Roll back the silent servers, too',
       summary: 'A reader may see a value that then vanishes.',
@@ -98,7 +108,11 @@ export default lesson({
       check: reached(matchesAnswer),
       of: ['as-written', 'all'],
     },
-    'as-told': { statement: 'The servers end up with what Ana was told.', check: matchesAnswer, of: ['saga', 'corrected'] },
+    'as-told': {
+      statement: 'The servers end up with what Ana was told.',
+      check: matchesAnswer,
+      of: ['saga', 'corrected'],
+    },
   },
   sources: [
     'Attiya, Bar-Noy & Dolev, Sharing Memory Robustly in Message-Passing Systems (1995)',

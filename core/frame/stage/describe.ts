@@ -129,7 +129,9 @@ function describePart(part: StagePart, now: Instant): string | undefined {
     case 'votes':
       return `answers: ${part.votes.map((vote) => valueAt(vote, now)).join(', ')}`;
     case 'clock':
-      return clockReadings(part, now).map(([value, label]) => `${value} (${label})`).join(', ');
+      return clockReadings(part, now)
+        .map(([value, label]) => `${value} (${label})`)
+        .join(', ');
     case 'entries': {
       const latest = part.entries.filter(({ from }) => hasHappened(from, now)).slice(-4);
       return latest.map(({ label, status }) => `${label} ${valueAt(status, now)?.text ?? ''}`.trim()).join(', ');

@@ -52,9 +52,13 @@ function drawFace({ pen, now }: Scene, centre: Point, radius: number, offsetMs: 
 function drawPhoneCall({ pen, plan }: Scene, caller: Box, toX: number): void {
   const [y, reach] = [caller.y + plan.sizes.head / 2 + 1, plan.sizes.head * 0.28];
   const x = caller.x + caller.width * 0.66;
-  const coilAt = (_: unknown, index: number) => polar([x + 12 + ((toX - x - 12) * index) / 96, y], reach / 2, 0.6 + index / 12);
+  const coilAt = (_: unknown, index: number) =>
+    polar([x + 12 + ((toX - x - 12) * index) / 96, y], reach / 2, 0.6 + index / 12);
   pen.line('line thinly round doubtful', [x + 3, y + reach], ...Array.from({ length: 97 }, coilAt));
-  pen.path('line heavy round doubtful', `M${px(x)} ${px(y - reach)}q${px(-reach * 1.3)} ${px(reach)} 0 ${px(2 * reach)}`);
+  pen.path(
+    'line heavy round doubtful',
+    `M${px(x)} ${px(y - reach)}q${px(-reach * 1.3)} ${px(reach)} 0 ${px(2 * reach)}`,
+  );
   for (const side of [-1, 1]) pen.dot('fill doubtful', [x + 1, y + side * reach * 0.85], reach / 2);
   if (caller.width > 280) pen.text('strong doubtful', [x - 18, y], 'on the phone', plan.sizes.text, 'end');
 }

@@ -29,10 +29,19 @@ function drawServer(scene: Scene, { name, status }: StageServer, cell: Box): voi
 function drawCopy(scene: Scene, { name, status, copy = [] }: StageServer, cell: Box): void {
   const [now, held] = [valueAt(status, scene.now), valueAt(copy, scene.now)];
   const tone = now?.tone === 'waits' ? 'waits' : held?.version ? 'holds' : 'done';
-  const value = { text: held?.data ?? '', short: held?.data.split(' ').at(-1), note: held && `version ${held.version}` };
+  const value = {
+    text: held?.data ?? '',
+    short: held?.data.split(' ').at(-1),
+    note: held && `version ${held.version}`,
+  };
   drawThing(scene, 'disk', { ...value, tone }, { ...cell, height: cell.height - nameHeight });
   const lettering = { look: 'ink', size: scene.plan.sizes.text, width: cell.width + 6 };
-  writeFitting(scene, [`${name} ${now?.text ?? ''}`, name], [middleOf(cell), cell.y + cell.height - 2, 'middle'], lettering);
+  writeFitting(
+    scene,
+    [`${name} ${now?.text ?? ''}`, name],
+    [middleOf(cell), cell.y + cell.height - 2, 'middle'],
+    lettering,
+  );
 }
 
 /** An arrow from the leader to a follower. It passes over a server that stands between them, and then has room for words. */
@@ -47,5 +56,6 @@ function drawLink(scene: Scene, status: Status | null | undefined, leader: Box, 
   scene.pen.line(isCut ? 'dashed doubtful' : status ? 'line round calls' : 'wire round', ...points);
   if (isCut) drawBreak(scene, [(from + to) / 2, level]);
   else arrowhead(scene, status ? 'fill calls' : 'tip', points.at(-2)!, points.at(-1)!, 8);
-  if (isCut && isFar) scene.pen.text('strong doubtful', [(from + to) / 2 + 18, level - 11], status.text, scene.plan.sizes.text, 'start');
+  if (isCut && isFar)
+    scene.pen.text('strong doubtful', [(from + to) / 2 + 18, level - 11], status.text, scene.plan.sizes.text, 'start');
 }

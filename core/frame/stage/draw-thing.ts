@@ -21,7 +21,8 @@ export function drawThing(scene: Scene, on: 'disk' | 'parcel', value: Status & {
   for (const [row, text] of lines.entries())
     writeFitting(scene, [text], [x, baseline(top + (row + 0.5) * (size + 1), size), 'middle'], lettering);
   const noteY = top + lines.length * (size + 1) + noteHeight - 2;
-  if (noteHeight > 0) writeFitting(scene, [value.note], [x, noteY, 'middle'], { look: 'ink', size: scene.plan.sizes.text, width });
+  if (noteHeight > 0)
+    writeFitting(scene, [value.note], [x, noteY, 'middle'], { look: 'ink', size: scene.plan.sizes.text, width });
 }
 
 /** @returns its front. */

@@ -51,7 +51,15 @@ export function copyOf(feed: Feed, cast: Cast, { address, input, steps }: Member
 export function parcelParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {
   const labelAfter = (step: Step): Status | undefined => {
     const effect = step.effects.findLast(({ type }) => type === 'knows' || type === 'acts');
-    return effect && { text: String(effect['value']), tone: effect.type === 'acts' ? toneAt(cast, step, 'holds') : 'done' };
+    return (
+      effect && { text: String(effect['value']), tone: effect.type === 'acts' ? toneAt(cast, step, 'holds') : 'done' }
+    );
   };
-  return [{ is: 'value', on: 'parcel', value: trackOf(feed, judged(feed, steps), labelAfter, { text: 'no label', tone: 'done' }) }];
+  return [
+    {
+      is: 'value',
+      on: 'parcel',
+      value: trackOf(feed, judged(feed, steps), labelAfter, { text: 'no label', tone: 'done' }),
+    },
+  ];
 }

@@ -33,6 +33,9 @@ export function voteParts(feed: Feed, _cast: Cast, { input, steps }: Member): St
 export function replicaParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   const held = trackOf(feed, member.steps, ({ effects }) => textOf(effects[0], 'value')?.replace('-', '−'), '0');
   const spans = spansOf(cast, member.address, member);
-  const value = derived(feed, [held, spans], (): Status => ({ text: latest(held)!, tone: latest(spans)?.tone ?? 'done' }));
+  const value = derived(feed, [held, spans], (): Status => ({
+    text: latest(held)!,
+    tone: latest(spans)?.tone ?? 'done',
+  }));
   return [{ is: 'value', on: 'disk', value }];
 }

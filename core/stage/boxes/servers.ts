@@ -45,7 +45,9 @@ export function serversIn(feed: Feed, cast: Cast, { members }: BoxRole): StageSe
   });
   const leader = servers.find(({ id }) => id === cast.leader);
   if (!leader?.copy || servers.length !== 3) return servers;
-  return servers.map((server) => server === leader ? server : { ...server, link: linkOf(feed, server.id, leader.id, changes) });
+  return servers.map((server) =>
+    server === leader ? server : { ...server, link: linkOf(feed, server.id, leader.id, changes) },
+  );
 }
 
 /** A cut holds up the leader's changes, and a follower's `sync`, which asks the leader to flush them. */

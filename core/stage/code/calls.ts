@@ -396,7 +396,10 @@ export function timeoutCode(program: Program): Lines {
   const keys = ownSteps(program, 'callTimeout').some(({ event }) => event['key'] !== undefined) ? ['key'] : [];
   const fallsBack = addressOf(program.own, 'fallback') !== undefined;
   if (program.language === 'javascript' && pays(program))
-    return [{ text: 'await charge(order, key);', at: states('callTimeout', 'connecting reading') }, { text: 'ship(order);' }];
+    return [
+      { text: 'await charge(order, key);', at: states('callTimeout', 'connecting reading') },
+      { text: 'ship(order);' },
+    ];
   return [
     isLimit(readTimeoutMs) && { text: `READ_TIMEOUT = ${seconds(readTimeoutMs)}` },
     { text: 'try:' },

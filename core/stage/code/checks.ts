@@ -37,7 +37,8 @@ export function checksOf({ machine, input }: Actor, language?: Program['language
     case 'charge': {
       const { knowsKeys, keyTtlMs } = input as ChargeInput;
       const expiry = keyTtlMs === undefined ? [] : [`seen.expire(after=${keyTtlMs / 1000})`];
-      const claim = language === 'javascript' ? 'if (!claim(key)) return result(key);' : 'if not claim(key): return result(key)';
+      const claim =
+        language === 'javascript' ? 'if (!claim(key)) return result(key);' : 'if not claim(key): return result(key)';
       return knowsKeys ? [...expiry, claim] : [];
     }
     case 'stock':

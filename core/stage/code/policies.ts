@@ -165,7 +165,11 @@ export function idempotencyCode(program: Program): Lines {
   const bank = inputOf(program.actors, 'charge') as ChargeInput | undefined;
   const calls = bank ? [`charge(order${claims && bank.knowsKeys ? ', key' : ''})`] : callText(program, machine);
   return [
-    hasLock && { text: 'lock(key)', js: 'await using held = await lock(key);', at: states('keyLock', 'asking waiting') },
+    hasLock && {
+      text: 'lock(key)',
+      js: 'await using held = await lock(key);',
+      at: states('keyLock', 'asking waiting'),
+    },
     {
       text: claims ? 'if store.claim(key):' : 'if not store.get(key):',
       js: claims ? 'if (!(await store.claim(key))) return;' : 'if (await store.get(key)) return;',
@@ -173,7 +177,12 @@ export function idempotencyCode(program: Program): Lines {
       when: consults('get', 'claim'),
       ...(!claims && { flaw: () => blameAt(racingLookup(program), 'assumes I’m alone') }),
     },
-    { text: calls.map((call) => `  result = ${call}`), js: calls.map((call) => `const result = await ${call};`), at, when: (step) => emits(step, 'call') },
+    {
+      text: calls.map((call) => `  result = ${call}`),
+      js: calls.map((call) => `const result = await ${call};`),
+      at,
+      when: (step) => emits(step, 'call'),
+    },
     bank !== undefined && { text: '  if result.ok: ship(order)', js: 'if (result.ok) ship(order);' },
     {
       text: '  store.set(key, result)',

@@ -158,7 +158,12 @@ function tellArrival(cast: StageCast, episode: Episode, transfer: Transfer): Tel
   const template = Object.hasOwn(answers, body.type) ? answers[body.type] : undefined;
   const isAcknowledgement = request !== undefined && writes.has(request.body.type);
   const isVote = body.type in votesByAnswer && machineOf(to) === 'quorum';
-  if (isAcknowledgement && !isVote && (template === undefined || body.type === 'refused') && !reactionOf(cast, episode, to))
+  if (
+    isAcknowledgement &&
+    !isVote &&
+    (template === undefined || body.type === 'refused') &&
+    !reactionOf(cast, episode, to)
+  )
     return untold;
   const more = {
     transfers: isAcknowledgement ? [transfer] : exchange(transfer),

@@ -1,7 +1,9 @@
 import { setTimeout } from 'node:timers/promises';
 import ky from 'ky';
 
-const replicas = [1, 2, 3].map((n) => `${process.env['SERVICE_URL']!}/${n}`);
+const replicas = [1, 2, 3].map(
+  (n) => `${process.env['SERVICE_URL']!}/${n}`,
+);
 
 export async function write(price: number, version: number) {
   // region

@@ -48,7 +48,9 @@ export const matchesAnswer = asTold('ana/asker', servers);
 
 /** In the end, a majority has the change. */
 export const isSaved: Check = (trace) =>
-  2 * (matchesAnswer(trace).measured ?? 0) > servers.length ? { verdict: 'holds' } : didNotHappen(trace, 'no majority has the change');
+  2 * (matchesAnswer(trace).measured ?? 0) > servers.length
+    ? { verdict: 'holds' }
+    : didNotHappen(trace, 'no majority has the change');
 
 /** For a change on three servers. */
 export const toldOfChange: OutcomeReader = (trace) => {
@@ -78,4 +80,3 @@ export const toldOfChange: OutcomeReader = (trace) => {
   const harm = harmAt(record, 'broken-rule', `${what}.`);
   return [undone.harm([harm], `yes, ${when}`, [what, `${when}.`]), heard, servers('plain', answer)];
 };
-

@@ -118,4 +118,3 @@ const released = edition({
 });
 
 export const earlier: Edition = { ...released, outcome: [toldOfChange] };
-
