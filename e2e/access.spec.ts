@@ -1,7 +1,7 @@
-/** Every page for everybody: axe finds nothing, nothing is wider than the page, and no beat of a lesson scrolls. */
+/** Every page for everybody: axe finds nothing, and nothing is wider than the page. */
 import { expect, test, type Page } from 'playwright/test';
-import { lessons } from '../lessons/index.ts';
 import { detail, details, openRun, runs, view } from './page.ts';
+import { beatLinks, openBeat, playBeat } from './story-page.ts';
 import { violations } from './violations.ts';
 
 /** Both sizes and both colours, though not each with each: there are many pages. */
@@ -9,8 +9,6 @@ const looks = [
   { width: 360, height: 660, colorScheme: 'light' },
   { width: 1280, height: 800, colorScheme: 'dark' },
 ] as const;
-/** At all of these, no beat scrolls. */
-const sizes = [...looks, { width: 1920, height: 1080 }];
 
 /** How far the page reaches beyond the window, to the right and below. */
 function beyond(page: Page): Promise<{ right: number; below: number }> {
@@ -46,21 +44,20 @@ for (const [at, { width, height, colorScheme }] of looks.entries())
       }
     });
 
-    // Every second lesson in the one, the others in the other: of one lesson, beats differ more than looks.
-    for (const { id } of lessons.filter((_, lesson) => lesson % looks.length === at))
-      test(`every beat of ${id}`, async ({ page }) => {
-        await page.addInitScript((lesson) => localStorage.setItem(`zootrope:said:${lesson}/story`, 'Not sure'), id);
-        await page.goto(`${id}.html`);
-        const beats = await page.getByRole('link', { name: /^Beat/ }).count();
-        for (let number = 1; number <= beats; number++) {
-          await page.getByRole('link', { name: `Beat ${number} of` }).click();
-          await expect(page.getByRole('heading', { level: 2 })).toBeVisible();
-          expect(await violations(page), `beat ${number}`).toEqual([]);
-          for (const size of sizes) {
-            await page.setViewportSize(size);
-            const where = `beat ${number} at ${size.width} × ${size.height}`;
-            await expect.poll(() => beyond(page), where).toEqual({ right: 0, below: 0 });
-          }
+    // Lessons share their components. `every-lesson.spec.ts` measures the layout of each.
+    for (const id of ['two-holders', ['circuit-breaker', 'retry-storm'][at]])
+      test(`every beat of ${id}, before and after it has played`, async ({ page }) => {
+        await openBeat(page, `${id}.html`);
+        for (const link of await beatLinks(page).all()) {
+          await link.click();
+          let hasPlayed = false;
+          await playBeat(page, async (stop) => {
+            hasPlayed = stop > 0;
+            if (!hasPlayed) await expectUsable(page, page.url());
+          });
+          if (hasPlayed) await expectUsable(page, page.url());
+          await page.setViewportSize({ width: 1920, height: 1080 });
+          await expect.poll(() => beyond(page), page.url()).toEqual({ right: 0, below: 0 });
           await page.setViewportSize({ width, height });
         }
       });

@@ -21,6 +21,7 @@ test('a team opens a ready course, changes it, and keeps its plan', async ({ pag
   const asked = await page.locator('dt:text-is("Ask") + dd').first().innerText();
   await page.getByRole('heading', { level: 2 }).getByRole('link').first().click();
   await expect(page).toHaveURL(new RegExp(`${lessons[0]!.id}\\.html\\?course=`));
+  await page.goto(`${page.url()}#1`);
   await expect(page.getByRole('heading', { level: 2 })).toContainText(asked.slice(0, asked.lastIndexOf('?')));
 });
 

@@ -10,20 +10,20 @@ test('the home page is complete before any script is there', async ({ page }) =>
   await expect(page).toHaveURL(/how-breakers-work\.html$/);
 });
 
-test('a lesson asks its question before any script is there', async ({ page }) => {
+test('a lesson shows its system before any script is there', async ({ page }) => {
   await page.route('**/*.js', (route) => route.abort());
   await page.goto('two-holders.html');
-  await expect(page.getByRole('heading', { level: 2 })).toContainText('Who writes?');
-  await expect(page.getByRole('button', { name: 'Only Bo' })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 2 })).toContainText('Ana and Bo');
+  await expect(page.locator('svg text:visible', { hasText: 'ZooKeeper' })).not.toHaveCount(0);
 });
 
 test('a link to a later beat never shows the first one', async ({ page }) => {
   await page.route('**/*.js', (route) => route.abort());
-  await page.goto('two-holders.html#4');
-  await expect(page.getByText('Who writes?')).toBeHidden();
   await page.goto('two-holders.html#1');
+  await expect(page.getByRole('heading', { level: 2 })).toBeHidden();
+  await page.goto('two-holders.html#0');
   await page.reload();
-  await expect(page.getByText('Who writes?')).toBeVisible();
+  await expect(page.getByRole('heading', { level: 2 })).toBeVisible();
 });
 
 const sizes = [
@@ -36,7 +36,7 @@ test('nothing on the home page moves under its reader', async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.addInitScript(() => localStorage.setItem('zootrope:seen:two-holders/story', '4'));
     await page.goto('');
-    await expect(page.getByRole('img', { name: '6 of 12 seen.' })).toBeAttached();
+    await expect(page.getByRole('img', { name: /^3 of \d seen/ })).toBeAttached();
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
     expect(await layoutShift(page)).toBe(0);
   }

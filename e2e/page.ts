@@ -47,3 +47,13 @@ export async function turn(page: Page, name: string, value: string): Promise<voi
 export async function nowMs(page: Page): Promise<number> {
   return Number(await page.locator('[data-now-ms]').getAttribute('data-now-ms'));
 }
+
+/** The site leaves out a font that misses the first paint, as one does on a busy machine. Declared again, it is used. */
+export function useOurFonts(page: Page): Promise<void> {
+  return page.evaluate(async () => {
+    for (const sheet of document.styleSheets)
+      for (const rule of [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule))
+        sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
+    await Promise.allSettled([...document.fonts].map((face) => face.load()));
+  });
+}

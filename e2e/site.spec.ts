@@ -93,7 +93,7 @@ test.describe('with its service worker', () => {
     await page.goto(run);
     await expect(caption(page)).not.toBeEmpty();
     await page.goto('two-holders.html#2');
-    await expect(page.getByRole('heading', { name: 'Ana is frozen' })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Who writes?' })).toBeVisible();
   });
 
   test('it does so too where the host drops .html from addresses', async ({ page, context }) => {
@@ -103,7 +103,7 @@ test.describe('with its service worker', () => {
     await context.setOffline(true);
     for (const name of ['two-holders.html', 'two-holders']) {
       await page.goto(`${site.origin}/${name}#2`);
-      await expect(page.getByRole('heading', { name: 'Ana is frozen' })).toBeVisible();
+      await expect(page.getByRole('heading', { name: 'Who writes?' })).toBeVisible();
     }
     site.close();
   });

@@ -3,7 +3,7 @@
  * pictures in e2e/snapshots have been looked at; `npm run snapshots` takes them again.
  */
 import { existsSync } from 'node:fs';
-import { expect, test, type Page } from 'playwright/test';
+import { expect, test } from 'playwright/test';
 import type { Moment } from '../core/frame/narration/moments.ts';
 import { choose } from '../lessons/kit/choose.ts';
 import { lessons } from '../lessons/index.ts';
@@ -11,7 +11,7 @@ import type { Lesson } from '../lessons/kit/lesson.ts';
 import { headerOf } from '../lessons/kit/run.ts';
 import { runJob } from '../web/run/run-job.ts';
 import releasedBeats from './fixtures/kept/e1badc11/beats.json' with { type: 'json' };
-import { nowMs, view } from './page.ts';
+import { nowMs, useOurFonts, view } from './page.ts';
 import { findFont, inDejaVu } from './servers/find-font.ts';
 
 const { missing } = findFont();
@@ -31,15 +31,6 @@ function decisiveOf(lesson: Lesson): Moment {
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   const { moments } = answer.run.index;
   return moments.findLast(({ decisive }) => decisive) ?? moments.at(-1)!;
-}
-
-/** The site leaves out a font that misses the first paint, as one does on a busy machine. Declared again, it is used. */
-function useOurFonts(page: Page): Promise<void> {
-  return page.evaluate(() => {
-    for (const sheet of document.styleSheets)
-      for (const rule of [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule))
-        sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
-  });
 }
 
 /** A long one would take room from the timeline. */

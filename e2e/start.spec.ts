@@ -46,8 +46,8 @@ test('the home page’s search leads to a lesson, which runs in a worker', async
   await page.getByRole('list', { name: 'Found' }).getByRole('link', { name: 'Who writes the report?' }).click();
   await expect(page).toHaveURL(/two-holders\.html/);
   await page.goto('two-holders.html#5');
-  await page.getByRole('button', { name: 'Freeze Ana for 5 s' }).click();
-  await expect(page.getByRole('slider')).toHaveAttribute('aria-valuetext', '5 s');
+  await page.getByRole('button', { name: 'Freeze Ana' }).click();
+  await expect(page.getByRole('button', { name: 'Wake her' })).toBeVisible();
 });
 
 test('Explore shows a recording beside the run', async () => {
@@ -80,7 +80,7 @@ test('texts and pictures are made on demand, and other addresses aren’t found'
 });
 
 test('an open lesson follows an edit of its story', async () => {
-  await page.goto('lease.html');
+  await page.goto('lease.html#1');
   await expect(page.getByRole('button').first()).toBeVisible();
   const file = join(root, 'lessons/lease/story.md');
   const word = `Edit${Date.now()}`;

@@ -1,73 +1,62 @@
-/** The beats in which the reader acts: their tries become a curve, they attack a fix, and they answer a new case. */
-import { expect, test, type Page } from 'playwright/test';
+/** The beats in which the reader acts: they hold a fault, pick a remedy, and answer a new case. */
+import { expect, test } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
+import { atRest, button, mainButton, openBeat, playBeat, reply, sentences, stageMs } from './story-page.ts';
 import { violations } from './violations.ts';
 
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
-const reply = (page: Page) => page.getByRole('main').getByRole('status');
-const below = (page: Page) => page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+test.use({ reducedMotion: 'reduce' });
 
-test.use({ viewport: { width: 360, height: 660 }, reducedMotion: 'reduce' });
-
-test('each try leaves a dot, and the solution brings the curve and the rule', async ({ page }) => {
-  const trouble = watchForTrouble(page);
-  const plot = page.getByRole('img', { name: /^Ana is frozen for/ });
-  await page.goto('two-holders.html#5');
-  await button(page, /^Freeze Ana/).click();
-  await expect(plot).toHaveAccessibleName(/\. 5.s: 0.ms$/);
-  await page.getByRole('slider').press('End');
-  await expect(plot).toHaveAccessibleName(/\. 5.s: 0.ms; 21.s: 4\.5.s$/);
+test('the reader ends a fault when they like, and two tries bring the rule', async ({ page }) => {
+  await openBeat(page, 'two-holders.html#5');
+  await button(page, 'Act on Ana').click();
+  await button(page, 'Wake her').click();
+  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
   await expect(page.getByText('The rule:')).toBeHidden();
-  await button(page, 'Find it for me').click();
+  await button(page, 'Freeze Ana').click();
+  await atRest(page);
+  while ((await stageMs(page)) < 18_000) await page.getByRole('slider').press('ArrowRight');
+  await button(page, 'Wake her').click();
+  await expect(reply(page)).toHaveAttribute('data-mark', 'violated');
   await expect(page.getByText('The rule:')).toBeVisible();
-  await expect(plot).toHaveAccessibleName(/\. 3.s: 0.ms;.*; 12.s: 2.s;.*; 20\.5.s: 4\.5.s;/);
-  expect([await below(page), await violations(page), trouble]).toEqual([0, [], []]);
+  // Their own pause goes along to the end.
+  await page.goto('two-holders.html#9');
+  const own = page.getByRole('link', { name: 'Try it with your numbers' });
+  await expect(own).toHaveAttribute('href', /pause\+ana\+for\+1[67]/);
 });
 
-test('the reader attacks the fix that they picked, and then another', async ({ page }) => {
-  const fix = page.getByRole('combobox', { name: 'The fix under attack' });
-  await page.goto('lock-recipe.html#5');
-  await expect(page.getByRole('listitem').filter({ hasText: 'check every 2' })).toContainText('sleep(2)');
-  await button(page, /check every 2/).click();
-  await button(page, 'Go on').click();
-  await expect(fix).toHaveValue('polling');
-  await button(page, 'Kill Bo').click();
-  await expect(reply(page)).toContainText('It holds, but it’s slow');
-  await fix.selectOption('patient');
-  await expect(reply(page)).toContainText('Broken');
-  await expect(page.getByRole('list', { name: 'Your tries' })).toHaveText('Kill Bo: harm');
-  await expect(page.getByText('You can’t forbid leaving')).toBeVisible();
-  expect([await below(page), await violations(page)]).toEqual([0, []]);
+test('a pick plays before it is scored, and the reader is then offered the winner', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await openBeat(page, 'two-holders.html#13');
+  await page.keyboard.press('1');
+  await expect(sentences(page)).toHaveCount(1);
+  await expect(reply(page)).toBeHidden();
+  await page.getByRole('slider').press('End');
+  await expect(reply(page)).toContainText(/No harm in [1-4]\d of 50 runs/);
+  await expect(mainButton(page)).toHaveText('Show the fix');
+  await playBeat(page);
+  await expect(page.locator('[data-variant]')).toHaveAttribute('data-variant', 'corrected');
+  await expect(reply(page)).toContainText('No harm in 50 of 50 runs');
+  expect(trouble).toEqual([]);
 });
 
 test('a new case takes another try, by key or press, and keeps the answer', async ({ page }) => {
-  await page.goto('lock-recipe.html#18');
-  await button(page, /jobs\.pop/).click();
-  await expect(reply(page)).toContainText('No. That’s where it crashes');
-  await page.keyboard.press('3');
-  await expect(reply(page)).toContainText('Right');
+  await page.setViewportSize({ width: 360, height: 660 });
+  await openBeat(page, 'two-holders.html#15');
+  await page.keyboard.press('1');
+  await expect(reply(page)).toContainText('No. ');
+  await page.getByRole('button', { name: 's3.put' }).click();
+  await expect(reply(page)).toContainText('Right. ');
   await page.reload();
-  await expect(button(page, /if not jobs/)).toHaveAttribute('aria-pressed', 'true');
-  expect([await below(page), await violations(page)]).toEqual([0, []]);
+  await expect(page.getByRole('button', { pressed: true })).toContainText('s3.put');
+  expect(await violations(page)).toEqual([]);
 });
 
-test('a timeline switches to its recording, for that beat only', async ({ page }) => {
-  const recorded = page.getByRole('group', { name: /^The run on .*ZooKeeper/ });
-  await page.goto('lock-recipe.html#15');
-  await expect(page.locator('#first')).toHaveCount(0);
-  await page.getByRole('radio', { name: 'Simulated' }).press('ArrowRight');
-  await expect(recorded).toBeVisible();
-  await expect(page).toHaveURL(/#15$/);
-  await button(page, 'Go on').click();
-  await expect(recorded).toBeHidden();
-});
-
-test('the run for a turn starts during the beat before it', async ({ page }) => {
-  await page.goto('two-holders.html#11');
-  await button(page, 'Go on').click();
-  await expect(page).toHaveURL(/#4$/);
-  await expect.poll(() => page.workers().length).toBe(1);
-  await button(page, /^(Go on|Your turn)/).click();
-  await expect(button(page, /^Freeze Ana/)).toBeVisible();
-  expect(page.workers()).toHaveLength(1);
+test('a lesson says when its worker fails to load, and recovers on the next beat', async ({ page }) => {
+  await page.route('**/*.worker-*.js', (route) => route.abort());
+  await openBeat(page, 'two-holders.html');
+  await expect(page.getByRole('alert')).toContainText('a script failed to load');
+  await page.unrouteAll();
+  await mainButton(page).click();
+  await playBeat(page);
+  await expect(reply(page)).toContainText('The answer:');
 });

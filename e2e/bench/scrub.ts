@@ -1,15 +1,18 @@
 import type { Browser, Page } from 'playwright';
+import { playBeat } from '../story-page.ts';
 import { openMeter } from './meter.ts';
 import { interleaved, measured } from './rounds.ts';
 import { withSite } from './site.ts';
 
-/** In a lesson, the last beat on the stage before the fix: it has the most steps behind it. */
+/** In a lesson, the question's run, once its fault has been caused. */
 const addresses = {
   'Explore, 3 workers': 'explore.html#/lock-recipe/as-written',
   'Explore, 50 callers': 'explore.html#/timing-not-load/as-written',
-  'lesson, 3 workers': 'lock-recipe.html#10',
-  'lesson, 50 callers': 'timing-not-load.html#10',
+  'lesson, 3 workers': 'lock-recipe.html#1',
+  'lesson, 50 callers': 'timing-not-load.html#1',
 };
+/** A lesson's timeline has no steps: an arrow key moves it by a share of its length. */
+const lessonMoves = 20;
 /** Places to drag to, as shares of the timeline's width, back and forth. */
 const dragShares = Array.from({ length: 11 }, (_, i) => ((i * 7) % 11) / 10);
 
@@ -35,8 +38,10 @@ async function benchPage(browser: Browser, url: string, rounds: number, progress
   const viewport = { width: 1280, height: 800 };
   const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
   await page.goto(url);
+  const isLesson = !url.includes('explore.html');
+  if (isLesson) await playBeat(page);
   const timeline = page.getByRole('slider', { name: 'Timeline' });
-  const moveCount = Number(await timeline.getAttribute('aria-valuemax')) - 1;
+  const moveCount = isLesson ? lessonMoves : Number(await timeline.getAttribute('aria-valuemax')) - 1;
   const { x, y, width } = (await timeline.boundingBox())!;
   const timesOf = await createMeter(page);
   const medianMs = async (actions: Action[]) => measured(await timesOf(actions)).median;

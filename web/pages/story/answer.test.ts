@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { earlierQuestionsIn } from '../../../lessons/kit/story/markdown.ts';
-import { answeredAt, readAnswer, replyTo } from './answer.svelte.ts';
+import { readAnswer, replyTo } from './answer.svelte.ts';
 
 const choices = [{ id: 'only-bo', text: 'Bo alone' }];
 const earlier = earlierQuestionsIn(`## ask: Who's first? {#1}
@@ -43,11 +43,4 @@ test.each([
   [false, 'No. It stays.'],
 ])('a reply begins with whether the answer is right: %s', (right, expected) => {
   expect(replyTo({ id: 'yes', text: 'Yes', reply: 'It stays.', right }).reply).toBe(expected);
-});
-
-test('the reply to the question comes in the opening, with the run that was asked about', () => {
-  const watch = (restsMs: number, variant?: string) => ({ kind: 'watch', restsMs, run: variant && { variant } });
-  const rest = [watch(1), watch(2), watch(9, 'frozen'), { kind: 'your-turn' }, watch(3), { kind: 'end' }];
-  expect(answeredAt([{ kind: 'ask' }, ...rest] as never)).toBe(2);
-  expect(answeredAt([{ kind: 'ask', answeredMs: 1 }, ...rest] as never)).toBe(1);
 });

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import { beatIn, playMs } from './navigation.svelte.ts';
+import { beatIn } from './navigation.svelte.ts';
 
 test.each([
   ['', 0],
+  ['#1', 1],
   ['#4', 4],
   ['#12', 3],
   ['#9', 3],
@@ -11,9 +12,5 @@ test.each([
   ['#four', 0],
 ])('the address "%s" names beat %i, counted from 0', (hash, beat) => {
   // A beat came in between, and took the place of 9.
-  expect(beatIn(hash, [[1], [2], [3], [12, 9], [4], [5], [6], [7], [8]])).toBe(beat);
-});
-
-test('a beat plays for two to three seconds, however much of the run it shows', () => {
-  expect([0, 0.25, 0.5, 1].map(playMs)).toEqual([2000, 2500, 3000, 3000]);
+  expect(beatIn(hash, [[0], [1], [2, 3], [12, 9], [4], [5], [6], [7], [8]])).toBe(beat);
 });

@@ -1,0 +1,66 @@
+/** Plays every lesson with its main button, and measures each stop on a laptop and on a phone. `-g ID` picks one. */
+import { expect, test, type Page } from 'playwright/test';
+import { lessons } from '../lessons/index.ts';
+import { defectsOn, readScreen } from './labels.ts';
+import { useOurFonts, watchForTrouble } from './page.ts';
+import { atRest, beatLinks, button, openBeat, playBeat } from './story-page.ts';
+
+const [laptop, phone] = [
+  { width: 1280, height: 800 },
+  { width: 360, height: 660 },
+];
+const mostWords = 70;
+const mostBeats = (lesson: string) => (lesson === 'build-a-lock' ? 12 : 8);
+
+test.use({ viewport: laptop, reducedMotion: 'reduce' });
+
+for (const { id } of lessons)
+  test(`${id} is short, in the reader’s hands, and legible at every stop`, async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    /** Each defect, and where it first shows. */
+    const defects = new Map<string, string>();
+
+    /** Starts at the size that the last call left. */
+    async function measure(stop: number | string): Promise<void> {
+      for (const size of page.viewportSize()!.width === laptop.width ? [laptop, phone] : [phone, laptop]) {
+        await page.setViewportSize(size);
+        for (const defect of defectsOn(await readScreen(page)).map((found) => `${size.width} px: ${found}`))
+          if (!defects.has(defect)) defects.set(defect, `${new URL(page.url()).hash} stop ${stop}, ${defect}`);
+      }
+    }
+
+    await openBeat(page, `${id}.html`);
+    await useOurFonts(page);
+    const { words } = await readScreen(page);
+    expect.soft(words.length, words.join(' ')).toBeLessThanOrEqual(mostWords);
+    const beats = await beatLinks(page).count();
+    expect.soft(beats).toBeLessThanOrEqual(mostBeats(id));
+    for (let at = 0; at < beats; at++) {
+      if (at > 0) await button(page, 'Go on').click();
+      if (at === 1) await answerAndPress(page, measure);
+      await playBeat(page, measure);
+      await expect(page.getByRole('alert')).toHaveCount(0);
+    }
+    expect([...defects.values(), ...trouble]).toEqual([]);
+  });
+
+/** The link to Explore names the run on the stage. */
+async function runOn(page: Page): Promise<string> {
+  await atRest(page);
+  return (await page.locator('header .explore').getAttribute('href'))!.replace(/&at=\d+/, '');
+}
+
+async function answerAndPress(page: Page, measure: (stop: string) => Promise<void>): Promise<void> {
+  const healthy = await runOn(page);
+  await measure('asked');
+  await page.keyboard.press('1');
+  await measure('answered');
+  await page.getByRole('group', { name: 'Change the run' }).getByRole('button').first().click();
+  expect(await runOn(page), 'the reader changes the run on the second screen').not.toBe(healthy);
+}
+
+test('the measure finds overlapping and clipped labels, and a page that scrolls', async ({ page }) => {
+  await page.setContent(`<!doctype html><svg width="99" height="900">
+    <text y="20">one</text><text y="24">two</text><text y="40">apart</text><text x="90" y="60">three</text></svg>`);
+  expect(defectsOn(await readScreen(page))).toEqual(['the page scrolls', '“two” is on “one”', '“three” is clipped']);
+});

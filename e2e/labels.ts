@@ -1,0 +1,70 @@
+/** Measures the text on a page, drawn or written. */
+import type { Page } from 'playwright/test';
+
+type Edges = Record<'left' | 'right' | 'top' | 'bottom', number>;
+
+/** One line of visible text. */
+interface ScreenLabel extends Edges {
+  text: string;
+  isClipped: boolean;
+}
+
+export interface Screen {
+  labels: ScreenLabel[];
+  /** Numbers and symbols aren't counted. */
+  words: string[];
+  scrolls: boolean;
+}
+
+export function readScreen(page: Page): Promise<Screen> {
+  return page.evaluate(async () => {
+    // Figures are laid out in the frame after their size changes.
+    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+
+    /** Code may scroll in a pane that takes the focus. @returns the part of a line that is in view, and whether any is lost. */
+    function inView(line: Edges, parent: Element): Edges & { isClipped: boolean } {
+      let [{ left, right, top, bottom }, isClipped] = [line, false];
+      for (let pane: Element | null = parent; pane; pane = pane.parentElement) {
+        if (pane.parentElement && getComputedStyle(pane).overflow === 'visible') continue;
+        const edges = pane.parentElement ? pane.getBoundingClientRect() : new DOMRect(0, 0, innerWidth, innerHeight);
+        const beyond = Math.max(edges.left - left, right - edges.right, edges.top - top, bottom - edges.bottom);
+        isClipped ||= beyond > 1 && !pane.matches('[tabindex="0"]:not([role=slider])');
+        [left, right] = [Math.max(left, edges.left), Math.min(right, edges.right)];
+        [top, bottom] = [Math.max(top, edges.top), Math.min(bottom, edges.bottom)];
+      }
+      return { left, right, top, bottom, isClipped };
+    }
+
+    const [labels, words] = [[] as ScreenLabel[], [] as string[]];
+    const [walker, range] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), new Range()];
+    while (walker.nextNode()) {
+      const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
+      // The previous beat's sentences give way where there is no room.
+      if (text === '' || parent.closest('.unseen, .earlier, textarea')) continue;
+      if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
+      range.selectNode(walker.currentNode);
+      const lines = [...range.getClientRects()].filter(({ width }) => width > 0);
+      if (lines.length > 0) words.push(...text.split(/\s+/).filter((word) => /\p{L}/u.test(word)));
+      // A line's box has room above and below its letters.
+      for (const { left, right, top, bottom, height } of lines)
+        labels.push({ text, ...inView({ left, right, top: top + height / 5, bottom: bottom - height / 5 }, parent) });
+    }
+    const { scrollWidth, scrollHeight } = document.documentElement;
+    return { labels, words, scrolls: scrollWidth > innerWidth || scrollHeight > innerHeight };
+  });
+}
+
+/** @returns a line for each label that is clipped or lies on another, and one if the page scrolls. */
+export function defectsOn({ labels, scrolls }: Screen): string[] {
+  const name = ({ text }: ScreenLabel) => `“${text.slice(0, 40)}”`;
+  const defects = labels.flatMap((label, at) => [
+    ...(label.isClipped ? [`${name(label)} is clipped`] : []),
+    ...labels.slice(0, at).flatMap((other) => (overlap(label, other) ? [`${name(label)} is on ${name(other)}`] : [])),
+  ]);
+  return scrolls ? ['the page scrolls', ...defects] : defects;
+}
+
+function overlap(a: Edges, b: Edges): boolean {
+  const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
+  return width > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
+}
