@@ -74,8 +74,11 @@ export function rolesOf(cast: Cast): BoxRole[] {
     const callers = roles.filter(({ tier }) => tier === 'below');
     for (const role of callers.length > 0 ? callers : roles) Object.assign(role, { kind: 'card', tier: 'code' });
   }
-  const served = roles.find(({ kind }) => kind === 'card');
-  served?.members.push(...groups.filter(isPlumbing).flatMap(({ members }) => members));
+  const cards = roles.filter(({ kind }) => kind === 'card');
+  for (const { id, members } of groups.filter(isPlumbing)) {
+    const caller = cards.find((card) => cast.actors[card.id]?.wires?.['call']?.includes(id));
+    (caller ?? cards[0])?.members.push(...members);
+  }
   return [
     ...zookeeperOf(cast, players),
     ...semaphoresOf(players),

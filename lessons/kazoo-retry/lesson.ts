@@ -43,6 +43,7 @@ const amongWorkers = (haveTimeouts: boolean) => ({
   knobs: { outageMs: 0 },
   ensemble: { requestMs: 100 },
   starts: { ...workerStarts, bo: 11_000 },
+  endMs: 14_000,
   axisMs: 14_000,
   cast: (knobs: Knobs, place: { servers: number }): Actors => ({
     ...withTimeout(knobs, place),
@@ -70,7 +71,6 @@ export default lesson({
   question: 'My deadline is 0.5 s. What decides when the call returns?',
   path: 'Overload',
   minutes: 4,
-  scene: { sessions: ['ana'] },
   knobs,
   cast: shopping(withDeadline()),
   starts: (knobs) => ({ bo: comesMs(knobs) }),

@@ -15,7 +15,7 @@ export function workers(hasTimeout: boolean, servers: number): Actors {
   return actorsFor(names, (worker) => {
     const [name, call] = [`${worker}/poller`, read(settings, servers)];
     const top = hasTimeout ? patient(call, settings) : call;
-    const input = { name, calls: 12, workMs: 300, backOffMs: 15_000 };
+    const input = { name, calls: Infinity, workMs: 300, backOffMs: 15_000 };
     const poller = { machine: pollerMachine, input, wires: { call: [`${worker}/${top.name}`] } };
     return { [name]: poller, ...stack(worker, top, { callers: [name] }) };
   });

@@ -97,6 +97,7 @@ interface VariantParts<K extends string> extends Partial<RunParts<K>> {
   summary: string;
   knobs?: Partial<Settings<K>>;
   ensemble?: EnsembleSettings;
+  endMs?: number;
   /** Where its figure's time axis ends, or begins and ends, if that differs from the baseline. */
   axisMs?: Variant['axisMs'];
 }

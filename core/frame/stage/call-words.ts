@@ -76,7 +76,7 @@ export function windowWords(window: StageWindow, now: Instant): string {
 
 export function poolWords({ tasks, claims, queue }: StagePool, now: Instant): string[] {
   const [all = 0, claimed = 0] = [tasks, claims].map((track) => valueAt(track ?? [], now));
-  const waiting = queue ? [`${valueAt(queue, now)?.length ?? 0} in the queue`] : [];
+  const waiting = queue ? [`${valueAt(queue, now)?.length ?? 0} ${tasks ? 'in the queue' : 'queued'}`] : [];
   if (!tasks) return waiting;
   return [`${counted(all, 'tasks')}, ${Math.max(0, all - claimed)} free`, ...waiting];
 }

@@ -120,7 +120,9 @@ function arrange(scene: Scene, panel: PanelBox): Arrangement {
 function place(parts: readonly StagePart[], room: Box): Arrangement['placed'] {
   let free = room.width;
   const shown = parts.filter((part, index) => (free -= partWeight(part) * leastUnit) >= 0 || index === 0);
-  const weights = shown.map(partWeight);
+  const weights = shown.every((part) => part.is === 'count')
+    ? shown.map(({ label }) => label.length + 4)
+    : shown.map(partWeight);
   return divide(room, weights, 12).map((box, index) => ({ part: shown[index]!, room: box }));
 }
 

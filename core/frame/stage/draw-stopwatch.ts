@@ -10,10 +10,10 @@ export function drawStopwatch(scene: Scene, part: PartOf<'stopwatch'>, room: Box
   const { pen, now, plan } = scene;
   const [ms, turnMs] = [elapsedMs(part, now), Math.max(10_000, part.deadlineMs * 1.25)];
   const [isLate, isLarge] = [Math.round(ms) > part.deadlineMs, isTall(room)];
-  const [look, size] = [`strong ${isLate ? part.tone : 'ink'}`, plan.isTight ? 17 : 26];
+  const [look, size] = [`strong ${isLate ? part.tone : 'ink'}`, plan.isTight || !isLarge ? 17 : 26];
   const side = isLarge ? 0 : Math.min(room.height, room.width / 3);
   const beside = { ...room, x: room.x + side, width: room.width - side };
-  const rest = drawCaption(scene, beside, stopwatchWords(part, now), isLate ? look : '');
+  const rest = room.height < 32 ? beside : drawCaption(scene, beside, stopwatchWords(part, now), isLate ? look : '');
   pen.text(look, [centreOf(rest)[0], rest.y + rest.height - size / 2], seconds(ms), size);
 
   const face = isLarge ? { ...rest, height: rest.height - size - 4 } : { ...room, width: side };

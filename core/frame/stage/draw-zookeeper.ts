@@ -48,7 +48,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   drawPlate(scene, zookeeper, frame, false);
   drawHeading(scene, zookeeper);
   drawServers(scene, zookeeper);
-  for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
+  if (!zookeeper.pool) for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
   if (zookeeper.hidesRecipe) return drawLine(scene, zookeeper);
   if (zookeeper.servers[0]?.copy) return;
   const parent = { look: '', size: sizes.text, width: Math.min(120, frame.width - 120) };

@@ -101,14 +101,19 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
 
 function heightWeight(box: StageBox): number {
   if (box.kind === 'card' && box.parts[0]?.is === 'countdown' && box.listing.lines.length > 0) return 1.7;
+  if (box.kind === 'card' && box.parts[0]?.is === 'stopwatch') return 2;
   if (box.kind === 'crowd') return 2.8;
   return box.kind === 'panel' && box.parts.some(({ is }) => is === 'slots') ? 1.9 : 1;
 }
+
+const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
 
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
   if (columns > 4 && stage.clock) return { below: 0.55, code: 0.6, above: 1.5 }[box.tier] / columns;
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
+  if (columns === 3 && stage.clock && stage.boxes.some(hasQueue))
+    return (isNarrow ? { below: 0.24, code: 0.22, above: 0.38 } : { below: 0.17, code: 0.21, above: 0.36 })[box.tier];
   if (columns === 3)
     return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.19, code: 0.22, above: 0.26 })[box.tier];
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;

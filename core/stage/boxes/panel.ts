@@ -1,6 +1,7 @@
 import type { PanelBox } from '../../frame/stage/stage.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { type Cast, membersOf } from '../cast.ts';
+import { inputOf } from '../code/listing.ts';
 import { type BoxRole, type PartBuilder, semaphoresId } from '../roles.ts';
 import { bankOf } from './bank.ts';
 import { leaseParts, lockServiceParts, roundParts } from './leases.ts';
@@ -48,9 +49,8 @@ export function panelOf(feed: Feed, cast: Cast, role: BoxRole): Pick<PanelBox, '
   if (members.length === 0) return { status: [], parts: outputParts(feed, cast, role) };
   const bank = members.find(({ machine }) => machine === 'charge');
   if (bank) return bankOf(feed, cast, bank);
-  const service = members.find(
-    ({ machine }) => machine === 'flakyService' || (cast.isStory && machine === 'workerQueue'),
-  );
+  const isRetried = cast.isStory && inputOf(cast.actors, 'retry') !== undefined;
+  const service = members.find(({ machine }) => machine === 'flakyService' || (isRetried && machine === 'workerQueue'));
   return {
     status: service ? healthOf(feed, cast, service) : [],
     parts: members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []),
