@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { stepsOf } from '../../core/facts/steps.ts';
+import { describeStage } from '../../core/frame/stage/describe.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
+import { storyStage } from '../kit/stage.ts';
 import { lostUpdatesIn, noLostUpdate, requestsATurn } from './checks.ts';
 import lesson from './lesson.ts';
 
@@ -66,4 +68,17 @@ test.each([
   const { lanes, bands } = draw(lesson, runOf(lesson, variant));
   expect(lanes.find(({ id }) => id === 'resource')!.spans.map(({ label }) => label)).toEqual(counts);
   expect(bands.map(({ label }) => label)).toEqual(shaded);
+});
+
+test('polling is safe, and only late', () => {
+  const trace = runOf(lesson, 'polling');
+  expect([lesson.story.goal(trace).verdict, lesson.story.inTime!(trace).verdict]).toEqual(['holds', 'broken']);
+});
+
+test.each([
+  ['as-written', 'counts 9, and has 8'],
+  ['corrected', 'counts 8, and has 8'],
+])('%s: the stage ends with a stock that %s', (variant, words) => {
+  const stage = storyStage(lesson, runOf(lesson, variant));
+  expect(describeStage(stage, stage.steps.at(-1)!)).toContain(`The stock: ${words}.`);
 });

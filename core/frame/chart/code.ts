@@ -53,7 +53,7 @@ export function currentCode({ boxes }: Stage, id: string, now: Instant): string 
 /** Drops the line number, the indent, the comment, and a bracket that an earlier line opened. */
 function excerptOf(line: string): string {
   return line
-    .replace(/^ *\d+ |#.*/g, '')
+    .replace(/^ *\d+ |(#|\/\/).*/g, '')
     .trim()
-    .replace(/^([^(]*)\)$/, '$1');
+    .replace(/^([^(]*)\);?$/, '$1');
 }

@@ -1,0 +1,21 @@
+import { expect, test } from 'vitest';
+import { sessionRecordsOf } from '../../core/facts/sessions.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { storyStage } from '../kit/stage.ts';
+import lesson from './lesson.ts';
+
+test.each([
+  ['quarter-hour', 40_000],
+  ['dead-and-listed', 900_000],
+])('%s: Ana asks for 15 min, and her session outlasts her last heartbeat by %i ms', (variant, grantedMs) => {
+  const { atMs, expiresMs } = sessionRecordsOf(runOf(lesson, variant), 'ana').at(-1)!;
+  // ZooKeeper rounds up to its next tick.
+  expect(Math.floor((expiresMs! - atMs) / 2000) * 2000).toBe(grantedMs);
+});
+
+test('the story shows both of Ana’s countdowns, and nobody else, even while all is well', () => {
+  expect(storyStage(lesson, runOf(lesson, 'as-written', lesson.seed, { silenceMs: 0 })).boxes).toMatchObject([
+    { id: 'zookeeper', sessions: [{ owner: 'ana' }] },
+    { id: 'ana', parts: [{ is: 'patience' }] },
+  ]);
+});
