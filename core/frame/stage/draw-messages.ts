@@ -86,6 +86,11 @@ function pillBox(scene: Scene, { message, route, lines, mark }: Pill, part: numb
   return { x: clamp(x - width / 2, 1, plan.width - width - 1), y: Math.max(1, y - height / 2), width, height };
 }
 
+/** An error must not look like an answer, nor like harm. */
+function toneOf({ tone, isError }: StageMessage): string {
+  return isError && tone === 'calls' ? 'ink' : tone;
+}
+
 function drawPill(scene: Scene, pill: Pill, isAnswered: boolean): void {
   const { message, lines, mark, part = 0 } = pill;
   const box = pillBox(scene, pill, part);
@@ -93,9 +98,9 @@ function drawPill(scene: Scene, pill: Pill, isAnswered: boolean): void {
   const isHollow = isAnswered || isStopped;
   const [x, y] = centreOf(box);
   drawPointer(scene, pill, box, isStopped);
-  rect(scene, `${isHollow ? 'outlined' : 'solid'} ${message.tone}`, box, Math.min(11, box.height / 2));
+  rect(scene, `${isHollow ? 'outlined' : 'solid'} ${toneOf(message)}`, box, Math.min(11, box.height / 2));
   if (mark) scene.pen.mark(mark, [box.x + 12, y], 8);
-  const look = `strong ${isHollow ? message.tone : 'onpill'}`;
+  const look = `strong ${isHollow ? toneOf(message) : 'onpill'}`;
   for (const [index, text] of lines.entries()) {
     const level = baseline(y + (index - (lines.length - 1) / 2) * lineHeight, 13);
     writeStretched(scene, text, [x + (mark ? markWidth / 2 : 0), level, 'middle'], {
@@ -115,7 +120,7 @@ function drawPointer(scene: Scene, { message, route: [from, , to] }: Pill, box: 
   const wireX = isLevel ? x : from[0] + ((to[0] - from[0]) * (y - from[1])) / (to[1] - from[1]);
   const base: Point = [clamp(wireX, box.x + 12, box.x + box.width - 12), y];
   const tip: Point = [base[0] + dx * (box.width / 2 + 6), y + dy * (box.height / 2 + 6)];
-  if (!isStopped) return arrowhead(scene, `solid ${message.tone}`, base, tip, 9);
+  if (!isStopped) return arrowhead(scene, `solid ${toneOf(message)}`, base, tip, 9);
   if (message.isRefused)
     line(scene, 'line thick ink', [tip[0] - 16 * dy, tip[1] - 16 * dx], [tip[0] + 16 * dy, tip[1] + 16 * dx]);
   const beside: Point = [box.x > 20 ? box.x - 10 : box.x + box.width + 10, y];

@@ -465,6 +465,7 @@ export interface StageMessage {
   /** When it arrives or is lost. Absent if it's still on its way when the step ends: it then waits at the start of its wire. */
   ended?: Instant;
   isLost?: boolean;
+  isError?: boolean;
   /** A write that arrives, and is turned away. */
   isRefused?: boolean;
   /** Its name in decisions, by which a reader drops or delays it. Absent if it doesn't cross the network. */

@@ -126,6 +126,7 @@ function pillOf(cast: StageCast, group: readonly Transfer[], seq: number, tone: 
     tone,
     sent: instantOf(group.map(({ sent }) => sent).reduce((a, b) => (b.seq < a.seq ? b : a))),
     ...(ended && { ended: instantOf(ended) }),
+    ...(errorIn(last.body) !== undefined && { isError: true }),
     ...(ended?.kind === 'lost' && { isLost: true }),
     ...(ended && last.body.type === 'write' && last.answer?.body.type === 'refused' && { isRefused: true }),
     ...(group.length === 1 && first.name !== undefined && { name: first.name }),
