@@ -36,6 +36,8 @@ export async function runTests({ python, tests }: Kazoo, what: string, hosts: st
   const options = ['-p', 'no:cacheprovider', '-p', 'external_server', '-q', '--timeout', String(perTestS)];
   const child = spawn(python, ['-W', 'ignore', '-m', 'pytest', ...options, join(tests, what)], {
     cwd: folder,
+    // pytest's own timeout can't end a deadlock outside a test.
+    timeout: 4 * perTestS * 1000,
     stdio: ['ignore', 'pipe', 'pipe'],
     env: {
       ...process.env,

@@ -75,6 +75,12 @@ export function takeWords(
   const from = findIfAny(script.from) ?? { atMs: script.fromMs };
   const hasControls = script.options.length > 0 || script.slider !== undefined;
   if (hasControls && !option && pick.value === undefined) {
+    if (script.ghost === run.variant) {
+      // Remedies are chosen in view of the damage.
+      const fixedMs = takeWords(lesson, script, script.shown, simulate).until.atMs;
+      const damage = { atMs: Math.max(fixedMs, whatHappened(lesson, trace).harms[0]?.atMs ?? 0) };
+      return { ...run, from: damage, until: damage, stops: [], grade: 'harm' };
+    }
     const until = script.options.some(({ now }) => now) ? findIfAny(script.until) : undefined;
     return { ...run, from, until: until ?? from, stops: [], grade: 'well' };
   }

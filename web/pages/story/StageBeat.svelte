@@ -28,8 +28,9 @@
   const { options, shown } = $derived(beat.script);
   const isAsking = $derived(beat.kind === 'ask' && answer.chosen === null);
   const remedy = $derived(beat.kind === 'remedies' ? beat.remedies.find(({ id }) => id === pick.option) : undefined);
-  const marks = { well: 'holds', late: 'waits', harm: 'violated' };
+  const marks = { well: 'holds', late: 'waits', harm: 'harm' };
   let controls: HTMLElement;
+  let turn: HTMLElement;
 
   /** What the main button does. It is modest while the reader should rather press something else. */
   const main = $derived.by(() => {
@@ -44,6 +45,12 @@
     if (beat.kind !== 'remedies' || !remedy || player.isLoading) return;
     const { runs, script } = beat;
     for (const variant of [remedy.id, script.ghost!]) void untrack(() => fifty.run(variant, runs));
+  });
+
+  // Once the fault is under way, Enter should go on, and not cause it again.
+  $effect(() => {
+    const isDone = beat.kind === 'ask' && !isWaiting && options.length === 1 && !options[0]!.hold;
+    if (isDone && controls.contains(document.activeElement)) turn.querySelector('button')?.focus();
   });
 
   function next(): void {
@@ -106,9 +113,9 @@
 <div class="controls wrap" bind:this={controls}>
   {#if !isAsking}<BeatControls {player} />{/if}
 </div>
-<div class="turn">
+<div class="turn" bind:this={turn}>
   <MainButton label={main.label} isModest={main.isModest} {back} onclick={goOn}>
-    {#if main.act !== ongo}<button type="button" class="quiet" onclick={ongo}>Go on</button>{/if}
+    {#if main.act !== ongo}<button type="button" class="quiet" onclick={ongo}>Skip</button>{/if}
   </MainButton>
 </div>
 <StageFigure {player} {poster} {later} canPress={!isAsking} />
@@ -122,7 +129,7 @@
     justify-content: center;
     gap: 4px 24px;
     min-height: 54px;
-    padding-top: 10px;
+    padding-block: 2px 8px;
   }
   .turn {
     grid-area: turn;
@@ -142,7 +149,7 @@
     }
     .controls {
       min-height: 0;
-      padding-top: 4px;
+      padding-block: 4px 0;
     }
     .answered,
     .words:has(.rule) :global(.told),

@@ -25,6 +25,7 @@
   const charted = $derived([beat.open, ...cards].find((id) => take && hasChart(take.stage, id)));
   let flipped = $state<string>();
   const isGuided = $derived(playback && !playback.isManual && (playback.isPlaying || !playback.isFinished));
+  const hasCaption = $derived(playback?.isManual || (beat.number !== 0 && !playback?.isAtStop));
   const optionAt = (id: string) => {
     const [only, another] = player.beat.script.options.filter(({ box }) => box === id);
     return canPress && !another && (player.isWaiting || player.isHolding) ? only : undefined;
@@ -78,7 +79,12 @@
 </div>
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div class="clock row" role="group" aria-label="The run, step by step" {onkeydown}>
-  <StepButtons {playback} hasCaption={playback?.isManual || (beat.number !== 0 && !playback?.isAtStop)} />
+  <StepButtons {playback} />
+</div>
+<div class="caption row">
+  <p aria-live={playback?.isManual ? 'polite' : 'off'}>
+    {hasCaption ? playback?.pacing.captionAt(playback.cursorMs) : ''}
+  </p>
   {#if charted !== undefined && beat.show === 'code' && beat.kind !== 'ask'}
     <button
       type="button"
@@ -118,6 +124,17 @@
     height: 44px;
     margin-left: -12px;
   }
+  .caption {
+    grid-area: caption;
+    justify-content: space-between;
+    gap: 16px;
+    height: 32px;
+    color: var(--soft);
+    font: 15px/1.05 var(--sans);
+  }
+  .link {
+    height: 32px;
+  }
   .timeline {
     grid-area: timeline;
     min-width: 0;
@@ -129,7 +146,7 @@
     .clock {
       margin: 0 -12px 0 8px;
     }
-    .link {
+    .caption {
       display: none;
     }
     .large {

@@ -1,9 +1,9 @@
-<!-- Moves through a take by hand, and says what is moving now. -->
+<!-- Moves through a take by hand. -->
 <script lang="ts">
   import { transportIcons as icons } from '../../live/transport-icons.ts';
   import type { Playback } from './playback.svelte.ts';
 
-  const { playback, hasCaption }: { playback: Playback | undefined; hasCaption: boolean } = $props();
+  const { playback }: { playback: Playback | undefined } = $props();
   const isPlaying = $derived(playback?.isPlaying);
 </script>
 
@@ -16,9 +16,6 @@
 {@render button('Previous step', icons.back, () => playback?.step(-1))}
 {@render button(isPlaying ? 'Pause' : 'Play', isPlaying ? icons.pause : icons.play, () => playback?.toggle())}
 {@render button('Next step', icons.step, () => playback?.step(1))}
-<p aria-live={playback?.isManual ? 'polite' : 'off'}>
-  {hasCaption ? playback?.pacing.captionAt(playback.cursorMs) : ''}
-</p>
 
 <style>
   button {
@@ -37,16 +34,5 @@
     stroke-width: 1.7;
     stroke-linecap: round;
     stroke-linejoin: round;
-  }
-  p {
-    flex: 1;
-    margin-inline: 10px;
-    color: var(--soft);
-    font: 15px/1.2 var(--sans);
-  }
-  @media (max-width: 900px) {
-    p {
-      display: none;
-    }
   }
 </style>
