@@ -46,6 +46,8 @@ function blocksOf(lesson: Lesson, beat: Beat): OutlineBlock[] {
       ...(beat.isByLine ? [folded('The answer', ...answers)] : beat.choices.map(choiceBlock)),
     ];
   }
+  // The replies to single tries make sense only to someone who is trying.
+  if (beat.kind === 'your-turn' && beat.rule) return [{ is: 'stage', beat }, ...paragraph(beat.rule)];
   return [...stagedBlocks(lesson, beat), ...paragraph(beat.rule)];
 }
 
@@ -95,7 +97,11 @@ function exerciseBlocks(id: string): OutlineBlock[] {
     { is: 'paragraph', label: 'Goal:', text: goal },
     ...listings(start),
     ...edits.map(({ label, source, holds, why }) =>
-      folded(label, ...listings(source), { is: 'paragraph', label: holds ? 'It holds.' : 'It fails.', text: why }),
+      folded(label, ...listings(source.store === start.store ? { code: source.code } : source), {
+        is: 'paragraph',
+        label: holds ? 'It holds.' : 'It fails.',
+        text: why,
+      }),
     ),
   ];
 }

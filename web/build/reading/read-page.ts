@@ -10,7 +10,7 @@ import { makeStory } from '../stories.ts';
 import { type Targets, targetsFor } from '../target.ts';
 import { lessonText } from '../text-files.ts';
 import { type OutlineBlock, outlineStep, storyOutline } from './outline.ts';
-import { beatStill } from './still.ts';
+import { liveLink, storyStills } from './still.ts';
 
 /** @param root the repository. */
 export function readTargets(root: string): Targets {
@@ -47,21 +47,17 @@ function readPage(lesson: Lesson, story: Story): PageParts {
 }
 
 function articleOf(lesson: Lesson, story: Story): string {
-  // To keep the package small, it draws only the healthy system, the failure, its cause and the fix.
-  const played = story.beats.filter(({ kind }) => kind === 'watch' || kind === 'ask' || kind === 'remedies');
-  const fix = played.findLast(({ kind }) => kind === 'remedies') ?? played.at(-1)!;
-  const drawn = [...played.slice(0, 3), fix].map(({ number }) => number);
-  const blocks = storyOutline(lesson, story).filter(
-    (block) => block.is !== 'stage' || drawn.includes(block.beat.number),
-  );
+  const stills = storyStills(lesson, story);
+  const stageHtml = (beat: number) => stills.get(beat) ?? markup`<p>${liveLink(lesson, beat)}</p>`;
+  const blocks = storyOutline(lesson, story);
   // A term can be explained in several beats, and each popover needs its own id.
-  return toHtml(blocks.map((block) => blockHtml(lesson, block))).replace(
+  return toHtml(blocks.map((block) => blockHtml(block, stageHtml))).replace(
     /popovertarget="[\w-]+"(.*?) id="[\w-]+"/gs,
     (_, between: string, at: number) => `popovertarget="term-${at}"${between} id="term-${at}"`,
   );
 }
 
-function blockHtml(lesson: Lesson, block: OutlineBlock): HtmlContent {
+function blockHtml(block: OutlineBlock, stageHtml: (beat: number) => HtmlContent): HtmlContent {
   switch (block.is) {
     case 'beat':
       return markup`<h2 class="${block.beat.kind}" id="${block.beat.number}">${block.beat.heading}</h2>${trusted(block.beat.html)}`;
@@ -72,9 +68,9 @@ function blockHtml(lesson: Lesson, block: OutlineBlock): HtmlContent {
     case 'code':
       return markup`<pre>${block.lines.map((line) => (block.isDiff ? diffLine(line) : markup`<span>${line}</span>`))}</pre>`;
     case 'stage':
-      return beatStill(lesson, block.beat);
+      return stageHtml(block.beat.number);
     case 'folded':
-      return markup`<details><summary>${block.summary}</summary>${block.blocks.map((inner) => blockHtml(lesson, inner))}</details>`;
+      return markup`<details><summary>${block.summary}</summary>${block.blocks.map((inner) => blockHtml(inner, stageHtml))}</details>`;
   }
 }
 

@@ -5,14 +5,36 @@ import { planStage } from '../../../core/frame/stage/plan.ts';
 import { momentOf } from '../../../core/frame/stage/playback.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { storyStage } from '../../../lessons/kit/stage.ts';
-import type { StagedBeat } from '../../../lessons/kit/story/story.ts';
+import type { StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
 import { takeWords } from '../../../lessons/kit/story/take.ts';
 import { type Markup, markup, responsiveSvg } from '../../html.ts';
 import { shapesSvg } from '../home-stages.ts';
 import { simulatorFor } from './outline.ts';
 
+/** Every page ships in the package, and one figure of a crowd can take this much. */
+const budgetBytes = 42_000;
+
+/** @returns figures by beat number: the failure and the fix, then the cause and the healthy system if they fit the budget. */
+export function storyStills(lesson: Lesson, { beats }: Story): Map<number, Markup> {
+  const played = beats.filter((beat) => 'script' in beat).filter(({ kind }) => kind !== 'your-turn');
+  const [healthy, failure, cause] = played;
+  const fix = played.findLast(({ kind }) => kind === 'remedies') ?? played.at(-1);
+  const stills = new Map<number, Markup>();
+  let bytes = 0;
+  for (const beat of new Set([failure, fix, cause, healthy].flatMap((each) => each ?? []))) {
+    const still = beatStill(lesson, beat);
+    bytes += still.html.length;
+    if (stills.size >= 2 && bytes > budgetBytes) break;
+    stills.set(beat.number, still);
+  }
+  return stills;
+}
+
+export const liveLink = ({ id }: Lesson, beat: number): Markup =>
+  markup`<a class="muted no-print" href="./${id}.html#${beat}">Play this part</a>`;
+
 /** Draws a beat's stage at its last stop. The opener's is drawn at its first, while the system is still at work. */
-export function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): Markup {
+function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): Markup {
   const simulate = simulatorFor(lesson);
   const { variant, knobs, stops, until } = takeWords(lesson, script, script.shown, simulate);
   const stage = storyStage(lesson, simulate(variant, knobs), { speed: script.speed });
@@ -29,6 +51,6 @@ export function beatStill(lesson: Lesson, { script, show, open, number }: Staged
     shapesSvg(pictureOf(stage, plan, position, open).shapes),
   );
   return markup`<figure>${drawings}<figcaption class="muted">
-    ${stops.length > 1 && `At step ${stop + 1}. `}<a class="no-print" href="./${lesson.id}.html#${number}">Watch it run</a>
+    ${stops.length > 1 && `At step ${stop + 1}. `}${liveLink(lesson, number)}
   </figcaption></figure>`;
 }
