@@ -6,7 +6,7 @@ import type { EarlierQuestion } from './story.ts';
  *     ## KIND: HEADING {#4}       links, figures and saved progress use this number, so it never changes
  *                                 KIND is one of `kinds` below; without one the figure plays
  *     ## HEADING {#10 #4 #7}      beat 10 has replaced beats 4 and 7: links to them open it
- *     from: ana-freezes           settings, one per line, right under the heading
+ *     from: ana-freezes           settings, one per line
  *     exercise: two-holders       what a "fix it" beat shows, from `lessons/exercises.ts`
  *     The beat's text, in Markdown.
  *     - KEY: TEXT                 stops, choices, replies or runs to show, depending on the kind
@@ -72,7 +72,8 @@ export function beatsIn(markdown: string, report: ReportProblem = () => {}): Bea
   const preamble: Located[] = [];
   const sections = sectionsIn(markdown, (line, text) => preamble.push({ line, text }));
   const shared = settingsIn(preamble, sharedSettings, report);
-  for (const { line } of preamble.slice(shared.length)) report(line, 'only settings may come before the first "##"');
+  for (const { line } of preamble.filter((each) => !isSetting(each)))
+    report(line, 'only settings may come before the first "##"');
   return sections
     .map((section, at) => beatIn(section, at + 1, report))
     .map((beat) => ({ ...beat, settings: [...shared, ...beat.settings] }));
@@ -88,8 +89,6 @@ export function sectionsIn(markdown: string, reportStray: ReportProblem): Locate
 
 function beatIn([title, ...below]: Located[], place: number, report: ReportProblem): BeatText {
   const { text, line } = title!;
-  const firstText = below.findIndex((located) => located.text.trim() !== '');
-  const rest = below.slice(Math.max(0, firstText));
   const [, named, heading = '', given] = /^## (?:([a-z]+(?: [a-z]+)?): )?(.*?)(?: \{(#[\d #]+)\})?$/.exec(text) ?? [];
   const [number = place, ...was] = given?.match(/\d+/g)?.map(Number) ?? [];
   const kind = named ?? 'watch';
@@ -97,8 +96,9 @@ function beatIn([title, ...below]: Located[], place: number, report: ReportProbl
     report(line, `unknown kind of beat "${kind}"; expected one of: ${Object.keys(kinds).join(', ')}`);
     return { kind: 'watch', number, was, heading, line, settings: [], body: { text: '', line }, items: [] };
   }
-  const settings = settingsIn(rest, kinds[kind], report);
-  const { prose: under, fence } = withoutFence(rest.slice(settings.length));
+  const { prose, fence } = withoutFence(below);
+  const settings = settingsIn(prose, kinds[kind], report);
+  const under = prose.filter((each) => !isSetting(each));
   if (fence && kind !== 'new case') report(line, 'only "new case" has a fenced block');
   const firstItem = under.findIndex((located) => located.text.startsWith('- '));
   const words = firstItem === -1 ? under : under.slice(0, firstItem);
@@ -128,15 +128,15 @@ function isKind(text: string): text is BeatKind {
   return Object.hasOwn(kinds, text);
 }
 
+const settingLine = /^([a-z]+)(?:(?<=^press) ([\w-]+))?: (.+)$/;
+const isSetting = ({ text }: Located): boolean => settingLine.test(text);
+
 function settingsIn(lines: readonly Located[], known: readonly string[], report: ReportProblem): BeatSetting[] {
-  const settings: BeatSetting[] = [];
-  for (const { text, line } of lines) {
-    const [, key, box = '', value] = /^([a-z]+)(?: ([a-z][\w-]*))?: (.+)$/.exec(text) ?? [];
-    if (key === undefined || value === undefined || (box && !known.includes(key))) break;
+  return lines.filter(isSetting).map(({ text, line }) => {
+    const [, key = '', box = '', value = ''] = settingLine.exec(text)!;
     if (!known.includes(key)) report(line, `there is no setting "${key}:" here; expected one of: ${known.join(', ')}`);
-    settings.push({ key, box, text: value.trim(), line });
-  }
-  return settings;
+    return { key, box, text: value.trim(), line };
+  });
 }
 
 /** @returns a beat's own setting, or else the story's. */

@@ -78,6 +78,8 @@
       line-height: 1.1;
       text-align: center;
     }
+    /* “Show me” does the same, without taking a row. */
+    ol:has(li:last-child:nth-child(even)) + .quiet,
     .paired .digit {
       display: none;
     }

@@ -88,7 +88,7 @@
     color: var(--soft);
   }
   @media (max-width: 900px) and (max-height: 720px) {
-    .rows {
+    .range {
       display: none;
     }
   }

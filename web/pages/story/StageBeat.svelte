@@ -91,10 +91,10 @@
       <div class:answered={!isAsking}><Choices choices={beat.choices} chosen={answer.chosen} onanswer={choose} /></div>
       {#if !isAsking}
         <p class="prompt">You said: <b>{answer.chosen}</b></p>
-        <p class="prompt">Now find out. Press <b>{options[0]!.label}</b>, under the picture.</p>
+        <p class="prompt">Now find out. Press <b>{options[0]!.label}</b>.</p>
       {/if}
     {:else if beat.kind === 'remedies' && isWaiting}
-      <p class="prompt">Pick the one you’d try, under the picture.</p>
+      <p class="prompt">Pick the one you’d try.</p>
     {:else if isFinished && playback}
       {#if beat.kind === 'remedies' && remedy && pick.value === undefined}
         {#if later}<later.Score {beat} {remedy} {fifty} />{/if}
