@@ -108,7 +108,6 @@ const today = lesson({
     'bo-writes': hears('bo', 'say'),
     'correction-arrives': last(hears(store, 'heard')),
     'bo-is-refused': emits(store, 'refused'),
-    'typo-ships': (record) => record.kind === 'step' && record.to === 'shipped' && record.event['id'] === 'typo',
     'parcel-waits': enters(warehouse, 'undecided'),
     'parcel-leaves': enters(warehouse, 'shipped'),
     'bo-is-ahead': withKnobs((record, knobs) => hears('bo', 'say')(record) && knobs['stampedMs']! > record.atMs),

@@ -136,7 +136,6 @@ export default lesson({
     'shop-asks': enters('shop/retry', 'trying'),
     'bank-begins': emits(account, 'work'),
     'first-timeout': enters('shop/retry', 'waiting'),
-    'first-charge': emits('bank/charges', 'charged'),
     'second-charge': { find: (trace) => chargesOf(trace)[1]?.step },
     'late-answer': hears('shop/call', 'answered'),
     'last-charge': last(emits('bank/charges', 'charged')),

@@ -87,8 +87,6 @@ export default lesson({
     return trouble === 2 ? [{ type: 'kill', process: 'shop-1', fromMs: firstMs + storeMs + chargeMs / 2 }] : [];
   },
   events: {
-    'first-request': hears('shop-1/idempotency', 'call'),
-    'third-request': hears('shop-3/idempotency', 'call'),
     'first-lookup': hears('shop-1/idempotency', 'consulted'),
     'first-reply': emits('shop-1/idempotency', 'settled'),
     'second-reply': emits('shop-2/idempotency', 'settled'),

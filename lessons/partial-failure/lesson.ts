@@ -79,7 +79,6 @@ export default lesson({
     'last-sale': last((record) => entered(record, 'order', 'paid')),
     'last-undo': last(hears('stock', 'undo')),
     'cleo-pays': enters('cleo/order', 'paid'),
-    'order-lost': loses('order'),
   },
   axisMs: 10_000,
   lanes: [order('ana'), stock, order('bo'), order('cleo')],

@@ -44,12 +44,6 @@ export const readsTold: Check = (trace) => {
   return holdsSoFar(trace);
 };
 
-/** @returns the first change that the writer asks for when the parcel has already left. */
-export function changeAfterShipping(trace: Trace): Step | undefined {
-  const shippedSeq = stepsWith(trace, 'acts')[0]?.seq ?? Infinity;
-  return stepsOf(trace, 'writer').find(({ seq, event }) => seq > shippedSeq && event.type === 'change');
-}
-
 interface Use {
   /** The value should have been the latest one at this record. */
   began: TraceRecord;

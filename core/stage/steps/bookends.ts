@@ -13,7 +13,7 @@ import { nameOfBox, type StageCast } from './cast.ts';
 import { countDeeds } from './summary.ts';
 import { tellHarms } from './tell-harms.ts';
 import type { StepCandidate } from './tell.ts';
-import { quoted } from './telling.ts';
+import { quoted, storedAt } from './telling.ts';
 
 const sharePermits = 'share the permits of a semaphore';
 
@@ -82,7 +82,7 @@ export function lastSentence(cast: StageCast, candidates: readonly StepCandidate
   const { harms, verdict } = cast.run;
   if (harms.length > 0) return `the result: ${overwriteEnding(cast) ?? verdict ?? tellHarms(cast, harms).join(' ')}`;
   if (!isComplete(cast.run.trace)) return 'the run is stopped here, before its end.';
-  const ofData = valueEnding(cast) ?? storeEnding(cast) ?? chargeEnding(cast);
+  const ofData = valueEnding(cast) ?? storeEnding(cast) ?? chargeEnding(cast) ?? replicaEnding(cast);
   return `in the end, ${ofData ?? streamEnding(cast) ?? modelEnding(cast, candidates) ?? stateEnding(cast)}.`;
 }
 
@@ -113,6 +113,12 @@ function storeEnding(cast: StageCast): string | undefined {
   if (!kept) return undefined;
   const values = Array.isArray(kept['stored']) ? kept['stored'] : [kept['id']];
   return `${cast.name(store!)} has the value${values.length > 1 ? 's' : ''} ${formatList(values.map(String).map(quoted))}`;
+}
+
+function replicaEnding(cast: StageCast): string | undefined {
+  const replicas = ['quorumReplica', 'sagaReplica', 'registerReplica'].flatMap((machine) => cast.addressesOf(machine));
+  const values = replicas.flatMap((replica) => storedAt(cast, replica, cast.run.trace.records.at(-1)!) ?? []);
+  return values.length > 0 ? `the replicas have ${formatList(values.map(quoted))}` : undefined;
 }
 
 function chargeEnding(cast: StageCast): string | undefined {

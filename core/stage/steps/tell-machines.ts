@@ -1,6 +1,8 @@
 /** What a process does by itself, on a timer or a cue. */
+import { errorIn, isSuccess } from '../../facts/calls.ts';
 import { stepsWith } from '../../facts/steps.ts';
 import { operationOf, textOf } from '../../trace/fields.ts';
+import { machineOf } from '../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
 import type { Episode } from './episodes.ts';
 import { type Doing, effectIn, newStates, quoted, reactionOf, type Teller, type Telling, telling } from './telling.ts';
@@ -39,6 +41,13 @@ function tellEffect(cast: StageCast, episode: Episode): Telling | undefined {
   if (first.kind === 'step' && first.event.type.startsWith('xstate.after.holdDeadline.')) {
     const text = `${cast.name(first.actor)}’s work has taken too long, and its timeout ends it.`;
     return telling(first.actor, text, 'times out', { rank: 'change' });
+  }
+  const settled = effectIn(episode, 'settled');
+  if (settled && machineOf(settled.step.actor) === 'quorum' && !isSuccess(settled.effect)) {
+    const { actor } = settled.step;
+    const does = `hears “${errorIn(settled.effect) === 'unknown' ? 'unknown' : 'failed'}”`;
+    const transfers = episode.received ? [episode.received] : [];
+    return telling(actor, `${cast.name(actor)} has too few OKs, and ${does}.`, does, { rank: 'change', transfers });
   }
   const did = effectIn(episode, 'did');
   if (did) {

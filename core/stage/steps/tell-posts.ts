@@ -173,6 +173,8 @@ function tellArrival(cast: StageCast, episode: Episode, transfer: Transfer): Tel
     const value = storedAt(cast, from, transfer.sent);
     return telling(to, `${name} reads ${other}${value === undefined ? '' : `: ${value}`}.`, `reads ${other}`, more);
   }
+  if (cast.machineAt(to) === 'warehouse')
+    return telling(to, `${name} gets its address from ${other}.`, `reads ${other}`, more);
   if (body.type === 'acquire' && cast.machineAt(to)?.startsWith('limiter'))
     return telling(from, `${other} asks ${name} for a turn, and has to wait.`, `waits for ${name}`, more);
   const does = template?.replace('#', other) ?? `gets “${labelOf(cast, transfer)[0]}” from ${other}`;
