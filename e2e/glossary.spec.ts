@@ -28,11 +28,11 @@ test(
     await page.evaluate(() => localStorage.setItem('zootrope:bitten', '1,3'));
     await page.goto('fallacies-2.html#share');
     await expect(page.getByRole('heading', { name: 'The eight fallacies' })).toBeInViewport();
-    await expect(page.getByRole('checkbox')).toHaveCount(8);
-    const crossed = page.locator('label:has(:checked)');
+    await expect(page.getByRole('switch')).toHaveCount(8);
+    const crossed = page.locator('li:has([aria-checked=true]) h3');
     await expect(crossed).toHaveText(['Latency is zero.', 'The network is secure.']);
-    await page.getByRole('checkbox', { name: 'Latency is zero.' }).uncheck();
-    await page.getByRole('checkbox', { name: 'The network is reliable.' }).check();
+    await page.getByRole('switch', { name: 'Move the service far away' }).uncheck();
+    await page.getByRole('switch', { name: 'Cut the wire' }).check();
 
     await page.getByRole('listitem').getByRole('link', { name: 'bulkhead' }).click();
     await expect(page).toHaveURL(/explore\.html#\/glossary\/bulkhead$/);

@@ -2,55 +2,102 @@ import type { TermId } from '../kit/story/glossary.ts';
 
 /** A common false belief about networks, as the glossary lists it. */
 export interface Fallacy {
+  id: 'reliable' | 'latency' | 'bandwidth' | 'secure' | 'topology' | 'administrator' | 'cost' | 'homogeneous';
   believed: string;
   /** What is true instead. It must not answer a lesson's question. */
   rebuttal: string;
+  /** The label of the switch that makes it false. */
+  fault: string;
+  /** What its figure shows. */
+  captions: readonly [whileTrue: string, whileFalse: string];
   terms: readonly TermId[];
 }
 
 /**
  * In the order given by L. Peter Deutsch and others at Sun Microsystems (1994); the last one is James Gosling's. Don't
- * reorder them: those that a reader has crossed out are stored by index.
+ * reorder them: those that a reader has made false are stored by index.
  */
 export const fallacies: readonly Fallacy[] = [
   {
+    id: 'reliable',
     believed: 'The network is reliable.',
     rebuttal: 'Any message can be lost, delayed or delivered twice.',
+    fault: 'Cut the wire',
+    captions: ['Every call gets an answer.', 'No answer, and no error either. The threads wait for their timeouts.'],
     terms: ['partition', 'timeout', 'idempotent'],
   },
   {
+    id: 'latency',
     believed: 'Latency is zero.',
     rebuttal: 'Every remote call takes time, and some take far longer than the rest.',
+    fault: 'Move the service far away',
+    captions: [
+      'The service is next door, so a few threads are enough.',
+      'The service is as fast as before, but the threads are all waiting for the wire.',
+    ],
     terms: ['deadline', 'stale'],
   },
   {
+    id: 'bandwidth',
     believed: 'Bandwidth is infinite.',
     rebuttal: 'Every link and every server has a limit, and you share it with others.',
+    fault: 'Send ten times the bytes',
+    captions: [
+      'Each message is through the link before the next one comes.',
+      'The same number of messages, and they queue for the link.',
+    ],
     terms: ['throttle', 'bulkhead'],
   },
   {
+    id: 'secure',
     believed: 'The network is secure.',
     rebuttal: 'Others can reach your servers, too. Without ACLs, any ZooKeeper client may delete your znodes.',
+    fault: 'Let a stranger in',
+    captions: ['Ana lists herself in ZooKeeper, and stays listed.', 'A stranger deletes her entry. Nobody tells her.'],
     terms: ['znode'],
   },
   {
+    id: 'topology',
     believed: 'Topology doesn’t change.',
     rebuttal: 'Servers come, go and change roles while your program runs.',
+    fault: 'Replace the server',
+    captions: [
+      'The app looked up its server once, at startup.',
+      'The new server is up. The app still calls the old address.',
+    ],
     terms: ['ensemble', 'leader'],
   },
   {
+    id: 'administrator',
     believed: 'There is one administrator.',
     rebuttal: 'Somebody else configures the servers, the proxies and the firewall, and may not tell you.',
+    fault: 'Let another team cap timeouts',
+    captions: [
+      'Ana asked for a 12 s session, so it survives her 5 s pause.',
+      'The server granted only 4 s. The same pause ends her session.',
+    ],
     terms: ['session'],
   },
   {
+    id: 'cost',
     believed: 'Transport cost is zero.',
     rebuttal: 'Each call costs CPU time and money at both ends, whether or not it was needed.',
+    fault: 'Count the time for decoding',
+    captions: [
+      'The work itself keeps about half of the workers busy.',
+      'Decoding a call takes longer than the work. Now the workers can’t keep up.',
+    ],
     terms: ['watch', 'retry-budget'],
   },
   {
+    id: 'homogeneous',
     believed: 'The network is homogeneous.',
     rebuttal: 'Clients of one service differ in language, version and defaults.',
+    fault: 'Give Bo another library',
+    captions: [
+      'Both sessions expire. The library opens new ones, and both are listed again.',
+      'Same code, but Bo’s library opens no new session. Only Ana comes back.',
+    ],
     terms: ['client-library'],
   },
 ];

@@ -2,7 +2,7 @@ import { requestsIn } from '../../core/facts/calls.ts';
 import { deathOf } from '../../core/facts/faults.ts';
 import { actsOf } from '../../core/facts/programs.ts';
 import { endMsOf, stepsOf } from '../../core/facts/steps.ts';
-import type { Mark, Span } from '../../core/frame/figure/figure.ts';
+import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
@@ -50,28 +50,22 @@ const callers: LaneOf = ({ trace, endMs }) => {
     ];
   });
   const marks = deaths.flatMap((death, row) => (death ? [{ ...crossAt(death), row }] : []));
-  const ticks = refusals.flatMap((own, row) =>
-    own.map(({ atMs }): Mark => ({ atMs, row, look: 'tick', tone: 'harm' })),
-  );
-  // A lane counts all of its marks, so it has either kind.
-  const shown = ticks.length > 0 ? { marks: ticks, counts: 'refused calls' } : { marks };
-  return { id: 'callers', name: 'The callers', rows: Math.max(1, people.length), spans, ...shown };
+  return { id: 'callers', name: 'The callers', rows: Math.max(1, people.length), spans, marks };
 };
 
+/** A row for each slot. A call takes the first that is free. */
 function slotsInUse(slots: number): LaneOf {
   return ({ trace }) => {
-    const calls = servedCalls(trace);
-    const stairs = calls
-      .flatMap(({ fromMs, toMs }) => [fromMs, toMs])
-      .sort((a, b) => a - b)
-      .map((atMs) => ({ atMs, count: calls.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs).length }));
-    return {
-      id: 'model',
-      name: 'The model',
-      stairs,
-      counts: 'busy slots',
-      limit: { count: slots, label: `${slots} slots` },
-    };
+    const freeMs = Array<number>(slots).fill(0);
+    const spans = servedCalls(trace).map(({ fromMs, toMs }): Span => {
+      const row = Math.max(
+        0,
+        freeMs.findIndex((atMs) => atMs <= fromMs),
+      );
+      freeMs[row] = toMs;
+      return { row, fromMs, toMs, look: 'bar', tone: 'holds', says: 'is busy' };
+    });
+    return { id: 'model', name: 'The model', rows: slots, spans };
   };
 }
 

@@ -132,7 +132,7 @@ const table: readonly (SinglePage | PageFamily)[] = [
     name: 'fallacies',
     title: 'The eight fallacies · Glossary · Zootrope',
     heading: 'The eight fallacies of distributed computing',
-    description: 'Eight false beliefs about networks, and the terms in the glossary that each one leads to.',
+    description: 'Eight false beliefs about networks, each with a running system and a switch that makes it false.',
     picture: 'index',
     aliases: fallacies.map((_, at) => `fallacies-${at + 1}`),
     search: { place: 'Glossary', keywords: fallacies.map(({ believed }) => believed).join(' ') },

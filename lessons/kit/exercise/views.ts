@@ -33,7 +33,11 @@ export function exerciseFigure(exercise: Exercise, run: ExerciseRun): Figure {
   const [harm] = harms;
   const hasPlace = read.some(hasHarmTone) || bothWork(run)([], harms, view).length > 0;
   const shown = harm && !hasPlace ? withBlame(lanes, run, harm) : lanes;
-  const leftOut = people.filter((who) => !ids.includes(who));
+  // A crowd shares one lane, with a row for each.
+  const leftOut =
+    read.some(({ rows }) => rows === people.length) && people.length > 1
+      ? []
+      : people.filter((who) => !ids.includes(who));
   const untilMs = harm
     ? aftermathMs(run, harm.atMs)
     : 1.25 * Math.max(lastEventfulMs(trace, leftOut), exercise.runsToEnd ? 10_000 : 1000);

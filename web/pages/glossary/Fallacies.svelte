@@ -1,10 +1,22 @@
-<!-- The eight fallacies, with the terms that each leads to. Those that the reader crosses out are kept in the browser. -->
+<!-- The eight fallacies, each with a figure and a switch that makes it false. The switches are kept in the browser. -->
 <script lang="ts">
+  import { stageLooks } from '../../../core/frame/stage/looks.ts';
   import { fallacies } from '../../../lessons/extras/fallacies.ts';
   import { glossary } from '../../../lessons/kit/story/glossary.ts';
   import { readStored, writeStored } from '../../storage/storage.ts';
 
   let crossed = $state.raw(readStored('bitten')?.match(/\d+/g)?.map(Number) ?? []);
+
+  /** The simulator loads when the first figure comes into view. */
+  const seen = $state<boolean[]>([]);
+
+  const noticing = (at: number) => (element: Element) => {
+    const observer = new IntersectionObserver((entries) => (seen[at] ||= entries.at(-1)!.isIntersecting), {
+      threshold: 0.5,
+    });
+    observer.observe(element);
+    return () => observer.disconnect();
+  };
 
   function toggle(at: number): void {
     crossed = crossed.includes(at) ? crossed.filter((other) => other !== at) : [...crossed, at];
@@ -12,19 +24,29 @@
   }
 </script>
 
+<svelte:head><svelte:element this={"style"}>{stageLooks}</svelte:element></svelte:head>
+
 <h2>The eight fallacies of distributed computing</h2>
 <p class="muted">
-  From L. Peter Deutsch and others at Sun Microsystems; James Gosling added the eighth. Cross out those that have bitten
-  you.
+  From L. Peter Deutsch and others at Sun Microsystems; James Gosling added the eighth. Flip a switch to make one false.
 </p>
 <ol>
-  {#each fallacies as { believed, rebuttal, terms }, at (believed)}
+  {#each fallacies as { id, believed, rebuttal, fault, captions, terms }, at (id)}
+    {@const isFalse = crossed.includes(at)}
     <li>
-      <label class="row">
-        <input type="checkbox" checked={crossed.includes(at)} onchange={() => toggle(at)} />
-        {believed}
-      </label>
+      <h3 class:crossed={isFalse}>{believed}</h3>
       <p>{rebuttal}</p>
+      <div {@attach noticing(at)}>
+        {#if seen[at]}
+          {#await import('./FallacyFigure.svelte') then { default: FallacyFigure }}
+            {#key isFalse}<FallacyFigure {id} {isFalse} />{/key}
+          {:catch}
+            The figure didn’t load. Check your connection, and reload the page.
+          {/await}
+        {/if}
+      </div>
+      <button type="button" class="row" role="switch" aria-checked={isFalse} onclick={() => toggle(at)}>{fault}</button>
+      <p aria-live="polite">{captions[Number(isFalse)]}</p>
       <p class="wrap muted">
         {#each terms as id (id)}<a class="row" href="./explore.html#/glossary/{id}">{glossary[id].term}</a>{/each}
       </p>
@@ -39,35 +61,43 @@
     line-height: 1.2;
   }
   ol {
-    display: grid;
-    grid-template-columns: repeat(auto-fit, minmax(min(300px, 100%), 1fr));
-    gap: 12px 48px;
-    padding: 16px 0 0;
-    list-style: none;
+    padding: 0;
   }
   li {
+    max-width: 680px;
+    padding-top: 48px;
     break-inside: avoid;
   }
-  label {
-    gap: 10px;
-    min-height: 40px;
-    font-size: 19px;
-    font-weight: 700;
-    cursor: pointer;
+  h3 {
+    font-size: 21px;
   }
-  label:has(:checked) {
+  .crossed {
     text-decoration: line-through 2px;
   }
-  input {
-    flex: none;
-    width: 20px;
-    height: 20px;
-    min-height: 0;
-    margin: 0;
+  div {
+    height: 220px;
+    margin-top: 14px;
+    font-family: var(--sans);
   }
-  li p {
+  button {
+    gap: 10px;
+    height: 48px;
+    font: 600 16px var(--sans);
+  }
+  button::before {
+    content: '';
+    width: 42px;
+    height: 24px;
+    border-radius: 12px;
+    background: radial-gradient(circle, var(--ground) 8px, transparent 9px) left / 24px no-repeat var(--soft);
+    forced-color-adjust: none;
+  }
+  [aria-checked='true']::before {
+    background-color: var(--ink);
+    background-position: right;
+  }
+  .wrap {
     column-gap: 18px;
-    padding-left: 30px;
   }
   a {
     min-width: 40px;

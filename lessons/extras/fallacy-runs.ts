@@ -1,0 +1,97 @@
+/** A small system for each fallacy, in which one thing decides whether it is true. */
+
+import { registered } from '../../core/cast/registries.ts';
+import { sessionActor } from '../../core/cast/session.ts';
+import { wordsOf } from '../../core/cast/words.ts';
+import type { Stage } from '../../core/frame/stage/stage.ts';
+import type { Actors } from '../../core/kernel/actor.ts';
+import { clientPresets } from '../../core/machines/session/behaviour.ts';
+import { submit } from '../../core/machines/session/events.ts';
+import { Play } from '../../core/play/play.ts';
+import type { Scenario } from '../../core/scenario/scenario.ts';
+import type { Cast } from '../../core/stage/cast.ts';
+import { openStage } from '../../core/stage/open-stage.ts';
+import { plainNaming } from '../../core/text/names.ts';
+import { threadedApp } from '../how-breakers-work/cast.ts';
+import { fixed, retrying } from '../how-retries-work/cast.ts';
+import { oneClient, timeoutMs } from '../how-sessions-work/cast.ts';
+import type { Fallacy } from './fallacies.ts';
+
+/** A figure plays from a system that has settled, through the fault, to its result. */
+export const [startMs, endMs] = [5000, 16_000];
+const faultMs = 5500;
+
+type FallacyRun = Scenario & { names?: Record<string, string>; cast?: Partial<Cast> };
+
+const app = threadedApp({ traffic: 3 });
+const listed = oneClient('once');
+const client = { timeoutMs, servers: 1 };
+
+/** @param serviceMs for each call, before and after the fault. */
+function queueing(workers: number, serviceMs: [number, number]): Scenario {
+  const scenario = retrying({ clients: 30, tries: 1, backoff: fixed, workers, queue: 20 }, { traffic: 3 });
+  const cues = [1, faultMs].map((atMs, at) => ({
+    atMs,
+    to: 'service',
+    event: { type: 'slow', serviceMs: serviceMs[at] },
+  }));
+  return { ...scenario, script: [...scenario.script, ...cues] };
+}
+
+function member(name: string, library: keyof typeof clientPresets): Actors {
+  return registered(name, { path: `/${name}`, strategy: 'ownEntry' }, { ...client, behaviour: clientPresets[library] });
+}
+
+const deletion = submit('delete', { op: 'delete', path: '/ana', version: -1 });
+
+const runs: Record<Fallacy['id'], (isFalse: boolean) => FallacyRun> = {
+  reliable: (isFalse) => ({
+    ...app,
+    faults: isFalse ? [{ type: 'partition', between: ['app', 'service'], fromMs: faultMs }] : [],
+  }),
+  latency: (isFalse) => ({ ...app, network: { latencyMs: isFalse ? [2100, 2100] : [100, 100], loss: 0 } }),
+  bandwidth: (isFalse) => ({ ...queueing(1, [80, isFalse ? 800 : 80]), names: { service: 'The link' } }),
+  secure: (isFalse) => ({
+    ...listed,
+    actors: { ...listed.actors, ...(isFalse && sessionActor('stranger', client, [])) },
+    script: isFalse ? [{ atMs: faultMs + 1000, to: 'stranger/session', event: { ...deletion } }] : [],
+    cast: { omits: ['patience', 'sessions'] },
+  }),
+  topology: (isFalse) => ({
+    ...app,
+    actors: { ...app.actors, ...(isFalse && { successor: app.actors['service']! }) },
+    faults: isFalse ? [{ type: 'kill', process: 'service', fromMs: faultMs }] : [],
+    names: { service: '10.0.0.1', successor: '10.0.0.2' },
+    cast: { wires: [['app', 'service']] },
+  }),
+  administrator: (isFalse) => ({
+    ...listed,
+    ensemble: { tickTimeMs: 20, timeoutsMs: [4000, isFalse ? 4000 : timeoutMs] },
+    faults: [{ type: 'pause', process: 'ana', fromMs: faultMs, toMs: faultMs + 5000 }],
+    cast: { speaker: 'session' },
+  }),
+  cost: (isFalse) => queueing(4, [600, isFalse ? 2000 : 600]),
+  homogeneous: (isFalse) => ({
+    ...listed,
+    actors: { ...member('ana', 'kazoo28'), ...member('bo', isFalse ? 'zooKeeper38' : 'kazoo28') },
+    faults: ['ana', 'bo'].map((process) => ({ type: 'expire', process, fromMs: faultMs + 500 })),
+    cast: { speaker: 'session', omits: ['patience', 'sessions'] },
+  }),
+};
+
+export function playFallacy(id: Fallacy['id'], isFalse: boolean): Play<Stage> {
+  const { names, cast, ...scenario } = runs[id](isFalse);
+  const { actors, network } = scenario;
+  const whole: Cast = {
+    ...plainNaming,
+    actors,
+    words: wordsOf(actors),
+    harms: [],
+    boxes: Object.entries({ app: 'Your app', service: 'The service', ...names }).map(([id, name]) => ({ id, name })),
+    hidden: ['users'],
+    omits: ['patience'],
+    latencyMs: network.latencyMs,
+    ...cast,
+  };
+  return new Play({ seed: 1, scenario, startMs, observe: (feed) => openStage(feed, whole) });
+}
