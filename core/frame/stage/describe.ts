@@ -123,7 +123,8 @@ function panelFacts({ status, parts }: PanelBox, now: Instant): Facts {
 function describePart(part: StagePart, now: Instant): string | undefined {
   switch (part.is) {
     case 'value': {
-      const [text, shelf] = [valueAt(part.value, now)?.text, valueAt(part.shelf ?? [], now)];
+      const [value, shelf] = [valueAt(part.value, now), valueAt(part.shelf ?? [], now)];
+      const text = value?.note ? `${value.text}, ${value.note}` : value?.text;
       return shelf ? `${text}, and ${shelf.real} on the shelf` : text;
     }
     case 'votes':
