@@ -78,6 +78,7 @@ export default lesson({
   path: 'Agreement and time',
   language: 'javascript',
   minutes: 7,
+  scene: { wires: servers.map((server) => [server, 'bank']) },
   vantage: 'omniscient',
   knobs,
   cast: selling(lookFirst()),

@@ -2,6 +2,7 @@ import { type Box, textWidth } from '../figure/shape.ts';
 import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
 import { drawPart } from './draw-parts.ts';
 import { drawLowPulse } from './draw-pulse.ts';
+import { drawBook } from './draw-shelf.ts';
 import { markOf } from './pen.ts';
 import { partInWire, partsInBox, stack } from './plan-across.ts';
 import { divide } from './plan.ts';
@@ -35,11 +36,30 @@ export function drawCard(scene: Scene, card: CardBox): void {
     drawLowPulse(scene, card.parts[0], frameOf(scene, card.id), head);
   const status = valueAt(card.status, scene.now);
   const [x, y] = centreOf(foot);
+  const book = valueAt(card.book ?? [], scene.now);
+  if (book)
+    drawBook(
+      scene.pen,
+      bookSpot(frameOf(scene, card.id)),
+      book === 'real' ? 'holds' : (status?.tone ?? ''),
+      book === 'phantom',
+    );
   // Only words that can't be shortened enough may reach into the card's padding.
   const isShort = status && !status.belief && textWidth(status.short ?? status.text, plan.sizes.text) < foot.width - 6;
   if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width + (isShort ? -6 : 4), plan.sizes.text);
   const inWire = plan.isAcross && partInWire(stage, card);
   if (inWire) drawPart(scene, inWire, roomInWire(scene, card.id));
+}
+
+/** Inside a wide card, and standing on a narrow one. */
+function bookSpot({ x, y, width, height }: Box): Box {
+  const size = width < 200 ? 20 : Math.min(60, height - 14);
+  return {
+    x: x + width - size * 0.7 - 10,
+    y: width < 200 ? y - size + 3 : y + (height - size) / 2,
+    width: size * 0.7,
+    height: size,
+  };
 }
 
 /** Writes a box's name, after its mark if there are others to tell it from. */

@@ -7,7 +7,7 @@ import { drawPart } from './draw-parts.ts';
 import { attemptColumns } from './routes.ts';
 import { stack } from './plan-across.ts';
 import { roomsOf } from './rooms.ts';
-import { divide, isInline, partWeight } from './plan.ts';
+import { divide, isInline, isStanding, partWeight } from './plan.ts';
 import { baseline, centreOf, drawStatus, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CodeLine, PanelBox, StageListing, StagePart, Status } from './stage.ts';
 import { type Instant, valueAt } from './track.ts';
@@ -103,6 +103,8 @@ function arrange(scene: Scene, panel: PanelBox): Arrangement {
       ? undefined
       : (counts.find(({ tone }) => tone === 'harm') ?? counts.at(-1));
   const parts = panel.parts.filter((part) => part !== headed);
+  if (parts.some(isStanding) && frame.width > 440)
+    return { headY: frame.y + sizes.head / 2 + 1, nameWidth, placed: place(parts, inset(body, 0, 5)) };
   if (!isInline(panel, scene.stage.boxes.filter(({ tier }) => tier === panel.tier).length, width)) {
     const room = { ...body, y: body.y + sizes.head, height: body.height - sizes.head - sizes.padding + 3 };
     return { headY: frame.y + sizes.head / 2 + 1, nameWidth, headed, placed: place(parts, room) };

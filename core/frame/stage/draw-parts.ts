@@ -1,6 +1,6 @@
 import { formatCount } from '../../text/count.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
-import { line, type Point, rect } from '../figure/sheet.ts';
+import { type Point, rect } from '../figure/sheet.ts';
 import { drawPrice, drawStock } from './draw-goods.ts';
 import { drawDraft, drawReport } from './draw-report.ts';
 import { drawCountdown, drawRounds } from './draw-lease.ts';
@@ -12,7 +12,8 @@ import { drawBreaker } from './draw-breaker.ts';
 import { drawBills } from './draw-bills.ts';
 import { drawOutcomes } from './draw-pool.ts';
 import { drawClock } from './draw-clock.ts';
-import { drawThing } from './draw-thing.ts';
+import { drawShelf } from './draw-shelf.ts';
+import { drawThing, things } from './draw-thing.ts';
 import { drawVotes } from './draw-votes.ts';
 import { drawMemory } from './draw-memory.ts';
 import { drawStopwatch } from './draw-stopwatch.ts';
@@ -57,7 +58,7 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
 function drawValue(scene: Scene, part: PartOf<'value'>, room: Box): void {
   const value = valueAt(part.value, scene.now);
   if (!value) return;
-  if (part.on && room.height >= 24) return drawThing(scene, part.on, value, room);
+  if (part.on && room.height >= things[part.on].least) return drawThing(scene, part.on, value, room);
   const shelf = valueAt(part.shelf ?? [], scene.now);
   if (shelf) return drawShelf(scene, shelf, room);
   if (room.height > 60) return drawTallValue(scene, value, room);
@@ -86,28 +87,6 @@ function drawTallValue(scene: Scene, { text, tone, note }: Status & { note?: str
     const y = room.y + room.height * 0.45 + (index - (lines.length - 1) / 2) * (size + 2);
     writeFitting(scene, [own], [middleOf(room), baseline(y, size), 'middle'], { ...lettering, width: room.width });
   }
-}
-
-/** A thing that is counted but isn't there is only an outline. One that is there but isn't counted is amber. */
-function drawShelf(scene: Scene, { counted, real }: { counted: number; real: number }, room: Box): void {
-  const look = counted === real ? 'strong ink' : 'strong waits';
-  const texts = [`count = ${counted}, on the shelf: ${real}`, `count ${counted}, shelf ${real}`];
-  writeFitting(scene, texts, [room.x, room.y + 12], { look, size: scene.plan.sizes.text, width: room.width });
-  const height = Math.min(56, room.height - labelHeight - 4);
-  const bottom = room.y + labelHeight + height + 2;
-  const width = height * 0.7;
-  for (let index = 0; index < Math.min(Math.max(counted, real), room.width / (width + 6) - 1); index++) {
-    const thing = { x: room.x + 6 + index * (width + 6), y: bottom - height - 1, width, height };
-    rect(scene, index >= real ? 'dashed' : index < counted ? 'fill holds' : 'fill waits', thing, 2);
-    if (index >= real)
-      writeFitting(scene, ['?'], [middleOf(thing), baseline(bottom - height / 2, 13), 'middle'], {
-        look,
-        size: 13,
-        width,
-      });
-    else line(scene, 'paper', [thing.x + width / 5, thing.y], [thing.x + width / 5, bottom - 1]);
-  }
-  line(scene, 'line done', [room.x, bottom], [room.x + room.width - 8, bottom]);
 }
 
 function drawEntries(scene: Scene, { entries }: PartOf<'entries'>, room: Box, columns: readonly Box[]): void {

@@ -53,9 +53,15 @@ function drawLink(scene: Scene, status: Status | null | undefined, leader: Box, 
   const across = [from + side, to - side].map((x): Point => [x, level]);
   const points: Point[] = isFar ? [[from, y], ...across, [to, y]] : across;
   const isCut = status?.tone === 'doubtful';
-  scene.pen.line(isCut ? 'dashed doubtful' : status ? 'line round calls' : 'wire round', ...points);
+  scene.pen.line(isCut ? 'dashed doubtful' : status ? `line round ${status.tone}` : 'wire round', ...points);
   if (isCut) drawBreak(scene, [(from + to) / 2, level]);
-  else arrowhead(scene, status ? 'fill calls' : 'tip', points.at(-2)!, points.at(-1)!, 8);
-  if (isCut && isFar)
-    scene.pen.text('strong doubtful', [(from + to) / 2 + 18, level - 11], status.text, scene.plan.sizes.text, 'start');
+  else arrowhead(scene, status ? `fill ${status.tone}` : 'tip', points.at(-2)!, points.at(-1)!, 8);
+  if (isFar && status && status.tone !== 'calls')
+    scene.pen.text(
+      `strong ${status.tone}`,
+      [(from + to) / 2 + 18, level - 11],
+      status.text,
+      scene.plan.sizes.text,
+      'start',
+    );
 }

@@ -1,21 +1,31 @@
-/** A value that is written on a disk or a parcel. */
+/** A value that is written on a thing. */
 import { type Box, px, textWidth, wrapLines } from '../figure/shape.ts';
 import type { Pen } from './pen.ts';
 import { baseline, centreOf, inset, type Scene, writeFitting } from './scene.ts';
-import type { Status } from './stage.ts';
+import type { StageThing, Status } from './stage.ts';
 
-export function drawThing(scene: Scene, on: 'disk' | 'parcel', value: Status & { note?: string }, room: Box): void {
-  const box = inset(room, Math.max(1, (room.width - 190) / 2), Math.max(1, (room.height - 124) / 2));
-  const look = value.tone === 'done' ? 'paper' : `ground ${value.tone}`;
+/** Each `draw` returns the room for the words. With less than its least height, a value goes without its thing. */
+export const things = {
+  disk: { draw: drawDisk, width: 190, least: 24, height: 124 },
+  parcel: { draw: drawParcel, width: 150, least: 24, height: 104 },
+  phone: { draw: drawPhone, width: 104, least: 100, height: 184 },
+  key: { draw: drawKey, width: 124, least: 100, height: 124 },
+};
+
+export function drawThing(scene: Scene, on: StageThing, value: Status & { note?: string }, room: Box): void {
+  const thing = things[on];
+  const box = inset(room, Math.max(1, (room.width - thing.width) / 2), Math.max(1, (room.height - thing.height) / 2));
   scene.pen.layer();
-  const front = (on === 'disk' ? drawDisk : drawParcel)(scene.pen, look, box);
+  const front = thing.draw(scene.pen, value.tone === 'done' ? 'paper' : `ground ${value.tone}`, box);
   const [[x, y], width] = [centreOf(front), front.width - 6];
   const noteHeight = value.note === undefined || front.height < 28 ? 0 : front.height < 50 ? 14 : 19;
   const free = front.height - noteHeight;
-  const sizes = value.text.length <= 3 ? [40, 28, 20] : [20, 16];
-  const size = sizes.find((own) => own <= free && textWidth(value.text, own) <= width) ?? 13;
-  const wrapped = wrapLines(value.text, width * 1.1, size);
-  const lines = wrapped.length * size <= free ? wrapped : [value.short ?? value.text];
+  const sizes = value.text.length <= 3 ? [40, 28, 20] : [19, 16];
+  const wrapped = (size: number) => wrapLines(value.text, width * 1.04, size);
+  const fits = (size: number) =>
+    wrapped(size).length * size <= free && value.text.split(' ').every((word) => textWidth(word, size) <= width);
+  const size = sizes.find(fits) ?? 13;
+  const lines = fits(size) ? wrapped(size) : [value.short ?? value.text];
   const top = y - (lines.length * (size + 1) + noteHeight) / 2;
   const lettering = { look: `strong ${value.tone === 'harm' ? 'harm' : 'ink'}`, size, width };
   for (const [row, text] of lines.entries())
@@ -25,7 +35,6 @@ export function drawThing(scene: Scene, on: 'disk' | 'parcel', value: Status & {
     writeFitting(scene, [value.note], [x, noteY, 'middle'], { look: 'ink', size: scene.plan.sizes.text, width });
 }
 
-/** @returns its front. */
 function drawDisk(pen: Pen, look: string, { x, y, width, height }: Box): Box {
   const rim = height / 10;
   const half = (across: number) => `a${px(width / 2)} ${px(rim)} 0 0 0 ${px(across)} 0`;
@@ -35,7 +44,6 @@ function drawDisk(pen: Pen, look: string, { x, y, width, height }: Box): Box {
   return { x, y: y + 2 * rim, width, height: height - 2.4 * rim };
 }
 
-/** @returns its front. */
 function drawParcel(pen: Pen, look: string, { x, y, width, height }: Box): Box {
   const [lid, middle] = [height / 5, x + width / 2];
   const front = { x, y: y + lid, width, height: height - lid };
@@ -43,4 +51,24 @@ function drawParcel(pen: Pen, look: string, { x, y, width, height }: Box): Box {
   pen.rect(look, front, 2);
   pen.bar('pale done', middle - lid / 2, y, lid, lid * 1.3);
   return front;
+}
+
+function drawPhone(pen: Pen, look: string, box: Box): Box {
+  const screen = inset(box, 4, 14);
+  pen.rect('solid ink', box, 12);
+  pen.rect(look, screen, 3);
+  return screen;
+}
+
+/** A key that isn't there is only an outline. */
+function drawKey(pen: Pen, look: string, box: Box): Box {
+  const [x, y, unit] = [box.x + 4, box.y + box.height / 4, (box.width - 8) / 20];
+  const scaled = (...lengths: number[]) => lengths.map((length) => px(length * unit)).join(' ');
+  const blade = scaled(11, 0, 1, 1, -1, 1, 0, 3, -2, 0, 0, -3, -1.5, 0, 0, 2, -2, 0, 0, -2, -5.5, 0);
+  pen.path(
+    look === 'paper' ? 'dashed' : `${look} medium round`,
+    `M${px(x + 8 * unit)} ${px(y - unit)}l${blade}a${scaled(4, 4)} 0 1 1 ${scaled(0, -2)}z`,
+  );
+  pen.dot('paper', [x + 3 * unit, y], unit);
+  return { ...box, y: box.y + box.height / 2, height: box.height / 2 };
 }

@@ -1,4 +1,5 @@
 import type { Box } from '../figure/shape.ts';
+import { divide } from './plan.ts';
 import { centreOf, type Scene } from './scene.ts';
 import type { PartOf } from './stage.ts';
 import { valueAt } from './track.ts';
@@ -12,11 +13,11 @@ const ballots = {
 
 /** A circle for each replica's answer, in the order of the replicas. */
 export function drawVotes({ pen, now }: Scene, { votes }: PartOf<'votes'>, room: Box): void {
-  const [x, y] = centreOf(room);
-  const radius = Math.min(28, room.height / 2 - 1, room.width / votes.length / 2.6);
+  const cells = divide(room, Array<number>(votes.length).fill(1), 0);
+  const radius = Math.min(32, room.height / 2 - 1, cells[0]!.width / 2.4);
   for (const [index, vote] of votes.entries()) {
     const [look, text] = ballots[valueAt(vote, now) ?? 'waiting'];
-    const at = [x + (index - (votes.length - 1) / 2) * radius * 2.6, y] as const;
+    const at = centreOf(cells[index]!);
     pen.dot(look, at, radius);
     pen.text('strong onpill', at, text, radius < 20 ? 13 : 19);
   }

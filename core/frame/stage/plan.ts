@@ -242,7 +242,7 @@ function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: 
   const heights = row.map((box) => {
     if (box.kind === 'panel') return panelHeight(box, sizes, isInline(box, row.length, width));
     if (box.kind === 'crowd') return sizes.head + 3 * sizes.line;
-    if (box.kind === 'card' && row.length === 1) return sizes === tight ? 48 : 66;
+    if (box.kind === 'card' && row.length === 1 && box.parts[0]?.is !== 'votes') return sizes === tight ? 48 : 66;
     if (box.kind === 'card')
       return (sizes === tight ? 40 : 62) + (partsInBox(stage, box, false).length > 0 ? 2 * sizes.line : 0);
     const { znodes, sessions, servers } = zookeeperRows(sizes);
@@ -258,9 +258,14 @@ export function zookeeperRows(sizes: Sizes): { servers: number; znodes: number; 
   return sizes === tight ? { servers: 38, znodes: 30, sessions: 24 } : { servers: 50, znodes: 72, sessions: 36 };
 }
 
+/** A thing that is drawn in rows, too. */
+export function isStanding(part: StagePart): boolean {
+  return part.is === 'value' && (part.on === 'disk' || part.on === 'parcel');
+}
+
 /** Whether a panel has its name and its parts in one row. */
 export function isInline({ tier, parts }: PanelBox, count: number, width: number): boolean {
-  return tier === 'below' && width / count >= 300 && !parts.some((part) => 'shelf' in part || 'on' in part);
+  return tier === 'below' && width / count >= 300 && !parts.some((part) => 'shelf' in part || isStanding(part));
 }
 
 function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {

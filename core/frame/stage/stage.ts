@@ -162,7 +162,7 @@ export type StagePart =
       is: 'value';
       value: Track<Status & { note?: string }>;
       /** The thing that the value is written on. */
-      on?: 'disk' | 'parcel';
+      on?: StageThing;
       shelf?: Track<{ counted: number; real: number }>;
     }
   /** What orders a process's writes: a wall clock that is this far ahead, counters, or both. `phoned` is news that bypasses them. */
@@ -248,6 +248,8 @@ export type StagePart =
     }
   /** A number and its label: `45 refused`. It takes its tone once it is above 0. */
   | { is: 'count'; label: string; tone: Tone; count: Track<number> };
+
+export type StageThing = 'disk' | 'parcel' | 'phone' | 'key';
 
 export type PartOf<Is extends StagePart['is']> = StagePart & { is: Is };
 
@@ -374,6 +376,8 @@ export interface CardBox extends BoxBase {
   values: Track<Status | null>[];
   /** The wait or work that the current line is in. */
   timer: Track<{ fromMs: number; toMs: number } | null>;
+  /** What an order has taken from the shelf. A phantom was only in the count. */
+  book?: Track<'real' | 'phantom' | null>;
   /** Such as a breaker's count of failures. At most one. */
   parts: StagePart[];
 }

@@ -20,8 +20,9 @@ import { sessionStatusOf } from './patience.ts';
 import { voteParts } from './quorum.ts';
 import { draftParts } from './report.ts';
 import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
+import { bookOf } from './stores.ts';
 
-export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBox, 'status' | 'parts'> {
+export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBox, 'status' | 'parts' | 'book'> {
   const members = membersOf(feed, cast, role.members);
   const speakers = speakersOf(members.filter(({ machine }) => machine === (cast.speaker ?? machine)));
   const caller = callerOf(feed, cast, members);
@@ -32,7 +33,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
   );
   const [own] = members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []);
   const parts = own ? [own] : libraryParts(feed, cast, role.id, members);
-  return { status, parts: parts.length > 0 ? parts : caller.parts };
+  return { status, parts: parts.length > 0 ? parts : caller.parts, ...bookOf(feed, cast, speakers[0]!) };
 }
 
 /** A card shows the first part that its machines have. */
@@ -119,11 +120,12 @@ const storeRequests: Readonly<Record<string, string>> = {
 };
 
 /** These machines handle many requests in one state, so their effects say what they do. */
-function requestStatus({ effects }: Step): Status | undefined {
+function requestStatus({ event, effects }: Step): Status | undefined {
   const last = effects.findLast(({ type }) => type === 'consult' || type === 'call' || type === 'settled');
   if (!last) return undefined;
   if (textOf(last['outcome'], 'error') === 'inProgress')
     return { text: 'says “in progress”', short: '“in progress”', tone: 'done' };
+  if (textOf(event['result'], 'type') === 'found' && isSuccess(last)) return { text: 'found the key', tone: 'done' };
   if (last.type === 'settled') return { text: isSuccess(last) ? 'has answered' : 'has failed', tone: 'done' };
   const text = last.type === 'call' ? 'makes the call' : storeRequests[textOf(last['request'], 'op') ?? ''];
   return text === undefined ? undefined : { text, tone: 'calls' };

@@ -54,7 +54,7 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
     if (told === truth) return { ...words, tone: told ? 'holds' : 'done' };
     return { ...words, tone: 'waits', isFalse: true, note: truth ? 'but has paid' : 'but hasn’t paid' };
   });
-  return [{ is: 'value', value: withHarms(feed, cast, role.id, value) }];
+  return [{ is: 'value', on: 'phone', value: withHarms(feed, cast, role.id, value) }];
 }
 
 /**

@@ -63,7 +63,12 @@ function linkOf(feed: Feed, follower: string, leader: string, changes: Stream<Re
     if (record.actor === follower && record.message.type === 'flush') return true;
     return record.to === follower && record.message.type === 'flushed' ? false : undefined;
   });
-  return derived(feed, [isCut, own, leaders, syncs], (): Status | null => {
+  // Only the leader checks versions. A follower passes its refusal on.
+  const isRefused = trackOf(feed, feed.records('send'), ({ actor, message }) =>
+    actor === follower && message.type === 'reply' ? message['error'] === 'BadVersion' : undefined,
+  );
+  return derived(feed, [isCut, own, leaders, syncs, isRefused], (): Status | null => {
+    if (latest(isRefused)) return { text: 'the leader refuses', tone: 'waits' };
     const [has, wanted] = [latest(own) ?? 0, latest(leaders) ?? 0];
     if (!latest(isCut)) return has > 0 ? { text: `version ${has} copied`, short: 'copied', tone: 'calls' } : null;
     if (latest(syncs)) return { text: 'sync is stuck', tone: 'doubtful' };

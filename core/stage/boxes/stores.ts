@@ -3,8 +3,9 @@
 import type { Step } from '../../facts/steps.ts';
 import { stockReader } from '../../facts/stock.ts';
 import { type ResourceWrite, writeAt } from '../../facts/writes.ts';
-import type { StagePage, StagePart, Status } from '../../frame/stage/stage.ts';
+import type { CardBox, StagePage, StagePart, Status } from '../../frame/stage/stage.ts';
 import { type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
+import type { OrderInput } from '../../machines/stock/order.ts';
 import { stampText } from '../../text/stamp.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
@@ -99,7 +100,9 @@ function contentOf(feed: Feed, cast: Cast, member: Member): Track<Content> {
   const spans = spansOf(cast, participantOf(address), member);
   return derived(feed, [reported, spans], (): Content | undefined => {
     const span = latest(spans);
-    return span?.look === 'ground' && span.says ? { text: span.says, tone: span.tone } : latest(reported);
+    return span?.look === 'ground' && span.says
+      ? { text: span.says, short: span.short, tone: span.tone }
+      : latest(reported);
   });
 }
 
@@ -114,10 +117,21 @@ export function stockParts(feed: Feed, cast: Cast, member: Member): StagePart[] 
     const status: Track<Status> = [[step.atMs, step.seq, { text, tone: isSurplus ? 'waits' : 'done' }]];
     entries.push({ from: instantOf(step), label: `${step.event.type}(${textOf(step.event, 'order')})`, status });
   });
-  return [
-    { is: 'value', value: contentOf(feed, cast, member), shelf },
-    { is: 'entries', entries },
-  ];
+  const books: StagePart = { is: 'value', value: contentOf(feed, cast, member), shelf };
+  return cast.isStory ? [books] : [books, { is: 'entries', entries }];
+}
+
+export function bookOf(feed: Feed, { actors }: Cast, { machine, input }: Member): Pick<CardBox, 'book'> {
+  if (machine !== 'order') return {};
+  const { id, stock } = input as OrderInput;
+  let onShelf = numberOf(actors[stock]?.input, 'delivered') ?? 0;
+  const book: CardBox['book'] = openTrack(feed);
+  picked(feed.steps(stock), stockReader(onShelf)).forEach(({ step, by, real }) => {
+    const taken = real < onShelf ? 'real' : 'phantom';
+    if (step.event['order'] === id) put(book, step, by < 0 ? taken : null);
+    onShelf = real;
+  });
+  return { book };
 }
 
 /** The stored value, with its stamp or version, or with the comparison that decided the latest write. */
@@ -183,7 +197,7 @@ export function keyParts(feed: Feed, _cast: Cast, { steps }: Member): StagePart[
       forecast(value, step, untilMs, { ...absent, note });
     }
   });
-  return values.map((value) => keptIf({ is: 'value', on: 'disk', value }, () => value.length > 0));
+  return values.map((value) => keptIf({ is: 'value', on: 'key', value }, () => value.length > 0));
 }
 
 function contentAfter(request: unknown, result: unknown): Content | undefined {

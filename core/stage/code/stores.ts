@@ -83,7 +83,7 @@ const synchronizedMs = 1000;
 function accuracyComment({ actors }: Program): string {
   const offsets = Object.values(actors).flatMap(({ input }) => numberOf(fieldOf(input, 'wall'), 'offsetMs') ?? []);
   const skewMs = Math.max(...offsets) - Math.min(...offsets);
-  return skewMs < synchronizedMs ? `  # within ${formatDuration(skewMs)}` : '';
+  return skewMs > 0 && skewMs < synchronizedMs ? `  # within ${formatDuration(skewMs)}` : '';
 }
 
 /** @returns the steps at which a store drops a write that was made after every write that it has kept. */

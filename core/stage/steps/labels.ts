@@ -142,6 +142,7 @@ const postLabels: Readonly<Record<string, Label>> = {
   standing: ['vote for me'],
   voted: ['vote'],
   acked: ['ok'],
+  undone: ['OK'],
   apply: ['write'],
   perform: ['write'],
   store: ['write'],
