@@ -97,7 +97,7 @@ export function planStage(
     ? stage.isStory
       ? tallestInStory
       : tallestAcross
-    : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest);
+    : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest) + sum(growthOf(stage));
   const system = { x: 0, y: Math.max(0, free - most) / 2, width, height: Math.min(free, most) };
   const under = { x: 0, y: system.y + system.height + gap, width: listingWidth, height: lower };
   const placed = listings.place(under);
@@ -108,7 +108,7 @@ export function planStage(
     height: free + gap + lower,
     frames: isAcross
       ? framesAcross(stage, system, sizes.head)
-      : framesInTiers(stage, system, rowHeights(stage, sizes, width)),
+      : framesInTiers(stage, system, grownRows(stage, system, sizes)),
     isAcross,
     isTight,
     sizes,
@@ -164,6 +164,23 @@ function rowsOf({ boxes }: Stage): StageBox[][] {
 
 function rowHeights(stage: Stage, sizes: Sizes, width: number): number[] {
   return rowsOf(stage).map((row) => rowHeight(stage, row, sizes, width));
+}
+
+/** @returns by row, how much spare height its things can use in a story. */
+function growthOf(stage: Stage): number[] {
+  const ofPart = (part: StagePart) =>
+    part.is === 'clock' || 'shelf' in part ? 110 : part.is === 'votes' || isStanding(part) ? 40 : 0;
+  const ofBox = (box: StageBox) =>
+    'parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' && box.servers[0]?.copy ? 50 : 0;
+  return rowsOf(stage).map((row) => (stage.isStory ? Math.max(0, ...row.flatMap(ofBox)) : 0));
+}
+
+function grownRows(stage: Stage, { width, height }: Box, sizes: Sizes): number[] {
+  const growth = growthOf(stage);
+  const spare = Math.max(0, height - tiersHeight(stage, sizes, width, wireLengths.fair));
+  // The wires get a quarter of what is spare.
+  const share = Math.min(1, (0.75 * spare) / Math.max(1, sum(growth)));
+  return rowHeights(stage, sizes, width).map((least, row) => least + share * growth[row]!);
 }
 
 function tiersHeight(stage: Stage, sizes: Sizes, width: number, wire: number): number {
