@@ -3,8 +3,7 @@
   import type { Story } from '../../../lessons/kit/story/story.ts';
   import { textFragment } from '../../address/text-link.ts';
   import { copyLink } from '../../storage/clipboard.ts';
-  import { stepLink, stepAfter } from '../course/course.ts';
-  import { currentCourse } from '../course/current-course.ts';
+  import { nextInCourse } from '../course/current-course.ts';
 
   interface Props {
     story: Story;
@@ -14,18 +13,9 @@
   const { story, ownText }: Props = $props();
   const sentences = $derived(ownText ?? story.text);
   let shared = $state('Share');
-  const next = $derived(
-    nextInCourse() ?? { href: `./${story.next.id}.html`, lead: 'Next lesson', text: story.next.question },
+  const next = $derived<{ href: string; text: string; lead?: string }>(
+    nextInCourse(story.id) ?? { href: `./${story.next.id}.html`, lead: 'Next lesson', text: story.next.question },
   );
-
-  /** A reader who came from a course continues with it. */
-  function nextInCourse(): { href: string; text: string; lead?: string } | undefined {
-    const course = currentCourse();
-    const step = course && stepAfter(course, story.id);
-    if (!course || step === undefined) return undefined;
-    if (step === null) return { href: course.href, text: `Back to ${course.label}` };
-    return { href: stepLink(step, course), text: `Next in ${course.label}` };
-  }
 
   async function share(): Promise<void> {
     if (await copyLink(new URL(`./${story.id}.html`, location.href).href)) shared = 'Link copied';
