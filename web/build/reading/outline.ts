@@ -1,4 +1,5 @@
 /** A story as a document to read from top to bottom. The one-page lesson and the Markdown file both render it. */
+import type { DiffLine } from '../../../core/stage/code/changes.ts';
 import { exercises } from '../../../lessons/exercises.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { variantOf } from '../../../lessons/kit/model.ts';
@@ -65,12 +66,11 @@ function stagedBlocks(lesson: Lesson, beat: StagedBeat): OutlineBlock[] {
       .toSorted((a, b) => Number(a.wins) - Number(b.wins))
       .flatMap(({ id, name, diff, why, cost, wins }) => {
         const blocks: OutlineBlock[] = [
+          ...diffBlocks(diff),
           ...told({ option: id }),
           ...paragraph(why),
           { is: 'paragraph', label: 'Cost:', text: cost },
         ];
-        if (diff.length > 0)
-          blocks.unshift({ is: 'code', lines: diff.map(({ sign, text }) => `${sign} ${text}`), isDiff: true });
         return wins ? [{ is: 'paragraph', label: `Best: ${name}` }, ...blocks] : folded(name, ...blocks);
       });
   const choices = beat.kind === 'ask' ? beat.choices.map(choiceBlock) : [];
@@ -81,6 +81,16 @@ function stagedBlocks(lesson: Lesson, beat: StagedBeat): OutlineBlock[] {
     ...told({ option: id }),
   ]);
   return [...choices, ...(options.length > 0 ? presses : told(shown))];
+}
+
+/** A fix can change several programs, each of which gets its own listing. */
+function diffBlocks(diff: readonly DiffLine[]): OutlineBlock[] {
+  const owners = [...new Set(diff.map(({ owner }) => owner))];
+  return owners.flatMap((owner): OutlineBlock[] => {
+    const lines = diff.filter((line) => line.owner === owner).map(({ sign, text }) => `${sign} ${text}`);
+    const code: OutlineBlock = { is: 'code', lines, isDiff: true };
+    return owners.length > 1 ? [{ is: 'paragraph', text: `${owner}:` }, code] : [code];
+  });
 }
 
 function choiceBlock({ text, right, reply }: Choice): OutlineBlock {
