@@ -14,8 +14,8 @@ export interface StoryScene extends Pick<Cast, 'omits' | 'hanging' | 'wires'> {
   hides?: readonly string[];
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];
-  /** Whether a client's own countdown is drawn. */
-  hasPatience?: boolean;
+  /** How a client's own side of its session is drawn. */
+  client?: 'countdown' | 'heart';
   /** The cards whose code is listed. */
   code?: readonly string[];
 }

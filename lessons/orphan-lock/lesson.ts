@@ -73,7 +73,7 @@ export default lesson({
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { hides: ['resource'], sessions: ['bo'] },
+  scene: { hides: ['resource', 'dan'], sessions: ['bo'] },
   explains: 'blocked-queue',
   knobs,
   cast: line(),

@@ -43,7 +43,7 @@ export default lesson({
   question: 'You’re disconnected. Is your session gone?',
   path: 'Locks and sessions',
   minutes: 5,
-  scene: { hides: ['a-client'], sessions: ['ana'], hasPatience: true },
+  scene: { hides: ['a-client'], sessions: ['ana'], client: 'countdown' },
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,
     trouble: choice('Ana', ['is cut off', 'freezes']),
@@ -87,7 +87,7 @@ export default lesson({
     },
     'quarter-hour': {
       title: 'A much longer timeout: 15 min',
-      summary: 'ZooKeeper grants only 40 s, and a dead Ana stays listed that long.',
+      summary: 'A dead Ana stays listed for the 40 s that ZooKeeper grants.',
       cast: listed({ asksMs: 900_000 }),
     },
   },

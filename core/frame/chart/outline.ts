@@ -33,6 +33,10 @@ export function outlineOf(chart: ChartGraph, moves: readonly ShownMove[], isCoun
     words.set(arrow, triggerWords(chart.id, trigger, arrow.to).text);
     paths.add(arrow.to);
   }
+  // A state that only a fault would reach must not look like a dead end.
+  for (const arrow of chart.foreseen ? [] : chart.arrows)
+    if (arrow.isSuccess && !words.has(arrow) && paths.has(arrow.from) && paths.has(arrow.to))
+      words.set(arrow, triggerWords(chart.id, arrow.triggers[0]!, arrow.to).text);
   return {
     states: chart.states.filter(({ path }) => paths.has(path)),
     arrows: chart.arrows.filter((arrow) => words.has(arrow)).map((arrow) => worded(arrow, words.get(arrow)!)),

@@ -34,8 +34,9 @@ export function dialOf(scene: Scene, zookeeper: ZooKeeperBox, owner: string, sin
     return { at: [x, cell.y + cell.height - radius - 5], radius };
   }
   if (hangsZnodes(scene, zookeeper)) {
-    const radius = Math.min(largestRadius, cell.width / 2 - (cell.width < 70 ? 5 : 12), frame.height / 4);
-    return { at: [middleOf(cell), centreOf(frame)[1]], radius };
+    const own = hasHappened(zookeeper.sessions[1]?.from, scene.now) ? cell : frame;
+    const radius = Math.min(largestRadius, own.width / 2 - (own.width < 70 ? 5 : 12), frame.height / 4);
+    return { at: [middleOf(own), centreOf(frame)[1]], radius };
   }
   const share = zookeeper.hidesRecipe ? 0.28 : 0.22;
   const radius = Math.min(36, frame.width * share - 5, cell.height * 0.42);

@@ -127,12 +127,18 @@ function hangZnode(scene: Scene, zookeeper: ZooKeeperBox): PlacedZnode[] {
 }
 
 /** Across, a znode is level with its owner's session. */
-function stackZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZnode[], room: Box): PlacedZnode[] {
+function stackZnodes(
+  scene: Scene,
+  { id, parent }: ZooKeeperBox,
+  znodes: readonly StageZnode[],
+  room: Box,
+): PlacedZnode[] {
   if (scene.stage.isStory && znodes.length === 1 && znodes[0]!.hasData) {
     const lowerHalf = { ...frameOf(scene, id), y: room.y + room.height / 2, height: room.height / 2 };
     return [{ znode: znodes[0]!, box: inset(lowerHalf, 14, Math.max(4, lowerHalf.height / 2 - 44)) }];
   }
-  const pitch = Math.min(50, room.height / znodes.length);
+  const isLarge = scene.stage.isStory && parent === undefined && room.width > 100;
+  const pitch = Math.min(isLarge ? 82 : 50, room.height / znodes.length);
   const levelOf = ({ owner, from }: StageZnode) =>
     centreOf(owner === undefined ? room : columnOf(scene, id, owner, from))[1];
   return spread(znodes, levelOf, [room.y, room.y + room.height], pitch).map(({ znode, middle }) => ({
@@ -214,8 +220,9 @@ function drawZnode(scene: Scene, { znode, box }: PlacedZnode): void {
     const longer = remarks.map((text) => (text ? `${znode.name}: ${text}` : undefined));
     writeFitting(scene, [...longer, znode.name], [x, baseline(y, 13), 'middle'], lettering);
   } else {
-    writeFitting(scene, [znode.name], [x, baseline(y - 9, 14), 'middle'], lettering);
-    drawStatus(scene, status, [x, y + 10, 'middle'], width, znode.hasData ? 16 : 13);
+    const size = box.height > 60 && textWidth(znode.name, 26) < width ? 26 : lettering.size;
+    writeFitting(scene, [znode.name], [x, baseline(y - 9, 14), 'middle'], { ...lettering, size });
+    drawStatus(scene, status, [x, y + (size > 20 ? 18 : 10), 'middle'], width, znode.hasData ? 16 : 13);
   }
 }
 
@@ -283,7 +290,8 @@ function drawWatch(
 ): void {
   const look = watchLook(scene, zookeeper, watch);
   const target = placed.findLast(({ znode }) => znode.path === watch.path);
-  if (!look || !target || target.znode.owner === watch.owner) return;
+  if (!look || !target) return;
+  if (target.znode.owner === watch.owner) return drawOwnWatch(scene, zookeeper, watch, target);
   const own = placed.find(({ znode }) => znode.owner === watch.owner && isAlive(znode, scene.now));
   const column = columnOf(scene, zookeeper.id, watch.owner);
   const { isAcross } = scene.plan;
@@ -319,7 +327,9 @@ function drawWatch(
     const [side, right] = [Math.sign(from[1] - to[1]) || 1, target.box.x + target.box.width];
     const y = own ? from[1] - side * 8 : from[1] + side * Math.min(46, column.height / 2 - 7);
     const isClear = placed.every(({ box }) => y + 7 < box.y || y - 7 > box.y + box.height);
-    const [x, width] = own ? [from[0] - 5, target.box.width - 8] : [right, right - column.x - 6];
+    const [x, width] = own
+      ? [from[0] - 5, target.box.width - 8]
+      : [right, right - Math.max(column.x + 6, from[0] - 12)];
     if (isClear) writeFitting(scene, texts, [x, baseline(y, 13), 'end'], { ...lettering, size: 13, width });
   } else if (own)
     writeFitting(scene, texts, [control[0], (from[1] + control[1]) / 2 - 6, 'middle'], { ...lettering, width: 200 });
@@ -328,10 +338,21 @@ function drawWatch(
   else writeFitting(scene, texts, [to[0] + 8, to[1] - 6], { ...lettering, width: row.x + row.width - to[0] - 8 });
 }
 
+/** A restarted client watches the znode that still hangs from its old session. */
+function drawOwnWatch(scene: Scene, zookeeper: ZooKeeperBox, watch: StageWatch, { znode, box }: PlacedZnode): void {
+  const isOld = hasNewSession(zookeeper, watch.owner, znode.from, watch.from);
+  if (!isOld || !isAlive(watch, scene.now) || !hangsZnodes(scene, zookeeper)) return;
+  const { at, radius } = dialOf(scene, zookeeper, watch.owner, watch.from);
+  line(scene, 'line waits', [at[0], at[1] + radius + 3], [at[0], box.y - 4]);
+  arrowhead(scene, 'fill waits', at, [at[0], box.y - 1], 9);
+}
+
 /** Across, the watch of a client without a znode starts at its session, or else where its wire ends. */
 function watcherIn(scene: Scene, zookeeper: ZooKeeperBox, { owner, from }: StageWatch): Box {
   const { at, radius } = dialOf(scene, zookeeper, owner, from);
-  const x = zookeeper.sessions.length > 0 ? at[0] + radius + 4 : frameOf(scene, zookeeper.id).x + 2;
+  const x = zookeeper.sessions.some((session) => session.owner === owner)
+    ? at[0] + radius + 4
+    : frameOf(scene, zookeeper.id).x + 2;
   return { x, y: at[1], width: 0, height: 0 };
 }
 

@@ -9,7 +9,7 @@ import { derived, latest, trackOf } from '../fold.ts';
 import { isUnder, turnsOf, usesSemaphore } from './line.ts';
 import { leaseMachines } from './states.ts';
 import { holderAfter, tokenNumbersOf } from './stores.ts';
-import type { ZnodeLife } from './tree.ts';
+import { treeOf, type ZnodeLife } from './tree.ts';
 
 const lockMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', ...leaseMachines];
 
@@ -28,7 +28,7 @@ export function lockIn(feed: Feed, cast: Cast, boxes: readonly StageBox[]): Pick
   const sources = [
     firstInLine(feed, cast, name),
     trackOf(feed, feed.records('step'), holderAfter),
-    trueBeliever(feed, cards, locks[0]!.machine === 'singleZnodeLock'),
+    trueBeliever(feed, cast, cards, textOf(locks[0]!.input, 'znode')),
   ];
   const holder = derived(feed, sources, () => sources.map(latest).find((who) => who !== undefined));
   const isLead = members.some(({ machine }) => machine === 'election');
@@ -54,13 +54,14 @@ function firstInLine(feed: Feed, cast: Cast, path: string): Holder {
   });
 }
 
-/** For a lock whose holder no server records. @param outlivesHolder it stays with a holder who dies, as a persistent znode does. */
-function trueBeliever(feed: Feed, cards: readonly CardBox[], outlivesHolder: boolean): Holder {
+/** For a lock whose holder no server records. @param znode a holder who dies keeps the lock as long as this exists. */
+function trueBeliever(feed: Feed, cast: Cast, cards: readonly CardBox[], znode: string | undefined): Holder {
+  const exists = trackOf(feed, treeOf(feed, cast), ({ path, life }) => (path === znode ? !life.to : undefined));
   const isRight = ({ status }: CardBox) => latest(status)?.belief !== undefined && !latest(status)?.isFalse;
   const statuses = cards.map(({ status }) => status);
   let holder: CardBox | undefined;
-  return derived(feed, statuses, () => {
-    const isStuck = outlivesHolder && holder !== undefined && latest(holder.condition) === 'dead';
+  return derived(feed, [...statuses, exists], () => {
+    const isStuck = latest(exists) && holder !== undefined && latest(holder.condition) === 'dead';
     holder = cards.find(isRight) ?? (isStuck ? holder : undefined);
     return holder?.id ?? null;
   });

@@ -17,10 +17,12 @@ export function patienceParts(feed: Feed, { omits, scene }: Cast, { address, ste
     hasRunOut ||= from !== to && event.type.includes('.readTimeout.');
     if (!isInState(to, 'connected'))
       return (['connecting', 'suspended', 'expired'] as const).find((name) => isInState(to, name)) ?? 'closed';
-    if (omits?.includes('patience')) return 'connected';
+    if (omits?.includes('patience') ?? scene?.client === 'heart') return 'connected';
     return Object.entries(set).find(([timer]) => timer.startsWith('readTimeout'))?.[1];
   });
-  return [keptIf({ is: 'patience', owner: participantOf(address), state }, () => scene?.hasPatience ?? hasRunOut)];
+  return [
+    keptIf({ is: 'patience', owner: participantOf(address), state }, () => scene?.client !== undefined || hasRunOut),
+  ];
 }
 
 /** Its state, which is a false belief while it says “connected” of a session that has expired. */

@@ -34,7 +34,7 @@ export function znodesIn(feed: Feed, cast: Cast, roles: readonly BoxRole[]): Pic
   const znodes = openList<StageZnode>(feed, ({ status }) => [status]);
   const shown = new Map<ZnodeLife, StageZnode>();
   treeOf(feed, cast).forEach(({ change, path, life }) => {
-    if (change === 'created' && !parents.has(path)) {
+    if (change === 'created' && !parents.has(path) && !cast.scene?.hides?.includes(life.owner ?? '')) {
       const owner = boxOf(life.owner ?? '');
       znodes.push({
         path,

@@ -89,9 +89,12 @@ test('a run without faults shows the way that a fault would take', () => {
   expect(arrows.map(arrowKey)).toEqual(expect.arrayContaining(['held>doubtful', 'held>lost']));
 });
 
-test('a session that only expires still shows the way back to connected', () => {
+test.each([
+  { from: 'suspended', to: 'expired', event: 'received' },
+  { from: 'connecting', to: 'connected', event: 'received' },
+])('a session that only goes from $from to $to still shows how it would reconnect', (move) => {
   const graph = graphOf(machineOf('session'));
-  const { arrows } = outlineOf(graph, shownMoves(graph, [{ from: 'suspended', to: 'expired', event: 'received' }]));
+  const { arrows } = outlineOf(graph, shownMoves(graph, [move]));
   expect(arrows).toContainEqual(expect.objectContaining({ from: 'suspended', to: 'connected' }));
 });
 
