@@ -76,9 +76,9 @@ test('polling is safe, and only late', () => {
 });
 
 test.each([
-  ['as-written', 'counts 9, and has 8'],
-  ['corrected', 'counts 8, and has 8'],
-])('%s: the stage ends with a stock that %s', (variant, words) => {
+  ['as-written', '9, not 8'],
+  ['corrected', '8 left'],
+])('%s: the stage ends with a stock of %s', (variant, words) => {
   const stage = storyStage(lesson, runOf(lesson, variant));
   expect(describeStage(stage, stage.steps.at(-1)!)).toContain(`The stock: ${words}.`);
 });

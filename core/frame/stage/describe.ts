@@ -169,7 +169,7 @@ function describePart(part: StagePart, now: Instant): string | undefined {
     case 'price':
       return undefined;
     case 'stock':
-      return `counts ${valueAt(part.count, now)?.counted}, and has ${valueAt(part.count, now)?.real}`;
+      return valueAt(part.value, now)?.text;
     case 'patience': {
       const state = valueAt(part.state, now);
       if (typeof state !== 'number') return state === 'suspended' ? 'tries to reconnect' : undefined;

@@ -23,10 +23,9 @@ export function drawPrice({ pen, now }: Scene, part: PartOf<'price'>, room: Box)
 }
 
 /** The stored count, and a crate for each item. One that is sold but still counted is an empty outline. */
-export function drawStock({ pen, now }: Scene, { first, count }: PartOf<'stock'>, room: Box): void {
-  const { counted, real, tone } = valueAt(count, now)!;
+export function drawStock({ pen, now }: Scene, { first, value }: PartOf<'stock'>, room: Box): void {
+  const { counted, real, tone, text } = valueAt(value, now)!;
   const [[x, y], isTall] = [centreOf(room), room.height > 70];
-  const text = counted === real ? `${counted} left` : `${counted}, not ${real}`;
   const size = isTall && room.width > 100 ? 26 : 15;
   pen.text(`strong ${counted === real ? 'ink' : tone}`, isTall ? [x, room.y + 20] : [room.x + 28, y], text, size);
   const shelf = isTall

@@ -8,6 +8,7 @@ import { gridOf } from './draw-parts.ts';
 import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
 import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
+import { winding } from './draw-work.ts';
 import { mix, polar } from './pen.ts';
 import { zookeeperRows } from './plan.ts';
 import { roomsOf } from './rooms.ts';
@@ -239,6 +240,13 @@ function drawQueue(scene: Scene, zookeeper: ZooKeeperBox, room: Box): void {
     String(alive.length),
   ];
   drawCounts(scene, zookeeper, texts);
+  if (scene.stage.isStory && zookeeper.crowdWatches) {
+    const { pitch, spot } = winding(inset(room, 0, 4), znodes.length, 40);
+    scene.pen.line('line waits', ...tones.map((_, index) => spot(index)));
+    return tones.forEach((tone, index) =>
+      scene.pen.dot(`${tone === 'holds' ? 'fill' : 'ground'} ${tone}`, spot(index), pitch * 0.3),
+    );
+  }
   const grid = gridOf(inset(room, 0, 2), Math.max(alive.length, Math.min(60, znodes.length)));
   for (const [index, tone] of tones.entries()) scene.pen.dot(`fill ${tone}`, grid.spot(index), grid.radius);
 }

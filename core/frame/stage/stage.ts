@@ -235,7 +235,7 @@ export type StagePart =
   | { is: 'patience'; owner: string; state: Track<Patience> }
   /** A tag with the cached value that a card believes. */
   | { is: 'price'; value: Track<Status> }
-  | { is: 'stock'; first: number; count: Track<StockCount> }
+  | { is: 'stock'; first: number; value: Track<Status & { counted: number; real: number }> }
   | { is: 'report'; sheet: Track<ReportSheet> }
   /** A worker's copy of a report, while it has one. An old one that it has sent stays until its next run. */
   | { is: 'draft'; owner: string; editMs: number; sheet: Track<DraftSheet | null> }
@@ -252,13 +252,6 @@ export type StagePart =
 export type StageThing = 'disk' | 'parcel' | 'phone' | 'key';
 
 export type PartOf<Is extends StagePart['is']> = StagePart & { is: Is };
-
-export interface StockCount {
-  counted: number;
-  real: number;
-  /** Of a difference between the two. */
-  tone: Tone;
-}
 
 /** When a connected client will hang up unless ZooKeeper answers, or else the state of its session. */
 export type Patience = number | 'connecting' | 'connected' | 'suspended' | 'expired' | 'closed';

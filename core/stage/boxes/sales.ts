@@ -1,19 +1,27 @@
-import type { StagePart, StockCount } from '../../frame/stage/stage.ts';
+import type { Tone } from '../../frame/figure/figure.ts';
+import type { StagePart } from '../../frame/stage/stage.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import type { Cast, Member } from '../cast.ts';
-import { latest, openTrack, put } from '../fold.ts';
+import { openTrack, put } from '../fold.ts';
 import { judged, toneAt } from './harmed.ts';
 
 /** In a story, a resource that starts with a number is a stock, and each write to it is one sale. */
 export function salesParts(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] | undefined {
   const first = Number(textOf(input, 'value'));
   if (!cast.isStory || Number.isNaN(first)) return undefined;
-  const count = openTrack<StockCount>(feed, { counted: first, real: first, tone: 'waits' });
+  let [real, tone]: [number, Tone] = [first, 'done'];
+  const reading = (counted: number) => ({
+    counted,
+    real,
+    tone,
+    text: counted === real ? `${counted} left` : `${counted}, not ${real}`,
+  });
+  const value = openTrack(feed, reading(first));
   judged(feed, steps).forEach((step) => {
     if (step.event.type !== 'write') return;
-    const { real, tone } = latest(count)!;
-    put(count, step, { counted: Number(step.event['value']), real: real - 1, tone: toneAt(cast, step, tone) });
+    [real, tone] = [real - 1, toneAt(cast, step, tone)];
+    put(value, step, reading(Number(step.event['value'])));
   });
-  return [{ is: 'stock', first, count }];
+  return [{ is: 'stock', first, value }];
 }

@@ -146,7 +146,9 @@ function clashOf({ run, boxOf, name }: StageCast, { first, last }: Episode, who:
 export function storedAt({ boxOf }: StageCast, store: string, now: Instant): string | undefined {
   const box = boxOf(store);
   const part =
-    box?.kind === 'panel' ? box.parts.find((shown) => shown.is === 'value' || shown.is === 'page') : undefined;
+    box?.kind === 'panel'
+      ? box.parts.find((shown) => shown.is === 'value' || shown.is === 'page' || shown.is === 'stock')
+      : undefined;
   return part && valueAt(part.value, now)?.text;
 }
 
