@@ -64,6 +64,7 @@ export function flightsOf(
       const flight = underWay.get(record.cause);
       if (!flight) return;
       flight.to = instantOf(record);
+      if (kind === 'lost') flight.isLost = true;
       underWay.delete(record.cause);
       if (flight.isReply || kind === 'lost') calls.delete(flight.call);
     });

@@ -1,7 +1,7 @@
 /** The cards that link to lessons and other pages, on the home page and in a course. */
 import { readFileSync } from 'node:fs';
 import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { Ahead, Room } from '../../core/frame/figure/plan.ts';
+import type { Room } from '../../core/frame/figure/plan.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
@@ -61,18 +61,18 @@ export function beatsOf(root: string, lesson: string): number[][] {
 
 const room = { width: 264, height: 104, isCard: true };
 
-export function cardSvg(figure: Figure, until?: Pick<Room, 'nowMs' | 'ahead'>): Markup {
+export function cardSvg(figure: Figure, until?: Pick<Room, 'nowMs' | 'asks'>): Markup {
   const drawing = trusted(svgContent(figure, { ...room, ...until }));
   return markup`<svg viewBox="0 0 ${room.width} ${room.height}" aria-hidden="true">${drawing}</svg>`;
 }
 
 /** Stops a figure just before the first harm and puts a question mark there, so that it doesn't give the answer away. */
-export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; ahead: Ahead[] } {
+export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; asks: string } {
   const grid = lanes.find(({ cells }) => cells !== undefined);
-  if (grid) return { nowMs: (grid.cells!.answers[0]?.atMs ?? endMs) - 1, ahead: [{ lanes: [grid.id], label: '?' }] };
+  if (grid) return { nowMs: (grid.cells!.answers[0]?.atMs ?? endMs) - 1, asks: grid.id };
   const [stack] = lanes.filter(({ rows }) => rows > 1);
   // Among many calls, no single one is the answer.
-  if (stack) return { nowMs: endMs / 2, ahead: [{ lanes: [stack.id], label: '?' }] };
+  if (stack) return { nowMs: endMs / 2, asks: stack.id };
   const harms = [
     ...arrows.filter(({ tone }) => tone === 'harm').map(({ sentMs, to }) => ({ atMs: sentMs, lane: to })),
     ...lanes.flatMap(({ id, spans }) =>
@@ -80,5 +80,5 @@ export function untilAnswer({ lanes, arrows, endMs }: Figure): { nowMs: number; 
     ),
   ].sort((a, b) => a.atMs - b.atMs);
   const { atMs, lane } = harms[0] ?? { atMs: endMs * 0.8, lane: lanes.at(-1)!.id };
-  return { nowMs: atMs - 1, ahead: [{ lanes: [lane], label: '?' }] };
+  return { nowMs: atMs - 1, asks: lane };
 }

@@ -49,7 +49,7 @@ function card(file: string, heading: HtmlContent, poster: Markup, progress?: Mar
 }
 
 /** A lesson's card stops short of the answer, unless that would leave it nearly empty. */
-function teaserOf(figure: Figure): Pick<Room, 'nowMs' | 'ahead'> | undefined {
+function teaserOf(figure: Figure): Pick<Room, 'nowMs' | 'asks'> | undefined {
   const { startMs = 0, endMs } = figure;
   const until = untilAnswer(figure);
   return until.nowMs - startMs >= 0.7 * (endMs - startMs) ? until : undefined;

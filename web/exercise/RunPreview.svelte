@@ -21,7 +21,7 @@
   const longestPlayMs = 8000;
   const harm = stage.steps.findIndex(({ isHarm }) => isHarm);
   const last = harm < 0 ? stage.steps.length - 1 : harm;
-  const stepper = createStepper(() => stage, undefined, edited.includes(true) ? openingStep(stage, edited) : last);
+  const stepper = createStepper(() => stage, edited.includes(true) ? openingStep(stage, edited) : last);
 
   onMount(() => stepper.playTo(last, longestPlayMs));
 </script>

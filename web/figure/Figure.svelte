@@ -29,9 +29,6 @@
   const events = $derived(figure.told.filter(({ atMs }) => atMs <= (rest.nowMs ?? figure.endMs)));
   let dragged = $state('');
 
-  /** For placing things over the figure. The sheet's coordinates times `zoom` are pixels. */
-  export const layout = () => sheet && { sheet, zoom };
-
   function moveTo(grip: DragGrip, atMs: number): void {
     const steps = Math.round((atMs - grip.minMs) / grip.stepMs);
     const nextMs = Math.min(grip.maxMs, Math.max(grip.minMs, grip.minMs + steps * grip.stepMs));

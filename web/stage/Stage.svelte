@@ -62,7 +62,7 @@
   const isFlipped = $derived(flippable.some(({ id }) => id === flipped));
   const chart = $derived(isFlipped || (code && !isFolded && flippable.some(({ tier }) => tier === 'code') && 'auto'));
   const plan = $derived(
-    width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, { chart, code }) : undefined,
+    width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, { chart, code, ghost }) : undefined,
   );
 
   const picture = $derived(
@@ -172,7 +172,7 @@
   <ul class="unseen" aria-label="On the stage">
     {#each describeStage(stage, now) as sentence, i (i)}<li>{sentence}</li>{/each}
     {#each ghost ? ghostReadings(stage, ghost, now.atMs) : [] as { box, text } (box.id)}<li>
-        {box.name}, before: {text}.
+        {box.name}, without the fix: {text}.
       </li>{/each}
   </ul>
 </div>

@@ -15,29 +15,12 @@
     stepper: Stepper;
     /** The timeline. Without it there is no strip. */
     figure?: Figure | undefined;
-    /** Takes the place of the step's sentence, where the page has words of its own. */
-    caption?: Snippet | undefined;
     /** Takes the place of the stage: another view of the same steps. */
     picture?: Snippet | undefined;
-    /** What “Next step” does at the last step. By default it is disabled there. */
-    onpast?: (() => void) | undefined;
-    /** The card whose machine the button opens. By default it is the one at fault, or else the one in focus. Cards without a machine are passed over. */
-    subject?: string | undefined;
     /** More controls, at the end of the row. */
     children?: Snippet;
   }
-  let {
-    stepper,
-    figure,
-    caption,
-    picture,
-    onpast,
-    subject,
-    children,
-    flipped = $bindable(),
-    isFolded = false,
-    ...view
-  }: Props = $props();
+  let { stepper, figure, picture, children, flipped = $bindable(), isFolded = false, ...view }: Props = $props();
   const { stage } = $derived(view);
   const { position, lastStep, playing } = $derived(stepper);
   const step = $derived(stage.steps[position.step]!);
@@ -53,14 +36,9 @@
     pause: 'M7 4.5v11M13 4.5v11',
   };
 
-  function next(): void {
-    if (onpast && position.step === lastStep) onpast();
-    else stepper.next();
-  }
-
   function flip(): void {
     const blamed = stage.boxes.find((box) => box.kind === 'card' && hasHappened(box.listing.blame?.from, step));
-    const cards = [subject, view.open, blamed?.id, cardInFocus(stage, position.step), firstWithMachine];
+    const cards = [view.open, blamed?.id, cardInFocus(stage, position.step), firstWithMachine];
     isDismissed = showsChart;
     flipped = isDismissed ? undefined : cards.find((id) => hasChart(stage, id));
   }
@@ -88,7 +66,6 @@
   aria-label="The run, step by step"
   data-step={position.step}
   data-at-ms={stepper.atMs}
-  data-moves={stepper.moves}
   {onkeydown}
 >
   <svelte:element this={"style"}>{stageLooks}</svelte:element>
@@ -103,14 +80,10 @@
     <div class="row steps">
       {@render control('Previous step', icons.previous, stepper.previous, stepper.isAtStart)}
       {@render control(playing ? 'Pause' : 'Play', playing ? icons.pause : icons.play, stepper.togglePlay)}
-      {@render control('Next step', icons.next, next, position.step === lastStep && !onpast)}
+      {@render control('Next step', icons.next, stepper.next, position.step === lastStep)}
     </div>
-    <div class="sentence" class:harm={step.isHarm && !caption}>
-      {#if caption}
-        {@render caption()}
-      {:else}
-        <p aria-live="polite"><span class="count">{position.step + 1} of {lastStep + 1}</span> {step.text}</p>
-      {/if}
+    <div class="sentence" class:harm={step.isHarm}>
+      <p aria-live="polite"><span class="count">{position.step + 1} of {lastStep + 1}</span> {step.text}</p>
     </div>
     <div class="row more">
       {#if !picture && (showsChart || firstWithMachine !== undefined)}
@@ -213,7 +186,7 @@
   }
   @container player (max-width: 520px) {
     .bar {
-      grid-template: 'sentence sentence' minmax(var(--sentence-height, 54px), auto) 'steps more' 40px / auto 1fr;
+      grid-template: 'sentence sentence' minmax(54px, auto) 'steps more' 40px / auto 1fr;
       margin-top: 0;
     }
     .more {

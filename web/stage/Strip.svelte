@@ -14,7 +14,7 @@
   let width = $state(0);
   const zoom = $derived(Math.max(1, Math.min(width / 800, 1.4)));
   const size = $derived({ width: width / zoom, height: stripHeight(figure) });
-  const steps = $derived(stage.steps.slice(0, stepper.lastStep + 1));
+  const { steps } = $derived(stage);
   const nowMs = $derived(momentOf(stage, stepper.position).now.atMs);
   const axis = $derived({
     fromMs: figure.startMs ?? 0,

@@ -11,20 +11,13 @@ function readingMs(text: string): number {
   return 600 + 35 * text.length;
 }
 
-/** @returns the speed at which the steps from `first` to `last` take between `atLeastMs` and `withinMs`. */
-function speedFor(stage: Stage, first: number, last: number, withinMs: number, atLeastMs: number): number {
-  let totalMs = 0;
-  for (let step = first; step <= last; step++) totalMs += playingMs(stage, step);
-  return totalMs / Math.max(atLeastMs, Math.min(withinMs, totalMs));
-}
-
 /**
  * The reader's position in a stage, and the ways to move it. Call it while a component initializes: it stops with it.
  *
- * @param lastStep the furthest step that may be shown; the end of the run by default.
  * @param firstShown the step at which it starts.
  */
-export function createStepper(stage: () => Stage, lastStep = () => stage().steps.length - 1, firstShown = 0) {
+export function createStepper(stage: () => Stage, firstShown = 0) {
+  const lastStep = () => stage().steps.length - 1;
   const playhead = createPlayhead(stage, lastStep, firstShown);
   const { position, isIdle } = $derived(playhead);
   /** Whether the latest animation was started with “Play”. */
@@ -43,13 +36,15 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
     playhead.rest({ step: Math.max(0, Math.min(lastStep(), step)) });
   }
 
-  /** Plays up to a step, faster if that would take longer than `withinMs`, and slower if less than `atLeastMs`. */
-  function playTo(last: number, withinMs = Infinity, atLeastMs = 0): void {
+  /** Plays up to a step, faster if that would take longer than `withinMs`. */
+  function playTo(last: number, withinMs = Infinity): void {
     const first = position.step + 1;
     go(position.step);
     if (last < first || last > lastStep() || prefersReducedMotion.current) return go(last);
     wasPlayed = false;
-    playhead.animate(first, last, speedFor(stage(), first, last, withinMs, atLeastMs), () => 0);
+    let totalMs = 0;
+    for (let index = first; index <= last; index++) totalMs += playingMs(stage(), index);
+    playhead.animate(first, last, Math.max(1, totalMs / withinMs), () => 0);
   }
 
   function togglePlay(): void {
@@ -82,14 +77,6 @@ export function createStepper(stage: () => Stage, lastStep = () => stage().steps
     },
     get playing() {
       return playing;
-    },
-    /** Whether a step is being animated. */
-    get moves() {
-      return position.progress !== undefined;
-    },
-    /** Whether it stays where it is until it is moved. */
-    get isIdle() {
-      return isIdle;
     },
     get isAtStart() {
       return position.step === 0 && position.atMs === undefined;

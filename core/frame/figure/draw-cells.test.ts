@@ -53,13 +53,13 @@ describe.each([
 });
 
 test('the lane’s head counts the empty answers so far', () => {
-  const textsAt = (nowMs: number, ahead: Room['ahead'] = []) =>
-    shapesOf(figure, { width: 750, height: 650, nowMs, ahead }).flatMap((shape) =>
+  const textsAt = (nowMs: number, asks?: Room['asks']) =>
+    shapesOf(figure, { width: 750, height: 650, nowMs, asks }).flatMap((shape) =>
       shape.is === 'text' ? shape.text : [],
     );
   expect(textsAt(1015)).toContain('0 got nothing');
   expect(textsAt(1100)).toContain('9 got nothing');
-  expect(textsAt(1015, [{ lanes: ['tries'], label: 'How many fail?' }])).not.toContain('0 got nothing');
+  expect(textsAt(1015, 'tries')).not.toContain('0 got nothing');
 });
 
 test('on a phone, a count that has no room above it has its name over its first steps', () => {

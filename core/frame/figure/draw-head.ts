@@ -13,7 +13,7 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
   const isLow =
     !isWide && height < 20 && lane.spans.some(({ look, label }) => look === 'ground' && label !== undefined);
   // Next to a question, the current status would read as its answer.
-  const isAsking = (sheet.room.ahead ?? []).length > 0;
+  const isAsking = sheet.room.asks !== undefined;
   const status = sheet.room.showsNow || isCounted || (isLow && !isAsking) ? statusAt(lane, sheet.nowMs) : undefined;
   // Stairs without a bar have their name beside them.
   const centre = (height === 0 ? y - stairs / 2 : y + height / 2) + nameSize * 0.36;

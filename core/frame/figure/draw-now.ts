@@ -14,15 +14,6 @@ export function drawNow(sheet: Sheet): void {
   sheet.lines.push({ x: at - 3, y: top - 10, width: 6, height: bottom - top + 10 });
 }
 
-/** Shades everything since `newFromMs`, because readers who prefer reduced motion don't see the figure play. */
-export function drawNew(sheet: Sheet): void {
-  const { newFromMs = sheet.nowMs } = sheet.room;
-  if (newFromMs >= sheet.nowMs) return;
-  const { top, bottom } = sheet.plan;
-  const left = x(sheet, newFromMs);
-  rect(sheet, 'new', { x: left, y: top, width: x(sheet, sheet.nowMs) - left, height: bottom - top });
-}
-
 /** Draws at the first height with free space, shifted right if necessary. @returns whether it fitted. */
 function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]): boolean {
   const width = textWidth(text, 14, true) + 24;
@@ -39,32 +30,24 @@ function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]):
   return true;
 }
 
-/** Outlines what is announced or asked about, where it would appear. */
+/** Outlines what is asked about, where it would appear. */
 export function drawAhead(sheet: Sheet): void {
-  for (const { lanes, fromMs = sheet.nowMs, toMs = sheet.plan.axis.toMs, label, announces } of sheet.room.ahead ?? []) {
-    const places = sheet.plan.places.filter(({ lane }) => lanes.includes(lane.id));
-    const [place, last] = [places[0], places.at(-1)];
-    if (!place || !last) continue;
-    // A lane that is only a count is drawn above its position.
-    const y = place.y - (place.height === 0 ? sheet.plan.stairs : 0);
-    const height = last.y + last.height - y;
-    // Cells have no time of their own, so a question about one covers them all.
-    const [left, right] = [x(sheet, place.lane.cells ? sheet.plan.axis.fromMs : fromMs) + 2, x(sheet, toMs)];
-    if (right - left < 6) continue;
-    const box = { x: left, y: y + 0.75, width: right - left - 1, height: height - 1.5 };
-    rect(sheet, 'dashed ink', box, 3);
-    // A question mark is as large as its lane allows.
-    const size = label.length < 3 ? Math.max(14, Math.min(22, Math.floor((height - 2) / 1.42))) : 14;
-    const spots = [[(left + right) / 2, y + height / 2 + size * 0.36, 'middle']] as const;
-    const wording = { size, look: 'strong ink', isOnBar: true, isName: true, isBacked: true };
-    // If the lane is too low for an announcement, the text goes above it.
-    const above = announces ? ([[(left + right) / 2, y - 6, 'middle']] as const) : [];
-    const isWritten =
-      write(sheet, [label], spots, { ...wording, within: box }) ||
-      write(sheet, [label], above, { size, look: 'strong ink' });
-    if (!isWritten) write(sheet, ['?'], spots, wording);
-    sheet.bars.push(box);
-  }
+  const place = lanePosition(sheet, sheet.room.asks ?? '');
+  if (!place) return;
+  // A lane that is only a count is drawn above its position.
+  const y = place.y - (place.height === 0 ? sheet.plan.stairs : 0);
+  const height = place.y + place.height - y;
+  // Cells have no time of their own, so a question about one covers them all.
+  const [left, right] = [x(sheet, place.lane.cells ? sheet.plan.axis.fromMs : sheet.nowMs) + 2, sheet.plan.axis.right];
+  if (right - left < 6) return;
+  const box = { x: left, y: y + 0.75, width: right - left - 1, height: height - 1.5 };
+  rect(sheet, 'dashed ink', box, 3);
+  // A question mark is as large as its lane allows.
+  const size = Math.max(14, Math.min(22, Math.floor((height - 2) / 1.42)));
+  const spots = [[(left + right) / 2, y + height / 2 + size * 0.36, 'middle']] as const;
+  const wording = { size, look: 'strong ink', isOnBar: true, isName: true, isBacked: true };
+  write(sheet, ['?'], spots, wording);
+  sheet.bars.push(box);
 }
 
 /** Handles, taller than their lane. */

@@ -87,7 +87,7 @@ const room: fc.Arbitrary<Room> = fc.record(
     height: fc.integer({ min: 150, max: 1000 }),
     nowMs: instant,
     showsNow: fc.boolean(),
-    ahead: fc.constant([{ lanes: ['0'], label: 'Who writes?' }]),
+    asks: fc.constant('0'),
     grips: instant.map((atMs) => [{ id: 'end', lane: '0', atMs, label: '16 s' }]),
   },
   { requiredKeys: ['width', 'height'] },
@@ -220,24 +220,6 @@ test('harm that lasts to the end has no length and no closing line', () => {
   expect(drawn(20_000, 12_000)).toEqual(['nobody works', 1]);
 });
 
-test('what a question asks about is not drawn', () => {
-  const room = { width: 900, height: 100, nowMs: 19_500, showsNow: true };
-  const textsIn = (fromMs?: number) =>
-    textsOf(shapesOf(report, { ...room, ahead: [{ lanes: ['report'], label: '?', ...(fromMs && { fromMs }) }] }))
-      .map(({ text }) => text)
-      .filter((text) => text.includes('numbers'));
-  expect(textsIn()).toContain('Ana’s old numbers');
-  expect(textsIn(10_000)).toEqual(['Bo’s numbers']);
-});
-
-test('new content is shaded in the background for a reader who didn’t see it appear', () => {
-  const shaded = (newFromMs?: number) => {
-    const [first] = shapesOf(report, { width: 800, height: 100, newFromMs });
-    return first && 'look' in first && first.look === 'new';
-  };
-  expect([undefined, 0, 19_500, 20_000].map(shaded)).toEqual([false, true, true, false]);
-});
-
 test('a card has no words', () => {
   fc.assert(
     fc.property(figure, (drawn) => textsOf(shapesOf(drawn, { width: 240, height: 110, isCard: true })).length === 0),
@@ -282,11 +264,10 @@ describe('a lane that only counts', () => {
   });
 });
 
-test('a question that is too long for its box leaves its question mark', () => {
+test('the lane that is asked about gets a question mark', () => {
   const lanes = [{ ...emptyLane, id: 'ana', name: 'Ana' }];
-  const ahead = [{ lanes: ['ana'], label: 'What becomes of the entry that Ana has left behind?' }];
   const figure: Figure = { endMs: 20_000, lanes, bands: [], arrows: [], told: [] };
-  const shapes = shapesOf(figure, { width: 330, height: 130, nowMs: 10_000, ahead });
+  const shapes = shapesOf(figure, { width: 330, height: 130, nowMs: 10_000, asks: 'ana' });
   expect(textsOf(shapes).map(({ text }) => text)).toContain('?');
 });
 

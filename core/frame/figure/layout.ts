@@ -3,12 +3,11 @@ import { drawArrows, nameArrows } from './draw-arrows.ts';
 import { drawBands, nameBands } from './draw-bands.ts';
 import { drawMarks, drawStairs, drawWedges, nameStairs, nameWedges } from './draw-counts.ts';
 import { drawHead } from './draw-head.ts';
-import { drawAhead, drawGrips, drawNew, drawNow } from './draw-now.ts';
+import { drawAhead, drawGrips, drawNow } from './draw-now.ts';
 import { drawSpans, nameSpans } from './draw-spans.ts';
-import type { Arrow, Figure, Lane } from './figure.ts';
+import type { Figure, Lane } from './figure.ts';
 import { planOf, smallest, type Room } from './plan.ts';
 import { type Shape, textWidth } from './shape.ts';
-import { laneUntil } from './spans.ts';
 import { line, placeText, textBox, x, type Sheet } from './sheet.ts';
 
 /**
@@ -25,13 +24,11 @@ export function sheetOf(figure: Figure, room: Room): Sheet {
   const nowMs = Math.min(room.nowMs ?? figure.endMs, plan.axis.toMs);
   const places = plan.places.map((place) => ({ ...place, lane: hideAnswer(place.lane, room) }));
   const sheet: Sheet = { plan: { ...plan, places }, room, nowMs, shapes: [], bars: [], lines: [], taken: [] };
-  drawNew(sheet);
   drawAxis(sheet);
   drawBands(sheet, figure);
   for (const place of places) drawSpans(sheet, place);
   for (const place of places) for (const draw of [drawWedges, drawStairs, drawMarks]) draw(sheet, place);
-  const shown = figure.arrows.filter((arrow) => !isHiddenByQuestion(arrow, room));
-  const arrows = drawArrows(sheet, shown);
+  const arrows = drawArrows(sheet, figure.arrows);
   drawAhead(sheet);
   if (!room.isCard) {
     drawNow(sheet);
@@ -45,19 +42,10 @@ export function sheetOf(figure: Figure, room: Room): Sheet {
   return sheet;
 }
 
-/** Hides what a question asks about: any count still running in the lane, of time or of numbers. */
-function hideAnswer(lane: Lane, { ahead = [] }: Room): Lane {
-  const question = ahead.find((question) => question.lanes.includes(lane.id));
-  // Stairs reveal a count's progress even without a label.
-  if (!question || (question.fromMs === undefined && lane.stairs.length > 0)) return lane;
-  const { fromMs = Infinity } = question;
-  const { counts: _, ...rest } = laneUntil(lane, fromMs);
-  return { ...rest, wedges: rest.wedges.filter(({ toMs, stoppedMs = toMs }) => stoppedMs <= fromMs) };
-}
-
-/** The question may also be about a message's fate. */
-function isHiddenByQuestion({ to, sentMs }: Arrow, { ahead = [] }: Room): boolean {
-  return ahead.some(({ lanes, fromMs = Infinity }) => lanes.includes(to) && fromMs <= sentMs);
+/** Hides the count that a question asks about. Stairs reveal theirs even without a label. */
+function hideAnswer(lane: Lane, { asks }: Room): Lane {
+  const { counts: _, ...uncounted } = lane;
+  return lane.id === asks && lane.stairs.length === 0 ? uncounted : lane;
 }
 
 function drawAxis(sheet: Sheet): void {

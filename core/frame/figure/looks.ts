@@ -62,7 +62,6 @@ export const styleRules: readonly StyleRule[] = [
   when('dashed', { fill: 'none', stroke: own, 'stroke-width': '1.5', 'stroke-dasharray': '4 4' }),
   when('hollow', { fill: ground, stroke: own, 'stroke-width': '1.5' }),
   when('under', { fill: ink('c', 28) }),
-  when('new', { fill: ink('soft'), 'fill-opacity': '.09' }),
   when('hair', { fill: 'none', stroke: ink('hair'), 'stroke-width': '1' }),
   when('grip', { fill: ink('panel'), stroke: ink('ink'), 'stroke-width': '2' }),
 ];

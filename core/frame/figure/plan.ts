@@ -8,8 +8,6 @@ export interface Room {
   height: number;
   /** Draws the run up to here; all of it by default. */
   nowMs?: number;
-  /** Anything newer is shaded, for a reader who didn't see it appear. */
-  newFromMs?: number | undefined;
   /** Another figure, above or below this one, whose axis must line up with this one's. */
   beside?: Figure;
   /** Leaves out all text, as on a card. */
@@ -18,20 +16,9 @@ export interface Room {
   showsNow?: boolean;
   /** Shows only that line, which needs no room. */
   showsCursor?: boolean;
-  /** Things announced or asked about that haven't happened yet, drawn dashed with a label. */
-  ahead?: readonly Ahead[];
+  /** The lane whose future is drawn as a question mark. */
+  asks?: string;
   grips?: readonly Grip[];
-}
-
-export interface Ahead {
-  /** The box covers these lanes and all lanes between them. */
-  lanes: readonly string[];
-  /** Starts now by default, and runs to the end of the axis. Its lanes' content is hidden from then on. */
-  fromMs?: number;
-  toMs?: number;
-  label: string;
-  /** It announces a fault, instead of asking a question. */
-  announces?: boolean;
 }
 
 /** The edge of a fault, or a moment, that the reader can drag. */

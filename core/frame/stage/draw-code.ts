@@ -112,7 +112,8 @@ function markedLine(scene: Scene, card: CardBox): number | undefined {
 function drawCurrent(scene: Scene, cards: readonly CardBox[], index: number, row: Box): void {
   const { now, stage, openCard } = scene;
   const card = cards.find(({ id }) => id === openCard);
-  if (!card || stage.clock) return;
+  // A stream's current line would only flicker.
+  if (!card || (stage.clock && card.line.length > 60)) return;
   const tone = valueAt(card.status, now)?.tone ?? 'done';
   if (index === markedLine(scene, card)) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone);
 }

@@ -1,7 +1,7 @@
 /** Messages on their way: each one in a run without steps, and a step's traffic while that step plays. */
 import { bisect } from '../../collections/bisect.ts';
 import { textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import { cross, type Point } from '../figure/sheet.ts';
 import { drawPage } from './draw-report.ts';
 import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
@@ -9,7 +9,7 @@ import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { boxesOfKind, clamp, frameOf, isAlive, type Scene } from './scene.ts';
 import { screenMsOf } from './screen-clock.ts';
 import type { FlightKind, StageFlight, StageWire } from './stage.ts';
-import { indexAt, valueAt } from './track.ts';
+import { hasHappened, indexAt, valueAt } from './track.ts';
 
 /** Where a message is when it has come a part of its way, from 0 to 1. */
 type Course = (part: number) => Point;
@@ -27,8 +27,8 @@ const tones: Record<FlightKind, string> = {
 const mostDots = { lane: 5, fan: 50 };
 const longestBurstMs = 200;
 const rateWindowMs = 3000;
-/** A reply stays this long where it has arrived, so that a stop shows what caused it. */
-const lingerMs = 60;
+/** How long a message stays where it has ended, so that a stop shows its cause. */
+const lingersMs = { call: 1, reply: 60, lost: 4000 };
 
 export function drawFlights(scene: Scene): void {
   const { stage, now, pen } = scene;
@@ -36,8 +36,11 @@ export function drawFlights(scene: Scene): void {
   if (!stage.flights) return drawTraffic(scene);
   const screenMs = stage.clock ? screenMsOf(stage.clock, now.atMs) : 0;
   const underWay = stage.flights.filter((flight) => {
-    const { onScreenMs: shown, isReply } = flight;
-    return shown ? shown[0] < screenMs && screenMs <= shown[1] + (isReply ? lingerMs : 1) : isAlive(flight, now);
+    const { onScreenMs: shown, isReply, isLost, isNamed } = flight;
+    if (!shown) return isAlive(flight, now);
+    if (isLost && isNamed) return shown[0] - 1 <= screenMs && screenMs <= shown[1] + lingersMs.lost;
+    const isOver = now.atMs >= stage.steps.at(-1)!.atMs;
+    return !isOver && shown[0] < screenMs && screenMs <= shown[1] + lingersMs[isReply ? 'reply' : 'call'];
   });
   for (const [index, wire] of stage.wires.entries()) {
     for (const isReply of [false, true])
@@ -78,8 +81,8 @@ function coursesOn(
 }
 
 /** @returns how far a dot strays from its lane, from -1 to 1, so that those of a dense stream don't hide each other. */
-function scatterOf({ from, kind }: StageFlight): number {
-  return kind === 'heartbeat' ? 0 : ((from.seq * from.seq) % 101) / 50 - 1;
+function scatterOf({ from, kind, isNamed }: StageFlight): number {
+  return isNamed || kind === 'heartbeat' ? 0 : ((from.seq * from.seq) % 101) / 50 - 1;
 }
 
 function courseThrough(stops: readonly Point[]): Course {
@@ -100,14 +103,14 @@ function courseThrough(stops: readonly Point[]): Course {
 function progressOf(
   scene: Scene,
   wire: StageWire,
-  { from, forMs, isReply, onScreenMs }: StageFlight,
+  { from, forMs, isReply, isLost, onScreenMs }: StageFlight,
   stop: number,
 ): { part: number; isHeld: boolean } {
   const [{ now }, { state }] = [scene, wire];
   if (onScreenMs) {
     const [leavesMs, arrivesMs] = onScreenMs;
     const share = (screenMsOf(scene.stage.clock!, now.atMs) - leavesMs) / (arrivesMs - leavesMs);
-    return { part: Math.min(valueAt(state, from) === 'cut' ? stop : 1, share), isHeld: false };
+    return { part: clamp(share, 0, 1) * (valueAt(state, from) === 'cut' ? stop : isLost ? 0.5 : 1), isHeld: false };
   }
   const flown = (fromMs: number, toMs: number) => clamp((toMs - fromMs) / (forMs || 1), 0, 1);
   const part = flown(from.atMs, now.atMs);
@@ -144,7 +147,11 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
     const stop = plan.isAcross ? Math.max(0, Math.abs(cutX - startX) - 13 - radius) / Math.abs(endX - startX) : 0.3;
     const { part, isHeld } = progressOf(scene, wire, flight, stop);
     const [[x, y], side] = [course(part), isReply ? 1 : -1];
-    if (isPill) {
+    if (flight.isLost && flight.isNamed && hasHappened(flight.to, now)) {
+      const [atX, atY] = course(0.5);
+      cross(scene, 'line thick round ink', [atX, atY], 6);
+      scene.pen.text('strong halo ink', plan.isAcross ? [atX, atY + side * 17] : [atX + side * 24, atY], 'lost');
+    } else if (isPill) {
       piled = Math.abs(x - labelX) < 80 ? piled + 1 : 0;
       labelX = x;
       const at: Point = [clamp(x, left + radius - 6, right - radius + 6), y + side * 23 * piled];
@@ -160,9 +167,16 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       if (flight.isPage) drawPage(scene, [x, y], radius, tones[kind], isReply ? undefined : caller);
       else drawDot(scene, kind, course, part, radius, caller);
       const label = kind === 'late' ? (isReply ? 'too late' : '') : flight.label;
-      const isNamed = kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
+      const isNamed = flight.isNamed === true || kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
       const half = textWidth(label, 13) / 2;
-      if (!isNamed || Math.abs(x - labelX) < 60 || x < left || x > right || 2 * half > right - left + 12) continue;
+      if (isNamed && !plan.isAcross && Math.abs(x - labelX) > 60) {
+        labelX = x;
+        const beside = side * (radius + half + 4);
+        const fits = x + beside > half && x + beside < plan.width - half;
+        scene.pen.text(`strong halo ${tones[kind]}`, [x + (fits ? beside : -beside), pointOn(route, 0.5)[1]], label);
+      }
+      if (!isNamed || Math.abs(x - labelX) < 60 || x < left - 1 || x > right + 1 || 2 * half > right - left + 12)
+        continue;
       labelX = x;
       const at: Point = [clamp(x, left + half, right - half), y + side * (radius + 10)];
       scene.pen.text(`strong halo ${tones[kind]}`, at, label, isOnlyWire && !plan.isTight ? 15 : 13);

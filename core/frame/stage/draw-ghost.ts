@@ -31,10 +31,16 @@ function countOf(
 const isHarm = ({ tone }: Status): boolean => tone === 'harm';
 
 function readingsIn(box: StageBox | undefined, now: Instant): Status[] {
-  if (box?.kind === 'zookeeper') return (box.tallies ?? []).slice(-1).flatMap((own) => countOf(own.count, own, now));
+  if (box?.kind === 'zookeeper') {
+    const { length } = valueAt(box.pool?.queue ?? [], now) ?? '';
+    return length > 1 ? [{ text: `${formatCount(length)} queued`, tone: 'waits' }] : [];
+  }
   if (!box || box.kind === 'crowd') return [];
   const status = valueAt(box.status, now);
-  return [...box.parts.flatMap((part) => readingsOf(part, now)), ...(status && isHarm(status) ? [status] : [])];
+  return [
+    ...box.parts.flatMap((part) => readingsOf(part, now)),
+    ...(status && box.kind === 'panel' && isHarm(status) ? [status] : []),
+  ];
 }
 
 /** @returns at most one difference for each box. Only harm and waiting matter, and harm comes first. */
@@ -64,10 +70,11 @@ export function drawGhost(scene: Scene, ghost: Stage): void {
   taken.push(...pills.map(({ box }) => box));
   for (const { box, text, short = text, tone } of ghostReadings(stage, ghost, now.atMs)) {
     const frame = frameOf(scene, box.id);
-    const words = `before: ${tagWidth(text) < frame.width ? text : short}`;
-    const tag = placesAround(frame, tagWidth(words) + 4, plan.width).find(
-      (place) => place.y >= 0 && !taken.some((other) => touch(place, other)),
+    const words = plan.width < 520 ? `unfixed: ${short}` : `without the fix: ${text}`;
+    const free = placesAround(frame, tagWidth(words), plan.width).filter(
+      (place) => place.y >= 0 && place.y + tagHeight <= plan.height && !taken.some((other) => touch(place, other)),
     );
+    const tag = free.find((place) => ![...plan.frames.values()].some((other) => touch(place, other))) ?? free.at(-1);
     if (!tag) continue;
     taken.push(tag);
     pen.rect(`outlined ghostly ${tone}`, tag, 6);
@@ -75,9 +82,9 @@ export function drawGhost(scene: Scene, ghost: Stage): void {
   }
 }
 
-/** On the lower edge if possible, or else the upper. */
+/** Under the box, above it, or else on its edge. */
 function placesAround(frame: Box, width: number, stageWidth: number): Box[] {
-  return [frame.y + frame.height - 5, frame.y - tagHeight + 5].flatMap((y) =>
+  return [frame.y + frame.height + 3, frame.y - tagHeight - 3, frame.y + frame.height - 8].flatMap((y) =>
     (frame.width > 2 * width ? [0.95, 0.05] : [0.5, 1, 0]).map((share) => {
       const x = clamp(frame.x + (frame.width - width) * share, 1, stageWidth - width - 1);
       return { x, y, width, height: tagHeight };

@@ -73,7 +73,7 @@ export function storyStripShapes(plan: StripPlan, nowMs: number): Shape[] {
     // The reader has already seen the other run.
     const untilMs = isGhost ? axis.toMs : nowMs;
     const lettering = { look: isGhost ? '' : 'ink', size: 13, width: axis.left - 6 };
-    writeFitting(pen, [isGhost ? 'before' : nameOf(lane)], [0, baseline(box.y + box.height / 2, 13)], lettering);
+    writeFitting(pen, [isGhost ? 'unfixed' : nameOf(lane)], [0, baseline(box.y + box.height / 2, 13)], lettering);
     pen.rect(isGhost ? 'dashed o3' : 'box', box, 3);
     if (isCount(lane) || row.ghostStairs) drawCount(pen, axis, row, untilMs);
     else if (lane.rows > 1 || lane.cells) drawSpans({ ...sheet, nowMs: untilMs }, { lane, ...box });
@@ -133,5 +133,12 @@ function drawCount(
   pen.text('halo ink', [box.x + 4, box.y + 8], top, 13, 'start');
   if (limit && box.width > 300)
     pen.text('halo', [box.x + box.width * 0.7, Math.max(box.y + 8, yOf(limit.count) - 8)], limit.label);
-  if (ghostStairs.length > 0) pen.text('strong halo harm', [axis.right - 4, box.y + 8], 'before', 13, 'end');
+  if (ghostStairs.length > 0)
+    pen.text(
+      'strong halo harm',
+      [axis.right - 4, box.y + 8],
+      box.width > 300 ? 'without the fix' : 'unfixed',
+      13,
+      'end',
+    );
 }

@@ -24,7 +24,7 @@ export const stageRules: readonly StyleRule[] = [
   when('channel', { fill: 'none', stroke: ink('line'), 'stroke-opacity': '.3', 'stroke-width': '18', ...round }),
   when('ghostly', { 'stroke-width': '1.75', 'stroke-dasharray': '3 2.5' }),
   when('dim', { opacity: '.55' }),
-  when('spotlight', { fill: 'none', stroke: ink('ink'), 'stroke-width': '4', 'stroke-opacity': '.22' }),
+  when('spotlight', { fill: 'none', stroke: ink('calls'), 'stroke-width': '5', 'stroke-opacity': '.2' }),
   when('round', round),
   when('scored', { stroke: ink('ground') }),
   when('struck', { 'text-decoration': 'line-through' }),

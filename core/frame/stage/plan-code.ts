@@ -14,6 +14,8 @@ export interface PlannedListing {
 /** The listings' height, and their frames once the room for them is known. */
 export interface CodePlan {
   height: number;
+  /** With its lines as close as they can be. */
+  leastHeight?: number;
   showsAll: boolean;
   place: (room: Box) => PlannedListing[];
 }
@@ -65,6 +67,12 @@ export function rowCount(owners: readonly CodeOwner[], width: number): number {
   return shownLineCount(owners[0]!.listing) + Number(hasNoteRow(owners, width));
 }
 
+/** A story's boxes must not move when the line at fault gets its note, or a fix adds a line. */
+export function reservedForCode(groups: readonly CodeOwner[][], width: number): number {
+  const lines = Math.max(0, ...groups.map(([first]) => shownLineCount(first!.listing)));
+  return width < 520 ? (lines + 1) * 17 + 4 : Math.max(144, (lines + 1) * 18 + titleHeight + 8);
+}
+
 /** Puts the listings side by side if they fit, or else under each other. Failing that, those of the cards take turns. */
 export function planCode(groups: readonly CodeOwner[][], width: number, isPhone: boolean): CodePlan {
   const heightOf = (owners: readonly CodeOwner[], line = 17, within = width) =>
@@ -75,6 +83,7 @@ export function planCode(groups: readonly CodeOwner[][], width: number, isPhone:
     const tallest = (line: number) => Math.max(0, ...groups.map((owners) => heightOf(owners, line, each)));
     return {
       height: tallest(isPhone ? 17 : 22),
+      leastHeight: tallest(17) - (isPhone ? 0 : titleHeight),
       showsAll: true,
       place: (room) =>
         groups.map((owners, i) => ({

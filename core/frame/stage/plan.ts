@@ -1,6 +1,6 @@
 import type { Box } from '../figure/shape.ts';
 import { columnsOf, framesAcross, partsInBox, suitsAcross } from './plan-across.ts';
-import { codeGroups, codeWidth, planCode, type PlannedListing } from './plan-code.ts';
+import { codeGroups, codeWidth, planCode, type PlannedListing, type CodeOwner, reservedForCode } from './plan-code.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
 import { shownLineCount } from './window.ts';
 
@@ -33,6 +33,8 @@ export interface PlanOptions {
   code?: boolean;
   /** With `auto`, only if nothing has to give way to it. */
   chart?: boolean | 'auto';
+  /** The run that this one is compared with, whose layout it keeps if it can. */
+  ghost?: Stage | undefined;
 }
 
 export interface Sizes {
@@ -55,48 +57,42 @@ const chartRoom = { width: 370, height: 214, leastHeight: 176 };
 const acrossFrom = 620;
 const [tallestAcross, tallestInStory] = [350, 470];
 /** Under a story's boxes, for the tags that compare them with another run. */
-const ghostRoom = 16;
+const ghostRoom = 24;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
 export function planStage(
   stage: Stage,
   size: StageSize,
-  { code = stage.steps.length > 0, chart = false }: PlanOptions = {},
+  { code = stage.steps.length > 0, chart = false, ghost }: PlanOptions = {},
 ): StagePlan {
   const { width, height } = size;
   const isPhone = width < 520;
-  // Dots need less room between columns than labels do.
-  const isWide = width >= acrossFrom || (stage.clock !== undefined && columnsOf(stage).length <= 3);
+  const isWide = width >= acrossFrom || fitsNarrowColumns(stage);
   const isAcross = stage.steps.length > 0 || code ? isWide && suitsAcross(stage) : stage.wires.length > 0;
-  const groups = codeGroups(code ? stage.boxes.filter(({ tier }) => tier === 'code') : [], stage.wires);
-  if (code && isAcross) groups.push(...codeGroups(stage.boxes.filter(({ tier }) => tier !== 'code')));
+  const groups = code ? listedGroups(stage, isAcross) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(320, widest + 70)) : width;
   const listings = planCode(groups, listingWidth, isPhone);
-  // A fix may have a line more than the bug, and the boxes must not move for it.
-  const reserved =
-    stage.isStory && code && isAcross
-      ? Math.min(isPhone ? 106 : 184, height - leastAcross(stage, isPhone) - ghostRoom)
-      : 0;
-  const lower = Math.max(
-    listings.height,
-    reserved,
-    chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0,
-  );
-  const gap = stage.isStory && (isAcross || !code) ? ghostRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
   const least = isAcross
     ? leastAcross(stage, isPhone)
     : tiersHeight(stage, tight, width, chart ? wireLengths.fair : wireLengths.shortest);
+  const reserved = Math.min(
+    reservedForCode(listedGroups(ghost ?? stage, isAcross), width),
+    height - least - (isAcross ? ghostRoom : 4),
+  );
+  const codeHeight =
+    stage.isStory && code ? Math.max(reserved, listings.leastHeight ?? listings.height) : listings.height;
+  const lower = Math.max(codeHeight, chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0);
+  const gap = stage.isStory && (isAcross || !code) && !chart ? ghostRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
   const fits = widest <= listingWidth && least + gap + lower <= height;
   if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code });
   if (chart && !fits) return planFlipped(stage, size);
 
   const free = code || stage.steps.length > 0 ? Math.max(least, height - lower - gap) : height;
   const isTight = isPhone || (!isAcross && tiersHeight(stage, roomy, width, wireLengths.fair) > free);
+  const tallest = stage.isStory ? tallestInStory : tallestAcross;
   const most = isAcross
-    ? stage.isStory
-      ? tallestInStory
-      : tallestAcross
+    ? tallest
     : tiersHeight(stage, isTight ? tight : roomy, width, wireLengths.longest) + sum(growthOf(stage));
   const system = { x: 0, y: Math.max(0, free - most) / 2, width, height: Math.min(free, most) };
   const under = { x: 0, y: system.y + system.height + gap, width: listingWidth, height: lower };
@@ -118,6 +114,19 @@ export function planStage(
     ...(chart && { chart: { ...under, x: listingWidth + 8, width: width - listingWidth - 8 } }),
     hidesCards: false,
   };
+}
+
+/** Dots need less room between columns than labels do. The dials and znodes of several cards still need a row. */
+function fitsNarrowColumns(stage: Stage): boolean {
+  const hasZnodes = stage.boxes.some((box) => box.kind === 'zookeeper' && !box.hidesRecipe);
+  const cards = stage.boxes.filter(({ kind }) => kind === 'card');
+  return stage.clock !== undefined && columnsOf(stage).length <= 3 && !(hasZnodes && cards.length > 1);
+}
+
+/** In rows, a store has its code in its own box. */
+function listedGroups({ boxes, wires }: Stage, isAcross: boolean): CodeOwner[][] {
+  const [cards, stores] = [boxes.filter(({ tier }) => tier === 'code'), boxes.filter(({ tier }) => tier !== 'code')];
+  return [...codeGroups(cards, wires), ...(isAcross ? codeGroups(stores) : [])];
 }
 
 /** The chart gets the row of the cards, with all the height that the other rows can spare. */

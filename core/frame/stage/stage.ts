@@ -420,6 +420,9 @@ export interface StageFlight extends Lifetime {
   isPage?: boolean;
   /** When it is drawn leaving and arriving, by the stage's `clock`. */
   onScreenMs?: [number, number];
+  /** Its label is drawn, however small the dots are. */
+  isNamed?: boolean;
+  isLost?: boolean;
 }
 
 /** Messages of one kind on one wire. `first` and `last` say when they were sent, in percent of the time since the step before. */

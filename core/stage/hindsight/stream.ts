@@ -1,6 +1,7 @@
 /**
- * Times a finished run's messages for continuous playback. Real latency is too short to see, so a message sets out early and
- * arrives on time. Where it would then set out before its cause, such as an outage or a breaker that closes, the clock waits for it.
+ * Times a finished run's messages for continuous playback. Real latency is too short to see. In a quiet run, the clock slows down
+ * while a message that matters travels. In a busy one, a message sets out early and arrives on time; where it would then set out
+ * before its cause, such as an outage or a breaker that closes, the clock waits for it.
  */
 import { bisect } from '../../collections/bisect.ts';
 import { errorIn } from '../../facts/calls.ts';
@@ -8,12 +9,17 @@ import type { Transfer } from '../../facts/messages.ts';
 import { type ScreenClock, screenMsOf } from '../../frame/stage/screen-clock.ts';
 import type { Stage, StageFlight } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
+import { operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { boxFinder } from '../roles.ts';
 
 /** Times on screen: of a flight, between two calls of one caller that are both drawn, and of what counts as all at once. */
 const [flightMs, closestMs, burstMs] = [520, 30, 40];
 const smallestBurst = 10;
+/** A run with more requests than this on one wire is busy. */
+const mostOnQuietWire = 20;
+/** ZooKeeper's other operations only read. */
+const changes = new Set(['create', 'create2', 'delete', 'setData', 'multi']);
 /** The run's time that passes while the clock waits. */
 const waitMs = 0.01;
 
@@ -22,6 +28,8 @@ interface Exchange {
   first: StageFlight;
   reply: StageFlight | undefined;
   isLocal: boolean;
+  /** It is neither a heartbeat nor routine talk with ZooKeeper. */
+  matters: boolean;
 }
 
 export function streamOf(
@@ -29,9 +37,12 @@ export function streamOf(
   transfers: readonly Transfer[],
   speed: number,
 ): Pick<Stage, 'clock' | 'flights'> {
-  const clock = clockOf(stage, speed);
-  const exchanges = thinned(exchangesOf(stage, transfers), speed);
-  for (const exchange of exchanges) schedule(exchange, clock);
+  const all = exchangesOf(stage, transfers);
+  const requests = all.map(({ first }) => first).filter(({ kind }) => kind !== 'heartbeat');
+  const isBusy = stage.wires.some((_, index) => requests.filter(({ wire }) => wire === index).length > mostOnQuietWire);
+  const clock = clockOf(isBusy ? waitsOf(stage, all, speed) : nameFlights(stage, all).flatMap(slowdownFor), speed);
+  const exchanges = isBusy ? thinned(all, speed) : all;
+  for (const exchange of exchanges) schedule(exchange, clock, isBusy);
   const flights = exchanges.flatMap(({ first, reply }) => (reply ? [first, reply] : [first]));
   return { clock, flights: flights.sort((a, b) => a.from.seq - b.from.seq) };
 }
@@ -49,12 +60,13 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     return { from: at, to: at, forMs: 0, wire, isReply, kind, label: kind, caller: participantOf(isReply ? to : from) };
   }
   return transfers.flatMap((transfer) => {
-    const { request, answer, isLocal } = transfer;
+    const { request, answer, isLocal, body } = transfer;
     const first = request?.answer === transfer ? undefined : flightOf(transfer);
     if (!first) return [];
     const reply = answer && flightOf(answer);
     if (reply && errorIn(answer.body) !== undefined) reply.kind = 'error';
-    return { first, reply, isLocal };
+    const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
+    return { first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' };
   });
 }
 
@@ -71,28 +83,62 @@ function thinned(exchanges: readonly Exchange[], speed: number): Exchange[] {
   });
 }
 
-function clockOf({ boxes, steps, flights = [] }: Stage, speed: number): ScreenClock {
-  const calls = flights.filter(({ isReply, kind }) => !isReply && kind !== 'heartbeat');
+/** Gives the flights that matter their steps' labels. A plain acknowledgement isn't one of them. */
+function nameFlights({ steps, wires }: Stage, exchanges: readonly Exchange[]): StageFlight[] {
+  const told = new Map(steps.flatMap(({ messages }) => messages.map((message) => [message.sent.seq, message])));
+  const named = exchanges.flatMap(({ first, reply, matters }) => [
+    ...(matters ? [first] : []),
+    ...(reply && (reply.kind === 'error' || reply.isLost || reply.call !== undefined) ? [reply] : []),
+  ]);
+  for (const flight of named) {
+    const message = wires[flight.wire]!.between[1] === 'zookeeper' ? undefined : told.get(flight.from.seq);
+    flight.isNamed = true;
+    // A refused write's label tells its fate, and a group's its size.
+    if (message?.name !== undefined && !message.isRefused) flight.label = message.short ?? message.label;
+    else if (flight.kind === 'write') flight.label = 'write';
+  }
+  return named;
+}
+
+/** A stretch of the run that has to last at least this long on screen. */
+interface Slowdown {
+  fromMs: number;
+  toMs: number;
+  lastsMs: number;
+}
+
+function slowdownFor({ from, to }: StageFlight): Slowdown[] {
+  return to ? [{ fromMs: from.atMs, toMs: Math.max(to.atMs, from.atMs + waitMs), lastsMs: flightMs }] : [];
+}
+
+function clockOf(slowdowns: Slowdown[], speed: number): ScreenClock {
+  const clock: ScreenClock = { speed, stretches: [] };
+  for (const { fromMs, toMs, lastsMs } of slowdowns.sort((a, b) => a.toMs - b.toMs)) {
+    const extraMs = Math.max(0, lastsMs - (screenMsOf(clock, toMs) - screenMsOf(clock, fromMs)));
+    const freeMs = Math.max(fromMs, clock.stretches.at(-1)?.toMs ?? 0);
+    if (freeMs < toMs) clock.stretches.push({ fromMs: freeMs, toMs, extraMs });
+  }
+  return clock;
+}
+
+function waitsOf({ boxes, steps }: Stage, exchanges: readonly Exchange[], speed: number): Slowdown[] {
+  const calls = exchanges.flatMap(({ first, isLocal }) => (isLocal || first.kind === 'heartbeat' ? [] : first));
   const waitAt = (fromMs: number, neededMs: number) => {
     const nextMs = calls[bisect(calls, ({ from }) => from.atMs >= fromMs)]?.from.atMs ?? Infinity;
-    return { fromMs, toMs: fromMs + waitMs, extraMs: Math.max(0, neededMs - (nextMs - fromMs) / speed) };
+    return { fromMs, toMs: fromMs + waitMs, lastsMs: neededMs - (nextMs - fromMs) / speed };
   };
   const switches = boxes
     .flatMap((box) => (box.kind === 'card' ? box.parts : []))
     .flatMap((part) => (part.is === 'breaker' ? part.state : []));
-  const wanted = [
+  return [
     ...burstsOf(calls, speed),
     ...[0, ...switches.map(([atMs]) => atMs)].map((atMs) => waitAt(atMs, 2 * flightMs)),
     ...steps.filter(({ isFault }) => isFault).map(({ atMs }) => waitAt(atMs, flightMs)),
   ];
-  const stretches: ScreenClock['stretches'] = [];
-  for (const stretch of wanted.sort((a, b) => a.fromMs - b.fromMs))
-    if (stretch.fromMs >= (stretches.at(-1)?.toMs ?? 0)) stretches.push(stretch);
-  return { speed, stretches };
 }
 
 /** When many call at once after a lull, the clock waits for their calls, and is slow while the first answers return. */
-function burstsOf(calls: readonly StageFlight[], speed: number): ScreenClock['stretches'] {
+function burstsOf(calls: readonly StageFlight[], speed: number): Slowdown[] {
   return calls.flatMap(({ from: { atMs } }, index) => {
     if (atMs - (calls[index - 1]?.from.atMs ?? -Infinity) < 2 * burstMs * speed) return [];
     const burst = calls.slice(
@@ -102,25 +148,29 @@ function burstsOf(calls: readonly StageFlight[], speed: number): ScreenClock['st
     const tookMs = Math.max(...burst.map(({ to }) => to?.atMs ?? Infinity)) - atMs;
     if (new Set(burst.map(({ caller }) => caller)).size < smallestBurst || tookMs > flightMs * speed) return [];
     return [
-      { fromMs: atMs, toMs: atMs + waitMs, extraMs: flightMs },
-      { fromMs: atMs + waitMs, toMs: atMs + 2 * (tookMs + waitMs), extraMs: flightMs },
+      { fromMs: atMs, toMs: atMs + waitMs, lastsMs: flightMs },
+      { fromMs: atMs + waitMs, toMs: atMs + 2 * (tookMs + waitMs), lastsMs: flightMs },
     ];
   });
 }
 
-function schedule({ first, reply, isLocal }: Exchange, clock: ScreenClock): void {
+function schedule({ first, reply, isLocal }: Exchange, clock: ScreenClock, isBusy: boolean): void {
+  const departureOf = ({ from }: StageFlight) => screenMsOf(clock, from.atMs);
   const arrivalOf = ({ to }: StageFlight) => screenMsOf(clock, to?.atMs ?? Infinity);
   const show = (flight: StageFlight, leavesMs: number): void => {
+    const realMs = arrivalOf(flight) - departureOf(flight);
     flight.forMs = flightMs * clock.speed;
-    // One that is held up on its way keeps its real times.
-    if (flight.to && flight.to.atMs - flight.from.atMs < flight.forMs)
-      flight.onScreenMs = [Math.round(leavesMs), Math.round(leavesMs) + flightMs];
+    // One that is held up on its way is drawn by its real times.
+    if (realMs > 3 * flightMs) return;
+    const [fromMs, forMs] =
+      (flight.isNamed && realMs > 0) || realMs > flightMs ? [departureOf(flight), realMs] : [leavesMs, flightMs];
+    flight.onScreenMs = [Math.ceil(fromMs), Math.ceil(fromMs + forMs)];
   };
-  const answeredMs = reply ? screenMsOf(clock, reply.from.atMs) : Infinity;
+  const answeredMs = reply ? departureOf(reply) : Infinity;
   // An answer doesn't leave before work that can be seen is done, or before the answer that it passes on has come.
-  const isPrompt = reply && !isLocal && answeredMs - arrivalOf(first) < flightMs;
+  const isPrompt = reply && isBusy && !isLocal && answeredMs - arrivalOf(first) < flightMs;
   const returnsMs = isPrompt ? Math.min(answeredMs, arrivalOf(reply) - flightMs) : answeredMs;
-  const leavesMs = Math.max(0, Math.min(arrivalOf(first), returnsMs) - flightMs);
+  const leavesMs = isBusy ? Math.max(0, Math.min(arrivalOf(first), returnsMs) - flightMs) : departureOf(first);
   show(first, leavesMs);
   if (reply) show(reply, Math.max(returnsMs, leavesMs + flightMs));
 }
