@@ -72,6 +72,7 @@ test.each([
 
 test.each([
   ['lock-recipe/corrected', ['while']],
+  ['dead-holder/work-timeout', ['try:', 'timeout=20', 'finally:']],
   ['two-holders/corrected', ['lock.token', 'if (token < highest) return false;', 'highest = token;']],
   ['lost-watch/corrected', ['onNewSession(refresh);']],
   ['lost-watch/also-reads', ['onNewSession(refresh);']],

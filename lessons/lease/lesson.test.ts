@@ -3,7 +3,7 @@ import { claimed } from '../../core/check/fixtures/played.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
-import { stageFor } from '../kit/stage.ts';
+import { stageFor, storyStage } from '../kit/stage.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import lesson from './lesson.ts';
 
@@ -71,4 +71,14 @@ test('a lock for every write takes two rounds of consensus each, and a lease tak
 test('even a short time with two holders is drawn', () => {
   const bandsAt = (lateMs: number) => draw(lesson, runOf(lesson, 'as-written', 7, { lateMs })).bands.length;
   expect([bandsAt(0), bandsAt(100)]).toEqual([0, 1]);
+});
+
+test('a renewal is one entry in every replica’s log, where giving the lease up and taking it again is two', () => {
+  const logsIn = (id: string) => {
+    const { boxes } = storyStage(lesson, runOf(lesson, id, 7, { workMs: 1000 }));
+    const parts = boxes.flatMap((box) => (box.kind === 'panel' ? box.parts : []));
+    return parts.find((part) => part.is === 'rounds')!.logs.map((log) => log.at(-1)![2].join(' '));
+  };
+  expect(logsIn('replicated')).toEqual(Array(3).fill('acquire renew renew renew release'));
+  expect(logsIn('every-write')).toEqual(Array(3).fill(Array(8).fill('acquire release').join(' ')));
 });

@@ -24,7 +24,7 @@ export default lesson({
   faults: (knobs) => chosenFault(knobs).faults,
   endMs: 75_000,
   names: { resource: 'the report' },
-  scene: { hanging: ['ana', 'bo'] },
+  scene: { hanging: ['ana'], hides: ['bo'] },
   events: {
     ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, emits(`bo/${id}/lock`, 'held')])),
     'redis-expires': emits('redis', 'ended'),
@@ -74,7 +74,7 @@ export default lesson({
   variants: {
     redis: {
       title: 'Redis alone',
-      summary: 'The story’s freeze, with a lock that watches a clock.',
+      summary: 'The story’s freeze, with a lock on a fixed timer.',
       knobs: { lock: only('Redis') },
     },
     'redis-slow': {

@@ -11,7 +11,8 @@ type PagePart = PartOf<'page'>;
 const lowestPage = 54;
 const fold = 12;
 
-export function drawStoredPage(scene: Scene, part: PagePart, room: Box): void {
+export function drawStoredPage(scene: Scene, part: PagePart, body: Box): void {
+  const room = inset(body, 0, Math.max(0, body.height - (part.fence ? 340 : 260)) / 2);
   const index = indexAt(part.value, scene.now);
   const [, , page] = part.value[index]!;
   if (room.height < lowestPage || (part.name && room.height < 130)) return drawSlip(scene, part, page, room);

@@ -9,15 +9,24 @@ import { indexAt, valueAt } from './track.ts';
 const shownMs = 10_000;
 
 export function drawPulse(scene: Scene, part: PartOf<'heartbeats'>, body: Box): void {
-  const room = inset(body, 4, 2);
+  const room = inset(body, 4, Math.max(2, (body.height - 120) / 2));
   const hasLabels = room.height >= 54;
-  const [indent, traceY] = hasLabels ? [38, room.y + 33] : [0, room.y + 15];
+  const gap = room.height > 90 ? 14 : 0;
+  const [indent, traceY] = hasLabels ? [36, room.y + 33 + gap] : [0, room.y + 15];
   if (hasLabels) {
     scene.pen.text('', [room.x, room.y + 6], 'work', 13, 'start');
-    scene.pen.text('', [room.x, room.y + 24], 'heartbeat', 13, 'start');
+    scene.pen.text('', [room.x, traceY - 9], 'heartbeat', 13, 'start');
   }
-  drawProgress(scene, part, { x: room.x + indent, y: room.y + 2, width: room.width - indent, height: 9 });
-  drawCardiogram(scene, part, { ...room, y: traceY, height: Math.min(44, room.y + room.height - traceY) });
+  const leftMs = (valueAt(part.work, scene.now)?.deadlineMs ?? Infinity) - scene.now.atMs;
+  const limit = Number.isFinite(leftMs) ? `${Math.max(0, Math.ceil(leftMs / 1000))} s` : '';
+  scene.pen.text('strong waits', [room.x + room.width, room.y + 6], limit, 13, 'end');
+  drawProgress(scene, part, {
+    x: room.x + indent,
+    y: room.y + 2,
+    width: room.width - indent - (limit ? 29 : 0),
+    height: 9,
+  });
+  drawCardiogram(scene, part, { ...room, y: traceY, height: room.y + room.height - traceY });
 }
 
 /** In a card without a body, the bar runs along its lower edge, and the cardiogram stands between its name and its lock. */

@@ -24,8 +24,9 @@ export interface PersonMark {
 export function markOf({ boxes }: Pick<Stage, 'boxes'>, id: string): PersonMark {
   const name = boxes.find((box) => box.id === id)?.name ?? id;
   const word = /\d$/.exec(name)?.[0] ?? name.replace(/^(the|an?) /i, '');
-  const place = boxes.filter(({ tier }) => tier === 'code').findIndex((box) => box.id === id);
-  return { letter: (/./u.exec(word)?.[0] ?? '').toUpperCase(), place: Math.max(0, place) };
+  const cards = boxes.filter(({ tier }) => tier === 'code');
+  const place = cards.findIndex((box) => box.id === id);
+  return { letter: (/./u.exec(word)?.[0] ?? '').toUpperCase(), place: place < 0 ? cards.length : place };
 }
 
 const unit = (value: number): number => Math.max(0, Math.min(1, value));

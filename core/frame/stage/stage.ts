@@ -244,7 +244,7 @@ export type StagePart =
       is: 'heartbeats';
       owner: string;
       beats: Track<number>;
-      work: Track<{ fromMs: number; toMs: number; hungMs?: number } | null>;
+      work: Track<{ fromMs: number; toMs: number; hungMs?: number; deadlineMs?: number } | null>;
     }
   /** A number and its label: `45 refused`. It takes its tone once it is above 0. */
   | { is: 'count'; label: string; tone: Tone; count: Track<number> };

@@ -44,9 +44,11 @@ function pulse(feed: Feed, owner: string, members: readonly Member[]): StagePart
   const work: PartOf<'heartbeats'>['work'] = openTrack(feed, null);
   const worker = members.findLast(({ machine }) => machine === 'lockHolder' || machine === 'errand');
   worker?.steps.forEach((step) => {
-    const [, toMs] = Object.entries(step.set ?? {}).find(([timer]) => timer.endsWith('working')) ?? [];
+    const dueMs = (name: string) => Object.entries(step.set ?? {}).find(([timer]) => timer.includes(name))?.[1];
+    const toMs = dueMs('working');
     const job = latest(work);
-    if (toMs !== undefined) put(work, step, { fromMs: step.atMs, toMs });
+    if (toMs !== undefined)
+      put(work, step, { fromMs: step.atMs, toMs, deadlineMs: dueMs('holdDeadline') ?? job?.deadlineMs });
     else if (step.to.endsWith('hanging')) put(work, step, job ? { hungMs: step.atMs, ...job } : null);
     else if (!/(working|writing)$/.test(step.to)) put(work, step, null);
   });

@@ -9,6 +9,7 @@ function marked(lines: string[], baseline: string[]): string[] {
 
 test.each([
   ['if prev := before(me):', '«while» prev := before(me):'],
+  ['report = build()', '  report = build(«timeout=20»)'],
   ['save(report)', 'save(report, «token»)'],
   ['TIMEOUT = 2', 'TIMEOUT = «20»'],
   ['  sleep(2.5)', '  sleep(«2.1»)'],

@@ -7,7 +7,8 @@ export function markChanges(lines: readonly string[], baseline: readonly string[
   for (const [at, baseAt] of [...commonLines(lines, baseline), [lines.length, baseline.length] as const]) {
     const replaced = baseline.slice(next, baseAt);
     for (const text of lines.slice(marked.length, at)) {
-      const changed = changedRange(text, takeClosest(text, replaced));
+      const indent = /^ */.exec(text)![0];
+      const changed = changedRange(text, indent + takeClosest(text, replaced).trimStart());
       marked.push(changed ? { text, changed } : { text });
     }
     if (at < lines.length) marked.push({ text: lines[at]! });

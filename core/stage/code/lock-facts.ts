@@ -146,7 +146,7 @@ export function unfencedWrite(
     .flatMap((resource) => writesOf(program.trace, resource))
     .filter((candidate) => candidate.who === who && isLate(candidate))
     .sort((a, b) => a.step.seq - b.step.seq);
-  return blameAt(write?.step, write?.token === undefined ? assumption : 'no token is checked');
+  return blameAt(write?.step, assumption);
 }
 
 /** A holder that was never frozen sends a write after the grantor has ended its lease, and the write is late. */
