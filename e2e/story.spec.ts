@@ -10,7 +10,7 @@ test('the reader sees it work, predicts wrongly, and causes the fault', { tag: '
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('two-holders.html');
   await expect.poll(() => stageMs(page)).toBeGreaterThan(0);
-  await button(page, 'Go on').click();
+  await page.getByRole('button', { name: /^(Skip|Go on)$/ }).click();
   await expect(button(page, 'Freeze Ana')).toBeHidden();
   await button(page, 'Only Bo').click();
   await button(page, 'Freeze Ana').click();
@@ -94,7 +94,7 @@ test('fonts that came too late for the first paint are used from the next beat o
     performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2')),
   );
   await atRest(page);
-  await button(page, 'Go on').click();
+  await page.getByRole('button', { name: /^(Skip|Go on)$/ }).click();
   await expect.poll(width).not.toBe(standIn);
 });
 

@@ -1,9 +1,14 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import type { BeatScript } from '../../../lessons/kit/story/story.ts';
 import { takeOf } from '../../../lessons/kit/story/take.ts';
 import lesson from '../../../lessons/two-holders/lesson.ts';
 import { BeatPlayer } from './beat-player.svelte.ts';
 import { Playback } from './playback.svelte.ts';
+
+// Without a page to update, Svelte's state is a plain value, as it is when prerendering.
+const plain = (value: unknown) => value;
+vi.stubGlobal('$state', Object.assign(plain, { raw: plain }));
+afterAll(() => void vi.unstubAllGlobals());
 
 const run = { variant: 'as-written', knobs: {} };
 const stops = ['4 s', '8 s'].map((at) => ({ at, look: [], html: 'Look at this box first.' }));
