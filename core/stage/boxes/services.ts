@@ -128,7 +128,9 @@ export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): Stage
   const failed = countOf(feed, member, 'failed', sends('refused'));
   const slots: StagePart = { is: 'slots', jobs: work.jobs };
   const isFew = () => work.jobs.length > 0 && work.jobs.length <= fewJobs;
-  return [inHindsight(slots, () => [...(isFew() ? [slots] : []), answered, ...ifCounted(failed)])];
+  return [
+    inHindsight(slots, () => [...(isFew() ? [slots] : []), answered, ...(cast.isStory ? [failed] : ifCounted(failed))]),
+  ];
 }
 
 /** It is slow or flaky compared with how it began. */

@@ -9,7 +9,7 @@ import type { Transfer } from '../../facts/messages.ts';
 import { type ScreenClock, screenMsOf } from '../../frame/stage/screen-clock.ts';
 import type { Stage, StageFlight } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
-import { operationOf } from '../../trace/fields.ts';
+import { operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { boxFinder } from '../roles.ts';
 
@@ -64,7 +64,8 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     const first = request?.answer === transfer ? undefined : flightOf(transfer);
     if (!first) return [];
     const reply = answer && flightOf(answer);
-    if (reply && errorIn(answer.body) !== undefined) reply.kind = 'error';
+    const error = answer && (answer.body.type === 'reply' ? textOf(answer.body, 'error') : errorIn(answer.body));
+    if (reply?.kind === 'answer' && error !== undefined) Object.assign(reply, { kind: 'error', label: error });
     const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
     return { first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' };
   });
