@@ -44,7 +44,7 @@ test('snippets and page templates read the same with CRLF', () => {
     readSnippets(folder, 'two-holders').map(({ ranWith, summary, lines }) => [ranWith, summary, lines]),
     readTemplate(folder, 'write').split(/\r?\n/),
   ];
-  expect(readFrom(crlfCopy('e2e/snippets/two-holders', 'web/pages/write/page.html'))).toEqual(readFrom(root));
+  expect(readFrom(crlfCopy('e2e/snippets/two-holders', 'web/pages/write/{page.html,main.ts}'))).toEqual(readFrom(root));
 });
 
 test('a new lesson is imported by an index with CRLF', async () => {

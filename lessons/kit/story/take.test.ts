@@ -13,7 +13,6 @@ const script: BeatScript = {
   knobs: { silenceMs: 0 },
   fromMs: 1000,
   axisMs: 30_000,
-  ghost: 'as-written',
   options: [
     { ...frozen, id: 'freeze', label: '', now: 'silentFromMs', hold: { knob: 'silenceMs', from: 'ana-freezes' } },
     { ...frozen, id: 'fence', label: '', variant: 'corrected' },
@@ -29,13 +28,18 @@ const script: BeatScript = {
     { when: 'two-believe', isAmiss: true, option: 'freeze', html: 'Two holders.' },
     { when: 'else', html: 'Fine.' },
   ],
-  shown: {},
+  shown: { option: 'fence' },
 };
+const remedies = { ...script, ...frozen, ghost: 'as-written' };
 const take = (pick: ReaderPick) => takeWords(lesson, script, pick, simulate);
 const said = (pick: ReaderPick) => take(pick).stops.map(({ html }) => html);
 
 test('before a press, a beat rests at its start and says nothing', () => {
   expect(take({})).toMatchObject({ stops: [], from: { atMs: 1000 }, until: { atMs: 1000 } });
+});
+
+test('before a pick, remedies rest on the damage', () => {
+  expect(takeWords(lesson, remedies, {}, simulate).from.atMs).toBeGreaterThan(22_000);
 });
 
 test('stops come in the order of the run, without those that it lacks or that belong to another press', () => {
@@ -65,7 +69,7 @@ test('a press and a release leave the past unchanged', () => {
 });
 
 test('a fix has the broken run as its ghost, under the same fault and on the same axis', () => {
-  const [broken, fixed] = ['freeze', 'fence'].map((option) => takeOf(lesson, script, { option }, simulate));
+  const [broken, fixed] = ['freeze', 'fence'].map((option) => takeOf(lesson, remedies, { option }, simulate));
   expect(broken!.ghost).toBeUndefined();
   expect(fixed!.ghost!.figure).toEqual(broken!.figure);
   expect(structuredClone(fixed)).toMatchObject({ grade: 'well', figure: { endMs: 30_000 } });

@@ -8,6 +8,7 @@ import { allSets } from '../../extras/playground/sets.ts';
 import { clients } from '../../extras/services/trials.ts';
 import { beatsIn, choiceIn, idOfChoice, type Item } from '../story/markdown.ts';
 import { newCaseIn } from '../story/new-case.ts';
+import { stopOrReplyIn } from '../story/script.ts';
 import type { Choice } from '../story/story.ts';
 
 /** What links, traces, scripts and browsers have stored since a release: every name that can't be taken back. */
@@ -62,7 +63,9 @@ function storyNames(id: string): Names {
   const caseAnswers = newCase.choices.map((choice) => choice.id);
   return {
     beats: beats.flatMap(({ number, was }) => [number, ...was]),
-    answers: asked.flatMap(({ items }) => items).map((item) => choiceOf(item).id),
+    answers: asked
+      .flatMap(({ items }) => items.filter((item) => item.key !== 'rule' && !stopOrReplyIn(item, '')))
+      .map((item) => choiceOf(item).id),
     caseAnswers,
     ...(newCase.isByLine && {
       caseLines: Object.fromEntries(caseAnswers.map((answer, at) => [answer, newCase.lines[at]!.trim()])),

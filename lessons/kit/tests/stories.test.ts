@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../index.ts';
-import { earlierQuestionsIn, beatsIn, type BeatText, choiceIn, idOfChoice } from '../story/markdown.ts';
+import { earlierQuestionsIn, beatsIn, type BeatText, choiceIn, idOfChoice, type Item } from '../story/markdown.ts';
+import { stopOrReplyIn } from '../story/script.ts';
 
 function beatsOf(lesson: string): BeatText[] {
   return beatsIn(readFileSync(new URL(`../../${lesson}/story.md`, import.meta.url), 'utf8'));
@@ -11,7 +12,7 @@ function beatOf(lesson: string, kind: BeatText['kind']): BeatText | undefined {
   return beatsOf(lesson).find((beat) => beat.kind === kind);
 }
 
-const isChoice = ({ key }: { key: string }) => !/(^|\/)(at|if) |^else$/.test(key);
+const isChoice = (item: Item) => !stopOrReplyIn(item, '');
 const isTicked = ({ key }: { key: string }) => key.endsWith('✓');
 
 test('no place has more than half of the right answers, counted from the top or from the bottom', () => {
