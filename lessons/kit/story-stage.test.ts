@@ -66,6 +66,13 @@ describe('message by message', () => {
   });
 });
 
+test('in a quiet run, the clock slows down for a write, which leaves no earlier than it is sent', () => {
+  const { stage, pacing } = take(twoHolders, 'as-written', {}, 3);
+  const { from, to, onScreenMs } = stage.flights.findLast(({ kind }) => kind === 'write');
+  expect(onScreenMs[0]).toBeGreaterThanOrEqual(pacing.screenMsAt(from));
+  expect(pacing.screenMsAt(to) - pacing.screenMsAt(from)).toBeGreaterThan(500);
+});
+
 describe('in continuous time', () => {
   const knobs = { perSecond: 20, failing: 0, outage: 1, outageFromMs: 5000, forMs: 10_000 };
   const { trace, stage, pacing } = take(circuitBreaker, 'as-written', knobs, 8);

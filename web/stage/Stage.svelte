@@ -32,7 +32,7 @@
     messageAction?: { label: string; press: (message: StageMessage, target: HTMLElement) => void };
   }
   let {
-    stage,
+    stage: given,
     position,
     open,
     flipped = $bindable(),
@@ -44,6 +44,9 @@
     messageAction,
   }: StageProps = $props();
 
+  /** In rows, a store would list its code in its own box. */
+  const withoutCode = (box: StageBox) => (box.kind === 'panel' ? { ...box, listing: undefined } : box);
+  const stage = $derived(code ? given : { ...given, boxes: given.boxes.map(withoutCode) });
   /** Until the space is measured, as in a prerendered page, both are drawn and a media query picks one. */
   const assumedSizes = { wide: { width: 752, height: 519 }, narrow: { width: 328, height: 315 } };
   const paint = createPainter();

@@ -104,16 +104,17 @@ function lineInView(scene: Scene, box: CodeOwner, blamed: number | undefined): n
 /** The line with a card's mark and its highlight. */
 function markedLine(scene: Scene, card: CardBox): number | undefined {
   const { now, step, stage } = scene;
+  // In a stream of calls, it would only flicker.
+  if (stage.clock && card.line.length > 60) return undefined;
   // In a story, which doesn't rest at every step, the mark would jump back and forth.
   const isTold = scene.rests && now.atMs === step.atMs && !stage.isStory;
   return (isTold ? toldLine(scene, card) : undefined) ?? valueAt(card.line, now);
 }
 
 function drawCurrent(scene: Scene, cards: readonly CardBox[], index: number, row: Box): void {
-  const { now, stage, openCard } = scene;
+  const { now, openCard } = scene;
   const card = cards.find(({ id }) => id === openCard);
-  // A stream's current line would only flicker.
-  if (!card || (stage.clock && card.line.length > 60)) return;
+  if (!card) return;
   const tone = valueAt(card.status, now)?.tone ?? 'done';
   if (index === markedLine(scene, card)) drawHighlight(scene, row, tone === 'harm' ? 'done' : tone);
 }

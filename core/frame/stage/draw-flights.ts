@@ -74,7 +74,7 @@ function coursesOn(
   const strandAt = fanOf(scene, wire).length > 0 && strandsOf(scene, wire);
   const lane = isReply ? [route[2], route[0]] : [route[0], route[2]];
   return (seat, slot, scatter = 0) => {
-    const own = lane.map(([x, y]): Point => [x, y + scatter * scene.plan.lane * 0.4]);
+    const own = lane.map(([x, y]): Point => [x, y + scatter * scene.plan.lane * 0.6]);
     const stops = [seat, ...(seat && strandAt ? strandAt(seat) : own), slot].filter((stop) => stop !== undefined);
     return courseThrough(isReply ? stops.reverse() : stops);
   };
@@ -132,6 +132,8 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
   const [left, right] = [Math.min(route[0][0], route[2][0]), Math.max(route[0][0], route[2][0])];
   const courseOf = coursesOn(scene, wire, flights[0]?.isReply ?? false);
   const isOnlyWire = stage.wires.length === 1;
+  // A stream on a short wire needs small dots to stay apart.
+  const largest = stage.clock && plan.isAcross ? Math.max(2.6, (right - left) / 40 + 2) : Infinity;
   let [piled, labelX] = [0, Infinity];
   for (const flight of flights) {
     const { call, caller, isReply } = flight;
@@ -142,7 +144,9 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
         : (seats.get(call) ?? seats.get(call.split('.')[0]!) ?? seats.get(caller));
     const course = courseOf(seat, isReply ? slots.get(call ?? '') : undefined, stage.clock && scatterOf(flight));
     const isPill = !stage.clock && call === undefined && isOnlyWire && wire.between[1] === 'zookeeper';
-    const radius = isPill ? textWidth(flight.label, 13) / 2 + 6 : radiusOf(scene, flight);
+    const radius = isPill
+      ? textWidth(flight.label, 13) / 2 + 6
+      : Math.min(flight.isNamed ? Infinity : largest, radiusOf(scene, flight));
     const [startX, endX] = [course(0)[0], course(1)[0]];
     const stop = plan.isAcross ? Math.max(0, Math.abs(cutX - startX) - 13 - radius) / Math.abs(endX - startX) : 0.3;
     const { part, isHeld } = progressOf(scene, wire, flight, stop);
@@ -175,7 +179,13 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
         const fits = x + beside > half && x + beside < plan.width - half;
         scene.pen.text(`strong halo ${tones[kind]}`, [x + (fits ? beside : -beside), pointOn(route, 0.5)[1]], label);
       }
-      if (!isNamed || Math.abs(x - labelX) < 60 || x < left - 1 || x > right + 1 || 2 * half > right - left + 12)
+      if (
+        !isNamed ||
+        Math.abs(x - labelX) < 60 ||
+        x < left - 1 ||
+        x > right + 1 ||
+        2 * half > right - left + (stage.clock ? -8 : 12)
+      )
         continue;
       labelX = x;
       const at: Point = [clamp(x, left + half, right - half), y + side * (radius + 10)];

@@ -1,5 +1,5 @@
 /** A story's timeline: a few named lanes up to now, and the key lane of another run beside its own. */
-import { counted, formatCount } from '../../text/count.ts';
+import { formatCount } from '../../text/count.ts';
 import { type Axis, axisOf, nowText, ticksOf, tickText, xOf } from '../figure/axis.ts';
 import { drawMarks } from '../figure/draw-counts.ts';
 import { drawSpans } from '../figure/draw-spans.ts';
@@ -28,8 +28,8 @@ export interface StripPlan extends StageSize {
 
 const [axisHeight, leastPitch] = [21, 17];
 
-/** A lane with bars is read by those. */
-const isCount = ({ stairs, spans }: Lane): boolean => stairs.length > 0 && spans.length === 0;
+/** A breaker is read by its states, and its count is on the stage. */
+const isCount = ({ id, stairs }: Lane): boolean => stairs.length > 0 && id !== 'breaker';
 const weightOf = ({ lane }: StripRow): number => (isCount(lane) ? 2 : lane.rows > 1 || lane.cells ? 1.6 : 1);
 
 export function planStrip(figure: Figure, ghost: Figure | undefined, size: StageSize): StripPlan {
@@ -73,11 +73,16 @@ export function storyStripShapes(plan: StripPlan, nowMs: number): Shape[] {
     // The reader has already seen the other run.
     const untilMs = isGhost ? axis.toMs : nowMs;
     const lettering = { look: isGhost ? '' : 'ink', size: 13, width: axis.left - 6 };
-    writeFitting(pen, [isGhost ? 'unfixed' : nameOf(lane)], [0, baseline(box.y + box.height / 2, 13)], lettering);
+    writeFitting(
+      pen,
+      [isGhost ? 'unfixed' : nameOf(lane)],
+      [0, baseline(box.y + Math.max(box.height / 2, isCount(lane) || row.ghostStairs ? 23 : 0), 13)],
+      lettering,
+    );
     pen.rect(isGhost ? 'dashed o3' : 'box', box, 3);
     if (isCount(lane) || row.ghostStairs) drawCount(pen, axis, row, untilMs);
     else if (lane.rows > 1 || lane.cells) drawSpans({ ...sheet, nowMs: untilMs }, { lane, ...box });
-    else drawBars(pen, axis, row, untilMs);
+    else drawBars(pen, axis, row, untilMs, xOf(axis, nowMs));
     drawMarks({ ...sheet, nowMs: untilMs }, { lane, ...inset(box, 0, box.height / 6) });
   }
   const [x, y] = [xOf(axis, nowMs), plan.height - axisHeight + 1];
@@ -90,7 +95,13 @@ export function storyStripShapes(plan: StripPlan, nowMs: number): Shape[] {
   return pen.shapes;
 }
 
-function drawBars(pen: Pen, axis: Axis, { lane, box }: StripPlan['rows'][number], untilMs: number): void {
+function drawBars(
+  pen: Pen,
+  axis: Axis,
+  { lane, box }: StripPlan['rows'][number],
+  untilMs: number,
+  cursor: number,
+): void {
   const marks = lane.marks.filter(({ atMs }) => atMs <= untilMs).map(({ atMs }) => xOf(axis, atMs));
   let free = 0;
   for (const { fromMs, toMs, look, tone, wrong, label, short, says } of lane.spans) {
@@ -100,10 +111,14 @@ function drawBars(pen: Pen, axis: Axis, { lane, box }: StripPlan['rows'][number]
     pen.rect(`${wrong || look === 'gap' || look === 'ghost' ? 'ground ghostly' : 'under'} ${tone}`, bar, 3);
     if (look === 'hatched' || look === 'silent') hatch(pen, 'frost', bar);
     const end = Math.min(x + bar.width, ...marks.filter((at) => at > x + 2));
-    const text = [label, short, says].find((own) => own && x + textWidth(own, 13) + 12 <= end);
+    const texts = [label, short, says].filter((own) => own !== undefined);
+    // In the other run's row, the cursor may stand in a label's way.
+    const start =
+      cursor > x && untilMs === axis.toMs && cursor < x + textWidth(texts[0]!, 13) + 9 && cursor < end ? cursor : x;
+    const text = texts.find((own) => start + textWidth(own, 13) + 12 <= end);
     if (text === undefined || x < free) continue;
-    pen.text('ink', [x + 9, box.y + box.height / 2], text, 13, 'start');
-    free = x + textWidth(text, 13);
+    pen.text('ink', [start + 9, box.y + box.height / 2], text, 13, 'start');
+    free = start + textWidth(text, 13);
   }
 }
 
@@ -114,7 +129,7 @@ function drawCount(
   { lane, box, ghostStairs = [] }: StripPlan['rows'][number],
   untilMs: number,
 ): void {
-  const { stairs, limit, counts } = lane;
+  const { stairs, limit } = lane;
   const most = [...stairs, ...ghostStairs].reduce((max, { count }) => Math.max(max, count), limit?.count ?? 1);
   const yOf = (count: number) => box.y + box.height * (1 - count / most);
   const outline = (steps: Lane['stairs'], toMs: number) =>
@@ -129,10 +144,9 @@ function drawCount(
   if (limit)
     pen.line('line thinly ink o2', ...outline([{ atMs: 0, count: limit.count }, ...(limit.changes ?? [])], axis.toMs));
   pen.line('line ghostly harm', ...outline(ghostStairs, axis.toMs));
-  const top = counts && box.width > 300 ? counted(most, counts) : formatCount(most);
-  pen.text('halo ink', [box.x + 4, box.y + 8], top, 13, 'start');
+  pen.text('strong', [box.x - 5, box.y + 7], formatCount(most), 13, 'end');
   if (limit && box.width > 300)
-    pen.text('halo', [box.x + box.width * 0.7, Math.max(box.y + 8, yOf(limit.count) - 8)], limit.label);
+    pen.text('halo', [box.x + box.width * 0.6, Math.max(box.y + 8, yOf(limit.count) - 8)], limit.label);
   if (ghostStairs.length > 0)
     pen.text(
       'strong halo harm',

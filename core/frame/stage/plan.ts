@@ -88,7 +88,9 @@ export function planStage(
   if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code });
   if (chart && !fits) return planFlipped(stage, size);
 
-  const free = code || stage.steps.length > 0 ? Math.max(least, height - lower - gap) : height;
+  // A story shortens the wires between its rows, rather than have its type scaled down.
+  const squeezed = stage.isStory && !isAcross ? tiersHeight(stage, tight, width, wireLengths.shortest / 2) : least;
+  const free = code || stage.steps.length > 0 ? Math.max(squeezed, height - lower - gap) : height;
   const isTight = isPhone || (!isAcross && tiersHeight(stage, roomy, width, wireLengths.fair) > free);
   const tallest = stage.isStory ? tallestInStory : tallestAcross;
   const most = isAcross

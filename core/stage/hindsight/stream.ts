@@ -14,7 +14,7 @@ import { participantOf } from '../../trace/participant-of.ts';
 import { boxFinder } from '../roles.ts';
 
 /** Times on screen: of a flight, between two calls of one caller that are both drawn, and of what counts as all at once. */
-const [flightMs, closestMs, burstMs] = [520, 30, 40];
+const [flightMs, closestMs, burstMs] = [520, 45, 40];
 const smallestBurst = 10;
 /** A run with more requests than this on one wire is busy. */
 const mostOnQuietWire = 20;
@@ -122,7 +122,7 @@ function clockOf(slowdowns: Slowdown[], speed: number): ScreenClock {
   return clock;
 }
 
-function waitsOf({ boxes, steps }: Stage, exchanges: readonly Exchange[], speed: number): Slowdown[] {
+function waitsOf({ boxes, wires, steps }: Stage, exchanges: readonly Exchange[], speed: number): Slowdown[] {
   const calls = exchanges.flatMap(({ first, isLocal }) => (isLocal || first.kind === 'heartbeat' ? [] : first));
   const waitAt = (fromMs: number, neededMs: number) => {
     const nextMs = calls[bisect(calls, ({ from }) => from.atMs >= fromMs)]?.from.atMs ?? Infinity;
@@ -132,7 +132,12 @@ function waitsOf({ boxes, steps }: Stage, exchanges: readonly Exchange[], speed:
     .flatMap((box) => (box.kind === 'card' ? box.parts : []))
     .flatMap((part) => (part.is === 'breaker' ? part.state : []));
   return [
-    ...burstsOf(calls, speed),
+    ...wires.flatMap((_, index) =>
+      burstsOf(
+        calls.filter(({ wire }) => wire === index),
+        speed,
+      ),
+    ),
     ...[0, ...switches.map(([atMs]) => atMs)].map((atMs) => waitAt(atMs, 2 * flightMs)),
     ...steps.filter(({ isFault }) => isFault).map(({ atMs }) => waitAt(atMs, flightMs)),
   ];
