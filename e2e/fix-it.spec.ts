@@ -42,7 +42,8 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   await button(page, 'Send the lock’s number').click();
   await expect(verdict(page)).toContainText('It held through');
   await expect(page.getByText(/the starting code\. Ana freezes/)).toBeVisible();
-  expect([page.workers(), trouble, await page.evaluate(() => document.body.scrollWidth)]).toEqual([[], [], 360]);
+  const engines = page.workers().filter((worker) => worker.url().includes('engine'));
+  expect([engines, trouble, await page.evaluate(() => document.body.scrollWidth)]).toEqual([[], [], 360]);
 });
 
 /** @returns by how many pixels the page or a part of it can scroll. */

@@ -21,7 +21,13 @@ export function debuggedExercise(exercise: Exercise, run: ExerciseRun): Required
   const figure = exerciseFigure(exercise, run);
   const trace = cropped(run.trace, figure.endMs);
   const actors = withSpawned(run.actors, trace);
-  const staged = { ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run) };
+  const staged = {
+    ...viewOf(trace, wordsOf(actors)),
+    actors,
+    figure,
+    harms: exerciseHarms(run),
+    language: 'javascript' as const,
+  };
   const { stage, ...rest } = debuggedRun(staged, figure);
   if (figure.lanes.some(({ id }) => id === 'lock')) stage.lock ??= builtLock(stage, trace);
   return { ...rest, stage: { ...stage, boxes: stage.boxes.map((box) => withoutUnusedZnodes(box, trace)) } };
