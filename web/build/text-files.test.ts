@@ -7,7 +7,7 @@ const root = join(import.meta.dirname, '../..');
 
 test('a lesson as text has the numbers of its run, and no links into the page', () => {
   const markdown = lessonText(root, twoHolders);
-  expect(markdown).toMatch(/^## .*20\u00a0s/m);
+  expect(markdown).toMatch(/^## .*20\ss/m);
   expect(markdown).toMatch(/^1\. .*Ana/m);
   const [story, code] = markdown.split('### The fix in kazoo');
   expect(story).not.toMatch(/[{}]|\]\(#|until:/);
