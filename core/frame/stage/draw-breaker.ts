@@ -49,7 +49,7 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);
   if (wordsY - returnY > 24)
     drawProgress(scene, part, state, [x, (returnY + wordsY - 6) / 2], isSmall ? 4 : 7, room.width - 10);
-  drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
+  if (!scene.stage.clock) drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
 }
 
 function windowRoom({ stage, plan: { width, isTight } }: Scene, card: Box): Box {

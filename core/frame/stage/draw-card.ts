@@ -87,7 +87,14 @@ function drawPortrait(scene: Scene, card: CardBox, at: Point, radius: number): v
   const [condition, timer] = [valueAt(card.condition, now), valueAt(card.timer, now)];
   if (condition === 'dead') return cross(scene, 'line thick round', at, radius * 0.65);
   pen.mark(markOf(stage, card.id), at, radius, condition === 'frozen' ? 'done' : 'ink');
-  if (condition || !timer || radius < 10 || partsInBox(stage, card).length > 0) return;
+  if (
+    condition ||
+    !timer ||
+    (stage.clock && timer.toMs - timer.fromMs < 100) ||
+    radius < 10 ||
+    partsInBox(stage, card).length > 0
+  )
+    return;
   const look = `line round ${radius > 20 ? 'heavy' : ''} ${valueAt(card.status, now)?.tone ?? ''}`;
   pen.arc(look, at, radius * 1.42, (timer.toMs - now.atMs) / (timer.toMs - timer.fromMs));
 }

@@ -15,7 +15,7 @@ function readingsOf(part: StagePart, now: Instant): Status[] {
   if (part.is === 'value' || part.is === 'page' || part.is === 'stock' || part.is === 'price')
     return [valueAt(part.value, now) ?? []].flat();
   if (part.is === 'entries') return part.entries.flatMap(({ status }) => valueAt(status, now) ?? []).filter(isHarm);
-  const queue = part.is === 'queue' ? part : 'queue' in part ? part.queue : undefined;
+  const queue = part.is === 'queue' && !part.tone ? part : 'queue' in part ? part.queue : undefined;
   return queue ? countOf(queue.length, { label: 'queued', tone: 'waits' }, now) : [];
 }
 

@@ -180,7 +180,11 @@ function rowHeights(stage: Stage, sizes: Sizes, width: number): number[] {
 /** @returns by row, how much spare height its things can use in a story. */
 function growthOf(stage: Stage): number[] {
   const ofPart = (part: StagePart) =>
-    part.is === 'clock' || 'shelf' in part ? 110 : part.is === 'votes' || isStanding(part) ? 40 : 0;
+    part.is === 'clock' || 'shelf' in part
+      ? 110
+      : ['votes', 'multiplier'].includes(part.is) || isStanding(part)
+        ? 40
+        : 0;
   const ofBox = (box: StageBox) =>
     'parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' && box.servers[0]?.copy ? 50 : 0;
   return rowsOf(stage).map((row) => (stage.isStory ? Math.max(0, ...row.flatMap(ofBox)) : 0));

@@ -56,7 +56,11 @@ export function roomInWire(scene: Scene, card: string): Box {
 
 /** @returns the terminals of a switch in the upper lane. */
 export function switchIn({ lane }: StagePlan, room: Box): [Point, Point] {
-  const [x, y, reach] = [middleOf(room), room.y + room.height / 2 - lane, Math.min(36, room.width * 0.28)];
+  const [x, y, reach] = [
+    middleOf(room),
+    room.y + room.height / 2 - lane,
+    Math.min(36, room.width * 0.28, room.height * 0.22),
+  ];
   return [
     [x - reach, y],
     [x + reach, y],

@@ -4,6 +4,7 @@ import { billReader } from '../../facts/bills.ts';
 import { errorIn, isRefusal, isSkip, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
+import { formatDuration } from '../../text/duration.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { textOf } from '../../trace/fields.ts';
@@ -61,7 +62,7 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
  * The calls of a stream of customers. Their outcomes may be only recorded, and never delivered. Behind a breaker, the calls
  * that it refuses are counted apart from those that fail.
  */
-export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): StagePart[] {
+export function arrivalParts(feed: Feed, cast: Cast, { address, steps }: Member): StagePart[] {
   const counter = () => openTrack(feed, 0);
   const [open, answered, failed, refused, cached] = [counter(), counter(), counter(), counter(), counter()];
   const fallback = textOf(inputOf(cast.actors, 'fallback'), 'value');
@@ -83,7 +84,8 @@ export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): Stage
   const answers: StagePart = { is: 'count', label: 'answered', tone: 'done', count: answered };
   if (!inputOf(cast.actors, 'breaker')) {
     const named = () => (failed.length > 1 ? [{ ...failures, label: areAllRefusals ? 'refused' : 'failed' }] : []);
-    return [waiting, answers, inHindsight(failures, named)];
+    const isTimed = cast.isStory && inputOf(cast.actors, 'cache') !== undefined;
+    return [isTimed ? longestWait(feed, cast, steps) : waiting, answers, inHindsight(failures, named)];
   }
   const hasRefused = () => refused.length > 1;
   const isStuck = () => !hasRefused() && latest(open)! > 0;
@@ -95,6 +97,20 @@ export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): Stage
       ? keptIf(failureCount(feed, cast, 'refused', refused), () => !isStuck())
       : { is: 'count', label: 'cached', tone: 'holds', count: cached },
   ];
+}
+
+function longestWait(feed: Feed, { harms }: Cast, steps: Member['steps']): StagePart {
+  const sentMs = new Map<unknown, number>();
+  let longestMs = 0;
+  const value = trackOf(feed, steps, ({ atMs, seq, event, effects }): Status & { note: string } => {
+    for (const { type, call } of effects) if (type === 'call') sentMs.set(call, atMs);
+    const [oldestMs = atMs] = sentMs.values();
+    longestMs = Math.max(longestMs, atMs - oldestMs);
+    sentMs.delete(event['call']);
+    const tone = seq >= (harms[0]?.seq ?? Infinity) ? 'harm' : 'done';
+    return { text: formatDuration(longestMs), tone, note: 'longest wait' };
+  });
+  return { is: 'value', value };
 }
 
 export function pollerParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {

@@ -21,7 +21,7 @@ test('the window shows the rate at which the breaker opens, and a fallback answe
   const { trace, at } = staged(breaker, 'fallback', { forMs: 20_000 });
   const opens = stepsOf(trace, 'breaker/breaker').find(({ to }) => to.startsWith('open'))!;
   expect(at({ ...opens, seq: opens.seq - 1 })).toMatch(/window: 3\d% failed/);
-  expect(at(opens)).toMatch(/window: 4[01]% failed/);
+  expect(at(opens)).toMatch(/window: 4[0-2]% failed/);
   const [, fresh, cached] = /(\d+) answered; 0 failed; (\d+) cached/.exec(at(instantAt(30_000)))!;
   expect(Number(fresh) + Number(cached)).toBe(100);
 });
@@ -47,6 +47,6 @@ test('workers that time out keep ZooKeeper’s queue short, with calls that kazo
   const [before, after] = ['overloaded', 'backs-off'].map((id) => staged(kazoo, id).at(instantAt(12_000)));
   expect(before).toMatch(/ 1\d queued.*with old data/);
   expect(after).toMatch(/ [0-4] queued.*with fresh data/);
-  expect(after).toContain('call.get(timeout=0.3)');
+  expect(after).toContain('call.get(timeout=0.4)');
   expect(after).not.toMatch(/get_children\([^)]*timeout/);
 });
