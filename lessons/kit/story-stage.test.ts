@@ -50,7 +50,7 @@ describe('message by message', () => {
 
   test('looking at one box fades the others, but no words', () => {
     const { shapes } = pictureOf(stage, planStage(stage, size), { step: 5 }, undefined, { look: ['ana'] });
-    const faded = shapes.filter(({ look }) => look.endsWith(' dim'));
+    const faded = shapes.filter((shape) => 'look' in shape && shape.look.endsWith(' dim'));
     expect(new Set(faded.map(({ is }) => is))).toEqual(new Set(['rect', 'path']));
   });
 
@@ -68,7 +68,7 @@ describe('message by message', () => {
 
 test('in a quiet run, the clock slows down for a write, which leaves no earlier than it is sent', () => {
   const { stage, pacing } = take(twoHolders, 'as-written', {}, 3);
-  const { from, to, onScreenMs } = stage.flights.findLast(({ kind }) => kind === 'write');
+  const { from, to, onScreenMs } = stage.flights!.findLast(({ kind }) => kind === 'write')!;
   expect(onScreenMs[0]).toBeGreaterThanOrEqual(pacing.screenMsAt(from));
   expect(pacing.screenMsAt(to) - pacing.screenMsAt(from)).toBeGreaterThan(500);
 });

@@ -92,7 +92,8 @@ export function storyStripShapes(plan: StripPlan, nowMs: number): Shape[] {
   }
   if (x < axis.right - 70) pen.text('', [axis.right, y + 10], tickText(axis.toMs, axis), 13, 'end');
   drawCursor(pen, axis, [x, y], nowText(Math.min(nowMs, axis.toMs), axis), rows[0]?.box.y);
-  return pen.shapes;
+  // Words go on top of the cursor.
+  return pen.shapes.sort((a, b) => Number(a.is === 'text') - Number(b.is === 'text'));
 }
 
 function drawBars(
@@ -146,7 +147,7 @@ function drawCount(
   pen.line('line ghostly harm', ...outline(ghostStairs, axis.toMs));
   pen.text('strong', [box.x - 5, box.y + 7], formatCount(most), 13, 'end');
   if (limit && box.width > 300)
-    pen.text('halo', [box.x + box.width * 0.6, Math.max(box.y + 8, yOf(limit.count) - 8)], limit.label);
+    pen.text('halo', [box.x + box.width * 0.14, Math.max(box.y + 8, yOf(limit.count) - 8)], limit.label);
   if (ghostStairs.length > 0)
     pen.text(
       'strong halo harm',

@@ -50,7 +50,11 @@ export function streamOf(
 function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly Transfer[]): Exchange[] {
   const bySeq = new Map(flights.map((flight) => [flight.from.seq, flight]));
   const boxOf = boxFinder(boxes);
-  function flightOf({ from, to, body, sent, isLocal }: Transfer): StageFlight | undefined {
+  const jobs = boxes
+    .flatMap((box) => (box.kind === 'panel' ? box.parts : []))
+    .flatMap((part) => (part.is === 'slots' ? part.jobs : []));
+  const abandonedMs = new Map(jobs.map(({ call, abandoned }) => [call, abandoned?.atMs]));
+  function flightOf({ from, to, sent, isLocal }: Transfer): StageFlight | undefined {
     if (!isLocal) return bySeq.get(sent.seq);
     const ends = [boxOf(from)?.id, boxOf(to)?.id];
     const wire = wires.findIndex(({ between }) => between.every((id) => ends.includes(id)));
@@ -64,6 +68,7 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     const first = request?.answer === transfer ? undefined : flightOf(transfer);
     if (!first) return [];
     const reply = answer && flightOf(answer);
+    if (reply && isLocal) reply.abandonedMs = abandonedMs.get(textOf(body, 'call') ?? '');
     const error = answer && (answer.body.type === 'reply' ? textOf(answer.body, 'error') : errorIn(answer.body));
     if (reply?.kind === 'answer' && error !== undefined) Object.assign(reply, { kind: 'error', label: error });
     const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
@@ -122,7 +127,7 @@ function clockOf(slowdowns: Slowdown[], speed: number): ScreenClock {
   return clock;
 }
 
-function waitsOf({ boxes, wires, steps }: Stage, exchanges: readonly Exchange[], speed: number): Slowdown[] {
+function waitsOf({ boxes, steps, flights = [] }: Stage, exchanges: readonly Exchange[], speed: number): Slowdown[] {
   const calls = exchanges.flatMap(({ first, isLocal }) => (isLocal || first.kind === 'heartbeat' ? [] : first));
   const waitAt = (fromMs: number, neededMs: number) => {
     const nextMs = calls[bisect(calls, ({ from }) => from.atMs >= fromMs)]?.from.atMs ?? Infinity;
@@ -132,32 +137,31 @@ function waitsOf({ boxes, wires, steps }: Stage, exchanges: readonly Exchange[],
     .flatMap((box) => (box.kind === 'card' ? box.parts : []))
     .flatMap((part) => (part.is === 'breaker' ? part.state : []));
   return [
-    ...wires.flatMap((_, index) =>
-      burstsOf(
-        calls.filter(({ wire }) => wire === index),
-        speed,
-      ),
+    ...burstsOf(
+      flights.filter(({ kind }) => kind !== 'heartbeat'),
+      speed,
     ),
     ...[0, ...switches.map(([atMs]) => atMs)].map((atMs) => waitAt(atMs, 2 * flightMs)),
     ...steps.filter(({ isFault }) => isFault).map(({ atMs }) => waitAt(atMs, flightMs)),
   ];
 }
 
-/** When many call at once after a lull, the clock waits for their calls, and is slow while the first answers return. */
-function burstsOf(calls: readonly StageFlight[], speed: number): Slowdown[] {
-  return calls.flatMap(({ from: { atMs } }, index) => {
-    if (atMs - (calls[index - 1]?.from.atMs ?? -Infinity) < 2 * burstMs * speed) return [];
-    const burst = calls.slice(
+/** When many send at once after a lull, the clock slows down until their real flights can be followed. */
+function burstsOf(flights: readonly StageFlight[], speed: number): Slowdown[] {
+  const bursts = flights.flatMap(({ from: { atMs: fromMs } }, index) => {
+    if (fromMs - (flights[index - 1]?.from.atMs ?? -Infinity) < burstMs * speed) return [];
+    const burst = flights.slice(
       index,
-      bisect(calls, ({ from }) => from.atMs > atMs + burstMs * speed),
+      bisect(flights, ({ from }) => from.atMs > fromMs + burstMs * speed),
     );
-    const tookMs = Math.max(...burst.map(({ to }) => to?.atMs ?? Infinity)) - atMs;
-    if (new Set(burst.map(({ caller }) => caller)).size < smallestBurst || tookMs > flightMs * speed) return [];
-    return [
-      { fromMs: atMs, toMs: atMs + waitMs, lastsMs: flightMs },
-      { fromMs: atMs + waitMs, toMs: atMs + 2 * (tookMs + waitMs), lastsMs: flightMs },
-    ];
+    if (new Set(burst.map(({ caller }) => caller)).size < smallestBurst) return [];
+    const toMs = Math.max(...burst.map(({ to }) => to?.atMs ?? Infinity));
+    if (toMs === fromMs || toMs - fromMs > flightMs * speed) return [];
+    const meanMs = burst.reduce((sum, { from, to }) => sum + to!.atMs - from.atMs, 0) / burst.length;
+    return { fromMs, toMs, lastsMs: flightMs * Math.min(4, (toMs - fromMs) / meanMs / 2) };
   });
+  // By the third, the reader knows how it goes.
+  return bursts.map((burst, index) => (index < 2 ? burst : { ...burst, lastsMs: burst.lastsMs / 2 }));
 }
 
 function schedule({ first, reply, isLocal }: Exchange, clock: ScreenClock, isBusy: boolean): void {
@@ -167,9 +171,13 @@ function schedule({ first, reply, isLocal }: Exchange, clock: ScreenClock, isBus
     const realMs = arrivalOf(flight) - departureOf(flight);
     flight.forMs = flightMs * clock.speed;
     // One that is held up on its way is drawn by its real times.
-    if (realMs > 3 * flightMs) return;
-    const [fromMs, forMs] =
-      (flight.isNamed && realMs > 0) || realMs > flightMs ? [departureOf(flight), realMs] : [leavesMs, flightMs];
+    if (!flight.to || flight.to.atMs - flight.from.atMs > 3 * flight.forMs) return;
+    const [sentMs, endedMs] = [flight.from.atMs, flight.to.atMs];
+    const isSlowed = isBusy
+      ? clock.stretches.some(({ fromMs, toMs }) => fromMs <= sentMs && endedMs <= toMs)
+      : flight.isNamed;
+    const isVisible = isSlowed ? realMs > 0 : endedMs - sentMs > flight.forMs;
+    const [fromMs, forMs] = isVisible ? [departureOf(flight), realMs] : [leavesMs, flightMs];
     flight.onScreenMs = [Math.ceil(fromMs), Math.ceil(fromMs + forMs)];
   };
   const answeredMs = reply ? departureOf(reply) : Infinity;
@@ -178,5 +186,5 @@ function schedule({ first, reply, isLocal }: Exchange, clock: ScreenClock, isBus
   const returnsMs = isPrompt ? Math.min(answeredMs, arrivalOf(reply) - flightMs) : answeredMs;
   const leavesMs = isBusy ? Math.max(0, Math.min(arrivalOf(first), returnsMs) - flightMs) : departureOf(first);
   show(first, leavesMs);
-  if (reply) show(reply, Math.max(returnsMs, leavesMs + flightMs));
+  if (reply) show(reply, Math.max(returnsMs, first.onScreenMs?.[1] ?? 0));
 }
