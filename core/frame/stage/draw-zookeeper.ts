@@ -69,8 +69,11 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
     drawCounts(scene, zookeeper, []);
     return drawPool(scene, zookeeper.pool, roomsOf(scene, zookeeper).body);
   }
-  const height = isTight ? 26 : 46;
-  const row = { ...inset(frame, 4, 0), y: top + rows.znodes - height - (isTight ? 2 : 8), height };
+  // A story's rows grow with the room.
+  const used = rows.znodes + (zookeeper.sessions.length > 0 ? rows.sessions : 0) + 4;
+  const spare = scene.stage.isStory ? Math.max(0, frame.y + frame.height - top - used) : 0;
+  const height = isTight ? (spare < 16 ? 26 : 40) : 46;
+  const row = { ...inset(frame, 4, 0), y: top + rows.znodes + spare * 0.8 - height - (isTight ? 2 : 8), height };
   const shown = zookeeper.znodes.filter((znode) => isShown(znode, scene));
   const isCrowded = zookeeper.znodes.some(({ owner }) =>
     scene.stage.boxes.some(({ id, kind }) => id === owner && kind === 'crowd'),
@@ -338,7 +341,7 @@ function drawWatch(
     const [x, width] = own
       ? [from[0] - 5, target.box.width - 8]
       : [right, right - Math.max(column.x + 6, from[0] - 12)];
-    if (isClear) writeFitting(scene, texts, [x, baseline(y, 13), 'end'], { ...lettering, size: 13, width });
+    if (isClear) writeFitting(scene, [...texts, ''], [x, baseline(y, 13), 'end'], { ...lettering, size: 13, width });
   } else if (own)
     writeFitting(scene, texts, [control[0], (from[1] + control[1]) / 2 - 6, 'middle'], { ...lettering, width: 200 });
   else if (to[0] > from[0])

@@ -185,8 +185,7 @@ function growthOf(stage: Stage): number[] {
       : ['votes', 'multiplier'].includes(part.is) || isStanding(part)
         ? 40
         : 0;
-  const ofBox = (box: StageBox) =>
-    'parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' && box.servers[0]?.copy ? 50 : 0;
+  const ofBox = (box: StageBox) => ('parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' ? 50 : 0);
   return rowsOf(stage).map((row) => (stage.isStory ? Math.max(0, ...row.flatMap(ofBox)) : 0));
 }
 

@@ -18,7 +18,9 @@ type Holder = Track<string | null>;
 /** @returns the lock, if the run has exactly one, only cards contend for it, and it admits one at a time. */
 export function lockIn(feed: Feed, cast: Cast, boxes: readonly StageBox[]): Pick<Stage, 'lock'> {
   const members = membersOf(feed, cast);
-  const locks = members.filter(({ machine }) => lockMachines.includes(machine));
+  const locks = members.filter(
+    ({ machine, address }) => lockMachines.includes(machine) && !cast.scene?.hides?.includes(participantOf(address)),
+  );
   const contenders = locks.map(({ address }) => participantOf(address));
   const cards = boxes.filter((box): box is CardBox => box.kind === 'card' && contenders.includes(box.id));
   const [name, another] = new Set(locks.map(({ input }) => textOf(input, 'path') ?? textOf(input, 'service') ?? ''));
