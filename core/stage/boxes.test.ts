@@ -118,14 +118,20 @@ describe('a znode with data', () => {
       ...clients,
     ]);
     expect(shown).toEqual([
+      ['is behind', 'old address', 'version 1 is stuck', 'bo'],
       ['follows', 'new address', 'version 1 copied'],
       ['leads', 'new address', undefined, 'ana'],
-      ['is behind', 'old address', 'version 1 is stuck', 'bo'],
     ]);
   });
 
+  test('a write with an old version is refused by the leader', () => {
+    const stage = stageOf(staleRead, 'corrected');
+    const refusal = stage.steps.find(({ text }) => text.includes('wrong version'))!;
+    expect(valueAt(boxIn(stage, 'zookeeper').servers[0]!.link!, refusal)?.text).toBe('the leader refuses');
+  });
+
   test('a sync waits on the cut link between its server and the leader', () => {
-    const link = boxIn(stageOf(staleRead, 'sync'), 'zookeeper').servers[2]!.link!;
+    const link = boxIn(stageOf(staleRead, 'sync'), 'zookeeper').servers[0]!.link!;
     expect([1600, 4000, 6000].map((atMs) => at(link, atMs)?.text)).toEqual([
       'network down',
       'sync is stuck',

@@ -114,9 +114,15 @@ function listingOf(program: Program, { words }: CodeCast): ProgramCode {
   return programCode(program) ?? describe(program, words);
 }
 
-/** A corrected machine has the id of the faulty one, without its suffix. */
+const replaced: Readonly<Record<string, string>> = {
+  saga: 'quorumAsWritten',
+  register: 'quorumAsWritten',
+  editor: 'clock',
+};
+
+/** Most corrected machines have the id of the faulty one, without its suffix. */
 function isVersionOf(original: ProgramCode, { main }: ProgramCode): boolean {
-  return [main, `${main}AsWritten`].includes(original.main);
+  return [main, `${main}AsWritten`, replaced[main]].includes(original.main);
 }
 
 function isSameCode(a: ProgramCode, b: ProgramCode): boolean {

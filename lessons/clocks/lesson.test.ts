@@ -143,6 +143,7 @@ test('the stage shows both clocks, and blames Bo’s stamp only if his write is 
       stage.steps.find(({ text }) => text.includes('“correction”'))!,
     ).join(' ');
   };
-  expect(atBosWrite('as-written')).toMatch(/Ana’s clock: 7\.0 s.*Bo’s clock: 3\.0 s.*Line 2 is at fault/);
+  expect(atBosWrite('as-written')).toMatch(/7\.0 s \(on time\).*3\.0 s \(4 s slow\).*Line 2 is at fault/);
   expect(atBosWrite('close')).not.toContain('at fault');
+  expect(atBosWrite('hybrid')).toMatch(/5 s \(seen\), 0 \(count\).*5 s \(seen\), 2 \(count\)/);
 });

@@ -137,6 +137,7 @@ export default lesson({
     'bank-begins': emits(account, 'work'),
     'first-timeout': enters('shop/retry', 'waiting'),
     'second-charge': { find: (trace) => chargesOf(trace)[1]?.step },
+    'message-lost': ({ kind }) => kind === 'lost',
     'late-answer': hears('shop/call', 'answered'),
     'last-charge': last(emits('bank/charges', 'charged')),
     'ana-is-told': enters('ana/asker', 'failed'),

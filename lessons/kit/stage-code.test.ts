@@ -48,13 +48,13 @@ test.each([
   ['lost-watch/only-watches', ['ana: onNewSession(setWatch); doesn’t read again']],
   // She uses an old price only while she is cut off.
   ['lost-watch/also-reads', []],
-  ['did-it-happen', ['shop: try: return charge(order) assumes retry is safe']],
+  ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
   ['did-it-happen/once', []],
   ['kazoo-retry', ['ana: retry = KazooRetry(deadline=0.5) only between tries']],
   ['kazoo-retry/each', []],
-  ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if not store.get(key): assumes I’m alone`)],
+  ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
   ['idempotency/lock', []],
-  ['idempotency/stored-failure', ['shop-1: store.set(key, result) stores a timeout, too']],
+  ['idempotency/stored-failure', ['shop-1: await store.set(key, result); stores a timeout, too']],
   ['timing-not-load', ['callers: limiter.acquire()  # 300 a minute assumes a free slot']],
   ['timing-not-load/spread', []],
   ['runs-twice', ['bo: for c in customers: bill(c) assumes I’m first']],
@@ -76,9 +76,9 @@ test.each([
   ['two-holders/corrected', ['lock.token', 'if (token < highest) return false;', 'highest = token;']],
   ['lost-watch/corrected', ['onNewSession(refresh);']],
   ['lost-watch/also-reads', ['onNewSession(refresh);']],
-  ['did-it-happen/corrected', ['key=order.id', 'if key in seen: return seen[key]']],
+  ['did-it-happen/corrected', ['{ key }', 'if (!claim(key)) return result(key);']],
   ['did-it-happen/patient', ['10']],
-  ['idempotency/claim', ['if store.claim(key):']],
+  ['idempotency/claim', ['if (!(await store.claim(key))) return;']],
 ])('%s changes %j', (name, expected) => {
   const lines = listingsOf(stageNamed(name)).flatMap(([, listing]) => listing.lines);
   const changes = lines.flatMap(({ text, changed }) => (changed ? [text.slice(...changed)] : []));

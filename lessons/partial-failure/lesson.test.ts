@@ -67,3 +67,11 @@ test.each([
   const second = stage.steps.findLast(({ text }) => text.includes('“undo”'))!;
   expect(describeStage(stage, second).find((box) => box.startsWith('The stock'))).toMatch(says);
 });
+
+test.each([
+  ['as-written', [null, 'real', 'phantom']],
+  ['corrected', [null, 'real', null]],
+])('in %s, the orders end up holding %j', (variant, books) => {
+  const cards = stageFor(lesson, runOf(lesson, variant)).boxes.filter((box) => box.kind === 'card');
+  expect(cards.map(({ book }) => book!.at(-1)![2])).toEqual(books);
+});

@@ -51,12 +51,12 @@ export function drawCard(scene: Scene, card: CardBox): void {
   if (inWire) drawPart(scene, inWire, roomInWire(scene, card.id));
 }
 
-/** Inside a wide card, and standing on a narrow one. */
+/** Inside a wide card, and under a narrow one. */
 function bookSpot({ x, y, width, height }: Box): Box {
-  const size = width < 200 ? 20 : Math.min(60, height - 14);
+  const size = width < 200 ? 20 : Math.min(52, height - 14);
   return {
     x: x + width - size * 0.7 - 10,
-    y: width < 200 ? y - size + 3 : y + (height - size) / 2,
+    y: width < 200 ? y + height + 1 : y + (height - size) / 2,
     width: size * 0.7,
     height: size,
   };

@@ -20,7 +20,8 @@ export function clockReadings({ offsetMs = 0, counters }: PartOf<'clock'>, now: 
 
 export function drawClock(scene: Scene, part: PartOf<'clock'>, room: Box): void {
   const { offsetMs, counters, phoned } = part;
-  const radius = offsetMs === undefined ? 0 : Math.min(room.height / 2 - 2, room.width / 5.2);
+  const radius =
+    offsetMs === undefined ? 0 : Math.min(room.height / 2 - 2, room.width / (counters.length > 0 ? 5.2 : 4.3));
   const [margin, [, y]] = [Math.max(0, room.width - 200) / 6, centreOf(room)];
   if (offsetMs !== undefined) drawFace(scene, [room.x + margin + radius, y], radius, offsetMs);
   const readings = clockReadings(part, scene.now);

@@ -31,7 +31,7 @@ function drawCopy(scene: Scene, { name, status, copy = [] }: StageServer, cell: 
   const tone = now?.tone === 'waits' ? 'waits' : held?.version ? 'holds' : 'done';
   const value = {
     text: held?.data ?? '',
-    short: held?.data.split(' ').at(-1),
+    short: held?.data.split(', ').at(-1)!.split(' ')[0],
     note: held && `version ${held.version}`,
   };
   drawThing(scene, 'disk', { ...value, tone }, { ...cell, height: cell.height - nameHeight });

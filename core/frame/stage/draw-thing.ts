@@ -9,7 +9,7 @@ export const things = {
   disk: { draw: drawDisk, width: 190, least: 24, height: 124 },
   parcel: { draw: drawParcel, width: 150, least: 24, height: 104 },
   phone: { draw: drawPhone, width: 104, least: 100, height: 184 },
-  key: { draw: drawKey, width: 124, least: 100, height: 124 },
+  key: { draw: drawKey, width: 190, least: 20, height: 124 },
 };
 
 export function drawThing(scene: Scene, on: StageThing, value: Status & { note?: string }, room: Box): void {
@@ -23,14 +23,15 @@ export function drawThing(scene: Scene, on: StageThing, value: Status & { note?:
   const sizes = value.text.length <= 3 ? [40, 28, 20] : [19, 16];
   const wrapped = (size: number) => wrapLines(value.text, width * 1.04, size);
   const fits = (size: number) =>
-    wrapped(size).length * size <= free && value.text.split(' ').every((word) => textWidth(word, size) <= width);
+    wrapped(size).length * (size + 2) <= free + 2 &&
+    value.text.split(' ').every((word) => textWidth(word, size) <= width);
   const size = sizes.find(fits) ?? 13;
   const lines = fits(size) ? wrapped(size) : [value.short ?? value.text];
-  const top = y - (lines.length * (size + 1) + noteHeight) / 2;
+  const top = y - (lines.length * (size + 2) + noteHeight) / 2;
   const lettering = { look: `strong ${value.tone === 'harm' ? 'harm' : 'ink'}`, size, width };
   for (const [row, text] of lines.entries())
-    writeFitting(scene, [text], [x, baseline(top + (row + 0.5) * (size + 1), size), 'middle'], lettering);
-  const noteY = top + lines.length * (size + 1) + noteHeight - 2;
+    writeFitting(scene, [text], [x, baseline(top + (row + 0.5) * (size + 2), size), 'middle'], lettering);
+  const noteY = top + lines.length * (size + 2) + noteHeight - 2;
   if (noteHeight > 0)
     writeFitting(scene, [value.note], [x, noteY, 'middle'], { look: 'ink', size: scene.plan.sizes.text, width });
 }
@@ -55,14 +56,16 @@ function drawParcel(pen: Pen, look: string, { x, y, width, height }: Box): Box {
 
 function drawPhone(pen: Pen, look: string, box: Box): Box {
   const screen = inset(box, 4, 14);
-  pen.rect('solid ink', box, 12);
+  pen.rect('grip', box, 12);
   pen.rect(look, screen, 3);
   return screen;
 }
 
 /** A key that isn't there is only an outline. */
 function drawKey(pen: Pen, look: string, box: Box): Box {
-  const [x, y, unit] = [box.x + 4, box.y + box.height / 4, (box.width - 8) / 20];
+  const isTall = box.height >= 100;
+  const unit = isTall ? Math.min(6, (box.width - 8) / 20) : Math.min(3.5, box.height / 9, box.width / 60);
+  const [x, y] = isTall ? [box.x + box.width / 2 - 10 * unit, box.y + box.height / 4] : [box.x, box.y + box.height / 2];
   const scaled = (...lengths: number[]) => lengths.map((length) => px(length * unit)).join(' ');
   const blade = scaled(11, 0, 1, 1, -1, 1, 0, 3, -2, 0, 0, -3, -1.5, 0, 0, 2, -2, 0, 0, -2, -5.5, 0);
   pen.path(
@@ -70,5 +73,6 @@ function drawKey(pen: Pen, look: string, box: Box): Box {
     `M${px(x + 8 * unit)} ${px(y - unit)}l${blade}a${scaled(4, 4)} 0 1 1 ${scaled(0, -2)}z`,
   );
   pen.dot('paper', [x + 3 * unit, y], unit);
+  if (!isTall) return { ...box, x: x + 20 * unit, width: box.width - 20 * unit };
   return { ...box, y: box.y + box.height / 2, height: box.height / 2 };
 }

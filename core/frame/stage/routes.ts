@@ -50,7 +50,7 @@ export function overlaps(session: StageSession, next: StageSession | undefined):
 export function serverCells(scene: Scene, { id, servers }: ZooKeeperBox): Box[] {
   const { sizes, isTight } = scene.plan;
   const [frame, rows] = [inset(frameOf(scene, id), sizes.padding, 0), zookeeperRows(sizes)];
-  const [above, below] = servers[0]?.copy ? (isTight ? [9, 4] : [16, 8]) : [0, 4];
+  const [above, below] = servers[0]?.copy ? (isTight ? [12, 3] : [16, 8]) : [0, 4];
   const height = (servers[0]?.copy ? frame.height - sizes.head : rows.servers) - above - below;
   return divide(
     { ...frame, y: frame.y + sizes.head + above, height },

@@ -8,24 +8,33 @@ import type { Cast, Member } from '../cast.ts';
 import { inputOf } from '../code/listing.ts';
 import { changesOf, latest, trackOf } from '../fold.ts';
 
-/** By the clock that orders writes: the parts of a stamp that it keeps. */
-const countersByClock: Readonly<Record<string, Record<string, (stamp: Stamp) => string | number>>> = {
-  lamport: { count: ({ lamport }) => lamport },
-  hybrid: { seen: ({ hybrid }) => formatDuration(hybrid.l), count: ({ hybrid }) => hybrid.c },
-};
+/** @returns the parts of a stamp that a kind of clock keeps. */
+function countersOf(
+  clock: string,
+  { actors, nameOf }: Cast,
+): [label: string, read: (stamp: Stamp) => string | number][] {
+  if (clock === 'lamport') return [['count', ({ lamport }) => lamport]];
+  if (clock === 'hybrid')
+    return [
+      ['seen', ({ hybrid }) => formatDuration(hybrid.l)],
+      ['count', ({ hybrid }) => hybrid.c],
+    ];
+  const nodes = clock === 'vector' ? Object.keys(actors).filter((id) => actors[id]!.machine.id === 'clock') : [];
+  return nodes.map((id) => [`by ${nameOf(id)}`, ({ vector }) => vector[id] ?? 0]);
+}
 
 /** Limitation: shows the offset that the clock starts with, and neither its drift nor later adjustments. */
-export function clockParts(feed: Feed, { actors }: Cast, { input, steps }: Member): StagePart[] {
+export function clockParts(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] {
   const { wall, phoned } = input as { wall?: WallClock } & Pick<PartOf<'clock'>, 'phoned'>;
   if (!wall) {
     const value = trackOf(feed, steps, ({ event }) => numberOf(event, 'version')?.toString(), '0');
     return [{ is: 'clock', counters: [{ label: 'last version seen', value }], phoned }];
   }
   const stamps = trackOf(feed, steps, ({ effects }) => effects[0]?.['stamp'] as Stamp | undefined);
-  const kept = countersByClock[textOf(inputOf(actors, 'stamped-store'), 'clock') ?? ''] ?? {};
-  const counters = Object.entries(kept).map(([label, read]) => ({
+  const clock = textOf(inputOf(cast.actors, 'stamped-store'), 'clock') ?? 'wall';
+  const counters = countersOf(clock, cast).map(([label, read]) => ({
     label,
     value: trackOf(feed, changesOf(stamps), () => String(read(latest(stamps)!)), '0'),
   }));
-  return [{ is: 'clock', offsetMs: wall.offsetMs, counters, phoned }];
+  return [{ is: 'clock', ...(['wall', 'hybrid'].includes(clock) && { offsetMs: wall.offsetMs }), counters, phoned }];
 }

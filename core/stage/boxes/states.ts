@@ -56,7 +56,8 @@ export function laneStatusOf(
     if (latest(condition)) return undefined;
     const span = latest(spans);
     if (!span?.says) return latest(fallback);
-    const { says, label } = span;
+    const { says } = span;
+    const label = span.label === says ? span.short : span.label;
     const isShortened = label !== undefined && label !== says && label.length <= longestShort && says.startsWith(label);
     const words = { text: says, ...(isShortened && { short: label }) };
     if (!span.wrong) return { ...words, tone: span.tone };

@@ -193,7 +193,7 @@ export function idempotencyCode(program: Program): Lines {
     },
     {
       text: hasLock ? 'unlock(key); reply()' : 'reply()',
-      js: 'return result;',
+      js: hasLock && 'return result;',
       at: hasLock ? [...at, 'keyLock:releasing'] : at,
       when: (step) => step.to === 'releasing' || emits(step, 'settled'),
     },

@@ -175,7 +175,8 @@ export function readerCode(program: Program): Lines {
     {
       text: [`${name} = zk.get("${path}")`, `${name} = zk.get(path)`],
       at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
-      values: knownValues(program, 'reader', path),
+      // Its own mark would make what it has read look stale.
+      ...(care !== 'marks' && { values: knownValues(program, 'reader', path) }),
       flaw: blame(true, flawNotes.staleRead),
     },
     care === 'readsUntilTold' && { text: `if ${name}.version < told: retry()`, at: ['reader:waiting'] },

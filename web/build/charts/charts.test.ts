@@ -145,7 +145,7 @@ test.each([
   ['lost-watch', 'only-watches', 'onNewSession(setWatch);', 'request ends'],
   ['orphan-lock', 'as-written', 'catch {}', 'delete works or fails'],
   ['registration', 'as-written', 'catch {}', 'gets NodeExists'],
-  ['did-it-happen', 'as-written', 'try: return charge(order)', 'time to retry'],
+  ['did-it-happen', 'as-written', 'await bank.charge(order);', 'time to retry'],
   ['timing-not-load', 'as-written', 'limiter.acquire()', 'turn comes'],
 ])('the chart of %s/%s blames “%s” and its arrow, but not in advance', (id, variant, code, label) => {
   const lesson = findLesson(lessons, id);
