@@ -20,7 +20,10 @@ function staged(lesson: Lesson, variant: string, knobs = {}) {
 test('the window shows the rate at which the breaker opens, and a fallback answers every call', () => {
   const { trace, at } = staged(breaker, 'fallback', { forMs: 20_000 });
   const opens = stepsOf(trace, 'breaker/breaker').find(({ to }) => to.startsWith('open'))!;
-  expect(at({ ...opens, seq: opens.seq - 1 })).toMatch(/window: 3\d% failed/);
+  const before = stepsOf(trace, 'breaker/breaker').findLast(
+    ({ seq, event }) => seq < opens.seq && event.type === 'settled',
+  )!;
+  expect(at(before)).toMatch(/window: 3\d% failed/);
   expect(at(opens)).toMatch(/window: 4[0-2]% failed/);
   const [, fresh, cached] = /(\d+) answered; 0 failed; (\d+) cached/.exec(at(instantAt(30_000)))!;
   expect(Number(fresh) + Number(cached)).toBe(100);
