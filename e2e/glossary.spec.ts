@@ -40,3 +40,36 @@ test(
     await expect(crossed).toHaveText(['The network is reliable.', 'The network is secure.']);
   },
 );
+
+test('each fallacy’s switch breaks its system', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('fallacies.html');
+  const symptoms = {
+    'Cut the wire': /12 of 12 threads busy/,
+    'Move the service far away': /1[12] of 12 threads busy/,
+    'Send ten times the bytes': /\d\d in the queue/,
+    'Let a stranger in': /^(?!.*\/ana)/,
+    'Replace the server': /12 of 12 threads busy/,
+    'Let another team cap timeouts': /has expired/,
+    'Count the time for decoding': /([5-9]|\d\d) in the queue/,
+    'Give Bo another library': /^(?!.*\/bo).*\/ana/,
+  };
+  for (const [name, symptom] of Object.entries(symptoms)) {
+    const item = page.getByRole('listitem').filter({ hasText: name });
+    await item.scrollIntoViewIfNeeded();
+    await expect(item.getByRole('img'), name).not.toHaveAccessibleName(symptom);
+    await item.getByRole('switch').click();
+    await expect(item.getByRole('img'), name).toHaveAccessibleName(symptom);
+  }
+});
+
+test('only a fallacy on screen runs, and it can be paused', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto('fallacies.html');
+  const items = page.getByRole('listitem').filter({ has: page.getByRole('switch') });
+  await items.first().getByRole('switch').click();
+  await expect(items.first().getByRole('img')).toHaveAccessibleName(/([89]|1\d) of 12 threads busy/);
+  await items.first().getByRole('button', { name: 'Pause' }).click();
+  await expect(items.first().getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(items.last().getByRole('img')).toHaveCount(0);
+});

@@ -132,11 +132,12 @@ function tierOf(machines: readonly string[]): Tier {
   return machines.every((id) => atStake.has(id)) ? 'below' : 'code';
 }
 
-/** Those that the cast doesn't list keep their order, after the others. */
+/** Those that the cast doesn't list keep their order, after the others. A limiter comes before what it guards. */
 function inCastOrder<P extends Player>(players: P[], { boxes = [] }: Cast): P[] {
   const places = new Map(boxes.map(({ id }, index) => [id, index]));
   const placeOf = ({ id }: Player) => places.get(id) ?? places.get(pluralOf(id)) ?? boxes.length;
-  return players.sort((a, b) => placeOf(a) - placeOf(b));
+  const isGate = ({ machines }: Player) => Number(machines.every((id) => limiters.has(id)));
+  return players.sort((a, b) => placeOf(a) - placeOf(b) || isGate(b) - isGate(a));
 }
 
 function zookeeperOf({ servers = 1 }: Cast, players: readonly Player[]): BoxRole[] {

@@ -55,13 +55,13 @@ test.each([
   ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
   ['idempotency/lock', []],
   ['idempotency/stored-failure', ['shop-1: await store.set(key, result); stores a timeout, too']],
-  ['timing-not-load', ['callers: limiter.acquire()  # 300 a minute assumes a free slot']],
+  ['timing-not-load', ['callers: await limiter.acquire(); assumes a free slot']],
   ['timing-not-load/spread', []],
-  ['runs-twice', ['bo: for c in customers: bill(c) assumes I’m first']],
+  ['runs-twice', ['bo: await bill(c); assumes I’m first']],
   ['runs-twice/corrected', []],
   ['orphan-lock', ['bo: catch {} // it’s ephemeral assumes it’s gone']],
   ['orphan-lock/corrected', []],
-  ['timing-not-load/local', ['callers: semaphore.acquire()  # 5 per process counts one process']],
+  ['timing-not-load/local', ['callers: await local.acquire(); // 5 per process counts one process']],
   ['retry-storm', ['app', 'framework'].map((id) => `${id}: for attempt in range(3): retries the retries`)],
 ])('%s blames %j', (name, expected) => {
   const blamed = listingsOf(stageNamed(name)).flatMap(([id, { lines, blame }]) =>

@@ -65,6 +65,8 @@ export default lesson({
   question: 'Two replicas, one lock, one nightly job. How often does it run?',
   path: 'Locks and sessions',
   language: 'javascript',
+  minutes: 6,
+  scene: { sessions: ['ana'] },
   knobs: {
     lateMs: ms('Bo starts later by', 300, { min: 0, max: 60_000, step: 100 }),
     jobMs: ms('The job takes', 1000, { min: 200, max: 5000, step: 200 }),

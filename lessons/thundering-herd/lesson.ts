@@ -2,14 +2,13 @@ import { entered, stepsWith } from '../../core/facts/steps.ts';
 import { reached } from '../../core/check/verdict.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { citedBy } from '../kit/story/events.ts';
+import { citedBy, withKnobs } from '../kit/story/events.ts';
 import { allBusyMs, endMs, type Idling, pool, starts, tasks } from './cast.ts';
 import { fewClaimsFail, newTaskTaken, shopIsServed, neighbours, taskClaims } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { load, shopFront, workers } from './lanes.ts';
 
 const asWritten: Idling = { whenIdle: 'sleeps', jitters: false };
-const shopFails = citedBy(shopIsServed);
 
 export default lesson({
   id: 'thundering-herd',
@@ -35,12 +34,11 @@ export default lesson({
   endMs,
   events: {
     'a-task-ends': (record) => entered(record, 'worker', 'working.finishing'),
-    'fails-with-none-left': {
-      find: (trace) => (trace.header.knobs['longTasks'] === 0 ? shopFails.find(trace) : undefined),
-    },
+    'a-worker-wakes': withKnobs(
+      (record, { newTaskAtMs }) => record.atMs > newTaskAtMs! && entered(record, 'worker', 'seeking'),
+    ),
     'a-claim-fails': { find: (trace) => stepsWith(trace, 'missed')[0] },
-    'new-task-is-late': citedBy(newTaskTaken(3000)),
-    'the-shop-fails': shopFails,
+    'the-shop-fails': citedBy(shopIsServed),
   },
   axisMs: [allBusyMs, endMs],
   lanes: [workers, load, shopFront],

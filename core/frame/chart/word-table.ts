@@ -287,9 +287,9 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     shorts: { drawing: 'jitter', backingOff: 'backoff' },
     states: { ...retryStates, backingOff: 'waits to try again', leaving: 'passes its turn on' },
     fixes: {
-      'semaphore.acquire': {
+      semaphore: {
         arrow: 'waiting>calling',
-        words: 'gives a turn only when a slot is free, so the retry loop is gone',
+        words: 'gives a turn only when a slot is free, so nobody has to retry',
       },
     },
     flaws: {

@@ -6,7 +6,7 @@ import { drawCaption, winding } from './draw-work.ts';
 import { markOf } from './pen.ts';
 import { stack } from './plan-across.ts';
 import { divide } from './plan.ts';
-import { boxesOfKind, centreOf, type Scene } from './scene.ts';
+import { boxesOfKind, centreOf, isAlive, type Scene } from './scene.ts';
 import type { PartOf, StagePool } from './stage.ts';
 import { valueAt } from './track.ts';
 
@@ -14,7 +14,8 @@ import { valueAt } from './track.ts';
 const places = 24;
 
 /** A square for each task, which is green once claimed, and the queue. A neighbour's request bears its mark. */
-export function drawPool(scene: Scene, pool: StagePool, room: Box): void {
+export function drawPool(scene: Scene, whole: StagePool, room: Box): void {
+  const pool = withoutTravelling(scene, whole);
   const { pen, now } = scene;
   if (!pool.tasks) return drawRequests(scene, pool, drawCaption(scene, room, poolWords(pool, now), 'ink', true));
   const rooms = scene.plan.isAcross ? stack(room, [1, 2.4], 4) : divide(room, [1, 1], 4);
@@ -37,6 +38,14 @@ function drawRequests({ pen, now, stage }: Scene, pool: StagePool, hall: Box): v
   for (let nth = 0; nth < queue.length; nth++)
     if (queue[nth] === 'w') pen.dot('fill calls', spot(nth), Math.min(7, pitch * 0.3));
     else pen.mark(markOf(stage, boxesOfKind(stage, 'panel')[0]!.id), spot(nth), Math.min(12, pitch * 0.5));
+}
+
+/** In continuous time, a request joins the queue when its flight ends. */
+function withoutTravelling({ stage: { clock, flights = [] }, now }: Scene, pool: StagePool): StagePool {
+  if (!clock || !pool.queue) return pool;
+  const queue = valueAt(pool.queue, now) ?? '';
+  const { length } = flights.filter((flight) => !flight.isReply && flight.to && isAlive(flight, now));
+  return { ...pool, queue: [[0, 0, queue.slice(0, Math.max(0, queue.length - length))]] };
 }
 
 export function drawOutcomes({ pen, now }: Scene, { latest }: PartOf<'outcomes'>, room: Box): void {

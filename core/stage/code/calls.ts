@@ -39,7 +39,7 @@ export function callerCode(program: Program): Lines {
   const model = program.nounOf('model');
   const at = ['caller:waiting'];
   const permits = numberOf(inputOf(program.own, 'lock'), 'permits');
-  const shared = `const turn = await zk.${permits === 1 ? 'lock(path)' : `semaphore(path, ${permits})`};`;
+  const shared = `turn = await zk.${permits === 1 ? 'lock(path)' : `semaphore(path, ${permits})`};`;
   const wait = (unit: (ms: number) => string, random: string) => {
     if (jitterCapMs === undefined) return unit(retryMs);
     return jitterCapMs > retryMs
@@ -52,13 +52,13 @@ export function callerCode(program: Program): Lines {
     gate === 'lock' && {
       ...(localSemaphoreLine(program) ?? {
         text: acquireText(program, lock),
-        js: [shared, shared.replace('path', 'p')],
+        js: shared,
       }),
       at,
     },
     {
       text: [`while ${model}.call() == REFUSED:`, 'while call() == REFUSED:'],
-      js: `while ((await ${model}.call()).refused) {`,
+      js: `while ((await ${model}.call()).refused)${tries ? ' {' : ''}`,
       at: ['caller:calling'],
     },
     tries !== undefined && {
@@ -71,7 +71,7 @@ export function callerCode(program: Program): Lines {
       js: `  await sleep(${wait(String, 'Math.random()')});`,
       at: states('caller', 'drawing backingOff'),
     },
-    program.language === 'javascript' && { text: '}' },
+    program.language === 'javascript' && tries !== undefined && { text: '}' },
     gate === 'lock' && {
       text: releaseText(program, lock),
       js: permits ? 'await turn.release();' : 'local.release();',

@@ -37,7 +37,7 @@ export function streamOf(
   transfers: readonly Transfer[],
   speed: number,
 ): Pick<Stage, 'clock' | 'flights'> {
-  const all = exchangesOf(stage, transfers);
+  const all = exchangesOf(stage, transfers).map((exchange) => (hasPool(stage) ? upToQueue(exchange) : exchange));
   const requests = all.map(({ first }) => first).filter(({ kind }) => kind !== 'heartbeat');
   const isBusy = stage.wires.some((_, index) => requests.filter(({ wire }) => wire === index).length > mostOnQuietWire);
   const clock = clockOf(isBusy ? waitsOf(stage, all, speed) : nameFlights(stage, all).flatMap(slowdownFor), speed);
@@ -74,6 +74,21 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
     return { first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' };
   });
+}
+
+const hasPool = ({ boxes }: Pick<Stage, 'boxes'>): boolean => boxes.some((box) => box.kind === 'zookeeper' && box.pool);
+
+/** A request's flight ends at the queue that is drawn, and takes as long as its answer. The answers would hide the requests. */
+function upToQueue(exchange: Exchange): Exchange {
+  const { first, reply } = exchange;
+  if (first.to && reply?.to) first.to.atMs = Math.min(first.to.atMs, first.from.atMs + reply.to.atMs - reply.from.atMs);
+  return { ...exchange, reply: undefined };
+}
+
+/** In slow motion, the clock waits for a watch's news, and again for the request that it prompts. */
+function wakeUpFor({ isReply, from, to }: StageFlight): Slowdown[] {
+  if (!isReply || !to) return [];
+  return [from, to].map(({ atMs }) => ({ fromMs: atMs, toMs: atMs + to.atMs - from.atMs, lastsMs: 1.5 * flightMs }));
 }
 
 /** Leaves out calls that would be drawn on top of the one before, unless they fail. */
@@ -137,10 +152,12 @@ function waitsOf({ boxes, steps, flights = [] }: Stage, exchanges: readonly Exch
     .flatMap((box) => (box.kind === 'card' ? box.parts : []))
     .flatMap((part) => (part.is === 'breaker' ? part.state : []));
   return [
-    ...burstsOf(
-      flights.filter(({ kind }) => kind !== 'heartbeat'),
-      speed,
-    ),
+    ...(speed < 1 && hasPool({ boxes })
+      ? calls.flatMap(wakeUpFor)
+      : burstsOf(
+          flights.filter(({ kind }) => kind !== 'heartbeat'),
+          speed,
+        )),
     ...[0, ...switches.map(([atMs]) => atMs)].map((atMs) => waitAt(atMs, 2 * flightMs)),
     ...steps.filter(({ isFault }) => isFault).map(({ atMs }) => waitAt(atMs, flightMs)),
   ];

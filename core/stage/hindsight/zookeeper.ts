@@ -84,7 +84,8 @@ function reviseZnodes(box: ZooKeeperBox, run: Run, roles: readonly BoxRole[], li
   const hasSiblings = inLine.length > 0 || drawn.some(({ path }) => path !== drawn[0]!.path);
   if (another === undefined && parent !== '/' && hasSiblings) box.parent = parent;
   else delete box.parent;
-  for (const znode of drawn) znode.name = znodeName(znode.path, box.parent);
+  for (const znode of drawn)
+    znode.name = znodeName(znode.path, run.scene && isInLine(znode) ? parentOf(znode.path) : box.parent);
   for (const znode of drawn.filter(isOf('card'))) markLeftBehind(znode, run, byStart.get(znode.from)!, lives);
   // Beside a crowd's line, there is no room for counts.
   const counts = areMany && !inLine.some(isOf('crowd')) ? childCounts(others) : [];

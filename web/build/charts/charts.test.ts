@@ -146,7 +146,7 @@ test.each([
   ['orphan-lock', 'as-written', 'catch {}', 'delete works or fails'],
   ['registration', 'as-written', 'catch {}', 'gets NodeExists'],
   ['did-it-happen', 'as-written', 'await bank.charge(order);', 'time to retry'],
-  ['timing-not-load', 'as-written', 'limiter.acquire()', 'turn comes'],
+  ['timing-not-load', 'as-written', 'await limiter.acquire();', 'turn comes'],
 ])('the chart of %s/%s blames “%s” and its arrow, but not in advance', (id, variant, code, label) => {
   const lesson = findLesson(lessons, id);
   const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, variant)));
