@@ -18,8 +18,14 @@ export function stageFor(lesson: Model, trace: Trace): Stage {
 }
 
 /** @returns a stage with the same boxes and parts as the lesson's other runs. With a `speed`, it plays in continuous time. */
-export function storyStage(lesson: Lesson, trace: Trace, { speed }: { speed?: number | undefined } = {}): Stage {
+export function storyStage(
+  lesson: Lesson,
+  trace: Trace,
+  { speed, ghost }: { speed?: number | undefined; ghost?: Trace | undefined } = {},
+): Stage {
   const run = { ...stagedRun(lesson, trace), scene: { sessions: sessionsAtRisk(lesson), ...lesson.scene } };
+  // Lines are marked where they differ from the run that it is compared with.
+  if (ghost) run.baseline = actorsIn(lesson, ghost);
   return { ...(speed === undefined ? stageOf(run) : streamingStage(run, speed)), isStory: true };
 }
 

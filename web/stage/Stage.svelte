@@ -5,10 +5,9 @@
   import { drawGhost, ghostReadings } from '../../core/frame/stage/draw-ghost.ts';
   import { hasChart } from '../../core/frame/stage/has-chart.ts';
   import { pictureOf } from '../../core/frame/stage/picture.ts';
-  import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
+  import { planStage } from '../../core/frame/stage/plan.ts';
   import { momentOf, type StagePosition } from '../../core/frame/stage/playback.ts';
   import type { Stage, StageBox, StageMessage } from '../../core/frame/stage/stage.ts';
-  import Shapes from '../figure/Shapes.svelte';
   import { createPainter } from './painter.ts';
 
   export interface StageProps {
@@ -47,8 +46,6 @@
   /** In rows, a store would list its code in its own box. */
   const withoutCode = (box: StageBox) => (box.kind === 'panel' ? { ...box, listing: undefined } : box);
   const stage = $derived(code ? given : { ...given, boxes: given.boxes.map(withoutCode) });
-  /** Until the space is measured, as in a prerendered page, both are drawn and a media query picks one. */
-  const assumedSizes = { wide: { width: 752, height: 519 }, narrow: { width: 328, height: 315 } };
   const paint = createPainter();
   let root: HTMLElement;
   let [width, height] = $state([0, 0]);
@@ -110,13 +107,6 @@
   }
 </script>
 
-{#snippet assumed(name: string, size: StageSize)}
-  {@const assumedPlan = planStage(stage, size, { chart, code })}
-  <svg class={name} viewBox="0 0 {size.width} {assumedPlan.height}" aria-hidden="true">
-    <Shapes shapes={pictureOf(stage, assumedPlan, position, open).shapes} />
-  </svg>
-{/snippet}
-
 <div class="stage-view" bind:this={root} bind:clientWidth={width} bind:clientHeight={height}>
   {#if plan && picture}
     <div
@@ -168,9 +158,6 @@
         {/each}
       {/if}
     </div>
-  {:else}
-    {@render assumed('wide', assumedSizes.wide)}
-    {@render assumed('narrow', assumedSizes.narrow)}
   {/if}
   <ul class="unseen" aria-label="On the stage">
     {#each describeStage(stage, now) as sentence, i (i)}<li>{sentence}</li>{/each}
@@ -204,17 +191,6 @@
     overflow: visible;
     /* The buttons over it take the presses, so the browser needn't hit-test every shape. */
     pointer-events: none;
-  }
-  .narrow {
-    display: none;
-  }
-  @media (max-width: 600px) {
-    .wide {
-      display: none;
-    }
-    .narrow {
-      display: block;
-    }
   }
   .sheet > button,
   .chart {

@@ -38,18 +38,3 @@ export function seenOf(lesson: string, beats: BeatNumbers<number | string>): num
 export function markSeen(lesson: string, beats: BeatNumbers<number | string>, at: number): void {
   if (at + 1 > seenOf(lesson, beats)) writeStored(`seen:${lesson}/story`, String(beats[at]?.[0]));
 }
-
-/**
- * Caches a value for as long as the tab is open, so that it survives following a link and coming back.
- * @param source what the value was computed from. A new release of the site may change it, which invalidates the value.
- */
-export function cacheInTab(key: string, source: unknown, value: unknown): void {
-  tryStorage(() => sessionStorage.setItem(prefix + key, JSON.stringify({ source: JSON.stringify(source), value })));
-}
-
-// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows what it stored
-export function readFromTab<T>(key: string, source: unknown): T | undefined {
-  const read = () => JSON.parse(sessionStorage.getItem(prefix + key) ?? '{}') as { source?: string; value?: T };
-  const found = tryStorage(read);
-  return found?.source === JSON.stringify(source) ? found.value : undefined;
-}

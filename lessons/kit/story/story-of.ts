@@ -144,6 +144,8 @@ function staging(context: Context, text: BeatText) {
   );
   const { trace } = runIn(context);
   for (const item of text.items) attempt(item.line, undefined, () => addItem(context, item));
+  // The page shows the first sentence before it has a run.
+  if (text.number === 0) for (const stop of script.stops) stop.html = runIn(context).fill(stop.html);
   const momentOf = ({ line, text }: Located) =>
     attempt(line, 0, () => inAnyRun(context, {}, (run) => run.find(text).atMs));
   if (from) script.fromMs = momentOf(from);

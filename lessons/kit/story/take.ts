@@ -49,16 +49,17 @@ const simulatorOf = (lesson: Lesson): StorySimulator =>
 
 export function takeOf(lesson: Lesson, script: BeatScript, pick: ReaderPick, simulate = simulatorOf(lesson)): Take {
   const words = takeWords(lesson, script, pick, simulate);
-  const drawn = (trace: Trace, axisMs: number | undefined) => ({
-    stage: storyStage(lesson, trace, { speed: script.speed }),
+  const drawn = (trace: Trace, axisMs: number | undefined, ghost?: Trace) => ({
+    stage: storyStage(lesson, trace, { speed: script.speed, ghost }),
     figure: withLanes(draw(lesson, trace, axisMs), script.lanes),
   });
-  const own = drawn(simulate(words.variant, words.knobs), script.axisMs);
-  const { ghost = words.variant } = script;
+  const { ghost: other = words.variant } = script;
+  const ghost = other === words.variant ? undefined : simulate(other, words.knobs);
+  const own = drawn(simulate(words.variant, words.knobs), script.axisMs, ghost);
   return {
     ...words,
     ...own,
-    ghost: ghost === words.variant ? undefined : drawn(simulate(ghost, words.knobs), own.figure.endMs),
+    ghost: ghost && drawn(ghost, own.figure.endMs),
     text: textForKnobs(lesson, words.knobs),
   };
 }

@@ -22,7 +22,7 @@
   <h1>{title}</h1>
   {#if course}<a class="course link" href={course.href}><span>Course: {course.label}</span></a>
   {:else if primer}<a class="course link" href="./{primer.id}.html"><span>Primer: {primer.title}</span></a>{/if}
-  <a class="explore" href={explore}>Explore this run</a>
+  <a class="explore" href={explore} aria-label="Explore this run">Explore<span>&nbsp;this run</span></a>
   {#if page}<a class="whole" href={page}>One page</a>{/if}
   <button type="button" id="search">Search</button>
   <button type="button" id="theme"><span class="to-dark">Dark</span><span class="to-light">Light</span></button>
@@ -55,7 +55,7 @@
       white-space: nowrap;
     }
     .course,
-    .whole {
+    .explore:has(+ .whole) span {
       display: none;
     }
     h1 {

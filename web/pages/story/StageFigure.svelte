@@ -3,8 +3,6 @@
   import { hasChart } from '../../../core/frame/stage/has-chart.ts';
   import { stageLooks } from '../../../core/frame/stage/looks.ts';
   import { frameClock } from '../../live/frame-clock.ts';
-  import Stage from '../../stage/Stage.svelte';
-  import StoryStrip from '../../stage/StoryStrip.svelte';
   import type { BeatPlayer } from './beat-player.svelte.ts';
   import Prose from './Prose.svelte';
   import StepButtons from './StepButtons.svelte';
@@ -38,7 +36,7 @@
 
   function run(element: Element): (() => void) | undefined {
     const own = player.playback;
-    return own?.isPlaying ? frameClock(element, (elapsedMs) => own.tick(elapsedMs)) : undefined;
+    return later && own?.isPlaying ? frameClock(element, (elapsedMs) => own.tick(elapsedMs)) : undefined;
   }
 
   function onkeydown(event: KeyboardEvent): void {
@@ -52,16 +50,18 @@
   class="figure stack"
   data-variant={take?.variant}
   data-at-ms={playback && Math.round(playback.atMs)}
-  aria-busy={!player.failure && (player.isLoading || player.playback?.isPlaying !== false)}
+  aria-busy={!player.failure && (!later || player.isLoading || player.playback?.isPlaying !== false)}
   {@attach run}
 >
   <svelte:element this={"style"}>{stageLooks}</svelte:element>
-  {#if !playback || !take}
-    {#if poster}<Prose html={poster} />{:else if !player.failure}<p class="muted">Starting the run…</p>{/if}
+  {#if poster && (!playback || !later)}
+    <div class="poster"><Prose html={poster} /></div>
+  {:else if !playback || !take || !later}
+    {#if !player.failure}<p class="muted">Starting the run…</p>{/if}
   {:else if beat.tree && playback.cursorMs === playback.endMs}
     <Prose html={beat.tree} />
   {:else}
-    <Stage
+    <later.Stage
       stage={take.stage}
       position={playback.pacing.positionAt(playback.cursorMs)}
       ghost={take.ghost?.stage}
@@ -96,11 +96,11 @@
 </div>
 <!-- svelte-ignore a11y_no_static_element_interactions -->
 <div class="timeline stack" class:large={beat.show === 'timeline'} {onkeydown}>
-  {#if playback && take && beat.number !== 0}
-    {#if beat.show === 'timeline' && later}
+  {#if later && playback && take && beat.number !== 0}
+    {#if beat.show === 'timeline'}
       <later.Figure figure={take.figure} title="The run so far" nowMs={playback.atMs} showsNow />
     {:else}
-      <StoryStrip
+      <later.StoryStrip
         figure={take.figure}
         ghost={take.ghost?.figure}
         nowMs={playback.atMs}
@@ -115,6 +115,22 @@
     position: relative;
     grid-area: figure;
     min-width: 0;
+  }
+  .poster :global(svg) {
+    position: absolute;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+  }
+  @media (min-width: 601px) {
+    .poster :global(.narrow) {
+      display: none;
+    }
+  }
+  @media (max-width: 600px) {
+    .poster :global(.wide) {
+      display: none;
+    }
   }
   .muted {
     margin: auto;

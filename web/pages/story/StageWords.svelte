@@ -15,7 +15,10 @@
   }
   const { player, earlier, children }: Props = $props();
   const { beat, playback, isLoading, isTouched } = $derived(player);
-  const told = $derived(playback && !isLoading ? playback.take.stops.slice(0, playback.begun) : []);
+  const told = $derived.by(() => {
+    if (playback?.begun && !isLoading) return playback.take.stops.slice(0, playback.begun);
+    return beat.number === 0 ? beat.script.stops.slice(0, 1) : [];
+  });
   const step = $derived(playback?.isManual ? playback.pacing.captionAt(playback.cursorMs) : '');
 </script>
 
@@ -29,7 +32,7 @@
   <div class="intro" class:read={told.length > (isTouched ? 0 : 1)}><Prose html={beat.html} /></div>
   <ol class="told">
     {#each told as { html }, at (`${at} ${html}`)}
-      <li aria-current={at === playback?.segment ? 'step' : undefined}><Prose {html} /></li>
+      <li aria-current={at === Math.max(0, playback?.segment ?? 0) ? 'step' : undefined}><Prose {html} /></li>
     {/each}
   </ol>
   {#if step}<p class="step">{step}</p>{/if}

@@ -6,7 +6,7 @@ import StoryPage from './StoryPage.svelte';
 const [data, first] = ['story', 'first'].map((id) => document.getElementById(id));
 if (!data || !first) throw new Error('story.html has no #story or no #first');
 const story = parseStory(data.textContent);
-const poster = first.hidden ? undefined : first.querySelector('.stage-view')?.outerHTML;
+const poster = first.hidden ? undefined : first.querySelector('.poster')?.innerHTML;
 // Replaces the prerendered HTML within one task, so nothing flickers.
 first.remove();
 mount(StoryPage, { target: document.body, props: { story, poster, hash: location.hash } });
