@@ -25,7 +25,7 @@ for (const { id } of lessons)
       for (const size of page.viewportSize()!.width === laptop.width ? [laptop, phone] : [phone, laptop]) {
         await page.setViewportSize(size);
         for (const defect of defectsOn(await readScreen(page)).map((found) => `${size.width} px: ${found}`))
-          if (!defects.has(defect)) defects.set(defect, `${new URL(page.url()).hash} stop ${stop}, ${defect}`);
+          if (!defects.has(defect)) defects.set(defect, `${new URL(page.url()).hash || '#0'} stop ${stop}, ${defect}`);
       }
     }
 

@@ -35,12 +35,15 @@ export function readScreen(page: Page): Promise<Screen> {
       return { left, right, top, bottom, isClipped };
     }
 
+    const isOnlySpoken = (element: Element | null): boolean =>
+      element !== null && (getComputedStyle(element).clipPath === 'inset(50%)' || isOnlySpoken(element.parentElement));
+
     const [labels, words] = [[] as ScreenLabel[], [] as string[]];
     const [walker, range] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), new Range()];
     while (walker.nextNode()) {
       const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
       // The previous beat's sentences give way where there is no room.
-      if (text === '' || parent.closest('.unseen, .earlier, textarea')) continue;
+      if (text === '' || parent.closest('.earlier, textarea') || isOnlySpoken(parent)) continue;
       if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       range.selectNode(walker.currentNode);
       const lines = [...range.getClientRects()].filter(({ width }) => width > 0);
