@@ -35,7 +35,6 @@ export interface Lesson extends Model {
     inTime?: Check;
     outcomes?: Outcomes | undefined;
     takes: Check | undefined;
-    harm: Check | undefined;
     danger: Danger<string>;
     map?: DangerMap;
     calm: Knobs;
@@ -164,8 +163,6 @@ interface LessonParts<K extends string, C extends string>
   outcomes?: Outcomes;
   /** A cost in which the remedies differ, such as duration or refusals. The page shows the median of the fifty runs. */
   takes?: Check;
-  /** Measures how much harm a run did, where pass or fail would hide that. It sets the height of the run's bar. */
-  harm?: Check;
   /** The knobs that vary between the fifty runs. Runs are sorted by the first, then by the second, and so on. */
   danger: Danger<NoInfer<K>>;
   /** Plots every start and duration of one fault, where that shows more than fifty runs do. */
@@ -209,7 +206,6 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
       ...(parts.inTime && { inTime: parts.inTime }),
       outcomes: parts.outcomes,
       takes: parts.takes,
-      harm: parts.harm,
       danger: parts.danger,
       ...(parts.map && { map: parts.map }),
       calm: parts.calm as Knobs,

@@ -43,21 +43,6 @@ export function answersAgain(asker: string, model: string, withinMs: number): Ch
   };
 }
 
-/** Every question that is asked after the model has recovered is answered in time. Measures the share that is not. */
-export function noneLostAfterwards(asker: string, model: string): Check {
-  return (trace) => {
-    const well = wellAgain(trace, model);
-    if (!well || !isComplete(trace)) return { verdict: 'unknown', why: 'the model never gets well' };
-    const lastMs = judgedUntilMs(trace);
-    const calls = requestsIn(stepsOf(trace, asker)).filter(({ fromMs }) => fromMs >= well.atMs && fromMs < lastMs);
-    const lost = calls.filter((call) => !isAnswered(call) || call.toMs - call.fromMs > inTimeMs);
-    const found = { measured: Math.round((100 * lost.length) / Math.max(1, calls.length)), expected: 0, unit: '%' };
-    if (lost.length === 0) return { verdict: 'holds', ...found };
-    const why = `${lost.length} of ${calls.length} later questions get no answer in time`;
-    return { verdict: 'broken', why, records: [well.seq], ...found };
-  };
-}
-
 /**
  * @returns the record at which the model recovered: its slowdown or the last fault of its process ended, whichever is
  * later. Undefined if it never does.

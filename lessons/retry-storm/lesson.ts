@@ -8,15 +8,7 @@ import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';
 import { load, slowness } from './lanes.ts';
-import {
-  answersAgain,
-  callsForOne,
-  noneForNobody,
-  noneLostAfterwards,
-  fewRepeats,
-  storm,
-  recoveryMs,
-} from './checks.ts';
+import { answersAgain, callsForOne, noneForNobody, fewRepeats, storm, recoveryMs } from './checks.ts';
 
 const knobs = {
   tries: count('Tries of each layer', 3, { min: 1, max: 4 }, 'tries'),
@@ -175,7 +167,6 @@ expect the model never recovers`,
   },
   outcome: [storm],
   goal: 'gets-up',
-  harm: noneLostAfterwards('users/client', 'the-model'),
   claims: {
     multiply: {
       statement: 'Three layers with three tries each make 27 calls for one question.',

@@ -83,7 +83,6 @@ export default lesson({
   calm: { poolSize: 4, longTasks: 3 },
   outcome: [neighbours, taskClaims],
   goal: 'shop-is-served',
-  harm: shopIsServed,
   inTime: newTaskTaken(3000),
   claims: {
     'many-fail': {

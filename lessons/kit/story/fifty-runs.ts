@@ -43,8 +43,6 @@ export interface GradedRun {
   atMs: number;
   /** What else the lesson compares: the run's duration, or the number of refusals. */
   cost?: Amount | undefined;
-  /** How much harm it did, if the lesson measures that. */
-  harm?: Amount | undefined;
 }
 
 export interface Amount {
@@ -66,8 +64,8 @@ export function* gradedRuns(lesson: Lesson, variant: Variant, runs: number): Gen
   for (const { seed, danger } of dangers) {
     const trace = play(lesson, choicesOf(lesson, variant, danger, seed));
     const ending = endingOf(lesson, trace);
-    const [cost, harm] = [lesson.story.takes, lesson.story.harm].map((check) => amountBy(check, trace));
-    yield { seed, knobs: danger, danger: danger[names[0]!]!, ...ending, cost, harm };
+    const cost = amountBy(lesson.story.takes, trace);
+    yield { seed, knobs: danger, danger: danger[names[0]!]!, ...ending, cost };
   }
 }
 

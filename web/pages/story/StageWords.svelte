@@ -43,7 +43,7 @@
   .earlier {
     display: flex;
     flex-flow: column-reverse wrap;
-    max-height: 6rem;
+    max-height: 4rem;
     overflow: hidden;
     color: var(--soft);
     font-size: max(14px, 0.72rem);

@@ -1,3 +1,4 @@
+import { escaped } from '../../../core/text/escaped.ts';
 import type { Choice, EarlierQuestion, Story } from '../../../lessons/kit/story/story.ts';
 import { idOfChoice } from '../../../lessons/kit/story/markdown.ts';
 import { writeStored, readStored } from '../../storage/storage.ts';
@@ -28,11 +29,11 @@ export function createAnswer({ id, beats, earlier }: Story) {
     },
     /** The story's reply; for a reader who wasn't sure, the right answer. */
     get reply(): ChoiceReply | null {
-      const choice = ask?.choices.find(({ text, right }) => (chosen === notSure ? right : text === chosen));
-      if (!choice) return null;
-      return chosen === notSure
-        ? { lead: `The answer: ${choice.text}`, reply: choice.reply, right: true }
-        : replyTo(choice);
+      const [choice, correct] = [choices.find(({ text }) => text === chosen), choices.find(({ right }) => right)];
+      if (chosen === null || !correct) return null;
+      return choice
+        ? replyTo(choice, correct)
+        : { lead: `The answer: ${correct.text}`, reply: correct.reply, right: true };
     },
     choose(answer: string): void {
       chosen = answer;
@@ -43,8 +44,10 @@ export function createAnswer({ id, beats, earlier }: Story) {
 
 type ChoiceReply = Pick<Choice, 'reply' | 'right'> & { lead: string };
 
-export function replyTo({ text, reply, right }: Choice): ChoiceReply {
-  return { lead: `You said: ${text}`, reply: `${right ? 'Right' : 'No'}. ${reply}`, right };
+/** @param correct is named after a wrong choice, where the reader can't try again. */
+export function replyTo({ text, reply, right }: Choice, correct?: Choice): ChoiceReply {
+  const verdict = right ? 'Right.' : correct ? `No, it’s “${escaped(correct.text)}”.` : 'No.';
+  return { lead: `You said: ${text}`, reply: `${verdict} ${reply}`, right };
 }
 
 /** @param text the stored answer: a choice's id, or its text as early releases stored it. */
