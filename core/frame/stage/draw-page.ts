@@ -1,7 +1,7 @@
 /** What a lock protects: a page with its last writer's mark, and the highest fencing token that it has seen. */
-import type { Box } from '../figure/shape.ts';
+import { type Box, textWidth } from '../figure/shape.ts';
 import { markOf } from './pen.ts';
-import { baseline, centreOf, drawTag, inset, middleOf, type Scene, writeFitting } from './scene.ts';
+import { baseline, centreOf, drawTag, inset, middleOf, type Scene, writeFitting, writeStretched } from './scene.ts';
 import type { PartOf, StagePage } from './stage.ts';
 import { indexAt, valueAt } from './track.ts';
 
@@ -84,10 +84,10 @@ function drawSlip(scene: Scene, part: PagePart, page: StagePage, room: Box): voi
   const whole = page.note && `${page.text}, ${page.note}`;
   drawPaper(scene, isRefused ? { ...page, tone: 'holds' } : page, paper);
   if (isNamed)
-    writeFitting(scene, [part.name, ''], [paper.x + (paper.width < 80 ? 2 : 6), y - 13], {
+    writeStretched(scene, part.name!, [paper.x + (paper.width < 80 ? 2 : 6), y - 13], {
       look: '',
       size: 13,
-      width: paper.width - 4,
+      width: Math.min(paper.width - 4, textWidth(part.name!, 12)),
     });
   if (page.by) scene.pen.mark(markOf(scene.stage, page.by), [paper.x + 14, y], 8, inkOf(page));
   if (isRefused && page.by) writeFitting(scene, ['kept', ''], [x, baseline(y, size)], lettering);

@@ -33,7 +33,10 @@ export function stateOf({ words, actors }: Cast, { actor, to }: Step): Status {
   // A holder that stops halfway is in the same state as one that has nothing to do.
   const word = mark === 'idle' && leaseMachines.includes(actors[actor]?.machine.id ?? '') ? 'has no lease' : own;
   // The object goes without saying: `waits`, `gives it back`.
-  const brief = word.replace(/ (for the lock|the queue)$/, '').replace(/ the lock\b/, ' it');
+  const brief = word
+    .replace(/ (for the (lock|lease)|the queue|to be elected)$/, '')
+    .replace(/ the (lock|lease)\b/, ' it')
+    .replace('no longer', 'not');
   const short = mark === 'idle' && brief.length > longestShort ? 'idle' : brief;
   return { text: word, tone: toneByMark[mark] ?? 'done', ...(short !== word && { short }) };
 }
