@@ -1,4 +1,3 @@
-import { entered } from '../../core/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { orderMachine, type OrderInput } from '../../core/machines/stock/order.ts';
 import { stockMachine, type StockInput } from '../../core/machines/stock/stock.ts';
@@ -76,7 +75,6 @@ export default lesson({
     'undo-lost': loses('undo'),
     'bo-pays': enters('bo/order', 'paid'),
     'cleo-is-refused': enters('cleo/order', 'refused'),
-    'last-sale': last((record) => entered(record, 'order', 'paid')),
     'last-undo': last(hears('stock', 'undo')),
     'cleo-pays': enters('cleo/order', 'paid'),
   },
