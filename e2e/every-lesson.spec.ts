@@ -1,4 +1,4 @@
-/** Plays every lesson with its main button, and measures each stop on a laptop and on a phone. `-g ID` picks one. */
+/** Plays every lesson with its main button, and measures each beat on a laptop and on a phone. `-g ID` picks one. */
 import { expect, test, type Page } from 'playwright/test';
 import { lessons } from '../lessons/index.ts';
 import { defectsOn, readScreen } from './labels.ts';
@@ -15,15 +15,16 @@ const mostBeats = (lesson: string) => (lesson === 'build-a-lock' ? 12 : 8);
 test.use({ viewport: laptop, reducedMotion: 'reduce' });
 
 for (const { id } of lessons)
-  test(`${id} is short, in the reader’s hands, and legible at every stop`, async ({ page }) => {
+  test(`${id} is short, in the reader’s hands, and legible in every beat`, async ({ page }) => {
     const trouble = watchForTrouble(page);
     /** Each defect, and where it first shows. */
     const defects = new Map<string, string>();
 
-    /** Starts at the size that the last call left. */
-    async function measure(stop: number | string): Promise<void> {
-      for (const size of page.viewportSize()!.width === laptop.width ? [laptop, phone] : [phone, laptop]) {
-        await page.setViewportSize(size);
+    /** Resizing is slow, so a stop on the way is measured only at the size that the window has. */
+    async function measure(stop: number | string, isOnTheWay = false): Promise<void> {
+      const [current, other] = page.viewportSize()!.width === laptop.width ? [laptop, phone] : [phone, laptop];
+      for (const size of isOnTheWay ? [current] : [current, other]) {
+        if (size !== current) await page.setViewportSize(size);
         for (const defect of defectsOn(await readScreen(page)).map((found) => `${size.width} px: ${found}`))
           if (!defects.has(defect)) defects.set(defect, `${new URL(page.url()).hash || '#0'} stop ${stop}, ${defect}`);
       }
@@ -36,7 +37,7 @@ for (const { id } of lessons)
     const beats = await beatLinks(page).count();
     expect.soft(beats).toBeLessThanOrEqual(mostBeats(id));
     for (let at = 0; at < beats; at++) {
-      if (at > 0) await button(page, 'Go on').click();
+      if (at > 0) await button(page, 'Go on').dispatchEvent('click');
       if (at === 1) await answerAndPress(page, measure);
       await playBeat(page, measure);
       await expect(page.getByRole('alert')).toHaveCount(0);

@@ -46,7 +46,9 @@ export function readScreen(page: Page): Promise<Screen> {
       if (text === '' || parent.closest('.earlier, textarea') || isOnlySpoken(parent)) continue;
       if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       range.selectNode(walker.currentNode);
-      const lines = [...range.getClientRects()].filter(({ width }) => width > 0);
+      // A range ignores `textLength`.
+      const boxes = parent instanceof SVGElement ? [parent.getBoundingClientRect()] : [...range.getClientRects()];
+      const lines = boxes.filter(({ width }) => width > 0);
       if (lines.length > 0) words.push(...text.split(/\s+/).filter((word) => /\p{L}/u.test(word)));
       // A line's box has room above and below its letters.
       for (const { left, right, top, bottom, height } of lines)

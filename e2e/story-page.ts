@@ -27,16 +27,13 @@ export async function openBeat(page: Page, link: string): Promise<void> {
 }
 
 /** Presses the main button until it would leave the beat. Needs reduced motion. @param onRest is called at the start, and at every stop. */
-export async function playBeat(page: Page, onRest = async (_stop: number) => {}): Promise<void> {
+export async function playBeat(page: Page, onRest = async (_stop: number, _isOnTheWay: boolean) => {}): Promise<void> {
   for (let stop = 0; ; stop++) {
     expect(stop, 'a beat comes to an end').toBeLessThan(12);
     await atRest(page);
-    await onRest(stop);
-    const hasPressed = await mainButton(page).evaluateAll(([main]) => {
-      if (!(main instanceof HTMLElement) || main.textContent === 'Go on') return false;
-      main.click();
-      return true;
-    });
-    if (!hasPressed) return;
+    const [label = 'Go on'] = await mainButton(page).allTextContents();
+    await onRest(stop, label === 'Next');
+    if (label === 'Go on') return;
+    await mainButton(page).dispatchEvent('click');
   }
 }
