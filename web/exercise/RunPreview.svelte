@@ -20,7 +20,9 @@
   } = untrack(() => props);
   const longestPlayMs = 8000;
   const harm = stage.steps.findIndex(({ isHarm }) => isHarm);
-  const last = harm < 0 ? stage.steps.length - 1 : harm;
+  // A write that the store turns away is the fix at work. The error that it then throws isn't the point.
+  const refusal = stage.steps.findLastIndex(({ messages }) => messages.some(({ isRefused }) => isRefused));
+  const last = [harm, refusal].find((step) => step >= 0) ?? stage.steps.length - 1;
   const stepper = createStepper(() => stage, edited.includes(true) ? openingStep(stage, edited) : last);
 
   onMount(() => stepper.playTo(last, longestPlayMs));

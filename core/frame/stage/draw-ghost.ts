@@ -12,8 +12,9 @@ const [mostTags, tagHeight] = [2, 19];
 function readingsOf(part: StagePart, now: Instant): Status[] {
   if (part.is === 'count') return part.tone === 'calls' ? [] : countOf(part.count, part, now);
   if (part.is === 'breaker') return countOf(part.refused, { label: 'refused', tone: 'waits' }, now);
-  if (part.is === 'value' || part.is === 'page' || part.is === 'stock' || part.is === 'price')
-    return [valueAt(part.value, now) ?? []].flat();
+  if (part.is === 'page')
+    return [valueAt(part.value, now) ?? []].flat().map((page) => ({ ...page, short: 'late write' }));
+  if (part.is === 'value' || part.is === 'stock' || part.is === 'price') return [valueAt(part.value, now) ?? []].flat();
   if (part.is === 'entries') return part.entries.flatMap(({ status }) => valueAt(status, now) ?? []).filter(isHarm);
   const queue = part.is === 'queue' && !part.tone ? part : 'queue' in part ? part.queue : undefined;
   return queue ? countOf(queue.length, { label: 'queued', tone: 'waits' }, now) : [];
