@@ -101,6 +101,13 @@ const lockFixes = {
 };
 const registersAgain = { words: 'registers again in each new session' };
 const retryStates = { drawing: 'picks a random wait' };
+const votes = { '[hasQuorum]': 'a quorum says OK', 'after timeout': 'the time is up' };
+const resentVotes = {
+  ...votes,
+  '[isBeyond]': 'too many refuse',
+  '[isEverywhere]': 'all say OK',
+  'after retry': pauseEnds,
+};
 
 export const machineWords: Readonly<Record<string, MachineWords>> = {
   session: {
@@ -147,6 +154,15 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'notified [ownGone]': 'its znode is deleted',
       'notified [wakes]': 'its watch fires',
     },
+  },
+  quorumAsWritten: {
+    title: 'quorum write',
+    triggers: { ...votes, '[hasAll]': 'too few say OK', 'after stragglers': pauseEnds },
+  },
+  register: { title: 'quorum write', triggers: resentVotes },
+  saga: {
+    title: 'quorum write',
+    triggers: { ...resentVotes, '[isNowhere]': 'all have undone it', crashed: 'it crashes', restarted: 'it restarts' },
   },
   singleZnodeLock: {
     title: 'lock',
