@@ -49,8 +49,8 @@ test('each fallacy’s switch breaks its system', async ({ page }) => {
     'Move the service far away': /1[12] of 12 threads busy/,
     'Send ten times the bytes': /\d\d in the queue/,
     'Let a stranger in': /^(?!.*\/ana)/,
-    'Replace the server': /12 of 12 threads busy/,
-    'Let another team cap timeouts': /has expired/,
+    'Replace the server': /last call: failed/,
+    'Let ops cap the timeout': /has expired/,
     'Count the time for decoding': /([5-9]|\d\d) in the queue/,
     'Give Bo another library': /^(?!.*\/bo).*\/ana/,
   };

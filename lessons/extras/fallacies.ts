@@ -71,7 +71,7 @@ export const fallacies: readonly Fallacy[] = [
     id: 'administrator',
     believed: 'There is one administrator.',
     rebuttal: 'Somebody else configures the servers, the proxies and the firewall, and may not tell you.',
-    fault: 'Let another team cap timeouts',
+    fault: 'Let ops cap the timeout',
     captions: [
       'Ana asked for a 12 s session, so it survives her 5 s pause.',
       'The server granted only 4 s. The same pause ends her session.',

@@ -35,7 +35,12 @@ function queueing(workers: number, serviceMs: [number, number]): Scenario {
     to: 'service',
     event: { type: 'slow', serviceMs: serviceMs[at] },
   }));
-  return { ...scenario, script: [...scenario.script, ...cues] };
+  const queue = scenario.actors['service/queue']!;
+  const actors = {
+    ...scenario.actors,
+    'service/queue': { ...queue, input: { ...queue.input, serviceMs: serviceMs[0] } },
+  };
+  return { ...scenario, actors, script: [...scenario.script, ...cues] };
 }
 
 function member(name: string, library: keyof typeof clientPresets): Actors {
@@ -60,7 +65,7 @@ const runs: Record<Fallacy['id'], (isFalse: boolean) => FallacyRun> = {
   topology: (isFalse) => ({
     ...app,
     actors: { ...app.actors, ...(isFalse && { successor: app.actors['service']! }) },
-    faults: isFalse ? [{ type: 'kill', process: 'service', fromMs: faultMs }] : [],
+    script: [...app.script, ...(isFalse ? [{ atMs: faultMs, to: 'service', event: { type: 'broke' } }] : [])],
     names: { service: '10.0.0.1', successor: '10.0.0.2' },
     cast: { wires: [['app', 'service']] },
   }),

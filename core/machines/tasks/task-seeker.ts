@@ -8,7 +8,7 @@
  *     seeking
  *     ● listing      ──replied [done(list-open)]────────▶ listed
  *                    ──replied [answered(list-open)]────▶ sleeping
- *       listed       ──always [sleeps]──────────────────▶ choosing
+ *       listed       ──always [triesAll]────────────────▶ choosing
  *                    ──always [else]────────────────────▶ checking
  *       checking     ──replied [done(list-claims)]──────▶ choosing
  *                    ──replied [answered(list-claims)]──▶ sleeping

@@ -6,8 +6,10 @@
  *                 ──start [else]───────────────────────────▶ waiting
  *     waiting     ──held, admitted─────────────────────────▶ calling
  *                 ──failed, throttled──────────────────────▶ refused
- *     calling     ──answered [isOurs & hasNoLock]──────────▶ done
+ *     calling     ──answered [isOurs & repeats]────────────▶ idle
+ *                 ──answered [isOurs & hasNoLock]──────────▶ done
  *                 ──answered [isOurs]──────────────────────▶ leaving
+ *                 ──throttled [isOurs & isLastTry]─────────▶ refused
  *                 ──throttled [isOurs & hasJitter]─────────▶ drawing
  *                 ──throttled [isOurs], after callTimeout──▶ backingOff
  *     drawing     ──drawn──────────────────────────────────▶ backingOff

@@ -62,6 +62,7 @@
   }
   ol {
     padding: 0;
+    list-style: none;
   }
   li {
     max-width: 680px;
@@ -82,6 +83,10 @@
   button {
     gap: 10px;
     height: 48px;
+    border: 0;
+    padding: 0;
+    background: none;
+    color: inherit;
     font: 600 16px var(--sans);
   }
   button::before {

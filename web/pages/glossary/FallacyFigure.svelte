@@ -48,6 +48,9 @@
     float: right;
     width: 44px;
     height: 44px;
+    border: 0;
+    padding: 0;
+    background: none;
     text-align: right;
     text-decoration: underline var(--line);
   }
