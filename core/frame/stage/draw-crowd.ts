@@ -60,7 +60,7 @@ function drawMember({ pen, now }: Scene, crowd: CrowdBox, index: number, seat: P
   const current = tryAt(crowd.tries?.[index] ?? [], now);
   const fate = valueAt(crowd.fates?.[index] ?? [], now);
   if (fate === 'gave up') return pen.diamond('fill harm', seat, radius * 0.85);
-  if (fate === 'died') return pen.mark({ letter: '×', place: 0 }, seat, radius * 1.15);
+  if (fate === 'died') return pen.mark({ letter: '×', place: 0 }, seat, Math.max(7.5, radius * 1.15));
   const { phase, ageMs } = fate ? { phase: fate, ageMs: 0 } : current;
   const place = valueAt(crowd.places[index] ?? [], now);
   const tone = phase === 'calling' ? 'calls' : phase === 'idle' ? (place?.tone ?? 'done') : 'done';

@@ -11,6 +11,10 @@ const [mostTags, tagHeight] = [2, 19];
 /** @returns what is worth comparing in a part. */
 function readingsOf(part: StagePart, now: Instant): Status[] {
   if (part.is === 'count') return part.tone === 'calls' ? [] : countOf(part.count, part, now);
+  if (part.is === 'bills') {
+    const { length } = part.bills.filter(({ atMs, isSecond, isDropped }) => isSecond && !isDropped && atMs <= now.atMs);
+    return length > 0 ? [{ text: `${length} billed twice`, tone: 'harm' }] : [];
+  }
   if (part.is === 'breaker') return countOf(part.refused, { label: 'refused', tone: 'waits' }, now);
   if (part.is === 'page')
     return [valueAt(part.value, now) ?? []].flat().map((page) => ({ ...page, short: 'late write' }));

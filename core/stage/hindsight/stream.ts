@@ -86,9 +86,10 @@ function upToQueue(exchange: Exchange): Exchange {
 }
 
 /** In slow motion, the clock waits for a watch's news, and again for the request that it prompts. */
-function wakeUpFor({ isReply, from, to }: StageFlight): Slowdown[] {
-  if (!isReply || !to) return [];
-  return [from, to].map(({ atMs }) => ({ fromMs: atMs, toMs: atMs + to.atMs - from.atMs, lastsMs: 1.5 * flightMs }));
+function wakeUpsOf(flights: readonly StageFlight[]): Slowdown[] {
+  const news = flights.filter(({ isReply, to }) => isReply && to);
+  const longestMs = Math.max(0, ...news.map(({ from, to }) => to!.atMs - from.atMs));
+  return news.map(({ from: { atMs } }) => ({ fromMs: atMs, toMs: atMs + 2 * longestMs, lastsMs: 5 * flightMs }));
 }
 
 /** Leaves out calls that would be drawn on top of the one before, unless they fail. */
@@ -153,7 +154,7 @@ function waitsOf({ boxes, steps, flights = [] }: Stage, exchanges: readonly Exch
     .flatMap((part) => (part.is === 'breaker' ? part.state : []));
   return [
     ...(speed < 1 && hasPool({ boxes })
-      ? calls.flatMap(wakeUpFor)
+      ? wakeUpsOf(calls)
       : burstsOf(
           flights.filter(({ kind }) => kind !== 'heartbeat'),
           speed,
