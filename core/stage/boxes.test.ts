@@ -245,6 +245,6 @@ test('a registration is blamed for the line that loses its znode, and its fix fo
     return blame && lines[blame.line]!.text.trim();
   };
   expect(blamed(stageOf(registration))).toBe('catch {} // probably already there');
-  expect(blamed(stageOf(registration, 'frozen'))).toBe('register()');
+  expect(blamed(stageOf(registration, 'frozen'))).toBe('await register();');
   expect(blamed(stageOf(registration, 'corrected'))).toBeUndefined();
 });

@@ -108,6 +108,7 @@ export default lesson({
     'cleo-waits-again': last(enters('cleo/lock', 'queued.waiting')),
     'cleo-reads': hears('cleo/errand', 'found'),
     'cleo-writes': isWrittenBy('cleo'),
+    'dan-writes': isWrittenBy('dan'),
     'ana-writes': isWrittenBy('ana'),
     'lost-update': citedBy(noLostUpdate),
   },

@@ -340,7 +340,7 @@ function drawWatch(
     const isClear = placed.every(({ box }) => y + 7 < box.y || y - 7 > box.y + box.height);
     const [x, width] = own
       ? [from[0] - 5, target.box.width - 8]
-      : [right, right - Math.max(column.x + 6, from[0] - 12)];
+      : [right, right - (scene.stage.isStory ? from[0] - 12 : column.x + 6)];
     if (isClear) writeFitting(scene, [...texts, ''], [x, baseline(y, 13), 'end'], { ...lettering, size: 13, width });
   } else if (own)
     writeFitting(scene, texts, [control[0], (from[1] + control[1]) / 2 - 6, 'middle'], { ...lettering, width: 200 });
