@@ -182,7 +182,7 @@ function growthOf(stage: Stage): number[] {
   const ofPart = (part: StagePart) =>
     part.is === 'clock' || 'shelf' in part
       ? 110
-      : ['votes', 'multiplier', 'bills'].includes(part.is) || 'on' in part
+      : ['votes', 'price', 'multiplier', 'bills'].includes(part.is) || 'on' in part
         ? 40
         : 0;
   const ofBox = (box: StageBox) => ('parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' ? 50 : 0);
