@@ -61,7 +61,7 @@ function expectBoxes(lesson: Lesson, { script, number }: StagedBeat, simulate: S
     const looks = takeWords(lesson, script, pick, simulate).stops.flatMap(({ look }) => look);
     const named = [option?.box, ...looks].filter((id) => id && id !== 'code');
     if (named.length === 0) continue;
-    const boxes = storyStage(lesson, pickedRun(lesson, script, pick, simulate).trace, script).boxes.map(({ id }) => id);
+    const boxes = storyStage(lesson, pickedRun(lesson, script, pick, simulate).trace).boxes.map(({ id }) => id);
     for (const id of new Set(named)) expect.soft(boxes, `#${number} has the boxes ${boxes.join(' ')}`).toContain(id);
   }
 }
