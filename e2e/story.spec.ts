@@ -123,8 +123,7 @@ test('stepping stays within the beat, and the reader can leave at any step', asy
 
 test('on a phone, a beat’s chart opens whole', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
-  await openBeat(page, 'two-holders.html#5');
-  await button(page, 'State machine').click();
+  await openBeat(page, 'two-holders.html#11');
   await button(page, 'Whole machine').click();
   await expect(page.getByRole('dialog').locator('svg text').first()).toBeInViewport();
 });

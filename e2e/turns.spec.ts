@@ -16,7 +16,7 @@ test('the reader ends a fault when they like, and two tries bring the rule', asy
   await atRest(page);
   while ((await stageMs(page)) < 18_000) await page.getByRole('slider').press('ArrowRight');
   await button(page, 'Wake her').click();
-  await expect(reply(page)).toHaveAttribute('data-mark', 'violated');
+  await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
   await expect(page.getByText('The rule:')).toBeVisible();
   // Their own pause goes along to the end.
   await page.goto('two-holders.html#9');

@@ -27,6 +27,8 @@ export type RunTask =
   | { kind: 'check'; seeds: readonly number[] }
   /** A beat's run as the reader has changed it. */
   | { kind: 'take'; script: BeatScript; pick: ReaderPick }
+  /** A spot on a map: the variant with the job's knobs changed, drawn up to `endMs`. */
+  | { kind: 'spot'; endMs: number }
   /** The lesson's run at full size, with one reply per part. */
   | { kind: 'full-size' }
   /** This many runs of a variant, the least dangerous first, with one reply each. */
@@ -49,6 +51,7 @@ export interface RunReplies {
   draw: { kind: 'drawn'; figure: Figure };
   check: { kind: 'checked'; seed: number; findings: ClaimFinding[] };
   take: { kind: 'take'; take: Take };
+  spot: { kind: 'spot'; figure: Figure; isHarmed: boolean };
   'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
   strokes: { kind: 'stroke'; stroke: GradedRun };
 }

@@ -44,6 +44,9 @@ export function* runJob(job: RunJob, known: readonly Model[]): Generator<RunRepl
       yield { kind: 'checked', seed, findings: verdicts(variant, run(seed)).map(withoutRecords) };
   } else if (task.kind === 'take') {
     yield { kind: 'take', take: takeOf(storyLesson(lesson), task.script, task.pick) };
+  } else if (task.kind === 'spot') {
+    const trace = play(lesson, choicesOf(lesson, variant, job.knobs));
+    yield { kind: 'spot', figure: draw(lesson, trace, task.endMs), isHarmed: whatHappened(lesson, trace).isHarmed };
   } else if (task.kind === 'draw') {
     yield { kind: 'drawn', figure: draw(lesson, run(task.seed)) };
   } else if (task.kind === 'full-size') {

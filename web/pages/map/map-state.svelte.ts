@@ -30,7 +30,7 @@ const aftermathMs = 5000;
 
 /** The run at the selected spot. Only the worker that the atlas needs is ever started. */
 export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorker()) {
-  const lessonWorker = createRunWorker<'try'>();
+  const lessonWorker = createRunWorker<'spot'>();
   let shown = $state.raw<SelectedRun>();
   let failure = $state('');
   /** One run at a time. Of the spots selected meanwhile, only the last is run. */
@@ -40,11 +40,11 @@ export function createRun(atlas: Atlas, textWorker: TextWorker = createTextWorke
   async function runLesson({ sheet, spot }: Selection): Promise<SelectedRun> {
     const endMs = Math.max(atlas.axisMs, spot.beginsMs + spot.lastsMs + aftermathMs);
     const knobs = knobsAt(atlas, spot, sheet);
-    const task = { kind: 'try' as const, endMs, answers: [], oneLess: {} };
+    const task = { kind: 'spot' as const, endMs };
     const job = { lesson: atlas.lesson, variant: sheet.id, knobs, decisions: [], task };
-    const { figure, grade } = await askOnce(lessonWorker, job);
+    const { figure, isHarmed } = await askOnce(lessonWorker, job);
     const href = exploreLink(atlas.lesson, sheet.id, endMs, { ...knobs, beat: atlas.beat });
-    return { sheet, spot, figure, isHarmed: grade === 'harm', href };
+    return { sheet, spot, figure, isHarmed, href };
   }
 
   async function runText({ sheet, spot }: Selection): Promise<SelectedRun> {
