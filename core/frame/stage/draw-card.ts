@@ -116,13 +116,12 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
 }
 
 /** On the edge or beside the box, where it takes no room from the name and the status. */
-function tagSpot({ plan }: Scene, { x, y, width, height }: Box): TextAnchor {
+function tagSpot({ plan, stage }: Scene, { x, y, width, height }: Box): TextAnchor {
   const isAtTop = y < 14;
   if (!plan.isAcross) return [x + 6, isAtTop ? y + height + 5 : y - 5];
   if (x + width > plan.width - 60) return [x - 4, y + 12, 'end'];
-  if (isAtTop && x > 0 && height > 200) return [x + width / 2, y + plan.sizes.head + 8, 'middle'];
-  if (isAtTop && x > 0 && plan.width < 520) return [x + width - 6, y + 34];
   // Beside a narrow middle column, it would read as part of the next box's name.
   if (plan.width < 520 && x > 0 && !isAtTop) return [x + width / 2, y - 6, 'middle'];
+  if (plan.width < 520 && x > 0 && stage.isStory) return [x + width / 2, y + height + 4, 'middle'];
   return isAtTop || plan.isTight ? [x + width + 4, Math.max(12, y + 2)] : [x + width - 34, y - 1, 'end'];
 }
