@@ -46,7 +46,7 @@ export function breakerWords({ state, failures, limit, window }: PartOf<'breaker
   const { position, dueMs } = valueAt(state, now) ?? {};
   if (position === 'half-open') return ['trial only'];
   if (position === 'open' && dueMs === undefined) return ['refuses calls', 'refuses'];
-  if (position === 'open') return [`${window ? 'trial in' : 'for'} ${seconds(dueMs! - now.atMs)}`];
+  if (position === 'open') return [`for ${seconds(dueMs! - now.atMs)}`];
   if (window?.opensAt) return [`opens at ${window.opensAt}%`];
   const count = valueAt(failures, now);
   if (count === undefined) return [];
@@ -70,7 +70,7 @@ export function countedCalls(
 export function windowWords(window: StageWindow, now: Instant): string {
   const { total, failures } = countedCalls(window, now);
   if (window.keeps === 'consecutive') return `${failures} failed in a row`;
-  if (window.keeps === 'cumulative') return `${failures} of ${counted(total, 'calls')} failed`;
+  if (window.keeps === 'cumulative') return `${counted(failures, 'failures')} counted`;
   return `${formatDuration(window.keeps)} window: ${Math.floor((100 * failures) / Math.max(1, total))}% failed`;
 }
 

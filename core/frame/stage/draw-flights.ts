@@ -21,6 +21,7 @@ const tones: Record<FlightKind, string> = {
   trial: 'doubtful',
   answer: 'holds',
   error: 'harm',
+  refusal: 'waits',
   late: 'harm',
 };
 /** The most dots that stand for one tally of a step's traffic. */

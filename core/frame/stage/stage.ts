@@ -397,8 +397,8 @@ export interface StageWire {
   attempts?: Lifetime[];
 }
 
-/** A `trial` is a call through a half-open breaker, and nobody waits for a message that is `late`. */
-export type FlightKind = 'call' | 'trial' | 'write' | 'heartbeat' | 'answer' | 'error' | 'late';
+/** A `trial` is a call through a half-open breaker, a `refusal` comes from an open one, and nobody waits for a message that is `late`. */
+export type FlightKind = 'call' | 'trial' | 'write' | 'heartbeat' | 'answer' | 'error' | 'refusal' | 'late';
 
 /** A message, from its sending until it arrives or is lost. */
 export interface StageFlight extends Lifetime {

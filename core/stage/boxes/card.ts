@@ -14,6 +14,7 @@ import { clockParts } from './clocks.ts';
 import { deathsOf } from './condition.ts';
 import { copyOf, parcelParts } from './copies.ts';
 import { leaseParts } from './leases.ts';
+import { harmsOf } from './harmed.ts';
 import { libraryParts } from './library.ts';
 import { memoryParts } from './memory.ts';
 import { sessionStatusOf } from './patience.ts';
@@ -87,7 +88,17 @@ function statusOf(
   if (kind.startsWith('idempotency'))
     return trackOf(feed, speaker.steps, requestStatus, { text: 'is ready', tone: 'done' });
   if (speakers.length > 1) return (cast.isStory && ofCalls) || callsInProgress(feed, cast, speakers);
-  return laneStatusOf(feed, cast, role, speaker, ofCalls ?? machineStatusOf(feed, cast, speaker));
+  const status = laneStatusOf(feed, cast, role, speaker, ofCalls ?? machineStatusOf(feed, cast, speaker));
+  return kind === 'breaker' && cast.isStory ? withMissedOutage(feed, cast, status) : status;
+}
+
+/** A closed breaker looks healthy, even once the judge has found that it should have opened. */
+function withMissedOutage(feed: Feed, cast: Cast, status: Track<Status>): Track<Status> {
+  const missed: Status = { text: 'misses the outage', short: 'still closed', tone: 'harm' };
+  const isLate = trackOf(feed, harmsOf(feed, cast), ({ kind }) => kind === 'too-late');
+  return derived(feed, [status, isLate], () =>
+    latest(isLate) && latest(status)?.tone === 'holds' ? missed : latest(status),
+  );
 }
 
 function writerStatus(cast: Cast, step: Step): Status | undefined {

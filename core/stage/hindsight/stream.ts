@@ -70,7 +70,8 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     const reply = answer && flightOf(answer);
     if (reply && isLocal) reply.abandonedMs = abandonedMs.get(textOf(body, 'call') ?? '');
     const error = answer && (answer.body.type === 'reply' ? textOf(answer.body, 'error') : errorIn(answer.body));
-    if (reply?.kind === 'answer' && error !== undefined) Object.assign(reply, { kind: 'error', label: error });
+    if (reply?.kind === 'answer' && error !== undefined)
+      Object.assign(reply, { kind: error === 'rejected' ? 'refusal' : 'error', label: error });
     const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
     return { first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' };
   });
