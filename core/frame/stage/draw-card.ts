@@ -122,6 +122,9 @@ function tagSpot({ plan, stage }: Scene, { x, y, width, height }: Box): TextAnch
   if (x + width > plan.width - 60) return [x - 4, y + 12, 'end'];
   // Beside a narrow middle column, it would read as part of the next box's name.
   if (plan.width < 520 && x > 0 && !isAtTop) return [x + width / 2, y - 6, 'middle'];
-  if (plan.width < 520 && x > 0 && stage.isStory) return [x + width / 2, y + height + 4, 'middle'];
+  if (plan.width < 520 && x > 0 && stage.isStory) {
+    const isStacked = [...plan.frames.values()].some((other) => other.x === x && other.y > y);
+    return isStacked ? [x + width - 4, y + height - 10] : [x + width / 2, y + height + 4, 'middle'];
+  }
   return isAtTop || plan.isTight ? [x + width + 4, Math.max(12, y + 2)] : [x + width - 34, y - 1, 'end'];
 }
