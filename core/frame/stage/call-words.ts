@@ -92,7 +92,9 @@ export function elapsedMs({ call }: PartOf<'stopwatch'>, now: Instant): number {
 
 export function stopwatchWords(part: PartOf<'stopwatch'>, now: Instant): string[] {
   const isLate = Math.round(elapsedMs(part, now)) > part.deadlineMs;
-  return isLate ? ['past the deadline', 'overdue'] : [`deadline: ${seconds(part.deadlineMs)}`, 'in time'];
+  return isLate
+    ? ['past the deadline', 'overdue']
+    : [`deadline: ${seconds(part.deadlineMs)}`, `of ${seconds(part.deadlineMs)}`];
 }
 
 export function memoryWords({ keys }: PartOf<'memory'>, now: Instant): string[] {

@@ -25,6 +25,7 @@ export function drawWire(scene: Scene, wire: StageWire): void {
 
 /** @returns how far from its caller a wire is cut, from 0 to 1. What is sent into the cut needs room to wait. */
 export function cutShare(scene: Scene, wire: StageWire): number {
+  if (scene.plan.isTight && scene.stage.clock) return 0.5;
   if (switchOf(scene, wire) || (scene.plan.isAcross && scene.stage.steps.length > 0)) return 0.84;
   return scene.plan.isAcross && scene.plan.isTight ? 0.72 : 0.5;
 }
