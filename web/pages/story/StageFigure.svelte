@@ -3,6 +3,7 @@
   import { hasChart } from '../../../core/frame/stage/has-chart.ts';
   import { stageLooks } from '../../../core/frame/stage/looks.ts';
   import { frameClock } from '../../live/frame-clock.ts';
+  import type { StageProps } from '../../stage/Stage.svelte';
   import type { BeatPlayer } from './beat-player.svelte.ts';
   import Prose from './Prose.svelte';
   import StepButtons from './StepButtons.svelte';
@@ -24,9 +25,15 @@
   let flipped = $state<string>();
   const isGuided = $derived(playback && !playback.isManual && (playback.isPlaying || !playback.isFinished));
   const hasCaption = $derived(playback?.isManual || (beat.number !== 0 && !playback?.isAtStop));
+  /** A chart may give the prediction away. */
+  const canFlip = $derived(beat.number !== 0 && beat.kind !== 'ask');
   const optionAt = (id: string) => {
     const [only, another] = player.beat.script.options.filter(({ box }) => box === id);
     return canPress && !another && (player.isWaiting || player.isHolding) ? only : undefined;
+  };
+  const boxAction: StageProps['boxAction'] = {
+    label: ({ id, name }) => optionAt(id) && `Act on ${name}`,
+    press: ({ id }) => player.press(optionAt(id)!),
   };
 
   $effect(() => {
@@ -69,10 +76,7 @@
       look={isGuided ? take.stops[playback.segment]?.look : undefined}
       open={playback.isManual ? undefined : beat.open}
       isFolded={beat.show !== 'chart'}
-      boxAction={{
-        label: ({ id, name }) => optionAt(id) && `Act on ${name}`,
-        press: ({ id }) => player.press(optionAt(id)!),
-      }}
+      boxAction={canFlip && !player.isWaiting && !player.isHolding ? undefined : boxAction}
       bind:flipped
     />
   {/if}
@@ -85,7 +89,7 @@
   <p aria-live={playback?.isManual ? 'polite' : 'off'}>
     {hasCaption ? playback?.pacing.captionAt(playback.cursorMs) : ''}
   </p>
-  {#if charted !== undefined && beat.show === 'code' && beat.kind !== 'ask'}
+  {#if canFlip && charted !== undefined && (beat.show === 'code' || flipped !== undefined)}
     <button
       type="button"
       class="quiet compact link"
