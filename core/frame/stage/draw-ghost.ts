@@ -73,6 +73,7 @@ export function drawGhost(scene: Scene, ghost: Stage): void {
     shape.is === 'text' ? textBox(shape.text, shape.x, shape.y, shape.size, shape.anchor, false) : [],
   );
   taken.push(...pills.map(({ box }) => box));
+  if (!plan.isAcross) taken.push(...plan.listings.map(({ frame }) => frame));
   for (const { box, text, short = text, tone } of ghostReadings(stage, ghost, now.atMs)) {
     const frame = frameOf(scene, box.id);
     const words = plan.width < 520 ? `unfixed: ${short}` : `without the fix: ${text}`;
