@@ -32,7 +32,7 @@ const awaited: Readonly<Record<string, string>> = { semaphore: 'a permit', lock:
 export const modelLoad: LaneOf = ({ trace, endMs }) => {
   const { limit, serviceMs } = trace.header.knobs;
   const counts = Array<number>(Math.ceil(endMs / 1000) + 1).fill(0);
-  for (const { atMs } of callsTo(trace, 'model')) counts[Math.floor(atMs / 1000)]!++;
+  for (const { atMs } of callsTo(trace, 'model')) if (atMs <= endMs) counts[Math.floor(atMs / 1000)]!++;
   const stairs = counts.map((count, second) => ({ atMs: 1000 * second, count }));
   const count = Number(((limit! * 1000) / serviceMs!).toPrecision(2));
   return { id: 'calls', name: 'Calls a second', stairs, limit: { count, label: `room for ${count}` } };
