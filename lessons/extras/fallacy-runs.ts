@@ -2,26 +2,21 @@
 
 import { registered } from '../../core/cast/registries.ts';
 import { sessionActor } from '../../core/cast/session.ts';
-import { wordsOf } from '../../core/cast/words.ts';
-import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { clientPresets } from '../../core/machines/session/behaviour.ts';
 import { submit } from '../../core/machines/session/events.ts';
-import { Play } from '../../core/play/play.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
-import type { Cast } from '../../core/stage/cast.ts';
-import { openStage } from '../../core/stage/open-stage.ts';
-import { plainNaming } from '../../core/text/names.ts';
 import { threadedApp } from '../how-breakers-work/cast.ts';
 import { fixed, retrying } from '../how-retries-work/cast.ts';
 import { oneClient, timeoutMs } from '../how-sessions-work/cast.ts';
+import type { Primer } from '../kit/primer/primer.ts';
 import type { Fallacy } from './fallacies.ts';
 
 /** A figure plays from a system that has settled, through the fault, to its result. */
 export const [startMs, endMs] = [5000, 16_000];
 const faultMs = 5500;
 
-type FallacyRun = Scenario & { names?: Record<string, string>; cast?: Partial<Cast> };
+type FallacyRun = Scenario & Pick<Primer, 'names' | 'cast'>;
 
 const app = threadedApp({ traffic: 3 });
 const listed = oneClient('once');
@@ -49,7 +44,7 @@ function member(name: string, library: keyof typeof clientPresets): Actors {
 
 const deletion = submit('delete', { op: 'delete', path: '/ana', version: -1 });
 
-const runs: Record<Fallacy['id'], (isFalse: boolean) => FallacyRun> = {
+export const fallacyRuns: Record<Fallacy['id'], (isFalse: boolean) => FallacyRun> = {
   reliable: (isFalse) => ({
     ...app,
     faults: isFalse ? [{ type: 'partition', between: ['app', 'service'], fromMs: faultMs }] : [],
@@ -83,20 +78,3 @@ const runs: Record<Fallacy['id'], (isFalse: boolean) => FallacyRun> = {
     cast: { speaker: 'session', omits: ['patience', 'sessions'] },
   }),
 };
-
-export function playFallacy(id: Fallacy['id'], isFalse: boolean): Play<Stage> {
-  const { names, cast, ...scenario } = runs[id](isFalse);
-  const { actors, network } = scenario;
-  const whole: Cast = {
-    ...plainNaming,
-    actors,
-    words: wordsOf(actors),
-    harms: [],
-    boxes: Object.entries({ app: 'Your app', service: 'The service', ...names }).map(([id, name]) => ({ id, name })),
-    hidden: ['users'],
-    omits: ['patience'],
-    latencyMs: network.latencyMs,
-    ...cast,
-  };
-  return new Play({ seed: 1, scenario, startMs, observe: (feed) => openStage(feed, whole) });
-}

@@ -17,6 +17,10 @@ const shorter: Record<string, readonly string[]> = {
   // Long enough that five a second are too many.
   'timing-not-load/five-a-second': ['callers=12', 'serviceMs=2000'],
   'timing-not-load/rate-limited': ['callers=30', 'serviceMs=500', 'slowdown=20'],
+  // More callers than three rounds serve.
+  'timing-not-load/three-tries': ['callers=25', 'serviceMs=2000'],
+  // Enough callers to fill the model when their timers line up.
+  'timing-not-load/drifting': ['callers=30'],
   // Bo must have written before Ana is done, however late in a tick her session expires.
   'two-holders': ['sessionTimeoutMs=4000', 'silenceMs=14000', 'workMs=3500'],
   // It is about its own session timeout.

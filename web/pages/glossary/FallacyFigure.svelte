@@ -6,9 +6,10 @@
   import { planStage } from '../../../core/frame/stage/plan.ts';
   import { instantAt } from '../../../core/frame/stage/track.ts';
   import type { Fallacy } from '../../../lessons/extras/fallacies.ts';
-  import { endMs, playFallacy, startMs } from '../../../lessons/extras/fallacy-runs.ts';
+  import { endMs, startMs } from '../../../lessons/extras/fallacy-runs.ts';
   import Canvas from '../../live/Canvas.svelte';
   import { frameClock } from '../../live/frame-clock.ts';
+  import { playFallacy } from './play-fallacy.ts';
 
   const { id, isFalse }: { id: Fallacy['id']; isFalse: boolean } = $props();
   let width = $state(0);
