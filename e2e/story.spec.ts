@@ -121,9 +121,10 @@ test('stepping stays within the beat, and the reader can leave at any step', asy
   expect(trouble).toEqual([]);
 });
 
-test('on a phone, a beat’s chart opens whole', async ({ page }) => {
+test('on a phone, a card opens its chart', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
   await openBeat(page, 'two-holders.html#11');
+  await button(page, 'Ana: show the state machine').click();
   await button(page, 'Whole machine').click();
   await expect(page.getByRole('dialog').locator('svg text').first()).toBeInViewport();
 });
