@@ -9,7 +9,6 @@ import type { Naming } from '../text/names.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { RecordOf } from '../trace/record.ts';
-import type { StoryScene } from './run.ts';
 
 /** What a stage knows before the first record. */
 export interface Cast extends Naming {
@@ -44,6 +43,22 @@ export interface Cast extends Naming {
   hindsight?: Hindsight;
   /** All runs of a story have the same parts, so none may depend on what happens in this one. */
   isStory?: boolean;
+}
+
+/** Keeps a story's picture the same in every run. Without it, a stage shows what matters in that one run. */
+export interface StoryScene extends Pick<Cast, 'omits' | 'hanging' | 'wires'> {
+  /** What each participant's writes stand for: `$10`. */
+  writes?: Readonly<Record<string, string>>;
+  /** Numbered participants with this stem, such as `node`, share one box. */
+  cluster?: string;
+  /** Participants that get no box. */
+  hides?: readonly string[];
+  /** The cards whose sessions get a dial in ZooKeeper. */
+  sessions?: readonly string[];
+  /** How a client's own side of its session is drawn. */
+  client?: 'countdown' | 'heart';
+  /** The cards whose code is listed. */
+  code?: readonly string[];
 }
 
 /** What only a finished run can tell the folds. */

@@ -2,23 +2,7 @@ import type { Harm } from '../check/harm.ts';
 import type { Figure } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';
 import type { Actors } from '../kernel/actor.ts';
-import type { Cast } from './cast.ts';
-
-/** Keeps a story's picture the same in every run. Without it, a stage shows what matters in that one run. */
-export interface StoryScene extends Pick<Cast, 'omits' | 'hanging' | 'wires'> {
-  /** What each participant's writes stand for: `$10`. */
-  writes?: Readonly<Record<string, string>>;
-  /** Numbered participants with this stem, such as `node`, share one box. */
-  cluster?: string;
-  /** Participants that get no box. */
-  hides?: readonly string[];
-  /** The cards whose sessions get a dial in ZooKeeper. */
-  sessions?: readonly string[];
-  /** How a client's own side of its session is drawn. */
-  client?: 'countdown' | 'heart';
-  /** The cards whose code is listed. */
-  code?: readonly string[];
-}
+import type { StoryScene } from './cast.ts';
 
 /** A judged run of a lesson, a text or an exercise. Its trace may still be growing. */
 export interface Run extends RunView {

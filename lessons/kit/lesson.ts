@@ -3,7 +3,7 @@ import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { assembleScenario, startCues, type Cue, type EnsembleSettings } from '../../core/scenario/scenario.ts';
-import type { StoryScene } from '../../core/stage/run.ts';
+import type { StoryScene } from '../../core/stage/cast.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incident/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';

@@ -1,6 +1,4 @@
 /** The home page's pictures of the stage: its running system before any script has loaded, and the primers' cards. */
-import type { Shape } from '../../core/frame/figure/shape.ts';
-import { elementOf, markupOf } from '../../core/frame/figure/svg.ts';
 import type { StageSize } from '../../core/frame/stage/plan.ts';
 import type { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
 import type { Primer } from '../../lessons/kit/primer/primer.ts';
@@ -9,6 +7,7 @@ import { type Markup, markup, type PageParts, responsiveSvg, trusted } from '../
 import { openHero, replyTo } from '../pages/home/hero-play.ts';
 import { cached } from './generator/cache.ts';
 import { readBeats } from './primers.ts';
+import { shapesSvg } from './shapes-svg.ts';
 
 /** In a window of 1280 × 800, and on a phone. */
 const heroRooms = { wide: { width: 720, height: 330 }, small: { width: 328, height: 210 } };
@@ -40,9 +39,3 @@ export function primerSvg(root: string, primer: Primer): Markup {
 }
 
 const drawn = (play: BeatPlay, room: StageSize): string => shapesSvg(stillOf(play, room).shapes);
-
-/** @returns the content of an SVG, for a page that has `stageLooks`. */
-export function shapesSvg(shapes: readonly Shape[]): string {
-  const elements = shapes.flatMap((shape) => elementOf(shape, (_, look) => ({ 'data-look': look })));
-  return elements.map(markupOf).join('');
-}

@@ -6,9 +6,10 @@ import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { primers } from '../../lessons/primers.ts';
 import { type HtmlContent, type Markup, markup, type PageParts, trusted } from '../html.ts';
-import { beatsOf, cardSvg, type PageCard, untilAnswer } from './cards.ts';
+import { beatsOf, cardSvg, type PageCard } from './cards.ts';
 import { heroParts, primerCard } from './home-stages.ts';
 import { lessonPoster, posterOf } from './runs.ts';
+import { untilAnswer } from './until-answer.ts';
 
 /** @param root the repository. @param pages shown after the lessons. */
 export function homeParts(root: string, pages: readonly PageCard[]): PageParts {

@@ -7,7 +7,7 @@ import { elementOf, markupOf, svgOf } from '../../../core/frame/figure/svg.ts';
 import { stageRules } from '../../../core/frame/stage/looks.ts';
 import type { StageSize } from '../../../core/frame/stage/plan.ts';
 import { type Markup, markup, trusted } from '../../html.ts';
-import { untilAnswer } from '../cards.ts';
+import { untilAnswer } from '../until-answer.ts';
 
 export interface Head {
   /** The name of its file, without `.html`. */

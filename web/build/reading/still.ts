@@ -8,7 +8,7 @@ import { storyStage } from '../../../lessons/kit/stage.ts';
 import type { StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
 import { takeWords } from '../../../lessons/kit/story/take.ts';
 import { type Markup, markup, responsiveSvg } from '../../html.ts';
-import { shapesSvg } from '../home-stages.ts';
+import { shapesSvg } from '../shapes-svg.ts';
 import { simulatorFor } from './outline.ts';
 
 /** Every page ships in the package, and one figure of a crowd can take this much. */

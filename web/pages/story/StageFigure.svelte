@@ -127,7 +127,7 @@
     overflow: visible;
   }
   @media (min-width: 601px) {
-    .poster :global(.narrow) {
+    .poster :global(.small) {
       display: none;
     }
   }
