@@ -50,12 +50,12 @@ for (const [at, { width, height, colorScheme }] of looks.entries())
         await openBeat(page, `${id}.html`);
         for (const link of await beatLinks(page).all()) {
           await link.click();
-          let hasPlayed = false;
+          let lastStop = 0;
           await playBeat(page, async (stop) => {
-            hasPlayed = stop > 0;
-            if (!hasPlayed) await expectUsable(page, page.url());
+            lastStop = stop;
+            if (stop === 0) await expectUsable(page, page.url());
           });
-          if (hasPlayed) await expectUsable(page, page.url());
+          if (lastStop > 0) await expectUsable(page, page.url());
           await page.setViewportSize({ width: 1920, height: 1080 });
           await expect.poll(() => beyond(page), page.url()).toEqual({ right: 0, below: 0 });
           await page.setViewportSize({ width, height });

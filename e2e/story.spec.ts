@@ -126,5 +126,5 @@ test('on a phone, a card opens its chart', async ({ page }) => {
   await openBeat(page, 'two-holders.html#11');
   await button(page, 'Ana: show the state machine').click();
   await button(page, 'Whole machine').click();
-  await expect(page.getByRole('dialog').locator('svg text').first()).toBeInViewport();
+  await expect(page.getByRole('dialog').locator('svg').getByText('held', { exact: true })).toBeInViewport();
 });
