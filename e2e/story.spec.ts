@@ -22,7 +22,7 @@ test('the reader sees it work, predicts wrongly, and causes the fault', { tag: '
   await expect(sentences(page)).toHaveCount(2);
   await expect(sentences(page).first()).toBeVisible();
   await page.getByRole('slider').press('End');
-  await expect(reply(page)).toContainText(/You said: Only Bo\s+No\./);
+  await expect(reply(page)).toContainText(/You said: Only Bo\s+No.*Bo, then Ana/);
   expect(trouble).toEqual([]);
 });
 
