@@ -43,7 +43,7 @@ export function readScreen(page: Page): Promise<Screen> {
     while (walker.nextNode()) {
       const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
       // The previous beat's sentences give way where there is no room.
-      if (text === '' || parent.closest('.earlier, textarea') || isOnlySpoken(parent)) continue;
+      if (text === '' || parent.closest('textarea') || isOnlySpoken(parent)) continue;
       if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       range.selectNode(walker.currentNode);
       // A range ignores `textLength`.

@@ -31,7 +31,7 @@ test('a pick plays before it is scored, and the reader is then offered the winne
   await expect(sentences(page)).toHaveCount(1);
   await expect(reply(page)).toBeHidden();
   await page.getByRole('slider').press('End');
-  await expect(reply(page)).toContainText(/No harm in [1-4]\d of 50 runs/);
+  await expect(reply(page)).toContainText(/Harm in [1-4]\d of 50 runs/);
   await expect(mainButton(page)).toHaveText('Show the fix');
   await playBeat(page);
   await expect(page.locator('[data-variant]')).toHaveAttribute('data-variant', 'corrected');

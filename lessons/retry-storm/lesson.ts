@@ -145,6 +145,7 @@ export default lesson({
     },
   },
   danger: { stumbleMs: [500, 19_000, 'low'], stumbleFromMs: [10_000, 10_000], perSecond: [2, 2] },
+  outcomes: { well: 'recovered', late: 'slow', harm: 'still down' },
   calm: { stumbleMs: 0, perSecond: 2, stumbleFromMs: 10_000 },
   onlookers: ['ana', 'users'],
   text: {

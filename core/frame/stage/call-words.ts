@@ -93,7 +93,7 @@ export function elapsedMs({ call }: PartOf<'stopwatch'>, now: Instant): number {
 export function stopwatchWords(part: PartOf<'stopwatch'>, now: Instant): string[] {
   const isLate = Math.round(elapsedMs(part, now)) > part.deadlineMs;
   return isLate
-    ? ['past the deadline', 'overdue']
+    ? ['deadline missed', 'overdue']
     : [`deadline: ${seconds(part.deadlineMs)}`, `of ${seconds(part.deadlineMs)}`];
 }
 

@@ -109,7 +109,11 @@ function drawBars(
     if (fromMs >= untilMs || look === 'none') continue;
     const x = xOf(axis, fromMs);
     const bar = { ...box, x, width: Math.max(1, xOf(axis, Math.min(toMs, untilMs)) - x - 1) };
-    pen.rect(`${wrong || look === 'gap' || look === 'ghost' ? 'ground ghostly' : 'under'} ${tone}`, bar, 3);
+    pen.rect(
+      `${wrong || look === 'gap' || look === 'ghost' ? 'ground ghostly' : 'under'} ${wrong && tone === 'holds' ? 'waits' : tone}`,
+      bar,
+      3,
+    );
     if (look === 'hatched' || look === 'silent') hatch(pen, 'frost', bar);
     const end = Math.min(x + bar.width, ...marks.filter((at) => at > x + 2));
     const texts = [label, short, says].filter((own) => own !== undefined);

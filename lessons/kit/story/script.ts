@@ -11,6 +11,7 @@
  *     ghost: as-written                  a variant to compare with
  *     slider: workers 5, 20, 60          values of a knob that the reader chooses from
  *     press ana: Freeze Ana              a button; "run", "set" and these three below it say what it does
+ *                                        “Show me” presses the one that ends in ✓, or else the first
  *     now: silentFromMs                  sets this knob to the instant of the press
  *     hold: silenceMs from ana-freezes   sets this knob to the time from the event to the second press
  *     release: Wake her                  the label for the second press
@@ -41,7 +42,10 @@ export function scriptIn(settings: readonly BeatSetting[], lesson: Lesson, attem
   };
   for (const setting of settings) attempt(setting.line, undefined, () => apply(script, setting, lesson));
   const [first] = script.options;
-  return { ...script, shown: first ? { option: first.id } : { value: script.slider?.steps.at(-1)?.value } };
+  return {
+    ...script,
+    shown: first ? { option: first.id, ...script.shown } : { value: script.slider?.steps.at(-1)?.value },
+  };
 }
 
 function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Lesson): void {
@@ -55,7 +59,7 @@ function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Less
   if (key === 'lanes') script.lanes = text.split(' ');
   if (key === 'ghost') script.ghost = variantOf(lesson, text).id;
   if (key === 'slider') script.slider = sliderIn(text, lesson);
-  if (key === 'press') script.options.push({ id: text, label: text, box, variant: script.variant, knobs: {} });
+  if (key === 'press') addPress(script, text, box);
   if (key === 'now') lastPress(script, key).now = knobNamed(text, lesson);
   if (key === 'release') lastPress(script, key).release = text;
   if (key === 'hold') {
@@ -63,6 +67,12 @@ function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Less
     if (from === undefined) throw new RangeError('"hold" takes "KNOB from EVENT"');
     lastPress(script, key).hold = { knob: knobNamed(knob, lesson), from };
   }
+}
+
+function addPress(script: BeatScript, text: string, box: string): void {
+  const label = text.replace(/ ✓$/, '');
+  script.options.push({ id: label, label, box, variant: script.variant, knobs: {} });
+  if (label !== text) script.shown = { option: label };
 }
 
 function positive(value: number | undefined, example: string): number {

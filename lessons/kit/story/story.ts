@@ -197,7 +197,7 @@ export interface Remedy extends FixDiff {
   wins: boolean;
 }
 
-/** A lesson's own names for how a run ends. `late` also follows a count: `13 stuck`. */
+/** A lesson's own names for how a run ends. Each comes before a count: `stuck in 13`. */
 export interface Outcomes {
   well: string;
   late: string;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { formatRoughDuration } from '../../../core/text/duration.ts';
   import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
-  import { type Fifty, lateIn, medianOf, safeIn } from './fifty.svelte.ts';
+  import { type Fifty, medianOf, safeIn, scoreOf } from './fifty.svelte.ts';
   import Prose from './Prose.svelte';
 
   const { beat, remedy, fifty }: { beat: RemediesBeat; remedy: Remedy; fifty: Fifty } = $props();
@@ -13,20 +13,18 @@
     { name: 'Now', results: own },
   ]);
   const isDone = $derived(own.length === runs);
-  const late = $derived(lateIn(own, outcomes?.late));
   const range = $derived.by(() => {
     const values = own.map((result) => result.danger);
-    if (danger.groups) return danger.groups.filter((_, value) => values.includes(value)).join(', ');
-    return [values[0]!, values.at(-1)!]
-      .map((value) => (danger.isTime ? formatRoughDuration(value) : value))
-      .join(' to ');
+    if (danger.groups) return `Tried: ${danger.groups.filter((_, value) => values.includes(value)).join('; ')}`;
+    const ends = [values[0]!, values.at(-1)!].map((value) => (danger.isTime ? formatRoughDuration(value) : value));
+    return `${danger.label}: ${ends.join(' to ')}`;
   });
 </script>
 
 <div class="score reply" data-mark={remedy.wins ? 'holds' : 'waits'} aria-busy={!isDone}>
   <strong>
     {#if fifty.failure}The runs failed: {fifty.failure}.
-    {:else if isDone}No harm in {safeIn(own)} of {runs} runs{late && `, but ${late}`}.
+    {:else if isDone}{scoreOf(own, outcomes)}
     {:else}Running it {runs} times…{/if}
   </strong>
   <div class="rows">
@@ -36,12 +34,12 @@
         {#each results as { seed, outcome } (seed)}<i class={outcome}></i>{/each}
       </span>
       <span
-        >{#if results.length === runs}<b>{safeIn(results)}</b>{medianOf(results) &&
+        >{#if results.length === runs}<b>{safeIn(results)}</b> safe{medianOf(results) &&
             ` · ${medianOf(results)}`}{/if}</span
       >
     {/each}
     <span class="range"
-      >{#if isDone}{danger.label}: {range}{/if}</span
+      >{#if isDone}{range}{/if}</span
     >
   </div>
   <Prose html={remedy.why} />

@@ -16,14 +16,13 @@
     player: BeatPlayer;
     answer: QuestionState;
     fifty: Fifty;
-    earlier: readonly string[];
     poster: string | undefined;
     /** Undefined until it has loaded. */
     later: typeof import('./later-beats.ts') | undefined;
     back: number | undefined;
     ongo: () => void;
   }
-  const { player, answer, fifty, earlier, poster, later, back, ongo }: Props = $props();
+  const { player, answer, fifty, poster, later, back, ongo }: Props = $props();
   const { beat, pick, playback, isWaiting, isFinished } = $derived(player);
   const { options, shown } = $derived(beat.script);
   const isAsking = $derived(beat.kind === 'ask' && answer.chosen === null);
@@ -79,7 +78,7 @@
 </script>
 
 <div class="words stack">
-  <StageWords {player} {earlier}>
+  <StageWords {player}>
     {#if player.failure}
       <p class="reply" role="alert">The run failed: {player.failure}.</p>
     {:else if beat.kind === 'ask' && isWaiting}

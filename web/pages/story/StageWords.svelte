@@ -3,17 +3,14 @@
   import type { Snippet } from 'svelte';
   import { withUnbrokenTimes } from '../../../core/text/count.ts';
   import type { BeatPlayer } from './beat-player.svelte.ts';
-  import { withoutPopovers } from './playback.svelte.ts';
   import Prose from './Prose.svelte';
 
   interface Props {
     player: BeatPlayer;
-    /** The sentences of the previous beat, if the reader has been there. */
-    earlier: readonly string[];
     /** What follows the sentences: choices, a reply or a score. */
     children: Snippet;
   }
-  const { player, earlier, children }: Props = $props();
+  const { player, children }: Props = $props();
   const { beat, playback, isLoading, isTouched } = $derived(player);
   const told = $derived.by(() => {
     if (playback?.begun && !isLoading) return playback.take.stops.slice(0, playback.begun);
@@ -22,11 +19,6 @@
   const step = $derived(playback?.isManual ? playback.pacing.captionAt(playback.cursorMs) : '');
 </script>
 
-<!-- Newest first, so that the oldest are the ones that don't fit. -->
-<div class="earlier" aria-hidden="true">
-  <span></span>
-  {#each earlier.toReversed() as html, at (at)}<p><Prose html={withoutPopovers(html)} /></p>{/each}
-</div>
 <div class="say" class:manual={step} aria-live="polite">
   <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
   <div class="intro" class:read={told.length > (isTouched ? 0 : 1)}><Prose html={beat.html} /></div>
@@ -40,24 +32,6 @@
 </div>
 
 <style>
-  .earlier {
-    display: flex;
-    flex-flow: column-reverse wrap;
-    max-height: 4rem;
-    overflow: hidden;
-    color: var(--soft);
-    font-size: max(14px, 0.72rem);
-    line-height: 1.35;
-  }
-  .earlier > * {
-    width: 100%;
-  }
-  .earlier span:not(:only-child) {
-    height: 14px;
-  }
-  .earlier p {
-    padding-bottom: 5px;
-  }
   .say {
     flex: none;
   }
@@ -108,7 +82,6 @@
     }
   }
   @media (max-width: 900px) {
-    .earlier,
     .read,
     .manual :global(:is(.told, .intro, .reply)),
     .say:has(:global(.reply)) .intro,

@@ -1,7 +1,11 @@
+import { capitalize } from '../../../core/text/sentence.ts';
 import type { GradedRun } from '../../../lessons/kit/story/fifty-runs.ts';
+import type { Outcomes } from '../../../lessons/kit/story/story.ts';
 import { createRunWorker } from '../../run/job.ts';
 import { ask, failureMessage } from '../../worker.ts';
 import { formatRoughDuration } from '../../../core/text/duration.ts';
+
+const plainOutcomes: Outcomes = { well: 'no harm', late: 'slow', harm: 'harm' };
 
 export type Fifty = ReturnType<typeof createFifty>;
 
@@ -34,10 +38,12 @@ export function safeIn(results: readonly GradedRun[]): number {
   return results.filter(({ outcome }) => outcome !== 'harm').length;
 }
 
-/** @returns `31 late`, or nothing if no run was late. */
-export function lateIn(results: readonly GradedRun[], late = 'late'): string {
-  const { length } = results.filter(({ outcome }) => outcome === 'late');
-  return length === 0 ? '' : `${length} ${late}`;
+/** @returns the worst outcomes first: `Bo left in 26 of 50 runs; overdue in 17.` */
+export function scoreOf(results: readonly GradedRun[], { well, late, harm } = plainOutcomes): string {
+  const { length } = results;
+  const [harmed, delayed] = [length - safeIn(results), results.filter(({ outcome }) => outcome === 'late').length];
+  const first = harmed > 0 ? `${harm} in ${harmed}` : `${delayed > 0 ? plainOutcomes.well : well} in ${length}`;
+  return capitalize(`${first} of ${length} runs${delayed > 0 ? `; ${late} in ${delayed}` : ''}.`);
 }
 
 /** @returns the median cost: `39 s a run`, `26 refused`; nothing unless every run was measured. */

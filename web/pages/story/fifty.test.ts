@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { RunGrade, GradedRun } from '../../../lessons/kit/story/fifty-runs.ts';
-import { lateIn, medianOf, safeIn } from './fifty.svelte.ts';
+import { medianOf, safeIn, scoreOf } from './fifty.svelte.ts';
 
 function stroke(outcome: RunGrade, amount?: number, unit = 'ms'): GradedRun {
   return { seed: 1, knobs: {}, danger: 0, atMs: 0, outcome, cost: amount === undefined ? undefined : { amount, unit } };
@@ -8,9 +8,10 @@ function stroke(outcome: RunGrade, amount?: number, unit = 'ms'): GradedRun {
 
 test('a late run counts as safe, and is named', () => {
   expect(safeIn([stroke('well'), stroke('late'), stroke('harm'), stroke('well')])).toBe(3);
-  expect(lateIn([stroke('well'), stroke('late'), stroke('harm')])).toBe('1 late');
-  expect(lateIn([stroke('late')], 'stuck')).toBe('1 stuck');
-  expect(lateIn([stroke('well'), stroke('harm')])).toBe('');
+  const names = { well: 'safe', late: 'stuck', harm: 'late write' };
+  expect(scoreOf([stroke('well'), stroke('late'), stroke('harm')])).toBe('Harm in 1 of 3 runs; slow in 1.');
+  expect(scoreOf([stroke('late'), stroke('late')], names)).toBe('No harm in 2 of 2 runs; stuck in 2.');
+  expect(scoreOf([stroke('well'), stroke('well')], names)).toBe('Safe in 2 of 2 runs.');
 });
 
 test('the typical run is the one in the middle, in its own unit', () => {

@@ -125,10 +125,7 @@ export class Playback {
   }
 }
 
-/** Leaves only the words of links and glossary terms. */
-export const withoutPopovers = (html: string): string =>
-  html.replace(/<span popover.*?<\/span>|<\/?(button|a)\b.*?>/g, '');
-
 function readingMsOf(html = ''): number {
-  return readingMsPerWord * (withoutPopovers(html).replace(/<.*?>/g, '').match(/\S+/g)?.length ?? 0);
+  const text = html.replace(/<span popover.*?<\/span>|<.*?>/g, '');
+  return readingMsPerWord * (text.match(/\S+/g)?.length ?? 0);
 }
