@@ -24,7 +24,7 @@
   }
   const { player, answer, fifty, poster, later, back, ongo }: Props = $props();
   const { beat, pick, playback, isWaiting, isFinished } = $derived(player);
-  const { options, shown } = $derived(beat.script);
+  const { options } = $derived(beat.script);
   const isAsking = $derived(beat.kind === 'ask' && answer.chosen === null);
   const remedy = $derived(beat.kind === 'remedies' ? beat.remedies.find(({ id }) => id === pick.option) : undefined);
   const marks = { well: 'holds', late: 'waits', harm: 'harm' };
@@ -37,7 +37,7 @@
     if (player.failure) return onward;
     if (isWaiting) return { label: 'Show me', act: showMe, isModest: true };
     if (!isFinished) return { label: 'Next', act: next, isModest: playback?.isPlaying !== false };
-    return remedy && !player.hasSeen(shown.option) ? { label: 'Show the fix', act: showMe, isModest: true } : onward;
+    return player.missing ? { label: remedy ? 'Show the fix' : 'Show more', act: showMe, isModest: true } : onward;
   });
 
   $effect(() => {

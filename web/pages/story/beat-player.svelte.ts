@@ -80,8 +80,24 @@ export class BeatPlayer {
     void this.#try({ option: this.pick.option, value });
   }
 
+  /** What the reader should see before going on: the beat's answer, and in their turn a second run to compare it with. */
+  get missing(): ReaderPick | undefined {
+    const { kind, script } = this.beat;
+    const { options, slider, shown } = script;
+    if (this.isWaiting) return shown;
+    if (kind !== 'remedies' && kind !== 'your-turn') return undefined;
+    if (options.length > 0 && !this.hasSeen(shown.option)) return shown;
+    if (kind === 'remedies' || this.seen.length > 1) return undefined;
+    const others: ReaderPick[] = [
+      ...options.map(({ id }) => ({ option: id })),
+      shown,
+      ...(slider?.steps.map(({ value }) => ({ value })) ?? []),
+    ];
+    return others.find(({ option, value }) => option !== this.pick.option || value !== this.pick.value);
+  }
+
   showMe(): void {
-    void this.#try({ ...this.beat.script.shown });
+    void this.#try({ ...this.missing });
   }
 
   /** @param fromMs where to go on, if the new run is the same as the current one until then. */
