@@ -90,7 +90,11 @@ export default lesson({
       check: reached(fewClaimsFail),
       of: ['as-written', 'jitter', 'faster', 'rarely', 'six'],
     },
-    'few-fail': { statement: 'Fewer claims fail than there are workers.', check: fewClaimsFail, of: ['corrected'] },
+    'few-fail': {
+      statement: 'Fewer claims fail than there are workers.',
+      check: fewClaimsFail,
+      of: ['corrected', 'unclaimed', 'watch-faster'],
+    },
     'shop-times-out': {
       statement: 'The shop’s reads time out behind the requests of idle workers.',
       check: reached(shopIsServed),

@@ -83,8 +83,10 @@ test('the figure and Explore say what became of each lock', () => {
 test('on the stage, a clock runs out on a holder that hangs, and a thread keeps its lock', () => {
   const secondsUsed = (id: string) => {
     const { boxes } = stageFor(lesson, run(id, { trouble: faultChoice('Ana hangs') }));
-    const gauge = (boxes.find((box) => box.id === id) as PanelBox).parts.find((part) => part.is === 'gauge')!;
-    return [3000, 6000, 9000].map((atMs) => valueAt(gauge.used, instantAt(atMs)));
+    const { termMs, endsMs } = (boxes.find((box) => box.id === id) as PanelBox).parts.find(
+      (part) => part.is === 'countdown',
+    )!;
+    return [3000, 6000, 9000].map((atMs) => Math.floor((termMs! - valueAt(endsMs, instantAt(atMs))! + atMs) / 1000));
   };
   expect(secondsUsed('redis')).toEqual([2, 5, 8]);
   expect(secondsUsed('etcd')).toEqual([2, 2, 2]);
