@@ -35,5 +35,5 @@ export const modelLoad: LaneOf = ({ trace, endMs }) => {
   for (const { atMs } of callsTo(trace, 'model')) if (atMs <= endMs) counts[Math.floor(atMs / 1000)]!++;
   const stairs = counts.map((count, second) => ({ atMs: 1000 * second, count }));
   const count = Number(((limit! * 1000) / serviceMs!).toPrecision(2));
-  return { id: 'calls', name: 'Calls a second', stairs, limit: { count, label: `room for ${count}` } };
+  return { id: 'calls', name: 'The model', stairs, limit: { count, label: `${count} a second` } };
 };
