@@ -42,7 +42,6 @@ export function readScreen(page: Page): Promise<Screen> {
     const [walker, range] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), new Range()];
     while (walker.nextNode()) {
       const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
-      // The previous beat's sentences give way where there is no room.
       if (text === '' || parent.closest('textarea') || isOnlySpoken(parent)) continue;
       if (!parent.checkVisibility({ opacityProperty: true, visibilityProperty: true })) continue;
       range.selectNode(walker.currentNode);
