@@ -32,7 +32,8 @@ function edit(file: string, from: string | RegExp, to: string) {
   writeFileSync(join(root, file), text.replace(from, to));
 }
 
-beforeAll(async () => expect((await build()).made).toBe(2));
+// Two results for each lesson: its story and its opening poster.
+beforeAll(async () => expect((await build()).made).toBe(4));
 afterAll(() => rmSync(root, { recursive: true }));
 
 test('an edited story is made again, and no other', async () => {
@@ -46,14 +47,14 @@ test('an edited module of one lesson is run again, and no other lesson is', asyn
   edit('lessons/clocks/lesson.ts', /^ {2}title: '/m, "  title: 'Edited ");
   const { clocks, made } = await build();
   expect(clocks).toContain('"title":"Edited ');
-  expect(made).toBe(1);
+  expect(made).toBe(2);
 });
 
 test('after an edit to what all lessons share, all are run again', async () => {
   edit('lessons/kit/story/story-of.ts', 'runs: 50', 'runs: 49');
   const { lease, clocks, made } = await build();
   for (const story of [lease, clocks]) expect(story).toContain('"runs":49');
-  expect(made).toBe(2);
+  expect(made).toBe(4);
 });
 
 test('a mistake in a story is reported with its file and line', async () => {
