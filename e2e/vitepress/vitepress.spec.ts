@@ -90,7 +90,8 @@ test(
       expect(y).toBeGreaterThan(0);
       expect(y + height).toBeLessThan(bar.y);
     };
-    await expectUncovered(drawing.getByText('Ana', { exact: true }));
+    // A tall figure repeats its names further down.
+    await expectUncovered(drawing.getByText('Ana', { exact: true }).first());
     for (const key of ['ArrowLeft', 'Home']) {
       await steps.getByRole('button', { name: 'Next' }).press(key);
       await expectUncovered(drawing.locator('[data-current]'));
