@@ -8,13 +8,16 @@ import { createPainter } from '../../stage/painter.ts';
 import { openHero, replyTo, setBroken, skipToResult } from './hero-play.ts';
 
 /** The page's button toggles `data-on` by itself, so a press counts even if it comes before this script. */
-export function startHero(hero: HTMLElement): void {
+export async function startHero(hero: HTMLElement): Promise<void> {
   const part = (id: string) => hero.querySelector<HTMLElement>(`#${id}`)!;
   const [room, reply, toggle, pause] = [part('system'), part('reply'), part('break'), part('pause')];
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   const paint = createPainter();
   const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  await yieldToInput();
   const play = openHero();
+  await yieldToInput();
+  if (!hero.isConnected) return;
   let plan: StagePlan;
   let stopClock: (() => void) | undefined;
   let said = '';
@@ -54,6 +57,7 @@ export function startHero(hero: HTMLElement): void {
 
   svg.role = 'img';
   resize();
+  await yieldToInput();
   room.replaceChildren(svg);
   setPaused(reducedMotion.matches);
   press();
@@ -63,4 +67,9 @@ export function startHero(hero: HTMLElement): void {
   part('step').addEventListener('click', () => advance(1000));
   reducedMotion.addEventListener('change', () => reducedMotion.matches && setPaused(true));
   pause.hidden = false;
+}
+
+/** Starting in one task would block a slow phone for a third of a second. */
+async function yieldToInput(): Promise<void> {
+  if ('scheduler' in window && 'yield' in scheduler) await scheduler.yield();
 }

@@ -9,10 +9,14 @@ attachSearch(document.getElementById('answers')!, field);
 field.addEventListener('focus', () => innerWidth <= 700 && field.closest('section')!.scrollIntoView());
 document.getElementById('example')!.addEventListener('click', () => void typeExample());
 const hero = document.querySelector<HTMLElement>('.hero')!;
-import('./hero.ts').then(
-  ({ startHero }) => hero.isConnected && startHero(hero),
-  () => (hero.querySelector('#reply')!.textContent = 'The simulator didn’t load. Try reloading the page.'),
-);
+// The simulator is most of the page's weight, and would delay the first paint on a slow connection.
+new PerformanceObserver((_, observer) => {
+  observer.disconnect();
+  import('./hero.ts').then(
+    ({ startHero }) => startHero(hero),
+    () => (hero.querySelector('#reply')!.textContent = 'The simulator didn’t load. Try reloading the page.'),
+  );
+}).observe({ type: 'paint', buffered: true });
 acceptFiles();
 showProgress();
 

@@ -63,7 +63,6 @@
   }
   @keyframes arrive {
     from {
-      opacity: 0;
       translate: 0 6px;
     }
   }
