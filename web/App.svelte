@@ -98,4 +98,10 @@
     padding: 0 8px;
     color: var(--soft);
   }
+  @media (max-width: 400px) {
+    .tools:has(a) > * {
+      padding: 0 4px;
+      font-size: 14px;
+    }
+  }
 </style>
