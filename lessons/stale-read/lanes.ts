@@ -83,7 +83,7 @@ export function knowledgeLane(actor: string): LaneOf {
       if (mark === 'done') return { atMs, ...shipped(last.value, last.outdatedMs <= shippedMs) };
       if (machineOf(actor) === 'writer') return { atMs, ...blank, says: `wrote the ${last.value}` };
       const label = steps.some((step) => step.to === 'marking' && step.atMs < atMs) ? 'packs again' : 'packs';
-      return { atMs, look: 'bar', tone: 'holds', label, says: `packs for the ${last.value}` };
+      return { atMs, look: 'bar', tone: 'holds', label, says: `${label} for the ${last.value}` };
     });
     const outdated = known.map(({ atMs, outdatedMs }, i) => {
       return { fromMs: Math.max(atMs, outdatedMs), toMs: known[i + 1]?.atMs ?? Infinity };

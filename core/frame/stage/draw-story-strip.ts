@@ -109,11 +109,9 @@ function drawBars(
     if (fromMs >= untilMs || look === 'none') continue;
     const x = xOf(axis, fromMs);
     const bar = { ...box, x, width: Math.max(1, xOf(axis, Math.min(toMs, untilMs)) - x - 1) };
-    pen.rect(
-      `${wrong || look === 'gap' || look === 'ghost' ? 'ground ghostly' : 'under'} ${wrong && tone === 'holds' ? 'waits' : tone}`,
-      bar,
-      3,
-    );
+    // Green is for a holder that is running, and right.
+    const shown = tone === 'holds' && (wrong || look === 'hatched') ? 'waits' : tone;
+    pen.rect(`${wrong || look === 'gap' || look === 'ghost' ? 'ground ghostly' : 'under'} ${shown}`, bar, 3);
     if (look === 'hatched' || look === 'silent') hatch(pen, 'frost', bar);
     const end = Math.min(x + bar.width, ...marks.filter((at) => at > x + 2));
     const texts = [label, short, says].filter((own) => own !== undefined);

@@ -126,7 +126,8 @@ function chargeEnding(cast: StageCast): string | undefined {
   const [bank] = cast.addressesOf('charge');
   if (bank === undefined) return undefined;
   const count = effectsIn(stepsOf(run.trace, bank), 'charged').length;
-  const made = `${name(bank)} has made ${count === 0 ? 'no charge' : counted(count, 'charges')}`;
+  const { noun } = cast.bankWords;
+  const made = `${name(bank)} has made ${count === 0 ? `no ${noun}` : counted(count, `${noun}s`)}`;
   const [asker] = cast.addressesOf('asker');
   const state = asker === undefined ? undefined : stepsOf(run.trace, asker).at(-1)?.to;
   if (state !== 'failed' && state !== 'answered') return made;

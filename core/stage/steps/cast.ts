@@ -2,6 +2,7 @@ import type { StageBox } from '../../frame/stage/stage.ts';
 import { isServer } from '../../scenario/faults.ts';
 import type { Naming } from '../../text/names.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import { type BankWords, bankWordsOf } from '../boxes/bank.ts';
 import { usesSemaphore } from '../boxes/line.ts';
 import { leaseMachines } from '../boxes/states.ts';
 import type { Run } from '../run.ts';
@@ -22,6 +23,7 @@ export interface StageCast {
   machineAt: (address: string) => string | undefined;
   /** The addresses at which a machine runs. */
   addressesOf: (machine: string) => readonly string[];
+  bankWords: BankWords;
   hasPermits: (address: string) => boolean;
   /** What a process has while it is the holder. */
   heldBy: (address: string) => 'the lock' | 'the lease' | 'a permit';
@@ -61,6 +63,7 @@ export function stageCast(run: Run, boxes: readonly StageBox[]): StageCast {
     isLine: (path) => lines.has(path),
     machineAt: (address) => run.actors[address]?.machine.id,
     addressesOf,
+    bankWords: bankWordsOf(run.actors),
     hasPermits: memoized((address) => usesSemaphore(run, participantOf(address))),
     heldBy: memoized((address) => heldBy(run, participantOf(address))),
   };

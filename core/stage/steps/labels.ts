@@ -90,9 +90,9 @@ export function paymentRoleOf(
 function callLabel(cast: StageCast, { to, body }: Transfer): Label {
   const role = paymentRoleOf(cast, to);
   if (role === 'ask') return ['is it paid?'];
-  const [kind, key] = [role ?? 'call', textOf(body, 'key')];
+  const [kind, key] = [role === 'charge' ? cast.bankWords.noun : (role ?? 'call'), textOf(body, 'key')];
   const many = role ? undefined : 'calls';
-  if (key === undefined) return [role === 'charge' ? 'charge the card' : kind, kind, many];
+  if (key === undefined) return [role === 'charge' ? cast.bankWords.request : kind, kind, many];
   return [`${kind}, ${key.startsWith('key') ? key : `key ${key}`}`, kind, many];
 }
 
@@ -102,7 +102,8 @@ export function paymentLabel(cast: StageCast, { from, body }: Transfer): Label |
   const value = textOf(body['outcome'] ?? body, 'value');
   if (role === 'ask') return [value === undefined ? 'not paid' : 'paid'];
   if (role === 'pay') return ['it worked'];
-  return role === 'charge' && value !== undefined ? [`charged, receipt ${value}`, 'charged'] : undefined;
+  const { done } = cast.bankWords;
+  return role === 'charge' && value !== undefined ? [`${done}, receipt ${value}`, done] : undefined;
 }
 
 function answerLabel({ body }: Transfer): Label {

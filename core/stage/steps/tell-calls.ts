@@ -80,9 +80,10 @@ class CallTeller {
     const count = increment(this.#charged, actor + order);
     const waiting = charge.step.effects.filter(({ type }) => type === 'settled');
     const isAlone = count === 1 && waiting.every((settled) => this.#abandoned.has(idOf(settled)));
-    const does = count === 1 ? 'makes the charge' : `makes ${nth(count, 'charge')}`;
+    const { noun } = this.#cast.bankWords;
+    const does = count === 1 ? `makes the ${noun}` : `makes ${nth(count, noun)}`;
     const text = `${this.#cast.name(actor)} ${isAlone ? 'keeps working, and ' : ''}${does}${order}.`;
-    return telling(actor, text, 'makes a charge', {
+    return telling(actor, text, `makes a ${noun}`, {
       rank: 'change',
       transfers: episode.sent.filter(({ isLocal }) => isLocal),
     });
@@ -165,14 +166,15 @@ class CallTeller {
   }
 
   #chargeReaction({ actor, event, effects }: Step): string {
+    const { noun } = this.#cast.bankWords;
     if (effects.some(({ type }) => type === 'work')) {
       const order = this.#forOrder(event);
       const count = increment(this.#begun, actor + order);
-      return `, which starts ${count === 1 ? 'a charge' : nth(count, 'charge')}${order}`;
+      return `, which starts ${count === 1 ? `a ${noun}` : nth(count, noun)}${order}`;
     }
     const isKnown = 'key' in event && effects.every((effect) => errorIn(effect) !== 'refused');
     return isKnown
-      ? `. ${this.#cast.run.capitalize(this.#cast.name(actor))} knows the key, and starts no new charge`
+      ? `. ${this.#cast.run.capitalize(this.#cast.name(actor))} knows the key, and starts no new ${noun}`
       : '';
   }
 

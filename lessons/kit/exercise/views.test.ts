@@ -69,6 +69,13 @@ test.each([
   expect([countIn(broken), countIn(fixed)]).toEqual([count, count / 2]);
 });
 
+test('the stage of code that sends bills speaks of bills', async () => {
+  const exercise = exerciseOf('runs-twice');
+  const stage = exerciseStage(exercise, await firstAttack(exercise, exercise.start));
+  const picture = pictureOf(stage, planStage(stage, phone), { step: stage.steps.length - 1 });
+  expect(JSON.stringify([transcriptOf(stage.steps), picture])).not.toMatch(/charg/);
+});
+
 test('a znode whose owner has returned is drawn as left behind', async () => {
   const exercise = exerciseOf('orphan-lock');
   const program = loadProgram(await openNodeSandbox(), exercise, {
