@@ -50,7 +50,7 @@ describe('message by message', () => {
 
   test('looking at one box fades the others, but no words', () => {
     const { shapes } = pictureOf(stage, planStage(stage, size), { step: 5 }, undefined, { look: ['ana'] });
-    const faded = shapes.filter((shape) => 'look' in shape && shape.look.endsWith(' dim'));
+    const faded = shapes.filter((shape) => shape.look.endsWith(' dim'));
     expect(new Set(faded.map(({ is }) => is))).toEqual(new Set(['rect', 'path']));
   });
 

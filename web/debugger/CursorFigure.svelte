@@ -13,7 +13,7 @@
 
   interface Props extends Pick<
     ComponentProps<typeof Figure>,
-    'figure' | 'title' | 'beside' | 'grips' | 'ondrag' | 'onrest'
+    'figure' | 'title' | 'beside' | 'grip' | 'ondrag' | 'onrest'
   > {
     cursor: Stepper;
     /** Makes lanes pressable. The cursor first moves to the pressed instant. */

@@ -6,48 +6,48 @@
   import type { Room, DragGrip } from '../../core/frame/figure/plan.ts';
   import Shapes from './Shapes.svelte';
 
-  interface Props extends Omit<Room, 'width' | 'height' | 'grips'> {
+  interface Props extends Omit<Room, 'width' | 'height'> {
     figure: Figure;
     /** The accessible name. */
     title: string;
-    grips?: readonly DragGrip[];
+    grip?: DragGrip | undefined;
     /** Called at each step of a drag. */
-    ondrag?: (grip: string, atMs: number) => void;
-    /** The reader has let go of a grip. */
+    ondrag?: (atMs: number) => void;
+    /** The reader has let go of the grip. */
     onrest?: () => void;
   }
 
-  const { figure, title, grips = [], ondrag, onrest, ...rest }: Props = $props();
+  const { figure, title, grip, ondrag, onrest, ...rest }: Props = $props();
   let [width, height] = $state([0, 0]);
   /** On a screen larger than a laptop's, a figure that has the room is drawn larger, type included. */
   const zoom = $derived(
     width > 0 ? Math.max(1, Math.min(innerWidth / 1280, innerHeight / 800, width / 760, height / 240, 1.7)) : 1,
   );
-  const room = $derived({ ...rest, grips, width: width / zoom, height: height / zoom });
+  const room = $derived({ ...rest, grip, width: width / zoom, height: height / zoom });
   const sheet = $derived(width > 0 && height > 0 ? sheetOf(figure, room) : undefined);
   const shapes = $derived(sheet?.shapes ?? []);
   const events = $derived(figure.told.filter(({ atMs }) => atMs <= (rest.nowMs ?? figure.endMs)));
-  let dragged = $state('');
+  let isDragging = false;
 
   function moveTo(grip: DragGrip, atMs: number): void {
     const steps = Math.round((atMs - grip.minMs) / grip.stepMs);
     const nextMs = Math.min(grip.maxMs, Math.max(grip.minMs, grip.minMs + steps * grip.stepMs));
-    if (nextMs !== grip.atMs) ondrag?.(grip.id, nextMs);
+    if (nextMs !== grip.atMs) ondrag?.(nextMs);
   }
 
   function drag(event: PointerEvent, grip: DragGrip): void {
-    if (dragged !== grip.id) return;
+    if (!isDragging) return;
     const svg = (event.currentTarget as SVGElement).ownerSVGElement!;
     const { fromMs, toMs, left, right } = sheet!.plan.axis;
     const part = ((event.clientX - svg.getBoundingClientRect().left) / zoom - left) / (right - left);
     moveTo(grip, fromMs + part * (toMs - fromMs));
   }
 
-  function grab(event: PointerEvent, grip: DragGrip): void {
+  function grab(event: PointerEvent): void {
     const handle = event.currentTarget as SVGElement;
     handle.setPointerCapture(event.pointerId);
     handle.focus();
-    dragged = grip.id;
+    isDragging = true;
     // Don't select text while dragging.
     event.preventDefault();
   }
@@ -70,7 +70,7 @@
   }
 
   function letGo(): void {
-    dragged = '';
+    isDragging = false;
     onrest?.();
   }
 </script>
@@ -79,31 +79,29 @@
   <svg {width} {height} viewBox="0 0 {room.width} {room.height}" role="group" aria-label={title}>
     <svelte:element this={"style"}>{looks}</svelte:element>
     <g aria-hidden="true"><Shapes {shapes} /></g>
-    {#each grips as grip (grip.id)}
-      {@const shape = shapes.find((other) => other.is === 'grip' && other.id === grip.id)}
-      {#if shape?.is === 'grip'}
-        <rect
-          class="handle"
-          role="slider"
-          rx="6"
-          tabindex="0"
-          aria-label={grip.name}
-          aria-valuemin={grip.minMs / 1000}
-          aria-valuemax={grip.maxMs / 1000}
-          aria-valuenow={grip.atMs / 1000}
-          aria-valuetext={grip.label ?? `${grip.atMs / 1000} s`}
-          x={shape.x + shape.width / 2 - 20}
-          y={shape.y + shape.height / 2 - Math.max(20, shape.height / 2)}
-          width="40"
-          height={Math.max(40, shape.height)}
-          onpointerdown={(event) => grab(event, grip)}
-          onpointermove={(event) => drag(event, grip)}
-          onpointerup={letGo}
-          onpointercancel={() => (dragged = '')}
-          onkeydown={(event) => pressKey(event, grip)}
-        />
-      {/if}
-    {/each}
+    {#if grip && sheet?.handle}
+      {@const { handle } = sheet}
+      <rect
+        class="handle"
+        role="slider"
+        rx="6"
+        tabindex="0"
+        aria-label={grip.name}
+        aria-valuemin={grip.minMs / 1000}
+        aria-valuemax={grip.maxMs / 1000}
+        aria-valuenow={grip.atMs / 1000}
+        aria-valuetext={grip.label}
+        x={handle.x + handle.width / 2 - 20}
+        y={handle.y + handle.height / 2 - Math.max(20, handle.height / 2)}
+        width="40"
+        height={Math.max(40, handle.height)}
+        onpointerdown={grab}
+        onpointermove={(event) => drag(event, grip)}
+        onpointerup={letGo}
+        onpointercancel={() => (isDragging = false)}
+        onkeydown={(event) => pressKey(event, grip)}
+      />
+    {/if}
   </svg>
   <ol class="unseen">
     {#each events as { atMs, text } (`${atMs} ${text}`)}<li>{text}</li>{/each}

@@ -13,7 +13,7 @@
     <rect data-look={look} {x} {y} {width} {height} rx={radius} />
   {:else if shape.is === 'path'}
     <path data-look={shape.look} d={shape.d} />
-  {:else if shape.is === 'text'}
+  {:else}
     {@const { look, x, y, size, text, anchor, width } = shape}
     {@const lengthAdjust = width ? 'spacingAndGlyphs' : undefined}
     <text data-look={look} {x} {y} font-size={size} text-anchor={anchor} textLength={width || undefined} {lengthAdjust}

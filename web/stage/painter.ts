@@ -16,10 +16,9 @@ export function createPainter(): (shapes: readonly Shape[]) => Attachment {
   return (shapes) => (svg) => {
     const unused = painted;
     painted = new Map();
-    const elements = shapes.flatMap((shape) => {
+    const elements = shapes.map((shape) => {
       const key = keyOf(shape);
       const element = unused.get(key)?.shift() ?? createElement(shape);
-      if (!element) return [];
       if (shape.is === 'path') {
         if ((outlines.get(element) ?? shape.d) !== shape.d) element.setAttribute('d', shape.d);
         outlines.set(element, shape.d);
@@ -40,9 +39,8 @@ function keyOf(shape: Shape): string {
   return shape.is === 'path' ? shape.look : Object.values(shape).join();
 }
 
-function createElement(shape: Shape): Element | undefined {
-  const [markup] = elementOf(shape, (_is, look) => ({ 'data-look': look }));
-  if (!markup) return undefined;
+function createElement(shape: Shape): Element {
+  const markup = elementOf(shape, (_is, look) => ({ 'data-look': look }));
   const element = document.createElementNS('http://www.w3.org/2000/svg', markup.tagName);
   for (const [name, value] of Object.entries(markup.properties)) element.setAttribute(name, String(value));
   if (shape.is === 'text') element.textContent = shape.text;

@@ -14,8 +14,8 @@ export function drawNow(sheet: Sheet): void {
   sheet.lines.push({ x: at - 3, y: top - 10, width: 6, height: bottom - top + 10 });
 }
 
-/** Draws at the first height with free space, shifted right if necessary. @returns whether it fitted. */
-function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]): boolean {
+/** Draws at the first height with free space, shifted right if necessary. */
+function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]): void {
   const width = textWidth(text, 14, true) + 24;
   const left = Math.min(Math.max(0, at - width / 2), sheet.room.width - width);
   const after = sheet.taken.map((box) => box.x + box.width + 4).filter((x) => x > left && x < at + width / 2);
@@ -23,11 +23,10 @@ function drawPill(sheet: Sheet, text: string, at: number, ...heights: number[]):
   const boxes = heights.flatMap((y) => lefts.map((x) => ({ x, y, width, height: 25 })));
   const space = { x: 0, y: 0, width: sheet.room.width, height: sheet.room.height };
   const box = boxes.find((box) => isInside(box, space) && !sheet.taken.some((other) => touch(box, other)));
-  if (!box) return false;
+  if (!box) return;
   rect(sheet, 'fill ink', box, 12.5);
   placeText(sheet, 'strong onpill', text, 14, [box.x + width / 2, box.y + 17.5, 'middle']);
   sheet.taken.push(box);
-  return true;
 }
 
 /** Outlines what is asked about, where it would appear. */
@@ -50,18 +49,16 @@ export function drawAhead(sheet: Sheet): void {
   sheet.bars.push(box);
 }
 
-/** Handles, taller than their lane. */
-export function drawGrips(sheet: Sheet): void {
-  for (const { id, lane, atMs, label, named } of sheet.room.grips ?? []) {
-    const place = lanePosition(sheet, lane);
-    if (!place) continue;
-    const at = x(sheet, atMs);
-    const over = sheet.plan.isWide ? 7 : 4;
-    const box = { x: px(at - 6), y: px(place.y - over), width: 12, height: px(place.height + 2 * over) };
-    for (const text of [named, label])
-      if (text && drawPill(sheet, text, at, box.y - 14 - 2 * over, box.y + box.height + 3)) break;
-    rect(sheet, 'grip', box, 6);
-    sheet.shapes.push({ is: 'grip', id, ...box });
-    sheet.taken.push(box);
-  }
+/** A handle, taller than its lane. */
+export function drawGrip(sheet: Sheet): void {
+  const { grip } = sheet.room;
+  const place = grip && lanePosition(sheet, grip.lane);
+  if (!place) return;
+  const at = x(sheet, grip.atMs);
+  const over = sheet.plan.isWide ? 7 : 4;
+  const box = { x: px(at - 6), y: px(place.y - over), width: 12, height: px(place.height + 2 * over) };
+  drawPill(sheet, grip.label, at, box.y - 14 - 2 * over, box.y + box.height + 3);
+  rect(sheet, 'grip', box, 6);
+  sheet.handle = box;
+  sheet.taken.push(box);
 }

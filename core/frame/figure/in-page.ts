@@ -93,7 +93,7 @@ function svgElement(
     ...labels,
     // Some dark pages don’t tell the browser that they are dark, and paper is white whatever the page was.
     element('rect', { ...painted({ fill: { ink: 'ground' } }, theme), ...box, rx: 6 }),
-    ...shapes.flatMap((shape) =>
+    ...shapes.map((shape) =>
       elementOf(shape, (is, look) => ({
         ...paintOf(is, look, theme, rules),
         ...(shape === highlight && { 'data-current': 'step' }),

@@ -88,7 +88,7 @@ const room: fc.Arbitrary<Room> = fc.record(
     nowMs: instant,
     showsNow: fc.boolean(),
     asks: fc.constant('0'),
-    grips: instant.map((atMs) => [{ id: 'end', lane: '0', atMs, label: '16 s' }]),
+    grip: instant.map((atMs) => ({ lane: '0', atMs, label: '16 s' })),
   },
   { requiredKeys: ['width', 'height'] },
 );
@@ -210,10 +210,7 @@ test('harm that lasts to the end has no length and no closing line', () => {
       { endMs: 20_000, lanes, bands: [band], arrows: [], told: [] },
       { width: 800, height: 400, nowMs },
     );
-    return [
-      textsOf(shapes).at(-1)?.text,
-      shapes.filter((shape) => 'look' in shape && shape.look === 'line harm').length,
-    ];
+    return [textsOf(shapes).at(-1)?.text, shapes.filter((shape) => shape.look === 'line harm').length];
   };
   expect(drawn(15_000)).toEqual(['nobody works for 10 s', 2]);
   expect(drawn(20_000)).toEqual(['nobody works from here on', 1]);
@@ -297,14 +294,11 @@ describe('on a phone', () => {
 
   test('a name that an arrow crosses has a background', () => {
     const backdrops = (sentMs: number) =>
-      shapesWith([], [sent(sentMs)]).filter((shape) => 'look' in shape && shape.look === 'backdrop').length;
+      shapesWith([], [sent(sentMs)]).filter((shape) => shape.look === 'backdrop').length;
     expect([backdrops(2000), backdrops(20_000)]).toEqual([1, 0]);
   });
 
-  test('a handle has its name if that fits, and else its value', () => {
-    const wordsOf = (named: string) =>
-      wordsWith([], [], { grips: [{ id: 'end', lane: 'The bank', atMs: 20_000, label: '7 s', named }] });
-    expect(wordsOf('Timeout: 7 s')).toContain('Timeout: 7 s');
-    expect(wordsOf(`${'long '.repeat(20)}7 s`)).toContain('7 s');
+  test('a handle has its value', () => {
+    expect(wordsWith([], [], { grip: { lane: 'The bank', atMs: 20_000, label: '7 s' } })).toContain('7 s');
   });
 });

@@ -3,7 +3,7 @@ import { drawArrows, nameArrows } from './draw-arrows.ts';
 import { drawBands, nameBands } from './draw-bands.ts';
 import { drawMarks, drawStairs, drawWedges, nameStairs, nameWedges } from './draw-counts.ts';
 import { drawHead } from './draw-head.ts';
-import { drawAhead, drawGrips, drawNow } from './draw-now.ts';
+import { drawAhead, drawGrip, drawNow } from './draw-now.ts';
 import { drawSpans, nameSpans } from './draw-spans.ts';
 import type { Figure, Lane } from './figure.ts';
 import { planOf, smallest, type Room } from './plan.ts';
@@ -33,7 +33,7 @@ export function sheetOf(figure: Figure, room: Room): Sheet {
   if (!room.isCard) {
     drawNow(sheet);
     for (const place of places) drawHead(sheet, place);
-    drawGrips(sheet);
+    drawGrip(sheet);
     for (const place of places) for (const name of [nameSpans, nameStairs]) name(sheet, place);
     nameArrows(sheet, arrows);
     nameBands(sheet, figure);

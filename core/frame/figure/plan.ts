@@ -18,18 +18,15 @@ export interface Room {
   showsCursor?: boolean;
   /** The lane whose future is drawn as a question mark. */
   asks?: string;
-  grips?: readonly Grip[];
+  grip?: Grip | undefined;
 }
 
-/** The edge of a fault, or a moment, that the reader can drag. */
+/** The edge of a fault, which the reader can drag. */
 export interface Grip {
-  id: string;
   lane: string;
   atMs: number;
   /** On a pill above it: `16 s`. */
-  label?: string;
-  /** Replaces `label` if there is room: `Session timeout: 16 s`. */
-  named?: string;
+  label: string;
 }
 
 /** Where a lane’s bar is. */
@@ -66,7 +63,7 @@ export function planOf(figure: Figure, room: Room): FigureGeometry {
   const isWide = !isCard && width >= wideFrom;
   const nameSize = width >= 700 ? 17 : isWide ? 15 : 14;
   const left = isWide ? columnOf(lanes, nameSize, showsNow, width) : isCard ? 0 : 1;
-  const hasPill = showsNow || (room.grips ?? []).some(({ label }) => label !== undefined);
+  const hasPill = showsNow || room.grip !== undefined;
   const bottom = height - (isCard ? 1 : 22);
   const nameRoom = isWide || isCard ? 0 : nameSize + 6;
   const grids = gridPlaces(figure.lanes, bottom, nameRoom, isCard);

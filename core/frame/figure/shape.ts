@@ -15,9 +15,7 @@ export type Shape =
       anchor: 'start' | 'middle' | 'end';
       /** It is stretched to this width, so that it fits its place in every face. */
       width?: number;
-    }
-  /** Can be dragged along the time axis. */
-  | { is: 'grip'; id: string; x: number; y: number; width: number; height: number };
+    };
 
 export interface Box {
   x: number;

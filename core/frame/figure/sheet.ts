@@ -18,6 +18,8 @@ export interface Sheet extends Canvas {
   lines: Box[];
   /** Marks and other texts: nothing may overlap these. */
   taken: Box[];
+  /** Where the grip is drawn. */
+  handle?: Box;
 }
 
 export function rect(sheet: Canvas, look: string, { x, y, width, height }: Box, radius = 0): void {

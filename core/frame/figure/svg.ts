@@ -52,27 +52,23 @@ export function svgContent(figure: Figure, room: Room): string {
 
 /** @param paint how a shape’s look is put into its attributes. */
 export function elementsOf(figure: Figure, room: Room, paint: (is: string, look: string) => Properties): Element[] {
-  return shapesOf(figure, room).flatMap((shape) => elementOf(shape, paint));
+  return shapesOf(figure, room).map((shape) => elementOf(shape, paint));
 }
 
-/** @returns a shape’s element, if it has one. */
-export function elementOf(shape: Shape, paint: (is: string, look: string) => Properties): Element[] {
+export function elementOf(shape: Shape, paint: (is: string, look: string) => Properties): Element {
   switch (shape.is) {
     case 'rect': {
       const { is, look, x, y, width, height, radius } = shape;
-      return [element('rect', { ...paint(is, look), x, y, width, height, ...(radius > 0 && { rx: radius }) })];
+      return element('rect', { ...paint(is, look), x, y, width, height, ...(radius > 0 && { rx: radius }) });
     }
     case 'path':
-      return [element('path', { ...paint(shape.is, shape.look), d: shape.d })];
+      return element('path', { ...paint(shape.is, shape.look), d: shape.d });
     case 'text': {
       const { is, look, x, y, size, text, anchor, width } = shape;
       const end = anchor !== 'start' && { 'text-anchor': anchor };
       const stretched = width ? { textLength: width, lengthAdjust: 'spacingAndGlyphs' } : undefined;
-      return [element('text', { ...paint(is, look), x, y, 'font-size': size, ...end, ...stretched }, text)];
+      return element('text', { ...paint(is, look), x, y, 'font-size': size, ...end, ...stretched }, text);
     }
-    default:
-      // A picture cannot be pressed or dragged.
-      return [];
   }
 }
 

@@ -86,7 +86,7 @@ function dimUnless(isLookedAt: boolean, pen: Pen, draw: () => void): void {
   draw();
   pen.layer();
   for (const shape of pen.shapes.slice(first)) {
-    if (!('look' in shape) || shape.look.includes('harm')) continue;
+    if (shape.look.includes('harm')) continue;
     const isRead =
       shape.is === 'text' || shape.look.includes('solid') || (shape.is === 'rect' && shape.look.includes('fill'));
     shape.look = isRead ? shape.look.replace(/\bink\b/, '') : `${shape.look} dim`;

@@ -20,14 +20,14 @@
   const lane = $derived(figure.lanes.find((lane) => lane.id === fault?.who && drawn.laneAction?.fits(lane)));
   const endMs = $derived(dragged?.endMs ?? Math.max(figure.endMs, lane ? 1.05 * toMs : 0));
   const stepMs = $derived(dragged?.stepMs ?? stepOf(figure.endMs));
-  const grips = $derived.by(() => {
-    if (!fault || !lane) return [];
+  const grip = $derived.by(() => {
+    if (!fault || !lane) return undefined;
     const label = `${Number(((toMs - fault.fromMs) / 1000).toFixed(3))} s`;
     const limits = { minMs: fault.fromMs + stepMs, maxMs: endMs + stepMs, stepMs };
-    return [{ id: 'end', lane: lane.id, name: `How long it lasts for ${lane.name}`, atMs: toMs, label, ...limits }];
+    return { lane: lane.id, name: `How long it lasts for ${lane.name}`, atMs: toMs, label, ...limits };
   });
 
-  function ondrag(_: string, atMs: number): void {
+  function ondrag(atMs: number): void {
     dragged = { toMs: atMs, endMs, stepMs };
     onresize(Math.round(1000 * atMs) / 1000);
   }
@@ -37,4 +37,4 @@
   }
 </script>
 
-<CursorFigure {...drawn} figure={{ ...figure, endMs }} title={visit.run.variant.title} {grips} {ondrag} {onrest} />
+<CursorFigure {...drawn} figure={{ ...figure, endMs }} title={visit.run.variant.title} {grip} {ondrag} {onrest} />
