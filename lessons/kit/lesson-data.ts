@@ -2,7 +2,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts';
 import { memoize } from '../../core/search/memoize.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
-import { faultTargets, withFullSize, type Claim, type Model, type Variant } from './model.ts';
+import { faultTargets, withFullSize, type Model, type Variant } from './model.ts';
 import { isLesson, type Lesson } from './lesson.ts';
 
 /** A model as plain data, for pages. Only their workers load the model itself. */
@@ -21,7 +21,6 @@ export interface LessonData
 }
 
 export interface VariantData extends Pick<Variant, 'id' | 'title' | 'summary' | 'knobs'> {
-  claims: readonly Pick<Claim, 'id' | 'statement'>[];
   /** Every possible participant, whatever the knobs: a knob may set the number of callers. */
   cast: readonly string[];
   /** The knobs that do nothing here. Links may name them, but readers are not offered them. */
@@ -51,7 +50,7 @@ export function dataOf(lesson: Model): LessonData {
 }
 
 function variantDataOf(lesson: Model, variant: Variant): VariantData {
-  const { id, title, summary, knobs, claims } = variant;
+  const { id, title, summary, knobs } = variant;
   // A scenario may have thousands of actors, and the cast and the idle knobs are read from many of the same ones.
   const shared = { ...variant, scenario: memoize(variant.scenario) };
   const cast = new Set<string>();
@@ -61,7 +60,6 @@ function variantDataOf(lesson: Model, variant: Variant): VariantData {
     title,
     summary,
     knobs,
-    claims: claims.map(({ id, statement }) => ({ id, statement })),
     cast: [...cast],
     idleKnobs: idleKnobsOf(lesson, shared),
   };
@@ -78,12 +76,10 @@ function settingsOf(lesson: Model, variant: Variant): Knobs[] {
 }
 
 /** A lesson's summary, shown in the list of lessons and above its question while it loads. */
-export interface Card extends Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'minutes' | 'explains'> {
-  variants: readonly Pick<Variant, 'id' | 'title'>[];
-}
+export type Card = Pick<Lesson, 'id' | 'title' | 'question' | 'path' | 'minutes' | 'explains'>;
 
-export function cardOf({ id, title, question, path, minutes, explains, variants }: Lesson): Card {
-  return { id, title, question, path, minutes, explains, variants: variants.map(({ id, title }) => ({ id, title })) };
+export function cardOf({ id, title, question, path, minutes, explains }: Lesson): Card {
+  return { id, title, question, path, minutes, explains };
 }
 
 export interface CourseCard extends Pick<Model, 'question'> {
