@@ -39,9 +39,9 @@ test('a frozen leader expires no session', () => {
 test('looking back keeps the future, and acting there replaces it', () => {
   const play = open('pause:ana@2000', 'heal:pause:ana@8000', 'level=2@9000');
   play.seek(10_000);
-  expect([play.isActive(freeze), play.knobAt('level')]).toEqual([false, 2]);
+  expect([play.isActive(freeze), play.finished.map(formatDecision).at(-1)]).toEqual([false, 'level=2@9000']);
   play.seek(4999);
-  expect([play.isActive(freeze), play.knobAt('level'), play.headMs]).toEqual([true, undefined, 10_000]);
+  expect([play.isActive(freeze), play.headMs]).toEqual([true, 10_000]);
   expect(play.act({ type: 'begin', fault: freeze })).toBe(false);
   play.act({ type: 'end', fault: freeze });
   expect(play.finished.map(formatDecision)).toEqual(['end@5000', 'pause:ana@2000', 'heal:pause:ana@5000']);

@@ -129,12 +129,6 @@ export class Play<View> {
     return open.some((other) => other.fromMs <= this.#nowMs && isSameFault(other, fault));
   }
 
-  /** @returns a knob's value at the cursor, or undefined if it hasn't been turned. */
-  knobAt(name: string): number | undefined {
-    const turns = this.#decisions.filter((decision) => decision.type === 'turn');
-    return turns.findLast(({ knob, atMs }) => knob === name && atMs <= this.#nowMs)?.value;
-  }
-
   #hasEffect(action: PlayAction): boolean {
     if (action.type === 'turn') return true;
     const { type, fault } = action;

@@ -33,7 +33,7 @@ export function lessonLink(
 export function shadowTokens(css: string): string {
   const [, rules = ''] = /:root\s*\{([^}]*)\}/.exec(css) ?? [];
   const tokens = [...rules.matchAll(/--([\w-]+):\s*([^;]+)/g)]
-    .filter(([, name]) => !['serif', 'sans', 'mono', 'ease'].includes(name ?? ''))
+    .filter(([, name]) => !['serif', 'sans', 'mono'].includes(name ?? ''))
     .map(([, name = '', value = '']) => `--${name}:var(--zootrope-${name},${value})`);
   return `:host{${tokens.join(';')}}`;
 }

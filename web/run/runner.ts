@@ -16,8 +16,8 @@ export async function readRecorded(run: RunAddress, signal: AbortSignal): Promis
 }
 
 /** @returns the trace as NDJSON. */
-export async function saveOnce(run: RunAddress, signal?: AbortSignal): Promise<string> {
-  return (await onlyReply(run, { kind: 'save', seed: run.seed }, signal)).ndjson;
+export async function saveOnce(run: RunAddress): Promise<string> {
+  return (await onlyReply(run, { kind: 'save', seed: run.seed })).ndjson;
 }
 
 export async function requestFigure(run: RunAddress, signal?: AbortSignal): Promise<Figure> {

@@ -210,11 +210,6 @@
       box-shadow: 0 0 0 2px var(--line);
     }
   }
-  /* A phone has room for all of a chart only over the other boxes. */
-  .chart:has(:global(.expanded)) {
-    top: 0 !important;
-    height: 100% !important;
-  }
   .chart {
     display: flex;
     flex-direction: column;

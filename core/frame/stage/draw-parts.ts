@@ -180,9 +180,9 @@ export function gridOf(room: Box, count: number, largest = 6.5): { radius: numbe
 }
 
 /** @returns the room under the label, which is written at the top. */
-function drawLabel(scene: Scene, texts: readonly string[], room: Box, look = 'ink'): Box {
+function drawLabel(scene: Scene, texts: readonly string[], room: Box): Box {
   const top = room.y + Math.max(0, (room.height - 48) / 2);
-  writeFitting(scene, texts, [room.x, top + 12], { look, size: scene.plan.sizes.text, width: room.width });
+  writeFitting(scene, texts, [room.x, top + 12], { look: 'ink', size: scene.plan.sizes.text, width: room.width });
   return { ...room, y: top + labelHeight, height: clamp(room.y + room.height - top - labelHeight, 6, 30) };
 }
 

@@ -5,7 +5,6 @@ import type { Stage } from './stage.ts';
 
 /** A whole run laid out in time on screen, so that playing it is counting milliseconds. */
 export interface Pacing {
-  lengthMs: number;
   /** Message by message, a record's `seq` gives the rest of the step that holds it, or of the step before. Otherwise it is that very instant. */
   screenMsAt: (moment: { atMs: number; seq?: number | undefined; isJustBefore?: boolean | undefined }) => number;
   positionAt: (screenMs: number) => StagePosition;
@@ -26,15 +25,11 @@ export function pacingOf(stage: Stage, speed?: number): Pacing {
   return speed === undefined ? byMessage(stage) : continuous(stage, speed);
 }
 
-function stepping(restsMs: readonly number[]): Pick<Pacing, 'lengthMs' | 'stepFrom'> {
-  const lengthMs = restsMs.at(-1)!;
-  return {
-    lengthMs,
-    stepFrom: (screenMs, direction) =>
-      direction > 0
-        ? (restsMs.find((ms) => ms > screenMs) ?? lengthMs)
-        : (restsMs.findLast((ms) => ms < screenMs) ?? 0),
-  };
+function stepping(restsMs: readonly number[]): Pacing['stepFrom'] {
+  return (screenMs, direction) =>
+    direction > 0
+      ? (restsMs.find((ms) => ms > screenMs) ?? restsMs.at(-1)!)
+      : (restsMs.findLast((ms) => ms < screenMs) ?? 0);
 }
 
 function byMessage(stage: Stage): Pacing {
@@ -55,7 +50,7 @@ function byMessage(stage: Stage): Pacing {
   }
 
   return {
-    ...stepping(restsMs),
+    stepFrom: stepping(restsMs),
     positionAt: positionOn,
     atMs: (screenMs) => momentOf(stage, positionOn(screenMs)).now.atMs,
     screenMsAt({ atMs, seq, isJustBefore = false }) {
@@ -80,7 +75,7 @@ function continuous(stage: Stage, speed: number): Pacing {
   const within = (screenMs: number) => Math.max(0, Math.min(restsMs.at(-1)!, screenMs));
   const atMs = (screenMs: number) => runMsOf(clock, within(screenMs));
   return {
-    ...stepping(restsMs),
+    stepFrom: stepping(restsMs),
     atMs,
     positionAt: (screenMs) => ({ ...positionAt(stage, atMs(screenMs)), atMs: atMs(screenMs) }),
     screenMsAt: (moment) => within(screenMsOf(clock, moment.atMs - (moment.isJustBefore ? tickMs : 0))),
