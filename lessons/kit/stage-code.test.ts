@@ -50,7 +50,7 @@ test.each([
   ['lost-watch/also-reads', []],
   ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
   ['did-it-happen/once', []],
-  ['kazoo-retry', ['ana: retry = KazooRetry(deadline=0.5) only between tries']],
+  ['kazoo-retry', ['ana: if elapsed() >= 0.5: break only between tries']],
   ['kazoo-retry/each', []],
   ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
   ['idempotency/lock', []],

@@ -9,7 +9,7 @@ test.each([
   ['as-written', { second: 0, third: 2 }, /it worked,? and two servers have/],
   ['as-written', { second: 2, third: 2 }, /it failed,? and no server has/],
   ['as-written', {}, /it failed,? but two servers have/],
-  ['saga', {}, /it failed,? and no server has/],
+  ['saga', {}, /it failed,? but a majority still serves/],
   ['corrected', {}, /unknown,? and all three have/],
 ])('%s with %j ends as %s', (variant, knobs, says) => {
   expect(whatHappened(lesson, runOf(lesson, variant, 7, knobs)).says).toMatch(says);

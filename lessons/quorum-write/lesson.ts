@@ -6,8 +6,9 @@ import type { Fault } from '../../core/scenario/faults.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { emits, hears, last, type Match } from '../kit/story/events.ts';
-import { isSaved, matchesAnswer, servers, toldOfChange } from '../kit/quorum/checks.ts';
+import { isSaved, servers } from '../kit/quorum/checks.ts';
 import { answer, serverLanes } from '../kit/quorum/lanes.ts';
+import { toldOfWrite, toldTheTruth } from './checks.ts';
 
 const fates = ['confirms', 'OK lost', 'refuses'] as const;
 const [confirms, okLost, refuses] = [0, 1, 2];
@@ -78,7 +79,7 @@ export default lesson({
     'ana-hears': hears('ana/asker', 'settled'),
     repaired: emits('ana/quorum', 'repaired'),
   },
-  lanes: [answer, ...serverLanes],
+  lanes: [answer(toldTheTruth), ...serverLanes],
   remedies: {
     all: {
       title: 'Require all three OKs',
@@ -98,20 +99,20 @@ export default lesson({
   },
   danger: { second: [confirms, refuses], third: [confirms, okLost], first: [confirms, okLost] },
   calm: { second: confirms, third: confirms },
-  outcome: [toldOfChange],
+  outcome: [toldOfWrite],
   goal: 'as-told',
   inTime: isSaved,
   outcomes: { well: 'saved', late: 'rolled back', harm: 'wrong answer' },
   claims: {
     'told-wrong': {
-      statement: 'Ana hears “failed”, and a server keeps her write.',
-      check: reached(matchesAnswer),
-      of: ['as-written', 'all'],
+      statement: 'Ana hears “failed”, while a majority has her write, or a server keeps it.',
+      check: reached(toldTheTruth),
+      of: ['as-written', 'all', 'saga'],
     },
     'as-told': {
-      statement: 'The servers end up with what Ana was told.',
-      check: matchesAnswer,
-      of: ['saga', 'corrected'],
+      statement: 'The servers agree with what Ana is told.',
+      check: toldTheTruth,
+      of: ['corrected'],
     },
   },
   sources: [

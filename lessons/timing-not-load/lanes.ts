@@ -3,23 +3,29 @@ import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { callsTo } from '../../core/facts/calls.ts';
 import { callers } from '../../core/lanes/callers.ts';
+import { named } from '../../core/cast/groups.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
+import { periodsMs, teamOf } from './teams.ts';
 
 /** What share of the run a refused call takes in the figure: it's over too soon to be seen. */
 export const refusalShare = 1 / 70;
 
+/** The variants in which a refusal may be final. */
+const givingUp = ['by-the-second', 'three-tries', 'local-three-tries', 'jitter-alone'];
+
 /** A row for each caller, with a block for each refused call, and the name of what they wait for. */
 const callerRows = amendLane(callers('callers', 'The callers'), ({ spans, marks }, run) => {
   const { variant } = run.trace.header;
-  const named = spans.map((span): Span => {
+  const labelled = spans.map((span): Span => {
     if (span.look !== 'thin') return span;
     if (span.tone !== 'harm') return { ...span, label: `waits for ${awaited[variant] ?? 'its turn'}` };
-    return { ...span, label: ['by-the-second', 'three-tries'].includes(variant) ? 'refused' : 'refused, tries again' };
+    return { ...span, label: givingUp.includes(variant) ? 'refused' : 'refused, tries again' };
   });
   const refusals = marks.map(({ row = 0, atMs }): Span => {
     const toMs = atMs + run.endMs * refusalShare;
     return { row, fromMs: atMs, toMs, look: 'bar', tone: 'harm', says: 'is refused' };
   });
-  return { spans: [...named, ...refusals] };
+  return { spans: [...labelled, ...refusals] };
 });
 
 /** A row has room for only one answer. */
@@ -27,6 +33,20 @@ export const namedCallers: LaneOf = (run) => (run.trace.header.variant === 'drif
 
 /** By variant. */
 const awaited: Readonly<Record<string, string>> = { semaphore: 'a permit', lock: 'the lock' };
+
+/** A lane for each team, with a bar from its first caller's start to its last one's, in each round. */
+export const teamLanes = periodsMs.map((periodMs, team): LaneOf => ({ trace }) => {
+  if (trace.header.variant !== 'drifting') return undefined;
+  const members = named('caller', trace.header.knobs['callers']!).filter(
+    (_, at, all) => teamOf(at, all.length) === team,
+  );
+  const starts = members.map((name) => stepsOf(trace, `${name}/caller`).filter(({ event }) => event.type === 'start'));
+  const spans = (starts[0] ?? []).map(({ atMs: fromMs }, round): Span => {
+    const toMs = Math.max(...starts.map((steps) => steps[round]?.atMs ?? fromMs));
+    return { fromMs, toMs, look: 'bar', tone: 'calls', says: 'starts its calls' };
+  });
+  return { id: `team-${team + 1}`, name: `${periodMs / 1000} s team`, spans };
+});
 
 /** The calls that reach the model in each second, served or refused. */
 export const modelLoad: LaneOf = ({ trace, endMs }) => {

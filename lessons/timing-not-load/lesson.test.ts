@@ -82,10 +82,14 @@ test('one who never had an answer breaks it, unless the trace was cut short', ()
   expect(allServedIn(2, [0, 9])(story([called], { cutShort: true }))).toMatchObject({ verdict: 'unknown' });
 });
 
-test('jitter alone spares the model no refusals: it takes backoff to do that', () => {
-  const [fixed, alone, both] = ['as-written', 'jitter-alone', 'jitter'].map((id) => throttledCalls(run(id)).length);
-  expect(alone).toBeGreaterThanOrEqual(fixed!);
-  expect(both).toBeLessThan(0.8 * fixed!);
+test('neither jitter nor a local limit saves the callers that have three tries, and a shared lock does', () => {
+  expect(someTurnedAway(run('jitter-alone')).measured).toBeGreaterThan(25);
+  expect(someTurnedAway(run('local-three-tries')).measured).toBe(35);
+  expect(stepsInto(run('lock-three-tries'), 'caller', 'done')).toHaveLength(50);
+});
+
+test('backoff with jitter spares the model some refusals', () => {
+  expect(throttledCalls(run('jitter')).length).toBeLessThan(0.8 * throttledCalls(run('as-written')).length);
 });
 
 test('with three tries, only three rounds of five get an answer', () => {

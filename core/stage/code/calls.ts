@@ -325,30 +325,24 @@ function repeatedCharge(program: Program): Instant | undefined {
   return undefined;
 }
 
+/** The loop inside `KazooRetry`, simplified to show where it checks its deadline. */
 export function kazooRetryCode(program: Program): Lines {
   const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
-  const options = [
-    totalCalls !== 2 && `max_tries=${isLimit(totalCalls) ? totalCalls - 1 : -1}`,
-    isLimit(deadlineMs) && `deadline=${seconds(deadlineMs)}`,
-  ].filter((option) => option !== false);
-  // kazoo's own retry lets a timeout through.
-  const name = retryOn.includes('timeout') ? 'RetryTimeouts' : 'KazooRetry';
-  const retry = `${name}(${options.join(', ')})`;
-  const isLong = retry.length > 32;
   const { start, wait } = kazooCall(program, 'kazooRetry');
+  // kazoo's own retry lets a timeout through.
+  const retried = retryOn.includes('timeout') ? 'Exception' : 'ConnectionLoss';
+  const loop = isLimit(totalCalls) ? `for _ in range(${totalCalls}):` : 'while True:';
   const onError = addressOf(program.own, 'fallback') === undefined ? 'fail()' : 'show(old_list)';
   return [
-    {
-      text: isLong ? `retry = ${name}(${options[0]},` : `retry = ${retry}`,
-      at: states('kazooRetry', 'drawing sleeping'),
+    { text: `${loop}  # KazooRetry` },
+    start,
+    { text: wait.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
+    { text: `  except ${retried}: back_off()`, at: states('kazooRetry', 'drawing sleeping') },
+    isLimit(deadlineMs) && {
+      text: `  if elapsed() >= ${seconds(deadlineMs)}: break`,
       flaw: () => blameAt(missedDeadline(program, deadlineMs), 'only between tries'),
     },
-    isLong && { text: `  ${options[1]})` },
-    { text: 'def read():' },
-    start,
-    { text: wait.map((call) => `  return ${call}`), at: ['kazooRetry:trying'] },
-    { text: 'try: show(retry(read))' },
-    { text: `except Exception: ${onError}`, at: ['kazooRetry:idle'], when: givesUp },
+    { text: `${onError}  # on any failure`, at: ['kazooRetry:idle'], when: givesUp },
   ];
 }
 

@@ -1,23 +1,26 @@
+import type { Check } from '../../../core/check/verdict.ts';
 import { stepsOf, effectsIn } from '../../../core/facts/steps.ts';
 import type { Arrow, Span } from '../../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../../core/frame/figure/run.ts';
 import { blank, during, ground, inTurn, type Look, type LookChange } from '../../../core/frame/figure/spans.ts';
 import { arrowsOf, type Message } from '../../../core/lanes/messages.ts';
 import { fieldOf, textOf } from '../../../core/trace/fields.ts';
-import { matchesAnswer, servers } from './checks.ts';
+import { servers } from './checks.ts';
 
 /** What Ana is told, and whether the servers bear it out. */
-export const answer: LaneOf = ({ trace }) => {
-  const wrong = matchesAnswer(trace).verdict === 'broken';
-  const changes = stepsOf(trace, 'ana/asker').map(({ atMs, to, event: { outcome } }): LookChange => {
-    if (to === 'waiting') return { atMs, look: 'thin', tone: 'waits', says: 'waits for OKs' };
-    if (outcome === undefined) return { atMs, ...blank };
-    if (to === 'answered') return { atMs, ...ground('holds', 'hears “saved”', 'saved') };
-    if (!isFailure(outcome)) return { atMs, ...ground('doubtful', 'hears “unknown”', 'unknown') };
-    return { atMs, ...ground(wrong ? 'harm' : 'done', 'hears “failed”', 'failed') };
-  });
-  return { id: 'ana', name: 'Ana', spans: inTurn(changes) };
-};
+export const answer =
+  (isTrue: Check): LaneOf =>
+  ({ trace }) => {
+    const wrong = isTrue(trace).verdict === 'broken';
+    const changes = stepsOf(trace, 'ana/asker').map(({ atMs, to, event: { outcome } }): LookChange => {
+      if (to === 'waiting') return { atMs, look: 'thin', tone: 'waits', says: 'waits for OKs' };
+      if (outcome === undefined) return { atMs, ...blank };
+      if (to === 'answered') return { atMs, ...ground('holds', 'hears “saved”', 'saved') };
+      if (!isFailure(outcome)) return { atMs, ...ground('doubtful', 'hears “unknown”', 'unknown') };
+      return { atMs, ...ground(wrong ? 'harm' : 'done', 'hears “failed”', 'failed') };
+    });
+    return { id: 'ana', name: 'Ana', spans: inTurn(changes) };
+  };
 
 export const serverLanes = servers.map((server, at) => counter(server, `Server ${at + 1}`));
 
