@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { stepsInto } from '../../core/facts/steps.ts';
 import { runOf } from '../kit/fixtures/means.ts';
-import { endingOf } from '../kit/story/fifty-runs.ts';
+import { gradeOf } from '../kit/story/fifty-runs.ts';
 import { catchesUp } from './checks.ts';
 import lesson from './lesson.ts';
 
@@ -19,7 +19,7 @@ test.each([
 ])('%s: a change during an outage of %d ms ends %s', (variant, outageMs, outcome) => {
   const trace = runOf(lesson, variant, lesson.seed, { outageMs, saleEndsMs: 9000 });
   expect(stepsInto(trace, 'ana/session', 'suspended')).not.toEqual([]);
-  expect(endingOf(lesson, trace).outcome).toBe(outcome);
+  expect(gradeOf(lesson, trace)).toBe(outcome);
 });
 
 test('persistent: an outage that the connection survives only delays the notification', () => {

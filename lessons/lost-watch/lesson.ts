@@ -82,7 +82,6 @@ export default lesson({
     'heartbeat-is-sent': firstHeartbeatInOutage,
     'first-read': emits(follower, 'knows'),
     'hears-sale-price': (record) => emits(follower, 'knows')(record) && record.atMs > saleFromMs,
-    'sale-ends': last(isPriceSet),
     'ana-reconnects': last(isConnected),
     'hears-new-price': newPriceHeard,
     'next-order': nextOrder,

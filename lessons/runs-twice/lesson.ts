@@ -11,7 +11,7 @@ import { sessionActor } from '../../core/cast/session.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
-import { emits, enters, hears } from '../kit/story/events.ts';
+import { emits, enters } from '../kit/story/events.ts';
 import { customers, nobodyLeftOut, nobodyTwice, billedTwice, leftOut } from './checks.ts';
 import { billed, note, replica } from './lanes.ts';
 
@@ -83,7 +83,6 @@ export default lesson({
   faults: ({ fate, crashMs }): Fault[] =>
     fate === 0 ? [] : [{ type: 'kill', process: 'ana', fromMs: midnightMs + crashMs }],
   events: {
-    midnight: hears('ana/job', 'due'),
     'bo-skips': enters('bo/job', 'skipped'),
     'first-bill': emits('ana/job', 'did'),
     'bo-bills': emits('bo/job', 'did'),

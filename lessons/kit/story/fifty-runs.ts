@@ -22,13 +22,9 @@ function drawDanger(danger: Danger<string>, seed: number): Knobs {
 /** How one of the fifty runs ended. `late`: no harm, but it took too long. */
 export type RunGrade = 'well' | 'late' | 'harm';
 
-/** @returns how a run ended, and when that was decided: when it went wrong, or else at its end. */
-export function endingOf({ story: { goal, inTime } }: Lesson, trace: Trace): { outcome: RunGrade; atMs: number } {
-  const found = goal(trace);
-  const late = found.verdict === 'holds' ? inTime?.(trace) : undefined;
-  const outcome = found.verdict !== 'holds' ? 'harm' : late && late.verdict !== 'holds' ? 'late' : 'well';
-  const { records = [] } = outcome === 'harm' ? found : outcome === 'late' ? late! : {};
-  return { outcome, atMs: trace.records[records.at(-1) ?? trace.records.length - 1]?.atMs ?? 0 };
+export function gradeOf({ story: { goal, inTime } }: Lesson, trace: Trace): RunGrade {
+  if (goal(trace).verdict !== 'holds') return 'harm';
+  return inTime && inTime(trace).verdict !== 'holds' ? 'late' : 'well';
 }
 
 /** The result of one of the fifty runs, with all that is needed to reproduce it. */
@@ -39,8 +35,6 @@ export interface GradedRun {
   /** The value of the knob that the runs are sorted by. */
   danger: number;
   outcome: RunGrade;
-  /** When the outcome was decided. */
-  atMs: number;
   /** What else the lesson compares: the run's duration, or the number of refusals. */
   cost?: Amount | undefined;
 }
@@ -63,9 +57,9 @@ export function* gradedRuns(lesson: Lesson, variant: Variant, runs: number): Gen
   });
   for (const { seed, danger } of dangers) {
     const trace = play(lesson, choicesOf(lesson, variant, danger, seed));
-    const ending = endingOf(lesson, trace);
+    const outcome = gradeOf(lesson, trace);
     const cost = amountBy(lesson.story.takes, trace);
-    yield { seed, knobs: danger, danger: danger[names[0]!]!, ...ending, cost };
+    yield { seed, knobs: danger, danger: danger[names[0]!]!, outcome, cost };
   }
 }
 

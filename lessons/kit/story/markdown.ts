@@ -47,7 +47,7 @@ export interface Item extends Located {
 
 const sharedSettings = ['run', 'set', 'speed', 'axis', 'lanes', 'show', 'open'];
 const stageSettings = [...sharedSettings, 'from', 'until', 'ghost'];
-const controlSettings = [...stageSettings, 'press', 'now', 'hold', 'release', 'slider'];
+const controlSettings = [...stageSettings, 'press', 'hold', 'release', 'slider'];
 
 /** The settings that may appear under each kind of heading. */
 const kinds = {

@@ -9,7 +9,6 @@
  *     {value of cleo-reads}                   the number that the event's message carries: 10
  *     {token of bo-writes}                    its fencing token, numbered as in the figures: 2
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
- *     {danger/perSecond}                      the range of a knob in the fifty runs: 2 to 6 calls a second
  */
 import { shownToken } from '../../../core/facts/fencing-numbers.ts';
 import type { Trace, TraceRecord } from '../../../core/trace/record.ts';
@@ -25,7 +24,6 @@ export type RunOf = (name: string) => Trace;
 /** @throws {RangeError} with a one-line message, for a name that is not an event of the run, a knob or a claim. */
 export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf): string {
   return text.replace(/\{(?! )(~?)\s*([^{}]+?)\s*\}/g, (_, rounded: string, names: string) => {
-    if (names.startsWith('danger/')) return rangeOf(names.slice('danger/'.length), lesson);
     const [value, less] = names.split(' - ').map((name) => {
       const [run, ...rest] = name.split('/').reverse();
       return quantity(run!, lesson, rest.length > 0 ? runOf(rest.reverse().join('/')) : trace);
@@ -52,13 +50,6 @@ function fieldOf(field: string, event: string, lesson: Lesson, trace: Trace): nu
   const value = record.kind === 'step' ? Number(record.event[field] ?? NaN) : NaN;
   if (Number.isNaN(value)) throw new RangeError(`"${event}" carries no number`);
   return field === 'token' ? shownToken(trace, value)! : value;
-}
-
-function rangeOf(knob: string, { story: { danger }, knobs }: Lesson): string {
-  const range = Object.hasOwn(danger, knob) ? danger[knob] : undefined;
-  if (!range) throw new RangeError(`unknown danger knob "${knob}"; expected one of: ${Object.keys(danger).join(', ')}`);
-  const { unit } = knobs[knob]!;
-  return `${amountOf(range[0], unit === 'ms' ? unit : '')} to ${amountOf(range[1], unit)}`;
 }
 
 export function claimOf(id: string, { variants }: Lesson) {

@@ -10,9 +10,8 @@
  *     lanes: ana bo                      the timeline's lanes
  *     ghost: as-written                  a variant to compare with
  *     slider: workers 5, 20, 60          values of a knob that the reader chooses from
- *     press ana: Freeze Ana              a button; "run", "set" and these three below it say what it does
+ *     press ana: Freeze Ana              a button; "run", "set" and these two below it say what it does
  *                                        “Show me” presses the one that ends in ✓, or else the first
- *     now: silentFromMs                  sets this knob to the instant of the press
  *     hold: silenceMs from ana-freezes   sets this knob to the time from the event to the second press
  *     release: Wake her                  the label for the second press
  *
@@ -60,7 +59,6 @@ function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Less
   if (key === 'ghost') script.ghost = variantOf(lesson, text).id;
   if (key === 'slider') script.slider = sliderIn(text, lesson);
   if (key === 'press') addPress(script, text, box);
-  if (key === 'now') lastPress(script, key).now = knobNamed(text, lesson);
   if (key === 'release') lastPress(script, key).release = text;
   if (key === 'hold') {
     const [knob = '', from] = text.split(' from ');

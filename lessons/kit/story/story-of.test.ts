@@ -1,10 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { meansFor, runOf } from '../fixtures/means.ts';
+import { meansFor } from '../fixtures/means.ts';
 import lesson from '../../two-holders/lesson.ts';
 import { storyOf } from './story-of.ts';
-import breaker from '../../circuit-breaker/lesson.ts';
 import { memoize } from '../../../core/search/memoize.ts';
-import { fillIn } from './numbers.ts';
 import type { RemediesBeat } from './story.ts';
 
 const means = { ...meansFor(lesson), simulate: memoize(meansFor(lesson).simulate) };
@@ -154,7 +152,7 @@ describe('your turn', () => {
   const turn = `## your turn: Freeze her.
 slider: workMs 1 s, 8 s
 press ana: Freeze
-now: silentFromMs
+release: Wake her
 hold: silenceMs from ana-freezes
 - Freeze/if two-believe ✗: Both.
 - else: Fine.
@@ -165,7 +163,7 @@ hold: silenceMs from ana-freezes
       rule: 'Longer than 10\u00a0s.',
       script: {
         slider: { knob: 'workMs', steps: [{ value: 1000, name: '1\u00a0s' }, { value: 8000 }] },
-        options: [{ now: 'silentFromMs', hold: { knob: 'silenceMs', from: 'ana-freezes' } }],
+        options: [{ release: 'Wake her', hold: { knob: 'silenceMs', from: 'ana-freezes' } }],
         replies: [{ option: 'Freeze', when: 'two-believe', isAmiss: true }, { when: 'else' }],
       },
     });
@@ -174,7 +172,7 @@ hold: silenceMs from ana-freezes
   test.each([
     ['workMs', 'calls', /:12: unknown knob "calls"; expected one of: /],
     ['8 s', '80 s', /:12: knob "workMs" takes a whole number from 100 to 20000 \(ms\), not "80000"/],
-    ['press ana: Freeze\n', '', /:13: "now" belongs below "press"/],
+    ['press ana: Freeze\n', '', /:13: "release" belongs below "press"/],
     [' from ana-freezes', '', /:15: "hold" takes "KNOB from EVENT"/],
     ['two-believe', 'three-believe', /:16: no event "three-believe"/],
     ['else', 'otherwise', /:17: expected "- at MOMENT:"/],
@@ -210,15 +208,4 @@ test.each([
 ])('%s is named with its line', (_, right, wrong, problem) => {
   expect(whole).toContain(right);
   expect(() => storyOf(lesson, whole.replace(right, wrong), means)).toThrow(problem);
-});
-
-const trace = runOf(breaker, 'stuck');
-const say = (text: string) => fillIn(text, breaker, trace, () => trace);
-
-test('a danger placeholder gives the knob’s range in the fifty runs', () => {
-  expect(say('{danger/perSecond}, {danger/outageFromMs}')).toBe('2 to 6\u00a0calls a second, 20\u00a0s to 105\u00a0s');
-});
-
-test('an unknown danger knob is reported with the valid ones', () => {
-  expect(() => say('{danger/openMs}')).toThrow('unknown danger knob "openMs"; expected one of: outage, outageFromMs');
 });

@@ -106,8 +106,6 @@ export interface StoryOption extends StoryRun {
   label: string;
   /** Pressing this box has the same effect. */
   box?: string;
-  /** The knob that is set to the instant of the press. */
-  now?: string;
   /** The knob that says how long the fault lasts, and the event at which it begins. */
   hold?: { knob: string; from: string };
   /** The label while the fault lasts. */
@@ -125,7 +123,6 @@ export interface ReaderPick {
   option?: string | undefined;
   /** The slider's. */
   value?: number | undefined;
-  pressedMs?: number | undefined;
   heldMs?: number | undefined;
 }
 

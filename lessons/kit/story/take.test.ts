@@ -14,7 +14,7 @@ const script: BeatScript = {
   fromMs: 1000,
   axisMs: 30_000,
   options: [
-    { ...frozen, id: 'freeze', label: '', now: 'silentFromMs', hold: { knob: 'silenceMs', from: 'ana-freezes' } },
+    { ...frozen, id: 'freeze', label: '', hold: { knob: 'silenceMs', from: 'ana-freezes' } },
     { ...frozen, id: 'fence', label: '', variant: 'corrected' },
   ],
   slider: { label: '', knob: 'silenceMs', steps: [] },
@@ -59,12 +59,11 @@ test.each([
 test('a press and a release leave the past unchanged', () => {
   const past = (pick: ReaderPick, nowMs: number) =>
     simulate('as-written', take(pick).knobs).records.filter(({ kind, atMs }) => kind === 'step' && atMs <= nowMs);
-  const pressed = { option: 'freeze', pressedMs: 1234 };
+  const pressed = { option: 'freeze' };
   const released = { ...pressed, heldMs: 6789 };
   const { fromMs, toMs } = take(released).held!;
-  expect(fromMs).toBeGreaterThan(1234);
   expect(toMs - fromMs).toBe(7000);
-  expect(past(pressed, 1234)).toEqual(past({}, 1234));
+  expect(past(pressed, fromMs - 1)).toEqual(past({}, fromMs - 1));
   expect(past(released, fromMs + 6789)).toEqual(past(pressed, fromMs + 6789));
 });
 

@@ -82,8 +82,7 @@ export function takeWords(
       const damage = { atMs: Math.max(fixedMs, whatHappened(lesson, trace).harms[0]?.atMs ?? 0) };
       return { ...run, from: damage, until: damage, stops: [], grade: 'harm' };
     }
-    const until = script.options.some(({ now }) => now) ? findIfAny(script.until) : undefined;
-    return { ...run, from, until: until ?? from, stops: [], grade: 'well' };
+    return { ...run, from, until: from, stops: [], grade: 'well' };
   }
   const stops = script.stops
     .filter(isMeant)
@@ -110,7 +109,6 @@ export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, 
     ...script.knobs,
     ...option?.knobs,
     ...(pick.value !== undefined && { [script.slider!.knob]: pick.value }),
-    ...nextSetting(lesson, option?.now, pick.pressedMs),
     ...nextSetting(lesson, option?.hold?.knob, pick.heldMs),
   };
   const run: StoryRun = { variant: (option ?? script).variant, knobs };

@@ -5,7 +5,7 @@ import { Playback, type StopMode } from './playback.svelte.ts';
 import type { TakeSource } from './takes.ts';
 
 /**
- * A beat on the stage, in the reader's hands. Each press gets a new take. Runs are deterministic, so a fault that begins or ends at
+ * A beat on the stage, in the reader's hands. Each press gets a new take. Runs are deterministic, so a fault that ends at
  * the cursor leaves the past as it was, and playback goes on from there.
  */
 export class BeatPlayer {
@@ -63,16 +63,15 @@ export class BeatPlayer {
   /** Simulates what the reader is likely to ask for. A failure is reported if they do. */
   async prepare(isWanted: () => boolean): Promise<void> {
     const { script } = this.beat;
-    for (const pick of [{}, ...script.options.filter(({ now }) => !now).map(({ id }) => ({ option: id }))])
+    for (const pick of [{}, ...script.options.map(({ id }) => ({ option: id }))])
       if (isWanted()) await this.#source(script, pick).catch(() => undefined);
   }
 
-  press({ id, now, knobs }: StoryOption): void {
+  press({ id, knobs }: StoryOption): void {
     const { atMs = 0, take } = this.playback ?? {};
     const resetsSlider = (this.beat.script.slider?.knob ?? '') in knobs || this.beat.kind === 'remedies';
     if (this.isHolding && this.pick.option === id)
       void this.#try({ ...this.pick, heldMs: atMs - take!.held!.fromMs }, atMs);
-    else if (now && take && this.isWaiting) void this.#try({ option: id, pressedMs: atMs }, atMs);
     else void this.#try({ option: id, value: resetsSlider ? undefined : this.pick.value });
   }
 

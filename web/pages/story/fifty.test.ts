@@ -3,7 +3,7 @@ import type { RunGrade, GradedRun } from '../../../lessons/kit/story/fifty-runs.
 import { medianOf, safeIn, scoreOf } from './fifty.svelte.ts';
 
 function stroke(outcome: RunGrade, amount?: number, unit = 'ms'): GradedRun {
-  return { seed: 1, knobs: {}, danger: 0, atMs: 0, outcome, cost: amount === undefined ? undefined : { amount, unit } };
+  return { seed: 1, knobs: {}, danger: 0, outcome, cost: amount === undefined ? undefined : { amount, unit } };
 }
 
 test('a late run counts as safe, and is named', () => {

@@ -57,14 +57,16 @@ function playerOf(controls: Partial<BeatScript>) {
   return { player, arrive };
 }
 
-test('a fault begins at the press, and playback goes on from there', async () => {
-  const freeze = { ...run, id: 'freeze', label: '', now: 'silentFromMs', knobs: { silenceMs: 5000 } };
+test('a fault ends at the second press, and playback goes on from there', async () => {
+  const hold = { knob: 'silenceMs', from: 'ana-freezes' };
+  const freeze = { ...run, id: 'freeze', label: '', hold, knobs: { silenceMs: 5000 } };
   const { player, arrive } = playerOf({ knobs: { silenceMs: 0 }, until: '9 s', options: [freeze] });
-  await Promise.all([player.open(true), arrive()]);
+  player.press(freeze);
+  await arrive();
   player.playback!.seek(2990);
   player.press(freeze);
   await arrive();
-  expect(player.playback!.take.knobs).toEqual({ silenceMs: 5000, silentFromMs: 3000 });
+  expect(player.playback!.take.knobs).toEqual({ silenceMs: 1000 });
   expect([Math.round(player.playback!.atMs), player.playback!.isPlaying]).toEqual([2990, true]);
 });
 
