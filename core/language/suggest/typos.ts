@@ -29,7 +29,8 @@ const lookalikes =
  * `never`, and `worker-3` is not `worker-2`.
  */
 export function isTypoOf(word: string, meant: string): boolean {
-  if (word === meant || meant.length < 3 || digitsOf(word) !== digitsOf(meant)) return false;
+  if (word === meant || meant.length < 3 || (word[0] !== meant[0] && word[0] !== meant[1])) return false;
+  if (digitsOf(word) !== digitsOf(meant)) return false;
   let at = 0;
   while (word[at] === meant[at]) at++;
   const [typed, rest] = [word.slice(at), meant.slice(at)];

@@ -77,9 +77,10 @@ function laneOf({ taken }: LanesContext, call: string): number {
 }
 
 function put({ taken }: LanesContext, lane: number, call: Call | null): LanesContext['taken'] {
-  return taken.map((occupant, index) => (index === lane ? call && { call: call.call, from: call.from } : occupant));
+  return taken.with(lane, call && { call: call.call, from: call.from });
 }
 
 function sent({ name, lanes }: LanesContext, lane: number, call: Call): Call & { to: string } {
-  return { ...call, from: name, to: lanes[lane]! };
+  // A spread that adds a field gives every copy its own object shape, which slows down all code that reads it.
+  return Object.assign({}, call, { from: name, to: lanes[lane]! });
 }

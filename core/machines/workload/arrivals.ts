@@ -131,17 +131,15 @@ function calls(
   { name, made, leftMs, to, keyed, keys, draw }: ArrivalsContext,
   count: number,
 ): Plan<ArrivalsContext, ArrivalsEffect> {
-  const effects = Array.from({ length: count }, (_, index): ArrivalsEffect => {
-    const n = made + index;
-    const call = { type: 'call', call: `${name}#${n + 1}`, from: name } as const;
-    return {
-      ...call,
-      ...(leftMs !== undefined && { leftMs }),
-      ...(to && { to: to[n % to.length]! }),
-      ...(keys && { key: keyOf(draw, keys) }),
-      ...(keyed && { key: call.call }),
-    };
-  });
+  const effects: ArrivalsEffect[] = [];
+  for (let n = made; n < made + count; n++) {
+    const call: ArrivalsEffect = { type: 'call', call: `${name}#${n + 1}`, from: name };
+    if (leftMs !== undefined) call.leftMs = leftMs;
+    if (to) call.to = to[n % to.length]!;
+    if (keys) call.key = keyOf(draw, keys);
+    if (keyed) call.key = call.call;
+    effects.push(call);
+  }
   return { change: { made: made + count }, effects };
 }
 

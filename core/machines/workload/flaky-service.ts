@@ -112,7 +112,7 @@ export const flakyServiceMachine = setup({
     note: act(({ failing }, { draw }: { draw: number }) => updates({ wellFor: successesBeforeFailure(failing, draw) })),
     serve: act((context, event: Asked) => {
       const { change, effects } = serve(context, [event]);
-      return { change: { ...change, wellFor: context.wellFor - 1 }, effects };
+      return { change: { wellFor: context.wellFor - 1, ...change }, effects };
     }),
     answer: act((context, event: Worked | Settled) => {
       const { done, serving } = finish(context, idOf(event));

@@ -55,7 +55,7 @@ function hash128(text: string): [number, number, number, number] {
 
 /** @returns a function that replaces the participant in an address by its role, so that its name decides no draw. */
 export function inRoles(roles: ReadonlyMap<string, string> | undefined): (address: string) => string {
-  return (address) => address.replace(/^[^/]+/, (name) => roles?.get(name) ?? name);
+  return (address) => (roles ? address.replace(/^[^/]+/, (name) => roles.get(name) ?? name) : address);
 }
 
 /** Gives each actor its own stream, so that one actor's draws don't shift another's. */

@@ -13,10 +13,8 @@ export function isUnder(path: string, ancestor: string): boolean {
 
 /** Whether a participant takes one of several permits. */
 export function usesSemaphore({ actors }: Cast, who: string): boolean {
-  return Object.entries(actors).some(
-    ([address, { machine, input }]) =>
-      participantOf(address) === who && (machine.id === 'semaphore' || (numberOf(input, 'permits') ?? 1) > 1),
-  );
+  const own = Object.keys(actors).filter((address) => participantOf(address) === who);
+  return own.some((at) => actors[at]!.machine.id === 'semaphore' || (numberOf(actors[at]!.input, 'permits') ?? 1) > 1);
 }
 
 /** Each ephemeral znode when it is created, when its turn changes, and when it is deleted. Sequential ones stand in a line. */
