@@ -1,11 +1,14 @@
 import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
 import type { ViteBuilder } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 import { figureEnvironments } from './figures.ts';
 
 /** Runs the lessons on the generator's threads while Vite bundles the site and the embedded figures. */
 export async function buildSite(builder: ViteBuilder, generator: Generator): Promise<void> {
+  // Most code here is hot only for seconds, which doesn't repay the compiling of deeply inlined functions.
+  setFlagsFromString('--max-inlined-bytecode-size-cumulative=100');
   const { root, build, logger } = builder.config;
   rmSync(resolve(root, build.outDir), { recursive: true, force: true });
   async function bundle(...environments: string[]): Promise<void> {

@@ -84,7 +84,7 @@ function pngFile(
     Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'),
     chunk('IHDR', Uint8Array.of(...uint32(width), ...uint32(height), bitDepth, hasPalette, 0, 0, 0)),
     chunk('PLTE', Uint8Array.from(palette.flat())),
-    chunk('IDAT', deflateSync(rows, { level: 9 })),
+    chunk('IDAT', deflateSync(rows, { level: 8 })),
     chunk('IEND', new Uint8Array()),
   ]);
 }
