@@ -31,6 +31,8 @@ const longest = [
   'lessons/kit/tests/search-locks.long.test.ts',
   'e2e/kept/command-line.long.test.ts',
   'core/node/cli/command-run.long.test.ts',
+  'lessons/kit/exercise/attempts.long.test.ts',
+  'lessons/kit/tests/hashes.long.test.ts',
   'core/node/client/faults.live.test.ts',
   'core/node/client/recipes.live.test.ts',
   'core/node/live/three-servers.live.long.test.ts',

@@ -19,6 +19,17 @@ function pointAtSource(_error: unknown, frame: ParsedStack): void {
 }
 
 /**
+ * These save about a tenth of the CPU. Most traces die young if there is room for them, and most code is hot for too short a time to
+ * repay deep inlining.
+ */
+const engineFlags = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--max-inlined-bytecode-size-cumulative=100',
+  '--no-flush-bytecode',
+];
+
+/**
  * A project's settings with which Node imports core and the lessons itself. Vitest's module runner turns every imported
  * name into a getter, which makes simulations about 1.4 times as slow.
  *
@@ -27,7 +38,7 @@ function pointAtSource(_error: unknown, frame: ParsedStack): void {
  */
 export const nativeSources = process.argv.includes('run')
   ? {
-      execArgv: ['--import', new URL('register.js', import.meta.url).href],
+      execArgv: [...engineFlags, '--import', new URL('register.js', import.meta.url).href],
       server: { deps: { external: [sources] } },
       onStackTrace: pointAtSource,
     }

@@ -49,15 +49,6 @@ test('the figure shows what a limit does, once somebody asks it, and no limit wh
   expect(limitOf('semaphore')).toBeUndefined();
 });
 
-test('every combination of extremes that its knobs allow comes to an end', () => {
-  for (const { id } of lesson.variants)
-    for (const callers of [2, 200])
-      for (const latencyMs of [0, 500]) {
-        const trace = run(id, { callers, latencyMs, serviceMs: 10, slowdown: 1, limit: 1, permits: 1 }, 1);
-        expect(trace.records.at(-1), `${id} ${callers} ${latencyMs}`).toMatchObject({ kind: 'end', why: 'quiet' });
-      }
-});
-
 const called: Line = ['model', 'call', 'accepting', { type: 'work', id: 'c', forMs: 1 }];
 const worked: Line = ['model', 'worked', 'accepting'];
 const done: Line = ['ana/caller', 'answered', 'done'];

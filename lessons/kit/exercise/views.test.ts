@@ -1,14 +1,11 @@
-import { describe, expect, test } from 'vitest';
-import { shapesOf } from '../../../core/frame/figure/layout.ts';
+import { expect, test } from 'vitest';
 import { pictureOf } from '../../../core/frame/stage/picture.ts';
 import { planStage } from '../../../core/frame/stage/plan.ts';
 import { transcriptOf } from '../../../core/frame/stage/transcript.ts';
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
-import { harmProblems } from '../../../core/stage/fixtures/harm-problems.ts';
-import type { ProgramSource } from '../../../core/trace/record.ts';
 import { exercises } from '../../exercises.ts';
+import { firstAttack } from '../fixtures/first-attack.ts';
 import type { Exercise } from './exercise.ts';
-import { exerciseHarms } from './harm.ts';
 import { judgeProgram } from './judge.ts';
 import { calmPlan, type ExerciseRun, loadProgram, playExercise } from './play.ts';
 import { exerciseStage } from './stage.ts';
@@ -16,36 +13,6 @@ import { exerciseFigure } from './views.ts';
 
 const phone = { width: 340, height: 400 };
 const exerciseOf = (id: string): Exercise => exercises.find((exercise) => exercise.id === id)!;
-
-/** The calm run if that fails, and otherwise the opponent's first attack. */
-async function firstAttack(exercise: Exercise, source: ProgramSource): Promise<ExerciseRun> {
-  const program = loadProgram(await openNodeSandbox(), exercise, source);
-  const calm = playExercise(program, calmPlan(exercise));
-  const [attack] = calm.failure ? [] : exercise.attacks(calm);
-  return attack ? playExercise(program, { ...calm.plan, decisions: attack.map(({ decision }) => decision) }) : calm;
-}
-
-describe.each(exercises)('$id', (exercise) => {
-  const sources = [
-    { label: 'the start', source: exercise.start },
-    ...exercise.edits,
-    { label: 'no code', source: { code: '' } },
-  ];
-
-  test.each(sources)('$label shows harm only if it fails, and can be stepped both ways', async ({ source }) => {
-    const run = await firstAttack(exercise, source);
-    const [figure, stage] = [exerciseFigure(exercise, run), exerciseStage(exercise, run)];
-    expect(stage.steps.some(({ isHarm }) => isHarm)).toBe(run.failure !== undefined);
-    expect(harmProblems(exerciseHarms(run), stage, figure)).toEqual([]);
-    expect(shapesOf(figure, phone)).not.toEqual([]);
-    expect(stage.steps.at(-1)!.text).toContain(run.failure?.text ?? 'In the end');
-    expect(stage.steps.filter(({ text }) => !/^\S.*\.$/.test(text) || /undefined|NaN/.test(text))).toEqual([]);
-    const plan = planStage(stage, phone);
-    const draw = (step: number) => JSON.stringify(pictureOf(stage, plan, { step }));
-    const steps = [...stage.steps.keys()];
-    expect(steps.map(draw)).toEqual(steps.toReversed().map(draw).reverse());
-  });
-});
 
 test.each(['build-a-lock-1', 'two-holders'])('the transcript of %s', async (id) => {
   const exercise = exerciseOf(id);
