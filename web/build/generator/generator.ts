@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { guestScript } from '../plugins/guest.ts';
 import type { Listing } from '../target.ts';
@@ -58,8 +57,5 @@ async function start(root: string, cacheFolder: string): Promise<Pool> {
   pruneSiblings(folder);
   const file = join(folder, 'worker.mjs');
   writeWhole(file, code);
-  // Each worker compiles the simulator again, so a build leaves a processor to the bundler and to V8's own threads.
-  // The dev server needs two workers, to answer a request during its background work.
-  const workers = Math.max(process.argv.includes('build') ? 1 : 2, Math.min(4, availableParallelism() - 1));
-  return startPool(file, workers, { root, cache: { folder, lessons } });
+  return startPool(file, { root, cache: { folder, lessons } });
 }

@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import type { CacheSettings } from './cache.ts';
 
@@ -30,11 +31,13 @@ interface Slot {
   lesson?: string;
 }
 
+/** At least two, so that the dev server can answer a request during its background work. Each extra worker costs a warm-up. */
+const size = Math.max(2, Math.min(4, availableParallelism()));
 /** Simulating allocates many short-lived objects. */
 const resourceLimits = { maxYoungGenerationSizeMb: 192 };
 
 /** Runs requests on worker threads in the order of their arrival, except that a worker finishes its lesson first. */
-export function startPool(file: string, size: number, workerData: WorkerSettings): Pool {
+export function startPool(file: string, workerData: WorkerSettings): Pool {
   const queue: Job[] = [];
   const slots: Slot[] = Array.from({ length: size }, () => ({
     worker: new Worker(file, { workerData, resourceLimits }),
