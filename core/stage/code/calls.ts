@@ -337,6 +337,7 @@ export function kazooRetryCode(program: Program): Lines {
     { text: `${loop}  # KazooRetry` },
     start,
     { text: wait.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
+    start && !retryOn.includes('timeout') && { text: '  except KazooTimeoutError: break' },
     { text: `  except ${retried}: back_off()`, at: states('kazooRetry', 'drawing sleeping') },
     isLimit(deadlineMs) && {
       text: `  if elapsed() >= ${seconds(deadlineMs)}: break`,
