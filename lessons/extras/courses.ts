@@ -7,6 +7,8 @@ export interface ReadyCourse {
   /** The course begins with them. For a workshop, people play them beforehand. */
   primers: readonly string[];
   lessons: readonly WorkshopLesson[];
+  /** The lessons that the course ends with. A workshop has no time for them. */
+  followUps?: readonly string[];
 }
 
 export interface WorkshopLesson {
@@ -133,5 +135,6 @@ export const readyCourses: readonly ReadyCourse[] = [
         search: '`refund`, `restock`, `compensate` or `+= 1` in an error handler. Does the undo name what it undoes?',
       },
     ],
+    followUps: ['quorum-write'],
   },
 ];

@@ -16,6 +16,12 @@ test.each(readyCourses)(
     const { name, steps } = courseOf(ready);
     expect(readyCourseIn({ name: 'Ours', steps: [{ to: 'https://wiki.example/' }, ...steps] })).toBe(ready);
     expect(readyCourseIn({ name, steps: steps.slice(ready.primers.length) })).toBe(ready);
-    expect(readyCourseIn({ name, steps: steps.slice(0, -1) })).toBeUndefined();
+    expect(readyCourseIn({ name, steps: steps.filter(({ to }) => to !== ready.lessons.at(-1)!.id) })).toBeUndefined();
   },
 );
+
+test('a course ends with its follow-ups, and a link without them keeps its plan', () => {
+  const steps = ['did-it-happen', 'idempotency', 'partial-failure'].map((to) => ({ to }));
+  const ready = readyCourseIn({ name: 'Charge once, ship once', steps })!;
+  expect(courseOf(ready).steps.slice(-4)).toEqual([...steps, { to: findLesson(lessons, 'quorum-write').id }]);
+});

@@ -2,9 +2,9 @@
 import { type ReadyCourse, readyCourses } from '../../../lessons/extras/courses.ts';
 import { type Course, gamePage } from './course.ts';
 
-export function courseOf({ name, primers, lessons }: ReadyCourse): Course {
+export function courseOf({ name, primers, lessons, followUps = [] }: ReadyCourse): Course {
   const played = lessons.flatMap(({ id, gameMinutes }) => (gameMinutes ? [id, gamePage] : [id]));
-  return { name, steps: [...primers, ...played].map((to) => ({ to })) };
+  return { name, steps: [...primers, ...played, ...followUps].map((to) => ({ to })) };
 }
 
 /** @returns the first ready course whose lessons are all in this one. A team that renames or extends one keeps its plan. */
