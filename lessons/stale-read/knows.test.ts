@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { meansFor, runOf } from '../kit/fixtures/means.ts';
 import { choose } from '../kit/choose.ts';
 import { draw, play } from '../kit/run.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
@@ -28,6 +29,15 @@ test('a server that is cut off has the old value until it catches up, and the tw
   const [band, ...more] = asWritten.bands;
   expect(more).toEqual([]);
   expect(band).toMatchObject({ between: ['server-3', 'server-1'], toMs: asWritten.lanes[2]!.spans[1]!.fromMs });
+});
+
+test('a stale read comes without an error, in a session that stays connected', () => {
+  const trace = simulate('as-written');
+  expect(readsLatest(trace).verdict).toBe('broken');
+  const replies = stepsOf(trace, 'bo/reader').filter(({ event }) => event.type === 'replied');
+  expect(replies.map(({ event, to }) => [event['error'] ?? null, to])).toEqual([[null, 'working']]);
+  const news = stepsOf(trace, 'bo/session').flatMap(({ effects }) => effects.map(({ type }) => type));
+  expect(news.filter((type) => ['connected', 'suspended', 'expired'].includes(type))).toEqual(['connected']);
 });
 
 test('it is marked when the server is cut off, and when it is back', () => {
