@@ -132,6 +132,11 @@ describe('a card', () => {
   });
 });
 
+test('a caller that gives up still releases its permit', () => {
+  const { listing } = stageNamed('timing-not-load/local-three-tries').boxes.find((box) => box.kind === 'crowd')!;
+  expect(listing.lines.map(({ text }) => text).join(' ')).toMatch(/acquire.* try \{.* throw .*\} finally \{.*release/);
+});
+
 test('a crowd has as many green dots as the model has slots, and ends past its last line', () => {
   const { places, listing } = stageNamed('timing-not-load').boxes.find((box): box is CrowdBox => box.kind === 'crowd')!;
   const tones = places.map((track) => valueAt(track, instantAt(700))!.tone);

@@ -40,12 +40,14 @@ export function callerCode(program: Program): Lines {
   const at = ['caller:waiting'];
   const permits = numberOf(inputOf(program.own, 'lock'), 'permits');
   const shared = `turn = await zk.${permits === 1 ? 'lock(path)' : `semaphore(path, ${permits})`};`;
-  const wait = (unit: (ms: number) => string, random: string) => {
+  const wait = (unit: (ms: number) => string) => {
     if (jitterCapMs === undefined) return unit(retryMs);
-    return jitterCapMs > retryMs
-      ? `jitter(${unit(retryMs)}, ${unit(jitterCapMs)})`
-      : `${random} * ${unit(jitterCapMs)}`;
+    return jitterCapMs > retryMs ? `jitter(${unit(retryMs)}, ${unit(jitterCapMs)})` : `random() * ${unit(jitterCapMs)}`;
   };
+  // A caller that gives up must still release its lock.
+  const hasFinally = gate === 'lock' && tries !== undefined;
+  const indent = hasFinally ? '  ' : '';
+  const release = permits ? 'await turn.release();' : 'local.release();';
   return [
     gate === 'none' && { text: '# no limiter', js: '// no limiter' },
     gate === 'limiter' && { ...limiterLine(program), at },
@@ -56,25 +58,25 @@ export function callerCode(program: Program): Lines {
       }),
       at,
     },
+    hasFinally && { text: 'try:', js: 'try {' },
     {
-      text: [`while ${model}.call() == REFUSED:`, 'while call() == REFUSED:'],
-      js: `while ((await ${model}.call()).refused)${tries ? ' {' : ''}`,
+      text: [`${indent}while ${model}.call() == REFUSED:`, `${indent}while call() == REFUSED:`],
+      js: `${indent}while ((await ${model}.call()).refused)`,
       at: ['caller:calling'],
     },
     tries !== undefined && {
-      text: `  give_up_after(tries=${tries})`,
-      js: `  if (++tries === ${tries}) throw Error();`,
+      text: `${indent}  give_up_after(tries=${tries})`,
+      js: `${indent}  if (++tries === ${tries}) throw Error();`,
       at: ['caller:refused'],
     },
     {
-      text: `  sleep(${wait(seconds, 'random()')})`,
-      js: `  await sleep(${wait(String, 'Math.random()')});`,
+      text: `${indent}  sleep(${wait(seconds)})`,
+      js: `${indent}  ${tries ? 'else ' : ''}await sleep(${wait(String)});`,
       at: states('caller', 'drawing backingOff'),
     },
-    program.language === 'javascript' && tries !== undefined && { text: '}' },
     gate === 'lock' && {
-      text: releaseText(program, lock),
-      js: permits ? 'await turn.release();' : 'local.release();',
+      text: `${hasFinally ? 'finally: ' : ''}${releaseText(program, lock)}`,
+      js: hasFinally ? `} finally { ${release} }` : release,
       at: ['caller:leaving'],
     },
   ];
