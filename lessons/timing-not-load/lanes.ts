@@ -34,19 +34,21 @@ export const namedCallers: LaneOf = (run) => (run.trace.header.variant === 'drif
 /** By variant. */
 const awaited: Readonly<Record<string, string>> = { semaphore: 'a permit', lock: 'the lock' };
 
-/** A lane for each team, with a bar from its first caller's start to its last one's, in each round. */
-export const teamLanes = periodsMs.map((periodMs, team): LaneOf => ({ trace }) => {
+/** A row for each team, with a bar from its first caller's start to its last one's, in each round. */
+export const teams: LaneOf = ({ trace }) => {
   if (trace.header.variant !== 'drifting') return undefined;
-  const members = named('caller', trace.header.knobs['callers']!).filter(
-    (_, at, all) => teamOf(at, all.length) === team,
-  );
-  const starts = members.map((name) => stepsOf(trace, `${name}/caller`).filter(({ event }) => event.type === 'start'));
-  const spans = (starts[0] ?? []).map(({ atMs: fromMs }, round): Span => {
-    const toMs = Math.max(...starts.map((steps) => steps[round]?.atMs ?? fromMs));
-    return { fromMs, toMs, look: 'bar', tone: 'calls', says: 'starts its calls' };
+  const names = named('caller', trace.header.knobs['callers']!);
+  const spans = periodsMs.flatMap((_, row) => {
+    const starts = names
+      .filter((_, at) => teamOf(at, names.length) === row)
+      .map((name) => stepsOf(trace, `${name}/caller`).filter(({ event }) => event.type === 'start'));
+    return (starts[0] ?? []).map(({ atMs: fromMs }, round): Span => {
+      const toMs = Math.max(...starts.map((steps) => steps[round]?.atMs ?? fromMs));
+      return { row, fromMs, toMs, look: 'bar', tone: 'calls', says: 'starts its calls' };
+    });
   });
-  return { id: `team-${team + 1}`, name: `${periodMs / 1000} s team`, spans };
-});
+  return { id: 'teams', name: 'Four teams', rows: periodsMs.length, spans };
+};
 
 /** The calls that reach the model in each second, served or refused. */
 export const modelLoad: LaneOf = ({ trace, endMs }) => {

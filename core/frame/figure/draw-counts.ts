@@ -53,8 +53,11 @@ export function drawStairs(sheet: Sheet, { lane, y }: LanePosition): void {
   let d = '';
   lane.stairs.forEach(({ atMs, count }, i) => {
     const untilMs = Math.min(lane.stairs[i + 1]?.atMs ?? Infinity, sheet.nowMs);
-    if (count === 0 || atMs >= untilMs) return;
-    const [left, right] = [x(sheet, atMs), x(sheet, untilMs)];
+    // A count that starts again the moment it reaches the threshold would never be seen to reach it.
+    const isPeak = atMs === untilMs && lane.stairs[i + 1]?.atMs === atMs && count >= (lane.limit?.count ?? Infinity);
+    if (count === 0 || (atMs >= untilMs && !isPeak)) return;
+    const right = x(sheet, untilMs);
+    const left = isPeak ? Math.max(sheet.plan.axis.left, right - 5) : x(sheet, atMs);
     d += `M${px(left)} ${px(foot)}V${px(foot - count * unit)}H${px(right)}V${px(foot)}z`;
     sheet.taken.push({ x: left, y: foot - count * unit, width: right - left, height: count * unit });
   });
@@ -89,10 +92,10 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
   });
 }
 
-/** The height of one step, shared with a neighbouring figure so that the two can be compared. */
-function unitOf({ plan, room }: Sheet, { id, stairs, limit }: Lane): number {
+/** The height of one step, shared with a neighbouring figure that counts the same thing, so that the two can be compared. */
+function unitOf({ plan, room }: Sheet, { id, stairs, limit, counts }: Lane): number {
   const height = Math.max(0, plan.stairs - (room.isCard ? 4 : 24));
-  const beside = room.beside?.lanes.find((lane) => lane.id === id)?.stairs ?? [];
+  const beside = room.beside?.lanes.find((lane) => lane.id === id && lane.counts === counts)?.stairs ?? [];
   return height / Math.max(1, limit?.count ?? 0, ...[...stairs, ...beside].map(({ count }) => count));
 }
 

@@ -259,6 +259,20 @@ describe('a lane that only counts', () => {
     expect(heightOf(shapesOf(counting(10), { ...space, beside: counting(40) }))).toBeCloseTo(alone / 4, 0);
     expect(heightOf(shapesOf(counting(40), { ...space, beside: counting(10) }))).toBeCloseTo(alone, 0);
   });
+
+  test('keeps its own scale beside a count of something else', () => {
+    const beside = counting(40);
+    beside.lanes[0]!.counts = '% failures';
+    expect(heightOf(shapesOf(counting(10), { ...space, beside }))).toBe(heightOf(shapesOf(counting(10), space)));
+  });
+
+  test('is seen to reach its threshold, even if it starts again at once', () => {
+    const figure = counting(5);
+    figure.lanes[0]!.limit = { count: 5, label: 'opens at 5' };
+    const lasting = heightOf(shapesOf(figure, space));
+    figure.lanes[0]!.stairs.push({ atMs: 5000, count: 0 });
+    expect(heightOf(shapesOf(figure, space))).toBe(lasting);
+  });
 });
 
 test('the lane that is asked about gets a question mark', () => {
