@@ -5,6 +5,7 @@ import { callsTo } from '../../core/facts/calls.ts';
 import { callers } from '../../core/lanes/callers.ts';
 import { named } from '../../core/cast/groups.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
+import { counted } from '../../core/text/count.ts';
 import { periodsMs, teamOf } from './teams.ts';
 
 /** What share of the run a refused call takes in the figure: it's over too soon to be seen. */
@@ -57,5 +58,5 @@ export const modelLoad: LaneOf = ({ trace, endMs }) => {
   for (const { atMs } of callsTo(trace, 'model')) if (atMs <= endMs) counts[Math.floor(atMs / 1000)]!++;
   const stairs = counts.map((count, second) => ({ atMs: 1000 * second, count }));
   const count = Number(((limit! * 1000) / serviceMs!).toPrecision(2));
-  return { id: 'calls', name: 'The model', stairs, limit: { count, label: `${count} a second` } };
+  return { id: 'calls', name: 'The model', stairs, limit: { count, label: counted(limit!, 'slots') } };
 };

@@ -112,6 +112,9 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
   // Beside a queue, answers start at the door, or they would seem to spill out of it.
   for (const { call, slot } of jobs) if (call && !queue) scene.slots.set(call, placeOf(slot));
   const newest = new Map(jobs.filter((job) => isAlive(job, now)).map((job) => [job.slot % count, job]));
+  // Behind a queue, calls are so short that a filled slot would flicker.
+  for (const [slot, { abandoned }] of part.count && !queue ? newest : [])
+    pen.dot(`pale ${hasHappened(abandoned, now) ? wasteTone(scene) : 'calls'}`, placeOf(slot), ring);
   const trial = scene.stage.flights?.findLast((flight) => flight.kind === 'trial' && hasHappened(flight.from, now));
   const weight = ring > 22 ? 'heavy' : ring > 11 ? 'medium' : '';
   for (const [slot, { call, from, dueMs = Infinity, abandoned }] of newest) {

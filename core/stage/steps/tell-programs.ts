@@ -31,6 +31,7 @@ function deedOf(effect: ProgramEffect): ProgramDeed | undefined {
         rank: 'plain',
       };
     case 'threw':
+      if (effect.name === 'Throttled') return { does: 'is refused', detail: inLine, rank: 'change' };
       return { does: 'crashes', detail: ` with ${excerpt(effect.name)}${inLine}`, rank: 'change' };
     case 'gaveUp':
       return { does: 'gives up', rank: 'always' };
