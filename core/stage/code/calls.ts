@@ -339,13 +339,12 @@ export function kazooRetryCode(program: Program): Lines {
     { text: `${loop}  # KazooRetry` },
     start,
     { text: wait.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
-    start && !retryOn.includes('timeout') && { text: '  except KazooTimeoutError: break' },
     { text: `  except ${retried}: back_off()`, at: states('kazooRetry', 'drawing sleeping') },
     isLimit(deadlineMs) && {
       text: `  if elapsed() >= ${seconds(deadlineMs)}: break`,
       flaw: () => blameAt(missedDeadline(program, deadlineMs), 'only between tries'),
     },
-    { text: `${onError}  # on any failure`, at: ['kazooRetry:idle'], when: givesUp },
+    { text: `${onError}  # ${start ? 'also on a timeout' : 'on any failure'}`, at: ['kazooRetry:idle'], when: givesUp },
   ];
 }
 
