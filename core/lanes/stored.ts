@@ -66,10 +66,15 @@ function writeArrow(run: RunView, to: string, write: ResourceWrite, number: numb
  * replaced is harm.
  *
  * @param id the address of a resource: `shop`.
- * @param what the leader decides: `prices`.
+ * @param what the leader decides, `prices`, or each leader's own value: `{ ana: '$10' }`.
  * @param repeatsAfterMs an order that changes nothing is drawn too, if it comes this long after the last one drawn.
  */
-export function obeys(id: string, name: string, what: string, repeatsAfterMs = Infinity): LaneOf {
+export function obeys(
+  id: string,
+  name: string,
+  what: string | Record<string, string>,
+  repeatsAfterMs = Infinity,
+): LaneOf {
   return (run) => {
     const terms = termsIn(run.trace);
     const checks = checksTokens(run.trace, id);
@@ -94,7 +99,9 @@ export function obeys(id: string, name: string, what: string, repeatsAfterMs = I
       arrows.push(arrow);
       if (!isAccepted || isAnnouncement || isRepeat) continue;
       obeyed = who;
-      followed.push({ atMs, ...ground(tone, `${run.nameOf(who)}’s ${what}`, `${run.nameOf(who)}’s`) });
+      const whose = `${run.nameOf(who)}’s`;
+      const [value, short] = typeof what === 'string' ? [what, whose] : [what[who], what[who]];
+      followed.push({ atMs, ...ground(tone, `${whose} ${value}`, short) });
     }
     return { id, name, spans: [...inTurn(followed), ...refusalsOf(arrows)], arrows };
   };

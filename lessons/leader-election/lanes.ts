@@ -65,9 +65,11 @@ export const countdown: LaneOf = ({ trace }) => {
   };
 };
 
-/** Whose prices a receiver has. A token is drawn only when it's new to the receiver, or is refused or does harm. */
+export const prices = { ana: '$10', bo: '$12' };
+
+/** Which price a receiver has. A token is drawn only when it's new to the receiver, or is refused or does harm. */
 export function receiver(id: string): LaneOf {
-  return amendLane(obeys(id, `The ${id}`, 'prices', 2000), ({ arrows = [] }) => ({
+  return amendLane(obeys(id, `The ${id}`, prices, 2000), ({ arrows = [] }) => ({
     arrows: arrows.map((arrow) => {
       const { number, ...plain } = arrow;
       const isNew = arrows.find((other) => other.number === number) === arrow;

@@ -12,10 +12,10 @@ test('to go back to the old leader is harm, and every order is drawn', () => {
   const { lanes, arrows } = drawn('as-written');
   const website = lanes.find(({ id }) => id === 'website')!;
   expect(website.spans.slice(0, 4).map(({ tone, label }) => `${tone} ${label}`)).toEqual([
-    'done Ana’s prices',
-    'done Bo’s prices',
-    'harm Ana’s prices',
-    'done Bo’s prices',
+    'done Ana’s $10',
+    'done Bo’s $12',
+    'harm Ana’s $10',
+    'done Bo’s $12',
   ]);
   const anas = arrows.filter(({ from }) => from === 'ana').map(({ sentMs }) => Math.round(sentMs / 100) / 10);
   expect(anas.toSorted((a, b) => a - b).slice(0, 7)).toEqual([0.3, 2.8, 5.3, 7.8, 10.3, 12.8, 15.3]);
@@ -30,9 +30,9 @@ test('ZooKeeper counts from Ana’s last heartbeat, whenever the cut comes', () 
 test('to obey the old leader is harm, too, for one who has not heard of the new one', () => {
   const shop = drawn('unheard').lanes.find(({ id }) => id === 'shop')!;
   expect(shop.spans.map(({ tone, label }) => `${tone} ${label}`)).toEqual([
-    'done Ana’s prices',
-    'harm Ana’s prices',
-    'done Bo’s prices',
+    'done Ana’s $10',
+    'harm Ana’s $10',
+    'done Bo’s $12',
   ]);
 });
 

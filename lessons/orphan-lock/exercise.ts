@@ -145,7 +145,7 @@ function emptyPlace({ trace, people }: SceneRun): GoalFailure | undefined {
         'incomplete',
         `${text} ${nameOf(next.owner)} never gets the lock.`,
         placeAt(trace, next.owner),
-        `${nameOf(next.owner)} is stuck`,
+        'still waiting',
       )
     : failure('incomplete', text, placeAt(trace, first.owner), 'leaves it behind');
   return { ...found, atMs: settledMs(trace) };

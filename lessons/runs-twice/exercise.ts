@@ -2,7 +2,6 @@ import { actsOf } from '../../core/facts/programs.ts';
 import { chargedOrders, claimedLock, programLane } from '../../core/lanes/programs.ts';
 import { freezesOf, killsOf } from '../../core/search/strikes.ts';
 import { counted } from '../../core/text/count.ts';
-import { capitalize } from '../../core/text/sentence.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type ExerciseScene } from '../kit/exercise/exercise.ts';
 import { failure, unfinished } from '../kit/exercise/failures.ts';
@@ -81,7 +80,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   surroundings: keyedBank,
   lanes({ trace }) {
     const night = wrongBill(trace)?.night ?? 0;
-    const billed = chargedOrders(capitalize(nightNames[night]!), 'bills', billsOf(night));
+    const billed = chargedOrders('Billing', 'bills', billsOf(night));
     return [
       claimedLock,
       ...(night === 0 ? [programLane('ana'), billed, programLane('bo')] : [programLane('cleo'), billed]),

@@ -35,3 +35,14 @@ test('a span that goes on beyond the figure ends in slivers, and the first time 
   const times = shapes.flatMap((shape) => (shape.is === 'text' && shape.look === 'tick' ? [shape.text] : []));
   expect(times.map((text) => text.endsWith(' UTC'))).toEqual([true, ...times.slice(1).map(() => false)]);
 });
+
+test.each<[Partial<Span>, boolean]>([
+  [{}, true],
+  [{ look: 'hatched' }, false],
+  [{ look: 'ghost' }, false],
+  [{ wrong: true }, false],
+])('only a holder that is running and right is green: %j', (state, isGreen) => {
+  const ana: Span = { fromMs: 0, toMs: 5000, look: 'bar', tone: 'holds', says: '', ...state };
+  const shapes = shapesOf({ ...figure, lanes: [{ ...lane, rows: 1, spans: [ana] }] }, { width: 700, height: 300 });
+  expect(shapes.some(({ look }) => look.includes('holds'))).toBe(isGreen);
+});

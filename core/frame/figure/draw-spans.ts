@@ -32,20 +32,26 @@ function tearsOf({ isTorn = {} }: Span, width: number): { from: number; to: numb
   return { from: isLong && isTorn.from ? tear : 0, to: isLong && isTorn.to ? tear : 0 };
 }
 
+/** Green is for a holder that is running, and right. */
+export function toneOf({ look, tone, wrong }: Span): Span['tone'] {
+  return tone === 'holds' && (wrong || look === 'hatched' || look === 'ghost') ? 'waits' : tone;
+}
+
 /** Slivers outside the box, the thinner one further away. */
-function drawTears(sheet: Sheet, { tone, isTorn = {} }: Span, { x: left, y, width, height }: Box): void {
+function drawTears(sheet: Sheet, span: Span, { x: left, y, width, height }: Box): void {
   const { axis } = sheet.plan;
   for (const [out, wide] of [
     [2, 3],
     [7, 1.5],
   ] as const) {
-    const sliver = (at: number) => rect(sheet, `pale ${tone}`, { x: at, y, width: wide, height });
-    if (isTorn.from && left > axis.left) sliver(left - out - wide);
-    if (isTorn.to && left + width < axis.right) sliver(left + width + out);
+    const sliver = (at: number) => rect(sheet, `pale ${toneOf(span)}`, { x: at, y, width: wide, height });
+    if (span.isTorn?.from && left > axis.left) sliver(left - out - wide);
+    if (span.isTorn?.to && left + width < axis.right) sliver(left + width + out);
   }
 }
 
-function drawSpan(sheet: Sheet, { look, tone, wrong }: Span, box: Box): void {
+function drawSpan(sheet: Sheet, span: Span, box: Box): void {
+  const [{ look, wrong }, tone] = [span, toneOf(span)];
   const radius = sheet.room.isCard ? 1.5 : 3;
   const inner = { x: box.x + 0.75, y: box.y + 0.75, width: box.width - 1.5, height: box.height - 1.5 };
   if (look === 'ground') return rect(sheet, tone === 'done' ? 'paper' : `ground ${tone}`, inner, radius);
@@ -117,7 +123,7 @@ export function nameSpans(sheet: Sheet, place: LanePosition): void {
     if (span.fromMs >= sheet.nowMs || span.look === 'none') continue;
     const box = boxOf(sheet, place, span);
     const base = box.y + box.height / 2 + size * 0.36;
-    const tone = span.tone === 'done' ? 'ink' : span.tone;
+    const tone = span.tone === 'done' ? 'ink' : toneOf(span);
     if (span.look === 'ground' || span.look === 'ghost') {
       const on = { ...box, x: box.x + 4, width: box.width - 8 };
       // At the beginning, clear of a mark there, or else after an arrow that crosses it.

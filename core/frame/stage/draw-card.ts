@@ -45,7 +45,7 @@ export function drawCard(scene: Scene, card: CardBox): void {
       book === 'phantom',
     );
   // Only words that can't be shortened enough may reach into the card's padding.
-  const isShort = status && !status.belief && textWidth(status.short ?? status.text, plan.sizes.text) < foot.width - 6;
+  const isShort = status && !status.isFalse && textWidth(status.short ?? status.text, plan.sizes.text) < foot.width - 6;
   if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width + (isShort ? -6 : 4), plan.sizes.text);
   const inWire = plan.isAcross && partInWire(stage, card);
   if (inWire) drawPart(scene, inWire, roomInWire(scene, card.id));

@@ -84,7 +84,7 @@ function drawSlip(scene: Scene, part: PagePart, page: StagePage, room: Box): voi
   const whole = page.note && `${page.text}, ${page.note}`;
   drawPaper(scene, isRefused ? { ...page, tone: 'holds' } : page, paper);
   if (isNamed)
-    writeStretched(scene, part.name!, [paper.x + (paper.width < 80 ? 2 : 6), y - 13], {
+    writeStretched(scene, part.name!, [paper.x + (paper.width < 74 ? 2 : 6), y - 13], {
       look: '',
       size: 13,
       width: Math.min(paper.width - 4, textWidth(part.name!, 12)),

@@ -2,7 +2,7 @@
 import { formatCount } from '../../text/count.ts';
 import { type Axis, axisOf, nowText, ticksOf, tickText, xOf } from '../figure/axis.ts';
 import { drawMarks } from '../figure/draw-counts.ts';
-import { drawSpans } from '../figure/draw-spans.ts';
+import { drawSpans, toneOf } from '../figure/draw-spans.ts';
 import type { Figure, Lane } from '../figure/figure.ts';
 import { planOf } from '../figure/plan.ts';
 import { type Box, type Shape, textWidth } from '../figure/shape.ts';
@@ -105,13 +105,12 @@ function drawBars(
 ): void {
   const marks = lane.marks.filter(({ atMs }) => atMs <= untilMs).map(({ atMs }) => xOf(axis, atMs));
   let free = 0;
-  for (const { fromMs, toMs, look, tone, wrong, label, short, says } of lane.spans) {
+  for (const span of lane.spans) {
+    const { fromMs, toMs, look, wrong, label, short, says } = span;
     if (fromMs >= untilMs || look === 'none') continue;
     const x = xOf(axis, fromMs);
     const bar = { ...box, x, width: Math.max(1, xOf(axis, Math.min(toMs, untilMs)) - x - 1) };
-    // Green is for a holder that is running, and right.
-    const shown = tone === 'holds' && (wrong || look === 'hatched') ? 'waits' : tone;
-    pen.rect(`${wrong || look === 'gap' || look === 'ghost' ? 'ground ghostly' : 'under'} ${shown}`, bar, 3);
+    pen.rect(`${wrong || look === 'gap' || look === 'ghost' ? 'ground ghostly' : 'under'} ${toneOf(span)}`, bar, 3);
     if (look === 'hatched' || look === 'silent') hatch(pen, 'frost', bar);
     const end = Math.min(x + bar.width, ...marks.filter((at) => at > x + 2));
     const texts = [label, short, says].filter((own) => own !== undefined);

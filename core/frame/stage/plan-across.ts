@@ -107,6 +107,8 @@ function heightWeight(box: StageBox): number {
 }
 
 const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
+const hasNamedPages = (box: StageBox): boolean =>
+  box.kind === 'panel' && box.parts.some((part) => part.is === 'page' && part.name !== undefined);
 
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
@@ -114,6 +116,8 @@ function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
   if (columns === 3 && stage.clock && stage.boxes.some(hasQueue))
     return (isNarrow ? { below: 0.24, code: 0.22, above: 0.38 } : { below: 0.17, code: 0.21, above: 0.36 })[box.tier];
+  if (columns === 3 && isNarrow && stage.boxes.some(hasNamedPages))
+    return { below: 0.27, code: 0.3, above: 0.27 }[box.tier];
   if (columns === 3)
     return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.19, code: 0.22, above: 0.26 })[box.tier];
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;

@@ -42,6 +42,8 @@ export function handOf(scene: Scene, card: string): { at: Point; radius: number 
   const { head, body } = roomsOf(scene, box);
   if (box.kind === 'card' && box.parts[0]?.is === 'draft' && body.width > 140)
     return { at: [body.x + body.width - 18, body.y + body.height / 2 - 7], radius: 21 };
+  // The name fills a heading this narrow, so the lock sits on the card's corner.
+  if (head.width < 60) return { at: [head.x + head.width - 3, head.y - 2], radius: 7 };
   const radius = Math.min(17, head.height * 0.42, head.width / 9);
   return { at: [head.x + head.width - radius, head.y + head.height / 2 + 1], radius };
 }

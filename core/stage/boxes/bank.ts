@@ -59,7 +59,8 @@ export function bankOf(feed: Feed, cast: Cast, { address, steps }: Member): Pick
     finish(event['id'], isAgain ? { text: `${words.result} again`, tone } : { text: words.result, tone: 'holds' });
     const short = counted(charges, `${words.noun}s`);
     put(status, step, {
-      text: `${short} for ${counted(orders, 'orders')}`,
+      text:
+        words === billWords ? `${short}, ${charges - orders} repeated` : `${short} for ${counted(orders, 'orders')}`,
       short,
       tone: charges > orders ? tone : 'done',
     });

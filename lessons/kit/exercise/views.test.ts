@@ -41,6 +41,7 @@ test('the stage of code that sends bills speaks of bills', async () => {
   const stage = exerciseStage(exercise, await firstAttack(exercise, exercise.start));
   const picture = pictureOf(stage, planStage(stage, phone), { step: stage.steps.length - 1 });
   expect(JSON.stringify([transcriptOf(stage.steps), picture])).not.toMatch(/charg/);
+  expect(JSON.stringify(stage.boxes)).toContain('6 bills, 3 repeated');
 });
 
 test('a znode whose owner has returned is drawn as left behind', async () => {
