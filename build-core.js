@@ -104,7 +104,7 @@ async function bundle(root, command, libraries) {
     platform: 'node',
     transform: { target: 'node20' },
     experimental: { attachDebugInfo: 'none' },
-    external: ['valibot', 'xstate', 'yaml', /^acorn/, /quickjs/],
+    external: ['@sinonjs/fake-timers', 'valibot', 'xstate', 'yaml', /^acorn/, /quickjs/],
     // A chunk that imported from the command's entry point would wait forever for its top-level await.
     preserveEntrySignatures: 'strict',
     plugins: [
