@@ -6,9 +6,16 @@
  */
 import { writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
+import { parse } from 'node:path';
 import type * as Playwright from 'playwright/test';
 import { missedFaults } from './serve/trial/trial.ts';
-import { startEnsemble, type TestEnsemble, type TestEnsembleOptions, type TestVerdict } from './testing.ts';
+import {
+  startEnsemble,
+  type TestEnsemble,
+  type TestEnsembleOptions,
+  type TestFault,
+  type TestVerdict,
+} from './testing.ts';
 
 export interface ZooFixtures {
   /** The options of `startEnsemble`. Set them with `test.use`, or under `use` in the configuration. */
@@ -37,7 +44,8 @@ export const test: ReturnType<typeof Playwright.test.extend<ZooFixtures>> = play
     if (testInfo.status === 'skipped') return;
     const verdict = await zoo.verdict();
     const failsTest = hasUnseenFailure(verdict, lastSeen);
-    if (failsTest || testInfo.status !== 'passed') await attachRun(testInfo, verdict, await zoo.figure());
+    if (failsTest || testInfo.status !== 'passed')
+      await attachRun(testInfo, 'zootrope', { verdict, svg: await zoo.figure() });
     if (failsTest) throw new Error(verdict.why);
   },
 });
@@ -47,16 +55,40 @@ function hasUnseenFailure({ claims, faults }: TestVerdict, lastSeen: TestVerdict
   return !lastSeen && (missedFaults(faults).length > 0 || claims.some(({ unused }) => unused));
 }
 
-async function attachRun(testInfo: Playwright.TestInfo, verdict: TestVerdict, svg: string | undefined): Promise<void> {
-  await testInfo.attach('zootrope-verdict', {
+interface AttachedRun {
+  verdict: object;
+  svg?: string | undefined;
+  /** A page that can be stepped through. */
+  html?: string | undefined;
+}
+
+async function attachRun(
+  testInfo: Playwright.TestInfo,
+  prefix: string,
+  { verdict, svg, html }: AttachedRun,
+): Promise<void> {
+  await testInfo.attach(`${prefix}-verdict`, {
     body: JSON.stringify(verdict, null, 2),
     contentType: 'application/json',
   });
-  if (svg === undefined) return;
-  // As a file, so that reporters for the terminal print its path.
-  const path = testInfo.outputPath('zootrope-figure.svg');
-  await writeFile(path, svg);
-  await testInfo.attach('zootrope-figure', { path, contentType: 'image/svg+xml' });
+  for (const [file, contentType, text] of [
+    [`${prefix}-figure.svg`, 'image/svg+xml', svg],
+    [`${prefix}-run.html`, 'text/html', html],
+  ] as const) {
+    if (text === undefined) continue;
+    // As a file, so that reporters for the terminal print its path.
+    const path = testInfo.outputPath(file);
+    await writeFile(path, text);
+    await testInfo.attach(parse(file).name, { path, contentType });
+  }
+}
+
+/** Makes a fault and its healing steps of the report. A boxed step points at the test's line, not at this file. */
+function faultsAsSteps<Fault extends TestFault>(inject: (text: string) => Promise<Fault>): typeof inject {
+  return async (text) => {
+    const fault = await test.step(`Fault: ${text}`, () => inject(text), { box: true });
+    return { ...fault, heal: () => test.step(`Heal: ${text}`, () => fault.heal(), { box: true }) };
+  };
 }
 
 /** The runner is published under two names. A project that has both runs `@playwright/test`, and a second copy refuses to load. */

@@ -28,3 +28,9 @@ export interface TrialDetails {
   /** One for each session, in the order in which they were opened. A fault can use any of the three fields. */
   clients: readonly { client: string; name?: string; session: string }[];
 }
+
+/** What `fault` resolves to. */
+export interface TestFault {
+  /** Ends the fault now, or cancels it if it is still to come. Does nothing if it is over, or after `close`. */
+  heal(): Promise<void>;
+}
