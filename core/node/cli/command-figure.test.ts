@@ -34,7 +34,7 @@ test('a page has the figure and its events, and asks for no other file', async (
   });
   const page = readFileSync(file, 'utf8');
   expect(page).toContain('<title>Two holders: Refuse writes from old holders</title>');
-  expect(page).toMatch(/<li><time>0\.3 s<\/time> Ana: holds the lock\.<\/li>/);
+  expect(page).toMatch(/<li><time>0\.29 s<\/time> Ana lists the znodes, is first, and takes the lock\.<\/li>/);
   expect(page).not.toMatch(/ (src|href)=|url\(|@import/);
   expect(readdirSync(folder)).toEqual(['figure.html']);
 });

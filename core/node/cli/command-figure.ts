@@ -1,12 +1,12 @@
 import { statSync } from 'node:fs';
 import { markupOf, svgOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
+import { steppablePage } from '../docs/steppable-page.ts';
 import { mermaidOf, readAt, readView, type ResolvedRun, resolveRun, staticView } from '../views/index.ts';
 import { primerNamed } from '../views/primer-runs.ts';
 import { fileBytes, fileLines, fileText, withFileErrors } from '../wire/file-lines.ts';
 import { writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
-import { figurePage, viewPage } from './figure-page.ts';
 import { isText } from './is-text.ts';
 import { type Options, readSetting } from './options.ts';
 import { saveText } from './out-file.ts';
@@ -104,12 +104,12 @@ function isTraceFile(file: string): boolean {
 
 function render(run: ResolvedRun | undefined, format: Format, options: Options): string {
   if (format === 'mermaid') return `${mermaidOf(run, options)}\n`;
+  if (format === 'html') return steppablePage(staticView(run, options), run?.lead);
   if (run && options.view === 'timeline') {
-    const { title, lead, figure } = run;
+    const { title, figure } = run;
     const nowMs = options.at === undefined ? figure.endMs : readAt(options.at, run, figure.endMs);
-    if (format === 'html') return figurePage({ title, lead, figure, nowMs, height: size.height });
     return `${svgOf(figure, { ...size, title, nowMs })}\n`;
   }
   const view = staticView(run, options);
-  return format === 'html' ? viewPage(view, run?.lead) : `${markupOf(view.draw(view.initial, 'file'))}\n`;
+  return `${markupOf(view.draw(view.initial, 'file'))}\n`;
 }

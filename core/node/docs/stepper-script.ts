@@ -6,7 +6,7 @@ button[aria-disabled=true]{opacity:.45;cursor:default}
 span{margin-inline-start:8px;font-variant-numeric:tabular-nums}
 p{text-align:start;margin:8px 0;min-height:2lh;overflow-wrap:anywhere}
 div:has(+.tall){margin-bottom:-160px}
-.tall{position:sticky;bottom:0;margin-top:160px;padding:0 8px;display:flow-root;background:Canvas;color:CanvasText}
+.tall{position:sticky;bottom:0;margin-top:160px;padding:0 8px;display:flow-root;background:var(--zootrope-ground,Canvas);color:CanvasText}
 ::slotted(p){display:none!important}
 ::slotted(svg){margin:0!important}
 @media print{.bar{display:none}}`;
@@ -19,6 +19,7 @@ const controls = `<slot></slot><div></div>
  * Adds Back and Next to what steps.ts has packed. It is source text, because each plugin hands it to another bundler or page.
  * It writes only to shadow roots, which React and Vue don't see when they hydrate, and it watches the document for the figures
  * that a router or a dev server brings later. It creates nothing but shapes, whoever wrote the attribute.
+ * On a page of its own, a figure takes keys without having the focus.
  */
 export const stepperScript = `;(() => {
   if (typeof document === 'undefined' || !globalThis.DecompressionStream || globalThis.zootropeSteps) return;
@@ -53,7 +54,8 @@ export const stepperScript = `;(() => {
     root.innerHTML = ${JSON.stringify(controls)};
     const [slot, picture, footer] = Array.from(root.children);
     const [bar, sentence] = Array.from(footer.children);
-    footer.classList.toggle('tall', host.offsetHeight > innerHeight * 0.9);
+    const isPage = host.closest('[data-zootrope-page]');
+    footer.classList.toggle('tall', host.offsetHeight + (isPage ? host.offsetTop : 0) > innerHeight * 0.9);
     const [back, next, position] = Array.from(bar.children);
     let at;
     const show = (to) => {
@@ -71,7 +73,7 @@ export const stepperScript = `;(() => {
     };
     back.onclick = () => go(at - 1);
     next.onclick = () => go((at + 1) % steps.length);
-    bar.onkeydown = (event) => {
+    (isPage ? document : bar).onkeydown = (event) => {
       const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: steps.length - 1 }[event.key];
       if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
       event.preventDefault();

@@ -1,17 +1,19 @@
 import { deflateSync } from 'node:zlib';
 import { element, type Element } from '../../frame/figure/svg.ts';
-import { formatClock } from '../../text/duration.ts';
 import type { StaticView } from '../views/index.ts';
 
-/** A figure with more stops, or heavier ones, skips some at even intervals. */
-const maxStops = 80;
-const maxPackedLength = 64_000;
+/** A figure with more stops, or heavier ones, skips some. */
+const fenceLimits = { maxStops: 80, maxPackedLength: 64_000 };
 
 /**
  * @param withSteps false for the first drawing alone.
  * @returns the first drawing, with the other steps compressed in an attribute for stepper-script.ts.
  */
-export function steppable(view: StaticView, withSteps: boolean): Element[] {
+export function steppable(
+  view: StaticView,
+  withSteps: boolean,
+  { maxStops, maxPackedLength } = fenceLimits,
+): Element[] {
   const drawings = drawingsAt(view, view.initial);
   // The caption tells how the run ends.
   const sentence = view.initial < view.stops.length - 1 ? [element('p', {}, view.stops[view.initial]!.text)] : [];
@@ -26,6 +28,12 @@ export function steppable(view: StaticView, withSteps: boolean): Element[] {
 
 const drawingsAt = (view: StaticView, stop: number): Element[] => [view.draw(stop, 'wide'), view.draw(stop, 'narrow')];
 
+/** @returns about `count` stops at even intervals, and the first one shown. */
+export function keptStops({ stops, initial }: StaticView, count: number): number[] {
+  const spread = Array.from({ length: count }, (_, at) => Math.round((at * (stops.length - 1)) / (count - 1)));
+  return [...new Set([...spread, initial])].sort((a, b) => a - b);
+}
+
 /** Steps share most of their shapes, so each distinct node is stored once. */
 function pack(view: StaticView, count: number): string {
   const { stops, initial } = view;
@@ -37,11 +45,10 @@ function pack(view: StaticView, count: number): string {
     if (!nodes.has(json)) nodes.set(json, nodes.size);
     return nodes.get(json)!;
   };
-  const spread = Array.from({ length: count }, (_, at) => Math.round((at * (stops.length - 1)) / (count - 1)));
-  const kept = [...new Set([...spread, initial])].sort((a, b) => a - b);
+  const kept = keptStops(view, count);
   const steps = kept.map((stop) => ({
     text: stops[stop]!.text,
-    position: `${formatClock(stops[stop]!.atMs)} · ${stop + 1} of ${stops.length}`,
+    position: `${stops[stop]!.time} · ${stop + 1} of ${stops.length}`,
     drawings: stop === initial ? [] : drawingsAt(view, stop).map(indexOf),
   }));
   const json = `{"nodes":[${[...nodes.keys()].join()}],"steps":${JSON.stringify(steps)},"initial":${kept.indexOf(initial)}}`;

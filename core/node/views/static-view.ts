@@ -40,8 +40,8 @@ export interface ViewRequest {
 
 export interface StaticView {
   title: string;
-  /** At least one. `text` is a sentence. */
-  stops: readonly { atMs: number; text: string }[];
+  /** At least one. `time` is `atMs` as it is shown, and `text` a sentence. */
+  stops: readonly { atMs: number; time: string; text: string }[];
   /** The index of the stop to show first. */
   initial: number;
   /** @returns an `<svg>` for a page, of the same size at every stop, or one for a file of its own. */
@@ -81,7 +81,11 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
     steps.findLastIndex((step) => step <= (asked?.step ?? usual)),
   );
   const positions = steps.map((step): StagePosition => (step === asked?.step ? asked : { step }));
-  const stops = positions.map(({ step, atMs = stage.steps[step]!.atMs }) => ({ atMs, text: stage.steps[step]!.text }));
+  const stops = positions.map(({ step, atMs = stage.steps[step]!.atMs }) => ({
+    atMs,
+    time: formatClock(atMs),
+    text: stage.steps[step]!.text,
+  }));
   // A file has no page around it to say which moment it shows.
   const captionOf = (stop: number) => {
     const { atMs, text } = stage.steps[steps[stop]!]!;
@@ -121,7 +125,7 @@ function machineAlone(request: ViewRequest): StaticView {
   const title = `The ${machineTitle(chart)} machine`;
   const draw: StaticView['draw'] = (_stop, size) =>
     paint((fitting) => machineDrawing(chart, fitting), size, { title, theme: request.theme });
-  return { title, stops: [{ atMs: 0, text: `${title}.` }], initial: 0, draw };
+  return { title, stops: [{ atMs: 0, time: '', text: `${title}.` }], initial: 0, draw };
 }
 
 function paint(

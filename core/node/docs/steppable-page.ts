@@ -1,0 +1,40 @@
+import type { Figure } from '../../frame/figure/figure.ts';
+import { svgInPage, timelineDrawing } from '../../frame/figure/in-page.ts';
+import { markupOf } from '../../frame/figure/svg.ts';
+import { escaped } from '../../text/escaped.ts';
+import type { StaticView } from '../views/index.ts';
+import { eventItem, pageOf, toldEvents } from './html-page.ts';
+import { stepperScript } from './stepper-script.ts';
+import { keptStops, steppable } from './steps.ts';
+
+const limits = { maxStops: 200, maxPackedLength: 500_000 };
+
+/**
+ * @param lead the paragraph above the figure.
+ * @returns an HTML page that needs no other file: the figure with Back and Next, and its steps in words.
+ */
+export function steppablePage(view: StaticView, lead?: string): string {
+  const { title, stops } = view;
+  const listed = keptStops(view, limits.maxStops).map((stop) => stops[stop]!);
+  const body = [
+    ...(lead === undefined ? [] : [`<p>${escaped(lead)}</p>`]),
+    `<main data-zootrope-page>${steppable(view, true, limits).map(markupOf).join('')}</main>`,
+  ];
+  if (stops.length > 1)
+    body.push(
+      `<h2>${listed.length < stops.length ? `${listed.length} of the ${stops.length}` : 'All'} steps</h2>`,
+      `<ol>\n${listed.map(({ time, text }) => eventItem(time, text)).join('\n')}\n</ol>`,
+      `<script>${stepperScript}</script>`,
+    );
+  return pageOf(title, body.join('\n'), listed.some(({ time }) => time.length > 7) ? 7.5 : undefined);
+}
+
+/** The view of a run that has a timeline but no stage. It stops at each event, and opens at the end. */
+export function timelineView(figure: Figure, title: string): StaticView {
+  const stops = toldEvents({ ...figure, told: [...figure.told, { atMs: figure.endMs, text: 'The run ends.' }] });
+  const draw: StaticView['draw'] = (stop, size) => {
+    const form = size === 'narrow' ? size : 'wide';
+    return svgInPage(timelineDrawing(figure, form, stops[stop]!.atMs), form, { title });
+  };
+  return { title, stops, initial: stops.length - 1, draw };
+}
