@@ -103,7 +103,7 @@ function planOf(setup: Setup, injected: readonly TimedFault[], leastMs: number):
     const untilMs = Math.min(longestMs, Math.max(forMs, leastMs));
     const limit = longestMs < limits.runMs - aftermathMs ? 'calls' : 'time';
     return {
-      setup: { ...setup, actors: calling.until(untilMs) },
+      setup: { ...setup, actors: calling.until(untilMs), callsUntilMs: untilMs },
       endMs: limits.runMs,
       calls: { untilMs, neededMs, limit },
     };

@@ -26,8 +26,14 @@ export class OpenRun {
     return this.#world.nowMs;
   }
 
+  /** When the next event or timer is due, apart from the ensemble's; Infinity if there is none. */
+  get nextMs(): number {
+    const { events, kernel } = this.#world;
+    return (sooner(events.nextUs(), toUs(kernel.nextDeadlineMs())) ?? Infinity) / 1000;
+  }
+
   /**
-   * Everything must be due after the instant that the run has been advanced to.
+   * Everything must be due after the instant that the run has been advanced to, or else it follows all that happened then.
    * Limitation: a network fault with a `toMs` works only in the scenario, because it decides arrivals in advance.
    */
   add(schedule: Schedule): void {

@@ -28,6 +28,8 @@ export interface Setup {
   progress?: Progress;
   /** For callers with a rate: how long they have to call, and their actors if they call for another time. */
   calling?: { planFor: (faults: readonly FaultAt[]) => CallPlan; until: (forMs: number) => Actors };
+  /** When they stop, once the run is planned. */
+  callsUntilMs?: number;
   /** The names that random numbers are drawn under, so that the text's own names decide nothing. */
   roles: ReadonlyMap<string, string>;
   lanes: readonly LaneOf[];

@@ -141,11 +141,12 @@ function changesIn({ line, atMs: fromMs = 0, actions }: Declaration): ServiceCha
   });
 }
 
+export const needsBreaker = (claim: Assertion): boolean =>
+  'counter' in claim ? claim.counter.id === 'refusedCall' : ['open', 'close'].includes(claim.event.does);
+
 /** @returns a sentence if an expectation is about something that this run doesn't have, so that no run could test it. */
 function whyPointless(claim: Assertion, setup: Setup): string | undefined {
-  const needsBreaker =
-    'counter' in claim ? claim.counter.id === 'refusedCall' : ['open', 'close'].includes(claim.event.does);
-  if (needsBreaker && !hasBreaker(setup)) return 'This text has no breaker.';
+  if (needsBreaker(claim) && !hasBreaker(setup)) return 'This text has no breaker.';
   const needsLimit = 'counter' in claim ? claim.counter.id === 'throttledCall' : claim.event.does === 'throttle';
   if (needsLimit && !setup.workers) return 'Nothing can be throttled: the service has no capacity and no rate limit.';
   if ('counter' in claim) return undefined;

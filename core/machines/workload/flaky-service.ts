@@ -48,6 +48,8 @@ interface FlakyServiceInput {
   failing: number;
   /** Its own address, if it passes calls on to a layer below. Wires: call, cancel and slow. */
   forwardsAs?: string;
+  /** How long a throttled caller is asked to wait, if the layer below doesn't say. */
+  retryAfterMs?: number;
 }
 
 interface FlakyServiceContext extends FlakyServiceInput {
@@ -116,7 +118,7 @@ export const flakyServiceMachine = setup({
     }),
     answer: act((context, event: Worked | Settled) => {
       const { done, serving } = finish(context, idOf(event));
-      return { change: { serving }, effects: done.map((asking) => replyTo(asking, event)) };
+      return { change: { serving }, effects: done.map((asking) => replyTo(asking, event, context.retryAfterMs)) };
     }),
     keep: act((context, event: Worked | Settled) => {
       const { done, serving } = finish(context, idOf(event));
@@ -232,9 +234,9 @@ function finish({ serving, forwardsAs }: FlakyServiceContext, id: string): Recor
 
 const idOf = (event: Worked | Settled): string => (event.type === 'worked' ? event.id : event.call);
 
-function replyTo(asking: Asking, event: Worked | Settled): FlakyServiceEffect {
+function replyTo(asking: Asking, event: Worked | Settled, waitMs = 0): FlakyServiceEffect {
   if (event.type === 'worked' || event.outcome.type === 'succeeded') return answered(asking);
-  return post(asking.from, { type: 'throttled', call: asking.call, retryAfterMs: event.outcome.retryAfterMs ?? 0 });
+  return post(asking.from, { type: 'throttled', call: asking.call, retryAfterMs: event.outcome.retryAfterMs ?? waitMs });
 }
 
 function answered({ call, from }: Asking): FlakyServiceEffect {

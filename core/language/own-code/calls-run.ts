@@ -1,0 +1,156 @@
+import { callOfTry } from '../../facts/overload.ts';
+import type { Outcome } from '../../machines/calls/layer.ts';
+import { relayMachine, type CodeEvent } from '../../machines/calls/relay.ts';
+import { roundToMicros } from '../../scenario/faults.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { OpenRun } from '../../sim/open-run.ts';
+import { textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { SendRecord, Trace, TraceHeader, TraceRecord } from '../../trace/record.ts';
+import { relayOf } from './relay-setup.ts';
+
+export interface CallsPlan {
+  header: TraceHeader;
+  scenario: Scenario;
+}
+
+export type CallsEvent =
+  | { type: 'started'; call: string; caller: string }
+  | { type: 'answered'; request: string; outcome: Outcome }
+  /** The request or its reply. It stays open until it is aborted. */
+  | { type: 'lost'; request: string };
+
+type Input = CodeEvent | { type: 'burst'; calls: 1 };
+
+const inputTypes: readonly string[] = ['burst', 'requested', 'aborted', 'finished'] satisfies Input['type'][];
+
+/** Paths and error messages can be of any length, and each is in several records. */
+const oneLine = (text: string): string => text.slice(0, 200).replace(/[\s\p{Cc}]+/gu, ' ');
+
+/**
+ * A simulated service, and callers whose code runs outside. An input happens at `nowMs`, after all that was due by then,
+ * so the run is a function of its plan and its timed inputs.
+ */
+export class CallsRun {
+  readonly callers: string[];
+  readonly #plan: CallsPlan;
+  readonly #records: TraceRecord[] = [];
+  readonly #run: OpenRun;
+  /** For each call so far, how many requests it has made. */
+  readonly #attempts = new Map<string, number>();
+  readonly #openCalls = new Set<string>();
+  readonly #openRequests = new Set<string>();
+  readonly #events: CallsEvent[] = [];
+  #read = 0;
+
+  constructor(plan: CallsPlan) {
+    const { header, scenario } = (this.#plan = plan);
+    const relays = Object.entries(scenario.actors).filter(([, { machine }]) => machine === relayMachine);
+    this.callers = relays.map(([address]) => participantOf(address));
+    const script = scenario.script.filter(({ event }) => !header.ownCode?.onDemand || event.type !== 'start');
+    this.#run = new OpenRun(this.#records, header.seed, { ...scenario, script });
+    this.#advance(0);
+  }
+
+  /** Gives a new run the inputs of a trace, up to that trace's end. */
+  static replay(plan: CallsPlan, { records }: Trace): CallsRun {
+    const run = new CallsRun(plan);
+    for (const record of records) {
+      if (record.kind !== 'step' || !inputTypes.includes(record.event.type)) continue;
+      run.#advance(record.atMs);
+      if (record.actor in plan.scenario.actors) run.#input(record.actor, record.event as Input);
+    }
+    run.advanceTo(records.at(-1)!.atMs);
+    return run;
+  }
+
+  get nowMs(): number {
+    return this.#run.nowMs;
+  }
+
+  /** Infinity if nothing is due before the run's end, which is when a lasting fault heals. */
+  get nextMs(): number {
+    const { nextMs } = this.#run;
+    return nextMs < this.#plan.scenario.endMs ? nextMs : Infinity;
+  }
+
+  get isFull(): boolean {
+    return this.#records.length >= this.#plan.scenario.maxRecords!;
+  }
+
+  /** @returns the events since the last call, including those that inputs have caused. */
+  advanceTo(untilMs: number): CallsEvent[] {
+    this.#advance(untilMs);
+    return this.#events.splice(0);
+  }
+
+  /** Only for a run whose calls start on demand. @returns the call. */
+  start(caller = this.callers[0]!): string {
+    this.#input(`${caller}/client`, { type: 'burst', calls: 1 });
+    return this.#events.findLast((event) => event.type === 'started')!.call;
+  }
+
+  /** The call may have finished. @returns the request. */
+  request(call: string, { method, path, key }: { method: string; path: string; key?: string | undefined }): string {
+    const attempt = this.#attempts.get(call)! + 1;
+    const request = `${call}.${attempt}`;
+    this.#tell({ type: 'requested', call: request, attempt, payload: oneLine(`${method} ${path}`), ...(key && { key }) });
+    return request;
+  }
+
+  abort(request: string): void {
+    if (this.#openRequests.has(request)) this.#tell({ type: 'aborted', call: request });
+  }
+
+  finish(call: string, error?: string): void {
+    if (this.#openCalls.has(call)) this.#tell({ type: 'finished', call, ...(error !== undefined && { error: oneLine(error) }) });
+  }
+
+  /**
+   * The trace so far. The run can go on afterwards.
+   *
+   * @param isBusy whether the code may have more to do, even if its calls have finished.
+   */
+  end(isBusy = false): Trace {
+    const { header } = this.#plan;
+    const why = isBusy || this.isFull || this.#openCalls.size > 0 || this.nextMs < Infinity ? 'time' : 'quiet';
+    // How long a driver has waited to be sure of the silence is no part of the run.
+    const atMs = why === 'quiet' && !header.ownCode?.onDemand ? this.#records.at(-1)!.atMs : this.nowMs;
+    const seq = this.#records.length;
+    return { header, records: [...this.#records, { seq, atMs, actor: 'run', kind: 'end', cause: null, why }] };
+  }
+
+  #tell(event: CodeEvent): void {
+    this.#input(relayOf(participantOf(event.call)), event);
+  }
+
+  #input(to: string, event: Input): void {
+    this.#run.add({ script: [{ atMs: this.nowMs, to, event }], faults: [] });
+    this.#advance(this.nowMs);
+  }
+
+  #advance(untilMs: number): void {
+    this.#run.advanceTo(Math.max(this.nowMs, roundToMicros(untilMs)));
+    while (this.#read < this.#records.length) this.#note(this.#records[this.#read++]!);
+  }
+
+  #note(record: TraceRecord): void {
+    if (record.kind === 'lost') {
+      const request = textOf((this.#records[record.cause!] as SendRecord).message, 'call')!;
+      if (this.#openRequests.has(request)) this.#events.push({ type: 'lost', request });
+    }
+    if (record.kind !== 'step' || this.#plan.scenario.actors[record.actor]!.machine !== relayMachine) return;
+    const { event, actor } = record;
+    const id = textOf(event, 'call') ?? '';
+    if (event.type === 'call') {
+      this.#attempts.set(id, 0);
+      this.#openCalls.add(id);
+      this.#events.push({ type: 'started', call: id, caller: participantOf(actor) });
+    } else if (event.type === 'requested') {
+      this.#attempts.set(callOfTry(id), event['attempt'] as number);
+      this.#openRequests.add(id);
+    } else if (event.type === 'finished') this.#openCalls.delete(id);
+    else this.#openRequests.delete(id);
+    if (event.type === 'settled') this.#events.push({ type: 'answered', request: id, outcome: event['outcome'] as Outcome });
+  }
+}

@@ -1,0 +1,72 @@
+/** Reads a text for a run of somebody's own code, and refuses what only that code can decide. */
+import { writtenName } from '../../text/names.ts';
+import type { OwnCode } from '../../trace/record.ts';
+import { calleeOf, isBreaker, participantsOf, topicOf } from '../build/participants.ts';
+import type { Setup } from '../build/setup.ts';
+import { validate } from '../build/validate.ts';
+import { needsBreaker } from '../judge/untested.ts';
+import { objectOf, type Action } from '../parse/actions.ts';
+import type { Diagnostic } from '../parse/diagnostic.ts';
+import { parseText } from '../parse/parse-text.ts';
+import type { Script } from '../parse/script.ts';
+import { diagnose } from '../suggest/diagnose.ts';
+import { relaySetup } from './relay-setup.ts';
+
+type Problem = Pick<Diagnostic, 'line' | 'message'>;
+
+export class CallsTextError extends Error {
+  constructor({ line, message }: Problem) {
+    super(`line ${line} of the text: ${message}`);
+  }
+}
+
+/** @throws {CallsTextError} */
+export function parseCalls(text: string, ownCode: OwnCode): { script: Script; setup: Setup } {
+  const { script, diagnostics: unparsed } = parseText(text);
+  const [problem] = unparsed.length > 0 ? diagnose(text) : refusals(script, ownCode);
+  if (problem) throw new CallsTextError(problem);
+  const { setup, diagnostics } = validate(script, (participants) => relaySetup(participants, ownCode));
+  if (diagnostics[0]) throw new CallsTextError(diagnostics[0]);
+  return { script, setup: setup! };
+}
+
+const decisions: Partial<Record<Action['does'], string>> = {
+  try: 'how often to try',
+  budget: 'how often to try',
+  giveUp: 'when to give up',
+  wait: 'how long to wait',
+  backOff: 'how long to wait',
+  jitter: 'how long to wait',
+  retryAfter: 'how long to wait',
+  cap: 'how to limit its calls',
+  pace: 'how to limit its calls',
+  take: 'how to limit its calls',
+  useKey: 'whether to send an Idempotency-Key header',
+};
+
+function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
+  const { clients, resources, names } = participantsOf(script);
+  const first = clients[0]?.actions.find(({ does }) => does === 'call' || does === 'pay');
+  if (!first) {
+    const message = 'Say whom your code calls, as in “app calls the model” or “shop pays the bank”';
+    return yield { line: clients[0]?.line ?? 1, message };
+  }
+  const [caller, service] = [writtenName(names[0]!), writtenName(objectOf(first)!)];
+  const plain = `${caller} ${topicOf(clients[0]!)}s ${service}`;
+  for (const { line, actions } of script.declarations) {
+    const [decision] = actions.flatMap(({ does }) => decisions[does] ?? []);
+    if (decision) yield { line, message: `Your code decides ${decision}, so leave that out, as in “${plain}”` };
+  }
+  for (const { line } of resources.filter(isBreaker))
+    yield { line, message: 'The breaker belongs in your code, so leave this line out' };
+  for (const { line } of clients.filter(({ name }) => clients.some((other) => calleeOf(other) === name)))
+    yield { line, message: `Your code calls one service, not a chain: keep “${plain}”, and nest the layers in your code` };
+  for (const { line, when, fault } of script.faults) {
+    if (['kill', 'pause', 'hang'].includes(fault.type) && fault.targets.some((who) => names.includes(who)))
+      yield { line, message: `Your code can’t be paused or killed, but its service can: “pause ${service} for 5 s”` };
+    if (onDemand && 'after' in when)
+      yield { line, message: `Here a fault can’t wait for an event; give it a time: “2 s: pause ${service} for 5 s”` };
+  }
+  for (const { line } of script.expects.filter(({ claim }) => needsBreaker(claim)))
+    yield { line, message: 'A breaker inside your code can’t be seen; count what it lets through: “expect at most 10 calls”' };
+}

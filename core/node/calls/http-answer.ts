@@ -1,0 +1,19 @@
+import { httpStatusOf } from '../../facts/requests.ts';
+import type { Outcome } from '../../machines/calls/layer.ts';
+
+interface HttpAnswer {
+  status: number;
+  headers: Record<string, string>;
+  body: string;
+}
+
+/** @param answer the body of a success, as JSON. By default it has only an `id`, such as that of the charge. */
+export function httpAnswer(outcome: Outcome, answer?: unknown): HttpAnswer {
+  const status = httpStatusOf(outcome);
+  const headers: HttpAnswer['headers'] = { 'content-type': 'application/json' };
+  if (outcome.type === 'succeeded')
+    return { status, headers, body: JSON.stringify(answer === undefined ? { id: outcome.value ?? 'ok' } : answer) };
+  if (outcome.retryAfterMs) headers['retry-after'] = String(Math.ceil(outcome.retryAfterMs / 1000));
+  const message = status === 429 ? 'Too many requests' : 'Service unavailable';
+  return { status, headers, body: JSON.stringify({ error: { message } }) };
+}
