@@ -1,8 +1,44 @@
 /** The HTTP requests of somebody's own code. */
 import { textOf } from '../trace/fields.ts';
+import { callOfTry } from './overload.ts';
+import { oncePerTrace, stepsOf, type Step } from './steps.ts';
 
 /** @param outcome of a request, as in `settled`. */
 export function httpStatusOf(outcome: unknown): number {
   if (textOf(outcome, 'type') === 'succeeded') return 200;
   return textOf(outcome, 'error') === 'throttled' ? 429 : 503;
+}
+
+export interface OwnRequest {
+  sent: Step;
+  /** `POST /v1/charges` */
+  target: string;
+  key: string | undefined;
+  /** The call's previous request had another key. */
+  isNewKey: boolean;
+  /** The step with its answer, or the one at which the code aborted it. */
+  ended?: Step;
+}
+
+/** By id, in order. */
+export const ownRequestsOf = oncePerTrace((trace): ReadonlyMap<string, OwnRequest> => {
+  const requests = new Map<string, OwnRequest>();
+  const latest = new Map<string, OwnRequest>();
+  for (const step of stepsOf(trace, 'code')) {
+    const id = textOf(step.event, 'call') ?? '';
+    const known = requests.get(id);
+    if (known) known.ended = step;
+    if (step.event.type !== 'requested') continue;
+    const [key, previous] = [textOf(step.event, 'key'), latest.get(callOfTry(id))];
+    const isNewKey = key !== undefined && previous !== undefined && previous.key !== key;
+    const request = { sent: step, target: textOf(step.event, 'payload') ?? '', key, isNewKey };
+    requests.set(id, request);
+    latest.set(callOfTry(id), request);
+  }
+  return requests;
+});
+
+/** Keys often share a long prefix, so the end is kept. */
+export function shortKey(key: string, length = 14): string {
+  return key.length > length ? `…${key.slice(-8)}` : key;
 }

@@ -3,6 +3,7 @@ import { roundToMicros } from '../scenario/faults.ts';
 import { type RunEnding, excludingHarms, isKnownHarm } from '../search/attempts.ts';
 import { bySize, type Candidate } from '../search/candidates.ts';
 import { memoize } from '../search/memoize.ts';
+import type { SearchLimits } from '../search/moments.ts';
 import { search, type SearchReport } from '../search/search.ts';
 import type { Counterexample } from '../search/singles.ts';
 import { participantOf } from '../trace/participant-of.ts';
@@ -36,31 +37,43 @@ export function* breaking(text: string, known: readonly string[] = []): Generato
   const original = run(text, { draws: false });
   if (!original.run || failureIn(original) !== undefined) return undefined;
   const played = { ...original, text } as PlayedText;
-  const subject = excludingHarms(known, (_, faults = []) =>
-    endingOf(
-      withLines(
-        played,
-        faults.map((fault) => lineOf(played, fault)),
-      ),
-    ),
-  );
   const isValid = memoize((line: string) => parse(withLines(played, [line])).setup !== undefined);
-  const steps = search(subject, {
-    ...budget,
-    allows: (point) => {
-      const sentence = sentenceOf(played, { ...point, lastsMs: 1000 });
-      return sentence !== undefined && isValid(formatFaultSentence(sentence, 0));
-    },
+  const validSentenceOf = (fault: Candidate) => {
+    const sample = sentenceOf(played, { ...fault, lastsMs: 1000 });
+    return sample && isValid(formatFaultSentence(sample, 0)) ? sentenceOf(played, fault) : undefined;
+  };
+  return yield* breakingWith(played, { endingOf, sentenceOf: validSentenceOf, limits: budget, known });
+}
+
+interface SearchRules {
+  /** Runs and judges the text with faults added. */
+  endingOf: (text: string) => RunEnding;
+  /** Undefined for a fault that isn't tried. */
+  sentenceOf: (fault: Candidate) => FaultSentence | undefined;
+  limits: Partial<SearchLimits>;
+  known?: readonly string[];
+  /** For slow runs: reports only the end result, and ends at a single lost message, since no fault is smaller. */
+  isFrugal?: boolean;
+}
+
+export function* breakingWith(played: PlayedText, rules: SearchRules): Generator<Broken, Broken> {
+  const subject = excludingHarms(rules.known ?? [], (_, faults = []) => {
+    const lines = faults.map((fault) => lineOf(played, rules.sentenceOf(fault)!, fault));
+    return rules.endingOf(withLines(played, lines));
   });
+  const allows: SearchLimits['allows'] = (point) => rules.sentenceOf({ ...point, lastsMs: 1000 }) !== undefined;
+  const steps = search(subject, { ...rules.limits, allows });
   let best: Counterexample | undefined;
   let inText: FaultsInText | undefined;
   for (;;) {
     const { value, done } = steps.next();
     const { runs, pairs, tried, part, isFirstPassDone, isDone, found } = value;
     const plainest = plainestOf(found);
-    if (plainest && plainest !== best) inText = addFaults(played, (best = plainest), known) ?? inText;
+    const isOver = done || (rules.isFrugal && plainest?.faults.length === 1 && plainest.faults[0]!.kind === 'drop');
+    if (rules.isFrugal && !isOver) continue;
+    if (plainest && plainest !== best) inText = addFaults(played, (best = plainest), rules) ?? inText;
     const broken = { runs, pairs, tried, part, isFirstPassDone, isDone, ...inText };
-    if (done) return broken;
+    if (isOver) return broken;
     yield broken;
   }
 }
@@ -122,9 +135,7 @@ function isStruck({ setup, script }: PlayedText, participant: string): boolean {
 }
 
 /** @param stepMs the fault begins at the last multiple of this; at its exact time for 0. @param keepsEnd it is made longer by as much. */
-function lineOf(played: PlayedText, fault: Candidate, stepMs = 0, keepsEnd = false): string {
-  const sentence = sentenceOf(played, fault)!;
-  const { fromMs } = fault;
+function lineOf(played: PlayedText, sentence: FaultSentence, { fromMs }: Candidate, stepMs = 0, keepsEnd = false): string {
   if (stepMs === 0)
     return formatFaultSentence(sentence, Math.max(0, roundToMicros(fromMs - (lagOf(played, sentence) ?? 0))));
   const atMs = Math.floor(fromMs / stepMs) * stepMs;
@@ -137,12 +148,12 @@ function lineOf(played: PlayedText, fault: Candidate, stepMs = 0, keepsEnd = fal
 const roundings = [[1000], [100], [10], [10, true], [1], [1, true], [0]] as const;
 
 /** Puts the faults into the text, with start times as round as they can be. */
-function addFaults(played: PlayedText, best: Counterexample, known: readonly string[]): FaultsInText | undefined {
+function addFaults(played: PlayedText, best: Counterexample, rules: SearchRules): FaultsInText | undefined {
   for (const [stepMs, keepsEnd] of roundings) {
-    const lines = best.faults.map((fault) => lineOf(played, fault, stepMs, keepsEnd));
+    const lines = best.faults.map((fault) => lineOf(played, rules.sentenceOf(fault)!, fault, stepMs, keepsEnd));
     const text = withLines(played, lines);
-    const { why: harm } = endingOf(text);
-    if (harm !== undefined && !isKnownHarm(known, harm)) return { text, harm, lines };
+    const { why: harm } = rules.endingOf(text);
+    if (harm !== undefined && !isKnownHarm(rules.known ?? [], harm)) return { text, harm, lines };
   }
   return undefined;
 }

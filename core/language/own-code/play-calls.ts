@@ -1,5 +1,5 @@
 /** Runs and judges a text whose callers are somebody's own code. The verdict comes from one trace, which needs no code to be judged again. */
-import type { OwnCode, Trace } from '../../trace/record.ts';
+import { newestTraceVersion as version, type OwnCode, type Trace } from '../../trace/record.ts';
 import type { CutShort } from '../judge/cut-short.ts';
 import { nextFault } from '../judge/next-fault.ts';
 import { runScript, type TextRun } from '../run.ts';
@@ -18,7 +18,7 @@ export async function playCalls(text: string, seed: number, play: Play): Promise
   const { script, setup } = parseCalls(text, {});
   const played = await withAnswers(
     (simulate: (plan: CallsPlan) => Trace) => runScript(script, setup, { seed, draws: false, simulate }),
-    ({ header, scenario }) => play({ header: { ...header, text, ownCode: {} }, scenario }),
+    ({ header, scenario }) => play({ header: { ...header, version, text, ownCode: {} }, scenario }),
   );
   const untilMs = played.setup!.callsUntilMs;
   return untilMs === undefined ? withGaps(played) : judgeCalls(withOwnCode(played.run!.trace, { untilMs }));
@@ -33,7 +33,7 @@ export async function playCalls(text: string, seed: number, play: Play): Promise
 export function openCalls(text: string, seed: number, before?: CallsRun): CallsRun {
   const ownCode = { onDemand: true };
   const { script, setup } = parseCalls(text, ownCode);
-  const simulate = ({ header, scenario }: CallsPlan) => new CallsRun({ header: { ...header, text, ownCode }, scenario }).end();
+  const simulate = ({ header, scenario }: CallsPlan) => new CallsRun({ header: { ...header, version, text, ownCode }, scenario }).end();
   const { run, scenario } = runUnjudged(script, setup, nextFault, { seed, draws: false, simulate });
   const plan = { header: run!.trace.header, scenario };
   return before ? CallsRun.replay(plan, before.end()) : new CallsRun(plan);

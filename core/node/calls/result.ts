@@ -1,0 +1,84 @@
+import { createHash } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { untestedVerdict, verdictOfCalls } from '../../language/own-code/calls-verdict.ts';
+import { judgeCalls, withOwnCode } from '../../language/own-code/play-calls.ts';
+import { storyOf } from '../../language/own-code/story.ts';
+import type { TextRun } from '../../language/run.ts';
+import { writeTrace } from '../../trace/ndjson.ts';
+import { steppablePage } from '../docs/steppable-page.ts';
+import { staticView } from '../views/static-view.ts';
+import { textRun } from '../views/text-run.ts';
+import { withVisibleControls } from '../wire/terminal.ts';
+
+export interface CallsResult {
+  /** True only if everything was tested, and is as expected. */
+  holds: boolean;
+  /** `unknown` means not tested. */
+  status: 'holds' | 'broken' | 'unknown';
+  /** The reason, in one line. */
+  why: string;
+  /** The requests, faults and harm, in a few lines. */
+  story: string;
+  /** What the search found, as lines to add to the text. */
+  fault?: string;
+  /** The run as NDJSON, for `zootrope check` and `zootrope figure`. Empty if there was no run. */
+  readonly trace: string;
+  /** A self-contained HTML page that steps through the run. Empty if there was no run. */
+  figure(): string;
+  /** Unless it holds, writes the figure and the trace to `test-results/zootrope`, and throws with the story. */
+  assert(): void;
+}
+
+interface Additions {
+  /** Overrides any verdict. */
+  notTested?: string | undefined;
+  fault?: string;
+  remark?: string;
+}
+
+export function resultOf(given: TextRun, { notTested: says, fault, remark = '' }: Additions = {}): CallsResult {
+  const played = says === undefined ? given : judgeCalls(withOwnCode(given.run!.trace, { untested: [{ says }] }));
+  const { trace } = played.run!;
+  const { status, why } = verdictOfCalls(played);
+  const cause = fault === undefined ? remark : `The search added “${fault.replace('\n', '” and “')}”.`;
+  const figure = () => {
+    const run = textRun(judgeCalls(trace, true));
+    return steppablePage(staticView(run, { view: 'messages' }), run.lead);
+  };
+  const facts = { status, why: `${why} ${cause}`.trim(), story: storyOf(played), ...(fault !== undefined && { fault }) };
+  return completed({ ...facts, figure }, () => writeTrace(trace));
+}
+
+/** For when there is no run to show. */
+export function notTested(reason: string): CallsResult {
+  return completed({ ...untestedVerdict(reason), story: '', figure: () => '' }, () => '');
+}
+
+function completed(facts: Omit<CallsResult, 'holds' | 'trace' | 'assert'>, traceOf: () => string): CallsResult {
+  const holds = facts.status === 'holds';
+  function assert(): void {
+    if (holds) return;
+    const trace = traceOf();
+    const parts = trace === '' ? [facts.why] : [facts.why, facts.story, save(trace, facts.figure())];
+    const error = new Error(withVisibleControls(parts.join('\n\n')));
+    Error.captureStackTrace(error, assert);
+    throw error;
+  }
+  // Not enumerable, so that printing a result doesn't print megabytes.
+  return Object.defineProperty({ holds, ...facts, assert }, 'trace', { get: traceOf }) as CallsResult;
+}
+
+/** Files are named by their content, so parallel tests don't collide and a rerun adds none. @returns where they are. */
+function save(trace: string, figure: string): string {
+  const folder = resolve('test-results', 'zootrope');
+  const stem = resolve(folder, `calls-${createHash('sha256').update(trace).digest('hex').slice(0, 8)}`);
+  try {
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(`${stem}.html`, figure);
+    writeFileSync(`${stem}.ndjson`, trace);
+  } catch (error) {
+    return `The figure could not be saved: ${(error as Error).message}`;
+  }
+  return `Figure: ${stem}.html\nTrace:  ${stem}.ndjson`;
+}

@@ -1,0 +1,42 @@
+import type { PlayedText } from '../../language/offer-faults.ts';
+import { searchFaults, type CallsSearch } from '../../language/own-code/search-calls.ts';
+import type { TextRun } from '../../language/run.ts';
+import { counted } from '../../text/count.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { formatList } from '../../text/sentence.ts';
+import { resultOf, type CallsResult } from './result.ts';
+
+/**
+ * Looks for the smallest fault that breaks the code, unless the text breaks it already.
+ *
+ * @param runText `isFinal` is true for a run that may be reported.
+ */
+export async function searchCalls(
+  text: string,
+  runText: (text: string, isFinal: boolean) => Promise<TextRun>,
+): Promise<CallsResult> {
+  const calm = await runText(text, true);
+  const asWritten = resultOf(calm);
+  if (asWritten.status === 'broken' || calm.cut) return asWritten;
+  const found = await searchFaults({ ...calm, text } as PlayedText, (changed) => runText(changed, false));
+  const fault = found.lines?.join('\n');
+  if (fault !== undefined) {
+    const played = await runText(`${text.trimEnd()}\n${fault}`, true);
+    const result = resultOf(played, { fault });
+    return result.holds ? resultOf(played, { notTested: 'Your code fails with this fault only sometimes.', fault }) : result;
+  }
+  if (found.judged.length === 0 && asWritten.holds) return resultOf(calm, { notTested: 'The search found no fault to try.' });
+  return resultOf(calm, { remark: describeTried(found) });
+}
+
+function describeTried({ judged, unjudged }: CallsSearch): string {
+  const singles = judged.filter((faults) => faults.length === 1).flat();
+  const kinds = Object.entries({ drop: 'lost messages', pause: 'pauses', kill: 'outages' }).flatMap(([kind, noun]) => {
+    const lengths = singles.filter(({ type }) => type === kind).map(({ forMs = 0 }) => forMs);
+    const upTo = kind === 'drop' ? '' : ` of up to ${formatDuration(Math.max(0, ...lengths))}`;
+    return lengths.length > 0 ? counted(lengths.length, noun) + upTo : [];
+  });
+  if (judged.length > singles.length) kinds.push(`${counted(judged.length - singles.length, 'pairs')} of faults`);
+  const rest = unjudged > 0 ? ` It couldn’t judge ${counted(unjudged, 'more runs')}, for lack of time.` : '';
+  return kinds.length > 0 ? `The search tried ${formatList(kinds)}, and none breaks it.${rest}` : '';
+}
