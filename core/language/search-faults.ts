@@ -135,7 +135,13 @@ function isStruck({ setup, script }: PlayedText, participant: string): boolean {
 }
 
 /** @param stepMs the fault begins at the last multiple of this; at its exact time for 0. @param keepsEnd it is made longer by as much. */
-function lineOf(played: PlayedText, sentence: FaultSentence, { fromMs }: Candidate, stepMs = 0, keepsEnd = false): string {
+function lineOf(
+  played: PlayedText,
+  sentence: FaultSentence,
+  { fromMs }: Candidate,
+  stepMs = 0,
+  keepsEnd = false,
+): string {
   if (stepMs === 0)
     return formatFaultSentence(sentence, Math.max(0, roundToMicros(fromMs - (lagOf(played, sentence) ?? 0))));
   const atMs = Math.floor(fromMs / stepMs) * stepMs;

@@ -7,7 +7,8 @@ export function successors(script: readonly Cue[]) {
   const startedIn = new Map<string, number>();
   return {
     add(cues: readonly Cue[]): void {
-      if (cues.some(({ event }) => event.type === 'start')) script = [...script, ...cues].sort((a, b) => a.atMs - b.atMs);
+      if (cues.some(({ event }) => event.type === 'start'))
+        script = [...script, ...cues].sort((a, b) => a.atMs - b.atMs);
     },
     kill: (client: string) => void startedIn.set(client, Infinity),
     /**

@@ -25,7 +25,13 @@ export const headerSchema = v.object({
   seed: v.pipe(v.number(), v.integer()),
   knobs: v.record(v.string(), v.number()),
   text: v.optional(v.string()),
-  ownCode: v.optional(v.object({ onDemand: v.optional(v.boolean()), untilMs: v.optional(v.number()), untested: v.optional(v.array(v.object({ line: v.optional(v.number()), says: v.string() }))) })),
+  ownCode: v.optional(
+    v.object({
+      onDemand: v.optional(v.boolean()),
+      untilMs: v.optional(v.number()),
+      untested: v.optional(v.array(v.object({ line: v.optional(v.number()), says: v.string() }))),
+    }),
+  ),
   program: v.optional(v.object({ code: v.string(), store: v.optional(v.string()) })),
   decisions: v.optional(v.array(v.string())),
   world: v.picklist(['sim', 'live', 'tap']),

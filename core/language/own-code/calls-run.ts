@@ -94,7 +94,13 @@ export class CallsRun {
   request(call: string, { method, path, key }: { method: string; path: string; key?: string | undefined }): string {
     const attempt = this.#attempts.get(call)! + 1;
     const request = `${call}.${attempt}`;
-    this.#tell({ type: 'requested', call: request, attempt, payload: oneLine(`${method} ${path}`), ...(key && { key }) });
+    this.#tell({
+      type: 'requested',
+      call: request,
+      attempt,
+      payload: oneLine(`${method} ${path}`),
+      ...(key && { key }),
+    });
     return request;
   }
 
@@ -103,7 +109,8 @@ export class CallsRun {
   }
 
   finish(call: string, error?: string): void {
-    if (this.#openCalls.has(call)) this.#tell({ type: 'finished', call, ...(error !== undefined && { error: oneLine(error) }) });
+    if (this.#openCalls.has(call))
+      this.#tell({ type: 'finished', call, ...(error !== undefined && { error: oneLine(error) }) });
   }
 
   /**
@@ -151,6 +158,7 @@ export class CallsRun {
       this.#openRequests.add(id);
     } else if (event.type === 'finished') this.#openCalls.delete(id);
     else this.#openRequests.delete(id);
-    if (event.type === 'settled') this.#events.push({ type: 'answered', request: id, outcome: event['outcome'] as Outcome });
+    if (event.type === 'settled')
+      this.#events.push({ type: 'answered', request: id, outcome: event['outcome'] as Outcome });
   }
 }

@@ -60,7 +60,10 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
   for (const { line } of resources.filter(isBreaker))
     yield { line, message: 'The breaker belongs in your code, so leave this line out' };
   for (const { line } of clients.filter(({ name }) => clients.some((other) => calleeOf(other) === name)))
-    yield { line, message: `Your code calls one service, not a chain: keep “${plain}”, and nest the layers in your code` };
+    yield {
+      line,
+      message: `Your code calls one service, not a chain: keep “${plain}”, and nest the layers in your code`,
+    };
   for (const { line, when, fault } of script.faults) {
     if (['kill', 'pause', 'hang'].includes(fault.type) && fault.targets.some((who) => names.includes(who)))
       yield { line, message: `Your code can’t be paused or killed, but its service can: “pause ${service} for 5 s”` };
@@ -68,5 +71,8 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
       yield { line, message: `Here a fault can’t wait for an event; give it a time: “2 s: pause ${service} for 5 s”` };
   }
   for (const { line } of script.expects.filter(({ claim }) => needsBreaker(claim)))
-    yield { line, message: 'A breaker inside your code can’t be seen; count what it lets through: “expect at most 10 calls”' };
+    yield {
+      line,
+      message: 'A breaker inside your code can’t be seen; count what it lets through: “expect at most 10 calls”',
+    };
 }

@@ -1,4 +1,5 @@
 /** Runs and judges a text whose callers are somebody's own code. The verdict comes from one trace, which needs no code to be judged again. */
+import { writeRecord } from '../../trace/ndjson.ts';
 import { newestTraceVersion as version, type OwnCode, type Trace } from '../../trace/record.ts';
 import type { CutShort } from '../judge/cut-short.ts';
 import { nextFault } from '../judge/next-fault.ts';
@@ -33,7 +34,8 @@ export async function playCalls(text: string, seed: number, play: Play): Promise
 export function openCalls(text: string, seed: number, before?: CallsRun): CallsRun {
   const ownCode = { onDemand: true };
   const { script, setup } = parseCalls(text, ownCode);
-  const simulate = ({ header, scenario }: CallsPlan) => new CallsRun({ header: { ...header, version, text, ownCode }, scenario }).end();
+  const simulate = ({ header, scenario }: CallsPlan) =>
+    new CallsRun({ header: { ...header, version, text, ownCode }, scenario }).end();
   const { run, scenario } = runUnjudged(script, setup, nextFault, { seed, draws: false, simulate });
   const plan = { header: run!.trace.header, scenario };
   return before ? CallsRun.replay(plan, before.end()) : new CallsRun(plan);
@@ -46,6 +48,19 @@ export function judgeCalls(trace: Trace, draws = false): TextRun {
   return withGaps(runScript(script, setup, { seed, draws, simulate: () => trace }));
 }
 
+/** Judges and draws a trace from a file. @returns undefined if its text and its inputs don't give its records. */
+export function reopenCalls(trace: Trace): TextRun | undefined {
+  const written = ({ records }: Trace) => records.slice(0, -1).map(writeRecord).join('');
+  try {
+    const played = judgeCalls(trace, true);
+    const again = CallsRun.replay({ header: trace.header, scenario: played.scenario! }, trace).end();
+    return written(again) === written(trace) ? played : undefined;
+  } catch {
+    // An altered record can hold anything.
+    return undefined;
+  }
+}
+
 export function withOwnCode({ header, records }: Trace, more: OwnCode): Trace {
   return { header: { ...header, ownCode: { ...header.ownCode, ...more } }, records };
 }
@@ -56,7 +71,12 @@ function withGaps(played: TextRun): TextRun {
   const { untested = [], onDemand } = header.ownCode ?? {};
   const end = records.at(-1)!;
   const isStopped = end.kind === 'end' && end.why !== 'quiet' && !onDemand;
-  const stop: CutShort = { atMs: end.atMs, limit: 'time', busy: [{ who: played.setup!.names[0]!, does: 'calls' }], faults: [] };
+  const stop: CutShort = {
+    atMs: end.atMs,
+    limit: 'time',
+    busy: [{ who: played.setup!.names[0]!, does: 'calls' }],
+    faults: [],
+  };
   const judged = played.judged!.map((judgement) => {
     const gap = untested.find(({ line = judgement.line }) => line === judgement.line);
     return gap ? { ...judgement, says: gap.says, isVacuous: true } : judgement;

@@ -22,9 +22,14 @@ export interface CallsSearch {
   unjudged: number;
 }
 
-export async function searchFaults(calm: PlayedText, runText: (text: string) => Promise<TextRun>): Promise<CallsSearch> {
+export async function searchFaults(
+  calm: PlayedText,
+  runText: (text: string) => Promise<TextRun>,
+): Promise<CallsSearch> {
   const found: CallsSearch = { lines: undefined, judged: [], unjudged: 0 };
-  const endings = new Map<string, RunEnding>([[calm.text.trimEnd(), { verdict: 'holds', records: calm.run.trace.records }]]);
+  const endings = new Map<string, RunEnding>([
+    [calm.text.trimEnd(), { verdict: 'holds', records: calm.run.trace.records }],
+  ]);
 
   async function attempt(text: string): Promise<RunEnding> {
     const played = await runText(text).catch((error: unknown) => {
@@ -57,6 +62,8 @@ function fairFault(played: PlayedText, { kind, targets, first, lastsMs: forMs }:
   const isService = (who: string) => who === participantOf(served!);
   const isFair = kind === 'drop' || (isService(targets[0]!) && (kind === 'kill' ? partitionable : first === 'timers'));
   if (!isFair) return undefined;
-  const names = targets.map((who) => spellingOf(played, who, 'first') ?? (isService(who) ? calledName(played.setup)! : who));
+  const names = targets.map(
+    (who) => spellingOf(played, who, 'first') ?? (isService(who) ? calledName(played.setup)! : who),
+  );
   return { type: kind, targets: names, ...(kind !== 'drop' && { forMs }) };
 }

@@ -24,7 +24,11 @@ export function storyOf(played: TextRun): string {
   const { run, setup, injected } = played as Required<TextRun>;
   const calls = callOutcomes(run.trace, setup.sources!);
   const call = tellingCall(calls, played);
-  const faults = injected.map(({ scheduled, fromMs }) => ({ atMs: fromMs, seq: -1, says: `Fault: ${scheduled.text.trim()}` }));
+  const faults = injected.map(({ scheduled, fromMs }) => ({
+    atMs: fromMs,
+    seq: -1,
+    says: `Fault: ${scheduled.text.trim()}`,
+  }));
   const lines = [...faults, ...(call ? linesOf(call, run) : [])]
     .sort((a, b) => a.atMs - b.atMs || a.seq - b.seq)
     .map(({ atMs, says }) => `${(atMs / 1000).toFixed(2).padStart(7)} s  ${run.capitalize(says)}`);

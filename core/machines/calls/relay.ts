@@ -2,6 +2,13 @@
  * Stands in for a caller's own code, which runs outside the simulation.
  *
  * Statechart:
+ *   * in any state  ╌╌call, requested, settled, aborted, finished╌╌
+ *   ● idle          ──always [hasRequest]──────▶ calling
+ *                   ──always [hasOnlyCall]─────▶ running
+ *     running       ──always [hasRequest]──────▶ calling
+ *                   ──always [hasNothingOpen]──▶ idle
+ *     calling       ──always [hasOnlyCall]─────▶ running
+ *                   ──always [hasNothingOpen]──▶ idle
  *
  * What the code does arrives as events, so a trace replays without it. A request may outlive its call, as when a
  * timeout abandons a client that goes on retrying.

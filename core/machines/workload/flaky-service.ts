@@ -236,7 +236,11 @@ const idOf = (event: Worked | Settled): string => (event.type === 'worked' ? eve
 
 function replyTo(asking: Asking, event: Worked | Settled, waitMs = 0): FlakyServiceEffect {
   if (event.type === 'worked' || event.outcome.type === 'succeeded') return answered(asking);
-  return post(asking.from, { type: 'throttled', call: asking.call, retryAfterMs: event.outcome.retryAfterMs ?? waitMs });
+  return post(asking.from, {
+    type: 'throttled',
+    call: asking.call,
+    retryAfterMs: event.outcome.retryAfterMs ?? waitMs,
+  });
 }
 
 function answered({ call, from }: Asking): FlakyServiceEffect {

@@ -46,7 +46,12 @@ export function resultOf(given: TextRun, { notTested: says, fault, remark = '' }
     const run = textRun(judgeCalls(trace, true));
     return steppablePage(staticView(run, { view: 'messages' }), run.lead);
   };
-  const facts = { status, why: `${why} ${cause}`.trim(), story: storyOf(played), ...(fault !== undefined && { fault }) };
+  const facts = {
+    status,
+    why: `${why} ${cause}`.trim(),
+    story: storyOf(played),
+    ...(fault !== undefined && { fault }),
+  };
   return completed({ ...facts, figure }, () => writeTrace(trace));
 }
 

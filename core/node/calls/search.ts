@@ -23,9 +23,12 @@ export async function searchCalls(
   if (fault !== undefined) {
     const played = await runText(`${text.trimEnd()}\n${fault}`, true);
     const result = resultOf(played, { fault });
-    return result.holds ? resultOf(played, { notTested: 'Your code fails with this fault only sometimes.', fault }) : result;
+    return result.holds
+      ? resultOf(played, { notTested: 'Your code fails with this fault only sometimes.', fault })
+      : result;
   }
-  if (found.judged.length === 0 && asWritten.holds) return resultOf(calm, { notTested: 'The search found no fault to try.' });
+  if (found.judged.length === 0 && asWritten.holds)
+    return resultOf(calm, { notTested: 'The search found no fault to try.' });
   return resultOf(calm, { remark: describeTried(found) });
 }
 
