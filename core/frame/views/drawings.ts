@@ -71,8 +71,16 @@ export function chartDrawing(chart: Chart, place: ChartPlace, size: DrawingSize)
 export function machineDrawing(chart: Chart, size: DrawingSize): PageDrawing {
   const whole = drawWhole(chart.whole, []);
   const description = describeWhole(chart.whole);
-  if (fitsPhone(whole))
+  const reduced = reducedChart(chart);
+  if (!reduced)
     return withFootnote(fitted(whole, size, description, whole.view.width), `${initialMark}marks where it starts.`);
+  const { scene, note } = reduced;
+  return withFootnote(fitted(drawChart(scene, roomFor(scene, size)), size, description), note);
+}
+
+/** @returns the part of a machine to show, and a note that says how much that is; undefined if all of it fits. */
+export function reducedChart(chart: Chart): { scene: ChartScene; note: string } | undefined {
+  if (fitsPhone(drawWhole(chart.whole, []))) return undefined;
   const wanted = chart.arrows.length > mostArrows ? chart.usualArrows || mostArrows : mostArrows;
   const scenes = chart.arrows
     .slice(0, Math.min(wanted, mostArrows))
@@ -85,7 +93,7 @@ export function machineDrawing(chart: Chart, size: DrawingSize): PageDrawing {
     `${shown.length < all.length ? `${shown.length} of` : 'all'} ${all.length}`;
   const counts = `${share(states, chart.states)} main states and ${share(arrows, chart.arrows)} transitions`;
   const note = `Starts in “${chart.states[0]!.words}”. Shows ${counts}, with one event for each.`;
-  return withFootnote(fitted(drawChart(scene, roomFor(scene, size)), size, description), note);
+  return { scene, note };
 }
 
 function fitsPhone({ view }: ChartDrawing): boolean {

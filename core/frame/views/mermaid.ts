@@ -1,6 +1,7 @@
 /** Diagrams in Mermaid's syntax. Ids are generated and all text is escaped, so no name can be read as a keyword. */
 import { formatClock } from '../../text/duration.ts';
 import { initialMark, type WholeChart } from '../chart/chart.ts';
+import type { ChartOutline } from '../chart/outline.ts';
 import { wrapLines } from '../figure/shape.ts';
 import { printable } from '../../text/printable.ts';
 import { arrowLabel, hasNote, type SequenceExcerpt } from './sequence.ts';
@@ -49,6 +50,19 @@ export function mermaidStates({ layout, texts }: WholeChart): string {
     return `${from}${inward.includes(pair) ? 'any' : ''} --> ${to}: ${escape(texts[pair.join('>')]!.join(' '))}`;
   });
   return ['stateDiagram-v2', ...indent([...statesIn(''), ...arrows])].join('\n');
+}
+
+/** Has the states and arrows of a reduced chart. @param initial the path of the machine's first state. */
+export function mermaidOutline({ states, arrows }: ChartOutline, initial: string, note: string): string {
+  const idOf = (path: string) => `s${states.findIndex((state) => state.path === path)}`;
+  const wrapped = (text: string, width: number) => wrapLines(text, width, 13).map(escape).join('<br/>');
+  const lines = [
+    ...states.map(({ path, words }) => `state "${wrapped(words, 130)}" as ${idOf(path)}`),
+    ...(states[0]!.path === initial ? ['[*] --> s0'] : []),
+    ...arrows.map(({ from, to, words }) => `${idOf(from)} --> ${idOf(to)}: ${wrapped(words, 90)}`),
+    `note left of s0: ${wrapped(note, 150)}`,
+  ];
+  return ['stateDiagram-v2', ...indent(lines)].join('\n');
 }
 
 function indent(lines: readonly string[]): string[] {

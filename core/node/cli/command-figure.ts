@@ -31,7 +31,11 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   if (what === undefined) refuse(options, ['seed', 'set', 'decide', 'at', 'line', 'page'], 'a machine without a run');
   else if (line !== undefined) return figureOfFence(what, line, options);
   else if (page !== undefined || /\.(md|mdx|markdown)$/i.test(what)) {
-    refuse(options, ['view', 'machine', 'format', 'seed', 'set', 'decide'], 'a page; --line N picks one of its fences');
+    refuse(
+      options,
+      ['view', 'machine', 'format', 'full-size', 'seed', 'set', 'decide'],
+      'a page; --line N picks one of its fences',
+    );
     if (/\.(svg|mmd)$/.test(options.out ?? ''))
       throw new UsageError(`a page is written as Markdown, not to ${options.out}; --line N picks one of its fences`);
     return (await import('./pages.ts')).figuresInPage(what, options);
@@ -103,6 +107,8 @@ function isTraceFile(file: string): boolean {
 }
 
 function render(run: ResolvedRun | undefined, format: Format, options: Options): string {
+  if (format !== 'mermaid' || options.view !== 'statechart')
+    refuse(options, ['full-size'], "anything but Mermaid's statechart");
   if (format === 'mermaid') return `${mermaidOf(run, options)}\n`;
   if (format === 'html') return steppablePage(staticView(run, options), run?.lead);
   if (run && options.view === 'timeline') {

@@ -104,13 +104,14 @@ that is not true, it says where and exits with 1.
   --view VIEW              timeline (default), stage, messages or statechart
   --machine NAME           the statechart of a participant or a machine: ana, session or ana/session
   --format FORMAT          svg (default), html or mermaid. Mermaid shows the messages or the statechart
+  --full-size              gives Mermaid's statechart every state and transition, not only the main ones
   --seed N                 as for "zootrope run"
   --set KNOB=VALUE         as for "zootrope run"
   --decide DECISION        as for "zootrope run"
   --at TIME|BEAT           shows the run up to a time, such as 12s or 800ms, or up to a beat of the lesson, by its
                            number (default: the whole run; for a stage or a statechart, what is expected
                            or the first harm)
-  --out FILE               writes a .svg, .html or .mmd file (default: standard output). The HTML page also lists the events
+  --out FILE               writes a .svg, .html or .mmd file (default: standard output). The HTML page can be stepped through
   --line N                 draws only the fence at that line of a page, with its settings
   --page PAGE.md           with "-": the name of the page on standard input, for example after another tool has processed it
 

@@ -1,4 +1,5 @@
-import { wordedFor } from '../../frame/chart/scene.ts';
+import type { Chart } from '../../frame/chart/chart.ts';
+import { sceneOf, wordedFor } from '../../frame/chart/scene.ts';
 import { machineTitle } from '../../frame/chart/words.ts';
 import {
   type DrawingSize,
@@ -15,11 +16,12 @@ import type { Stage } from '../../frame/stage/stage.ts';
 import {
   chartDrawing,
   machineDrawing,
+  reducedChart,
   sequenceDrawing,
   stageDrawing,
   withFootnote,
 } from '../../frame/views/drawings.ts';
-import { mermaidSequence, mermaidStates } from '../../frame/views/mermaid.ts';
+import { mermaidOutline, mermaidSequence, mermaidStates } from '../../frame/views/mermaid.ts';
 import { excerptOf, type SequenceExcerpt } from '../../frame/views/sequence.ts';
 import { formatClock } from '../../text/duration.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
@@ -36,6 +38,8 @@ export interface ViewRequest {
   /** A time such as `12s`, or the number of a beat of the lesson's story. */
   at?: string | undefined;
   theme?: Theme | undefined;
+  /** For Mermaid: every state and transition, however wide the diagram gets. */
+  'full-size'?: boolean | undefined;
 }
 
 export interface StaticView {
@@ -109,7 +113,20 @@ export function mermaidOf(run: ResolvedRun | undefined, request: ViewRequest = {
   if (request.at !== undefined)
     throw new UsageError("--at does not apply to Mermaid's state diagram, which shows no run");
   const id = run ? chooseMachine(run.stage(), request.machine).machine.id : request.machine;
-  return mermaidStates(findChart(id ?? '').whole);
+  const chart = findChart(id ?? '');
+  const part = request['full-size'] ? undefined : run ? usedPart(chart, run.stage(), request) : reducedChart(chart);
+  return part ? mermaidOutline(part.scene.outline, chart.states[0]!.path, part.note) : mermaidStates(chart.whole);
+}
+
+/** The states that the run's own statechart shows. */
+function usedPart(chart: Chart, stage: Stage, request: ViewRequest): ReturnType<typeof reducedChart> {
+  const { machine, box } = chooseMachine(stage, request.machine);
+  const now = stage.steps[0]!;
+  const scene = sceneOf(wordedFor(chart, machine), { stage, machine, box, now, since: now });
+  return {
+    scene,
+    note: `The ${machineTitle(machine)} machine: ${scene.states.length} of its ${chart.states.length} states.`,
+  };
 }
 
 function askedPosition(run: ResolvedRun, view: string, { at }: ViewRequest): StagePosition | undefined {
