@@ -6,7 +6,7 @@
 import { writeFileSync } from 'node:fs';
 import { svgFile } from '../core/frame/figure/in-page.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
-import { storyBeats } from '../core/node/views/primer-runs.ts';
+import { storyBeats } from '../core/node/views/package-data.ts';
 import retries from '../lessons/how-retries-work/primer.ts';
 import { posterPlay, stillOf } from '../lessons/kit/primer/still.ts';
 

@@ -41,9 +41,17 @@ declare module 'zootrope:figures' {
   /** What only some figures need. */
   export const parts: {
     sentences: () => Promise<{ written: typeof import('./embed/written.ts').written }>;
+    views: () => Promise<{ fenced: typeof import('./embed/fenced.ts').fenced }>;
     names: () => Promise<{ renamed: typeof import('./embed/renamed.ts').renamed }>;
     unknown: () => Promise<typeof import('../lessons/kit/element/unknown-lesson.ts')>;
   };
+}
+
+declare module 'zootrope:view-data' {
+  /** By the id of a primer, and of a lesson. */
+  export const beats: Record<string, import('../lessons/kit/primer/story.ts').LiveBeat[]>;
+  export const figureTexts: Record<string, import('../lessons/kit/element/figure-text.ts').FigureText>;
+  export const loadCharts: () => Promise<{ default: import('../core/frame/chart/chart.ts').Chart[] }>;
 }
 
 declare module 'virtual:embedded-styles' {

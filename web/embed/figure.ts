@@ -114,7 +114,7 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   };
 }
 
-function make<Name extends keyof HTMLElementTagNameMap>(
+export function make<Name extends keyof HTMLElementTagNameMap>(
   name: Name,
   properties: Partial<HTMLElementTagNameMap[Name]>,
   ...children: (Node | string)[]

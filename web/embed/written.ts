@@ -1,5 +1,6 @@
-import { run } from '../../core/language/index.ts';
+import { run, type TextRun } from '../../core/language/index.ts';
 import { verdictOf } from '../../core/language/judge/verdict.ts';
+import { readSeed } from '../../lessons/kit/choose.ts';
 import { textStops, type AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import type { EmbeddedFigure } from './figure.ts';
 
@@ -8,13 +9,8 @@ import type { EmbeddedFigure } from './figure.ts';
  * @throws with the first diagnostic and its suggestion.
  */
 export function written(text: string, read: AttributeReader): EmbeddedFigure {
-  const played = run(text);
-  const [diagnostic] = played.diagnostics;
-  if (diagnostic) {
-    const { line, message, suggestion } = diagnostic;
-    throw new Error(`line ${line}: ${message}${suggestion === undefined ? '' : `. Try: ${suggestion}`}`);
-  }
-  for (const { line, says } of played.script.warnings ?? []) console.warn(`zootrope-figure: line ${line}: ${says}`);
+  const played = run(text, { seed: readSeed(read('seed') || '7') });
+  reportProblems(played);
   const { says } = verdictOf(played)!;
   const figure = played.figure!;
   const caption = read('caption') ?? played.script.title;
@@ -25,4 +21,16 @@ export function written(text: string, read: AttributeReader): EmbeddedFigure {
     href: null,
     ...(caption !== undefined && { caption }),
   };
+}
+
+/** Logs a text's warnings. @throws with its first diagnostic, whose line is 0 if it is about an attribute. */
+export function reportProblems(played: TextRun): void {
+  const [diagnostic] = played.diagnostics;
+  if (diagnostic) {
+    const { line, message, suggestion } = diagnostic;
+    throw new Error(
+      `${line > 0 ? `line ${line}: ` : ''}${message}${suggestion === undefined ? '' : `. Try: ${suggestion}`}`,
+    );
+  }
+  for (const { line, says } of played.script.warnings ?? []) console.warn(`zootrope-figure: line ${line}: ${says}`);
 }

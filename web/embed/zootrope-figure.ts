@@ -1,7 +1,8 @@
 import files, { looks, parts } from 'zootrope:figures';
 import type { FigureRun } from '../../lessons/kit/element/lesson-figures.ts';
 import tokens from '../style/tokens.css?inline';
-import { stopsFor, isPrebuilt, ownText, type AttributeReader } from '../../lessons/kit/element/attributes.ts';
+import { stopsFor, isFenced, isPrebuilt, ownText, type AttributeReader } from '../../lessons/kit/element/attributes.ts';
+import { attributeNames } from '../../lessons/kit/element/settings.ts';
 import { followPageTheme } from './page-theme.ts';
 import { lessonLink, shadowTokens } from './attributes.ts';
 import css from './figure.css?inline';
@@ -48,6 +49,7 @@ async function loadFigure(read: AttributeReader, text: string): Promise<LoadedFi
   const timeline = (shown: EmbeddedFigure): LoadedFigure => ({
     show: (container, onRest) => showFigure(container, withCustomText(shown, read('words')), onRest),
   });
+  if (isFenced(read, text)) return (await parts.views().catch(missing)).fenced(text, read);
   if (text !== '') return timeline((await parts.sentences().catch(missing)).written(text, read));
   const file = await fileOf(read('lesson') ?? '');
   if ('loadPrimer' in file) return file.loadPrimer(read);
@@ -86,15 +88,17 @@ function figureClass(): CustomElementConstructor {
   shrunk.replaceSync(':host,.room{height:auto!important;min-height:0!important;overflow:auto}');
 
   return class extends HTMLElement {
-    static readonly observedAttributes = 'lesson variant beat at seed knobs do href caption names words'.split(' ');
+    static readonly observedAttributes = attributeNames;
 
     #container: HTMLElement | undefined;
     #dispose: (() => void) | undefined;
     /** A token for the latest update. The results of earlier updates are discarded. */
     #latest: object | undefined;
+    #loadedText = '';
+    readonly #read: AttributeReader = (attribute) => this.getAttribute(attribute);
     /** The element's text may still be being parsed when it connects, and may be edited later. */
     readonly #words = new MutationObserver(() => {
-      if (!this.hasAttribute('lesson')) this.#update();
+      if (this.#text() !== this.#loadedText) this.#update();
     });
 
     connectedCallback(): void {
@@ -129,6 +133,9 @@ function figureClass(): CustomElementConstructor {
       followPageTheme(this, container);
       return container;
     }
+    #text(): string {
+      return ownText(this.#read, this.textContent, this.querySelector('svg, img') !== null).trim();
+    }
     #clear(): void {
       this.#dispose?.();
       this.#dispose = undefined;
@@ -141,8 +148,8 @@ function figureClass(): CustomElementConstructor {
       const isLatest = () => this.#latest === token;
       queueMicrotask(() => {
         if (!isLatest()) return;
-        const read: AttributeReader = (attribute) => this.getAttribute(attribute);
-        loadFigure(read, ownText(read, this.textContent, this.querySelector('svg, img') !== null)).then(
+        this.#loadedText = this.#text();
+        loadFigure(this.#read, this.#loadedText).then(
           (shown) => isLatest() && this.#show(shown),
           (error: unknown) => isLatest() && this.#showError(error),
         );

@@ -18,7 +18,7 @@ export interface Script {
 /** Something that the author should look at, but that fails nothing. */
 export interface LineWarning {
   line: number;
-  code: 'ambiguous-number' | 'stale-verdict';
+  code: 'ambiguous-number' | 'stale-verdict' | 'unknown-attribute';
   says: string;
 }
 

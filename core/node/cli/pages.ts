@@ -3,6 +3,7 @@ import { isUtf8 } from 'node:buffer';
 import { counted } from '../../text/count.ts';
 import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-element.ts';
 import { checkFigure } from '../docs/check-figure.ts';
+import { collectGarbage } from '../docs/collect-garbage.ts';
 import { scanPage, type PageElement } from '../docs/elements.ts';
 import { fencesIn, type Fence, fenceWarnings } from '../docs/fences.ts';
 import { withJsxStyles } from '../docs/jsx-styles.ts';
@@ -72,8 +73,10 @@ function checkPage(
   const figures = figuresIn(file, page);
   const checked = figures.map((figure, at): Checked => {
     const { line } = figure;
-    const onSeed = (done: number) =>
+    const onSeed = (done: number) => {
+      collectGarbage();
       show(`${file}:${line} · seed ${done + 1} of ${seeds}`, (at + done / Number(seeds)) / figures.length);
+    };
     const runs = { seeds: Number(seeds), onSeed };
     if ('attributes' in figure) return { file, line, ...checkElement(figure, runs) };
     const { text } = figure;
@@ -101,13 +104,13 @@ interface Checked extends CheckedElement {
 }
 
 function report(
-  { file, line, text, proof, verdict, skipped }: Checked,
+  { file, line, text, proof, verdict, skipped, warnings: own = [] }: Checked,
   runs: number,
   { json, write, strict }: Options,
 ) {
   const isOld = !write && verdict?.isOutdated === true;
   const outdated = isOld ? { outdated: verdict.at + 1 } : {};
-  const warnings = [...(proof.played.script.warnings ?? [])];
+  const warnings = [...own, ...(proof.played.script.warnings ?? [])];
   if (!write && !isOld && verdict?.stands !== undefined && verdict.stands !== verdict.due[0]) {
     const says = 'The details of this verdict are out of date; --write updates them.';
     warnings.push({ line: verdict.at + 2 - line, code: 'stale-verdict', says });

@@ -1,6 +1,8 @@
 import { lessons } from '../../../lessons/index.ts';
+import { readSeed } from '../../../lessons/kit/choose.ts';
 import {
   type AttributeReader,
+  isFenced,
   isPrebuilt,
   ownText,
   stopsFor,
@@ -14,11 +16,15 @@ import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import { baseline, variantOf } from '../../../lessons/kit/model.ts';
 import { primers } from '../../../lessons/primers.ts';
 import { diagnosticAt } from '../../language/parse/diagnostic.ts';
-import { primerNamed, storyBeats } from '../views/primer-runs.ts';
-import { readFigureText } from '../views/read-figure-text.ts';
+import { primerNamed } from '../views/primer-runs.ts';
+import { readFigureText, storyBeats } from '../views/package-data.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
+import type { LineWarning } from '../../language/parse/script.ts';
+import { checkFigure } from './check-figure.ts';
 import type { PageElement } from './elements.ts';
+import { readElement } from './figure-spec.ts';
 import { prove, type Proof, type ProveOptions } from './prove.ts';
+import { unknownAttributes } from './unknown-attributes.ts';
 
 export interface CheckedElement {
   /** Its lines count from the opening tag, where mistakes in attributes are reported. */
@@ -26,36 +32,45 @@ export interface CheckedElement {
   text: string;
   /** Why some or all of it could not be checked. */
   skipped?: string;
+  warnings?: LineWarning[];
 }
 
 /** Without these, nothing is known about an element's run. */
-const essential = ['...', 'lesson', 'variant', 'content'];
-const optional = ['seed', 'knobs', 'do', 'beat', 'at', 'names'];
+const essential = ['...', 'lesson', 'variant', 'machine', 'content'];
+const optional = ['seed', 'knobs', 'do', 'beat', 'at', 'names', 'view'];
 
 /** Checks an element with the functions that it runs in a browser, and its text as that of a fence. */
 export function checkElement(element: PageElement, options: Pick<ProveOptions, 'seeds' | 'onSeed'>): CheckedElement {
   const { attributes, content, hasPicture, isClosed } = element;
   const read: AttributeReader = (name) => attributes.get(name) ?? null;
-  const text = ownText(read, content, hasPicture) === '' ? '' : content;
+  const text = ownText(read, content, hasPicture);
   const computed = element.computed.filter((name) =>
     name === 'content' ? !attributes.has('lesson') : [...essential, ...optional].includes(name),
   );
   const names = [...new Set(computed)].map((name) => ({ '...': 'attributes', content: 'text' })[name] ?? `"${name}"`);
+  // After a typo, the figure that was checked isn't the one that was meant. Any other attribute may be the page's own.
+  const unknown = unknownAttributes([...attributes.keys(), ...element.computed.filter((name) => name !== 'content')]);
+  const reasons = unknown.flatMap(({ says, isMisspelt }) => (isMisspelt ? says : []));
+  if (names.length > 0) reasons.push(`The page computes this element’s ${names.join(' and ')}.`);
   const result = (proof: Proof): CheckedElement => ({
     proof,
     text,
-    ...(names.length > 0 && { skipped: `The page computes this element’s ${names.join(' and ')}.` }),
+    warnings: unknown.flatMap(({ says, isMisspelt }) =>
+      isMisspelt ? [] : { line: 1, code: 'unknown-attribute', says },
+    ),
+    ...(reasons.length > 0 && { skipped: reasons.join(' ') }),
   });
   // A primer's beat chooses its run.
   const needed = primerNamed(attributes.get('lesson')) ? [...essential, 'beat'] : essential;
   if (computed.some((name) => needed.includes(name))) return result(withoutClaims());
   try {
     if (!isClosed) throw new RangeError('it has no </zootrope-figure>, so it hides what follows');
+    if (isFenced(read, text)) return result(checkFigure(readElement(read, text, 1), { ...options, draws: false }));
     if (text === '') {
       checkLesson(read);
       return result(withoutClaims());
     }
-    const proof = prove(text, options);
+    const proof = prove(text, { ...options, seed: readSeed(read('seed') || '7') });
     if (proof.played.figure) textStops(read, proof.played.figure, '');
     return result(proof);
   } catch (error) {

@@ -1,5 +1,6 @@
 import { readSeed } from '../../../lessons/kit/choose.ts';
 import { coverageOf } from '../../language/judge/untested.ts';
+import { verdictOf } from '../../language/judge/verdict.ts';
 import { diagnosticAt, type Diagnostic } from '../../language/parse/diagnostic.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
 import type { Theme } from '../../frame/figure/paint.ts';
@@ -46,6 +47,17 @@ export function checkFigure(spec: FenceSpec, { theme, ...options }: FigureCheckO
     if (!(error instanceof SettingError)) throw error;
     return withoutRun(spec, [diagnosticAt(error.line, 'invalid-setting', error.message)]);
   }
+}
+
+/** @returns the words under a figure: its title, what was expected, and the verdict. */
+export function captionOf(spec: FenceSpec, proof: CheckedFigure): string {
+  const { played, expected, lesson, view } = proof;
+  const title = spec.settings.caption?.value ?? played.script.title ?? (played.figure ? undefined : view?.title);
+  // The verdict's “True.” answers these, so nothing may come between them.
+  const claims = lesson ? [] : expected.map(({ text }) => text.replace(/^expect:?\s+|\.$/gi, ''));
+  const expectation = claims.length > 0 && `Expected: ${claims.join('; ')}.`;
+  const words = [title?.replace(/[^.?!…]$/, '$&.'), expectation, lesson?.says ?? verdictOf(played, proof)?.says];
+  return words.filter(Boolean).join(' ');
 }
 
 function checkText(spec: FenceSpec, options: ProveOptions): Proof {

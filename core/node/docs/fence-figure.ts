@@ -1,11 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { decodeText } from '../../text/decode.ts';
-import { verdictOf } from '../../language/judge/verdict.ts';
 import { element, markupOf, type Element } from '../../frame/figure/svg.ts';
 import { printable } from '../../text/printable.ts';
 import { fencesIn } from './fences.ts';
-import { checkFigure } from './check-figure.ts';
+import { captionOf, checkFigure } from './check-figure.ts';
+import { collectGarbage } from './collect-garbage.ts';
 import { readFence } from './figure-spec.ts';
 import { syntaxOf } from './markdown.ts';
 import { stepperUrl } from './stepper-script.ts';
@@ -50,8 +50,8 @@ function checkedFigure(text: string, at: TextLocation, options: FenceOptions): E
   const key = JSON.stringify([seeds, theme, steps, text]);
   if (built.has(key)) return built.get(key)!;
   const spec = readFence(text);
-  const proof = checkFigure(spec, { seeds, theme });
-  const { played, expected, lesson, view } = proof;
+  const proof = checkFigure(spec, { seeds, theme, onSeed: collectGarbage });
+  const { played, expected, view } = proof;
   const relativePath = relative('', at.file);
   const place = { file: relativePath.startsWith('..') ? at.file : relativePath, firstLine: lineOf(text, at) };
   printWarnings(played.script, place);
@@ -67,12 +67,7 @@ function checkedFigure(text: string, at: TextLocation, options: FenceOptions): E
   const layout = { style: 'display:block;margin:1.5em 0;width:auto' };
   const alert = problems.length > 0 ? [preformatted(problems.join('\n'), { role: 'alert' })] : [];
   if (!view) return element('figure', layout, ...alert, inWords);
-  const title = spec.settings.caption?.value ?? played.script.title ?? (played.figure ? undefined : view.title);
-  // The verdict's “True.” answers these, so nothing may come between them.
-  const claims = lesson ? [] : expected.map(({ text }) => text.replace(/^expect:?\s+|\.$/gi, ''));
-  const expectation = claims.length > 0 && `Expected: ${claims.join('; ')}.`;
-  const words = [title?.replace(/[^.?!…]$/, '$&.'), expectation, lesson?.says ?? verdictOf(played, proof)?.says];
-  const caption = element('figcaption', {}, words.filter(Boolean).join(' '));
+  const caption = element('figcaption', {}, captionOf(spec, proof));
   const drawings = steppable(view, steps);
   const figure = element('figure', layout, ...drawings, caption, ...alert, ...(played.figure ? [inWords] : []));
   if (problems.length === 0) built.set(key, figure);

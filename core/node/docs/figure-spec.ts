@@ -1,20 +1,7 @@
+import type { AttributeReader } from '../../../lessons/kit/element/attributes.ts';
+import { type FigureSettingName, settingIn, settingNames } from '../../../lessons/kit/element/settings.ts';
 import { diagnosticAt, type Diagnostic } from '../../language/parse/diagnostic.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
-
-const settingNames = [
-  'lesson',
-  'variant',
-  'seed',
-  'knobs',
-  'do',
-  'view',
-  'machine',
-  'at',
-  'beat',
-  'names',
-  'caption',
-] as const;
-export type FigureSettingName = (typeof settingNames)[number];
 
 /** What a fence asks for. Lines count from 1, from the start of `text`. */
 export interface FenceSpec {
@@ -25,14 +12,14 @@ export interface FenceSpec {
   mistakes?: readonly Diagnostic[];
 }
 
-/** Splits a fence into its `NAME: VALUE` lines and its sentences, which keep their line numbers. No sentence begins like a setting. */
+/** Splits a fence into its `NAME: VALUE` lines and its sentences, which keep their line numbers. */
 export function readFence(content: string): FenceSpec {
   const settings: FenceSpec['settings'] = {};
   const mistakes: Diagnostic[] = [];
   const lines = content.split(/\r?\n/).map((source, at) => {
-    const [, word, rest = ''] = /^\s*([a-z]+)\s*:(.*)$/i.exec(source) ?? [];
-    const name = settingNames.find((name) => name === word?.toLowerCase());
+    const name = settingIn(source);
     if (!name) return source;
+    const rest = source.slice(source.indexOf(':') + 1);
     const [line, value] = [at + 1, rest.trim().replace(/^"([^"]*)"$|^'([^']*)'$/, '$1$2')];
     if (settings[name]) mistakes.push(diagnosticAt(line, 'duplicate', `"${name}" is already set`));
     else if (value === '') mistakes.push(diagnosticAt(line, 'invalid-setting', `"${name}" needs a value on its line`));
@@ -40,6 +27,16 @@ export function readFence(content: string): FenceSpec {
     return '';
   });
   return { text: lines.join('\n'), settings, mistakes };
+}
+
+/** An attribute overrides the same setting in the element's text. @param line where a mistake in an attribute is reported. */
+export function readElement(read: AttributeReader, text: string, line: number): FenceSpec {
+  const spec = readFence(text);
+  for (const name of settingNames) {
+    const value = read(name)?.trim();
+    if (value) spec.settings[name] = { value, line };
+  }
+  return spec;
 }
 
 /** The command line's names for the same things, and other likely guesses. */
@@ -53,6 +50,10 @@ const synonyms = new Map<string, FigureSettingName>([
   ['statechart', 'machine'],
 ]);
 
+export function meantSetting(word: string, known: readonly string[]): string | undefined {
+  return synonyms.get(word.toLowerCase()) ?? didYouMean(word, known);
+}
+
 /** @param source a line that is not a sentence. @returns a message, if it looks like an attempt at a setting. */
 export function misspeltSetting(source: string): string | undefined {
   const [, word = '', sign, value] = /^([a-z]+)(\s*[:=]|(?= \S+$))\s*(.*)$/i.exec(source.trim()) ?? [];
@@ -60,8 +61,8 @@ export function misspeltSetting(source: string): string | undefined {
   const exact = settingNames.find((name) => name === word.toLowerCase());
   if (exact) return `a setting has a colon; did you mean "${exact}: ${value}"?`;
   if (sign === '') return undefined;
-  if (['words', 'href'].includes(word)) return `only <zootrope-figure> takes "${word}"; a fence doesn't`;
-  const meant = synonyms.get(word.toLowerCase()) ?? didYouMean(word, settingNames);
+  if (['words', 'href'].includes(word)) return `only <zootrope-figure> takes "${word}", as an attribute`;
+  const meant = meantSetting(word, settingNames);
   if (meant) return `there is no setting "${word}"; did you mean "${meant}"?`;
   return value?.includes(' ')
     ? undefined

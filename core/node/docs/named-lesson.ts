@@ -2,12 +2,13 @@ import { namedBy } from '../../../lessons/extras/playground/set.ts';
 import { choose, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { newNamesIn, withNewNames } from '../../../lessons/kit/element/new-names.ts';
 import { checkBeat } from '../../../lessons/kit/element/primer-attributes.ts';
+import type { FigureSettingName } from '../../../lessons/kit/element/settings.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { whatHappened } from '../../../lessons/kit/outcome/outcome.ts';
 import { draw, play, verdicts, type Choices } from '../../../lessons/kit/run.ts';
 import { primerNamed, withShownPresses } from '../views/primer-runs.ts';
 import { findModel, lessonRun, type ResolvedRun } from '../views/resolve-run.ts';
-import { misspeltSetting, SettingError, withSetting, type FigureSettingName, type FenceSpec } from './figure-spec.ts';
+import { misspeltSetting, SettingError, withSetting, type FenceSpec } from './figure-spec.ts';
 import type { Proof } from './prove.ts';
 
 /** The run of the lesson that a figure names. */

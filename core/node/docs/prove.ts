@@ -1,6 +1,5 @@
 import { parse, run, type TextRun, type Simulate } from '../../language/index.ts';
 import { coverageOf, type Coverage } from '../../language/judge/untested.ts';
-import { collectGarbage } from './collect-garbage.ts';
 
 /** The result of an `expect` line, or of a fault that never triggers. */
 interface LineResult {
@@ -43,7 +42,6 @@ export function prove(text: string, { seed = 7, seeds = 1, onSeed, ...options }:
   if (!setup) return { played: { script, diagnostics }, expected: [], idle: [], ...coverageOf({ script }) };
   const runWith = (done: number, settings: { seed: number; draws?: boolean }): TextRun => {
     onSeed?.(done);
-    collectGarbage();
     return run(text, { ...options, ...settings });
   };
   const hasNothingToCheck = script.expects.length + script.faults.length === 0;

@@ -1,20 +1,15 @@
-import { readFileSync } from 'node:fs';
-import { gunzipSync } from 'node:zlib';
 import type { Chart } from '../../frame/chart/chart.ts';
 import { machineTitle } from '../../frame/chart/words.ts';
 import type { Stage, StageMachine } from '../../frame/stage/stage.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { formatFirst } from '../../text/sentence.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { packageFile } from '../wire/version.ts';
+import { builtCharts } from './package-data.ts';
 
-let charts: Chart[] | undefined;
-
-/** The site's build lays the charts out, so the package needs no layout engine. @throws {UsageError} */
+/** @throws {UsageError} */
 export function findChart(id: string): Chart {
-  const file = packageFile('dist/site/statecharts.json.gz') as URL | undefined;
-  if (!file) throw new UsageError('the statecharts are not built yet; run "npm run build" in Zootrope\'s folder');
-  charts ??= JSON.parse(String(gunzipSync(readFileSync(file)))) as Chart[];
+  const charts = builtCharts();
+  if (!charts) throw new UsageError('the statecharts are not built yet; run "npm run build" in Zootrope\'s folder');
   const found = charts.find((chart) => chart.id === id);
   if (found) return found;
   const ids = charts.map((chart) => chart.id).sort();

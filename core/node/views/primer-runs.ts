@@ -1,21 +1,13 @@
-import { readFileSync } from 'node:fs';
-import { lessons } from '../../../lessons/index.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
 import type { Primer } from '../../../lessons/kit/primer/primer.ts';
 import { playGoals } from '../../../lessons/kit/primer/show-me.ts';
-import { type LiveBeat, liveBeatsIn } from '../../../lessons/kit/primer/story.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
 import { primers } from '../../../lessons/primers.ts';
-import { packageFile } from '../wire/version.ts';
+import { storyBeats } from './package-data.ts';
 
 export function primerNamed(id: string | undefined): Primer | undefined {
   return primers.find((primer) => primer.id === id);
-}
-
-export function storyBeats(primer: Primer): LiveBeat[] {
-  const markdown = readFileSync(packageFile(`lessons/${primer.id}/story.md`), 'utf8');
-  return liveBeatsIn(primer, markdown, { html: (text) => text, lessons: [...lessons, ...primers].map(({ id }) => id) });
 }
 
 /** Nobody can press a static figure, so a primer's beat without decisions gets those of its “Show me”. */

@@ -2,7 +2,7 @@ import { isLesson } from '../../../lessons/kit/lesson.ts';
 import { stillOf } from '../../../lessons/kit/element/figure-text.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { asUsage, UsageError } from '../wire/usage-error.ts';
-import { readFigureText } from './read-figure-text.ts';
+import { readFigureText } from './package-data.ts';
 import type { ResolvedRun } from './resolve-run.ts';
 
 /** @returns the time that `12s` or the number of a story's beat stands for. @throws {UsageError} */

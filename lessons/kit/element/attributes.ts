@@ -1,6 +1,7 @@
 /** What the attributes of `<zootrope-figure>` mean, for the element and for `zootrope check`. */
 import { timeIn } from '../../../core/trace/time-in.ts';
 import type { FigureRun, LessonFigures, Stop } from './lesson-figures.ts';
+import { settingIn } from './settings.ts';
 
 export type AttributeReader = (attribute: string) => string | null;
 
@@ -62,7 +63,22 @@ export function textStops(read: AttributeReader, figure: FigureRun['figure'], ve
   return stopsFor(read, { id: 'text', beats: [] }, { figure, title: verdict });
 }
 
-/** The text that an element runs: none if its content is only the fallback for a lesson's figure. */
+/** The text that an element runs, with its line numbers. A picture is only a fallback, as is prose in a lesson's element. */
 export function ownText(read: AttributeReader, content: string, hasPicture: boolean): string {
-  return read('lesson') !== null || hasPicture ? '' : content.trim();
+  if (hasPicture || content.trim() === '') return '';
+  if (read('lesson') === null) return content;
+  // “Caption: two holders” and “lesson: two holders” are prose.
+  const isMeant = (line: string) => isSetting(line) && /^\s*(?!lesson)[a-z]/.test(line);
+  const lines = content.split('\n').map((line) => (isMeant(line) || /^\s*expect\b/.test(line) ? line : ''));
+  return lines.some(isSetting) || isFenced(read, '') ? lines.join('\n') : '';
+}
+
+/** Whether an element needs the code that draws fences, which is far larger than that of its own timeline. */
+export function isFenced(read: AttributeReader, text: string): boolean {
+  return Boolean(read('view') || read('machine') || read('lesson')?.includes('/') || text.split('\n').some(isSetting));
+}
+
+/** A typo such as `veiw: stage` counts, so that the fence can say what was meant. */
+function isSetting(line: string): boolean {
+  return settingIn(line) !== undefined || /^\s*\w+\s*[:=] *(stage|messages|statechart)\s*$/.test(line);
 }

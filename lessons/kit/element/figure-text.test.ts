@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
-import { readFigureText } from '../../../core/node/views/read-figure-text.ts';
+import { readFigureText } from '../../../core/node/views/package-data.ts';
 import { lessons } from '../../index.ts';
 import lesson from '../../two-holders/lesson.ts';
 import { findLesson } from '../choose.ts';

@@ -1,7 +1,7 @@
 /** Plays what a reader can pick in every story, without a browser. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readFigureText } from '../../../core/node/views/read-figure-text.ts';
+import { readFigureText } from '../../../core/node/views/package-data.ts';
 import { memoize } from '../../../core/search/memoize.ts';
 import { lessons } from '../../index.ts';
 import { meansFor } from '../fixtures/means.ts';

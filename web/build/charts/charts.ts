@@ -44,7 +44,8 @@ const movesStep = ({ id }: Model): string => `moves/${id}`;
 
 /**
  * `zootrope:statecharts` exports a lazy import for each machine's chart. Charts are plain data, so a page loads only those that it
- * shows, and neither XState nor ELK. `statecharts.json.gz` has all of them, for the figures that Node draws.
+ * shows, and neither XState nor ELK. `statecharts.json.gz` has all of them, for the figures that Node draws, and
+ * `zootrope:all-statecharts` for the element.
  *
  * @param root the repository.
  */
@@ -52,6 +53,9 @@ export function chartTargets(root: string): Targets {
   const machines = allMachines();
   const loaders = lazyImports([...machines.keys()], (id) => `zootrope:statechart/${id}`);
   const chartFor = (id: string) => chartOf(machines.get(id)!.machine, elkIn(root));
+  const needs = [...lessons.map(movesStep), ...[...machines.keys()].map((id) => `zootrope:statechart/${id}`)];
+  const allCharts = () =>
+    Promise.all([...machines].map(async ([id, { users }]) => withUsualFirst(await chartFor(id), movesOf(id, users))));
   return {
     'zootrope:statecharts': { kind: 'module', make: () => `export const charts = ${loaders};` },
     ...targetsFor(lessons, (lesson) => ({
@@ -67,16 +71,8 @@ export function chartTargets(root: string): Targets {
         make: async () => dataModule(await chartFor(id)),
       },
     })),
-    'statecharts.json.gz': {
-      kind: 'file',
-      needs: [...lessons.map(movesStep), ...[...machines.keys()].map((id) => `zootrope:statechart/${id}`)],
-      async make() {
-        const charts = [...machines].map(async ([id, { users }]) =>
-          withUsualFirst(await chartFor(id), movesOf(id, users)),
-        );
-        return gzipSync(JSON.stringify(await Promise.all(charts)));
-      },
-    },
+    'statecharts.json.gz': { kind: 'file', needs, make: async () => gzipSync(JSON.stringify(await allCharts())) },
+    'zootrope:all-statecharts': { kind: 'module', needs, make: async () => dataModule(await allCharts()) },
   };
 }
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { EnvironmentOptions, Plugin, Rolldown } from 'vite';
+import { type EnvironmentOptions, normalizePath, type Plugin, type Rolldown } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 import { reportBudget } from './budget.ts';
 import { embeddedStyles } from './embedded-styles.ts';
@@ -15,7 +15,14 @@ export const figureEnvironments = { element: 'figure_element', lessons: 'figure_
 
 /** Figures for other pages, in `embed/` beside the site: the element, and the lessons' modules. @param root the repository. */
 export function figures(root: string, generator: Generator): Plugin[] {
-  return [environments(root), elementBuild(root), lessonsBuild(generator), embeddedStyles(root), elementForDevServer()];
+  return [
+    environments(root),
+    elementBuild(root),
+    lessonsBuild(generator),
+    embeddedStyles(root),
+    packageDataInBrowser(root),
+    elementForDevServer(),
+  ];
 }
 
 function environments(root: string): Plugin {
@@ -77,6 +84,19 @@ function lessonsBuild(generator: Generator): Plugin {
         reportBudget(this, `embed/${element}.js with ${file}`, [elementCode, output.code], budgets.first);
         reportBudget(this, file, [output.code], budgets.further);
       }
+    },
+  };
+}
+
+/** The element draws its views with the fence's code, of which one module reads files. */
+function packageDataInBrowser(root: string): Plugin {
+  return {
+    name: 'zootrope:package-data',
+    enforce: 'pre',
+    applyToEnvironment: ({ name }) => name === 'client' || name === figureEnvironments.lessons,
+    resolveId: {
+      filter: { id: /^\.\/package-data\.ts$/ },
+      handler: () => normalizePath(`${root}/web/embed/package-data.ts`),
     },
   };
 }

@@ -3,6 +3,9 @@ export interface ZootropeFigureAttributes {
   /** Absent when the element's content describes a run in sentences. */
   lesson?: string;
   variant?: string;
+  view?: 'timeline' | 'stage' | 'messages' | 'statechart';
+  /** Whose statechart to show: `ana`, `session` or `ana/session`. */
+  machine?: string;
   /** A number for a lesson, or an id for a primer. */
   beat?: string | number;
   at?: string;

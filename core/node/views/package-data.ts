@@ -1,0 +1,38 @@
+/** All that the views read from files. For the element, the site's build swaps in web/embed/package-data.ts. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
+import { lessons } from '../../../lessons/index.ts';
+import { type FigureText, figureTextOf } from '../../../lessons/kit/element/figure-text.ts';
+import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import type { Primer } from '../../../lessons/kit/primer/primer.ts';
+import { type LiveBeat, liveBeatsIn } from '../../../lessons/kit/primer/story.ts';
+import { primers } from '../../../lessons/primers.ts';
+import type { Chart } from '../../frame/chart/chart.ts';
+import { packageFile } from '../wire/version.ts';
+
+let charts: Chart[] | undefined;
+
+/** The site's build lays the charts out, so the package needs no layout engine. @returns undefined before that build. */
+export function builtCharts(): Chart[] | undefined {
+  const file = packageFile('dist/site/statecharts.json.gz') as URL | undefined;
+  return (charts ??= file && (JSON.parse(String(gunzipSync(readFileSync(file)))) as Chart[]));
+}
+
+export function storyBeats(
+  primer: Primer,
+  story: string | URL = packageFile(`lessons/${primer.id}/story.md`),
+): LiveBeat[] {
+  const markdown = readFileSync(story, 'utf8');
+  return liveBeatsIn(primer, markdown, { html: (text) => text, lessons: [...lessons, ...primers].map(({ id }) => id) });
+}
+
+/** @param story the path of the lesson's `story.md`. */
+export function readFigureText(
+  lesson: Lesson,
+  story = fileURLToPath(packageFile(`lessons/${lesson.id}/story.md`)),
+): FigureText {
+  const file = join(story, '../figure.md');
+  return figureTextOf(lesson, readFileSync(story, 'utf8'), existsSync(file) ? readFileSync(file, 'utf8') : undefined);
+}

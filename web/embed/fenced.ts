@@ -1,0 +1,29 @@
+import { captionOf, checkFigure } from '../../core/node/docs/check-figure.ts';
+import { readElement } from '../../core/node/docs/figure-spec.ts';
+import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
+import { lessonLink } from './attributes.ts';
+import { prepareCharts } from './package-data.ts';
+import type { LoadedFigure } from './primer.ts';
+import css from './view.css?inline';
+import { showView } from './view.ts';
+import { reportProblems } from './written.ts';
+
+const sheet = new CSSStyleSheet();
+sheet.replaceSync(css);
+
+/**
+ * Makes the figure that a fence with these settings would have. The export of `embed/views.js`.
+ * @throws with the first mistake.
+ */
+export async function fenced(text: string, read: AttributeReader): Promise<LoadedFigure> {
+  const spec = readElement(read, text, 0);
+  if (spec.settings.machine || spec.settings.view?.value === 'statechart') await prepareCharts();
+  const checked = checkFigure(spec);
+  reportProblems(checked.played);
+  const extras = {
+    caption: captionOf(spec, checked),
+    words: read('words'),
+    href: lessonLink(read, '', document.baseURI, document.baseURI),
+  };
+  return { sheet, show: (container, onRest) => showView(container, checked.view!, extras, onRest) };
+}
