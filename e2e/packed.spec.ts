@@ -156,10 +156,11 @@ test('check broken after the last verdict', async ({ zoo, path }) => {
   await Promise.all([ana.close(), ben.close()]);
 });
 test('unused path', ({ zoo }) => expect(zoo.connectString).not.toBe(''));
-test('missed fault', ({ zoo }) => zoo.fault('expire ana'));
+test('missed fault', ({ zoo }): Promise<void> => zoo.fault('expire ana'));
 test('failed assertion', ({ zoo }) => expect(zoo.connectString).toBe(''));
 test('own verdict', async ({ zoo }) => {
-  await zoo.fault('expire ana');
+  const fault = await zoo.fault('expire ana');
+  await fault.heal();
   // @ts-expect-error: without the types, this would be any.
   const holds: string = (await zoo.verdict()).holds;
   expect(holds).toBe(false);
@@ -200,20 +201,24 @@ for (const type of ['module', 'commonjs'])
       const results = (JSON.parse(stdout) as JSONReport).suites
         .flatMap(({ specs }) => specs)
         .map(({ title, tests }) => {
-          const { status, attachments } = tests[0]!.results[0]!;
+          const { status, attachments, steps = [] } = tests[0]!.results[0]!;
           return [
             title,
-            [status, ...attachments.map(({ name }) => name).filter((name) => name.startsWith('zootrope'))],
+            [
+              status,
+              ...steps.map((step) => step.title),
+              ...attachments.map(({ name }) => name).filter((name) => name.startsWith('zootrope')),
+            ],
           ];
         });
       expect(Object.fromEntries(results), stdout).toEqual({
-        'an editor whose session expired cannot save': ['passed'],
+        'an editor whose session expired cannot save': ['passed', 'Fault: expire ana'],
         ...(isThorough && {
-          'check broken after the last verdict': ['failed', 'zootrope-verdict', 'zootrope-figure'],
+          'check broken after the last verdict': ['failed', 'zootrope-verdict', 'zootrope-figure', 'zootrope-run'],
           'unused path': ['failed', 'zootrope-verdict'],
-          'missed fault': ['failed', 'zootrope-verdict'],
+          'missed fault': ['failed', 'Fault: expire ana', 'zootrope-verdict'],
           'failed assertion': ['failed', 'zootrope-verdict'],
-          'own verdict': ['passed'],
+          'own verdict': ['passed', 'Fault: expire ana', 'Heal: expire ana'],
         }),
       });
       rmSync(folder, { recursive: true });

@@ -19,16 +19,23 @@ export interface IncidentDrawing {
   toMs: number;
 }
 
-export function drawIncident(named: NamedIncident, history: ServerHistory): IncidentDrawing {
+export const laneHeight = 72;
+
+/** @param instants times that the figure must include. */
+export function drawIncident(
+  named: NamedIncident,
+  history: ServerHistory,
+  instants: readonly number[] = [],
+): IncidentDrawing {
   const { incident } = named;
   const { shownMs = (ms: number) => ms } = history;
-  const view = viewOf(named, history);
+  const view = viewOf(named, history, instants);
   const { fromMs, toMs } = view;
   const before = figureNarration(named, history).filter(({ atMs }) => atMs < fromMs);
   const events = [...before, ...narrate(incident, view)].map(({ atMs, text }) => ({ atMs: atMs - fromMs, text }));
   const figure = { ...incidentFigure(incident, view), startedAtMs: shownMs(fromMs), told: events };
   const title = `${incident.path}, ${formatDay(shownMs(incident.lost?.toMs ?? toMs))}`;
-  return { figure, toMs, title, height: 70 + 72 * figure.lanes.length };
+  return { figure, toMs, title, height: 70 + laneHeight * figure.lanes.length };
 }
 
 /** The timeline of the clients involved in the loss; without a loss, that of the whole figure. */
@@ -43,8 +50,12 @@ export function figureNarration(named: NamedIncident, history: ServerHistory): F
   return narrate({ ...incident, queue: { ...queue, ephemerals } }, { ...view, fromMs, toMs });
 }
 
-function viewOf({ incident, nameOf, aftermath }: NamedIncident, history: ServerHistory): FigureWindow {
-  return { ...history, ...incidentWindow(incident, history, aftermath), nameOf, aftermath };
+function viewOf(
+  { incident, nameOf, aftermath }: NamedIncident,
+  history: ServerHistory,
+  instants?: readonly number[],
+): FigureWindow {
+  return { ...history, ...incidentWindow(incident, history, aftermath, instants), nameOf, aftermath };
 }
 
 const maxSentences = 60;

@@ -195,8 +195,10 @@ export function incidentWindow(
   { lost, successor, holdings, queue }: Incident,
   log: TimeRange,
   aftermath?: Aftermath,
+  instants: readonly number[] = [],
 ): TimeRange {
-  const { fromMs, toMs } = lost ? aroundLoss() : latestHoldings();
+  const range = lost ? aroundLoss() : latestHoldings();
+  const [fromMs, toMs] = [Math.min(range.fromMs, ...instants), Math.max(range.toMs, ...instants)];
   const marginMs = Math.max(200, (toMs - fromMs) * marginPart);
   return { fromMs: Math.floor(fromMs - marginMs), toMs: Math.ceil(toMs + marginMs) };
 

@@ -8,7 +8,7 @@ import { writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { parse } from 'node:path';
 import type * as Playwright from 'playwright/test';
-import { missedFaults } from './serve/trial/trial.ts';
+import { missedFaults, notesOn } from './serve/trial/trial.ts';
 import {
   startEnsemble,
   type TestEnsemble,
@@ -35,6 +35,7 @@ export const test: ReturnType<typeof Playwright.test.extend<ZooFixtures>> = play
     let lastSeen: TestVerdict | undefined;
     await use({
       ...zoo,
+      fault: faultsAsSteps(zoo.fault),
       async verdict() {
         lastSeen = await zoo.verdict();
         return structuredClone(lastSeen);
@@ -43,9 +44,10 @@ export const test: ReturnType<typeof Playwright.test.extend<ZooFixtures>> = play
     await zoo.close();
     if (testInfo.status === 'skipped') return;
     const verdict = await zoo.verdict();
+    for (const description of notesOn(verdict)) testInfo.annotations.push({ type: 'zootrope', description });
     const failsTest = hasUnseenFailure(verdict, lastSeen);
     if (failsTest || testInfo.status !== 'passed')
-      await attachRun(testInfo, 'zootrope', { verdict, svg: await zoo.figure() });
+      await attachRun(testInfo, 'zootrope', { verdict, svg: await zoo.figure(), html: await zoo.figure('html') });
     if (failsTest) throw new Error(verdict.why);
   },
 });

@@ -34,6 +34,9 @@ test('finds and draws a late write, and knows the writer by name on its new sess
   const why = '"/report under /lock" is broken: one write by ana while ben held it';
   expect(await zoo.verdict()).toMatchObject({ holds: false, status: 'broken', why });
   expect(await zoo.figure()).toMatch(/^<svg.*a fault ended its session.* then made/);
+  expect(await zoo.figure()).toMatch(/>expire ana<.*>ana overwrites ben’s write</);
+  const steps = (await zoo.figure('html'))!.split('<ol>')[1];
+  expect(steps).toMatch(/ana holds.*Fault: expire ana.*ana loses.*ben holds.*ana will overwrite.*Harm: ana writes/s);
 });
 
 test('a fault can name a client as soon as it has connected', async () => {
@@ -91,6 +94,11 @@ test.each([
   [{ check: 'report' }, 'try "/report under /lock"'],
   [{ check: [1] }, 'check must be a string'],
   [{ checks: check }, "can have check, but not 'checks'"],
+  [{ check: '/report under /locks/*' }, "doesn't say which lock a write needs"],
+  [{ check: '/orders/** under /lock' }, 'more than one * in a name'],
+  [{ upstream: '', check }, 'a check needs the simulated ensemble'],
+  [{ upstream: '', servers: 3 }, 'leave out servers or upstream'],
+  [{ upstream: '' }, 'upstream: a connect string is'],
   [{ servers: 2 }, 'servers must be 1, 3 or 5'],
   [{ tickTimeMs: 0 }, 'tickTimeMs must be a whole number'],
   [{ port: '80' }, 'port must be a whole number'],
@@ -134,4 +142,72 @@ test('a fault for "the holder" is answered with a wording that works', async () 
   await expect(zoo.fault('expire the holder')).rejects.toThrow('"when somebody holds the lock:"');
   await zoo.fault('when somebody holds the lock: expire them');
   await expect.poll(() => lock.state, { timeout: 20_000 }).toBe('lost');
+});
+
+test('overlapping partitions hold a write back until each is healed, however often', async () => {
+  const zoo = await start();
+  const [ana, ben] = [await join(zoo, 'ana'), await join(zoo, 'ben')];
+  const [endless, timed] = [await zoo.fault('partition ana'), await zoo.fault('pause ana for 1 h')];
+  const created = ana.create('/report');
+  await endless.heal();
+  await endless.heal();
+  await ben.sync('/');
+  expect(await ben.exists('/report')).toBeNull();
+  await timed.heal();
+  await created;
+  expect((await zoo.verdict()).holds).toBe(true);
+});
+
+test('a new session does not escape from a partition without an end', async () => {
+  const zoo = await start();
+  await join(zoo, 'ana');
+  const cut = await zoo.fault('partition ana');
+  const created = join(zoo, 'ana').then((again) => again.create('/report'));
+  const ben = await join(zoo, 'ben');
+  await ben.sync('/');
+  expect(await ben.exists('/report')).toBeNull();
+  await cut.heal();
+  await created;
+});
+
+test('healing cancels a planned fault, and changes nothing after close', async () => {
+  const zoo = await start();
+  const ana = await join(zoo, 'ana');
+  await (await zoo.fault('when ana holds /lock: expire ana')).heal();
+  await ana.lock('/lock');
+  await ana.close();
+  const late = await zoo.fault('kill server-1\n1 h: cut server-1');
+  await zoo.close();
+  const verdict = await zoo.verdict();
+  expect(verdict).toMatchObject({ status: 'unknown', why: expect.stringContaining('healed before its time came') });
+  await late.heal();
+  expect(await zoo.verdict()).toEqual(verdict);
+});
+
+test.each([
+  ['/orders/* under /locks/*', '/locks/1', '/locks/2'],
+  ['/orders/* under /locks/order-*', '/locks/order-1', '/locks/order-2'],
+  ['/orders/* under /orders/*/lock', '/orders/1/lock', '/orders/2/lock'],
+])('%s pairs each item with its lock', async (pattern, first, second) => {
+  const zoo = await start({ check: pattern });
+  const [ana, ben] = [await join(zoo, 'ana'), await join(zoo, 'ben')];
+  for (const path of ['/orders', '/orders/1', '/orders/2']) await ana.create(path);
+  await zoo.fault(`when ben holds the lock: pause them for 1 ms\nwhen ana writes ${pattern}: pause them for 1 ms`);
+  await ben.lock(second);
+  await ana.lock(first);
+  await ben.setData('/orders/2', 'ben');
+  await ana.setData('/orders/1', 'ana');
+  expect((await zoo.verdict()).why).toBe('');
+  await ana.setData('/orders/2', 'ana');
+  expect((await zoo.verdict()).why).toContain(`one write to /orders/2 without ${second}, by ana while ben held it`);
+  expect(await zoo.figure()).toContain(`<title>${second},`);
+  expect(await zoo.figure('html')).not.toContain('/orders/1');
+});
+
+test('a pattern whose locks and items never pair up names a lock that nobody used', async () => {
+  const zoo = await start({ check: '/order-* under /locks/*' });
+  const ana = await join(zoo, 'ana');
+  await ana.lock('/locks/order-7');
+  await ana.create('/order-7');
+  expect((await zoo.verdict()).claims).toMatchObject([{ verdict: 'unknown', unused: '/locks/7' }]);
 });

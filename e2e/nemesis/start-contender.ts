@@ -21,7 +21,7 @@ export async function startContender(
   hosts: readonly string[],
   hear: (saying: Saying) => string | undefined,
 ): Promise<Contender> {
-  const ways = await Promise.all(readConnectString(hosts.join(',')).servers.map(faultProxy));
+  const ways = await Promise.all(readConnectString(hosts.join(',')).servers.map((server) => faultProxy(server)));
   const connectString = ways.map(({ address }) => `${address.host}:${address.port}`).join(',');
   const run = () => runProgram(program, connectString, hear);
   const contender: Contender = {

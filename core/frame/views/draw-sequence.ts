@@ -2,7 +2,7 @@ import { formatClock } from '../../text/duration.ts';
 import { type Shape, textWidth, wrapLines } from '../figure/shape.ts';
 import { type Canvas, cross, line, placeText, rect } from '../figure/sheet.ts';
 import { arrowhead, clamp, writeFitting } from '../stage/scene.ts';
-import { arrowLabel, hasNote, type Sequence, type SequenceArrow } from './sequence.ts';
+import { arrowLabel, hasNote, type DrawnRow, type Sequence } from './sequence.ts';
 
 const [size, lineHeight] = [13, 16];
 /** The names are repeated after this many pixels, so that some are on screen wherever a page is scrolled to. */
@@ -21,7 +21,7 @@ interface Diagram extends Canvas {
 
 /** @param current the index of the row to mark, if any. */
 export function drawSequence(
-  { columns, rows }: Sequence,
+  { columns, rows }: Sequence<DrawnRow>,
   width: number,
   current?: number,
 ): { shapes: Shape[]; height: number; highlight: Shape | undefined } {
@@ -66,7 +66,7 @@ function drawHeads(diagram: Diagram, names: readonly string[]): number[] {
   });
 }
 
-function drawArrow(diagram: Diagram, { message, from, to }: SequenceArrow): void {
+function drawArrow(diagram: Diagram, { message, from, to }: DrawnRow['arrows'][number]): void {
   const { tone, isLost, ended } = message;
   const [start, target] = [diagram.lifelines[from]!, diagram.lifelines[to]!];
   diagram.y += 5;

@@ -24,7 +24,7 @@ import { planStage } from '../stage/plan.ts';
 import { momentOf, type StagePosition } from '../stage/playback.ts';
 import type { Stage } from '../stage/stage.ts';
 import { drawSequence } from './draw-sequence.ts';
-import type { SequenceExcerpt } from './sequence.ts';
+import type { DrawnRow, SequenceExcerpt } from './sequence.ts';
 
 const rules = [...styleRules, ...stageRules];
 /** How far a chart may shrink before it is hard to read. */
@@ -50,7 +50,11 @@ export function stageDrawing(stage: Stage, position: StagePosition, size: Drawin
 }
 
 /** @param step the one to mark, if any. */
-export function sequenceDrawing(excerpt: SequenceExcerpt, step: number | undefined, size: DrawingSize): PageDrawing {
+export function sequenceDrawing(
+  excerpt: SequenceExcerpt<DrawnRow>,
+  step: number | undefined,
+  size: DrawingSize,
+): PageDrawing {
   const { width } = pageRooms[size];
   const { height, ...drawn } = drawSequence(excerpt, width, step === undefined ? undefined : step - excerpt.first);
   const description = excerpt.rows.flatMap((row) => [row.step.text, row.step.expected ?? []].flat()).join(' ');

@@ -1,9 +1,14 @@
 import type { Stage, StageMessage, StageStep } from '../stage/stage.ts';
 
 /** A message sequence chart: a column for each box that sends or receives, and a row for each step. */
-export interface Sequence {
+export interface Sequence<Row = StageRow> {
   columns: { id: string; name: string }[];
-  rows: { step: StageStep; arrows: SequenceArrow[] }[];
+  rows: Row[];
+}
+
+interface StageRow {
+  step: StageStep;
+  arrows: SequenceArrow[];
 }
 
 export interface SequenceArrow {
@@ -11,6 +16,12 @@ export interface SequenceArrow {
   /** Indexes into the columns. */
   from: number;
   to: number;
+}
+
+/** As much of a row as is drawn. A run of real clients has no more. */
+export interface DrawnRow {
+  step: Omit<StageStep, 'seq' | 'messages'>;
+  arrows: { message: Pick<StageMessage, 'label' | 'tone' | 'isLost'> & { ended?: object }; from: number; to: number }[];
 }
 
 export function sequenceOf({ boxes, wires, steps }: Stage): Sequence {
@@ -39,17 +50,17 @@ export function sequenceOf({ boxes, wires, steps }: Stage): Sequence {
   return { columns, rows };
 }
 
-export function arrowLabel({ label, isLost }: StageMessage): string {
+export function arrowLabel({ label, isLost }: Pick<StageMessage, 'label' | 'isLost'>): string {
   return isLost ? `${label} (lost)` : label;
 }
 
 /** Whether a diagram spells out the row's sentence. Arrows alone don't show a fault, its harm or a change of state. */
-export function hasNote({ step, arrows }: Sequence['rows'][number]): boolean {
+export function hasNote({ step, arrows }: DrawnRow): boolean {
   return arrows.length === 0 || step.isHarm === true || step.isFault === true || step.isChange === true;
 }
 
 /** As much of a sequence as a static diagram has room for. */
-export interface SequenceExcerpt extends Sequence {
+export interface SequenceExcerpt<Row = StageRow> extends Sequence<Row> {
   /** The step of its first row. */
   first: number;
   /** Says what is left out. */

@@ -1,24 +1,38 @@
-import { noSession, pingXid, type Request, type ServerMessage } from '../../zk/messages.ts';
-import type { Outlet, WallClockEnsemble } from './wall-clock-ensemble.ts';
+import { noSession, pingXid, type ClientMessage, type ConnectResponse, type Request } from '../../zk/messages.ts';
 
 interface Link {
   server: string;
+  close(): void;
   /** Absent until the client has resumed a session or been granted one. */
   session?: string;
+  askedMs?: number;
+  isEstablished?: boolean;
   isClosed?: true;
+}
+
+/** As much of a server's message as the network reads. */
+export type ServerHeader = ConnectResponse | { type: 'reply'; xid: number } | { type: 'notification' };
+
+export interface SessionTimeouts {
+  askedMs: number;
+  /** 0 if the session has ended. */
+  grantedMs: number;
+}
+
+/** Observes the clients, and may inject a fault at that moment. */
+export interface NetworkObserver {
+  /** Called with each request of a session, before the ensemble gets it. */
+  onRequest?: (session: string, request: Request) => void;
+  /** Called with a server's answer to a handshake, before the client gets it. */
+  onHandshake?: (session: string, timeouts: SessionTimeouts) => void;
+  onDisconnected?: (session: string) => void;
 }
 
 /**
  * The network between clients and servers, where faults are injected. A client is identified by its session, whichever
- * connection it uses.
- *
- * @param socketOf finds a connection's socket.
- * @param onRequest sees each request of a session before the ensemble does, and may inject a fault at that moment.
+ * connection it uses. Each `deliver` is called at once, later or never.
  */
-export function clientNetwork(
-  socketOf: (connection: string) => Outlet | undefined,
-  onRequest: (session: string, request: Request) => void = () => {},
-) {
+export function clientNetwork({ onRequest, onHandshake, onDisconnected }: NetworkObserver) {
   const links = new Map<string, Link>();
   const held = new Map<string, (() => void)[]>();
   const refused = new Set<string>();
@@ -30,44 +44,43 @@ export function clientNetwork(
     else deliver();
   }
 
-  function send(connection: string, socket: Outlet, message: ServerMessage): void {
-    const link = links.get(connection);
-    if (link && message.type === 'connected' && message.sessionId !== noSession) link.session = message.sessionId;
-    const isReply = message.type === 'reply' && message.xid !== pingXid;
-    if (isReply && losing.delete(link?.session ?? '')) socket.close();
-    else pass(connection, () => socket.send(message));
-  }
-
   return {
-    /** Wraps the ensemble so that clients reach it through this network. */
-    before: (ensemble: WallClockEnsemble): WallClockEnsemble => ({
-      ...ensemble,
-      accepted(server, connection, address) {
-        if (refused.has(server) || !ensemble.isUp(server)) return socketOf(connection)?.close();
-        links.set(connection, { server });
-        ensemble.accepted(server, connection, address);
-      },
-      receive(server, connection, message) {
-        const link = links.get(connection);
-        if (link && message.type === 'connect' && message.sessionId !== noSession) link.session = message.sessionId;
-        if (link?.session !== undefined && message.type === 'request') onRequest(link.session, message.request);
-        if (link?.isClosed || refused.has(link?.session ?? '')) return socketOf(connection)?.close();
-        pass(connection, () => ensemble.receive(server, connection, message));
-      },
-      disconnected(server, connection) {
-        pass(connection, () => ensemble.disconnected(server, connection));
-        links.delete(connection);
-      },
-    }),
-    /** @returns undefined once the connection is gone. */
-    outletOf(connection: string): Outlet | undefined {
-      const socket = socketOf(connection);
-      return (
-        socket && {
-          send: (message) => send(connection, socket, message),
-          close: () => pass(connection, () => socket.close()),
-        }
-      );
+    pass,
+    /** @param close closes the client's socket. @returns false if the connection is refused. */
+    accept(server: string, connection: string, close: () => void): boolean {
+      if (refused.has(server)) close();
+      else links.set(connection, { server, close });
+      return links.has(connection);
+    },
+    toServer(connection: string, message: ClientMessage, deliver: () => void): void {
+      const link = links.get(connection);
+      if (!link) return;
+      if (message.type === 'connect') {
+        link.askedMs = message.timeoutMs;
+        if (message.sessionId !== noSession) link.session = message.sessionId;
+      } else if (link.session !== undefined) onRequest?.(link.session, message.request);
+      if (link.isClosed || refused.has(link.session ?? '')) link.close();
+      else pass(connection, deliver);
+    },
+    toClient(connection: string, message: ServerHeader, deliver: () => void): void {
+      const link = links.get(connection);
+      if (!link) return;
+      if (message.type === 'connected') {
+        link.isEstablished = message.sessionId !== noSession;
+        if (link.isEstablished) link.session = message.sessionId;
+        if (link.session !== undefined)
+          onHandshake?.(link.session, { askedMs: link.askedMs!, grantedMs: message.timeoutMs });
+      }
+      const isReply = message.type === 'reply' && message.xid !== pingXid;
+      if (isReply && losing.delete(link.session ?? '')) link.close();
+      else pass(connection, deliver);
+    },
+    /** Call it when the client's socket has closed. */
+    disconnected(connection: string, deliver: () => void): void {
+      const link = links.get(connection);
+      if (link?.isEstablished) onDisconnected?.(link.session!);
+      pass(connection, deliver);
+      links.delete(connection);
     },
     /** Holds back traffic in both directions, on new connections too. `release` delivers it in order. */
     hold: (session: string) => void held.set(session, held.get(session) ?? []),
@@ -78,10 +91,10 @@ export function clientNetwork(
     },
     /** Closes the connections of a session, or to a server. */
     disconnect(target: string): void {
-      for (const [connection, link] of links) {
+      for (const link of links.values()) {
         if (target !== link.server && target !== link.session) continue;
         link.isClosed = true;
-        socketOf(connection)?.close();
+        link.close();
       }
     },
     /** Closes new connections at once, until `admit`. */
@@ -89,6 +102,7 @@ export function clientNetwork(
     admit: (target: string) => void refused.delete(target),
     /** Loses the next reply and closes its connection, since TCP can't skip data. */
     loseReply: (session: string) => void losing.add(session),
+    spareReply: (session: string) => void losing.delete(session),
   };
 }
 

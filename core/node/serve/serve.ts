@@ -1,9 +1,8 @@
 import type { EnsembleEnvironment } from '../../sim/ensemble.ts';
 import { hostPort } from '../wire/servers.ts';
-import type { Request } from '../../zk/messages.ts';
-import { clientNetwork, type ClientNetwork } from './client-network.ts';
+import { clientNetwork, type ClientNetwork, type NetworkObserver } from './client-network.ts';
 import { servedPort, type ServedPort } from './served-port.ts';
-import { wallClockEnsemble, type WallClockEnsemble } from './wall-clock-ensemble.ts';
+import { wallClockEnsemble, type OutletOf, type WallClockEnsemble } from './wall-clock-ensemble.ts';
 
 export const serverCounts = [1, 3, 5] as const;
 export const tickTimeRangeMs = [10, 3_600_000] as const;
@@ -18,20 +17,22 @@ export interface ServeSettings {
   maxConnections: number;
 }
 
-export interface Serving {
+/** Servers that clients reach through our network. */
+export interface Cluster {
   /** Such as `127.0.0.1:2181,127.0.0.1:2182`. */
   connectString: string;
   servers: readonly { host: string; port: number }[];
-  /** Faults are injected through these two. */
-  ensemble: WallClockEnsemble;
+  /** Faults are injected through these two. Real servers have no `ensemble`. */
+  ensemble?: WallClockEnsemble;
   network: ClientNetwork;
   stop(): Promise<void>;
 }
 
-/** Observes the clients, and may inject a fault at that moment. */
-export interface ServeObserver {
-  /** Called with each request of a session, before the ensemble gets it. */
-  onRequest?: (session: string, request: Request) => void;
+export interface Serving extends Cluster {
+  ensemble: WallClockEnsemble;
+}
+
+export interface ServeObserver extends NetworkObserver {
   /** Called with each transaction, before clients are notified of it. */
   applied?: EnsembleEnvironment['applied'];
 }
@@ -56,13 +57,13 @@ export class PortError extends Error {
  */
 export async function serve(
   { host, port, servers, tickTimeMs, maxConnections }: ServeSettings,
-  { applied, onRequest }: ServeObserver = {},
+  { applied, ...observer }: ServeObserver = {},
 ): Promise<Serving> {
   const ports: ServedPort[] = [];
   const socketOf = (connection: string) => ports.map((port) => port.outletOf(connection)).find((found) => found);
-  const network = clientNetwork(socketOf, onRequest);
-  const ensemble = wallClockEnsemble({ servers, tickTimeMs }, network.outletOf, applied);
-  const reached = network.before(ensemble);
+  const network = clientNetwork(observer);
+  const ensemble = wallClockEnsemble({ servers, tickTimeMs }, outletsThrough(network, socketOf), applied);
+  const reached = reachedThrough(network, ensemble, socketOf);
   const stop = async () => {
     await Promise.all(ports.map((port) => port.close()));
     ensemble.stop();
@@ -82,4 +83,32 @@ export async function serve(
   }
   const addresses = ports.map((port) => ({ host, port: port.port }));
   return { connectString: addresses.map(hostPort).join(','), servers: addresses, ensemble, network, stop };
+}
+
+/** Wraps the ensemble so that clients reach it through the network. */
+function reachedThrough(network: ClientNetwork, ensemble: WallClockEnsemble, socketOf: OutletOf): WallClockEnsemble {
+  return {
+    ...ensemble,
+    accepted(server, connection, address) {
+      const close = () => socketOf(connection)?.close();
+      if (!ensemble.isUp(server)) close();
+      else if (network.accept(server, connection, close)) ensemble.accepted(server, connection, address);
+    },
+    receive: (server, connection, message) =>
+      network.toServer(connection, message, () => ensemble.receive(server, connection, message)),
+    disconnected: (server, connection) =>
+      network.disconnected(connection, () => ensemble.disconnected(server, connection)),
+  };
+}
+
+function outletsThrough(network: ClientNetwork, socketOf: OutletOf): OutletOf {
+  return (connection) => {
+    const socket = socketOf(connection);
+    return (
+      socket && {
+        send: (message) => network.toClient(connection, message, () => socket.send(message)),
+        close: () => network.pass(connection, () => socket.close()),
+      }
+    );
+  };
 }

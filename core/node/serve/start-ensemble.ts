@@ -7,14 +7,25 @@
  *     const { holds, why } = await zoo.verdict();
  */
 import { setImmediate } from 'node:timers/promises';
+import { serverNames } from '../../scenario/faults.ts';
+import { readOnOption } from '../wire/servers.ts';
 import { formatValue, validOptions } from '../client/arguments.ts';
-import { serverCounts, tickTimeRangeMs, type ServeSettings } from './serve.ts';
-import { readScript } from './trial/fault-script.ts';
-import type { TrialDetails } from './trial/outcome.ts';
-import { addFaults, missedFaults, startTrial, testSettings, trialOutcome, type Trial } from './trial/trial.ts';
+import { serverCounts, tickTimeRangeMs, type Cluster, type ServeSettings } from './serve.ts';
+import { readScript, type ServedFault } from './trial/fault-script.ts';
+import type { TestFault, TrialDetails } from './trial/outcome.ts';
+import {
+  addFaults,
+  missedFaults,
+  notesOn,
+  startTrial,
+  startTrialOn,
+  testSettings,
+  trialOutcome,
+  type Trial,
+} from './trial/trial.ts';
 
 export interface TestEnsembleOptions {
-  /** Which writes need which lock, such as `/report under /lock`. */
+  /** Which writes need which lock, such as `/report under /lock` or `/orders/* under /locks/*`. */
   check?: string | readonly string[];
   /** 1 by default. */
   servers?: 1 | 3 | 5;
@@ -22,6 +33,8 @@ export interface TestEnsembleOptions {
   tickTimeMs?: number;
   /** The first server's port on 127.0.0.1; each further server takes the next. By default, free ports. */
   port?: number;
+  /** The connect string of a real ZooKeeper to use instead, through a proxy. It takes only faults of connections, and no check. */
+  upstream?: string | undefined;
 }
 
 export interface TestVerdict extends TrialDetails {
@@ -39,31 +52,44 @@ export interface TestEnsemble extends AsyncDisposable {
   /**
    * Injects a fault now (`expire ana`), or plans it (`when ana holds /lock: cut ana`). Takes one fault per line.
    * Rejects if a line is not a fault, or if a fault is due at once and cannot happen.
+   * A partition, pause or kill without a duration lasts until it is healed.
+   *
+   * The `void` lets it be returned where a `Promise<void>` is expected, as from a test's body.
    */
-  fault(text: string): Promise<void>;
+  fault(text: string): Promise<TestFault & void>;
   /** Judges the run so far. Also works after `close`. */
   verdict(): Promise<TestVerdict>;
-  /** Draws the lock's holders and the late writes as SVG; undefined if the lock was never used. Also works after `close`. */
-  figure(): Promise<string | undefined>;
+  /**
+   * Draws the lock's holders, the faults and the writes as SVG; undefined if the lock was never used. With `html`, makes a
+   * page that steps through the run; undefined if no client connected. Also works after `close`.
+   */
+  figure(format?: 'svg' | 'html'): Promise<string | undefined>;
   /** Closes the ports and their connections, and cancels planned faults. `await using` calls it. */
   close(): Promise<void>;
 }
 
-/** Starts an empty ensemble. Rejects if an option or a check is invalid, or the port is taken. */
+/** Starts an empty ensemble, or a proxy. Rejects if an option or a check is invalid, the port is taken, or `upstream` doesn't answer. */
 export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<TestEnsemble> {
-  validOptions(options, ['check', 'servers', 'tickTimeMs', 'port']);
-  const trial = await startTrial(readSettings(options), { claims: readChecks(options.check), needsLiveTargets: true });
+  validOptions(options, ['check', 'servers', 'tickTimeMs', 'port', 'upstream']);
+  const { trial, readFaults } = await (options.upstream === undefined ? startSimulated : startProxied)(options);
   let closed: Promise<void> | undefined;
   const close = () => (closed ??= trial.stop());
   return {
     connectString: trial.connectString,
     async fault(text) {
       if (closed) throw new Error('the ensemble is closed, so it takes no more faults');
-      const faults = typeof text === 'string' ? readScript(text, 'fault', trial.ensemble.servers) : [];
+      const faults = typeof text === 'string' ? readFaults(text) : [];
       if (faults.length === 0)
         throw new TypeError(`a fault is a sentence such as "expire ana", not ${formatValue(text)}`);
+      const first = trial.plan.all.length;
       const failure = await addFaults(trial, faults);
       if (failure !== undefined) throw new Error(failure);
+      const heal = async () => {
+        // A fault that has just been triggered may not have begun yet.
+        await Promise.resolve();
+        trial.plan.heal(trial.plan.all.slice(first, first + faults.length));
+      };
+      return { heal } as TestFault & void;
     },
     async verdict() {
       // A fault that has just been triggered may still fail.
@@ -71,13 +97,45 @@ export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<
       return verdictOf(trial);
     },
     // Loaded on demand: a test that passes draws nothing.
-    figure: async () => (await import('./trial/trial-incident.ts')).trialSvg(trial),
+    figure: async (format) =>
+      format === 'html'
+        ? (await import('./trial/trial-steps.ts')).trialStepsPage(trial, verdictOf(trial).why)
+        : (await import('./trial/trial-incident.ts')).trialSvg(trial),
     close,
     [Symbol.asyncDispose]: close,
   };
 }
 
-function verdictOf(trial: Trial): TestVerdict {
+interface Started {
+  trial: Trial<Cluster>;
+  readFaults: (text: string) => ServedFault[];
+}
+
+async function startSimulated(options: TestEnsembleOptions): Promise<Started> {
+  const trial = await startTrial(readSettings(options), { claims: readChecks(options.check), needsLiveTargets: true });
+  return { trial, readFaults: (text) => readScript(text, 'fault', trial.ensemble.servers) };
+}
+
+async function startProxied({ upstream, check, port = 0, ...others }: TestEnsembleOptions): Promise<Started> {
+  if (readChecks(check).length > 0)
+    throw new TypeError(
+      "a check needs the simulated ensemble: a proxy sees neither expiries nor other clients, so it can't tell who holds a lock. Leave out check or upstream",
+    );
+  const unusable = (['servers', 'tickTimeMs'] as const).find((name) => others[name] !== undefined);
+  if (unusable)
+    throw new TypeError(`${unusable} is a setting of the simulated ensemble; leave out ${unusable} or upstream`);
+  const address = readOnOption(upstream!, 'upstream: ');
+  const servers = serverNames(address.servers.length);
+  requireRange('port', port, 0, 65_536 - servers.length);
+  const { serveUpstream, upstreamFault } = await import('./upstream.ts');
+  const trial = await startTrialOn((observer) => serveUpstream(address, port, observer), { needsLiveTargets: true });
+  return {
+    trial,
+    readFaults: (text) => readScript(text, 'fault', servers, (fault) => upstreamFault(fault, address.chroot)),
+  };
+}
+
+function verdictOf(trial: Trial<Cluster>): TestVerdict {
   const { claims, faults, clients } = structuredClone(trialOutcome(trial));
   const reasons = claims
     .flatMap(({ verdict, why, unused }, index) => {
@@ -90,6 +148,7 @@ function verdictOf(trial: Trial): TestVerdict {
     .concat(missedFaults(faults));
   if (claims.length + faults.length === 0) reasons.push('Not tested: there is no check and no fault');
   const holds = reasons.length === 0;
+  if (!holds) reasons.push(...notesOn({ claims, faults, clients }));
   const failure = claims.some(({ verdict }) => verdict === 'broken') ? 'broken' : 'unknown';
   return { holds, status: holds ? 'holds' : failure, why: reasons.join('\n'), claims, faults, clients };
 }

@@ -12,7 +12,7 @@ export interface Outlet {
 }
 
 /** @returns undefined once the connection is gone. */
-type OutletOf = (connection: string) => Outlet | undefined;
+export type OutletOf = (connection: string) => Outlet | undefined;
 type PeerOutput = Extract<EnsembleOutput, { kind: 'peer' }>;
 
 /**

@@ -26,7 +26,7 @@ export interface ConnectionListener {
 }
 
 /** Far above ZooKeeper's default, which a listing of 100,000 names already exceeds. */
-const maxReplyBytes = 64 * 1024 * 1024;
+export const maxReplyBytes = 64 * 1024 * 1024;
 
 /** Reads reuse one buffer: allocating one for each chunk would cost more than handling the chunk. */
 const readBufferBytes = 16 * 1024;

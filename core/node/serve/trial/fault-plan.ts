@@ -1,38 +1,51 @@
-import { classifyTarget, expandFault, isServer, partiesOf, type Fault } from '../../../scenario/faults.ts';
+import { classifyTarget } from '../../../scenario/faults.ts';
 import { suggestOrList } from '../../../text/did-you-mean.ts';
 import type { Request } from '../../../zk/messages.ts';
-import type { Serving } from '../serve.ts';
+import { announcedName } from '../../wire/client-name.ts';
+import type { Cluster } from '../serve.ts';
+import { faultInjector } from './fault-injector.ts';
 import { anybody, roles, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
+import type { Journal } from './journal.ts';
 import type { FaultStatus } from './outcome.ts';
-import { isAtOrBelow, type TransactionObserver } from './transaction-observer.ts';
+import { fillPattern, isAtOrBelow, matchPath } from './path-pattern.ts';
+import { writesIn, type TransactionObserver } from './transaction-observer.ts';
 
 interface PlannedFault {
+  id: number;
   fault: ServedFault;
   status: FaultStatus;
+  /** Until it begins, or then until it ends. */
+  timer?: NodeJS.Timeout;
+  /** The sessions that it has hit. */
+  sessions: string[];
+  /** What ends its effects, while it has any. */
+  ends: (() => void)[];
 }
 
-type Cluster = Pick<Serving, 'ensemble' | 'network'>;
-type Schedule = (run: () => void, afterMs: number) => void;
+/** A client that is doing what a fault waits for. */
+interface Cause {
+  session: string;
+  lock?: string;
+}
+
+interface PlanContext {
+  observer: TransactionObserver;
+  journal: Journal;
+  nowMs: () => number;
+  /** The locks that `--check` names. */
+  checkedLocks: readonly string[];
+  needsLiveTargets: boolean;
+}
 
 export type FaultPlan = ReturnType<typeof faultPlan>;
 
-/**
- * Injects each fault once, when its trigger fires.
- *
- * @param checkedLocks the locks that `--check` names.
- */
-export function faultPlan(
-  cluster: Cluster,
-  observer: TransactionObserver,
-  checkedLocks: readonly string[],
-  needsLiveTargets: boolean,
-) {
-  const { ensemble } = cluster;
-  const timers: NodeJS.Timeout[] = [];
-  const schedule: Schedule = (run, afterMs) => void timers.push(setTimeout(run, afterMs).unref());
-  const inject = faultInjector(cluster, schedule);
+/** Injects each fault once, when its trigger fires. */
+export function faultPlan(cluster: Cluster, context: PlanContext) {
+  const { observer, checkedLocks } = context;
+  const { fire, follow, end, expired } = faultRunner(cluster, context);
   const all: FaultStatus[] = [];
-  let waiting: PlannedFault[] = [];
+  const byStatus = new Map<FaultStatus, PlannedFault>();
+  const waiting = new Set<PlannedFault>();
 
   /** More than one means that `the lock` is ambiguous. */
   function locksOf({ lock }: ClientTrigger): readonly string[] {
@@ -40,33 +53,87 @@ export function faultPlan(
     return checkedLocks.length === 1 ? checkedLocks : observer.locks();
   }
 
-  /** @param actors the sessions that are doing right now what a fault waits for. */
-  function trigger(actors: (event: ClientTrigger | undefined) => readonly string[]): void {
-    if (waiting.length === 0) return;
-    const due = waiting.flatMap((planned) => {
+  function trigger(causesOf: (event: ClientTrigger | undefined) => readonly Cause[]): void {
+    if (waiting.size === 0) return;
+    const due = [...waiting].flatMap((planned) => {
       const { who = anybody } = planned.fault.event ?? {};
-      const actor = actors(planned.fault.event).find(
-        (session) => who === anybody || session === observer.sessionOf(who),
+      const cause = causesOf(planned.fault.event).find(
+        ({ session }) => who === anybody || session === observer.sessionOf(who),
       );
-      return actor === undefined ? [] : [{ planned, actor }];
+      return cause ? [{ planned, cause }] : [];
     });
-    const fired = new Set(due.map(({ planned }) => planned));
-    waiting = waiting.filter((planned) => !fired.has(planned));
-    for (const { planned, actor } of due) {
+    for (const { planned } of due) waiting.delete(planned);
+    for (const { planned, cause } of due) {
       const { event, afterMs } = planned.fault;
-      const [lock, ...others] = event ? locksOf(event) : [];
-      if (others.length > 0)
-        planned.status.failed = `there were several locks; name one of ${[lock, ...others].join(', ')}`;
-      else if (afterMs === 0) fire(planned, actor, lock);
-      else schedule(() => fire(planned, actor, lock), afterMs);
+      const locks = event ? locksOf(event) : [];
+      if (locks.length > 1) planned.status.failed = `there were several locks; name one of ${locks.join(', ')}`;
+      else if (afterMs === 0) fire(planned, cause);
+      else planned.timer = setTimeout(() => fire(planned, cause), afterMs).unref();
     }
   }
 
-  function fire({ fault, status }: PlannedFault, actor: string, lock: string | undefined): void {
+  /** Call after each transaction: the first client may have connected, or a client may have got its lock. */
+  function onTransaction(): void {
+    trigger((event) => {
+      if (!event) return observer.sessions().map((session) => ({ session }));
+      return event.path === undefined ? locksOf(event).flatMap((lock) => holdersLike(lock, observer)) : [];
+    });
+  }
+
+  return {
+    all: all as readonly FaultStatus[],
+    /** Whether a fault ended this session. */
+    hasExpired: (session: string): boolean => expired.has(session),
+    onTransaction,
+    /** Call with each request, before the ensemble has it. */
+    onRequest(session: string, request: Request): void {
+      if (announcedName(request) !== undefined) for (const planned of byStatus.values()) follow(planned, session);
+      trigger((event) => (event ? awaitedWrites(event, session, request, observer) : []));
+    },
+    /** @returns the status of each, which changes as it happens or fails. */
+    add(...faults: readonly ServedFault[]): readonly FaultStatus[] {
+      const first = all.length;
+      for (const fault of faults) {
+        const planned: PlannedFault = { id: all.length, fault, status: { fault: fault.text }, sessions: [], ends: [] };
+        all.push(planned.status);
+        byStatus.set(planned.status, planned);
+        waiting.add(planned);
+      }
+      onTransaction();
+      return all.slice(first);
+    },
+    /** Ends these faults, and cancels those of them that are still to come. */
+    heal(statuses: readonly FaultStatus[]): void {
+      const healed = statuses.flatMap((status) => byStatus.get(status) ?? []);
+      // Cancel first: the traffic that a fault has held back may be what another one waits for.
+      for (const planned of healed) {
+        waiting.delete(planned);
+        if (planned.status.atMs === undefined) planned.status.failed ??= 'it was healed before its time came';
+      }
+      healed.forEach(end);
+    },
+    /** Cancels what is still to come, so that no fault counts as having happened after the run. */
+    stop(): void {
+      for (const { timer } of byStatus.values()) clearTimeout(timer);
+      waiting.clear();
+      byStatus.clear();
+    },
+  };
+}
+
+/** Begins and ends faults, and records that. */
+function faultRunner(cluster: Cluster, { observer, journal, nowMs, needsLiveTargets }: PlanContext) {
+  const inject = faultInjector(cluster);
+  const expired = new Set<string>();
+  const record = (type: 'fault' | 'healed', { id, fault, sessions }: PlannedFault) =>
+    journal.add({ type, id, fault: fault.text, session: sessions[0] });
+
+  function fire(planned: PlannedFault, cause: Cause): void {
+    const { fault, status } = planned;
     const isClient = (name: string) => classifyTarget(fault.type, name) === 'client';
     const targets: string[] = [];
     for (const name of fault.targets) {
-      const target = isClient(name) ? sessionOf(name, actor, lock) : name;
+      const target = isClient(name) ? sessionOf(name, cause) : name;
       if (target === undefined) {
         status.failed = explainMissing(name, observer);
         return;
@@ -77,49 +144,49 @@ export function faultPlan(
       }
       targets.push(target);
     }
-    status.atMs = Math.round(ensemble.dateMs());
-    const begin = () => inject({ ...fault, targets }, status);
+    status.atMs = Math.round(nowMs());
+    planned.sessions = targets.filter(isClient);
     // A server may be in the middle of a transaction, unless the trigger was an incoming request.
     const affectsServers = fault.type === 'expire' || !fault.targets.every(isClient);
-    if (affectsServers && fault.event?.path === undefined) queueMicrotask(begin);
-    else begin();
+    if (affectsServers && fault.event?.path === undefined) queueMicrotask(() => begin(planned, targets));
+    else begin(planned, targets);
   }
 
-  function sessionOf(name: string, actor: string, lock: string | undefined): string | undefined {
-    if (name === roles.actor) return actor;
+  function sessionOf(name: string, { session, lock }: Cause): string | undefined {
+    if (name === roles.actor) return session;
     return name === roles.next ? observer.nextInLine(lock!) : observer.sessionOf(name);
   }
 
-  /** Call after each transaction: the first client may have connected, or a client may have got its lock. */
-  function onTransaction(): void {
-    trigger((event) => {
-      if (!event) return observer.sessions();
-      return event.path === undefined ? locksOf(event).flatMap(observer.holdersOf) : [];
-    });
+  function begin(planned: PlannedFault, targets: readonly string[]): void {
+    const { fault, status } = planned;
+    record('fault', planned);
+    try {
+      planned.ends = inject({ ...fault, targets });
+      if (fault.type === 'expire') {
+        status.expired = targets.at(-1)!;
+        for (const session of targets) expired.add(session);
+      }
+      if (fault.forMs !== undefined) planned.timer = setTimeout(() => end(planned), fault.forMs).unref();
+    } catch (error) {
+      delete status.atMs;
+      status.failed = (error as Error).message;
+    }
   }
 
-  return {
-    all: all as readonly FaultStatus[],
-    onTransaction,
-    /** Call with each request, before the ensemble has it. */
-    onRequest(session: string, request: Request): void {
-      trigger((event) => (event && isAwaitedWrite(event, session, request, observer) ? [session] : []));
-    },
-    /** @returns the status of each, which changes as it happens or fails. */
-    add(...faults: readonly ServedFault[]): readonly FaultStatus[] {
-      const added = faults.map((fault): PlannedFault => ({ fault, status: { fault: fault.text } }));
-      const statuses = added.map(({ status }) => status);
-      all.push(...statuses);
-      waiting.push(...added);
-      onTransaction();
-      return statuses;
-    },
-    /** Cancels what is still to come, so that no fault counts as having happened after the run. */
-    stop(): void {
-      waiting = [];
-      timers.forEach(clearTimeout);
-    },
-  };
+  /** A client can't escape from a partition without an end by opening a new session under its name. */
+  function follow({ fault, sessions, ends }: PlannedFault, session: string): void {
+    if (fault.type !== 'partition' || fault.forMs !== undefined || ends.length === 0) return;
+    if (sessions.some((earlier) => observer.nameOf(earlier) === observer.nameOf(session)))
+      ends.push(...inject({ ...fault, targets: [session] }));
+  }
+
+  function end(planned: PlannedFault): void {
+    clearTimeout(planned.timer);
+    if (planned.ends.length > 0) record('healed', planned);
+    for (const endEffect of planned.ends.splice(0)) endEffect();
+  }
+
+  return { fire, follow, end, expired };
 }
 
 function explainMissing(name: string, observer: TransactionObserver): string {
@@ -135,82 +202,22 @@ function isTooLate({ type }: ServedFault, end: 'closed' | 'expired' | undefined)
   return end === 'closed' || (end === 'expired' && type === 'expire');
 }
 
-function isAwaitedWrite(
+function awaitedWrites(
   { path, lock }: ClientTrigger,
   session: string,
   request: Request,
   observer: TransactionObserver,
-): boolean {
-  if (path === undefined) return false;
-  // Queueing for a lock below the path doesn't count as writing there.
-  const writes = pathsWrittenBy(request).some(
-    (written) => isAtOrBelow(written, path) && (lock === undefined || !isAtOrBelow(written, lock)),
-  );
-  return writes && (lock === undefined || observer.holdersOf(lock).includes(session));
+): Cause[] {
+  if (path === undefined) return [];
+  return writesIn(request).flatMap((write): Cause[] => {
+    const match = matchPath(path, write.path);
+    // Queueing for a lock below the path doesn't count as writing there.
+    if (!match || (lock !== undefined && isAtOrBelow(write.path, lock))) return [];
+    if (lock === undefined) return [{ session }];
+    return holdersLike(fillPattern(lock, match.items), observer).filter((holder) => holder.session === session);
+  });
 }
 
-/** For a sequential znode, this is the path before the server appends its number. */
-function pathsWrittenBy(request: Request): string[] {
-  const writeOps = ['create', 'create2', 'createTTL', 'setData', 'delete'];
-  const parts = request.op === 'multi' ? request.ops : [request];
-  return parts.flatMap((part) => ('path' in part && writeOps.includes(part.op) ? [part.path] : []));
-}
-
-/** @returns a function that injects a fault whose clients are given by their sessions, and ends it on time. */
-function faultInjector(cluster: Cluster, schedule: Schedule): (fault: ServedFault, status: FaultStatus) => void {
-  const { ensemble } = cluster;
-  /** Faults of one type can overlap on a target, which recovers when the last one ends. */
-  const active = new Map<string, number>();
-
-  function begin(fault: Fault): void {
-    const effect = effectOf(fault, cluster);
-    effect.begin();
-    if (fault.toMs === undefined || !effect.end) return;
-    const key = `${fault.type} ${partiesOf(fault)[0]}`;
-    active.set(key, (active.get(key) ?? 0) + 1);
-    schedule(() => {
-      active.set(key, active.get(key)! - 1);
-      if (active.get(key) === 0) effect.end!();
-    }, fault.toMs);
-  }
-
-  return (served, status) => {
-    const leads = (server: string) => Number(ensemble.isUp(server) && ensemble.status(server).mode === 'leader');
-    const leaderLast = ensemble.servers.toSorted((a, b) => leads(a) - leads(b));
-    try {
-      for (const fault of expandFault(served, 0, leaderLast)) {
-        begin(fault);
-        if (fault.type === 'expire') status.expired = fault.process;
-      }
-    } catch (error) {
-      delete status.atMs;
-      status.failed = (error as Error).message;
-    }
-  };
-}
-
-/** The catalogue lists `serve` only for faults that are made of these. */
-function effectOf(fault: Fault, { ensemble, network }: Cluster): { begin(): void; end?(): void } {
-  const [target] = partiesOf(fault);
-  switch (fault.type) {
-    case 'pause':
-      return { begin: () => ensemble.pause(target), end: () => ensemble.resume(target) };
-    case 'kill':
-      return { begin: () => ensemble.kill(target), end: () => ensemble.start(target) };
-    case 'partition':
-      return { begin: () => network.hold(target), end: () => network.release(target) };
-    case 'expire':
-      return { begin: () => ensemble.expire(target) };
-    case 'disconnect':
-      return {
-        begin() {
-          if (fault.toMs !== undefined) network.refuse(target);
-          network.disconnect(target);
-        },
-        end: () => network.admit(target),
-      };
-    default:
-      if (fault.type === 'cut' && !isServer(target)) return { begin: () => network.loseReply(target) };
-      throw new Error(`serve has no effect for "${fault.type}"`);
-  }
+function holdersLike(pattern: string, observer: TransactionObserver): Cause[] {
+  return observer.locksLike(pattern).flatMap((lock) => observer.holdersOf(lock).map((session) => ({ session, lock })));
 }

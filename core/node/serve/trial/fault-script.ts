@@ -6,6 +6,7 @@ import { tokenize, type Token } from '../../../language/parse/tokens.ts';
 import { canInject, classifyTarget, describeRefusal, faultKinds, isServer } from '../../../scenario/faults.ts';
 import { plainSpaces } from '../../../text/decode.ts';
 import { UsageError } from '../../wire/usage-error.ts';
+import { checkPattern } from './path-pattern.ts';
 
 /** A line of a script. Its targets are servers, names of clients, or `roles`. */
 export interface ServedFault extends FaultSentence {
@@ -24,6 +25,8 @@ export interface ClientTrigger {
   lock?: string;
   path?: string;
 }
+
+type Adapt = (fault: ServedFault) => ServedFault;
 
 /** The first client that does it. */
 export const anybody = 'somebody';
@@ -45,9 +48,10 @@ const longestDays = 24;
  * Parses one fault per line; a line that begins with `#` is a comment.
  *
  * @param name of the file, for errors.
+ * @param adapt changes a fault, or refuses it with a `RangeError`, before its targets are checked.
  * @throws {UsageError} with file and line.
  */
-export function readScript(text: string, name: string, servers: readonly string[]): ServedFault[] {
+export function readScript(text: string, name: string, servers: readonly string[], adapt?: Adapt): ServedFault[] {
   const lines = plainSpaces(text)
     .split('\n')
     .map((line, index) => ({ line: line.trim(), number: index + 1 }))
@@ -56,7 +60,7 @@ export function readScript(text: string, name: string, servers: readonly string[
   return lines.map(({ line, number }) => {
     try {
       if (line.length > longestLine) throw new RangeError(`a fault has at most ${longestLine} characters`);
-      return { ...readFault(line.replace(/\s+/g, ' '), servers), text: line };
+      return { ...readFault(line.replace(/\s+/g, ' '), servers, adapt), text: line };
     } catch (error) {
       throw error instanceof RangeError ? new UsageError(`${name}:${number}: ${shortened(error.message)}`) : error;
     }
@@ -76,9 +80,9 @@ const examples = 'expire ana, pause ana for 6 s, cut ana, lose a reply to ana, k
  *
  * @throws {RangeError} with a one-line message.
  */
-export function readFault(text: string, servers: readonly string[]): ServedFault {
+export function readFault(text: string, servers: readonly string[], adapt: Adapt = (fault) => fault): ServedFault {
   const [, when = '0 s', what = ''] = /^(?:(.*?):\s+)?(.*)$/.exec(text) ?? [];
-  const sentence = parseWithAnyName(what);
+  const sentence = parseWithAnyName(what) ?? parseEndless(what);
   if (!sentence) {
     const [, duration] = / for (.+)$/.exec(what) ?? [];
     if (duration !== undefined) parseTime(duration);
@@ -86,11 +90,17 @@ export function readFault(text: string, servers: readonly string[]): ServedFault
   }
   // We can't freeze somebody else's process, so `pause` has always meant a partition for a client.
   const isClientPause = sentence.type === 'pause' && !sentence.targets.some(isServer);
-  const fault: ServedFault = { text, ...sentence, ...(isClientPause && { type: 'partition' }), ...parseTrigger(when) };
+  const fault = adapt({ text, ...sentence, ...(isClientPause && { type: 'partition' }), ...parseTrigger(when) });
   if (Math.max(fault.afterMs, fault.forMs ?? 0) > longestDays * 86_400_000)
     throw new RangeError(`"${text}" takes too long; a time is at most ${longestDays} days`);
   for (const target of fault.targets) checkTarget(fault, target, what, servers);
   return fault;
+}
+
+/** Unlike a text, a test can end a pause or a partition itself, so it needn't give a duration. */
+function parseEndless(text: string): FaultSentence | undefined {
+  const { type, targets = [] } = parseWithAnyName(`${text} for 1 s`) ?? {};
+  return type === 'pause' || type === 'partition' ? { type, targets } : undefined;
 }
 
 function checkTarget({ type, event }: ServedFault, target: string, what: string, servers: readonly string[]): void {
@@ -132,6 +142,7 @@ function parseTrigger(text: string): Pick<ServedFault, 'afterMs' | 'event'> {
   const event = matchAny(triggerForms, tokens);
   if (!event)
     throw new RangeError(`serve can't wait for "${who} ${action}"; try ${who} holds /lock, or ${who} writes /report`);
+  for (const path of [event.path, event.lock]) checkPattern(path ?? '');
   return { afterMs: after === undefined ? 0 : parseTime(after), event: { who, ...event } };
 }
 

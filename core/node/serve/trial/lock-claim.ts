@@ -2,11 +2,16 @@ import type { Finding } from '../../../check/verdict.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
-import { type TransactionObserver, isAtOrBelow, partsOf } from './transaction-observer.ts';
+import type { Journal } from './journal.ts';
+import { checkPattern, fillPattern, isAtOrBelow, matchPath, starsIn } from './path-pattern.ts';
+import { type TransactionObserver, type ChangeTxn, partsOf, znodeChangesIn } from './transaction-observer.ts';
 
 /** A write without the lock. */
 export interface Violation {
   atMs: number;
+  zxid: number;
+  path: string;
+  lock: string;
   session: string;
   /** The session that held the lock. With `isOver`, the later holder whose write was overwritten. */
   holder: string;
@@ -20,6 +25,11 @@ export function readClaim(claim: string): { path: string; lock: string } {
   const [, path, lock] = /^(\/\S*) under (\/\S+)$/.exec(claim.trim()) ?? [];
   if (path === undefined || lock === undefined)
     throw new RangeError(`"${claim}" is not a claim; try "/report under /lock"`);
+  [path, lock].forEach(checkPattern);
+  if (starsIn(lock) > starsIn(path))
+    throw new RangeError(
+      `"${claim}" doesn't say which lock a write needs; each * of the lock repeats one of the path, as in "/orders/* under /locks/*"`,
+    );
   return { path, lock };
 }
 
@@ -30,80 +40,115 @@ export function readClaim(claim: string): { path: string; lock: string } {
  *
  * @throws {RangeError} if the text is not a claim.
  */
-export function lockClaim(claim: string, observer: TransactionObserver) {
+export function lockClaim(claim: string, observer: TransactionObserver, journal: Journal) {
   const { path, lock } = readClaim(claim);
-  const turns = lockTurns(lock, observer);
   const violations: Violation[] = [];
-  /** For each path, the last holder that wrote it, and that holder's turn. */
-  const written = new Map<string, { holder: string; turn: number }>();
-  let allowed = 0;
-  const unused = new Set([lock, path]);
+  /** One for each lock that fits the pattern. */
+  const guards = new Map<string, LockGuard>();
 
-  // Queueing for a lock below the path doesn't count as writing there.
-  const isGuarded = (change: Change) => isAtOrBelow(change.path, path) && !isAtOrBelow(change.path, lock);
+  /** @returns the locks that a transaction may pass on, or needs. */
+  function locksIn(txn: Txn): string[] {
+    if (starsIn(lock) === 0) return [lock];
+    if (txn.type === 'createSession') return [...guards.keys()];
+    const paths = txn.type === 'closeSession' ? txn.paths : znodeChangesIn(txn).map((change) => change.path);
+    // Clients of kazoo's semaphore queue beside it.
+    return paths.flatMap((at) => lockNeededFor(at) ?? matchPath(lock, at.replace('-__lock__/', '/'))?.root ?? []);
+  }
 
-  /** @returns the later holder whose write a change without the lock overwrites, if any. */
-  function overwrittenBy(session: string, { type, path: at }: Change) {
-    const last = written.get(at);
-    if (type !== 'setData' || !last || (turns.turnOf(session) ?? Infinity) >= last.turn) return undefined;
-    return { holder: last.holder, isOver: true };
+  function lockNeededFor(written: string): string | undefined {
+    const match = matchPath(path, written);
+    // Queueing for a lock below the path doesn't count as writing there.
+    return match && !isAtOrBelow(written, lock) ? fillPattern(lock, match.items) : undefined;
+  }
+
+  function unusedPath(): string | undefined {
+    const all = [...guards].map(([name, { use }]) => ({ name, ...use }));
+    if (!all.some(({ isHeld }) => isHeld)) return lock;
+    const written = all.filter(({ isWritten }) => isWritten);
+    return written.some(({ isHeld }) => isHeld) ? undefined : (written[0]?.name ?? path);
   }
 
   return {
     lock,
     path,
     violations,
+    lockNeededFor,
     statement: `nobody writes ${path} while another client holds ${lock}, or over what a later holder wrote`,
     /** Call it with each transaction, after the observer has seen it. */
     onTransaction(proposal: Proposal): void {
+      for (const name of new Set(locksIn(proposal.txn))) {
+        if (!guards.has(name)) guards.set(name, lockGuard(name, observer, journal, violations));
+        const changes = znodeChangesIn(proposal.txn).filter((change) => lockNeededFor(change.path) === name);
+        guards.get(name)!.onTransaction(proposal, changes);
+      }
+    },
+    finding(): Finding & { unused?: string } {
+      const [first] = violations;
+      if (first) {
+        const count = violations.length === 1 ? 'one write' : `${violations.length} writes, the first`;
+        const item = starsIn(path) === 0 ? '' : ` to ${matchPath(path, first.path)!.root} without ${first.lock},`;
+        return { verdict: 'broken', why: `${count}${item} by ${guards.get(first.lock)!.describe(first)}` };
+      }
+      if ([...guards.values()].some(({ use }) => use.isWrittenByHolder)) return { verdict: 'holds' };
+      const unused = unusedPath();
+      return { verdict: 'unknown', why: `no holder of ${lock} wrote ${path}`, ...(unused !== undefined && { unused }) };
+    },
+  };
+}
+
+type LockGuard = ReturnType<typeof lockGuard>;
+
+/** Judges the writes that need one lock, and adds to `violations`. */
+function lockGuard(lock: string, observer: TransactionObserver, journal: Journal, violations: Violation[]) {
+  const turns = lockTurns(lock, observer, journal);
+  /** For each path, the last holder that wrote it, and that holder's turn. */
+  const written = new Map<string, { holder: string; turn: number }>();
+  const use = { isHeld: false, isWritten: false, isWrittenByHolder: false };
+
+  /** @returns the later holder whose write a change without the lock overwrites, if any. */
+  function overwrittenBy(session: string, { type, path: at }: ChangeTxn) {
+    const last = written.get(at);
+    if (type !== 'setData' || !last || (turns.turnOf(session) ?? Infinity) >= last.turn) return undefined;
+    return { holder: last.holder, isOver: true, path: at };
+  }
+
+  return {
+    use,
+    /** @param changes those of the transaction that need this lock. */
+    onTransaction(proposal: Proposal, changes: readonly ChangeTxn[]): void {
       const { txn, namesVersions } = proposal;
-      const { session, timeMs: atMs } = proposal.header;
+      const { session, zxid, timeMs: atMs } = proposal.header;
       const before = turns.holders();
       turns.onTransaction(proposal);
-      const changes = changesIn(txn).filter(isGuarded);
-      if (turns.holders().length > 0) unused.delete(lock);
+      if (turns.holders().length > 0) use.isHeld = true;
       if (changes.length === 0) return;
-      unused.delete(path);
+      use.isWritten = true;
       // One transaction may write and release, or acquire and write.
       const own = [...before, ...turns.holders()].find((ephemeral) => ephemeral.session === session);
       const holder = own ?? before.find((ephemeral) => checksIn(txn).includes(ephemeral.path));
       if (holder) {
-        allowed++;
+        use.isWrittenByHolder = true;
         const turn = turns.turnOf(holder.session)!;
         for (const change of changes) written.set(change.path, { holder: holder.session, turn });
       } else if (!namesVersions) {
         const [other] = before;
         const wrong = other
-          ? { holder: other.session, isOver: false }
+          ? { holder: other.session, isOver: false, path: changes[0]!.path }
           : changes.map((change) => overwrittenBy(session, change)).find((found) => found);
-        if (wrong) violations.push({ atMs, session, ...wrong });
+        if (wrong) violations.push({ atMs, zxid, session, lock, ...wrong });
       }
       for (const { type, path: at } of changes) if (type === 'delete') written.delete(at);
     },
-    finding(): Finding & { unused?: string } {
-      const [first] = violations;
-      if (!first && allowed === 0)
-        return {
-          verdict: 'unknown',
-          why: `no holder of ${lock} wrote ${path}`,
-          ...(unused.size > 0 && { unused: [...unused][0]! }),
-        };
-      if (!first) return { verdict: 'holds' };
-      const count = violations.length === 1 ? 'one write' : `${violations.length} writes, the first`;
-      const [who, holder] = [observer.nameOf(first.session), observer.nameOf(first.holder)];
+    /** @returns who wrote, and why that was wrong. */
+    describe({ session, holder: holding, isOver }: Violation): string {
+      const [who, holder] = [observer.nameOf(session), observer.nameOf(holding)];
       const during = who === holder ? 'while another session of that name held it' : `while ${holder} held it`;
-      const how = first.isOver ? `over that of ${holder}, who had held it later` : during;
-      const earlier = turns.likelyNameOf(first.session);
+      const how = isOver ? `over that of ${holder}, who had held it later` : during;
+      const earlier = turns.likelyNameOf(session);
       const guess = earlier === undefined ? '' : ` (probably ${earlier}, on a new session)`;
-      return { verdict: 'broken', why: `${count} by ${who}${guess} ${how}` };
+      return `${who}${guess} ${how}`;
     },
   };
-}
-
-type Change = Extract<Txn, { type: 'create' | 'delete' | 'setData' }>;
-
-function changesIn(txn: Txn): Change[] {
-  return partsOf(txn).filter((part): part is Change => ['create', 'delete', 'setData'].includes(part.type));
 }
 
 /** @returns the znodes that must exist for the transaction to succeed. */
@@ -111,7 +156,7 @@ function checksIn(txn: Txn): string[] {
   return partsOf(txn).flatMap((part) => (part.type === 'check' ? [part.path] : []));
 }
 
-function lockTurns(lock: string, observer: TransactionObserver) {
+function lockTurns(lock: string, observer: TransactionObserver, journal: Journal) {
   const turns = new Map<string, number>();
   /** Sessions that were opened after a holder's session expired, with that holder's turn. */
   const reconnected = new Map<string, number>();
@@ -129,8 +174,11 @@ function lockTurns(lock: string, observer: TransactionObserver) {
       if (!['create', 'delete', 'closeSession', 'multi'].includes(txn.type)) return;
       const before = holders;
       holders = observer.holdingsOf(lock);
-      for (const { path, session: holder } of holders)
-        if (!before.some((ephemeral) => ephemeral.path === path)) turns.set(holder, ++turn);
+      for (const { path, session: holder } of holders) {
+        if (before.some((ephemeral) => ephemeral.path === path)) continue;
+        turns.set(holder, ++turn);
+        journal.add({ type: 'acquired', session: holder, path: lock });
+      }
       const hasExpired = txn.type === 'closeSession' && !asker;
       if (!hasExpired || !before.some((ephemeral) => ephemeral.session === session)) return;
       lostTurn = turns.get(session);

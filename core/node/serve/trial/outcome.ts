@@ -25,8 +25,14 @@ export interface TrialDetails {
   /** One for each check. */
   claims: readonly ClaimStatus[];
   faults: readonly FaultStatus[];
-  /** One for each session, in the order in which they were opened. A fault can use any of the three fields. */
-  clients: readonly { client: string; name?: string; session: string }[];
+  /** One for each session, in the order in which they were opened. A fault can use `client`, `name` or `session`. */
+  clients: readonly {
+    client: string;
+    name?: string;
+    session: string;
+    /** Says so if the session expired after less time than its client had asked for. */
+    note?: string;
+  }[];
 }
 
 /** What `fault` resolves to. */

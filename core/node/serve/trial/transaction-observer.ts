@@ -1,39 +1,39 @@
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
 import { EphemeralTracker } from '../../../incident/ephemeral-tracker.ts';
-import { incidentsIn } from '../../../incident/incident.ts';
+import { incidentsIn, type Incident } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { LoggedChange } from '../../../zk/disk/transaction.ts';
 import { fromBase64 } from '../../../zk/base64.ts';
-import type { Request } from '../../../zk/messages.ts';
-import { announcedName, maxNameLength } from '../../wire/client-name.ts';
+import type { MultiOp, Request } from '../../../zk/messages.ts';
+import { announcedName } from '../../wire/client-name.ts';
+import { parentOf } from '../../../zk/paths.ts';
+import type { SessionTimeouts } from '../client-network.ts';
+import { clientRoster } from './client-roster.ts';
+import type { Journal } from './journal.ts';
+import { fitsPattern, starsIn } from './path-pattern.ts';
 
 /** Learns from an ensemble's transactions who its clients are, and which of them holds which lock. */
 export type TransactionObserver = ReturnType<typeof transactionObserver>;
 
-export function transactionObserver() {
+export function transactionObserver(journal: Journal) {
   const log = new EphemeralTracker({ path: () => true, data: true, most: 1000 });
-  /** In the order in which they were opened. */
-  const sessions: string[] = [];
-  const names = new Map<string, string>();
-  const ends = new Map<string, 'closed' | 'expired'>();
-  const known = new Set<string>();
-  /** Sessions that have said their name, so it needn't be guessed from their data. */
-  const announced = new Set<string>();
-
-  /** A client that has lost its session may write its name on a new one without queueing for the lock again. */
-  function learnName(session: string, data: string | null, isEphemeral: boolean): void {
-    if (announced.has(session) || data === null || data.length > 2 * maxNameLength) return;
-    const text = Buffer.from(data, 'base64').toString();
-    if (text === '' || text.length > maxNameLength || !(isEphemeral || known.has(text))) return;
-    known.add(text);
-    // The latest comes last.
-    names.delete(session);
-    names.set(session, text);
-  }
+  const roster = clientRoster();
+  const timeouts = new Map<string, SessionTimeouts>();
 
   const incidents = () => incidentsIn(log.queues());
-  const incidentAt = (lock: string) => incidents().find(({ path }) => path === lock);
+
+  function incidentAt(lock: string): Incident | undefined {
+    // A lock of one znode is in its parent's queue, and a semaphore has several queues.
+    const parent = parentOf(lock);
+    const near = log.queues().filter(({ path }) => path === parent || path.startsWith(lock));
+    return incidentsIn(near).find(({ path }) => path === lock);
+  }
+
+  function end(session: string, how: 'closed' | 'expired'): void {
+    roster.end(session, how);
+    journal.add({ type: how, session });
+  }
 
   /** The znodes of a lock's holders. */
   function holdingsOf(lock: string): Ephemeral[] {
@@ -42,40 +42,55 @@ export function transactionObserver() {
   }
 
   return {
+    ...roster,
     onRequest(session: string, request: Request): void {
       const name = announcedName(request);
-      if (name === undefined) return;
-      announced.add(session);
-      names.set(session, name);
+      if (name !== undefined) roster.announce(session, name);
+    },
+    /** A real ensemble's transactions can't be seen, so its clients' requests stand in for them. */
+    onUpstreamRequest(session: string, request: Request): void {
+      if (request.op === 'closeSession') end(session, 'closed');
+      for (const write of writesIn(request)) {
+        const isEphemeral = 'mode' in write && (write.mode === 'ephemeral' || write.mode === 'ephemeralSequential');
+        if ('data' in write) roster.learnName(session, write.data, isEphemeral);
+        journal.add({ type: 'asked', session, path: write.path });
+      }
+    },
+    onHandshake(session: string, granted: SessionTimeouts): void {
+      if (granted.grantedMs > 0) {
+        roster.open(session);
+        // A client that reconnects may ask only for what it was granted.
+        if (!timeouts.has(session)) timeouts.set(session, granted);
+        journal.add({ type: 'connected', session });
+      } else if (timeouts.has(session)) {
+        roster.end(session, roster.endOf(session) ?? 'expired');
+        journal.add({ type: 'refused', session });
+      }
+    },
+    onDisconnected(session: string): void {
+      if (roster.endOf(session) === undefined) journal.add({ type: 'disconnected', session });
     },
     add({ header: { zxid, timeMs: atMs, session }, txn, asker }: Proposal): void {
-      if (txn.type === 'createSession') sessions.push(session);
-      if (txn.type === 'closeSession') ends.set(session, asker ? 'closed' : 'expired');
-      for (const part of partsOf(txn))
-        if (part.type === 'create') learnName(session, part.data, part.kind === 'ephemeral');
-        else if (part.type === 'setData') learnName(session, part.data, false);
+      if (txn.type === 'createSession') roster.open(session);
+      if (txn.type === 'closeSession') end(session, asker ? 'closed' : 'expired');
+      for (const change of znodeChangesIn(txn)) {
+        const { type, path } = change;
+        if (type !== 'delete') roster.learnName(session, change.data, type === 'create' && change.kind === 'ephemeral');
+        if (asker) journal.add({ type, session, path, zxid });
+      }
       log.add({ zxid, atMs, session, byServer: !asker, changes: changesIn(txn) });
     },
-    /**
-     * Looks up a client by its session, by `client-2` for the second that connected, or by its name: what it announces, or
-     * writes into its ephemerals, as kazoo's locks do. If several have that name, the latest wins.
-     */
-    sessionOf(who: string): string | undefined {
-      const [, count] = /^client-(\d+)$/.exec(who) ?? [];
-      if (count !== undefined) return sessions[Number(count) - 1];
-      return sessions.includes(who) ? who : [...names].findLast(([, name]) => name === who)?.[0];
-    },
-    nameOf: (session: string) => names.get(session) ?? `client-${sessions.indexOf(session) + 1}`,
-    /** Undefined while the session lives. */
-    endOf: (session: string) => ends.get(session),
-    isNamed: (session: string) => names.has(session),
-    sessions: (): readonly string[] => sessions,
+    timeoutsOf: (session: string) => timeouts.get(session),
     /** The session that has waited longest for a lock. */
     nextInLine: (lock: string) =>
       incidentAt(lock)?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)
         ?.session,
     /** The paths of the locks and elections that have been used so far. */
     locks: () => incidents().flatMap(({ purpose, path }) => (purpose === 'list' ? [] : [path])),
+    locksLike: (pattern: string): string[] =>
+      starsIn(pattern) === 0
+        ? [pattern]
+        : incidents().flatMap(({ path }) => (fitsPattern(path, pattern) ? [path] : [])),
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
     queues: () => log.queues(),
@@ -107,6 +122,16 @@ function changesIn(txn: Txn): readonly LoggedChange[] {
   }
 }
 
-export function isAtOrBelow(path: string, root: string): boolean {
-  return path === root || path.startsWith(root === '/' ? root : `${root}/`);
+export type ChangeTxn = Extract<Txn, { type: 'create' | 'delete' | 'setData' }>;
+
+export function znodeChangesIn(txn: Txn): ChangeTxn[] {
+  return partsOf(txn).filter((part): part is ChangeTxn => ['create', 'delete', 'setData'].includes(part.type));
+}
+
+/** A sequential znode's path is the one before the server appends its number. */
+export function writesIn(request: Request): MultiOp[] {
+  const writeOps = ['create', 'create2', 'createTTL', 'setData', 'delete'];
+  const parts: Request[] = request.op === 'multi' ? request.ops : [request];
+  // On the wire, a path can be null.
+  return parts.filter((part): part is MultiOp => writeOps.includes(part.op) && 'path' in part && Boolean(part.path));
 }

@@ -3,37 +3,93 @@ import type { Aftermath } from '../../../incident/aftermath.ts';
 import { capitalizeName, type NameOf } from '../../../incident/names.ts';
 import { incidentHeadline } from '../../../incident/headline.ts';
 import type { Headline } from '../../../incident/wording.ts';
-import { drawIncident } from '../../../incident/drawing.ts';
+import { drawIncident, laneHeight } from '../../../incident/drawing.ts';
 import type { NamedIncident } from '../../../incident/explain.ts';
 import { incidentSvg } from '../../../incident/picture.ts';
 import type { ServerHistory } from '../../../incident/read-history.ts';
 import { counted } from '../../../text/count.ts';
+import { emptyLane, type Figure, type Lane, type Span } from '../../../frame/figure/figure.ts';
+import type { Cluster } from '../serve.ts';
+import { fitsPattern } from './path-pattern.ts';
+import { trialStory, type TrialStory } from './trial-story.ts';
 import type { Trial } from './trial.ts';
 
 /** @returns an SVG with the headline in it; undefined if no lock was used. */
-export function trialSvg(trial: Trial): string | undefined {
+export function trialSvg(trial: Trial<Cluster>): string | undefined {
   const found = trialIncident(trial);
   if (!found) return undefined;
-  const { figure, title, height } = drawIncident(found.named, found.history);
-  return incidentSvg(figure, { title, lead: found.named.headline.text, height });
+  const story = trialStory(trial);
+  const [harm] = story.harmful;
+  const fault = story.events.findLast(({ type, atMs }) => type === 'fault' && atMs <= (harm?.atMs ?? Infinity));
+  const instants = [fault, story.overwritten, harm].flatMap((event) => event?.atMs ?? []);
+  const { figure, title, height } = drawIncident(found.named, found.history, instants);
+  const lanes = [...faultLanes(story, figure), ...figure.lanes, ...dataLanes(story, figure, found.named.nameOf)];
+  const added = laneHeight * (lanes.length - figure.lanes.length);
+  return incidentSvg({ ...figure, lanes }, { title, lead: found.named.headline.text, height: height + added });
+}
+
+const mostFaults = 3;
+
+function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Figure): Lane[] {
+  const faults = events.flatMap((event) => ('fault' in event ? { ...event, atMs: event.atMs - startedAtMs } : []));
+  const begun = faults.filter(({ type, atMs }) => type === 'fault' && atMs >= 0 && atMs <= endMs);
+  return begun.slice(-mostFaults).map(({ id, fault, atMs }) => {
+    const end = faults.find((other) => other.id === id && other.type === 'healed');
+    return {
+      ...emptyLane,
+      id: `fault-${id}`,
+      name: 'Fault',
+      spans: end ? [{ fromMs: atMs, toMs: Math.min(end.atMs, endMs), look: 'hatched', tone: 'waits', says: '' }] : [],
+      marks: [{ atMs, look: 'cross', tone: 'waits' }],
+      notes: [{ atMs, text: fault, short: fault.split(': ').at(-1)! }],
+    };
+  });
+}
+
+/** Shows the first write without the lock, and the one that it replaced. */
+function dataLanes({ harmful: [harm], overwritten }: TrialStory, { startedAtMs = 0 }: Figure, nameOf: NameOf): Lane[] {
+  if (!harm) return [];
+  const atMs = harm.atMs - startedAtMs;
+  const lost = overwritten && `${nameOf(overwritten.session)}’s write`;
+  const spans: Span[] = lost
+    ? [{ fromMs: overwritten.atMs - startedAtMs, toMs: atMs, look: 'ground', tone: 'holds', label: lost, says: lost }]
+    : [];
+  const text = `${nameOf(harm.session)} ${lost ? `overwrites ${lost}` : 'writes without the lock'}`;
+  return [
+    {
+      ...emptyLane,
+      id: 'data',
+      name: 'The data',
+      spans,
+      marks: [{ atMs, look: 'dot', tone: 'harm' }],
+      notes: [{ atMs, text }],
+    },
+  ];
 }
 
 /** @returns the lock that a claim is about, or else the one with the worst incident; undefined if there was none. */
-export function trialIncident(trial: Trial): { named: NamedIncident; history: ServerHistory } | undefined {
-  const { observer, claims, plan, ensemble } = trial;
-  const expired = new Set(plan.all.flatMap((status) => status.expired ?? []));
+export function trialIncident(trial: Trial<Cluster>): { named: NamedIncident; history: ServerHistory } | undefined {
+  const { observer, claims, plan, nowMs } = trial;
   // A client whose session a fault ended was not silent before, so there is no countdown to draw.
   const queues = observer.queues().map((queue) => ({
     ...queue,
     ephemerals: queue.ephemerals.map((ephemeral) =>
-      expired.has(ephemeral.session) ? { ...ephemeral, timeoutMs: undefined } : ephemeral,
+      plan.hasExpired(ephemeral.session) ? { ...ephemeral, timeoutMs: undefined } : ephemeral,
     ),
   }));
-  const checked = claims.find(({ violations }) => violations.length > 0) ?? claims[0];
-  const incident = incidentsIn(queues).find(({ path }) => checked === undefined || path === checked.lock);
-  if (!incident) return undefined;
+  const [violation] = claims.flatMap(({ violations }) => violations);
+  const checked = violation ?? claims[0];
+  const found = incidentsIn(queues).find(({ path }) => checked === undefined || fitsPattern(path, checked.lock));
+  if (!found) return undefined;
+  const cause =
+    violation &&
+    found.losses.findLast(
+      ({ lost }) =>
+        lost.toMs <= violation.atMs && observer.nameOf(lost.ephemeral.session) === observer.nameOf(violation.session),
+    );
+  const incident = cause?.successor ? { ...found, ...cause } : found;
   const aftermath = lateWritesIn(incident, trial);
-  const isForced = incident.lost !== undefined && expired.has(incident.lost.ephemeral.session);
+  const isForced = incident.lost !== undefined && plan.hasExpired(incident.lost.ephemeral.session);
   const { nameOf } = observer;
   const headline = isForced
     ? forcedExpiry(incident, nameOf, aftermath)
@@ -41,7 +97,7 @@ export function trialIncident(trial: Trial): { named: NamedIncident; history: Se
   const notes = plan.all.flatMap(({ fault, atMs }) =>
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );
-  const history = { queues, fromMs: 0, toMs: ensemble.dateMs(), transactions: 0, gaps: [], notes };
+  const history = { queues, fromMs: 0, toMs: nowMs(), transactions: 0, gaps: [], notes };
   return { named: { incident, nameOf, headline, aftermath }, history };
 }
 
@@ -55,14 +111,14 @@ function forcedExpiry({ path, lost, successor }: Incident, nameOf: NameOf, after
 }
 
 /** A client that writes after the lock has passed to another still believes that it holds it. */
-function lateWritesIn({ path, lost }: Incident, { observer, claims }: Trial): Aftermath | undefined {
+function lateWritesIn({ path, lost }: Incident, { observer, claims }: Trial<Cluster>): Aftermath | undefined {
   if (!lost) return undefined;
   const { session } = lost.ephemeral;
   // The same client, though on a new session.
   const name = observer.nameOf(session);
   const writes = claims
-    .filter(({ lock }) => lock === path)
     .flatMap(({ violations }) => violations)
+    .filter(({ lock }) => lock === path)
     .filter((violation) => violation.atMs >= lost.toMs && observer.nameOf(violation.session) === name)
     .map(({ atMs }) => atMs);
   return writes.length === 0 ? undefined : { name, session, writes, believesUntilMs: writes.at(-1)!, clock: 'leader' };

@@ -1,17 +1,22 @@
 import { setImmediate } from 'node:timers/promises';
-import { type ServeObserver, serve, type ServeSettings, type Serving } from '../serve.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import { type Cluster, type ServeObserver, serve, type ServeSettings, type Serving } from '../serve.ts';
 import { faultPlan, type FaultPlan } from './fault-plan.ts';
+import { openJournal, type Journal } from './journal.ts';
 import { lockClaim, type LockClaim } from './lock-claim.ts';
 import { shortened, type ServedFault } from './fault-script.ts';
 import type { FaultStatus, TrialDetails } from './outcome.ts';
 import { transactionObserver, type TransactionObserver } from './transaction-observer.ts';
 
-/** A simulated ensemble that injects planned faults while a user's tests run against it. */
-export interface Trial extends Serving {
+/** An ensemble, simulated by default, that gets planned faults while a user's tests run against it. */
+export type Trial<Servers extends Cluster = Serving> = Servers & {
   plan: FaultPlan;
   claims: readonly LockClaim[];
   observer: TransactionObserver;
-}
+  journal: Journal;
+  /** In milliseconds since 1970. */
+  nowMs: () => number;
+};
 
 /** A free port, and sessions of 0.4 to 4 s whatever clients ask for, so that they expire quickly. */
 export const testSettings: ServeSettings = {
@@ -31,19 +36,32 @@ interface TrialOptions extends Pick<ServeObserver, 'applied'> {
 }
 
 /** @throws {RangeError} for an invalid claim, and whatever `serve` throws. */
-export async function startTrial(
-  settings: ServeSettings,
+export function startTrial(settings: ServeSettings, options: TrialOptions): Promise<Trial> {
+  return startTrialOn((observer) => serve(settings, observer), options);
+}
+
+export async function startTrialOn<Servers extends Cluster>(
+  start: (observer: ServeObserver) => Promise<Servers>,
   { faults = [], claims: texts = [], needsLiveTargets = false, applied }: TrialOptions,
-): Promise<Trial> {
-  const observer = transactionObserver();
-  const claims = texts.map((text) => lockClaim(text, observer));
+): Promise<Trial<Servers>> {
   // A client may connect before the last server listens, when there is no plan yet.
   let listener: FaultPlan | undefined = undefined;
-  const serving = await serve(settings, {
+  let serving: Servers | undefined = undefined;
+  const nowMs = (): number => serving?.ensemble?.dateMs() ?? Date.now();
+  const journal = openJournal(nowMs, (): boolean => claims.some(({ violations }) => violations.length > 0));
+  const observer = transactionObserver(journal);
+  const claims = texts.map((text) => lockClaim(text, observer, journal));
+  serving = await start({
     onRequest(session, request) {
       observer.onRequest(session, request);
+      if (serving && !serving.ensemble) observer.onUpstreamRequest(session, request);
       listener?.onRequest(session, request);
     },
+    onHandshake(session, timeouts) {
+      observer.onHandshake(session, timeouts);
+      listener?.onTransaction();
+    },
+    onDisconnected: observer.onDisconnected,
     applied(proposal) {
       observer.add(proposal);
       for (const claim of claims) claim.onTransaction(proposal);
@@ -51,18 +69,19 @@ export async function startTrial(
       applied?.(proposal);
     },
   });
-  const plan = faultPlan(serving, observer, [...new Set(claims.map(({ lock }) => lock))], needsLiveTargets);
+  const checkedLocks = [...new Set(claims.map(({ lock }) => lock))];
+  const plan = faultPlan(serving, { observer, journal, nowMs, checkedLocks, needsLiveTargets });
   listener = plan;
   plan.add(...faults);
   const stop = () => {
     plan.stop();
     return serving.stop();
   };
-  return { ...serving, plan, claims, observer, stop };
+  return { ...serving, plan, claims, observer, journal, nowMs, stop };
 }
 
 /** Adds faults to a running trial. @returns the reason, if one was due at once and could not happen. */
-export async function addFaults({ plan }: Trial, faults: readonly ServedFault[]): Promise<string | undefined> {
+export async function addFaults({ plan }: Trial<Cluster>, faults: readonly ServedFault[]): Promise<string | undefined> {
   const added = plan.add(...faults);
   // A fault that is due at once may wait for the end of a transaction.
   await setImmediate();
@@ -78,13 +97,29 @@ export function missedFaults(faults: readonly FaultStatus[]): string[] {
 }
 
 /** The state of a trial so far, as `--json` and the control port report it. */
-export function trialOutcome({ claims: checks, plan, observer }: Trial): TrialDetails & { passed: boolean } {
+export function trialOutcome(trial: Trial<Cluster>): TrialDetails & { passed: boolean } {
+  const { claims: checks, plan, observer } = trial;
   const claims = checks.map(({ statement, finding }) => ({ statement, ...finding() }));
   // A test whose faults never happened proves little.
   const happened = plan.all.every(({ atMs }) => atMs !== undefined);
   const clients = observer.sessions().map((session, index) => {
     const [client, name] = [`client-${index + 1}`, observer.nameOf(session)];
-    return { client, ...(name !== client && { name }), session };
+    const note = shortSessionNote(session, trial);
+    return { client, ...(name !== client && { name }), session, ...(note !== undefined && { note }) };
   });
   return { passed: happened && claims.every(({ verdict }) => verdict === 'holds'), claims, faults: plan.all, clients };
+}
+
+/** A session that timed out might have survived with the timeout that its client asked for. */
+function shortSessionNote(session: string, { observer, plan, ensemble }: Trial<Cluster>): string | undefined {
+  const { askedMs = 0, grantedMs = 0 } = observer.timeoutsOf(session) ?? {};
+  if (askedMs <= grantedMs || observer.endOf(session) !== 'expired' || plan.hasExpired(session)) return undefined;
+  const limit = ensemble
+    ? `a session lasts at most 20 ticks, so that needs a tick time of ${Math.ceil(askedMs / 20)} ms`
+    : "that is the server's maxSessionTimeout";
+  return `The session of ${observer.nameOf(session)} expired after ${formatDuration(grantedMs)}, though it asked for ${formatDuration(askedMs)}: ${limit}`;
+}
+
+export function notesOn({ clients }: TrialDetails): string[] {
+  return [...new Set(clients.flatMap(({ note }) => note ?? []))];
 }

@@ -1,6 +1,7 @@
 import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome, type Trial } from '../trial/trial.ts';
-import { type TransactionObserver, isAtOrBelow, partsOf } from '../trial/transaction-observer.ts';
+import { fitsPattern, isAtOrBelow } from '../trial/path-pattern.ts';
+import { type TransactionObserver, partsOf } from '../trial/transaction-observer.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 import { attempt, brokenIn, describeExit, hostsVariable, type ProgramRun, type ProgramUnderTest } from './attempt.ts';
 import { type Incident, incidentsIn } from '../../../incident/incident.ts';
@@ -85,7 +86,9 @@ function workRecorder() {
     },
     /** @returns undefined if no client held or wrote anything; with a claim, only its lock and path count. */
     summarize({ observer, claims: [claim] }: Pick<Trial, 'observer' | 'claims'>): ObservedWork | undefined {
-      const all = incidentsIn(observer.queues()).filter(({ path }) => claim === undefined || path === claim.lock);
+      const all = incidentsIn(observer.queues()).filter(
+        ({ path }) => claim === undefined || fitsPattern(path, claim.lock),
+      );
       const locks = all.filter(({ purpose }) => purpose !== 'list');
       const candidates = (locks.length > 0 ? locks : all).flatMap(
         (incident) => workUnder(incident, writes, claim) ?? [],
@@ -109,7 +112,7 @@ function workUnder(
   writes: readonly Write[],
   claim?: LockClaim,
 ): Omit<ObservedWork, 'timeoutMs'> | undefined {
-  const isRelevant = ({ path }: Write) => !isAtOrBelow(path, lock) && (!claim || isAtOrBelow(path, claim.path));
+  const isRelevant = ({ path }: Write) => (claim ? claim.lockNeededFor(path) === lock : !isAtOrBelow(path, lock));
   const turns = holdings.map(({ ephemeral: { session }, fromMs, toMs }) => {
     const write = writes.find((write) => {
       return write.session === session && write.atMs >= fromMs && write.atMs <= toMs && isRelevant(write);
@@ -124,7 +127,8 @@ function workUnder(
   const isContended = queue.ephemerals.some(({ fromMs, toMs = Infinity, heldFromMs = Infinity }) => {
     return fromMs < sampleMs && toMs > sampleMs && heldFromMs > sampleMs;
   });
-  return { session, lock, ...(write && { path: claim?.path ?? write.path }), workMs, isContended };
+  // A pattern also fits the next run, whose items may have other names.
+  return { session, lock: claim?.lock ?? lock, ...(write && { path: claim?.path ?? write.path }), workMs, isContended };
 }
 
 const maxFaults = 10;

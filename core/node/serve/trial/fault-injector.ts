@@ -1,0 +1,63 @@
+import { expandFault, isServer, partiesOf, serverNames, type Fault } from '../../../scenario/faults.ts';
+import type { Cluster } from '../serve.ts';
+import type { ServedFault } from './fault-script.ts';
+
+interface Effect {
+  begin(): void;
+  /** Absent if it is over as soon as it has begun. */
+  end?(): void;
+}
+
+/** Begins a fault whose clients are given by their sessions. @returns what ends its lasting effects. @throws {Error} if it can't happen. */
+type Inject = (fault: ServedFault) => (() => void)[];
+
+export function faultInjector(cluster: Cluster): Inject {
+  const { ensemble, servers } = cluster;
+  /** Faults of one type can overlap on a target, which recovers when the last one ends. */
+  const active = new Map<string, number>();
+
+  function begin(fault: Fault): (() => void) | undefined {
+    const effect = effectOf(fault, cluster);
+    effect.begin();
+    if (!effect.end) return undefined;
+    const key = `${fault.type} ${partiesOf(fault)[0]}`;
+    active.set(key, (active.get(key) ?? 0) + 1);
+    return () => {
+      active.set(key, active.get(key)! - 1);
+      if (active.get(key) === 0) effect.end!();
+    };
+  }
+
+  return (served) => {
+    const leads = (server: string) => (ensemble?.isUp(server) && ensemble.status(server).mode === 'leader' ? 1 : 0);
+    const leaderLast = serverNames(servers.length).sort((a, b) => leads(a) - leads(b));
+    return expandFault(served, 0, leaderLast).flatMap((fault) => begin(fault) ?? []);
+  };
+}
+
+/** The catalogue lists `serve` only for faults that are made of these, and `upstreamFault` refuses those that need the ensemble. */
+function effectOf(fault: Fault, { ensemble, network }: Cluster): Effect {
+  const [target] = partiesOf(fault);
+  switch (fault.type) {
+    case 'pause':
+      return { begin: () => ensemble!.pause(target), end: () => ensemble!.resume(target) };
+    case 'kill':
+      return { begin: () => ensemble!.kill(target), end: () => ensemble!.start(target) };
+    case 'partition':
+      return { begin: () => network.hold(target), end: () => network.release(target) };
+    case 'expire':
+      return { begin: () => ensemble!.expire(target) };
+    case 'disconnect':
+      if (fault.toMs === undefined) return { begin: () => network.disconnect(target) };
+      return {
+        begin() {
+          network.refuse(target);
+          network.disconnect(target);
+        },
+        end: () => network.admit(target),
+      };
+    default:
+      if (fault.type !== 'cut' || isServer(target)) throw new Error(`serve has no effect for "${fault.type}"`);
+      return { begin: () => network.loseReply(target), end: () => network.spareReply(target) };
+  }
+}

@@ -1,0 +1,29 @@
+/** What happened in a trial, in order. Timestamps alone can't say: on loopback, many events share a millisecond. */
+export type Journal = ReturnType<typeof openJournal>;
+
+type Happening =
+  | { type: 'connected' | 'disconnected' | 'refused' | 'closed' | 'expired'; session: string }
+  /** `asked` is a write of which only the request is known. */
+  | { type: 'acquired' | 'asked'; session: string; path: string }
+  | { type: 'create' | 'setData' | 'delete'; session: string; path: string; zxid: number }
+  /** `id` tells faults with the same text apart. */
+  | { type: 'fault' | 'healed'; session?: string | undefined; fault: string; id: number };
+
+export type TrialEvent = Happening & { atMs: number };
+
+const mostEvents = 50_000;
+
+/** @param isBroken once it is, a full journal drops new events instead of old ones. */
+export function openJournal(nowMs: () => number, isBroken: () => boolean) {
+  let events: TrialEvent[] = [];
+  return {
+    add(happening: Happening): void {
+      if (events.length >= mostEvents) {
+        if (isBroken()) return;
+        events = events.slice(mostEvents / 2);
+      }
+      events.push({ ...happening, atMs: nowMs() });
+    },
+    events: (): readonly TrialEvent[] => events,
+  };
+}

@@ -1,0 +1,103 @@
+/** A trial as a sequence diagram that can be stepped through. */
+import { svgInPage } from '../../../frame/figure/in-page.ts';
+import { sequenceDrawing } from '../../../frame/views/drawings.ts';
+import type { DrawnRow } from '../../../frame/views/sequence.ts';
+import { queuePosition } from '../../../incident/znode-paths.ts';
+import { formatClock } from '../../../text/duration.ts';
+import { steppablePage } from '../../docs/steppable-page.ts';
+import type { Cluster } from '../serve.ts';
+import type { TrialEvent } from './journal.ts';
+import { trialStory, type TrialStory } from './trial-story.ts';
+import type { Trial } from './trial.ts';
+
+const server = 'ZooKeeper';
+const most = { before: 30, after: 6, faults: 10, clients: 5 };
+
+/** @param why the verdict's. @returns an HTML page; undefined if no client connected. */
+export function trialStepsPage(trial: Trial<Cluster>, why: string): string | undefined {
+  const story = trialStory(trial);
+  const { events, lock, harmful } = story;
+  if (events.length === 0) return undefined;
+  const nameOf = ({ session }: TrialEvent) => (session === undefined ? server : trial.observer.nameOf(session));
+  const shown = excerptOf(story, nameOf);
+  const clients = [...new Set(shown.map(nameOf))].filter((name) => name !== server);
+  const names = clients.toSpliced(Math.ceil(clients.length / 2), 0, server);
+  const rows = shown.map((event) => rowOf(event, story, nameOf, names));
+  const count = shown.length < events.length ? `${shown.length} of ${events.length} events. ` : '';
+  const omitted = `${count}Reads${lock === undefined ? '' : ', other paths'} and heartbeats are left out.`;
+  const sequence = { columns: names.map((name) => ({ id: name, name })), rows, first: 0, omitted };
+  const title = lock === undefined ? 'Clients and faults' : `A write without ${lock}`;
+  const endMs = rows.at(-1)!.step.atMs;
+  return steppablePage(
+    {
+      title,
+      stops: rows.map(({ step: { atMs, text } }) => ({ atMs, time: formatClock(atMs, endMs), text })),
+      initial: Math.max(
+        0,
+        shown.findIndex((event) => event.type === 'fault' || event === harmful[0]),
+      ),
+      draw(stop, size) {
+        const form = size === 'narrow' ? size : 'wide';
+        return svgInPage(sequenceDrawing(sequence, stop, form), form, { title });
+      },
+    },
+    why === '' ? undefined : `${why.replaceAll('\n', '. ')}.`,
+  );
+}
+
+type NameOf = (event: TrialEvent) => string;
+
+/** What led up to the first harm, or else to the end. */
+function excerptOf({ events, harmful: [harm], overwritten }: TrialStory, nameOf: NameOf): TrialEvent[] {
+  const at = harm ? events.indexOf(harm) : events.length;
+  const before = events.slice(0, at).reverse();
+  const faults = before.filter((event) => 'fault' in event).slice(0, most.faults);
+  const turn = before.find((event) => harm && event.type === 'acquired' && nameOf(event) === nameOf(harm));
+  const loss = before.find(({ type, session }) => type === 'expired' && session === turn?.session);
+  const near = [...before.slice(0, most.before), ...events.slice(at, at + most.after)];
+  const byImportance = [harm, overwritten, turn, loss, ...faults, ...near].filter((event) => event !== undefined);
+  const names = [...new Set([server, ...byImportance.map(nameOf)])].slice(0, most.clients + 1);
+  return events.filter((event) => byImportance.includes(event) && names.includes(nameOf(event)));
+}
+
+function rowOf(event: TrialEvent, story: TrialStory, nameOf: NameOf, names: readonly string[]): DrawnRow {
+  const { events, lock, harmful, overwritten } = story;
+  const who = nameOf(event);
+  const step = { atMs: event.atMs - events[0]!.atMs, focus: who };
+  if ('fault' in event) {
+    const text = `${event.type === 'fault' ? 'Fault' : 'The fault ends'}: ${event.fault}.`;
+    return { step: { ...step, text, isFault: true }, arrows: [] };
+  }
+  const { action, isRequest } = describe(event);
+  const isHarm = harmful.some((write) => write === event);
+  const over = event === harmful[0] && overwritten ? `, over the write of ${nameOf(overwritten)}` : '';
+  const fate = event === overwritten ? ` ${nameOf(harmful[0]!)} will overwrite this.` : '';
+  const text = isHarm ? `Harm: ${who} ${action} without ${lock}${over}.` : `${who} ${action}.${fate}`;
+  const message = { label: action, tone: isHarm ? 'harm' : 'calls', ended: step } as const;
+  return {
+    step: { ...step, text, isHarm: isHarm || event === overwritten },
+    arrows: isRequest ? [{ message, from: names.indexOf(who), to: names.indexOf(server) }] : [],
+  };
+}
+
+const actions = {
+  connected: { action: 'connects', isRequest: true },
+  closed: { action: 'closes its session', isRequest: true },
+  disconnected: { action: 'is disconnected', isRequest: false },
+  expired: { action: 'loses its session', isRequest: false },
+  refused: { action: 'is told that its session expired', isRequest: false },
+  acquired: { action: 'holds', isRequest: false },
+  asked: { action: 'asks to change', isRequest: true },
+  create: { action: 'creates', isRequest: true },
+  setData: { action: 'writes', isRequest: true },
+  delete: { action: 'deletes', isRequest: true },
+};
+
+function describe(event: Exclude<TrialEvent, { fault: string }>): { action: string; isRequest: boolean } {
+  const { action, isRequest } = actions[event.type];
+  if (!('path' in event)) return { action, isRequest };
+  const { kind, parent } = queuePosition(event.path);
+  if (kind !== 'entry' && event.type === 'create') return { action: `queues for ${parent}`, isRequest };
+  if (kind !== 'entry' && event.type === 'delete') return { action: `leaves ${parent}`, isRequest };
+  return { action: `${action} ${event.path}`, isRequest };
+}

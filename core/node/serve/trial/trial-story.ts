@@ -1,0 +1,39 @@
+/** Picks from a trial's journal what its pictures show. */
+import type { Cluster } from '../serve.ts';
+import type { TrialEvent } from './journal.ts';
+import { isAtOrBelow } from './path-pattern.ts';
+import type { Trial } from './trial.ts';
+
+export type WriteEvent = Extract<TrialEvent, { zxid: number }>;
+
+export interface TrialStory {
+  /** If a check is broken, without other items and the clients that used only those. */
+  events: TrialEvent[];
+  /** The lock of the first write that broke a check. */
+  lock?: string;
+  /** The writes without that lock. */
+  harmful: WriteEvent[];
+  /** Another client's write that the first of them replaced. */
+  overwritten?: WriteEvent | undefined;
+}
+
+export function trialStory({ journal, plan, claims, observer }: Trial<Cluster>): TrialStory {
+  const all = journal.events().filter((event) => !('id' in event) || plan.all[event.id]!.atMs !== undefined);
+  const claim = claims.find(({ violations }) => violations.length > 0);
+  if (!claim) return { events: all, harmful: [] };
+  const { lock } = claim.violations[0]!;
+  const isOfLock = (event: TrialEvent) =>
+    'path' in event && (isAtOrBelow(event.path, lock) || claim.lockNeededFor(event.path) === lock);
+  const involved = new Set(all.filter(isOfLock).map(({ session }) => observer.nameOf(session!)));
+  const events = all.filter((event) =>
+    'path' in event ? isOfLock(event) : 'fault' in event || involved.has(observer.nameOf(event.session)),
+  );
+  const writes = events.filter((event) => 'zxid' in event);
+  const violations = new Set(claim.violations.map(({ zxid, path }) => `${zxid} ${path}`));
+  const harmful = writes.filter(({ zxid, path }) => violations.has(`${zxid} ${path}`));
+  const [first] = harmful;
+  const before = first && writes.findLast(({ zxid, path }) => path === first.path && zxid < first.zxid);
+  const isOverwritten =
+    before && before.type !== 'delete' && observer.nameOf(before.session) !== observer.nameOf(first.session);
+  return { events, lock, harmful, overwritten: isOverwritten ? before : undefined };
+}
