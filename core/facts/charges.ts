@@ -9,6 +9,8 @@ export interface Charge {
   step: Step;
   /** The key that the customer sent, or else the customer's call. A reader's code names its orders. */
   order: string;
+  /** The id of the try that made it. */
+  request: string;
   /** The order has been charged before. */
   isRepeat: boolean;
 }
@@ -37,10 +39,11 @@ export function chargeReader(bank: string, isProgram: boolean): (step: Step) => 
     requests.delete(event['id']);
     for (const { type, id } of effects) if (type === 'work') requests.set(id, event);
     if (!effects.some(({ type }) => type === 'charged')) return undefined;
-    const call = callOfTry(textOf(request, 'call') ?? '');
+    const id = textOf(request, 'call') ?? '';
+    const call = callOfTry(id);
     const order = (isProgram ? textOf(request, 'payload') : firstKeys.get(call)) ?? call;
     const isRepeat = paid.has(order);
     paid.add(order);
-    return { step, order, isRepeat };
+    return { step, order, request: id, isRepeat };
   };
 }

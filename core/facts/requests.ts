@@ -9,7 +9,16 @@ export function httpStatusOf(outcome: unknown): number {
   return textOf(outcome, 'error') === 'throttled' ? 429 : 503;
 }
 
+const reasons: Readonly<Record<number, string>> = { 200: 'OK', 429: 'Too Many Requests', 503: 'Service Unavailable' };
+
+/** @param ended the step that ends a request. @returns `200 OK`, `aborted`. */
+export function endingOf({ event }: Step): string {
+  const status = httpStatusOf(event['outcome']);
+  return event.type === 'settled' ? `${status} ${reasons[status]}` : 'aborted';
+}
+
 export interface OwnRequest {
+  id: string;
   sent: Step;
   /** `POST /v1/charges` */
   target: string;
@@ -31,12 +40,16 @@ export const ownRequestsOf = oncePerTrace((trace): ReadonlyMap<string, OwnReques
     if (step.event.type !== 'requested') continue;
     const [key, previous] = [textOf(step.event, 'key'), latest.get(callOfTry(id))];
     const isNewKey = key !== undefined && previous !== undefined && previous.key !== key;
-    const request = { sent: step, target: textOf(step.event, 'payload') ?? '', key, isNewKey };
+    const request = { id, sent: step, target: textOf(step.event, 'payload') ?? '', key, isNewKey };
     requests.set(id, request);
     latest.set(callOfTry(id), request);
   }
   return requests;
 });
+
+export function keyLabel({ key = '', isNewKey }: OwnRequest, length?: number): string {
+  return `${isNewKey ? 'new ' : ''}key ${shortKey(key, length)}`;
+}
 
 /** Keys often share a long prefix, so the end is kept. */
 export function shortKey(key: string, length = 14): string {

@@ -18,6 +18,7 @@ import { positionsOf, type ProgramCode } from './code/follow.ts';
 import { type CodeCast, emits, type Line, type Program, type ValueChange } from './code/listing.ts';
 import { describe, programCode } from './code/listings.ts';
 import { hasSeveralServices } from './code/locks.ts';
+import { requestsCard } from './code/own-code.ts';
 import { ownedBy, programOf } from './code/program.ts';
 import { runsSource, sourceCard, sourceCrowd, sourceListing } from './code/source.ts';
 import { Channel, latest, merged, openTrack, picked, put } from './fold.ts';
@@ -57,6 +58,7 @@ export function stageCode({ trace, baseline, language }: Pick<Run, 'trace' | 'ba
 }
 
 function cardCode(feed: Feed, role: BoxRole, run: CodeCast, roles: readonly BoxRole[]): ReturnType<StageCode['card']> {
+  if (run.trace.header.ownCode) return requestsCard(run.trace, role.id);
   const program = programOf(role.members, run, roles, run.whoIs);
   const listing = listingOf(program, run);
   const [line, timer] = [openTrack(feed, -1), openTrack<Interval | null>(feed, null)];

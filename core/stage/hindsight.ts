@@ -1,5 +1,6 @@
 /** A finished run goes through the same fold as an open one. A second pass then does what needs the whole run. */
 
+import { ownRequestsOf } from '../facts/requests.ts';
 import { stepsOf } from '../facts/steps.ts';
 import type { Lifetime, Stage, StagePart, StageWire } from '../frame/stage/stage.ts';
 import { instantOf } from '../frame/stage/track.ts';
@@ -52,10 +53,21 @@ function splitAttempts({ boxes, wires }: Stage, run: Run): void {
 
 /** @returns the attempts of a card that handles a single call, if there are two to four. */
 function attemptsOf(run: Run, card: BoxRole): Lifetime[] | undefined {
+  const attempts = run.trace.header.ownCode ? requestsOf(run) : retriesOf(run, card);
+  return attempts.length >= 2 && attempts.length <= 4 ? attempts : undefined;
+}
+
+function requestsOf({ trace }: Run): Lifetime[] {
+  const requests = [...ownRequestsOf(trace).values()];
+  if (requests.some(({ sent }, index) => sent.event['attempt'] !== index + 1)) return [];
+  return requests.map(({ sent, ended }) => ({ from: instantOf(sent), ...(ended && { to: instantOf(ended) }) }));
+}
+
+function retriesOf(run: Run, card: BoxRole): Lifetime[] {
   const own = ownedBy(card.members, run.actors);
   const [retry, another] = Object.keys(own).filter((address) => own[address]!.machine.id === 'retry');
   const steps = retry && !another ? stepsOf(run.trace, retry) : [];
-  if (steps.filter(({ event }) => event.type === 'call').length !== 1) return undefined;
+  if (steps.filter(({ event }) => event.type === 'call').length !== 1) return [];
   const attempts: Lifetime[] = [];
   for (const step of steps) {
     const last = attempts.at(-1);
@@ -64,5 +76,5 @@ function attemptsOf(run: Run, card: BoxRole): Lifetime[] | undefined {
     if (last) last.to ??= instantOf(step);
     attempts.push({ from: instantOf(step) });
   }
-  return attempts.length >= 2 && attempts.length <= 4 ? attempts : undefined;
+  return attempts;
 }

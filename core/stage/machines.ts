@@ -28,6 +28,7 @@ const mainMachines = [
     'semaphore',
     'retry',
     'kazooRetry',
+    'relay',
   ],
 ];
 

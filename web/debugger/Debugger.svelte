@@ -55,7 +55,8 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
-    const ownsKeys = 'dialog[open], select, textarea, input:not([type="range"]), [contenteditable], [role="listbox"]';
+    if ((event.target as Element).closest('dialog[open]')?.contains(root) === false) return;
+    const ownsKeys = 'select, textarea, input:not([type="range"]), [contenteditable], [role="listbox"]';
     if ((event.target as Element).closest(ownsKeys) || root.closest('[inert]')) return;
     if (handleStepKey(event, cursor) || altKey) return;
     const plain = {

@@ -9,7 +9,7 @@ import { CallsRun, type CallsPlan } from './calls-run.ts';
 import { parseCalls } from './parse-calls.ts';
 import { withAnswers } from './with-answers.ts';
 
-export type Play = (plan: CallsPlan) => Promise<Trace>;
+type Play = (plan: CallsPlan) => Promise<Trace>;
 
 /**
  * @param play is called again for each fault that waits for an event, and if the expectations need a longer run.
@@ -48,13 +48,16 @@ export function judgeCalls(trace: Trace, draws = false): TextRun {
   return withGaps(runScript(script, setup, { seed, draws, simulate: () => trace }));
 }
 
+export const alteredTrace =
+  'the trace was altered or cut short, or is from another version: its requests now give a different run';
+
 /** Judges and draws a trace from a file. @returns undefined if its text and its inputs don't give its records. */
-export function reopenCalls(trace: Trace): TextRun | undefined {
+export function reopenCalls(trace: Trace, draws = true): TextRun | undefined {
   const written = ({ records }: Trace) => records.slice(0, -1).map(writeRecord).join('');
   try {
-    const played = judgeCalls(trace, true);
+    const played = judgeCalls(trace, draws);
     const again = CallsRun.replay({ header: trace.header, scenario: played.scenario! }, trace).end();
-    return written(again) === written(trace) ? played : undefined;
+    return trace.records.at(-1)!.kind === 'end' && written(again) === written(trace) ? played : undefined;
   } catch {
     // An altered record can hold anything.
     return undefined;

@@ -1,5 +1,7 @@
 /** A text's run of calls or payments, with a relay in place of each caller's policies. */
 import type { Actors } from '../../kernel/actor.ts';
+import { callRows } from '../../lanes/overload.ts';
+import { requestsLane, withRequestArrows } from '../../lanes/requests.ts';
 import { endpointCallMachine } from '../../machines/calls/endpoint-call.ts';
 import { relayMachine } from '../../machines/calls/relay.ts';
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
@@ -40,6 +42,13 @@ export function relaySetup(participants: Participants, { onDemand, untilMs }: Ow
     actors: withRelays(plain.actors),
     starts: pays ? { [names[0]!]: plain.starts['customer']! } : plain.starts,
   };
+  if (pays || (names.length === 1 && !calling && !onDemand)) {
+    const [, called, ...others] = plain.lanes;
+    setup.lanes = [requestsLane(names[0]!), withRequestArrows(called!, service), ...others];
+  } else if (onDemand) {
+    const [rows, ...others] = plain.lanes;
+    setup.lanes = [(run) => callRows(rows!(run)!.id, rows!(run)!.name, sources)(run), ...others];
+  }
   if (!calling || onDemand) return setup;
   const recorded = untilMs !== undefined && { forMs: untilMs, longestMs: untilMs };
   return {

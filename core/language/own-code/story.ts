@@ -1,7 +1,7 @@
 /** A run of somebody's own code, short enough for a test's failure message. */
 import { chargesOf } from '../../facts/charges.ts';
 import { callOfTry, callOutcomes, type CallOutcome } from '../../facts/overload.ts';
-import { httpStatusOf, ownRequestsOf, shortKey } from '../../facts/requests.ts';
+import { httpStatusOf, keyLabel, ownRequestsOf } from '../../facts/requests.ts';
 import { stepsOf, type Step } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { counted } from '../../text/count.ts';
@@ -92,7 +92,7 @@ function describeStep({ event }: Step, { trace }: RunView): string {
     const wait = waitMs ? `, with Retry-After ${formatDuration(1000 * Math.ceil(waitMs / 1000))}` : '';
     return ` gets ${httpStatusOf(event['outcome'])} for ${request}${wait}`;
   }
-  const { target, key, isNewKey } = ownRequestsOf(trace).get(id)!;
+  const own = ownRequestsOf(trace).get(id)!;
   const keyless = chargesOf(trace).length > 0 ? ', no Idempotency-Key' : '';
-  return ` sends ${request}: ${target}${key === undefined ? keyless : `, ${isNewKey ? 'new ' : ''}key ${shortKey(key, 30)}`}`;
+  return ` sends ${request}: ${own.target}${own.key === undefined ? keyless : `, ${keyLabel(own, 30)}`}`;
 }

@@ -12,7 +12,7 @@ import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
-import { emits } from '../code/listing.ts';
+import { emits, inputOf } from '../code/listing.ts';
 import { add, derived, inHindsight, keptIf, latest, merged, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { windowOf } from './breaker-window.ts';
 import { deathsOf } from './condition.ts';
@@ -158,6 +158,9 @@ export function crowdTries(feed: Feed, cast: Cast, participants: readonly string
   const members = membersOf(feed, cast, participants).filter(({ machine }) =>
     ['retry', 'caller', 'taskSeeker', 'poller'].includes(machine),
   );
+  const askers = membersOf(feed, cast, participants).filter(({ machine }) => machine === 'asker');
+  if (members.length === 0 && askers.length === participants.length && inputOf(cast.actors, 'relay'))
+    return { fates: askers.map((member) => fateOf(feed, member)) };
   if (members.length !== participants.length) return {};
   const sleep = (step: Step): StageTry =>
     phaseOf(cast, step) === 'sleeping' ? { phase: 'sleeping', ...timerOf(step) } : { phase: 'idle' };
@@ -167,8 +170,15 @@ export function crowdTries(feed: Feed, cast: Cast, participants: readonly string
   return { tries: members.map(follow), ...fates };
 }
 
+const fatesByState: Partial<Record<string, 'answered' | 'gave up'>> = {
+  done: 'answered',
+  answered: 'answered',
+  refused: 'gave up',
+  failed: 'gave up',
+};
+
 function fateOf(feed: Feed, { address, steps }: Member): NonNullable<CrowdBox['fates']>[number] {
-  const outcome = trackOf(feed, steps, ({ to }) => (to === 'done' ? 'answered' : to === 'refused' ? 'gave up' : null));
+  const outcome = trackOf(feed, steps, ({ to }) => fatesByState[to] ?? null);
   const isDead = deathsOf(feed, steps, participantOf(address));
   return derived(feed, [outcome, isDead], () => latest(outcome) ?? (latest(isDead) ? 'died' : null));
 }

@@ -13,6 +13,7 @@ import {
 import type { ProgramCode } from './follow.ts';
 import { addressOf, type Line, type Lines, type Program } from './listing.ts';
 import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
+import { relayCode } from './own-code.ts';
 import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
 import { registerCode, rollbackCode, sagaCode } from './quorums.ts';
 import { appenderCode, clockCode, editorCode, orderCode } from './stores.ts';
@@ -38,6 +39,7 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   idempotencyAsWritten: idempotencyCode,
   gate: gateCode,
   retry: retryCode,
+  relay: relayCode,
   breaker: breakerCode,
   callTimeout: timeoutCode,
   appender: appenderCode,

@@ -2,10 +2,12 @@
 import { errorIn, isRefusal } from '../../facts/calls.ts';
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import type { Transfer } from '../../facts/messages.ts';
+import { keyLabel, ownRequestsOf } from '../../facts/requests.ts';
 import { isInState } from '../../facts/steps.ts';
 import { checksTokens } from '../../facts/writes.ts';
 import { spaced } from '../../frame/reading/words.ts';
 import { counted } from '../../text/count.ts';
+import { excerpt } from '../../text/excerpt.ts';
 import { stampText } from '../../text/stamp.ts';
 import { fieldOf, numberOf, operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
@@ -92,6 +94,8 @@ function callLabel(cast: StageCast, { to, body }: Transfer): Label {
   if (role === 'ask') return ['is it paid?'];
   const [kind, key] = [role === 'charge' ? cast.bankWords.noun : (role ?? 'call'), textOf(body, 'key')];
   const many = role ? undefined : 'calls';
+  const own = cast.run.trace.header.ownCode && ownRequestsOf(cast.run.trace).get(textOf(body, 'call')!);
+  if (own) return [key === undefined ? excerpt(own.target, 28) : `${kind}, ${keyLabel(own)}`, kind, many];
   if (key === undefined) return [role === 'charge' ? cast.bankWords.request : kind, kind, many];
   return [`${kind}, ${key.startsWith('key') ? key : `key ${key}`}`, kind, many];
 }

@@ -2,6 +2,7 @@
 import { errorIn, isRefusal, isSkip } from '../../facts/calls.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
+import { ownRequestsOf } from '../../facts/requests.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import { spaced, wordsFor } from '../../frame/reading/words.ts';
 import { valueAt } from '../../frame/stage/track.ts';
@@ -48,7 +49,11 @@ class CallTeller {
 
   tell(episode: Episode): Telling | undefined {
     if (episode.received?.ended?.kind === 'lost') return undefined;
-    const told = this.#tellCharge(episode) ?? this.#tellTimeout(episode) ?? this.#tellMessage(episode);
+    const told =
+      this.#tellCharge(episode) ??
+      this.#tellOwnCode(episode) ??
+      this.#tellTimeout(episode) ??
+      this.#tellMessage(episode);
     for (const { effects } of episode.steps)
       for (const effect of effects) if (effect.type === 'cancel') this.#abandoned.add(idOf(effect));
     const breaker = episode.steps.findLast(
@@ -92,6 +97,23 @@ class CallTeller {
   /** A reader's code may charge for several orders, which are counted apart. */
   #forOrder(charge: Typed): string {
     return this.#cast.addressesOf('program').length > 0 ? ` for ${excerpt(textOf(charge, 'payload') ?? '')}` : '';
+  }
+
+  /** A request is told when it arrives, and a success with its answer. */
+  #tellOwnCode(episode: Episode): Telling | undefined {
+    const { first, steps, received } = episode;
+    if (received || first.kind !== 'step' || !steps.some(({ actor }) => this.#cast.machineAt(actor) === 'relay'))
+      return undefined;
+    const { actor, event, atMs } = first;
+    const [name, error, isStream] = [this.#cast.name(actor), textOf(event, 'error'), this.#isStream(event)];
+    if (event.type === 'aborted') {
+      const text = `after ${formatDuration(atMs - this.#madeMsOf(event)!)} without an answer, ${name} stops waiting.`;
+      const told = telling(actor, text, 'times out');
+      return isStream ? this.#inStream(episode, told, `times out at ${name}`, 'plain') : told;
+    }
+    if (error === undefined) return untold;
+    const told = telling(actor, `${name}’s code throws “${excerpt(error, 60)}”.`, 'gives up');
+    return isStream ? this.#inStream(episode, told, 'is given up', 'plain') : told;
   }
 
   #tellTimeout(episode: Episode): Telling | undefined {
@@ -282,6 +304,9 @@ function isRetry({ addressesOf, boxOf }: StageCast, { from, body }: Transfer): b
 /** @returns `calls the shop to pay`, `retries the call to the bank`. */
 function callingOf(cast: StageCast, call: Transfer): string {
   const callee = cast.name(call.to);
+  const { trace } = cast.run;
+  if (trace.header.ownCode && ownRequestsOf(trace).get(idOf(call.body))?.isNewKey)
+    return `sends a new key to ${callee}`;
   if (isRetry(cast, call)) return `retries the call to ${callee}`;
   const isAgain = (numberOf(call.body, 'attempt') ?? 1) > 1;
   return `calls ${callee}${isAgain ? ' again' : ''}${paymentRoleOf(cast, call.to) === 'pay' ? ' to pay' : ''}`;

@@ -37,6 +37,8 @@
   let own = $state(readStored('written'));
   let field = $state<HTMLElement>();
   let done = $state('');
+  let picker = $state<HTMLInputElement>();
+  let trace = $state.raw<File>();
   let page = $state<HTMLElement>();
   /** Undefined while the timeline is shown instead of the debugger. */
   let place = $state.raw(still ? undefined : placeIn(location.hash));
@@ -209,7 +211,7 @@
 <svelte:head><title>{title ?? 'Your own run'} · Zootrope</title></svelte:head>
 <svelte:window onkeydown={pressKey} onpagehide={store} onpopstate={readAddress} />
 
-<div class="write" bind:this={page}>
+<div class="write" inert={trace !== undefined} bind:this={page}>
   <div class="top">
     <h1>Your own run, in a few sentences</h1>
     <p id="how" class="muted">Press a word, drag a number, or type what happened: one sentence per line.</p>
@@ -289,7 +291,9 @@
       {#if own !== null && own !== text}
         <li><button type="button" onclick={() => put(own!)}>Your last text</button></li>
       {/if}
+      <li><button type="button" onclick={() => picker!.click()}>A trace of your code …</button></li>
     </ul>
+    <input type="file" accept=".ndjson" hidden bind:this={picker} onchange={() => (trace = picker!.files![0])} />
     <p>
       Read the <a class="link" href="./manual-sentences.html">language reference</a>, or turn knobs in the
       <a class="link" href="./explore.html#/playground">playground</a>.
@@ -297,6 +301,11 @@
   </nav>
   <div class="unseen" role="status">{done || announced}</div>
 </div>
+{#if trace}
+  {#await import('./TraceDialog.svelte') then { default: TraceDialog }}
+    <TraceDialog file={trace} onclose={() => ([trace, picker!.value] = [undefined, ''])} />
+  {/await}
+{/if}
 
 <style>
   .write {

@@ -1,0 +1,55 @@
+import { isSuccess } from '../facts/calls.ts';
+import { keyLabel, ownRequestsOf } from '../facts/requests.ts';
+import { stepsOf } from '../facts/steps.ts';
+import type { LaneOf } from '../frame/figure/run.ts';
+import { blank, ground, inTurn, type LookChange } from '../frame/figure/spans.ts';
+import { textOf } from '../trace/fields.ts';
+import { arrowsOf } from './messages.ts';
+import { stopAt } from './states.ts';
+
+/** What a caller's own code waits for, how its call ends, and a mark for each request that fails. */
+export function requestsLane(id: string): LaneOf {
+  return ({ trace, capitalize, nameOf }) => {
+    const requests = ownRequestsOf(trace);
+    let hasEnded = false;
+    const changes = stepsOf(trace, `${id}/code`).flatMap(({ atMs, event, to }): LookChange | [] => {
+      if (event.type === 'call') hasEnded = false;
+      if (hasEnded) return [];
+      hasEnded = event.type === 'finished';
+      if (hasEnded)
+        return {
+          atMs,
+          ...('error' in event ? ground('done', 'has failed', 'failed') : ground('holds', 'has succeeded', 'done')),
+        };
+      if (to === 'running') return { atMs, look: 'thin', tone: 'done', says: 'is in your code' };
+      if (event.type !== 'requested') return to === 'idle' ? { ...blank, atMs } : [];
+      return {
+        atMs,
+        look: 'thin',
+        tone: 'waits',
+        label: 'waits for an answer',
+        short: 'waits',
+        says: 'waits for an answer',
+      };
+    });
+    const failures = [...requests.values()].flatMap(({ ended }) => (ended && !isSuccess(ended.event) ? ended : []));
+    return { id, name: capitalize(nameOf(id)), spans: inTurn(changes), marks: failures.map(stopAt) };
+  };
+}
+
+/** Draws the messages between a service and a caller's own code, with each request's key. */
+export function withRequestArrows(lane: LaneOf, service: string): LaneOf {
+  return (run) => {
+    const arrows = arrowsOf(run, service, ({ sent: { message }, heard }) => {
+      if (message.type !== 'call') return heard?.effects.length === 0 ? { tone: 'done', label: 'too late' } : {};
+      const request = ownRequestsOf(run.trace).get(textOf(message, 'call')!)!;
+      return request.key === undefined
+        ? {}
+        : { label: keyLabel(request), ...(request.isNewKey && { short: 'new key' }) };
+    });
+    const drawn = lane(run);
+    return drawn && { ...drawn, arrows: arrows.length <= mostArrows ? arrows : [] };
+  };
+}
+
+const mostArrows = 80;
