@@ -15,7 +15,7 @@ import { withAnswers } from './with-answers.ts';
 const limits = { records: 12_000, recordsWithPairs: 12_000, pairs: 30, maxMoments: 4 };
 
 export interface CallsSearch {
-  /** The smallest faults that break the code; or else one that keeps it from finishing. */
+  /** The smallest faults that break the code; or else some under which it doesn't finish, or can't be judged. */
   lines: readonly string[] | undefined;
   /** The faults of each run that could be judged. */
   judged: FaultSentence[][];
@@ -39,10 +39,13 @@ export async function searchFaults(
     if (!played) return { verdict: 'unknown', records: [] };
     const { status: verdict, why } = verdictOfCalls(played);
     const added = played.script.faults.slice(calm.script.faults.length);
+    const { header, records } = played.run!.trace;
+    const isSpoiled = header.ownCode?.untested !== undefined;
     if (verdict !== 'unknown') found.judged.push(added.map(({ fault }) => fault));
     else if (played.cut) found.unjudged++;
-    if (verdict === 'unknown' && played.cut?.limit === 'time' && added.length === 1) found.lines ??= [added[0]!.text];
-    return { verdict, ...(verdict === 'broken' && { why }), records: played.run!.trace.records };
+    if (isSpoiled || (verdict === 'unknown' && played.cut?.limit === 'time' && added.length === 1))
+      found.lines ??= added.map((fault) => fault.text);
+    return { verdict, ...(verdict === 'broken' && { why }), records };
   }
 
   const rules = { limits, isFrugal: true, sentenceOf: (fault: Candidate) => fairFault(calm, fault) };

@@ -17,7 +17,7 @@ export async function searchCalls(
 ): Promise<CallsResult> {
   const calm = await runText(text, true);
   const asWritten = resultOf(calm);
-  if (asWritten.status === 'broken' || calm.cut) return asWritten;
+  if (asWritten.status === 'broken' || calm.cut || calm.run!.trace.header.ownCode?.untested) return asWritten;
   const found = await searchFaults({ ...calm, text } as PlayedText, (changed) => runText(changed, false));
   const fault = found.lines?.join('\n');
   if (fault !== undefined) {

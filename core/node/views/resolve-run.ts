@@ -9,15 +9,14 @@ import { primerModels } from '../../../lessons/primer-models.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { run, type Simulate, type TextRun } from '../../language/index.ts';
-import { coverageOf } from '../../language/judge/untested.ts';
-import { headlineOf } from '../../language/judge/verdict.ts';
-import { stageOfText } from '../../language/stage.ts';
+import { alteredTrace, reopenCalls } from '../../language/own-code/play-calls.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { writeRecord } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { readDecisions } from './decisions.ts';
 import { withShownPresses } from './primer-runs.ts';
+import { textRun } from './text-run.ts';
 
 interface RunChanges {
   seed?: string | undefined;
@@ -88,14 +87,7 @@ function playText(text: string | TextRun, { seed = '7', set = [], decide = [], s
   const played = typeof text === 'string' ? run(text, { seed: readSeed(seed), simulate }) : text;
   const [problem] = played.diagnostics;
   if (problem) throw new UsageError(`line ${problem.line} of the text: ${problem.message}`);
-  let stage: Stage | undefined;
-  return {
-    title: played.script.title ?? 'Your own run',
-    lead: headlineOf(played, coverageOf(played))!.says,
-    trace: played.run!.trace,
-    figure: played.figure!,
-    stage: () => (stage ??= stageOfText(played)!),
-  };
+  return textRun(played);
 }
 
 function openTrace(trace: Trace, { seed, set = [], decide = [], simulate }: RunChanges): ResolvedRun {
@@ -106,6 +98,11 @@ function openTrace(trace: Trace, { seed, set = [], decide = [], simulate }: RunC
   if (header.program) throw new UsageError("an exercise's trace has no figure; zootrope check replays it");
   if (records.at(-1)?.kind !== 'end')
     throw new UsageError('the trace was cut short; a complete one ends with a record of kind "end"');
+  if (header.ownCode) {
+    const played = reopenCalls(trace);
+    if (played) return textRun(played);
+    throw new UsageError(alteredTrace);
+  }
   if (header.text !== undefined) {
     // A text's figure depends on more than its records, such as the faults that it planned.
     const again = playText(header.text, { seed: String(header.seed), simulate });
