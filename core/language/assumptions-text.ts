@@ -1,13 +1,20 @@
 /** The edits that write an assumption into a text. */
+import { typedInstant } from './parse/clock.ts';
+import { editGrammar } from './parse/quotes.ts';
+import { typedName } from './parse/spellings.ts';
 import { isActionVerb } from './parse/actions.ts';
 import { inSingular, withoutArticles } from './parse/form.ts';
 import { parseSentence, parseSubjects } from './parse/parse-sentence.ts';
-import { guessNames } from './parse/parse-text.ts';
-import type { Declaration } from './parse/script.ts';
+import { guessNames, sourceLines } from './parse/parse-text.ts';
+import type { Declaration, Script } from './parse/script.ts';
 import { findHost } from './parse/services.ts';
-import { formatTime, normalizedLines, splitSentences, tokenize } from './parse/tokens.ts';
+import { normalizedLines, splitSentences, tokenize } from './parse/tokens.ts';
 
 const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
+
+/** Replaces words of the grammar, but none in a name or a note. */
+export const reworded = (text: string, find: RegExp, replacement: string): string =>
+  editGrammar(text, (grammar) => grammar.replace(find, replacement));
 
 /** Adds lines above the expectations that end the text. */
 export function withLines(text: string, ...added: string[]): string {
@@ -22,7 +29,7 @@ export function withSentences(
   text: string,
   edit: (sentence: string, declaration?: Omit<Declaration, 'line'>) => string | undefined,
 ): string {
-  const sentences = splitSentences(normalizedLines(text));
+  const sentences = splitSentences(sourceLines(text));
   const names = guessNames(sentences);
   const editLine = (written: string, at: number): string => {
     const own = sentences.filter(({ line, text }) => line === at + 1 && !text.startsWith('#'));
@@ -36,14 +43,22 @@ export function withSentences(
 }
 
 /** Puts a time before a declaration. With several times, each name gets its own line. */
-export function startingAt(sentence: string, timesMs: readonly number[]): string {
+export function startingAt(
+  sentence: string,
+  timesMs: readonly number[],
+  script: Pick<Script, 'settings' | 'spellings'>,
+): string {
   const { on, rest } = findHost(tokenize(sentence));
   const host = rest[0]!.from > 0 && on ? [`on ${on}`] : [];
-  if (timesMs.length === 1) return [...host, `${formatTime(timesMs[0]!)}: ${sentence.slice(rest[0]!.from)}`].join('\n');
+  if (timesMs.length === 1)
+    return [...host, `${typedInstant(timesMs[0]!, script.settings)}: ${sentence.slice(rest[0]!.from)}`].join('\n');
   const tokens = withoutArticles(rest);
   const { subjects, verbAt } = parseSubjects(tokens);
-  const does = sentence
-    .slice(tokens[verbAt]!.from)
-    .replace(/(?<=^|, | and | then )\w+/g, (word) => (isActionVerb(word) ? inSingular(word) : word));
-  return [...host, ...subjects.map((name, at) => `${formatTime(timesMs[at]!)}: ${name} ${does}`)].join('\n');
+  const does = editGrammar(sentence.slice(tokens[verbAt]!.from), (clauses) =>
+    clauses.replace(/(?<=^|, | and | then )\w+/g, (word) => (isActionVerb(word) ? inSingular(word) : word)),
+  );
+  return [
+    ...host,
+    ...subjects.map((name, at) => `${typedInstant(timesMs[at]!, script.settings)}: ${typedName(name, script)} ${does}`),
+  ].join('\n');
 }

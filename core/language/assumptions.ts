@@ -1,4 +1,7 @@
 /** What a run assumed where its text says nothing. The values are read from the actors and the scenario that ran. */
+import { typedInstant } from './parse/clock.ts';
+import { editGrammar } from './parse/quotes.ts';
+import { typedName } from './parse/spellings.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
 import type { Preset } from '../machines/lock-service/presets.ts';
 import { nextWait, type Backoff } from '../machines/retry/backoff.ts';
@@ -8,7 +11,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { counted } from '../text/count.ts';
 import { formatDuration } from '../text/duration.ts';
 import { writtenName } from '../text/names.ts';
-import { startingAt, withLines, withSentences } from './assumptions-text.ts';
+import { startingAt, withLines, withSentences, reworded } from './assumptions-text.ts';
 import {
   allActions,
   callChain,
@@ -134,11 +137,11 @@ const without = (clients: readonly Participant[], ...verbs: Action['does'][]): P
 function about(context: Context, who: readonly Participant[], says: string, clause?: string): Assumption | undefined {
   if (who.length === 0) return undefined;
   const left = new Set(who.map(({ name }) => name));
-  const whose = who.length > 3 ? `${who.length} of them` : [...left].map(writtenName).join(', ');
+  const whose = who.length > 3 ? `${who.length} of them` : [...left].map((id) => typedName(id, context)).join(', ');
   const lines = context.played.script.declarations.flatMap(({ names: all, isCrowd }) => {
     const names = all.filter((name) => left.delete(name));
     return clause && names.length > 0
-      ? sentenceAbout({ names, isCrowd: isCrowd && names.length === all.length }, clause)
+      ? sentenceAbout({ names, isCrowd: isCrowd && names.length === all.length }, clause, context)
       : [];
   });
   return {
@@ -190,7 +193,7 @@ function leases(context: Context): Found {
   const renewer = clients.find(({ name, actions }) => rulesOf(name)?.renewMs && !findAction(actions, 'renew')?.everyMs);
   const everyMs = renewer && rulesOf(renewer.name)!.renewMs!;
   const renewed = (ms: number) =>
-    withSentences(text, (sentence) => sentence.replace(/\brenews? it\b(?! every)/i, `$& every ${formatTime(ms)}`));
+    withSentences(text, (sentence) => reworded(sentence, /\brenews? it\b(?! every)/i, `$& every ${formatTime(ms)}`));
   return [
     preset
       ? !settings.client && setting(context, `client ${preset}`)
@@ -239,7 +242,7 @@ function safeguards(context: Context): Found {
   const waiters = without(clients, 'giveUp').filter(({ actions }) => findAction(actions, 'take'));
   const canLose = faults.length > 0 || setup.termMs !== undefined;
   return [
-    canLose && written !== undefined && !checks && unless(context, 'no fencing', tokenCheckFor(written)),
+    canLose && written !== undefined && !checks && unless(context, 'no fencing', tokenCheckFor(written, context)),
     clients.length > 1 && lacking(context, waiters, 'no lock timeout', 'give up after 5 s'),
   ];
 }
@@ -261,10 +264,10 @@ function starts(context: Context): Found {
     const own = declaration.names.map((name) => left.get(name)!);
     for (const name of declaration.names) left.delete(name);
     // Under overload, the callers of a line are spread from its time on.
-    return startingAt(sentence, setup.sources ? own.slice(0, 1) : own);
+    return startingAt(sentence, setup.sources ? own.slice(0, 1) : own, context);
   });
   const one = `one ${findInAny(clients, 'pay') ? 'payment' : 'call'}${untimed.length > 1 ? ' each' : ''},`;
-  const who = untimed.length > 1 ? 'they start' : `${writtenName(untimed[0]!.name)} starts`;
+  const who = untimed.length > 1 ? 'they start' : `${typedName(untimed[0]!.name, context)} starts`;
   // A start of their own moves the end of the calls.
   if (setup.calling) return [unless(context, `${who} at ${when}`, 'a start that you set', written)];
   return [{ says: `${setup.holds ? who : one} at ${when}`, text: isMany && !setup.sources ? undefined : written }];
@@ -279,7 +282,7 @@ function rate(context: Context): Found {
   if (!arrivals) return [];
   const every = `every ${formatTime(arrivals.gapMs)}`;
   const text = withSentences(context.text, (sentence, declaration) =>
-    isOpen(declaration?.actions) ? sentence.replace(/ calls? (?:the |an? )?[^\s,]+/i, `$& ${every}`) : undefined,
+    isOpen(declaration?.actions) ? reworded(sentence, / calls? (?:the |an? )?[^\s,]+/i, `$& ${every}`) : undefined,
   );
   return [{ says: `a call ${every}`, text }];
 }
@@ -288,20 +291,22 @@ function spacing(context: Context): Found {
   const call = allActions(context.clients).find(
     (action) => action.does === 'call' && action.everyMs && !action.isRandom,
   );
-  const random = context.text.replace(
-    /\b(?:a|per) (?:second|minute)(?<=(?:times?|once|twice) \w+ \w+)|\bevery [\d.,]+ ?[a-z]+/gi,
-    (rate) => `${rate.replace(/^per/, 'a')} at random`,
+  const random = editGrammar(context.text, (text) =>
+    text.replace(
+      /\b(?:a|per) (?:second|minute)(?<=(?:times?|once|twice) \w+ \w+)|\bevery [\d.,]+ ?[a-z]+/gi,
+      (rate) => `${rate.replace(/^per/, 'a')} at random`,
+    ),
   );
   return [call && context.setup.sources && unless(context, 'evenly spaced calls', 'at random', random)];
 }
 
-function faultTimes({ played: { injected = [] }, text }: Context): Found {
+function faultTimes({ played: { injected = [] }, text, settings }: Context): Found {
   return injected
     .filter(({ scheduled }) => !tokenize(scheduled.text).some((token) => token.text === ':'))
     .map(({ scheduled, fromMs }) => ({
       says: `“${scheduled.text}” at ${seconds([fromMs])}`,
       text: withSentences(text, (sentence) =>
-        sentence === scheduled.text ? `${formatTime(fromMs)}: ${sentence}` : undefined,
+        sentence === scheduled.text ? `${typedInstant(fromMs, settings)}: ${sentence}` : undefined,
       ),
     }));
 }
@@ -315,7 +320,7 @@ function restarts({ clients, faults, names }: Context): Found {
 
 function calledService(context: Context): Found {
   const { clients, resources, setup, text } = context;
-  const name = writtenName(findInAny(clients, 'pay')?.target ?? calleeOf(callChain(clients).at(-1)!)!);
+  const name = typedName(findInAny(clients, 'pay')?.target ?? calleeOf(callChain(clients).at(-1)!)!, context);
   const { serviceMs = 0, waitingRoom } = setup.actors[setup.workers ?? setup.served!]!.input as {
     serviceMs?: number;
     waitingRoom?: number;
@@ -396,7 +401,7 @@ function retryExtras(context: Context): Found {
   return [
     cap !== false && {
       says: `waits double up to ${cap}`,
-      text: text.replace(/\bbacks? off from [\d.,]+ ?[a-z]+\b(?! to)/gi, `$& to ${cap}`),
+      text: reworded(text, /\bbacks? off from [\d.,]+ ?[a-z]+\b(?! to)/gi, `$& to ${cap}`),
     },
     findInAny(clients, 'call') && lacking(context, without(retriers, 'jitter'), 'no jitter', 'use jitter'),
     findInAny(context.resources, 'allow') &&
@@ -404,7 +409,7 @@ function retryExtras(context: Context): Found {
     windowMs !== undefined &&
       !findInAny(clients, 'budget')!.windowMs && {
         says: `the budget counts the last ${formatTime(windowMs)}`,
-        text: text.replace(/\bbudget of [\d.,]+ ?%/gi, `$& in ${formatTime(windowMs)}`),
+        text: reworded(text, /\bbudget of [\d.,]+ ?%/gi, `$& in ${formatTime(windowMs)}`),
       },
     findInAny(clients, 'pay') && lacking(context, without(retriers, 'useKey'), 'no idempotency key', 'use a key'),
   ];
@@ -413,7 +418,7 @@ function retryExtras(context: Context): Found {
 function keyExpiry(context: Context): Found {
   const { clients, resources } = context;
   if (!findInAny(clients, 'useKey') || findInAny(resources, 'keepKeys')) return [];
-  const says = `${writtenName(findInAny(clients, 'pay')!.target)} keeps keys for 60 s`;
+  const says = `${typedName(findInAny(clients, 'pay')!.target, context)} keeps keys for 60 s`;
   return [unless(context, 'keys never expire', says)];
 }
 
@@ -435,7 +440,7 @@ function breaker(context: Context): Found {
         context,
         'the failures needn’t be in a row',
         'in a row',
-        text.replace(/\bfailures?(?= for)/gi, '$& in a row'),
+        reworded(text, /\bfailures?(?= for)/gi, '$& in a row'),
       ),
     !findInAny(resources, 'probe') && uses(counted('successes' in closes ? closes.successes : permits!, 'trial calls')),
     slowMs !== undefined && !findInAny(resources, 'slowCall') && uses(`a slow call limit of ${formatTime(slowMs)}`),
@@ -468,7 +473,7 @@ function wholeRun(context: Context): Found {
   return [
     settings.latencyMs === undefined && setting(context, `network delay ${formatTime((leastMs + mostMs) / 2)}`),
     (!figure || context.setup.calling !== undefined || run!.endMs >= scenario.endMs) && {
-      says: `ends at ${formatDuration(run!.endMs)}`,
+      says: `ends at ${run!.instant(run!.endMs)}`,
     },
     figure &&
       settings.showMs === undefined && {

@@ -56,7 +56,7 @@ function withProcessFault(
   const nextMs = played.run.trace.records.find(({ atMs }) => atMs >= fromMs)?.atMs ?? Infinity;
   const earliestMs = roundToMicros(fromMs - lagMs);
   const rounded = [1, 0.1, 0.01].map((unitMs) => roundToMicros(Math.ceil(earliestMs / unitMs) * unitMs));
-  return withSentence(played.text, fault, rounded.find((ms) => ms + lagMs < nextMs) ?? earliestMs);
+  return withSentence(played, fault, rounded.find((ms) => ms + lagMs < nextMs) ?? earliestMs);
 }
 
 function withMessageFault(played: PlayedText, fault: MessageFault): string | undefined {
@@ -73,7 +73,7 @@ function withMessageFault(played: PlayedText, fault: MessageFault): string | und
   const fromMs = rounded.find((ms) => ms > previousMs && ms <= sent.atMs) ?? sent.atMs;
   const ahead = earlier.filter(({ atMs }) => atMs >= fromMs).length;
   const message = { type: fault.type, targets, ...(ahead > 0 && { nth: ahead + 1 }) };
-  return withSentence(played.text, fault.type === 'delay' ? { ...message, forMs: fault.byMs } : message, fromMs);
+  return withSentence(played, fault.type === 'delay' ? { ...message, forMs: fault.byMs } : message, fromMs);
 }
 
 const endsOf = ({ actor, to }: SendRecord): string[] => [participantOf(actor), participantOf(to)];
@@ -86,7 +86,9 @@ export function spellingOf({ setup, scenario, script }: PlayedText, participant:
   const hasArticle = script.declarations.some(({ text = '' }) =>
     `${text.toLowerCase()} `.replaceAll(',', ' ').includes(`the ${name} `),
   );
-  return hasArticle || name === 'server' || name === 'breaker' ? `the ${name}` : name;
+  return (script.spellings?.get(name)?.hasArticle ?? hasArticle) || name === 'server' || name === 'breaker'
+    ? `the ${name}`
+    : name;
 }
 
 /** Long enough for a session, a lease or a caller's patience to run out. */
@@ -106,9 +108,9 @@ export function lagOf({ setup, script }: PlayedText, sentence: FaultSentence): n
 }
 
 /** The sentence goes before the expectations that end the text. The language decides whether this run allows it. */
-function withSentence(original: string, fault: FaultSentence, atMs: number): string | undefined {
-  const sentence = formatFaultSentence(fault, atMs);
-  const lines = original.split('\n');
+function withSentence(played: PlayedText, fault: FaultSentence, atMs: number): string | undefined {
+  const sentence = formatFaultSentence(fault, atMs, played.script);
+  const lines = played.text.split('\n');
   const at = lines.findLastIndex((line) => !/^\W*(expect|$)/i.test(line)) + 1;
   const text = lines.toSpliced(at, 0, sentence).join('\n');
   const { script, diagnostics } = parseText(text);

@@ -6,7 +6,6 @@ import { stepsOf } from '../facts/steps.ts';
 import { type RunView, viewOf } from '../frame/figure/run.ts';
 import { canInject, roundToMicros, serverNames, type TimedMessageFault } from '../scenario/faults.ts';
 import { type Scenario, assembleScenario, startCues } from '../scenario/scenario.ts';
-import { namingOf } from '../text/names.ts';
 import type { Trace } from '../trace/record.ts';
 import { messageEnds, type Setup } from './build/setup.ts';
 import type { CutShort } from './judge/cut-short.ts';
@@ -82,8 +81,8 @@ export function playScript(
 }
 
 /** @returns a trace of this text, with the names and state descriptions that verdicts and figures need. */
-export function runIn(trace: Trace, { actors, names }: Setup): RunView {
-  return viewOf(trace, wordsOf(actors), namingOf(names));
+export function runIn(trace: Trace, { actors, naming }: Setup): RunView {
+  return viewOf(trace, wordsOf(actors), naming);
 }
 
 export const endOfFault = ({ scheduled, fromMs }: TimedFault): number => fromMs + (scheduled.fault.forMs ?? 0);

@@ -40,7 +40,7 @@ export function* breaking(text: string, known: readonly string[] = []): Generato
   const isValid = memoize((line: string) => parse(withLines(played, [line])).setup !== undefined);
   const validSentenceOf = (fault: Candidate) => {
     const sample = sentenceOf(played, { ...fault, lastsMs: 1000 });
-    return sample && isValid(formatFaultSentence(sample, 0)) ? sentenceOf(played, fault) : undefined;
+    return sample && isValid(formatFaultSentence(sample, 0, played.script)) ? sentenceOf(played, fault) : undefined;
   };
   return yield* breakingWith(played, { endingOf, sentenceOf: validSentenceOf, limits: budget, known });
 }
@@ -143,11 +143,15 @@ function lineOf(
   keepsEnd = false,
 ): string {
   if (stepMs === 0)
-    return formatFaultSentence(sentence, Math.max(0, roundToMicros(fromMs - (lagOf(played, sentence) ?? 0))));
+    return formatFaultSentence(
+      sentence,
+      Math.max(0, roundToMicros(fromMs - (lagOf(played, sentence) ?? 0))),
+      played.script,
+    );
   const atMs = Math.floor(fromMs / stepMs) * stepMs;
   const longer = keepsEnd &&
     sentence.forMs !== undefined && { forMs: sentence.forMs + Math.ceil((fromMs - atMs) / stepMs) * stepMs };
-  return formatFaultSentence({ ...sentence, ...longer }, atMs);
+  return formatFaultSentence({ ...sentence, ...longer }, atMs, played.script);
 }
 
 /** The roundest first. None makes a fault longer by more than a hundredth of a second. */

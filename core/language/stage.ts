@@ -1,9 +1,10 @@
 /** No other file of the language imports this one, so a page loads the stage's code only when it shows one. */
+import { noteSentence } from './unjudged-run.ts';
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import type { Run } from '../stage/run.ts';
 import { stageOf } from '../stage/stage-of.ts';
-import { formatDuration } from '../text/duration.ts';
+import { formatTimeOfDay } from '../text/duration.ts';
 import { harmsOf } from './judge/harms.ts';
 import { occurrences } from './judge/occurrences.ts';
 import type { TextRun } from './run.ts';
@@ -12,7 +13,7 @@ import type { TextRun } from './run.ts';
 export function stageOfText(played: TextRun): Stage | undefined {
   const { run, setup } = played;
   const stage = run && setup && stageOf(stagedRunOfText({ run, setup }));
-  if (stage) noteExpectations(stage, played);
+  if (stage) annotateSteps(stage, played);
   return stage;
 }
 
@@ -23,11 +24,27 @@ export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | '
   return { ...run, harms, actors: setup.actors, figure: figureOf(run.trace, spec) };
 }
 
+/** Adds what only the text knows: its times of day, its notes and its expectations. */
+export function annotateSteps(stage: Stage, played: TextRun): void {
+  const { settings, notes = [] } = played.script;
+  const { steps } = stage;
+  if (settings.clockMs !== undefined)
+    for (const step of steps) step.clock = formatTimeOfDay(settings.clockMs + step.atMs, 2);
+  for (const note of notes) {
+    const fault = steps.find(({ atMs, isFault }) => isFault && Math.abs(atMs - note.atMs) <= 0.5);
+    const step = fault ?? steps.findLast(({ atMs }) => atMs <= note.atMs + 0.5) ?? steps[0]!;
+    const sentence = noteSentence(note, settings);
+    step.text += ` ${sentence}`;
+    (step.notes ??= []).push(sentence);
+  }
+  noteExpectations(stage, played);
+}
+
 /** With more occurrences than this, only the verdict is noted, which counts them. */
 const mostNoted = 5;
 
 /** Adds each verdict's sentence to the step that decides it. One that only the whole run can confirm goes to the last. */
-export function noteExpectations(stage: Stage, { script, judged = [], run, setup }: TextRun): void {
+function noteExpectations(stage: Stage, { script, judged = [], run, setup }: TextRun): void {
   for (const [at, { holds, says, atMs = Infinity, failsAtMs = atMs }] of judged.entries()) {
     const { claim } = script.expects[at]!;
     const needsWholeRun = 'how' in claim ? claim.how !== 'ever' : claim.least === 0;
@@ -36,7 +53,7 @@ export function noteExpectations(stage: Stage, { script, judged = [], run, setup
     const counted = 'counter' in claim ? occurrences(claim.counter, run!, setup!) : [];
     if (counted.length > mostNoted) continue;
     for (const later of counted.filter((occurrence) => occurrence.atMs > decidedMs))
-      note(stage, later.atMs, run!.capitalize(`${later.says}, at ${formatDuration(later.atMs)}.`));
+      note(stage, later.atMs, run!.capitalize(`${later.says}, at ${run!.instant(later.atMs)}.`));
   }
 }
 

@@ -1,7 +1,8 @@
 /** Runs and draws a script. Judging is apart, so that a page can show the figure before it has loaded judge/. */
+import { groupBy } from '../collections/group-by.ts';
+import { typedInstant } from './parse/clock.ts';
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Figure } from '../frame/figure/figure.ts';
-import { namingOf } from '../text/names.ts';
 import type { Scenario } from '../scenario/scenario.ts';
 import { simulate as simulateQuietly } from '../sim/simulate.ts';
 import { traceVersion, type TraceHeader } from '../trace/record.ts';
@@ -11,7 +12,7 @@ import type { NextFault } from './judge/next-fault.ts';
 import type { JudgedScript } from './judge/untested.ts';
 import { serviceAddress, type Setup } from './build/setup.ts';
 import { limits } from './parse/limits.ts';
-import { isAboutRecovery, type Assertion, type Script } from './parse/script.ts';
+import { isAboutRecovery, type Assertion, type Script, type Note } from './parse/script.ts';
 import { endOfFault, playScript, type Played } from './play.ts';
 
 export type Simulate = typeof simulateQuietly;
@@ -85,7 +86,7 @@ export function runUnjudged(
       extended,
       injected,
       idle,
-      ...(drawn && { draw: (judge) => drawFigure(script, drawn, judge) }),
+      ...(drawn && { draw: (judge) => annotated(drawFigure(script, drawn, judge), script) }),
       ...(cut && { cut }),
     };
   };
@@ -118,10 +119,34 @@ function cutBefore(timeMs: number, { cut, coversMs, limit }: Played): CutShort |
   return cut ?? (timeMs > coversMs ? { atMs: coversMs, limit, busy: [], faults: [] } : undefined);
 }
 
+function annotated(figure: Figure, { notes, settings: { clockMs } }: Script): Figure {
+  const own = { ...figure, keepsNames: true, ...(clockMs !== undefined && { clockMs }) };
+  if (!notes) return own;
+  const told = notes.map(({ atMs, text }) => ({
+    atMs: Math.min(atMs, figure.endMs),
+    text: noteSentence({ atMs, text }, { clockMs }),
+  }));
+  return {
+    ...own,
+    notes: notes.map(({ atMs, text }) => ({ atMs, text: `${typedInstant(atMs, { clockMs })} · ${text}` })),
+    told: [...groupBy([...figure.told, ...told], ({ atMs }) => atMs).values()]
+      .map((same) => ({ ...same[0]!, text: same.map(({ text }) => text).join(' ') }))
+      .sort((a, b) => a.atMs - b.atMs),
+  };
+}
+
+export function noteSentence({ atMs, text }: Note, settings: Script['settings']): string {
+  return `Note at ${typedInstant(atMs, settings)}: ${text}${/[.!?…。]["”)]?$/.test(text) ? '' : '.'}`;
+}
+
 /** The time axis ends a little after the last change that it shows, or the last fault, even one that has no effect. */
-function drawFigure({ settings }: Script, { setup, run, injected, coversMs }: Played, judge?: typeof harmsOf): Figure {
+function drawFigure(
+  { settings, notes = [] }: Script,
+  { setup, run, injected, coversMs }: Played,
+  judge?: typeof harmsOf,
+): Figure {
   const harms = judge?.(run, setup) ?? [];
-  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: namingOf(setup.names) };
+  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: setup.naming };
   // Any queue drains once the callers stop, which would look like a recovery.
   const fixedMs = settings.showMs ?? (setup.sources && setup.calling ? coversMs : undefined);
   if (fixedMs !== undefined) return figureOf(run.trace, { ...spec, endMs: fixedMs });
@@ -140,7 +165,9 @@ function drawFigure({ settings }: Script, { setup, run, injected, coversMs }: Pl
   const isStuck =
     mayBeStuck &&
     setup.lanes.some((lane) => lane(run)?.spans?.some(({ tone, toMs }) => tone === 'waits' && toMs >= run.endMs));
-  const endMs = roundedUp(Math.max(lastMs * 1.08, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
+  // A much later note would squeeze the run into a corner.
+  const notedMs = notes.findLast(({ atMs }) => atMs <= 2 * lastMs)?.atMs ?? 0;
+  const endMs = roundedUp(Math.max(lastMs * 1.08, notedMs, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
   // Past the end of a run that was still busy, everybody would seem to stop.
   const knownMs = Math.min(endMs, Math.max(run.endMs, coversMs));
   return { ...figureOf(run.trace, { ...spec, endMs: knownMs }), roundedEndMs: endMs };

@@ -164,7 +164,7 @@ function withCrowds(roles: BoxRole[], players: ReadonlyMap<string, Player>, cast
   const stems = new Set(largest.map(({ id }) => stemOf(id)));
   const noun = stems.size === 1 ? pluralOf(largest[0]!.id) : 'workers';
   const id = roles.some((role) => role.id === noun) ? `${noun}-with-${largest[0]!.id}` : noun;
-  const name = cast.boxes?.find((box) => box.id === id)?.name ?? `${largest.length} ${noun}`;
+  const name = cast.boxes?.find((box) => box.id === id)?.name ?? `${largest.length} ${cast.spellingOf(noun) ?? noun}`;
   const crowd: BoxRole = { id, name, kind: 'crowd', tier: 'code', members };
   const rest = roles.filter((role) => role === largest[0] || !largest.includes(role));
   return withCrowds(

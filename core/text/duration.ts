@@ -20,8 +20,24 @@ export function formatClock(atMs: number, runMs = Infinity): string {
   return runMs < 400 ? `${atMs.toFixed(runMs < 60 ? 1 : 0)} ms` : `${(atMs / 1000).toFixed(2)} s`;
 }
 
+/** @returns when a step of a run happens: its time of day, if it has one. */
+export function stepTime({ atMs, clock }: { atMs: number; clock?: string | undefined }, runMs?: number): string {
+  return clock ?? formatClock(atMs, runMs);
+}
+
+export const dayMs = 86_400_000;
+
+/** @param ms since a midnight. @param digits of a second; by default, as many as it has. @returns `02:14:07`, `02:14:07.25`. */
+export function formatTimeOfDay(ms: number, digits?: number): string {
+  const [whole, fraction = ''] = (ms / 1000).toFixed(digits ?? 6).split('.');
+  const seconds = Number(whole);
+  const parts = [(seconds / 3600) % 24, (seconds / 60) % 60, seconds % 60];
+  const rest = digits === undefined ? fraction.replace(/0+$/, '') : fraction;
+  return parts.map((part) => String(Math.floor(part)).padStart(2, '0')).join(':') + (rest && `.${rest}`);
+}
+
 const units = [
-  ['days', 86_400_000],
+  ['days', dayMs],
   ['h', 3_600_000],
   ['min', 60_000],
 ] as const;

@@ -1,9 +1,10 @@
+import { formatDuration } from './duration.ts';
 import { capitalize } from './sentence.ts';
 
 /** Follows the name of a participant that is called like a part of the simulation: `server-1~`. No text can contain such a name. */
 export const namesakeMark = '~';
 
-/** @returns a participant's name as its author wrote it. */
+/** @returns a participant's name without that mark. */
 export function writtenName(participant: string): string {
   return participant.endsWith(namesakeMark) ? participant.slice(0, -1) : participant;
 }
@@ -39,28 +40,25 @@ export function byName(a: string, b: string): number {
   return Number(numberA) - Number(numberB);
 }
 
-/** How one run refers to its participants. */
+/** How one run refers to its participants and instants. */
 export interface Naming {
   nameOf: (participant: string) => string;
   whoIs: (participant: string) => string;
   /** For a sentence that may begin with a name. */
   capitalize: (sentence: string) => string;
+  /** Whether a text begins with a name that its author spelled, which must stay as it is. */
+  startsWithName: (text: string) => boolean;
+  /** The author's spelling of a name, if it isn't a plain word. */
+  spellingOf: (id: string) => string | undefined;
+  /** `22 s`, or `02:14:26`. */
+  instant: (atMs: number) => string;
 }
 
-export const plainNaming: Naming = { nameOf, whoIs, capitalize };
-
-/**
- * An author who wrote `billing-2` looks for that spelling, not for `Billing 2`. So if any name of a text looks like a
- * host name, all of them are kept as written, even at the start of a sentence.
- */
-export function namingOf(names: readonly string[]): Naming {
-  if (!names.some((name) => /[-_\d]/.test(name))) return plainNaming;
-  const written = new Set(names.map(writtenName));
-  const asWritten = (participant: string) =>
-    names.includes(participant) ? writtenName(participant) : nameOf(participant);
-  return {
-    nameOf: asWritten,
-    whoIs: (participant) => (whoIs(participant) === nameOf(participant) ? asWritten(participant) : whoIs(participant)),
-    capitalize: (sentence) => (written.has(/^[\w-]*/.exec(sentence)![0]) ? sentence : capitalize(sentence)),
-  };
-}
+export const plainNaming: Naming = {
+  nameOf,
+  whoIs,
+  capitalize,
+  startsWithName: () => false,
+  spellingOf: () => undefined,
+  instant: formatDuration,
+};

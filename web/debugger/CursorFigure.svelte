@@ -2,6 +2,7 @@
   A run's figure with the cursor. Pressing a participant's bar opens its menu; pressing elsewhere moves the cursor.
 -->
 <script lang="ts">
+  import { notesHeight } from '../../core/frame/figure/draw-notes.ts';
   import type { ComponentProps } from 'svelte';
   import { xOf } from '../../core/frame/figure/axis.ts';
   import type { Lane } from '../../core/frame/figure/figure.ts';
@@ -49,6 +50,7 @@
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
 <div
   class="poster"
+  style:--notes="{notesHeight(figure, { width })}px"
   style:--lanes={figure.lanes.length}
   bind:this={box}
   bind:clientWidth={width}
@@ -77,8 +79,8 @@
   .poster {
     position: relative;
     flex: 1 0 0;
-    min-height: calc(var(--lanes) * 48px + 40px);
-    max-height: calc(var(--lanes) * 130px + 60px);
+    min-height: calc(var(--lanes) * 48px + 40px + var(--notes));
+    max-height: calc(var(--lanes) * 130px + 60px + var(--notes));
   }
   .poster :global(.figure) {
     position: absolute;
@@ -110,7 +112,7 @@
   }
   @media (max-width: 599px) {
     .poster {
-      min-height: calc(var(--lanes) * 62px + 50px);
+      min-height: calc(var(--lanes) * 62px + 50px + var(--notes));
     }
   }
 </style>

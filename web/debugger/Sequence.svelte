@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Stage } from '../../core/frame/stage/stage.ts';
   import { hasNote, type SequenceArrow, sequenceOf } from '../../core/frame/views/sequence.ts';
-  import { formatClock } from '../../core/text/duration.ts';
+  import { stepTime } from '../../core/text/duration.ts';
   import { keepInView } from './keep-in-view.ts';
 
   interface Props {
@@ -29,7 +29,7 @@
   </span>
 {/snippet}
 
-<div class="sequence" style:--columns={Math.max(1, columns.length)}>
+<div class="sequence" style:--gutter={stage.steps[0]?.clock && '6.6em'} style:--columns={Math.max(1, columns.length)}>
   <div class="names" aria-hidden="true">
     {#each columns as { id, name } (id)}<b>{name}</b>{/each}
   </div>
@@ -45,7 +45,7 @@
           aria-current={i === current ? 'step' : undefined}
           onclick={() => onpress(i)}
         >
-          <span class="at">{formatClock(step.atMs, stage.steps.at(-1)?.atMs)}</span>
+          <span class="at">{stepTime(step, stage.steps.at(-1)?.atMs)}</span>
           <span class="lifelines" class:none={columns.length === 0}>
             {#each arrows as each, at (at)}
               {@render arrow(each)}

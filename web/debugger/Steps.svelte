@@ -1,6 +1,6 @@
 <!-- The steps of a run as sentences, or the causes of one. The arrow keys move through the steps, so only the current one is a tab stop. -->
 <script lang="ts">
-  import { formatClock } from '../../core/text/duration.ts';
+  import { stepTime } from '../../core/text/duration.ts';
   import type { Debugging } from './debugging.svelte.ts';
   import { keepInView } from './keep-in-view.ts';
   import Why from './Why.svelte';
@@ -17,7 +17,7 @@
   <Why {chain} onseek={cursor.seek} onask={showCauses} />
 {:else}
   <ol aria-label="Steps">
-    {#each stage.steps as { atMs, text, isHarm }, i (i)}
+    {#each stage.steps as { atMs, clock, text, isHarm }, i (i)}
       <li {@attach i === cursor.step && keepInView}>
         <button
           type="button"
@@ -28,7 +28,7 @@
           aria-current={i === cursor.step ? 'step' : undefined}
           onclick={() => cursor.go(i)}
         >
-          <span class="at">{formatClock(atMs, stage.steps.at(-1)?.atMs)}</span>
+          <span class="at">{stepTime({ atMs, clock }, stage.steps.at(-1)?.atMs)}</span>
           <span>{text}</span>
         </button>
       </li>
@@ -56,7 +56,8 @@
   }
   li button {
     display: grid;
-    grid-template-columns: 4em 1fr;
+    grid-template-columns: minmax(4em, max-content) 1fr;
+    overflow-wrap: anywhere;
     align-content: center;
     width: 100%;
     padding: 6px 8px;
@@ -73,6 +74,7 @@
     box-shadow: inset 3px 0 var(--calls);
   }
   .at {
+    padding-right: 4px;
     color: var(--soft);
     font-weight: 400;
     font-variant-numeric: tabular-nums;

@@ -1,3 +1,4 @@
+import { formatTimeOfDay } from '../../text/duration.ts';
 import type { Figure } from './figure.ts';
 
 /** A linear time axis: no stretch is compressed. */
@@ -9,7 +10,12 @@ export interface Axis {
   startedAtMs?: number;
 }
 
-export function axisOf({ startMs = 0, endMs, startedAtMs }: Figure, left: number, right: number, besideMs = 0): Axis {
+export function axisOf(
+  { startMs = 0, endMs, clockMs, startedAtMs = clockMs }: Figure,
+  left: number,
+  right: number,
+  besideMs = 0,
+): Axis {
   return { fromMs: startMs, toMs: Math.max(endMs, besideMs, startMs + 1), left, right, startedAtMs };
 }
 
@@ -49,7 +55,5 @@ export function nowText(atMs: number, { fromMs, toMs, startedAtMs }: Axis): stri
 
 /** @param atMs since 1970. @returns `21:05:30.250`, in UTC. */
 export function timeOfDay(atMs: number): string {
-  const [seconds, minutes, hours] = [1000, 60_000, 3_600_000].map((unit) => Math.floor(atMs / unit));
-  const two = (count: number) => String(count).padStart(2, '0');
-  return `${two(hours! % 24)}:${two(minutes! % 60)}:${two(seconds! % 60)}.${String(Math.floor(atMs % 1000)).padStart(3, '0')}`;
+  return formatTimeOfDay(Math.floor(atMs), 3);
 }

@@ -7,6 +7,12 @@ export interface Figure {
   startMs?: number;
   /** When the run began, in milliseconds since 1970; the axis then shows the time of day, in UTC. */
   startedAtMs?: number;
+  /** The same for a run without a date or a time zone, since midnight. */
+  clockMs?: number;
+  /** Its names are an author's, so the layout makes room for long ones. */
+  keepsNames?: boolean;
+  /** An author's remarks, in order. They are drawn above the lanes. */
+  notes?: { atMs: number; text: string }[];
   endMs: number;
   /** A time from `endMs` up to this one may be asked for, and shows the end. */
   roundedEndMs?: number;

@@ -1,3 +1,4 @@
+import { notesHeight } from './draw-notes.ts';
 import type { Figure } from './figure.ts';
 import { shapesOf } from './layout.ts';
 import type { StyleRule } from './looks.ts';
@@ -41,7 +42,8 @@ const margin = 10;
 const faces = "'Segoe UI','Helvetica Neue','Liberation Sans',Arial,sans-serif";
 
 export function timelineDrawing(figure: Figure, size: DrawingSize, nowMs = figure.endMs): PageDrawing {
-  const { width, height } = pageRooms[size];
+  const { width } = pageRooms[size];
+  const height = pageRooms[size].height + notesHeight(figure, { width });
   return {
     view: { x: 0, y: 0, width, height },
     shapes: shapesOf(figure, { width, height, nowMs, showsCursor: nowMs < figure.endMs }),

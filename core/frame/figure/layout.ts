@@ -1,3 +1,4 @@
+import { drawFigureNotes } from './draw-notes.ts';
 import { tickText, ticksOf } from './axis.ts';
 import { drawArrows, nameArrows } from './draw-arrows.ts';
 import { drawBands, nameBands } from './draw-bands.ts';
@@ -24,7 +25,8 @@ export function sheetOf(figure: Figure, room: Room): Sheet {
   const nowMs = Math.min(room.nowMs ?? figure.endMs, plan.axis.toMs);
   const places = plan.places.map((place) => ({ ...place, lane: hideAnswer(place.lane, room) }));
   const sheet: Sheet = { plan: { ...plan, places }, room, nowMs, shapes: [], bars: [], lines: [], taken: [] };
-  drawAxis(sheet);
+  drawAxis(sheet, figure);
+  drawFigureNotes(sheet, figure);
   drawBands(sheet, figure);
   for (const place of places) drawSpans(sheet, place);
   for (const place of places) for (const draw of [drawWedges, drawStairs, drawMarks]) draw(sheet, place);
@@ -48,7 +50,7 @@ function hideAnswer(lane: Lane, { asks }: Room): Lane {
   return lane.id === asks && lane.stairs.length === 0 ? uncounted : lane;
 }
 
-function drawAxis(sheet: Sheet): void {
+function drawAxis(sheet: Sheet, { startedAtMs }: Figure): void {
   const { axis, places, top, bottom } = sheet.plan;
   for (const { lane, y, height } of places)
     if (lane.rows === 1 && lane.spans.some(({ look }) => look === 'none' || look === 'thin'))
@@ -56,7 +58,7 @@ function drawAxis(sheet: Sheet): void {
   if (sheet.room.isCard) return;
   const size = smallest;
   // An axis with times of day names the time zone once.
-  const zone = axis.startedAtMs === undefined ? '' : ' UTC';
+  const zone = startedAtMs === undefined ? '' : ' UTC';
   const widest = textWidth(`${tickText(axis.toMs, axis)}${zone}`, size);
   const ticks = ticksOf(axis, widest + (sheet.plan.isWide ? 50 : 20));
   for (const atMs of ticks) {

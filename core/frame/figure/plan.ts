@@ -1,3 +1,4 @@
+import { notesHeight } from './draw-notes.ts';
 import { axisOf, type Axis } from './axis.ts';
 import type { Figure, Lane, Span } from './figure.ts';
 import { textWidth } from './shape.ts';
@@ -60,7 +61,8 @@ export const thinPart = 0.36;
 export function planOf(figure: Figure, room: Room): FigureGeometry {
   const { width, height, beside, isCard = false, showsNow = false } = room;
   const lanes = [...figure.lanes, ...(beside?.lanes ?? [])];
-  const isWide = !isCard && width >= wideFrom;
+  const hasLongName = figure.keepsNames && lanes.some(({ name }) => textWidth(name, 17, true) > width * 0.3);
+  const isWide = !isCard && width >= wideFrom && !hasLongName;
   const nameSize = width >= 700 ? 17 : isWide ? 15 : 14;
   const left = isWide ? columnOf(lanes, nameSize, showsNow, width) : isCard ? 0 : 1;
   const hasPill = showsNow || room.grip !== undefined;
@@ -68,7 +70,7 @@ export function planOf(figure: Figure, room: Room): FigureGeometry {
   const nameRoom = isWide || isCard ? 0 : nameSize + 6;
   const grids = gridPlaces(figure.lanes, bottom, nameRoom, isCard);
   const timed = figure.lanes.filter(({ cells }) => !cells);
-  const top = (grids.at(-1)?.bottom ?? 0) + (isCard ? 1 : hasPill ? 34 : 4);
+  const top = (grids.at(-1)?.bottom ?? notesHeight(figure, room)) + (isCard ? 1 : hasPill ? 34 : 4);
   const sizes = countSizes(timed, bottom - top, isCard ? 5 : isWide ? 11 : 7);
   return {
     top,

@@ -46,6 +46,7 @@ const widths: readonly [RegExp, number][] = [
   [/[mwMW%]/, 0.88],
   [/[A-Z<>=+−–]/, 0.68],
   [/[cksvxyz]/, 0.51],
+  [/[\u2e80-\ud7ff\uff00-\uff60\u{1f000}-\u{3ffff}]/u, 1],
 ];
 
 const letterWidth = (letter: string): number => widths.find(([letters]) => letters.test(letter))?.[1] ?? 0.57;

@@ -14,7 +14,7 @@ import {
   tryWords,
   windowWords,
 } from './call-words.ts';
-import { nameOf } from '../../text/names.ts';
+import { nameOf as plainName } from '../../text/names.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
 import { seconds } from './pen.ts';
@@ -31,15 +31,20 @@ export function describeStage(stage: Stage, now: Instant): string[] {
   });
 }
 
+type NameOf = (participant: string) => string;
 type Facts = (string | undefined)[];
 
 function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
+  const nameOf: NameOf = (who) => stage.boxes.find(({ id }) => id === who)?.name ?? plainName(who);
   if (box.kind === 'zookeeper') return zookeeperFacts(stage, box, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
-  if (box.kind === 'panel') return panelFacts(box, now);
+  if (box.kind === 'panel') return panelFacts(box, now, nameOf);
   // For the living, their belief and whether it is false say as much as the padlock.
   const diedHolding = valueAt(stage.lock?.holder ?? [], now) === box.id && valueAt(box.condition, now) === 'dead';
-  return [...cardFacts(box, now), diedHolding ? `is still the ${stage.lock?.isLead ? 'leader' : 'holder'}` : undefined];
+  return [
+    ...cardFacts(box, now, nameOf),
+    diedHolding ? `is still the ${stage.lock?.isLead ? 'leader' : 'holder'}` : undefined,
+  ];
 }
 
 function describeCode({ lines, blame }: StageListing, now: Instant): string {
@@ -92,7 +97,7 @@ function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant)
   ];
 }
 
-function cardFacts({ status, line, values, parts, listing }: CardBox, now: Instant): Facts {
+function cardFacts({ status, line, values, parts, listing }: CardBox, now: Instant, nameOf: NameOf): Facts {
   const belief = valueAt(status, now);
   const current = valueAt(line, now) ?? -1;
   return [
@@ -101,7 +106,7 @@ function cardFacts({ status, line, values, parts, listing }: CardBox, now: Insta
     ...values.map((track, index) =>
       valueAt(track, now) ? `line ${index + 1} has ${valueAt(track, now)?.text}` : undefined,
     ),
-    ...parts.map((part) => describePart(part, now)),
+    ...parts.map((part) => describePart(part, now, nameOf)),
   ];
 }
 
@@ -116,11 +121,11 @@ function crowdFacts({ places, listing, tries }: CrowdBox, now: Instant): Facts {
   });
 }
 
-function panelFacts({ status, parts }: PanelBox, now: Instant): Facts {
-  return [valueAt(status, now)?.text, ...parts.map((part) => describePart(part, now))];
+function panelFacts({ status, parts }: PanelBox, now: Instant, nameOf: NameOf): Facts {
+  return [valueAt(status, now)?.text, ...parts.map((part) => describePart(part, now, nameOf))];
 }
 
-function describePart(part: StagePart, now: Instant): string | undefined {
+function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | undefined {
   switch (part.is) {
     case 'value': {
       const [value, shelf] = [valueAt(part.value, now), valueAt(part.shelf ?? [], now)];
@@ -179,16 +184,18 @@ function describePart(part: StagePart, now: Instant): string | undefined {
       const { writers = [], erased = [], refused, version } = valueAt(part.sheet, now) ?? {};
       const losses = erased.map((who) => `, and ${nameOf(who)}’s line was erased`).join('');
       const refusal = refused ? `, and ${nameOf(refused.by)}’s save of version ${refused.version} was refused` : '';
-      return `${version === undefined ? '' : `version ${version}, `}${describeLines(writers)}${losses}${refusal}`;
+      return `${version === undefined ? '' : `version ${version}, `}${describeLines(writers, nameOf)}${losses}${refusal}`;
     }
     case 'draft': {
       const draft = valueAt(part.sheet, now);
-      return draft ? `has ${draft.isOld ? 'an old' : 'a'} copy with ${describeLines(draft.writers)}` : undefined;
+      return draft
+        ? `has ${draft.isOld ? 'an old' : 'a'} copy with ${describeLines(draft.writers, nameOf)}`
+        : undefined;
     }
     case 'heartbeats':
       return `has sent ${counted(valueAt(part.beats, now) ?? 0, 'heartbeats')}`;
     case 'page':
-      return describePage(part, now);
+      return describePage(part, now, nameOf);
     case 'countdown': {
       const [leftMs, holder] = [timeLeftMs(part, now), valueAt(part.holder ?? [], now)];
       const term = leftMs !== undefined && `${seconds(leftMs)} left ${part.label}`;
@@ -205,13 +212,17 @@ function describePart(part: StagePart, now: Instant): string | undefined {
   }
 }
 
-function describePage({ name, value, fence, refusal }: StagePart & { is: 'page' }, now: Instant): string {
+function describePage(
+  { name, value, fence, refusal }: StagePart & { is: 'page' },
+  now: Instant,
+  nameOf: NameOf,
+): string {
   const [page, refused] = [valueAt(value, now), valueAt(refusal, now)];
   const checks = [fence && `highest token ${valueAt(fence, now)}`, refused && `${nameOf(refused.by)} was refused`];
   return [name, page?.text, page?.note, ...checks].filter(Boolean).join(', ');
 }
 
-function describeLines(writers: readonly string[]): string {
+function describeLines(writers: readonly string[], nameOf: NameOf): string {
   const last = writers.at(-1);
   return last === undefined ? 'no lines' : `${counted(writers.length, 'lines')}, the last by ${nameOf(last)}`;
 }

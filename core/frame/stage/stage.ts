@@ -448,6 +448,10 @@ export interface StageStep extends Instant {
   isChange?: boolean;
   /** Sentences on what a text's `expect` lines name, if it happens in this step or before the next. */
   expected?: string;
+  /** The author's notes from now until the next step. `text` ends with them. */
+  notes?: string[];
+  /** Its time of day, if the run has one: `02:14:07.25`. */
+  clock?: string;
 }
 
 export interface StageMessage {

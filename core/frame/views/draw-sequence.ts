@@ -1,4 +1,4 @@
-import { formatClock } from '../../text/duration.ts';
+import { stepTime } from '../../text/duration.ts';
 import { type Shape, textWidth, wrapLines } from '../figure/shape.ts';
 import { type Canvas, cross, line, placeText, rect } from '../figure/sheet.ts';
 import { arrowhead, clamp, writeFitting } from '../stage/scene.ts';
@@ -25,7 +25,7 @@ export function drawSequence(
   width: number,
   current?: number,
 ): { shapes: Shape[]; height: number; highlight: Shape | undefined } {
-  const times = rows.map(({ step }) => formatClock(step.atMs, rows.at(-1)!.step.atMs));
+  const times = rows.map(({ step }) => stepTime(step, rows.at(-1)!.step.atMs));
   const left = Math.max(...times.map((time) => textWidth(time, 12))) + 8;
   const lifelines = columns.map((_, i) => left + ((i + 0.5) * (width - left)) / columns.length);
   const diagram: Diagram = { shapes: [], left, width: width - left, lifelines, y: 0, headsY: 0 };

@@ -1,5 +1,5 @@
 /** Diagrams in Mermaid's syntax. Ids are generated and all text is escaped, so no name can be read as a keyword. */
-import { formatClock } from '../../text/duration.ts';
+import { stepTime } from '../../text/duration.ts';
 import { initialMark, type WholeChart } from '../chart/chart.ts';
 import type { ChartOutline } from '../chart/outline.ts';
 import { wrapLines } from '../figure/shape.ts';
@@ -17,7 +17,7 @@ export function mermaidSequence({ columns, rows, omitted }: SequenceExcerpt): st
       const arrow = message.isLost ? '--x' : message.ended ? '->>' : '-->>';
       return `p${from}${arrow}p${to}: ${escape(arrowLabel(message))}`;
     }),
-    ...(hasNote(row) ? [note(`${formatClock(row.step.atMs, rows.at(-1)!.step.atMs)} · ${row.step.text}`)] : []),
+    ...(hasNote(row) ? [note(`${stepTime(row.step, rows.at(-1)!.step.atMs)} · ${row.step.text}`)] : []),
     ...(row.step.expected ? [note(row.step.expected)] : []),
   ]);
   const participants = names.map((name, i) => `participant p${i} as ${escape(name)}`);

@@ -56,7 +56,13 @@ export function arrowLabel({ label, isLost }: Pick<StageMessage, 'label' | 'isLo
 
 /** Whether a diagram spells out the row's sentence. Arrows alone don't show a fault, its harm or a change of state. */
 export function hasNote({ step, arrows }: DrawnRow): boolean {
-  return arrows.length === 0 || step.isHarm === true || step.isFault === true || step.isChange === true;
+  return (
+    arrows.length === 0 ||
+    step.notes !== undefined ||
+    step.isHarm === true ||
+    step.isFault === true ||
+    step.isChange === true
+  );
 }
 
 /** As much of a sequence as a static diagram has room for. */
@@ -74,7 +80,9 @@ export function excerptOf(stage: Stage, step: number): SequenceExcerpt {
   const { columns, rows } = sequenceOf(stage);
   const first = Math.max(0, Math.min(step - maxRows * 0.75, rows.length - maxRows));
   const range = rows.length > maxRows ? `Steps ${first + 1} to ${first + maxRows} of ${rows.length}. ` : '';
-  const elsewhere = rows.toSpliced(first, maxRows).flatMap((row) => row.step.expected ?? []);
+  const elsewhere = rows
+    .toSpliced(first, maxRows)
+    .flatMap(({ step }) => [step.notes ?? [], step.expected ?? []].flat());
   const omitted = [...elsewhere, `${range}Routine and repeated messages are left out.`].join(' ');
   return { columns, rows: rows.slice(first, first + maxRows), first, omitted };
 }

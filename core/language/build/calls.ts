@@ -1,3 +1,4 @@
+import { displayName } from './naming.ts';
 import { cockatielConsecutive, resilience4j } from '../../machines/breaker/libraries.ts';
 import { breakerAsWritten, type BreakerRules } from '../../machines/breaker/rules.ts';
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
@@ -24,7 +25,7 @@ import {
   type Participants,
 } from './participants.ts';
 import { callPlanOf } from './call-plan.ts';
-import { displayName, latencyCues, mergeActors, serviceChanges, type BuiltSetup, type FaultAt } from './setup.ts';
+import { latencyCues, mergeActors, serviceChanges, type BuiltSetup, type FaultAt } from './setup.ts';
 
 /** Callers of a service that may fail or hang. They can have a timeout, retries or a shared breaker. */
 export function callSetup(participants: Participants): BuiltSetup {
@@ -72,13 +73,14 @@ function setupUntil(participants: Participants, untilMs: number): BuiltSetup {
     actors: mergeActors([...callers, actors]),
     starts: staggeredStarts(clients, gapMs),
     lanes: [
-      service(displayName(target, names), 'service', limitMs),
-      ...clients.map(({ name }) => calls(name, displayName(name, names), `${name}/calls`)),
+      service(displayName(target, participants.naming), 'service', limitMs),
+      ...clients.map(({ name }) => calls(name, displayName(name, participants.naming), `${name}/calls`)),
     ],
   };
 }
 
-function breakerSetup({ clients, resources, names }: Participants, rules: BreakerRules, forMs: number): BuiltSetup {
+function breakerSetup(participants: Participants, rules: BreakerRules, forMs: number): BuiltSetup {
+  const { clients, resources, names } = participants;
   const [{ actions }] = clients as [Participant];
   const { target, everyMs = 1000 } = findAction(actions, 'call')!;
   const limitMs = findAction(actions, 'giveUp')?.ms ?? 0;
@@ -88,7 +90,7 @@ function breakerSetup({ clients, resources, names }: Participants, rules: Breake
     actors: behindBreaker(names, rules, { perSecond: (1000 * names.length) / everyMs, forMs, failing: 0, limitMs }),
     starts: staggeredStarts(clients, everyMs),
     lanes: [
-      service(displayName(target, [...names, target]), 'service', limitMs),
+      service(displayName(target, participants.naming), 'service', limitMs),
       breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs),
     ],
     bands: [
@@ -137,7 +139,8 @@ export function breakerRules(actions: readonly Action[]): BreakerRules | undefin
 }
 
 /** A chain of callers that ends at a service, each with its own timeout and retries. The first may make just one call. */
-function chainSetup({ clients, resources }: Participants, untilMs: number): BuiltSetup {
+function chainSetup(participants: Participants, untilMs: number): BuiltSetup {
+  const { clients, resources } = participants;
   const chain = callChain(clients);
   const [first, last] = [chain[0]!, chain.at(-1)!];
   const target = calleeOf(last)!;
@@ -155,7 +158,7 @@ function chainSetup({ clients, resources }: Participants, untilMs: number): Buil
   const [top] = Object.keys(below) as [string];
   const names = [...chain.map(({ name }) => name), target];
   const triesLane = (participant: Participant) =>
-    tries(participant.name, displayName(participant.name, names), source, `${participant.name}/retry`);
+    tries(participant.name, displayName(participant.name, participants.naming), source, `${participant.name}/retry`);
   return {
     ...setup,
     names,
@@ -168,11 +171,11 @@ function chainSetup({ clients, resources }: Participants, untilMs: number): Buil
     },
     starts: { [first.name]: first.atMs ?? 200 },
     lanes: [
-      ...(onlyWaits ? [askerLane(first.name, displayName(first.name, names), source)] : []),
+      ...(onlyWaits ? [askerLane(first.name, displayName(first.name, participants.naming), source)] : []),
       ...(everyMs === undefined
         ? (onlyWaits ? chain.slice(1) : chain).map(triesLane)
-        : [calls(first.name, displayName(first.name, names), source)]),
-      service(displayName(target, names), 'service', timeoutOf(last)),
+        : [calls(first.name, displayName(first.name, participants.naming), source)]),
+      service(displayName(target, participants.naming), 'service', timeoutOf(last)),
     ],
   };
 }

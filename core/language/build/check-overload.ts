@@ -1,6 +1,6 @@
 /** Refuses what a text about overload can't simulate, or would ignore. */
+import { typedName } from '../parse/spellings.ts';
 import { canInject } from '../../scenario/faults.ts';
-import { writtenName } from '../../text/names.ts';
 import type { Action } from '../parse/actions.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import { limits, runTooLong } from '../parse/limits.ts';
@@ -64,18 +64,19 @@ function retryProblem({ actions }: Participant): string | undefined {
   return spins ? `Tries without end need at least ${formatTime(limits.periodMs)} between them` : undefined;
 }
 
-function callProblem(client: Participant, { clients, resources }: Participants): string | undefined {
+function callProblem(client: Participant, { clients, resources, spellings }: Participants): string | undefined {
   const { name, actions, atMs = 0 } = client;
   const callers = firstCallers(clients);
   const { withinMs } = findAction(actions, 'call')!;
   if (hasAny(actions, 'serve', 'queue', 'allow', 'last', 'fail'))
-    return `Only the last service can have a limit, take time or fail, and ${writtenName(name)} calls another`;
+    return `Only the last service can have a limit, take time or fail, and ${typedName(name, { spellings })} calls another`;
   const callsLayer = clients.some((other) => other.name === calleeOf(client));
   if (callsLayer && hasAny(actions, 'giveUp') && findAction(actions, 'try')?.times === Infinity)
     return 'In a chain, only the last caller can both give up and try until answered';
   if (!callers.includes(client))
-    return withinMs === undefined ? undefined : `${writtenName(name)} calls whenever it is called`;
-  if (clients.find((other) => other.name === name) !== client) return `${writtenName(name)} already has a line`;
+    return withinMs === undefined ? undefined : `${typedName(name, { spellings })} calls whenever it is called`;
+  if (clients.find((other) => other.name === name) !== client)
+    return `${typedName(name, { spellings })} already has a line`;
   if (atMs + (withinMs ?? 0) > limits.runMs) return runTooLong;
   const policyOf = (caller: Participant) =>
     caller.actions
@@ -88,11 +89,11 @@ function callProblem(client: Participant, { clients, resources }: Participants):
   return isSameRate ? undefined : 'All callers with a rate must have the same one';
 }
 
-function resourceProblem(resource: Participant, { clients, resources }: Participants): string | undefined {
+function resourceProblem(resource: Participant, { clients, resources, spellings }: Participants): string | undefined {
   const { name, actions } = resource;
   const target = calleeOf(callChain(clients).at(-1)!)!;
   if (hasAny(actions, 'serve', 'queue', 'allow', 'last', 'fail') && name !== target)
-    return `That can be said only of the called service, here ${writtenName(target)}`;
+    return `That can be said only of the called service, here ${typedName(target, { spellings })}`;
   if (hasAny(actions, 'queue') && !findInAny(resources, 'serve'))
     return 'A queue needs a capacity: add “serves 5 calls at a time”';
   if (hasAny(actions, 'bucket') && !hasAny(actions, 'allow'))
@@ -102,12 +103,16 @@ function resourceProblem(resource: Participant, { clients, resources }: Particip
   return withPermits.indexOf(resource) > 0 ? 'The same thing is said twice' : undefined;
 }
 
-function faultProblem({ fault }: ScheduledFault, { clients, resources, names }: Participants): string | undefined {
+function faultProblem(
+  { fault }: ScheduledFault,
+  { clients, resources, names, spellings }: Participants,
+): string | undefined {
   const { type, targets, forMs = Infinity } = fault;
   if (canInject('simulator', type, 'message')) return undefined;
   const chain = callChain(clients);
   const target = calleeOf(chain.at(-1)!)!;
-  if (targets.includes(target) && targets.length > 1) return `A fault of ${writtenName(target)} needs its own line`;
+  if (targets.includes(target) && targets.length > 1)
+    return `A fault of ${typedName(target, { spellings })} needs its own line`;
   if (targets.includes(target)) {
     // Limitation: a worker can't be stopped in the middle of a call, so it would still be busy after an earlier restart.
     const longestMs = type === 'kill' && findInAny(resources, 'serve') ? longestServiceMs(resources) : 0;
@@ -117,7 +122,7 @@ function faultProblem({ fault }: ScheduledFault, { clients, resources, names }: 
   }
   if (!targets.some((name) => names.includes(name) || name === 'breaker')) return undefined;
   if (chain.length > 1 || resources.some(isBreaker) || hasAny(allActions(clients), 'budget', 'pace', 'cap'))
-    return `With a chain, a breaker, a retry budget or “keep to”, a fault can only strike ${writtenName(target)}`;
+    return `With a chain, a breaker, a retry budget or “keep to”, a fault can only strike ${typedName(target, { spellings })}`;
   return type === 'kill' && forMs < Infinity ? 'A killed caller can’t come back here: leave out “for …”' : undefined;
 }
 

@@ -1,6 +1,6 @@
 /** Checks the faults, expectations and settings of a script against the setup that was built from it. */
+import { typedName, typedStore } from '../parse/spellings.ts';
 import { canInject, faultKinds, injectableKinds, serverNames } from '../../scenario/faults.ts';
-import { writtenName } from '../../text/names.ts';
 import { formatList } from '../../text/sentence.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import type { Counter, ScriptEvent } from '../parse/events.ts';
@@ -50,13 +50,17 @@ export function checkReferences(script: Script, setup: Setup, topic: Topic): Dia
 
 function checkName({ line }: SourceLine, name: string, { setup, servers, service }: Scope): Diagnostic | undefined {
   if (setup.names.includes(name) || servers.includes(name)) return undefined;
-  const names = setup.names.map(writtenName);
+  const names = setup.names.map((id) => typedName(id, setup));
   const all = [...new Set([...names, ...servers])];
   const known =
     names.length > 6
       ? `${names.slice(0, 3).join(', ')} … ${names.at(-1)}`
       : [...all, ...(service ? ['the server'] : [])].join(', ');
-  return diagnosticAt(line, 'unknown-name', `Unknown name “${name}”; this text has ${known}`);
+  return diagnosticAt(
+    line,
+    'unknown-name',
+    `Unknown name “${setup.naming.spellingOf(name) ?? name}”; this text has ${known}`,
+  );
 }
 
 function checkEvent(source: SourceLine, { who, count, does, path }: ScriptEvent, scope: Scope): Diagnostic | undefined {
@@ -65,7 +69,11 @@ function checkEvent(source: SourceLine, { who, count, does, path }: ScriptEvent,
   const isGroup = count !== undefined || who === 'somebody';
   // In a run of calls, the names mix callers and services. Only a run about overload has a group: its first callers.
   if (isGroup && holds === undefined && !sources && (count || does !== 'wait'))
-    return diagnosticAt(line, 'unknown-name', `Who? This text has ${names.map(writtenName).join(', ')}`);
+    return diagnosticAt(
+      line,
+      'unknown-name',
+      `Who? This text has ${names.map((id) => typedName(id, scope.setup)).join(', ')}`,
+    );
   const unknown = isGroup || who === 'nobody' ? undefined : checkName(source, who, scope);
   if (unknown || does !== 'hold') return unknown;
   const locks = paths.join(', ');
@@ -82,14 +90,18 @@ function checkCallEvents(statement: ScheduledFault | Expectation, setup: Setup):
   for (const { who, does, count, isState } of eventsIn(statement)) {
     const isCaller = Object.hasOwn(starts, who);
     if ((does === 'wait' || does === 'throttle') && !isCaller && (names.includes(who) || who === 'nobody'))
-      return inapplicable(`That can be said only of a first caller, such as ${writtenName(Object.keys(starts)[0]!)}`);
+      return inapplicable(
+        `That can be said only of a first caller, such as ${typedName(Object.keys(starts)[0]!, setup)}`,
+      );
     if (count ? isState && count.least < Infinity : who === 'somebody' && isAlways)
       return inapplicable('With “always” or “never”, name one caller, “everybody” or “nobody”');
     if (does !== 'recover') continue;
     if ('when' in statement)
       return inapplicable('A fault can’t wait for a recovery, which shows only at the end of the run');
     if (!names.includes(who) || isCaller || who === 'breaker')
-      return inapplicable(`Only a service recovers, as in “expect ${writtenName(partitionable)} recovers before 40 s”`);
+      return inapplicable(
+        `Only a service recovers, as in “expect ${typedName(partitionable, setup)} recovers before 40 s”`,
+      );
     if (!calling) return inapplicable('A recovery needs calls that go on, as in “web calls payments 2 times a second”');
   }
   return undefined;
@@ -112,9 +124,9 @@ function checkFault(scheduled: ScheduledFault, scope: Scope): Diagnostic | undef
   const invalid = (message: string) => diagnosticAt(scheduled.line, 'invalid-fault', message);
   const list = (types: Setup['faultTypes']) => formatList(types.map((kind) => faultKinds[kind].name));
   if (type === 'partition' && partitionable !== undefined && targets.some((name) => name !== partitionable))
-    return invalid(`Only ${partitionable} can be partitioned here, which cuts off all its callers`);
+    return invalid(`Only ${typedName(partitionable, setup)} can be partitioned here, which cuts off all its callers`);
   if (!faultTypes.includes(type)) return invalid(`The faults for this run are ${list(faultTypes)}`);
-  if (isServiceFault && !serviceTarget) return invalid(`${targets[0]} isn’t a server`);
+  if (isServiceFault && !serviceTarget) return invalid(`${typedName(targets[0]!, setup)} isn’t a server`);
   const { needsServers } = faultKinds[type];
   if (needsServers === 'several' && servers.length === 1) return invalid('That needs “3 servers”');
   const hitsServer = serviceTarget !== undefined || targets.some((name) => servers.includes(name));
@@ -200,7 +212,7 @@ function checkPossible(line: number, what: Observable, setup: Setup, topic: Topi
     return inapplicable('No write can be late or without the lock here: there is no lock that all writers take');
   if (what === 'lostUpdate' && !setup.isRead)
     return inapplicable(
-      `A lost update needs a read first: add “read the ${setup.written?.name ?? 'report'}” to what the clients do, or expect a late write`,
+      `A lost update needs a read first: add “read ${typedStore(setup.written?.name ?? 'report', setup)}” to what the clients do, or expect a late write`,
     );
   if (setup.paths?.length === 0 && ['hold', 'letGo', 'lose', 'falseHolder', 'deadlock'].includes(what))
     return inapplicable('There is no lock here');

@@ -1,4 +1,4 @@
-import { writtenName } from '../../text/names.ts';
+import { typedName, typedStore } from '../parse/spellings.ts';
 import { capitalize } from '../../text/sentence.ts';
 import { objectOf, type Action } from '../parse/actions.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
@@ -58,7 +58,7 @@ export function checkScript(
     ...(isOverload(participants) ? checkOverload!(script, participants) : []),
     ...checkHost(script, topic),
     ...checkClients(script, participants, topic),
-    ...resources.flatMap((resource) => checkResource(resource, clients, topic) ?? []),
+    ...resources.flatMap((resource) => checkResource(resource, participants, topic) ?? []),
     ...checkLimits(script, participants),
     ...(findInAny(clients, 'call') ? checkCallRate!(participants) : []),
     ...checkSettings(script, participants, topic),
@@ -67,9 +67,12 @@ export function checkScript(
   const built = build(participants);
   const setup: Setup = {
     names,
+    naming: participants.naming,
+    spellings: script.spellings,
     roles: rolesByPlace(built.names ?? names, topic),
     permits: 1,
     tickMs: script.settings.tickMs,
+    clockMs: script.settings.clockMs,
     bands: [],
     rounds: Object.fromEntries(clients.map(({ name, actions }) => [name, roundsOf(actions)])),
     isRead: findInAny(clients, 'read') !== undefined,
@@ -134,10 +137,9 @@ function checkClients(script: Script, participants: Participants, topic: Topic):
   const alike = isCompared ? firstCallers(participants.clients).slice(1) : [];
   const clients = participants.clients.filter((client) => !alike.includes(client));
   if (topic === 'call' && isCallChain(clients)) return checkCallChain(script, { ...participants, clients });
-  const service = serviceOf(script.settings);
   return [
-    ...clients.flatMap((client, at) => checkClient(client, clients.slice(0, at), topic, service) ?? []),
-    ...(topic === 'take' ? checkLocks(participants) : []),
+    ...clients.flatMap((client, at) => checkClient(client, clients.slice(0, at), topic, script) ?? []),
+    ...(topic === 'take' ? checkLocks(script, participants) : []),
   ];
 }
 
@@ -145,7 +147,7 @@ function checkClient(
   client: Participant,
   earlier: readonly Participant[],
   topic: Topic,
-  service?: string,
+  script: Script,
 ): Diagnostic | undefined {
   const { name, line, actions } = client;
   const { noun, actions: allowed } = rules[topic];
@@ -154,7 +156,7 @@ function checkClient(
   const isAllowed = (does: Verb) => allowed.includes(does) && (does !== 'take' || isLockedCall);
   const stray = actions.find(({ does }) => does !== topic && !isAllowed(does));
   if (earlier.some((other) => other.name === name))
-    return diagnosticAt(line, 'duplicate', `${writtenName(name)} already has a line`);
+    return diagnosticAt(line, 'duplicate', `${typedName(name, script)} already has a line`);
   if (topic === 'take' && stray?.does === 'pay' && stray !== actions[0])
     return invalid(
       'A client can’t pay under a lock, but it can write: use “write the payment”, and “expect a write without the lock” to catch a client that has lost it',
@@ -174,7 +176,7 @@ function checkClient(
   if (hasDuplicates(options)) return diagnosticAt(line, 'duplicate', 'The same thing is said twice');
   if (earlier.length === limits.registrations && topic === 'register')
     return diagnosticAt(line, 'limit', `At most ${limits.registrations} clients can register`);
-  const conflict = findConflict(client, earlier, topic, service);
+  const conflict = findConflict(client, earlier, topic, script);
   return conflict === undefined ? undefined : invalid(conflict);
 }
 
@@ -185,9 +187,10 @@ function findConflict(
   { actions, atMs }: Participant,
   earlier: readonly Participant[],
   topic: Topic,
-  service?: string,
+  script: Script,
 ): string | undefined {
   const [first] = earlier;
+  const service = serviceOf(script.settings);
   const write = findAction(actions, 'write');
   const things = [...allActions(earlier), ...actions].flatMap((action) => ('what' in action ? [action.what] : []));
   const takes = [...allActions(earlier), ...actions].filter((action) => action.does === 'take');
@@ -200,11 +203,12 @@ function findConflict(
     return 'That doesn’t go with a lock that has a TTL';
   if (things.some((what) => what !== things[0])) {
     const verbs = findInAny([...earlier, { actions }], 'read') ? 'read and write' : 'write';
-    return `All clients must ${verbs} the same thing, here the ${things[0]}`;
+    return `All clients must ${verbs} the same thing, here ${typedStore(things[0]!, script)}`;
   }
   if (topic === 'take' && actions.some((action) => action.does === 'write' && action.everyMs))
-    return `Under a lock, give the number of writes: write the ${things[0]} 3 times`;
-  if (topic === 'stand' && write && !write.everyMs) return `How often? For example: write the ${write.what} every 2 s`;
+    return `Under a lock, give the number of writes: write ${typedStore(things[0]!, script)} 3 times`;
+  if (topic === 'stand' && write && !write.everyMs)
+    return `How often? For example: write ${typedStore(write.what, script)} every 2 s`;
   if (first && topic === 'call' && JSON.stringify(first.actions) !== JSON.stringify(actions))
     return 'All callers must call in the same way';
   if (topic === 'pay' && findAction(actions, 'try')?.times === Infinity)
@@ -213,12 +217,12 @@ function findConflict(
   return topic === 'register' && atMs !== undefined ? 'A registration starts when the run does' : undefined;
 }
 
-function checkCallChain({ faults }: Script, { clients, resources }: Participants): Diagnostic[] {
+function checkCallChain(script: Script, { clients, resources }: Participants): Diagnostic[] {
   const chain = callChain(clients);
   const invalid = ({ line }: Participant, message: string) => diagnosticAt(line, 'invalid-action', message);
   if (chain.length === 0) return [invalid(clients[0]!, 'These calls form a cycle. Who begins?')];
   // Limitation: a layer has no way to tell its callers that it is down.
-  const kills = faults.filter(
+  const kills = script.faults.filter(
     ({ fault }) => fault.type === 'kill' && chain.some(({ name }) => fault.targets.includes(name)),
   );
   const outside = clients.filter((client) => !chain.includes(client));
@@ -228,11 +232,11 @@ function checkCallChain({ faults }: Script, { clients, resources }: Participants
   const breaker = resources.find(isBreaker);
   const tooDeep = chain.length > limits.layers ? [chain.at(-1)!] : [];
   return [
-    ...clients.flatMap((client) => checkClient(client, [], 'call') ?? []),
+    ...clients.flatMap((client) => checkClient(client, [], 'call', script) ?? []),
     ...outside.map((client) =>
-      invalid(client, `The calls must form a single chain, and ${writtenName(client.name)} isn’t in it`),
+      invalid(client, `The calls must form a single chain, and ${typedName(client.name, script)} isn’t in it`),
     ),
-    ...periodic.map((client) => invalid(client, `${writtenName(client.name)} calls whenever it is called`)),
+    ...periodic.map((client) => invalid(client, `${typedName(client.name, script)} calls whenever it is called`)),
     ...tooDeep.map(({ line }) => diagnosticAt(line, 'limit', `A chain has at most ${limits.layers} callers`)),
     ...kills.map(({ line }) =>
       diagnosticAt(line, 'invalid-fault', 'In a chain of calls, only the last service can be killed'),
@@ -242,7 +246,7 @@ function checkCallChain({ faults }: Script, { clients, resources }: Participants
 }
 
 /** What depends on the number and the kind of a text's locks. */
-function checkLocks({ clients, resources }: Participants): Diagnostic[] {
+function checkLocks(script: Script, { clients, resources }: Participants): Diagnostic[] {
   const locks = lockPaths(clients).length;
   const hasTtl = findInAny(clients, 'take')?.leaseMs !== undefined;
   const invalid = (line: number, message: string) => [diagnosticAt(line, 'invalid-action', message)];
@@ -256,9 +260,10 @@ function checkLocks({ clients, resources }: Participants): Diagnostic[] {
     ...clients.flatMap(({ name, line, actions }) => {
       if (locks !== 1 && findAction(actions, 'stopWhen')) return invalid(line, needsOneLock);
       if (findAction(actions, 'giveUp') && !findAction(actions, 'take'))
-        return invalid(line, `${writtenName(name)} waits for no lock`);
+        return invalid(line, `${typedName(name, script)} waits for no lock`);
       if (hasTtl && locks > 1) return invalid(line, 'A text can have only one lock with a TTL');
-      if (releasesUnheld(actions)) return invalid(line, `${writtenName(name)} lets go of a lock without holding it`);
+      if (releasesUnheld(actions))
+        return invalid(line, `${typedName(name, script)} lets go of a lock without holding it`);
       return locks > limits.locks ? diagnosticAt(line, 'limit', `A text has at most ${limits.locks} locks`) : [];
     }),
   ];
@@ -274,13 +279,15 @@ function releasesUnheld(actions: readonly Action[]): boolean {
   });
 }
 
-function checkResource(resource: Participant, clients: readonly Participant[], topic: Topic): Diagnostic | undefined {
+function checkResource(resource: Participant, participants: Participants, topic: Topic): Diagnostic | undefined {
+  const { clients } = participants;
+  const typed = (id: string) => typedName(id, participants);
   const { name, line, actions, atMs } = resource;
   const { noun, properties } = rules[topic];
   const invalid = (message: string) => diagnosticAt(line, 'invalid-action', message);
   if (actions.some(({ does }) => !properties.includes(does))) {
     const isClient = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
-    const message = isClient ? `${name} needs ${noun} first` : `That doesn’t go with ${noun}`;
+    const message = isClient ? `${typed(name)} needs ${noun} first` : `That doesn’t go with ${noun}`;
     return invalid(message);
   }
   // Only properties with a value can contradict each other.
@@ -303,7 +310,7 @@ function checkResource(resource: Participant, clients: readonly Participant[], t
     return invalid('Only a lock that the callers take has permits; a service “serves 5 calls at a time”');
   const known = allActions(clients).flatMap((action) => objectOf(action) ?? []);
   if (name === 'breaker' || known.includes(name) || (name === 'lock' && known.includes('/lock'))) return undefined;
-  const message = `There is no ${name} here; this text has ${[...new Set(known)].join(', ')}`;
+  const message = `There is no ${typed(name)} here; this text has ${[...new Set(known)].map(typed).join(', ')}`;
   return diagnosticAt(line, 'unknown-name', message);
 }
 

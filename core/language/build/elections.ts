@@ -1,3 +1,4 @@
+import { storeLanes } from './naming.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { latch, lockAroundFunction } from '../../machines/lock/election.ts';
 import { ordersMachine } from '../../machines/lock/orders.ts';
@@ -8,17 +9,11 @@ import { beliefs, leading } from '../../lanes/beliefs.ts';
 import { obeys } from '../../lanes/stored.ts';
 import { limits } from '../parse/limits.ts';
 import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
-import {
-  electionLength,
-  mergeActors,
-  sessionOptions,
-  resourceTitle,
-  zooKeeperFaults,
-  type BuiltSetup,
-} from './setup.ts';
+import { electionLength, mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 
 /** Candidates in an election on ZooKeeper. The leader may write at intervals. */
-export function electionSetup({ clients, resources, settings, names, written, checks }: Participants): BuiltSetup {
+export function electionSetup(participants: Participants): BuiltSetup {
+  const { clients, resources, settings, names, written, checks } = participants;
   const { timeoutMs: sessionTimeoutMs, servers, ...behaviour } = sessionOptions(settings);
   const gate = { path: '/leader', sessionTimeoutMs, servers };
   const usesKazoo = !exceedsKazoo({ clients, resources }) && (settings.client ?? 'kazoo') === 'kazoo';
@@ -46,10 +41,7 @@ export function electionSetup({ clients, resources, settings, names, written, ch
       ...(written !== undefined && resource({ checks })),
     },
     starts: startTimes(clients, 1600),
-    lanes: [
-      ...names.map((name) => beliefs(name, leading)),
-      ...(written === undefined ? [] : [obeys('resource', resourceTitle(written), written)]),
-    ],
+    lanes: [...names.map((name) => beliefs(name, leading)), ...storeLanes(participants, obeys)],
     bands: [bothHold(names, 'both lead', 'two lead', 'election')],
   };
 }

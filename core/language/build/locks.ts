@@ -1,3 +1,4 @@
+import { storeLanes } from './naming.ts';
 import type { LaneOf, RunView } from '../../frame/figure/run.ts';
 import { holdingsOf, type Holding } from '../../facts/holdings.ts';
 import { joinIntervals } from '../../facts/intervals.ts';
@@ -25,7 +26,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { mergeActors, nounOf, sessionOptions, resourceTitle, zooKeeperFaults, type BuiltSetup } from './setup.ts';
+import { mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 import {
   lockAddress,
   locksOf,
@@ -129,19 +130,15 @@ function staysInLock({ actions }: Participant): boolean {
 
 type Lanes = Pick<BuiltSetup, 'lanes' | 'bands'>;
 
-function resourceLanes({ written }: Participants): LaneOf[] {
-  return written === undefined ? [] : [stored('resource', resourceTitle(written), nounOf(written))];
-}
-
 /** Who holds the one lock, and who believes so. */
 function lockFigure(participants: Participants, permits: number): Lanes {
   const { names } = participants;
   if (names.length > maxLanes)
     return { lanes: [total('zookeeper', 'ZooKeeper', 'requests', 'submit'), waitingLine('workers', 'The line')] };
   if (permits > 1)
-    return { lanes: [...names.map((name) => permitLane(name, permits)), ...resourceLanes(participants)] };
+    return { lanes: [...names.map((name) => permitLane(name, permits)), ...storeLanes(participants, stored)] };
   return {
-    lanes: [lock('The lock'), ...names.map(inLine), ...resourceLanes(participants)],
+    lanes: [lock('The lock'), ...names.map(inLine), ...storeLanes(participants, stored)],
     bands: [bothHold(names, 'both think they hold it', 'both claim it')],
   };
 }
@@ -164,7 +161,9 @@ function stepFigure(participants: Participants, paths: readonly string[], holdin
       holdings: (run) => holdingsOfAny(run, name),
       says: 'still thinks it has a lock',
     });
-  return { lanes: [...paths.map(lockLane), ...participants.names.map(clientLane), ...resourceLanes(participants)] };
+  return {
+    lanes: [...paths.map(lockLane), ...participants.names.map(clientLane), ...storeLanes(participants, stored)],
+  };
 }
 
 /** Passes `permits` on, because it is otherwise inferred from watches, which fails when no client had to wait. */

@@ -1,3 +1,4 @@
+import { displayName } from './naming.ts';
 import type { LaneOf } from '../../frame/figure/run.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { breaker, countsOfBreaker } from '../../lanes/breaker.ts';
@@ -22,7 +23,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { displayName, latencyCues, sessionOptions, type BuiltSetup } from './setup.ts';
+import { latencyCues, sessionOptions, type BuiltSetup } from './setup.ts';
 
 const queueAddress = 'service/queue';
 
@@ -41,7 +42,7 @@ export function overloadSetup(participants: Participants): BuiltSetup {
     roles: new Map(participants.names.map((name, at) => [name, at === 0 ? 'users' : `caller-${at + 1}`])),
     sources: firstCallers(clients).map((caller) => sourceOf(caller, participants)),
     actors: { ...callStacks(participants, starts, untilMs), ...actors },
-    lanes: lanesOf(participants, target, names),
+    lanes: lanesOf(participants, target),
     ...(findInAny(clients, 'take') && { restMs: sessionOptions(settings).timeoutMs }),
   }));
 }
@@ -106,7 +107,7 @@ function limitedService(target: string, resources: readonly Participant[]): Retu
   return { actors, setup: { ...plain.setup, cues, inject, workers: queueAddress } };
 }
 
-function lanesOf(participants: Participants, target: string, names: readonly string[]): LaneOf[] {
+function lanesOf(participants: Participants, target: string): LaneOf[] {
   const { clients, resources } = participants;
   const callers = firstCallers(clients);
   const rules = breakerRules(allActions(resources));
@@ -114,9 +115,13 @@ function lanesOf(participants: Participants, target: string, names: readonly str
   const only = callers.length === 1 ? callers[0]!.name : undefined;
   const sources = callers.map((caller) => sourceOf(caller, participants));
   return [
-    callRows(only ?? 'all/callers', only ? displayName(only, names) : `${callers.length} callers`, sources),
+    callRows(
+      only ?? 'all/callers',
+      only ? displayName(only, participants.naming) : `${callers.length} callers`,
+      sources,
+    ),
     ...(rules ? [breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs)] : []),
-    service(displayName(target, names), 'service', limitMs),
+    service(displayName(target, participants.naming), 'service', limitMs),
     serviceLoad(queueAddress, findInAny(resources, 'serve')?.count),
   ];
 }

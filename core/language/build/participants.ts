@@ -1,5 +1,7 @@
 /** Reads a script's declarations as participants, and answers the questions that validation and the builders share. */
+import { namingOf } from './naming.ts';
 import type { RetryPolicy } from '../../machines/retry/policy.ts';
+import type { Naming } from '../../text/names.ts';
 import type { Action } from '../parse/actions.ts';
 import { limits } from '../parse/limits.ts';
 import { isReservedName } from '../parse/namesakes.ts';
@@ -11,7 +13,8 @@ import type { Settings } from '../parse/settings.ts';
 export type Participant = Omit<Declaration, 'names'> & { name: string };
 
 /** The input of a builder. */
-export interface Participants {
+export interface Participants extends Pick<Script, 'spellings'> {
+  naming: Naming;
   /** Those that act: they take a lock, stand for leader, register, call or pay. */
   clients: readonly Participant[];
   /** Those that only have properties: a lock, a report, a called service, a breaker. */
@@ -26,13 +29,15 @@ export interface Participants {
 }
 
 export function participantsOf(script: Script): Participants {
-  const { declarations, settings, faults } = script;
+  const { declarations, settings, faults, spellings } = script;
   const all = groupByName(declarations).map((participant) => withTtl(participant, settings));
   const resources = all.filter((participant) => !topicOf(participant));
   const clients = all.filter(topicOf);
   const names = clients.map(({ name }) => name);
   const [written, checks] = [findInAny(clients, 'write')?.what, findInAny(resources, 'check') !== undefined];
-  return { clients, resources, names, written, checks, settings, faults };
+  const targets = allActions(clients).flatMap((action) => ('target' in action ? [action.target] : []));
+  const naming = namingOf([...new Set([...names, ...targets])], script);
+  return { clients, resources, names, written, checks, settings, faults, spellings, naming };
 }
 
 /** A later sentence can add to an earlier one: `the shop uses a key`. */

@@ -1,3 +1,4 @@
+import { displayName } from './naming.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { endpointMachine } from '../../machines/calls/endpoint.ts';
 import { chargeMachine } from '../../machines/idempotency/charge.ts';
@@ -7,12 +8,13 @@ import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { attemptsLane, charges } from '../../lanes/payments.ts';
 import { findAction, findInAny, retriesOf, type Participants } from './participants.ts';
-import { displayName, latencyCues, type BuiltSetup } from './setup.ts';
+import { latencyCues, type BuiltSetup } from './setup.ts';
 
 const defaultChargeMs = 100;
 
 /** A client that pays over the network, and retries when no answer comes. */
-export function paymentSetup({ clients, resources }: Participants): BuiltSetup {
+export function paymentSetup(participants: Participants): BuiltSetup {
+  const { clients, resources } = participants;
   const { name, actions, atMs = 200 } = clients[0]!;
   const bank = findAction(actions, 'pay')!.target;
   const declarations = resources.filter((resource) => resource.name === bank);
@@ -46,7 +48,10 @@ export function paymentSetup({ clients, resources }: Participants): BuiltSetup {
     starts: { customer: atMs },
     cues: latencyCues(declarations, charging, defaultChargeMs),
     faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
-    lanes: [attemptsLane(name, displayName(name, names), `${name}/retry`), charges(displayName(bank, names), charging)],
+    lanes: [
+      attemptsLane(name, displayName(name, participants.naming), `${name}/retry`),
+      charges(displayName(bank, participants.naming), charging),
+    ],
     inject({ type, forMs }, fromMs) {
       // A `cut` between a and b loses the next message from b to a.
       const toMs = fromMs + (forMs ?? 600_000);

@@ -1,4 +1,3 @@
-import { namingOf } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
@@ -7,9 +6,9 @@ import { findAction, rolesByPlace, type Participants } from './participants.ts';
 import { mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 
 /** Services that register in ZooKeeper, each with a client that looks it up. */
-export function registrySetup({ clients, settings, names }: Participants): BuiltSetup {
+export function registrySetup({ clients, settings, names, naming }: Participants): BuiltSetup {
   const session = sessionOptions(settings);
-  const { nameOf } = namingOf(names);
+  const { nameOf } = naming;
   const roles = rolesByPlace(names, 'register');
   const actors = clients.map(({ name, actions }): Actors => {
     const { path, again } = findAction(actions, 'register')!;

@@ -1,3 +1,4 @@
+import { storeLanes } from './naming.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import type { LockHolderInput } from '../../machines/lock/holder.ts';
 import { presets, usualPreset, type Preset, type PresetId } from '../../machines/lock-service/presets.ts';
@@ -34,7 +35,7 @@ import {
   type Participant,
   type Participants,
 } from './participants.ts';
-import { electionLength, mergeActors, nounOf, serviceAddress, resourceTitle, type BuiltSetup } from './setup.ts';
+import { electionLength, mergeActors, serviceAddress, type BuiltSetup } from './setup.ts';
 
 /** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL, or any lock with a TTL. */
 export function serviceSetup(participants: Participants): BuiltSetup {
@@ -69,11 +70,7 @@ export function serviceSetup(participants: Participants): BuiltSetup {
     ...(id && { check: (script) => checkServiceSupport(script, id) }),
     actors: { ...lockService(serviceAddress, rules), ...mergeActors(holders), ...resourceActor(participants) },
     starts: startTimes(clients, isElection ? 1600 : undefined),
-    lanes: [
-      serviceLane(title),
-      ...names.map((name) => beliefs(name, subject)),
-      ...(written === undefined ? [] : [stored('resource', resourceTitle(written), nounOf(written))]),
-    ],
+    lanes: [serviceLane(title), ...names.map((name) => beliefs(name, subject)), ...storeLanes(participants, stored)],
     bands: [
       isElection
         ? bothHold(names, 'both lead', 'two lead')

@@ -1,5 +1,5 @@
 import type { BandOf, LaneOf, RunView } from '../../frame/figure/run.ts';
-import { nameOf, namingOf } from '../../text/names.ts';
+import type { Naming } from '../../text/names.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { cutOff, injectableKinds, type Fault } from '../../scenario/faults.ts';
 import type { Cue } from '../../scenario/scenario.ts';
@@ -16,7 +16,8 @@ import type { CallPlan } from './call-plan.ts';
 import { findAction, type Participant, type Participants } from './participants.ts';
 
 /** What a script is built into: the actors to run, the lanes to draw, and what judge/ needs to read the trace. */
-export interface Setup {
+export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockMs'> {
+  naming: Naming;
   actors: Actors;
   /** Start times in ms, by name. */
   starts: Record<string, number>;
@@ -203,17 +204,3 @@ export function serviceChanges<Does extends Change['does']>(
 
 export const latencyCues = (declarations: readonly Participant[], to = 'service', usualMs = 0): Cue[] =>
   serviceChanges(declarations, 'last', (action) => ({ to, event: { type: 'slow', serviceMs: action?.ms ?? usualMs } }));
-
-/** A participant's name at the start of a sentence: `The bank`, `Payments`. */
-export function displayName(name: string, names: readonly string[]): string {
-  const naming = namingOf(names);
-  return nameOf(name) === name ? resourceTitle(name) : naming.capitalize(naming.nameOf(name));
-}
-
-/** `report` → `The report`; a path stays what it is. */
-export function resourceTitle(what: string): string {
-  return what.startsWith('/') ? what : `The ${what.replaceAll('-', ' ')}`;
-}
-
-/** A path is too long for the label of a bar. */
-export const nounOf = (what: string): string => (what.startsWith('/') ? 'data' : what);

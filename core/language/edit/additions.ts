@@ -1,3 +1,4 @@
+import { typedInstant } from '../parse/clock.ts';
 import { serverNames } from '../../scenario/faults.ts';
 import { formatList } from '../../text/sentence.ts';
 import { effortOf, findAction, findInAny, startTimes, type Participant } from '../build/participants.ts';
@@ -91,20 +92,21 @@ function quorumLoss({ settings: { servers = 1 } }: TextDraft, when: string): Lin
 export function busyMoment(draft: TextDraft, client: Participant | undefined = draft.clients[0]): string {
   const { setup, clients, faults } = draft;
   if (!setup || !client) return '2 s';
+  const at = (ms: number) => typedInstant(ms, draft.settings);
   const startMs = client.atMs ?? 0;
   const calmMs = Math.max(
     startMs,
     ...faults.map(({ when, fault }) => ('atMs' in when ? when.atMs + (fault.forMs ?? 0) : 0)),
   );
-  if (calledService(draft)) return formatTime(setup.calling ? calmMs + 10_000 : startTimes(clients)[client.name]!);
-  if (setup.holds === 'registrar') return formatTime(calmMs + 6000);
+  if (calledService(draft)) return at(setup.calling ? calmMs + 10_000 : startTimes(clients)[client.name]!);
+  if (setup.holds === 'registrar') return at(calmMs + 6000);
   const busyMs =
     setup.holds === 'election' ? (findAction(client.actions, 'stepDown')?.ms ?? Infinity) : effortOf(client).workMs;
   const intoMs = Math.min(2000, Math.round(busyMs / 2));
   const isFirst = client === clients[0] && clients.every(({ atMs }) => atMs === undefined);
-  if (isFirst && intoMs >= 1000) return formatTime(intoMs);
+  if (isFirst && intoMs >= 1000) return at(intoMs);
   const event = mainEvents(draft, spell(draft, client.name)).find(({ does }) => does === 'hold' || does === 'lead');
-  if (!event) return formatTime((setup.starts[client.name] ?? startMs) + intoMs);
+  if (!event) return at((setup.starts[client.name] ?? startMs) + intoMs);
   return `${intoMs === 0 ? 'when' : `${formatTime(intoMs)} after`} ${eventText(event)}`;
 }
 
@@ -144,6 +146,7 @@ function settingLines(draft: TextDraft): Line[] {
     ...properties.map(({ words, node }) => ({ label: words, group: 'Properties', key: node.does })),
     ...hosts.map((label) => ({ label, group: 'Service', mayDrop: true })),
     ...settingSamples.map(({ words, node }) => ({ label: words, group: 'Settings', key: Object.keys(node)[0] })),
+    { label: `note at ${typedInstant(3000, settings)}: Full GC`, group: 'Settings' },
     ...clientPhrases(draft).map((label) => ({ label, group: 'Client library' })),
   ];
 }

@@ -1,3 +1,4 @@
+import { typedInstant } from '../parse/clock.ts';
 import { faultForms } from '../parse/faults.ts';
 import { inPlural, matchAny } from '../parse/form.ts';
 import { eventsIn, type Assertion } from '../parse/script.ts';
@@ -101,7 +102,7 @@ function clientIn(draft: TextDraft, phrases: readonly Phrase[]): string | undefi
 
 function timeProposals(draft: TextDraft, sentence: SentenceOutline): ProposedEdit[] {
   if (withRole(sentence, 'trigger').length > 0) return [];
-  const time = draft.setup?.calling ? '10 s' : '3 s';
+  const time = typedInstant(draft.setup?.calling ? 10_000 : 3000, draft.settings);
   return [{ label: `start at ${time}`, group: 'When', edits: [insertAt(sentence.from, `${time}: `)] }];
 }
 
@@ -194,7 +195,10 @@ function boundProposals(draft: TextDraft, sentence: SentenceOutline, bound: Phra
   const [own, opposite] = first!.text === 'after' ? ['after', 'before'] : ['before', 'after'];
   const events = mainEvents(draft, clientIn(draft, [bound]) ?? clientNames(draft)[0]).map(eventText);
   const flipped = textOf(draft.text, bound).replace(/^\S+/, opposite);
-  const times = boundsFor(claimIn(draft, sentence), second?.kind === 'time' ? second.text : undefined);
+  const times = boundsFor(
+    claimIn(draft, sentence),
+    second?.kind === 'time' || second?.kind === 'clock' ? second.text : undefined,
+  );
   return [
     ...replacing(bound, 'When', [flipped, ...times, ...events.map((event) => `${own} ${event}`)]),
     {

@@ -1,3 +1,4 @@
+import { isNote } from '../parse/quotes.ts';
 import { withoutArticles } from '../parse/form.ts';
 import { parseSubjects } from '../parse/parse-sentence.ts';
 import { checkLength } from '../parse/parse-text.ts';
@@ -29,7 +30,7 @@ const maxCompletions = 6;
 export function completionsAt(text: string, offset: number): Completion[] {
   if (checkLength(text)) return [];
   const line = /.*$/.exec(text.slice(0, offset))![0];
-  if (line.trim().startsWith('#')) return [];
+  if (line.trim().startsWith('#') || isNote(line.trim())) return [];
   const draft = draftOf(text);
   const own = spanAt(draft.sentences, offset) ?? spanAt(draft.sentences, offset - /\s*$/.exec(line)![0].length);
   const sentence = { from: own?.from ?? offset, to: Math.max(offset, own?.to ?? 0) };

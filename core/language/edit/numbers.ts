@@ -1,3 +1,4 @@
+import { dayMs, formatTimeOfDay } from '../../text/duration.ts';
 import { counters } from '../parse/events.ts';
 import { formatTime, type Token } from '../parse/tokens.ts';
 import { twinsOf, verbEdits } from './declarations.ts';
@@ -40,7 +41,7 @@ export function stepNumber(text: string, offset: number, steps: number): string 
   const token = phrase && spanAt(phrase.tokens.filter(isNumber), offset);
   const count = Math.abs(Math.round(steps));
   if (!token || !count) return text;
-  const all = scales[token.kind]!;
+  const all = scales[token.kind] ?? secondsAround(token.value, count + 1);
   const ahead =
     steps > 0 ? all.filter((value) => value > token.value) : all.filter((value) => value < token.value).reverse();
   // One value further bridges a gap, as from 3 to 5 servers. A wrong number may be far from the valid ones.
@@ -51,6 +52,10 @@ export function stepNumber(text: string, offset: number, steps: number): string 
   }
   return text;
 }
+
+/** The scale of a time of day. */
+const secondsAround = (ms: number, reach: number): number[] =>
+  Array.from({ length: 2 * reach + 1 }, (_, at) => 1000 * (Math.round(ms / 1000) + at - reach));
 
 function withValue(
   draft: TextDraft,
@@ -87,6 +92,7 @@ function withSessionTimeout(draft: TextDraft, phrase: Phrase, ms: number): strin
 function numberEdits(phrase: Phrase, nth: number, value: number): Splice[] {
   const token = phrase.tokens.filter(isNumber)[nth];
   if (!token) return [];
+  if (token.kind === 'clock') return [replace(token, formatTimeOfDay(dayMs + value))];
   if (token.kind !== 'number') return [replace(token, token.kind === 'time' ? formatTime(value) : `${value} %`)];
   return [replace(token, String(value)), ...agreement(phrase, token, value === 1)];
 }
@@ -95,12 +101,12 @@ function numberEdits(phrase: Phrase, nth: number, value: number): Splice[] {
 function agreement({ role, tokens }: Phrase, count: Token, isOne: boolean): Splice[] {
   const rest = tokens.slice(tokens.indexOf(count) + 1);
   const [next] = rest;
-  if (!next || ['of', 'from'].includes(next.text)) return [];
+  if (!next || next.isQuoted || ['of', 'from'].includes(next.text)) return [];
   const words = rest.map(({ text }) => text).join(' ');
   const counter = role === 'claim' && counters.find(({ singular, plural }) => words === singular || words === plural);
   if (counter) return [replace({ from: next.from, to: rest.at(-1)!.to }, isOne ? counter.singular : counter.plural)];
   if (next.text === 'is' || next.text === 'are') return [replace(next, isOne ? 'is' : 'are')];
-  const stem = next.text.replace(/(?<=sh)es$|s$/, '');
+  const stem = (role === 'subject' ? (next.spelling ?? next.text) : next.text).replace(/(?<=sh)es$|s$/, '');
   if (role === 'claim' && stem !== 'time')
     return /^(never|always|has|have)$/.test(next.text)
       ? []

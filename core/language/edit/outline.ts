@@ -1,4 +1,5 @@
 /** Finds where the sentences and phrases of a text are, which a `Script` doesn't record. It accepts wrong lines too. */
+import { isNote } from '../parse/quotes.ts';
 import { isActionVerb } from '../parse/actions.ts';
 import { faultForms } from '../parse/faults.ts';
 import { isVerb, matchAny, withoutArticles } from '../parse/form.ts';
@@ -7,7 +8,7 @@ import { parseSubjects } from '../parse/parse-sentence.ts';
 import { checkLength } from '../parse/parse-text.ts';
 import { findHost } from '../parse/services.ts';
 import { settingForms } from '../parse/settings.ts';
-import { splitSentences, tokenize, type Token } from '../parse/tokens.ts';
+import { splitSentences, tokenize, type Token, isQuotedLine } from '../parse/tokens.ts';
 import type { TextSpan } from './types.ts';
 
 export interface Phrase extends TextSpan {
@@ -24,13 +25,15 @@ export function outlineOf(text: string): SentenceOutline[] {
   if (checkLength(text)) return [];
   return [...text.replace(/[‘’]/g, "'").matchAll(/.+/g)].flatMap(({ 0: line, index }) => {
     if (line.trim().startsWith('#')) return [];
-    let end = /^[^\p{L}\d/.]*(?:\d+[.)]\s+)?/u.exec(line)![0].length;
+    const bullet = isQuotedLine(line) ? /^[^\p{L}\d/.]*(?:\d+[.)]\s+)?/u : /^[^\p{L}\d/."“„'`]*(?:\d+[.)]\s+)?/u;
+    let end = bullet.exec(line)![0].length;
     return splitSentences([line.slice(end).trimEnd()]).map((source) => {
       const start = line.indexOf(source.text, end);
       const from = index + start;
       end = start + source.text.length;
       const tokens = tokenize(source.text).map((token) => ({ ...token, from: from + token.from, to: from + token.to }));
-      return { from, to: index + end, phrases: phrasesOf(tokens).sort((a, b) => a.from - b.from) };
+      const phrases = isNote(source.text) ? phrase('trigger', tokens.slice(2, 3)) : phrasesOf(tokens);
+      return { from, to: index + end, phrases: phrases.sort((a, b) => a.from - b.from) };
     });
   });
 }
@@ -75,7 +78,8 @@ export const subjectsIn = (tokens: readonly Token[]): string[] => parseSubjects(
 export const subjectsOf = (sentence: SentenceOutline): string[] =>
   subjectsIn(withRole(sentence, 'subject')[0]?.tokens ?? []);
 
-export const isNumber = ({ kind }: Token): boolean => kind === 'time' || kind === 'number' || kind === 'share';
+export const isNumber = ({ kind }: Token): boolean =>
+  kind === 'time' || kind === 'clock' || kind === 'number' || kind === 'share';
 
 /** An offset at the end of a span belongs to it, unless another begins there. */
 export function spanAt<T extends TextSpan>(spans: readonly T[], offset: number): T | undefined {

@@ -1,4 +1,5 @@
 /** The grammar's actions, faults and settings, with a text's own names in place of those of the examples. */
+import { typedStore } from '../parse/spellings.ts';
 import { serverNames } from '../../scenario/faults.ts';
 import { writtenName } from '../../text/names.ts';
 import { allActions, findInAny, isBreaker, lockPaths } from '../build/participants.ts';
@@ -41,8 +42,9 @@ export function conjugate(clause: string, subjects: number): string {
 }
 
 /** A name with its article, if the text gives it one. */
-export function spell({ text }: TextDraft, participant: string): string {
+export function spell({ text, spellings }: TextDraft, participant: string): string {
   const name = writtenName(participant);
+  if (spellings?.has(name)) return typedStore(name, { spellings });
   const words = ` ${text.toLowerCase().replace(/[\s,.:]+/g, ' ')} `;
   return words.includes(` the ${name} `) ? `the ${name}` : name;
 }
@@ -114,7 +116,7 @@ export function faultsFor(draft: TextDraft, who: string): FormSample<FaultSenten
     });
 }
 
-export const lasting = (fault: string, ms: number): string => fault.replace(/ for \d.*$/, ` for ${formatTime(ms)}`);
+export const lasting = (fault: string, ms: number): string => fault.replace(/ for \d[^"]*$/, ` for ${formatTime(ms)}`);
 
 export const hostPhrases = Object.keys(clientsOn).map((host) => `on ${host}`);
 

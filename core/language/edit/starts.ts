@@ -1,3 +1,5 @@
+import { tokenize } from '../parse/tokens.ts';
+import { subjectsIn } from './outline.ts';
 import { conjugate } from './phrases.ts';
 
 /** A way to begin a text. */
@@ -44,7 +46,8 @@ export const starts: readonly Start[] = [
   },
 ];
 
-export const headcount = (who: string): number => Number(/^\d+(?= )/.exec(who)?.[0] ?? who.split(/,| and /).length);
+export const headcount = (who: string): number =>
+  Number(/^\d+(?= )/.exec(who)?.[0] ?? subjectsIn(tokenize(who)).length);
 
 export function declaration(who: string, clauses: readonly string[]): string {
   return `${who} ${clauses.map((clause) => conjugate(clause, headcount(who))).join(', ')}`;
@@ -62,6 +65,6 @@ export const spareNames = {
 };
 
 export function unusedIn(text: string, names: readonly string[]): string[] {
-  const words = new Set(text.toLowerCase().split(/[\s,.:'’]+/));
+  const words = new Set(text.toLowerCase().split(/[\s,.:'’"“”]+/));
   return names.filter((name) => !words.has(name.replace(/^the /, '')));
 }

@@ -3,7 +3,6 @@ import { throttlesOf } from '../../facts/overload.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { numberOf } from '../../trace/fields.ts';
-import { formatDuration } from '../../text/duration.ts';
 import {
   allActions,
   callGapMs,
@@ -59,15 +58,15 @@ export function describeExcess(script: Script, run: RunView, setup: Setup): stri
   // Random calls build a queue now and then, which drains unless retries feed it.
   const isChance = actions.some((action) => 'isRandom' in action) && !findAction(actions, 'try');
   if (overfedQueue(participants, run, setup) || (!isChance && isGrowing(queueMachines, stopMs, run)))
-    return `${stillGrowing(stopMs)}. ${describeWaits(callsMade(run, setup))}`;
+    return `${stillGrowing(stopMs, run)}. ${describeWaits(callsMade(run, setup))}`;
   const isAhead = exceedsQuota(participants) && throttlesOf(run.trace).length === 0;
   return isAhead
     ? 'The steady load is above the rate limit, so calls will be throttled after this run ends.'
     : undefined;
 }
 
-const stillGrowing = (stopMs: number): string =>
-  `The queue is still growing when the callers stop, at ${formatDuration(stopMs)}`;
+const stillGrowing = (stopMs: number, run: RunView): string =>
+  `The queue is still growing when the callers stop, at ${run.instant(stopMs)}`;
 
 /** Whether a longer run could show a recovery that this one misses. Once extended, only a rate limit's next window still can. */
 export function mayYetRecover(
@@ -113,7 +112,7 @@ function whyNotForLong(
   setup: Setup,
 ): string | undefined {
   const { clients, resources } = participants;
-  const stop = `when the callers stop, at ${formatDuration(stopMs)}`;
+  const stop = `when the callers stop, at ${run.instant(stopMs)}`;
   const hasRetries = findInAny(clients, 'try') !== undefined;
   const turnedAway = [...failing, ...throttling, ...(hasRetries ? waiting : ['recover'])];
   if (exceedsQuota(participants) && turnedAway.includes(topic))
@@ -126,7 +125,7 @@ function whyNotForLong(
   const queues = waiting.includes(topic) ? queueMachines : atService.includes(topic) ? ['queue'] : [];
   if (!isGrowing(queues, stopMs, run) && !queues.includes(overfedQueue(participants, run, setup) ?? ''))
     return undefined;
-  return `${stillGrowing(stopMs)}${topic === 'recover' ? '' : `: ${advice}`}.`;
+  return `${stillGrowing(stopMs, run)}${topic === 'recover' ? '' : `: ${advice}`}.`;
 }
 
 /** Calls per millisecond, without retries: those that are made, and those that the callers' own rate lets through. */

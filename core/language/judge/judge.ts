@@ -1,4 +1,5 @@
-import { formatTime } from '../parse/tokens.ts';
+import { typedInstant } from '../parse/clock.ts';
+import { displayName } from '../build/naming.ts';
 import { formatList } from '../../text/sentence.ts';
 import { counted } from '../../text/count.ts';
 import { joinIntervals } from '../../facts/intervals.ts';
@@ -21,7 +22,7 @@ import {
 import { callsMade, describeWaits, recoveryOf } from './overload.ts';
 import { splitBrain } from './split-brain.ts';
 import { callsTo } from '../../facts/calls.ts';
-import { displayName, type Setup } from '../build/setup.ts';
+import type { Setup } from '../build/setup.ts';
 import type {
   Bound,
   Assertion,
@@ -114,7 +115,7 @@ function inViewOfCalls(judged: Judgement, claim: Assertion, run: RunView, setup:
     return { ...judged, says: `${judged.says} ${describeWaits(calls)}` };
   const lost = isUnwitnessed && calls.find(({ result }) => result === 'unanswered');
   if (!lost) return judged;
-  const says = `${run.nameOf(lost.who)} calls at ${formatDuration(lost.fromMs)}, and gets neither an answer nor an error.`;
+  const says = `${run.nameOf(lost.who)} calls at ${run.instant(lost.fromMs)}, and gets neither an answer nor an error.`;
   if (does === 'succeed' && 'how' in claim && claim.how === 'always') return { holds: false, says, atMs: lost.fromMs };
   return does === 'giveUp' ? vacuous(says) : judged;
 }
@@ -130,8 +131,8 @@ function inViewOfRecovery(
   if (atMs !== undefined) return { ...judged, isWitnessed: false };
   if (troubleMs === undefined)
     return { ...judged, isVacuous: true, says: 'No call fails or is late, so there is nothing to recover from.' };
-  const name = displayName(event.who, setup.names);
-  const says = `${name} hasn’t recovered by ${formatDuration(Math.max(troubleMs, seenUntilMs))}, which is as far as this run can tell.`;
+  const name = displayName(event.who, setup.naming);
+  const says = `${name} hasn’t recovered by ${run.instant(Math.max(troubleMs, seenUntilMs))}, which is as far as this run can tell.`;
   if (isDraining && !bound)
     return { ...judged, isVacuous: true, says: `${says} The queue is shrinking: name a later time with “before”.` };
   const limitMs = bound && limitOf(bound, run, setup);
@@ -180,13 +181,13 @@ function headcount({ event, bound }: EventAssertion, run: RunView, setup: Setup)
     .flatMap((who) => timesOf(alone(event, who), run, setup).find(touches(part))?.fromMs ?? [])
     .sort((a, b) => a - b);
   const [count, range] = [firsts.length, event.count!];
-  const when = limitMs === Infinity ? 'in all' : `${is === 'after' ? is : 'before'} ${formatDuration(limitMs)}`;
+  const when = limitMs === Infinity ? 'in all' : `${is === 'after' ? is : 'before'} ${run.instant(limitMs)}`;
   const { does } = describeEvent({ ...event, who: count === 0 ? 'nobody' : String(count) }, setup);
   const inTurn = count > 1 && (event.does === 'hold' || event.does === 'lead') ? ' at one time or another' : '';
-  const last = count > 0 ? `, ${count > 1 ? 'the last of them ' : ''}at ${formatDuration(firsts.at(-1)!)}` : '';
+  const last = count > 0 ? `, ${count > 1 ? 'the last of them ' : ''}at ${run.instant(firsts.at(-1)!)}` : '';
   return {
     holds: count >= range.least && count <= range.most,
-    says: `${when}, ${inSentence(does)}${inTurn}${last}.`,
+    says: `${when}, ${inSentence(does, setup)}${inTurn}${last}.`,
     ...(count > 0 && { atMs: firsts[0]! }),
     failsAtMs: firsts[range.most] ?? part.toMs,
     isWitnessed: isSettled(count, range),
@@ -240,7 +241,7 @@ function ever(event: ScriptEvent, run: RunView, setup: Setup): Judgement {
 
 /** @param isLong whether to give the whole interval, or only its start. */
 function describeTime(event: ScriptEvent, time: EventTime, isLong: boolean | undefined, run: RunView, setup: Setup) {
-  const when = isLong ? formatInterval(time, run) : `at ${formatDuration(time.fromMs)}`;
+  const when = isLong ? formatInterval(time, run) : `at ${run.instant(time.fromMs)}`;
   return { says: `${describeEvent(whose(event, time), setup).does} ${when}.`, atMs: time.fromMs };
 }
 
@@ -271,7 +272,7 @@ function describeNone(
 ): Pick<Judgement, 'says' | 'atMs'> {
   const nearest = times.at(part.fromMs > 0 ? -1 : 0);
   if (!nearest || !bound) return { says: `${describeNever(event, run, setup)}.` };
-  const when = part.fromMs > 0 && event.isState ? formatInterval(nearest, run) : `at ${formatDuration(nearest.fromMs)}`;
+  const when = part.fromMs > 0 && event.isState ? formatInterval(nearest, run) : `at ${run.instant(nearest.fromMs)}`;
   const none = `${describeEvent(event, setup).never} ${bound.is} ${describeBound(bound, part, setup)}`;
   return { says: `${none}; the ${part.fromMs > 0 ? 'last' : 'first'} time is ${when}.`, atMs: nearest.fromMs };
 }
@@ -327,7 +328,7 @@ function often(
   const [first] = times;
   const holds = times.length >= least && times.length <= most;
   if (!first) return { holds, ...describeNone(event, anywhere, bound, part, run, setup) };
-  const all = times.slice(0, 3).map(({ fromMs }) => formatDuration(fromMs));
+  const all = times.slice(0, 3).map(({ fromMs }) => run.instant(fromMs));
   const more = times.length > 3 ? [counted(times.length - 3, 'more times')] : [];
   const failsAtMs = times[most]?.fromMs ?? part.toMs;
   const rest = times.length < least ? butNoMore(part, run) : '';
@@ -376,10 +377,10 @@ function inTime(event: ScriptEvent, bound: Bound, run: RunView, setup: Setup): J
   const isClose = !holds && apartMs < 500 && event.does === 'write' && other?.does === 'write';
   let detail = '';
   if (isClose)
-    detail = `, ${formatDuration(apartMs)} ${first < limitMs ? 'before' : 'after'} ${displayName(other.who, setup.names)}`;
-  else if (other) detail = `, and ${inSentence(describeEvent(other, setup).does)} at ${formatDuration(limitMs)}`;
+    detail = `, ${formatDuration(apartMs)} ${first < limitMs ? 'before' : 'after'} ${displayName(other.who, setup.naming)}`;
+  else if (other) detail = `, and ${inSentence(describeEvent(other, setup).does, setup)} at ${run.instant(limitMs)}`;
   else if (!holds) detail = lateStart(event, first, limitMs, setup);
-  const time = formatNearLimit(first, 'atMs' in than ? than.atMs : limitMs);
+  const time = formatNearLimit(first, 'atMs' in than ? than.atMs : limitMs, setup);
   const isEarly = !holds && is === 'after';
   const says = `${words.does} ${isEarly && times.length > 1 ? 'for the first time ' : ''}at ${time}${detail}.`;
   return { holds, says, atMs: first, isWitnessed: true, ...(isClose && { isClose }) };
@@ -398,11 +399,15 @@ function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): J
   // A count that has been passed by then doesn't match.
   const now = times.find((time) => !isRefuted && matches(time) && (!event.count || time.toMs > atMs));
   if (isRefuted && isFree && times.some(matches))
-    return { holds: false, says: `${describeEvent(event, setup).never} at exactly ${formatTime(atMs)}.`, atMs };
+    return {
+      holds: false,
+      says: `${describeEvent(event, setup).never} at exactly ${typedInstant(atMs, setup)}.`,
+      atMs,
+    };
   const holder = event.who === 'nobody' && !now && holdersOf(run, setup, event.path).find(covers);
   if (holder) {
     const { does } = describeEvent({ ...event, who: holder.participant }, setup);
-    return { holds: false, says: `${does} at ${formatDuration(atMs)}.`, atMs };
+    return { holds: false, says: `${does} at ${run.instant(atMs)}.`, atMs };
   }
   const state = { ...event, isState: true };
   if (now && event.who === 'somebody') return { holds: true, ...describeTime(state, now, true, run, setup), atMs };
@@ -410,7 +415,7 @@ function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): J
   if (end !== undefined)
     return {
       holds: false,
-      says: `${displayName(event.who, setup.names)} closes at ${formatDuration(end)}.`,
+      says: `${displayName(event.who, setup.naming)} closes at ${run.instant(end)}.`,
       atMs: end,
     };
   if (times.length === 0) return { ...absent(state, run, setup), atMs };
@@ -453,7 +458,7 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
     const only = holds || least < 2 ? '' : `${when}there is only 1 ${counter.singular}: `;
     return {
       holds,
-      says: `${only}${only ? inSentence(first.says) : first.says}, at ${formatDuration(first.atMs)}${rest}.`,
+      says: `${only}${only ? inSentence(first.says, setup) : first.says}, at ${run.instant(first.atMs)}${rest}.`,
       ...times,
     };
   }
@@ -462,7 +467,7 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
     counter.id === 'write' && all.length < 4
       ? writesIn(run, setup).filter((write) => write.isAccepted && isIn([part], write.atMs))
       : undefined;
-  const each = writes ? `: ${whoAndWhen(writes, run)}` : `, the first at ${formatDuration(first.atMs)}`;
+  const each = writes ? `: ${whoAndWhen(writes, run)}` : `, the first at ${run.instant(first.atMs)}`;
   return { holds, says: `${when}there are ${all.length} ${counter.plural}${each}${rest}.`, ...times };
 }
 
@@ -470,6 +475,6 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
 function describeBound({ is, than }: Bound, part: Interval, setup: Setup): string {
   const atMs = is === 'before' ? part.toMs : is === 'at' ? part.fromMs + 500 : part.fromMs;
   return 'after' in than
-    ? `${inSentence(describeEvent(than.after, setup).does)} at ${formatDuration(atMs)}`
-    : formatDuration(atMs);
+    ? `${inSentence(describeEvent(than.after, setup).does, setup)} at ${setup.naming.instant(atMs)}`
+    : setup.naming.instant(atMs);
 }

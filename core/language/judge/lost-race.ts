@@ -1,6 +1,5 @@
 import { stepsOf } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
-import { formatDuration } from '../../text/duration.ts';
 import type { Setup } from '../build/setup.ts';
 import type { TimedFault } from './next-fault.ts';
 import { nameInSentence } from './wording.ts';
@@ -10,7 +9,11 @@ import { nameInSentence } from './wording.ts';
  *
  * @returns a sentence if one does.
  */
-export function lostRace(injected: readonly TimedFault[], { trace }: RunView, setup: Setup): string | undefined {
+export function lostRace(
+  injected: readonly TimedFault[],
+  { trace, instant }: RunView,
+  setup: Setup,
+): string | undefined {
   const { sources, restMs, starts } = setup;
   if (!sources || restMs === undefined) return undefined;
   for (const { scheduled, fromMs } of injected) {
@@ -19,7 +22,7 @@ export function lostRace(injected: readonly TimedFault[], { trace }: RunView, se
       stepsOf(trace, `${who}/retry`).some(({ event, atMs }) => event.type === 'call' && atMs <= fromMs);
     const waiter = scheduled.fault.targets.find((who) => starts[who]! < fromMs && !hasHadLock(who));
     if (waiter !== undefined)
-      return `The fault at ${formatDuration(fromMs)} hits a waiter: ${nameInSentence(waiter, setup)} doesn’t have the lock yet.`;
+      return `The fault at ${instant(fromMs)} hits a waiter: ${nameInSentence(waiter, setup)} doesn’t have the lock yet.`;
   }
   return undefined;
 }

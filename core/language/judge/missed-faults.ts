@@ -12,7 +12,6 @@ import type { RunView } from '../../frame/figure/run.ts';
 import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
 import { isServer } from '../../scenario/faults.ts';
 import { counted } from '../../text/count.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import type { Trace } from '../../trace/record.ts';
@@ -122,8 +121,8 @@ function whyNoCall(span: Interval, forgets: boolean, { trace }: RunView, setup: 
 function describeNoCall(calls: readonly Interval[], span: Interval, setup: Setup): string {
   const { lastMs, nextMs } = around(calls, span);
   const name = nameInSentence(calledName(setup)!, setup);
-  if (nextMs !== undefined) return `no call reaches ${name} until ${formatDuration(nextMs)}`;
-  if (lastMs !== undefined) return `the last call to ${name} is over at ${formatDuration(lastMs)}`;
+  if (nextMs !== undefined) return `no call reaches ${name} until ${setup.naming.instant(nextMs)}`;
+  if (lastMs !== undefined) return `the last call to ${name} is over at ${setup.naming.instant(lastMs)}`;
   return `no call ever reaches ${name}`;
 }
 
@@ -142,9 +141,9 @@ function whyInactive(who: string, span: Interval, run: RunView, setup: Setup): s
   if (lastMs === undefined && expiriesOf(run.trace).some(isExpiry)) return undefined;
   const name = nameInSentence(who, setup);
   if (lastMs !== undefined && faultRecordsOf(run.trace).some((fault) => fault.atMs === lastMs && killed(fault) === who))
-    return `${name} has been dead since ${formatDuration(lastMs)}`;
-  if (nextMs === undefined && lastMs !== undefined) return `${name} is done at ${formatDuration(lastMs)}`;
-  if (nextMs !== undefined && lastMs === undefined) return `${name} starts only at ${formatDuration(nextMs)}`;
+    return `${name} has been dead since ${setup.naming.instant(lastMs)}`;
+  if (nextMs === undefined && lastMs !== undefined) return `${name} is done at ${setup.naming.instant(lastMs)}`;
+  if (nextMs !== undefined && lastMs === undefined) return `${name} starts only at ${setup.naming.instant(nextMs)}`;
   return `${name} has nothing to do then`;
 }
 
@@ -153,8 +152,8 @@ function whyAllInactive(span: Interval, run: RunView, setup: Setup): string | un
   const active = clientsIn(setup).flatMap((who) => activeTimes(who, run, setup));
   if (active.some((interval) => overlaps(interval, span))) return undefined;
   const { lastMs, nextMs } = around(active, span);
-  if (nextMs !== undefined) return `nobody needs the server until ${formatDuration(nextMs)}`;
-  return `nobody needs the server after ${formatDuration(lastMs ?? 0)}`;
+  if (nextMs !== undefined) return `nobody needs the server until ${setup.naming.instant(nextMs)}`;
+  return `nobody needs the server after ${setup.naming.instant(lastMs ?? 0)}`;
 }
 
 /** The end of the last interval before a span, and the start of the first one after it. */

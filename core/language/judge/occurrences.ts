@@ -1,5 +1,6 @@
 /** Maps what a text can count, such as `late writes` or `holders`, to the facts of a run. */
 
+import { displayName } from '../build/naming.ts';
 import { describeLateWrite } from '../../check/writes-in-order.ts';
 import { breakerOf } from '../../facts/breaker.ts';
 import { callsTo, requestsIn, isAnswered } from '../../facts/calls.ts';
@@ -10,11 +11,10 @@ import { type Interval, stepsOf, type Step } from '../../facts/steps.ts';
 import type { ResourceWrite } from '../../facts/writes.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
-import { type Setup, displayName } from '../build/setup.ts';
+import { type Setup } from '../build/setup.ts';
 import { wholeRun, writesIn, strayWrites, falseBeliefs, timesOf, holdersOf, atWork, jobsDone } from './event-times.ts';
 import { resourceName } from './wording.ts';
 import type { Counter } from '../parse/events.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Trace } from '../../trace/record.ts';
@@ -50,8 +50,8 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
     case 'lostUpdate':
       return writes(true).flatMap(({ atMs, who, overwrites, step }) => {
         if (!overwrites) return [];
-        const read = `read${what} at ${formatDuration(overwrites.readMs)}`;
-        const lost = `${nameOf(overwrites.who)}’s of ${formatDuration(overwrites.atMs)}`;
+        const read = `read${what} at ${run.instant(overwrites.readMs)}`;
+        const lost = `${nameOf(overwrites.who)}’s of ${run.instant(overwrites.atMs)}`;
         return [{ atMs, step, culprit: who, says: `${nameOf(who)}, who ${read}, overwrites ${lost}` }];
       });
     case 'refusedWrite':
@@ -67,7 +67,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
     case 'charge': {
       const who = participantOf(setup.served ?? '');
       const charges = timesOf({ who, does: 'charge' }, run, setup);
-      return charges.map(({ fromMs }) => ({ atMs: fromMs, says: `${displayName(who, setup.names)} charges` }));
+      return charges.map(({ fromMs }) => ({ atMs: fromMs, says: `${displayName(who, setup.naming)} charges` }));
     }
     case 'call':
       return callsTo(trace, setup.served).map(({ atMs }) => ({ atMs, says: 'a call comes' }));
@@ -102,7 +102,7 @@ export function nearMiss({ id }: Counter, run: RunView, setup: Setup): Occurrenc
   if (id !== 'lateWrite' || setup.holds !== 'lock' || writesIn(run, setup).some(({ isAccepted }) => !isAccepted))
     return undefined;
   const [stray] = occurrences({ id: 'strayWrite' }, run, setup);
-  return stray && { ...stray, says: `${stray.says}, at ${formatDuration(stray.atMs)}, but overwrites nothing newer.` };
+  return stray && { ...stray, says: `${stray.says}, at ${run.instant(stray.atMs)}, but overwrites nothing newer.` };
 }
 
 /** Why a counter is 0, or what happened instead: `: Ana is refused at 22 s`. */
@@ -113,15 +113,15 @@ export function whyNone({ id }: Counter, run: RunView, setup: Setup): string {
   const refused = writes.find(({ isAccepted }) => !isAccepted);
   if (id !== 'lateWrite' && id !== 'strayWrite') return '';
   if (writes.length === 0) return ': nobody writes at all';
-  if (refused) return `: ${run.nameOf(refused.who)} is refused at ${formatDuration(refused.atMs)}`;
+  if (refused) return `: ${run.nameOf(refused.who)} is refused at ${run.instant(refused.atMs)}`;
   const firsts = writes.filter(({ who }, at) => writes.findIndex((write) => write.who === who) === at);
   return `: ${whoAndWhen(firsts.slice(0, 3), run, ' writes')}`;
 }
 
 /** `Ana writes at 3 s, Bo at 6 s`. @param verb follows the first name. */
-export function whoAndWhen(events: readonly { who: string; atMs: number }[], { nameOf }: RunView, verb = ''): string {
+export function whoAndWhen(events: readonly { who: string; atMs: number }[], run: RunView, verb = ''): string {
   return events
-    .map(({ who, atMs }, at) => `${nameOf(who)}${at === 0 ? verb : ''} at ${formatDuration(atMs)}`)
+    .map(({ who, atMs }, at) => `${run.nameOf(who)}${at === 0 ? verb : ''} at ${run.instant(atMs)}`)
     .join(', ');
 }
 
@@ -164,11 +164,11 @@ function holdersAtOnce(run: RunView, setup: Setup, part: Interval): Tally {
     const all = most.map(({ participant }) => nameOf(participant));
     const have = holds === 'election' ? 'lead' : permits > 1 ? 'have a permit' : 'have the lock';
     const who = all.length > 3 ? `${all.length}, from ${all[0]} to ${all.at(-1)},` : formatList(all);
-    return { count: most.length, says: `${who} ${have} at ${formatDuration(atMs)}`, atMs };
+    return { count: most.length, says: `${who} ${have} at ${run.instant(atMs)}`, atMs };
   }
   const isInPart = (interval: Interval) => intersect([interval], [part]).length > 0;
   const holdings = holdersOf(run, setup).filter(isInPart);
-  const since = ({ fromMs }: Holding) => `from ${formatDuration(fromMs)}`;
+  const since = ({ fromMs }: Holding) => `from ${run.instant(fromMs)}`;
   const mistaken = falseBeliefs(run, setup).find(isInPart);
   if (mistaken) {
     const { who, fromMs } = mistaken;
@@ -194,7 +194,7 @@ function workersAtOnce(run: RunView, { names }: Setup, part: Interval): Tally {
   if (most.length === 1) return { count: 1, says: 'only one at a time is at work' };
   const who =
     most.length > 3 ? `${most.length} of them` : formatList(most.map(({ participant }) => run.nameOf(participant)));
-  return { count: most.length, says: `${who} are at work at ${formatDuration(atMs)}`, atMs };
+  return { count: most.length, says: `${who} are at work at ${run.instant(atMs)}`, atMs };
 }
 
 function mostAtOnce(all: readonly Holding[], part: Interval): readonly Holding[] {
@@ -218,7 +218,7 @@ function jobs(run: RunView, setup: Setup, part: Interval): Tally {
 }
 
 /** Calls that fail for their caller, or never end. Each counts at its end, or at its start if it has none. */
-function failedCalls({ trace }: RunView, setup: Setup, part: Interval): Tally {
+function failedCalls({ trace, instant }: RunView, setup: Setup, part: Interval): Tally {
   const made = callResultsOf(trace, setup).filter(({ atMs }) => isIn([part], atMs));
   const refused = made.filter(({ isRefused }) => isRefused);
   const failed = made.filter((call) => call.failed);
@@ -231,7 +231,7 @@ function failedCalls({ trace }: RunView, setup: Setup, part: Interval): Tally {
     made.length === 1
       ? 'the call fails'
       : `${failed.length} of ${made.length} calls ${failed.length === 1 ? 'fails,' : 'fail, the first'}`;
-  return { count: failed.length, says: `${fail} at ${formatDuration(atMs)}${refusals}`, atMs };
+  return { count: failed.length, says: `${fail} at ${instant(atMs)}${refusals}`, atMs };
 }
 
 interface CallResult {

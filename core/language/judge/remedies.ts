@@ -1,6 +1,6 @@
+import { typedName, typedStore, type Spelled } from '../parse/spellings.ts';
 import { presets, type Preset } from '../../machines/lock-service/presets.ts';
 import { counted } from '../../text/count.ts';
-import { writtenName } from '../../text/names.ts';
 import { inSingular } from '../parse/form.ts';
 import type { Action } from '../parse/actions.ts';
 import { presetOf } from '../build/service-support.ts';
@@ -9,12 +9,16 @@ import { findAction, findInAny } from '../build/participants.ts';
 import { lockHarms } from './occurrences.ts';
 
 /** @returns sentences that may fix a text and that it doesn't have yet. */
-export function remediesFor({ declarations, settings }: Script): string[] {
+export function remediesFor({ declarations, settings, spellings }: Script): string[] {
   const has = (does: Action['does']) => findInAny(declarations, does) !== undefined;
   const namesThat = (...does: Action['does'][]) =>
     declarations.flatMap(({ names, actions }) => (actions.some((action) => does.includes(action.does)) ? names : []));
   const sentence = (names: readonly string[], verb: string, rest: string) =>
-    names.length === 0 ? [] : [`${names.map(writtenName).join(' and ')} ${verb}${names.length > 1 ? '' : 's'} ${rest}`];
+    names.length === 0
+      ? []
+      : [
+          `${names.map((id) => typedName(id, { spellings })).join(' and ')} ${verb}${names.length > 1 ? '' : 's'} ${rest}`,
+        ];
   const written = findInAny(declarations, 'write');
   const working = [...new Set(namesThat('take', 'stand'))];
   const id = presetOf(settings);
@@ -22,14 +26,14 @@ export function remediesFor({ declarations, settings }: Script): string[] {
   // Stopping helps only if the client gets a notification that its usual program ignores.
   const notification = preset ? preset.insistsMs !== undefined && 'expired' : 'disconnected';
   return [
-    ...(written && !has('check') ? [tokenCheckFor(written.what)] : []),
+    ...(written && !has('check') ? [tokenCheckFor(written.what, { spellings })] : []),
     ...(has('useKey') ? [] : sentence(namesThat('pay'), 'use', 'a key')),
     ...(notification && !has('stopWhen') && !has('goOn') ? sentence(working, 'stop', `when ${notification}`) : []),
   ];
 }
 
 /** @returns lines that may keep callers within a service's limits. */
-export function overloadRemedies({ declarations }: Script): string[] {
+export function overloadRemedies({ declarations, spellings }: Script): string[] {
   const [quota, capacity] = [findInAny(declarations, 'allow'), findInAny(declarations, 'serve')];
   const service = declarations.find(({ actions }) => findAction(actions, 'allow') ?? findAction(actions, 'serve'));
   if (!service) return [];
@@ -42,21 +46,25 @@ export function overloadRemedies({ declarations }: Script): string[] {
       )
     : [];
   const clauses = [...paces, ...(capacity ? [keep(capacity.count, 'at a time')] : []), 'use Retry-After'];
-  return clauses.map((clause) => callers.map((caller) => sentenceAbout(caller, clause)).join('\n'));
+  return clauses.map((clause) => callers.map((caller) => sentenceAbout(caller, clause, { spellings })).join('\n'));
 }
 
 /** @param clause in the plural, such as `try once`. */
-export function sentenceAbout({ names, isCrowd }: Pick<Declaration, 'names' | 'isCrowd'>, clause: string): string {
-  const written = names.map(writtenName);
+export function sentenceAbout(
+  { names, isCrowd }: Pick<Declaration, 'names' | 'isCrowd'>,
+  clause: string,
+  script: Spelled,
+): string {
+  const written = names.map((id) => typedName(id, script));
   if (names.length === 1) return `${written[0]} ${inSingular(clause)}`;
-  if (isCrowd) return `${names.length} ${written[0]!.replace(/-1$/, 's')} ${clause}`;
+  if (isCrowd) return `${names.length} ${written[0]!.replace(/-1(?="?$)/, 's')} ${clause}`;
   return `${written.slice(0, -1).join(', ')} and ${written.at(-1)} ${clause}`;
 }
 
 /** `the report checks tokens`, `the invoices check tokens`. */
-export function tokenCheckFor(what: string): string {
-  if (what.startsWith('/')) return `${what} checks tokens`;
-  return `the ${what} ${/[^siu]s$/.test(what) ? 'check' : 'checks'} tokens`;
+export function tokenCheckFor(what: string, script: Spelled): string {
+  const store = typedStore(what, script);
+  return `${store} ${/^the .*[^siu]s$/.test(store) ? 'check' : 'checks'} tokens`;
 }
 
 /** @returns the text with a sentence added after its last declaration. */

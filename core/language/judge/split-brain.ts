@@ -8,7 +8,6 @@ import type { Setup } from '../build/setup.ts';
 import type { Assertion } from '../parse/script.ts';
 import { atWork, falseBeliefs, holdersOf, momentMs, strayWrites, timesOf } from './event-times.ts';
 import { formatInterval, nameInSentence } from './wording.ts';
-import { formatDuration } from '../../text/duration.ts';
 
 /** @returns a warning if the answer says that somebody doesn't hold or lead, who acts as if it did within `part`. */
 export function splitBrain(
@@ -30,7 +29,7 @@ export function splitBrain(
   const work = workAfterLoss(run, setup).find((period) => isMeant(period) && intersect([period], [part]).length > 0);
   if (work) return warning(work.who, `works on without the lock ${formatInterval(work, run)}`);
   const stray = strayWrites(run, setup).find((write) => isMeant(write) && isIn([part], write.atMs));
-  return stray && warning(stray.who, `writes without the lock at ${formatDuration(stray.atMs)}`);
+  return stray && warning(stray.who, `writes without the lock at ${run.instant(stray.atMs)}`);
 }
 
 /** @returns a sentence if two act as leader at once. */

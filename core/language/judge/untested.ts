@@ -1,7 +1,7 @@
 /** What a run leaves untested: faults that hit nothing, and expectations that it can't decide. */
 import type { Interval } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
-import { formatDuration, formatLongDuration } from '../../text/duration.ts';
+import { formatLongDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
 import type { Setup } from '../build/setup.ts';
 import type { CutShort } from './cut-short.ts';
@@ -76,7 +76,7 @@ const limits = {
 const doings = { waits: 'still waits', works: 'is still at work', leads: 'still leads', calls: 'still calls' };
 
 function describeCut({ atMs, busy, faults, limit }: CutShort, setup: Setup): string {
-  const ends = `The run is cut short at ${formatLongDuration(atMs)}`;
+  const ends = `The run is cut short at ${setup.clockMs === undefined ? formatLongDuration(atMs) : setup.naming.instant(atMs)}`;
   const [first, ...others] = busy;
   if (first) {
     const more =
@@ -100,13 +100,13 @@ function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunV
   const hitNothing = injected.flatMap(({ scheduled: { line, fault }, fromMs }): Untested[] => {
     // Nothing is known of what follows the cut.
     const why = cut && fromMs >= cut.atMs ? undefined : whyMissed(fault, fromMs, run, setup);
-    return why === undefined ? [] : [hitsNothing(line, fromMs, why)];
+    return why === undefined ? [] : [hitsNothing(line, fromMs, why, run)];
   });
   return [...neverCome, ...hitNothing];
 }
 
-function hitsNothing(line: number, atMs: number, why: string): Untested {
-  const when = atMs === 0 ? 'at the start' : `at ${formatDuration(atMs)}`;
+function hitsNothing(line: number, atMs: number, why: string, run: RunView): Untested {
+  const when = atMs === 0 ? 'at the start' : `at ${run.instant(atMs)}`;
   return { line, code: 'fault-hits-nothing', says: `The fault ${when} hits nothing: ${why}.` };
 }
 
@@ -129,7 +129,7 @@ function unmetChanges({ declarations }: Script, run: RunView, setup: Setup): Unt
     const toMs = Math.min(change.toMs, changes.slice(at + 1).find(replaces)?.fromMs ?? Infinity);
     const isFault = change.fromMs > 0 || change.toMs < Infinity;
     const why = isFault ? whyUnmet({ fromMs: change.fromMs, toMs }, change.does === 'last', run, setup) : undefined;
-    return why === undefined ? [] : [hitsNothing(change.line, change.fromMs, why)];
+    return why === undefined ? [] : [hitsNothing(change.line, change.fromMs, why, run)];
   });
 }
 

@@ -1,6 +1,6 @@
+import { typedName } from '../parse/spellings.ts';
+import { displayName } from '../build/naming.ts';
 import type { Interval } from '../../facts/steps.ts';
-import { formatDuration } from '../../text/duration.ts';
-import { writtenName } from '../../text/names.ts';
 import { holdersOf, timesOf, jobsDone } from './event-times.ts';
 import { closeCall } from './close-call.ts';
 import { describeExcess } from './excess-load.ts';
@@ -13,7 +13,7 @@ import { formatInterval } from './wording.ts';
 import { coverageOf, type Coverage, type JudgedScript } from './untested.ts';
 import type { Judgement } from './judge.ts';
 import type { RunView } from '../../frame/figure/run.ts';
-import { displayName, type Setup } from '../build/setup.ts';
+import type { Setup } from '../build/setup.ts';
 
 /** The result of a text's run, in one sentence. */
 export interface Verdict {
@@ -109,11 +109,11 @@ function failures(run: RunView, setup: Setup): Remark | undefined {
   const [failed] = timesOf({ who, does: 'giveUp' }, run, setup);
   const charges = occurrences({ id: 'charge' }, run, setup);
   if (!failed || charges.length > 1) return undefined;
-  const charged = charges[0] ? `, and is charged at ${formatDuration(charges[0].atMs)}` : ', and isn’t charged';
+  const charged = charges[0] ? `, and is charged at ${run.instant(charges[0].atMs)}` : ', and isn’t charged';
   const though = served === 'service' ? '' : charged;
   return {
-    says: `${displayName(who, names)} gives up at ${formatDuration(failed.fromMs)}${though}.`,
-    offer: `expect ${writtenName(who)} gives up`,
+    says: `${displayName(who, setup.naming)} gives up at ${run.instant(failed.fromMs)}${though}.`,
+    offer: `expect ${typedName(who, setup)} gives up`,
   };
 }
 
@@ -135,10 +135,10 @@ function lossIn(run: RunView, setup: Setup): Remark | undefined {
     : `nobody ${has} after that`;
   const offer =
     next && holds === 'election'
-      ? `${writtenName(next.participant)} leads`
-      : `${writtenName(first.who!)} loses the lock`;
+      ? `${typedName(next.participant, setup)} leads`
+      : `${typedName(first.who!, setup)} loses the lock`;
   return {
-    says: `${run.nameOf(first.who!)} loses ${what} at ${formatDuration(first.fromMs)}, and ${then}.`,
+    says: `${run.nameOf(first.who!)} loses ${what} at ${run.instant(first.fromMs)}, and ${then}.`,
     offer: `expect ${offer}`,
   };
 }
@@ -177,7 +177,7 @@ export function emptyHanded(run: RunView, setup: Setup): Remark | undefined {
   if (without)
     return {
       says: `${run.nameOf(without)} never gets the lock.`,
-      offer: `expect ${writtenName(without)} never holds the lock`,
+      offer: `expect ${typedName(without, setup)} never holds the lock`,
     };
   return holds === 'registrar' ? absence(run, setup, ({ toMs }) => toMs === Infinity) : undefined;
 }
@@ -190,10 +190,10 @@ function absence(run: RunView, setup: Setup, counts: (gap: Interval) => boolean 
   const missing = gaps.find(counts);
   if (!missing) return undefined;
   const { who, fromMs, toMs } = missing;
-  const [until, end] = toMs === Infinity ? ['on', ' at the end'] : [`to ${formatDuration(toMs)}`, ''];
+  const [until, end] = toMs === Infinity ? ['on', ' at the end'] : [`to ${run.instant(toMs)}`, ''];
   return {
-    says: `${run.nameOf(who)} is missing from ${formatDuration(fromMs)} ${until}.`,
-    offer: `expect ${writtenName(who)} is missing${end}`,
+    says: `${run.nameOf(who)} is missing from ${run.instant(fromMs)} ${until}.`,
+    offer: `expect ${typedName(who, setup)} is missing${end}`,
   };
 }
 

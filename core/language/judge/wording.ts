@@ -1,24 +1,26 @@
+import { isServer } from '../../scenario/faults.ts';
+import { displayName, storeWords } from '../build/naming.ts';
 import { counted } from '../../text/count.ts';
 import { capitalize, formatList } from '../../text/sentence.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { formatDuration, formatTimeOfDay } from '../../text/duration.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import type { Interval } from '../../facts/steps.ts';
 import { inPlural, isPlural } from '../parse/form.ts';
 import type { ScriptEvent } from '../parse/events.ts';
 import { formatTime } from '../parse/tokens.ts';
-import { displayName, type Setup } from '../build/setup.ts';
+import type { Setup } from '../build/setup.ts';
 
 /** Qualifies a “never” if the run hit its time limit: the event might have come later. */
-export function upToTheEnd({ trace, endMs }: RunView, until: string): string {
+export function upToTheEnd({ trace, endMs, instant }: RunView, until: string): string {
   const last = trace.records.at(-1);
-  return last?.kind === 'end' && last.why === 'time' ? ` ${until} ${formatDuration(endMs)}, where this run ends` : '';
+  return last?.kind === 'end' && last.why === 'time' ? ` ${until} ${instant(endMs)}, where this run ends` : '';
 }
 
 /** An event as a sentence without its full stop, and its negation. */
 export function describeEvent(event: ScriptEvent, setup: Setup): { does: string; never: string } {
   const { who, path, isAgain, isState, count } = event;
   const isBreaker = event.does === 'open' || event.does === 'close';
-  const subject = isBreaker ? 'The breaker' : displayName(who, setup.names);
+  const subject = isBreaker ? 'The breaker' : displayName(who, setup.naming);
   const name = count || (who === 'somebody' && !isBreaker) ? capitalize(who) : subject;
   const words = {
     hold: setup.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
@@ -49,20 +51,20 @@ export function describeEvent(event: ScriptEvent, setup: Setup): { does: string;
 }
 
 /** A name in the middle of a sentence: `Ana`, `the bank`. */
-export function nameInSentence(who: string, { names }: Setup): string {
-  return names.includes(who) || /\d$/.test(who) ? inSentence(displayName(who, names)) : `the ${who}`;
+export function nameInSentence(who: string, { names, naming, spellings }: Setup): string {
+  return names.includes(who) || isServer(who) ? naming.whoIs(who) : storeWords(who, { spellings }).phrase;
 }
 
 /** Lower-cases the first word of a sentence, unless it is a name. */
-export function inSentence(sentence: string): string {
+export function inSentence(sentence: string, { naming }: Setup): string {
+  if (naming.startsWithName(sentence)) return sentence;
   return sentence.replace(/^(?:The|Somebody|Everybody|Nobody|At|No|It) /, (word) => word.toLowerCase());
 }
 
-export function formatInterval({ fromMs, toMs }: Interval, { endMs }: RunView): string {
-  if (fromMs === toMs) return `at ${formatDuration(fromMs)}`;
-  if (formatDuration(fromMs) === formatDuration(toMs))
-    return `for ${formatDuration(toMs - fromMs)} at ${formatDuration(fromMs)}`;
-  return `from ${formatDuration(fromMs)} ${toMs > endMs ? 'on' : `to ${formatDuration(toMs)}`}`;
+export function formatInterval({ fromMs, toMs }: Interval, { endMs, instant }: RunView): string {
+  if (fromMs === toMs) return `at ${instant(fromMs)}`;
+  if (instant(fromMs) === instant(toMs)) return `for ${formatDuration(toMs - fromMs)} at ${instant(fromMs)}`;
+  return `from ${instant(fromMs)} ${toMs > endMs ? 'on' : `to ${instant(toMs)}`}`;
 }
 
 /** `from 1 s to 2 s and from 5 s on`. Of many intervals, only the few around `nearMs` are named. */
@@ -74,20 +76,26 @@ export function formatIntervals(intervals: readonly Interval[], nearMs: number, 
 }
 
 /** Formats a time that is compared with a limit, with more digits if the two would otherwise look equal. */
-export function formatNearLimit(atMs: number, limitMs: number): string {
+export function formatNearLimit(atMs: number, limitMs: number, { naming, clockMs }: Setup): string {
   const looksEqual = formatDuration(atMs) === formatDuration(limitMs) && atMs !== limitMs;
-  return looksEqual ? `${Math.round(atMs) / 1000} s` : formatDuration(atMs);
+  if (!looksEqual) return naming.instant(atMs);
+  return clockMs === undefined ? `${Math.round(atMs) / 1000} s` : formatTimeOfDay(clockMs + atMs, 3);
 }
 
 /** Explains a delay that is only due to a late start, which the text may not mention: `, since Bo starts only at 1 s`. */
-export function lateStart({ who }: ScriptEvent, atMs: number, limitMs: number, { names, starts }: Setup): string {
+export function lateStart(
+  { who }: ScriptEvent,
+  atMs: number,
+  limitMs: number,
+  { names, starts, naming }: Setup,
+): string {
   const [last] = (names.includes(who) ? [who] : names).toSorted((a, b) => starts[b]! - starts[a]!);
   const startMs = starts[last!] ?? 0;
   const isCause = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;
-  return isCause ? `, since ${displayName(last!, names)} starts only at ${formatDuration(startMs)}` : '';
+  return isCause ? `, since ${naming.whoIs(last!)} starts only at ${naming.instant(startMs)}` : '';
 }
 
 /** `the report`, or a path as it is. Undefined if the text writes to nothing. */
-export function resourceName({ written }: Setup): string | undefined {
-  return written && (written.name.startsWith('/') ? written.name : `the ${written.name}`);
+export function resourceName(setup: Setup): string | undefined {
+  return setup.written && storeWords(setup.written.name, setup).phrase;
 }

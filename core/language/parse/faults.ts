@@ -1,4 +1,6 @@
 /** Turns the sentences of the fault catalogue into forms for the parser, and back into text. */
+import { formatTimeOfDay } from '../../text/duration.ts';
+import { typedName } from './spellings.ts';
 import {
   allFaultKinds,
   canInject,
@@ -16,8 +18,8 @@ import {
 } from '../../scenario/faults.ts';
 import { formatDecision } from '../../scenario/decision.ts';
 import { counted } from '../../text/count.ts';
-import { writtenName } from '../../text/names.ts';
 import { form, matchAny, type Form } from './form.ts';
+import type { Script } from './script.ts';
 import { tokenize, type Token } from './tokens.ts';
 
 /** A parsed fault, without its trigger. */
@@ -58,7 +60,13 @@ export function parseFaultSentence(tokens: readonly Token[]): FaultSentence | un
 }
 
 /** @returns `2 s: pause ana for 6 s`, which parses to the same fault. */
-export function formatFaultSentence({ type, targets, forMs, byMs = 0, nth }: FaultSentence, atMs: number): string {
+export function formatFaultSentence(
+  { type, targets, forMs, byMs = 0, nth }: FaultSentence,
+  atMs: number,
+  script: Pick<Script, 'spellings' | 'settings'> = { settings: {} },
+): string {
+  // A target may have an article.
+  const names = targets.map((target) => target.replace(/\S+$/, (id) => typedName(id, script)));
   const duration = /(?<=(?:for|by) )\{time\}/;
   const seconds = (ms: number) => `${Number((ms / 1000).toFixed(6))} s`;
   const { pattern } = faultKinds[type].sentences!.find(
@@ -73,9 +81,9 @@ export function formatFaultSentence({ type, targets, forMs, byMs = 0, nth }: Fau
     .replace('{count}', String(nth))
     .replace('next', 'the next')
     .replace(/^lose /, 'lose a ')
-    .replace('{thing} to {thing}', () => targets.map(writtenName).join(' to '))
-    .replace(/\{\w+\}/, () => targets.map(writtenName).join(' and '));
-  return `${seconds(atMs)}: ${sentence}`;
+    .replace(/\{\w+\}( to \{thing\})?/, (_, to?: string) => names.join(to ? ' to ' : ' and '));
+  const { clockMs } = script.settings;
+  return `${clockMs === undefined ? seconds(atMs) : formatTimeOfDay(clockMs + atMs)}: ${sentence}`;
 }
 
 /** @returns the first fault of a text that has a duration and a map, with the map's labels. */

@@ -6,7 +6,7 @@ import type { Token } from './tokens.ts';
  * Articles are ignored, and braces are slots:
  *
  *   {time} 20 s   {count} 3   {share} 50 %   {path} /lock   {word} report   {thing} a word or a path   {who} ana, or ana and bo
- *   {server} server, or Redis
+ *   {server} server, or Redis   {clock} 02:14:04
  */
 export interface Form<Node> {
   pattern: string;
@@ -88,6 +88,8 @@ function fits(part: string, { kind, text, value }: Token, isFirst: boolean): boo
   switch (part) {
     case '{time}':
       return kind === 'time';
+    case '{clock}':
+      return kind === 'clock';
     case '{count}':
       return kind === 'number' && Number.isInteger(value);
     case '{share}':

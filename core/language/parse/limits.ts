@@ -6,6 +6,10 @@ import { formatTime, type Token } from './tokens.ts';
 export const limits = {
   lines: 40,
   characters: 4000,
+  /** Characters of a name in quotes, and of a note. */
+  nameLength: 32,
+  noteLength: 120,
+  notes: 8,
   /** A run, and so every start, fault and piece of work. */
   runMs: 600_000,
   /** The shortest time between two writes, or between tries without end. */
@@ -38,9 +42,11 @@ export const tooManyParticipants = `At most ${limits.participants} can take part
 
 const exceeds = (message: string) => new ParseError('limit', message);
 
-/** @throws {ParseError} for a time or a count that no sentence may have. */
-export function checkNumbers(tokens: readonly Token[]): void {
-  for (const { kind, text, value } of tokens) {
+/** @throws {ParseError} for a time, a count or a name that no sentence may have. */
+export function checkTokens(tokens: readonly Token[]): void {
+  for (const { kind, text, value, isQuoted, spelling = '' } of tokens) {
+    if (isQuoted && (spelling === '' || spelling.length > limits.nameLength))
+      throw exceeds(`A name in quotes has 1 to ${limits.nameLength} characters, not ${spelling.length}`);
     if (value > limits.number) throw exceeds(`${text} is too large`);
     if (kind === 'share' && value > 100) throw exceeds(`A share is 100 % at most, not ${text}`);
   }

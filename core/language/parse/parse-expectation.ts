@@ -166,6 +166,7 @@ function uncheckable(line: string, tokens: readonly Token[]): ParseError {
   const [who, ...rest] = withoutArticles(parseRepetitions(tokens)?.rest ?? tokens);
   const does = rest.filter(({ text }) => !['never', 'always', 'again'].includes(text));
   const isName = who?.kind === 'word' && !['no', 'both', 'all', 'they', 'there', 'double'].includes(who.text);
-  if (isName && matchAny(eventForms, does)) return new ParseError('unknown-name', `Unknown name “${who.text}”`);
+  if (isName && matchAny(eventForms, does))
+    return new ParseError('unknown-name', `Unknown name “${who.spelling ?? who.text}”`);
   return new ParseError('uncheckable', `“${line.trim().replace(/^\S+ /, '')}” isn’t understood`);
 }

@@ -1,11 +1,12 @@
+import { isNote, plainWords } from './quotes.ts';
 import { actionForms, type Action, isActionVerb } from './actions.ts';
 import { notUnderstood, ParseError, syntaxError } from './diagnostic.ts';
 import { parseEvent } from './events.ts';
 import { faultForms } from './faults.ts';
 import { isVerb, matchAny, withoutArticles } from './form.ts';
-import { checkAction, checkNumbers, limits, tooManyParticipants } from './limits.ts';
-import { parseExpectation } from './parse-expectation.ts';
-import type { Declaration, Expectation, Trigger, ScheduledFault } from './script.ts';
+import { checkAction, checkTokens, limits, tooManyParticipants, runTooLong } from './limits.ts';
+import { parseExpectation, isBound } from './parse-expectation.ts';
+import type { Declaration, Expectation, Note, Trigger, ScheduledFault } from './script.ts';
 import { findHost, type LockHost } from './services.ts';
 import { checkSetting, settingForms, zooCfgSetting, type Settings } from './settings.ts';
 import { sourceText, tokenize, type Token } from './tokens.ts';
@@ -13,24 +14,49 @@ import { sourceText, tokenize, type Token } from './tokens.ts';
 export type Sentence =
   | { declaration: Omit<Declaration, 'line'>; on?: LockHost }
   | { setting: Settings }
+  | { note: Note }
   | { scheduled: Omit<ScheduledFault, 'line'> }
   | { expectation: Omit<Expectation, 'line'> };
 
 /**
  * @param names the participants.
+ * @param elapsed gives a time of day's distance from the start. Without it, only the sentence's form is checked.
  * @throws {ParseError}
  */
-export function parseSentence(line: string, names: readonly string[]): Sentence {
+export function parseSentence(line: string, names: readonly string[], elapsed: Elapsed = () => 0): Sentence {
+  if (isNote(line)) return { note: parseNote(line, elapsed) };
   const setting = zooCfgSetting(line);
   if (setting) return { setting };
-  const all = tokenize(line);
-  checkNumbers(all);
+  const all = withoutClocks(tokenize(line), elapsed);
+  checkTokens(all);
   const { on, rest } = findHost(all);
   if (!on) return parseTokens(line, all, names);
   if (rest.length === 0) return { setting: { on } };
   const sentence = parseTokens(line, rest, names);
   if ('declaration' in sentence) return { ...sentence, on };
   throw syntaxError(`“on ${on}” needs its own sentence`);
+}
+
+type Elapsed = (clock: Token) => number;
+
+/** A time of day can stand for an instant, but not for a duration. */
+function withoutClocks(tokens: readonly Token[], elapsed: Elapsed): Token[] {
+  const isClaim = isVerb(tokens[0]?.text ?? '', 'expect');
+  return tokens.map((token, at) => {
+    if (token.kind !== 'clock') return token;
+    const isInstant = isClaim ? isBound(tokens[at - 1]!) : tokens[at + 1]?.text === ':';
+    return isInstant ? { ...token, kind: 'time', value: elapsed(token) } : token;
+  });
+}
+
+function parseNote(line: string, elapsed: Elapsed): Note {
+  const [time, colon] = withoutClocks(tokenize(line).slice(2, 4), elapsed);
+  const text = plainWords(line.slice(colon?.to));
+  if (time?.kind !== 'time' || colon?.text !== ':' || text === '') throw syntaxError('A note needs a time and a text');
+  if (time.value > limits.runMs) throw new ParseError('limit', runTooLong);
+  if (text.length > limits.noteLength)
+    throw new ParseError('limit', `A note has at most ${limits.noteLength} characters, not ${text.length}`);
+  return { atMs: time.value, text };
 }
 
 function parseTokens(line: string, tokens: readonly Token[], names: readonly string[]): Sentence {

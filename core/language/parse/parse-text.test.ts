@@ -8,12 +8,14 @@ session timeout 30 s
 2 s: pause ana for 20 s
 expect a late write`;
 
-/** Without line numbers and source text. */
+/** Without line numbers, source text and the spelling of names. */
 function syntaxTree(text: string): unknown {
   const { script, diagnostics } = parseText(text);
   expect(diagnostics).toEqual([]);
   return JSON.parse(
-    JSON.stringify(script, (key, value: unknown) => (['line', 'lines', 'text'].includes(key) ? 0 : value)),
+    JSON.stringify({ ...script, spellings: undefined }, (key, value: unknown) =>
+      ['line', 'lines', 'text'].includes(key) ? 0 : value,
+    ),
   );
 }
 

@@ -1,3 +1,6 @@
+import { sinceStart } from './clock.ts';
+import { spellingsIn, splitNameWarnings } from './spellings.ts';
+import { isNote } from './quotes.ts';
 import { isActionVerb } from './actions.ts';
 import { diagnosticAt, ParseError, type Diagnostic } from './diagnostic.ts';
 import { faultForms } from './faults.ts';
@@ -5,18 +8,28 @@ import { matchAny, withoutArticles } from './form.ts';
 import { limits } from './limits.ts';
 import { withNamesakesMarked } from './namesakes.ts';
 import { parseSentence, parseSubjects } from './parse-sentence.ts';
-import type { Declaration, Expectation, ScheduledFault, Script } from './script.ts';
+import type { Declaration, Expectation, LineWarning, ScheduledFault, Script } from './script.ts';
 import { findHost } from './services.ts';
 import { settingForms, type Settings } from './settings.ts';
-import { normalizedLines, sourceText, splitSentences, tokenize, type SourceSentence } from './tokens.ts';
+import { normalizedLines, sourceText, splitSentences, tokenize, type SourceSentence, type Token } from './tokens.ts';
 
 /** The first stage of the pipeline. The script has the sentences that parse, and each of the others has a diagnostic. */
 export function parseText(text: string): { script: Script; diagnostics: Diagnostic[] } {
   const tooLong = checkLength(text);
   if (tooLong) return { script: emptyScript(), diagnostics: [tooLong] };
-  const sentences = splitSentences(normalizedLines(text));
-  const { script, errors } = parseSentences(sentences, guessNames(sentences));
+  const [quoted, lines] = [normalizedLines(text), sourceLines(text)];
+  const { script, errors } = parseLines(lines);
+  const sentences = splitSentences(quoted);
+  const spellings = spellingsIn(script, sentences);
+  if (spellings.size > 0) script.spellings = spellings;
+  if (lines.join() !== quoted.join()) for (const warning of splitNameWarnings(script, sentences)) warn(script, warning);
   return { script, diagnostics: errors.map(([{ line }, { code, message }]) => ({ line, code, message })) };
+}
+
+/** Quotes mark names, unless the text parses without them: stored texts may have them around any words. */
+export function sourceLines(text: string): string[] {
+  const [quoted, bare] = [normalizedLines(text), normalizedLines(text, false)];
+  return quoted.join() === bare.join() || parseLines(bare).errors.length > 0 ? quoted : bare;
 }
 
 export function checkLength(text: string): Diagnostic | undefined {
@@ -37,15 +50,17 @@ function emptyScript(): MutableScript {
   return { declarations: [], settings: {}, lines: {}, faults: [], expects: [] };
 }
 
-function parseSentences(
-  sentences: readonly SourceSentence[],
-  names: readonly string[],
-): { script: Script; errors: [SourceSentence, ParseError][] } {
+function parseLines(lines: readonly string[]): { script: Script; errors: [SourceSentence, ParseError][] } {
+  const sentences = splitSentences(lines);
+  const names = guessNames(sentences);
+  // The start may be written below the times that count from it.
+  const start = sentences.find(({ text }) => /^starts? +at\b/i.test(text));
+  const clockMs = start && tokenize(start.text).find(({ kind }) => kind === 'clock')?.value;
   const script = emptyScript();
   const errors: [SourceSentence, ParseError][] = [];
   for (const sentence of sentences) {
     try {
-      addSentence(script, sentence, names);
+      addSentence(script, sentence, names, clockMs);
     } catch (error) {
       if (!(error instanceof ParseError)) throw error;
       errors.push([sentence, error]);
@@ -54,7 +69,7 @@ function parseSentences(
   return { script: withNamesakesMarked(script), errors };
 }
 
-function addSentence(script: MutableScript, source: SourceSentence, names: readonly string[]): void {
+function addSentence(script: MutableScript, source: SourceSentence, names: readonly string[], clockMs?: number): void {
   const { line, text, before, after } = source;
   const { declarations, settings, lines, faults, expects } = script;
   if (text.startsWith('#')) {
@@ -62,11 +77,16 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
       script.title = text.replace(/^[\s#]+/, '').trim();
     return;
   }
-  const sentence = parseSentence(text, names);
-  for (const token of tokenize(text).filter(({ isAmbiguous }) => isAmbiguous)) {
-    const written = sourceText(text, [token]);
-    const says = `“${written}” is read as ${token.text}. Write “${token.text}” or “${written.replace(/[.,]/, '')}”.`;
-    script.warnings = [...(script.warnings ?? []), { line, code: 'ambiguous-number', says }];
+  const sentence = parseSentence(text, names, (clock) => sinceStart(clock, clockMs));
+  for (const token of tokenize(text).slice(0, 'note' in sentence ? 3 : undefined)) {
+    const says = ambiguityOf(token, sourceText(text, [token]), clockMs);
+    if (says !== undefined) warn(script, { line, code: 'ambiguous-number', says });
+  }
+  if ('note' in sentence) {
+    if (script.notes?.length === limits.notes)
+      throw new ParseError('limit', `A text has at most ${limits.notes} notes`);
+    script.notes = [...(script.notes ?? []), sentence.note].sort((a, b) => a.atMs - b.atMs);
+    return;
   }
   const on = 'declaration' in sentence ? sentence.on : 'setting' in sentence ? sentence.setting.on : undefined;
   if (on) {
@@ -86,6 +106,17 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
   }
 }
 
+function warn(script: Script, warning: LineWarning): void {
+  script.warnings = [...(script.warnings ?? []), warning];
+}
+
+function ambiguityOf(token: Token, written: string, clockMs = Infinity): string | undefined {
+  const reading = `“${written}” is read as ${token.text}`;
+  if (token.isAmbiguous) return `${reading}. Write “${token.text}” or “${written.replace(/[.,]/, '')}”.`;
+  const mayBeHours = /^\d\d:\d\d$/.test(written) && Math.abs(60 * token.value - clockMs) <= limits.runMs;
+  return mayBeHours ? `${reading}. For a time of day, write “${written}:00”.` : undefined;
+}
+
 /** `the job runs for 2 min` is about all participants, and declares none. */
 const jobDuration =
   /^(?:the|each|every|its|their|one) (?:jobs?|work|tasks?|runs?|exports?|imports?|backups?) (?:run|take|last|need)s?(?: for)? (\d\S* ?[a-z]*)$/i;
@@ -99,7 +130,7 @@ export function guessNames(sentences: readonly SourceSentence[]): string[] {
     const all = withoutArticles(findHost(tokenize(text)).rest);
     const tokens = all.slice(all.findIndex(({ text }) => text === ':') + 1);
     const isFaultOrSetting = matchAny<unknown>([...faultForms, ...settingForms], tokens);
-    if (isFaultOrSetting || jobDuration.test(text) || /^(#|expect)/i.test(text)) return [];
+    if (isFaultOrSetting || isNote(text) || jobDuration.test(text) || /^(#|expect)/i.test(text)) return [];
     const { subjects, verbAt } = parseSubjects(tokens);
     if (!isActionVerb(tokens[verbAt]?.text)) return [];
     // A service that is called or paid has a name too. In `100 calls for 30 s`, `calls` is a noun.
@@ -107,7 +138,8 @@ export function guessNames(sentences: readonly SourceSentence[]): string[] {
       const isCall = /^(call|pay)s?$/.test(text) && tokens[i - 1]?.text !== 'of' && tokens[i - 1]?.kind !== 'number';
       return isCall ? (tokens[i + 1]?.text ?? []) : [];
     });
-    return [...subjects, ...callees];
+    const isQuoted = (name: string) => tokens.some((token) => token.isQuoted && token.text === name);
+    return [...subjects, ...callees].filter((name) => isQuoted(name) || !notAName.test(name));
   });
-  return [...new Set(found)].filter((name) => !name.startsWith('/') && !notAName.test(name));
+  return [...new Set(found)].filter((name) => !name.startsWith('/'));
 }

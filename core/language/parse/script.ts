@@ -12,13 +12,29 @@ export interface Script {
   lines: Partial<Record<keyof Settings, number>>;
   faults: readonly ScheduledFault[];
   expects: readonly Expectation[];
+  notes?: readonly Note[];
+  /** By id, the names that aren't plain lower-case words. Everything else in a script has only ids. */
+  spellings?: ReadonlyMap<string, Spelling>;
   warnings?: readonly LineWarning[];
+}
+
+/** The author's remark on an instant. It is shown, and has no effect on the run. */
+export interface Note {
+  atMs: number;
+  text: string;
+}
+
+export interface Spelling {
+  name: string;
+  isQuoted: boolean;
+  /** It follows “the”. */
+  hasArticle: boolean;
 }
 
 /** Something that the author should look at, but that fails nothing. */
 export interface LineWarning {
   line: number;
-  code: 'ambiguous-number' | 'stale-verdict' | 'unknown-attribute';
+  code: 'ambiguous-number' | 'ambiguous-name' | 'stale-verdict' | 'unknown-attribute';
   says: string;
 }
 

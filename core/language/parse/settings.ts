@@ -16,6 +16,8 @@ export interface Settings {
   latencyMs?: number;
   servers?: number;
   showMs?: number;
+  /** The time of day at which the run starts, since midnight. */
+  clockMs?: number;
   /** A lock expires after this long. */
   ttlMs?: number;
   /** The client library whose behaviour is simulated. */
@@ -49,6 +51,7 @@ export const settingForms: readonly Form<Settings>[] = [
   form('lease {time}', 'ttl 10 s', ([time]) => ({ ttlMs: time!.value })),
   form('show {time}', 'show 30 s', ([time]) => ({ showMs: time!.value })),
   ...serverForms,
+  form('start at {clock}', 'starts at 02:14:04', ([clock]) => ({ clockMs: clock!.value })),
 ];
 
 /**

@@ -1,6 +1,7 @@
 /** The lexer: a text becomes lines, a line sentences, and a sentence tokens. */
+import { editGrammar, idOfName, isNote, plainWords, quotedName } from './quotes.ts';
 
-/** A sentence without its bullet, quotes and full stop. */
+/** A sentence without its bullet and full stop. */
 export interface SourceSentence {
   /** From 1. */
   line: number;
@@ -10,8 +11,8 @@ export interface SourceSentence {
   after: string;
 }
 
-/** Removes what pasting brings along: odd line ends and spaces, quotes and bullets. A title keeps its punctuation. */
-export function normalizedLines(text: string): string[] {
+/** Removes what pasting brings along: odd line ends and spaces, stray quotes and bullets. Titles and notes keep their punctuation. */
+export function normalizedLines(text: string, quotesAreNames = true): string[] {
   return text
     .replace(/^\uFEFF/, '')
     .split(/\r\n|[\n\r\u2028\u2029]/)
@@ -20,9 +21,13 @@ export function normalizedLines(text: string): string[] {
         .replace(/[\u200B-\u200D\u2060\uFEFF]/g, '')
         .replace(/[\t\u00A0\u1680\u2000-\u200A\u202F\u205F\u3000]/g, ' ')
         .trim();
-      return spaced.startsWith('#') ? spaced : normalize(spaced);
+      if (spaced.startsWith('#')) return spaced;
+      return editGrammar(spaced, normalize, quotesAreNames && !isQuotedLine(spaced));
     });
 }
+
+/** Quotes around a whole line don't make it a name. */
+export const isQuotedLine = (line: string): boolean => /^[^\p{L}"“`]*["“`][^"“”`]* [^"“”`]*["”`][.,;\s]*$/u.test(line);
 
 function normalize(line: string): string {
   return (
@@ -44,10 +49,10 @@ export function splitSentences(lines: readonly string[]): SourceSentence[] {
     const line = at + 1;
     if (whole === '') return [];
     if (whole.startsWith('#')) return [{ line, text: whole, before: '', after: '' }];
-    const found = whole.split(/(?<=[.;!?])\s+(?=[\p{L}\d/])/u);
+    const found = editGrammar(whole, (text) => text.replace(/(?<=[.;!?])\s+(?=[\p{L}\d/])/gu, '\n')).split('\n');
     return found.map((sentence, i) => ({
       line,
-      text: sentence.replace(/\s*[.;!]+$/, ''),
+      text: isNote(sentence) ? sentence : sentence.replace(/\s*[.;!]+$/, ''),
       before: [...found.slice(0, i), ''].join(' '),
       after: ['', ...found.slice(i + 1)].join(' '),
     }));
@@ -55,10 +60,13 @@ export function splitSentences(lines: readonly string[]): SourceSentence[] {
 }
 
 export interface Token {
-  kind: 'time' | 'number' | 'share' | 'path' | 'word' | 'mark';
+  kind: 'time' | 'clock' | 'number' | 'share' | 'path' | 'word' | 'mark';
   /** The canonical spelling: `10 s` for `10 seconds`. */
   text: string;
-  /** Milliseconds of a time, the number, or a percentage. */
+  /** A word as its author spelled it, without quotes. */
+  spelling?: string;
+  isQuoted?: boolean;
+  /** Milliseconds of a time or since midnight, the number, or a percentage. */
   value: number;
   /** Its comma or point was read as a decimal sign, but could separate thousands. */
   isAmbiguous?: boolean;
@@ -85,6 +93,8 @@ const amount = String.raw`[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?|\d+(?:[.,]\d+)?|(?<!
 
 const tokenPattern = new RegExp(
   [
+    `(?<quoted>${quotedName})(?:'s\\b)?`,
+    '(?<clock>(?:[01]?\\d|2[0-3]):[0-5]\\d:[0-5]\\d(?:[.,]\\d+)?)(?:Z| UTC)?(?!\\w)',
     // `0:20`, in minutes and seconds.
     '(?<minutes>\\d+):(?<seconds>[0-5]\\d)(?!\\w|:\\d)',
     `(?<share>${amount}) ?%`,
@@ -92,7 +102,7 @@ const tokenPattern = new RegExp(
     '(?<number>\\d+(?:\\.\\d+)?)(?![\\w.])',
     // A path, or a key such as lock:order:42 or lock:report; a key with a single colon counts only after a word such as `takes`.
     '(?<path>/(?:[^\\s,:]*[^\\s,:;.?!)])?|(?<=\\b(?:takes?|holds?|has|gets?|go of|set|locks?) )[a-z][\\w-]*(?::[\\w-]+)+|[a-z][\\w-]*(?::[\\w-]+){2,}|lock:[\\w-]+)',
-    "(?<word>[\\p{L}\\d][\\p{L}\\d_-]*(?:['][a-z]+)?)",
+    "(?<word>[\\p{L}\\d][\\p{L}\\p{M}\\d_-]*(?:['][a-z]+)?)",
     '(?<mark>[^\\s])',
   ].join('|'),
   'giu',
@@ -103,10 +113,17 @@ export function tokenize(line: string): Token[] {
   const tokens: Token[] = [];
   tokenPattern.lastIndex = 0;
   for (let found = tokenPattern.exec(line); found; found = tokenPattern.exec(line)) {
-    const { minutes, seconds, share, time, unit = '', number, path, word, mark } = found.groups!;
+    const { quoted, clock, minutes, seconds, share, time, unit = '', number, path, word, mark } = found.groups!;
     const range = { from: found.index, to: found.index + found[0].length };
     const known = units.get(unit.toLowerCase());
-    if (minutes !== undefined) {
+    if (quoted !== undefined) {
+      const spelling = plainWords(quoted.slice(1, -1));
+      tokens.push({ kind: 'word', text: idOfName(spelling), spelling, isQuoted: true, value: 0, ...range });
+    } else if (clock !== undefined) {
+      const parts = clock.replace(',', '.').split(':');
+      const value = parts.reduce((ms, part) => 60 * ms + 1000 * Number(part), 0);
+      tokens.push({ kind: 'clock', text: clock, value, ...range });
+    } else if (minutes !== undefined) {
       const value = 60_000 * Number(minutes) + 1000 * Number(seconds);
       tokens.push({ kind: 'time', text: `${value / 1000} s`, value, ...range });
     } else if (share !== undefined) tokens.push({ ...measure('share', share, '%', 1), ...range });
@@ -126,7 +143,7 @@ export function tokenize(line: string): Token[] {
       /\b(?:no|new|other|first|second|third|last|next|old|each|every) one$/i.test(line.slice(0, range.to))
     )
       tokens.push({ kind: 'word', text: word!.toLowerCase(), value: 0, ...range });
-    else tokens.push(...wordTokens(word!.toLowerCase(), range));
+    else tokens.push(...wordTokens(word!, range));
   }
   return tokens;
 }
@@ -141,12 +158,14 @@ function measure(kind: 'time' | 'share', digits: string, unit: string, factor: n
   return { kind, text: `${value} ${unit}`, value: value * factor, ...(isAmbiguous && { isAmbiguous }) };
 }
 
-function wordTokens(word: string, range: Pick<Token, 'from' | 'to'>): Token[] {
+function wordTokens(written: string, range: Pick<Token, 'from' | 'to'>): Token[] {
+  const word = written.toLowerCase();
   const value = numberWords.indexOf(word);
   if (value >= 0) return [{ kind: 'number', text: String(value), value, ...range }];
   const times = ['once', 'twice'].indexOf(word) + 1;
   // In `ana's session`, only the name matters.
-  if (times === 0) return [{ kind: 'word', text: word.replace(/'s$/, ''), value: 0, ...range }];
+  const spelling = written.replace(/'s$/i, '');
+  if (times === 0) return [{ kind: 'word', text: word.replace(/'s$/, ''), spelling, value: 0, ...range }];
   return [
     { kind: 'number', text: String(times), value: times, ...range },
     { kind: 'word', text: 'times', value: 0, from: range.to, to: range.to },

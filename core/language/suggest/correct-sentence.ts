@@ -1,3 +1,4 @@
+import { typedName, type Spelled } from '../parse/spellings.ts';
 import { ParseError } from '../parse/diagnostic.ts';
 import { parseSentence } from '../parse/parse-sentence.ts';
 import { replaceTokens, tokenize, type Token } from '../parse/tokens.ts';
@@ -37,10 +38,10 @@ export function correctSentence(sentence: string, { names, mayHaveTtl }: TextCon
 }
 
 /** @param known the words of the text's declarations. @returns the line with its mistyped names and paths corrected. */
-export function correctNames(line: string, known: ReadonlySet<string>): string {
+export function correctNames(line: string, known: ReadonlySet<string>, script: Spelled): string {
   return tokenize(line).reduceRight((text, token) => {
     const meant = isAmount(token) ? undefined : intendedWord(token.text, known);
-    return meant === undefined ? text : replaceTokens(text, [token], meant);
+    return meant === undefined ? text : replaceTokens(text, [token], typedName(meant, script));
   }, line);
 }
 
@@ -69,7 +70,8 @@ export function errorIn(text: string, names: readonly string[]): ParseError | un
   }
 }
 
-const isAmount = ({ kind }: Token): boolean => kind === 'time' || kind === 'number' || kind === 'share';
+const isAmount = ({ kind }: Token): boolean =>
+  kind === 'time' || kind === 'clock' || kind === 'number' || kind === 'share';
 
 /** No edit may add, drop or change a number or a path. A number may gain a unit. */
 function keepsAmounts(written: string, corrected: string): boolean {

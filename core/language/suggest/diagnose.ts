@@ -2,14 +2,15 @@
  * The entry of suggest/, and the only place that offers a suggestion. A line gets one only if it differs from what the author wrote by
  * nothing but typos, synonyms, units and punctuation, and if the text runs with it. Otherwise the message shows the nearest form.
  */
+import { typedName } from '../parse/spellings.ts';
 import { buildSetup } from '../build/builders.ts';
 import { exampleDeclaration } from '../build/check-script.ts';
 import { validate } from '../build/validate.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
-import { checkLength, guessNames, parseText } from '../parse/parse-text.ts';
+import { checkLength, guessNames, parseText, sourceLines } from '../parse/parse-text.ts';
 import type { Script } from '../parse/script.ts';
 import { hostNamed, hostOfClient } from '../parse/services.ts';
-import { normalizedLines, splitSentences, tokenize } from '../parse/tokens.ts';
+import { splitSentences, tokenize } from '../parse/tokens.ts';
 import { correctNames, correctSentence, errorIn, type Rewording } from './correct-sentence.ts';
 import { hintFor, pastedHint } from './hints.ts';
 import { nearestForm } from './nearest-form.ts';
@@ -21,7 +22,7 @@ export function diagnose(text: string): Diagnostic[] {
   if (translation) return [withNotes(offerTranslation(translation))];
   const tooLong = checkLength(text);
   if (tooLong) return [tooLong];
-  const lines = normalizedLines(text);
+  const lines = sourceLines(text);
   for (const { line, code } of parseText(text).diagnostics) {
     if (code === 'invalid-setting' || code === 'duplicate') continue;
     const message = pastedHint(lines[line - 1]!);
@@ -89,8 +90,8 @@ function explain(diagnostic: Diagnostic, lines: readonly string[], script: Scrip
 
 const sentenceExamples = `A sentence reads like “${exampleDeclaration}” or “2 s: pause ana for 20 s”`;
 
-function expectationExamples({ declarations: [first] }: Script): string {
-  const who = first?.names[0];
+function expectationExamples({ declarations: [first], spellings }: Script): string {
+  const who = first && typedName(first.names[0]!, { spellings });
   const examples: Partial<Record<string, string>> = {
     take: `“expect ${who} is done before 15 s” or “expect no deadlock”`,
     stand: `“expect ${who} leads at 20 s” or “expect no false leader”`,
@@ -160,7 +161,9 @@ function correctLine({ line, code }: Diagnostic, lines: readonly string[]): Rewo
   const written = lines[line - 1] ?? '';
   const correction = correctSentences(written, lines);
   if (correction && correction.text !== written) return correction;
-  const text = code === 'unknown-name' ? correctNames(written, declaredWords(lines, line)) : written;
+  if (code !== 'unknown-name') return undefined;
+  const others = parseText(lines.with(line - 1, '').join('\n')).script;
+  const text = correctNames(written, declaredWords(others), others);
   return text === written ? undefined : { text, notes: [] };
 }
 
@@ -181,9 +184,8 @@ function correctSentences(written: string, lines: readonly string[]): Rewording 
   return { text, notes };
 }
 
-/** The participants, resources and paths that the other lines declare. */
-function declaredWords(lines: readonly string[], exceptLine: number): Set<string> {
-  const { declarations } = parseText(lines.with(exceptLine - 1, '').join('\n')).script;
+/** The participants, resources and paths that a script declares. */
+function declaredWords({ declarations }: Script): Set<string> {
   const named = declarations.flatMap(({ names, actions }) => [
     ...names,
     ...actions.flatMap((action) => ('path' in action ? (action.path ?? []) : [])),

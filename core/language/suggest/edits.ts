@@ -1,4 +1,5 @@
 /** The edits that a suggestion is made of. Each holds for every sentence that it matches; a guess doesn't belong here. */
+import { editGrammar } from '../parse/quotes.ts';
 import { settingForms } from '../parse/settings.ts';
 
 export interface Edit {
@@ -15,11 +16,13 @@ const edit = (find: string, replacement: string, note?: string): Edit => ({
 });
 
 export function applyEdits(sentence: string, edits: readonly Edit[]): string {
-  return edits.reduce((text, { find, replacement }) => text.replace(find, replacement), sentence);
+  return editGrammar(sentence, (grammar) =>
+    edits.reduce((text, { find, replacement }) => text.replace(find, replacement), grammar),
+  );
 }
 
 const setting = settingForms.flatMap(({ pattern }) => /^[a-z ]+(?= \{\w+\}$)/.exec(pattern) ?? []).join('|');
-const time = String.raw`(?:\d*[.,]?\d+ ?(?:ms|s|secs?|seconds?|min|minutes?)|\d+:\d\d)`;
+const time = String.raw`(?:\d*[.,]?\d+ ?(?:ms|s|secs?|seconds?|min|minutes?)|\d+:\d\d(?::\d\d(?:\.\d+)?)?)`;
 const beforeLock = '(?= /| (?:the |a )?lock)';
 const who = String.raw`((?:the )?[\w-]+)`;
 const faultStart = String.raw`(?<=^|: |^(?:at )?${time},? )`;
@@ -28,6 +31,7 @@ const faultStart = String.raw`(?<=^|: |^(?:at )?${time},? )`;
 export const synonyms: readonly Edit[] = [
   edit('^(?:assert|ensure|verify|expect)(?: that)?', 'expect'),
   edit('&', 'and'),
+  edit(String.raw`^(?:start(?:s|ed|ing)?|begins?)(?: at| time)?:?(?= \d+:)`, 'starts at'),
   edit(String.raw`(?<=^expect .*|\b(?:when|after) [\w-]+ )(?:acquire|obtain|grab|take)s${beforeLock}`, 'gets'),
   edit(`(?:acquire|obtain|grab)(s?)${beforeLock}`, 'take$1'),
   edit(String.raw`(?<!\b(?:the|a|takes?) )lock(s?)(?= /)`, 'take$1'),
@@ -111,8 +115,9 @@ export const rearrangements: readonly Edit[] = [
     inSeconds,
   ),
   edit(`^(${seconds})(?=: )`, '$1 s', inSeconds),
+  edit(`^(?:(${time}):? note|note (?:at )?(${time})):? (.+)`, 'note at $1$2: $3'),
   edit(`^(?:at |t ?= ?)?(${time})[:,]? (?!after )(.+)`, '$1: $2'),
-  edit(`^(?!expect )([^:,]+) at (${time})( for ${time})?$`, '$2: $1$3'),
+  edit(`^(?!expect |starts? at )([^:,]+) at (${time})( for ${time})?$`, '$2: $1$3'),
   edit(String.raw`((?:pause|partition) [\w-]+) (${time})$`, '$1 for $2'),
   edit(String.raw`(/[^\s,]+|lock|${time})(?= (?:work|write|read|take|give|trie|try|repeat)s? )`, '$1,'),
 ];

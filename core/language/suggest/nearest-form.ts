@@ -33,6 +33,7 @@ export const sampleSentences: readonly string[] = [
   ...faultForms.map(({ example }) => `2 s: ${example}`),
   ...settingForms.map(({ example }) => example),
   'on Redis',
+  'note at 3 s: Full GC',
   ...claims.flatMap((claim) => [`expect ${claim}`, `expect ${claim} before 15 s`]),
   ...events.map((event) => `when ${event}: kill ana`),
 ];
@@ -77,7 +78,7 @@ function scoreOf(words: readonly string[], written: readonly string[][]): number
 export function nearestForm(sentence: string, error: ParseError, names: readonly string[]): string | undefined {
   const isExpectation = /^expect\b/i.test(sentence);
   const isTrigger = !isExpectation && error.code === 'unknown-event';
-  const wrong = isTrigger ? sentence.split(': ')[0]! : (error.words ?? sentence).replace(/^\d[^:]*: /, '');
+  const wrong = isTrigger ? sentence.split(': ')[0]! : (error.words ?? sentence).replace(/^\d.*?: /, '');
   const written = wordsOf(applyEdits(wrong, [...synonyms, ...relatedWords]));
   const unnamed = written.filter((word) => word === 'breaker' || !names.includes(word));
   const alike = unnamed.map((each) => [...vocabulary].filter((word) => resembles(each, word)));

@@ -1,3 +1,4 @@
+import { notesHeight } from '../../frame/figure/draw-notes.ts';
 import { statSync } from 'node:fs';
 import { markupOf, svgOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
@@ -114,7 +115,7 @@ function render(run: ResolvedRun | undefined, format: Format, options: Options):
   if (run && options.view === 'timeline') {
     const { title, figure } = run;
     const nowMs = options.at === undefined ? figure.endMs : readAt(options.at, run, figure.endMs);
-    return `${svgOf(figure, { ...size, title, nowMs })}\n`;
+    return `${svgOf(figure, { ...size, height: size.height + notesHeight(figure, { width: size.width }), title, nowMs })}\n`;
   }
   const view = staticView(run, options);
   return `${markupOf(view.draw(view.initial, 'file'))}\n`;

@@ -1,3 +1,4 @@
+import { clockIn } from '../../language/parse/clock.ts';
 import type { Theme } from '../../frame/figure/paint.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { staticView, type ResolvedRun, type StaticView, type ViewRequest } from '../views/index.ts';
@@ -9,7 +10,7 @@ import { SettingError, type FenceSpec } from './figure-spec.ts';
 export function figureView({ settings }: FenceSpec, run: ResolvedRun | undefined, theme?: Theme): StaticView {
   const { view, machine, at, beat } = settings;
   if (at && beat) throw new SettingError(beat.line, 'set "at" or "beat", not both');
-  if (at && timeIn(at.value) === undefined)
+  if (at && timeIn(at.value) === undefined && !clockIn(at.value))
     throw new SettingError(at.line, `"at" takes a time, such as 12s, not "${at.value}"`);
   const request: ViewRequest = { view: view?.value, machine: machine?.value, theme };
   onLine(view?.line, () => readView(request));

@@ -1,3 +1,5 @@
+import { ParseError } from '../../language/parse/diagnostic.ts';
+import { clockIn, sinceStart } from '../../language/parse/clock.ts';
 import { isLesson } from '../../../lessons/kit/lesson.ts';
 import { stillOf } from '../../../lessons/kit/element/figure-text.ts';
 import { timeIn } from '../../trace/time-in.ts';
@@ -5,9 +7,9 @@ import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { readFigureText } from './package-data.ts';
 import type { ResolvedRun } from './resolve-run.ts';
 
-/** @returns the time that `12s` or the number of a story's beat stands for. @throws {UsageError} */
+/** @returns the time that `12s`, `02:14:07` or the number of a story's beat stands for. @throws {UsageError} */
 export function readAt(at: string, { lesson, trace, figure }: ResolvedRun, endMs: number): number {
-  const atMs = timeIn(at);
+  const atMs = timeIn(at) ?? sinceClock(at, figure.clockMs);
   if (atMs !== undefined && atMs <= Math.max(endMs, figure.roundedEndMs ?? 0)) return Math.min(atMs, endMs);
   if (atMs !== undefined) throw new UsageError(`--at ${at} is after the end of the figure, which is at ${endMs} ms`);
   const model = lesson?.model;
@@ -15,4 +17,9 @@ export function readAt(at: string, { lesson, trace, figure }: ResolvedRun, endMs
     throw new UsageError(`for ${model ? 'this run' : 'a text'}, --at takes a time such as 12s, not "${at}"`);
   if (!/^\d+$/.test(at)) throw new UsageError(`--at takes a time, such as 12s, or the number of a beat, not "${at}"`);
   return asUsage(`--at ${at}: `, () => stillOf(model, readFigureText(model), trace, Number(at)));
+}
+
+function sinceClock(at: string, clockMs: number | undefined): number | undefined {
+  const clock = clockIn(at);
+  return clock && asUsage(`--at ${at}: `, () => sinceStart(clock, clockMs), ParseError);
 }

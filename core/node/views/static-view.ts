@@ -23,7 +23,7 @@ import {
 } from '../../frame/views/drawings.ts';
 import { mermaidOutline, mermaidSequence, mermaidStates } from '../../frame/views/mermaid.ts';
 import { excerptOf, type SequenceExcerpt } from '../../frame/views/sequence.ts';
-import { formatClock } from '../../text/duration.ts';
+import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { chooseMachine, findChart } from './charts.ts';
@@ -85,15 +85,17 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
     steps.findLastIndex((step) => step <= (asked?.step ?? usual)),
   );
   const positions = steps.map((step): StagePosition => (step === asked?.step ? asked : { step }));
+  const { clockMs } = run.figure;
+  const timeOf = (atMs: number) => (clockMs === undefined ? formatClock(atMs) : formatTimeOfDay(clockMs + atMs, 2));
   const stops = positions.map(({ step, atMs = stage.steps[step]!.atMs }) => ({
     atMs,
-    time: formatClock(atMs),
+    time: timeOf(atMs),
     text: stage.steps[step]!.text,
   }));
   // A file has no page around it to say which moment it shows.
   const captionOf = (stop: number) => {
     const { atMs, text } = stage.steps[steps[stop]!]!;
-    return view === 'stage' || view === 'statechart' ? `${formatClock(atMs)}: ${text}` : undefined;
+    return view === 'stage' || view === 'statechart' ? `${timeOf(atMs)}: ${text}` : undefined;
   };
   const options = { title: run.title, theme: request.theme };
   return {

@@ -81,7 +81,8 @@ function heldBy(run: Run, who: string): ReturnType<StageCast['heldBy']> {
 }
 
 /** `The stock` → `the stock`. */
-export function nameOfBox({ whoIs, capitalize }: Naming, { id, name }: StageBox): string {
+export function nameOfBox({ whoIs, capitalize, startsWithName }: Naming, { id, name }: StageBox): string {
+  if (startsWithName(name)) return name;
   if (name === capitalize(whoIs(id))) return whoIs(id);
   return name
     .replace(/^(The|An?) /, (article) => article.toLowerCase())

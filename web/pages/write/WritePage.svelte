@@ -1,5 +1,6 @@
 <!-- The reader’s own run: sentences on the left, the figure on the right, the verdict under the text. -->
 <script lang="ts">
+  import { notesHeight } from '../../../core/frame/figure/draw-notes.ts';
   import { onDestroy, tick, untrack } from 'svelte';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { placeIn, textFragment, textIn } from '../../address/text-link.ts';
@@ -63,6 +64,7 @@
   const figure = $derived(shown?.figure);
   /** A row for each call needs more height than a phone’s usual figure has. */
   const isTall = $derived(figure?.lanes.some(({ rows }) => rows > 10));
+  const notesPx = $derived(figure ? notesHeight(figure, { width: 320 }) : 0);
   const title = $derived(answer?.title);
 
   /** The jobs that the worker hasn't finished. */
@@ -249,7 +251,13 @@
     onundo={() => undo()}
     onfailure={showFailure}
   />
-  <figure class="run stack" class:other={isStale} class:stepping={isStepping} class:tall={isTall}>
+  <figure
+    class="run stack"
+    class:other={isStale}
+    class:stepping={isStepping}
+    class:tall={isTall}
+    style:--notes="{notesPx}px"
+  >
     <figcaption class="row">
       <span>{title}</span>
       <button type="button" class="no-print" onclick={() => show(!isStepping)}>
@@ -438,12 +446,12 @@
     .run {
       position: relative;
       top: 0;
-      height: 318px;
+      height: calc(318px + var(--notes));
       min-height: 0;
       margin-top: 10px;
     }
     .tall {
-      height: 480px;
+      height: calc(480px + var(--notes));
     }
     .stepping {
       height: clamp(480px, 100svh - 16px, 720px);
@@ -466,7 +474,7 @@
     }
     .run {
       position: static;
-      height: 420px;
+      height: calc(420px + var(--notes));
       break-inside: avoid;
     }
     .run :global(svg) {

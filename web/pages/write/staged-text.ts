@@ -2,7 +2,7 @@ import { processesOf } from '../../../core/frame/stage/processes.ts';
 import type { Stage } from '../../../core/frame/stage/stage.ts';
 import { run } from '../../../core/language/index.ts';
 import { faultKindsOf, outlastingMs, type PlayedText } from '../../../core/language/offer-faults.ts';
-import { noteExpectations, stagedRunOfText, stepOfEvent } from '../../../core/language/stage.ts';
+import { annotateSteps, stagedRunOfText, stepOfEvent } from '../../../core/language/stage.ts';
 import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
 import type { PageFaults } from '../../debugger/what-if/options.ts';
 import { runWithoutFaultyExpectations } from './answer.ts';
@@ -21,7 +21,7 @@ export function stageText(text: string): { staged: StagedText; played: PlayedTex
   const { script, setup, scenario, run: view, figure, judged } = result;
   if (!setup || !scenario || !view || !figure) return undefined;
   const debugged = debuggedRun(stagedRunOfText({ run: view, setup }), figure);
-  noteExpectations(debugged.stage, result);
+  annotateSteps(debugged.stage, result);
   const played = { text, script, setup, scenario, run: view };
   const failed = judged?.find(({ holds }) => !holds);
   const failingStep = failed && stepOfEvent(debugged.stage, failed.failsAtMs ?? failed.atMs ?? Infinity);
