@@ -25,7 +25,9 @@ export function trialSvg(trial: Trial<Cluster>): string | undefined {
   const { figure, title, height } = drawIncident(found.named, found.history, instants);
   const lanes = [...faultLanes(story, figure), ...figure.lanes, ...dataLanes(story, figure, found.named.nameOf)];
   const added = laneHeight * (lanes.length - figure.lanes.length);
-  return incidentSvg({ ...figure, lanes }, { title, lead: found.named.headline.text, height: height + added });
+  // A mark's label goes to its right.
+  const endMs = Math.max(figure.endMs, ...instants.map((atMs) => 1.5 * (atMs - figure.startedAtMs!)));
+  return incidentSvg({ ...figure, lanes, endMs }, { title, lead: found.named.headline.text, height: height + added });
 }
 
 const mostFaults = 3;
@@ -41,7 +43,7 @@ function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Figure):
       name: 'Fault',
       spans: end ? [{ fromMs: atMs, toMs: Math.min(end.atMs, endMs), look: 'hatched', tone: 'waits', says: '' }] : [],
       marks: [{ atMs, look: 'cross', tone: 'waits' }],
-      notes: [{ atMs, text: fault, short: fault.split(': ').at(-1)! }],
+      notes: [{ atMs, text: fault.split(': ').at(-1)! }],
     };
   });
 }
@@ -54,7 +56,7 @@ function dataLanes({ harmful: [harm], overwritten }: TrialStory, { startedAtMs =
   const spans: Span[] = lost
     ? [{ fromMs: overwritten.atMs - startedAtMs, toMs: atMs, look: 'ground', tone: 'holds', label: lost, says: lost }]
     : [];
-  const text = `${nameOf(harm.session)} ${lost ? `overwrites ${lost}` : 'writes without the lock'}`;
+  const text = lost ? 'overwritten' : 'written without the lock';
   return [
     {
       ...emptyLane,
