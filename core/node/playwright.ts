@@ -44,7 +44,8 @@ export const test: ReturnType<typeof Playwright.test.extend<ZooFixtures>> = play
     await zoo.close();
     if (testInfo.status === 'skipped') return;
     const verdict = await zoo.verdict();
-    for (const description of notesOn(verdict)) testInfo.annotations.push({ type: 'zootrope', description });
+    if (testInfo.status !== 'passed')
+      for (const description of notesOn(verdict)) testInfo.annotations.push({ type: 'zootrope', description });
     const failsTest = hasUnseenFailure(verdict, lastSeen);
     if (failsTest || testInfo.status !== 'passed')
       await attachRun(testInfo, 'zootrope', { verdict, svg: await zoo.figure(), html: await zoo.figure('html') });
@@ -89,7 +90,12 @@ async function attachRun(
 function faultsAsSteps<Fault extends TestFault>(inject: (text: string) => Promise<Fault>): typeof inject {
   return async (text) => {
     const fault = await test.step(`Fault: ${text}`, () => inject(text), { box: true });
-    return { ...fault, heal: () => test.step(`Heal: ${text}`, () => fault.heal(), { box: true }) };
+    return {
+      ...fault,
+      async heal() {
+        await test.step(`Heal: ${text}`, () => fault.heal(), { box: true });
+      },
+    };
   };
 }
 

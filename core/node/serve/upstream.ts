@@ -71,7 +71,7 @@ function headerOf(frame: Uint8Array): ServerHeader {
   return xid === notificationXid ? { type: 'notification' } : { type: 'reply', xid };
 }
 
-/** Bytes that aren't frames, such as a four-letter word, end the connection. */
+/** A stream that doesn't begin with a frame, such as a four-letter word or its answer, passes as it is. */
 function relayFrames(
   from: Socket,
   to: Socket,
@@ -89,7 +89,8 @@ function relayFrames(
       }
     } catch (error) {
       if (!(error instanceof WireError)) throw error;
-      from.destroy();
+      if (count > 0) from.destroy();
+      else from.removeAllListeners('data').pipe(to).write(chunk);
     }
   });
 }

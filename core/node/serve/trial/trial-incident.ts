@@ -42,7 +42,7 @@ function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Figure):
       id: `fault-${id}`,
       name: 'Fault',
       spans: end ? [{ fromMs: atMs, toMs: Math.min(end.atMs, endMs), look: 'hatched', tone: 'waits', says: '' }] : [],
-      marks: [{ atMs, look: 'cross', tone: 'waits' }],
+      marks: end ? [] : [{ atMs, look: 'cross', tone: 'waits' }],
       notes: [{ atMs, text: fault.split(': ').at(-1)! }],
     };
   });
