@@ -378,3 +378,27 @@ test('on a phone, notes don’t widen the page, and a paragraph keeps clear of t
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   site.close();
 });
+
+test('an element takes a fence’s views, as attributes or lines, under the strictest policy', async ({ page }) => {
+  const body = `<zootrope-figure lesson="two-holders" view="stage" at="12s">Needs a web server.</zootrope-figure>
+    <zootrope-figure>view: messages\nana takes /lock, works 1 s</zootrope-figure>
+    <zootrope-figure lesson="how-breakers-work" beat="recover">view: statechart</zootrope-figure>`;
+  const site = await open(page, module + body, { policy: "default-src 'self'" });
+  const [stage, text, primer] = await page.locator('zootrope-figure').all();
+  await expect(stage!.locator('[aria-live]')).toContainText('session expires');
+  await stage!.evaluate((element: HTMLElement) =>
+    element.addEventListener('zootrope-rest', ({ detail }) => (element.dataset['at'] = String(detail.atMs))),
+  );
+  await stage!.getByRole('button', { name: 'Next' }).click();
+  await expect(stage!.getByRole('img')).toContainText('Bo is notified');
+  await expect(stage!).toHaveAttribute('data-at', /^120\d\d/);
+  await page.keyboard.press('Home');
+  await expect(stage!.getByRole('button', { name: 'Back' })).toBeDisabled();
+  await expect(text!.getByRole('img')).toContainText('join the line');
+  await expect(primer!.getByRole('img')).toContainText('breaker machine');
+  expect(await violations(page)).toEqual([]);
+  await text!.evaluate((element) => element.setAttribute('view', 'stag'));
+  await expect(text!).toContainText('there is no view "stag"; did you mean "stage"?');
+  expect(site.trouble).toEqual([]);
+  site.close();
+});

@@ -1,11 +1,13 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, type Page, test } from 'playwright/test';
 import type { Chart } from '../core/frame/chart/chart.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
 import { mermaidSequence } from '../core/frame/views/mermaid.ts';
 import { excerptOf } from '../core/frame/views/sequence.ts';
+import { steppablePage } from '../core/node/docs/steppable-page.ts';
 import { mermaidOf, resolveRun, type StaticView, staticView } from '../core/node/views/index.ts';
 import { lessons } from '../lessons/index.ts';
 
@@ -60,7 +62,8 @@ test('every machine has a chart that fits, and a state diagram that Mermaid pars
   expect(charts.length).toBeGreaterThan(50);
   for (const { id: machine } of charts) {
     expect.soft(await clippedTexts(page, [staticView(undefined, { machine })]), machine).toEqual([]);
-    expect(await diagramType(page, mermaidOf(undefined, { machine })), machine).toBe('stateDiagram');
+    for (const request of [{ machine }, { machine, 'full-size': true }])
+      expect(await diagramType(page, mermaidOf(undefined, request)), machine).toBe('stateDiagram');
   }
 });
 
@@ -85,4 +88,22 @@ test('a frame shows the statechart, and says when it has no such view', async ({
   await expect(page.getByRole('group', { name: 'Statechart of the lock' })).toBeVisible();
   await page.goto('explore.html?embed=gantt#/two-holders');
   await expect(page.getByText('There is no view “gantt”')).toBeVisible();
+});
+
+test('a page from "figure" steps as a file, with its buttons on a phone’s first screen', async ({ page }, testInfo) => {
+  const file = testInfo.outputPath('run.html');
+  writeFileSync(file, steppablePage(staticView(resolveRun({ lesson: 'two-holders' }), { view: 'messages' })));
+  await page.setViewportSize({ width: 360, height: 660 });
+  await page.goto(pathToFileURL(file).href);
+  await expect(page.getByRole('button', { name: 'Next' })).toBeInViewport();
+  await page.keyboard.press('Home');
+  await page.getByRole('button', { name: 'Next' }).click();
+  await expect(page.locator('[aria-live]')).toContainText('Ana joins the line');
+});
+
+test('Mermaid’s lock chart fits a page column', async ({ page }) => {
+  await loadMermaid(page);
+  const source = mermaidOf(undefined, { machine: 'lock' });
+  const { svg } = await page.evaluate((text) => mermaid.render('diagram', text), source);
+  expect(Number(/viewBox="\S+ \S+ (\S+)/.exec(svg)![1])).toBeLessThan(900);
 });

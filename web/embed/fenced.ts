@@ -2,7 +2,7 @@ import { captionOf, checkFigure } from '../../core/node/docs/check-figure.ts';
 import { readElement } from '../../core/node/docs/figure-spec.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import { lessonLink } from './attributes.ts';
-import { prepareCharts } from './package-data.ts';
+import { prepareCharts, prepareLesson } from './package-data.ts';
 import type { LoadedFigure } from './primer.ts';
 import css from './view.css?inline';
 import { showView } from './view.ts';
@@ -17,7 +17,10 @@ sheet.replaceSync(css);
  */
 export async function fenced(text: string, read: AttributeReader): Promise<LoadedFigure> {
   const spec = readElement(read, text, 0);
-  if (spec.settings.machine || spec.settings.view?.value === 'statechart') await prepareCharts();
+  const { lesson, view, machine } = spec.settings;
+  const needsCharts = machine !== undefined || view?.value === 'statechart';
+  if (lesson) await prepareLesson(lesson.value.split('/')[0]!);
+  if (needsCharts) await prepareCharts();
   const checked = checkFigure(spec);
   reportProblems(checked.played);
   const extras = {

@@ -6,7 +6,7 @@ import { arrowLabel, hasNote, type DrawnRow, type Sequence } from './sequence.ts
 
 const [size, lineHeight] = [13, 16];
 /** The names are repeated after this many pixels, so that some are on screen wherever a page is scrolled to. */
-const headsEvery = 480;
+const headsEvery = 340;
 
 /** A sequence diagram under construction, from the top down. */
 interface Diagram extends Canvas {

@@ -7,6 +7,7 @@ span{margin-inline-start:8px;font-variant-numeric:tabular-nums}
 p{text-align:start;margin:8px 0;min-height:2lh;overflow-wrap:anywhere}
 div:has(+.tall){margin-bottom:-160px}
 .tall{position:sticky;bottom:0;margin-top:160px;padding:0 8px;display:flow-root;background:var(--zootrope-ground,Canvas);color:CanvasText}
+.tall p{min-height:3lh}
 ::slotted(p){display:none!important}
 ::slotted(svg){margin:0!important}
 @media print{.bar{display:none}}`;

@@ -1,16 +1,20 @@
-/** All that the views read from files. For the element, the site's build swaps in web/embed/package-data.ts. */
+/** The lessons and files that the views read. For the element, the site's build swaps in web/embed/package-data.ts. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
+import { allSets } from '../../../lessons/extras/playground/sets.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { type FigureText, figureTextOf } from '../../../lessons/kit/element/figure-text.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Primer } from '../../../lessons/kit/primer/primer.ts';
 import { type LiveBeat, liveBeatsIn } from '../../../lessons/kit/primer/story.ts';
+import { primerModels } from '../../../lessons/primer-models.ts';
 import { primers } from '../../../lessons/primers.ts';
 import type { Chart } from '../../frame/chart/chart.ts';
 import { packageFile } from '../wire/version.ts';
+
+export const catalog = { lessons, primers, primerModels, allSets };
 
 let charts: Chart[] | undefined;
 

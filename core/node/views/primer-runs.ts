@@ -3,11 +3,10 @@ import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
 import type { Primer } from '../../../lessons/kit/primer/primer.ts';
 import { playGoals } from '../../../lessons/kit/primer/show-me.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
-import { primers } from '../../../lessons/primers.ts';
-import { storyBeats } from './package-data.ts';
+import { catalog, storyBeats } from './package-data.ts';
 
 export function primerNamed(id: string | undefined): Primer | undefined {
-  return primers.find((primer) => primer.id === id);
+  return catalog.primers.find((primer) => primer.id === id);
 }
 
 /** Nobody can press a static figure, so a primer's beat without decisions gets those of its “Show me”. */

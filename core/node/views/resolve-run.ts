@@ -1,11 +1,8 @@
 import { isSet, namedBy } from '../../../lessons/extras/playground/set.ts';
-import { allSets } from '../../../lessons/extras/playground/sets.ts';
-import { lessons } from '../../../lessons/index.ts';
 import { ChoiceError, choose, editionOf, findLesson, readSeed, type RunRequest } from '../../../lessons/kit/choose.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { type Choices, draw, headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
 import { stageFor } from '../../../lessons/kit/stage.ts';
-import { primerModels } from '../../../lessons/primer-models.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { run, type Simulate, type TextRun } from '../../language/index.ts';
@@ -15,6 +12,7 @@ import { writeRecord } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { readDecisions } from './decisions.ts';
+import { catalog } from './package-data.ts';
 import { withShownPresses } from './primer-runs.ts';
 import { textRun } from './text-run.ts';
 
@@ -63,6 +61,7 @@ function playLesson(name: string, { seed, set: knobs = [], decide = [], ...optio
 
 /** @returns the edition of a lesson or a playground set that has this variant and these knobs. */
 export function findModel(id: string, { variant, knobs }: RunRequest): Model {
+  const { allSets, lessons, primerModels } = catalog;
   return editionOf(findLesson<Model>(isSet({ id }) ? allSets : [...lessons, ...primerModels], id), variant, [
     ...new Map(knobs).keys(),
   ]);

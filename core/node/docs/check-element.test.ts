@@ -1,0 +1,33 @@
+import { expect, test } from 'vitest';
+import { checkElement } from './check-element.ts';
+import { scanPage } from './elements.ts';
+
+function check(attributes: string, content = '') {
+  const [element] = scanPage(`<zootrope-figure ${attributes}>${content}</zootrope-figure>`, 'html').elements;
+  const { proof, skipped, warnings } = checkElement(element!, {});
+  return { skipped, warnings, mistakes: proof.played.diagnostics.map(({ line, message }) => `${line}: ${message}`) };
+}
+
+const text = 'ana takes /lock, works 1 s';
+const clean = { skipped: undefined, warnings: [], mistakes: [] };
+
+test('a misspelt attribute leaves an element untested, and any other unknown one is only a warning', () => {
+  expect(check('veiw="stage"', text)).toEqual({ ...clean, skipped: expect.stringContaining('did you mean "view"?') });
+  expect(check('width="3"', text)).toMatchObject({ ...clean, warnings: [{ code: 'unknown-attribute' }] });
+});
+
+test('the attributes of HTML and of frameworks are not reported', () => {
+  const others =
+    'id="a" title="a" className="a" data-a aria-label="a" onclick="a()" v-if="a" :key="a" client:load moving';
+  expect(check(others, text)).toEqual(clean);
+});
+
+test('a wrong view is reported on its line', () => {
+  const message = 'there is no view "stag"; did you mean "stage"?';
+  expect(check('view="stag"', `\n${text}`).mistakes).toEqual([`1: ${message}`]);
+  expect(check('lesson="two-holders"', 'Needs a web server.\nview: stag').mistakes).toEqual([`2: ${message}`]);
+});
+
+test('a lesson’s fallback text is not read as settings', () => {
+  expect(check('lesson="two-holders"', 'View: the timeline\nlesson: Two holders')).toEqual(clean);
+});

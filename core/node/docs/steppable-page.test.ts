@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { element } from '../../frame/figure/svg.ts';
+import { steppablePage } from './steppable-page.ts';
+
+test('a page of a long run is small, says that it skips steps, and keeps text as text', () => {
+  const stops = Array.from({ length: 50_000 }, (_, atMs) => ({ atMs, time: `${atMs} ms`, text: `<b>${atMs}` }));
+  const page = steppablePage({ title: '<b>', stops, initial: 777, draw: () => element('svg', {}) }, '<b>');
+  expect(page.length).toBeLessThan(50_000);
+  expect(page).toContain('of the 50000 steps');
+  expect(page).toContain('<time>777 ms</time>');
+  expect(page).not.toContain('<b>');
+});
