@@ -113,3 +113,9 @@ test('--line draws one fence of a page, with its settings', async () => {
   expect(drawn.stdout).toMatch(/^<svg/);
   expect(drawn).toEqual(await callZootrope('figure', 'two-holders', '--view', 'stage', '--at', '12s'));
 });
+
+test('a text may have a fence’s settings', async () => {
+  const text = join(folder, 'run.txt');
+  writeFileSync(text, 'view: messages\r\nana takes /lock, works 1 s');
+  expect((await callZootrope('figure', text)).stdout).toContain('>join the line<');
+});

@@ -1,5 +1,6 @@
 import { notesHeight } from '../../frame/figure/draw-notes.ts';
 import { statSync } from 'node:fs';
+import { settingIn } from '../../../lessons/kit/element/settings.ts';
 import { markupOf, svgOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
@@ -8,6 +9,7 @@ import { primerNamed } from '../views/primer-runs.ts';
 import { fileBytes, fileLines, fileText, withFileErrors } from '../wire/file-lines.ts';
 import { writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
+import type { PlayedFence } from './fence-at-line.ts';
 import { isText } from './is-text.ts';
 import { type Options, readSetting } from './options.ts';
 import { saveText } from './out-file.ts';
@@ -30,7 +32,8 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   if ((what ?? machine) === undefined || more.length > 0)
     throw new UsageError('"figure" takes one lesson: zootrope figure LESSON[/VARIANT]');
   if (what === undefined) refuse(options, ['seed', 'set', 'decide', 'at', 'line', 'page'], 'a machine without a run');
-  else if (line !== undefined) return figureOfFence(what, line, options);
+  else if (line !== undefined)
+    return figureOfFence(await (await import('./fence-at-line.ts')).fenceAtLine(what, line), options);
   else if (page !== undefined || /\.(md|mdx|markdown)$/i.test(what)) {
     refuse(
       options,
@@ -46,14 +49,14 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   const view = readView(options, format === 'mermaid' ? 'messages' : usual);
   const run = what === undefined ? undefined : await runOf(what, options);
   if (what !== undefined && !run) return 2;
+  if (run && 'options' in run) return figureOfFence(run, options);
   return output(render(run, format, { ...options, view }), options);
 }
 
 /** The command's options override the fence's settings. */
-async function figureOfFence(file: string, line: string, given: Options): Promise<number> {
+function figureOfFence({ run, options: own }: PlayedFence, given: Options): number {
   refuse(given, ['seed', 'set', 'decide'], 'a fence; write it there');
   const format = readFormat(given);
-  const { run, options: own } = await (await import('./fence-at-line.ts')).fenceAtLine(file, line);
   const options = { ...((given.view ?? given.machine) === undefined ? own : { at: own.at }), ...given };
   const view = readView(options, format === 'mermaid' ? 'messages' : 'timeline');
   // Mermaid's state diagram shows no moment.
@@ -87,8 +90,11 @@ function readFormat({ format, out = '' }: Options): Format {
   return chosen;
 }
 
-/** @returns undefined for a text with errors, after printing them. */
-async function runOf(what: string, { seed, set = [], decide }: Options): Promise<ResolvedRun | undefined> {
+/** A text may have a fence's settings. @returns undefined for a text with errors, after printing them. */
+async function runOf(
+  what: string,
+  { seed, set = [], decide }: Options,
+): Promise<ResolvedRun | PlayedFence | undefined> {
   const changes = { seed, set: set.map(readSetting), decide };
   if (!(await isText(what)))
     return withProgress((bar) => resolveRun({ lesson: what, ...changes, simulate: simulateShowing(bar) }));
@@ -96,7 +102,11 @@ async function runOf(what: string, { seed, set = [], decide }: Options): Promise
     const trace = asUsage(`${what}, `, () => readTrace(fileText(what, fileBytes(what, largestTraceMb))), TraceError);
     return asUsage(`${what}: `, () => resolveRun({ trace, ...changes }), UsageError);
   }
-  const text = await (await import('./texts.ts')).playTextFile(what, seed);
+  const { locationOf, readText } = await import('../docs/text-file.ts');
+  const source = await readText(what);
+  if (source.split('\n').some(settingIn))
+    return (await import('./fence-at-line.ts')).playFence(source, locationOf(what));
+  const text = (await import('./texts.ts')).playTextFile(what, source, seed);
   return text && resolveRun({ text, ...changes });
 }
 

@@ -58,8 +58,7 @@ export async function runText(
 }
 
 /** @returns undefined for a text with errors, after printing them. */
-export async function playTextFile(file: string, seed: string | undefined): Promise<TextRun | undefined> {
-  const text = await readText(file);
+export function playTextFile(file: string, text: string, seed: string | undefined): TextRun | undefined {
   const chosen = seed === undefined ? undefined : readSeed(seed);
   const proof = withProgress((bar) => prove(text, { seed: chosen, simulate: simulateShowing(bar) }));
   if (proof.played.figure) return proof.played;
