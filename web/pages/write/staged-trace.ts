@@ -1,6 +1,6 @@
 import { verdictOfCalls } from '../../../core/language/own-code/calls-verdict.ts';
 import { alteredTrace, reopenCalls } from '../../../core/language/own-code/play-calls.ts';
-import { noteExpectations, stagedRunOfText } from '../../../core/language/stage.ts';
+import { annotateSteps, stagedRunOfText } from '../../../core/language/stage.ts';
 import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
 import { readTrace } from '../../../core/trace/ndjson.ts';
 
@@ -14,6 +14,6 @@ export async function stageTrace(file: Blob): Promise<DebuggedRun & { verdict: s
   const played = reopenCalls(trace);
   if (!played) throw new Error(alteredTrace);
   const debugged = debuggedRun(stagedRunOfText({ run: played.run!, setup: played.setup! }), played.figure!);
-  noteExpectations(debugged.stage, played);
+  annotateSteps(debugged.stage, played);
   return { ...debugged, verdict: verdictOfCalls(played).why };
 }
