@@ -2,3 +2,6 @@
 export { startEnsemble } from './serve/start-ensemble.ts';
 export type { TestEnsemble, TestEnsembleOptions, TestVerdict } from './serve/start-ensemble.ts';
 export type { ClaimStatus, FaultStatus, TestFault } from './serve/trial/outcome.ts';
+export { tryCalls } from './calls/try-calls.ts';
+export type { CallsResult } from './calls/result.ts';
+export type { TryCallsOptions } from './calls/virtual/options.ts';

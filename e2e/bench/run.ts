@@ -1,7 +1,7 @@
 /**
  * What our code costs, as ratios between contestants that are measured in the same run:
  *
- *   npm run bench [-- kernel|locks|trace|scrub|write|live …] [--rounds N] [--json]
+ *   npm run bench [-- kernel|locks|trace|scrub|write|live|calls …] [--rounds N] [--json]
  *
  *   kernel   events a second through the kernel, stepped by XState and compiled
  *   locks    zootrope/client on a real ZooKeeper, beside node-zookeeper-client and kazoo: lock cycles with 1, 10 and 50
@@ -11,11 +11,13 @@
  *   write    the time from a keystroke or a drag on write.html to the painted figure
  *   live     a running primer with fifty clients: CPU time a frame (target 6 ms), from a press to its paint (50 ms), the heap
  *            (50 MB), and CPU time in a hidden tab and off screen (none)
+ *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.
  */
 import { parseArgs } from 'node:util';
+import { benchCalls } from './calls.ts';
 import { benchKernel } from './kernel.ts';
 import { benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
@@ -31,6 +33,7 @@ const benches = {
   scrub: benchScrub,
   write: benchWrite,
   live: benchLive,
+  calls: benchCalls,
 };
 type Bench = keyof typeof benches;
 

@@ -1,0 +1,323 @@
+import { execFile, execFileSync } from 'node:child_process';
+import { pbkdf2, pbkdf2Sync, randomBytes, randomInt } from 'node:crypto';
+import { createSocket } from 'node:dgram';
+import { Resolver } from 'node:dns/promises';
+import { once } from 'node:events';
+import { readFile } from 'node:fs/promises';
+import http from 'node:http';
+import net, { type AddressInfo } from 'node:net';
+import { json } from 'node:stream/consumers';
+import { scheduler, setImmediate as immediate, setInterval as every, setTimeout as sleep } from 'node:timers/promises';
+import tls from 'node:tls';
+import { promisify } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { gzip, gzipSync } from 'node:zlib';
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { readTrace } from '../../trace/ndjson.ts';
+import { tryCalls, type TryCallsOptions } from '../testing.ts';
+
+type Code = (url: string) => unknown;
+
+const healthy = 'app calls the model\nexpect no failed call';
+const down = 'app calls the model\nkill the model\nexpect at most 3 calls';
+const lostReply = 'shop pays the bank\ndrop the next message from the bank to shop\nexpect 1 charge';
+const saved = { fetch, setTimeout };
+const ignore = () => {};
+
+const run = (text: string, code: Code, options?: TryCallsOptions) =>
+  tryCalls(
+    text,
+    ({ url }) =>
+      () =>
+        code(url),
+    options,
+  );
+const get: Code = (url) => fetch(url);
+
+/** Does something, hides any error, and makes a call that would hold. */
+const beside = (work: Code) =>
+  run(healthy, (url) => {
+    Promise.resolve(url).then(work).catch(ignore);
+    return fetch(url);
+  });
+
+async function valueOf(text: string, code: Code, options?: TryCallsOptions): Promise<unknown> {
+  let value;
+  await run(text, async (url) => (value = await code(url)), options);
+  return value;
+}
+
+const pay =
+  (key: () => string): Code =>
+  (url) => {
+    const post = () =>
+      fetch(url, { method: 'POST', headers: { 'Idempotency-Key': key() }, signal: AbortSignal.timeout(5000) });
+    return post().catch(post);
+  };
+
+function expectUntested({ status, why }: { status: string; why: string }, reason: string): void {
+  expect(why).toContain(reason);
+  expect(why).toMatch(/^Not tested: .*$/);
+  expect(status).toBe('unknown');
+}
+
+const globals = () => [
+  ...[fetch, setTimeout, sleep, Date, randomInt, Reflect.get(process, 'emit') as unknown],
+  ...[Math, Date, performance, Promise.prototype, net.Socket.prototype].map((owner) =>
+    Object.getOwnPropertyDescriptors(owner),
+  ),
+];
+const original = globals();
+afterEach(() => expect(globals()).toEqual(original));
+
+describe('a verdict', () => {
+  test('a new key charges twice, and the same key once', async () => {
+    expect(
+      (
+        await run(
+          lostReply,
+          pay(() => crypto.randomUUID()),
+        )
+      ).why,
+    ).toContain('2 charges');
+    expect(
+      (
+        await run(
+          lostReply,
+          pay(() => 'order-17'),
+        )
+      ).status,
+    ).toBe('holds');
+  });
+
+  test('counts a request long after its call was abandoned', async () => {
+    const result = await run('shop pays the bank\nexpect 1 charge', (url) => {
+      setTimeout(() => void fetch(url, { method: 'POST' }), 200_000);
+      return fetch(url, { method: 'POST' });
+    });
+    expect(result.why).toContain('2 charges');
+  });
+
+  test('a returned 503 is a failed call', async () => {
+    expect((await run(`${healthy}\nkill the model`, get)).status).toBe('broken');
+  });
+
+  test('a queue that starts each job from the last one keeps the callers apart', async () => {
+    const { trace } = await tryCalls('4 callers call the model at once', ({ url }) => {
+      const jobs: (() => void)[] = [];
+      const next = () => jobs.shift() && jobs[0]?.();
+      return () =>
+        new Promise((resolve) => jobs.push(() => void fetch(url).then(resolve).then(next)) === 1 && jobs[0]!());
+    });
+    const requests = readTrace(trace).records.filter(
+      (record) => record.kind === 'step' && record.event.type === 'requested',
+    );
+    expect(new Set(requests.map(({ actor }) => actor)).size).toBe(4);
+  });
+
+  test('overlapping runs take turns, and the seed decides their random numbers', async () => {
+    const draw = () => [
+      Math.random(),
+      randomInt(1e9),
+      randomBytes(8),
+      crypto.randomUUID(),
+      crypto.getRandomValues(new Uint32Array(2)),
+    ];
+    const [first, again, other] = (await Promise.all(
+      [1, 1, 2].map((seed) => valueOf(healthy, draw, { seed })),
+    )) as unknown[][];
+    expect(again).toEqual(first);
+    for (const [at, value] of first!.entries()) expect(other![at]).not.toEqual(value);
+  });
+
+  let orders = 0;
+  test.each<[string, Code]>([
+    ['a heartbeat', () => setInterval(ignore, 60_000)],
+    ['synchronous zlib and crypto', () => gzipSync(pbkdf2Sync('a', 'b', 1, 8, 'sha1'))],
+    ['ids from a counter', (url) => pay(() => `order-${orders}`)(`${url}/${++orders}`)],
+    ['writing to standard output', () => process.stdout.write('')],
+  ])('is not spoiled by %s', async (_, work) => {
+    expect(await beside(work)).toMatchObject({ status: 'holds' });
+  });
+});
+
+describe('time', () => {
+  test('every timer and clock is virtual', async () => {
+    const clocks = () => [Date.now(), new Date().getTime(), performance.now(), Number(process.hrtime.bigint()) / 1e6];
+    const elapsed = await valueOf(healthy, async () => {
+      const before = clocks();
+      await sleep(10_000);
+      await scheduler.wait(10_000);
+      await promisify(setTimeout)(10_000);
+      await every(10_000)[Symbol.asyncIterator]().next();
+      await sleep(99_000, 0, { signal: AbortSignal.timeout(10_000) }).catch(ignore);
+      return clocks().map((now, at) => now - before[at]!);
+    });
+    expect(elapsed).toEqual([50_000, 50_000, 50_000, 50_000]);
+  });
+
+  test('other code keeps real timers and files during a run', async () => {
+    let begin = ignore;
+    const other = new Promise<void>((resolve) => (begin = resolve)).then(() =>
+      Promise.all([sleep(0), readFile(import.meta.filename)]),
+    );
+    expect((await beside(begin)).status).toBe('holds');
+    await other;
+  });
+});
+
+describe('HTTP', () => {
+  test('fetch takes a Request, uses up its body, and gives the answer', async () => {
+    const code: Code = async (url) => {
+      const request = new Request(`${url}/a?b`, { method: 'POST', body: 'x' });
+      const response = (await fetch(request)).clone();
+      return [request.bodyUsed, response.url.slice(url.length), response.statusText, await response.json()];
+    };
+    expect(await valueOf(healthy, code, { answer: ['é'] })).toEqual([true, '/a?b', 'OK', ['é']]);
+  });
+
+  test.each([
+    ['silence', 'UND_ERR_HEADERS_TIMEOUT', 5],
+    ['reset', 'ECONNRESET', 0],
+  ] as const)('with %s, fetch fails with %s after %i minutes', async (lostAs, code, minutes) => {
+    const failure: Code = (url) =>
+      fetch(url).catch(({ cause }: Error) => [cause, Math.round(performance.now() / 60_000)]);
+    expect(await valueOf(lostReply, failure, { lostAs })).toMatchObject([{ code }, minutes]);
+  });
+
+  test('node:http times out, and is answered the second time', async () => {
+    const code: Code = async (url) => {
+      const first = http.get(url, { timeout: 7000 }).on('error', ignore);
+      await once(first, 'timeout');
+      first.destroy();
+      return json(await new Promise<http.IncomingMessage>((resolve) => http.get(url, resolve)));
+    };
+    expect(await valueOf(lostReply, code, { answer: ['é'] })).toEqual(['é']);
+  });
+});
+
+describe('nothing leaves the process', () => {
+  const host = '127.0.0.1';
+  const seen: string[] = [];
+  const server = http.createServer((request, response) => response.end(String(seen.push(request.url!))));
+  const udp = createSocket('udp4').on('message', () => seen.push('datagram'));
+  let [port, origin] = [0, ''];
+  let open: net.Socket;
+
+  beforeAll(async () => {
+    await Promise.all([once(server.listen(0, host), 'listening'), once(udp.bind(0, host), 'listening')]);
+    ({ port } = server.address() as AddressInfo);
+    origin = `http://${host}:${port}`;
+    await once((open = net.connect(port, host)), 'connect');
+    // Leaves a connection in the pool of Node's fetch.
+    await (await fetch(origin)).text();
+    seen.length = 0;
+    server.on('connection', () => seen.push('connection'));
+  });
+  afterAll(() => {
+    server.close().closeAllConnections();
+    udp.close();
+  });
+  afterEach(async () => {
+    await (await fetch(`${origin}/last`)).text();
+    expect(seen.splice(0)).toEqual(['/last']);
+  });
+
+  function lookUp() {
+    const resolver = new Resolver();
+    resolver.setServers([`${host}:${udp.address().port}`]);
+    return resolver.resolve4('service.test');
+  }
+
+  test.each<[string, Code, string]>([
+    ['fetch', () => fetch(origin), 'calls http://127.0.0.1'],
+    ['a saved fetch', () => saved.fetch(origin), 'saved before the run'],
+    ['node:http', () => http.get(origin), 'calls http://127.0.0.1'],
+    ['node:net', () => net.connect(port, host), 'socket'],
+    ['node:tls', () => tls.connect(port, host), 'socket'],
+    ['an open socket', () => open.end('GET / HTTP/1.0\r\n\r\n'), 'socket'],
+    ['node:dgram', () => udp.send('x', udp.address().port, host), 'UDP'],
+    ['node:dns', lookUp, 'DNS'],
+    ['a process', () => execFile(process.execPath, ['-e', `fetch('${origin}')`]), 'process'],
+    ['a synchronous process', () => execFileSync(process.execPath, ['-v']), 'process'],
+    ['a worker', () => new Worker(`fetch('${origin}')`, { eval: true }), 'worker'],
+  ])('through %s', async (_, work, reason) => expectUntested(await beside(work), reason));
+
+  test('through work that wakes after the run', async () => {
+    let wake = ignore;
+    const gate = new Promise<void>((resolve) => (wake = resolve));
+    const attempts: unknown[] = [];
+    await beside(() =>
+      gate.then(() => attempts.push(fetch(origin), saved.fetch(origin), http.get(origin), net.connect(port, host))),
+    );
+    wake();
+    await immediate();
+    expect(attempts).toHaveLength(8);
+  });
+});
+
+describe('one line, and no verdict', () => {
+  const fail = () => {
+    throw new Error('two\nlines');
+  };
+  const forever =
+    (step: Code): Code =>
+    async (url) => {
+      for (;;) await step(url);
+    };
+  let runs = 0;
+
+  test.each<[string, Code]>([
+    ['file I/O', () => readFile(import.meta.filename)],
+    ['thread pool', () => pbkdf2('a', 'b', 1, 8, 'sha1', ignore)],
+    ['zlib', () => gzip('a', ignore)],
+    ['crypto.subtle', () => crypto.subtle.digest('SHA-256', new Uint8Array(1))],
+    ['real timer', () => saved.setTimeout(ignore, 1e6)],
+    ['does not repeat', (url) => sleep(++runs * 100, url).then(get)],
+    ['throws in a timer: Error: two lines', () => setTimeout(fail, 10)],
+    ['throws in a callback', () => setImmediate(fail)],
+    ['rejection unhandled', () => void sleep(10).then(fail)],
+    ['inside another tryCalls', () => run(healthy, get)],
+  ])('%s', async (reason, work) => expectUntested(await beside(work), reason));
+
+  test.each<[string, Code]>([
+    ['makes no request', ignore],
+    ['throws Error: two lines', fail],
+    [
+      'ReferenceError',
+      (url) => fetch(url).then(() => Promise.reject(new Error('gave up', { cause: new ReferenceError('x') }))),
+    ],
+    ['never settles', (url) => fetch(url).then(() => new Promise(ignore))],
+    ['cut short', forever((url) => fetch(url).then(() => sleep(1e8)))],
+  ])('%s', async (reason, code) => expectUntested(await run(down, code), reason));
+
+  test.each<[string, (service: { url: string }) => unknown]>([
+    ['setup throws', fail],
+    ['setup must return', ignore],
+    ['setup makes a request', ({ url }) => fetch(url)],
+    ['setup never settles', () => new Promise(ignore)],
+  ])('%s', async (reason, create) => expectUntested(await tryCalls(down, create as never), reason));
+
+  test.each([{ seed: NaN }, { search: 1 }, { lostAs: 'rest' }, { answer: ignore }, { sead: 1 }])(
+    'options %o',
+    async (options) => {
+      await expect(run(healthy, get, options as never)).rejects.toThrow(Object.keys(options)[0]);
+    },
+  );
+
+  test('a request from work that began before the run', async () => {
+    let enqueue: Code = ignore;
+    void new Promise<string>((resolve) => (enqueue = resolve)).then(get);
+    expectUntested(await beside(enqueue), 'began before the run');
+  });
+
+  test('a bug that only a fault reveals names that fault', async () => {
+    const code: Code = (url) => fetch(url).catch(() => Promise.reject(new ReferenceError('x')));
+    expectUntested(await run('shop pays the bank', code, { search: true }), 'ReferenceError: x (the search added “');
+  });
+
+  test('timers that are already faked', async () => {
+    vi.useFakeTimers();
+    await expect(run(healthy, get).finally(() => vi.useRealTimers())).rejects.toThrow('turn fake timers off');
+  });
+});

@@ -1,0 +1,45 @@
+import type { CallsResult } from './result.ts';
+import { checkArguments, type CreateCaller, type TryCallsOptions } from './virtual/options.ts';
+import { scopeOf } from './virtual/scope.ts';
+
+/** Runs patch the same globals, so they take turns. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/**
+ * Runs your client code against the service of a text, in virtual time.
+ *
+ *     const result = await tryCalls('shop pays the bank', ({ url }) => () => pay(url, order), { search: true });
+ *     result.assert();
+ *
+ * Rejects if the text or an option is invalid, or timers are faked. Code that can't be judged gives the status `unknown`.
+ */
+export async function tryCalls(
+  text: string,
+  create: CreateCaller,
+  options: TryCallsOptions = {},
+): Promise<CallsResult> {
+  checkArguments(text, create, options);
+  const outer = scopeOf()?.sandbox;
+  if (outer) {
+    const reason = 'tryCalls cannot run inside another tryCalls; call them one after the other';
+    outer.fail(reason);
+    throw new Error(reason);
+  }
+  const result = queue.then(async () => {
+    if (areTimersFaked())
+      throw new Error(
+        'tryCalls has its own clock, so turn fake timers off first, as with vi.useRealTimers() or mock.timers.reset()',
+      );
+    // Loaded on demand: `startEnsemble` needs neither the language nor fake timers.
+    return (await import('./virtual/judge-code.ts')).judgeCode(text, create, options);
+  });
+  queue = result.catch(() => {});
+  return result;
+}
+
+/** Vitest, Jest and Sinon mark their fakes with `clock`; those of node:test are bound methods of its own. */
+function areTimersFaked(): boolean {
+  return [setTimeout, setInterval, setImmediate, Date].some(
+    (api) => 'clock' in api || 'isMock' in api || api.name.startsWith('bound #'),
+  );
+}

@@ -1,0 +1,48 @@
+/**
+ * Decides which call a request belongs to. Normally it is the one that it descends from, but many queues start the next job
+ * from the last job's callback. So a request from a call that is over or busy goes to the call that has waited longest to send one.
+ */
+export class OpenCalls {
+  /** For each open call, its requests in flight. */
+  readonly #inFlight = new Map<string, number>();
+  readonly #silent = new Set<string>();
+  /** The call that got another's last request, and so gets the retries too. */
+  readonly #heirs = new Map<string, string>();
+
+  get size(): number {
+    return this.#inFlight.size;
+  }
+
+  start(call: string): void {
+    this.#inFlight.set(call, 0);
+    this.#silent.add(call);
+  }
+
+  /** The call has a request of its own, or needs none. */
+  heardFrom(call: string): void {
+    this.#silent.delete(call);
+  }
+
+  finish(call: string): void {
+    this.#inFlight.delete(call);
+  }
+
+  /** @param origin is empty for work that began during setup, such as a queue's loop. */
+  assign(origin: string): string {
+    const heir = this.#heirs.get(origin) ?? origin;
+    const [waiting = this.#inFlight.has(origin) ? origin : heir] = this.#silent;
+    const call = [origin, heir].find((candidate) => this.#inFlight.get(candidate) === 0) ?? waiting;
+    this.#heirs.set(origin, call);
+    this.heardFrom(call);
+    this.#count(call, 1);
+    return call;
+  }
+
+  release(call: string): void {
+    this.#count(call, -1);
+  }
+
+  #count(call: string, change: number): void {
+    if (this.#inFlight.has(call)) this.#inFlight.set(call, this.#inFlight.get(call)! + change);
+  }
+}

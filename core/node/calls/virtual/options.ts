@@ -1,0 +1,40 @@
+import { formatValue, validOptions } from '../../client/arguments.ts';
+
+/** Called once a run, to create clients, breakers and queues. Returns what makes one call, and rejects if the call fails. */
+export type CreateCaller = (service: { url: string }) => MakeCall | Promise<MakeCall>;
+type MakeCall = (call: { caller: string }) => unknown;
+
+export interface TryCallsOptions {
+  /** Decides latencies, `Math.random` and crypto's random numbers. 7 by default. */
+  seed?: number;
+  /** Looks for the smallest fault that breaks the code. */
+  search?: boolean;
+  /** The JSON body of a success. By default it has only an `id`. */
+  answer?: unknown;
+  /** What the code notices of a lost message: nothing (the default), or a connection reset. */
+  lostAs?: 'silence' | 'reset';
+}
+
+/** @throws {TypeError} */
+export function checkArguments(text: unknown, create: unknown, options: TryCallsOptions): void {
+  demand(typeof text === 'string', 'the text must be a string such as "shop pays the bank"', text);
+  demand(typeof create === 'function', 'the setup must be a function such as ({ url }) => () => fetch(url)', create);
+  validOptions(options, ['seed', 'search', 'answer', 'lostAs']);
+  const { seed = 0, search = false, answer = {}, lostAs = 'silence' } = options;
+  demand(Number.isSafeInteger(seed) && seed >= 0, 'seed must be a whole number, at least 0', seed);
+  demand(typeof search === 'boolean', 'search must be true or false', search);
+  demand(isJson(answer), 'answer must be a JSON value', answer);
+  demand(['silence', 'reset'].includes(lostAs), 'lostAs must be "silence" or "reset"', lostAs);
+}
+
+function demand(isValid: boolean, rule: string, given: unknown): void {
+  if (!isValid) throw new TypeError(`${rule}, not ${formatValue(given)}`);
+}
+
+function isJson(value: unknown): boolean {
+  try {
+    return JSON.stringify(value) !== undefined;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,128 @@
+/** What the code under test has in one run: a clock, random numbers and a way to the service. */
+import timers from 'node:timers/promises';
+import { createClock, type Clock } from '@sinonjs/fake-timers';
+import { streams, type Draw } from '../../../sim/server/streams.ts';
+import type { httpAnswer } from '../http-answer.ts';
+import { RealWork } from './real-work.ts';
+import { redefine, scopeOf, wrap, type CodeScope, type ScopeOwner, type GlobalPatch } from './scope.ts';
+
+/** An unassigned port on loopback, so the address is harmless if it is used after the run. */
+export const serviceUrl = new URL('http://127.0.0.1:4');
+export const epochMs = Date.UTC(2026, 0, 1);
+/** A turn is an endless loop if it runs this many callbacks, and then goes on for this much processor time. */
+const endless = { callbacks: 10_000, cpuMs: 1000 };
+
+/** One HTTP request, whichever API made it. */
+export interface SentRequest {
+  call: string | undefined;
+  method: string;
+  url: URL;
+  key: string | undefined;
+  /** Kept alive for as long as the request. */
+  source?: unknown;
+  answer(answer: ReturnType<typeof httpAnswer>): void;
+  reset(error: Error): void;
+}
+
+/** What the code did, in order. The driver passes it on to the simulation. */
+export type CodeAction =
+  { type: 'request' | 'abort'; request: SentRequest } | { type: 'finish'; call: string; error?: string };
+
+export class Sandbox implements ScopeOwner {
+  readonly clock: Clock = createClock(epochMs);
+  readonly work = new RealWork((reason) => this.fail(reason));
+  /** The code's timers that have yet to fire. A chore is an interval, or belongs to no call. */
+  readonly timers = new Map<number, { timer: NodeJS.Timeout; isChore: boolean }>();
+  readonly actions: CodeAction[] = [];
+  readonly random: Draw;
+  readonly patches: GlobalPatch[] = [];
+  /** The first reason why this run proves nothing. The code can't catch it. */
+  failure: string | undefined;
+  #callbacks = 0;
+  #cpuLimitMs = Infinity;
+  #thaws: (() => void)[] = [];
+
+  constructor(seed: number) {
+    this.random = streams(seed)('own code');
+  }
+
+  fail(reason: string): void {
+    this.failure ??= reason;
+  }
+
+  /** A request to any other address is never answered. @returns what aborts it. */
+  send(request: SentRequest): () => void {
+    const { host, protocol } = request.url;
+    if (host === serviceUrl.host) this.actions.push({ type: 'request', request });
+    else this.fail(`your code calls ${protocol}//${host}, which was blocked; give it the url that tryCalls passes`);
+    return () => this.actions.push({ type: 'abort', request });
+  }
+
+  started(type: string, resource: object): void {
+    this.work.started(type, resource);
+  }
+
+  resumed(resource: object): void {
+    this.work.resumed(resource);
+    if (++this.#callbacks % endless.callbacks !== 0) return;
+    const cpuMs = process.cpuUsage().user / 1000;
+    if (this.#callbacks === endless.callbacks) this.#cpuLimitMs = cpuMs + endless.cpuMs;
+    else if (cpuMs > this.#cpuLimitMs && this.#thaws.length === 0) this.#freeze();
+  }
+
+  /** Lets the code run until it waits for something. An `import()` takes no virtual time. */
+  async turn(): Promise<void> {
+    const { work } = this;
+    this.#callbacks = 0;
+    await timers.setImmediate();
+    // A loader's answer shows only in that the code wakes. Several may come at once, so a long silence also ends the wait.
+    for (let silentMs = 0; work.moduleReads.size > 0 || (work.loaderQuestions > 0 && silentMs < 1000); silentMs++) {
+      const before = this.#callbacks;
+      await timers.setTimeout(1);
+      if (this.#callbacks > before) [work.loaderQuestions, silentMs] = [Math.max(0, work.loaderQuestions - 1), 0];
+    }
+    work.loaderQuestions = 0;
+    work.check();
+  }
+
+  close(): void {
+    this.work.cancel();
+    for (const thaw of this.#thaws.splice(0)) thaw();
+    // Nobody would thaw what leftover work froze.
+    this.#callbacks = Infinity;
+  }
+
+  /**
+   * Ends a loop of promises that starves the event loop. `await` calls `then` on a promise whose constructor is not Promise,
+   * and this `then` never calls back.
+   */
+  #freeze(): void {
+    this.fail('your code loops without ever waiting for a timer or an answer');
+    this.#thaws = [
+      redefine(Promise.prototype, 'constructor', { get: () => (scopeOf() ? undefined : Promise) }),
+      divert(Promise.prototype, 'then', () => new Promise(() => {}))(),
+      divert(process, 'nextTick', () => {})(),
+      divert(globalThis, 'queueMicrotask', () => {})(),
+    ];
+  }
+}
+
+export interface Diverted extends CodeScope {
+  sandbox: Sandbox;
+  self: unknown;
+  /** Calls the original, with the same arguments unless others are given. */
+  real: (args?: unknown[]) => unknown;
+}
+
+/** Replaces a function or constructor for the code under test. A copy that somebody keeps also works after the run. */
+export function divert(owner: object, name: string, fake: (use: Diverted, ...args: never[]) => unknown): GlobalPatch {
+  const choose = (self: unknown, args: unknown[], real: Diverted['real']) => {
+    const scope = scopeOf();
+    return scope ? fake({ ...scope, self, real } as Diverted, ...(args as never[])) : real();
+  };
+  return wrap<(...args: unknown[]) => unknown>(owner, name, {
+    apply: (real, self, args: unknown[]) => choose(self, args, (given = args) => real.apply(self, given)),
+    construct: (real, args: unknown[], target) =>
+      choose(target, args, (given = args) => Reflect.construct(real, given, target)) as object,
+  });
+}

@@ -1,0 +1,22 @@
+/** What the code under test throws. */
+import { inspect, stripVTControlCharacters } from 'node:util';
+
+/** One line, whatever was thrown. */
+export function describeThrown(thrown: unknown): string {
+  const { name = 'Error', message } = Object(thrown) as Partial<Error>;
+  const text = typeof message === 'string' ? `${name}: ${message}` : inspect(thrown);
+  return stripVTControlCharacters(text)
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .slice(0, 200);
+}
+
+/** Finds a programming error, also one that a library has wrapped. `fetch` reports network errors as TypeErrors too. */
+export function findBug(thrown: unknown, depth = 5): unknown {
+  if (!thrown || depth === 0) return undefined;
+  const { name = '', message, cause, errors } = thrown as Partial<AggregateError>;
+  if (/^(Reference|Syntax|Range|Type|Assertion)Error$/.test(name) && message !== 'fetch failed') return thrown;
+  return [cause, errors]
+    .flat()
+    .map((inner) => findBug(inner, depth - 1))
+    .find(Boolean);
+}
