@@ -243,7 +243,8 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
   link(folder, 'valibot', 'xstate', 'yaml', '@sinonjs', 'vitest');
   for (const name of ['@anthropic-ai', 'cockatiel', 'ky', 'openai', 'opossum', 'p-limit', 'p-retry', 'stripe'])
     symlinkSync(join(repository, 'e2e/node_modules', name), join(folder, 'node_modules', name));
-  for (const name of ['cases.js', 'clients.js', 'texts.js']) cpSync(join(repository, 'e2e/calls', name), join(folder, name));
+  for (const name of ['cases.js', 'clients.js', 'texts.js'])
+    cpSync(join(repository, 'e2e/calls', name), join(folder, name));
   const read = (name: string) => readFileSync(join(folder, name), 'utf8');
   const example = /```js\n(.*?)```/s.exec(read('node_modules/zootrope/docs/testing-calls.md'))![1]!;
   const cases = `import * as cases from './cases.js';`;
@@ -254,7 +255,10 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
   for (const command of ['--test node.js', 'node_modules/vitest/vitest.mjs run --testTimeout 120000']) {
-    const { status, stdout, stderr } = spawnSync(process.execPath, command.split(' '), { cwd: folder, encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(process.execPath, command.split(' '), {
+      cwd: folder,
+      encoding: 'utf8',
+    });
     expect(status, stdout + stderr).toBe(0);
   }
   expect(read('vitest.txt')).toBe(read('node.txt'));

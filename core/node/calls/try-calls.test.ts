@@ -276,6 +276,7 @@ describe('one line, and no verdict', () => {
     ['does not repeat', (url) => sleep(++runs * 100, url).then(get)],
     ['throws in a timer: Error: two lines', () => setTimeout(fail, 10)],
     ['throws in a callback', () => setImmediate(fail)],
+    ['Error: two lines', () => queueMicrotask(fail)],
     ['rejection unhandled', () => void sleep(10).then(fail)],
     ['inside another tryCalls', () => run(healthy, get)],
   ])('%s', async (reason, work) => expectUntested(await beside(work), reason));

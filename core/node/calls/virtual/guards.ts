@@ -56,7 +56,9 @@ function guardStrayFetch(sandbox: Sandbox): GlobalPatch {
     apply(real, _, [input, init]: Parameters<typeof fetch>) {
       const url = input instanceof Request ? input.url : String(input);
       if (scopeOf() || !URL.canParse(url) || new URL(url).host !== serviceUrl.host) return real(input, init);
-      sandbox.fail('a request comes from work that began before the run; start it inside the function that you give tryCalls');
+      sandbox.fail(
+        'a request comes from work that began before the run; start it inside the function that you give tryCalls',
+      );
       return new Promise(() => {});
     },
   });
@@ -100,5 +102,7 @@ export function guardPatches(sandbox: Sandbox): GlobalPatch[] {
     divert(fs, 'write', (use, fd: number) => (fd === 1 || fd === 2 ? outside(use) : use.real())),
     guardStrayFetch(sandbox),
     catchUncaught,
+    // Node would report a microtask's error after leaving its scope.
+    divert(globalThis, 'queueMicrotask', (_, task: () => void) => void Promise.resolve().then(task)),
   ];
 }

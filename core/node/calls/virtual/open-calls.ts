@@ -3,6 +3,9 @@
  * from the last job's callback. So a request from a call that is over or busy goes to the call that has waited longest to send one.
  */
 export class OpenCalls {
+  /** The most that any one call has made. */
+  mostRequests = 0;
+  readonly #totals = new Map<string, number>();
   /** For each open call, its requests in flight. */
   readonly #inFlight = new Map<string, number>();
   readonly #silent = new Set<string>();
@@ -35,6 +38,8 @@ export class OpenCalls {
     this.#heirs.set(origin, call);
     this.heardFrom(call);
     this.#count(call, 1);
+    this.#totals.set(call, (this.#totals.get(call) ?? 0) + 1);
+    this.mostRequests = Math.max(this.mostRequests, this.#totals.get(call)!);
     return call;
   }
 

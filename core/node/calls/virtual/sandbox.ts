@@ -102,7 +102,6 @@ export class Sandbox implements ScopeOwner {
       redefine(Promise.prototype, 'constructor', { get: () => (scopeOf() ? undefined : Promise) }),
       divert(Promise.prototype, 'then', () => new Promise(() => {}))(),
       divert(process, 'nextTick', () => {})(),
-      divert(globalThis, 'queueMicrotask', () => {})(),
     ];
   }
 }

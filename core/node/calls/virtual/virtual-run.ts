@@ -15,6 +15,8 @@ import { epochMs, Sandbox, serviceUrl, type CodeAction, type SentRequest } from 
 import { applyPatches, within } from './scope.ts';
 import { describeThrown, findBug } from './thrown.ts';
 
+/** A call with this many requests retries for ever, and the run is cut short. */
+const maxRequestsPerCall = 1000;
 const maxTurns = 200_000;
 /** Code that stays busy for this many turns has used a millisecond. */
 const turnsPerMs = 20;
@@ -36,7 +38,7 @@ export class VirtualRun {
 
   constructor(plan: CallsPlan, options: TryCallsOptions) {
     this.sandbox = new Sandbox(plan.header.seed);
-this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches(), ...guardPatches(this.sandbox));
+    this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches(), ...guardPatches(this.sandbox));
     this.#run = new CallsRun(plan);
     this.#endMs = plan.scenario.endMs;
     this.#options = options;
@@ -76,7 +78,7 @@ this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches()
       if (sandbox.failure !== undefined) return;
       const nowMs = clock.now - this.#startMs;
       const isActive = this.#exchange(nowMs) || sandbox.work.hasImmediates();
-      if (this.#run.isFull) return;
+      if (this.#isFull()) return;
       if (isActive && ++busyTurns < turnsPerMs) continue;
       if (nowMs >= this.#endMs) return;
       busyTurns = 0;
@@ -101,7 +103,7 @@ this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches()
       this.#calls.heardFrom((action.type === 'finish' ? action : action.request).call ?? '');
       if (action.type === 'finish') this.#calls.finish(action.call);
     }
-    for (const action of actions) if (!this.#run.isFull) this.#apply(action);
+    for (const action of actions) if (!this.#isFull()) this.#apply(action);
     return actions.length > 0;
   }
 
@@ -158,6 +160,10 @@ this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches()
     }
   }
 
+  #isFull(): boolean {
+    return this.#run.isFull || this.#calls.mostRequests >= maxRequestsPerCall;
+  }
+
   /** Whether more requests may come. Chores such as a heartbeat go on for ever, so they count only while requests do. */
   #isBusy(): boolean {
     const isSending = this.#lastRequestMs > this.#run.nowMs / 2;
@@ -169,7 +175,7 @@ this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches()
 
   #whyUntested(): string | undefined {
     if (!this.#makeCall) return 'your setup never settles';
-    if (this.#calls.size > 0 && !this.#run.isFull && !this.#isBusy())
+    if (this.#calls.size > 0 && !this.#isFull() && !this.#isBusy())
       return 'your code never settles: a call waits for something that is neither a timer nor a request of this run';
     if (this.#ids.size === 0)
       return `your code makes no request${this.#firstError ? `, and throws ${this.#firstError}` : ' to the url'}`;
