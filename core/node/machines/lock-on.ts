@@ -1,17 +1,18 @@
-import { createActor, type ActorRefFrom, type AnyMachineSnapshot } from 'xstate';
+import { createActor, type ActorRefFrom, type AnyActorRef, type AnyMachineSnapshot } from 'xstate';
 import { lockMachine, type LockInput } from '../../machines/lock/lock.ts';
 import type { Submit } from '../../machines/session/events.ts';
 import { validatePath } from '../../zk/paths.ts';
 import { validOptions } from '../client/arguments.ts';
 import type { SessionActor } from './session-on.ts';
 import { standalone, type Standalone } from './standalone.ts';
+import { refuse } from './valid-shape.ts';
 
 const optional = ['contender', 'permits', 'acquireWithinMs', 'reentrant', 'revocable'] as const;
 
 export type LockOnInput = Pick<LockInput, 'path'> & Partial<Pick<LockInput, (typeof optional)[number]>>;
 
 type SessionLock = Standalone<typeof lockMachine, LockOnInput>;
-type LockActor = ActorRefFrom<SessionLock>;
+export type LockActor = ActorRefFrom<SessionLock>;
 
 /** Numbers the locks, so that those on one session never share a znode's name or a request's id. */
 let lockCount = 0;
@@ -22,13 +23,15 @@ let lockCount = 0;
  * @param session an actor of `sessionOn`, or the `systemId` of one.
  */
 export function lockOn(session: SessionActor | string): SessionLock {
+  return lockWithInput(session, readInput);
+}
+
+export function lockWithInput(session: SessionActor | string, input: (given: LockOnInput) => LockInput): SessionLock {
   return standalone<typeof lockMachine, LockOnInput>(lockMachine, {
     clock: {},
-    input: readInput,
+    input,
     connect({ self, system }) {
-      const found = (typeof session === 'string' ? system.get(session) : session) as SessionActor | undefined;
-      if (typeof found?.send !== 'function')
-        throw new TypeError('lockOn takes an actor of sessionOn(…), or the systemId of a running one');
+      const found = findSession(session, system, 'lockOn');
       const unwire = wire(self as LockActor, found);
       return (last) => {
         unwire();
@@ -38,7 +41,13 @@ export function lockOn(session: SessionActor | string): SessionLock {
   });
 }
 
-function readInput(input: LockOnInput | undefined): LockInput {
+export function findSession(session: unknown, system: AnyActorRef['system'] | undefined, user: string): SessionActor {
+  const found = (typeof session === 'string' ? system?.get(session) : session) as SessionActor | undefined;
+  if (typeof found?.send === 'function') return found;
+  return refuse(session, `the session of ${user}`, 'from sessionOn(…), or the systemId of a running one');
+}
+
+export function readInput(input: LockOnInput | undefined): LockInput {
   if (typeof input?.path !== 'string') throw new TypeError('a lock needs an input such as { path: "/jobs/report" }');
   validOptions(input, ['path', ...optional]);
   const { path, contender = 'actor', permits = 1, acquireWithinMs = Infinity } = input;

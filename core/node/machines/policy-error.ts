@@ -13,15 +13,15 @@ const reasons: Record<string, string> = {
 /** A policy ended the call. Errors that the function throws are not wrapped. */
 export class PolicyError extends Error {
   override readonly name = 'PolicyError';
-  /** In one word: `rejected` by a breaker, `full`, `timeout`, `shed`, `throttled`, `overBudget`, `cancelled`. */
+  /** In one word: `rejected` by a breaker, `full`, `timeout`, `shed`, `throttled`, `overBudget`, `cancelled`, a `lost` lock. */
   readonly error: string;
   /** True: it certainly did not happen. False: it may have. */
   readonly definite: boolean;
   /** How long to wait before retrying, if known. */
   readonly retryAfterMs: number | undefined;
 
-  constructor({ error, definite, retryAfterMs }: Omit<Failure, 'type'>) {
-    super(`${error}: ${reasons[error] ?? 'the call failed'}`);
+  constructor({ error, definite, retryAfterMs }: Omit<Failure, 'type'>, reason = reasons[error] ?? 'the call failed') {
+    super(`${error}: ${reason}`);
     this.error = error;
     this.definite = definite;
     this.retryAfterMs = retryAfterMs;

@@ -19,7 +19,7 @@ export interface SessionOnOptions extends Pick<ClientOptions, (typeof optionName
   onConnectionError?: (why: string) => void;
 }
 
-type SocketSession = Standalone<typeof sessionMachine, undefined>;
+export type SocketSession = Standalone<typeof sessionMachine, undefined>;
 export type SessionActor = ActorRefFrom<SocketSession>;
 
 /**

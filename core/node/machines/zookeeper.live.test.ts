@@ -4,7 +4,16 @@ import { createActor, waitFor, type AnyActorRef, type AnyMachineSnapshot } from 
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { relay } from '../../../e2e/servers/relay.ts';
 import { connect } from '../client.ts';
-import { lockOn, sessionOn, type LockOnInput, type SessionActor, type SessionOnOptions } from './zookeeper.ts';
+import { invoke, stuckWork } from './fixtures/invoke.ts';
+import { withBreaker, withRetry, type WorkArgs } from './index.ts';
+import {
+  lockOn,
+  sessionOn,
+  withLock,
+  type LockOnInput,
+  type SessionActor,
+  type SessionOnOptions,
+} from './zookeeper.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
 const reaches = (actor: AnyActorRef, state: string) =>
@@ -100,4 +109,84 @@ test('a lock is not restored from a snapshot, whose belief may be out of date', 
   const failed = reaches(lock, 'held');
   lock.start();
   await expect(failed).rejects.toThrow("can't be restored");
+});
+
+describe.skipIf(server === '')('withLock on ZooKeeper', () => {
+  async function clientAndPath() {
+    const zk = await connect(server);
+    onTestFinished(() => zk.close());
+    return [zk, `/${randomUUID()}`] as const;
+  }
+
+  test('jobs take turns on any kind of session, and nested work gets the token', async () => {
+    const [zk, path] = await clientAndPath();
+    const tokens: number[] = [];
+    const work = withRetry(
+      withBreaker(async ({ token, input }: WorkArgs<string>) => {
+        tokens.push(token);
+        await zk.exists(path);
+        tokens.push(token);
+        return input;
+      }),
+    );
+    const shared = open();
+    const jobs = [shared, shared, sessionOn(server), 'zk'].map((on) => withLock(on, ({ input }) => input, work));
+    const results = await Promise.all(jobs.map((job) => invoke(job, path, sessionOn(server)).result));
+    expect(results).toEqual(jobs.map(() => ({ output: path })));
+    expect(tokens).toEqual(tokens.toSorted((a, b) => a - b));
+    expect(new Set(tokens).size).toBe(4);
+  });
+
+  test('leaving, timing out and throwing all free the lock', async () => {
+    const [[zk, path], session, { work, started }] = [await clientAndPath(), open(), stuckWork()];
+    const holder = invoke(withLock(session, path, work));
+    const { signal } = await started;
+    const waiter = invoke(withLock(session, path, work));
+    const hasty = invoke(withLock(session, path, work, { acquireWithinMs: 20 }));
+    expect(await hasty.result).toMatchObject({ error: { error: 'timeout', definite: true } });
+    waiter.leave();
+    expect(signal.aborted).toBe(false);
+    holder.leave();
+    expect(signal.aborted).toBe(true);
+    const error = new Error('failed');
+    expect(await invoke(withLock(session, path, () => Promise.reject(error))).result).toEqual({ error });
+    expect((await zk.lock(path)).state).toBe('held');
+  });
+
+  test.each(['cut', 'deleted', 'closed'])(
+    'a lock that is lost (%s) aborts the work and reaches onError',
+    async (how) => {
+      const [[zk, path], between, { work, started }] = [await clientAndPath(), await relay(server), stuckWork()];
+      onTestFinished(between.close);
+      const session = open(between.hostPort);
+      const { result } = invoke(withLock(session, path, withRetry(work)));
+      const { signal } = await started;
+      if (how === 'cut') between.cut();
+      else if (how === 'closed') session.send({ type: 'close' });
+      else await zk.delete(`${path}/${(await zk.getChildren(path))[0]}`);
+      expect(await result).toMatchObject({ error: { error: 'lost', definite: false } });
+      expect(signal.aborted).toBe(true);
+      await zk.lock(path);
+    },
+  );
+
+  test('work that ends before it hears of the loss is not reported as done', async () => {
+    const between = await relay(server);
+    onTestFinished(between.close);
+    const { result } = invoke(withLock(sessionOn(between.hostPort), `/${randomUUID()}`, () => void between.cut()));
+    expect(await result).toMatchObject({ error: { error: 'lost' } });
+  });
+
+  test('a refusal reaches onError with its reason', async () => {
+    const { result } = invoke(withLock(sessionOn(`${server}/${randomUUID()}`), '/l', () => {}));
+    expect(await result).toMatchObject({ error: { message: 'NoNode: did not get the lock on /l' } });
+  });
+});
+
+test('withLock refuses bad arguments', async () => {
+  const work = () => {};
+  expect(() => withLock({} as never, '/l', work)).toThrow('the session of withLock must be');
+  expect(() => withLock('zk', 'l', work)).toThrow("a lock's path");
+  expect(() => withLock('zk', '/l', work, { timeout: 1 } as never)).toThrow('can have acquireWithinMs');
+  expect(String((await invoke(withLock('nobody', '/l', work)).result).error)).toContain("running one, not 'nobody'");
 });

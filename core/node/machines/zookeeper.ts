@@ -5,3 +5,4 @@
 
 export { lockOn, type LockOnInput } from './lock-on.ts';
 export { sessionOn, type SessionActor, type SessionOnOptions } from './session-on.ts';
+export { withLock } from './with-lock.ts';

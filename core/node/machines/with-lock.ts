@@ -1,0 +1,98 @@
+import { createActor, type NonReducibleUnknown, type PromiseActorLogic } from 'xstate';
+import type { Intruder } from '../../machines/lock/line.ts';
+import type { WhyFailed } from '../../machines/lock/lock.ts';
+import { kazooKinds, writeLock } from '../../machines/lock/read-write-lock.ts';
+import { warnOfUnknownLock } from '../client/lock.ts';
+import { actorOf, isActorLogic, runnerOf, type Work } from './invoked.ts';
+import { findSession, lockWithInput, readInput, type LockActor, type LockOnInput } from './lock-on.ts';
+import { PolicyError } from './policy-error.ts';
+import type { SessionActor, SocketSession } from './session-on.ts';
+import { optional, refuse, validShape } from './valid-shape.ts';
+
+/**
+ * A promise actor that takes the same lock as the client's `lock()`, does the work, and releases it.
+ *
+ * @param session `sessionOn(…)`, for a new session in each invocation; or a running session, or its `systemId`.
+ * @throws {TypeError} for an invalid argument.
+ */
+export function withLock<Output, Input = NonReducibleUnknown>(
+  session: SocketSession | SessionActor | string,
+  path: string | ((args: { input: Input }) => string),
+  work: Work<Input, Output>,
+  options: { acquireWithinMs?: number } = {},
+): PromiseActorLogic<Output, Input> {
+  if (typeof session !== 'string' && !isActorLogic(session)) findSession(session, undefined, 'withLock');
+  if (typeof path !== 'function') validPath(path);
+  const run = runnerOf(work, 'withLock');
+  const limits = validShape(options, optional({ acquireWithinMs: 0 }), 'withLock: options');
+
+  return actorOf(async (invocation) => {
+    const { self, signal } = invocation;
+    const chosen = validPath(typeof path === 'function' ? path({ input: invocation.input as Input }) : path);
+    const running = isActorLogic(session)
+      ? createActor(session).start()
+      : findSession(session, self.system, 'withLock');
+    const lock = createActor(lockWithInput(running, asClientLock), { input: { ...limits, path: chosen } });
+    try {
+      return await whileHeld(lock, running, signal, (held) => run({ ...invocation, ...held }));
+    } finally {
+      lock.stop();
+      if (isActorLogic(session)) running.stop();
+    }
+  });
+}
+
+function validPath(path: unknown): string {
+  if (typeof path !== 'string') refuse(path, 'the path of withLock', "a string such as '/jobs/report'");
+  return readInput({ path }).path;
+}
+
+function asClientLock(input: LockOnInput) {
+  return writeLock({ ...readInput(input), amongOthers: 'lock' }, kazooKinds);
+}
+
+/** Rejects as soon as the lock is in doubt or `left` aborts, without waiting for the work to stop. */
+async function whileHeld(
+  lock: LockActor,
+  session: SessionActor,
+  left: AbortSignal,
+  work: (held: { token: number; signal: AbortSignal }) => unknown,
+): Promise<unknown> {
+  const { path } = lock.getSnapshot().context;
+  const certain = new AbortController();
+  const { signal } = certain;
+  const aborted = new Promise<never>((_, reject) =>
+    signal.addEventListener('abort', () => reject(signal.reason as Error)),
+  );
+  const lose = () =>
+    certain.abort(new PolicyError({ error: 'lost', definite: false }, `another client may hold the lock on ${path}`));
+  left.addEventListener('abort', () => certain.abort(left.reason));
+  for (const type of ['doubted', 'lost', 'intruded'] as const) lock.on(type, lose);
+  lock.on('failed', (failure) => certain.abort(acquireError(failure, path)));
+  lock.on('puzzled', ({ name }) => warnOfUnknownLock(name, path));
+
+  const held = new Promise<{ token: number }>((resolve) => lock.on('held', resolve));
+  lock.start();
+  lock.send({ type: 'acquire' });
+  const { token } = await Promise.race([aborted, held]);
+  signal.throwIfAborted();
+  lock.send({ type: 'attend' });
+  const output = await Promise.race([aborted, work({ token, signal })]);
+  // A process that was paused finishes its work before it learns that its session has expired.
+  if (!(await exists(session, lock.getSnapshot().context.own, aborted))) lose();
+  signal.throwIfAborted();
+  return output;
+}
+
+function exists(session: SessionActor, path: string, aborted: Promise<never>): Promise<boolean> {
+  let answer: (isThere: boolean) => void;
+  const answered = new Promise<boolean>((resolve) => (answer = resolve));
+  const replies = session.on('replied', ({ id, error }) => id === path && answer(error === null));
+  session.send({ type: 'submit', id: path, request: { op: 'exists', path, watch: false } });
+  return Promise.race([aborted, answered]).finally(() => replies.unsubscribe());
+}
+
+function acquireError({ why, by }: { why: WhyFailed; by?: Intruder }, path: string): PolicyError {
+  const reason = `did not get the lock on ${path}${by ? `, where ${by.who} is in use` : ''}`;
+  return new PolicyError({ error: why === 'deadline' ? 'timeout' : why, definite: true }, reason);
+}
