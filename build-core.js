@@ -11,6 +11,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import { brotliCompressSync, constants } from 'node:zlib';
 
 const repository = import.meta.dirname;
 const sources = ['core', 'lessons'];
@@ -39,6 +40,7 @@ export async function buildCore(root = repository) {
     bin.zootrope,
     libraries.map((library) => library.default),
   );
+  writeFileSync(join(root, posix.dirname(bin.zootrope), 'chunks/elk.js.br'), compressedElk());
   chmodSync(join(root, bin.zootrope), 0o755);
   pruneDeclarations(
     root,
@@ -98,9 +100,11 @@ async function bundle(root, command, libraries) {
   const dir = posix.dirname(command);
   await build({
     cwd: root,
-    input: Object.fromEntries(
-      [command, ...libraries].map((file) => [posix.relative(dir, file).replace(/\.js$/, ''), join(root, file)]),
-    ),
+    input: Object.fromEntries([
+      ...[command, ...libraries].map((file) => [posix.relative(dir, file).replace(/\.js$/, ''), join(root, file)]),
+      // Runs as a process of its own.
+      ['chunks/read-machine', join(root, 'dist/core/node/own-machine/read-machine.js')],
+    ]),
     platform: 'node',
     transform: { target: 'node20' },
     experimental: { attachDebugInfo: 'none' },
@@ -127,6 +131,12 @@ async function bundle(root, command, libraries) {
       minify: true,
     },
   });
+}
+
+/** The layout engine for `figure --machine FILE`. A higher quality saves a tenth, and takes over ten times as long. */
+function compressedElk() {
+  const code = readFileSync(join(repository, 'node_modules/elkjs/lib/elk.bundled.js'));
+  return brotliCompressSync(code, { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } });
 }
 
 /**
@@ -181,7 +191,8 @@ function pruneDeclarations(root, entries) {
   }
   for (const file of filesIn(root, outputs)) if (file.endsWith('.d.ts') && !reached.has(file)) rmSync(join(root, file));
   for (const file of reached) {
-    const text = readFileSync(join(root, file), 'utf8');
+    // The last type argument of a StateMachine repeats its default, and older versions of XState don't take it.
+    const text = readFileSync(join(root, file), 'utf8').replaceAll('}, import("xstate").MetaObject>;', '}>;');
     writeFileSync(
       join(root, file),
       text.replace(/^( {4})+/gm, (indent) => '\t'.repeat(indent.length / 4)),

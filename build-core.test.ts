@@ -25,6 +25,7 @@ beforeAll(async () => {
   write('package.json', JSON.stringify({ type: 'module', bin, exports: { './client': client } }));
   write('core/node/cli.ts', `console.log((await import('../../lessons/title.ts')).title);`);
   write('core/node/client.ts', `export { Refused } from './refused.ts';`);
+  write('core/node/own-machine/read-machine.ts', 'process.exit();');
   write('core/guest/main.ts', 'export const load = () => {};');
   write('core/node/refused.ts', 'export class Refused extends Error {}');
   write('lessons/title.ts', `export const title = 'first';`);

@@ -34,7 +34,7 @@ function titleBox(group: Box, size: Pick<Box, 'width' | 'height'>, { arrows }: C
   return free ?? at(group.x + (group.width - size.width) / 2);
 }
 
-function viewOf({ states, arrows }: ChartLayout): Box {
+export function viewOf({ states, arrows }: ChartLayout): Box {
   const boxes = [
     ...Object.values(states),
     ...Object.values(arrows).flatMap(({ label, points }) => [

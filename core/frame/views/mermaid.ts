@@ -65,12 +65,12 @@ export function mermaidOutline({ states, arrows }: ChartOutline, initial: string
   return ['stateDiagram-v2', ...indent(lines)].join('\n');
 }
 
-function indent(lines: readonly string[]): string[] {
+export function indent(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
 /** Mermaid reads `#59;` as a character. Two dollar signs would begin a formula. */
-function escape(text: string): string {
+export function escape(text: string): string {
   return printable(text)
     .replace(/\s+/g, ' ')
     .replace(/[#;:<>&"`%{}[\]\\*_@]|\$(?=\$)/g, (sign) => `#${sign.charCodeAt(0)};`);

@@ -11,6 +11,7 @@ import { writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import type { PlayedFence } from './fence-at-line.ts';
 import { isText } from './is-text.ts';
+import { machineFile } from './machine-file.ts';
 import { type Options, readSetting } from './options.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
@@ -47,6 +48,12 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   const format = readFormat(options);
   const usual = primerNamed(what?.split('/')[0]) ? 'stage' : 'timeline';
   const view = readView(options, format === 'mermaid' ? 'messages' : usual);
+  const own = what === undefined && machineFile(machine);
+  if (own) {
+    const diagram = await (await import('../own-machine/load-diagram.ts')).loadDiagram(own.file, own.exportName);
+    const { renderDiagram } = await import('../own-machine/render-diagram.ts');
+    return output(await renderDiagram(diagram, format), options);
+  }
   const run = what === undefined ? undefined : await runOf(what, options);
   if (what !== undefined && !run) return 2;
   if (run && 'options' in run) return figureOfFence(run, options);

@@ -93,7 +93,7 @@ Examples:
   zootrope break two-holders/corrected --set workMs=9000`,
   figure: `zootrope figure LESSON[/VARIANT] [options]
 zootrope figure FILE.txt|FILE.ndjson [options]
-zootrope figure --machine ID [options]
+zootrope figure --machine ID|FILE[#EXPORT] [options]
 zootrope figure PAGE.md [--out FILE.md]
 
 Draws a run of a lesson as an SVG that follows the reader's light or dark theme. VARIANT defaults to the lesson's first.
@@ -103,6 +103,7 @@ that is not true, it says where and exits with 1.
 
   --view VIEW              timeline (default), stage, messages or statechart
   --machine NAME           the statechart of a participant or a machine: ana, session or ana/session
+  --machine FILE[#EXPORT]  the statechart of your own XState machine, from JSON or from a module, which is run
   --format FORMAT          svg (default), html or mermaid. Mermaid shows the messages or the statechart
   --full-size              gives Mermaid's statechart every state and transition, not only the main ones
   --seed N                 as for "zootrope run"

@@ -2,6 +2,7 @@ import { fstatSync, readdirSync, statSync, type BigIntStats } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileLines } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
+import { machineFile } from './machine-file.ts';
 import type { Options } from './options.ts';
 
 /** What a command may read. */
@@ -40,12 +41,13 @@ export function partOf(file: string): string {
 async function inputsOf(
   command: string,
   operands: string[],
-  { script, page, store, client = [] }: Options,
+  { script, page, store, machine, client = [] }: Options,
 ): Promise<Inputs> {
   const flagged = [
     script ?? [],
     page ?? [],
     store ?? [],
+    machineFile(machine)?.file ?? [],
     client.map((given) => given.slice(given.indexOf('=') + 1)),
   ].flat();
   if (command === 'open') {

@@ -1,25 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
-import type { ELK, ElkExtendedEdge, ElkNode, ElkShape } from 'elkjs';
-import type { ChartLayout, ArrowRoute } from '../../../core/frame/chart/chart.ts';
-import type { Box } from '../../../core/frame/figure/shape.ts';
+import type { ELK, ElkNode } from 'elkjs';
+import type { ChartLayout } from '../../../core/frame/chart/chart.ts';
+import { commonOptions, layoutFrom } from '../../../core/frame/chart/elk-layout.ts';
 import { hashOf, writeWhole } from '../generator/cache.ts';
 
 /** Lays out a graph whose nodes are named by their paths, and its edges by `arrowKey`. */
 export type LayOut = (graph: ElkNode) => Promise<ChartLayout>;
-
-const commonOptions = {
-  'elk.algorithm': 'layered',
-  'elk.edgeRouting': 'ORTHOGONAL',
-  'elk.json.shapeCoords': 'ROOT',
-  'elk.json.edgeCoords': 'ROOT',
-  'elk.layered.edgeLabels.sideSelection': 'ALWAYS_UP',
-  'elk.spacing.edgeLabel': '2',
-};
-
-/** The options of a label that its arrow runs through. */
-export const onItsLine = { 'elk.edgeLabels.inline': 'true' };
 
 let elk: ELK | undefined;
 
@@ -41,23 +29,4 @@ export function elkIn(root: string): LayOut {
     }
     return layoutFrom(JSON.parse(readFileSync(file, 'utf8')) as ElkNode);
   };
-}
-
-function layoutFrom(root: ElkNode): ChartLayout {
-  const within = (node: ElkNode): ElkNode[] => (node.children ?? []).flatMap((child) => [child, ...within(child)]);
-  return {
-    states: Object.fromEntries(within(root).map((node) => [node.id, boxOf(node)])),
-    arrows: Object.fromEntries((root.edges ?? []).map((edge) => [edge.id, routeOf(edge)])),
-  };
-}
-
-function boxOf({ x = 0, y = 0, width = 0, height = 0 }: ElkShape): Box {
-  return { x: Math.round(x), y: Math.round(y), width: Math.round(width), height: Math.round(height) };
-}
-
-function routeOf({ sections = [], labels = [] }: ElkExtendedEdge): ArrowRoute {
-  const points = sections
-    .flatMap(({ startPoint, bendPoints = [], endPoint }) => [startPoint, ...bendPoints, endPoint])
-    .map(({ x, y }): [number, number] => [Math.round(x), Math.round(y)]);
-  return { points, label: boxOf(labels[0] ?? {}) };
 }

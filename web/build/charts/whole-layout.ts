@@ -1,10 +1,11 @@
 import type { ElkExtendedEdge, ElkNode } from 'elkjs';
 import type { AnyStateNode } from 'xstate';
 import { arrowKey, initialMark, type WholeChart } from '../../../core/frame/chart/chart.ts';
+import { onItsLine } from '../../../core/frame/chart/elk-layout.ts';
 import { chartText, sizeOfLines, stateLines } from '../../../core/frame/chart/text.ts';
 import { guardWords, headlineOf, type ChartTrigger, triggerWords } from '../../../core/frame/chart/words.ts';
 import { wrapLines } from '../../../core/frame/figure/shape.ts';
-import { type LayOut, onItsLine } from './elk.ts';
+import type { LayOut } from './elk.ts';
 import { childrenOf, descendantsOf, ownWords, pathOf, transitionsOf, triggerOf } from './graph.ts';
 
 /** Stands for the machine itself, as the source of transitions that apply in every state. */

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { createMachine } from 'xstate';
+import { arrowKey } from '../../frame/chart/chart.ts';
+import { grown, passesThrough } from '../../frame/chart/labels.ts';
+import { sizeOfLines } from '../../frame/chart/text.ts';
+import { isInside, touch } from '../../frame/figure/shape.ts';
+import { diagramOf, statesIn } from './diagram.ts';
+import { order } from './fixtures/order.ts';
+import { layOutDiagram, padding } from './lay-out-diagram.ts';
+import { renderDiagram } from './render-diagram.ts';
+
+const diagram = diagramOf(order.root, order.id);
+
+test('Mermaid gets every state and transition, in the names of the source', async () => {
+  await expect(await renderDiagram(diagram, 'mermaid')).toMatchFileSnapshot('fixtures/order.mmd');
+});
+
+test('arrows point at their targets, and nothing covers the text of a state', async () => {
+  const { layout, texts } = await layOutDiagram(diagram);
+  for (const arrow of diagram.arrows) {
+    const [x, y] = layout.arrows[arrowKey(arrow)]!.points.at(-1)!;
+    expect(isInside({ x, y, width: 0, height: 0 }, grown(layout.states[arrow.to]!, 2))).toBe(true);
+  }
+  for (const { id, name } of statesIn(diagram.root).filter(({ kind }) => kind !== 'start')) {
+    const box = layout.states[id]!;
+    const text = { x: box.x + padding.x, y: box.y + padding.y, ...sizeOfLines(texts[id]!) };
+    const over = Object.values(layout.arrows).filter(
+      ({ points, label }) => passesThrough(points, text) || touch(label, text),
+    );
+    expect([isInside(text, box), over], name).toEqual([true, []]);
+  }
+});
+
+test('a machine that is too large to read is refused', async () => {
+  const states = Object.fromEntries(Array.from({ length: 600 }, (_, at) => [`s${at}`, {}]));
+  const { root } = createMachine({ initial: 's0', states });
+  await expect(renderDiagram(diagramOf(root, 'large'), 'svg')).rejects.toThrow('at most 500');
+});

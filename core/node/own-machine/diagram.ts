@@ -1,0 +1,146 @@
+/** Reads a user's machine into boxes and arrows, in the user's own names. The machine may come from another copy of XState. */
+import { inspect } from 'node:util';
+import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
+import { nodesOf } from '../../kernel/xstate.ts';
+
+export interface DiagramState {
+  /** Generated, so that any name is safe. */
+  id: string;
+  /** `start` is the dot before an initial state, and `any` the source of its parent's transitions to its own children. */
+  kind: AnyStateNode['type'] | 'start' | 'any';
+  name: string;
+  /** Its description, what it does and invokes, and transitions without a target. */
+  details: string[];
+  children: DiagramState[];
+}
+
+/** All transitions from one state to another. */
+export interface DiagramArrow {
+  from: string;
+  to: string;
+  labels: string[];
+}
+
+export interface Diagram {
+  root: DiagramState;
+  arrows: DiagramArrow[];
+}
+
+const longestGuard = 80;
+
+export function statesIn(state: DiagramState): DiagramState[] {
+  return [state, ...state.children.flatMap(statesIn)];
+}
+
+export function diagramOf(root: AnyStateNode, name: string): Diagram {
+  const ids = new Map(nodesOf(root).map((node, index) => [node, `s${index}`]));
+  const arrows = new Map<string, DiagramArrow>();
+  const connect = (from: string, target: AnyStateNode, ...labels: string[]) => {
+    const to = ids.get(target)!;
+    arrows.set(from + to, { from, to, labels: [...(arrows.get(from + to)?.labels ?? []), ...labels] });
+  };
+
+  function stateOf(node: AnyStateNode): DiagramState {
+    const id = ids.get(node)!;
+    const extra = (kind: 'start' | 'any', name: string) => ({ id: id + kind, kind, name, details: [], children: [] });
+    const initial = node.type === 'compound' ? node.initial.target[0] : historyDefault(node);
+    if (initial) connect(node.type === 'compound' ? `${id}start` : id, initial);
+    const children = Object.values(node.states).map(stateOf);
+    if (node.type === 'compound') children.unshift(extra('start', 'the start'));
+
+    const details = detailsOf(node);
+    const inner = nodesOf(node).slice(1);
+    for (const rivals of [...node.transitions.values(), node.always ?? []])
+      for (const transition of rivals) {
+        const label = labelOf(transition, rivals);
+        if (!transition.target?.length) details.push(label);
+        for (const target of transition.target ?? []) {
+          const isInward = inner.includes(target);
+          if (isInward && children.at(-1)?.kind !== 'any') children.push(extra('any', 'any state'));
+          connect(isInward ? `${id}any` : id, target, label);
+        }
+      }
+    return { id, kind: node.type, name: node.parent ? node.key : name, details, children };
+  }
+  return { root: stateOf(root), arrows: [...arrows.values()] };
+}
+
+function historyDefault({ config: { target }, parent, machine }: AnyStateNode): AnyStateNode | undefined {
+  if (typeof target !== 'string' || !parent) return undefined;
+  if (target.startsWith('#')) return machine.getStateNodeById(target);
+  return nodesOf(parent).find(({ path }) => path.slice(parent.path.length).join('.') === target);
+}
+
+function detailsOf(node: AnyStateNode): string[] {
+  const [entry, exit] = [actionsOf(node.entry), actionsOf(node.exit)];
+  return [
+    node.type === 'parallel' && 'parallel',
+    node.type === 'history' && (node.history === 'deep' ? 'deep history' : 'history'),
+    node.description,
+    entry && `entry${entry}`,
+    ...node.invoke.map((invoked) => `invoke ${actorName(invoked)}`),
+    exit && `exit${exit}`,
+  ].flatMap((line) => line || []);
+}
+
+/** XState makes up a `src` for inline logic, and an id such as `0.order.paying` if there is none. */
+function actorName({ src, id }: AnyStateNode['invoke'][number]): string {
+  const ownId = /^\d+\./.test(id) ? undefined : id;
+  if (typeof src !== 'string' || src.startsWith('xstate.invoke.')) return ownId ?? '(inline)';
+  return ownId === undefined || ownId === src ? src : `${src} as ${ownId}`;
+}
+
+/** @param rivals the state's transitions for the same event, which are tried in order. */
+function labelOf(transition: AnyTransitionDefinition, rivals: readonly AnyTransitionDefinition[]): string {
+  const place = rivals.indexOf(transition);
+  const order = rivals.filter(({ guard }) => guard).length > 1 ? `${place + 1}. ` : '';
+  const otherwise = place > 0 ? ' [else]' : '';
+  const condition = transition.guard ? ` [${guardOf(transition.guard)}]` : otherwise;
+  return order + eventOf(transition) + condition + actionsOf(transition.actions);
+}
+
+function eventOf({ eventType, source }: AnyTransitionDefinition): string {
+  const delay = source.after.find((timer) => timer.eventType === eventType)?.delay;
+  if (typeof delay === 'number') return delay % 1000 === 0 ? `after ${delay / 1000} s` : `after ${delay} ms`;
+  if (typeof delay === 'string') return `after ${delay}`;
+  if (eventType === `xstate.done.state.${source.id}`) return 'onDone';
+  const isAmbiguous = source.invoke.length > 1 || source.config.onDone !== undefined;
+  for (const invoked of source.invoke)
+    for (const [key, type] of Object.entries({ onDone: 'done.actor', onError: 'error.actor', onSnapshot: 'snapshot' }))
+      if (eventType === `xstate.${type}.${invoked.id}`) return isAmbiguous ? `${key}: ${actorName(invoked)}` : key;
+  return String(eventType) || 'always';
+}
+
+interface GuardOrAction {
+  type?: string;
+  params?: unknown;
+  /** Of a function. An inline one is named after its property. */
+  name?: string;
+  /** Of `and`, `or`, `not` and `stateIn`. */
+  guards?: unknown[];
+  stateValue?: unknown;
+}
+
+function guardOf(guard: unknown): string {
+  if (typeof guard === 'string') return guard;
+  const { type, params, name, guards, stateValue } = guard as GuardOrAction;
+  if (guards) return `${name}(${guards.map(guardOf).join(', ')})`;
+  if (stateValue) return `stateIn(${inspect(stateValue)})`;
+  if (type) return params === undefined || typeof params === 'function' ? type : `${type}(${inspect(params)})`;
+  if (name && name !== 'guard') return name;
+  const body = String(guard)
+    .replace(/\s+/g, ' ')
+    .replace(/^(\w+ ?=>|.*?\) ?(=>)?) ?/, '')
+    .replace(/^\{ ?return (.*?);? ?\}$/, '$1');
+  return body.length > longestGuard ? `${body.slice(0, longestGuard)}…` : body;
+}
+
+/** @returns ` / notify, log`. Actions without a name, such as an inline `assign`, are left out. */
+function actionsOf(actions: readonly unknown[]): string {
+  const names = actions
+    .map((action) =>
+      typeof action === 'string' ? action : ((action as GuardOrAction).type ?? (action as GuardOrAction).name),
+    )
+    .filter((name) => name && !/^(xstate\..*|actions|entry|exit)$/.test(name));
+  return names.length > 0 ? ` / ${names.join(', ')}` : '';
+}

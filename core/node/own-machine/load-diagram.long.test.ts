@@ -1,0 +1,49 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+const config = (state: string) => JSON.stringify({ initial: state, states: { [state]: {} } });
+const [wanted, other] = [config('Wanted'), config('Other')];
+
+function figure(name: string, code: string, ...flags: string[]) {
+  writeFileSync(join(folder, name.split('#')[0]!), code);
+  return callZootrope('figure', '--machine', join(folder, name), ...flags);
+}
+
+test.each([
+  ['default.mjs', `export default ${wanted}; export const other = ${other};`],
+  ['chosen.mjs#b', `export default ${other}; export const b = ${wanted};`],
+  ['common.cjs', `module.exports = { count: 1, machine: ${wanted} };`],
+  ['busy.mjs', `export const a = ${wanted}; console.log('hi'); setInterval(() => {}, 1); Promise.reject(1);`],
+  ['with bom.json', `\ufeff${wanted}\r\n`],
+])('%s is drawn', async (name, code) => {
+  const { exit, stdout, stderr } = await figure(name, code, '--format', 'mermaid');
+  expect([exit, stderr, stdout]).toEqual([0, '', expect.stringMatching(/^stateDiagram.*"Wanted"/s)]);
+});
+
+test.each([
+  ['several.mjs', `export const a = ${wanted}, b = ${other};`, 'choose from a, b'],
+  ['none.mjs', 'export default 1;', 'has no machine'],
+  ['throws.mjs', 'throw new Error("no\\nkey");', 'throws.mjs: no key'],
+  ['exits.mjs', 'process.exit(0);', 'exited before'],
+  ['view.tsx', '', 'install tsx'],
+  ['target.json', '{"initial":"a","states":{"a":{"on":{"GO":"nowhere"}}}}', 'nowhere'],
+])('%s is refused in one line', async (name, code, message) => {
+  const { exit, stdout, stderr } = await figure(name, code);
+  expect([exit, stdout, stderr.split('\n')]).toEqual([2, '', [expect.stringContaining(message), '']]);
+});
+
+test('a name stays text in a page', async () => {
+  const { stdout } = await figure('<i>.json', config('<i>'), '--format', 'html');
+  expect(stdout).toMatch(/^<!doctype html>.*<svg .*;i&[^<]*<\/text>/s);
+  expect(stdout).not.toContain('<i>');
+});
+
+test('--out does not overwrite the machine', async () => {
+  const { stderr } = await figure('kept.json', wanted, '--format', 'svg', '--out', join(folder, 'kept.json'));
+  expect(stderr).toContain('would overwrite an input');
+});

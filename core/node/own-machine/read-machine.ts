@@ -1,0 +1,62 @@
+/** The process that imports a user's module: `read-machine.js FILE [EXPORT]`. It sends its parent one `Reading`. */
+import { parse } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { createMachine, type AnyStateMachine } from 'xstate';
+import { fileBytes, fileText } from '../wire/file-lines.ts';
+import { UsageError } from '../wire/usage-error.ts';
+import { diagramOf, type Diagram } from './diagram.ts';
+
+export type Reading = { diagram: Diagram } | { error: string };
+
+const [file = '', wanted] = process.argv.splice(2);
+const largestJsonMb = 2;
+
+const has = (value: unknown, field: string) => typeof value === 'object' && value !== null && field in value;
+const isMachine = (value: unknown): value is AnyStateMachine => has(value, 'root') && has(value, 'states');
+
+async function exportsOfFile(): Promise<Record<string, unknown>> {
+  if (/\.json$/i.test(file)) return { default: JSON.parse(fileText(file, fileBytes(file, largestJsonMb))) };
+  const all = (await import(pathToFileURL(file).href)) as { default?: object };
+  // CommonJS has its exports in `default`.
+  return has(all.default, 'states') ? all : { ...all, ...all.default };
+}
+
+function chooseExport(all: Record<string, unknown>): string {
+  const drawable = Object.keys(all).filter((name) => has(all[name], 'states'));
+  if (drawable.length === 0)
+    throw new UsageError(`${file} has no machine; export the result of createMachine(…), or a config with "states"`);
+  const machines = drawable.filter((name) => isMachine(all[name]));
+  const names = machines.length > 0 ? machines : drawable;
+  const chosen = wanted ?? (new Set(names.map((name) => all[name])).size === 1 ? names[0]! : 'default');
+  if (drawable.includes(chosen)) return chosen;
+  const problem = wanted === undefined ? 'several machines' : `no machine "${wanted}"`;
+  throw new UsageError(`${file} exports ${problem}; choose from ${names.join(', ')}, as in ${file}#${names[0]}`);
+}
+
+async function read(): Promise<Reading> {
+  const all = await exportsOfFile();
+  const name = chooseExport(all);
+  const value = all[name];
+  if (has(value, '__xstatenode') && !isMachine(value))
+    throw new UsageError(`${file} has a machine of XState 4; only XState 5 can be drawn`);
+  if (has(value, 'transitions')) throw new UsageError(`${file} has a serialized machine; save machine.config instead`);
+  const { root } = isMachine(value) ? value : createMachine(value as never);
+  return { diagram: diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name)) };
+}
+
+function explain(thrown: unknown): Reading {
+  if (thrown instanceof UsageError) return { error: thrown.message };
+  const { message, code = '' }: NodeJS.ErrnoException = thrown instanceof Error ? thrown : new Error(String(thrown));
+  const needsLoader = /\.[cm]?tsx?$/.test(file) && /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE_NOT_FOUND)/.test(code);
+  const isUnknown = needsLoader && code === 'ERR_UNKNOWN_FILE_EXTENSION';
+  const reason = isUnknown ? `Node ${process.versions.node} can't import it` : message.replace(/\s+/g, ' ');
+  const hint = needsLoader ? '; for TypeScript, install tsx and set NODE_OPTIONS=--import=tsx' : '';
+  return { error: `cannot load ${file}: ${reason.slice(0, 300)}${hint}` };
+}
+
+// The module must not take our parent for its own process manager.
+const send = process.send!.bind(process);
+delete process.send;
+// What the module starts may fail without making its machine any less drawable.
+process.on('uncaughtException', () => {});
+void read().catch(explain).then(send);

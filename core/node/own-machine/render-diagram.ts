@@ -1,0 +1,16 @@
+import { svgFile } from '../../frame/figure/in-page.ts';
+import { markupOf } from '../../frame/figure/svg.ts';
+import { pageOf } from '../docs/html-page.ts';
+import type { Diagram } from './diagram.ts';
+import { drawDiagram } from './draw-diagram.ts';
+import { mermaidDiagram } from './mermaid-diagram.ts';
+
+/** A large chart scrolls, since shrinking would make it unreadable. */
+const fullSize = '<style>body { max-width: max-content } svg { width: revert-layer } main { overflow-x: auto }</style>';
+
+export async function renderDiagram(diagram: Diagram, format: 'svg' | 'html' | 'mermaid'): Promise<string> {
+  if (format === 'mermaid') return `${mermaidDiagram(diagram)}\n`;
+  const title = diagram.root.name;
+  const svg = markupOf(svgFile(await drawDiagram(diagram), { title }));
+  return format === 'svg' ? `${svg}\n` : pageOf(title, `${fullSize}\n<main tabindex="0">${svg}</main>`);
+}
