@@ -87,6 +87,7 @@ type BulkheadEvent = Clocked<LayerMessage | DrawResult | Resized>;
 
 const act = planAction<BulkheadState, BulkheadEvent, BulkheadEffect>;
 
+/** @internal Older versions of XState have no name for its type. */
 export const bulkheadSetup = <Input extends BulkheadSettings>() =>
   setup({
     types: types<Input, BulkheadState, BulkheadEvent, BulkheadEffect>(),

@@ -1,0 +1,64 @@
+/** The built package with the oldest and newest XState of its peer range. The kernel reads XState's internals. */
+
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { gte, satisfies } from 'semver';
+import { afterAll, describe, expect, test } from 'vitest';
+import { examples, inspects, nodeIn, page, root, testExamples } from './fixtures/examples.ts';
+
+type Manifest = { version: string } & Record<'dependencies' | 'peerDependencies', Record<string, string>>;
+const manifestIn = (folder: string) => JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')) as Manifest;
+const ends = ['e2e/node_modules/xstate-oldest', 'e2e/node_modules/xstate-newest'];
+const ours = manifestIn('.');
+
+const usualTraces = new Map<string, string>();
+
+async function usualTrace(lesson: string, folder: string): Promise<string> {
+  if (!usualTraces.has(lesson)) {
+    await nodeIn(folder, join(root, 'dist/core/node/cli.js'), 'run', lesson, '--out', 'usual.ndjson');
+    usualTraces.set(lesson, readFileSync(join(folder, 'usual.ndjson'), 'utf8'));
+  }
+  return usualTraces.get(lesson)!;
+}
+
+test('these versions span the range, whose start the manual names, and npm installs the peer', () => {
+  const [oldest = '', newest = ''] = ends.map((end) => manifestIn(end).version);
+  expect(ours.peerDependencies['xstate']).toBe(`^${oldest}`);
+  expect(satisfies(newest, `^${oldest}`) && gte(newest, manifestIn('node_modules/xstate').version)).toBe(true);
+  expect(page).toContain(`^${oldest}`);
+  expect(ours).not.toHaveProperty('peerDependenciesMeta.xstate');
+});
+
+describe.each(ends)('%s', async (end) => {
+  const project = mkdtempSync(join(tmpdir(), 'zootrope-'));
+  afterAll(() => rmSync(project, { recursive: true }));
+  const link = (from: string, name: string) => {
+    mkdirSync(dirname(join(project, 'node_modules', name)), { recursive: true });
+    symlinkSync(join(root, from), join(project, 'node_modules', name));
+  };
+  // Copied, because linked code would find the repository's XState.
+  for (const path of ['package.json', 'dist/core', 'dist/lessons'])
+    cpSync(join(root, path), join(project, 'node_modules/zootrope', path), { recursive: true });
+  for (const name of [...Object.keys(ours.dependencies), '@types']) link(`node_modules/${name}`, name);
+  link('lessons', 'zootrope/lessons');
+  link(end, 'xstate');
+  const zootrope = (...args: string[]) => nodeIn(project, 'node_modules/zootrope/dist/core/node/cli.js', ...args);
+
+  await testExamples(
+    project,
+    examples.filter((code) => !inspects(code)),
+  );
+
+  test.each(['two-holders', 'did-it-happen'])('%s has the same trace', async (lesson) => {
+    await zootrope('run', lesson, '--out', 'run.ndjson');
+    expect(readFileSync(join(project, 'run.ndjson'), 'utf8') === (await usualTrace(lesson, project))).toBe(true);
+  });
+
+  test('a machine has the same chart', async () => {
+    const usual = join(root, 'core/node/own-machine/fixtures/order.ts');
+    writeFileSync(join(project, 'order.mjs'), readFileSync(usual));
+    const { stdout } = await zootrope('figure', '--machine', 'order.mjs', '--format', 'mermaid');
+    expect(stdout).toBe(readFileSync(join(dirname(usual), 'order.mmd'), 'utf8'));
+  });
+});
