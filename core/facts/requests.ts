@@ -23,7 +23,7 @@ export interface OwnRequest {
   /** `POST /v1/charges` */
   target: string;
   key: string | undefined;
-  /** The call's previous request had another key. */
+  /** It retries a call with a key that the call hasn't used. */
   isNewKey: boolean;
   /** The step with its answer, or the one at which the code aborted it. */
   ended?: Step;
@@ -32,17 +32,17 @@ export interface OwnRequest {
 /** By id, in order. */
 export const ownRequestsOf = oncePerTrace((trace): ReadonlyMap<string, OwnRequest> => {
   const requests = new Map<string, OwnRequest>();
-  const latest = new Map<string, OwnRequest>();
+  const keysByCall = new Map<string, Set<string | undefined>>();
   for (const step of stepsOf(trace, 'code')) {
     const id = textOf(step.event, 'call') ?? '';
     const known = requests.get(id);
     if (known) known.ended = step;
     if (step.event.type !== 'requested') continue;
-    const [key, previous] = [textOf(step.event, 'key'), latest.get(callOfTry(id))];
-    const isNewKey = key !== undefined && previous !== undefined && previous.key !== key;
+    const [key, used] = [textOf(step.event, 'key'), keysByCall.get(callOfTry(id)) ?? new Set()];
+    const isNewKey = key !== undefined && used.size > 0 && !used.has(key);
     const request = { id, sent: step, target: textOf(step.event, 'payload') ?? '', key, isNewKey };
     requests.set(id, request);
-    latest.set(callOfTry(id), request);
+    keysByCall.set(callOfTry(id), used.add(key));
   }
   return requests;
 });

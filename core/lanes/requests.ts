@@ -9,7 +9,7 @@ import { stopAt } from './states.ts';
 
 /** What a caller's own code waits for, how its call ends, and a mark for each request that fails. */
 export function requestsLane(id: string): LaneOf {
-  return ({ trace, capitalize, nameOf }) => {
+  return ({ trace, capitalize, whoIs }) => {
     const requests = ownRequestsOf(trace);
     let hasEnded = false;
     const changes = stepsOf(trace, `${id}/code`).flatMap(({ atMs, event, to }): LookChange | [] => {
@@ -33,7 +33,7 @@ export function requestsLane(id: string): LaneOf {
       };
     });
     const failures = [...requests.values()].flatMap(({ ended }) => (ended && !isSuccess(ended.event) ? ended : []));
-    return { id, name: capitalize(nameOf(id)), spans: inTurn(changes), marks: failures.map(stopAt) };
+    return { id, name: capitalize(whoIs(id)), spans: inTurn(changes), marks: failures.map(stopAt) };
   };
 }
 

@@ -26,6 +26,10 @@ export interface SearchLimits {
   recordsWithPairs: number;
   /** Which faults to try; all by default. */
   allows: (point: InjectionPoint) => boolean;
+  /** Which moments of a kind to try first. */
+  order?: (a: InjectionPoint, b: InjectionPoint) => number;
+  /** Ends after the first pass. */
+  isQuick?: boolean;
   /** Actors that no fault hits: people and observers. */
   exemptActors: readonly string[];
 }

@@ -46,6 +46,7 @@ export function* search(
   const limits = { ...defaultLimits, ...options };
   const attempts = attemptsWith(run);
   const moments = momentsIn(attempts.calm.records, limits).filter(limits.allows);
+  if (limits.order) moments.sort(limits.order);
   const tried = searchKinds.map((kind) => ({ kind, moments: moments.filter((moment) => moment.kind === kind).length }));
   const best = new Map<SearchKind | 'pair', Counterexample>();
   let isFirstPassDone = false;
@@ -71,6 +72,7 @@ export function* search(
   const [first, second] = singles(moments, attempts, limits);
   const isFirstComplete = yield* track(first);
   isFirstPassDone = true;
+  if (limits.isQuick) return report(isFirstComplete);
   const areSinglesComplete = (yield* track(second)) && isFirstComplete;
   const harmOf = (faults: Counterexample['faults']) => attempts.of(faults).harm;
   for (const [kind, found] of best) best.set(kind, withoutWakeOrder(found, harmOf));

@@ -27,7 +27,10 @@ export function harmsOf(run: RunView, setup: Setup): Harm[] {
     ...(deadlocks.length > 0 ? deadlocks : leftWaiting(run, setup)),
     ...unlisted(run, setup),
     ...extraCharges(trace),
-    ...throttlesOf(trace).map(({ step }) => harmAt(step, 'failed-call', 'a call is throttled.')),
+    // Real clients take a 429 in their stride, so only the outcome of their calls counts.
+    ...(trace.header.ownCode ? [] : throttlesOf(trace)).map(({ step }) =>
+      harmAt(step, 'failed-call', 'a call is throttled.'),
+    ),
     ...failedCalls(run, setup),
   ].sort((a, b) => a.seq - b.seq);
 }

@@ -1,6 +1,5 @@
 import { chargesOf } from '../../facts/charges.ts';
 import { counted } from '../../text/count.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { describeExcess } from '../judge/excess-load.ts';
 import { tallyOf } from '../judge/occurrences.ts';
 import { coverageOf } from '../judge/untested.ts';
@@ -32,7 +31,7 @@ function harmIn(played: TextRun): string | undefined {
   const { run, setup } = played as Required<TextRun>;
   const charges = chargesOf(run.trace);
   const repeat = charges.find(({ isRepeat }) => isRepeat);
-  if (repeat) return `The same order is charged again at ${formatDuration(repeat.step.atMs)}.`;
+  if (repeat) return `The same order is charged again at ${run.instant(repeat.step.atMs)}.`;
   const failed = tallyOf('failedCall', run, setup)!;
   const though = charges.length > 0 ? `, with ${counted(charges.length, 'charges')} made` : '';
   return failed.count > 0 ? `${run.capitalize(failed.says)}${though}.` : undefined;

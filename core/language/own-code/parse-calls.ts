@@ -1,5 +1,4 @@
 /** Reads a text for a run of somebody's own code, and refuses what only that code can decide. */
-import { writtenName } from '../../text/names.ts';
 import type { OwnCode } from '../../trace/record.ts';
 import { calleeOf, isBreaker, participantsOf, topicOf } from '../build/participants.ts';
 import type { Setup } from '../build/setup.ts';
@@ -9,6 +8,7 @@ import { objectOf, type Action } from '../parse/actions.ts';
 import type { Diagnostic } from '../parse/diagnostic.ts';
 import { parseText } from '../parse/parse-text.ts';
 import type { Script } from '../parse/script.ts';
+import { typedName } from '../parse/spellings.ts';
 import { diagnose } from '../suggest/diagnose.ts';
 import { relaySetup } from './relay-setup.ts';
 
@@ -51,7 +51,7 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
     const message = 'Say whom your code calls, as in “app calls the model” or “shop pays the bank”';
     return yield { line: clients[0]?.line ?? 1, message };
   }
-  const [caller, service] = [writtenName(names[0]!), writtenName(objectOf(first)!)];
+  const [caller, service] = [typedName(names[0]!, script), typedName(objectOf(first)!, script)];
   const plain = `${caller} ${topicOf(clients[0]!)}s ${service}`;
   for (const { line, actions } of script.declarations) {
     const [decision] = actions.flatMap(({ does }) => decisions[does] ?? []);

@@ -1,6 +1,7 @@
 /** Sets the search for faults on somebody's own code. */
 import type { RunEnding } from '../../search/attempts.ts';
 import type { Candidate } from '../../search/candidates.ts';
+import type { InjectionPoint, SearchLimits } from '../../search/moments.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { calledName } from '../judge/event-times.ts';
 import { spellingOf, type PlayedText } from '../offer-faults.ts';
@@ -12,7 +13,13 @@ import { CallsTextError } from './parse-calls.ts';
 import { withAnswers } from './with-answers.ts';
 
 /** Real libraries are far slower than machines, and a test has a few seconds. */
-const limits = { records: 12_000, recordsWithPairs: 12_000, pairs: 30, maxMoments: 4 };
+function limitsFor({ run, setup }: PlayedText): Partial<SearchLimits> {
+  const isReply = ({ targets }: InjectionPoint) => Number(targets[0] === participantOf(setup.served!));
+  const budget =
+    run.trace.records.length > 200 ? { records: 40_000, longestMs: 20_000, isQuick: true } : { records: 12_000 };
+  // A lost reply hides work that was done, so it is the likelier to do harm.
+  return { ...budget, recordsWithPairs: 12_000, pairs: 16, maxMoments: 4, order: (a, b) => isReply(b) - isReply(a) };
+}
 
 export interface CallsSearch {
   /** The smallest faults that break the code; or else some under which it doesn't finish, or can't be judged. */
@@ -20,6 +27,8 @@ export interface CallsSearch {
   /** The faults of each run that could be judged. */
   judged: FaultSentence[][];
   unjudged: number;
+  /** The budget ran out before the fault was as short as it can be. */
+  mayBeShorter?: boolean;
 }
 
 export async function searchFaults(
@@ -48,12 +57,19 @@ export async function searchFaults(
     return { verdict, ...(verdict === 'broken' && { why }), records };
   }
 
-  const rules = { limits, isFrugal: true, sentenceOf: (fault: Candidate) => fairFault(calm, fault) };
-  const { lines = found.lines } = await withAnswers(
+  const rules = { limits: limitsFor(calm), isFrugal: true, sentenceOf: (fault: Candidate) => fairFault(calm, fault) };
+  const { lines = found.lines, isDone } = await withAnswers(
     (endingOf: (text: string) => RunEnding) => breakingWith(calm, { ...rules, endingOf }).next().value,
     async (text) => endings.get(text) ?? endings.set(text, await attempt(text)).get(text)!,
   );
-  return { ...found, lines: lines?.map((line) => line.replace(/^0 s: /, '')) };
+  const mayBeShorter = !isDone && found.judged.flat().some(({ forMs }) => forMs !== undefined);
+  // A fault without a time begins with callers that have none.
+  const needsTime = calm.script.declarations.some(({ atMs }) => atMs !== undefined);
+  return {
+    ...found,
+    mayBeShorter,
+    lines: needsTime ? lines : lines?.map((line) => line.replace(/^0 s: (?=drop)/, '')),
+  };
 }
 
 /**
@@ -63,7 +79,9 @@ export async function searchFaults(
 function fairFault(played: PlayedText, { kind, targets, first, lastsMs: forMs }: Candidate): FaultSentence | undefined {
   const { served, partitionable } = played.setup;
   const isService = (who: string) => who === participantOf(served!);
-  const isFair = kind === 'drop' || (isService(targets[0]!) && (kind === 'kill' ? partitionable : first === 'timers'));
+  const isFair =
+    kind === 'drop' ||
+    (isService(targets[0]!) && (kind === 'kill' ? partitionable : kind === 'pause' && first !== 'news'));
   if (!isFair) return undefined;
   const names = targets.map(
     (who) => spellingOf(played, who, 'first') ?? (isService(who) ? calledName(played.setup)! : who),

@@ -61,7 +61,7 @@ function totals(calls: readonly CallOutcome[], { trace }: RunView): string {
 const numberIn = (request: string): string => request.slice(request.lastIndexOf('.') + 1);
 
 function linesOf({ id, who }: CallOutcome, run: RunView): Line[] {
-  const { trace, nameOf } = run;
+  const { trace, whoIs } = run;
   const isOwn = (message: unknown) => callOfTry(textOf(message, 'call') ?? '') === id;
   const steps = stepsOf(trace, 'code').filter(({ event }) => isOwn(event) && event.type !== 'call');
   const charges = chargesOf(trace).filter(({ order }) => order === id);
@@ -72,9 +72,9 @@ function linesOf({ id, who }: CallOutcome, run: RunView): Line[] {
     return { ...record, says: `${what} ${numberIn(textOf(message, 'call')!)} is lost` };
   });
   return [
-    ...steps.map((step) => ({ ...step, says: nameOf(who) + describeStep(step, run) })),
+    ...steps.map((step) => ({ ...step, says: whoIs(who) + describeStep(step, run) })),
     ...charges.map(({ step, isRepeat }) => {
-      const bank = nameOf(participantOf(step.actor));
+      const bank = whoIs(participantOf(step.actor));
       return { ...step, says: isRepeat ? `Harm: ${bank} charges again` : `${bank} charges` };
     }),
     ...losses,

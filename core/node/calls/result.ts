@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { ownRequestsOf } from '../../facts/requests.ts';
 import { untestedVerdict, verdictOfCalls } from '../../language/own-code/calls-verdict.ts';
 import { judgeCalls, withOwnCode } from '../../language/own-code/play-calls.ts';
 import { storyOf } from '../../language/own-code/story.ts';
@@ -37,14 +38,20 @@ interface Additions {
   remark?: string;
 }
 
+/** With more requests, the pattern over time says more than the single messages. */
+const mostInSequence = 10;
+
 export function resultOf(given: TextRun, { notTested: says, fault, remark = '' }: Additions = {}): CallsResult {
   const played = says === undefined ? given : judgeCalls(withOwnCode(given.run!.trace, { untested: [{ says }] }));
   const { trace } = played.run!;
   const { status, why } = verdictOfCalls(played);
-  const cause = fault === undefined ? remark : `The search added “${fault.replace('\n', '” and “')}”.`;
+  const cause = fault === undefined ? remark : `The search added “${fault.replace('\n', '” and “')}”. ${remark}`;
   const figure = () => {
     const run = textRun(judgeCalls(trace, true));
-    return steppablePage(staticView(run, { view: 'messages' }), run.lead);
+    return steppablePage(
+      staticView(run, { view: ownRequestsOf(trace).size > mostInSequence ? 'timeline' : 'messages' }),
+      run.lead,
+    );
   };
   const facts = {
     status,

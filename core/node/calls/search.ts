@@ -22,7 +22,7 @@ export async function searchCalls(
   const fault = found.lines?.join('\n');
   if (fault !== undefined) {
     const played = await runText(`${text.trimEnd()}\n${fault}`, true);
-    const result = resultOf(played, { fault });
+    const result = resultOf(played, { fault, remark: found.mayBeShorter ? 'A shorter fault may do the same.' : '' });
     return result.holds
       ? resultOf(played, { notTested: 'Your code fails with this fault only sometimes.', fault })
       : result;
@@ -40,6 +40,6 @@ function describeTried({ judged, unjudged }: CallsSearch): string {
     return lengths.length > 0 ? counted(lengths.length, noun) + upTo : [];
   });
   if (judged.length > singles.length) kinds.push(`${counted(judged.length - singles.length, 'pairs')} of faults`);
-  const rest = unjudged > 0 ? ` It couldn’t judge ${counted(unjudged, 'more runs')}, for lack of time.` : '';
+  const rest = unjudged > 0 ? ` It couldn’t judge ${counted(unjudged, 'more runs')} that reached a limit.` : '';
   return kinds.length > 0 ? `The search tried ${formatList(kinds)}, and none breaks it.${rest}` : '';
 }

@@ -112,8 +112,12 @@ class CallTeller {
       return isStream ? this.#inStream(episode, told, `times out at ${name}`, 'plain') : told;
     }
     if (error === undefined) return untold;
-    const told = telling(actor, `${name}’s code throws “${excerpt(error, 60)}”.`, 'gives up');
-    return isStream ? this.#inStream(episode, told, 'is given up', 'plain') : told;
+    const told = telling(
+      actor,
+      `${name}’s call fails with “${excerpt(error.replace(/^Error: |\.$/g, ''), 60)}”.`,
+      'gives up',
+    );
+    return isStream ? this.#inStream(episode, told, 'fails for good', 'plain') : told;
   }
 
   #tellTimeout(episode: Episode): Telling | undefined {
@@ -306,7 +310,7 @@ function callingOf(cast: StageCast, call: Transfer): string {
   const callee = cast.name(call.to);
   const { trace } = cast.run;
   if (trace.header.ownCode && ownRequestsOf(trace).get(idOf(call.body))?.isNewKey)
-    return `sends a new key to ${callee}`;
+    return `retries with a new key at ${callee}`;
   if (isRetry(cast, call)) return `retries the call to ${callee}`;
   const isAgain = (numberOf(call.body, 'attempt') ?? 1) > 1;
   return `calls ${callee}${isAgain ? ' again' : ''}${paymentRoleOf(cast, call.to) === 'pay' ? ' to pay' : ''}`;
