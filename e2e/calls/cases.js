@@ -54,7 +54,7 @@ export function testEndlessCode(test) {
     ['immediates', () => setImmediate(), /^Not tested: your code keeps spinning.*$/],
     ['requests', (url) => fetch(url), /^“expect at most 3 calls” is not true.*$/],
   ])
-    test(`an endless loop of ${name} ends with one line, and the next run works`, async () => {
+    test(`an endless loop of ${String(name)} ends with one line, and the next run works`, async () => {
       const result = await tryCalls(texts.down, ({ url }) => async () => {
         for (;;) await step(url);
       });

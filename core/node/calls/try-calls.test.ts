@@ -131,10 +131,12 @@ describe('a verdict', () => {
   });
 
   let orders = 0;
+  let pool: Buffer | undefined;
   test.each<[string, Code]>([
     ['a heartbeat', () => setInterval(ignore, 60_000)],
     ['synchronous zlib and crypto', () => gzipSync(pbkdf2Sync('a', 'b', 1, 8, 'sha1'))],
     ['ids from a counter', (url) => pay(() => `order-${orders}`)(`${url}/${++orders}`)],
+    ['a pool of random bytes', (url) => sleep((pool ??= randomBytes(64)).length + Math.random() * 1000, url).then(get)],
     ['writing to standard output', () => process.stdout.write('')],
   ])('is not spoiled by %s', async (_, work) => {
     expect(await beside(work)).toMatchObject({ status: 'holds' });
@@ -171,7 +173,12 @@ describe('HTTP', () => {
     const code: Code = async (url) => {
       const request = new Request(`${url}/a?b`, { method: 'POST', body: 'x' });
       const response = (await fetch(request)).clone();
-      return [request.bodyUsed, response.url.slice(url.length), response.statusText, await response.json()];
+      return [
+        request.bodyUsed,
+        response.url.slice(url.length),
+        response.statusText,
+        (await response.json()) as unknown,
+      ];
     };
     expect(await valueOf(healthy, code, { answer: ['é'] })).toEqual([true, '/a?b', 'OK', ['é']]);
   });
@@ -181,7 +188,7 @@ describe('HTTP', () => {
     ['reset', 'ECONNRESET', 0],
   ] as const)('with %s, fetch fails with %s after %i minutes', async (lostAs, code, minutes) => {
     const failure: Code = (url) =>
-      fetch(url).catch(({ cause }: Error) => [cause, Math.round(performance.now() / 60_000)]);
+      fetch(url).catch((error: unknown) => [(error as Error).cause, Math.round(performance.now() / 60_000)]);
     expect(await valueOf(lostReply, failure, { lostAs })).toMatchObject([{ code }, minutes]);
   });
 
@@ -289,7 +296,7 @@ describe('one line, and no verdict', () => {
       (url) => fetch(url).then(() => Promise.reject(new Error('gave up', { cause: new ReferenceError('x') }))),
     ],
     ['never settles', (url) => fetch(url).then(() => new Promise(ignore))],
-    ['cut short', forever((url) => fetch(url).then(() => sleep(1e8)))],
+    ['not finished after 1 request', forever((url) => fetch(url).then(() => sleep(1e8)))],
   ])('%s', async (reason, code) => expectUntested(await run(down, code), reason));
 
   test.each<[string, (service: { url: string }) => unknown]>([

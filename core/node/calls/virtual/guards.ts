@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import threads from 'node:worker_threads';
 import { realWork } from './real-work.ts';
-import { divert, serviceUrl, type Diverted, type Sandbox } from './sandbox.ts';
+import { divert, serviceUrl, type Diverted, type CodeSandbox } from './sandbox.ts';
 import { scopeOf, within, wrap, type GlobalPatch } from './scope.ts';
 import { describeThrown } from './thrown.ts';
 
@@ -41,7 +41,7 @@ function postMessage({ sandbox, self, real }: Diverted): unknown {
 /** Node's own `fetch` sends everything through one dispatcher, which may have open connections. */
 function guardDispatchers(): GlobalPatch[] {
   // Node creates it when a class of fetch is first used.
-  void new Headers();
+  Reflect.get(globalThis, 'Headers');
   const reason =
     'your code uses undici or a fetch saved before the run, which was blocked; create the client inside the function that you give tryCalls, with the global fetch';
   return [1, 2].flatMap((version) => {
@@ -51,7 +51,7 @@ function guardDispatchers(): GlobalPatch[] {
 }
 
 /** A queue's loop that began before the run is on the real clock, and shows only by using our address. */
-function guardStrayFetch(sandbox: Sandbox): GlobalPatch {
+function guardStrayFetch(sandbox: CodeSandbox): GlobalPatch {
   return wrap<typeof fetch>(globalThis, 'fetch', {
     apply(real, _, [input, init]: Parameters<typeof fetch>) {
       const url = input instanceof Request ? input.url : String(input);
@@ -80,7 +80,7 @@ const catchUncaught = wrap<(...args: unknown[]) => boolean>(process, 'emit', {
   },
 });
 
-export function guardPatches(sandbox: Sandbox): GlobalPatch[] {
+export function guardPatches(sandbox: CodeSandbox): GlobalPatch[] {
   const subtle = Object.getPrototypeOf(crypto.subtle) as object;
   return [
     ...['connect', 'write', '_write', '_writev'].map((name) => divert(net.Socket.prototype, name, useSocket)),

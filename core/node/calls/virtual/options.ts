@@ -33,7 +33,7 @@ function demand(isValid: boolean, rule: string, given: unknown): void {
 
 function isJson(value: unknown): boolean {
   try {
-    return JSON.stringify(value) !== undefined;
+    return Boolean(JSON.stringify(value));
   } catch {
     return false;
   }

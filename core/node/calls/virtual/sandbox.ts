@@ -28,13 +28,15 @@ export interface SentRequest {
 export type CodeAction =
   { type: 'request' | 'abort'; request: SentRequest } | { type: 'finish'; call: string; error?: string };
 
-export class Sandbox implements ScopeOwner {
+export class CodeSandbox implements ScopeOwner {
   readonly clock: Clock = createClock(epochMs);
   readonly work = new RealWork((reason) => this.fail(reason));
   /** The code's timers that have yet to fire. A chore is an interval, or belongs to no call. */
   readonly timers = new Map<number, { timer: NodeJS.Timeout; isChore: boolean }>();
   readonly actions: CodeAction[] = [];
   readonly random: Draw;
+  /** Separate, because id libraries fill a pool in one run and not in the next, which must not change the jitter. */
+  readonly entropy: Draw;
   readonly patches: GlobalPatch[] = [];
   /** The first reason why this run proves nothing. The code can't catch it. */
   failure: string | undefined;
@@ -44,6 +46,7 @@ export class Sandbox implements ScopeOwner {
 
   constructor(seed: number) {
     this.random = streams(seed)('own code');
+    this.entropy = streams(seed)('own bytes');
   }
 
   fail(reason: string): void {
@@ -107,7 +110,7 @@ export class Sandbox implements ScopeOwner {
 }
 
 export interface Diverted extends CodeScope {
-  sandbox: Sandbox;
+  sandbox: CodeSandbox;
   self: unknown;
   /** Calls the original, with the same arguments unless others are given. */
   real: (args?: unknown[]) => unknown;

@@ -11,7 +11,7 @@ import { timePatches } from './fake-time.ts';
 import { guardPatches } from './guards.ts';
 import { OpenCalls } from './open-calls.ts';
 import type { CreateCaller, TryCallsOptions } from './options.ts';
-import { epochMs, Sandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
+import { epochMs, CodeSandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
 import { applyPatches, within } from './scope.ts';
 import { describeThrown, findBug } from './thrown.ts';
 
@@ -22,7 +22,7 @@ const maxTurns = 200_000;
 const turnsPerMs = 20;
 
 export class VirtualRun {
-  readonly sandbox: Sandbox;
+  readonly sandbox: CodeSandbox;
   readonly #run: CallsRun;
   readonly #endMs: number;
   readonly #options: TryCallsOptions;
@@ -37,7 +37,7 @@ export class VirtualRun {
   #startMs = epochMs;
 
   constructor(plan: CallsPlan, options: TryCallsOptions) {
-    this.sandbox = new Sandbox(plan.header.seed);
+    this.sandbox = new CodeSandbox(plan.header.seed);
     this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches(), ...guardPatches(this.sandbox));
     this.#run = new CallsRun(plan);
     this.#endMs = plan.scenario.endMs;
@@ -56,7 +56,7 @@ export class VirtualRun {
     }
     const says = sandbox.failure ?? this.#whyUntested();
     const trace = this.#run.end(this.#isBusy());
-    return says === undefined ? trace : withOwnCode(trace, { untested: [{ says }] });
+    return says === undefined ? trace : withOwnCode(trace, { untested: [{ says: `${says}.` }] });
   }
 
   async #setUp(create: CreateCaller): Promise<void> {
