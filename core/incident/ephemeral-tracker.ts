@@ -92,13 +92,13 @@ export class EphemeralTracker {
     this.#hasOpenGap = false;
   }
 
-  queues(): EphemeralQueue[] {
+  queues(isWanted: (path: string) => boolean = () => true): EphemeralQueue[] {
     if (this.#hasOpenGap) this.#endInGap(() => true);
     for (const { ephemeral, owner } of this.#byPath.values()) {
       ephemeral.timeoutMs = owner.timeoutMs;
       ephemeral.openedMs = owner.openedMs;
     }
-    return [...this.#queues.all()].map((queue) => queue.toQueue());
+    return [...this.#queues.all()].filter(({ path }) => isWanted(path)).map((queue) => queue.toQueue());
   }
 
   #created(

@@ -26,7 +26,7 @@ export function transactionObserver(journal: Journal) {
   function incidentAt(lock: string): Incident | undefined {
     // A lock of one znode is in its parent's queue, and a semaphore has several queues.
     const parent = parentOf(lock);
-    const near = log.queues().filter(({ path }) => path === parent || path.startsWith(lock));
+    const near = log.queues((path) => path === parent || path.startsWith(lock));
     return incidentsIn(near).find(({ path }) => path === lock);
   }
 

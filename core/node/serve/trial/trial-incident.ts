@@ -96,6 +96,8 @@ export function trialIncident(trial: Trial<Cluster>): { named: NamedIncident; hi
   const headline = isForced
     ? forcedExpiry(incident, nameOf, aftermath)
     : incidentHeadline(incident, { nameOf, aftermath });
+  if (violation && !aftermath)
+    headline.text = `${capitalizeName(nameOf(violation.session))} wrote ${violation.path} without the lock. ${headline.text}`;
   const notes = plan.all.flatMap(({ fault, atMs }) =>
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );
