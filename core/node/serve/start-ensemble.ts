@@ -46,6 +46,10 @@ export interface TestVerdict extends TrialDetails {
   why: string;
 }
 
+/** Programs written against earlier releases use the result of `fault` as a `Promise<void>`, and must still compile. */
+// oxlint-disable-next-line typescript/no-invalid-void-type
+type IgnorableFault = TestFault & void;
+
 export interface TestEnsemble extends AsyncDisposable {
   /** Such as `127.0.0.1:40123`, for any ZooKeeper client in any process. */
   readonly connectString: string;
@@ -53,10 +57,8 @@ export interface TestEnsemble extends AsyncDisposable {
    * Injects a fault now (`expire ana`), or plans it (`when ana holds /lock: cut ana`). Takes one fault per line.
    * Rejects if a line is not a fault, or if a fault is due at once and cannot happen.
    * A partition, pause or kill without a duration lasts until it is healed.
-   *
-   * The `void` lets it be returned where a `Promise<void>` is expected, as from a test's body.
    */
-  fault(text: string): Promise<TestFault & void>;
+  fault(text: string): Promise<IgnorableFault>;
   /** Judges the run so far. Also works after `close`. */
   verdict(): Promise<TestVerdict>;
   /**
@@ -89,7 +91,7 @@ export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<
         await Promise.resolve();
         trial.plan.heal(trial.plan.all.slice(first, first + faults.length));
       };
-      return { heal } as TestFault & void;
+      return { heal } as IgnorableFault;
     },
     async verdict() {
       // A fault that has just been triggered may still fail.

@@ -32,7 +32,9 @@ export async function serveUpstream(
   await checkReachable(upstream.servers, reachTimeoutMs);
   const network = clientNetwork(observer);
   const proxies: FaultProxy[] = [];
-  const stop = async () => void (await Promise.all(proxies.map((proxy) => proxy.close())));
+  const stop = async () => {
+    await Promise.all(proxies.map((proxy) => proxy.close()));
+  };
   let accepted = 0;
   for (const [index, server] of serverNames(upstream.servers.length).entries()) {
     const own = port === 0 ? 0 : port + index;
@@ -85,7 +87,9 @@ function relayFrames(
       for (let frame = inbound.next(); frame; frame = inbound.next()) {
         const bytes = Buffer.concat([Buffer.alloc(4), frame]);
         bytes.writeInt32BE(frame.length);
-        onFrame(frame, count++ === 0, () => void (to.writable && to.write(bytes)));
+        onFrame(frame, count++ === 0, () => {
+          if (to.writable) to.write(bytes);
+        });
       }
     } catch (error) {
       if (!(error instanceof WireError)) throw error;

@@ -23,6 +23,7 @@ export function transactionObserver(journal: Journal) {
 
   const incidents = () => incidentsIn(log.queues());
 
+  /** Limitation: looks at the path of every queue, so a run with thousands of locks slows down. */
   function incidentAt(lock: string): Incident | undefined {
     // A lock of one znode is in its parent's queue, and a semaphore has several queues.
     const parent = parentOf(lock);
