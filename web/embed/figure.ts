@@ -1,3 +1,4 @@
+import { notesHeight } from '../../core/frame/figure/draw-notes.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
@@ -105,6 +106,10 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   });
   const sizes = new ResizeObserver(draw);
   container.replaceChildren(box);
+  if (figure.notes) {
+    const notesPx = notesHeight(figure, { width: picture.clientWidth || 320 });
+    box.append(make('style', {}, `:host { --notes: ${notesPx}px }`));
+  }
   rest();
   sizes.observe(picture);
   return () => {

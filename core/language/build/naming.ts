@@ -6,6 +6,9 @@ import { capitalize } from '../../text/sentence.ts';
 import type { Script } from '../parse/script.ts';
 import type { Spelled } from '../parse/spellings.ts';
 
+/** Before a registered service's name, it names the client that looks the service up. */
+export const readerPrefix = 'a-client-of-';
+
 /**
  * A name with capitals or quotes is shown as written, and a plain word is capitalized. But an author who wrote `billing-2` looks for
  * that spelling: if any plain name looks like a host name, all of them are kept, even at the start of a sentence.
@@ -17,8 +20,11 @@ export function namingOf(names: readonly string[], { spellings, settings: { cloc
   const hosts = plain.some((name) => /[-_\d]/.test(name)) ? plain : [];
   const spelled = [...(spellings?.values() ?? [])].map(({ name }) => name);
   const own = (id: string) => (names.includes(id) ? spellings?.get(writtenName(id)) : undefined);
-  const shown = (id: string) =>
-    own(id)?.name ?? (hosts.length > 0 && names.includes(id) ? writtenName(id) : nameOf(id));
+  const shown = (id: string): string => {
+    if (names.includes(id)) return own(id)?.name ?? (hosts.length > 0 ? writtenName(id) : nameOf(id));
+    const sought = id.startsWith(readerPrefix) && id.slice(readerPrefix.length);
+    return sought ? `a client of ${own(sought)?.name ?? writtenName(sought)}` : nameOf(id);
+  };
   const hasArticle = (id: string) => own(id)?.hasArticle ?? whoIs(id) !== nameOf(id);
   return {
     nameOf: shown,

@@ -1,3 +1,4 @@
+import { readerPrefix } from './naming.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { harms } from '../../lanes/bands.ts';
@@ -41,7 +42,7 @@ export function registrySetup({ clients, settings, names, naming }: Participants
 }
 
 function readerOf(name: string, names: readonly string[]): string {
-  return names.length === 1 ? 'a-client' : `a-client-of-${name}`;
+  return names.length === 1 ? 'a-client' : readerPrefix + name;
 }
 
 /** @returns the id of the lane for a service's entry. */

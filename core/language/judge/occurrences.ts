@@ -13,7 +13,7 @@ import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
 import { type Setup } from '../build/setup.ts';
 import { wholeRun, writesIn, strayWrites, falseBeliefs, timesOf, holdersOf, atWork, jobsDone } from './event-times.ts';
-import { resourceName } from './wording.ts';
+import { resourceName, describeWriting, isNamedStore } from './wording.ts';
 import type { Counter } from '../parse/events.ts';
 import { formatList } from '../../text/sentence.ts';
 import { participantOf } from '../../trace/participant-of.ts';
@@ -44,7 +44,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
     some.map(({ atMs, who }) => ({ atMs, says: `${nameOf(who)} ${predicate}` }));
   switch (id) {
     case 'write':
-      return described(writes(true), `writes${what}`);
+      return described(writes(true), describeWriting(setup));
     case 'lateWrite':
       return lateWrites(writes(true), run, setup);
     case 'lostUpdate':
@@ -57,7 +57,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
     case 'refusedWrite':
       return described(writes(false), 'is refused, since the token is too old');
     case 'strayWrite':
-      return described(strayWrites(run, setup), `writes${what} without the lock`);
+      return described(strayWrites(run, setup), `${describeWriting(setup)} without the lock`);
     case 'falseHolder':
     case 'falseLeader':
       return falseBeliefs(run, setup, part).map(({ who, fromMs, toMs }) => {
@@ -92,7 +92,10 @@ function lateWrites(accepted: readonly ResourceWrite[], run: RunView, setup: Set
     const isReplaced = terms !== undefined && terms.findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
     if (lateAfter === undefined && !isReplaced) return [];
     const other = lateAfter ?? accepted.findLast((write) => write.atMs < atMs && write.who !== who)?.who ?? 'somebody';
-    const says = describeLateWrite(run.nameOf(who), run.nameOf(other), resourceName(setup));
+    const [name, victim, store] = [run.nameOf(who), run.nameOf(other), resourceName(setup)];
+    const says = isNamedStore(setup)
+      ? `${name} overwrites ${victim}’s data in ${store}`
+      : describeLateWrite(name, victim, store);
     return [{ atMs, step, culprit: who, says }];
   });
 }

@@ -24,7 +24,7 @@ export function describeEvent(event: ScriptEvent, setup: Setup): { does: string;
   const name = count || (who === 'somebody' && !isBreaker) ? capitalize(who) : subject;
   const words = {
     hold: setup.permits > 1 ? 'has a permit' : `has ${path ?? 'the lock'}`,
-    write: setup.written ? `writes ${resourceName(setup)}` : 'writes',
+    write: describeWriting(setup),
     lead: 'leads',
     lose: setup.holds === 'election' ? 'loses the lead' : 'loses the lock',
     expire: 'loses the session',
@@ -94,6 +94,13 @@ export function lateStart(
   const isCause = atMs >= limitMs && startMs > 500 && startMs <= atMs && atMs - startMs < 300;
   return isCause ? `, since ${naming.whoIs(last!)} starts only at ${naming.instant(startMs)}` : '';
 }
+
+/** Whether the store has a proper name. Clients write the report, but they write to S3. */
+export const isNamedStore = ({ written, spellings }: Setup): boolean =>
+  spellings?.get(written?.name ?? '')?.hasArticle === false;
+
+export const describeWriting = (setup: Setup): string =>
+  setup.written ? `writes ${isNamedStore(setup) ? 'to ' : ''}${resourceName(setup)}` : 'writes';
 
 /** `the report`, or a path as it is. Undefined if the text writes to nothing. */
 export function resourceName(setup: Setup): string | undefined {

@@ -1,5 +1,5 @@
 import { sinceStart } from './clock.ts';
-import { spellingsIn, splitNameWarnings } from './spellings.ts';
+import { spellingsIn, ignoredQuoteWarnings } from './spellings.ts';
 import { isNote } from './quotes.ts';
 import { isActionVerb } from './actions.ts';
 import { diagnosticAt, ParseError, type Diagnostic } from './diagnostic.ts';
@@ -9,7 +9,7 @@ import { limits } from './limits.ts';
 import { withNamesakesMarked } from './namesakes.ts';
 import { parseSentence, parseSubjects } from './parse-sentence.ts';
 import type { Declaration, Expectation, LineWarning, ScheduledFault, Script } from './script.ts';
-import { findHost } from './services.ts';
+import { findHost, hostNamed } from './services.ts';
 import { settingForms, type Settings } from './settings.ts';
 import { normalizedLines, sourceText, splitSentences, tokenize, type SourceSentence, type Token } from './tokens.ts';
 
@@ -22,7 +22,8 @@ export function parseText(text: string): { script: Script; diagnostics: Diagnost
   const sentences = splitSentences(quoted);
   const spellings = spellingsIn(script, sentences);
   if (spellings.size > 0) script.spellings = spellings;
-  if (lines.join() !== quoted.join()) for (const warning of splitNameWarnings(script, sentences)) warn(script, warning);
+  if (lines.join() !== quoted.join())
+    for (const warning of ignoredQuoteWarnings(script, sentences)) warn(script, warning);
   return { script, diagnostics: errors.map(([{ line }, { code, message }]) => ({ line, code, message })) };
 }
 
@@ -139,7 +140,9 @@ export function guessNames(sentences: readonly SourceSentence[]): string[] {
       return isCall ? (tokens[i + 1]?.text ?? []) : [];
     });
     const isQuoted = (name: string) => tokens.some((token) => token.isQuoted && token.text === name);
-    return [...subjects, ...callees].filter((name) => isQuoted(name) || !notAName.test(name));
+    return [...subjects, ...callees].filter(
+      (name) => isQuoted(name) || (callees.includes(name) && hostNamed(name)) || !notAName.test(name),
+    );
   });
   return [...new Set(found)].filter((name) => !name.startsWith('/'));
 }

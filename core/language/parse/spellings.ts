@@ -6,6 +6,8 @@ import { eventsIn, type LineWarning, type Script, type Spelling } from './script
 import { hostNamed } from './services.ts';
 import { tokenize, type SourceSentence, type Token } from './tokens.ts';
 
+const isGroup = (word: string): boolean => /^(?:(?:no|some|every)body|everyone)$/.test(word);
+
 export type Spelled = Pick<Script, 'spellings'>;
 
 /** @returns a name as it is typed in a sentence: `ana`, `S3`, `"Billing A"`. */
@@ -55,19 +57,21 @@ export function spellingsIn(script: Script, sentences: readonly SourceSentence[]
       ...('fault' in statement ? statement.fault.targets : []),
       ...eventsIn(statement).map(({ who }) => who),
     ];
-    for (const id of ids)
-      if (!seen.has(id) && !/^(?:no|some|every)body$/.test(id)) add(id, tokensOn(statement.line, sentences));
+    for (const id of ids) if (!seen.has(id) && !isGroup(id)) add(id, tokensOn(statement.line, sentences));
   }
   return spellings;
 }
 
 /** `"ana and bo" take /lock` is valid without its quotes, and so declares two. */
-export function splitNameWarnings({ declarations }: Script, sentences: readonly SourceSentence[]): LineWarning[] {
+export function ignoredQuoteWarnings({ declarations }: Script, sentences: readonly SourceSentence[]): LineWarning[] {
   return declarations.flatMap(({ line, names }) =>
     tokensOn(line, sentences).flatMap((token): LineWarning[] => {
       const parts = quotedWords(token).filter((word) => names.includes(word));
-      if (parts.length < 2) return [];
-      const says = `“${token.spelling}” is read as ${parts.length} names. For one name, join its words with “&”.`;
+      if (parts.length < 2 && !parts.some(isGroup)) return [];
+      const says =
+        parts.length < 2
+          ? `In an expectation, “${token.spelling}” is about all participants. Choose another name.`
+          : `“${token.spelling}” is read as ${parts.length} names. For one name, join its words with “&”.`;
       return [{ line, code: 'ambiguous-name', says }];
     }),
   );

@@ -2,6 +2,7 @@
  * The entry of suggest/, and the only place that offers a suggestion. A line gets one only if it differs from what the author wrote by
  * nothing but typos, synonyms, units and punctuation, and if the text runs with it. Otherwise the message shows the nearest form.
  */
+import { editGrammar } from '../parse/quotes.ts';
 import { typedName } from '../parse/spellings.ts';
 import { buildSetup } from '../build/builders.ts';
 import { exampleDeclaration } from '../build/check-script.ts';
@@ -84,8 +85,22 @@ function explain(diagnostic: Diagnostic, lines: readonly string[], script: Scrip
   );
   const code = found?.isUnsupported ? 'unsupported' : diagnostic.code;
   const needsStart = script.declarations.length === 0 && written === lines.find((line) => /^[^#]/.test(line));
-  const hint = found?.hint ?? (needsStart && nearest && `Who does what is written as in “${exampleDeclaration}”`);
+  const hint =
+    found?.hint ??
+    missingQuotes(written, names) ??
+    (needsStart && nearest && `Who does what is written as in “${exampleDeclaration}”`);
   return { ...diagnostic, code, notes: hint ? [hint, form] : [form] };
+}
+
+/** Words with dots, and capitalized words in a row. */
+const likelyNames = /(?<!\S)(?:\p{L}[\w-]*(?:\.[\w-]+)+|\p{Lu}[\p{L}\d]*(?: [\p{Lu}\d][\p{L}\d]*)+)/gu;
+
+/** @returns a hint if quotes around its names are all that the line lacks. */
+function missingQuotes(written: string, names: readonly string[]): string | undefined {
+  const quoted = editGrammar(written, (text) => text.replace(likelyNames, '"$&"'));
+  return quoted === written || errorIn(quoted, names)
+    ? undefined
+    : `A name with spaces or dots needs quotes: ${quoted}`;
 }
 
 const sentenceExamples = `A sentence reads like “${exampleDeclaration}” or “2 s: pause ana for 20 s”`;

@@ -27,13 +27,15 @@ const events = eventForms.map(({ example }) => `${/open|close/.test(example) ? '
 const counts = counters.filter(({ id }) => id !== 'holder' && id !== 'leader');
 const claims = [...events, ...counts.flatMap(({ singular, plural }) => [`no ${singular}`, `at most 2 ${plural}`])];
 
+const sampleNote = 'note at 3 s: Full GC';
+
 /** A whole sentence for each form. Of two that are equally near, the earlier wins. */
 export const sampleSentences: readonly string[] = [
   ...actions,
   ...faultForms.map(({ example }) => `2 s: ${example}`),
   ...settingForms.map(({ example }) => example),
   'on Redis',
-  'note at 3 s: Full GC',
+  sampleNote,
   ...claims.flatMap((claim) => [`expect ${claim}`, `expect ${claim} before 15 s`]),
   ...events.map((event) => `when ${event}: kill ana`),
 ];
@@ -76,6 +78,7 @@ function scoreOf(words: readonly string[], written: readonly string[][]): number
 
 /** @returns a sample sentence; undefined if none shares more than fillers with the words at fault. */
 export function nearestForm(sentence: string, error: ParseError, names: readonly string[]): string | undefined {
+  if (/^note\b/i.test(sentence) && !names.includes('note')) return sampleNote;
   const isExpectation = /^expect\b/i.test(sentence);
   const isTrigger = !isExpectation && error.code === 'unknown-event';
   const wrong = isTrigger ? sentence.split(': ')[0]! : (error.words ?? sentence).replace(/^\d.*?: /, '');

@@ -1,0 +1,98 @@
+import { expect, test } from 'vitest';
+import { timelineDrawing } from '../frame/figure/in-page.ts';
+import { svgOf } from '../frame/figure/svg.ts';
+import { describeStage } from '../frame/stage/describe.ts';
+import { transcriptOf } from '../frame/stage/transcript.ts';
+import { mermaidSequence } from '../frame/views/mermaid.ts';
+import { excerptOf } from '../frame/views/sequence.ts';
+import { assumptionsOf } from './assumptions.ts';
+import { additions, stepNumber } from './edit/index.ts';
+import { parse, run } from './index.ts';
+import { verdictOf } from './judge/verdict.ts';
+import { textWithDecision, type PlayedText } from './offer-faults.ts';
+import { stageOfText } from './stage.ts';
+
+const cast = 'starts at 23:59:58\n"Billing A" and iOS take /invoices, work 8 s, write S3';
+const text = `${cast}
+00:00:01: pause “billing a” for 32 s
+note at 00:00:01: Full GC. <b>"circuit"</b>
+expect a late write before 00:01:00`;
+
+test('every view has the names, the times of day and the note', () => {
+  const played = run(text);
+  const stage = stageOfText(played)!;
+  expect(verdictOf(played)!.says).toBe('True. Billing A overwrites iOS’s data in S3, at 00:00:33.');
+  const steps = transcriptOf(stage.steps).join('\n');
+  expect(steps).toContain('00:00:01.00  Billing A freezes. Note at 00:00:01: Full GC. <b>"circuit"</b>');
+  const svg = svgOf(played.figure!, { width: 600, height: 400, title: '' });
+  expect(svg).toContain('>00:00:10<');
+  expect(svg).toContain('>00:00:01 · Full GC. &lt;b&gt;');
+  const mermaid = mermaidSequence(excerptOf(stage, 0));
+  expect(mermaid).toContain('#60;b#62;');
+  for (const view of [steps, svg, mermaid, describeStage(stage, stage.steps.at(-1)!).join()])
+    expect(new Set(view.match(/billing.a|\bios|(the )?s3(?!\.write)/gi))).toEqual(new Set(['Billing A', 'iOS', 'S3']));
+});
+
+test.each([
+  'api.eu',
+  'Search and Rescue',
+  'expect',
+  'nobody',
+  'two',
+  '42',
+  '__proto__',
+  '東京 DC',
+  'a/b: $&. C',
+  'The End',
+])('"%s" is a name like any other', (name) => {
+  const played = run(`"${name}" and "B 2" take /lock\nexpect "${name}" is done before "b 2" is done`, { draws: false });
+  expect(verdictOf(played)?.says.replace(/ at \d+ ms/g, '')).toBe(`True. ${name} is done, and B 2 is done.`);
+});
+
+test.each([
+  'ANA and "Bo" take "/lock", write "the report"',
+  '"ana and bo" take /lock, write the report',
+  '“ana and bo take /lock, write the report”',
+  'ana and bo take /lock, write the report. note at 9 min: kill ana\nstarts at 02:14:04',
+])('%s has the trace of the plain text', (written) => {
+  const traceOf = (source: string) => JSON.stringify(run(source, { draws: false }).run?.trace);
+  expect(traceOf(written)).toBe(traceOf('ana and bo take /lock, write the report'));
+});
+
+test('minutes and seconds still count from the start, with a warning if they look like hours and minutes', () => {
+  const { script } = parse('starts at 02:14:04\nana takes /lock\n0:20: kill ana\n02:15: kill ana');
+  expect(script.faults.map(({ when }) => when)).toEqual([{ atMs: 20_000 }, { atMs: 135_000 }]);
+  expect(script.warnings).toMatchObject([{ line: 4 }]);
+});
+
+test.each([
+  ['23:59:57: kill iOS', 'before the start'],
+  ['pause iOS for 00:00:30', 'isn’t understood'],
+  ['kill BackfillJob', '“BackfillJob”; this text has "Billing A", iOS'],
+  ['kill Billing A', 'needs quotes: kill "Billing A"'],
+  [`kill "${'long '.repeat(7)}"`, '1 to 32 characters'],
+  [`note at 1 s: ${'x'.repeat(121)}`, 'at most 120 characters'],
+])('%s is refused', (line, message) => {
+  expect(parse(`${cast}\n${line}`).diagnostics).toMatchObject([{ line: 3, message: expect.stringContaining(message) }]);
+});
+
+test.each(['wide', 'narrow'] as const)('the %s timeline has room for the longest name', (size) => {
+  const name = 'Nightly Reconciliation Job (EU)';
+  const { shapes } = timelineDrawing(run(`"${name}" takes /lock, works 5 s`).figure!, size);
+  expect(shapes).toContainEqual(expect.objectContaining({ text: name }));
+});
+
+test('edits keep to the text’s spelling and clock', () => {
+  expect(additions(cast, 'fault').map(({ label }) => label)).toContain('00:00:00: pause "Billing A" for 20 s');
+  expect(stepNumber(text, text.indexOf('00:00:01'), -2)).toContain('23:59:59: pause');
+  const played = run(cast, { draws: false });
+  const fault = { type: 'kill', process: 'billing_a', fromMs: 3000.001 } as const;
+  expect(textWithDecision({ ...played, text: cast } as PlayedText, { type: 'fault', fault })).toContain(
+    '00:00:01: kill "Billing A"',
+  );
+  expect(
+    assumptionsOf(cast, played)
+      .map((own) => own.text)
+      .join(),
+  ).toContain('23:59:59: iOS takes /invoices');
+});
