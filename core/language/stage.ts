@@ -1,5 +1,5 @@
 /** No other file of the language imports this one, so a page loads the stage's code only when it shows one. */
-import { noteSentence } from './unjudged-run.ts';
+import { noteSentence, hasLongNames } from './unjudged-run.ts';
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import type { Run } from '../stage/run.ts';
@@ -28,6 +28,7 @@ export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | '
 export function annotateSteps(stage: Stage, played: TextRun): void {
   const { settings, notes = [] } = played.script;
   const { steps } = stage;
+  if (hasLongNames(played.setup!)) stage.keepsNames = true;
   if (settings.clockMs !== undefined)
     for (const step of steps) step.clock = formatTimeOfDay(settings.clockMs + step.atMs, 2);
   for (const note of notes) {

@@ -86,7 +86,7 @@ export function runUnjudged(
       extended,
       injected,
       idle,
-      ...(drawn && { draw: (judge) => annotated(drawFigure(script, drawn, judge), script) }),
+      ...(drawn && { draw: (judge) => annotated(drawFigure(script, drawn, judge), script, setup) }),
       ...(cut && { cut }),
     };
   };
@@ -119,8 +119,17 @@ function cutBefore(timeMs: number, { cut, coversMs, limit }: Played): CutShort |
   return cut ?? (timeMs > coversMs ? { atMs: coversMs, limit, busy: [], faults: [] } : undefined);
 }
 
-function annotated(figure: Figure, { notes, settings: { clockMs } }: Script): Figure {
-  const own = { ...figure, keepsNames: true, ...(clockMs !== undefined && { clockMs }) };
+/** The lessons' layouts are made for names like `Ana` and `The report`. */
+export function hasLongNames({ names, written, spellings }: Setup): boolean {
+  return spellings !== undefined || [...names, written?.name ?? ''].some(({ length }) => length > 6);
+}
+
+function annotated(figure: Figure, { notes, settings: { clockMs } }: Script, setup: Setup): Figure {
+  const own = {
+    ...figure,
+    ...(hasLongNames(setup) && { keepsNames: true }),
+    ...(clockMs !== undefined && { clockMs }),
+  };
   if (!notes) return own;
   const told = notes.map(({ atMs, text }) => ({
     atMs: Math.min(atMs, figure.endMs),

@@ -107,8 +107,10 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   const sizes = new ResizeObserver(draw);
   container.replaceChildren(box);
   if (figure.notes) {
-    const notesPx = notesHeight(figure, { width: picture.clientWidth || 320 });
-    box.append(make('style', {}, `:host { --notes: ${notesPx}px }`));
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(`:host { --notes: ${notesHeight(figure, { width: picture.clientWidth || 320 })}px }`);
+    // The element resets its sheets for each figure.
+    (container.getRootNode() as ShadowRoot).adoptedStyleSheets.push(sheet);
   }
   rest();
   sizes.observe(picture);

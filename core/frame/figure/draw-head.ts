@@ -1,3 +1,4 @@
+import { elided } from './shape.ts';
 import { cellsAt } from './draw-cells.ts';
 import { counted } from '../../text/count.ts';
 import type { Lane } from './figure.ts';
@@ -23,7 +24,11 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
   const at: TextAnchor[] = [[isWide ? 0 : axis.left, base]];
   // Stairs start low, so if there is no room above them, the name goes over their first steps.
   if (!isWide && height === 0) at.push([axis.left, base + nameSize + 4]);
-  const name = write(sheet, [lane.name], at, { size: nameSize, look: 'strong halo ink', isName: true });
+  const name = write(sheet, [lane.name, elided(lane.name, sheet.room.width * 0.8, nameSize)], at, {
+    size: nameSize,
+    look: 'strong halo ink',
+    isName: true,
+  });
   if (!status || !name) return;
   // The final status goes above the lane's end. Next to the name, it would read as the initial one.
   const after: TextAnchor =

@@ -1,6 +1,6 @@
 import type { Figure } from './figure.ts';
 import type { Room } from './plan.ts';
-import { fillLines, textWidth } from './shape.ts';
+import { fillLines, textWidth, breakLine } from './shape.ts';
 import { line, placeText, rect, x, type Sheet } from './sheet.ts';
 
 const [size, lineHeight, padding] = [13, 16, 4];
@@ -11,13 +11,9 @@ const leastLanesHeight = 150;
 
 function rowsOf({ notes = [] }: Figure, { width, height, isCard }: Room) {
   const room = (width - 4 * padding) / slack;
-  // A URL, or a language without spaces, has to be broken somewhere.
-  const piece = new RegExp(`.{1,${Math.max(1, Math.floor(room / size))}}`, 'gu');
   let bottom = 0;
   const rows = notes.map(({ atMs, text }) => {
-    const lines = fillLines(text, room, size).flatMap((words) =>
-      textWidth(words, size) > room ? words.match(piece)! : words,
-    );
+    const lines = fillLines(text, room, size).flatMap((words) => breakLine(words, room, size));
     const top = bottom;
     bottom += lines.length * lineHeight + 3 * padding;
     return { atMs, lines, top, bottom };

@@ -9,7 +9,7 @@ export interface Figure {
   startedAtMs?: number;
   /** The same for a run without a date or a time zone, since midnight. */
   clockMs?: number;
-  /** Its names are an author's, so the layout makes room for long ones. */
+  /** It has an author's long names, for which the layout makes room. */
   keepsNames?: boolean;
   /** An author's remarks, in order. They are drawn above the lanes. */
   notes?: { atMs: number; text: string }[];

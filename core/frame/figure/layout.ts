@@ -8,7 +8,7 @@ import { drawAhead, drawGrip, drawNow } from './draw-now.ts';
 import { drawSpans, nameSpans } from './draw-spans.ts';
 import type { Figure, Lane } from './figure.ts';
 import { planOf, smallest, type Room } from './plan.ts';
-import { type Shape, textWidth } from './shape.ts';
+import { type Shape, textWidth, pinned } from './shape.ts';
 import { line, placeText, textBox, x, type Sheet } from './sheet.ts';
 
 /**
@@ -16,7 +16,8 @@ import { line, placeText, textBox, x, type Sheet } from './sheet.ts';
  * scaled: bars and gaps shrink, type stays legible, and labels that don't fit are left out.
  */
 export function shapesOf(figure: Figure, room: Room): Shape[] {
-  return sheetOf(figure, room).shapes;
+  const { shapes } = sheetOf(figure, room);
+  return figure.keepsNames ? pinned(shapes) : shapes;
 }
 
 /** @returns the same shapes, with the areas that they occupy. */

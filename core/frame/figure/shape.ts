@@ -75,3 +75,29 @@ export function wrapLines(text: string, width: number, size: number): string[] {
   const narrower = Array.from({ length: 20 }, (_, i) => within((width * (20 - i)) / 20));
   return narrower.findLast((lines) => lines.length === fewest.length) ?? fewest;
 }
+
+/** Breaks a line that has no spaces to wrap at, such as a URL. */
+export function breakLine(line: string, width: number, size: number): string[] {
+  if (textWidth(line, size) <= width) return [line];
+  const lines = [''];
+  for (const letter of line)
+    lines.push(textWidth(lines.at(-1)! + letter, size) <= width ? lines.pop()! + letter : letter);
+  return lines;
+}
+
+/** Shortens a bold name in the middle, since names often differ only at the end. */
+export function elided(name: string, width: number, size: number): string {
+  const letters = Array.from(name);
+  let text = name;
+  for (let kept = Math.min(40, letters.length >> 1); kept > 0 && textWidth(text, size, true) > width; kept--)
+    text = [...letters.slice(0, kept), '…', ...letters.slice(-kept)].join('');
+  return text;
+}
+
+/** Fixes the width of Latin text, so that it stays in its box on a computer that has only a wider face. */
+export function pinned(shapes: readonly Shape[]): Shape[] {
+  return shapes.map((shape) => {
+    if (shape.is !== 'text' || shape.width || !/^[ -ſ‘-”]{4,}$/.test(shape.text)) return shape;
+    return { ...shape, width: px(textWidth(shape.text, shape.size, shape.look.includes('strong'))) };
+  });
+}

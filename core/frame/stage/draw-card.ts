@@ -1,4 +1,4 @@
-import { type Box, textWidth } from '../figure/shape.ts';
+import { type Box, textWidth, elided } from '../figure/shape.ts';
 import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
 import { drawPart } from './draw-parts.ts';
 import { drawLowPulse } from './draw-pulse.ts';
@@ -6,7 +6,7 @@ import { drawBook } from './draw-shelf.ts';
 import { markOf } from './pen.ts';
 import { partInWire, partsInBox, stack } from './plan-across.ts';
 import { divide } from './plan.ts';
-import { roomInWire, roomsOf } from './rooms.ts';
+import { roomInWire, roomsOf, handOf } from './rooms.ts';
 import { baseline, centreOf, clamp, drawStatus, drawTag, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CardBox, StageBox } from './stage.ts';
 import { valueAt } from './track.ts';
@@ -66,12 +66,16 @@ function bookSpot({ x, y, width, height }: Box): Box {
 export function drawHeading(scene: Scene, box: StageBox, mayHaveMark = true): void {
   const { stage, plan } = scene;
   const { head } = roomsOf(scene, box);
+  if (stage.keepsNames && box.kind === 'card' && stage.lock?.contenders.includes(box.id) && head.width >= 60)
+    head.width -= 2 * handOf(scene, box.id).radius;
   const [y, radius] = [head.y + head.height / 2 + 1, clamp(head.height * 0.28, 7.5, 13)];
   const isAlone = stage.steps.length === 0 && stage.boxes.length < 3;
   const hasMark = box.kind === 'card' && mayHaveMark && !isAlone && textWidth(box.name, 12) + 2.9 * radius < head.width;
   if (hasMark) drawPortrait(scene, box, [head.x + radius * 1.2, y], radius);
   const x = head.x + (hasMark ? radius * (radius > 11 ? 3.2 : 2.9) : 3);
   const width = head.x + head.width - x;
+  if (stage.keepsNames && textWidth(box.name, 13) > width * 1.08)
+    return drawLongName(scene, box.name, { ...head, x, width });
   const size = textWidth(box.name, plan.sizes.name) <= width ? plan.sizes.name : 13;
   writeFitting(
     scene,
@@ -79,6 +83,22 @@ export function drawHeading(scene: Scene, box: StageBox, mayHaveMark = true): vo
     [x, baseline(y, size)],
     { look: 'strong ink', size, width },
   );
+}
+
+/** On two lines if there is room, broken at the boundary of words that is nearest to the middle. */
+function drawLongName(scene: Scene, name: string, { x, y, width, height }: Box): void {
+  const offCentre = (at: number) => Math.abs(at - name.length / 2);
+  const breaks = [...name.matchAll(/(?<=[ ._-]).|(?<=\p{Ll})\p{Lu}/gu)].map(({ index }) => index);
+  const [at] = height < 26 ? [] : breaks.sort((a, b) => offCentre(a) - offCentre(b));
+  const lines = at === undefined ? [name] : [name.slice(0, at).trim(), name.slice(at)];
+  for (const [i, line] of lines.entries()) {
+    const middle = y + height / 2 + 1 + 13 * (i - (lines.length - 1) / 2);
+    writeFitting(scene, [line, elided(line, width, 13)], [x, baseline(middle, 13)], {
+      look: 'strong ink',
+      size: 13,
+      width,
+    });
+  }
 }
 
 /** The mark, in a ring that drains while its owner waits or works. That of a dead process is a cross. */

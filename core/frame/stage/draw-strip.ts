@@ -1,3 +1,4 @@
+import { elided } from '../figure/shape.ts';
 import { nowText, xOf } from '../figure/axis.ts';
 import type { Figure } from '../figure/figure.ts';
 import { shapesOf } from '../figure/layout.ts';
@@ -42,7 +43,8 @@ export function stripShapes(figure: Figure, steps: readonly StageStep[], nowMs: 
     // The names of thin lanes move apart, so that none is dropped.
     const middle = allFit ? clamp(own, free, room.height - 13 * (places.length - 1 - i)) : own;
     if (middle < free) continue;
-    writeFitting(canvas, [lane.name, lane.name.replace(/ \(.*\)$/, '')], [-stripMargins.left, baseline(middle, 13)], {
+    const short = figure.keepsNames ? elided(lane.name, stripMargins.left, 13) : lane.name.replace(/ \(.*\)$/, '');
+    writeFitting(canvas, [lane.name, short], [-stripMargins.left, baseline(middle, 13)], {
       look: '',
       size: 13,
       width: stripMargins.left - 6,

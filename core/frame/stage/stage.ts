@@ -21,6 +21,8 @@ export interface Stage {
   /** What a box flips to. A box's machines are those with an actor in it, and the first of them is its main one. */
   machines?: StageMachine[];
   lock?: StageLock;
+  /** It has an author's long names, which headings wrap and keep clear of the padlock. */
+  keepsNames?: boolean;
   /** It is one of a story's runs, which share a layout, and whose waits are long enough to watch. */
   isStory?: boolean;
   /** For a finished run that plays in continuous time. */

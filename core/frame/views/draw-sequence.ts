@@ -1,5 +1,5 @@
 import { stepTime } from '../../text/duration.ts';
-import { type Shape, textWidth, wrapLines } from '../figure/shape.ts';
+import { type Shape, textWidth, wrapLines, breakLine, elided } from '../figure/shape.ts';
 import { type Canvas, cross, line, placeText, rect } from '../figure/sheet.ts';
 import { arrowhead, clamp, writeFitting } from '../stage/scene.ts';
 import { arrowLabel, hasNote, type DrawnRow, type Sequence } from './sequence.ts';
@@ -53,7 +53,10 @@ function drawHeads(diagram: Diagram, names: readonly string[]): number[] {
   if (names.length === 0) return [];
   const pitch = diagram.width / names.length;
   const wanted = names.map((name) => textWidth(name, size, true) + 12);
-  const levels = Math.min(3, Math.ceil(Math.max(...wanted) / pitch));
+  const needed = Math.ceil(Math.max(...wanted) / pitch);
+  // The last name is pushed inwards by the edge, towards its neighbour on the same level.
+  const isPushed = wanted.at(-1)! + (wanted.at(-1 - needed) ?? 0) / 2 > (needed + 0.5) * pitch;
+  const levels = Math.min(5, names.length, needed + Number(isPushed));
   diagram.headsY = diagram.y && diagram.y + 6;
   diagram.y = diagram.headsY + levels * 28 + 2;
   return names.map((name, i) => {
@@ -61,7 +64,11 @@ function drawHeads(diagram: Diagram, names: readonly string[]): number[] {
     const x = clamp(diagram.lifelines[i]! - width / 2, 0, diagram.left + diagram.width - width);
     const y = diagram.headsY + (i % levels) * 28;
     rect(diagram, 'paper', { x, y, width, height: 24 }, 6);
-    writeFitting(diagram, [name], [x + width / 2, y + 16.5, 'middle'], { look: 'ink strong', size, width: width - 6 });
+    writeFitting(diagram, [name, elided(name, width - 6, size)], [x + width / 2, y + 16.5, 'middle'], {
+      look: 'ink strong',
+      size,
+      width: width - 6,
+    });
     return y + 24;
   });
 }
@@ -95,7 +102,7 @@ function drawLabel(
 ): void {
   const sides = 4 + 4 * padding;
   const room = diagram.width - sides;
-  const lines = wrapLines(text, room, size);
+  const lines = wrapLines(text, room, size).flatMap((words) => breakLine(words, room, size));
   const width = Math.min(room, Math.max(...lines.map((words) => textWidth(words, size)))) + sides;
   const left = clamp(x - width / 2, diagram.left, diagram.left + diagram.width - width);
   const height = lines.length * lineHeight + 2 * padding;

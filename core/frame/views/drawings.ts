@@ -14,7 +14,7 @@ import { outlineWith } from '../chart/outline.ts';
 import { machineTitle } from '../chart/words.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page.ts';
 import { styleRules } from '../figure/looks.ts';
-import { type Box, px, type Shape, textWidth, wrapLines } from '../figure/shape.ts';
+import { type Box, wrapLines, pinned, breakLine } from '../figure/shape.ts';
 import { placeText } from '../figure/sheet.ts';
 import { describeStage } from '../stage/describe.ts';
 import { stageRules } from '../stage/looks.ts';
@@ -129,17 +129,9 @@ function fitted(
 export function withFootnote(drawing: PageDrawing, note: string): PageDrawing {
   const { x, y, width, height } = drawing.view;
   const canvas = { shapes: [...drawing.shapes] };
-  const lines = wrapLines(note, width, 12);
+  const lines = wrapLines(note, width, 12).flatMap((line) => breakLine(line, width, 12));
   for (const [i, text] of lines.entries())
     placeText(canvas, 'done', text, 12, [x + width / 2, y + height + 22 + 15 * i, 'middle']);
   const view = { x, y, width, height: height + 10 + 15 * lines.length };
   return { ...drawing, view, shapes: pinned(canvas.shapes), description: `${drawing.description} ${note}` };
-}
-
-/** Fixes the width of Latin text, so that it stays in its box on a computer that has only a wider face. */
-function pinned(shapes: readonly Shape[]): Shape[] {
-  return shapes.map((shape) => {
-    if (shape.is !== 'text' || shape.width || !/^[ -ſ‘-”]{4,}$/.test(shape.text)) return shape;
-    return { ...shape, width: px(textWidth(shape.text, shape.size, shape.look.includes('strong'))) };
-  });
 }
