@@ -15,7 +15,8 @@ import { buildSetup } from './build/builders.ts';
 import { findInAny, participantsOf } from './build/participants.ts';
 import { messageEnds } from './build/setup.ts';
 import { validate } from './build/validate.ts';
-import { type FaultSentence, faultsOf, formatFaultSentence } from './parse/faults.ts';
+import { formatFaultSentence } from './parse/convert-faults.ts';
+import { type FaultSentence, faultsOf } from './parse/faults.ts';
 import { parseText } from './parse/parse-text.ts';
 import type { TextRun } from './run.ts';
 

@@ -10,7 +10,8 @@ import { participantOf } from '../trace/participant-of.ts';
 import { serviceAddress } from './build/setup.ts';
 import { parse, run } from './index.ts';
 import { lagOf, spellingOf, type PlayedText } from './offer-faults.ts';
-import { formatFaultSentence, type FaultSentence } from './parse/faults.ts';
+import { formatFaultSentence } from './parse/convert-faults.ts';
+import type { FaultSentence } from './parse/faults.ts';
 import { failureIn } from './search-goal.ts';
 
 /** The progress and result of a search so far. */

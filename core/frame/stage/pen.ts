@@ -21,11 +21,12 @@ export interface PersonMark {
 }
 
 /** `Ana` is A, `The shop` S, `Shop 2` 2, and `Billing West` beside `Billing East` W. */
-export function markOf({ boxes }: Pick<Stage, 'boxes'>, id: string): PersonMark {
+export function markOf({ boxes, keepsNames }: Pick<Stage, 'boxes' | 'keepsNames'>, id: string): PersonMark {
   const name = boxes.find((box) => box.id === id)?.name ?? id;
   const cards = boxes.filter(({ tier }) => tier === 'code');
   const stem = /^.{3,}(?:[ ._-]\(?|\p{Ll}(?=\p{Lu}))(?=.)/u.exec(name)?.[0] ?? name;
-  const ending = cards.some((box) => box.id !== id && box.name.startsWith(stem)) ? name.slice(stem.length) : '';
+  const ending =
+    keepsNames && cards.some((box) => box.id !== id && box.name.startsWith(stem)) ? name.slice(stem.length) : '';
   const word = /\d$/.exec(name)?.[0] ?? (ending || name.replace(/^(the|an?) /i, ''));
   const place = cards.findIndex((box) => box.id === id);
   return { letter: (/./u.exec(word)?.[0] ?? '').toUpperCase(), place: place < 0 ? cards.length : place };

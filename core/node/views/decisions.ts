@@ -1,6 +1,6 @@
 import { choose, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { faultTargets, type Model } from '../../../lessons/kit/model.ts';
-import { decisionsInSentence } from '../../language/parse/faults.ts';
+import { decisionsInSentence } from '../../language/parse/convert-faults.ts';
 import { isServer, serverNames } from '../../scenario/faults.ts';
 import { asUsage } from '../wire/usage-error.ts';
 

@@ -62,7 +62,8 @@ function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<StagePage> {
   const notes = new Map<unknown, string>();
   for (const { address, steps } of membersOf(feed, cast).filter(({ machine }) => machine === 'lockHolder'))
     steps.forEach(({ from, to, atMs }) => {
-      if (to === 'calling.working' && from !== to) notes.set(address, `as of ${Math.floor(atMs / 1000)} s`);
+      if (to === 'calling.working' && from !== to)
+        notes.set(address, `as of ${cast.instant(1000 * Math.floor(atMs / 1000)).replace(/^0 ms/, '0 s')}`);
     });
   judged(feed, writesTo(member)).forEach(({ step, who, isAccepted, isAnnouncement }) => {
     if (!isAccepted || isAnnouncement) return;

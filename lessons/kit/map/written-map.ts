@@ -1,7 +1,7 @@
 import { capitalize } from '../../../core/text/sentence.ts';
 import { nameOf } from '../../../core/text/names.ts';
 import { timesOf } from '../../../core/language/judge/event-times.ts';
-import { findMappedFault } from '../../../core/language/parse/faults.ts';
+import { findMappedFault } from '../../../core/language/parse/convert-faults.ts';
 import { hostNamed } from '../../../core/language/parse/services.ts';
 import { parse, run, type TextRun } from '../../../core/language/index.ts';
 import { remediesFor, withSentence } from '../../../core/language/judge/remedies.ts';

@@ -1,6 +1,6 @@
 import { coverageOf } from '../../../core/language/judge/untested.ts';
 import { verdictOf } from '../../../core/language/judge/verdict.ts';
-import { findMappedFault } from '../../../core/language/parse/faults.ts';
+import { findMappedFault } from '../../../core/language/parse/convert-faults.ts';
 import type { TextRun } from '../../../core/language/run.ts';
 import { firstAnswer, type TextAnswer } from './first-answer.ts';
 
