@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { brotliCompressSync } from 'node:zlib';
 import { expect, test, type Page } from 'playwright/test';
+import { lostReply, withNewKeys } from '../core/language/own-code/fixtures/retrying.ts';
+import { writeTrace } from '../core/trace/ndjson.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
 
@@ -396,4 +398,25 @@ test('an assumption that something is absent offers to add it', async ({ page })
   await page.getByRole('option', { name: 'use a key' }).click();
   await expect(field(page)).toContainText('shop uses a key');
   await expect(verdict(page)).toContainText('Not true.');
+});
+
+test('the debugger opens a trace of the reader’s own code, and offers no faults', async ({ page }) => {
+  const trace = writeTrace((await withNewKeys(lostReply)).run!.trace);
+  const dialog = page.getByRole('dialog', { name: 'run.ndjson' });
+  const choose = async (text: string) => {
+    const chooser = page.waitForEvent('filechooser');
+    await page.getByRole('button', { name: 'A trace of your code' }).click();
+    await (await chooser).setFiles({ name: 'run.ndjson', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  };
+  await open(page, late);
+  await expect(page.locator('.marks span').first()).toBeAttached();
+  await choose('hello');
+  await expect(dialog).toContainText('can’t be opened');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  await choose(trace);
+  await expect(dialog.getByRole('button', { name: 'Next step' })).toBeFocused();
+  await page.keyboard.press('End');
+  await expect(dialog).toContainText('2 charges for 1 order');
+  await page.keyboard.press('w');
+  await expect(page.getByRole('dialog')).toHaveCount(1);
 });

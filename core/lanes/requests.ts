@@ -9,7 +9,7 @@ import { stopAt } from './states.ts';
 
 /** What a caller's own code waits for, how its call ends, and a mark for each request that fails. */
 export function requestsLane(id: string): LaneOf {
-  return ({ trace, capitalize, whoIs }) => {
+  return ({ trace, capitalize, whoIs, endMs }) => {
     const requests = ownRequestsOf(trace);
     let hasEnded = false;
     const changes = stepsOf(trace, `${id}/code`).flatMap(({ atMs, event, to }): LookChange | [] => {
@@ -21,7 +21,8 @@ export function requestsLane(id: string): LaneOf {
           atMs,
           ...('error' in event ? ground('done', 'has failed', 'failed') : ground('holds', 'has succeeded', 'done')),
         };
-      if (to === 'running') return { atMs, look: 'thin', tone: 'done', says: 'is in your code' };
+      if (to === 'running')
+        return { atMs, look: 'thin', tone: 'done', label: 'waits in your code', says: 'waits in your code' };
       if (event.type !== 'requested') return to === 'idle' ? { ...blank, atMs } : [];
       return {
         atMs,
@@ -32,8 +33,12 @@ export function requestsLane(id: string): LaneOf {
         says: 'waits for an answer',
       };
     });
+    // The label of a short span would seem to belong to its neighbour.
+    const spans = inTurn(changes).map((span) =>
+      span.toMs - span.fromMs < endMs / 10 ? { ...span, label: undefined, short: undefined } : span,
+    );
     const failures = [...requests.values()].flatMap(({ ended }) => (ended && !isSuccess(ended.event) ? ended : []));
-    return { id, name: capitalize(whoIs(id)), spans: inTurn(changes), marks: failures.map(stopAt) };
+    return { id, name: capitalize(whoIs(id)), spans, marks: failures.map(stopAt) };
   };
 }
 

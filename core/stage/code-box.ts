@@ -102,7 +102,7 @@ function panelCode(
       .find((own) => own.length > 0) ?? [];
   const lines = checksIn(actors);
   // Several lock services check a write each in its own way, and only the caller's code is common to them.
-  if (lines.length === 0 || hasSeveralServices(actors)) return undefined;
+  if (lines.length === 0 || trace.header.ownCode || hasSeveralServices(actors)) return undefined;
   const [blame] = Object.entries(ownedBy(members, actors)).flatMap(
     ([address, actor]) => blameOf(address, actor, trace) ?? [],
   );

@@ -26,6 +26,7 @@ export function finishedStage(run: Run): Stage {
   for (const box of stage.boxes) {
     if (box.kind === 'crowd' && runsSource(run, box)) Object.assign(box, withoutUnvisited(box));
     if (box.kind === 'card' && run.scene?.code?.includes(box.id) === false) box.listing = { lines: [] };
+    if (run.trace.header.ownCode && (box.kind === 'card' || box.kind === 'crowd')) box.listing.title = 'Requests';
     if (box.kind === 'zookeeper') reviseZooKeeper(box, run, stage.boxes, lives);
     if (box.kind === 'card' || box.kind === 'panel') box.parts = finishedParts(box.parts, run.endMs);
   }

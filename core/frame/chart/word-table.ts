@@ -383,6 +383,16 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'after slice > trying': 'it is time to retry',
     },
   },
+  relay: {
+    title: 'request',
+    triggers: {
+      call: 'a call starts',
+      requested: 'it sends a request',
+      settled: 'an answer comes',
+      aborted: 'it stops waiting',
+      finished: 'the call ends',
+    },
+  },
   askFirst: {
     triggers: { 'call [isRetry]': 'a retry arrives', 'settled [isUnpaid]': 'no payment is found' },
   },

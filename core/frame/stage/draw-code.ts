@@ -77,7 +77,8 @@ function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, 
   const same = owners.filter(({ listing }) =>
     listing.lines.every(({ text }, i) => text === open.listing.lines[i]!.text),
   );
-  const titles = [`Code: ${same.map(({ name }) => name).join(', ')}`, 'Code'];
+  const { title = 'Code' } = open.listing;
+  const titles = [`${title}: ${same.map(({ name }) => name).join(', ')}`, title];
   if (spare >= titleHeight)
     writeFitting(scene, titles, [frame.x + 10, (frame.y + top) / 2 + 5], {
       look: 'strong',

@@ -347,6 +347,8 @@ export interface StageJob extends Lifetime {
 /** Three to six lines of Python-like code for what a process's machines do, or a reader's own code. */
 export interface StageListing {
   lines: CodeLine[];
+  /** What the lines are, if they aren't code. */
+  title?: string;
   /** How many lines are shown at a time; all by default. */
   window?: number;
   /** The line at fault, marked from when it goes wrong. Only a run with harm has one. */

@@ -73,9 +73,14 @@ function linesOf({ id, who }: CallOutcome, run: RunView): Line[] {
   });
   return [
     ...steps.map((step) => ({ ...step, says: whoIs(who) + describeStep(step, run) })),
-    ...charges.map(({ step, isRepeat }) => {
+    ...charges.map(({ step, isRepeat, request }) => {
+      const { key } = ownRequestsOf(trace).get(request)!;
+      const why =
+        key !== undefined && key === ownRequestsOf(trace).get(charges[0]!.request)!.key
+          ? ', having forgotten the key'
+          : '';
       const bank = whoIs(participantOf(step.actor));
-      return { ...step, says: isRepeat ? `Harm: ${bank} charges again` : `${bank} charges` };
+      return { ...step, says: isRepeat ? `Harm: ${bank} charges again${why}` : `${bank} charges` };
     }),
     ...losses,
   ];

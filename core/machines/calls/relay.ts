@@ -2,13 +2,14 @@
  * Stands in for a caller's own code, which runs outside the simulation.
  *
  * Statechart:
- *   * in any state  ╌╌call, requested, settled, aborted, finished╌╌
- *   ● idle          ──always [hasRequest]──────▶ calling
- *                   ──always [hasOnlyCall]─────▶ running
- *     running       ──always [hasRequest]──────▶ calling
- *                   ──always [hasNothingOpen]──▶ idle
- *     calling       ──always [hasOnlyCall]─────▶ running
- *                   ──always [hasNothingOpen]──▶ idle
+ *   * in any state  ╌╌call, finished╌╌
+ *   ● idle          ──call──────────────────────────────────────────────▶ running
+ *                   ──requested─────────────────────────────────────────▶ calling
+ *     running       ──requested─────────────────────────────────────────▶ calling
+ *                   ──finished [isLastOfAll]────────────────────────────▶ idle
+ *     calling       ──settled [isLastOfAll], aborted [isLastOfAll]──────▶ idle
+ *                   ──settled [isLastRequest], aborted [isLastRequest]──▶ running
+ *                   ╌╌requested, settled, aborted╌╌
  *
  * What the code does arrives as events, so a trace replays without it. A request may outlive its call, as when a
  * timeout abandons a client that goes on retrying.
@@ -44,17 +45,19 @@ type RelayEffect = Call | Cancel | Settled;
 
 const act = planAction<RelayContext, RelayEvent, RelayEffect>;
 
-const toIdle = { guard: 'hasNothingOpen', target: 'idle' } as const;
-const toCalling = { guard: 'hasRequest', target: 'calling' } as const;
-const toRunning = { guard: 'hasOnlyCall', target: 'running' } as const;
+const endRequest = <Action extends string>(actions: Action) =>
+  [
+    { guard: 'isLastOfAll', target: 'idle', actions },
+    { guard: 'isLastRequest', target: 'running', actions },
+    { actions },
+  ] as const;
 
 /** Wires: call and cancel to the layer below, and settled to the source. */
 export const relayMachine = setup({
   types: types<RelayInput, RelayContext, RelayEvent, RelayEffect>(),
   guards: {
-    hasNothingOpen: ({ context }) => context.requests === 0 && context.calls === 0,
-    hasRequest: ({ context }) => context.requests > 0,
-    hasOnlyCall: ({ context }) => context.requests === 0 && context.calls > 0,
+    isLastOfAll: ({ context }) => context.requests + context.calls === 1,
+    isLastRequest: ({ context }) => context.requests === 1,
   },
   actions: {
     begin: act(({ calls }) => updates({ calls: calls + 1 })),
@@ -76,16 +79,25 @@ export const relayMachine = setup({
   id: 'relay',
   context: ({ input }) => ({ calls: 0, requests: 0, ...input }),
   initial: 'idle',
-  on: {
-    call: { actions: 'begin' },
-    requested: { actions: 'send' },
-    settled: { actions: 'receive' },
-    aborted: { actions: 'abort' },
-    finished: { actions: 'finish' },
-  },
+  on: { call: { actions: 'begin' }, finished: { actions: 'finish' } },
   states: {
-    idle: { tags: 'idle', description: 'has no call', always: [toCalling, toRunning] },
-    running: { tags: 'backs-off', description: 'is in your code', always: [toCalling, toIdle] },
-    calling: { tags: 'calls', description: 'waits for an answer', always: [toRunning, toIdle] },
+    idle: {
+      tags: 'idle',
+      description: 'has no call',
+      on: { call: { target: 'running', actions: 'begin' }, requested: { target: 'calling', actions: 'send' } },
+    },
+    running: {
+      tags: 'backs-off',
+      description: 'waits in your code',
+      on: {
+        requested: { target: 'calling', actions: 'send' },
+        finished: { guard: 'isLastOfAll', target: 'idle', actions: 'finish' },
+      },
+    },
+    calling: {
+      tags: 'calls',
+      description: 'waits for an answer',
+      on: { requested: { actions: 'send' }, settled: endRequest('receive'), aborted: endRequest('abort') },
+    },
   },
 });

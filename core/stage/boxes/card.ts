@@ -62,6 +62,7 @@ const speaking = [
   'idempotencyAsWritten',
   'retry',
   'kazooRetry',
+  'relay',
 ];
 
 /** @returns the machines, all of one kind, whose states are the card's status. */

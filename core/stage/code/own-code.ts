@@ -25,7 +25,7 @@ function targetOf(requests: readonly OwnRequest[]): string {
 export function relayCode({ trace }: Program): Lines {
   return [
     { text: targetOf([...ownRequestsOf(trace).values()]), at: ['relay:calling'] },
-    { text: '# waits in your code', at: ['relay:running'] },
+    { text: 'waiting in your code', at: ['relay:running'] },
   ];
 }
 
@@ -44,7 +44,9 @@ function listed(requests: readonly OwnRequest[], trace: Trace): Omit<CardCode, '
   const repeat = chargesOf(trace).find(({ isRepeat }) => isRepeat);
   for (const [index, { id, sent, ended, target, key, isNewKey }] of requests.entries()) {
     line.push(entry(sent, listing.lines.length));
-    listing.lines.push({ text: `${index + 1} ${excerpt(target, 26)}` });
+    listing.lines.push({
+      text: `${String(index + 1).padStart(String(requests.length).length)} ${excerpt(target, 26)}`,
+    });
     const ending = ended && entry(ended, { text: endingOf(ended).split(' ')[0]!, tone: toneOf(endingOf(ended)) });
     values.push([entry<Status>(sent, { text: 'sent', tone: 'calls' }), ...(ending ? [ending] : [])]);
     if (key !== undefined) {

@@ -29,6 +29,9 @@ const isAnswer = ({ body }: Transfer) => callAnswers.has(body.type) && 'call' in
 const isCall = ({ body }: Transfer) => body.type === 'call';
 const idOf = (body: Typed) => textOf(body, 'call') ?? '';
 
+/** Calls that start on demand count as a stream once a caller has made more than this many. */
+const mostSingleCalls = 5;
+
 export function callTeller(cast: StageCast): Teller {
   const teller = new CallTeller(cast);
   return (episode) => teller.tell(episode);
@@ -65,7 +68,8 @@ class CallTeller {
 
   /** Whether a call is one of a steady stream, in which no single call matters. Its id begins with who made it. */
   #isStream(body: Typed): boolean {
-    const id = idOf(body);
+    const [id, { trace }] = [idOf(body), this.#cast.run];
+    if (trace.header.ownCode?.onDemand) return Number(/#(\d+)/.exec(id)?.[1]) > mostSingleCalls;
     return this.#cast.machineAt(id.slice(0, id.indexOf('#'))) === 'arrivals';
   }
 
