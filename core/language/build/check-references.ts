@@ -205,7 +205,8 @@ export function needsTopic(line: number, topic: Topic): Diagnostic {
 /** Rejects an event or a counter that can't occur in this run: an expectation that can't fail would check nothing. */
 function checkPossible(line: number, what: Observable, setup: Setup, topic: Topic): Diagnostic | undefined {
   const inapplicable = (message: string) => diagnosticAt(line, 'inapplicable', message);
-  const isInTopic = observables[topic].includes(what);
+  // Somebody's own code makes a payment as it makes any call.
+  const isInTopic = observables[topic].includes(what) || (setup.sources && (what === 'failedCall' || what === 'wait'));
   if (/write|refuse$/i.test(what) && isInTopic && !setup.written)
     return inapplicable('Nothing is written here: add “write the report” to what the clients do');
   if ((what === 'lateWrite' || what === 'strayWrite') && setup.isGuarded === false)
@@ -216,7 +217,7 @@ function checkPossible(line: number, what: Observable, setup: Setup, topic: Topi
     );
   if (setup.paths?.length === 0 && ['hold', 'letGo', 'lose', 'falseHolder', 'deadlock'].includes(what))
     return inapplicable('There is no lock here');
-  if (setup.sources && !isInTopic)
+  if (setup.sources && topic === 'call' && !isInTopic)
     return inapplicable(
       'This text is about calls: expect something like “no throttled call” or “nobody waits longer than 5 s”',
     );

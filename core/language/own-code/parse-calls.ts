@@ -23,11 +23,25 @@ export class CallsTextError extends Error {
 /** @throws {CallsTextError} */
 export function parseCalls(text: string, ownCode: OwnCode): { script: Script; setup: Setup } {
   const { script, diagnostics: unparsed } = parseText(text);
-  const [problem] = unparsed.length > 0 ? diagnose(text) : refusals(script, ownCode);
+  const [problem] =
+    unparsed.length > 0 ? diagnose(text).map((found) => withAdvice(found, unparsed)) : refusals(script, ownCode);
   if (problem) throw new CallsTextError(problem);
   const { setup, diagnostics } = validate(script, (participants) => relaySetup(participants, ownCode));
   if (diagnostics[0]) throw new CallsTextError(diagnostics[0]);
   return { script, setup: setup! };
+}
+
+const observable =
+  'Only requests and results can be seen, so write something like “expect at most 10 calls”, “expect no failed call” or “expect 1 charge”';
+
+/** @param unparsed the parser's own diagnostics, whose codes tell an expectation from other lines. */
+function withAdvice(
+  { line, message, headline = message, suggestion }: Diagnostic,
+  unparsed: readonly Diagnostic[],
+): Problem {
+  if (suggestion && !suggestion.includes('\n')) return { line, message: `${headline}. Try “${suggestion.trim()}”` };
+  const code = unparsed.find((found) => found.line === line)?.code;
+  return { line, message: code === 'uncheckable' || code === 'unknown-name' ? `${headline}. ${observable}` : message };
 }
 
 const decisions: Partial<Record<Action['does'], string>> = {
@@ -55,6 +69,11 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
   const plain = `${caller} ${topicOf(clients[0]!)}s ${service}`;
   for (const { line, actions } of script.declarations) {
     const [decision] = actions.flatMap(({ does }) => decisions[does] ?? []);
+    if (first.does === 'pay' && actions.some(({ does }) => ['fail', 'serve', 'allow'].includes(does)))
+      yield {
+        line,
+        message: `A bank can only be slow or silent; for errors and limits, write “${caller} calls ${service}”`,
+      };
     if (decision) yield { line, message: `Your code decides ${decision}, so leave that out, as in “${plain}”` };
   }
   for (const { line } of resources.filter(isBreaker))
@@ -73,6 +92,6 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
   for (const { line } of script.expects.filter(({ claim }) => needsBreaker(claim)))
     yield {
       line,
-      message: 'A breaker inside your code can’t be seen; count what it lets through: “expect at most 10 calls”',
+      message: `The breaker is inside your code. ${observable}`,
     };
 }

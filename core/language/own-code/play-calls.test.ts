@@ -15,6 +15,7 @@ test.each([
   ['shop pays the bank\n9 s: pause the bank for 1 s\nexpect 1 charge', 'unknown', 'hits nothing', withOneKey],
   [`${lostReply.replace('1 charge', '2 charges')}\n9 s: kill the bank`, 'unknown', 'hits nothing', withNewKeys],
   ['shop pays the bank\nthe bank takes 600 s\nexpect no charge', 'unknown', 'cut short', withOneKey],
+  [`${lostReply}\nexpect no failed call`, 'broken', 'The call fails', retrying(() => undefined, 1)],
   [burst, 'broken', '1 of 6 calls fails', withOneKey],
   [burst, 'holds', 'Nothing goes wrong', retrying(() => undefined, 99)],
   [
@@ -39,6 +40,7 @@ test.each([
   ['web calls api\napi calls db', 'not a chain'],
   ['web calls api\nthe breaker opens after 5 failures for 30 s', 'belongs in your code'],
   ['web calls api\nexpect the breaker opens', 'expect at most 10 calls'],
+  ['shop pays the bank\nexpect 1 chrage', 'Try “expect 1 charge”'],
   ['web calls api\nkill web', 'pause api for 5 s'],
 ])('%j is refused', async (text, advice) => {
   await expect(withOneKey(text)).rejects.toThrow(advice);

@@ -15,10 +15,16 @@ import { withAnswers } from './with-answers.ts';
 /** Real libraries are far slower than machines, and a test has a few seconds. */
 function limitsFor({ run, setup }: PlayedText): Partial<SearchLimits> {
   const isReply = ({ targets }: InjectionPoint) => Number(targets[0] === participantOf(setup.served!));
-  const budget =
-    run.trace.records.length > 200 ? { records: 40_000, longestMs: 20_000, isQuick: true } : { records: 12_000 };
+  const ifLarge = run.trace.records.length > 200 && { longestMs: 20_000, isQuick: true };
   // A lost reply hides work that was done, so it is the likelier to do harm.
-  return { ...budget, recordsWithPairs: 12_000, pairs: 16, maxMoments: 4, order: (a, b) => isReply(b) - isReply(a) };
+  return {
+    ...ifLarge,
+    records: 12_000,
+    recordsWithPairs: 12_000,
+    pairs: 16,
+    maxMoments: 4,
+    order: (a, b) => isReply(b) - isReply(a),
+  };
 }
 
 export interface CallsSearch {
