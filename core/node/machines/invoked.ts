@@ -18,7 +18,7 @@ export interface WorkArgs<Input = NonReducibleUnknown> {
 
 /** The part of an actor logic's type that says what it takes and returns. */
 interface LogicOf<Input, Output> {
-  getInitialSnapshot(scope: never, input: Input): { output: Output | undefined };
+  getInitialSnapshot(scope: never, input: Input | undefined): { output: Output | undefined };
 }
 
 /** A function like that of `fromPromise`, or the logic of an actor that finishes. */
