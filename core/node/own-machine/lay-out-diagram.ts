@@ -20,13 +20,17 @@ const mostPasses = 5;
 const spacing = {
   'elk.layered.spacing.nodeNodeBetweenLayers': '16',
   'elk.layered.spacing.edgeNodeBetweenLayers': '14',
-  'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX',
   'elk.spacing.nodeNode': '24',
   'elk.spacing.edgeNode': '16',
   'elk.spacing.edgeEdge': '18',
   'elk.spacing.portPort': '16',
   'elk.spacing.nodeSelfLoop': '18',
 };
+
+/** Gives shorter arrows, but takes minutes for a large chart. */
+const careful = { 'elk.layered.nodePlacement.strategy': 'NETWORK_SIMPLEX' };
+const quick = { 'elk.layered.thoroughness': '2' };
+const mostCarefulArrows = 60;
 
 /** @throws {UsageError} for a diagram that is too large. */
 export async function layOutDiagram(diagram: Diagram): Promise<WholeChart> {
@@ -109,6 +113,7 @@ function graphOf(
   indents: Record<string, number>,
   upward: ReadonlySet<DiagramArrow>,
 ): ElkNode {
+  const options = { ...spacing, ...(arrows.length <= mostCarefulArrows ? careful : quick) };
   function nodeOf({ id, kind, children }: DiagramState): ElkNode {
     if (kind === 'start') return { id, width: 12, height: 12 };
     const { width, height } = paddedSize(texts[id]!);
@@ -118,7 +123,7 @@ function graphOf(
     return {
       id,
       children: children.map(nodeOf),
-      layoutOptions: { ...spacing, 'elk.padding': inset, 'elk.alignment': 'TOP' },
+      layoutOptions: { ...options, 'elk.padding': inset, 'elk.alignment': 'TOP' },
     };
   }
   const edges = arrows.map((arrow) => {
@@ -129,7 +134,7 @@ function graphOf(
     return { id, sources: [from], targets: [to], labels: height > 0 ? [label] : [] };
   });
   const nested = { 'elk.direction': 'DOWN', 'elk.hierarchyHandling': 'INCLUDE_CHILDREN' };
-  return { id: '', layoutOptions: { ...commonOptions, ...spacing, ...nested }, children: [nodeOf(root)], edges };
+  return { id: '', layoutOptions: { ...commonOptions, ...options, ...nested }, children: [nodeOf(root)], edges };
 }
 
 /** The package has ELK's CommonJS bundle compressed, at 0.4 MB; as a dependency it would add 8 MB. */
