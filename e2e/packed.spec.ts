@@ -165,6 +165,14 @@ test('own verdict', async ({ zoo }) => {
   const holds: string = (await zoo.verdict()).holds;
   expect(holds).toBe(false);
 });
+test.use({ zooServiceOptions: { text: 'shop pays the bank. expect 1 charge' } });
+test('two charges from a page', async ({ page, zooService }) => {
+  const fault = await zooService.fault('the bank takes 200 ms');
+  const pay = ({ url, key }: { url: string; key: string }) =>
+    fetch(url, { method: 'POST', headers: { 'Idempotency-Key': key } }).then(({ status }) => status);
+  for (const key of ['a', 'b']) expect(await page.evaluate(pay, { url: zooService.url, key })).toBe(200);
+  await fault.heal();
+});
 `;
 
 for (const type of ['module', 'commonjs'])
@@ -173,7 +181,7 @@ for (const type of ['module', 'commonjs'])
     { tag: '@long' },
     ({ launchOptions }) => {
       const folder = installed();
-      link(folder, 'valibot', 'xstate', 'playwright');
+      link(folder, 'valibot', 'xstate', 'yaml', 'playwright');
       cpSync(join(folder, 'node_modules/zootrope/docs/examples/playwright'), folder, { recursive: true });
       const config = {
         use: { launchOptions },
@@ -218,6 +226,13 @@ for (const type of ['module', 'commonjs'])
           'unused path': ['failed', 'zootrope-verdict'],
           'missed fault': ['failed', 'Fault: expire ana', 'zootrope-verdict'],
           'failed assertion': ['failed', 'zootrope-verdict'],
+          'two charges from a page': [
+            'failed',
+            'Fault: the bank takes 200 ms',
+            'Heal: the bank takes 200 ms',
+            'zootrope-service-verdict',
+            'zootrope-service-run',
+          ],
           'own verdict': ['passed', 'Fault: expire ana', 'Heal: expire ana'],
         }),
       });

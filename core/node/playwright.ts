@@ -1,5 +1,5 @@
 /**
- * `zootrope/playwright`: Playwright's `test` with a `zoo` fixture, a simulated ZooKeeper for each test.
+ * `zootrope/playwright`: Playwright's `test` with a simulated ZooKeeper (`zoo`) and HTTP service (`zooService`) for each test.
  *
  *     test.use({ zooOptions: { check: '/report under /lock' } });
  *     test('survives an expired session', async ({ page, zoo }) => { … });
@@ -8,6 +8,8 @@ import { writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { parse } from 'node:path';
 import type * as Playwright from 'playwright/test';
+import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
+import { hasExpectations, startService } from './calls/start-service.ts';
 import { missedFaults, notesOn } from './serve/trial/trial.ts';
 import {
   startEnsemble,
@@ -24,11 +26,20 @@ export interface ZooFixtures {
   zoo: TestEnsemble;
 }
 
+export interface ZooServiceFixtures {
+  /** The text and options of `startService`. */
+  zooServiceOptions: (TestServiceOptions & { text: string }) | undefined;
+  /** This test's service. A false or untested `expect` fails the test, unless `verdict` has reported that. */
+  zooService: TestService;
+}
+
 const playwright = loadPlaywright();
 
 export const expect: typeof Playwright.expect = playwright.expect;
 
-export const test: ReturnType<typeof Playwright.test.extend<ZooFixtures>> = playwright.test.extend<ZooFixtures>({
+type Fixtures = ZooFixtures & ZooServiceFixtures;
+
+export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwright.test.extend<Fixtures>({
   zooOptions: [{}, { option: true }],
   zoo: async ({ zooOptions }, use, testInfo) => {
     const zoo = await startEnsemble(zooOptions);
@@ -50,6 +61,30 @@ export const test: ReturnType<typeof Playwright.test.extend<ZooFixtures>> = play
     if (failsTest || testInfo.status !== 'passed')
       await attachRun(testInfo, 'zootrope', { verdict, svg: await zoo.figure(), html: await zoo.figure('html') });
     if (failsTest) throw new Error(verdict.why);
+  },
+  zooServiceOptions: [undefined, { option: true }],
+  zooService: async ({ zooServiceOptions }, use, testInfo) => {
+    if (zooServiceOptions?.text === undefined)
+      throw new Error("zooService needs a text: test.use({ zooServiceOptions: { text: 'shop pays the bank' } })");
+    const { text, ...options } = zooServiceOptions;
+    const service = await startService(text, options);
+    let seenStatus: string | undefined;
+    await use({
+      ...service,
+      fault: faultsAsSteps(service.fault),
+      async verdict() {
+        const verdict = await service.verdict();
+        seenStatus = verdict.status;
+        return verdict;
+      },
+    });
+    await service.close();
+    if (testInfo.status === 'skipped') return;
+    const verdict = await service.verdict();
+    const failsTest = !verdict.holds && verdict.status !== seenStatus && (await hasExpectations(text));
+    if (failsTest || testInfo.status !== 'passed')
+      await attachRun(testInfo, 'zootrope-service', { verdict, html: verdict.figure() });
+    if (failsTest) throw new Error(`${verdict.why}\n\n${verdict.story}`.trimEnd());
   },
 });
 

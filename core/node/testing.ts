@@ -5,3 +5,5 @@ export type { ClaimStatus, FaultStatus, TestFault } from './serve/trial/outcome.
 export { tryCalls } from './calls/try-calls.ts';
 export type { CallsResult } from './calls/result.ts';
 export type { TryCallsOptions } from './calls/virtual/options.ts';
+export { startService } from './calls/start-service.ts';
+export type { TestService, TestServiceOptions } from './calls/service/test-service.ts';

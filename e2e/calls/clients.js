@@ -9,8 +9,8 @@ import pRetry from 'p-retry';
 import Stripe from 'stripe';
 
 const prompt = { model: 'dummy', max_tokens: 10, messages: [{ role: 'user', content: 'Hello' }] };
-/** Only a service over HTTP needs it. */
-const named = ({ caller }) => ({ headers: { 'x-caller': caller } });
+/** Only a service over HTTP needs it, where each caller makes one call. */
+const named = ({ caller }) => ({ headers: { 'Zootrope-Call': caller } });
 
 const plain =
   ({ url }) =>

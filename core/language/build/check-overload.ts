@@ -114,8 +114,7 @@ function faultProblem(
   if (targets.includes(target) && targets.length > 1)
     return `A fault of ${typedName(target, { spellings })} needs its own line`;
   if (targets.includes(target)) {
-    // Limitation: a worker can't be stopped in the middle of a call, so it would still be busy after an earlier restart.
-    const longestMs = type === 'kill' && findInAny(resources, 'serve') ? longestServiceMs(resources) : 0;
+    const longestMs = type === 'kill' ? shortestKillMs(resources) : 0;
     return forMs < longestMs
       ? `A service with a capacity stays down for at least as long as a call takes, here ${formatTime(longestMs)}`
       : undefined;
@@ -126,7 +125,9 @@ function faultProblem(
   return type === 'kill' && forMs < Infinity ? 'A killed caller can’t come back here: leave out “for …”' : undefined;
 }
 
-function longestServiceMs(resources: readonly Participant[]): number {
+/** Limitation: a worker can't be stopped in the middle of a call, so it would still be busy after an earlier restart. */
+export function shortestKillMs(resources: readonly Participant[]): number {
+  if (!findInAny(resources, 'serve')) return 0;
   const times = resources.flatMap(({ actions, atMs = 0 }) =>
     actions.flatMap((action) => (action.does === 'last' ? [{ ...action, atMs }] : [])),
   );

@@ -15,8 +15,13 @@ import { relaySetup } from './relay-setup.ts';
 type Problem = Pick<Diagnostic, 'line' | 'message'>;
 
 export class CallsTextError extends Error {
+  readonly line: number;
+  readonly reason: string;
+
   constructor({ line, message }: Problem) {
     super(`line ${line} of the text: ${message}`);
+    this.line = line;
+    this.reason = message;
   }
 }
 

@@ -109,7 +109,33 @@ test.each([
   [['--script', 'none.txt'], 'cannot read none.txt: there is no such file'],
   [['--check', 'lock'], '--check: "lock" is not a claim; try "/report under /lock"'],
   [['--control', 'x'], '--control takes a whole number from 0 to 65535, not "x"'],
-  [['2181'], '"serve" takes no operand, and was given "2181"'],
+  [['2181'], '"serve" takes a text; for a port, write --port 2181'],
+  [['a.txt', 'b.txt'], '"serve" takes one text, and was also given "b.txt"'],
+  [['--lost-as', 'reset'], '--lost-as applies only to "serve FILE.txt"'],
+  [['a.txt', '--servers', '3'], '--servers applies only to a simulated ZooKeeper, not to the service of a text'],
+  [['a.txt', '--lost-as', 'loud'], '--lost-as takes silence or reset, not "loud"'],
+  [['a.txt', '--answer', '{'], `--answer takes JSON, such as '{"paid":true}'`],
+  [['a.txt', '--out', 'a.png'], '--out takes a .html or .ndjson file, not "a.png"'],
 ])('%s is refused', async (args, why) => {
   expect(await callZootrope('serve', ...args)).toEqual({ exit: 2, stdout: '', stderr: `zootrope: ${why}\n` });
+});
+
+test('serves a text over HTTP, takes and heals faults, and exits with its verdict', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-serve-'));
+  const [text, out] = [join(folder, 'api.txt'), join(folder, 'run.html')];
+  writeFileSync(text, '\uFEFFapp calls api\r\napi takes 1 ms\r\nexpect 1 call\r\n');
+  const command = zootrope(text, '--json', '--control', '0', '--out', out, '--answer', '[1]');
+  const exit = command.exit();
+  const { url, control } = JSON.parse((await command.line())!) as { url: string; control: string };
+  const post = (route: string, body?: string) => fetch(`${control}/${route}`, { method: 'POST', body });
+  expect((await post('faults', 'kill bo')).status).toBe(400);
+  await post('faults', 'kill api');
+  expect((await fetch(url)).status).toBe(503);
+  expect(await (await post('heal')).json()).toMatchObject({ status: 'holds' });
+  expect(await (await fetch(url)).json()).toEqual([1]);
+  await post('stop');
+  expect(JSON.parse((await command.line())!)).toMatchObject({ holds: false, status: 'broken' });
+  expect((await exit)[0]).toBe(1);
+  expect(readFileSync(out, 'utf8')).toContain('2 calls');
+  rmSync(folder, { recursive: true });
 });

@@ -1,27 +1,32 @@
 import { isIP } from 'node:net';
 import { serverNames } from '../../scenario/faults.ts';
-import { PortError, serve, serverCounts, tickTimeRangeMs, type ServeSettings } from '../serve/serve.ts';
-import { controlPort } from '../serve/trial/control-port.ts';
+import { serve, serverCounts, tickTimeRangeMs, type ServeSettings } from '../serve/serve.ts';
+import { controlsOf } from '../serve/trial/control-port.ts';
 import { largestScriptMb, readScript } from '../serve/trial/fault-script.ts';
 import { startTrial, type Trial } from '../serve/trial/trial.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import { whenToldToStop } from './exit-status.ts';
+import { listening, openControlPort } from './listening.ts';
 import { type Options, readNumber } from './options.ts';
 import { reportTrial } from './report-trial.ts';
 import { readClaim } from '../serve/trial/lock-claim.ts';
 
+const ensembleFlags = ['host', 'servers', 'tick-time', 'max-connections', 'script', 'check'] as const;
+const textFlags = ['seed', 'answer', 'lost-as'] as const;
+
 /** `zootrope serve` */
 export async function serveCommand(operands: string[], options: Options): Promise<number> {
-  if (operands.length > 0) throw new UsageError(`"serve" takes no operand, and was given "${operands[0]}"`);
+  checkForm(operands, options);
+  const control = options.control === undefined ? undefined : readNumber('control', options.control, 0, 65_535);
+  if (operands[0] !== undefined) return (await import('./serve-text.ts')).serveText(operands[0], options, control);
   const settings = readSettings(options);
   const { script, check, out } = options;
-  const control = options.control === undefined ? undefined : readNumber('control', options.control, 0, 65_535);
   const isTrial = [script, check, control, out].some((option) => option !== undefined);
   const trial = isTrial ? await startScriptedTrial(settings, options) : undefined;
-  const { connectString, servers, stop } = trial ?? (await listening('port', settings.host, () => serve(settings)));
-  const controller = trial && control !== undefined ? await openControlPort(control, trial) : undefined;
+  const { connectString, servers, stop } = trial ?? (await listening('port', () => serve(settings), settings.host));
+  const controller = trial && (await openControlPort(control, controlsOf(trial), stop));
   const told = whenToldToStop('fails');
   const { tickTimeMs } = settings;
   const about = { connectString, servers, tickTimeMs, pid: process.pid, control: controller?.url };
@@ -43,35 +48,16 @@ function startScriptedTrial(settings: ServeSettings, { script, check: claims = [
   const faults = readScript(text, script ?? '', serverNames(settings.servers));
   if (script !== undefined && faults.length === 0) writeErr(`zootrope: ${script} has no faults\n`);
   for (const claim of claims) asUsage('--check: ', () => readClaim(claim));
-  return listening('port', settings.host, () => startTrial(settings, { faults, claims }));
+  return listening('port', () => startTrial(settings, { faults, claims }), settings.host);
 }
 
-async function openControlPort(port: number, trial: Trial) {
-  try {
-    return await listening('control', '127.0.0.1', () => controlPort(port, trial));
-  } catch (error) {
-    await trial.stop();
-    throw error;
-  }
+function checkForm([file, extra]: string[], options: Options): void {
+  if (extra !== undefined) throw new UsageError(`"serve" takes one text, and was also given "${extra}"`);
+  if (/^\d+$/.test(file ?? '')) throw new UsageError(`"serve" takes a text; for a port, write --port ${file}`);
+  const stray = (file === undefined ? textFlags : ensembleFlags).find((flag) => options[flag] !== undefined);
+  const form = file === undefined ? '"serve FILE.txt"' : 'a simulated ZooKeeper, not to the service of a text';
+  if (stray) throw new UsageError(`--${stray} applies only to ${form}`);
 }
-
-/** @param option the flag that chooses another port. */
-async function listening<T>(option: string, host: string, listen: () => Promise<T>): Promise<T> {
-  try {
-    return await listen();
-  } catch (error) {
-    if (!(error instanceof PortError)) throw error;
-    const why = reasons[error.code] ?? `cannot be listened on (${error.code})`;
-    const others = option === 'port' ? '--port N and --host ADDRESS choose others' : `--${option} N chooses another`;
-    throw new UsageError(`port ${error.port} of ${host} ${why}; ${others}`);
-  }
-}
-
-const reasons: Record<string, string> = {
-  EADDRINUSE: 'is taken',
-  EACCES: 'needs a permission that you lack',
-  EADDRNOTAVAIL: 'is not an address of this machine',
-};
 
 function readSettings(options: Options): ServeSettings {
   const servers = serverCounts.find((count) => String(count) === (options.servers ?? '1'));

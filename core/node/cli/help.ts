@@ -15,6 +15,7 @@ Usage:
   zootrope check FILE.ndjson [--json]             check the claims again on a recorded trace
   zootrope check PAGE|FOLDER… [--seeds N]         check the figures in your documentation
   zootrope serve [options]                        run a simulated ZooKeeper for any client
+  zootrope serve FILE.txt [options]               run a simulated HTTP service, to test retries in any language
   zootrope try [options] -- COMMAND…              try faults on a program that uses ZooKeeper
   zootrope site [--port N]                        serve the lessons and the manual to your browser
 
@@ -182,6 +183,7 @@ Examples:
   zootrope check docs
   zootrope check README.md 'docs/**/*.mdx'`,
   serve: `zootrope serve [options]
+zootrope serve FILE.txt [options]
 
 Puts the simulated ensemble behind TCP sockets, for any ZooKeeper client to use as if it were Apache ZooKeeper 3.8. It
 prints the connect string when it is ready, and saves nothing when it ends (Ctrl-C).
@@ -204,9 +206,20 @@ With these, the exit status is 1 if a claim does not hold or a fault did not hap
 
 A request of more than 1,048,575 bytes closes its connection, as with jute.maxbuffer. All four-letter words are allowed.
 
+Given a text such as "shop pays the bank", it serves that service over HTTP on 127.0.0.1 instead. It prints the URL when it is
+ready, and the verdict when it ends. The exit status is 1 if an "expect" is false or not tested. See docs/testing-calls.md.
+  --port N             default: any free port
+  --control PORT       as above: POST /faults, POST /heal, GET /state and POST /stop
+  --answer JSON        the body of a success
+  --lost-as HOW        what a client notices of a lost message: silence (default) or reset
+  --seed N             decides latencies, and which calls fail
+  --out FILE           saves the run: a .html page to step through, or a .ndjson trace
+  --json               prints one JSON value when ready (url, pid, control), and one at the end (holds, status, why, story)
+
 Examples:
   zootrope serve --port 2181
   zootrope serve --script faults.txt --check "/report under /lock" --out run.html
+  zootrope serve bank.txt --port 8080 --out run.html
   echo srvr | nc 127.0.0.1 2181`,
   try: `zootrope try [options] -- COMMAND…
 

@@ -37,6 +37,8 @@ const options = {
   watch: { type: 'boolean' },
   host: { type: 'string' },
   port: { type: 'string' },
+  answer: { type: 'string' },
+  'lost-as': { type: 'string' },
   servers: { type: 'string' },
   'tick-time': { type: 'string' },
   'max-connections': { type: 'string' },

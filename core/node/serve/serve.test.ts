@@ -9,7 +9,8 @@ import { encodeClientMessage } from '../../zk/encode.ts';
 import { decodeConnectResponse } from '../../zk/handshake.ts';
 import { noPassword, noSession, pingXid, type Op, type Request } from '../../zk/messages.ts';
 import { opCodes } from '../../zk/wire-codes.ts';
-import { PortError, serve, type ServeSettings, type Serving } from './serve.ts';
+import { PortError } from '../wire/port-error.ts';
+import { serve, type ServeSettings, type Serving } from './serve.ts';
 
 const settings: ServeSettings = { host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 2000, maxConnections: 0 };
 const create = (path: string, data = ''): Request => ({ op: 'create', path, data, mode: 'persistent' });

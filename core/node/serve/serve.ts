@@ -1,5 +1,6 @@
 import type { EnsembleEnvironment } from '../../sim/ensemble.ts';
 import { hostPort } from '../wire/servers.ts';
+import { PortError } from '../wire/port-error.ts';
 import { clientNetwork, type ClientNetwork, type NetworkObserver } from './client-network.ts';
 import { servedPort, type ServedPort } from './served-port.ts';
 import { wallClockEnsemble, type OutletOf, type WallClockEnsemble } from './wall-clock-ensemble.ts';
@@ -35,19 +36,6 @@ export interface Serving extends Cluster {
 export interface ServeObserver extends NetworkObserver {
   /** Called with each transaction, before clients are notified of it. */
   applied?: EnsembleEnvironment['applied'];
-}
-
-/** Listening on a port failed; `code` is the system's error code. */
-export class PortError extends Error {
-  override name = 'PortError';
-  readonly port: number;
-  readonly code: string;
-
-  constructor(port: number, code: string) {
-    super(`cannot listen on port ${port}: ${code}`);
-    this.port = port;
-    this.code = code;
-  }
 }
 
 /**

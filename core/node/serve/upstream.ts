@@ -12,7 +12,8 @@ import { checkReachable } from '../wire/reach.ts';
 import { hostPort, type ConnectString } from '../wire/servers.ts';
 import { maxReplyBytes } from '../wire/zk-connection.ts';
 import { clientNetwork, type ClientNetwork, type NetworkObserver, type ServerHeader } from './client-network.ts';
-import { PortError, type Cluster } from './serve.ts';
+import { PortError } from '../wire/port-error.ts';
+import type { Cluster } from './serve.ts';
 import type { ServedFault } from './trial/fault-script.ts';
 
 /** Under the 5 s that Vitest and Jest give a test, so that they show our reason. */

@@ -17,17 +17,23 @@ export interface TryCallsOptions {
 
 /** @throws {TypeError} */
 export function checkArguments(text: unknown, create: unknown, options: TryCallsOptions): void {
-  demand(typeof text === 'string', 'the text must be a string such as "shop pays the bank"', text);
   demand(typeof create === 'function', 'the setup must be a function such as ({ url }) => () => fetch(url)', create);
   validOptions(options, ['seed', 'search', 'answer', 'lostAs']);
-  const { seed = 0, search = false, answer = {}, lostAs = 'silence' } = options;
-  demand(Number.isSafeInteger(seed) && seed >= 0, 'seed must be a whole number, at least 0', seed);
+  checkService(text, options);
+  const { search = false } = options;
   demand(typeof search === 'boolean', 'search must be true or false', search);
+}
+
+/** What `startService` has in common with `tryCalls`. @throws {TypeError} */
+export function checkService(text: unknown, options: TryCallsOptions): void {
+  demand(typeof text === 'string', 'the text must be a string such as "shop pays the bank"', text);
+  const { seed = 0, answer = {}, lostAs = 'silence' } = options;
+  demand(Number.isSafeInteger(seed) && seed >= 0, 'seed must be a whole number, at least 0', seed);
   demand(isJson(answer), 'answer must be a JSON value', answer);
   demand(['silence', 'reset'].includes(lostAs), 'lostAs must be "silence" or "reset"', lostAs);
 }
 
-function demand(isValid: boolean, rule: string, given: unknown): void {
+export function demand(isValid: boolean, rule: string, given: unknown): void {
   if (!isValid) throw new TypeError(`${rule}, not ${formatValue(given)}`);
 }
 

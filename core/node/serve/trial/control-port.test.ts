@@ -2,14 +2,14 @@ import { once } from 'node:events';
 import { createConnection } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect } from '../../client.ts';
-import { controlPort } from './control-port.ts';
+import { controlPort, controlsOf } from './control-port.ts';
 import { startTrial, type Trial } from './trial.ts';
 
 let trial: Trial;
 let control: Awaited<ReturnType<typeof controlPort>>;
 beforeAll(async () => {
   trial = await startTrial({ host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 200, maxConnections: 0 }, {});
-  control = await controlPort(0, trial);
+  control = await controlPort(0, controlsOf(trial));
 });
 afterAll(() => Promise.all([trial.stop(), control.close()]));
 
@@ -70,7 +70,7 @@ test.each([
 });
 
 test('an unfinished request does not keep it open', async () => {
-  const other = await controlPort(0, trial);
+  const other = await controlPort(0, controlsOf(trial));
   const socket = createConnection(Number(new URL(other.url).port), '127.0.0.1');
   socket.write('POST /faults HTTP/1.1\r\nHost: here\r\nExpect: 100-continue\r\nContent-Length: 99\r\n\r\n');
   await once(socket, 'data');

@@ -1,0 +1,72 @@
+/** Faults that a test injects become lines of the text, so that the trace replays without the test. */
+import { shortestKillMs } from '../../../language/build/check-overload.ts';
+import { participantsOf } from '../../../language/build/participants.ts';
+import { parseFaultSentence } from '../../../language/parse/faults.ts';
+import { parseText } from '../../../language/parse/parse-text.ts';
+import { ParseError } from '../../../language/parse/diagnostic.ts';
+import { limits } from '../../../language/parse/limits.ts';
+import { parseSentence } from '../../../language/parse/parse-sentence.ts';
+import { normalizedLines, splitSentences, tokenize } from '../../../language/parse/tokens.ts';
+import { formatValue } from '../../client/arguments.ts';
+import { UsageError } from '../../wire/usage-error.ts';
+
+export interface AddedFault {
+  /** Without its start and duration: `kill the bank`. */
+  what: string;
+  fromMs: number;
+  toMs: number;
+  /** Whether its sentence takes `for 2 s`. That of a single message doesn't. */
+  duration: 'none' | 'optional' | 'required';
+}
+
+/** Times count from `nowMs`. @throws {UsageError} */
+export function readFaults(text: unknown, nowMs: number): AddedFault[] {
+  const lines = typeof text === 'string' && text.length <= limits.characters ? normalizedLines(text) : [];
+  const sentences = splitSentences(lines.filter((line) => !line.startsWith('#')));
+  if (sentences.length === 0) throw notAFault(text);
+  return sentences.map((sentence) => readFault(sentence.text, nowMs));
+}
+
+function readFault(sentence: string, nowMs: number): AddedFault {
+  const tokens = tokenize(sentence);
+  const [delay] = tokens[0]?.kind === 'time' && tokens[1]?.text === ':' ? tokens.splice(0, 2) : [];
+  const [word, length] = tokens.at(-2)?.text === 'for' && tokens.at(-1)!.kind === 'time' ? tokens.splice(-2) : [];
+  const what = sentence.slice(tokens[0]?.from, word?.from).trim();
+  const [standsAlone, canLast] = [isFault(what), isFault(`${what} for 1 s`)];
+  if (tokens.some(({ text }) => text === ':') || !(canLast || (standsAlone && !length))) throw notAFault(sentence);
+  const fromMs = nowMs + (delay?.value ?? 0);
+  const duration = !canLast ? 'none' : standsAlone ? 'optional' : 'required';
+  return { what, fromMs, toMs: fromMs + (length?.value ?? Infinity), duration };
+}
+
+function isFault(text: string): boolean {
+  try {
+    const sentence = parseSentence(text, []);
+    if (!('declaration' in sentence)) return 'scheduled' in sentence;
+    const [action, ...more] = sentence.declaration.actions;
+    return more.length === 0 && (action?.does === 'last' || action?.does === 'fail');
+  } catch (error) {
+    if (!(error instanceof ParseError)) throw error;
+    if (error.code === 'limit') throw new UsageError(error.message);
+    return false;
+  }
+}
+
+function notAFault(given: unknown): UsageError {
+  const examples = '"kill the bank", "2 s: pause the bank for 5 s" or "the bank takes 3 s"';
+  return new UsageError(`a fault is a sentence such as ${examples}, not ${formatValue(given)}`);
+}
+
+export function earliestEndMs({ what, fromMs }: AddedFault, text: string): number {
+  const isKill = parseFaultSentence(tokenize(what))?.type === 'kill';
+  return fromMs + (isKill ? shortestKillMs(participantsOf(parseText(text).script).resources) : 0);
+}
+
+export function withFaults(text: string, faults: readonly AddedFault[]): string {
+  const lines = faults.map(({ what, fromMs, toMs, duration }) => {
+    const untilMs = toMs === Infinity && duration === 'required' ? Math.max(fromMs + 1, limits.runMs) : toMs;
+    const period = untilMs === Infinity ? '' : ` for ${Math.ceil(untilMs - fromMs)} ms`;
+    return `${Math.floor(fromMs)} ms: ${what}${period}`;
+  });
+  return [text.trimEnd(), ...lines].join('\n');
+}

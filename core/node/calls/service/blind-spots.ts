@@ -1,0 +1,68 @@
+/** A server sees requests, but not who sent them, which are retries, or when a caller gives up. */
+import { eventsIn, type Expectation } from '../../../language/parse/script.ts';
+import type { TextRun } from '../../../language/run.ts';
+import type { OwnCode } from '../../../trace/record.ts';
+
+export interface ServedCall {
+  /** In the run. */
+  id: string;
+  caller: string;
+  /** The value of `Zootrope-Call`. */
+  label: string | undefined;
+  requests: number;
+  hasSucceeded: boolean;
+}
+
+export interface Observed {
+  calls: readonly ServedCall[];
+  /** The text's callers, if there are several and a request didn't say which it came from. */
+  guessedCallers: readonly string[];
+  isClosed: boolean;
+  /** Why the run isn't the one that the test asked for. What went wrong in it still counts. */
+  flaw: string | undefined;
+}
+
+/** @returns the expectations that can't be judged, each with the reason. */
+export function blindSpots({ script, judged }: TextRun, observed: Observed): NonNullable<OwnCode['untested']> {
+  const { calls, flaw } = observed;
+  if (calls.length === 0) return [{ says: flaw ?? 'No request reached the service.' }];
+  if (script.expects.length === 0) {
+    const says = flaw ?? whyOutcomesUnknown(observed);
+    return says === undefined ? [] : [{ says }];
+  }
+  return script.expects.flatMap((expectation, at) => {
+    const { holds, isWitnessed } = judged![at]!;
+    const says = whyUnknown(expectation, observed) ?? (!holds && isWitnessed ? undefined : flaw);
+    return says === undefined ? [] : [{ line: expectation.line, says }];
+  });
+}
+
+function whyUnknown(expectation: Expectation, observed: Observed): string | undefined {
+  const { calls, guessedCallers } = observed;
+  const { claim } = expectation;
+  const events = eventsIn(expectation);
+  if (
+    guessedCallers.length > 0 &&
+    events.some(({ who, count }) => count || ['everybody', ...guessedCallers].includes(who))
+  )
+    return 'The service can’t tell its callers apart. Send a Zootrope-Caller header with a name from the text.';
+  const topics = [...events.map(({ does }) => does), ...('counter' in claim ? [claim.counter.id] : [])];
+  if (topics.every((topic) => seenByServer.includes(topic))) return undefined;
+  const needsTimes = claim.bound !== undefined || topics.includes('wait');
+  if (needsTimes && calls.some(({ hasSucceeded }) => !hasSucceeded))
+    return 'A call has had no success, and a server can’t see when its caller gives up.';
+  const onlyCountsSuccesses =
+    topics.every((topic) => topic === 'succeed') && !('how' in claim && claim.how === 'always');
+  return onlyCountsSuccesses && !needsTimes ? undefined : whyOutcomesUnknown(observed);
+}
+
+/** `call` counts requests. */
+const seenByServer: readonly string[] = ['call', 'charge', 'throttledCall', 'throttle'];
+
+function whyOutcomesUnknown({ calls, isClosed }: Observed): string | undefined {
+  if (calls.some(({ label, requests, hasSucceeded }) => label === undefined && (requests > 1 || !hasSucceeded)))
+    return 'The service can’t tell a retry from a new call. Send the same Zootrope-Call header with all tries of a call, or expect a number of calls or charges.';
+  if (!isClosed && calls.some(({ hasSucceeded }) => !hasSucceeded))
+    return 'A call has had no success, and may still be retried. It counts as failed once the service is closed.';
+  return undefined;
+}

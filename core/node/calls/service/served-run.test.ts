@@ -1,0 +1,119 @@
+import { expect, test } from 'vitest';
+import { verdictOfCalls } from '../../../language/own-code/calls-verdict.ts';
+import { httpAnswer } from '../http-answer.ts';
+import { ServedRun, type ServedRequest } from './served-run.ts';
+
+function served(text: string) {
+  const run = new ServedRun(text, 7);
+  let nowMs = 200;
+  /** @returns the status, unless it takes longer than `timeoutMs`. */
+  function send(named: Partial<ServedRequest> = {}, timeoutMs = 2000): number | undefined {
+    let status: number | undefined;
+    const abort = run.request({
+      method: 'POST',
+      path: '/',
+      onAnswer: (outcome) => (status = httpAnswer(outcome).status),
+      onLost() {},
+      ...named,
+    });
+    run.advanceTo((nowMs += timeoutMs));
+    abort();
+    return status;
+  }
+  return { run, send, verdict: (isClosed = false) => verdictOfCalls(run.judge(isClosed)) };
+}
+
+const outages = ['kill the bank', 'pause the bank', 'partition the bank for 1 min', 'the bank takes 3 s'];
+
+test.each(['pays', 'calls'].flatMap((verb) => outages.map((fault) => [verb, fault])))(
+  'shop %s: “%s” lasts until it is healed',
+  (verb, fault) => {
+    const { run, send, verdict } = served(`shop ${verb} the bank. expect shop succeeds`);
+    expect(send()).toBe(200);
+    const heal = run.addFaults(fault);
+    expect(send()).not.toBe(200);
+    expect(verdict()).toMatchObject({ status: 'holds' });
+    heal();
+    expect(send()).toBe(200);
+    expect(verdict()).toMatchObject({ status: 'holds' });
+  },
+);
+
+test('a fault’s time counts from now', () => {
+  const { run, send } = served('app calls api');
+  send();
+  run.addFaults('1.5 s: kill api for 2 s');
+  expect([send(), send(), send()]).toEqual([200, 503, 200]);
+});
+
+test('a service with a capacity restarts no sooner than a call takes', () => {
+  const { run, send } = served('app calls api. api serves 1 call at a time');
+  const heal = run.addFaults('kill api');
+  send({}, 99);
+  expect(heal()).toBe(900);
+});
+
+test('healing cancels the loss of a message, unless it has happened', () => {
+  const { run, send, verdict } = served('app calls api. expect at most 2 calls');
+  const heal = run.addFaults('drop the next message from api to app');
+  expect(send()).toBeUndefined();
+  heal();
+  expect(verdict().status).toBe('holds');
+  run.addFaults('drop the next message from api to app')();
+  expect(send()).toBe(200);
+  expect(verdict().why).toContain('healed before it happened');
+});
+
+test.each(['', 'expect 1 call', 'bo calls api', 'kill app', 'kill bo', 'when app succeeds: kill api', 5])(
+  '%j is refused as a fault, and changes nothing',
+  (fault) => {
+    const { run, send } = served('app calls api');
+    expect(() => run.addFaults(fault)).toThrow(expect.objectContaining({ name: 'UsageError' }) as Error);
+    expect(send()).toBe(200);
+  },
+);
+
+test('a pause that is never healed outlasts the run', () => {
+  const { run, send, verdict } = served('shop pays the bank. expect no charge');
+  run.addFaults('pause the bank');
+  send();
+  expect(verdict(true)).toMatchObject({ status: 'holds' });
+});
+
+test('charges that are still under way count', () => {
+  const { send, verdict } = served('shop pays the bank. the bank takes 30 s. expect 2 charges');
+  send();
+  send();
+  expect(verdict().status).toBe('holds');
+});
+
+test.each([
+  ['2 calls', [], 'holds', 'holds'],
+  ['app succeeds', [], 'holds', 'holds'],
+  ['no failed call', [], 'unknown', 'unknown'],
+  ['no failed call', ['a', 'a'], 'holds', 'holds'],
+  ['no failed call', ['a', 'b'], 'unknown', 'broken'],
+  ['nobody waits longer than 1 s', ['a', 'a'], 'broken', 'broken'],
+  ['nobody waits longer than 1 s', ['a', 'b'], 'unknown', 'unknown'],
+])('after a failure and a success, “%s” with labels %j is %s, and %s once closed', (claim, labels, open, closed) => {
+  const { send, verdict } = served(`app calls api. kill api for 1 s. expect ${claim}`);
+  expect([send({ label: labels[0] }), send({ label: labels[1] })]).toEqual([503, 200]);
+  expect([verdict().status, verdict(true).status]).toEqual([open, closed]);
+});
+
+test.each([
+  ['Bo', 'holds'],
+  ['ana', 'broken'],
+  [undefined, 'unknown'],
+])('with a request from %s, a claim about Bo is %s', (caller, status) => {
+  const { send, verdict } = served('ana and bo call api. expect bo succeeds');
+  send({ caller });
+  expect(verdict().status).toBe(status);
+});
+
+test('after ten minutes it takes no more requests, and keeps its verdict', () => {
+  const { send, verdict } = served('app calls api. expect 1 call');
+  send({}, 700_000);
+  expect(verdict().status).toBe('holds');
+  expect(send).toThrow('at most 10 min');
+});

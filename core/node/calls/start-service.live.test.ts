@@ -1,0 +1,62 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { startService, type TestService, type TestServiceOptions } from '../testing.ts';
+
+async function started(text: string, options?: TestServiceOptions): Promise<TestService> {
+  const service = await startService(`network delay 1 ms\n${text}`, options);
+  onTestFinished(service.close);
+  return service;
+}
+
+test('a key makes the retry of a lost reply harmless, and closing frees the port', async () => {
+  const bank = await started('shop pays the bank. expect 1 charge', { lostAs: 'reset', answer: { paid: true } });
+  const pay = (key: string) =>
+    fetch(`${bank.url}/pay?token=secret`, { method: 'POST', headers: { 'Idempotency-Key': key } });
+  await bank.fault('drop the next message from the bank to shop');
+  await expect(pay('a')).rejects.toThrow('fetch failed');
+  expect(await (await pay('a')).json()).toEqual({ paid: true });
+  expect((await bank.verdict()).status).toBe('holds');
+  await pay('b');
+  await bank[Symbol.asyncDispose]();
+  const { status, trace } = await bank.verdict();
+  expect(status).toBe('broken');
+  expect(trace).not.toContain('secret');
+  expect(await bank.figure()).toContain('2 charges');
+  await expect(bank.fault('kill the bank')).rejects.toThrow('closed');
+  await started('shop pays the bank', { port: Number(new URL(bank.url).port) });
+});
+
+test('what a browser sends by itself is no call, and a page can read Retry-After', async () => {
+  const { url, verdict } = await started('app calls api. api allows 1 call a minute. api takes 1 ms. expect 2 calls');
+  const origin = 'http://localhost:3000';
+  const asks = { origin, 'access-control-request-method': 'PUT', 'access-control-request-headers': 'authorization' };
+  expect(Object.fromEntries((await fetch(url, { method: 'OPTIONS', headers: asks })).headers)).toMatchObject({
+    'access-control-allow-origin': origin,
+    'access-control-allow-methods': 'PUT',
+    'access-control-allow-headers': 'authorization',
+  });
+  await fetch(`${url}/favicon.ico`);
+  expect((await verdict()).why).toBe('Not tested: No request reached the service.');
+  await fetch(url);
+  const { status, headers } = await fetch(url, { headers: { origin } });
+  expect([status, headers.has('retry-after'), headers.get('access-control-expose-headers')]).toEqual([
+    429,
+    true,
+    'Retry-After',
+  ]);
+  expect((await verdict()).holds).toBe(true);
+});
+
+test.each([
+  [413, { body: new Uint8Array(17_000_000) }, 'larger than 16 MB'],
+  [400, { headers: { 'Zootrope-Caller': 'ap' } }, 'has no caller'],
+])('a request that is refused with %i leaves the run untested', async (status, init, why) => {
+  const { url, verdict } = await started('app calls api. api takes 1 ms. expect 1 call');
+  await fetch(url);
+  expect((await fetch(url, { method: 'POST', ...init })).status).toBe(status);
+  expect(await verdict()).toMatchObject({ status: 'unknown', why: expect.stringContaining(why) as string });
+});
+
+test('a bad text or option is refused', async () => {
+  await expect(startService('shop pays the bank, tries 3 times')).rejects.toThrow('Your code decides');
+  await expect(startService('shop pays the bank', { port: -1 })).rejects.toThrow('port must be');
+});

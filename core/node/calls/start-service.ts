@@ -1,0 +1,28 @@
+import { validOptions } from '../client/arguments.ts';
+import type { TestService, TestServiceOptions } from './service/test-service.ts';
+import { checkService, demand } from './virtual/options.ts';
+
+/**
+ * Serves the service of a text over HTTP, in real time from the first request.
+ *
+ *     await using bank = await startService('shop pays the bank. expect 1 charge');
+ *     await bank.fault('drop the next message from the bank to shop');
+ *     await pay(bank.url);
+ *     (await bank.verdict()).assert();
+ *
+ * Rejects if the text or an option is invalid, or the port is taken.
+ */
+export async function startService(text: string, options: TestServiceOptions = {}): Promise<TestService> {
+  validOptions(options, ['seed', 'answer', 'lostAs', 'port']);
+  checkService(text, options);
+  const { port = 0 } = options;
+  demand(Number.isInteger(port) && port >= 0 && port <= 65_535, 'port must be a whole number from 0 to 65535', port);
+  // Loaded on demand: `startEnsemble` doesn't need the language.
+  return (await import('./service/http-service.ts')).httpService(text, options);
+}
+
+/** A text that expects nothing is only a backdrop for a test's own assertions, so its verdict fails nothing. */
+export async function hasExpectations(text: string): Promise<boolean> {
+  const { parseText } = await import('../../language/parse/parse-text.ts');
+  return parseText(text).script.expects.length > 0;
+}
