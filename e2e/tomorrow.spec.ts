@@ -15,6 +15,8 @@ test('a lesson ends with its fix, and the next one shows it in the same language
 
   await page.goto('did-it-happen.html#9');
   await expect(page.getByRole('region', { name: 'The fix in Java' })).toBeVisible();
+  await page.getByRole('button', { name: 'Test yours' }).click();
+  await expect(page.getByRole('region', { name: 'A test for your own code' })).toContainText('tryCalls');
 });
 
 test('on a phone the fix takes the place of the run, and gives it back', async ({ page }) => {

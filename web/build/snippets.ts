@@ -1,9 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A lesson's winning remedy in one library. */
+/** A lesson's winning remedy in one library, or its test for the reader's own code. */
 export interface SnippetFile {
   library: string;
+  isTest: boolean;
   /** An absolute path. */
   file: string;
   /** Such as `kazoo 2.8.0`. */
@@ -31,6 +32,7 @@ export function readSnippets(root: string, lesson: string): SnippetFile[] {
     const file = join(folder, name);
     return {
       library,
+      isTest: name === 'own-code.mjs',
       file,
       ranWith: ranWith.split(', '),
       summary: summary.replaceAll('\n', ' '),

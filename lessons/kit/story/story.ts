@@ -28,6 +28,8 @@ export interface Story {
 export interface Snippet {
   /** `kazoo`, or a language: `Python`. */
   library: string;
+  /** `The fix in kazoo`. */
+  title: string;
   /** `kazoo 2.8.0, ZooKeeper 3.8.0`. */
   ranWith: string;
   /** What the library does by itself, and what the lines add. */

@@ -118,8 +118,8 @@ function exerciseBlocks(id: string): OutlineBlock[] {
 
 const codeBlock = (code: string): OutlineBlock => ({ is: 'code', lines: code.split('\n') });
 
-function snippetBlock({ library, html, code, ranWith }: Snippet): OutlineBlock {
-  return folded(`The fix in ${library}`, ...paragraph(html), codeBlock(code), {
+function snippetBlock({ title, html, code, ranWith }: Snippet): OutlineBlock {
+  return folded(title, ...paragraph(html), codeBlock(code), {
     is: 'paragraph',
     text: `Tested with ${ranWith}.`,
   });

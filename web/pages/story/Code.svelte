@@ -17,7 +17,7 @@
 
 <p class="note"><Prose html={snippet.html} /></p>
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
-<pre tabindex="0" role="region" aria-label="The fix in {snippet.library}" onkeydown={keepArrows}><code
+<pre tabindex="0" role="region" aria-label={snippet.title} onkeydown={keepArrows}><code
     >{#each parts as part, at (at)}<span class:comment={at % 2 === 1}>{part}</span>{/each}</code
   ></pre>
 <p class="ran row">
