@@ -55,8 +55,8 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
-    if ((event.target as Element).closest('dialog[open]')?.contains(root) === false) return;
-    const ownsKeys = 'select, textarea, input:not([type="range"]), [contenteditable], [role="listbox"]';
+    const ownsKeys =
+      'dialog[open]:not([data-debugger]), select, textarea, input:not([type="range"]), [contenteditable], [role="listbox"]';
     if ((event.target as Element).closest(ownsKeys) || root.closest('[inert]')) return;
     if (handleStepKey(event, cursor) || altKey) return;
     const plain = {

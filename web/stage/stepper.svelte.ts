@@ -115,7 +115,7 @@ export function handleStepKey(event: KeyboardEvent, stepper: Stepper): boolean {
   const { key, target, ctrlKey, metaKey, altKey } = event;
   const element = target instanceof Element ? target : null;
   if (event.defaultPrevented || ctrlKey || metaKey || altKey) return false;
-  if (element?.closest('dialog, select, textarea, input')) return false;
+  if (element?.closest('dialog:not([data-debugger]), select, textarea, input')) return false;
   // Space belongs to the focused control, but a reader who has just pressed “Next step” expects it to play.
   if (key === ' ' && element?.closest('button:not([data-steps]), a, summary')) return false;
   const act = {

@@ -384,7 +384,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     },
   },
   relay: {
-    title: 'request',
+    title: 'client',
     triggers: {
       call: 'a call starts',
       requested: 'it sends a request',

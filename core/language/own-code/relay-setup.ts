@@ -1,4 +1,5 @@
 /** A text's run of calls or payments, with a relay in place of each caller's policies. */
+import type { LaneOf } from '../../frame/figure/run.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { callRows } from '../../lanes/overload.ts';
 import { requestsLane, withRequestArrows } from '../../lanes/requests.ts';
@@ -47,7 +48,11 @@ export function relaySetup(participants: Participants, { onDemand, untilMs }: Ow
     setup.lanes = [requestsLane(names[0]!), withRequestArrows(called!, service), ...others];
   } else if (onDemand) {
     const [rows, ...others] = plain.lanes;
-    setup.lanes = [(run) => callRows(rows!(run)!.id, rows!(run)!.name, sources)(run), ...others];
+    const fromOwnSources: LaneOf = (run) => {
+      const { id, name } = rows!(run)!;
+      return callRows(id, name, sources)(run);
+    };
+    setup.lanes = [fromOwnSources, ...others];
   }
   if (!calling || onDemand) return setup;
   const recorded = untilMs !== undefined && { forMs: untilMs, longestMs: untilMs };

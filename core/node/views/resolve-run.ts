@@ -3,7 +3,6 @@ import { ChoiceError, choose, editionOf, findLesson, readSeed, type RunRequest }
 import type { Model } from '../../../lessons/kit/model.ts';
 import { type Choices, draw, headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
 import { stageFor } from '../../../lessons/kit/stage.ts';
-import type { Figure } from '../../frame/figure/figure.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { run, type Simulate, type TextRun } from '../../language/index.ts';
 import { alteredTrace, reopenCalls } from '../../language/own-code/play-calls.ts';
@@ -14,7 +13,7 @@ import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { readDecisions } from './decisions.ts';
 import { catalog } from './package-data.ts';
 import { withShownPresses } from './primer-runs.ts';
-import { textRun } from './text-run.ts';
+import { type DrawableRun, textRun } from './text-run.ts';
 
 interface RunChanges {
   seed?: string | undefined;
@@ -28,16 +27,9 @@ interface RunChanges {
 /** A lesson is `two-holders`, `two-holders/corrected` or `playground/locks/lock`. A text may have been run already. */
 export type RunSource = ({ lesson: string } | { text: string | TextRun } | { trace: Trace }) & RunChanges;
 
-export interface ResolvedRun {
-  title: string;
-  /** A lesson's question, or a text's verdict. */
-  lead: string;
-  trace: Trace;
+export interface ResolvedRun extends DrawableRun {
   /** Absent for a text. */
   lesson?: { model: Model; choices: Choices };
-  figure: Figure;
-  /** Computed on the first call. */
-  stage: () => Stage;
 }
 
 /** @throws {UsageError} */

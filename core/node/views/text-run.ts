@@ -1,13 +1,24 @@
+import type { Figure } from '../../frame/figure/figure.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { coverageOf } from '../../language/judge/untested.ts';
 import { headlineOf } from '../../language/judge/verdict.ts';
 import { verdictOfCalls } from '../../language/own-code/calls-verdict.ts';
-import type { TextRun } from '../../language/run.ts';
+import type { TextRun } from '../../language/index.ts';
 import { stageOfText } from '../../language/stage.ts';
-import type { ResolvedRun } from './resolve-run.ts';
+import type { Trace } from '../../trace/record.ts';
+
+export interface DrawableRun {
+  title: string;
+  /** A lesson's question, or a text's verdict. */
+  lead: string;
+  trace: Trace;
+  figure: Figure;
+  /** Computed on the first call. */
+  stage: () => Stage;
+}
 
 /** Apart from resolve-run.ts, which loads every lesson. @param played a valid text's run, with its figure. */
-export function textRun(played: TextRun): ResolvedRun {
+export function textRun(played: TextRun): DrawableRun {
   const { trace } = played.run!;
   let stage: Stage | undefined;
   return {

@@ -29,10 +29,10 @@
   }
 </script>
 
-<dialog bind:this={dialog} class="stack" aria-label={file.name} {onclose}>
+<dialog bind:this={dialog} class="stack" data-debugger aria-label={file.name} {onclose}>
   <form method="dialog" class="row">
     <p role="status">{opened?.verdict ?? (problem || 'Reading …')}</p>
-    <button class="strong">Close</button>
+    <button class="quiet">Close</button>
   </form>
   {#if opened}<Debugger bind:this={view} {debugging} />{/if}
 </dialog>
