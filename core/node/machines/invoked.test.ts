@@ -7,7 +7,8 @@ const atOnce = { backoff: { kind: 'none' } } as const;
 const down = new Error('down');
 
 function failing(times: number) {
-  const work = async ({ input }: { input: unknown }) => (++work.calls > times ? input : Promise.reject(down));
+  const work = ({ input }: { input: unknown }) =>
+    ++work.calls > times ? Promise.resolve(input) : Promise.reject(down);
   work.calls = 0;
   return work;
 }
@@ -20,10 +21,10 @@ const forms = Object.entries({
   machine: (work: Send) =>
     createMachine({
       context: ({ input }) => ({ input }),
-      invoke: { src: fromPromise(work), input: ({ context }) => context.input, onDone: '.done' },
+      invoke: { src: fromPromise(work), input: ({ context }) => context.input as unknown, onDone: '.done' },
       initial: 'working',
       states: { working: {}, done: { type: 'final' } },
-      output: ({ context }) => context.input,
+      output: ({ context }) => context.input as unknown,
     }),
 });
 

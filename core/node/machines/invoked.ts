@@ -22,7 +22,7 @@ interface LogicOf<Input, Output> {
 }
 
 /** A function like that of `fromPromise`, or the logic of an actor that finishes. */
-export type Work<Input, Output> =
+export type InvokedWork<Input, Output> =
   ((args: WorkArgs<Input>) => Output | PromiseLike<Output>) | PromiseActorLogic<Output, Input> | LogicOf<Input, Output>;
 
 interface Invocation {
@@ -40,7 +40,7 @@ const ownActors = new WeakMap<object, { run: Run; policy: Policy<Attempt> | unde
 
 /** Retries the work, with the options and defaults of `retry`. */
 export function withRetry<Output, Input = NonReducibleUnknown>(
-  work: Work<Input, Output>,
+  work: InvokedWork<Input, Output>,
   options?: Parameters<typeof retry>[1],
 ): PromiseActorLogic<Output, Input> {
   return actorOfPolicy(retry(attemptOf(work, 'withRetry', options), options));
@@ -48,7 +48,7 @@ export function withRetry<Output, Input = NonReducibleUnknown>(
 
 /** Puts one breaker, with the options of `circuitBreaker`, in front of all invocations. */
 export function withBreaker<Output, Input = NonReducibleUnknown>(
-  work: Work<Input, Output>,
+  work: InvokedWork<Input, Output>,
   options?: Parameters<typeof circuitBreaker>[1],
 ): PromiseActorLogic<Output, Input> & { breaker: Omit<CircuitBreaker<() => Output>, 'with' | 'actors'> } {
   const breaker = circuitBreaker(attemptOf(work, 'withBreaker', options), options);
@@ -72,7 +72,7 @@ export function actorOf<Output, Input>(run: Run, policy?: Policy<Attempt>): Prom
   return logic;
 }
 
-/** @throws {ArgumentError} for anything but `Work`. */
+/** @throws {ArgumentError} for anything but `InvokedWork`. */
 export function runnerOf(work: object, wrapper: string): Run {
   if (httpCalls.has(work))
     throw new ArgumentError(`${wrapper} can't take http(…): call retry(http(fetch)) inside fromPromise instead`);

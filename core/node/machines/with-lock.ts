@@ -3,7 +3,7 @@ import type { Intruder } from '../../machines/lock/line.ts';
 import type { WhyFailed } from '../../machines/lock/lock.ts';
 import { kazooKinds, writeLock } from '../../machines/lock/read-write-lock.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
-import { actorOf, isActorLogic, runnerOf, type Work } from './invoked.ts';
+import { actorOf, isActorLogic, runnerOf, type InvokedWork } from './invoked.ts';
 import { findSession, lockWithInput, readInput, type LockActor, type LockOnInput } from './lock-on.ts';
 import { PolicyError } from './policy-error.ts';
 import type { SessionActor, SocketSession } from './session-on.ts';
@@ -18,7 +18,7 @@ import { optional, refuse, validShape } from './valid-shape.ts';
 export function withLock<Output, Input = NonReducibleUnknown>(
   session: SocketSession | SessionActor | string,
   path: string | ((args: { input: Input }) => string),
-  work: Work<Input, Output>,
+  work: InvokedWork<Input, Output>,
   options: { acquireWithinMs?: number } = {},
 ): PromiseActorLogic<Output, Input> {
   if (typeof session !== 'string' && !isActorLogic(session)) findSession(session, undefined, 'withLock');

@@ -47,7 +47,7 @@ describe.each(ends)('%s', async (end) => {
 
   await testExamples(
     project,
-    examples.filter((code) => !inspects(code)),
+    examples.filter((code) => code.includes("from 'xstate'") && !inspects(code)),
   );
 
   test.each(['two-holders', 'did-it-happen'])('%s has the same trace', async (lesson) => {

@@ -173,7 +173,7 @@ describe.skipIf(server === '')('withLock on ZooKeeper', () => {
   test('work that ends before it hears of the loss is not reported as done', async () => {
     const between = await relay(server);
     onTestFinished(between.close);
-    const { result } = invoke(withLock(sessionOn(between.hostPort), `/${randomUUID()}`, () => void between.cut()));
+    const { result } = invoke(withLock(sessionOn(between.hostPort), `/${randomUUID()}`, () => between.cut()));
     expect(await result).toMatchObject({ error: { error: 'lost' } });
   });
 

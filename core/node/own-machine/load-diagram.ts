@@ -4,7 +4,7 @@ import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 import type { Diagram } from './diagram.ts';
-import type { Reading } from './read-machine.ts';
+import type { LoadResult } from './read-machine.ts';
 
 const loadWithinMs = 20_000;
 
@@ -17,7 +17,7 @@ export async function loadDiagram(file: string, exportName: string | undefined):
     timeout: loadWithinMs,
     killSignal: 'SIGKILL',
   });
-  const reading = await new Promise<Reading>((resolve, reject) => {
+  const reading = await new Promise<LoadResult>((resolve, reject) => {
     child.on('message', resolve).on('error', reject);
     child.on('close', () => {
       const problem = child.killed ? `took over ${loadWithinMs / 1000} s to load` : 'exited before it had loaded';

@@ -1,4 +1,4 @@
-/** The process that imports a user's module: `read-machine.js FILE [EXPORT]`. It sends its parent one `Reading`. */
+/** The process that imports a user's module: `read-machine.js FILE [EXPORT]`. It sends its parent one `LoadResult`. */
 import { parse } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
@@ -6,7 +6,7 @@ import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { diagramOf, type Diagram } from './diagram.ts';
 
-export type Reading = { diagram: Diagram } | { error: string };
+export type LoadResult = { diagram: Diagram } | { error: string };
 
 const [file = '', wanted] = process.argv.splice(2);
 const largestJsonMb = 2;
@@ -33,7 +33,7 @@ function chooseExport(all: Record<string, unknown>): string {
   throw new UsageError(`${file} exports ${problem}; choose from ${names.join(', ')}, as in ${file}#${names[0]}`);
 }
 
-async function read(): Promise<Reading> {
+async function read(): Promise<LoadResult> {
   const all = await exportsOfFile();
   const name = chooseExport(all);
   const value = all[name];
@@ -44,7 +44,7 @@ async function read(): Promise<Reading> {
   return { diagram: diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name)) };
 }
 
-function explain(thrown: unknown): Reading {
+function explain(thrown: unknown): LoadResult {
   if (thrown instanceof UsageError) return { error: thrown.message };
   const { message, code = '' }: NodeJS.ErrnoException = thrown instanceof Error ? thrown : new Error(String(thrown));
   const needsLoader = /\.[cm]?tsx?$/.test(file) && /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE_NOT_FOUND)/.test(code);
