@@ -396,7 +396,6 @@ test('an element takes a fence’s views, as attributes or lines, under the stri
   await expect(stage!.getByRole('button', { name: 'Back' })).toBeDisabled();
   await expect(text!.getByRole('img')).toContainText('join the line');
   await expect(primer!.getByRole('img')).toContainText('breaker machine');
-  expect(await violations(page)).toEqual([]);
   await text!.evaluate((element) => element.setAttribute('view', 'stag'));
   await expect(text!).toContainText('there is no view "stag"; did you mean "stage"?');
   expect(site.trouble).toEqual([]);

@@ -1,7 +1,8 @@
+import { eventTimes } from '../../frame/figure/event-times.ts';
 import type { Figure } from '../../frame/figure/figure.ts';
 import { svgOf } from '../../frame/figure/svg.ts';
 import { escaped } from '../../text/escaped.ts';
-import { eventItem, pageOf, toldEvents } from '../docs/html-page.ts';
+import { eventItem, pageOf } from '../docs/html-page.ts';
 
 interface Page {
   title: string;
@@ -15,7 +16,7 @@ interface Page {
 
 /** @returns a figure with its events as one HTML page that needs no other file. */
 export function figurePage({ title, lead, figure, height, notes }: Page): string {
-  const events = toldEvents(figure).map(({ time, text }) => eventItem(time, text));
+  const events = toldEvents(figure);
   const svg = (width: number) => svgOf(figure, { width, height, title, nowMs: figure.endMs });
   const body = `<p>${escaped(lead)}</p>
 <div class="wide">${svg(800)}</div>
@@ -24,4 +25,17 @@ ${notes.map((note) => `<p>${note}</p>\n`).join('')}<ol>
 ${events.join('\n')}
 </ol>`;
   return pageOf(title, body, figure.startedAtMs === undefined ? undefined : 7.5);
+}
+
+/** @returns a timeline's events, with times of day if it has a start time. */
+function toldEvents({ startedAtMs, told, endMs }: Figure): string[] {
+  const shown = told.filter(({ atMs }) => atMs <= endMs);
+  const times =
+    startedAtMs === undefined
+      ? shown.map(({ atMs }) => `${(atMs / 1000).toFixed(1)} s`)
+      : eventTimes(
+          shown.map(({ atMs }) => startedAtMs + atMs),
+          startedAtMs + endMs,
+        );
+  return shown.map(({ text }, at) => eventItem(times[at]!, text));
 }

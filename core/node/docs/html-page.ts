@@ -1,20 +1,4 @@
-import { eventTimes } from '../../frame/figure/event-times.ts';
-import type { Figure } from '../../frame/figure/figure.ts';
 import { escaped } from '../../text/escaped.ts';
-import type { StaticView } from '../views/index.ts';
-
-/** @returns a timeline's events, with times of day if it has a start time. */
-export function toldEvents({ startedAtMs, told, endMs }: Figure): StaticView['stops'] {
-  const shown = told.filter(({ atMs }) => atMs <= endMs);
-  const times =
-    startedAtMs === undefined
-      ? shown.map(({ atMs }) => `${(atMs / 1000).toFixed(1)} s`)
-      : eventTimes(
-          shown.map(({ atMs }) => startedAtMs + atMs),
-          startedAtMs + endMs,
-        );
-  return shown.map(({ atMs, text }, at) => ({ atMs, time: times[at]!, text }));
-}
 
 export function eventItem(time: string, text: string): string {
   return `<li><time>${time}</time> ${escaped(text)}</li>`;

@@ -1,9 +1,7 @@
-import type { Figure } from '../../frame/figure/figure.ts';
-import { svgInPage, timelineDrawing } from '../../frame/figure/in-page.ts';
 import { markupOf } from '../../frame/figure/svg.ts';
 import { escaped } from '../../text/escaped.ts';
 import type { StaticView } from '../views/index.ts';
-import { eventItem, pageOf, toldEvents } from './html-page.ts';
+import { eventItem, pageOf } from './html-page.ts';
 import { stepperScript } from './stepper-script.ts';
 import { keptStops, steppable } from './steps.ts';
 
@@ -27,14 +25,4 @@ export function steppablePage(view: StaticView, lead?: string): string {
       `<script>${stepperScript}</script>`,
     );
   return pageOf(title, body.join('\n'), listed.some(({ time }) => time.length > 7) ? 7.5 : undefined);
-}
-
-/** The view of a run that has a timeline but no stage. It stops at each event, and opens at the end. */
-export function timelineView(figure: Figure, title: string): StaticView {
-  const stops = toldEvents({ ...figure, told: [...figure.told, { atMs: figure.endMs, text: 'The run ends.' }] });
-  const draw: StaticView['draw'] = (stop, size) => {
-    const form = size === 'narrow' ? size : 'wide';
-    return svgInPage(timelineDrawing(figure, form, stops[stop]!.atMs), form, { title });
-  };
-  return { title, stops, initial: stops.length - 1, draw };
 }
