@@ -40,7 +40,9 @@ function controlsOf({ fault, verdict, close }: TestService): Controlled {
   const faults: TestFault[] = [];
   return {
     addFaults: async (text) => void faults.push(await fault(text)),
-    heal: async () => void (await Promise.all(faults.splice(0).map(({ heal }) => heal()))),
+    async heal() {
+      await Promise.all(faults.splice(0).map(({ heal }) => heal()));
+    },
     state: verdict,
     finish: close,
   };

@@ -1,7 +1,7 @@
 /** Puts a `ServedRun` behind an HTTP port, on a real clock that starts with the first request. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
-import { setTimeout as delay } from 'node:timers/promises';
+import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { bodyOf, listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../wire/usage-error.ts';
@@ -30,8 +30,8 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
         response.once('close', () => abort && clock.now(abort));
       })
       // An upload that breaks off never reaches the service.
-      .catch((error: Error) =>
-        request.complete ? refuse(error instanceof UsageError ? 400 : 500, error.message) : undefined,
+      .catch((error: unknown) =>
+        request.complete ? refuse(error instanceof UsageError ? 400 : 500, (error as Error).message) : undefined,
       );
   });
   let closed: Promise<void> | undefined;
@@ -39,11 +39,14 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
     clock.stop();
     return (closed ??= server.close());
   };
-  const verdict = async (): Promise<CallsResult> => resultOf(clock.now(() => run.judge(false)) ?? run.judge(true));
+  /** Requests and disconnections that have already arrived come first. */
+  const afterPendingIo = <T>(act: () => T): Promise<T | undefined> => setImmediate().then(() => clock.now(act));
+  const verdict = async (): Promise<CallsResult> =>
+    resultOf((await afterPendingIo(() => run.judge(false))) ?? run.judge(true));
   return {
     url: server.url,
     async fault(faults) {
-      const heal = clock.now(() => run.addFaults(faults));
+      const heal = await afterPendingIo(() => run.addFaults(faults));
       if (!heal) throw new Error('the service is closed, so it takes no more faults');
       return { heal: async () => delay(clock.now(heal)) };
     },

@@ -82,3 +82,9 @@ test('it is not for web pages', async () => {
   expect(await ask('POST', '/stop', '', { Origin: 'https://example.com' })).toMatchObject({ status: 403 });
   expect(await ask('GET', '/')).toMatchObject({ status: 404 });
 });
+
+test('POST /heal cancels a fault that is still to come', async () => {
+  await fetch(`${control.url}/faults`, { method: 'POST', body: '5 min: expire ana' });
+  const healed = await fetch(`${control.url}/heal`, { method: 'POST' });
+  expect(await healed.text()).toContain('healed before its time came');
+});
