@@ -31,3 +31,7 @@ test('a wrong view is reported on its line', () => {
 test('a lesson’s fallback text is not read as settings', () => {
   expect(check('lesson="two-holders"', 'View: the timeline\nlesson: Two holders')).toEqual(clean);
 });
+
+test('"at" takes a time of day, as in a fence', () => {
+  expect(check('at="02:14:05"', `starts at 02:14:04\n${text}`)).toEqual(clean);
+});

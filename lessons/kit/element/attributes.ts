@@ -75,7 +75,9 @@ export function ownText(read: AttributeReader, content: string, hasPicture: bool
 
 /** Whether an element needs the code that draws fences, which is far larger than that of its own timeline. */
 export function isFenced(read: AttributeReader, text: string): boolean {
-  return Boolean(read('view') || read('machine') || read('lesson')?.includes('/') || text.split('\n').some(isSetting));
+  // Only that code reads `two-holders/corrected`, and a time of day.
+  const hasFenceForm = read('lesson')?.includes('/') || read('at')?.includes(':');
+  return Boolean(read('view') || read('machine') || hasFenceForm || text.split('\n').some(isSetting));
 }
 
 /** A typo such as `veiw: stage` counts, so that the fence can say what was meant. */
