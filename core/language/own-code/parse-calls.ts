@@ -68,7 +68,8 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
   const first = clients[0]?.actions.find(({ does }) => does === 'call' || does === 'pay');
   if (!first) {
     const message = 'Say whom your code calls, as in “app calls the model” or “shop pays the bank”';
-    return yield { line: clients[0]?.line ?? 1, message };
+    yield { line: clients[0]?.line ?? 1, message };
+    return;
   }
   const [caller, service] = [typedName(names[0]!, script), typedName(objectOf(first)!, script)];
   const plain = `${caller} ${topicOf(clients[0]!)}s ${service}`;

@@ -83,7 +83,7 @@ function serviceActors(actors: Actors, service: string): Actors {
   return Object.fromEntries(
     own.map(([address, actor]) => [
       address,
-      { ...actor, input: { ...(actor.input as object), ...serviceInputs[actor.machine.id] } },
+      { ...actor, input: { ...actor.input, ...serviceInputs[actor.machine.id] } },
     ]),
   );
 }

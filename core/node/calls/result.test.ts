@@ -13,7 +13,7 @@ test('assert tells the story, and saves a figure and a trace that the commands o
     .then(() => result.assert())
     .then(
       () => '',
-      (error: Error) => error.message,
+      (error: unknown) => (error as Error).message,
     );
   const [, story, figure = '', trace = ''] = /^(.*)\n\nFigure: (.*)\nTrace: +(.*)$/s.exec(message)!;
   onTestFinished(() => [figure, trace].forEach((file) => rmSync(file)));
