@@ -12,10 +12,6 @@ import { normalizedLines, splitSentences, tokenize } from './parse/tokens.ts';
 
 const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 
-/** Replaces words of the grammar, but none in a name or a note. */
-export const reworded = (text: string, find: RegExp, replacement: string): string =>
-  editGrammar(text, (grammar) => grammar.replace(find, replacement));
-
 /** Adds lines above the expectations that end the text. */
 export function withLines(text: string, ...added: string[]): string {
   const last = normalizedLines(text).findLastIndex((line) => !/^(?:expect\b|#|$)/i.test(line));

@@ -1,6 +1,6 @@
 /** What a run assumed where its text says nothing. The values are read from the actors and the scenario that ran. */
 import { typedInstant } from './parse/clock.ts';
-import { editGrammar } from './parse/quotes.ts';
+import { editGrammar, reworded } from './parse/quotes.ts';
 import { typedName } from './parse/spellings.ts';
 import type { BreakerRules } from '../machines/breaker/rules.ts';
 import type { Preset } from '../machines/lock-service/presets.ts';
@@ -11,7 +11,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { counted } from '../text/count.ts';
 import { formatDuration } from '../text/duration.ts';
 import { writtenName } from '../text/names.ts';
-import { startingAt, withLines, withSentences, reworded } from './assumptions-text.ts';
+import { startingAt, withLines, withSentences } from './assumptions-text.ts';
 import {
   allActions,
   callChain,

@@ -18,6 +18,10 @@ export function editGrammar(text: string, edit: (text: string) => string, quotes
   return edited.replace(/zq(\d+)qz/g, (word, at: string) => own[Number(at)] ?? word);
 }
 
+/** Replaces words of the grammar, but none in a name or a note. */
+export const reworded = (text: string, find: RegExp, replacement: string): string =>
+  editGrammar(text, (grammar) => grammar.replace(find, replacement));
+
 /** Without control characters, including those that would reverse the text that follows. */
 export function plainWords(words: string): string {
   return printable(words)

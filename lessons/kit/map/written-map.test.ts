@@ -125,3 +125,9 @@ test('a closed connection has a map, whose texts keep the word for it', () => {
   expect(atlas.fault).toBe('Ana has no connection');
   expect(writtenRunAt(text, atlas, { beginsMs: 500, lastsMs: 1000 }).text).toContain('0.5 s: cut ana for 1 s');
 });
+
+test('a map calls a participant what its text does', () => {
+  expect(writtenAtlas('"Billing A" takes /lock, works 5 s\n1 s: pause "Billing A" for 9 s')!.fault).toMatch(
+    /^Billing A /,
+  );
+});

@@ -1,5 +1,4 @@
-import { capitalize } from '../../../core/text/sentence.ts';
-import { nameOf } from '../../../core/text/names.ts';
+import { editGrammar, reworded } from '../../../core/language/parse/quotes.ts';
 import { timesOf } from '../../../core/language/judge/event-times.ts';
 import { findMappedFault } from '../../../core/language/parse/convert-faults.ts';
 import { hostNamed } from '../../../core/language/parse/services.ts';
@@ -21,7 +20,7 @@ export function writtenAtlas(text: string): Atlas | undefined {
   const { targets, forMs = 0 } = fault.fault;
   const { labels } = fault;
   const who = targets
-    .map((target) => (target === 'server' ? 'The server' : (hostNamed(target) ?? nameOf(target))))
+    .map((target) => (target === 'server' ? 'The server' : (hostNamed(target) ?? calm.run!.nameOf(target))))
     .join(' and ');
   const many = targets.length > 1 ? 1 : 0;
   // A map that ends below the longer timeout would show it as a fix.
@@ -76,12 +75,17 @@ function longerTimeoutOf({ settings: { sessionTimeoutMs = 10_000 } }: Script, { 
 /** A longer timeout only moves the border of the harm; other remedies may remove it. */
 function remediesIn(text: string, script: Script, calm: TextRun): [title: string, text: string][] {
   const names = script.declarations.flatMap((cast) => cast.names);
+  const { nameOf, capitalize } = calm.run!;
   const titled = (sentence: string) =>
-    capitalize(sentence.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word)));
+    capitalize(
+      editGrammar(sentence, (words) =>
+        words.replace(/[\w-]+/g, (word) => (names.includes(word) ? nameOf(word) : word)),
+      ),
+    );
   const timeoutMs = longerTimeoutOf(script, calm);
   const time = `${(timeoutMs ?? 0) / 1000} s`;
   const longer = `${hasSessions(calm.setup) ? 'session timeout' : 'TTL'} ${time}`;
-  const replaced = text.replace(/^(?!\s*#)(.*\b(?:session timeout|ttl(?: of)?))\s+[\d.,]+\s*\w+/gim, `$1 ${time}`);
+  const replaced = reworded(text, /^(?!\s*#)(.*\b(?:session timeout|ttl(?: of)?))\s+[\d.,]+\s*\w+/gim, `$1 ${time}`);
   const withLonger = replaced === text ? withSentence(text, script, longer) : replaced;
   return [
     ...(timeoutMs ? [[titled(longer), withLonger] as [string, string]] : []),

@@ -7,7 +7,7 @@ import { faultsOf } from '../../../core/language/parse/faults.ts';
 import { simulate } from '../../../core/sim/simulate.ts';
 import { parse, run } from '../../../core/language/index.ts';
 import type { Setup } from '../../../core/language/build/setup.ts';
-import type { ScheduledFault, Script, Expectation } from '../../../core/language/parse/script.ts';
+import type { Script, Expectation } from '../../../core/language/parse/script.ts';
 import { wordsOf } from '../../../core/cast/words.ts';
 import { onMap, type Sides, type MapPoint } from './danger-map.ts';
 import type { RunAt } from './survey-map.ts';
@@ -25,7 +25,7 @@ export function writtenRuns(text: string, sides: Sides): RunAt {
   const calm = run(text, { without: fault.line, draws: false });
   const last = { beginsMs: sides.begins[2], lastsMs: sides.lasts[2] };
   // Callers keep calling until the last fault is over, so set them up for the latest one on the map.
-  const setup = parse(textWith(text, fault, last)).setup!;
+  const setup = parse(textWith(text, script, last)).setup!;
   const words = wordsOf(setup.actors);
   const scenarioAt = (spot: MapPoint) =>
     withFaultAt({ ...calm.scenario!, actors: setup.actors }, script, setup, onMap(sides, spot));
@@ -70,15 +70,15 @@ export interface WrittenRun {
 
 export function writtenRunAt(text: string, sides: Sides, spot: MapPoint): WrittenRun {
   const { script } = parse(text);
-  const moved = textWith(text, findMappedFault(script.faults)!, onMap(sides, spot));
+  const moved = textWith(text, script, onMap(sides, spot));
   const { figure, run: view, setup } = run(moved);
   return { text: moved, figure: figure!, isHarmed: harmOf(script).isIn(view!, setup!) };
 }
 
 /** @returns the text with its fault at a spot, or without it if the duration is 0. */
-function textWith(text: string, scheduled: ScheduledFault, { beginsMs, lastsMs }: MapPoint): string {
-  const { line, text: original, fault } = scheduled;
-  const sentence = formatFaultSentence({ ...fault, forMs: lastsMs }, beginsMs);
+function textWith(text: string, script: Script, { beginsMs, lastsMs }: MapPoint): string {
+  const { line, text: original, fault } = findMappedFault(script.faults)!;
+  const sentence = formatFaultSentence({ ...fault, forMs: lastsMs }, beginsMs, script);
   const lines = text.split('\n');
   const own = lines[line - 1]!;
   if (lastsMs === 0) return lines.toSpliced(line - 1, 1).join('\n');

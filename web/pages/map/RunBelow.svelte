@@ -17,7 +17,9 @@
 
   function describeSpot({ spot }: SelectedRun): string {
     const knobs = knobsAt(atlas, spot);
-    return atlas.spot.replace(/\{(\w+)\}/g, (_, knob: string) => formatDuration(knobs[knob]!));
+    return atlas.spot.replace(/\{(\w+)\}/g, (braces, knob: string) =>
+      Object.hasOwn(knobs, knob) ? formatDuration(knobs[knob]!) : braces,
+    );
   }
 
   function endingOf({ isHarmed, sheet, spot }: SelectedRun): string {
