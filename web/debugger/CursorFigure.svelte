@@ -2,7 +2,7 @@
   A run's figure with the cursor. Pressing a participant's bar opens its menu; pressing elsewhere moves the cursor.
 -->
 <script lang="ts">
-  import { notesHeight } from '../../core/frame/figure/draw-notes.ts';
+  import { notesHeight } from '../../core/frame/figure/plan-notes.ts';
   import type { ComponentProps } from 'svelte';
   import { xOf } from '../../core/frame/figure/axis.ts';
   import type { Lane } from '../../core/frame/figure/figure.ts';

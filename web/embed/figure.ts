@@ -1,4 +1,4 @@
-import { notesHeight } from '../../core/frame/figure/draw-notes.ts';
+import { notesHeight } from '../../core/frame/figure/plan-notes.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';

@@ -1,4 +1,4 @@
-import { notesHeight } from './draw-notes.ts';
+import { notesHeight } from './plan-notes.ts';
 import type { Figure } from './figure.ts';
 import { shapesOf } from './layout.ts';
 import type { StyleRule } from './looks.ts';

@@ -1,4 +1,4 @@
-import { notesHeight } from './draw-notes.ts';
+import { notesHeight } from './plan-notes.ts';
 import { axisOf, type Axis } from './axis.ts';
 import type { Figure, Lane, Span } from './figure.ts';
 import { textWidth } from './shape.ts';

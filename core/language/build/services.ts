@@ -39,7 +39,7 @@ import { electionLength, mergeActors, serviceAddress, type BuiltSetup } from './
 
 /** Clients that work, or lead, while they hold a lock on Redis, etcd, Kubernetes or PostgreSQL, or any lock with a TTL. */
 export function serviceSetup(participants: Participants): BuiltSetup {
-  const { clients, settings, names, written } = participants;
+  const { clients, settings, names } = participants;
   const id = presetOf(settings);
   const { rules, title } = serviceOf(participants, id);
   const isElection = topicOf(clients[0]!) === 'stand';

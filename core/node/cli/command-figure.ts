@@ -1,4 +1,4 @@
-import { notesHeight } from '../../frame/figure/draw-notes.ts';
+import { notesHeight } from '../../frame/figure/plan-notes.ts';
 import { statSync } from 'node:fs';
 import { settingIn } from '../../../lessons/kit/element/settings.ts';
 import { markupOf, svgOf } from '../../frame/figure/svg.ts';

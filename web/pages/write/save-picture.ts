@@ -1,4 +1,4 @@
-import { notesHeight } from '../../../core/frame/figure/draw-notes.ts';
+import { notesHeight } from '../../../core/frame/figure/plan-notes.ts';
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { svgOf } from '../../../core/frame/figure/svg.ts';
 import { download, fileNameOf } from '../../views/share/download.ts';
