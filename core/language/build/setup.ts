@@ -116,10 +116,11 @@ export function messageEnds(setup: Setup, servers: readonly string[]): Map<strin
   if (servers.length === 1 || server in actors) ends.set('server', server);
   if (written) ends.set(written.name, written.address);
   for (const name of [...servers, ...names]) ends.set(name, name === partitionable ? served! : name);
+  const known = new Set([...ends].flat());
   // Those that the text only implies, such as the client that looks services up.
   for (const address of Object.keys(actors)) {
     const [name] = address.split('/') as [string];
-    if (![...ends].flat().includes(name)) ends.set(name, name);
+    if (!known.has(name)) ends.set(name, name);
   }
   return ends;
 }
