@@ -38,7 +38,8 @@ export const ownRequestsOf = oncePerTrace((trace): ReadonlyMap<string, OwnReques
     const known = requests.get(id);
     if (known) known.ended = step;
     if (step.event.type !== 'requested') continue;
-    const [key, used] = [textOf(step.event, 'key'), keysByCall.get(callOfTry(id)) ?? new Set()];
+    const key = textOf(step.event, 'key');
+    const used = keysByCall.get(callOfTry(id)) ?? new Set();
     const isNewKey = key !== undefined && used.size > 0 && !used.has(key);
     const request = { id, sent: step, target: textOf(step.event, 'payload') ?? '', key, isNewKey };
     requests.set(id, request);

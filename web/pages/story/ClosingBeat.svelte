@@ -55,6 +55,9 @@
     grid-area: say;
     font-size: 0.9rem;
   }
+  .say :global(a) {
+    text-decoration: underline;
+  }
   .figure {
     position: relative;
     grid-area: figure;

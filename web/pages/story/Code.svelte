@@ -36,6 +36,9 @@
   .note :global(code) {
     font: 0.84em var(--mono);
   }
+  .note :global(a) {
+    text-decoration: underline;
+  }
   pre {
     min-height: 0;
     margin: 0;
