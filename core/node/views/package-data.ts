@@ -18,7 +18,7 @@ export const catalog = { lessons, primers, primerModels, allSets };
 
 let charts: Chart[] | undefined;
 
-/** The site's build lays the charts out, so the package needs no layout engine. @returns undefined before that build. */
+/** The site's build lays our own charts out. @returns undefined before that build. */
 export function builtCharts(): Chart[] | undefined {
   const file = packageFile('dist/site/statecharts.json.gz') as URL | undefined;
   return (charts ??= file && (JSON.parse(String(gunzipSync(readFileSync(file)))) as Chart[]));
