@@ -16,14 +16,18 @@ export interface WorkArgs<Input = NonReducibleUnknown> {
   readonly token: number;
 }
 
-/** The part of an actor logic's type that says what it takes and returns. */
-interface LogicOf<Input, Output> {
+/** The part of a machine's type that says what it takes and returns. */
+interface MachineOf<Input, Output> {
+  /** Excludes promise actors, whose output would be inferred as `undefined`. */
+  root: unknown;
   getInitialSnapshot(scope: never, input: Input | undefined): { output: Output | undefined };
 }
 
-/** A function like that of `fromPromise`, or the logic of an actor that finishes. */
+/** A function like that of `fromPromise`, a promise actor, or a machine that finishes. */
 export type InvokedWork<Input, Output> =
-  ((args: WorkArgs<Input>) => Output | PromiseLike<Output>) | PromiseActorLogic<Output, Input> | LogicOf<Input, Output>;
+  | ((args: WorkArgs<Input>) => Output | PromiseLike<Output>)
+  | PromiseActorLogic<Output, Input>
+  | MachineOf<Input, Output>;
 
 interface Invocation {
   input: unknown;
@@ -37,13 +41,15 @@ type Attempt = (invocation: Invocation, context: CallContext) => unknown;
 
 /** Our own actors are called directly when nested, so that they pass on the token and form one stack. */
 const ownActors = new WeakMap<object, { run: Run; policy: Policy<Attempt> | undefined }>();
+/** The actors that run as a lock's work. Their descendants inherit the token. */
+const tokens = new WeakMap<AnyActorRef, number | undefined>();
 
 /** Retries the work, with the options and defaults of `retry`. */
 export function withRetry<Output, Input = NonReducibleUnknown>(
   work: InvokedWork<Input, Output>,
   options?: Parameters<typeof retry>[1],
 ): PromiseActorLogic<Output, Input> {
-  return actorOfPolicy(retry(attemptOf(work, 'withRetry', options), options));
+  return actorOfPolicy('retry', work, retry(attemptOf(work, 'withRetry', options), options));
 }
 
 /** Puts one breaker, with the options of `circuitBreaker`, in front of all invocations. */
@@ -52,7 +58,7 @@ export function withBreaker<Output, Input = NonReducibleUnknown>(
   options?: Parameters<typeof circuitBreaker>[1],
 ): PromiseActorLogic<Output, Input> & { breaker: Omit<CircuitBreaker<() => Output>, 'with' | 'actors'> } {
   const breaker = circuitBreaker(attemptOf(work, 'withBreaker', options), options);
-  return Object.assign(actorOfPolicy<Output, Input>(breaker), { breaker });
+  return Object.assign(actorOfPolicy<Output, Input>('breaker', work, breaker), { breaker });
 }
 
 function attemptOf(work: object, wrapper: string, options: StackOptions | undefined): Attempt {
@@ -62,14 +68,17 @@ function attemptOf(work: object, wrapper: string, options: StackOptions | undefi
   return below ?? ((invocation, { signal }) => run({ ...invocation, signal }));
 }
 
-function actorOfPolicy<Output, Input>(policy: Policy<Attempt>): PromiseActorLogic<Output, Input> {
-  return actorOf((invocation) => policy.with({ signal: invocation.signal })(invocation), policy);
+function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy<Attempt>) {
+  const run: Run = (invocation) => policy.with({ signal: invocation.signal })(invocation);
+  return actorOf<Output, Input>(name, work, run, policy);
 }
 
-export function actorOf<Output, Input>(run: Run, policy?: Policy<Attempt>): PromiseActorLogic<Output, Input> {
+/** `zootropeWrappers` is for the chart, which another copy of this package may draw. */
+export function actorOf<Output, Input>(name: string, work: object, run: Run, policy?: Policy<Attempt>) {
+  const { zootropeWrappers: inner = [] } = work as { zootropeWrappers?: string[] };
   const logic = fromPromise<Output, Input>((invocation) => run(invocation) as Promise<Output>);
   ownActors.set(logic, { run, policy });
-  return logic;
+  return Object.assign(logic, { zootropeWrappers: [name, ...inner] });
 }
 
 /** @throws {ArgumentError} for anything but `InvokedWork`. */
@@ -87,7 +96,9 @@ export function isActorLogic(value: unknown): value is AnyActorLogic {
 
 /** A write with an undefined token would look fenced without being so. */
 function withGuardedToken(invocation: Invocation): Invocation {
-  if (invocation.token !== undefined) return invocation;
+  let { token } = invocation;
+  for (let above = invocation.self._parent; above; above = above._parent) token ??= tokens.get(above);
+  if (token !== undefined) return { ...invocation, token };
   return Object.defineProperty(invocation, 'token', {
     get() {
       throw new TypeError('only work inside withLock has a token');
@@ -95,8 +106,9 @@ function withGuardedToken(invocation: Invocation): Invocation {
   });
 }
 
-function runChild(logic: AnyActorLogic, { input, signal, self }: Invocation): Promise<unknown> {
+function runChild(logic: AnyActorLogic, { input, signal, self, token }: Invocation): Promise<unknown> {
   const child = createActor(logic, { input, parent: self });
+  tokens.set(child, token);
   // `stop()` refuses an actor that has a parent.
   const stop = () => child.send({ type: 'xstate.stop' });
   const output = toPromise(child);

@@ -26,7 +26,7 @@ export function withLock<Output, Input = NonReducibleUnknown>(
   const run = runnerOf(work, 'withLock');
   const limits = validShape(options, optional({ acquireWithinMs: 0 }), 'withLock: options');
 
-  return actorOf(async (invocation) => {
+  return actorOf<Output, Input>('lock', work, async (invocation) => {
     const { self, signal } = invocation;
     const chosen = validPath(typeof path === 'function' ? path({ input: invocation.input as Input }) : path);
     const running = isActorLogic(session)

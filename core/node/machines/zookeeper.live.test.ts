@@ -1,6 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { createActor, waitFor, type AnyActorRef, type AnyMachineSnapshot } from 'xstate';
+import {
+  createActor,
+  createMachine,
+  waitFor,
+  type AnyActorLogic,
+  type AnyActorRef,
+  type AnyMachineSnapshot,
+} from 'xstate';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { relay } from '../../../e2e/servers/relay.ts';
 import { connect } from '../client.ts';
@@ -135,6 +142,27 @@ describe.skipIf(server === '')('withLock on ZooKeeper', () => {
     expect(results).toEqual(jobs.map(() => ({ output: path })));
     expect(tokens).toEqual(tokens.toSorted((a, b) => a - b));
     expect(new Set(tokens).size).toBe(4);
+  });
+
+  test('steps of a machine get the token of the nearest lock', async () => {
+    const [session, path] = [open(), `/${randomUUID()}`];
+    const tokens: number[] = [];
+    const step = withRetry(({ token }) => tokens.push(token), { totalCalls: 1 });
+    const around = (src: AnyActorLogic) =>
+      createMachine({
+        initial: 'inner',
+        states: {
+          inner: { invoke: { src, onDone: 'own' } },
+          own: { invoke: { src: step, onDone: 'done' } },
+          done: { type: 'final' },
+        },
+      });
+    const inner = withLock(session, `${path}/b`, around(around(step)));
+    const outer = withLock(session, `${path}/a`, around(withBreaker(around(inner))));
+    expect(await invoke(outer).result).toEqual({ output: undefined });
+    const [a, b] = [tokens.at(-1)!, tokens[0]!];
+    expect(tokens).toEqual([b, b, b, a, a]);
+    expect(b).toBeGreaterThan(a);
   });
 
   test('leaving, timing out and throwing all free the lock', async () => {

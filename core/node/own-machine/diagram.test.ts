@@ -4,6 +4,8 @@ import { arrowKey } from '../../frame/chart/chart.ts';
 import { grown, passesThrough } from '../../frame/chart/labels.ts';
 import { sizeOfLines } from '../../frame/chart/text.ts';
 import { isInside, touch } from '../../frame/figure/shape.ts';
+import { withBreaker, withRetry } from '../machines/index.ts';
+import { withLock } from '../machines/zookeeper.ts';
 import { diagramOf, statesIn } from './diagram.ts';
 import { order } from './fixtures/order.ts';
 import { layOutDiagram, padding } from './lay-out-diagram.ts';
@@ -29,6 +31,18 @@ test('arrows point at their targets, and nothing covers the text of a state', as
     );
     expect([isInside(text, box), over], name).toEqual([true, []]);
   }
+});
+
+test('an invoked actor shows its wrappers, outermost first', () => {
+  const send = withBreaker(() => 1);
+  const pay = withLock('zk', '/a', withRetry(send));
+  const { root } = createMachine({ invoke: [{ src: 'pay' }, { src: send }] }, { actors: { pay } });
+  expect(diagramOf(root, 'job').root.details).toEqual([
+    'invoke pay',
+    'with lock, retry, breaker',
+    'invoke (inline)',
+    'with breaker',
+  ]);
 });
 
 test('a machine that is too large to read is refused', async () => {

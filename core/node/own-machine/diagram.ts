@@ -78,9 +78,17 @@ function detailsOf(node: AnyStateNode): string[] {
     node.type === 'history' && (node.history === 'deep' ? 'deep history' : 'history'),
     node.description,
     entry && `entry${entry}`,
-    ...node.invoke.map((invoked) => `invoke ${actorName(invoked)}`),
+    ...node.invoke.flatMap((invoked, at) => [`invoke ${actorName(invoked)}`, wrappersOf(node, at)]),
     exit && `exit${exit}`,
   ].flatMap((line) => line || []);
+}
+
+/** @returns `with lock, retry` for `withLock(…, withRetry(…))`. */
+function wrappersOf({ config, machine }: AnyStateNode, at: number): string | undefined {
+  const { src } = [config.invoke].flat()[at] as { src: unknown };
+  const logic: unknown = typeof src === 'string' ? machine.implementations.actors[src] : src;
+  const names = (logic as { zootropeWrappers?: string[] } | undefined)?.zootropeWrappers;
+  return names && `with ${names.join(', ')}`;
 }
 
 /** XState makes up a `src` for inline logic, and an id such as `0.order.paying` if there is none. */
