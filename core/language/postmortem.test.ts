@@ -68,6 +68,12 @@ test('minutes and seconds still count from the start, with a warning if they loo
 test.each([
   ['23:59:57: kill iOS', 'before the start'],
   ['pause iOS for 00:00:30', 'isn’t understood'],
+  ['00:00:01: kill iOS until 00:01:11', 'its start and its length'],
+  ['00:00:01: restart iOS', 'comes back when its fault ends'],
+  ['kill iOS for 1 min 10 s', 'one unit'],
+  ['kill iOS for 1m10s', 'one unit'],
+  ['starts at 14:02', 'with seconds and without a date'],
+  ['starts at 2026-03-14 02:14:04 UTC', 'with seconds and without a date'],
   ['kill BackfillJob', '“BackfillJob”; this text has "Billing A", iOS'],
   ['kill Billing A', 'needs quotes: kill "Billing A"'],
   [`kill "${'long '.repeat(7)}"`, '1 to 32 characters'],
@@ -95,4 +101,13 @@ test('edits keep to the text’s spelling and clock', () => {
       .map((own) => own.text)
       .join(),
   ).toContain('23:59:59: iOS takes /invoices');
+});
+
+test('a note between two steps isn’t told before its time', () => {
+  const { steps } = stageOfText(run(`${text}\nnote at 00:00:30: Paged`))!;
+  expect(steps.find((step) => step.text.includes('Paged'))!.clock).toBe('00:00:33.00');
+});
+
+test('the timeline calls a crowd what its text does', () => {
+  expect(run('3 storefronts call db at once\ndb serves 1 call at a time').figure!.lanes[0]!.name).toBe('3 storefronts');
 });

@@ -33,7 +33,7 @@ export function annotateSteps(stage: Stage, played: TextRun): void {
     for (const step of steps) step.clock = formatTimeOfDay(settings.clockMs + step.atMs, 2);
   for (const note of notes) {
     const fault = steps.find(({ atMs, isFault }) => isFault && Math.abs(atMs - note.atMs) <= 0.5);
-    const step = fault ?? steps.findLast(({ atMs }) => atMs <= note.atMs + 0.5) ?? steps[0]!;
+    const step = fault ?? steps[stepOfEvent(stage, note.atMs)]!;
     const sentence = noteSentence(note, settings);
     step.text += ` ${sentence}`;
     (step.notes ??= []).push(sentence);

@@ -124,20 +124,18 @@ export function hasLongNames({ names, written, spellings }: Setup): boolean {
   return spellings !== undefined || [...names, written?.name ?? ''].some(({ length }) => length > 6);
 }
 
-function annotated(figure: Figure, { notes, settings: { clockMs } }: Script, setup: Setup): Figure {
+function annotated(figure: Figure, { notes, settings }: Script, setup: Setup): Figure {
+  const { clockMs } = settings;
   const own = {
     ...figure,
     ...(hasLongNames(setup) && { keepsNames: true }),
     ...(clockMs !== undefined && { clockMs }),
   };
   if (!notes) return own;
-  const told = notes.map(({ atMs, text }) => ({
-    atMs: Math.min(atMs, figure.endMs),
-    text: noteSentence({ atMs, text }, { clockMs }),
-  }));
+  const told = notes.map((note) => ({ atMs: Math.min(note.atMs, figure.endMs), text: noteSentence(note, settings) }));
   return {
     ...own,
-    notes: notes.map(({ atMs, text }) => ({ atMs, text: `${typedInstant(atMs, { clockMs })} · ${text}` })),
+    notes: notes.map(({ atMs, text }) => ({ atMs, text: `${typedInstant(atMs, settings)} · ${text}` })),
     told: [...groupBy([...figure.told, ...told], ({ atMs }) => atMs).values()]
       .map((same) => ({ ...same[0]!, text: same.map(({ text }) => text).join(' ') }))
       .sort((a, b) => a.atMs - b.atMs),

@@ -13,7 +13,7 @@ export function renamed(names: string, shown: EmbeddedFigure): EmbeddedFigure {
   const { figure, stops, title, turn } = shown;
   return {
     ...shown,
-    ...rename({ figure, stops, title }),
+    ...rename({ figure: { ...figure, keepsNames: true }, stops, title }),
     ...(turn && { turn: { ...rename(turn), attempt: async (value) => rename(await turn.attempt(value)) } }),
   };
 }

@@ -97,7 +97,7 @@ export function elided(name: string, width: number, size: number): string {
 /** Fixes the width of Latin text, so that it stays in its box on a computer that has only a wider face. */
 export function pinned(shapes: readonly Shape[]): Shape[] {
   return shapes.map((shape) => {
-    if (shape.is !== 'text' || shape.width || !/^[ -ſ‘-”]{4,}$/.test(shape.text)) return shape;
+    if (shape.is !== 'text' || shape.width || !/^[ -ſ‘-”…]{4,}$/.test(shape.text)) return shape;
     return { ...shape, width: px(textWidth(shape.text, shape.size, shape.look.includes('strong'))) };
   });
 }

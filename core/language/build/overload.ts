@@ -113,13 +113,13 @@ function lanesOf(participants: Participants, target: string): LaneOf[] {
   const rules = breakerRules(allActions(resources));
   const limitMs = findAction(callChain(clients).at(-1)!.actions, 'giveUp')?.ms ?? 0;
   const [noun, another] = new Set(callers.map(({ name }) => name.replace(/-\d+$/, 's')));
-  const crowd = another === undefined ? participants.naming.spellingOf(noun!) : undefined;
+  const crowd = !another && callers[0]!.isCrowd ? (participants.naming.spellingOf(noun!) ?? noun) : 'callers';
   const only = callers.length === 1 ? callers[0]!.name : undefined;
   const sources = callers.map((caller) => sourceOf(caller, participants));
   return [
     callRows(
       only ?? 'all/callers',
-      only ? displayName(only, participants.naming) : `${callers.length} ${crowd ?? 'callers'}`,
+      only ? displayName(only, participants.naming) : `${callers.length} ${crowd}`,
       sources,
     ),
     ...(rules ? [breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs)] : []),

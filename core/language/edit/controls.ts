@@ -1,6 +1,7 @@
+import { isNumber } from '../parse/tokens.ts';
 import { actionForms, objectOf, type Action } from '../parse/actions.ts';
 import { matchAny } from '../parse/form.ts';
-import { isNumber, outlineOf, subjectsOf, withRole, type Phrase } from './outline.ts';
+import { outlineOf, subjectsOf, withRole, type Phrase } from './outline.ts';
 import type { Control } from './types.ts';
 
 export const groupNames = ['somebody', 'nobody', 'everybody'];

@@ -2,10 +2,10 @@
 import { formatList } from '../../text/sentence.ts';
 import { topics } from '../build/participants.ts';
 import { objectOf, type Action } from '../parse/actions.ts';
-import { tokenize } from '../parse/tokens.ts';
+import { isNumber, tokenize } from '../parse/tokens.ts';
 import { actionIn } from './controls.ts';
 import { insertAt, lineEndOf, removal, replace, type TextDraft, type Splice, type ProposedEdit } from './draft.ts';
-import { isNumber, subjectsIn, subjectsOf, textOf, withRole, type Phrase, type SentenceOutline } from './outline.ts';
+import { subjectsIn, subjectsOf, textOf, withRole, type Phrase, type SentenceOutline } from './outline.ts';
 import { calledService, clausesFor, conjugate, ownerOf, propertySamples, spell, type FormSample } from './phrases.ts';
 import { declaration, headcount, linesOfStart, spareNames, starts, unusedIn } from './starts.ts';
 

@@ -1,9 +1,9 @@
 import { dayMs, formatTimeOfDay } from '../../text/duration.ts';
 import { counters } from '../parse/events.ts';
-import { formatTime, type Token } from '../parse/tokens.ts';
+import { isNumber, formatTime, type Token } from '../parse/tokens.ts';
 import { twinsOf, verbEdits } from './declarations.ts';
 import { accept, draftOf, offer, replace, type TextDraft, type Splice } from './draft.ts';
-import { isNumber, spanAt, type Phrase, type SentenceOutline } from './outline.ts';
+import { spanAt, type Phrase, type SentenceOutline } from './outline.ts';
 
 /** @param ranges each is a step, and the value up to which it is used. */
 function scale(...ranges: (readonly [step: number, upTo: number])[]): number[] {

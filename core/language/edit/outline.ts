@@ -78,9 +78,6 @@ export const subjectsIn = (tokens: readonly Token[]): string[] => parseSubjects(
 export const subjectsOf = (sentence: SentenceOutline): string[] =>
   subjectsIn(withRole(sentence, 'subject')[0]?.tokens ?? []);
 
-export const isNumber = ({ kind }: Token): boolean =>
-  kind === 'time' || kind === 'clock' || kind === 'number' || kind === 'share';
-
 /** An offset at the end of a span belongs to it, unless another begins there. */
 export function spanAt<T extends TextSpan>(spans: readonly T[], offset: number): T | undefined {
   return spans.findLast(({ from, to }) => from < to && from <= offset && offset <= to);

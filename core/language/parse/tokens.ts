@@ -75,6 +75,8 @@ export interface Token {
   to: number;
 }
 
+export const isNumber = ({ kind }: Token): boolean => ['time', 'clock', 'number', 'share'].includes(kind);
+
 const units = new Map<string, [unit: string, ms: number]>(
   (
     [

@@ -1,7 +1,7 @@
 import { typedName, type Spelled } from '../parse/spellings.ts';
 import { ParseError } from '../parse/diagnostic.ts';
 import { parseSentence } from '../parse/parse-sentence.ts';
-import { replaceTokens, tokenize, type Token } from '../parse/tokens.ts';
+import { isNumber, replaceTokens, tokenize } from '../parse/tokens.ts';
 import { applyEdits, holdingTime, rearrangements, synonyms, type Edit } from './edits.ts';
 import { nearestForm } from './nearest-form.ts';
 import { intendedWord, keywords } from './typos.ts';
@@ -40,7 +40,7 @@ export function correctSentence(sentence: string, { names, mayHaveTtl }: TextCon
 /** @param known the words of the text's declarations. @returns the line with its mistyped names and paths corrected. */
 export function correctNames(line: string, known: ReadonlySet<string>, script: Spelled): string {
   return tokenize(line).reduceRight((text, token) => {
-    const meant = isAmount(token) ? undefined : intendedWord(token.text, known);
+    const meant = isNumber(token) ? undefined : intendedWord(token.text, known);
     return meant === undefined ? text : replaceTokens(text, [token], typedName(meant, script));
   }, line);
 }
@@ -70,12 +70,9 @@ export function errorIn(text: string, names: readonly string[]): ParseError | un
   }
 }
 
-const isAmount = ({ kind }: Token): boolean =>
-  kind === 'time' || kind === 'clock' || kind === 'number' || kind === 'share';
-
 /** No edit may add, drop or change a number or a path. A number may gain a unit. */
 function keepsAmounts(written: string, corrected: string): boolean {
   const amountsIn = (text: string) =>
-    tokenize(text).flatMap((token) => (isAmount(token) || token.kind === 'path' ? token.text.split(' ')[0]! : []));
+    tokenize(text).flatMap((token) => (isNumber(token) || token.kind === 'path' ? token.text.split(' ')[0]! : []));
   return amountsIn(written).sort().join() === amountsIn(corrected).sort().join();
 }
