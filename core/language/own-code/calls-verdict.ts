@@ -1,5 +1,10 @@
 import { chargesOf } from '../../facts/charges.ts';
+import { callOfTry, callOutcomes } from '../../facts/overload.ts';
+import { ownRequestsOf } from '../../facts/requests.ts';
 import { counted } from '../../text/count.ts';
+import { formatDuration } from '../../text/duration.ts';
+import type { Trace } from '../../trace/record.ts';
+import { participantsOf, runKindOf } from '../build/participants.ts';
 import { describeExcess } from '../judge/excess-load.ts';
 import { tallyOf } from '../judge/occurrences.ts';
 import { coverageOf } from '../judge/untested.ts';
@@ -15,24 +20,47 @@ export const untestedVerdict = (reason: string): CallsVerdict => ({ status: 'unk
 /** It holds only if every line was tested. A text without an expectation is judged by harm. */
 export function verdictOfCalls(played: TextRun): CallsVerdict {
   const { script, run, setup, judged } = played as Required<TextRun>;
-  const spoiled = run.trace.header.ownCode?.untested?.find(({ line }) => line === undefined);
-  if (spoiled) return untestedVerdict(spoiled.says);
+  const spoiled = whySpoiled(run.trace);
+  if (spoiled) return untestedVerdict(spoiled);
   const { untested, undecided } = coverageOf(played);
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
   const failure = judged.length > 0 ? wrong && `“${wrong.text.trim()}” is not true. ${wrong.says}` : harmIn(played);
   if (failure !== undefined) return { status: 'broken', why: failure };
   if (untested[0]) return untestedVerdict(untested[0].says);
-  const findings = judged.length > 0 ? judged.map(({ says }) => says) : ['Nothing goes wrong.'];
+  const findings = judged.length > 0 ? judged.map(({ says }) => says) : [allClear(played)];
   return { status: 'holds', why: [...new Set(findings), describeExcess(script, run, setup) ?? []].flat().join(' ') };
+}
+
+/** Why nothing in the run can be judged. A look-up or a login beside the payment would count as a second charge. */
+export function whySpoiled(trace: Trace): string | undefined {
+  const reported = trace.header.ownCode?.untested?.find(({ line }) => line === undefined);
+  const [charge] = chargesOf(trace);
+  if (reported || !charge) return reported?.says;
+  const requests = [...ownRequestsOf(trace).values()];
+  const related = requests.filter(({ id }) => callOfTry(id) === charge.order);
+  const hasSeveralMethods = new Set(requests.map(({ target }) => target.split(' ')[0])).size > 1;
+  const [one, other] = new Set((hasSeveralMethods ? requests : related).map(({ target }) => target));
+  return (
+    other && `The bank takes every request for a payment, but gets both ${one} and ${other}. Send it only the payment.`
+  );
+}
+
+/** Retries without a pause and a missing timeout fail no call, so their cost is stated. */
+function allClear({ run, setup }: TextRun): string {
+  const [calls, { size }] = [callOutcomes(run!.trace, setup!.sources!), ownRequestsOf(run!.trace)];
+  const longest = formatDuration(Math.max(0, ...calls.map(({ fromMs, toMs }) => toMs - fromMs)));
+  return `Nothing goes wrong${size > calls.length ? `, but it takes ${size} requests and a wait of ${longest}` : ''}.`;
 }
 
 /** A request that is throttled does no harm if its call succeeds in the end. */
 function harmIn(played: TextRun): string | undefined {
-  const { run, setup } = played as Required<TextRun>;
+  const { script, run, setup } = played as Required<TextRun>;
   const charges = chargesOf(run.trace);
   const repeat = charges.find(({ isRepeat }) => isRepeat);
   if (repeat) return `The same order is charged again at ${run.instant(repeat.step.atMs)}.`;
   const failed = tallyOf('failedCall', run, setup)!;
   const though = charges.length > 0 ? `, with ${counted(charges.length, 'charges')} made` : '';
-  return failed.count > 0 ? `${run.capitalize(failed.says)}${though}.` : undefined;
+  if (failed.count > 0) return `${run.capitalize(failed.says)}${though}.`;
+  const isUnpaid = charges.length === 0 && !played.cut && runKindOf(participantsOf(script)) === 'payments';
+  return isUnpaid ? 'The call succeeds, but nothing is charged.' : undefined;
 }

@@ -8,7 +8,7 @@ import { spellingOf, type PlayedText } from '../offer-faults.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import type { TextRun } from '../run.ts';
 import { breakingWith } from '../search-faults.ts';
-import { verdictOfCalls } from './calls-verdict.ts';
+import { verdictOfCalls, whySpoiled } from './calls-verdict.ts';
 import { CallsTextError } from './parse-calls.ts';
 import { withAnswers } from './with-answers.ts';
 
@@ -54,13 +54,12 @@ export async function searchFaults(
     if (!played) return { verdict: 'unknown', records: [] };
     const { status: verdict, why } = verdictOfCalls(played);
     const added = played.script.faults.slice(calm.script.faults.length);
-    const { header, records } = played.run!.trace;
-    const isSpoiled = header.ownCode?.untested !== undefined;
+    const { trace } = played.run!;
     if (verdict !== 'unknown') found.judged.push(added.map(({ fault }) => fault));
     else if (played.cut) found.unjudged++;
-    if (isSpoiled || (verdict === 'unknown' && played.cut?.limit === 'time' && added.length === 1))
+    if (whySpoiled(trace) || (verdict === 'unknown' && played.cut?.limit === 'time' && added.length === 1))
       found.lines ??= added.map((fault) => fault.text);
-    return { verdict, ...(verdict === 'broken' && { why }), records };
+    return { verdict, ...(verdict === 'broken' && { why }), records: trace.records };
   }
 
   const rules = { limits: limitsFor(calm), isFrugal: true, sentenceOf: (fault: Candidate) => fairFault(calm, fault) };

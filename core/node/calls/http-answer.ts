@@ -7,6 +7,9 @@ interface HttpAnswer {
   body: string;
 }
 
+export const idempotencyKeyOf = (header: (name: string) => string | undefined): string | undefined =>
+  header('idempotency-key') ?? header('x-idempotency-key') ?? header('paypal-request-id');
+
 /** @param answer the body of a success, as JSON. By default it has only an `id`, such as that of the charge. */
 export function httpAnswer(outcome: Outcome, answer?: unknown): HttpAnswer {
   const status = httpStatusOf(outcome);

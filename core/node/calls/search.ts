@@ -1,4 +1,5 @@
 import type { PlayedText } from '../../language/offer-faults.ts';
+import { whySpoiled } from '../../language/own-code/calls-verdict.ts';
 import { searchFaults, type CallsSearch } from '../../language/own-code/search-calls.ts';
 import type { TextRun } from '../../language/run.ts';
 import { counted } from '../../text/count.ts';
@@ -17,7 +18,7 @@ export async function searchCalls(
 ): Promise<CallsResult> {
   const calm = await runText(text, true);
   const asWritten = resultOf(calm);
-  if (asWritten.status === 'broken' || calm.cut || calm.run!.trace.header.ownCode?.untested) return asWritten;
+  if (asWritten.status === 'broken' || calm.cut || whySpoiled(calm.run!.trace)) return asWritten;
   const found = await searchFaults({ ...calm, text } as PlayedText, (changed) => runText(changed, false));
   const fault = found.lines?.join('\n');
   if (fault !== undefined) {

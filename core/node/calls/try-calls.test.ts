@@ -98,6 +98,29 @@ describe('a verdict', () => {
     expect(result.why).toContain('2 charges');
   });
 
+  test('a payment that hides its failure is broken', async () => {
+    const code: Code = (url) => fetch(url, { method: 'POST' }).catch(ignore);
+    const { status, why } = await run('shop pays the bank', code, { search: true });
+    expect([status, why]).toEqual(['broken', expect.stringContaining('nothing is charged')]);
+  });
+
+  test.each(['then', 'catch'] as const)('a look-up in a payment’s %s is no second charge', async (when) => {
+    const code: Code = (url) => fetch(url, { method: 'POST' })[when](() => fetch(`${url}/status`));
+    expectUntested(await run('shop pays the bank', code, { search: true }), 'both POST / and GET /status');
+  });
+
+  test.each(['X-Idempotency-Key', 'PayPal-Request-Id'])('%s is a key', async (name) => {
+    const post = (url: string) => fetch(url, { method: 'POST', headers: { [name]: '17' } });
+    expect((await run(lostReply, (url) => post(url).catch(() => post(url)))).status).toBe('holds');
+  });
+
+  test('a pass says what its retries cost', async () => {
+    const text = 'app calls api\ndrop the next message from api to app';
+    expect((await run(text, (url) => fetch(url).catch(() => fetch(url)))).why).toContain(
+      '2 requests and a wait of 300 s',
+    );
+  });
+
   test('a returned 503 is a failed call', async () => {
     expect((await run(`${healthy}\nkill the model`, get)).status).toBe('broken');
   });

@@ -5,7 +5,7 @@ import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { bodyOf, listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../wire/usage-error.ts';
-import { httpAnswer } from '../http-answer.ts';
+import { httpAnswer, idempotencyKeyOf } from '../http-answer.ts';
 import { resultOf, type CallsResult } from '../result.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
 import { firstRequestMs, ServedRun, type ServedRequest } from './served-run.ts';
@@ -98,7 +98,7 @@ function servedRequest(
     method: request.method!,
     // A query may have credentials, which must stay out of traces.
     path: request.url!.split('?')[0]!,
-    key: header('idempotency-key'),
+    key: idempotencyKeyOf(header),
     caller: header('zootrope-caller'),
     label: header('zootrope-call'),
     onAnswer(outcome) {

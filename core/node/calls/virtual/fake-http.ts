@@ -2,6 +2,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import { Agent, STATUS_CODES, type ClientRequest } from 'node:http';
 import { Duplex } from 'node:stream';
+import { idempotencyKeyOf } from '../http-answer.ts';
 import { divert, type Diverted } from './sandbox.ts';
 import type { GlobalPatch } from './scope.ts';
 
@@ -38,7 +39,7 @@ async function fakeFetch(
       // Signals follow each other through weak references, so a Request that was collected would miss its abort.
       source: input,
       method: request.method,
-      key: request.headers.get('idempotency-key') ?? undefined,
+      key: idempotencyKeyOf((name) => request.headers.get(name) ?? undefined),
       reset,
       answer({ status, headers, body }) {
         stopTimer();
@@ -88,7 +89,7 @@ function addRequest(
       call,
       url,
       method: request.method,
-      key: request.getHeader('idempotency-key')?.toString(),
+      key: idempotencyKeyOf((name) => request.getHeader(name)?.toString()),
       reset: AsyncResource.bind((error: Error) => socket.destroy(error)),
       answer: AsyncResource.bind(({ status, headers, body }) => {
         const fields = Object.entries({ ...headers, 'content-length': Buffer.byteLength(body), connection: 'close' });

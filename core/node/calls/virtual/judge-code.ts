@@ -1,4 +1,5 @@
 /** Runs code as often as a verdict needs, and checks that the runs repeat. */
+import { ownRequestsOf } from '../../../facts/requests.ts';
 import { playCalls } from '../../../language/own-code/play-calls.ts';
 import type { TextRun } from '../../../language/run.ts';
 import { defaultSeed } from '../../../search/opponent.ts';
@@ -27,10 +28,8 @@ const behaviourOf = ({ run }: TextRun): string =>
 function explained(played: TextRun): CallsResult {
   const result = resultOf(played);
   if (result.status !== 'unknown' || !played.cut) return result;
-  const requests = played.run!.trace.records.filter(
-    (record) => record.kind === 'step' && record.event.type === 'requested',
-  );
-  return resultOf(played, { remark: `Your code had not finished after ${counted(requests.length, 'requests')}.` });
+  const { size } = ownRequestsOf(played.run!.trace);
+  return resultOf(played, { remark: `Your code had not finished after ${counted(size, 'requests')}.` });
 }
 
 export async function judgeCode(text: string, create: CreateCaller, options: TryCallsOptions): Promise<CallsResult> {

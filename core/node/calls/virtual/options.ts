@@ -1,3 +1,4 @@
+import { didYouMean } from '../../../text/did-you-mean.ts';
 import { formatValue, validOptions } from '../../client/arguments.ts';
 
 /** Called once a run, to create clients, breakers and queues. Returns what makes one call, and rejects if the call fails. */
@@ -18,7 +19,7 @@ export interface TryCallsOptions {
 /** @throws {TypeError} */
 export function checkArguments(text: unknown, create: unknown, options: TryCallsOptions): void {
   demand(typeof create === 'function', 'the setup must be a function such as ({ url }) => () => fetch(url)', create);
-  validOptions(options, ['seed', 'search', 'answer', 'lostAs']);
+  validOptions(options, ['seed', 'search', 'answer', 'lostAs'], 'options', didYouMean);
   checkService(text, options);
   const { search = false } = options;
   demand(typeof search === 'boolean', 'search must be true or false', search);
