@@ -16,7 +16,8 @@ interface PictureOptions {
 
 /** @returns a standalone SVG with the headline above the figure. */
 export function incidentSvg(figure: Figure, { title, lead, height, theme }: PictureOptions): string {
-  const lines = fillLines(lead, width - 4 * margin, size);
+  // DejaVu Sans, often the only font on a CI machine, is wider than the measured Arial.
+  const lines = fillLines(lead, (width - 2 * margin) / 1.15, size);
   const top = 40 + lines.length * lineHeight + 10;
   const text = (line: string, at: number, look = '') => `<text x="${margin}" y="${at}"${look}>${escaped(line)}</text>`;
   const inner = svgOf(figure, { width: width - 2 * margin, height, title, nowMs: figure.endMs, theme });

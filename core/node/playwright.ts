@@ -10,14 +10,14 @@ import { parse } from 'node:path';
 import type * as Playwright from 'playwright/test';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
 import { hasExpectations, startService } from './calls/start-service.ts';
-import { missedFaults, notesOn } from './serve/trial/trial.ts';
 import {
   startEnsemble,
   type TestEnsemble,
   type TestEnsembleOptions,
-  type TestFault,
   type TestVerdict,
-} from './testing.ts';
+} from './serve/start-ensemble.ts';
+import type { TestFault } from './serve/trial/outcome.ts';
+import { missedFaults, notesOn } from './serve/trial/trial.ts';
 
 export interface ZooFixtures {
   /** The options of `startEnsemble`. Set them with `test.use`, or under `use` in the configuration. */
@@ -59,7 +59,7 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
       for (const description of notesOn(verdict)) testInfo.annotations.push({ type: 'zootrope', description });
     const failsTest = hasUnseenFailure(verdict, lastSeen);
     if (failsTest || testInfo.status !== 'passed')
-      await attachRun(testInfo, 'zootrope', { verdict, svg: await zoo.figure(), html: await zoo.figure('html') });
+      await attachRun(testInfo, 'zootrope', verdict, await zoo.figure('html'), await zoo.figure());
     if (failsTest) throw new Error(verdict.why);
   },
   zooServiceOptions: [undefined, { option: true }],
@@ -83,7 +83,7 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     const verdict = await service.verdict();
     const failsTest = !verdict.holds && verdict.status !== seenStatus && (await hasExpectations(text));
     if (failsTest || testInfo.status !== 'passed')
-      await attachRun(testInfo, 'zootrope-service', { verdict, html: verdict.figure() });
+      await attachRun(testInfo, 'zootrope-service', verdict, verdict.figure());
     if (failsTest) throw new Error(`${verdict.why}\n\n${verdict.story}`.trimEnd());
   },
 });
@@ -93,17 +93,12 @@ function hasUnseenFailure({ claims, faults }: TestVerdict, lastSeen: TestVerdict
   return !lastSeen && (missedFaults(faults).length > 0 || claims.some(({ unused }) => unused));
 }
 
-interface AttachedRun {
-  verdict: object;
-  svg?: string | undefined;
-  /** A page that can be stepped through. */
-  html?: string | undefined;
-}
-
 async function attachRun(
   testInfo: Playwright.TestInfo,
   prefix: string,
-  { verdict, svg, html }: AttachedRun,
+  verdict: object,
+  html?: string,
+  svg?: string,
 ): Promise<void> {
   await testInfo.attach(`${prefix}-verdict`, {
     body: JSON.stringify(verdict, null, 2),
@@ -125,12 +120,7 @@ async function attachRun(
 function faultsAsSteps<Fault extends TestFault>(inject: (text: string) => Promise<Fault>): typeof inject {
   return async (text) => {
     const fault = await test.step(`Fault: ${text}`, () => inject(text), { box: true });
-    return {
-      ...fault,
-      async heal() {
-        await test.step(`Heal: ${text}`, () => fault.heal(), { box: true });
-      },
-    };
+    return { ...fault, heal: () => test.step(`Heal: ${text}`, () => fault.heal(), { box: true }) };
   };
 }
 

@@ -33,7 +33,8 @@ test('finds and draws a late write, and knows the writer by name on its new sess
   await ana.setData('/report', 'late');
   const why = '"/report under /lock" is broken: one write by ana while ben held it';
   expect(await zoo.verdict()).toMatchObject({ holds: false, status: 'broken', why });
-  expect(await zoo.figure()).toMatch(/^<svg.*a fault ended its session.* then made/);
+  const unwrapped = (await zoo.figure())!.replaceAll(/<\/text><text[^>]*>/g, ' ');
+  expect(unwrapped).toMatch(/^<svg.*a fault ended its session.* then made/);
   expect(await zoo.figure()).toMatch(/>expire ana<.*>overwritten</);
   const steps = (await zoo.figure('html'))!.split('<ol>')[1];
   expect(steps).toMatch(/ana holds.*Fault: expire ana.*ana loses.*ben holds.*ana will overwrite.*Harm: ana writes/s);
@@ -210,4 +211,16 @@ test('a pattern whose locks and items never pair up names a lock that nobody use
   await ana.lock('/locks/order-7');
   await ana.create('/order-7');
   expect((await zoo.verdict()).claims).toMatchObject([{ verdict: 'unknown', unused: '/locks/7' }]);
+  expect((await zoo.verdict()).why).toContain('Clients seen: ana. Locks seen: /locks/order-7');
+});
+
+test('behind a proxy, the steps tell taking a lock from releasing it', async () => {
+  const zoo = await startEnsemble({ upstream: (await start()).connectString });
+  onTestFinished(zoo.close);
+  const ana = await join(zoo, 'ana');
+  const lock = await ana.lock('/lock');
+  await ana.setData(await ana.create('/report'), 'done');
+  await lock.release();
+  const steps = (await zoo.figure('html'))!.split('<ol>')[1];
+  expect(steps).toMatch(/asks for \/lock\..*to create \/report.*to write \/report.*to leave \/lock\./s);
 });

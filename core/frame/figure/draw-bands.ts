@@ -10,7 +10,8 @@ export function drawBands(sheet: Sheet, { bands, endMs }: Figure): void {
     const box = bandBox(sheet, band);
     if (!box) continue;
     const right = box.x + box.width;
-    const harmful = band.harmsFromMs === undefined ? right : x(sheet, Math.min(band.harmsFromMs, sheet.nowMs));
+    const harmful =
+      band.harmsFromMs === undefined ? right : Math.min(right, x(sheet, Math.min(band.harmsFromMs, sheet.nowMs)));
     const { tone = 'waits' } = band;
     if (harmful > box.x) rect(sheet, `band ${tone}`, { ...box, width: harmful - box.x });
     if (right > harmful) rect(sheet, 'band harm', { ...box, x: harmful, width: right - harmful });

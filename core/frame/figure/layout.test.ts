@@ -316,3 +316,13 @@ describe('on a phone', () => {
     expect(wordsWith([], [], { grip: { lane: 'The bank', atMs: 20_000, label: '7 s' } })).toContain('7 s');
   });
 });
+
+test('harm that comes after a band does not widen it', () => {
+  const lanes = ['ana', 'bo'].map((id) => ({ ...emptyLane, id, name: id }));
+  const shading = (harmsFromMs: number) => {
+    const band: Band = { between: ['ana', 'bo'], fromMs: 5000, toMs: 8000, harmsFromMs, label: 'two lead' };
+    const figure = { endMs: 20_000, lanes, bands: [band], arrows: [], told: [] };
+    return shapesOf(figure, { width: 800, height: 400, nowMs: 20_000 }).filter(({ look }) => look === 'band waits');
+  };
+  expect(shading(15_000)).toEqual([shading(8000)[0]]);
+});

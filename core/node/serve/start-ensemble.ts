@@ -16,6 +16,7 @@ import type { TestFault, TrialDetails } from './trial/outcome.ts';
 import {
   addFaults,
   missedFaults,
+  namesSeen,
   notesOn,
   startTrial,
   startTrialOn,
@@ -147,7 +148,7 @@ function verdictOf(trial: Trial<Cluster>): TestVerdict {
         verdict
       ];
     })
-    .concat(missedFaults(faults));
+    .concat(missedFaults(faults), namesSeen(trial));
   if (claims.length + faults.length === 0) reasons.push('Not tested: there is no check and no fault');
   const holds = reasons.length === 0;
   if (!holds) reasons.push(...notesOn({ claims, faults, clients }));

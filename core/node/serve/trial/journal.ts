@@ -3,8 +3,9 @@ export type Journal = ReturnType<typeof openJournal>;
 
 type Happening =
   | { type: 'connected' | 'disconnected' | 'refused' | 'closed' | 'expired'; session: string }
-  /** `asked` is a write of which only the request is known. */
-  | { type: 'acquired' | 'asked'; session: string; path: string }
+  | { type: 'acquired'; session: string; path: string }
+  /** A write of which only the request is known. */
+  | { type: 'create' | 'setData' | 'delete'; session: string; path: string; isSequential: boolean }
   | { type: 'create' | 'setData' | 'delete'; session: string; path: string; zxid: number }
   /** `id` tells faults with the same text apart. */
   | { type: 'fault' | 'healed'; session?: string | undefined; fault: string; id: number };

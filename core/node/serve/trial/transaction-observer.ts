@@ -52,9 +52,10 @@ export function transactionObserver(journal: Journal) {
     onUpstreamRequest(session: string, request: Request): void {
       if (request.op === 'closeSession') end(session, 'closed');
       for (const write of writesIn(request)) {
-        const isEphemeral = 'mode' in write && (write.mode === 'ephemeral' || write.mode === 'ephemeralSequential');
-        if ('data' in write) roster.learnName(session, write.data, isEphemeral);
-        journal.add({ type: 'asked', session, path: write.path });
+        const mode = 'mode' in write ? String(write.mode) : '';
+        if ('data' in write) roster.learnName(session, write.data, mode.startsWith('ephemeral'));
+        const type = write.op === 'setData' || write.op === 'delete' ? write.op : 'create';
+        journal.add({ type, session, path: write.path, isSequential: mode.includes('Sequential') });
       }
     },
     onHandshake(session: string, granted: SessionTimeouts): void {

@@ -68,7 +68,7 @@ function rowOf(event: TrialEvent, story: TrialStory, nameOf: NameOf, names: read
     const text = `${event.type === 'fault' ? 'Fault' : 'The fault ends'}: ${event.fault}.`;
     return { step: { ...step, text, isFault: true }, arrows: [] };
   }
-  const { action, isRequest } = describe(event);
+  const action = describe(event);
   const isHarm = harmful.some((write) => write === event);
   const over = event === harmful[0] && overwritten ? `, over the write of ${nameOf(overwritten)}` : '';
   const fate = event === overwritten ? ` ${nameOf(harmful[0]!)} will overwrite this.` : '';
@@ -76,28 +76,32 @@ function rowOf(event: TrialEvent, story: TrialStory, nameOf: NameOf, names: read
   const message = { label: action, tone: isHarm ? 'harm' : 'calls', ended: step } as const;
   return {
     step: { ...step, text, isHarm: isHarm || event === overwritten },
-    arrows: isRequest ? [{ message, from: names.indexOf(who), to: names.indexOf(server) }] : [],
+    arrows: event.type in requests ? [{ message, from: names.indexOf(who), to: names.indexOf(server) }] : [],
   };
 }
 
-const actions = {
-  connected: { action: 'connects', isRequest: true },
-  closed: { action: 'closes its session', isRequest: true },
-  disconnected: { action: 'is disconnected', isRequest: false },
-  expired: { action: 'loses its session', isRequest: false },
-  refused: { action: 'is told that its session expired', isRequest: false },
-  acquired: { action: 'holds', isRequest: false },
-  asked: { action: 'asks to change', isRequest: true },
-  create: { action: 'creates', isRequest: true },
-  setData: { action: 'writes', isRequest: true },
-  delete: { action: 'deletes', isRequest: true },
+const requests = {
+  connected: 'connects',
+  closed: 'closes its session',
+  create: 'creates',
+  setData: 'writes',
+  delete: 'deletes',
 };
+const actions = {
+  ...requests,
+  disconnected: 'is disconnected',
+  expired: 'loses its session',
+  refused: 'is told that its session expired',
+  acquired: 'holds',
+};
+const attempts = { create: 'asks to create', setData: 'asks to write', delete: 'asks to delete' };
 
-function describe(event: Exclude<TrialEvent, { fault: string }>): { action: string; isRequest: boolean } {
-  const { action, isRequest } = actions[event.type];
-  if (!('path' in event)) return { action, isRequest };
-  const { kind, parent } = queuePosition(event.path);
-  if (kind !== 'entry' && event.type === 'create') return { action: `queues for ${parent}`, isRequest };
-  if (kind !== 'entry' && event.type === 'delete') return { action: `leaves ${parent}`, isRequest };
-  return { action: `${action} ${event.path}`, isRequest };
+function describe(event: Exclude<TrialEvent, { fault: string }>): string {
+  if (!('path' in event)) return actions[event.type];
+  const isAttempt = 'isSequential' in event;
+  // A lock's znode is recognised by its sequence number, which a request doesn't have yet.
+  const { kind, parent } = queuePosition(event.path + (isAttempt && event.isSequential ? '0'.repeat(10) : ''));
+  if (kind !== 'entry' && event.type === 'create') return `${isAttempt ? 'asks' : 'queues'} for ${parent}`;
+  if (kind !== 'entry' && event.type === 'delete') return `${isAttempt ? 'asks to leave' : 'leaves'} ${parent}`;
+  return `${isAttempt ? attempts[event.type] : actions[event.type]} ${event.path}`;
 }

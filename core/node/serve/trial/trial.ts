@@ -120,6 +120,15 @@ function shortSessionNote(session: string, { observer, plan, ensemble }: Trial<C
   return `The session of ${observer.nameOf(session)} expired after ${formatDuration(grantedMs)}, though it asked for ${formatDuration(askedMs)}: ${limit}`;
 }
 
+/** If a fault or a check matched nothing, the names that the run did use show a typo. */
+export function namesSeen({ observer, plan, claims }: Trial<Cluster>): string[] {
+  const isWaiting = plan.all.some(({ atMs, failed }) => atMs === undefined && failed === undefined);
+  const [clients, locks] = [[...new Set(observer.sessions().map(observer.nameOf))], observer.locks()];
+  if (clients.length === 0 || !(isWaiting || claims.some(({ finding }) => finding().unused))) return [];
+  const list = (names: string[]) => names.slice(0, 5).join(', ') + (names.length > 5 ? ' and others' : '');
+  return [`Clients seen: ${list(clients)}${locks.length > 0 ? `. Locks seen: ${list(locks)}` : ''}`];
+}
+
 export function notesOn({ clients }: TrialDetails): string[] {
   return [...new Set(clients.flatMap(({ note }) => note ?? []))];
 }
