@@ -9,16 +9,23 @@ type Send = (...args: unknown[]) => unknown;
 /** The functions that `http` made, and the wrappers around them. */
 export const httpCalls = new WeakMap<object, Prepare>();
 
+/** Exists only as a type, from which `withRetry(http(fetch))` infers its input and output. */
+export interface HttpWork<Input, Output> {
+  readonly '~http': (input: Input) => Output;
+}
+
 /**
  * Makes the wrappers around it follow HTTP's rules: `retry(circuitBreaker(http(fetch)))`.
  *
  * @param send `fetch`, or a function with the same parameters. It may throw errors that have a `response` or a `status`.
  */
-export function http<Args extends unknown[], Result>(send: (...args: Args) => Result): (...args: Args) => Result {
+export function http<Args extends unknown[], Result>(
+  send: (...args: Args) => Result,
+): typeof send & HttpWork<Args[0], Awaited<Result>> {
   validFunction(send, 'the argument of http');
   const marked = (...args: Args): Result => send(...args);
   httpCalls.set(marked, (args, options) => prepareRequest(send as Send, args, options));
-  return marked;
+  return marked as never;
 }
 
 function prepareRequest(send: Send, [input, given, ...rest]: unknown[], options: CallOptions): PreparedCall {
@@ -43,14 +50,18 @@ function prepareRequest(send: Send, [input, given, ...rest]: unknown[], options:
       const copy = request && request.body !== null ? request.clone() : url;
       return send(copy, { ...referrer, ...init, signal: AbortSignal.any([signal, ...signals]) }, ...rest);
     },
-    isFailure: (result) => responseOf(result).headers !== undefined && errorOf(responseOf(result).status) !== 'invalid',
-    discard(answer) {
-      const { body } = responseOf(answer);
-      // Rejects if the body has failed or is being read, and then there is nothing to free.
-      if (body instanceof ReadableStream) body.cancel().catch(() => {});
-    },
+    ...responseRules,
   };
 }
+
+export const responseRules = {
+  isFailure: (result: unknown) => !!responseOf(result).headers && errorOf(responseOf(result).status) !== 'invalid',
+  discard(answer: unknown): void {
+    const { body } = responseOf(answer);
+    // Rejects if the body has failed or is being read, and then there is nothing to free.
+    if (body instanceof ReadableStream) body.cancel().catch(() => {});
+  },
+};
 
 function isIdempotent(input: unknown, init: RequestInit): boolean {
   const request = typeof input === 'string' || input instanceof URL ? { method: 'GET' } : input;
@@ -68,6 +79,13 @@ export function httpMeaningOf(answer: unknown): ErrorMeaning {
   const header = typeof headers?.get === 'function' ? headers.get('retry-after') : headers?.['retry-after'];
   const retryAfterMs = delayOf(header ?? '');
   return { error: errorOf(status), definite: false, ...(retryAfterMs >= 0 && { retryAfterMs }) };
+}
+
+/** For work that may or may not use HTTP. A lower `status` could be a process's exit status. */
+export function mixedMeaningOf(answer: unknown): ErrorMeaning {
+  const { statusCode = 0, status = statusCode } = responseOf(answer);
+  const plain = meaningOf(answer);
+  return status >= 400 ? { ...httpMeaningOf(answer), ...(plain.error !== 'error' && plain) } : plain;
 }
 
 function errorOf(status = 200): string {
@@ -89,6 +107,6 @@ interface AnyResponse {
   body?: unknown;
 }
 
-function responseOf(answer: unknown): AnyResponse {
+export function responseOf(answer: unknown): AnyResponse {
   return (answer as { response?: AnyResponse } | undefined)?.response ?? answer ?? {};
 }

@@ -1,5 +1,6 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { createMachine, fromPromise } from 'xstate';
+import { createActor, createMachine, fromPromise, sendParent, SimulatedClock, toPromise } from 'xstate';
 import { invoke, stuckWork } from './fixtures/invoke.ts';
 import { http, withBreaker, withRetry, type WorkArgs } from './index.ts';
 
@@ -59,6 +60,86 @@ test('meaningOf stops a retry from the inner actor or the outer', async () => {
   expect(await invoke(withRetry(withBreaker(failing(1)), { meaningOf })).result).toEqual({ error: down });
 });
 
+test.each([
+  [503, 3, 'error'],
+  [429, 3, 'error'],
+  [404, 1, 'output'],
+])('a returned %i takes %i calls, and only the last body is kept', async (status, calls, end) => {
+  const responses: Response[] = [];
+  const work = () => responses[responses.push(new Response('body', { status })) - 1];
+  const result = await invoke(withRetry(withBreaker(work), atOnce)).result;
+  expect(result).toHaveProperty(end === 'error' ? 'error.response.status' : 'output.status', status);
+  expect([responses.length, responses.findIndex(({ bodyUsed }) => !bodyUsed)]).toEqual([calls, calls - 1]);
+});
+
+test.each([
+  [{ status: 402 }, 1],
+  [{ statusCode: 402 }, 1],
+  [{ response: { status: 402 } }, 1],
+  [{ status: 409, error: 'full', definite: true }, 3],
+  [{ status: 500 }, 3],
+  [{ status: 1 }, 3],
+])('an error with %j takes %i calls', async (fields, expected) => {
+  let calls = 0;
+  await invoke(withRetry(() => Promise.reject(Object.assign(new Error(`${++calls}`), fields)), atOnce)).result;
+  expect(calls).toBe(expected);
+});
+
+test.each([undefined, () => ({ error: 'error', definite: false })])(
+  'http() repeats a POST only with a key (%#)',
+  async (meaningOf) => {
+    const bodies: string[] = [];
+    const send = http(async (request: Request) => {
+      bodies.push(await request.text());
+      return new Response(null, { status: 503 });
+    });
+    const logic = withRetry(withBreaker(send), { ...atOnce, meaningOf });
+    for (const [body, headers] of Object.entries({ bare: {}, keyed: { 'Idempotency-Key': '7' } }))
+      await invoke(logic, new Request('http://localhost/', { method: 'POST', body, headers })).result;
+    expect(bodies).toEqual(['bare', 'keyed', 'keyed', 'keyed']);
+  },
+);
+
+test('the backoff, Retry-After and an open breaker follow each new SimulatedClock', async () => {
+  let calls = 0;
+  const work = () => (++calls === 1 ? new Response(null, { status: 503, headers: { 'Retry-After': '3' } }) : 'sent');
+  const guarded = withBreaker(work, { openForMs: 60_000, jitter: 0 });
+  const logic = withRetry(guarded, { backoff: { kind: 'fixed', baseMs: 2000 } });
+  for (const clock of [new SimulatedClock(), new SimulatedClock()]) {
+    const run = () => invoke(logic, undefined, undefined, clock).result;
+    calls = 0;
+    guarded.breaker.reset();
+    const first = run();
+    await setImmediate();
+    clock.increment(4999);
+    expect(calls).toBe(1);
+    clock.increment(1);
+    expect([calls, await first]).toEqual([2, { output: 'sent' }]);
+    guarded.breaker.trip();
+    expect(await run()).toMatchObject({ error: { error: 'rejected' } });
+    clock.increment(60_000);
+    expect(await run()).toEqual({ output: 'sent' });
+  }
+});
+
+test('the invoking machine hears sendParent, but not the failure of an attempt', async () => {
+  const child = createMachine({
+    entry: sendParent({ type: 'began' }),
+    invoke: { src: fromPromise(failing(1)), onDone: '.done' },
+    initial: 'working',
+    states: { working: {}, done: { type: 'final' } },
+  });
+  const heard: string[] = [];
+  const parent = createMachine({
+    invoke: { src: withRetry(withBreaker(child), atOnce), onDone: '.done' },
+    on: { '*': { actions: ({ event }) => heard.push(event.type) } },
+    initial: 'working',
+    states: { working: {}, done: { type: 'final' } },
+  });
+  await toPromise(createActor(parent).start());
+  expect(heard).toEqual(['began', 'began']);
+});
+
 test('there is no token without a lock', async () => {
   const { error } = await invoke(withBreaker(({ token }: WorkArgs) => token)).result;
   expect(String(error)).toContain('only work inside withLock');
@@ -66,7 +147,6 @@ test('there is no token without a lock', async () => {
 
 test('bad arguments are refused at once', () => {
   expect(() => withRetry(undefined as never)).toThrow('the work of withRetry must be a function or actor logic');
-  expect(() => withRetry(http(fetch) as never)).toThrow('inside fromPromise');
   expect(() => withRetry(failing(0), { retries: 3 } as never)).toThrow("totalCalls, but not 'retries'");
   expect(() => withBreaker(failing(0), { openForMs: -1 })).toThrow('openForMs must be');
 });

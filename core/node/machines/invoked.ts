@@ -1,18 +1,18 @@
 /** The wrappers as promise actors, for a machine to `invoke` with `onDone` and `onError`. */
 
 import { createActor, fromPromise, toPromise } from 'xstate';
-import type { AnyActorLogic, AnyActorRef, NonReducibleUnknown, PromiseActorLogic } from 'xstate';
-import { ArgumentError } from '../client/valid-options.ts';
-import { httpCalls } from './http.ts';
-import { circuitBreaker, retry, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
+import type { AnyActorLogic, AnyActorRef, EventObject, NonReducibleUnknown, PromiseActorLogic } from 'xstate';
+import { httpCalls, httpMeaningOf, mixedMeaningOf, responseOf, responseRules, type HttpWork } from './http.ts';
+import { circuitBreaker, retry, stackings, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
+import type { ActorClock } from './policy-clock.ts';
 import { refuse } from './valid-shape.ts';
-import type { CallContext } from './work.ts';
+import { stackOver, type Prepare } from './work.ts';
 
 export interface WorkArgs<Input = NonReducibleUnknown> {
   input: Input;
   /** Aborts when the invoking state is left, the attempt times out, or the lock is lost. */
   signal: AbortSignal;
-  /** The fencing token of the nearest `withLock` around this work. @throws {TypeError} if there is none. */
+  /** The same as `fencingToken(self)`. */
   readonly token: number;
 }
 
@@ -23,26 +23,18 @@ interface MachineOf<Input, Output> {
   getInitialSnapshot(scope: never, input: Input | undefined): { output: Output | undefined };
 }
 
-/** A function like that of `fromPromise`, a promise actor, or a machine that finishes. */
+/** A function like that of `fromPromise`, a promise actor, a machine that finishes, or `http(fetch)`. */
 export type InvokedWork<Input, Output> =
   | ((args: WorkArgs<Input>) => Output | PromiseLike<Output>)
   | PromiseActorLogic<Output, Input>
-  | MachineOf<Input, Output>;
+  | MachineOf<Input, Output>
+  | HttpWork<Input, Output>;
 
-interface Invocation {
-  input: unknown;
-  signal: AbortSignal;
-  self: AnyActorRef;
-  token?: number;
-}
+export type Invocation = Omit<WorkArgs<unknown>, 'token'> & { self: AnyActorRef };
+export type Run = (invocation: Invocation) => unknown;
 
-type Run = (invocation: Invocation) => unknown;
-type Attempt = (invocation: Invocation, context: CallContext) => unknown;
-
-/** Our own actors are called directly when nested, so that they pass on the token and form one stack. */
-const ownActors = new WeakMap<object, { run: Run; policy: Policy<Attempt> | undefined }>();
-/** The actors that run as a lock's work. Their descendants inherit the token. */
-const tokens = new WeakMap<AnyActorRef, number | undefined>();
+/** Each attempt's `self` has its own token, so work that outlives its lock never sees a later one. */
+type Fenced = AnyActorRef & { zootropeToken?: number };
 
 /** Retries the work, with the options and defaults of `retry`. */
 export function withRetry<Output, Input = NonReducibleUnknown>(
@@ -61,54 +53,91 @@ export function withBreaker<Output, Input = NonReducibleUnknown>(
   return Object.assign(actorOfPolicy<Output, Input>('breaker', work, breaker), { breaker });
 }
 
-function attemptOf(work: object, wrapper: string, options: StackOptions | undefined): Attempt {
+/** @returns what a new policy wraps: the work, at the bottom of a new stack unless it is a policy itself. */
+function attemptOf(work: object, wrapper: string, given: StackOptions | undefined): Run {
   const run = runnerOf(work, wrapper);
+  const prepareHttp = httpCalls.get(work);
+  const prepare: Prepare = (args, options) => {
+    const invocation = args[0] as Invocation;
+    const clock = invocation.self.system._clock;
+    stack.host.clock.follow('now' in clock ? (clock as ActorClock) : undefined);
+    return {
+      options: prepareHttp?.([invocation.input], options).options ?? options,
+      attempt: (context) => run({ ...invocation, signal: context().signal }),
+      ...responseRules,
+    };
+  };
   // A stack has one `meaningOf`, so another one needs a new stack.
-  const below = options?.meaningOf ? undefined : ownActors.get(work)?.policy;
-  return below ?? ((invocation, { signal }) => run({ ...invocation, signal }));
+  const below = isActorLogic(work) && !given?.meaningOf ? stackings.get(work) : undefined;
+  const stack = below?.stack ?? stackOver(prepare, given?.meaningOf ?? (prepareHttp ? httpMeaningOf : mixedMeaningOf));
+  stackings.set(run, below ?? { stack });
+  if (prepareHttp) httpCalls.set(run, prepareHttp);
+  return run;
 }
 
-function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy<Attempt>) {
-  const run: Run = (invocation) => policy.with({ signal: invocation.signal })(invocation);
-  return actorOf<Output, Input>(name, work, run, policy);
+function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy<Run>) {
+  const logic = actorOf<Output, Input>(name, work, async (invocation) => {
+    const output = await policy.with({ signal: invocation.signal })(invocation);
+    if (!responseRules.isFailure(output)) return output;
+    const response = responseOf(output);
+    throw Object.assign(new Error(`HTTP ${response.status}`), { response });
+  });
+  stackings.set(logic, stackings.get(policy)!);
+  return logic;
 }
 
 /** `zootropeWrappers` is for the chart, which another copy of this package may draw. */
-export function actorOf<Output, Input>(name: string, work: object, run: Run, policy?: Policy<Attempt>) {
+export function actorOf<Output, Input>(name: string, work: object, run: Run) {
   const { zootropeWrappers: inner = [] } = work as { zootropeWrappers?: string[] };
   const logic = fromPromise<Output, Input>((invocation) => run(invocation) as Promise<Output>);
-  ownActors.set(logic, { run, policy });
+  if (httpCalls.has(work)) httpCalls.set(logic, httpCalls.get(work)!);
   return Object.assign(logic, { zootropeWrappers: [name, ...inner] });
 }
 
 /** @throws {ArgumentError} for anything but `InvokedWork`. */
 export function runnerOf(work: object, wrapper: string): Run {
-  if (httpCalls.has(work))
-    throw new ArgumentError(`${wrapper} can't take http(…): call retry(http(fetch)) inside fromPromise instead`);
-  if (typeof work === 'function') return (invocation) => (work as Run)(withGuardedToken(invocation));
-  if (!isActorLogic(work)) refuse(work, `the work of ${wrapper}`, 'a function or actor logic');
-  return ownActors.get(work)?.run ?? ((invocation) => runChild(work, invocation));
+  if (isActorLogic(work)) {
+    // XState doesn't say what kind of logic this is, but all promise actors have the same code.
+    const isPromise = String(work.start) === String(fromPromise(async () => {}).start);
+    return isPromise ? runnerOf(work.config as Run, wrapper) : (invocation) => runChild(work, invocation);
+  }
+  if (typeof work !== 'function') refuse(work, `the work of ${wrapper}`, 'a function or actor logic');
+  if (!httpCalls.has(work)) return (invocation) => (work as Run)(withToken(invocation));
+  const send = work as typeof fetch;
+  return ({ input, signal }) => send(input instanceof Request ? input.clone() : (input as URL), { signal });
 }
 
 export function isActorLogic(value: unknown): value is AnyActorLogic {
   return typeof (value as Partial<AnyActorLogic> | undefined)?.getInitialSnapshot === 'function';
 }
 
-/** A write with an undefined token would look fenced without being so. */
-function withGuardedToken(invocation: Invocation): Invocation {
-  let { token } = invocation;
-  for (let above = invocation.self._parent; above; above = above._parent) token ??= tokens.get(above);
-  if (token !== undefined) return { ...invocation, token };
-  return Object.defineProperty(invocation, 'token', {
-    get() {
-      throw new TypeError('only work inside withLock has a token');
-    },
-  });
+/** The token of the nearest `withLock` around an actor. @throws {TypeError} if there is none: a write would only look fenced. */
+export function fencingToken(self: AnyActorRef): number {
+  const token = tokenAround(self);
+  if (token === undefined) throw new TypeError('only work inside withLock has a token');
+  return token;
 }
 
-function runChild(logic: AnyActorLogic, { input, signal, self, token }: Invocation): Promise<unknown> {
-  const child = createActor(logic, { input, parent: self });
-  tokens.set(child, token);
+function tokenAround(self: Fenced | undefined): number | undefined {
+  return self && (self.zootropeToken ?? tokenAround(self._parent));
+}
+
+function withToken({ ...invocation }: Invocation): Invocation {
+  const enumerable = tokenAround(invocation.self) !== undefined;
+  return Object.defineProperty(invocation, 'token', { enumerable, get: () => fencingToken(invocation.self) });
+}
+
+/** The same actor, as one attempt sees it. */
+export function standIn(self: AnyActorRef, changes: Partial<Fenced> & { _send?: Fenced['send'] }): AnyActorRef {
+  return Object.assign(Object.create(self) as AnyActorRef, changes);
+}
+
+function runChild(logic: AnyActorLogic, { input, signal, self }: Invocation): Promise<unknown> {
+  // `sendParent` reaches the invoking machine. XState's own events don't: the end of an attempt is ours to handle.
+  const send = (event: EventObject) => {
+    if (!signal.aborted && !event.type.startsWith('xstate.')) self._parent?.send(event);
+  };
+  const child = createActor(logic, { input, parent: standIn(self, { send, _send: send }) });
   // `stop()` refuses an actor that has a parent.
   const stop = () => child.send({ type: 'xstate.stop' });
   const output = toPromise(child);

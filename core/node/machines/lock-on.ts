@@ -48,7 +48,7 @@ export function findSession(session: unknown, system: AnyActorRef['system'] | un
 }
 
 export function readInput(input: LockOnInput | undefined): LockInput {
-  if (typeof input?.path !== 'string') throw new TypeError('a lock needs an input such as { path: "/jobs/report" }');
+  if (typeof input?.path !== 'string') refuse(input?.path, "a lock's path", "a string such as '/jobs/report'");
   validOptions(input, ['path', ...optional]);
   const { path, contender = 'actor', permits = 1, acquireWithinMs = Infinity } = input;
   const wrong = validatePath(path);

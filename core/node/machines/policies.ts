@@ -151,19 +151,15 @@ export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInp
   return addPolicy(work, options, (below) => layers.hedgeLayer(below, { ...usual, ...given })).policy;
 }
 
-interface Stacking {
-  stack: Stack;
-  stacked: StackedPolicy;
-}
-
-const stackings = new WeakMap<WorkFunction, Stacking>();
+/** The stack that a function belongs to, and its place there if it is a policy. */
+export const stackings = new WeakMap<object, { stack: Stack; stacked?: StackedPolicy }>();
 
 /** Adds a policy to the stack that `work` belongs to, or starts a new stack. */
 function addPolicy<F extends WorkFunction>(
   work: F,
   { meaningOf: meaning = httpCalls.has(work) ? httpMeaningOf : meaningOf, onRecord }: StackOptions,
   layerOver: (below: Layer) => Layer,
-): Stacking & { policy: Policy<F> } {
+): { policy: Policy<F>; stack: Stack; stacked: StackedPolicy } {
   const below = stackings.get(validFunction(work, 'the first argument of a wrapper'));
   const prepareHttp = httpCalls.get(work);
   const stack = below?.stack ?? stackOver(prepareHttp ?? plainCalls(work as never), meaning);

@@ -3,11 +3,11 @@ import type { Intruder } from '../../machines/lock/line.ts';
 import type { WhyFailed } from '../../machines/lock/lock.ts';
 import { kazooKinds, writeLock } from '../../machines/lock/read-write-lock.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
-import { actorOf, isActorLogic, runnerOf, type InvokedWork } from './invoked.ts';
+import { actorOf, isActorLogic, runnerOf, standIn, type Invocation, type InvokedWork, type Run } from './invoked.ts';
 import { findSession, lockWithInput, readInput, type LockActor, type LockOnInput } from './lock-on.ts';
 import { PolicyError } from './policy-error.ts';
 import type { SessionActor, SocketSession } from './session-on.ts';
-import { optional, refuse, validShape } from './valid-shape.ts';
+import { optional, validShape } from './valid-shape.ts';
 
 /**
  * A promise actor that takes the same lock as the client's `lock()`, does the work, and releases it.
@@ -22,19 +22,20 @@ export function withLock<Output, Input = NonReducibleUnknown>(
   options: { acquireWithinMs?: number } = {},
 ): PromiseActorLogic<Output, Input> {
   if (typeof session !== 'string' && !isActorLogic(session)) findSession(session, undefined, 'withLock');
-  if (typeof path !== 'function') validPath(path);
+  if (typeof path !== 'function') readInput({ path });
   const run = runnerOf(work, 'withLock');
   const limits = validShape(options, optional({ acquireWithinMs: 0 }), 'withLock: options');
 
   return actorOf<Output, Input>('lock', work, async (invocation) => {
-    const { self, signal } = invocation;
-    const chosen = validPath(typeof path === 'function' ? path({ input: invocation.input as Input }) : path);
+    const { self } = invocation;
+    const input = { ...limits, path: typeof path === 'function' ? path({ input: invocation.input as Input }) : path };
+    readInput(input);
     const running = isActorLogic(session)
       ? createActor(session).start()
       : findSession(session, self.system, 'withLock');
-    const lock = createActor(lockWithInput(running, asClientLock), { input: { ...limits, path: chosen } });
+    const lock = createActor(lockWithInput(running, asClientLock), { input, clock: self.system._clock });
     try {
-      return await whileHeld(lock, running, signal, (held) => run({ ...invocation, ...held }));
+      return await whileHeld(lock, running, invocation, run);
     } finally {
       lock.stop();
       if (isActorLogic(session)) running.stop();
@@ -42,22 +43,12 @@ export function withLock<Output, Input = NonReducibleUnknown>(
   });
 }
 
-function validPath(path: unknown): string {
-  if (typeof path !== 'string') refuse(path, 'the path of withLock', "a string such as '/jobs/report'");
-  return readInput({ path }).path;
-}
-
 function asClientLock(input: LockOnInput) {
   return writeLock({ ...readInput(input), amongOthers: 'lock' }, kazooKinds);
 }
 
-/** Rejects as soon as the lock is in doubt or `left` aborts, without waiting for the work to stop. */
-async function whileHeld(
-  lock: LockActor,
-  session: SessionActor,
-  left: AbortSignal,
-  work: (held: { token: number; signal: AbortSignal }) => unknown,
-): Promise<unknown> {
+/** Rejects as soon as the lock is in doubt or the invoking state is left, without waiting for the work to stop. */
+async function whileHeld(lock: LockActor, session: SessionActor, invocation: Invocation, run: Run): Promise<unknown> {
   const { path } = lock.getSnapshot().context;
   const certain = new AbortController();
   const { signal } = certain;
@@ -66,7 +57,7 @@ async function whileHeld(
   );
   const lose = () =>
     certain.abort(new PolicyError({ error: 'lost', definite: false }, `another client may hold the lock on ${path}`));
-  left.addEventListener('abort', () => certain.abort(left.reason));
+  invocation.signal.addEventListener('abort', () => certain.abort(invocation.signal.reason));
   for (const type of ['doubted', 'lost', 'intruded'] as const) lock.on(type, lose);
   lock.on('failed', (failure) => certain.abort(acquireError(failure, path)));
   lock.on('puzzled', ({ name }) => warnOfUnknownLock(name, path));
@@ -77,7 +68,8 @@ async function whileHeld(
   const { token } = await Promise.race([aborted, held]);
   signal.throwIfAborted();
   lock.send({ type: 'attend' });
-  const output = await Promise.race([aborted, work({ token, signal })]);
+  const self = standIn(invocation.self, { zootropeToken: token });
+  const output = await Promise.race([aborted, run({ ...invocation, self, signal })]);
   // A process that was paused finishes its work before it learns that its session has expired.
   if (!(await exists(session, lock.getSnapshot().context.own, aborted))) lose();
   signal.throwIfAborted();

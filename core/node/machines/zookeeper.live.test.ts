@@ -3,6 +3,8 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import {
   createActor,
   createMachine,
+  fromPromise,
+  SimulatedClock,
   waitFor,
   type AnyActorLogic,
   type AnyActorRef,
@@ -14,6 +16,7 @@ import { connect } from '../client.ts';
 import { invoke, stuckWork } from './fixtures/invoke.ts';
 import { withBreaker, withRetry, type WorkArgs } from './index.ts';
 import {
+  fencingToken,
   lockOn,
   sessionOn,
   withLock,
@@ -163,6 +166,37 @@ describe.skipIf(server === '')('withLock on ZooKeeper', () => {
     const [a, b] = [tokens.at(-1)!, tokens[0]!];
     expect(tokens).toEqual([b, b, b, a, a]);
     expect(b).toBeGreaterThan(a);
+  });
+
+  test('promise actors and a machine’s context get the token, and an old attempt keeps its own', async () => {
+    const [session, path] = [open(), `/${randomUUID()}`];
+    const reads: (() => number)[] = [];
+    const step = fromPromise((args) => {
+      reads.push(
+        () => (args as Partial<WorkArgs>).token ?? 0,
+        () => fencingToken(args.self),
+      );
+      return Promise.reject(new Error('failed'));
+    });
+    await invoke(withRetry(withLock(session, path, step), { totalCalls: 2, backoff: { kind: 'none' } })).result;
+    const [first, firstAgain, second, secondAgain] = reads.map((read) => read());
+    expect([firstAgain, secondAgain, second! > first!]).toEqual([first, second, true]);
+
+    let inContext = 0;
+    const machine = createMachine({
+      context: ({ self }) => ({ token: (inContext = fencingToken(self)) }),
+      invoke: { src: step },
+    });
+    await invoke(withLock(session, path, machine)).result;
+    expect([reads.at(-1)!(), inContext > second!]).toEqual([inContext, true]);
+  });
+
+  test('acquireWithinMs follows a SimulatedClock', async () => {
+    const clock = new SimulatedClock();
+    const logic = withLock(open(), `/${randomUUID()}`, () => {}, { acquireWithinMs: 60_000 });
+    const { result } = invoke(logic, undefined, undefined, clock);
+    clock.increment(60_000);
+    expect(await result).toMatchObject({ error: { error: 'timeout' } });
   });
 
   test('leaving, timing out and throwing all free the lock', async () => {

@@ -3,6 +3,7 @@
  * `zootrope/machines` needs no sockets. See docs/machines.md.
  */
 
+export { fencingToken } from './invoked.ts';
 export { lockOn, type LockOnInput } from './lock-on.ts';
 export { sessionOn, type SessionActor, type SessionOnOptions } from './session-on.ts';
 export { withLock } from './with-lock.ts';
