@@ -6,7 +6,8 @@ export function mermaidDiagram({ root, arrows }: Diagram): string {
   function linesOf({ id, kind, name, details, children }: DiagramState): string[] {
     if (kind === 'start') return [`[*] --> ${arrows.find(({ from }) => from === id)!.to}`];
     const state = `state "${[name, ...details].map(escape).join(children.length > 0 ? ' · ' : '<br/>')}" as ${id}`;
-    if (children.length > 0) return [`${state} {`, ...indent(children.flatMap(linesOf)), '}'];
+    const inner = children.map(linesOf).flatMap((lines, at) => (kind === 'parallel' && at ? ['--', ...lines] : lines));
+    if (children.length > 0) return [`${state} {`, ...indent(inner), '}'];
     return kind === 'final' ? [state, `${id} --> [*]`] : [state];
   }
   const transitions = arrows
