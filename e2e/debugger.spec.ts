@@ -34,6 +34,7 @@ for (const { what, link, presses } of [
     for (const [key, name] of Object.entries({ '?': 'Keys and colours', w: 'What if' })) {
       await page.keyboard.press(key);
       await expect(page.getByRole('dialog', { name })).toBeVisible();
+      if (key === '?') await expect(page.getByRole('dialog', { name })).toContainText('what if');
       await page.keyboard.press('Escape');
     }
 

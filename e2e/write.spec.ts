@@ -419,4 +419,6 @@ test('the debugger opens a trace of the reader’s own code, and offers no fault
   await expect(dialog).toContainText('2 charges for 1 order');
   await page.keyboard.press('w');
   await expect(page.getByRole('dialog')).toHaveCount(1);
+  await dialog.getByRole('button', { name: 'Help' }).click();
+  await expect(page.getByRole('dialog', { name: 'Keys and colours' })).not.toContainText(/what if|freeze|undo/);
 });

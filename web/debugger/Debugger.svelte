@@ -121,7 +121,7 @@
       onwhy={showCauses}
       ondecided={focus}
     />{/if}
-  <Help bind:this={help} />
+  <Help bind:this={help} canBreak={!!whatIf} />
 </div>
 
 <style>

@@ -1,19 +1,20 @@
 <!-- Keyboard shortcuts, and what the colours mean. -->
 <script lang="ts">
+  const { canBreak }: { canBreak: boolean } = $props();
   let dialog: HTMLDialogElement;
   export function open(): void {
     if (!dialog.open) dialog.showModal();
   }
 
-  const keys = [
+  const keys = $derived([
     ['← →', 'previous, next step; also PageUp, PageDown'],
     ['space', 'play, pause'],
     ['p n', 'previous, next step that is decisive or does harm'],
     ['Home End', 'beginning, end of the run'],
-    ['w', 'what if: everything that may happen next'],
-    ['Ctrl+Z', 'undo your last change'],
+    ...(canBreak ? [['w', 'what if: everything that may happen next']] : []),
+    ...(canBreak ? [['Ctrl+Z', 'undo your last change']] : []),
     ['?', 'this help'],
-  ];
+  ]);
   const colours = [
     ['holds', 'has it, or believes so'],
     ['waits', 'waits'],
@@ -39,10 +40,12 @@
       <li class="row" data-mark={mark}><i></i>{means}</li>
     {/each}
   </ul>
-  <p>
-    Press a card to freeze, cut off or kill it at the cursor, or to see its state machine. Press a message to drop or
-    delay it.
-  </p>
+  {#if canBreak}
+    <p>
+      Press a card to freeze, cut off or kill it at the cursor, or to see its state machine. Press a message to drop or
+      delay it.
+    </p>
+  {/if}
   <form method="dialog"><button class="strong">Close</button></form>
 </dialog>
 
@@ -72,7 +75,7 @@
   }
   kbd {
     padding: 2px 7px;
-    font: 12px var(--mono);
+    font: 13px var(--mono);
   }
   ul {
     display: grid;
