@@ -149,7 +149,7 @@ import { expect, test as zooTest } from 'zootrope/playwright';
 const test = mergeTests(base.extend<{ path: string }>({ path: '/lock' }), zooTest);
 test.use({ zooOptions: { check: '/report under /lock' } });
 test('check broken after the last verdict', async ({ zoo, path }) => {
-  const [ana, ben] = [await connect(zoo.connectString), await connect(zoo.connectString)];
+  const [ana, ben] = [await connect(zoo.connectString), await connect(zoo.connectString, { name: 'invoice-worker-in-the-second-region' })];
   await ana.lock(path);
   expect((await zoo.verdict()).status).toBe('unknown');
   await ben.create('/report');
@@ -209,7 +209,9 @@ for (const type of ['module', 'commonjs'])
       const results = (JSON.parse(stdout) as JSONReport).suites
         .flatMap(({ specs }) => specs)
         .map(({ title, tests }) => {
-          const { status, attachments, steps = [] } = tests[0]!.results[0]!;
+          const { status, attachments, errors, steps = [] } = tests[0]!.results[0]!;
+          expect(errors.length, title).toBeLessThan(2);
+          expect(errors[0]?.message.split('\n')[0] ?? '', title).not.toMatch(/is broken.{65}/);
           return [
             title,
             [

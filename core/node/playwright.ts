@@ -57,10 +57,8 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     const verdict = await zoo.verdict();
     if (testInfo.status !== 'passed')
       for (const description of notesOn(verdict)) testInfo.annotations.push({ type: 'zootrope', description });
-    const failsTest = hasUnseenFailure(verdict, lastSeen);
-    if (failsTest || testInfo.status !== 'passed')
-      await attachRun(testInfo, 'zootrope', verdict, await zoo.figure('html'), await zoo.figure());
-    if (failsTest) throw new Error(verdict.why);
+    const failure = hasUnseenFailure(verdict, lastSeen) ? wrapped(verdict.why) : undefined;
+    await report(testInfo, 'zootrope', verdict, failure, () => Promise.all([zoo.figure('html'), zoo.figure()]));
   },
   zooServiceOptions: [undefined, { option: true }],
   zooService: async ({ zooServiceOptions }, use, testInfo) => {
@@ -82,9 +80,8 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     if (testInfo.status === 'skipped') return;
     const verdict = await service.verdict();
     const failsTest = !verdict.holds && verdict.status !== seenStatus && (await hasExpectations(text));
-    if (failsTest || testInfo.status !== 'passed')
-      await attachRun(testInfo, 'zootrope-service', verdict, verdict.figure());
-    if (failsTest) throw new Error(`${verdict.why}\n\n${verdict.story}`.trimEnd());
+    const failure = failsTest ? `${wrapped(verdict.why)}\n\n${verdict.story}`.trimEnd() : undefined;
+    await report(testInfo, 'zootrope-service', verdict, failure, () => Promise.resolve([verdict.figure()]));
   },
 });
 
@@ -93,13 +90,22 @@ function hasUnseenFailure({ claims, faults }: TestVerdict, lastSeen: TestVerdict
   return !lastSeen && (missedFaults(faults).length > 0 || claims.some(({ unused }) => unused));
 }
 
-async function attachRun(
+/** Playwright's HTML report doesn't wrap the lines of an error. */
+function wrapped(text: string): string {
+  return text.replace(/(?=.{91})(.{1,90}) /g, '$1\n  ');
+}
+
+/** Attaches the run to a test that has failed, or that `failure` now fails. */
+async function report(
   testInfo: Playwright.TestInfo,
   prefix: string,
-  verdict: object,
-  html?: string,
-  svg?: string,
+  verdict: { status: string },
+  failure: string | undefined,
+  draw: () => Promise<(string | undefined)[]>,
 ): Promise<void> {
+  const hasPassed = testInfo.status === 'passed';
+  if (hasPassed && failure === undefined) return;
+  const [html, svg] = await draw();
   await testInfo.attach(`${prefix}-verdict`, {
     body: JSON.stringify(verdict, null, 2),
     contentType: 'application/json',
@@ -114,6 +120,10 @@ async function attachRun(
     await writeFile(path, text);
     await testInfo.attach(parse(file).name, { path, contentType });
   }
+  if (failure === undefined) return;
+  if (hasPassed || verdict.status === 'broken') throw new Error(failure);
+  // A test that failed early leaves things untested, which is no further error.
+  testInfo.annotations.push({ type: prefix, description: failure.split('\n\n')[0]! });
 }
 
 /** Makes a fault and its healing steps of the report. A boxed step points at the test's line, not at this file. */

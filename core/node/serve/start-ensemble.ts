@@ -10,7 +10,7 @@ import { setImmediate } from 'node:timers/promises';
 import { serverNames } from '../../scenario/faults.ts';
 import { readOnOption } from '../wire/servers.ts';
 import { formatValue, validOptions } from '../client/arguments.ts';
-import { serverCounts, tickTimeRangeMs, type Cluster, type ServeSettings } from './serve.ts';
+import { serverCounts, tickTimeRangeMs, type Cluster } from './serve.ts';
 import { readScript, type ServedFault } from './trial/fault-script.ts';
 import type { TestFault, TrialDetails } from './trial/outcome.ts';
 import {
@@ -74,14 +74,15 @@ export interface TestEnsemble extends AsyncDisposable {
 /** Starts an empty ensemble, or a proxy. Rejects if an option or a check is invalid, the port is taken, or `upstream` doesn't answer. */
 export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<TestEnsemble> {
   validOptions(options, ['check', 'servers', 'tickTimeMs', 'port', 'upstream']);
-  const { trial, readFaults } = await (options.upstream === undefined ? startSimulated : startProxied)(options);
+  const { trial, adapt } = await (options.upstream === undefined ? startSimulated : startProxied)(options);
+  const servers = serverNames(trial.servers.length);
   let closed: Promise<void> | undefined;
   const close = () => (closed ??= trial.stop());
   return {
     connectString: trial.connectString,
     async fault(text) {
       if (closed) throw new Error('the ensemble is closed, so it takes no more faults');
-      const faults = typeof text === 'string' ? readFaults(text) : [];
+      const faults = typeof text === 'string' ? readScript(text, 'fault', servers, adapt) : [];
       if (faults.length === 0)
         throw new TypeError(`a fault is a sentence such as "expire ana", not ${formatValue(text)}`);
       const first = trial.plan.all.length;
@@ -109,17 +110,17 @@ export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<
   };
 }
 
-interface Started {
-  trial: Trial<Cluster>;
-  readFaults: (text: string) => ServedFault[];
+async function startSimulated(options: TestEnsembleOptions) {
+  const { servers = testSettings.servers, tickTimeMs = testSettings.tickTimeMs, port = testSettings.port } = options;
+  if (!serverCounts.includes(servers)) throw new TypeError(`servers must be 1, 3 or 5, not ${formatValue(servers)}`);
+  requireRange('tickTimeMs', tickTimeMs, ...tickTimeRangeMs);
+  requireRange('port', port, 0, 65_536 - servers);
+  const settings = { ...testSettings, servers, tickTimeMs, port };
+  const trial = await startTrial(settings, { claims: readChecks(options.check), needsLiveTargets: true });
+  return { trial, adapt: undefined };
 }
 
-async function startSimulated(options: TestEnsembleOptions): Promise<Started> {
-  const trial = await startTrial(readSettings(options), { claims: readChecks(options.check), needsLiveTargets: true });
-  return { trial, readFaults: (text) => readScript(text, 'fault', trial.ensemble.servers) };
-}
-
-async function startProxied({ upstream, check, port = 0, ...others }: TestEnsembleOptions): Promise<Started> {
+async function startProxied({ upstream, check, port = 0, ...others }: TestEnsembleOptions) {
   if (readChecks(check).length > 0)
     throw new TypeError(
       "a check needs the simulated ensemble: a proxy sees neither expiries nor other clients, so it can't tell who holds a lock. Leave out check or upstream",
@@ -128,14 +129,10 @@ async function startProxied({ upstream, check, port = 0, ...others }: TestEnsemb
   if (unusable)
     throw new TypeError(`${unusable} is a setting of the simulated ensemble; leave out ${unusable} or upstream`);
   const address = readOnOption(upstream!, 'upstream: ');
-  const servers = serverNames(address.servers.length);
-  requireRange('port', port, 0, 65_536 - servers.length);
+  requireRange('port', port, 0, 65_536 - address.servers.length);
   const { serveUpstream, upstreamFault } = await import('./upstream.ts');
   const trial = await startTrialOn((observer) => serveUpstream(address, port, observer), { needsLiveTargets: true });
-  return {
-    trial,
-    readFaults: (text) => readScript(text, 'fault', servers, (fault) => upstreamFault(fault, address.chroot)),
-  };
+  return { trial, adapt: (fault: ServedFault) => upstreamFault(fault, address.chroot) };
 }
 
 function verdictOf(trial: Trial<Cluster>): TestVerdict {
@@ -154,14 +151,6 @@ function verdictOf(trial: Trial<Cluster>): TestVerdict {
   if (!holds) reasons.push(...notesOn({ claims, faults, clients }));
   const failure = claims.some(({ verdict }) => verdict === 'broken') ? 'broken' : 'unknown';
   return { holds, status: holds ? 'holds' : failure, why: reasons.join('\n'), claims, faults, clients };
-}
-
-function readSettings(options: TestEnsembleOptions): ServeSettings {
-  const { servers = testSettings.servers, tickTimeMs = testSettings.tickTimeMs, port = testSettings.port } = options;
-  if (!serverCounts.includes(servers)) throw new TypeError(`servers must be 1, 3 or 5, not ${formatValue(servers)}`);
-  requireRange('tickTimeMs', tickTimeMs, ...tickTimeRangeMs);
-  requireRange('port', port, 0, 65_536 - servers);
-  return { ...testSettings, servers, tickTimeMs, port };
 }
 
 function requireRange(name: string, value: number, least: number, most: number): void {
