@@ -31,7 +31,7 @@ export type InvokedWork<Input, Output> =
   | HttpWork<Input, Output>;
 
 export type Invocation = Omit<WorkArgs<unknown>, 'token'> & { self: AnyActorRef };
-export type Run = (invocation: Invocation) => unknown;
+export type Job = (invocation: Invocation) => unknown;
 
 /** Each attempt's `self` has its own token, so work that outlives its lock never sees a later one. */
 type Fenced = AnyActorRef & { zootropeToken?: number };
@@ -54,7 +54,7 @@ export function withBreaker<Output, Input = NonReducibleUnknown>(
 }
 
 /** @returns what a new policy wraps: the work, at the bottom of a new stack unless it is a policy itself. */
-function attemptOf(work: object, wrapper: string, given: StackOptions | undefined): Run {
+function attemptOf(work: object, wrapper: string, given: StackOptions | undefined): Job {
   const run = runnerOf(work, wrapper);
   const prepareHttp = httpCalls.get(work);
   const prepare: Prepare = (args, options) => {
@@ -75,7 +75,7 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
   return run;
 }
 
-function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy<Run>) {
+function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy<Job>) {
   const logic = actorOf<Output, Input>(name, work, async (invocation) => {
     const output = await policy.with({ signal: invocation.signal })(invocation);
     if (!responseRules.isFailure(output)) return output;
@@ -87,7 +87,7 @@ function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy
 }
 
 /** `zootropeWrappers` is for the chart, which another copy of this package may draw. */
-export function actorOf<Output, Input>(name: string, work: object, run: Run) {
+export function actorOf<Output, Input>(name: string, work: object, run: Job) {
   const { zootropeWrappers: inner = [] } = work as { zootropeWrappers?: string[] };
   const logic = fromPromise<Output, Input>((invocation) => run(invocation) as Promise<Output>);
   if (httpCalls.has(work)) httpCalls.set(logic, httpCalls.get(work)!);
@@ -95,14 +95,14 @@ export function actorOf<Output, Input>(name: string, work: object, run: Run) {
 }
 
 /** @throws {ArgumentError} for anything but `InvokedWork`. */
-export function runnerOf(work: object, wrapper: string): Run {
+export function runnerOf(work: object, wrapper: string): Job {
   if (isActorLogic(work)) {
     // XState doesn't say what kind of logic this is, but all promise actors have the same code.
     const isPromise = String(work.start) === String(fromPromise(async () => {}).start);
-    return isPromise ? runnerOf(work.config as Run, wrapper) : (invocation) => runChild(work, invocation);
+    return isPromise ? runnerOf(work.config as Job, wrapper) : (invocation) => runChild(work, invocation);
   }
   if (typeof work !== 'function') refuse(work, `the work of ${wrapper}`, 'a function or actor logic');
-  if (!httpCalls.has(work)) return (invocation) => (work as Run)(withToken(invocation));
+  if (!httpCalls.has(work)) return (invocation) => (work as Job)(withToken(invocation));
   const send = work as typeof fetch;
   return ({ input, signal }) => send(input instanceof Request ? input.clone() : (input as URL), { signal });
 }

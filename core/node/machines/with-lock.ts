@@ -3,7 +3,7 @@ import type { Intruder } from '../../machines/lock/line.ts';
 import type { WhyFailed } from '../../machines/lock/lock.ts';
 import { kazooKinds, writeLock } from '../../machines/lock/read-write-lock.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
-import { actorOf, isActorLogic, runnerOf, standIn, type Invocation, type InvokedWork, type Run } from './invoked.ts';
+import { actorOf, isActorLogic, runnerOf, standIn, type Invocation, type InvokedWork, type Job } from './invoked.ts';
 import { findSession, lockWithInput, readInput, type LockActor, type LockOnInput } from './lock-on.ts';
 import { PolicyError } from './policy-error.ts';
 import type { SessionActor, SocketSession } from './session-on.ts';
@@ -48,7 +48,7 @@ function asClientLock(input: LockOnInput) {
 }
 
 /** Rejects as soon as the lock is in doubt or the invoking state is left, without waiting for the work to stop. */
-async function whileHeld(lock: LockActor, session: SessionActor, invocation: Invocation, run: Run): Promise<unknown> {
+async function whileHeld(lock: LockActor, session: SessionActor, invocation: Invocation, run: Job): Promise<unknown> {
   const { path } = lock.getSnapshot().context;
   const certain = new AbortController();
   const { signal } = certain;
