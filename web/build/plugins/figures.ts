@@ -52,7 +52,11 @@ function elementBuild(root: string): Plugin {
     enforce: 'pre',
     applyToEnvironment: ({ name }) => name === figureEnvironments.element,
     resolveId: (id) => (/^\.\/[\w-]+\.js$/.test(id) ? { id, external: true } : null),
-    generateBundle() {
+    generateBundle(_options, bundle) {
+      // A classic script is decoded like its page, which need not be UTF-8.
+      const escape = (sign: string) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`;
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk') file.code = file.code.replace(/[\u0080-\uffff]/g, escape);
       for (const name of [`${element}.d.ts`, 'react.d.ts'])
         this.emitFile({ type: 'asset', fileName: name, source: readFileSync(`${root}/web/embed/types/${name}`) });
     },
