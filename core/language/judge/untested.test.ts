@@ -57,6 +57,14 @@ test.each([
   expect(coverageOf(played).untested).toMatchObject([{ line: 3, code: 'fault-hits-nothing' }]);
 });
 
+test.each([
+  ['a late write before 20 s', 'Not true.'],
+  ['a late write before bo is done', 'Not true.'],
+  ['a late write before 40 s', 'Not tested.'],
+])('a fault that misses is no excuse for what was due before it: %s', (claim, lead) => {
+  expect(verdictOf(play(`${lock} | 30 s: pause ana for 20 s | expect ${claim}`))?.lead).toBe(lead);
+});
+
 describe('a run that is cut short', () => {
   const slow = 'ana and bo take the lock on Postgres, work 6 min, write the report';
 

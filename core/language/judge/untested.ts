@@ -37,6 +37,9 @@ export interface Untested {
   says: string;
 }
 
+/** `atMs` is the earliest time at which the fault could have had an effect. */
+type MissedFault = Untested & { atMs: number };
+
 export interface Coverage {
   /** Faults first. Empty if everything was tested. */
   untested: readonly Untested[];
@@ -58,12 +61,18 @@ export function coverageOf(played: JudgedScript): Coverage {
   });
   if (cut && script.expects.length === 0)
     open.push({ line: script.declarations[0]!.line, code: 'cut-short', says: describeCut(cut, setup) });
+  const stands = (claim: Assertion, judgement: Judgement) =>
+    standsWithoutFault(claim, judgement) ||
+    missed.every((fault) => !judgement.holds && isOver(claim, fault, run, setup));
   const undecided = script.expects.filter(
-    ({ line, claim }, at) =>
-      open.some((untested) => untested.line === line) || (missed.length > 0 && !standsWithoutFault(claim, judged[at]!)),
+    ({ line, claim }, at) => open.some((untested) => untested.line === line) || !stands(claim, judged[at]!),
   );
   return {
-    untested: [...missed.sort((a, b) => a.line - b.line), ...open],
+    untested: [...missed.sort((a, b) => a.line - b.line), ...open].map(({ line, code, says }) => ({
+      line,
+      code,
+      says,
+    })),
     undecided: undecided.map(({ line }) => line),
   };
 }
@@ -86,18 +95,13 @@ function describeCut({ atMs, busy, faults, limit }: CutShort, setup: Setup): str
   return faults.length > 0 ? `${ends}, before every fault has had its effect.` : `${ends}, ${limits[limit]}.`;
 }
 
-function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunView, setup: Setup): Untested[] {
-  const neverCome = idle.flatMap(({ line, when }): Untested[] => {
+function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunView, setup: Setup): MissedFault[] {
+  const neverCome = idle.flatMap(({ line, when }): MissedFault[] => {
     if (!('after' in when)) return [];
-    return [
-      {
-        line,
-        code: 'fault-never-comes',
-        says: `${run.capitalize(describeNever(when.after, run, setup))}, so the fault never comes.`,
-      },
-    ];
+    const says = `${run.capitalize(describeNever(when.after, run, setup))}, so the fault never comes.`;
+    return [{ line, atMs: when.byMs, code: 'fault-never-comes', says }];
   });
-  const hitNothing = injected.flatMap(({ scheduled: { line, fault }, fromMs }): Untested[] => {
+  const hitNothing = injected.flatMap(({ scheduled: { line, fault }, fromMs }): MissedFault[] => {
     // Nothing is known of what follows the cut.
     const why = cut && fromMs >= cut.atMs ? undefined : whyMissed(fault, fromMs, run, setup);
     return why === undefined ? [] : [hitsNothing(line, fromMs, why, run)];
@@ -105,9 +109,9 @@ function missedFaults({ injected = [], idle = [], cut }: JudgedScript, run: RunV
   return [...neverCome, ...hitNothing];
 }
 
-function hitsNothing(line: number, atMs: number, why: string, run: RunView): Untested {
+function hitsNothing(line: number, atMs: number, why: string, run: RunView): MissedFault {
   const when = atMs === 0 ? 'at the start' : `at ${run.instant(atMs)}`;
-  return { line, code: 'fault-hits-nothing', says: `The fault ${when} hits nothing: ${why}.` };
+  return { line, atMs, code: 'fault-hits-nothing', says: `The fault ${when} hits nothing: ${why}.` };
 }
 
 interface ServiceChange extends Interval {
@@ -118,7 +122,7 @@ interface ServiceChange extends Interval {
 }
 
 /** `10 s: payments takes 3 s` is a fault too, unless it makes things better. */
-function unmetChanges({ declarations }: Script, run: RunView, setup: Setup): Untested[] {
+function unmetChanges({ declarations }: Script, run: RunView, setup: Setup): MissedFault[] {
   const changes = declarations
     .filter(({ names }) => names.includes(calledName(setup) ?? ''))
     .flatMap(changesIn)
@@ -164,10 +168,11 @@ function liesBeyond({ bound }: Assertion, { atMs }: CutShort): boolean {
   return bound !== undefined && bound.is !== 'before' && 'atMs' in bound.than && bound.than.atMs > atMs;
 }
 
-/** Whether the part of the run that an expectation is about lies before its end. */
-function isOver({ bound }: Assertion, { atMs }: CutShort, run: RunView, setup: Setup): boolean {
+/** Whether the part of the run that an expectation is about lies before a time. */
+function isOver({ bound }: Assertion, { atMs }: { atMs: number }, run: RunView, setup: Setup): boolean {
   if (!bound || bound.is === 'after') return false;
-  return 'atMs' in bound.than ? bound.than.atMs <= atMs : timesOf(bound.than.after, run, setup).length > 0;
+  if ('atMs' in bound.than) return bound.than.atMs <= atMs;
+  return timesOf(bound.than.after, run, setup).some(({ fromMs }) => fromMs <= atMs);
 }
 
 const troubles: readonly string[] = [
