@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { checkElement } from './check-element.ts';
 import { scanPage } from './elements.ts';
+import { readElement } from './figure-spec.ts';
 
 function check(attributes: string, content = '') {
   const [element] = scanPage(`<zootrope-figure ${attributes}>${content}</zootrope-figure>`, 'html').elements;
@@ -30,6 +31,11 @@ test('a wrong view is reported on its line', () => {
 
 test('a lesson’s fallback text is not read as settings', () => {
   expect(check('lesson="two-holders"', 'View: the timeline\nlesson: Two holders')).toEqual(clean);
+});
+
+test('prose in a machine’s element is a fallback, but a wrong sentence is not', () => {
+  const textOf = (content: string) => readElement((name) => (name === 'machine' ? 'session' : null), content, 1).text;
+  expect(['The states of a session.', 'ana taks /lock'].map(textOf)).toEqual(['', 'ana taks /lock']);
 });
 
 test('"at" takes a time of day, as in a fence', () => {

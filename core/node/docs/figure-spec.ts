@@ -1,6 +1,7 @@
 import type { AttributeReader } from '../../../lessons/kit/element/attributes.ts';
 import { type FigureSettingName, settingIn, settingNames } from '../../../lessons/kit/element/settings.ts';
 import { diagnosticAt, type Diagnostic } from '../../language/parse/diagnostic.ts';
+import { parseText } from '../../language/parse/parse-text.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
 
 /** What a fence asks for. Lines count from 1, from the start of `text`. */
@@ -36,7 +37,13 @@ export function readElement(read: AttributeReader, text: string, line: number): 
     const value = read(name)?.trim();
     if (value) spec.settings[name] = { value, line };
   }
-  return spec;
+  return spec.settings.machine && !spec.settings.lesson && isProse(spec.text) ? { ...spec, text: '' } : spec;
+}
+
+/** A machine needs no run, so its element may hold a fallback. Anything that resembles a sentence or a setting is still checked. */
+function isProse(text: string): boolean {
+  const { declarations, faults, title } = parseText(text).script;
+  return !title && declarations.length + faults.length === 0 && !/^\s*(?:expect\b|[a-z]+ ?[:=])|\s\/\w/m.test(text);
 }
 
 /** The command line's names for the same things, and other likely guesses. */
