@@ -78,6 +78,9 @@ export function serviceLoad(address: string, capacity = Infinity): LaneOf {
     const queues = during(keepsUp, joinIntervals(queued, blinkMs), ground('waits', 'queues'));
     const spans = during(queues, joinIntervals(throttled, blinkMs), ground('harm', 'throttles'));
     const limit = { count: capacity, label: `serves ${counted(capacity, 'calls')} at a time` };
-    return { id: address, name: 'Its load', spans, ...(capacity < Infinity && { stairs, limit }) };
+    const [most] = stairs.filter(({ atMs }) => atMs <= run.endMs).sort((a, b) => b.count - a.count);
+    const peak = most && most.count > capacity && { atMs: most.atMs, label: `peak: ${counted(most.count, 'calls')}` };
+    const scale = capacity < Infinity && { stairs, limit, ...(peak && { peak }) };
+    return { id: address, name: 'Its load', spans, ...scale };
   };
 }

@@ -1,5 +1,7 @@
 /** Runs and draws a script. Judging is apart, so that a page can show the figure before it has loaded judge/. */
 import { groupBy } from '../collections/group-by.ts';
+import { displayName } from './build/naming.ts';
+import { withShortNames } from './build/short-names.ts';
 import { typedInstant } from './parse/clock.ts';
 import { figureOf } from '../frame/figure/figure-of.ts';
 import type { Figure } from '../frame/figure/figure.ts';
@@ -126,9 +128,10 @@ export function hasLongNames({ names, written, spellings }: Setup): boolean {
 
 function annotated(figure: Figure, { notes, settings }: Script, setup: Setup): Figure {
   const { clockMs } = settings;
+  const names = setup.names.map((id) => displayName(id, setup.naming));
   const own = {
     ...figure,
-    ...(hasLongNames(setup) && { keepsNames: true }),
+    ...(hasLongNames(setup) && { keepsNames: true, lanes: withShortNames(figure.lanes, names) }),
     ...(clockMs !== undefined && { clockMs }),
   };
   if (!notes) return own;

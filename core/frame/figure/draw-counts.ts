@@ -66,7 +66,7 @@ export function drawStairs(sheet: Sheet, { lane, y }: LanePosition): void {
 
 /** Labels the threshold and, if the lane names what it counts, each flight of stairs that reaches it or is still rising. */
 export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
-  const { stairs, limit, counts } = lane;
+  const { stairs, limit, counts, peak } = lane;
   const unit = unitOf(sheet, lane);
   const wording = { size: smallest, look: 'halo done' };
   if (limit) {
@@ -77,6 +77,11 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
       [right - 2, above, 'end'],
     ];
     write(sheet, [limit.label], spots, wording);
+  }
+  if (peak && peak.atMs <= sheet.nowMs) {
+    const [at, above] = [x(sheet, peak.atMs), y + 16 - sheet.plan.stairs];
+    const spots = (['middle', 'end', 'start'] as const).map((anchor): TextAnchor => [at, above, anchor]);
+    write(sheet, [peak.label], spots, wording);
   }
   if (counts === undefined) return;
   stairs.forEach(({ atMs, count }, i) => {

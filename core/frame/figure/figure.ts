@@ -42,6 +42,8 @@ export interface Lane {
   notes?: { atMs: number; text: string; short?: string }[];
   /** A count, drawn as stairs; back to 0 where it starts again. */
   stairs: { atMs: number; count: number }[];
+  /** Labels the highest of the stairs, which gives them a scale. */
+  peak?: { atMs: number; label: string };
   /** One cell per member of a crowd, drawn above the time axis in the order of their answers. */
   cells?: Cells;
   /** The count at which something happens, drawn as a line across the stairs: `opens at 5 failures`. */

@@ -38,7 +38,7 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   else if (page !== undefined || /\.(md|mdx|markdown)$/i.test(what)) {
     refuse(
       options,
-      ['view', 'machine', 'format', 'full-size', 'seed', 'set', 'decide'],
+      ['view', 'machine', 'format', 'full-size', 'narrow', 'seed', 'set', 'decide'],
       'a page; --line N picks one of its fences',
     );
     if (/\.(svg|mmd)$/.test(options.out ?? ''))
@@ -50,6 +50,7 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   const view = readView(options, format === 'mermaid' ? 'messages' : usual);
   const own = what === undefined && machineFile(machine);
   if (own) {
+    refuse(options, ['narrow'], 'your own machine');
     const diagram = await (await import('../own-machine/load-diagram.ts')).loadDiagram(own.file, own.exportName);
     const { renderDiagram } = await import('../own-machine/render-diagram.ts');
     return output(await renderDiagram(diagram, format), options);
@@ -127,9 +128,10 @@ function isTraceFile(file: string): boolean {
 function render(run: ResolvedRun | undefined, format: Format, options: Options): string {
   if (format !== 'mermaid' || options.view !== 'statechart')
     refuse(options, ['full-size'], "anything but Mermaid's statechart");
+  if (format !== 'svg') refuse(options, ['narrow'], 'anything but an SVG');
   if (format === 'mermaid') return `${mermaidOf(run, options)}\n`;
   if (format === 'html') return steppablePage(staticView(run, options), run?.lead);
-  if (run && options.view === 'timeline') {
+  if (run && options.view === 'timeline' && !options.narrow) {
     const { title, figure } = run;
     const nowMs = options.at === undefined ? figure.endMs : readAt(options.at, run, figure.endMs);
     return `${svgOf(figure, { ...size, height: size.height + notesHeight(figure, { width: size.width }), title, nowMs })}\n`;

@@ -106,6 +106,7 @@ that is not true, it says where and exits with 1.
   --machine NAME           the statechart of a participant or a machine: ana, session or ana/session
   --machine FILE[#EXPORT]  the statechart of your own XState machine, from JSON or from a module, which is run
   --format FORMAT          svg (default), html or mermaid. Mermaid shows the messages or the statechart
+  --narrow                 lays the SVG out for a phone
   --full-size              gives Mermaid's statechart every state and transition, not only the main ones
   --seed N                 as for "zootrope run"
   --set KNOB=VALUE         as for "zootrope run"

@@ -13,6 +13,7 @@ const options = {
   strict: { type: 'boolean' },
   set: { type: 'string', multiple: true },
   decide: { type: 'string', multiple: true },
+  narrow: { type: 'boolean' },
   'full-size': { type: 'boolean' },
   steps: { type: 'boolean' },
   another: { type: 'boolean', multiple: true },

@@ -38,6 +38,8 @@ export interface ViewRequest {
   /** A time such as `12s`, or the number of a beat of the lesson's story. */
   at?: string | undefined;
   theme?: Theme | undefined;
+  /** For a file: the drawing that fits a phone. */
+  narrow?: boolean | undefined;
   /** For Mermaid: every state and transition, however wide the diagram gets. */
   'full-size'?: boolean | undefined;
 }
@@ -97,7 +99,7 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
     const { atMs, text } = stage.steps[steps[stop]!]!;
     return view === 'stage' || view === 'statechart' ? `${timeOf(atMs)}: ${text}` : undefined;
   };
-  const options = { title: run.title, theme: request.theme };
+  const options = { ...request, title: run.title };
   return {
     title: run.title,
     stops,
@@ -143,18 +145,19 @@ function machineAlone(request: ViewRequest): StaticView {
   const chart = findChart(request.machine);
   const title = `The ${machineTitle(chart)} machine`;
   const draw: StaticView['draw'] = (_stop, size) =>
-    paint((fitting) => machineDrawing(chart, fitting), size, { title, theme: request.theme });
+    paint((fitting) => machineDrawing(chart, fitting), size, { ...request, title });
   return { title, stops: [{ atMs: 0, time: '', text: `${title}.` }], initial: 0, draw };
 }
 
 function paint(
   draw: (size: DrawingSize) => PageDrawing,
   size: DrawingSize | 'file',
-  options: InPageOptions,
+  options: InPageOptions & ViewRequest,
   fileCaption?: string,
 ): Element {
   if (size !== 'file') return svgInPage(draw(size), size, options);
-  return svgFile(fileCaption === undefined ? draw('wide') : withFootnote(draw('wide'), fileCaption), options);
+  const drawing = draw(options.narrow ? 'narrow' : 'wide');
+  return svgFile(fileCaption === undefined ? drawing : withFootnote(drawing, fileCaption), options);
 }
 
 /** The figure may end before the run does. Its last stop shows all of it. */
