@@ -59,21 +59,59 @@ test.each([
   expect(traceOf(written)).toBe(traceOf('ana and bo take /lock, write the report'));
 });
 
-test('minutes and seconds still count from the start, with a warning if they look like hours and minutes', () => {
-  const { script } = parse('starts at 02:14:04\nana takes /lock\n0:20: kill ana\n02:15: kill ana');
-  expect(script.faults.map(({ when }) => when)).toEqual([{ atMs: 20_000 }, { atMs: 135_000 }]);
+test('0:20 still counts from the start, with a warning if it could be a time of day', () => {
+  const { script } = parse('starts at 00:01\nana takes /lock\n0:20: kill ana\n0:02: kill ana');
+  expect(script.faults.map(({ when }) => when)).toEqual([{ atMs: 20_000 }, { atMs: 2000 }]);
   expect(script.warnings).toMatchObject([{ line: 4 }]);
+});
+
+test.each([
+  ['14:02', '14:03: kill db until 14:04:10'],
+  ['14:02 UTC', 'from 14:03 to 14:04:10: kill db'],
+  ['2:02 pm', 'kill db from 2:03 PM until 14:04:10'],
+  ['2026-03-14 14:02:00 CET', '14:03:00-14:04:10: kill db'],
+  ['2026-03-14T23:59:00-05:00', '2026-03-15T00:00:00-05:00: kill db for 1m10s'],
+  ['March 14, 2026 at 9:02', 'between 9:03 and 9:04:10, kill db'],
+  ['14 Mar 14:02', '14:03: kill db for 1 minute and 10 seconds'],
+  ['14:02', '14:03: kill db for 1:10'],
+  ['14:02', '1 min: kill db until 2 min 10 s'],
+])('starts at %s, %s', (start, line) => {
+  const { script, diagnostics } = parse(`starts at ${start}\nweb calls db every 2 s\n${line}`);
+  expect(diagnostics).toEqual([]);
+  expect(script.faults).toMatchObject([{ when: { atMs: 60_000 }, fault: { forMs: 70_000 } }]);
+});
+
+test('a slow service has a period too, and without a start 1:10 is 70 s', () => {
+  const { script } = parse('web calls db every 2 s\ndb takes 3 s from 1:10 to 1:30');
+  expect(script.declarations[1]).toMatchObject({ atMs: 70_000, actions: [{ ms: 3000, forMs: 20_000 }] });
+});
+
+test('the same time on another day is refused', () => {
+  const { diagnostics } = parse('starts at 2026-03-14 14:02\nana takes /lock\n2026-03-15 14:03: kill ana');
+  expect(diagnostics).toMatchObject([{ line: 3, code: 'limit' }]);
+});
+
+test.each(['starts at 14:02\n"Search and Rescue"', "'Search and Rescue'"])('%s is one client', (start) => {
+  expect(parse(`${start} takes /lock`).script.declarations[0]!.names).toHaveLength(1);
+});
+
+test('a bar that is too short for its owner’s name has the part that tells it apart', () => {
+  const { figure } = run('settlement-worker-eu-1 and settlement-worker-eu-2 take /lock, work 5 s');
+  expect(timelineDrawing(figure!, 'narrow').shapes).toContainEqual(expect.objectContaining({ text: '…eu-2' }));
+});
+
+test('a queue has a scale', () => {
+  const { figure } = run('9 users call db at once\ndb serves 2 calls at a time, queues the rest');
+  expect(timelineDrawing(figure!, 'narrow').shapes).toContainEqual(expect.objectContaining({ text: 'peak: 9 calls' }));
 });
 
 test.each([
   ['23:59:57: kill iOS', 'before the start'],
   ['pause iOS for 00:00:30', 'isn’t understood'],
-  ['00:00:01: kill iOS until 00:01:11', 'its start and its length'],
+  ['00:00:01: kill iOS until 00:00:00', 'after the beginning'],
   ['00:00:01: restart iOS', 'comes back when its fault ends'],
-  ['kill iOS for 1 min 10 s', 'one unit'],
-  ['kill iOS for 1m10s', 'one unit'],
-  ['starts at 14:02', 'with seconds and without a date'],
-  ['starts at 2026-03-14 02:14:04 UTC', 'with seconds and without a date'],
+  ['when iOS writes: kill iOS until 00:01', 'needs a length'],
+  ['iOS works until 00:01', 'Only a fault'],
   ['kill BackfillJob', '“BackfillJob”; this text has "Billing A", iOS'],
   ['kill Billing A', 'needs quotes: kill "Billing A"'],
   [`kill "${'long '.repeat(7)}"`, '1 to 32 characters'],
@@ -91,6 +129,8 @@ test.each(['wide', 'narrow'] as const)('the %s timeline has room for the longest
 test('edits keep to the text’s spelling and clock', () => {
   expect(additions(cast, 'fault').map(({ label }) => label)).toContain('00:00:00: pause "Billing A" for 20 s');
   expect(stepNumber(text, text.indexOf('00:00:01'), -2)).toContain('23:59:59: pause');
+  const period = `${cast}\n00:00: pause iOS until 00:01`;
+  expect(stepNumber(period, period.length, 1)).toContain('until 00:01:01');
   const played = run(cast, { draws: false });
   const fault = { type: 'kill', process: 'billing_a', fromMs: 3000.001 } as const;
   expect(textWithDecision({ ...played, text: cast } as PlayedText, { type: 'fault', fault })).toContain(

@@ -1,14 +1,16 @@
 /** Finds where the sentences and phrases of a text are, which a `Script` doesn't record. It accepts wrong lines too. */
 import { isNote } from '../parse/quotes.ts';
 import { isActionVerb } from '../parse/actions.ts';
+import { startIn } from '../parse/clock.ts';
 import { faultForms } from '../parse/faults.ts';
 import { isVerb, matchAny, withoutArticles } from '../parse/form.ts';
 import { isBound } from '../parse/parse-expectation.ts';
-import { parseSubjects } from '../parse/parse-sentence.ts';
+import { isInstant, parseSubjects } from '../parse/parse-sentence.ts';
 import { checkLength } from '../parse/parse-text.ts';
+import { findPeriod } from '../parse/period.ts';
 import { findHost } from '../parse/services.ts';
 import { settingForms } from '../parse/settings.ts';
-import { splitSentences, tokenize, type Token, isQuotedLine } from '../parse/tokens.ts';
+import { normalizedLines, splitSentences, tokenize, type Token, isQuotedLine } from '../parse/tokens.ts';
 import type { TextSpan } from './types.ts';
 
 export interface Phrase extends TextSpan {
@@ -23,6 +25,7 @@ export interface SentenceOutline extends TextSpan {
 
 export function outlineOf(text: string): SentenceOutline[] {
   if (checkLength(text)) return [];
+  const hasStart = startIn(normalizedLines(text)) !== undefined;
   return [...text.replace(/[‘’]/g, "'").matchAll(/.+/g)].flatMap(({ 0: line, index }) => {
     if (line.trim().startsWith('#')) return [];
     const bullet = isQuotedLine(line) ? /^[^\p{L}\d/.]*(?:\d+[.)]\s+)?/u : /^[^\p{L}\d/."“„'`]*(?:\d+[.)]\s+)?/u;
@@ -31,11 +34,18 @@ export function outlineOf(text: string): SentenceOutline[] {
       const start = line.indexOf(source.text, end);
       const from = index + start;
       end = start + source.text.length;
-      const tokens = tokenize(source.text).map((token) => ({ ...token, from: from + token.from, to: from + token.to }));
+      const own = hasStart ? withClocks(tokenize(source.text)) : tokenize(source.text);
+      const tokens = own.map((token) => ({ ...token, from: from + token.from, to: from + token.to }));
       const phrases = isNote(source.text) ? phrase('trigger', tokens.slice(2, 3)) : phrasesOf(tokens);
       return { from, to: index + end, phrases: phrases.sort((a, b) => a.from - b.from) };
     });
   });
+}
+
+/** In a text with a start, `14:03` is a time of day wherever it is an instant. */
+function withClocks(tokens: readonly Token[]): Token[] {
+  const { from, to } = findPeriod(tokens) ?? {};
+  return tokens.map((own, at) => ([from, to].includes(own) || isInstant(tokens, at) ? (own.asClock ?? own) : own));
 }
 
 function phrase(role: Phrase['role'], tokens: readonly Token[]): Phrase[] {
@@ -56,7 +66,8 @@ function phrasesOf(tokens: readonly Token[]): Phrase[] {
 }
 
 function bodyOf(tokens: readonly Token[]): Phrase[] {
-  if (matchAny(faultForms, tokens)) return phrase('fault', tokens);
+  const period = findPeriod(tokens);
+  if (matchAny(faultForms, period ? [...period.rest, ...tokenize('for 1 s')] : tokens)) return phrase('fault', tokens);
   const setting = matchAny(settingForms, tokens);
   if (setting) return phrase(setting.client ? 'service' : 'setting', tokens);
   const words = withoutArticles(tokens);

@@ -1,3 +1,4 @@
+import { roundToMicros } from '../../scenario/faults.ts';
 import { isNote, plainWords } from './quotes.ts';
 import { actionForms, type Action, isActionVerb } from './actions.ts';
 import { notUnderstood, ParseError, syntaxError } from './diagnostic.ts';
@@ -6,6 +7,7 @@ import { faultForms } from './faults.ts';
 import { isVerb, matchAny, withoutArticles } from './form.ts';
 import { checkAction, checkTokens, limits, tooManyParticipants, runTooLong } from './limits.ts';
 import { parseExpectation, isBound } from './parse-expectation.ts';
+import { findPeriod, isTime, type WrittenPeriod } from './period.ts';
 import type { Declaration, Expectation, Note, Trigger, ScheduledFault } from './script.ts';
 import { findHost, type LockHost } from './services.ts';
 import { checkSetting, settingForms, zooCfgSetting, type Settings } from './settings.ts';
@@ -20,15 +22,17 @@ export type Sentence =
 
 /**
  * @param names the participants.
- * @param elapsed gives a time of day's distance from the start. Without it, only the sentence's form is checked.
+ * @param elapsed gives an instant's distance from the start. Without it, only the sentence's form is checked.
  * @throws {ParseError}
  */
-export function parseSentence(line: string, names: readonly string[], elapsed: Elapsed = () => 0): Sentence {
+export function parseSentence(line: string, names: readonly string[], elapsed: Elapsed = unknownStart): Sentence {
   if (isNote(line)) return { note: parseNote(line, elapsed) };
   const setting = zooCfgSetting(line);
   if (setting) return { setting };
   const all = withoutClocks(tokenize(line), elapsed);
   checkTokens(all);
+  const period = isClaim(all) ? undefined : findPeriod(tokenize(line));
+  if (period) return parsePeriod(line, period, names, elapsed);
   const { on, rest } = findHost(all);
   if (!on) return parseTokens(line, all, names);
   if (rest.length === 0) return { setting: { on } };
@@ -37,16 +41,42 @@ export function parseSentence(line: string, names: readonly string[], elapsed: E
   throw syntaxError(`“on ${on}” needs its own sentence`);
 }
 
-type Elapsed = (clock: Token) => number;
+type Elapsed = (instant: Token) => number;
+
+const unknownStart: Elapsed = ({ kind, value, asClock }) =>
+  kind === 'clock' || (asClock && value > limits.runMs) ? 0 : value;
+
+const isClaim = (tokens: readonly Token[]): boolean => isVerb(tokens[0]?.text ?? '', 'expect');
+
+export const isInstant = (tokens: readonly Token[], at: number): boolean =>
+  at > 0 && isClaim(tokens)
+    ? isBound(tokens[at - 1]!)
+    : tokens[at + 1]?.text === ':' || tokens[at - 1]?.text === 'show';
 
 /** A time of day can stand for an instant, but not for a duration. */
 function withoutClocks(tokens: readonly Token[], elapsed: Elapsed): Token[] {
-  const isClaim = isVerb(tokens[0]?.text ?? '', 'expect');
-  return tokens.map((token, at) => {
-    if (token.kind !== 'clock') return token;
-    const isInstant = isClaim ? isBound(tokens[at - 1]!) : tokens[at + 1]?.text === ':';
-    return isInstant ? { ...token, kind: 'time', value: elapsed(token) } : token;
-  });
+  return tokens.map((token, at) =>
+    isTime(token) && isInstant(tokens, at) ? { ...token, kind: 'time', value: elapsed(token) } : token,
+  );
+}
+
+/** Reads `10 s: kill api until 40 s` as `10 s: kill api for 30 s`. */
+function parsePeriod(line: string, period: WrittenPeriod, names: readonly string[], elapsed: Elapsed): Sentence {
+  const { from, to, rest } = period;
+  // The length is known only once the beginning is parsed. Until then, these stand at the end of the line.
+  const [colon, ...length] = tokenize(`${' '.repeat(line.length)}: for 1 s`);
+  const tokens = [...(from ? [from, colon!] : []), ...rest, ...length];
+  const sentence = parseTokens(line, withoutClocks(tokens, elapsed), names);
+  const { when, fault } = 'scheduled' in sentence ? sentence.scheduled : {};
+  const { atMs = 0, actions = [] } = 'declaration' in sentence ? sentence.declaration : {};
+  const [action, another] = actions;
+  const lasting = fault ?? (!another && (action?.does === 'last' || action?.does === 'fail') && action);
+  if (!lasting) throw syntaxError('Only a fault, or a service that is slow or fails, lasts until a time');
+  if (when && 'after' in when) throw syntaxError('A fault that waits for an event needs a length, as in “for 30 s”');
+  if (elapsed === unknownStart) return sentence;
+  lasting.forMs = roundToMicros(elapsed(to) - (when?.atMs ?? atMs));
+  if (lasting.forMs <= 0) throw new ParseError('limit', 'The end must come after the beginning');
+  return sentence;
 }
 
 function parseNote(line: string, elapsed: Elapsed): Note {
@@ -61,8 +91,7 @@ function parseNote(line: string, elapsed: Elapsed): Note {
 
 function parseTokens(line: string, tokens: readonly Token[], names: readonly string[]): Sentence {
   const colon = tokens.findIndex(({ text }) => text === ':');
-  if (colon === -1 && isVerb(tokens[0]?.text ?? '', 'expect'))
-    return { expectation: parseExpectation(line, tokens, names) };
+  if (colon === -1 && isClaim(tokens)) return { expectation: parseExpectation(line, tokens, names) };
   const when = colon === -1 ? undefined : parseTrigger(line, tokens.slice(0, colon));
   const body = tokens.slice(colon + 1);
   if (body.length === 0) throw syntaxError('What happens then?');

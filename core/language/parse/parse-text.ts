@@ -1,4 +1,4 @@
-import { sinceStart } from './clock.ts';
+import { sinceStart, startIn } from './clock.ts';
 import { spellingsIn, ignoredQuoteWarnings } from './spellings.ts';
 import { isNote } from './quotes.ts';
 import { isActionVerb } from './actions.ts';
@@ -27,10 +27,10 @@ export function parseText(text: string): { script: Script; diagnostics: Diagnost
   return { script, diagnostics: errors.map(([{ line }, { code, message }]) => ({ line, code, message })) };
 }
 
-/** Quotes mark names, unless the text parses without them: stored texts may have them around any words. */
+/** Quotes mark names, unless the text has no start and parses without them: stored texts may have them around any words. */
 export function sourceLines(text: string): string[] {
   const [quoted, bare] = [normalizedLines(text), normalizedLines(text, false)];
-  return quoted.join() === bare.join() || parseLines(bare).errors.length > 0 ? quoted : bare;
+  return quoted.join() === bare.join() || startIn(quoted) || parseLines(bare).errors.length > 0 ? quoted : bare;
 }
 
 export function checkLength(text: string): Diagnostic | undefined {
@@ -54,14 +54,12 @@ function emptyScript(): MutableScript {
 function parseLines(lines: readonly string[]): { script: Script; errors: [SourceSentence, ParseError][] } {
   const sentences = splitSentences(lines);
   const names = guessNames(sentences);
-  // The start may be written below the times that count from it.
-  const start = sentences.find(({ text }) => /^starts? +at\b/i.test(text));
-  const clockMs = start && tokenize(start.text).find(({ kind }) => kind === 'clock')?.value;
+  const start = startIn(lines);
   const script = emptyScript();
   const errors: [SourceSentence, ParseError][] = [];
   for (const sentence of sentences) {
     try {
-      addSentence(script, sentence, names, clockMs);
+      addSentence(script, sentence, names, start);
     } catch (error) {
       if (!(error instanceof ParseError)) throw error;
       errors.push([sentence, error]);
@@ -70,7 +68,7 @@ function parseLines(lines: readonly string[]): { script: Script; errors: [Source
   return { script: withNamesakesMarked(script), errors };
 }
 
-function addSentence(script: MutableScript, source: SourceSentence, names: readonly string[], clockMs?: number): void {
+function addSentence(script: MutableScript, source: SourceSentence, names: readonly string[], start?: Token): void {
   const { line, text, before, after } = source;
   const { declarations, settings, lines, faults, expects } = script;
   if (text.startsWith('#')) {
@@ -78,9 +76,12 @@ function addSentence(script: MutableScript, source: SourceSentence, names: reado
       script.title = text.replace(/^[\s#]+/, '').trim();
     return;
   }
-  const sentence = parseSentence(text, names, (clock) => sinceStart(clock, clockMs));
+  const sentence = parseSentence(text, names, (time) => {
+    const clock = time.kind === 'clock' ? time : start && time.asClock;
+    return clock ? sinceStart(clock, start?.value, start?.date) : time.value;
+  });
   for (const token of tokenize(text).slice(0, 'note' in sentence ? 3 : undefined)) {
-    const says = ambiguityOf(token, sourceText(text, [token]), clockMs);
+    const says = ambiguityOf(token, sourceText(text, [token]), start?.value);
     if (says !== undefined) warn(script, { line, code: 'ambiguous-number', says });
   }
   if ('note' in sentence) {
@@ -114,7 +115,7 @@ function warn(script: Script, warning: LineWarning): void {
 function ambiguityOf(token: Token, written: string, clockMs = Infinity): string | undefined {
   const reading = `“${written}” is read as ${token.text}`;
   if (token.isAmbiguous) return `${reading}. Write “${token.text}” or “${written.replace(/[.,]/, '')}”.`;
-  const mayBeHours = /^\d\d:\d\d$/.test(written) && Math.abs(60 * token.value - clockMs) <= limits.runMs;
+  const mayBeHours = /^0:\d\d$/.test(written) && Math.abs(60 * token.value - clockMs) <= limits.runMs;
   return mayBeHours ? `${reading}. For a time of day, write “${written}:00”.` : undefined;
 }
 

@@ -5,7 +5,7 @@ import { printable } from '../../text/printable.ts';
 export const quotedName = /(?<![^\s,:])(?!.\/)(?:["“”„][^"“”\n]+["“”]|`[^`\n]+`|['‘][^'‘’\n]+['’])/u.source;
 
 /** A note runs to the end of its line. */
-const noteText = /(?<=\bnote at [\d.][\w.,: ]{0,24}?:)(?!(?<=\d:)\d).*/u.source;
+const noteText = /(?<=\bnote at [\w.][\w.,:+ -]{0,40}?:)(?!(?<=\d:)\d).*/u.source;
 
 const [notes, namesAndNotes] = [new RegExp(noteText, 'giu'), new RegExp(`${noteText}|${quotedName}`, 'giu')];
 

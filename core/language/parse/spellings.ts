@@ -71,7 +71,7 @@ export function ignoredQuoteWarnings({ declarations }: Script, sentences: readon
       const says =
         parts.length < 2
           ? `In an expectation, “${token.spelling}” is about all participants. Choose another name.`
-          : `“${token.spelling}” is read as ${parts.length} names. For one name, join its words with “&”.`;
+          : `“${token.spelling}” is read as ${parts.length} names. For one name, use single quotes: '${token.spelling}'.`;
       return [{ line, code: 'ambiguous-name', says }];
     }),
   );

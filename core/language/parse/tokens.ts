@@ -70,6 +70,10 @@ export interface Token {
   value: number;
   /** Its comma or point was read as a decimal sign, but could separate thousands. */
   isAmbiguous?: boolean;
+  /** The date before a time of day, as written. */
+  date?: string | undefined;
+  /** For `14:03`, which is minutes and seconds unless the text has a start: its reading as a time of day. */
+  asClock?: Token;
   /** Offsets in the line. */
   from: number;
   to: number;
@@ -93,12 +97,19 @@ const numberWords = 'zero one two three four five six seven eight nine ten eleve
 /** `15,000`, `4.5`, `4,5` or `.5`. */
 const amount = String.raw`[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?|\d+(?:[.,]\d+)?|(?<![\w.])\.\d+`;
 
+const month = '(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*';
+const calendarDate = String.raw`\d{4}-[01]\d-[0-3]\d|(?:\d\d? ${month}|${month} \d\d?)(?:,? \d{4})?`;
+const zone = String.raw`Z| (?:(?:UTC|GMT)(?:[+-]\d\d?(?!:\d))?|[CEW]ES?T|(?:A?[EC]|[MP]|NZ)[SD]?T|[BIJK]ST)|(?: ?\+|(?<=T[\d:.]+)-)\d\d:?\d\d`;
+const timeOfDay = String.raw`(?:[01]?\d|2[0-3]):[0-5]\d(?::[0-5]\d(?:[.,]\d+)?)?`;
+
 const tokenPattern = new RegExp(
   [
     `(?<quoted>${quotedName})(?:'s\\b)?`,
-    '(?<clock>(?:[01]?\\d|2[0-3]):[0-5]\\d:[0-5]\\d(?:[.,]\\d+)?)(?:Z| UTC)?(?!\\w)',
-    // `0:20`, in minutes and seconds.
-    '(?<minutes>\\d+):(?<seconds>[0-5]\\d)(?!\\w|:\\d)',
+    `(?:(?<date>${calendarDate})(?:T|,? (?:at )?))?(?<clock>${timeOfDay})(?: ?(?<half>[ap])m)?(?:${zone})?(?!\\w|:\\d)`,
+    // `1 min 10 s`, `1m10s`
+    `(?<sum>(?:\\d+ ?(?:h|hours?|m|mins?|minutes?)(?: and | ?)){1,2}\\d+(?:\\.\\d+)? ?(?:${[...units.keys()].join('|')}))(?![\\w-])`,
+    // `90:20`, in minutes and seconds.
+    '(?<minutes>\\d+:[0-5]\\d)(?!\\w|:\\d)',
     `(?<share>${amount}) ?%`,
     `(?<time>${amount})[ -]?(?<unit>[a-z]+)(?![\\w-])`,
     '(?<number>\\d+(?:\\.\\d+)?)(?![\\w.])',
@@ -115,18 +126,16 @@ export function tokenize(line: string): Token[] {
   const tokens: Token[] = [];
   tokenPattern.lastIndex = 0;
   for (let found = tokenPattern.exec(line); found; found = tokenPattern.exec(line)) {
-    const { quoted, clock, minutes, seconds, share, time, unit = '', number, path, word, mark } = found.groups!;
+    const { quoted, clock, minutes, sum, share, time, unit = '', number, path, word, mark } = found.groups!;
     const range = { from: found.index, to: found.index + found[0].length };
     const known = units.get(unit.toLowerCase());
     if (quoted !== undefined) {
       const spelling = plainWords(quoted.slice(1, -1));
       tokens.push({ kind: 'word', text: idOfName(spelling), spelling, isQuoted: true, value: 0, ...range });
-    } else if (clock !== undefined) {
-      const parts = clock.replace(',', '.').split(':');
-      const value = parts.reduce((ms, part) => 60 * ms + 1000 * Number(part), 0);
-      tokens.push({ kind: 'clock', text: clock, value, ...range });
-    } else if (minutes !== undefined) {
-      const value = 60_000 * Number(minutes) + 1000 * Number(seconds);
+    } else if (clock ?? minutes) tokens.push(colonTime(found, range));
+    else if (sum !== undefined) {
+      const parts = [...sum.toLowerCase().matchAll(/([\d.]+) ?([a-z]+)/g)];
+      const value = parts.reduce((ms, [, count, name]) => ms + Number(count) * units.get(name!)![1], 0);
       tokens.push({ kind: 'time', text: `${value / 1000} s`, value, ...range });
     } else if (share !== undefined) tokens.push({ ...measure('share', share, '%', 1), ...range });
     else if (time !== undefined && known) tokens.push({ ...measure('time', time, ...known), ...range });
@@ -149,6 +158,21 @@ export function tokenize(line: string): Token[] {
   }
   return tokens;
 }
+
+/** Two bare numbers are minutes and seconds, except as the start. Anything more makes a time of day, whose zone is ignored. */
+function colonTime({ 0: written, groups, input }: RegExpExecArray, range: Pick<Token, 'from' | 'to'>): Token {
+  const { clock: text = written, date, half, minutes } = groups!;
+  const [first = 0, second = 0, third = 0] = text.replace(',', '.').split(':').map(Number);
+  const hours = half ? (first % 12) + (/p/i.test(half) ? 12 : 0) : first;
+  const value = 3_600_000 * hours + 60_000 * second + 1000 * third;
+  const clock: Token = { kind: 'clock', text, value, date, ...range };
+  if (!/^\d+:\d\d$/.test(written) || (!minutes && isStart(input))) return clock;
+  const seconds = 60 * first + second;
+  const mayBeClock = !minutes && !written.startsWith('0:');
+  return { kind: 'time', text: `${seconds} s`, value: 1000 * seconds, ...range, ...(mayBeClock && { asClock: clock }) };
+}
+
+export const isStart = (sentence: string): boolean => /^starts? +at\b/i.test(sentence);
 
 const thousands = /^[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?$/;
 

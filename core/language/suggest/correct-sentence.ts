@@ -73,6 +73,8 @@ export function errorIn(text: string, names: readonly string[]): ParseError | un
 /** No edit may add, drop or change a number or a path. A number may gain a unit. */
 function keepsAmounts(written: string, corrected: string): boolean {
   const amountsIn = (text: string) =>
-    tokenize(text).flatMap((token) => (isNumber(token) || token.kind === 'path' ? token.text.split(' ')[0]! : []));
+    tokenize(text).flatMap((token) =>
+      isNumber(token) || token.kind === 'path' ? (token.asClock ?? token).text.split(' ')[0]! : [],
+    );
   return amountsIn(written).sort().join() === amountsIn(corrected).sort().join();
 }

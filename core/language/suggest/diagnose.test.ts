@@ -24,6 +24,8 @@ test.each([
   [lock, 'assert bo acquires /lock by 15 s', 'expect bo gets /lock before 15 s'],
   [lock, 'session.timeout.ms=6000', 'session timeout 6000 ms'],
   [calls, 'api fails 60% of requests', 'api fails 60% of calls'],
+  [calls, 'api fails 60% of requests from 10 s to 40 s', 'api fails 60% of calls from 10 s to 40 s'],
+  [`${calls}. starts at 14:02`, '14:03 UTC - kill api until 14:04', '14:03 UTC: kill api until 14:04'],
   ['', 'east acquires /billing for 30 seconds', 'east takes /billing, works 30 seconds'],
   ['', 'store and pausse take /lock, wrok .5 s', 'store and pausse take /lock, work .5 s'],
 ])('after %j, “%s” is corrected, and then runs', (start, line, suggestion) => {
@@ -32,7 +34,6 @@ test.each([
 });
 
 test.each([
-  [calls, 'api fails 60% of requests from 10 s to 40 s'],
   [calls, 'retries are limited to 10% of calls'],
   [calls, 'web gives up after 500'],
   ['browser -> edge -> api -> db', 'each layer retries 2 times'],

@@ -2,6 +2,7 @@
  * The entry of suggest/, and the only place that offers a suggestion. A line gets one only if it differs from what the author wrote by
  * nothing but typos, synonyms, units and punctuation, and if the text runs with it. Otherwise the message shows the nearest form.
  */
+import { objectOf } from '../parse/actions.ts';
 import { editGrammar } from '../parse/quotes.ts';
 import { typedName } from '../parse/spellings.ts';
 import { buildSetup } from '../build/builders.ts';
@@ -25,7 +26,7 @@ export function diagnose(text: string): Diagnostic[] {
   if (tooLong) return [tooLong];
   const lines = sourceLines(text);
   for (const { line, code } of parseText(text).diagnostics) {
-    if (code === 'invalid-setting' || code === 'duplicate') continue;
+    if (['invalid-setting', 'duplicate', 'limit'].includes(code)) continue;
     const message = pastedHint(lines[line - 1]!);
     if (message !== undefined) return [diagnosticAt(line, 'pasted', message)];
   }
@@ -201,11 +202,6 @@ function correctSentences(written: string, lines: readonly string[]): Rewording 
 
 /** The participants, resources and paths that a script declares. */
 function declaredWords({ declarations }: Script): Set<string> {
-  const named = declarations.flatMap(({ names, actions }) => [
-    ...names,
-    ...actions.flatMap((action) => ('path' in action ? (action.path ?? []) : [])),
-    ...actions.flatMap((action) => ('what' in action ? action.what : [])),
-    ...actions.flatMap((action) => ('target' in action ? action.target : [])),
-  ]);
-  return new Set(named);
+  const named = declarations.flatMap(({ names, actions }) => [...names, ...actions.map(objectOf)]);
+  return new Set(named.filter((word) => word !== undefined));
 }

@@ -25,13 +25,13 @@ const setting = settingForms.flatMap(({ pattern }) => /^[a-z ]+(?= \{\w+\}$)/.ex
 const time = String.raw`(?:\d*[.,]?\d+ ?(?:ms|s|secs?|seconds?|min|minutes?)|\d+:\d\d(?::\d\d(?:\.\d+)?)?)`;
 const beforeLock = '(?= /| (?:the |a )?lock)';
 const who = String.raw`((?:the )?[\w-]+)`;
-const faultStart = String.raw`(?<=^|: |^(?:at )?${time},? )`;
+const faultStart = String.raw`(?<=^|: |^(?:at |from .* )?${time},? )`;
 
 /** Other words for the same thing. */
 export const synonyms: readonly Edit[] = [
   edit('^(?:assert|ensure|verify|expect)(?: that)?', 'expect'),
   edit('&', 'and'),
-  edit(String.raw`^(?:start(?:s|ed|ing)?|begins?)(?: at| time)?:?(?= \d+:)`, 'starts at'),
+  edit(String.raw`^(?:start(?:s|ed|ing)?|begins?)(?: at| on| time)?:?(?= .*\d:\d)`, 'starts at'),
   edit(String.raw`(?<=^expect .*|\b(?:when|after) [\w-]+ )(?:acquire|obtain|grab|take)s${beforeLock}`, 'gets'),
   edit(`(?:acquire|obtain|grab)(s?)${beforeLock}`, 'take$1'),
   edit(String.raw`(?<!\b(?:the|a|takes?) )lock(s?)(?= /)`, 'take$1'),
@@ -116,8 +116,11 @@ export const rearrangements: readonly Edit[] = [
   ),
   edit(`^(${seconds})(?=: )`, '$1 s', inSeconds),
   edit(`^(?:(${time}):? note|note (?:at )?(${time})):? (.+)`, 'note at $1$2: $3'),
-  edit(`^(?:at |t ?= ?)?(${time})[:,]? (?!after )(.+)`, '$1: $2'),
-  edit(`^(?!expect |starts? at )([^:,]+) at (${time})( for ${time})?$`, '$2: $1$3'),
+  edit(
+    `^(?:at |t ?= ?|\\[)?(${time}(?: UTC)?)\\]?(?:[:,]| [-–—])? (?!(?:after|to|until|[-–]|UTC:?) |${time}:)(.+)`,
+    '$1: $2',
+  ),
+  edit(`^(?!expect |starts? at )([^:,]+) at (${time})( (?:for|until) ${time})?$`, '$2: $1$3'),
   edit(String.raw`((?:pause|partition) [\w-]+) (${time})$`, '$1 for $2'),
   edit(String.raw`(/[^\s,]+|lock|${time})(?= (?:work|write|read|take|give|trie|try|repeat)s? )`, '$1,'),
 ];

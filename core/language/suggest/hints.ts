@@ -37,8 +37,6 @@ const unsupported: readonly Hint[] = [
   ],
 ];
 
-const outage = 'as in “10 s: kill api for 30 s”';
-
 /** What the nearest form doesn't tell. */
 const spellings: readonly Hint[] = [
   [
@@ -58,13 +56,11 @@ const spellings: readonly Hint[] = [
     /^(?!expect\b).*\bretr(?:y|ies)\b(?!.*(?:budget|%))/,
     'The first try counts too: two retries are written “tries 3 times”',
   ],
+  [/^expect\b.* (?:from|between|until) \d/, 'An expectation takes one time, with “before”, “after” or “at”'],
   [
-    /\bfrom \d.* (?:to|until) \d|^(?!expect\b).* until \d/,
-    `A period is written as its start and its length, ${outage}`,
+    /: (?:restart|resume|heal) (?!.*(?:server|node))/,
+    'A participant comes back when its fault ends, as in “10 s: kill api until 40 s”',
   ],
-  [/: (?:restart|resume|heal) (?!.*(?:server|node))/, `A participant comes back when its fault ends, ${outage}`],
-  [/\d ?(?:m|mins?|minutes?) ?\d+ ?s/, 'A time has one unit: write 1 min 10 s as “70 s” or “1:10”'],
-  [/^starts? at\b/, 'The start is a 24-hour time, with seconds and without a date'],
   [/^expect\b.*\bwithin \d/, 'Times count from the start of the run, as in “expect bo holds the lock before 15 s”'],
   [
     /\b(?:lease[ _-]?duration|renew[ _-]?deadline|retry[ _-]?period)/,

@@ -6,6 +6,7 @@ import { parseText } from '../../../language/parse/parse-text.ts';
 import { ParseError } from '../../../language/parse/diagnostic.ts';
 import { limits } from '../../../language/parse/limits.ts';
 import { parseSentence } from '../../../language/parse/parse-sentence.ts';
+import { findPeriod } from '../../../language/parse/period.ts';
 import { normalizedLines, splitSentences, tokenize } from '../../../language/parse/tokens.ts';
 import { formatValue } from '../../client/arguments.ts';
 import { UsageError } from '../../wire/usage-error.ts';
@@ -29,6 +30,7 @@ export function readFaults(text: unknown, nowMs: number): AddedFault[] {
 
 function readFault(sentence: string, nowMs: number): AddedFault {
   const tokens = tokenize(sentence);
+  if (findPeriod(tokens)) throw notAFault(sentence);
   const [delay] = tokens[0]?.kind === 'time' && tokens[1]?.text === ':' ? tokens.splice(0, 2) : [];
   const [word, length] = tokens.at(-2)?.text === 'for' && tokens.at(-1)!.kind === 'time' ? tokens.splice(-2) : [];
   const what = sentence.slice(tokens[0]?.from, word?.from).trim();
