@@ -14,6 +14,7 @@ const reasons: Readonly<Record<number, string>> = { 200: 'OK', 429: 'Too Many Re
 /** @param ended the step that ends a request. @returns `200 OK`, `aborted`. */
 export function endingOf({ event }: Step): string {
   const status = httpStatusOf(event['outcome']);
+  if (event['isReset']) return 'reset';
   return event.type === 'settled' ? `${status} ${reasons[status]}` : 'aborted';
 }
 

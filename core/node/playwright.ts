@@ -9,7 +9,7 @@ import { createRequire } from 'node:module';
 import { parse } from 'node:path';
 import type * as Playwright from 'playwright/test';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
-import { hasExpectations, startService } from './calls/start-service.ts';
+import { failsOrWarns, startService } from './calls/start-service.ts';
 import {
   startEnsemble,
   type TestEnsemble,
@@ -79,7 +79,7 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     await service.close();
     if (testInfo.status === 'skipped') return;
     const verdict = await service.verdict();
-    const failsTest = !verdict.holds && verdict.status !== seenStatus && (await hasExpectations(text));
+    const failsTest = !verdict.holds && verdict.status !== seenStatus && (await failsOrWarns(text, verdict));
     const failure = failsTest ? `${wrapped(verdict.why)}\n\n${verdict.story}`.trimEnd() : undefined;
     await report(testInfo, 'zootrope-service', verdict, failure, () => Promise.resolve([verdict.figure()]));
   },

@@ -206,7 +206,8 @@ export function needsTopic(line: number, topic: Topic): Diagnostic {
 function checkPossible(line: number, what: Observable, setup: Setup, topic: Topic): Diagnostic | undefined {
   const inapplicable = (message: string) => diagnosticAt(line, 'inapplicable', message);
   // Somebody's own code makes a payment as it makes any call.
-  const isInTopic = observables[topic].includes(what) || (setup.sources && (what === 'failedCall' || what === 'wait'));
+  const isInTopic =
+    observables[topic].includes(what) || (setup.sources && ['failedCall', 'throttledCall', 'wait'].includes(what));
   if (/write|refuse$/i.test(what) && isInTopic && !setup.written)
     return inapplicable('Nothing is written here: add “write the report” to what the clients do');
   if ((what === 'lateWrite' || what === 'strayWrite') && setup.isGuarded === false)

@@ -58,7 +58,7 @@ export function checkScript(
     ...(isOverload(participants) ? checkOverload!(script, participants) : []),
     ...checkHost(script, topic),
     ...checkClients(script, participants, topic),
-    ...resources.flatMap((resource) => checkResource(resource, participants, topic) ?? []),
+    ...resources.flatMap((resource) => checkResource(resource, participants, topic, script) ?? []),
     ...checkLimits(script, participants),
     ...(findInAny(clients, 'call') ? checkCallRate!(participants) : []),
     ...checkSettings(script, participants, topic),
@@ -213,7 +213,7 @@ function findConflict(
     return 'All callers must call in the same way';
   if (topic === 'pay' && findAction(actions, 'try')?.times === Infinity)
     return 'A payment needs a number of tries, as in “tries 3 times”';
-  if (first && topic === 'pay') return 'Only one client can pay';
+  if (first && topic === 'pay' && !script.isOwnCode) return 'Only one client can pay';
   return topic === 'register' && atMs !== undefined ? 'A registration starts when the run does' : undefined;
 }
 
@@ -279,13 +279,19 @@ function releasesUnheld(actions: readonly Action[]): boolean {
   });
 }
 
-function checkResource(resource: Participant, participants: Participants, topic: Topic): Diagnostic | undefined {
+function checkResource(
+  resource: Participant,
+  participants: Participants,
+  topic: Topic,
+  script: Script,
+): Diagnostic | undefined {
   const { clients } = participants;
   const typed = (id: string) => typedName(id, participants);
   const { name, line, actions, atMs } = resource;
   const { noun, properties } = rules[topic];
   const invalid = (message: string) => diagnosticAt(line, 'invalid-action', message);
-  if (actions.some(({ does }) => !properties.includes(does))) {
+  const allowed = script.isOwnCode ? [...properties, 'fail', 'allow'] : properties;
+  if (actions.some(({ does }) => !allowed.includes(does))) {
     const isClient = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
     const message = isClient ? `${typed(name)} needs ${noun} first` : `That doesn’t go with ${noun}`;
     return invalid(message);

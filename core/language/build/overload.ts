@@ -5,7 +5,7 @@ import { breaker, countsOfBreaker } from '../../lanes/breaker.ts';
 import { service } from '../../lanes/calls.ts';
 import { callRows, serviceLoad } from '../../lanes/overload.ts';
 import { rateLimitLayer, workerQueue } from '../../machines/stack/layers.ts';
-import { stack } from '../../machines/stack/stack.ts';
+import { stack, type Layer } from '../../machines/stack/stack.ts';
 import { flakyServiceMachine } from '../../machines/workload/flaky-service.ts';
 import type { Cue } from '../../scenario/scenario.ts';
 import { limits } from '../parse/limits.ts';
@@ -74,14 +74,7 @@ function limitedService(target: string, resources: readonly Participant[]): Retu
     hearsCancel: true,
     ...(waitingRoom < Infinity && { waitingRoom }),
   });
-  const top = quota
-    ? rateLimitLayer(workers, {
-        quota: findInAny(resources, 'bucket')
-          ? { kind: 'tokenBucket', capacity: quota.count, intervalMs: quota.perMs / quota.count }
-          : { kind: 'fixedWindow', quota: quota.count, windowMs: quota.perMs },
-        maxWaitMs: 0,
-      })
-    : workers;
+  const top = withQuota(workers, resources);
   const below = [`service/${top.name}`];
   const actors: Actors = {
     service: {
@@ -105,6 +98,17 @@ function limitedService(target: string, resources: readonly Participant[]): Retu
   };
   const cues = [...times, ...plain.setup.cues!.filter(({ event }) => event.type !== 'slow')];
   return { actors, setup: { ...plain.setup, cues, inject, workers: queueAddress } };
+}
+
+export function withQuota(layer: Layer, resources: readonly Participant[]): Layer {
+  const quota = findInAny(resources, 'allow');
+  if (!quota) return layer;
+  return rateLimitLayer(layer, {
+    quota: findInAny(resources, 'bucket')
+      ? { kind: 'tokenBucket', capacity: quota.count, intervalMs: quota.perMs / quota.count }
+      : { kind: 'fixedWindow', quota: quota.count, windowMs: quota.perMs },
+    maxWaitMs: 0,
+  });
 }
 
 function lanesOf(participants: Participants, target: string): LaneOf[] {

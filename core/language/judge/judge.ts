@@ -467,7 +467,10 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
     counter.id === 'write' && all.length < 4
       ? writesIn(run, setup).filter((write) => write.isAccepted && isIn([part], write.atMs))
       : undefined;
-  const each = writes ? `: ${whoAndWhen(writes, run)}` : `, the first at ${run.instant(first.atMs)}`;
+  // The expected charges are harmless.
+  const excess = counter.id === 'charge' && most > 0 ? all[most] : undefined;
+  const which = `${excess ? 'the first extra one' : 'the first'} at ${run.instant((excess ?? first).atMs)}`;
+  const each = writes ? `: ${whoAndWhen(writes, run)}` : `, ${which}`;
   return { holds, says: `${when}there are ${all.length} ${counter.plural}${each}${rest}.`, ...times };
 }
 

@@ -104,8 +104,8 @@ export class CallsRun {
     return request;
   }
 
-  abort(request: string): void {
-    if (this.#openRequests.has(request)) this.#tell({ type: 'aborted', call: request });
+  abort(request: string, isReset = false): void {
+    if (this.#openRequests.has(request)) this.#tell({ type: 'aborted', call: request, ...(isReset && { isReset }) });
   }
 
   finish(call: string, error?: string): void {

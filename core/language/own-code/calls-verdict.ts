@@ -1,3 +1,4 @@
+import { isSuccess } from '../../facts/calls.ts';
 import { chargesOf } from '../../facts/charges.ts';
 import { callOfTry, callOutcomes } from '../../facts/overload.ts';
 import { ownRequestsOf } from '../../facts/requests.ts';
@@ -26,9 +27,21 @@ export function verdictOfCalls(played: TextRun): CallsVerdict {
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
   const failure = judged.length > 0 ? wrong && `“${wrong.text.trim()}” is not true. ${wrong.says}` : harmIn(played);
   if (failure !== undefined) return { status: 'broken', why: failure };
-  if (untested[0]) return untestedVerdict(untested[0].says);
+  const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}.`;
+  if (untested[0]) return untestedVerdict(untested[0].says + (played.cut ? unfinished : ''));
   const findings = judged.length > 0 ? judged.map(({ says }) => says) : [allClear(played)];
-  return { status: 'holds', why: [...new Set(findings), describeExcess(script, run, setup) ?? []].flat().join(' ') };
+  const remarks = [describeExcess(script, run, setup), caveatOf(played)].filter(Boolean);
+  return { status: 'holds', why: [...new Set(findings), ...remarks].join(' ') };
+}
+
+/** What a pass may hide. */
+function caveatOf({ run, setup }: TextRun): string | undefined {
+  const [calls, requests] = [callOutcomes(run!.trace, setup!.sources!), [...ownRequestsOf(run!.trace).values()]];
+  const answers = requests.filter(({ ended }) => ended && isSuccess(ended.event)).length;
+  const unanswered = calls.filter(({ result }) => result === 'answered').length - answers;
+  if (unanswered > 0) return `${counted(unanswered, 'calls')} succeeded without a 200: a fallback, or a hidden error?`;
+  if (calls.length > 1 || chargesOf(run!.trace).length === 0 || requests[0]!.key === undefined) return undefined;
+  return 'With one order, a constant key passes too; “ana and bo pay the bank” tests two.';
 }
 
 /** Why nothing in the run can be judged. A look-up or a login beside the payment would count as a second charge. */
@@ -61,6 +74,10 @@ function harmIn(played: TextRun): string | undefined {
   const failed = tallyOf('failedCall', run, setup)!;
   const though = charges.length > 0 ? `, with ${counted(charges.length, 'charges')} made` : '';
   if (failed.count > 0) return `${run.capitalize(failed.says)}${though}.`;
-  const isUnpaid = charges.length === 0 && !played.cut && runKindOf(participantsOf(script)) === 'payments';
-  return isUnpaid ? 'The call succeeds, but nothing is charged.' : undefined;
+  if (played.cut || runKindOf(participantsOf(script)) !== 'payments') return undefined;
+  if (charges.length === 0) return 'The call succeeds, but nothing is charged.';
+  // Over HTTP, two calls may be for one order.
+  const orders = run.trace.header.ownCode!.onDemand ? 1 : setup.sources!.length;
+  const unpaid = `${orders} orders succeed with only ${counted(charges.length, 'charges')}. Does each have its own key?`;
+  return charges.length < orders ? unpaid : undefined;
 }

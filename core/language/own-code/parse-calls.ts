@@ -1,6 +1,6 @@
 /** Reads a text for a run of somebody's own code, and refuses what only that code can decide. */
 import type { OwnCode } from '../../trace/record.ts';
-import { calleeOf, isBreaker, participantsOf, topicOf } from '../build/participants.ts';
+import { calleeOf, findInAny, isBreaker, participantsOf, topicOf } from '../build/participants.ts';
 import type { Setup } from '../build/setup.ts';
 import { validate } from '../build/validate.ts';
 import { needsBreaker } from '../judge/untested.ts';
@@ -29,9 +29,9 @@ export class CallsTextError extends Error {
 export function parseCalls(text: string, ownCode: OwnCode): { script: Script; setup: Setup } {
   const { script, diagnostics: unparsed } = parseText(text);
   const [problem] =
-    unparsed.length > 0 ? diagnose(text).map((found) => withAdvice(found, unparsed)) : refusals(script, ownCode);
+    unparsed.length > 0 ? diagnose(text).map((found) => withAdvice(found, unparsed, text)) : refusals(script, ownCode);
   if (problem) throw new CallsTextError(problem);
-  const { setup, diagnostics } = validate(script, (participants) => relaySetup(participants, ownCode));
+  const { setup, diagnostics } = validate({ ...script, isOwnCode: true }, (all) => relaySetup(all, ownCode));
   if (diagnostics[0]) throw new CallsTextError(diagnostics[0]);
   return { script, setup: setup! };
 }
@@ -39,29 +39,28 @@ export function parseCalls(text: string, ownCode: OwnCode): { script: Script; se
 const observable =
   'Only requests and results can be seen, so write something like “expect at most 10 calls”, “expect no failed call” or “expect 1 charge”';
 
+const errorSentences = 'For 503, a service “fails 100 % of calls for 5 s”; for 429, it “allows 1 call a second”';
+
 /** @param unparsed the parser's own diagnostics, whose codes tell an expectation from other lines. */
 function withAdvice(
   { line, message, headline = message, suggestion }: Diagnostic,
   unparsed: readonly Diagnostic[],
+  text: string,
 ): Problem {
+  if (/^(?!.*expect).*\b(?:fails|429|503)\b/.test(text.split('\n')[line - 1] ?? ''))
+    return { line, message: `${headline}. ${errorSentences}` };
   if (suggestion && !suggestion.includes('\n')) return { line, message: `${headline}. Try “${suggestion.trim()}”` };
   const code = unparsed.find((found) => found.line === line)?.code;
   return { line, message: code === 'uncheckable' || code === 'unknown-name' ? `${headline}. ${observable}` : message };
 }
 
-const decisions: Partial<Record<Action['does'], string>> = {
-  try: 'how often to try',
-  budget: 'how often to try',
-  giveUp: 'when to give up',
-  wait: 'how long to wait',
-  backOff: 'how long to wait',
-  jitter: 'how long to wait',
-  retryAfter: 'how long to wait',
-  cap: 'how to limit its calls',
-  pace: 'how to limit its calls',
-  take: 'how to limit its calls',
-  useKey: 'whether to send an Idempotency-Key header',
-};
+const decisions = Object.entries<Action['does'][]>({
+  'how often to try': ['try', 'budget'],
+  'when to give up': ['giveUp'],
+  'how long to wait': ['wait', 'backOff', 'jitter', 'retryAfter'],
+  'how to limit its calls': ['cap', 'pace', 'take'],
+  'whether to send an Idempotency-Key header': ['useKey'],
+});
 
 function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
   const { clients, resources, names } = participantsOf(script);
@@ -74,30 +73,25 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
   const [caller, service] = [typedName(names[0]!, script), typedName(objectOf(first)!, script)];
   const plain = `${caller} ${topicOf(clients[0]!)}s ${service}`;
   for (const { line, actions } of script.declarations) {
-    const [decision] = actions.flatMap(({ does }) => decisions[does] ?? []);
-    if (first.does === 'pay' && actions.some(({ does }) => ['fail', 'serve', 'allow'].includes(does)))
-      yield {
-        line,
-        message: `A bank can only be slow or silent; for errors and limits, write “${caller} calls ${service}”`,
-      };
+    const [decision] = decisions.find(([, verbs]) => actions.some(({ does }) => verbs.includes(does))) ?? [];
+    if (first.does === 'pay' && actions.some(({ does }) => does === 'serve'))
+      yield { line, message: `A bank has no capacity here. ${errorSentences}` };
+    if (actions.some((action) => action.does === 'pay' && action.target !== objectOf(first)))
+      yield { line, message: `Your code calls one service, here ${service}` };
     if (decision) yield { line, message: `Your code decides ${decision}, so leave that out, as in “${plain}”` };
   }
   for (const { line } of resources.filter(isBreaker))
     yield { line, message: 'The breaker belongs in your code, so leave this line out' };
   for (const { line } of clients.filter(({ name }) => clients.some((other) => calleeOf(other) === name)))
-    yield {
-      line,
-      message: `Your code calls one service, not a chain: keep “${plain}”, and nest the layers in your code`,
-    };
+    yield { line, message: `Your code calls one service, not a chain: keep only “${plain}”` };
   for (const { line, when, fault } of script.faults) {
     if (['kill', 'pause', 'hang'].includes(fault.type) && fault.targets.some((who) => names.includes(who)))
       yield { line, message: `Your code can’t be paused or killed, but its service can: “pause ${service} for 5 s”` };
+    if (fault.type === 'kill' && first.does === 'pay' && findInAny(resources, 'fail'))
+      yield { line, message: 'A restart would end the bank’s failures, so pause it instead of killing it' };
     if (onDemand && 'after' in when)
       yield { line, message: `Here a fault can’t wait for an event; give it a time: “2 s: pause ${service} for 5 s”` };
   }
   for (const { line } of script.expects.filter(({ claim }) => needsBreaker(claim)))
-    yield {
-      line,
-      message: `The breaker is inside your code. ${observable}`,
-    };
+    yield { line, message: `The breaker is inside your code. ${observable}` };
 }

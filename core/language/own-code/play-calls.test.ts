@@ -41,6 +41,9 @@ test.each([
   ['web calls api\nthe breaker opens after 5 failures for 30 s', 'belongs in your code'],
   ['web calls api\nexpect the breaker opens', 'expect at most 10 calls'],
   ['shop pays the bank\nexpect 1 chrage', 'Try “expect 1 charge”'],
+  ['shop pays the bank\nthe bank fails for 5 s', 'fails 100 % of calls for 5 s'],
+  ['shop pays the bank\nthe bank fails 50 % of calls\nkill the bank for 1 s', 'pause it instead'],
+  ['ana pays the bank\nbo pays stripe', 'one service'],
   ['web calls api\nkill web', 'pause api for 5 s'],
 ])('%j is refused', async (text, advice) => {
   await expect(withOneKey(text)).rejects.toThrow(advice);

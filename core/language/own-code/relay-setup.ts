@@ -5,11 +5,14 @@ import { callRows } from '../../lanes/overload.ts';
 import { requestsLane, withRequestArrows } from '../../lanes/requests.ts';
 import { endpointCallMachine } from '../../machines/calls/endpoint-call.ts';
 import { relayMachine } from '../../machines/calls/relay.ts';
+import { stack, type Layer } from '../../machines/stack/stack.ts';
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
 import { askerMachine } from '../../machines/workload/asker.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { OwnCode } from '../../trace/record.ts';
-import { overloadSetup } from '../build/overload.ts';
+import { calledService } from '../build/calls.ts';
+import { overloadDefaults } from '../build/overload-defaults.ts';
+import { overloadSetup, withQuota } from '../build/overload.ts';
 import { runKindOf, type Participants } from '../build/participants.ts';
 import { paymentSetup } from '../build/payments.ts';
 import { mergeActors, type BuiltSetup } from '../build/setup.ts';
@@ -25,7 +28,7 @@ const serviceInputs: Partial<Record<string, object>> = {
 export function relaySetup(participants: Participants, { onDemand, untilMs }: OwnCode): BuiltSetup {
   const { names } = participants;
   const pays = runKindOf(participants) === 'payments';
-  const { calling, ...plain } = (pays ? paymentSetup : overloadSetup)(participants);
+  const { calling, ...plain } = (pays ? bankSetup : overloadSetup)(participants);
   const service = participantOf(plain.served!);
   const sources = names.map((name, at) => (onDemand ? `${name}/client` : (plain.sources?.[at] ?? `${name}/asker`)));
   const sourceIn = (actors: Actors, name: string): Actors[string] =>
@@ -34,18 +37,13 @@ export function relaySetup(participants: Participants, { onDemand, untilMs }: Ow
       : (actors[name] ?? { machine: askerMachine, input: { name, patienceMs: Infinity } });
   const withRelays = (actors: Actors) =>
     mergeActors([
-      ...sources.map((source) => callerActors(source, sourceIn(actors, source), pays ? `${service}/api` : service)),
+      ...sources.map((source) => callerActors(source, sourceIn(actors, source), plain.served!)),
       serviceActors(actors, service),
     ]);
-  const setup: BuiltSetup = {
-    ...plain,
-    sources,
-    actors: withRelays(plain.actors),
-    starts: pays ? { [names[0]!]: plain.starts['customer']! } : plain.starts,
-  };
+  const setup: BuiltSetup = { ...plain, sources, actors: withRelays(plain.actors) };
   if (pays || (names.length === 1 && !calling && !onDemand)) {
     const [, called, ...others] = plain.lanes;
-    setup.lanes = [requestsLane(names[0]!), withRequestArrows(called!, service), ...others];
+    setup.lanes = [...names.map(requestsLane), withRequestArrows(called!, service), ...others];
   } else if (onDemand) {
     const [rows, ...others] = plain.lanes;
     const fromOwnSources: LaneOf = (run) => {
@@ -62,6 +60,31 @@ export function relaySetup(participants: Participants, { onDemand, untilMs }: Ow
       planFor: (faults) => ({ ...calling.planFor(faults), ...recorded }),
       until: (forMs) => withRelays(calling.until(forMs)),
     },
+  };
+}
+
+/** Each client pays one order. The bank stands behind an ordinary service, which can fail and throttle. */
+function bankSetup(participants: Participants): BuiltSetup {
+  const { clients, resources, names } = participants;
+  const plain = paymentSetup(participants);
+  const [workers, bank] = [plain.served!, participantOf(plain.served!)];
+  const served = `${bank}/service`;
+  const beside: Layer['beside'] = () => ({ actors: {}, wires: { charged: [] } });
+  const charges = { ...plain.actors[workers], name: 'charges', kind: 'shared', beside } as Layer;
+  const top = withQuota(charges, resources);
+  const { actors, setup } = calledService(bank, resources);
+  const front = { input: { failing: 0, forwardsAs: served }, wires: { call: [`${bank}/${top.name}`] } };
+  const failures = setup.cues!.filter(({ event }) => event.type === 'fails');
+  return {
+    ...plain,
+    names: [...names, bank],
+    served,
+    workers,
+    actors: { [served]: { ...actors['service']!, ...front }, ...stack(bank, top, { callers: [served] }) },
+    starts: Object.fromEntries(clients.map(({ name, atMs = overloadDefaults.startMs }) => [name, atMs])),
+    cues: [...plain.cues!, ...failures.map((cue) => ({ ...cue, to: served }))],
+    // The other faults are those of a single link.
+    ...(names.length > 1 && { faultTypes: ['pause', 'kill'] }),
   };
 }
 

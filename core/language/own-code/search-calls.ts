@@ -70,11 +70,8 @@ export async function searchFaults(
   const mayBeShorter = !isDone && found.judged.flat().some(({ forMs }) => forMs !== undefined);
   // A fault without a time begins with callers that have none.
   const needsTime = calm.script.declarations.some(({ atMs }) => atMs !== undefined);
-  return {
-    ...found,
-    mayBeShorter,
-    lines: needsTime ? lines : lines?.map((line) => line.replace(/^0 s: (?=drop)/, '')),
-  };
+  const untimed = lines?.map((line) => line.replace(/^0 s: (?=drop)/, ''));
+  return { ...found, mayBeShorter, lines: needsTime ? lines : untimed };
 }
 
 /**

@@ -19,33 +19,36 @@ interface Line {
 
 const [firstLines, lastLines] = [14, 6];
 
-/** Of several calls, it gives the totals and follows one. */
+/** Of several calls, it gives the totals and follows those that explain the verdict. */
 export function storyOf(played: TextRun): string {
   const { run, setup, injected } = played as Required<TextRun>;
   const calls = callOutcomes(run.trace, setup.sources!);
-  const call = tellingCall(calls, played);
+  const shown = tellingCalls(calls, played);
+  const label = (at: number) => (shown.length > 1 ? `Call ${at + 1}: ` : '');
+  const told = shown.flatMap((call, at) =>
+    linesOf(call, run).map((line) => ({ ...line, says: label(at) + line.says })),
+  );
   const faults = injected.map(({ scheduled, fromMs }) => ({
     atMs: fromMs,
     seq: -1,
     says: `Fault: ${scheduled.text.trim()}`,
   }));
-  const lines = [...faults, ...(call ? linesOf(call, run) : [])]
+  const lines = [...faults, ...told]
     .sort((a, b) => a.atMs - b.atMs || a.seq - b.seq)
     .map(({ atMs, says }) => `${(atMs / 1000).toFixed(2).padStart(7)} s  ${run.capitalize(says)}`);
   const hidden = lines.length - firstLines - lastLines;
   if (hidden > 1) lines.splice(firstLines, hidden, `           … ${counted(hidden, 'more lines')}`);
-  return [totals(calls, run) + (calls.length > 1 ? ' One of the calls:' : ''), ...lines].join('\n');
+  return [totals(calls, run) + (calls.length > shown.length ? ' One of the calls:' : ''), ...lines].join('\n');
 }
 
-/** One that is charged twice, or fails where the verdict points, or else the slowest. */
-function tellingCall(calls: readonly CallOutcome[], { run, judged = [] }: TextRun): CallOutcome | undefined {
-  const repeat = chargesOf(run!.trace).find(({ isRepeat }) => isRepeat);
+/** One that is charged twice, or else all payments. Of other calls, one that fails where the verdict points, or else the slowest. */
+function tellingCalls(calls: readonly CallOutcome[], { run, judged = [] }: TextRun): readonly CallOutcome[] {
+  const charges = chargesOf(run!.trace);
+  const repeat = charges.find(({ isRepeat }) => isRepeat);
+  if (charges.length > 0) return calls.filter(({ id }) => !repeat || id === repeat.order);
   const sinceMs = judged.find(({ holds }) => !holds)?.atMs ?? 0;
-  return (
-    calls.find(({ id }) => id === repeat?.order) ??
-    calls.find(({ result, toMs }) => result !== 'answered' && toMs >= sinceMs) ??
-    calls.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))[0]
-  );
+  const failed = calls.find(({ result, toMs }) => result !== 'answered' && toMs >= sinceMs);
+  return failed ? [failed] : calls.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs)).slice(0, 1);
 }
 
 function totals(calls: readonly CallOutcome[], { trace }: RunView): string {
@@ -75,10 +78,8 @@ function linesOf({ id, who }: CallOutcome, run: RunView): Line[] {
     ...steps.map((step) => ({ ...step, says: whoIs(who) + describeStep(step, run) })),
     ...charges.map(({ step, isRepeat, request }) => {
       const { key } = ownRequestsOf(trace).get(request)!;
-      const why =
-        key !== undefined && key === ownRequestsOf(trace).get(charges[0]!.request)!.key
-          ? ', having forgotten the key'
-          : '';
+      const isKnown = key !== undefined && key === ownRequestsOf(trace).get(charges[0]!.request)!.key;
+      const why = isKnown ? ', having forgotten the key' : '';
       const bank = whoIs(participantOf(step.actor));
       return { ...step, says: isRepeat ? `Harm: ${bank} charges again${why}` : `${bank} charges` };
     }),
@@ -91,6 +92,7 @@ function describeStep({ event }: Step, { trace }: RunView): string {
   const [id, error] = [textOf(event, 'call')!, textOf(event, 'error')];
   if (event.type === 'finished') return error === undefined ? '’s call succeeds' : `’s call fails: ${error}`;
   const request = `request ${numberIn(id)}`;
+  if (event['isReset']) return ` gets a connection reset for ${request}`;
   if (event.type === 'aborted') return ` stops waiting for ${request}`;
   if (event.type === 'settled') {
     const waitMs = numberOf(event['outcome'], 'retryAfterMs');

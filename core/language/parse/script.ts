@@ -5,6 +5,8 @@ import type { FaultSentence } from './faults.ts';
 
 /** The syntax tree of a text. */
 export interface Script {
+  /** The callers are somebody's own code. Several may then pay, and a bank may fail or throttle. */
+  isOwnCode?: true;
   title?: string;
   declarations: readonly Declaration[];
   settings: Settings;

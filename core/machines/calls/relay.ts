@@ -34,7 +34,7 @@ interface RelayContext extends RelayInput {
 
 /** `payload` is the method and the path. */
 type Requested = { type: 'requested' } & Pick<Call, 'call' | 'attempt' | 'key' | 'payload'>;
-type Aborted = { type: 'aborted'; call: string };
+type Aborted = { type: 'aborted'; call: string; isReset?: true };
 /** The code has returned, or has thrown this error. */
 type Finished = { type: 'finished'; call: string; error?: string };
 

@@ -62,7 +62,7 @@ interface FlakyServiceContext extends FlakyServiceInput {
   held: readonly Held[];
 }
 
-type Held = Asking & { isDone?: true };
+type Held = Asking & Pick<Call, 'payload'> & { isDone?: true };
 
 type Asked = { type: 'call' } & Asking;
 /** This many of the oldest hanging calls are answered after all. */
@@ -96,7 +96,7 @@ type FlakyServiceEffect =
   | Post<{ type: 'throttled'; call: string; retryAfterMs: number }>
   | Post<Connected>
   | Post<{ type: 'refused'; call: string; of: 'connect' }>
-  | Post<{ type: 'answered'; call: string }>
+  | Post<{ type: 'answered'; call: string; value?: string }>
   | Post<{ type: 'refused'; call: string; error: 'broken'; definite: false }>;
 
 type Step = Plan<FlakyServiceContext, FlakyServiceEffect>;
@@ -215,8 +215,11 @@ function answerHeld(context: FlakyServiceContext, calls: number): Step {
 /** Answers at once what takes no time, or is done. */
 function serve({ serviceMs, serving, forwardsAs }: FlakyServiceContext, calls: readonly Held[]): Step {
   const takesTime = (held: Held) => (serviceMs > 0 || forwardsAs !== undefined) && !held.isDone;
-  const begin = ({ call }: Held): FlakyServiceEffect =>
-    forwardsAs ? { type: 'call', call, from: forwardsAs } : { type: 'work', id: call, forMs: serviceMs };
+  // A call with a payload is a real request, and the bank below needs all of it.
+  const begin = ({ call, ...rest }: Held): FlakyServiceEffect =>
+    forwardsAs
+      ? { ...(rest.payload && rest), type: 'call', call, from: forwardsAs }
+      : { type: 'work', id: call, forMs: serviceMs };
   const begun = calls.filter(takesTime).map(({ call, from }) => ({ call, from }));
   return {
     change: { serving: serving.concat(begun) },
@@ -235,7 +238,8 @@ function finish({ serving, forwardsAs }: FlakyServiceContext, id: string): Recor
 const idOf = (event: Worked | Settled): string => (event.type === 'worked' ? event.id : event.call);
 
 function replyTo(asking: Asking, event: Worked | Settled, waitMs = 0): FlakyServiceEffect {
-  if (event.type === 'worked' || event.outcome.type === 'succeeded') return answered(asking);
+  if (event.type === 'worked') return answered(asking);
+  if (event.outcome.type === 'succeeded') return answered(asking, event.outcome.value);
   return post(asking.from, {
     type: 'throttled',
     call: asking.call,
@@ -243,8 +247,8 @@ function replyTo(asking: Asking, event: Worked | Settled, waitMs = 0): FlakyServ
   });
 }
 
-function answered({ call, from }: Asking): FlakyServiceEffect {
-  return post(from, { type: 'answered', call });
+function answered({ call, from }: Asking, value?: string): FlakyServiceEffect {
+  return post(from, { type: 'answered', call, ...(value && { value }) });
 }
 
 function refused({ call, from }: Asking): FlakyServiceEffect {

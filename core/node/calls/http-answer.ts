@@ -10,6 +10,12 @@ interface HttpAnswer {
 export const idempotencyKeyOf = (header: (name: string) => string | undefined): string | undefined =>
   header('idempotency-key') ?? header('x-idempotency-key') ?? header('paypal-request-id');
 
+/** A parser of server-sent events takes our JSON for an empty stream, so its call would succeed with nothing. */
+export const asksForStream = (url: string, accept: string | undefined, body: string): boolean =>
+  /[?&]alt=sse\b/.test(url) || accept === 'text/event-stream' || /"stream"\s*:\s*true/.test(body);
+
+export const noStreams = 'asks for a stream, and the service answers only with JSON; turn streaming off for this test';
+
 /** @param answer the body of a success, as JSON. By default it has only an `id`, such as that of the charge. */
 export function httpAnswer(outcome: Outcome, answer?: unknown): HttpAnswer {
   const status = httpStatusOf(outcome);

@@ -18,7 +18,7 @@ test('assert tells the story, and saves a figure and a trace that the commands o
   const [, story, figure = '', trace = ''] = /^(.*)\n\nFigure: (.*)\nTrace: +(.*)$/s.exec(message)!;
   onTestFinished(() => [figure, trace].forEach((file) => rmSync(file)));
   expect(story).toMatchInlineSnapshot(`
-    "“expect 1 charge” is not true. There are 2 charges, the first at 305 ms.
+    "“expect 1 charge” is not true. There are 2 charges, the first extra one at 420 ms.
 
     1 call made 2 requests.
        0.20 s  Fault: drop the next message from the bank to shop

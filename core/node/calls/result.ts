@@ -53,13 +53,8 @@ export function resultOf(given: TextRun, { notTested: says, fault, remark = '' }
       run.lead,
     );
   };
-  const facts = {
-    status,
-    why: `${why} ${cause}`.trim(),
-    story: storyOf(played),
-    ...(fault !== undefined && { fault }),
-  };
-  return completed({ ...facts, figure }, () => writeTrace(trace));
+  const facts = { status, why: `${why} ${cause}`.trim(), story: storyOf(played), ...(fault && { fault }), figure };
+  return completed(facts, () => writeTrace(trace));
 }
 
 /** For when there is no run to show. */

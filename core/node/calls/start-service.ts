@@ -1,4 +1,6 @@
 import { validOptions } from '../client/arguments.ts';
+import { writeErr } from '../wire/terminal.ts';
+import type { CallsResult } from './result.ts';
 import type { TestService, TestServiceOptions } from './service/test-service.ts';
 import { checkService, demand } from './virtual/options.ts';
 
@@ -21,8 +23,10 @@ export async function startService(text: string, options: TestServiceOptions = {
   return (await import('./service/http-service.ts')).httpService(text, options);
 }
 
-/** A text that expects nothing is only a backdrop for a test's own assertions, so its verdict fails nothing. */
-export async function hasExpectations(text: string): Promise<boolean> {
+/** A text that expects nothing is only a backdrop for a test's own assertions, so a bad verdict is just a warning. */
+export async function failsOrWarns(text: string, { holds, why }: CallsResult): Promise<boolean> {
   const { parseText } = await import('../../language/parse/parse-text.ts');
-  return parseText(text).script.expects.length > 0;
+  if (parseText(text).script.expects.length > 0) return !holds;
+  writeErr(`zootrope: the text has no “expect” line, so its verdict fails nothing. ${why}\n`);
+  return false;
 }

@@ -121,6 +121,37 @@ describe('a verdict', () => {
     );
   });
 
+  test('a constant key fails with two orders, and a pass with one says so', async () => {
+    const [constant, unique] = [pay(() => 'order'), pay(() => crypto.randomUUID())];
+    expect((await run('shop pays the bank', constant)).why).toContain('a constant key passes too');
+    expect((await run('ana and bo pay the bank', constant)).why).toContain('2 orders succeed with only 1 charge');
+    expect((await run('ana and bo pay the bank', unique)).why).toBe('Nothing goes wrong.');
+  });
+
+  test.each([
+    ['the bank fails 100 % of calls for 5 s', 'gets 503'],
+    ['the bank allows 1 call a minute', 'gets 429 for request 1, with Retry-After 60 s'],
+  ])('%s', async (line, answer) => {
+    const code: Code = async (url) => (await fetch(url)).ok || sleep(60_000, url).then(get);
+    const { status, story } = await run(`ana and bo pay the bank\n${line}\nexpect 2 charges`, code);
+    expect([status, story]).toEqual(['holds', expect.stringContaining(answer)]);
+  });
+
+  test('a reset is told as one, and a hidden error is mentioned', async () => {
+    const { story, why } = await run(lostReply, (url) => fetch(url).catch(ignore), { lostAs: 'reset' });
+    expect(story).toContain('gets a connection reset');
+    expect(why).toContain('succeeded without a 200');
+  });
+
+  test.each([
+    [2, 'holds'],
+    [3, 'broken'],
+  ])('with an agent of %i sockets for a capacity of 2, it is %s', async (maxSockets, status) => {
+    const agent = new http.Agent({ maxSockets });
+    const code: Code = (url) => new Promise((resolve) => http.get(url, { agent }, (reply) => resolve(reply.resume())));
+    expect((await run('5 callers call api at once\napi serves 2 calls at a time', code)).status).toBe(status);
+  });
+
   test('a returned 503 is a failed call', async () => {
     expect((await run(`${healthy}\nkill the model`, get)).status).toBe('broken');
   });
@@ -298,6 +329,8 @@ describe('one line, and no verdict', () => {
   let runs = 0;
 
   test.each<[string, Code]>([
+    ['asks for a stream', (url) => fetch(url, { method: 'POST', body: '{"stream":true}' })],
+    ['turn streaming off', (url) => http.request(url, { method: 'POST' }).end('{"stream": true}')],
     ['file I/O', () => readFile(import.meta.filename)],
     ['thread pool', () => pbkdf2('a', 'b', 1, 8, 'sha1', ignore)],
     ['zlib', () => gzip('a', ignore)],

@@ -2,7 +2,7 @@
 import { readSeed } from '../../../lessons/kit/choose.ts';
 import { CallsTextError } from '../../language/own-code/parse-calls.ts';
 import type { TestService, TestServiceOptions } from '../calls/service/test-service.ts';
-import { hasExpectations, startService } from '../calls/start-service.ts';
+import { failsOrWarns, startService } from '../calls/start-service.ts';
 import { locationOf, readText } from '../docs/text-file.ts';
 import type { Controlled } from '../serve/trial/control-port.ts';
 import type { TestFault } from '../serve/trial/outcome.ts';
@@ -33,7 +33,7 @@ export async function serveText(file: string, options: Options, control: number 
   const summary = `${result.story}\n\n${result.holds ? 'Holds. ' : ''}${result.why}`.replace(/^\n+/, '');
   writeOut(`${json ? JSON.stringify(result) : summary}\n`);
   if (out !== undefined) saveText(out, out.endsWith('.ndjson') ? result.trace : result.figure());
-  return result.holds || !(await hasExpectations(text)) ? 0 : 1;
+  return (await failsOrWarns(text, result)) ? 1 : 0;
 }
 
 function controlsOf({ fault, verdict, close }: TestService): Controlled {

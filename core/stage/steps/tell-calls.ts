@@ -110,6 +110,7 @@ class CallTeller {
       return undefined;
     const { actor, event, atMs } = first;
     const [name, error, isStream] = [this.#cast.name(actor), textOf(event, 'error'), this.#isStream(event)];
+    if (event['isReset']) return telling(actor, `${name}’s connection is reset.`, 'is disconnected');
     if (event.type === 'aborted') {
       const text = `after ${formatDuration(atMs - this.#madeMsOf(event)!)} without an answer, ${name} stops waiting.`;
       const told = telling(actor, text, 'times out');

@@ -55,7 +55,7 @@ function isFault(text: string): boolean {
 }
 
 function notAFault(given: unknown): UsageError {
-  const examples = '"kill the bank", "2 s: pause the bank for 5 s" or "the bank takes 3 s"';
+  const examples = '"kill the bank", "2 s: the bank takes 3 s for 5 s" or "the bank fails 100 % of calls"';
   return new UsageError(`a fault is a sentence such as ${examples}, not ${formatValue(given)}`);
 }
 

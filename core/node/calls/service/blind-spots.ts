@@ -1,4 +1,5 @@
 /** A server sees requests, but not who sent them, which are retries, or when a caller gives up. */
+import { chargesOf } from '../../../facts/charges.ts';
 import { eventsIn, type Expectation } from '../../../language/parse/script.ts';
 import type { TextRun } from '../../../language/run.ts';
 import type { OwnCode } from '../../../trace/record.ts';
@@ -13,7 +14,7 @@ export interface ServedCall {
   hasSucceeded: boolean;
 }
 
-export interface Observed {
+interface Observed {
   calls: readonly ServedCall[];
   /** The text's callers, if there are several and a request didn't say which it came from. */
   guessedCallers: readonly string[];
@@ -23,11 +24,14 @@ export interface Observed {
 }
 
 /** @returns the expectations that can't be judged, each with the reason. */
-export function blindSpots({ script, judged }: TextRun, observed: Observed): NonNullable<OwnCode['untested']> {
+export function blindSpots({ script, judged, run }: TextRun, observed: Observed): NonNullable<OwnCode['untested']> {
   const { calls, flaw } = observed;
   if (calls.length === 0) return [{ says: flaw ?? 'No request reached the service.' }];
   if (script.expects.length === 0) {
-    const says = flaw ?? whyOutcomesUnknown(observed);
+    const charges = chargesOf(run!.trace);
+    const isAmbiguous = calls.length > 1 && charges.length > 0 && !charges.some(({ isRepeat }) => isRepeat);
+    const orders = 'The bank can’t tell how many orders these calls are for. Add a line such as “expect 1 charge”.';
+    const says = flaw ?? (isAmbiguous ? orders : whyOutcomesUnknown(observed));
     return says === undefined ? [] : [{ says }];
   }
   return script.expects.flatMap((expectation, at) => {

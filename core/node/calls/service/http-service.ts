@@ -5,7 +5,7 @@ import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { bodyOf, listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../wire/usage-error.ts';
-import { httpAnswer, idempotencyKeyOf } from '../http-answer.ts';
+import { asksForStream, httpAnswer, idempotencyKeyOf, noStreams } from '../http-answer.ts';
 import { resultOf, type CallsResult } from '../result.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
 import { firstRequestMs, ServedRun, type ServedRequest } from './served-run.ts';
@@ -25,6 +25,7 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
     bodyOf(request, largestBodyMb)
       .then(async (body) => {
         if (!body) return refuse(413, `its body is larger than ${largestBodyMb} MB`);
+        if (asksForStream(request.url!, request.headers.accept, body.toString())) return refuse(400, `it ${noStreams}`);
         clock.start();
         const abort = clock.now(() => run.request(servedRequest(request, response, options)));
         response.once('close', () => abort && clock.now(abort));
@@ -57,17 +58,11 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
   };
 }
 
-interface RealClock {
-  start(): void;
-  /** Brings the run up to date, and acts on it. Does nothing after `stop`. */
-  now<T>(act: () => T): T | undefined;
-  stop(): void;
-}
-
-function realClock(run: ServedRun): RealClock {
+function realClock(run: ServedRun) {
   let zeroMs: number | undefined;
   let timer: NodeJS.Timeout | undefined;
   let isStopped = false;
+  /** Brings the run up to date, and acts on it. Does nothing after `stop`. */
   function now<T>(act?: () => T): T | undefined {
     if (isStopped) return undefined;
     if (zeroMs === undefined) return act?.();
@@ -105,9 +100,7 @@ function servedRequest(
       const { status, headers, body } = httpAnswer(outcome, answer);
       response.writeHead(status, { ...headers, 'content-length': Buffer.byteLength(body) }).end(body);
     },
-    onLost() {
-      if (lostAs === 'reset') request.socket.resetAndDestroy();
-    },
+    reset: lostAs === 'reset' ? () => request.socket.resetAndDestroy() : undefined,
   };
 }
 

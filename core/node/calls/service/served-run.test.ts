@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { verdictOfCalls } from '../../../language/own-code/calls-verdict.ts';
+import { storyOf } from '../../../language/own-code/story.ts';
 import { httpAnswer } from '../http-answer.ts';
 import { ServedRun, type ServedRequest } from './served-run.ts';
 
@@ -13,7 +14,6 @@ function served(text: string) {
       method: 'POST',
       path: '/',
       onAnswer: (outcome) => (status = httpAnswer(outcome).status),
-      onLost() {},
       ...named,
     });
     run.advanceTo((nowMs += timeoutMs));
@@ -23,7 +23,13 @@ function served(text: string) {
   return { run, send, verdict: (isClosed = false) => verdictOfCalls(run.judge(isClosed)) };
 }
 
-const outages = ['kill the bank', 'pause the bank', 'partition the bank for 1 min', 'the bank takes 3 s'];
+const outages = [
+  'kill the bank',
+  'pause the bank',
+  'partition the bank for 1 min',
+  'the bank takes 3 s',
+  'the bank fails 100 % of calls',
+];
 
 test.each(['pays', 'calls'].flatMap((verb) => outages.map((fault) => [verb, fault])))(
   'shop %s: “%s” lasts until it is healed',
@@ -78,6 +84,14 @@ test('a pause that is never healed outlasts the run', () => {
   run.addFaults('pause the bank');
   send();
   expect(verdict(true)).toMatchObject({ status: 'holds' });
+});
+
+test('two payments may be for one order, so the story has both', () => {
+  const { run, send, verdict } = served('shop pays the bank');
+  send();
+  send();
+  expect(verdict().why).toContain('can’t tell how many orders');
+  expect(storyOf(run.judge(true)).match(/Call \d: the bank charges/g)).toHaveLength(2);
 });
 
 test('charges that are still under way count', () => {

@@ -20,7 +20,8 @@ export interface ServedRequest {
   /** The same for all tries of a call. */
   label?: string | undefined;
   onAnswer(outcome: Outcome): void;
-  onLost(): void;
+  /** Resets the connection. Without it, a lost message is silent. */
+  reset?: (() => void) | undefined;
 }
 
 /** When the callers of a text start, and its faults that have no time. */
@@ -141,7 +142,8 @@ export class ServedRun {
       const open = this.#open.get(event.request)!;
       if (event.type === 'lost') {
         open.isLost = true;
-        open.request.onLost();
+        if (open.request.reset) this.#run.abort(event.request, true);
+        open.request.reset?.();
         continue;
       }
       this.#open.delete(event.request);

@@ -2,7 +2,6 @@
 import { AsyncResource } from 'node:async_hooks';
 import { Agent, STATUS_CODES, type ClientRequest } from 'node:http';
 import { Duplex } from 'node:stream';
-import { idempotencyKeyOf } from '../http-answer.ts';
 import { divert, type Diverted } from './sandbox.ts';
 import type { GlobalPatch } from './scope.ts';
 
@@ -18,7 +17,7 @@ async function fakeFetch(
   const url = new URL(request.url);
   if (url.protocol === 'data:') return real();
   // Like the real one, this uses up the body. Nobody can tell with a string.
-  if (request.body && typeof init?.body !== 'string') await request.arrayBuffer();
+  const sent = typeof init?.body === 'string' ? init.body : request.body && (await request.text());
   request.signal.throwIfAborted();
   return new Promise((resolve, reject) => {
     const giveUp = (error: Error) => {
@@ -39,7 +38,8 @@ async function fakeFetch(
       // Signals follow each other through weak references, so a Request that was collected would miss its abort.
       source: input,
       method: request.method,
-      key: idempotencyKeyOf((name) => request.headers.get(name) ?? undefined),
+      header: (name) => request.headers.get(name) ?? undefined,
+      body: sent ?? '',
       reset,
       answer({ status, headers, body }) {
         stopTimer();
@@ -56,15 +56,21 @@ function withUrl(response: Response, url: string): Response {
   return Object.defineProperties(response, { url: { value: url }, type: { value: 'basic' }, clone: { value: clone } });
 }
 
-/** As much of a connected socket as HTTP clients use. It discards what is written. */
+/** As much of a connected socket as HTTP clients use. */
 class FakeSocket extends Duplex {
   readonly connecting = false;
+  written = '';
   #timer: NodeJS.Timeout | undefined;
 
   constructor() {
-    super({ read() {}, write: (_chunk, _encoding, done) => done() });
+    super({ read() {} });
     for (const name of ['setNoDelay', 'setKeepAlive', 'ref', 'unref']) Reflect.set(this, name, () => this);
     this.once('close', () => this.setTimeout(0));
+  }
+
+  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
+    this.written += chunk.toString();
+    done();
   }
 
   setTimeout(delayMs: number, listener?: () => void): this {
@@ -74,22 +80,34 @@ class FakeSocket extends Duplex {
   }
 }
 
-function addRequest(
-  { sandbox, call, self }: Diverted,
-  request: ClientRequest,
-  options: { port: number; timeout?: number },
-): void {
+type Connection = [use: Diverted, request: ClientRequest, options: { port: number; timeout?: number }];
+
+/** An agent's `maxSockets` limits concurrent requests. @param queues by agent: those with a socket, then those that wait. */
+function addRequest(queues: Map<Agent, Connection[]>, connection: Connection): void {
+  const agent = connection[0].self as Agent;
+  const most = Math.min(agent.maxSockets, agent.maxTotalSockets);
+  const queue = queues.get(agent) ?? [];
+  queues.set(agent, queue);
+  connection[1].once('close', () => {
+    queue.shift();
+    if (queue.length >= most) connect(...queue[most - 1]!);
+  });
+  if (queue.push(connection) <= most) connect(...connection);
+}
+
+function connect(...[{ sandbox, call, self }, request, options]: Connection): void {
   const host = request.host.includes(':') ? `[${request.host}]` : request.host;
   const url = new URL(request.path.replace(/^\/+/, '/'), `${request.protocol}//${host}:${options.port}`);
-  const socket = new FakeSocket().setTimeout(
-    options.timeout ?? (self as { options: typeof options }).options.timeout ?? 0,
-  );
+  const timeoutMs = options.timeout ?? (self as { options: typeof options }).options.timeout ?? 0;
+  const socket = new FakeSocket().setTimeout(timeoutMs);
   request.once('finish', () => {
+    const [sentHead] = socket.written.split('\r\n\r\n', 1);
     const abort = sandbox.send({
       call,
       url,
       method: request.method,
-      key: idempotencyKeyOf((name) => request.getHeader(name)?.toString()),
+      header: (name) => new RegExp(`^${name}: (.*)`, 'im').exec(sentHead!)?.[1],
+      body: socket.written.slice(sentHead!.length),
       reset: AsyncResource.bind((error: Error) => socket.destroy(error)),
       answer: AsyncResource.bind(({ status, headers, body }) => {
         const fields = Object.entries({ ...headers, 'content-length': Buffer.byteLength(body), connection: 'close' });
@@ -103,7 +121,7 @@ function addRequest(
   request.onSocket(socket as never);
 }
 
-export const httpPatches = (): GlobalPatch[] => [
+export const httpPatches = (queues = new Map<Agent, Connection[]>()): GlobalPatch[] => [
   divert(globalThis, 'fetch', fakeFetch),
-  divert(Agent.prototype, 'addRequest', addRequest),
+  divert(Agent.prototype, 'addRequest', (...connection: Connection) => addRequest(queues, connection)),
 ];

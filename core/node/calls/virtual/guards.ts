@@ -28,7 +28,7 @@ const outside = ({ real }: Diverted): unknown => within(undefined, real);
 function useSocket({ sandbox, self, real }: Diverted): unknown {
   if (self === process.stdout || self === process.stderr) return real();
   sandbox.fail(
-    'your code uses a socket, which was blocked; only the global fetch, node:http and node:https reach the service',
+    'your code uses a socket, which was blocked; only the global fetch, node:http and node:https reach the service, so use startService',
   );
   return (self as net.Socket).destroy();
 }
@@ -43,7 +43,7 @@ function guardDispatchers(): GlobalPatch[] {
   // Node creates it when a class of fetch is first used.
   Reflect.get(globalThis, 'Headers');
   const reason =
-    'your code uses undici or a fetch saved before the run, which was blocked; create the client inside the function that you give tryCalls, with the global fetch';
+    'your code uses undici or a fetch saved before the run, which was blocked; create the client inside the function that you give tryCalls, with the global fetch, or use startService';
   return [1, 2].flatMap((version) => {
     const dispatcher = Reflect.get(globalThis, Symbol.for(`undici.globalDispatcher.${version}`)) as object | undefined;
     return dispatcher ? divert(dispatcher, 'dispatch', ({ sandbox }) => sandbox.fail(reason)) : [];

@@ -1,9 +1,7 @@
 /** Runs code as often as a verdict needs, and checks that the runs repeat. */
-import { ownRequestsOf } from '../../../facts/requests.ts';
 import { playCalls } from '../../../language/own-code/play-calls.ts';
 import type { TextRun } from '../../../language/run.ts';
 import { defaultSeed } from '../../../search/opponent.ts';
-import { counted } from '../../../text/count.ts';
 import { notTested, resultOf, type CallsResult } from '../result.ts';
 import { searchCalls } from '../search.ts';
 import type { CreateCaller, TryCallsOptions } from './options.ts';
@@ -23,14 +21,6 @@ const behaviourOf = ({ run }: TextRun): string =>
       record.kind === 'step' && [record.event.type, record.event['key'], 'error' in record.event],
     ]),
   );
-
-/** The judge says only that a run was cut short, which may be for endless retries. */
-function explained(played: TextRun): CallsResult {
-  const result = resultOf(played);
-  if (result.status !== 'unknown' || !played.cut) return result;
-  const { size } = ownRequestsOf(played.run!.trace);
-  return resultOf(played, { remark: `Your code had not finished after ${counted(size, 'requests')}.` });
-}
 
 export async function judgeCode(text: string, create: CreateCaller, options: TryCallsOptions): Promise<CallsResult> {
   const behaviours = new Map<string, string>();
@@ -55,7 +45,7 @@ export async function judgeCode(text: string, create: CreateCaller, options: Try
   }
 
   try {
-    if (!options.search) return explained(await runText(text, true));
+    if (!options.search) return resultOf(await runText(text, true));
     const result = await searchCalls(text, runText);
     // A fault may have left state behind, and so misled the rest of the search.
     await runText(text, false);

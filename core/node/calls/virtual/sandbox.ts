@@ -17,7 +17,8 @@ export interface SentRequest {
   call: string | undefined;
   method: string;
   url: URL;
-  key: string | undefined;
+  header: (name: string) => string | undefined;
+  body: string;
   /** Kept alive for as long as the request. */
   source?: unknown;
   answer(answer: ReturnType<typeof httpAnswer>): void;

@@ -4,7 +4,7 @@ import { CallsRun, type CallsEvent, type CallsPlan } from '../../../language/own
 import { withOwnCode } from '../../../language/own-code/play-calls.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import { httpAnswer } from '../http-answer.ts';
+import { asksForStream, httpAnswer, idempotencyKeyOf, noStreams } from '../http-answer.ts';
 import { httpPatches } from './fake-http.ts';
 import { randomPatches } from './fake-random.ts';
 import { timePatches } from './fake-time.ts';
@@ -115,7 +115,9 @@ export class VirtualRun {
   }
 
   #send(request: SentRequest): void {
-    const { method, url, key } = request;
+    const { method, url, header, body } = request;
+    if (asksForStream(url.href, header('accept'), body)) return this.sandbox.fail(`your code ${noStreams}`);
+    const key = idempotencyKeyOf(header);
     const call = this.#calls.assign(request.call ?? '');
     if (!call)
       return this.sandbox.fail(
@@ -139,16 +141,19 @@ export class VirtualRun {
     const { answer, lostAs } = this.#options;
     if (event.type === 'started') within({ sandbox: this.sandbox, call: event.call }, () => void this.#call(event));
     else if (event.type === 'answered') this.#close(event.request)?.answer(httpAnswer(event.outcome, answer));
-    else if (lostAs === 'reset')
-      this.#requests.get(event.request)?.reset(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }));
+    else if (lostAs === 'reset') {
+      this.#run.abort(event.request, true);
+      this.#close(event.request)?.reset(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }));
+    }
   }
 
   async #call({ call, caller }: { call: string; caller: string }): Promise<void> {
     const { sandbox } = this;
     this.#calls.start(call);
     try {
-      const value = await this.#makeCall!({ caller });
-      const failure = value instanceof Response && !value.ok && { error: `status ${value.status}` };
+      // Each HTTP library has its own class of response.
+      const { statusCode, status = statusCode } = Object(await this.#makeCall!({ caller })) as Record<string, unknown>;
+      const failure = (status === 429 || status === 503) && { error: `status ${status}` };
       sandbox.actions.push({ type: 'finish', call, ...failure });
     } catch (thrown) {
       const [error, bug] = [describeThrown(thrown), findBug(thrown)];
