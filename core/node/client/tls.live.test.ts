@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { createActor } from 'xstate';
 import { findOpenSsl, makeCertificates } from '../../../e2e/servers/certificates.ts';
 import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
-import { freePort } from '../../../e2e/servers/free-port.ts';
+import { lastingPort } from '../../../e2e/servers/free-port.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { type RunningZooKeeper, startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { type ClientOptions, connect, type TlsOptions, type ZooKeeper } from '../client.ts';
@@ -44,7 +44,7 @@ async function client(at: string, options: ClientOptions): Promise<ZooKeeper> {
 describe.runIf(canRun)('TLS', () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
-    const port = await freePort();
+    const port = await lastingPort();
     const config = { ...(await makeCertificates(folder, port)), maxSessionTimeout: 40_000 };
     server = await startZooKeeper({ settings: { config } });
     secure = `localhost:${port}`;

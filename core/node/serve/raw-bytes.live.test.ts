@@ -123,6 +123,8 @@ describe.each(arms)('%s', (arm) => {
     const session = decodeConnectResponse(await silent.hear());
     expect(session.timeoutMs).toBe(2 * tickTimeMs);
     await hangsUp(silent);
+    // While ZooKeeper is closing a session, it drops that session's connections without a reply. This request is served after that.
+    await isUnharmed();
     const late = await converse(server);
     expect(await greet(late, session)).toEqual({ type: 'connected', timeoutMs: 0, ...nobody });
     await hangsUp(late);
