@@ -2,12 +2,15 @@ import guest from 'virtual:guest';
 import { openNodeSandbox } from '../../core/node/sandbox.ts';
 import { exercises } from '../../lessons/exercises.ts';
 import type { Exercise, ExerciseTask } from '../../lessons/kit/exercise/exercise.ts';
-import { judgeProgram } from '../../lessons/kit/exercise/judge.ts';
+import { type JudgedProgram, verdictOfRun } from '../../lessons/kit/exercise/judge.ts';
+import { loadProgram, playExercise } from '../../lessons/kit/exercise/play.ts';
 import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
 import { debuggedExercise } from '../../lessons/kit/exercise/stage.ts';
 import { preparedSources, type StagedOutcome } from '../exercise/outcome.ts';
 import { dataModule } from './deflate.ts';
 import { cachedAsync } from './generator/cache.ts';
+import { resultOf } from './searches/saved.ts';
+import { exerciseSearch } from './searches/searches.ts';
 import { lazyImports, type Targets, targetsFor } from './target.ts';
 
 const moduleOf = (id: string): string => `zootrope:exercise/exercise-${id}`;
@@ -50,10 +53,21 @@ function preparedOutcome(exercise: Exercise, at: number): Promise<StagedOutcome>
   return cachedAsync(['exercise', exercise.id, at], () => judgePrepared(exercise, at));
 }
 
+/** Plays and judges the run that the opponent found. @throws if the saved verdict no longer fits that run. */
+async function replayVerdict(exercise: Exercise, at: number): Promise<JudgedProgram> {
+  const { verdict, plan } = await resultOf(exerciseSearch(exercise, at, guest));
+  if (!plan) return { verdict };
+  const program = loadProgram(await openNodeSandbox(guest), exercise, preparedSources(exercise)[at]!);
+  const run = playExercise(program, plan);
+  const replayed = { ...verdictOfRun(exercise, run), runs: verdict.runs };
+  if (replayed.verdict !== verdict.verdict)
+    throw new Error(`${exercise.id}: a saved verdict is out of date. Run "npm run searches".`);
+  return { verdict: run.failure ? replayed : verdict, run, program };
+}
+
 /** @throws unless the edit marked `holds` holds, and the rest run and fail. */
 async function judgePrepared(exercise: Exercise, at: number): Promise<StagedOutcome> {
-  const sandbox = await openNodeSandbox(guest);
-  const judged = judgeProgram(sandbox, exercise, preparedSources(exercise)[at]!);
+  const judged = await replayVerdict(exercise, at);
   const start = judged.verdict.verdict === 'holds' && at > 0 ? await preparedOutcome(exercise, 0) : undefined;
   const { verdict, run, caption } = withRematch(judged, start?.run?.plan);
   const { label = 'the starting code', holds = false } = exercise.edits[at - 1] ?? {};

@@ -1,7 +1,7 @@
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import { type Atlas, atlasOf, runsOf } from '../../lessons/kit/map/atlas.ts';
+import { type Atlas, atlasOf } from '../../lessons/kit/map/atlas.ts';
 import { wholeSurvey } from '../../lessons/kit/map/survey-map.ts';
 import { writtenAtlas } from '../../lessons/kit/map/written-map.ts';
 import { writtenRuns } from '../../lessons/kit/map/written-run.ts';
@@ -9,6 +9,8 @@ import { mapsSvg } from '../pages/map/picture.ts';
 import { cached } from './generator/cache.ts';
 import { headTags } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
+import { resultOf } from './searches/saved.ts';
+import { mapSearch } from './searches/searches.ts';
 import { makeStory, storyStep } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 import { embeddedJson, type PageParts } from '../html.ts';
@@ -52,7 +54,7 @@ function mapsOfLesson(root: string, lesson: Lesson): Atlas {
   const beat = { runs: 0, ...beats.find(({ kind }) => kind === 'remedies' || kind === 'fix-it')! };
   const map = lesson.story.map!;
   return cached(['maps', lesson.id, beat.number, beat.runs], lesson.id, () =>
-    atlasOf(lesson, map, beat, (variant) => wholeSurvey(map, runsOf(lesson, map, variant), lesson.seed)),
+    atlasOf(lesson, map, beat, (variant) => resultOf(mapSearch(lesson, variant))),
   );
 }
 

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { streams } from '../../core/sim/server/streams.ts';
+import type { ChartGraph } from '../../core/frame/chart/chart.ts';
+import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { stageLooks } from '../../core/frame/stage/looks.ts';
 import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
 import { lessons } from '../../lessons/index.ts';
@@ -18,6 +20,7 @@ import { deflateJson } from './deflate.ts';
 import { cached } from './generator/cache.ts';
 import { headTags, previewSvg } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
+import { resultOf, type Search } from './searches/saved.ts';
 import { storyHtml } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 
@@ -93,13 +96,14 @@ function posterOf(play: BeatPlay, size: StageSize) {
 
 function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
   const play = new BeatPlay(primer, beat);
+  const search = chartSearch(play);
   return {
     ...beat,
     controls: controlsBySide(play),
     status: statusOf(play),
     description: stillOf(play, posterSizes.wide).description,
     poster: { wide: posterOf(play, posterSizes.wide), narrow: posterOf(play, posterSizes.narrow) },
-    chart: chartOf(play),
+    chart: search && resultOf(search),
     foldsChart: play.setup.foldsChart ?? false,
   };
 }
@@ -116,12 +120,22 @@ function controlsBySide({ primer, setup, stage }: BeatPlay): NamedControl[][] {
 }
 
 /** The chart has the transitions that the beat's controls can cause, as found by playing it. */
-function chartOf({ primer, beat, setup, scenario }: BeatPlay): PosterBeat['chart'] {
+export function chartSearch(play: BeatPlay): Search<ChartGraph> | undefined {
+  const { primer, beat, setup, scenario } = play;
   if (setup.chart === undefined) return undefined;
   const actors = Object.values(scenario.actors).filter(({ machine }) => machine.id === setup.chart);
   if (!actors[0]) throw new RangeError(`lessons/${primer.id}/primer.ts: "${beat.id}" has no machine "${setup.chart}"`);
-  // Each member of a crowd is a sample of its own.
-  const plays = Array.from({ length: actors.length > 10 ? 1 : 8 }, (_, seed) => {
+  const { machine } = actors[0];
+  return {
+    name: `chart ${primer.id}/${beat.id}`,
+    inputs: () => [foreseenChart(machine, []), setup, setup.controls.map((id) => primer.controls[id])],
+    // Each member of a crowd is a sample of its own.
+    run: () => foreseenChart(machine, sampleMoves(play, actors.length > 10 ? 1 : 8)),
+  };
+}
+
+function sampleMoves({ primer, beat, setup }: BeatPlay, randomPlays: number): MachineMove[] {
+  const plays = Array.from({ length: randomPlays }, (_, seed) => {
     const play = seed % 2 === 0 ? new BeatPlay(primer, beat) : shownPlay(primer, beat);
     playAtRandom(play, 60_000, streams(seed)('reader'));
     return play;
@@ -138,8 +152,5 @@ function chartOf({ primer, beat, setup, scenario }: BeatPlay): PosterBeat['chart
       return play;
     });
   const machines = [shownPlay(primer, beat), ...faults, ...plays].flatMap(({ stage }) => stage.machines ?? []);
-  return foreseenChart(
-    actors[0].machine,
-    machines.flatMap(({ id, moves }) => (id === setup.chart ? moves : [])),
-  );
+  return machines.flatMap(({ id, moves }) => (id === setup.chart ? moves : []));
 }

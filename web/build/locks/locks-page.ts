@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
-import { type Simulated, simulateTrials } from '../../../lessons/extras/services/trials.ts';
+import type { Simulated } from '../../../lessons/extras/services/trials.ts';
 import type { Atlas } from '../../../lessons/kit/map/atlas.ts';
 import { embeddedJson, type PageParts } from '../../html.ts';
 import { mapsSvg } from '../../pages/map/picture.ts';
 import { cached } from '../generator/cache.ts';
+import { resultOf } from '../searches/saved.ts';
+import { lockTrials } from '../searches/searches.ts';
 import type { Targets } from '../target.ts';
 import { type Measured, methodHtml, pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';
@@ -29,7 +31,7 @@ export function locksParts(root: string): PageParts {
 
 function outcomes(): { simulated: Simulated[]; atlas: Atlas } {
   return cached(['lock trials'], undefined, () => {
-    const simulated = simulateTrials();
+    const simulated = resultOf(lockTrials);
     return { simulated, atlas: fiveMaps(simulated) };
   });
 }
