@@ -1,5 +1,4 @@
 import { openNodeSandbox } from '../../../core/node/sandbox.ts';
-import type { RunPlan } from '../../../core/search/opponent.ts';
 import {
   clients,
   type Simulated,
@@ -9,6 +8,7 @@ import {
 } from '../../../lessons/extras/services/trials.ts';
 import type { Exercise } from '../../../lessons/kit/exercise/exercise.ts';
 import { type ExerciseVerdict, judgeProgram } from '../../../lessons/kit/exercise/judge.ts';
+import type { ExerciseRun } from '../../../lessons/kit/exercise/play.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { runsOf } from '../../../lessons/kit/map/atlas.ts';
 import { wholeSurvey } from '../../../lessons/kit/map/survey-map.ts';
@@ -29,7 +29,7 @@ export function mapSearch(lesson: Lesson, variant: Variant): Search<Survey> {
 
 interface OpponentResult {
   verdict: ExerciseVerdict;
-  plan: RunPlan | undefined;
+  plan: ExerciseRun['plan'] | undefined;
 }
 
 /** @param at an index of `preparedSources`. @param guest as for `openNodeSandbox`. */
