@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { decodeRequest, decodeServerMessage } from './decode.ts';
 import { encodeClientMessage, encodeServerMessage } from './encode.ts';
 import {
@@ -31,7 +32,7 @@ describe('every message comes back from its bytes', () => {
         const decode = message.type === 'connect' ? decodeConnectRequest : decodeRequest;
         expect(decode(toServer(message))).toEqual(message);
       }),
-      { numRuns: 2_000 },
+      { numRuns: sampled(2_000) },
     );
   });
 
@@ -41,7 +42,7 @@ describe('every message comes back from its bytes', () => {
         const decode = message.type === 'connected' ? decodeConnectResponse : decodeAs(opIn(message));
         expect(decode(toClient(message))).toEqual(message);
       }),
-      { numRuns: 2_000 },
+      { numRuns: sampled(2_000) },
     );
   });
 
@@ -69,7 +70,7 @@ describe('every message comes back from its bytes', () => {
         if (read.request.op === 'unreadable') expect(toServer(read)).toEqual(part);
         else expect(part.subarray(0, toServer(read).length)).toEqual(toServer(read));
       }),
-      { numRuns: 1_000 },
+      { numRuns: sampled(1_000) },
     );
   });
 });
@@ -103,12 +104,12 @@ describe('hostile bytes are refused, and by WireError alone', () => {
         for (const [at, value] of changes) frame[at % frame.length] = value;
         onlyWireErrors(frame, op, other);
       }),
-      { numRuns: 5_000 },
+      { numRuns: sampled(5_000) },
     );
   });
 
   test('bytes of nothing in particular', () => {
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 120 }), anyOp, onlyWireErrors), { numRuns: 3_000 });
+    fc.assert(fc.property(fc.uint8Array({ maxLength: 120 }), anyOp, onlyWireErrors), { numRuns: sampled(3_000) });
   });
 
   test('a frame too short for a header', () => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { nodeUtf8 } from '../node/wire/native.ts';
 import { decodeUtf8, decodeUtf8Loosely, encodeUtf8, useNativeUtf8 } from './utf8.ts';
 import { WireError } from './wire-error.ts';
@@ -55,7 +56,7 @@ describe.each(Object.entries({ 'by ourselves': undefined, 'by Node': nodeUtf8 })
         expect(ourDecode(bytes)).toBe(platformDecode(bytes));
         expect(decodeUtf8Loosely(bytes)).toBe(loosePlatform.decode(bytes));
       }),
-      { numRuns: 1_000 },
+      { numRuns: sampled(1_000) },
     );
   });
 

@@ -16,6 +16,8 @@ import { stepsNamed, stepsOf } from './steps.ts';
 const flag = { type: 'boolean' } as const;
 const { values, positionals } = parseArgs({ options: { all: flag, ci: flag, list: flag }, allowPositionals: true });
 const suite = values.ci ? 'ci' : values.all ? 'all' : 'quick';
+// Read by `sampled`.
+process.env['ZOOTROPE_SUITE'] = suite;
 const steps = positionals.length > 0 ? stepsNamed(positionals) : stepsOf(suite);
 
 if (values.list) {

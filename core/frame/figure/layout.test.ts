@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { type Arrow, type Band, emptyLane, type Figure, type Lane, type Mark, type Span } from './figure.ts';
 import { shapesOf } from './layout.ts';
 import { planOf, smallest, type Room } from './plan.ts';
@@ -115,7 +116,7 @@ test('no text is small, cut off, or written over another', () => {
         expect(covered, `under "${one.text}"`).toHaveLength(0);
       }
     }),
-    { numRuns: 200 },
+    { numRuns: sampled(200) },
   );
 });
 
@@ -125,7 +126,7 @@ test('every lane is named where there is room, whatever crosses its name', () =>
       const names = textsOf(shapesOf(drawn, { ...space, height: 120 * drawn.lanes.length })).map(({ text }) => text);
       for (const { name } of drawn.lanes) expect(names).toContain(name);
     }),
-    { numRuns: 200 },
+    { numRuns: sampled(200) },
   );
 });
 
@@ -141,7 +142,7 @@ test('everything drawn is inside the space given', () => {
         ).toBe(true);
       }
     }),
-    { numRuns: 200 },
+    { numRuns: sampled(200) },
   );
 });
 

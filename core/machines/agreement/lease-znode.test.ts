@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { beliefsApart } from '../../check/mutual-exclusion.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Cue } from '../../scenario/scenario.ts';
@@ -98,6 +99,6 @@ test('whatever is lost or cut off, no two believe that they hold, and the resour
       );
       expect(taken).toEqual([...taken].sort((a, b) => a - b));
     }),
-    { numRuns: 60 },
+    { numRuns: sampled(60) },
   );
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { beliefsApart } from '../../check/mutual-exclusion.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Cue } from '../../scenario/scenario.ts';
@@ -57,7 +58,7 @@ test('while no process stands still, no two believe, whatever is lost, late or o
     fc.property(runs(silence), (how) => {
       expect(apart(run(holder, how))).toMatchObject({ verdict: 'holds', measured: 0 });
     }),
-    { numRuns: 60 },
+    { numRuns: sampled(60) },
   );
 });
 
@@ -83,7 +84,7 @@ describe('where processes stand still as well', () => {
         );
         expect(taken).toEqual([...taken].sort((a, b) => a - b));
       }),
-      { numRuns: 60 },
+      { numRuns: sampled(60) },
     );
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { always, hedge, refused, reset, succeeded } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer, type Trial } from '../fixtures/retry-trial.ts';
 import { hedgeDefaults, type HedgeInput } from './hedge.ts';
@@ -162,6 +163,6 @@ test('whatever happens, a call is settled once, and no copy is left behind', () 
         if (settled[0]?.outcome.type === 'failed' && settled[0].outcome.definite) expect(cancelled).toEqual([]);
       },
     ),
-    { numRuns: 1000 },
+    { numRuns: sampled(1000) },
   );
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { replay } from '../../kernel/replay.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Trace } from '../../trace/record.ts';
@@ -92,7 +93,7 @@ describe.each(Object.entries<LockRules>(presets))('%s', (_, rules) => {
       if (rules.termMs !== undefined || rules.watches === 'connection' || !isKilled)
         expect(said(trace, 'cleo', 'held').at(-1)?.atMs).toBeGreaterThanOrEqual(healedMs + 10_000);
     });
-    fc.assert(property, { numRuns: 25 });
+    fc.assert(property, { numRuns: sampled(25) });
   });
 
   test('a run replays', () => {
@@ -100,7 +101,7 @@ describe.each(Object.entries<LockRules>(presets))('%s', (_, rules) => {
       const trace = runService(rules, { ...setting, endMs: healedMs });
       expect(JSON.stringify(replay(trace, actorsOf(rules)))).toBe(JSON.stringify(trace));
     });
-    fc.assert(property, { numRuns: 3 });
+    fc.assert(property, { numRuns: sampled(3) });
   });
 
   test('without faults, no two believe at once', () => {
@@ -113,6 +114,6 @@ describe.each(Object.entries<LockRules>(presets))('%s', (_, rules) => {
       expect(mostBelievers(trace)).toBeLessThanOrEqual(1);
       expect(contenders.flatMap((name) => said(trace, name, 'lost'))).toEqual([]);
     });
-    fc.assert(property, { numRuns: 10 });
+    fc.assert(property, { numRuns: sampled(10) });
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { elector, kazooElector } from '../../cast/elections.ts';
 import type { KazooLockSettings } from '../../cast/kazoo.ts';
 import { oneLeader } from '../../check/fixtures/one-leader.ts';
@@ -147,7 +148,7 @@ test('whatever is cut off and killed, one leads at a time, under growing epochs'
         expect(oneLeader(trace)).not.toMatchObject({ verdict: 'broken' });
       },
     ),
-    { numRuns: 25, endOnFailure: true },
+    { numRuns: sampled(25), endOnFailure: true },
   );
 });
 

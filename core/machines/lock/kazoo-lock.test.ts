@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import { kazooLockMachine } from './kazoo-lock.ts';
 
@@ -143,6 +144,6 @@ test('whatever it hears, it begins to hold only when it is first, and ceases onl
         if (before === 'held' && driven.state() !== 'held') expect(heard.type).toBe('release');
       }
     }),
-    { numRuns: 300, endOnFailure: true },
+    { numRuns: sampled(300), endOnFailure: true },
   );
 });

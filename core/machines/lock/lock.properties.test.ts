@@ -1,6 +1,7 @@
 /** What holds of the lock whatever is lost, cut off and killed around it, and whatever it is told. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { fencingTokensGrow, writesInOrder } from '../../check/writes-in-order.ts';
 import { fifo } from '../../check/fixtures/fifo.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
@@ -140,7 +141,7 @@ describe('whatever is cut off, lost and killed', () => {
         expect(most).toBeLessThanOrEqual(1);
         expect(left.filter((path) => !isInLine(trace, path))).toEqual([]);
       }),
-      { numRuns: 60, endOnFailure: true },
+      { numRuns: sampled(60), endOnFailure: true },
     );
   });
 });
@@ -218,7 +219,7 @@ describe('whatever it hears', () => {
           if (asking) expect(busy).toBe(true);
         });
       }),
-      { numRuns: 500, endOnFailure: true },
+      { numRuns: sampled(500), endOnFailure: true },
     );
   });
 });

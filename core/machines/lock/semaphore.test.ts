@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
 import { stepsInto } from '../../facts/steps.ts';
 import type { Actors } from '../../kernel/actor.ts';
@@ -168,6 +169,6 @@ test('whatever is cut off and killed, no more than the leases are out, and none 
         expect(stepsInto(trace, 'lock', 'failed').length).toBeLessThanOrEqual(turns.length + faults.length);
       },
     ),
-    { numRuns: 50, endOnFailure: true },
+    { numRuns: sampled(50), endOnFailure: true },
   );
 });

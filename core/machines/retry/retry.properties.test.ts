@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { retry } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Answer } from '../fixtures/retry-trial.ts';
 import { isRandom, nextWait, type Backoff, type BackoffWait } from './backoff.ts';
@@ -98,7 +99,7 @@ test('whatever happens, a call is made as often as it may be, in its time, and s
       const outcome = settled[0]?.outcome;
       if (outcome?.type === 'failed' && outcome.definite) expect(cancelled).toEqual([]);
     }),
-    { numRuns: 1000 },
+    { numRuns: sampled(1000) },
   );
 });
 

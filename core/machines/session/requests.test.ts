@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import type { Request } from '../../zk/messages.ts';
 import { clientPresets } from './behaviour.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
@@ -227,6 +228,6 @@ test('whatever it hears, and whatever kind of client it is: who asks is answered
         expect(waiting.filter((id) => id !== ownId).toSorted()).toEqual([...open].toSorted());
       }
     }),
-    { numRuns: 400 },
+    { numRuns: sampled(400) },
   );
 });

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import fc from 'fast-check';
 import { setWatchesXid, type Request } from '../../zk/messages.ts';
 import { encodeClientMessage } from '../../zk/encode.ts';
@@ -113,6 +114,6 @@ test('many long paths go in several requests, none of which a server would hang 
       );
       expect(asked.toSorted()).toEqual(kinds.flatMap((kind) => watches[kind].map(({ path }) => path)).toSorted());
     }),
-    { numRuns: 30 },
+    { numRuns: sampled(30) },
   );
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import type { Typed } from '../../trace/record.ts';
 import { drive, type Driven } from '../fixtures/drive.ts';
 import { backOffMs, shardHash, orphansAmong, partsOfClaim, taskWorkerMachine } from './task-worker.ts';
@@ -335,6 +336,6 @@ test('whatever it hears: it begins what it has claimed, ends what it has begun, 
         worker.hear(event);
       });
     }),
-    { numRuns: 60 },
+    { numRuns: sampled(60) },
   );
 });

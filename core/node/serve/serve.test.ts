@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { converse, type Conversation } from '../../../e2e/servers/converse.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { decodeServerMessage } from '../../zk/decode.ts';
@@ -212,7 +213,7 @@ describe('what a client says that is none of the protocol', () => {
           expect(await bystander.ask(ping)).toMatchObject({ error: null });
         },
       ),
-      { numRuns: 150 },
+      { numRuns: sampled(150) },
     );
   });
 
@@ -232,7 +233,7 @@ describe('what a client says that is none of the protocol', () => {
         await provoke(Buffer.concat([handshake, ...requests, oversized]));
         expect(await bystander.ask(ping)).toMatchObject({ error: null });
       }),
-      { numRuns: 300 },
+      { numRuns: sampled(300) },
     );
     expect(complaints).not.toHaveBeenCalled();
     complaints.mockRestore();

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { openAcl } from '../../zk/acl.ts';
 import type { MultiOp } from '../../zk/messages.ts';
 import { DataTree } from '../tree/data-tree.ts';
@@ -45,7 +46,7 @@ test('whether earlier writes have been applied or are on their way, the next bec
         }
       }
     }),
-    { numRuns: 500 },
+    { numRuns: sampled(500) },
   );
 });
 

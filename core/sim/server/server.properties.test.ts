@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { noPassword, noSession, pingXid, type Request, type Stat } from '../../zk/messages.ts';
 import { baseName, parentOf } from '../../zk/paths.ts';
 import { server, type ServerOutput } from '../fixtures/lone-server.ts';
@@ -173,6 +174,6 @@ test('a server keeps its promises', () => {
         expect(stat.pzxid).toBeGreaterThanOrEqual(stat.czxid);
       }
     }),
-    { numRuns: 300 },
+    { numRuns: sampled(300) },
   );
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { replay } from '../kernel/replay.ts';
 import { sessions } from '../machines/fixtures/sessions.ts';
 import type { Fault } from '../scenario/faults.ts';
@@ -193,7 +194,7 @@ describe('whatever breaks', () => {
         keepsItsWord(trace, made);
         expiresByLeader(trace);
       }),
-      { numRuns: 40 },
+      { numRuns: sampled(40) },
     );
   });
 
@@ -205,7 +206,7 @@ describe('whatever breaks', () => {
         countsEpochs(trace);
         expiresByLeader(trace);
       }),
-      { numRuns: 10 },
+      { numRuns: sampled(10) },
     );
   });
 
@@ -217,7 +218,7 @@ describe('whatever breaks', () => {
         const inputs = Object.fromEntries(Object.entries(clients).map(([name, one]) => [name, { servers: 3, ...one }]));
         expect(replay(trace, sessions(inputs, { script: [], endMs }).actors)).toEqual(trace);
       }),
-      { numRuns: 8 },
+      { numRuns: sampled(8) },
     );
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import type { AnyStateMachine } from 'xstate';
 import type { Typed } from '../trace/record.ts';
 import { compile } from './compile.ts';
@@ -55,7 +56,7 @@ describe.each(cast)('$name', ({ machine, exports }) => {
           now = surviving(() => stepper.step(before, { nowMs: 1, ...heard }), { ...before, timers: [] });
         }
       }),
-      { numRuns: 60 },
+      { numRuns: sampled(60) },
     );
   });
 });

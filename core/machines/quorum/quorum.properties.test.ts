@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Cue } from '../../scenario/scenario.ts';
 import type { Trace, Typed } from '../../trace/record.ts';
@@ -152,7 +153,7 @@ describe('a register', () => {
           }
         }
       }),
-      { numRuns: 80 },
+      { numRuns: sampled(80) },
     );
   });
 
@@ -165,7 +166,7 @@ describe('a register', () => {
           if (outcome.type === 'failed' && outcome.definite) expect(kept).not.toContain(call.replace('#', ''));
         }
       }),
-      { numRuns: 40 },
+      { numRuns: sampled(40) },
     );
   });
 });
@@ -213,7 +214,7 @@ describe('a saga', () => {
           }
         },
       ),
-      { numRuns: 80 },
+      { numRuns: sampled(80) },
     );
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { committedEntriesStay } from '../../check/fixtures/committed-entries-stay.ts';
 import { oneLeaderAnEpoch } from '../../check/fixtures/one-leader-an-epoch.ts';
 import type { Fault } from '../../scenario/faults.ts';
@@ -54,7 +55,7 @@ test.each([3, 5])('whatever fails of %d nodes, one leads an epoch, and what is d
       const trace = runLog({ nodes: count, seed, loss, latencyMs: [lo, hi], script, faults, endMs: 5000 });
       for (const finding of agreed(trace)) expect(finding).not.toMatchObject({ verdict: 'broken' });
     }),
-    { numRuns: 60 },
+    { numRuns: sampled(60) },
   );
 });
 
@@ -67,7 +68,7 @@ test('once what failed is over, what is proposed is decided', () => {
       const late = announced(trace, 'committed').filter(({ effect }) => effect['id'] === 'late');
       expect(new Set(late.map(({ actor }) => actor)).size).toBe(3);
     }),
-    { numRuns: 40 },
+    { numRuns: sampled(40) },
   );
 });
 

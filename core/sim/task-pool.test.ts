@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { stepsOf } from '../facts/steps.ts';
 import { replay } from '../kernel/replay.ts';
 import { header } from '../machines/fixtures/sessions.ts';
@@ -361,7 +362,7 @@ describe('corrected, whatever breaks', () => {
           expect(token).toBe(Math.max(...tokens));
         }
       }),
-      { numRuns: 25 },
+      { numRuns: sampled(25) },
     );
   });
 });

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import type { EnsembleSettings } from '../scenario/scenario.ts';
 import { adversary, type Adversary } from './fixtures/adversary.ts';
 
@@ -48,10 +49,10 @@ const settings = {
 
 test('three servers keep what they have answered, in one order', () => {
   const three = fc.record({ servers: fc.constant(3 as const), ...settings });
-  fc.assert(fc.property(three, choices, play), { numRuns: 150 });
+  fc.assert(fc.property(three, choices, play), { numRuns: sampled(150) });
 });
 
 test('so do five', () => {
   const five = fc.record({ servers: fc.constant(5 as const), ...settings });
-  fc.assert(fc.property(five, choices, play), { numRuns: 50 });
+  fc.assert(fc.property(five, choices, play), { numRuns: sampled(50) });
 });

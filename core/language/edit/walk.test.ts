@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { run } from '../index.ts';
 import { additions, choicesAt, controlsIn, stepNumber } from './index.ts';
 
 /** `ZOOTROPE_PRESSES=2000` for a long walk. */
-const presses = Number(process.env['ZOOTROPE_PRESSES'] ?? 36);
+const presses = Number(process.env['ZOOTROPE_PRESSES'] ?? sampled(36));
 const starts = additions('', 'participant');
 
 /** Park and Miller's generator. */
