@@ -3,11 +3,14 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, type Page, test } from 'playwright/test';
+import { createMachine } from 'xstate';
 import type { Chart } from '../core/frame/chart/chart.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
 import { mermaidSequence } from '../core/frame/views/mermaid.ts';
 import { excerptOf } from '../core/frame/views/sequence.ts';
 import { steppablePage } from '../core/node/docs/steppable-page.ts';
+import { diagramOf } from '../core/node/own-machine/diagram.ts';
+import { renderDiagram } from '../core/node/own-machine/render-diagram.ts';
 import { mermaidOf, resolveRun, type StaticView, staticView } from '../core/node/views/index.ts';
 import { lessons } from '../lessons/index.ts';
 
@@ -106,4 +109,16 @@ test('Mermaid’s lock chart fits a page column', async ({ page }) => {
   const source = mermaidOf(undefined, { machine: 'lock' });
   const { svg } = await page.evaluate((text) => mermaid.render('diagram', text), source);
   expect(Number(/viewBox="\S+ \S+ (\S+)/.exec(svg)![1])).toBeLessThan(900);
+});
+
+test('a wide chart of your own machine opens on its initial state', async ({ page }) => {
+  const ends = Array.from({ length: 12 }, (_, at) => `outcome${at}`);
+  const draft = { on: Object.fromEntries(ends.map((end) => [end, end])) };
+  const { root } = createMachine({
+    initial: 'draft',
+    states: { ...Object.fromEntries(ends.map((end) => [end, {}])), draft },
+  });
+  await page.setViewportSize({ width: 360, height: 660 });
+  await page.setContent(await renderDiagram(diagramOf(root, 'order'), 'html'));
+  await expect(page.getByText('draft', { exact: true })).toBeInViewport({ ratio: 0.9 });
 });

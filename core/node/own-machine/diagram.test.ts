@@ -45,6 +45,19 @@ test('an invoked actor shows its wrappers, outermost first', () => {
   ]);
 });
 
+test.each([
+  [0, '0 ms'],
+  [1500, '1500 ms'],
+  [90_000, '90 s'],
+  [5_400_000, '90 min'],
+  [86_400_000, '1 day'],
+  [129_600_000, '36 h'],
+  [604_800_000, '7 days'],
+])('a delay of %i ms is exactly %s', (delayMs, text) => {
+  const { root } = createMachine({ after: { [delayMs]: {} } });
+  expect(diagramOf(root, 'job').root.details).toEqual([`after ${text}`]);
+});
+
 test('a machine that is too large to read is refused', async () => {
   const states = Object.fromEntries(Array.from({ length: 600 }, (_, at) => [`s${at}`, {}]));
   const { root } = createMachine({ initial: 's0', states });

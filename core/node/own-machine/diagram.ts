@@ -23,10 +23,13 @@ export interface DiagramArrow {
 
 export interface Diagram {
   root: DiagramState;
+  /** The id of the innermost initial state, in the first region if there are several. */
+  initial: string;
   arrows: DiagramArrow[];
 }
 
 const longestGuard = 80;
+const unitsMs = { day: 86_400_000, h: 3_600_000, min: 60_000, s: 1000 };
 
 export function statesIn(state: DiagramState): DiagramState[] {
   return [state, ...state.children.flatMap(statesIn)];
@@ -62,7 +65,12 @@ export function diagramOf(root: AnyStateNode, name: string): Diagram {
       }
     return { id, kind: node.type, name: node.parent ? node.key : name, details, children };
   }
-  return { root: stateOf(root), arrows: [...arrows.values()] };
+  return { root: stateOf(root), initial: ids.get(initialLeaf(root))!, arrows: [...arrows.values()] };
+}
+
+function initialLeaf(node: AnyStateNode): AnyStateNode {
+  const [child] = node.type === 'compound' ? node.initial.target : Object.values(node.states);
+  return child ? initialLeaf(child) : node;
 }
 
 function historyDefault({ config: { target }, parent, machine }: AnyStateNode): AnyStateNode | undefined {
@@ -109,7 +117,7 @@ function labelOf(transition: AnyTransitionDefinition, rivals: readonly AnyTransi
 
 function eventOf({ eventType, source }: AnyTransitionDefinition): string {
   const delay = source.after.find((timer) => timer.eventType === eventType)?.delay;
-  if (typeof delay === 'number') return delay % 1000 === 0 ? `after ${delay / 1000} s` : `after ${delay} ms`;
+  if (typeof delay === 'number') return `after ${exactDelay(delay)}`;
   if (typeof delay === 'string') return `after ${delay}`;
   if (eventType === `xstate.done.state.${source.id}`) return 'onDone';
   const isAmbiguous = source.invoke.length > 1 || source.config.onDone !== undefined;
@@ -117,6 +125,11 @@ function eventOf({ eventType, source }: AnyTransitionDefinition): string {
     for (const [key, type] of Object.entries({ onDone: 'done.actor', onError: 'error.actor', onSnapshot: 'snapshot' }))
       if (eventType === `xstate.${type}.${invoked.id}`) return isAmbiguous ? `${key}: ${actorName(invoked)}` : key;
   return String(eventType) || 'always';
+}
+
+function exactDelay(ms: number): string {
+  const [unit, each] = Object.entries(unitsMs).find(([, each]) => ms >= each && ms % each === 0) ?? ['ms', 1];
+  return `${ms / each} ${unit === 'day' && ms > each ? 'days' : unit}`;
 }
 
 interface GuardOrAction {

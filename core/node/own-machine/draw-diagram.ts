@@ -21,7 +21,7 @@ const looks: Record<DiagramState['kind'], { look: string; radius: number }> = {
   parallel: { look: 'hollow', radius: 10 },
 };
 
-export async function drawDiagram(diagram: Diagram): Promise<PageDrawing> {
+export async function drawDiagram(diagram: Diagram): Promise<PageDrawing & { initial: Box }> {
   const { layout, texts } = await layOutDiagram(diagram);
   const states = statesIn(diagram.root);
   const regions = states.flatMap(({ kind, children }) => (kind === 'parallel' ? children : []));
@@ -41,7 +41,8 @@ export async function drawDiagram(diagram: Diagram): Promise<PageDrawing> {
   const description = diagram.arrows
     .map(({ from, to, labels }) => `${[`From ${names.get(from)} to ${names.get(to)}`, ...labels].join(', ')}.`)
     .join(' ');
-  return { view: viewOf(layout), shapes: pen.shapes, rules: [...styleRules, ...stageRules], description };
+  const initial = layout.states[diagram.initial]!;
+  return { view: viewOf(layout), shapes: pen.shapes, rules: [...styleRules, ...stageRules], description, initial };
 }
 
 function writeState(pen: Pen, { kind, children }: DiagramState, lines: readonly string[], box: Box): void {

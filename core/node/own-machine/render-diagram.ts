@@ -11,6 +11,10 @@ const fullSize = '<style>body { max-width: max-content } svg { width: revert-lay
 export async function renderDiagram(diagram: Diagram, format: 'svg' | 'html' | 'mermaid'): Promise<string> {
   if (format === 'mermaid') return `${mermaidDiagram(diagram)}\n`;
   const title = diagram.root.name;
-  const svg = markupOf(svgFile(await drawDiagram(diagram), { title }));
-  return format === 'svg' ? `${svg}\n` : pageOf(title, `${fullSize}\n<main tabindex="0">${svg}</main>`);
+  const { initial, ...drawing } = await drawDiagram(diagram);
+  const svg = markupOf(svgFile(drawing, { title }));
+  if (format === 'svg') return `${svg}\n`;
+  const centreInitial = `<script>const main = document.querySelector('main');
+main.scrollLeft = ${initial.x + initial.width / 2} - main.firstChild.viewBox.baseVal.x - main.clientWidth / 2</script>`;
+  return pageOf(title, `${fullSize}\n<main tabindex="0">${svg}</main>\n${centreInitial}`);
 }
