@@ -140,6 +140,26 @@ test('the invoking machine hears sendParent, but not the failure of an attempt',
   expect(heard).toEqual(['began', 'began']);
 });
 
+test('the work gets the number of its attempt, also through a breaker on another stack', async () => {
+  const attempts: number[] = [];
+  const work = withBreaker(({ attempt }) => Promise.reject(new Error(`${attempts.push(attempt)}`)));
+  const meaningOf = () => ({ error: 'error', definite: false });
+  for (const logic of [work, withRetry(work, atOnce), withRetry(work, { ...atOnce, meaningOf })])
+    await invoke(logic).result;
+  expect(attempts).toEqual([1, 1, 2, 3, 1, 2, 3]);
+});
+
+test('a Request that a snapshot has lost is explained, and does not count against the service', async () => {
+  const send = withBreaker(
+    http((request: Request) => new Response(new Request(request).url)),
+    { minimumCalls: 1 },
+  );
+  const restored: unknown = JSON.parse(JSON.stringify(new Request('http://localhost/')));
+  const { error } = await invoke(withRetry(send, atOnce), restored).result;
+  expect(String(error)).toContain("a snapshot can't store a Request");
+  expect(send.breaker.state).toBe('closed');
+});
+
 test('there is no token without a lock', async () => {
   const { error } = await invoke(withBreaker(({ token }: WorkArgs) => token)).result;
   expect(String(error)).toContain('only work inside withLock');

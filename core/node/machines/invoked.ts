@@ -12,6 +12,8 @@ export interface WorkArgs<Input = NonReducibleUnknown> {
   input: Input;
   /** Aborts when the invoking state is left, the attempt times out, or the lock is lost. */
   signal: AbortSignal;
+  /** Counted from 1 by the nearest `withRetry`, unless a machine lies between. */
+  attempt: number;
   /** The same as `fencingToken(self)`. */
   readonly token: number;
 }
@@ -35,6 +37,8 @@ export type Job = (invocation: Invocation) => unknown;
 
 /** Each attempt's `self` has its own token, so work that outlives its lock never sees a later one. */
 type Fenced = AnyActorRef & { zootropeToken?: number };
+
+const lostRequest = "http(…) got {} as input: a snapshot can't store a Request, so pass data and build it in the work";
 
 /** Retries the work, with the options and defaults of `retry`. */
 export function withRetry<Output, Input = NonReducibleUnknown>(
@@ -63,7 +67,10 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
     stack.host.clock.follow('now' in clock ? (clock as ActorClock) : undefined);
     return {
       options: prepareHttp?.([invocation.input], options).options ?? options,
-      attempt: (context) => run({ ...invocation, signal: context().signal }),
+      attempt(context) {
+        const { signal, call } = context();
+        return run({ ...invocation, signal, attempt: Number(/\.(\d+)$/.exec(call)?.[1] ?? invocation.attempt) });
+      },
       ...responseRules,
     };
   };
@@ -89,7 +96,11 @@ function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy
 /** `zootropeWrappers` is for the chart, which another copy of this package may draw. */
 export function actorOf<Output, Input>(name: string, work: object, run: Job) {
   const { zootropeWrappers: inner = [] } = work as { zootropeWrappers?: string[] };
-  const logic = fromPromise<Output, Input>((invocation) => run(invocation) as Promise<Output>);
+  const logic = fromPromise<Output, Input>((invocation) => {
+    const isEmpty = invocation.input?.constructor === Object && Object.keys(invocation.input).length === 0;
+    if (httpCalls.has(work) && isEmpty) return Promise.reject(new TypeError(lostRequest));
+    return run({ attempt: 1, ...invocation }) as Promise<Output>;
+  });
   if (httpCalls.has(work)) httpCalls.set(logic, httpCalls.get(work)!);
   return Object.assign(logic, { zootropeWrappers: [name, ...inner] });
 }

@@ -59,7 +59,7 @@ async function whileHeld(lock: LockActor, session: SessionActor, invocation: Inv
     certain.abort(new PolicyError({ error: 'lost', definite: false }, `another client may hold the lock on ${path}`));
   invocation.signal.addEventListener('abort', () => certain.abort(invocation.signal.reason));
   for (const type of ['doubted', 'lost', 'intruded'] as const) lock.on(type, lose);
-  lock.on('failed', (failure) => certain.abort(acquireError(failure, path)));
+  lock.on('failed', (event) => certain.abort(acquireError(event, path, session.getSnapshot().matches('connected'))));
   lock.on('puzzled', ({ name }) => warnOfUnknownLock(name, path));
 
   const held = new Promise<{ token: number }>((resolve) => lock.on('held', resolve));
@@ -84,7 +84,8 @@ function exists(session: SessionActor, path: string, aborted: Promise<never>): P
   return Promise.race([aborted, answered]).finally(() => replies.unsubscribe());
 }
 
-function acquireError({ why, by }: { why: WhyFailed; by?: Intruder }, path: string): PolicyError {
-  const reason = `did not get the lock on ${path}${by ? `, where ${by.who} is in use` : ''}`;
+function acquireError({ why, by }: { why: WhyFailed; by?: Intruder }, path: string, isConnected: boolean): PolicyError {
+  const outage = why === 'deadline' && !isConnected ? ': no connection to ZooKeeper' : '';
+  const reason = `did not get the lock on ${path}${by ? `, where ${by.who} is in use` : outage}`;
   return new PolicyError({ error: why === 'deadline' ? 'timeout' : why, definite: true }, reason);
 }

@@ -1,4 +1,6 @@
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { createServer, type AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import {
   createActor,
@@ -205,7 +207,9 @@ describe.skipIf(server === '')('withLock on ZooKeeper', () => {
     const { signal } = await started;
     const waiter = invoke(withLock(session, path, work));
     const hasty = invoke(withLock(session, path, work, { acquireWithinMs: 20 }));
-    expect(await hasty.result).toMatchObject({ error: { error: 'timeout', definite: true } });
+    expect(await hasty.result).toMatchObject({
+      error: { error: 'timeout', definite: true, message: `timeout: did not get the lock on ${path}` },
+    });
     waiter.leave();
     expect(signal.aborted).toBe(false);
     holder.leave();
@@ -243,6 +247,18 @@ describe.skipIf(server === '')('withLock on ZooKeeper', () => {
     const { result } = invoke(withLock(sessionOn(`${server}/${randomUUID()}`), '/l', () => {}));
     expect(await result).toMatchObject({ error: { message: 'NoNode: did not get the lock on /l' } });
   });
+});
+
+test('a timeout without a connection says so', async () => {
+  const dropping = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1');
+  onTestFinished(() => void dropping.close());
+  await once(dropping, 'listening');
+  const session = sessionOn(`127.0.0.1:${(dropping.address() as AddressInfo).port}`);
+  const message = 'timeout: did not get the lock on /l: no connection to ZooKeeper';
+  for (const on of [session, createActor(session)]) {
+    const { error } = await invoke(withLock(on, '/l', () => {}, { acquireWithinMs: 20 })).result;
+    expect(error).toMatchObject({ error: 'timeout', message });
+  }
 });
 
 test('withLock refuses bad arguments', async () => {
