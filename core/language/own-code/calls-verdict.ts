@@ -9,6 +9,7 @@ import { participantsOf, runKindOf } from '../build/participants.ts';
 import { describeExcess } from '../judge/excess-load.ts';
 import { tallyOf } from '../judge/occurrences.ts';
 import { coverageOf } from '../judge/untested.ts';
+import type { Expectation } from '../parse/script.ts';
 import type { TextRun } from '../run.ts';
 
 export interface CallsVerdict {
@@ -18,14 +19,19 @@ export interface CallsVerdict {
 
 export const untestedVerdict = (reason: string): CallsVerdict => ({ status: 'unknown', why: `Not tested: ${reason}` });
 
-/** It holds only if every line was tested. A text without an expectation is judged by harm. */
+export const countsCharges = ({ claim }: Expectation): boolean =>
+  ('least' in claim || claim.how === 'never') &&
+  ('counter' in claim ? claim.counter.id : claim.event.does) === 'charge';
+
+/** It holds only if every line was tested. Any expectation permits failed calls, but only a count of charges permits wrong ones. */
 export function verdictOfCalls(played: TextRun): CallsVerdict {
   const { script, run, setup, judged } = played as Required<TextRun>;
   const spoiled = whySpoiled(run.trace);
   if (spoiled) return untestedVerdict(spoiled);
   const { untested, undecided } = coverageOf(played);
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
-  const failure = judged.length > 0 ? wrong && `“${wrong.text.trim()}” is not true. ${wrong.says}` : harmIn(played);
+  const harm = script.expects.some(countsCharges) ? undefined : harmIn(played);
+  const failure = wrong ? `“${wrong.text.trim()}” is not true. ${wrong.says}` : harm;
   if (failure !== undefined) return { status: 'broken', why: failure };
   const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}.`;
   if (untested[0]) return untestedVerdict(untested[0].says + (played.cut ? unfinished : ''));
@@ -73,7 +79,7 @@ function harmIn(played: TextRun): string | undefined {
   if (repeat) return `The same order is charged again at ${run.instant(repeat.step.atMs)}.`;
   const failed = tallyOf('failedCall', run, setup)!;
   const though = charges.length > 0 ? `, with ${counted(charges.length, 'charges')} made` : '';
-  if (failed.count > 0) return `${run.capitalize(failed.says)}${though}.`;
+  if (failed.count > 0) return script.expects.length > 0 ? undefined : `${run.capitalize(failed.says)}${though}.`;
   if (played.cut || runKindOf(participantsOf(script)) !== 'payments') return undefined;
   if (charges.length === 0) return 'The call succeeds, but nothing is charged.';
   // Over HTTP, two calls may be for one order.

@@ -39,7 +39,7 @@ export function parseCalls(text: string, ownCode: OwnCode): { script: Script; se
 const observable =
   'Only requests and results can be seen, so write something like “expect at most 10 calls”, “expect no failed call” or “expect 1 charge”';
 
-const errorSentences = 'For 503, a service “fails 100 % of calls for 5 s”; for 429, it “allows 1 call a second”';
+const errorSentences = 'The only errors are 503 (“fails 100 % of calls for 5 s”) and 429 (“allows 1 call a second”)';
 
 /** @param unparsed the parser's own diagnostics, whose codes tell an expectation from other lines. */
 function withAdvice(
@@ -47,7 +47,7 @@ function withAdvice(
   unparsed: readonly Diagnostic[],
   text: string,
 ): Problem {
-  if (/^(?!.*expect).*\b(?:fails|429|503)\b/.test(text.split('\n')[line - 1] ?? ''))
+  if (/^(?!.*expect).*\b(?:fails|[45]\d\d(?! (?:m?s|sec\w*|call\w*|times)\b))\b/.test(text.split('\n')[line - 1] ?? ''))
     return { line, message: `${headline}. ${errorSentences}` };
   if (suggestion && !suggestion.includes('\n')) return { line, message: `${headline}. Try “${suggestion.trim()}”` };
   const code = unparsed.find((found) => found.line === line)?.code;

@@ -16,6 +16,11 @@ test.each([
   [`${lostReply.replace('1 charge', '2 charges')}\n9 s: kill the bank`, 'unknown', 'hits nothing', withNewKeys],
   ['shop pays the bank\nthe bank takes 600 s\nexpect no charge', 'unknown', 'cut short', withOneKey],
   [`${lostReply}\nexpect no failed call`, 'broken', 'The call fails', retrying(() => undefined, 1)],
+  [lostReply.replace('1 charge', 'no failed call'), 'broken', 'charged again', withNewKeys],
+  [lostReply.replace('1 charge', '2 charges'), 'holds', '2 charges', withNewKeys],
+  [lostReply.replace('1 charge', 'the bank charges'), 'broken', 'charged again', withNewKeys],
+  ['ana and bo pay the bank\nexpect no failed call', 'broken', 'only 1 charge', withOneKey],
+  ['shop pays the bank\nthe bank fails 100 % of calls\nexpect at most 3 calls', 'holds', '3 calls', withOneKey],
   [burst, 'broken', '1 of 6 calls fails', withOneKey],
   [burst, 'holds', 'Nothing goes wrong', retrying(() => undefined, 99)],
   [
@@ -43,6 +48,9 @@ test.each([
   ['shop pays the bank\nexpect 1 chrage', 'Try “expect 1 charge”'],
   ['shop pays the bank\nthe bank fails for 5 s', 'fails 100 % of calls for 5 s'],
   ['shop pays the bank\nthe bank fails 50 % of calls\nkill the bank for 1 s', 'pause it instead'],
+  ['shop pays the bank\nthe bank answers 400', 'only errors are 503'],
+  ['web calls api\n2 s: api returns HTTP 500 for 5 s', 'only errors are 503'],
+  ['shop pays the bank\nthe bank taks 400 ms', 'Try “the bank takes 400 ms”'],
   ['ana pays the bank\nbo pays stripe', 'one service'],
   ['web calls api\nkill web', 'pause api for 5 s'],
 ])('%j is refused', async (text, advice) => {

@@ -1,4 +1,5 @@
 /** Sets the search for faults on somebody's own code. */
+import { stepsOf } from '../../facts/steps.ts';
 import type { RunEnding } from '../../search/attempts.ts';
 import type { Candidate } from '../../search/candidates.ts';
 import type { InjectionPoint, SearchLimits } from '../../search/moments.ts';
@@ -31,7 +32,7 @@ export interface CallsSearch {
   /** The smallest faults that break the code; or else some under which it doesn't finish, or can't be judged. */
   lines: readonly string[] | undefined;
   /** The faults of each run that could be judged. */
-  judged: FaultSentence[][];
+  judged: { type: FaultSentence['type'] | 'fail'; forMs?: number | undefined }[][];
   unjudged: number;
   /** The budget ran out before the fault was as short as it can be. */
   mayBeShorter?: boolean;
@@ -45,6 +46,7 @@ export async function searchFaults(
   const endings = new Map<string, RunEnding>([
     [calm.text.trimEnd(), { verdict: 'holds', records: calm.run.trace.records }],
   ]);
+  const refusals = [refusalIn(calm, calm)];
 
   async function attempt(text: string): Promise<RunEnding> {
     const played = await runText(text).catch((error: unknown) => {
@@ -53,7 +55,9 @@ export async function searchFaults(
     });
     if (!played) return { verdict: 'unknown', records: [] };
     const { status: verdict, why } = verdictOfCalls(played);
-    const added = played.script.faults.slice(calm.script.faults.length);
+    const failures = played.script.declarations.slice(calm.script.declarations.length).map(asFailure);
+    const added = [...played.script.faults.slice(calm.script.faults.length), ...failures];
+    if (added.length === 1 && added[0]!.fault.type === 'drop') refusals.push(refusalIn(played, calm));
     const { trace } = played.run!;
     if (verdict !== 'unknown') found.judged.push(added.map(({ fault }) => fault));
     else if (played.cut) found.unjudged++;
@@ -67,11 +71,25 @@ export async function searchFaults(
     (endingOf: (text: string) => RunEnding) => breakingWith(calm, { ...rules, endingOf }).next().value,
     async (text) => endings.get(text) ?? endings.set(text, await attempt(text)).get(text)!,
   );
+  for (const added of lines || calm.setup.partitionable ? [] : refusals) {
+    const { verdict } = await attempt([calm.text.trimEnd(), ...added].join('\n'));
+    if (verdict === 'broken' || found.lines) return { ...found, lines: added };
+  }
   const mayBeShorter = !isDone && found.judged.flat().some(({ forMs }) => forMs !== undefined);
   // A fault without a time begins with callers that have none.
   const needsTime = calm.script.declarations.some(({ atMs }) => atMs !== undefined);
   const untimed = lines?.map((line) => line.replace(/^0 s: (?=drop)/, ''));
   return { ...found, mayBeShorter, lines: needsTime ? lines : untimed };
+}
+
+const asFailure = ({ text = '' }) => ({ text, fault: { type: 'fail' as const } });
+
+/** A bank gets this instead of an outage. @returns the faults added to a run, and a 503 for its last request. */
+function refusalIn({ script, run }: TextRun | PlayedText, calm: PlayedText): string[] {
+  const { atMs = 0 } = stepsOf(run!.trace, calm.setup.served).findLast(({ event }) => event.type === 'call') ?? {};
+  const bank = spellingOf(calm, participantOf(calm.setup.served!), 'first');
+  const added = script.faults.slice(calm.script.faults.length).map(({ text }) => text);
+  return [...added, `${Math.floor(atMs)} ms: ${bank} fails 100 % of calls for 1 ms`];
 }
 
 /**

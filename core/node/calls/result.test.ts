@@ -62,6 +62,6 @@ test('a search that finds nothing says what it tried', async () => {
   const { holds, why } = await searchCalls(pays, withOneKey);
   expect([holds, why]).toEqual([
     true,
-    expect.stringMatching(/2 lost messages, \d+ pauses of up to 60 s and \d+ pairs/),
+    expect.stringMatching(/2 lost messages, \d+ pauses of up to 60 s, 1 HTTP 503 error and \d+ pairs/),
   ]);
 });

@@ -35,9 +35,10 @@ export async function searchCalls(
 
 function describeTried({ judged, unjudged }: CallsSearch): string {
   const singles = judged.filter((faults) => faults.length === 1).flat();
-  const kinds = Object.entries({ drop: 'lost messages', pause: 'pauses', kill: 'outages' }).flatMap(([kind, noun]) => {
+  const nouns = { drop: 'lost messages', pause: 'pauses', kill: 'outages', fail: 'HTTP 503 errors' };
+  const kinds = Object.entries(nouns).flatMap(([kind, noun]) => {
     const lengths = singles.filter(({ type }) => type === kind).map(({ forMs = 0 }) => forMs);
-    const upTo = kind === 'drop' ? '' : ` of up to ${formatDuration(Math.max(0, ...lengths))}`;
+    const upTo = kind === 'drop' || kind === 'fail' ? '' : ` of up to ${formatDuration(Math.max(0, ...lengths))}`;
     return lengths.length > 0 ? counted(lengths.length, noun) + upTo : [];
   });
   if (judged.length > singles.length) kinds.push(`${counted(judged.length - singles.length, 'pairs')} of faults`);

@@ -104,6 +104,22 @@ describe('a verdict', () => {
     expect([status, why]).toEqual(['broken', expect.stringContaining('nothing is charged')]);
   });
 
+  test.each([
+    ['gives up', 'The call fails', 1],
+    ['changes its key', 'charged again', 2],
+  ])('the search breaks a payment that %s after a 503', async (bug, why, lines) => {
+    const code = async (url: string, key = 'a'): Promise<Response> => {
+      const init = { method: 'POST', headers: { 'Idempotency-Key': key }, signal: AbortSignal.timeout(30_000) };
+      const response = await fetch(url, init).catch(ignore);
+      if (!response) return code(url, key);
+      return response.ok || bug === 'gives up' ? response : code(url, 'b');
+    };
+    const { fault = '' } = await run('shop pays the bank', code, { search: true });
+    expect(fault.split('\n')).toHaveLength(lines);
+    const pasted = await run(`shop pays the bank\n${fault}`, code);
+    expect([pasted.why, pasted.story]).toEqual([expect.stringContaining(why), expect.stringContaining('gets 503')]);
+  });
+
   test.each(['then', 'catch'] as const)('a look-up in a payment’s %s is no second charge', async (when) => {
     const code: Code = (url) => fetch(url, { method: 'POST' })[when](() => fetch(`${url}/status`));
     expectUntested(await run('shop pays the bank', code, { search: true }), 'both POST / and GET /status');

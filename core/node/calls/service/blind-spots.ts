@@ -1,5 +1,6 @@
 /** A server sees requests, but not who sent them, which are retries, or when a caller gives up. */
 import { chargesOf } from '../../../facts/charges.ts';
+import { countsCharges } from '../../../language/own-code/calls-verdict.ts';
 import { eventsIn, type Expectation } from '../../../language/parse/script.ts';
 import type { TextRun } from '../../../language/run.ts';
 import type { OwnCode } from '../../../trace/record.ts';
@@ -27,13 +28,16 @@ interface Observed {
 export function blindSpots({ script, judged, run }: TextRun, observed: Observed): NonNullable<OwnCode['untested']> {
   const { calls, flaw } = observed;
   if (calls.length === 0) return [{ says: flaw ?? 'No request reached the service.' }];
+  const charges = chargesOf(run!.trace);
+  const orders = 'The bank can’t tell how many orders these calls are for. Add a line such as “expect 1 charge”.';
   if (script.expects.length === 0) {
-    const charges = chargesOf(run!.trace);
     const isAmbiguous = calls.length > 1 && charges.length > 0 && !charges.some(({ isRepeat }) => isRepeat);
-    const orders = 'The bank can’t tell how many orders these calls are for. Add a line such as “expect 1 charge”.';
     const says = flaw ?? (isAmbiguous ? orders : whyOutcomesUnknown(observed));
     return says === undefined ? [] : [{ says }];
   }
+  const repeated = calls.find(({ id }) => id === charges.find(({ isRepeat }) => isRepeat)?.order);
+  const isRefuted = script.expects.some((line, at) => !judged![at]!.holds && !whyUnknown(line, observed));
+  if (repeated && !repeated.label && !isRefuted && !script.expects.some(countsCharges)) return [{ says: orders }];
   return script.expects.flatMap((expectation, at) => {
     const { holds, isWitnessed } = judged![at]!;
     const says = whyUnknown(expectation, observed) ?? (!holds && isWitnessed ? undefined : flaw);

@@ -37,10 +37,10 @@ test.each(['pays', 'calls'].flatMap((verb) => outages.map((fault) => [verb, faul
     const { run, send, verdict } = served(`shop ${verb} the bank. expect shop succeeds`);
     expect(send()).toBe(200);
     const heal = run.addFaults(fault);
-    expect(send()).not.toBe(200);
+    expect(send({ key: 'a' })).not.toBe(200);
     expect(verdict()).toMatchObject({ status: 'holds' });
     heal();
-    expect(send()).toBe(200);
+    expect(send({ key: 'a' })).toBe(200);
     expect(verdict()).toMatchObject({ status: 'holds' });
   },
 );
@@ -92,6 +92,17 @@ test('two payments may be for one order, so the story has both', () => {
   send();
   expect(verdict().why).toContain('can’t tell how many orders');
   expect(storyOf(run.judge(true)).match(/Call \d: the bank charges/g)).toHaveLength(2);
+});
+
+test.each([
+  ['at most 2 calls', 'a', 'broken'],
+  ['at most 2 calls', undefined, 'unknown'],
+  ['at most 1 call', undefined, 'broken'],
+])('after a lost reply and a second charge, “%s” with the label %s is %s', (claim, label, status) => {
+  const { send, verdict } = served(`shop pays the bank. lose a reply to shop. expect ${claim}`);
+  send({ label });
+  send({ label });
+  expect(verdict().status).toBe(status);
 });
 
 test('charges that are still under way count', () => {
