@@ -155,6 +155,12 @@ test('check broken after the last verdict', async ({ zoo, path }) => {
   await ben.create('/report');
   await Promise.all([ana.close(), ben.close()]);
 });
+test('early release', async ({ zoo, path }) => {
+  const ana = await connect(zoo.connectString);
+  await (await ana.lock(path)).release();
+  await ana.create('/report');
+  await ana.close();
+});
 test('unused path', ({ zoo }) => expect(zoo.connectString).not.toBe(''));
 test('missed fault', ({ zoo }): Promise<void> => zoo.fault('expire ana'));
 test('failed assertion', ({ zoo }) => expect(zoo.connectString).toBe(''));
@@ -209,7 +215,9 @@ for (const type of ['module', 'commonjs'])
       const results = (JSON.parse(stdout) as JSONReport).suites
         .flatMap(({ specs }) => specs)
         .map(({ title, tests }) => {
-          const { status, attachments, errors, steps = [] } = tests[0]!.results[0]!;
+          const { status, attachments, errors, stderr, annotations, steps = [] } = tests[0]!.results[0]!;
+          for (const warnings of status === 'passed' ? [stderr, annotations] : [])
+            expect(JSON.stringify(warnings).includes('Not tested: no holder'), title).toBe(title === 'early release');
           expect(errors.length, title).toBeLessThan(2);
           expect(errors[0]?.message.split('\n')[0] ?? '', title).not.toMatch(/is broken.{65}/);
           return [
@@ -225,6 +233,7 @@ for (const type of ['module', 'commonjs'])
         'an editor whose session expired cannot save': ['passed', 'Fault: expire ana'],
         ...(isThorough && {
           'check broken after the last verdict': ['failed', 'zootrope-verdict', 'zootrope-figure', 'zootrope-run'],
+          'early release': ['passed'],
           'unused path': ['failed', 'zootrope-verdict'],
           'missed fault': ['failed', 'Fault: expire ana', 'zootrope-verdict'],
           'failed assertion': ['failed', 'zootrope-verdict'],

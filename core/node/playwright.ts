@@ -18,6 +18,7 @@ import {
 } from './serve/start-ensemble.ts';
 import type { TestFault } from './serve/trial/outcome.ts';
 import { missedFaults, notesOn } from './serve/trial/trial.ts';
+import { writeErr } from './wire/terminal.ts';
 
 export interface ZooFixtures {
   /** The options of `startEnsemble`. Set them with `test.use`, or under `use` in the configuration. */
@@ -29,7 +30,7 @@ export interface ZooFixtures {
 export interface ZooServiceFixtures {
   /** The text and options of `startService`. */
   zooServiceOptions: (TestServiceOptions & { text: string }) | undefined;
-  /** This test's service. A false or untested `expect` fails the test, unless `verdict` has reported that. */
+  /** This test's service. If its text has an `expect`, a broken or untested run fails the test, unless `verdict` has reported that. */
   zooService: TestService;
 }
 
@@ -55,9 +56,12 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     await zoo.close();
     if (testInfo.status === 'skipped') return;
     const verdict = await zoo.verdict();
-    if (testInfo.status !== 'passed')
-      for (const description of notesOn(verdict)) testInfo.annotations.push({ type: 'zootrope', description });
     const failure = hasUnseenFailure(verdict, lastSeen) ? wrapped(verdict.why) : undefined;
+    const [hasPassed, { claims }] = [testInfo.status === 'passed', verdict];
+    const isUntested = hasPassed && !failure && !lastSeen && claims.some((claim) => claim.verdict === 'unknown');
+    if (isUntested) writeErr(`zootrope: “${testInfo.title}” passes, but its check proves nothing. ${verdict.why}\n`);
+    for (const description of isUntested ? [verdict.why] : notesOn(hasPassed ? { claims } : verdict))
+      testInfo.annotations.push({ type: 'zootrope', description });
     await report(testInfo, 'zootrope', verdict, failure, () => Promise.all([zoo.figure('html'), zoo.figure()]));
   },
   zooServiceOptions: [undefined, { option: true }],

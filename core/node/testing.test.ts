@@ -120,6 +120,35 @@ setTimeout(async () => console.log((await zoo.verdict()).why), 1);`;
   expect(stdout).toMatch(/^the ensemble is closed.*\nThis fault did not happen: 1 ms: kill server-2/);
 });
 
+test('a check notes a write while the lock is free, but not setting up or cleaning up', async () => {
+  const zoo = await start({ check });
+  const ana = await join(zoo, 'ana');
+  await ana.create('/report');
+  await (await ana.lock('/lock')).release();
+  await ana.delete('/report');
+  await ana.create('/report');
+  expect((await zoo.verdict()).claims[0]).not.toHaveProperty('note');
+  await ana.setData('/report', 'late');
+  const why = expect.stringContaining('ana wrote /report without /lock, which is allowed because nobody held it');
+  expect(await zoo.verdict()).toMatchObject({ status: 'unknown', why });
+});
+
+test('a pass that rests on a versioned write warns once', async () => {
+  const program = `import { connect } from 'zootrope/client';
+import { startEnsemble } from 'zootrope/testing';
+const zoo = await startEnsemble({ check: '${check}', tickTimeMs: 2000 });
+const [ana, ben] = await Promise.all(['ana', 'ben'].map((name) => connect(zoo.connectString, { name })));
+await ben.lock('/lock');
+await ben.create('/report');
+await ana.setData('/report', 'late', 0);
+await zoo.verdict();
+console.log(JSON.stringify(await zoo.verdict()));
+for (const open of [ana, ben, zoo]) await open.close();`;
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', program]);
+  expect(JSON.parse(stdout)).toMatchObject({ holds: true, why: '', claims: [{ note: expect.any(String) }] });
+  expect(stderr).toMatch(/^zootrope: ana wrote \/report without \/lock.*version.*\n$/);
+});
+
 test('a check names the path that nobody used', async () => {
   const zoo = await start({ check: [check, '/reprot under /lock', '/report under /lokc'] });
   const ana = await join(zoo, 'ana');

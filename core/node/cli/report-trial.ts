@@ -24,7 +24,7 @@ export function reportTrial(trial: Trial, { out, json }: Options): number {
   if (json) writeOut(`${JSON.stringify(outcome)}\n`);
   else {
     const lines = outcome.claims.map((claim) => claimLine(claim, process.stdout.isTTY));
-    lines.push(...missedFaults(outcome.faults), ...(outcome.passed ? [] : notesOn(outcome)));
+    lines.push(...missedFaults(outcome.faults), ...notesOn(outcome.passed ? { claims: outcome.claims } : outcome));
     if (out !== undefined && !failure)
       lines.push(page === undefined ? 'No lock was used, so there is no picture' : `The picture: ${out}`);
     writeOut(lines.map((line) => `${line}\n`).join(''));

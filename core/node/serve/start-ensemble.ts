@@ -9,6 +9,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { serverNames } from '../../scenario/faults.ts';
 import { readOnOption } from '../wire/servers.ts';
+import { writeErr } from '../wire/terminal.ts';
 import { formatValue, validOptions } from '../client/arguments.ts';
 import { serverCounts, tickTimeRangeMs, type Cluster } from './serve.ts';
 import { readScript, type ServedFault } from './trial/fault-script.ts';
@@ -77,7 +78,7 @@ export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<
   const { trial, adapt } = await (options.upstream === undefined ? startSimulated : startProxied)(options);
   const servers = serverNames(trial.servers.length);
   let closed: Promise<void> | undefined;
-  const close = () => (closed ??= trial.stop());
+  const close = () => (closed ??= trial.stop().then(() => warnOfNotes(verdictOf(trial))));
   return {
     connectString: trial.connectString,
     async fault(text) {
@@ -151,6 +152,11 @@ function verdictOf(trial: Trial<Cluster>): TestVerdict {
   if (!holds) reasons.push(...notesOn({ claims, faults, clients }));
   const failure = claims.some(({ verdict }) => verdict === 'broken') ? 'broken' : 'unknown';
   return { holds, status: holds ? 'holds' : failure, why: reasons.join('\n'), claims, faults, clients };
+}
+
+/** Programs rely on an empty `why` in a pass, so its notes are printed. */
+function warnOfNotes({ holds, claims }: TestVerdict): void {
+  if (holds) for (const note of notesOn({ claims })) writeErr(`zootrope: ${note}\n`);
 }
 
 function requireRange(name: string, value: number, least: number, most: number): void {

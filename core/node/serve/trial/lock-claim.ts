@@ -82,16 +82,17 @@ export function lockClaim(claim: string, observer: TransactionObserver, journal:
         guards.get(name)!.onTransaction(proposal, changes);
       }
     },
-    finding(): Finding & { unused?: string } {
+    finding(): Finding & { unused?: string; note?: string } {
       const [first] = violations;
       if (first) {
         const count = violations.length === 1 ? 'one write' : `${violations.length} writes, the first`;
         const item = starsIn(path) === 0 ? '' : ` to ${matchPath(path, first.path)!.root} without ${first.lock},`;
         return { verdict: 'broken', why: `${count}${item} by ${guards.get(first.lock)!.describe(first)}` };
       }
-      if ([...guards.values()].some(({ use }) => use.isWrittenByHolder)) return { verdict: 'holds' };
+      const [noted] = [...guards.values()].flatMap(({ use: { note } }) => (note ? { note } : []));
+      if ([...guards.values()].some(({ use }) => use.isWrittenByHolder)) return { verdict: 'holds', ...noted };
       const unused = unusedPath();
-      return { verdict: 'unknown', why: `no holder of ${lock} wrote ${path}`, ...(unused !== undefined && { unused }) };
+      return { verdict: 'unknown', why: `no holder of ${lock} wrote ${path}`, ...(unused && { unused }), ...noted };
     },
   };
 }
@@ -103,7 +104,7 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
   const turns = lockTurns(lock, observer, journal);
   /** For each path, the last holder that wrote it, and that holder's turn. */
   const written = new Map<string, { holder: string; turn: number }>();
-  const use = { isHeld: false, isWritten: false, isWrittenByHolder: false };
+  const use = { isHeld: false, isWritten: false, isWrittenByHolder: false, note: '' };
 
   /** @returns the later holder whose write a change without the lock overwrites, if any. */
   function overwrittenBy(session: string, { type, path: at }: ChangeTxn) {
@@ -137,6 +138,10 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
           : changes.map((change) => overwrittenBy(session, change)).find((found) => found);
         if (wrong) violations.push({ atMs, zxid, session, lock, ...wrong });
       }
+      const update = changes.find(({ type }) => type === 'setData');
+      const reason = namesVersions ? 'it named a version, though one read too late fences nothing' : 'nobody held it';
+      if (!holder && use.isHeld && update)
+        use.note ||= `${observer.nameOf(session)} wrote ${update.path} without ${lock}, which is allowed because ${reason}`;
       for (const { type, path: at } of changes) if (type === 'delete') written.delete(at);
     },
     /** @returns who wrote, and why that was wrong. */

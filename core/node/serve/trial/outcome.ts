@@ -19,6 +19,8 @@ export interface ClaimStatus {
   why?: string;
   /** The check's lock if nobody held it, or its path if nobody created or wrote it: probably a typo. */
   unused?: string;
+  /** The first write without the lock that the check allowed, and why. */
+  note?: string;
 }
 
 export interface TrialDetails {

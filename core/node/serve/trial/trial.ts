@@ -129,6 +129,6 @@ export function namesSeen({ observer, plan, claims }: Trial<Cluster>): string[] 
   return [`Clients seen: ${list(clients)}${locks.length > 0 ? `. Locks seen: ${list(locks)}` : ''}`];
 }
 
-export function notesOn({ clients }: TrialDetails): string[] {
-  return [...new Set(clients.flatMap(({ note }) => note ?? []))];
+export function notesOn({ claims, clients = [] }: Pick<TrialDetails, 'claims'> & Partial<TrialDetails>): string[] {
+  return [...new Set([...claims, ...clients].flatMap(({ note }) => note ?? []))];
 }
