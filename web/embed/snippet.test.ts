@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { choose, findLesson } from '../../lessons/kit/choose.ts';
 import { lessons } from '../../lessons/index.ts';
@@ -28,4 +29,9 @@ test('the snippet spells out the whole run, including defaults, and has a pictur
 
 test('the picture in it needs no style, which the page around may forbid', () => {
   expect(snippet()).not.toMatch(/style|class=|var\(/);
+});
+
+test('the manual’s frame has a size, without which a browser crops it to 300 × 150', () => {
+  const manual = readFileSync(new URL('../../docs/embedding.md', import.meta.url), 'utf8');
+  expect(manual).toMatch(/<iframe[^>]*width="100%"\s+height="520"/);
 });

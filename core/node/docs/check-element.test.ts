@@ -41,3 +41,13 @@ test('prose in a machine’s element is a fallback, but a wrong sentence is not'
 test('"at" takes a time of day, as in a fence', () => {
   expect(check('at="02:14:05"', `starts at 02:14:04\n${text}`)).toEqual(clean);
 });
+
+test('a placeholder is named, unless it is in a note, where it can’t change the run', () => {
+  expect(check('', `${text}\nnote at 0:01: Deploy {{ v2.41 }}`)).toEqual(clean);
+  expect(check('', `${text}\nnote at {{ time }}: Deploy`).skipped).toContain('“{{”');
+});
+
+test('a time of day after the end is answered with a time of day', () => {
+  const { mistakes } = check('at="02:19:00"', `starts at 02:14:04\n${text}`);
+  expect(mistakes).toEqual([expect.stringMatching(/which is at 02:14:0[\d.]+$/)]);
+});

@@ -52,6 +52,7 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
   const unknown = unknownAttributes([...attributes.keys(), ...element.computed.filter((name) => name !== 'content')]);
   const reasons = unknown.flatMap(({ says, isMisspelt }) => (isMisspelt ? says : []));
   if (names.length > 0) reasons.push(`The page computes this element’s ${names.join(' and ')}.`);
+  if (computed.includes('content')) reasons.push('Braces such as “{{”, and “<%”, are read as a template’s code.');
   const result = (proof: Proof): CheckedElement => ({
     proof,
     text,

@@ -116,7 +116,8 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
     if (value === undefined) computed.push('content');
     return onlyLineBreaks(/^\{\s*/.exec(part)![0]) + (value ?? '');
   });
-  if (placeholder.test(content)) computed.push('content');
+  // A value in a note's words can't change the run.
+  if (placeholder.test(content.replace(/^[ \t]*note at [^{<\n]*: (?:(?![{<]%).)*/gim, ''))) computed.push('content');
   return {
     attributes,
     content: onlyLineBreaks(source) + content,

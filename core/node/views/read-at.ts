@@ -2,6 +2,7 @@ import { ParseError } from '../../language/parse/diagnostic.ts';
 import { clockIn, sinceStart } from '../../language/parse/clock.ts';
 import { isLesson } from '../../../lessons/kit/lesson.ts';
 import { stillOf } from '../../../lessons/kit/element/figure-text.ts';
+import { formatTimeOfDay } from '../../text/duration.ts';
 import { timeIn } from '../../trace/time-in.ts';
 import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { readFigureText } from './package-data.ts';
@@ -11,7 +12,8 @@ import type { ResolvedRun } from './resolve-run.ts';
 export function readAt(at: string, { lesson, trace, figure }: ResolvedRun, endMs: number): number {
   const atMs = timeIn(at) ?? sinceClock(at, figure.clockMs);
   if (atMs !== undefined && atMs <= Math.max(endMs, figure.roundedEndMs ?? 0)) return Math.min(atMs, endMs);
-  if (atMs !== undefined) throw new UsageError(`--at ${at} is after the end of the figure, which is at ${endMs} ms`);
+  const end = timeIn(at) === undefined ? formatTimeOfDay((figure.clockMs ?? 0) + Math.floor(endMs)) : `${endMs} ms`;
+  if (atMs !== undefined) throw new UsageError(`--at ${at} is after the end of the figure, which is at ${end}`);
   const model = lesson?.model;
   if (!model || !isLesson(model))
     throw new UsageError(`for ${model ? 'this run' : 'a text'}, --at takes a time such as 12s, not "${at}"`);
