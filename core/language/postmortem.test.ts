@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { timelineDrawing } from '../frame/figure/in-page.ts';
+import { type PageDrawing, timelineDrawing } from '../frame/figure/in-page.ts';
+import { touch } from '../frame/figure/shape.ts';
+import { textBox } from '../frame/figure/sheet.ts';
+import { markOf } from '../frame/stage/pen.ts';
+import { stageDrawing } from '../frame/views/drawings.ts';
+import { formatDuration } from '../text/duration.ts';
 import { svgOf } from '../frame/figure/svg.ts';
 import { describeStage } from '../frame/stage/describe.ts';
 import { transcriptOf } from '../frame/stage/transcript.ts';
@@ -150,4 +155,70 @@ test('a note between two steps isn’t told before its time', () => {
 
 test('the timeline calls a crowd what its text does', () => {
   expect(run('3 storefronts call db at once\ndb serves 1 call at a time').figure!.lanes[0]!.name).toBe('3 storefronts');
+});
+
+const outage = `starts at 14:02
+checkout-api calls payments-gateway every 1 s, gives up after 1 s
+the breaker opens after 5 failures for 30 s
+kill payments-gateway from 14:03 to 14:05`;
+const twins = `starts at 23:59:50
+"invoice-worker-eu-west-1a" and "invoice-worker-eu-west-1b" take /close, work 8 s, write "ledger-db"
+23:59:53: pause "invoice-worker-eu-west-1a" until 00:00:25`;
+const labelsIn = ({ shapes }: PageDrawing) => shapes.filter((shape) => shape.is === 'text');
+
+test.each([
+  ['closes at 14:05:50', /^True. The breaker closes at 14:05:\d\d, and is still closed at 14:05:50.$/],
+  ['opens at 14:03:20', /^True. The breaker opens at 14:03:0\d, and is still open at 14:03:20.$/],
+  ['closes at 14:02:30', /^Not true. The breaker closes only at 14:05:\d\d.$/],
+])('“the breaker %s” is told when it really does', (claim, says) => {
+  expect(verdictOf(run(`${outage}\nexpect the breaker ${claim}`, { draws: false }))!.says).toMatch(says);
+});
+
+test('a breaker that never opens isn’t said to be never closed', () => {
+  const played = run(outage.replace(/kill.*/, 'expect the breaker closes at 14:02:05'), { draws: false });
+  expect(verdictOf(played)!.says).toContain('never closes');
+});
+
+test('a step that sums up a period looks back from its own time', () => {
+  const { steps } = stageOfText(run(outage))!;
+  const at = steps.findIndex((step) => step.text.includes('calls are refused'));
+  expect(steps[at]!.text).toContain(`Over the last ${formatDuration(steps[at]!.atMs - steps[at - 1]!.atMs)}, `);
+});
+
+test.each([
+  ['times of day', 'wide', twins],
+  ['times of day', 'narrow', twins],
+  [
+    'a threshold and its count',
+    'wide',
+    `${outage.replace('every 1 s', 'every 200 ms')}\nexpect the breaker closes after 14:05`,
+  ],
+] as const)('%s stay apart on the %s timeline', (_, form, source) => {
+  const boxes = labelsIn(timelineDrawing(run(source).figure!, form)).map((label) => {
+    const box = textBox(label.text, label.x, label.y, label.size, label.anchor, false);
+    return { ...box, width: box.width + 6, text: label.text };
+  });
+  expect(boxes.filter((a) => boxes.some((b) => a !== b && a.y === b.y && touch(a, b)))).toEqual([]);
+});
+
+test.each([
+  ['worker-west-1a and worker-west-1b', 'AB'],
+  ['worker-eu-1, worker-us-1 and worker-eu-2', 'EU2'],
+  ['worker-11 and worker-21', '12'],
+])('%s have the badges %s', (names, letters) => {
+  const stage = stageOfText(run(`${names} take /lock`))!;
+  const cards = stage.boxes.filter(({ kind }) => kind === 'card');
+  expect(cards.map(({ id }) => markOf(stage, id).letter).join('')).toBe(letters);
+});
+
+test('the stage shortens a name to the part that tells it apart', () => {
+  const stage = stageOfText(run(twins))!;
+  const step = stage.steps.findIndex(({ isFault }) => isFault);
+  const labels = labelsIn(stageDrawing(stage, { step }, 'wide')).map((label) => label.text);
+  expect(labels).toEqual(expect.arrayContaining(['…1a’s', '…1b’s']));
+});
+
+test('a long name leaves room for “frozen”, and its ending stays whole', () => {
+  const labels = labelsIn(timelineDrawing(run(twins).figure!, 'wide')).map((label) => label.text);
+  expect(labels).toEqual(expect.arrayContaining(['frozen', '…1a']));
 });

@@ -76,7 +76,9 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
       [left + 2, above],
       [right - 2, above, 'end'],
     ];
-    write(sheet, [limit.label], spots, wording);
+    const box = write(sheet, [limit.label], spots, wording);
+    // A count beside it must not read as part of it.
+    if (box) sheet.taken.push({ ...box, x: box.x - 8, width: box.width + 16 });
   }
   if (peak && peak.atMs <= sheet.nowMs) {
     const [at, above] = [x(sheet, peak.atMs), y + 16 - sheet.plan.stairs];

@@ -1,6 +1,6 @@
 import { drawCells } from './draw-cells.ts';
 import { drawNumber, hatch, line, type Point, rect, type Sheet, type TextAnchor, write, x } from './sheet.ts';
-import type { Span } from './figure.ts';
+import type { Figure, Span } from './figure.ts';
 import { type LanePosition, smallest, thinPart } from './plan.ts';
 import { type Box, px, textWidth, touch } from './shape.ts';
 
@@ -113,7 +113,7 @@ function drawNotes(sheet: Sheet, { lane, y }: LanePosition, size: number): void 
 }
 
 /** Labels go on stored values, and above beliefs. */
-export function nameSpans(sheet: Sheet, place: LanePosition): void {
+export function nameSpans(sheet: Sheet, place: LanePosition, { keepsNames }: Figure): void {
   if (place.lane.rows > 1) return nameRows(sheet, place);
   const size = place.height >= 24 && sheet.plan.isWide ? 14 : smallest;
   drawNotes(sheet, place, size);
@@ -135,7 +135,17 @@ export function nameSpans(sheet: Sheet, place: LanePosition): void {
       const text = write(sheet, [span.label, span.short], spots, { size, look, within: on, isOnBar: true });
       const after = text ? text.x + text.width + 16 : box.x + 14;
       if (span.number !== undefined) drawNumber(sheet, span.number, [[after, box.y + box.height / 2]], [], box);
-    } else nameAbove(sheet, span, [box.x, place.y - 6], box.width, size);
+    } else if (!nameAbove(sheet, span, [box.x, place.y - 6], box.width, size) && keepsNames) {
+      // A long name has taken the room above the bar.
+      if (span.look === 'hatched' && !span.wrong)
+        write(sheet, [span.label, span.short], [[box.x + 8, base]], {
+          size,
+          look: 'ink',
+          within: box,
+          isOnBar: true,
+          isBacked: true,
+        });
+    }
   }
 }
 
@@ -151,7 +161,7 @@ function afterGap({ plan, taken }: Sheet, [left, y]: Point): number {
   return Math.max(left, ...before.map((box) => box.x + box.width + 5 + 0.15 * box.width));
 }
 
-function nameAbove(sheet: Sheet, span: Span, [left, y]: Point, width: number, size: number): void {
+function nameAbove(sheet: Sheet, span: Span, [left, y]: Point, width: number, size: number): boolean {
   const wording = { size, look: span.wrong ? 'strong halo ink' : 'halo done' };
   const spots = [left, left + 12].map((at): TextAnchor => [afterGap(sheet, [at, y]), y]);
   const text = span.short ?? span.label ?? '';
@@ -159,10 +169,10 @@ function nameAbove(sheet: Sheet, span: Span, [left, y]: Point, width: number, si
   const name = sheet.taken.find((box) => box.x < 4 && touch(box, { x: left, y: y - 4, width: 1, height: 1 }));
   const afterName = name && !sheet.plan.isWide ? afterGap(sheet, [name.x + name.width, y]) : Infinity;
   if (afterName + textWidth(text, size, span.wrong) < left + width) spots.push([afterName, y]);
-  if (write(sheet, [span.label, span.short], spots, wording) || !isHarm(span)) return;
+  if (write(sheet, [span.label, span.short], spots, wording)) return true;
   // Harm is named even if that takes crossing a line, or moving in from the edge.
   const last = sheet.room.width - 1.2 * textWidth(text, size, span.wrong) - 1;
-  write(sheet, [text], [[Math.min(left, last), y]], { ...wording, isName: true });
+  return isHarm(span) && !!write(sheet, [text], [[Math.min(left, last), y]], { ...wording, isName: true });
 }
 
 /** In a stack, a label appears once, on the rows with the most room for it: `waiting too long`. */

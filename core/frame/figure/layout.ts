@@ -37,7 +37,7 @@ export function sheetOf(figure: Figure, room: Room): Sheet {
     drawNow(sheet);
     for (const place of places) drawHead(sheet, place);
     drawGrip(sheet);
-    for (const place of places) for (const name of [nameSpans, nameStairs]) name(sheet, place);
+    for (const place of places) for (const name of [nameSpans, nameStairs]) name(sheet, place, figure);
     nameArrows(sheet, arrows);
     nameBands(sheet, figure);
     for (const place of places) nameWedges(sheet, place);
@@ -51,7 +51,7 @@ function hideAnswer(lane: Lane, { asks }: Room): Lane {
   return lane.id === asks && lane.stairs.length === 0 ? uncounted : lane;
 }
 
-function drawAxis(sheet: Sheet, { startedAtMs }: Figure): void {
+function drawAxis(sheet: Sheet, { startedAtMs, clockMs }: Figure): void {
   const { axis, places, top, bottom } = sheet.plan;
   for (const { lane, y, height } of places)
     if (lane.rows === 1 && lane.spans.some(({ look }) => look === 'none' || look === 'thin'))
@@ -61,7 +61,8 @@ function drawAxis(sheet: Sheet, { startedAtMs }: Figure): void {
   // An axis with times of day names the time zone once.
   const zone = startedAtMs === undefined ? '' : ' UTC';
   const widest = textWidth(`${tickText(axis.toMs, axis)}${zone}`, size);
-  const ticks = ticksOf(axis, widest + (sheet.plan.isWide ? 50 : 20));
+  // A label at the edge moves inwards by half its width, which is more for a time of day.
+  const ticks = ticksOf(axis, widest + (sheet.plan.isWide ? 50 : clockMs === undefined ? 20 : widest * 0.65));
   for (const atMs of ticks) {
     const at = x(sheet, atMs);
     line(sheet, 'hair', [at, top], [at, bottom]);

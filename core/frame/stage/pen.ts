@@ -20,16 +20,29 @@ export interface PersonMark {
   place: number;
 }
 
-/** `Ana` is A, `The shop` S, `Shop 2` 2, and `Billing West` beside `Billing East` W. */
 export function markOf({ boxes, keepsNames }: Pick<Stage, 'boxes' | 'keepsNames'>, id: string): PersonMark {
   const name = boxes.find((box) => box.id === id)?.name ?? id;
   const cards = boxes.filter(({ tier }) => tier === 'code');
-  const stem = /^.{3,}(?:[ ._-]\(?|\p{Ll}(?=\p{Lu}))(?=.)/u.exec(name)?.[0] ?? name;
-  const ending =
-    keepsNames && cards.some((box) => box.id !== id && box.name.startsWith(stem)) ? name.slice(stem.length) : '';
-  const word = /\d$/.exec(name)?.[0] ?? (ending || name.replace(/^(the|an?) /i, ''));
+  const names = keepsNames ? cards.map((box) => box.name) : [];
   const place = cards.findIndex((box) => box.id === id);
-  return { letter: (/./u.exec(word)?.[0] ?? '').toUpperCase(), place: place < 0 ? cards.length : place };
+  return { letter: distinctLetters(names)[place] ?? initialOf(name), place: place < 0 ? cards.length : place };
+}
+
+/** `Ana` is A, `The shop` S, and `Shop 2` 2. */
+const initialOf = (name: string): string =>
+  (/\d$/.exec(name) ?? /./u.exec(name.replace(/^(the|an?) /i, '')))?.[0].toUpperCase() ?? '';
+
+/** Names with the same initial take the first free letter in which they differ: `Billing West` beside `Billing East` is W. */
+function distinctLetters(names: readonly string[]): string[] {
+  const initials = names.map(initialOf);
+  const letters = initials.map((own) => (initials.indexOf(own) === initials.lastIndexOf(own) ? own : ''));
+  const spelled = names.map((name): string[] => name.toUpperCase().match(/[\p{L}\d]/gu) ?? []);
+  for (const [i, own] of spelled.entries()) {
+    const twins = spelled.filter((_, other) => initials[other] === initials[i]);
+    const differing = own.filter((letter, at) => twins.some((twin) => twin[at] !== letter));
+    letters[i] ||= [...differing, initials[i], ...own].find((letter) => !letters.includes(letter!)) ?? initials[i]!;
+  }
+  return letters;
 }
 
 const unit = (value: number): number => Math.max(0, Math.min(1, value));

@@ -1,3 +1,4 @@
+import { shortName } from '../../text/short-name.ts';
 import type { Tone } from '../figure/figure.ts';
 import { type Box, px, textWidth } from '../figure/shape.ts';
 import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
@@ -94,15 +95,24 @@ export function writeStretched(canvas: Canvas, text: string, spot: TextAnchor, {
   if (text !== '') canvas.shapes.push({ is: 'text', look, x: px(x), y: px(y), size, text, anchor, width: px(width) });
 }
 
+/** Cutting off the end of `worker-eu-1` would leave only what it shares with `worker-eu-2`. */
+function withShortName(text: string | undefined, { boxes }: Stage): string | undefined {
+  const names = boxes.map(({ name }) => name).sort((a, b) => b.length - a.length);
+  const name = names.find((own) => text?.startsWith(own));
+  const hasTwin = name && names.some((other) => other !== name && other.startsWith(name.slice(0, 5)));
+  return hasTwin ? shortName(name, names) + text!.slice(name.length) : undefined;
+}
+
 /** Writes the first text that fits. @returns its width. */
 export function writeFitting(
-  canvas: Canvas,
+  canvas: Canvas & { stage?: Stage },
   texts: readonly (string | undefined)[],
   spot: TextAnchor,
   { look, size, width }: Lettering,
 ): number {
   const isBold = look.includes('strong');
-  const text = fitting(texts, width * slack, size, isBold);
+  const shortest = canvas.stage?.keepsNames ? withShortName(texts.findLast(Boolean), canvas.stage) : undefined;
+  const text = fitting([...texts, shortest], width * slack, size, isBold);
   const estimate = textWidth(text, size, isBold);
   if (estimate > width) writeStretched(canvas, text, spot, { look, size, width });
   else if (text !== '') placeText(canvas, look, text, size, spot);

@@ -1,12 +1,5 @@
 import type { Lane, Span } from '../../frame/figure/figure.ts';
-
-const wordsOf = (name: string): string[] => name.match(/\p{Lu}?\p{Ll}+(?:[-_ ]?\d+)?|\p{Lu}+(?!\p{Ll})|\d+/gu) ?? [];
-
-/** The first word that tells a name from the others: `…eu-1` for `settlement-worker-eu-1`. */
-function shortName(name: string, names: readonly string[]): string {
-  const word = wordsOf(name).find((own) => names.every((other) => other === name || !wordsOf(other).includes(own)));
-  return word ? `${name.startsWith(word) ? '' : '…'}${word}${name.endsWith(word) ? '' : '…'}` : name;
-}
+import { shortName } from '../../text/short-name.ts';
 
 /** Gives the bars that name their owner a label for when the whole name doesn't fit. */
 export function withShortNames(lanes: readonly Lane[], names: readonly string[]): Lane[] {

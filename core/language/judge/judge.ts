@@ -409,6 +409,15 @@ function atTime(event: ScriptEvent, atMs: number, run: RunView, setup: Setup): J
     const { does } = describeEvent({ ...event, who: holder.participant }, setup);
     return { holds: false, says: `${does} at ${run.instant(atMs)}.`, atMs };
   }
+  if (!event.isState && (event.does === 'open' || event.does === 'close')) {
+    if (times.length === 0) return { ...absent(event, run, setup), atMs };
+    // `closes at 50 s` also holds if the breaker closed before then, so say when it did.
+    const moves = (now ? [now] : times).map(({ fromMs }) => ({ fromMs, toMs: fromMs }));
+    const happens = `${describeEvent(event, setup).does} ${now ? '' : 'only '}${formatIntervals(moves, atMs, run)}`;
+    const isEarlier = now && now.fromMs < atMs && run.instant(now.fromMs) !== run.instant(atMs);
+    const still = `, and is still ${event.does === 'open' ? 'open' : 'closed'} at ${run.instant(atMs)}`;
+    return { holds: now !== undefined, says: `${happens}${isEarlier ? still : ''}.`, atMs };
+  }
   const state = { ...event, isState: true };
   if (now && event.who === 'somebody') return { holds: true, ...describeTime(state, now, true, run, setup), atMs };
   const end = event.lasts && !now ? times.at(-1)?.toMs : undefined;

@@ -36,7 +36,7 @@ export function countingSentence(cast: StageCast, { is, candidates, rounds }: Pa
   const text = counts && verdicts ? `${counts}. ${cast.run.capitalize(verdicts)}` : counts || verdicts;
   const [firstMs, lastMs] = [candidates[0]!.episode.last.atMs, candidates.at(-1)!.episode.last.atMs];
   if (is === 'burst') return firstMs === lastMs && tallies.size === 1 ? `${text} at the same instant.` : `${text}.`;
-  return lastMs - sinceMs < 50 ? `${text}.` : `over the next ${formatDuration(lastMs - sinceMs)}, ${text}.`;
+  return lastMs - sinceMs < 50 ? `${text}.` : `over the last ${formatDuration(lastMs - sinceMs)}, ${text}.`;
 }
 
 /** @returns `Ana and Cleo are done, and Bo is dead`. The deeds with the least weight may be left out. */
