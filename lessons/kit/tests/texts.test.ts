@@ -1,5 +1,6 @@
 /** A lesson and its text describe the same run twice, so they are compared at many settings. */
 import { describe, expect, test } from 'vitest';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import type { Figure, Span } from '../../../core/frame/figure/figure.ts';
 import { run } from '../../../core/language/index.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
@@ -57,8 +58,8 @@ describe.each(lessons.filter(({ text }) => text))('$id', (lesson) => {
 
   if (!lesson.text!.lanes) return;
 
-  test('its text draws the same lanes at 8 random settings, and at the defaults', () => {
-    for (let seed = 1; seed <= 8; seed++) expectSameLanes(lesson, randomKnobs(lesson, seed));
+  test('its text draws the same lanes at random settings, and at the defaults', () => {
+    for (let seed = 1; seed <= sampled(8); seed++) expectSameLanes(lesson, randomKnobs(lesson, seed));
     const defaults = Object.entries(defaultKnobs(lesson)).map(([id, value]) => {
       const [, max = value] = lesson.text!.ranges?.[id] ?? [];
       return [id, Math.min(value, max)] as const;
