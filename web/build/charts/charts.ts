@@ -72,8 +72,7 @@ export function chartTargets(root: string): Targets {
       },
     })),
     'statecharts.json.gz': { kind: 'file', needs, make: async () => gzipSync(JSON.stringify(await allCharts())) },
-    // With `needs` it would queue behind all pages, while the bundler waits.
-    'zootrope:all-statecharts': { kind: 'module', make: async () => dataModule(await allCharts()) },
+    'zootrope:all-statecharts': { kind: 'module', needs, make: async () => dataModule(await allCharts()) },
   };
 }
 

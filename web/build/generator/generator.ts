@@ -33,7 +33,9 @@ export function createGenerator(
     const listing = (await list()).get(name);
     if (!listing) throw new RangeError(`the site has no target "${name}"`);
     await Promise.all(listing.needs.map((need) => make(need)));
-    return (await started()).run({ type: 'make', name, lesson: listing.lesson });
+    // The bundler waits for modules, and by now all pages may be in the queue.
+    const isUrgent = listing.kind === 'module' && listing.needs.length > 0;
+    return (await started()).run({ type: 'make', name, lesson: listing.lesson }, isUrgent);
   }
 
   function make<T>(name: string): Promise<T> {

@@ -12,8 +12,8 @@ export type PoolRequest = { type: 'list' } | { type: 'make'; name: string; lesso
 export type PoolReply = { value: unknown; error?: undefined } | { error: Error };
 
 export interface Pool {
-  /** Rejects with what the worker threw. */
-  run(request: PoolRequest): Promise<unknown>;
+  /** Rejects with what the worker threw. An urgent request goes to the front of the queue. */
+  run(request: PoolRequest, isUrgent?: boolean): Promise<unknown>;
   /** Ends the workers, and rejects what they haven't finished. */
   close(): Promise<void>;
 }
@@ -72,11 +72,13 @@ export function startPool(file: string, workerData: WorkerSettings): Pool {
     });
 
   return {
-    run: (request) =>
+    run: (request, isUrgent) =>
       new Promise((resolve, reject) => {
         if (failure) return reject(failure);
         const settle = (reply: PoolReply): void => (reply.error ? reject(reply.error) : resolve(reply.value));
-        queue.push({ request, lesson: request.type === 'make' ? request.lesson : undefined, settle });
+        const job = { request, lesson: request.type === 'make' ? request.lesson : undefined, settle };
+        if (isUrgent) queue.unshift(job);
+        else queue.push(job);
         dispatch();
       }),
     async close() {
