@@ -222,3 +222,9 @@ test('a long name leaves room for “frozen”, and its ending stays whole', () 
   const labels = labelsIn(timelineDrawing(run(twins).figure!, 'wide')).map((label) => label.text);
   expect(labels).toEqual(expect.arrayContaining(['frozen', '…1a']));
 });
+
+test.each(['1m10s', '2h30m'])('%s can be a name', (name) => {
+  const { script, diagnostics } = parse(`${name} and bo take /lock, work 5 s\n2 s: pause ${name} for 1m10s`);
+  expect(diagnostics).toEqual([]);
+  expect(script.faults[0]!.fault).toMatchObject({ targets: [name], forMs: 70_000 });
+});

@@ -106,8 +106,8 @@ const tokenPattern = new RegExp(
   [
     `(?<quoted>${quotedName})(?:'s\\b)?`,
     `(?:(?<date>${calendarDate})(?:T|,? (?:at )?))?(?<clock>${timeOfDay})(?: ?(?<half>[ap])m)?(?:${zone})?(?!\\w|:\\d)`,
-    // `1 min 10 s`, `1m10s`
-    `(?<sum>(?:\\d+ ?(?:h|hours?|m|mins?|minutes?)(?: and | ?)){1,2}\\d+(?:\\.\\d+)? ?(?:${[...units.keys()].join('|')}))(?![\\w-])`,
+    // `1 min 10 s`, `for 1m10s`. Anywhere else, `1m10s` is a name.
+    `(?:(?<=\\bfor )|(?!\\d+[a-z]+\\d))(?<sum>(?:\\d+ ?(?:h|hours?|m|mins?|minutes?)(?: and | ?)){1,2}\\d+(?:\\.\\d+)? ?(?:${[...units.keys()].join('|')}))(?![\\w-])`,
     // `90:20`, in minutes and seconds.
     '(?<minutes>\\d+:[0-5]\\d)(?!\\w|:\\d)',
     `(?<share>${amount}) ?%`,
