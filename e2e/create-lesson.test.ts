@@ -22,6 +22,6 @@ test.each([
   ['explore', 'Why?', /^The site already has a page explore.html$/],
   ['fresh', 'A statement.', /^The question must be.*$/],
   ['fresh', 'Is {this} a value?', /^The question must be.*$/],
-])('refuses %j %j in one line', async (id, question, message) => {
-  await expect(createLesson(root, id, question)).rejects.toThrow(message);
+])('refuses %j %j in one line', (id, question, message) => {
+  expect(() => createLesson(root, id, question)).toThrow(message);
 });

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { format, resolveConfig } from 'prettier';
 import { decodeText } from '../core/text/decode.ts';
+import { writeFormatted } from './write-formatted.ts';
 
 const usage = 'Usage: npm run new-lesson ID "Question"';
 
@@ -11,7 +11,7 @@ const usage = 'Usage: npm run new-lesson ID "Question"';
  * @param root the repository.
  * @throws {RangeError} with a one-line message, before anything is written, if the id or the question can't be used.
  */
-export async function createLesson(root: string, id: string, question: string): Promise<void> {
+export function createLesson(root: string, id: string, question: string): void {
   const folder = join(root, 'lessons', id);
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(id))
     throw new RangeError(`Invalid id "${id}": use lower-case words joined by hyphens. ${usage}`);
@@ -38,10 +38,6 @@ export async function createLesson(root: string, id: string, question: string): 
 
   mkdirSync(folder);
   writeFileSync(join(folder, 'story.md'), story);
-  await writeFormatted(join(folder, 'lesson.ts'), lesson);
-  await writeFormatted(join(root, 'lessons/index.ts'), index);
-}
-
-async function writeFormatted(path: string, code: string): Promise<void> {
-  writeFileSync(path, await format(code, { ...(await resolveConfig(path)), filepath: path }));
+  writeFormatted(join(folder, 'lesson.ts'), lesson);
+  writeFormatted(join(root, 'lessons/index.ts'), index);
 }

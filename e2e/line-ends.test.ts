@@ -47,8 +47,8 @@ test('snippets and page templates read the same with CRLF', () => {
   expect(readFrom(crlfCopy('e2e/snippets/two-holders', 'web/pages/write/{page.html,main.ts}'))).toEqual(readFrom(root));
 });
 
-test('a new lesson is imported by an index with CRLF', async () => {
+test('a new lesson is imported by an index with CRLF', () => {
   const copy = crlfCopy('lessons/index.ts', 'lessons/kit/fixtures/template');
-  await createLesson(copy, 'split-brain', 'Who wins?');
+  createLesson(copy, 'split-brain', 'Who wins?');
   expect(readFileSync(join(copy, 'lessons/index.ts'), 'utf8')).toContain('./split-brain/lesson.ts');
 });

@@ -6,12 +6,14 @@ import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 
 const root = join(import.meta.dirname, '..');
-const scripts = ['run.js', 'new-lesson.ts', 'create-lesson.ts', 'lesson-tests.ts'].map((file) => `e2e/${file}`);
+const scripts = ['run.js', 'new-lesson.ts', 'create-lesson.ts', 'lesson-tests.ts', 'write-formatted.ts'].map(
+  (file) => `e2e/${file}`,
+);
 
 test('in a copy of the repository, a new lesson passes the tests that every lesson must pass', async () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-lesson-')));
   onTestFinished(() => rmSync(copy, { recursive: true }));
-  for (const path of ['core', 'lessons', 'docs', 'package.json', 'tsconfig.json', ...scripts])
+  for (const path of ['core', 'lessons', 'docs', 'package.json', 'tsconfig.json', '.oxfmtrc.json', ...scripts])
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
 

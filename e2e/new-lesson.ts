@@ -12,6 +12,6 @@ import { updateLesson } from './lesson-tests.ts';
 
 const root = join(import.meta.dirname, '..');
 const [id = '', question = ''] = process.argv.slice(2);
-await createLesson(root, id, question);
+createLesson(root, id, question);
 if (!(await updateLesson(root, id))) throw new Error(`lessons/${id} was created, but its tests fail`);
 process.stdout.write(`lessons/${id} is ready. After each change, run: npm run update-lesson ${id}\n`);

@@ -25,8 +25,10 @@
         <a
           class="crumb"
           href="./{run.lesson.id}.html#{run.lesson.isPrimer ? run.variant.id : (run.beat ?? '')}"
-          title="Back to the story">{run.lesson.title}<span class="unseen">: back to the story</span></a
+          title="Back to the story"
         >
+          {run.lesson.title}<span class="unseen">: back to the story</span>
+        </a>
       {/if}
     {/if}
   </nav>
@@ -38,9 +40,9 @@
       <a class="crumb" href="#/glossary">Glossary</a>
     {/if}
     <button type="button" class="plain" id="search">Search</button>
-    <button type="button" class="plain" id="theme"
-      ><span class="to-dark">Dark</span><span class="to-light">Light</span></button
-    >
+    <button type="button" class="plain" id="theme">
+      <span class="to-dark">Dark</span><span class="to-light">Light</span>
+    </button>
   </div>
 </header>
 

@@ -27,7 +27,7 @@ export function partsToHtml(parts: PageParts): Record<string, string> {
 
 /**
  * A template tag that escapes its values, for text and for attributes in double quotes. Line breaks in the template are dropped with
- * their indentation, so break lines only between tags. It isn't called `html`, because Prettier would reformat the content.
+ * their indentation, so break lines only between tags. It isn't called `html`, because the formatter would reformat the content.
  */
 export function markup(strings: TemplateStringsArray, ...values: HtmlContent[]): Markup {
   return new Markup(strings.map((text, at) => text.replace(/\n\s*/g, '') + toHtml(values[at])).join(''));

@@ -7,7 +7,9 @@
  */
 
 type Outcome<Reply> =
-  { kind: 'reply'; reply: Reply } | { kind: 'done' | 'stopped' } | { kind: 'error'; message: string };
+  | { kind: 'reply'; reply: Reply }
+  | { kind: 'done' | 'stopped' }
+  | { kind: 'error'; message: string };
 type Listener<Reply> = (outcome: Outcome<Reply>) => void;
 
 /** A worker that starts with its first job and stays warm. After a crash or `stop`, the next job starts a new one. */

@@ -62,7 +62,9 @@ export type WorldRequest =
  * 1), and `silentMs` is the time since the actor last received `opened` or `received`, or first dialled.
  */
 export type ConnectionEvent =
-  { type: 'opened' } | { type: 'received'; message: Typed } | { type: 'disconnected'; draw: number; silentMs: number };
+  | { type: 'opened' }
+  | { type: 'received'; message: Typed }
+  | { type: 'disconnected'; draw: number; silentMs: number };
 
 const worldRequests: Record<WorldRequest['type'], true> = {
   connect: true,

@@ -21,7 +21,8 @@ import { statePath, withoutConflicts } from './configuration.ts';
 import { leavingGuard, withGuard } from './guards.ts';
 
 export type TimerCommand =
-  { kind: 'setTimer'; timer: string; afterMs: number; event: Typed } | { kind: 'cancelTimer'; timer: string };
+  | { kind: 'setTimer'; timer: string; afterMs: number; event: Typed }
+  | { kind: 'cancelTimer'; timer: string };
 
 interface Params {
   event: Typed;

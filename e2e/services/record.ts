@@ -1,8 +1,8 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { format, resolveConfig } from 'prettier';
 import type measured from '../../lessons/extras/services/measured.json';
 import { trialIds, type TrialId } from '../../lessons/extras/services/trials.ts';
+import { writeFormatted } from '../write-formatted.ts';
 import type { RealRun } from './real-trials.ts';
 
 const file = join(import.meta.dirname, '../../lessons/extras/services/measured.json');
@@ -23,7 +23,7 @@ function entryOf(runs: RealRun[]): Entry {
 }
 
 /** Replaces the kept measurements of these trials, except those of a cut. @param trials the runs of each trial. */
-export async function record(trials: RealRun[][], versions: Record<string, string>): Promise<void> {
+export function record(trials: RealRun[][], versions: Record<string, string>): void {
   const kept = JSON.parse(readFileSync(file, 'utf8')) as { method: (typeof measured)['method']; runs: Entry[] };
   const fresh = trials
     .filter((runs) => runs.every(({ failure }) => failure === undefined))
@@ -34,6 +34,5 @@ export async function record(trials: RealRun[][], versions: Record<string, strin
   const runs = [...byTrial.values()].sort((a, b) => a.client.localeCompare(b.client, 'en') || placeOf(a) - placeOf(b));
   const date = new Date().toISOString().slice(0, 10);
   const method = { ...kept.method, date, versions: { ...kept.method.versions, ...versions } };
-  const options = { ...(await resolveConfig(file)), filepath: file };
-  writeFileSync(file, await format(JSON.stringify({ method, runs }), options));
+  writeFormatted(file, JSON.stringify({ method, runs }));
 }

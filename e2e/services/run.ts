@@ -57,7 +57,7 @@ async function main({ chosen, times, records }: ReturnType<typeof ordersOf>): Pr
   console.log(
     `${runs.length - differing} of ${runs.length} runs agree with the machine, in order and within a second.`,
   );
-  if (records) await record(trials, tools.versions);
+  if (records) record(trials, tools.versions);
   return differing === 0 ? 0 : 1;
 }
 

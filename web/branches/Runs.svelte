@@ -57,8 +57,10 @@
           class="bare capitalized"
           aria-current={isCurrent ? 'true' : undefined}
           title={name}
-          onclick={() => isCurrent || visit.go({ ...address, atMs: null })}>{name}</button
+          onclick={() => isCurrent || visit.go({ ...address, atMs: null })}
         >
+          {name}
+        </button>
       </li>
     {/each}
   </ul>

@@ -105,8 +105,10 @@
       class="quiet why"
       title="What led to this step"
       aria-disabled={!hasCause}
-      onclick={() => hasCause && showCauses(stage.steps[cursor.step]!.seq)}>Why?</button
+      onclick={() => hasCause && showCauses(stage.steps[cursor.step]!.seq)}
     >
+      Why?
+    </button>
   </StagePlayer>
   <div class="choice row wrap no-print">
     <Tabs label="Show the run as" {titles} bind:chosen={debugging.view} />

@@ -35,9 +35,9 @@
       </li>
       {#if i === 0 && folded > 1}
         <li class="folded">
-          <button type="button" class="bare item" onclick={() => (isExpanded = true)}
-            ><span></span>show {folded} more steps</button
-          >
+          <button type="button" class="bare item" onclick={() => (isExpanded = true)}>
+            <span></span>show {folded} more steps
+          </button>
         </li>
       {/if}
     {/each}

@@ -59,10 +59,11 @@
     <div aria-hidden="true" onclick={(event) => placeCaret(event, at)}>
       {#each own.filter(({ isAbove }) => isAbove) as mark (mark)}<div class="note gap">{mark.text}</div>{/each}
       <div class="line wrap {beside.at(-1)?.kind ?? ''}" class:changed={edited[at]} data-line={at + 1}>
-        <code
-          >{#each line.split(tokens) as token, i (i)}{#if token}<span class={tokenKinds[i % 4]}>{token}</span
-              >{/if}{/each}</code
-        >
+        <code>
+          {#each line.split(tokens) as token, i (i)}{#if token}<span class={tokenKinds[i % 4]}>
+                {token}
+              </span>{/if}{/each}
+        </code>
         {#each beside as mark (mark)}<span class="note pill {mark.kind}">{mark.text}</span>{/each}
       </div>
     </div>

@@ -170,9 +170,9 @@
 {#snippet tabRow()}
   <div class="tabs row no-print" role="group" aria-label="Show">
     {#each tabs as id (id)}
-      <button type="button" aria-pressed={pane === id} disabled={!canShow(id)} onclick={() => (chosenPane = id)}
-        >{labels[id]}</button
-      >
+      <button type="button" aria-pressed={pane === id} disabled={!canShow(id)} onclick={() => (chosenPane = id)}>
+        {labels[id]}
+      </button>
     {/each}
   </div>
 {/snippet}
@@ -218,10 +218,11 @@
           aria-pressed={preparedAt === at + 1}
           aria-keyshortcuts={String(at + 1)}
           onclick={() => choose(at + 1)}
-          >{#if tried.includes(at + 1)}<span class="result-mark" class:held={edit.holds} aria-hidden="true"
-              >{edit.holds ? '✓' : '×'}</span
-            >{/if}{edit.label}</button
         >
+          {#if tried.includes(at + 1)}<span class="result-mark" class:held={edit.holds} aria-hidden="true">
+              {edit.holds ? '✓' : '×'}
+            </span>{/if}{edit.label}
+        </button>
       {/each}
     </div>
     <div class="more links wrap no-print">
@@ -229,11 +230,12 @@
         {hintCount === 0 ? 'A hint' : hintCount < task.hints.length ? 'Another hint' : 'Hide the hint'}
       </button>
       <button type="button" class="quiet compact link" onclick={() => choose(0)}>Reset</button>
-      <button type="button" class="quiet compact link" aria-live="polite" onclick={share}
-        >{copied === source ? 'Copied' : 'Copy link'}</button
-      >
-      {#if draft.canRestore}<button type="button" class="quiet compact link" onclick={restore}>Restore my code</button
-        >{/if}
+      <button type="button" class="quiet compact link" aria-live="polite" onclick={share}>
+        {copied === source ? 'Copied' : 'Copy link'}
+      </button>
+      {#if draft.canRestore}<button type="button" class="quiet compact link" onclick={restore}>
+          Restore my code
+        </button>{/if}
     </div>
   </div>
   <div class="result stack">
@@ -266,15 +268,17 @@
       />
     </div>
     <div class="more actions row no-print" class:has-run={outcome?.run && !engine.progress}>
-      <button type="button" class="strong" class:modest={outcome?.run} bind:this={mainButton} onclick={action.press}
-        >{action.label}</button
-      >
+      <button type="button" class="strong" class:modest={outcome?.run} bind:this={mainButton} onclick={action.press}>
+        {action.label}
+      </button>
       {#if outcome?.run}
         <button
           type="button"
           class="strong modest"
-          onclick={() => openStage({ ...outcome!.run!.plan, decisions: [] }, 0)}>Break it yourself</button
+          onclick={() => openStage({ ...outcome!.run!.plan, decisions: [] }, 0)}
         >
+          Break it yourself
+        </button>
       {:else}
         <span class="muted shortcut">Ctrl or ⌘ + Enter in the editor</span>
       {/if}

@@ -77,7 +77,7 @@
 
 <div class="figure" bind:clientWidth={width} bind:clientHeight={height}>
   <svg {width} {height} viewBox="0 0 {room.width} {room.height}" role="group" aria-label={title}>
-    <svelte:element this={"style"}>{looks}</svelte:element>
+    <svelte:element this={'style'}>{looks}</svelte:element>
     <g aria-hidden="true"><Shapes {shapes} /></g>
     {#if grip && sheet?.handle}
       {@const { handle } = sheet}

@@ -16,8 +16,8 @@
   {:else}
     {@const { look, x, y, size, text, anchor, width } = shape}
     {@const lengthAdjust = width ? 'spacingAndGlyphs' : undefined}
-    <text data-look={look} {x} {y} font-size={size} text-anchor={anchor} textLength={width || undefined} {lengthAdjust}
-      >{text}</text
-    >
+    <text data-look={look} {x} {y} font-size={size} text-anchor={anchor} textLength={width || undefined} {lengthAdjust}>
+      {text}
+    </text>
   {/if}
 {/each}

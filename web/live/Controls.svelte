@@ -34,8 +34,9 @@
     aria-pressed={control.is === 'choice' ? value > 0 : undefined}
     aria-disabled={isDisabled}
     onclick={() => player.press({ control: control.id })}
-    ><span class="long">{label}</span><span class="short">{short}</span></button
   >
+    <span class="long">{label}</span><span class="short">{short}</span>
+  </button>
 {/snippet}
 
 <div class="controls" class:many={fullWidth > 330} class:crowded={fullWidth > 740}>

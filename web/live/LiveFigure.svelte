@@ -59,9 +59,9 @@
       <engine.PlayStage {frame} {beat} {status} onpress={(control) => player.press({ control })} />
     {:else}
       {#each Object.entries(beat.poster ?? {}) as [size, { width, height, shapes }] (size)}
-        <svg class={size} viewBox="0 0 {width} {height}" role="img" aria-label={beat.description}
-          ><Shapes {shapes} /></svg
-        >
+        <svg class={size} viewBox="0 0 {width} {height}" role="img" aria-label={beat.description}>
+          <Shapes {shapes} />
+        </svg>
       {/each}
     {/if}
     {#if alert}<p class="notice" role="alert">{alert}</p>{:else if player.isAwaited}<p class="notice">Loading…</p>{/if}

@@ -50,9 +50,9 @@
   <ol class="found" aria-label="Found">
     {#each found as { title, place, href } (href)}
       <li>
-        <a class="row" {href}
-          ><span class="picture" {@attach posterOf(href)}></span><b>{title}</b> <small>{place}</small></a
-        >
+        <a class="row" {href}>
+          <span class="picture" {@attach posterOf(href)}></span><b>{title}</b> <small>{place}</small>
+        </a>
       </li>
     {/each}
   </ol>

@@ -68,7 +68,7 @@
   data-at-ms={stepper.atMs}
   {onkeydown}
 >
-  <svelte:element this={"style"}>{stageLooks}</svelte:element>
+  <svelte:element this={'style'}>{stageLooks}</svelte:element>
   {#if picture}{@render picture()}{:else}<Stage
       {...view}
       {position}

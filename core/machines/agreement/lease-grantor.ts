@@ -50,7 +50,9 @@ type Received<E> = E & { from: string; nowMs: number };
 
 /** Run it `clocked`. */
 type LeaseGrantorEvent =
-  Received<LeaseRequest> | { type: 'fail'; next: number; nowMs: number } | { type: 'revoke'; nowMs: number };
+  | Received<LeaseRequest>
+  | { type: 'fail'; next: number; nowMs: number }
+  | { type: 'revoke'; nowMs: number };
 
 type Message = LeaseAnswer | { type: 'failed'; id: string; error: string } | { type: 'revoked'; token: number };
 

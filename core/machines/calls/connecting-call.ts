@@ -32,10 +32,14 @@ interface ConnectingCallContext extends ConnectingCallInput {
 }
 
 type ConnectingCallEvent =
-  Clocked<Call | Cancel | Connected> | EndpointAnswer | { type: 'refused'; call: string; of: 'connect' };
+  | Clocked<Call | Cancel | Connected>
+  | EndpointAnswer
+  | { type: 'refused'; call: string; of: 'connect' };
 
 type ConnectingCallEffect =
-  Settled | (Connected & { to: string }) | Post<Omit<Call, 'from'> | { type: 'connect'; call: string }>;
+  | Settled
+  | (Connected & { to: string })
+  | Post<Omit<Call, 'from'> | { type: 'connect'; call: string }>;
 
 type Step = Plan<ConnectingCallContext, ConnectingCallEffect>;
 

@@ -44,7 +44,9 @@ interface OrdersContext extends OrdersInput {
 }
 
 type OrdersEvent =
-  { type: 'lead'; epoch?: number } | { type: 'stepDown' } | { type: 'written' | 'refused'; write: string };
+  | { type: 'lead'; epoch?: number }
+  | { type: 'stepDown' }
+  | { type: 'written' | 'refused'; write: string };
 
 type OrdersEffect = Post<Write> | { type: 'resign' | 'close' };
 

@@ -56,7 +56,9 @@ interface ScheduledJobContext extends ScheduledJobInput {
 }
 
 type ScheduledJobEvent =
-  { type: 'due' | 'held' | 'queued' | 'failed' | 'released' } | { type: 'lead' | 'stepDown' } | Replied;
+  | { type: 'due' | 'held' | 'queued' | 'failed' | 'released' }
+  | { type: 'lead' | 'stepDown' }
+  | Replied;
 
 type ScheduledJobEffect =
   | { type: 'acquire' | 'cancel' | 'release' | 'close' }

@@ -101,7 +101,9 @@ export type StepListEvent =
   | { type: 'found'; read: string; value: string | null };
 
 export type StepListEffect =
-  { type: 'acquire' | 'release'; to: string } | { type: 'close' } | Post<ResourceRead | Write>;
+  | { type: 'acquire' | 'release'; to: string }
+  | { type: 'close' }
+  | Post<ResourceRead | Write>;
 
 /** What may end a step that is under way. */
 const interruptions = {

@@ -46,7 +46,8 @@ interface Replica extends RegisterReplicaInput {
 
 /** `to`: the operation that asks. */
 type RegisterReplicaEvent =
-  { type: 'query'; to: string; from: string } | { type: 'store'; to: string; copy: RegisterValue; from: string };
+  | { type: 'query'; to: string; from: string }
+  | { type: 'store'; to: string; copy: RegisterValue; from: string };
 
 type Message =
   | { type: 'answered'; to: string; copy: RegisterValue }

@@ -44,7 +44,12 @@ interface Randomization {
  * `times`: between two multiples of the window. `stepMs`: a positive multiple of the step, below the window.
  */
 export type Jitter =
-  'none' | 'full' | 'equal' | { plusMs: number } | { times: readonly [from: number, to: number] } | { stepMs: number };
+  | 'none'
+  | 'full'
+  | 'equal'
+  | { plusMs: number }
+  | { times: readonly [from: number, to: number] }
+  | { stepMs: number };
 
 /** One wait, and what the next one has to know. */
 export interface BackoffWait {

@@ -74,7 +74,8 @@ export type SessionEffect =
  * lost their last watch to it.
  */
 export type Replied = { type: 'replied'; id: string; watching?: true; unwatched?: string[] } & (
-  { error: null; body: ReplyBody } | { error: ErrorName; body: null }
+  | { error: null; body: ReplyBody }
+  | { error: ErrorName; body: null }
 );
 
 /** As much of the effect `notified` as a machine needs to follow its watches. */

@@ -76,10 +76,14 @@ interface TaskSeekerContext extends TaskSeekerInput {
 }
 
 type TaskSeekerEvent =
-  { type: 'start' | 'held' | 'failed' | 'released' | 'notified' | 'expired' } | DrawResult | Replied;
+  | { type: 'start' | 'held' | 'failed' | 'released' | 'notified' | 'expired' }
+  | DrawResult
+  | Replied;
 
 type TaskSeekerEffect =
-  Submit<Purpose> | { type: 'acquire' | 'release' | 'draw' } | { type: 'claimed' | 'missed'; task: string };
+  | Submit<Purpose>
+  | { type: 'acquire' | 'release' | 'draw' }
+  | { type: 'claimed' | 'missed'; task: string };
 
 /** Unlike the ids of a lock in the same session. */
 type Purpose = 'list-open' | 'list-claims' | 'claim' | 'finish';

@@ -182,7 +182,17 @@ type TaskEffect =
   | { type: 'stopped'; error: string };
 
 type Purpose =
-  'enlist' | 'list' | 'claim' | 'verify' | 'prune' | 'finish' | 'retire' | 'clear' | 'inspect' | 'muster' | 'recover';
+  | 'enlist'
+  | 'list'
+  | 'claim'
+  | 'verify'
+  | 'prune'
+  | 'finish'
+  | 'retire'
+  | 'clear'
+  | 'inspect'
+  | 'muster'
+  | 'recover';
 
 type Connected = Extract<TaskEvent, { type: 'connected' }>;
 

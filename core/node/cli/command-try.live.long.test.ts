@@ -31,27 +31,24 @@ async function isToldApart(job: readonly string[]) {
   expect([checked.exit, checked.faults.length]).toEqual([0, 10]);
 }
 
-describe.concurrent(
-  'a pause breaks the job that writes without its lock, and nothing breaks the one that checks it',
-  () => {
-    test.skipIf(!kazoo)('with kazoo', { timeout }, () =>
-      isToldApart([kazoo!.python, 'docs/examples/python/report_job.py', '{hosts}']),
-    );
+describe.concurrent('a pause breaks the job that writes without its lock, and nothing breaks the one that checks it', () => {
+  test.skipIf(!kazoo)('with kazoo', { timeout }, () =>
+    isToldApart([kazoo!.python, 'docs/examples/python/report_job.py', '{hosts}']),
+  );
 
-    test.skipIf(!jars.found && (ci === '' || ci === 'false'))('with Curator', { timeout }, async () => {
-      expect(jars.missing).toBeUndefined();
-      const folder = mkdtempSync(join(tmpdir(), 'zootrope-job-'));
-      const compile = [
-        ...briefJvm.map((option) => `-J${option}`),
-        '-cp',
-        jars.found!,
-        '-d',
-        folder,
-        'docs/examples/java/ReportJob.java',
-      ];
-      expect(spawnSync('javac', compile, { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
-      await isToldApart(['java', ...briefJvm, '-cp', `${jars.found!}:${folder}`, 'ReportJob', '{hosts}']);
-      rmSync(folder, { recursive: true });
-    });
-  },
-);
+  test.skipIf(!jars.found && (ci === '' || ci === 'false'))('with Curator', { timeout }, async () => {
+    expect(jars.missing).toBeUndefined();
+    const folder = mkdtempSync(join(tmpdir(), 'zootrope-job-'));
+    const compile = [
+      ...briefJvm.map((option) => `-J${option}`),
+      '-cp',
+      jars.found!,
+      '-d',
+      folder,
+      'docs/examples/java/ReportJob.java',
+    ];
+    expect(spawnSync('javac', compile, { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
+    await isToldApart(['java', ...briefJvm, '-cp', `${jars.found!}:${folder}`, 'ReportJob', '{hosts}']);
+    rmSync(folder, { recursive: true });
+  });
+});

@@ -9,7 +9,9 @@ import { znodeRecord } from './znode-record.ts';
 
 /** Requests that a server answers from its own copy of the tree. */
 export type ReadRequest =
-  PlainRead | SetWatches | Extract<Request, { op: 'addWatch' | 'checkWatches' | 'removeWatches' }>;
+  | PlainRead
+  | SetWatches
+  | Extract<Request, { op: 'addWatch' | 'checkWatches' | 'removeWatches' }>;
 
 /** A record for the trace, or a watch event for a client. */
 export type Effect = { record: RecordBody } | { notify: TriggeredWatch };

@@ -203,7 +203,8 @@ function copiesOf({ own }: Program, machine: string): string[] {
 /** @returns the policy of the retry at one of these addresses. */
 function retryAmong({ actors }: Program, addresses: readonly string[] = []): RetryPolicy | undefined {
   return actors[addresses.find((address) => actors[address]?.machine.id === 'retry') ?? '']?.input as
-    RetryPolicy | undefined;
+    | RetryPolicy
+    | undefined;
 }
 
 /** @returns where a retry first makes its last attempt. */

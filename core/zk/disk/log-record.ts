@@ -28,7 +28,8 @@ export function isTransactionLog(bytes: Uint8Array): boolean {
  *   damaged   the checksum or the framing is wrong         cut   the server did not finish writing this record
  */
 export type LogPiece =
-  { is: 'record'; from: number; to: number; next: number } | { is: 'more' | 'end' | 'damaged' | 'cut' };
+  | { is: 'record'; from: number; to: number; next: number }
+  | { is: 'more' | 'end' | 'damaged' | 'cut' };
 
 /** @returns where the next transaction is, once its checksum has been verified. */
 export function nextRecord(bytes: Uint8Array, at: number, length = bytes.length): LogPiece {

@@ -21,7 +21,11 @@ export interface BeatMoment {
 
 /** A step of “Show me”. A control's name presses it, unless it is on already. */
 export type Move =
-  string | { release: string } | { slide: string; to: number } | { until: string } | { waitMs: number };
+  | string
+  | { release: string }
+  | { slide: string; to: number }
+  | { until: string }
+  | { waitMs: number };
 
 /** By a piece of code: the words beside the line that has it, such as `{ 'report.read': 'Ana, Bo' }`. */
 export type CodePointers = Readonly<Record<string, string>>;

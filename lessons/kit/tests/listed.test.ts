@@ -8,7 +8,7 @@ import { lessons } from '../../index.ts';
 const pathOf = (file: string) => fileURLToPath(new URL(`../../../${file}`, import.meta.url));
 const read = (file: string) => readFileSync(pathOf(file), 'utf8');
 
-/** Padded as Prettier would pad it. */
+/** Padded as the formatter would pad it. */
 function markdownTable([head = [], ...rows]: readonly string[][]): string {
   const widths = head.map((_, column) => Math.max(...[head, ...rows].map((row) => row[column]!.length)));
   const line = (cells: string[]) => `| ${cells.map((cell, column) => cell.padEnd(widths[column]!)).join(' | ')} |\n`;

@@ -92,9 +92,9 @@
     <p class="problem" role="status">{problem}</p>
     <p class="length" aria-live="polite">{steps.length > 0 ? describeLength(steps, cards) : ''}</p>
     {#if steps.length > 0}
-      <button type="button" class="strong" onclick={copy}
-        ><span aria-live="polite">{copied === course ? 'Link copied' : 'Copy the link'}</span></button
-      >
+      <button type="button" class="strong" onclick={copy}>
+        <span aria-live="polite">{copied === course ? 'Link copied' : 'Copy the link'}</span>
+      </button>
       <button type="button" class="quiet" onclick={ondone}>See it as others will</button>
     {/if}
   </section>

@@ -36,11 +36,11 @@
 </script>
 
 <svelte:window onhashchange={follow} />
-<svelte:head
-  ><title>{course.name === '' ? 'A course' : course.name} · Zootrope</title><svelte:element this={"style"}
-    >{stageLooks}</svelte:element
-  ></svelte:head
->
+<svelte:head>
+  <title>{course.name === '' ? 'A course' : course.name} · Zootrope</title><svelte:element this={'style'}>
+    {stageLooks}
+  </svelte:element>
+</svelte:head>
 
 {#if unknown.length > 0}
   <p role="alert">This site has no lesson “{unknown.join('”, “')}”. The others are here.</p>

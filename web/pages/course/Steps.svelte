@@ -46,9 +46,9 @@
     <p>{describeLength(course.steps, cards)}</p>
     {#if next}
       {@const host = hostOf(next.step.to)}
-      <a class="strong no-print" href={next.href} rel="noreferrer" onclick={() => open(next)}
-        >{hasStarted ? 'Go on' : 'Begin'}</a
-      >
+      <a class="strong no-print" href={next.href} rel="noreferrer" onclick={() => open(next)}>
+        {hasStarted ? 'Go on' : 'Begin'}
+      </a>
       {#if host}<p class="no-print">Opens {host}</p>{/if}
     {/if}
     <button type="button" class="quiet no-print" onclick={onchange}>Change this course</button>

@@ -36,9 +36,9 @@
   {#each figures as figure, i (i)}
     <header class="row">
       <h2 class="capitalized">{titles[i]}</h2>
-      <button type="button" class="quiet" onclick={() => stepThrough(i === 1)}
-        >Step through it<span class="unseen">: {titles[i]}</span></button
-      >
+      <button type="button" class="quiet" onclick={() => stepThrough(i === 1)}>
+        Step through it<span class="unseen">: {titles[i]}</span>
+      </button>
     </header>
     <CursorFigure {figure} title={titles[i] ?? ''} beside={figures[1 - i]!} {cursor} />
   {/each}

@@ -32,8 +32,9 @@
   }
 </script>
 
-{#snippet action(text: string, act: () => void)}<button type="button" onclick={() => runAndRefocus(act)}>{text}</button
-  >{/snippet}
+{#snippet action(text: string, act: () => void)}<button type="button" onclick={() => runAndRefocus(act)}>
+    {text}
+  </button>{/snippet}
 {#snippet undo()}{@render action('undo', onundo)}{/snippet}
 
 <div class="heading">
@@ -51,9 +52,9 @@
         {run.beside === 'recorded' ? 'A recording can’t be changed.' : 'Only the first run can be changed.'}
         {@render action('Back to the first run', () => visit.showOther(false))}
       {:else if run.beside}
-        {#if debugging.view === 'timeline'}Two runs on one axis.{:else}<span class="capitalized"
-            >{visit.comparison.titles[0]}.</span
-          >{/if}
+        {#if debugging.view === 'timeline'}Two runs on one axis.{:else}<span class="capitalized">
+            {visit.comparison.titles[0]}.
+          </span>{/if}
         {@render action('Stop comparing', () => visit.go({ ...run, beside: null, atMs: visit.cursor.atMs }))}
       {:else if change[0]}
         {actionText(change[0])}

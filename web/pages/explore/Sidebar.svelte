@@ -48,9 +48,9 @@
       onchange={(next) => visit.drag.move({ ...run, ...next, atMs: null })}
       onrest={visit.drag.end}
     />
-    <button type="button" class="quiet" aria-expanded={hasAllKnobs} onclick={() => (hasAllKnobs = !hasAllKnobs)}
-      >{hasAllKnobs ? 'Fewer settings' : 'More settings'}</button
-    >
+    <button type="button" class="quiet" aria-expanded={hasAllKnobs} onclick={() => (hasAllKnobs = !hasAllKnobs)}>
+      {hasAllKnobs ? 'Fewer settings' : 'More settings'}
+    </button>
   {:else if part === 'if'}
     <Variants {visit} {onwhatif} />
   {:else if part === 'claims' && found}

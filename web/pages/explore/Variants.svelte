@@ -27,9 +27,9 @@
 <ul>
   {#each run.lesson.variants as variant (variant.id)}
     <li class="row">
-      <a href={linkTo(variant)} aria-current={variant === run.variant ? 'page' : undefined} title={variant.summary}
-        >{variant.title}</a
-      >
+      <a href={linkTo(variant)} aria-current={variant === run.variant ? 'page' : undefined} title={variant.summary}>
+        {variant.title}
+      </a>
     </li>
   {/each}
   {#if isRecorded}

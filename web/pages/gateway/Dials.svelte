@@ -24,15 +24,15 @@
       <fieldset>
         <legend>{label}</legend>
         {#each rest.choices as choice, at (choice)}
-          <label
-            ><input
+          <label>
+            <input
               type="radio"
               class="invisible"
               name={id}
               checked={value === at}
               onchange={() => onset(id, at)}
-            />{choice}</label
-          >
+            />{choice}
+          </label>
         {/each}
       </fieldset>
     {:else}

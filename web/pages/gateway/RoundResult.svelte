@@ -32,9 +32,9 @@
   {@const ours = roundOf(day, incident)}
   {@const isWon = round.score >= closeEnough * ours.score}
   <p class="reply" data-mark={isWon ? 'holds' : 'waits'}>
-    <strong
-      >{isWon ? 'Well done.' : 'It can be done better.'} We served {formatCount(ours.served)} with {ourMoves}.</strong
-    >
+    <strong>
+      {isWon ? 'Well done.' : 'It can be done better.'} We served {formatCount(ours.served)} with {ourMoves}.
+    </strong>
     {incident.remedy.text}
   </p>
 {:catch error}

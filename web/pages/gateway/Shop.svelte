@@ -27,7 +27,7 @@
       role="img"
       aria-label={describeStage(stage, instantAt(nowMs)).join(' ')}
     >
-      <svelte:element this={"style"}>{stageLooks}</svelte:element>
+      <svelte:element this={'style'}>{stageLooks}</svelte:element>
       <Shapes shapes={pictureOf(stage, plan, { step: 0, atMs: nowMs }).shapes} />
     </svg>
   {/if}

@@ -24,7 +24,7 @@
   }
 </script>
 
-<svelte:head><svelte:element this={"style"}>{stageLooks}</svelte:element></svelte:head>
+<svelte:head><svelte:element this={'style'}>{stageLooks}</svelte:element></svelte:head>
 
 <h2>The eight fallacies of distributed computing</h2>
 <p class="muted">

@@ -18,13 +18,13 @@
   };
 </script>
 
-<svelte:head><svelte:element this={"style"}>{looks}</svelte:element></svelte:head>
+<svelte:head><svelte:element this={'style'}>{looks}</svelte:element></svelte:head>
 
 {#snippet indexLink(id: string, text: string)}
   <!-- A link to the current address doesn't navigate, so it has to scroll by itself. -->
-  <a class="row link" href="./explore.html#/glossary/{id}" onclick={() => id === term && asked?.scrollIntoView()}
-    >{text}</a
-  >
+  <a class="row link" href="./explore.html#/glossary/{id}" onclick={() => id === term && asked?.scrollIntoView()}>
+    {text}
+  </a>
 {/snippet}
 
 <main>
@@ -45,10 +45,10 @@
         </dd>
         <dd class="run muted">
           {caption}
-          <span class="wrap"
-            ><a class="row" {href}>Explore this run</a>
-            {#if lesson}<a class="row" href="./{lesson.id}.html">Lesson: {lesson.title}</a>{/if}</span
-          >
+          <span class="wrap">
+            <a class="row" {href}>Explore this run</a>
+            {#if lesson}<a class="row" href="./{lesson.id}.html">Lesson: {lesson.title}</a>{/if}
+          </span>
         </dd>
       </div>
     {/each}

@@ -18,9 +18,9 @@
   }
 </script>
 
-<button type="button" class={isQuiet ? 'quiet' : 'strong'} onclick={() => folder?.click()}
-  >{isQuiet ? 'Add a folder' : 'Choose a folder'}</button
->
+<button type="button" class={isQuiet ? 'quiet' : 'strong'} onclick={() => folder?.click()}>
+  {isQuiet ? 'Add a folder' : 'Choose a folder'}
+</button>
 <button type="button" class="quiet" onclick={() => files?.click()}>{isQuiet ? 'Add files' : 'Choose files'}</button>
 <input type="file" webkitdirectory hidden bind:this={folder} onchange={take} />
 <input type="file" multiple hidden bind:this={files} onchange={take} />

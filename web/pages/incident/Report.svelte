@@ -58,12 +58,12 @@
   <h1 tabindex="-1">{report.headline}</h1>
   <p class="when muted"><span class="path">{path}</span> · {report.when}</p>
   <p class="take row wrap no-print">
-    <button type="button" class="strong" onclick={copy}
-      >{done === 'copied' ? confirmations[done] : 'Copy the report'}</button
-    >
-    <button type="button" class="quiet" onclick={save}
-      >{done === 'saved' ? confirmations[done] : 'Save the picture'}</button
-    >
+    <button type="button" class="strong" onclick={copy}>
+      {done === 'copied' ? confirmations[done] : 'Copy the report'}
+    </button>
+    <button type="button" class="quiet" onclick={save}>
+      {done === 'saved' ? confirmations[done] : 'Save the picture'}
+    </button>
     <span class="unseen" role="status">{done && confirmations[done]}</span>
   </p>
   <div class="drawing" style:height="{drawing.height}px">

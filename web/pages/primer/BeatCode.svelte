@@ -21,8 +21,9 @@
         data-pointer={pointers[at] || undefined}>{text || ' '}</svelte:element
       >{/each}</pre>
   {#if canCopy}
-    <button type="button" class="chip" aria-live="polite" onclick={copy}>{isCopied ? 'Copied' : 'Copy the code'}</button
-    >
+    <button type="button" class="chip" aria-live="polite" onclick={copy}>
+      {isCopied ? 'Copied' : 'Copy the code'}
+    </button>
   {/if}
 </div>
 

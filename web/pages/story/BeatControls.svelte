@@ -18,8 +18,10 @@
         data-option={option.id}
         class:invites={isWaiting || (isPicked && isHolding)}
         aria-pressed={isPicked}
-        onclick={() => player.press(option)}>{isPicked && isHolding ? option.release : option.label}</button
+        onclick={() => player.press(option)}
       >
+        {isPicked && isHolding ? option.release : option.label}
+      </button>
     {/each}
   </div>
 {/if}
@@ -32,8 +34,10 @@
         data-value={value}
         class:invites={isWaiting && options.length === 0}
         aria-pressed={value === pick.value}
-        onclick={() => player.slide(value)}>{name}</button
+        onclick={() => player.slide(value)}
       >
+        {name}
+      </button>
     {/each}
   </div>
 {/if}

@@ -22,9 +22,9 @@
   ></pre>
 <p class="ran row">
   <span>Tested against this fault with {snippet.ranWith}.</span>
-  <button type="button" class="quiet" onclick={async () => (isCopied = await copyText(snippet.code))}
-    ><span aria-live="polite">{isCopied ? 'Copied' : 'Copy'}</span></button
-  >
+  <button type="button" class="quiet" onclick={async () => (isCopied = await copyText(snippet.code))}>
+    <span aria-live="polite">{isCopied ? 'Copied' : 'Copy'}</span>
+  </button>
 </p>
 
 <style>

@@ -23,10 +23,10 @@
 </script>
 
 <div class="row wrap">
-  <a class="strong" href={next.href}
-    >{#if next.lead}<small>{next.lead}</small>{/if}
-    {next.text}</a
-  >
+  <a class="strong" href={next.href}>
+    {#if next.lead}<small>{next.lead}</small>{/if}
+    {next.text}
+  </a>
   <span>
     <a class="quiet" href="./{story.id}-read.html">One page</a>
     {#if story.map}<a class="quiet spare" href="./{story.id}-map.html{location.search}">{story.map}</a>{/if}

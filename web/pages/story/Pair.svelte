@@ -22,15 +22,15 @@
   <section class="stack" class:folded={isFolded}>
     {#snippet caption()}{title} <span><Prose html={note} /></span>{/snippet}
     <h3>
-      {#if folds}<label class="row"
-          ><input
+      {#if folds}<label class="row">
+          <input
             type="radio"
             name="run"
             checked={!isFolded}
             onchange={() => (shown = i)}
             onkeydown={(event) => event.stopPropagation()}
-          /><b>{@render caption()}</b></label
-        >{:else}{@render caption()}{/if}
+          /><b>{@render caption()}</b>
+        </label>{:else}{@render caption()}{/if}
     </h3>
     {#if !isFolded}
       <Figure

@@ -33,14 +33,13 @@
       <span class="bars" style:--count={runs}>
         {#each results as { seed, outcome } (seed)}<i class={outcome}></i>{/each}
       </span>
-      <span
-        >{#if results.length === runs}<b>{safeIn(results)}</b> safe{medianOf(results) &&
-            ` · ${medianOf(results)}`}{/if}</span
-      >
+      <span>
+        {#if results.length === runs}<b>{safeIn(results)}</b> safe{medianOf(results) && ` · ${medianOf(results)}`}{/if}
+      </span>
     {/each}
-    <span class="range"
-      >{#if isDone}{range}{/if}</span
-    >
+    <span class="range">
+      {#if isDone}{range}{/if}
+    </span>
   </div>
   <Prose html={remedy.why} />
   <span class="cost"><b>Cost:</b> {remedy.cost}</span>

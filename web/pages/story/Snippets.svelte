@@ -40,8 +40,10 @@
         type="button"
         class:own={snippet === shown}
         aria-pressed={snippet === chosen}
-        onclick={() => choose(snippet)}>{snippet.library}</button
+        onclick={() => choose(snippet)}
       >
+        {snippet.library}
+      </button>
     {/each}
   </div>
   <div class="code stack">

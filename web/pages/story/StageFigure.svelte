@@ -60,7 +60,7 @@
   aria-busy={!player.failure && (!later || player.isLoading || player.playback?.isPlaying !== false)}
   {@attach run}
 >
-  <svelte:element this={"style"}>{stageLooks}</svelte:element>
+  <svelte:element this={'style'}>{stageLooks}</svelte:element>
   {#if poster && (!playback || !later)}
     <div class="poster"><Prose html={poster} /></div>
   {:else if !playback || !take || !later}
@@ -94,8 +94,10 @@
       type="button"
       class="quiet compact link"
       aria-pressed={flipped !== undefined}
-      onclick={() => (flipped = flipped === undefined ? charted : undefined)}>State machine</button
+      onclick={() => (flipped = flipped === undefined ? charted : undefined)}
     >
+      State machine
+    </button>
   {/if}
 </div>
 <!-- svelte-ignore a11y_no_static_element_interactions -->

@@ -128,16 +128,17 @@
       <div class="line" class:mistaken={isShown} class:blank={source.trim() === ''}>
         {#if isShown && diagnostic.suggestion !== undefined}
           {@const { before, wrong, right } = correctionOf(source, diagnostic.suggestion)}
-          <span aria-hidden="true">{before}</span><span class="wrong"
-            ><span aria-hidden="true">{wrong}</span><button
+          <span aria-hidden="true">{before}</span><span class="wrong">
+            <span aria-hidden="true">{wrong}</span><button
               type="button"
               title="{diagnostic.message}."
               onpointerdown={(event) => event.preventDefault()}
               onclick={() => put(at + 1, diagnostic.suggestion!)}
               {@attach keepInside(text, width)}
-              >{right || 'leave out'}<span class="unseen"> instead of “{wrong}” in line {at + 1}</span></button
-            ></span
-          ><span aria-hidden="true">{source.slice(before.length + wrong.length)}</span>
+            >
+              {right || 'leave out'}<span class="unseen"> instead of “{wrong}” in line {at + 1}</span>
+            </button>
+          </span><span aria-hidden="true">{source.slice(before.length + wrong.length)}</span>
         {:else}
           <span aria-hidden="true">{source || '\u200b'}</span>
           {#if warning}

@@ -54,8 +54,10 @@
       type="button"
       class="quiet compact"
       disabled={option.act === savePicture && !figure}
-      onclick={() => share(option)}>{done === option.message ? option.message : option.label}</button
+      onclick={() => share(option)}
     >
+      {done === option.message ? option.message : option.label}
+    </button>
   {/each}
 </p>
 

@@ -291,9 +291,9 @@
     <ul class="wrap">
       {#each exampleTexts as example (example.name)}
         <li>
-          <button type="button" aria-pressed={text === example.text} onclick={() => put(example.text)}
-            >{example.name}</button
-          >
+          <button type="button" aria-pressed={text === example.text} onclick={() => put(example.text)}>
+            {example.name}
+          </button>
         </li>
       {/each}
       {#if own !== null && own !== text}

@@ -27,7 +27,8 @@ export interface SentRequest {
 
 /** What the code did, in order. The driver passes it on to the simulation. */
 export type CodeAction =
-  { type: 'request' | 'abort'; request: SentRequest } | { type: 'finish'; call: string; error?: string };
+  | { type: 'request' | 'abort'; request: SentRequest }
+  | { type: 'finish'; call: string; error?: string };
 
 export class CodeSandbox implements ScopeOwner {
   readonly clock: Clock = createClock(epochMs);

@@ -39,19 +39,27 @@
           aria-expanded={opened === label}
           disabled={isStale}
           onmousedown={(event) => event.preventDefault()}
-          onclick={({ currentTarget }) => onoffer(label, choice, currentTarget)}>{says}</button
+          onclick={({ currentTarget }) => onoffer(label, choice, currentTarget)}
         >
+          {says}
+        </button>
       {:else if text === undefined}
         <span>{says}</span>
       {:else}
-        <button type="button" class="link" title="Write it into the text" disabled={isStale} onclick={() => onput(text)}
-          >{says}</button
+        <button
+          type="button"
+          class="link"
+          title="Write it into the text"
+          disabled={isStale}
+          onclick={() => onput(text)}
         >
+          {says}
+        </button>
       {/if}
     {/each}
-    {#if canFold}<button type="button" class="link" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}
-        >{isOpen ? 'fewer' : `${assumptions.length - phoneCount} more`}</button
-      >{/if}
+    {#if canFold}<button type="button" class="link" aria-expanded={isOpen} onclick={() => (isOpen = !isOpen)}>
+        {isOpen ? 'fewer' : `${assumptions.length - phoneCount} more`}
+      </button>{/if}
   </div>
 {/if}
 

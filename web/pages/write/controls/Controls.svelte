@@ -242,8 +242,10 @@
         aria-expanded={list?.label === `Add ${kind}`}
         onmousedown={keepFocus}
         onclick={({ currentTarget }) =>
-          toggleList(`Add ${kind}`, currentTarget, () => askEditor('additions', text, kind))}>+ {kind}</button
+          toggleList(`Add ${kind}`, currentTarget, () => askEditor('additions', text, kind))}
       >
+        + {kind}
+      </button>
     {/each}
   </div>
   <p class="muted" aria-live="polite">{notice}<span class="unseen">{announced}</span></p>
@@ -263,8 +265,9 @@
 {:else if picked}
   {@const { x, y } = placeUnder(boxAt(marks!, picked.from))}
   <div class="row stepper muted no-print" style:--x="{x}px" style:top="{y}px">
-    <button type="button" tabindex="-1" aria-label="Decrease" onmousedown={keepFocus} onclick={() => step(-1)}>−</button
-    >
+    <button type="button" tabindex="-1" aria-label="Decrease" onmousedown={keepFocus} onclick={() => step(-1)}>
+      −
+    </button>
     <span>drag<span class="keys">, or ↑ ↓</span></span>
     <button type="button" tabindex="-1" aria-label="Increase" onmousedown={keepFocus} onclick={() => step(1)}>+</button>
   </div>

@@ -44,8 +44,10 @@
 >
   {#each controls as control, at (at)}{text.slice(controls[at - 1]?.to ?? 0, control.from)}<span
       class:number={control.kind === 'number'}
-      class:highlighted={highlighted.includes(control)}>{text.slice(control.from, control.to)}</span
-    >{/each}{text.slice(controls.at(-1)?.to ?? 0) + '\u200b'}
+      class:highlighted={highlighted.includes(control)}
+    >
+      {text.slice(control.from, control.to)}
+    </span>{/each}{text.slice(controls.at(-1)?.to ?? 0) + '\u200b'}
 </div>
 
 <style>
