@@ -2,15 +2,13 @@ import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { type Atlas, atlasOf } from '../../lessons/kit/map/atlas.ts';
-import { wholeSurvey } from '../../lessons/kit/map/survey-map.ts';
 import { writtenAtlas } from '../../lessons/kit/map/written-map.ts';
-import { writtenRuns } from '../../lessons/kit/map/written-run.ts';
 import { mapsSvg } from '../pages/map/picture.ts';
 import { cached } from './generator/cache.ts';
 import { headTags } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
 import { resultOf } from './searches/saved.ts';
-import { mapSearch } from './searches/searches.ts';
+import { mapSearch, surveyed } from './searches/searches.ts';
 import { makeStory, storyStep } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 import { embeddedJson, type PageParts } from '../html.ts';
@@ -27,7 +25,9 @@ export function mapTargets(root: string): Targets {
     ...targetsFor(mapped, (lesson) =>
       atlasTargets(root, lesson.id, [storyStep(lesson)], () => mapsOfLesson(root, lesson)),
     ),
-    ...atlasTargets(root, 'write', [], () => cached(['maps of the example'], undefined, mapsOfExample)),
+    ...atlasTargets(root, 'write', [], () =>
+      cached(['maps of the example'], undefined, () => surveyed(exampleAtlas())),
+    ),
   };
 }
 
@@ -58,8 +58,6 @@ function mapsOfLesson(root: string, lesson: Lesson): Atlas {
   );
 }
 
-function mapsOfExample(): Atlas {
-  const atlas = writtenAtlas(exampleTexts[0]!.text)!;
-  const surveyOf = (text: string) => wholeSurvey(atlas, writtenRuns(text, atlas), 7);
-  return { ...atlas, sheets: atlas.sheets.map((sheet) => ({ ...sheet, survey: surveyOf(sheet.text!) })) };
+export function exampleAtlas(): Atlas {
+  return writtenAtlas(exampleTexts[0]!.text)!;
 }

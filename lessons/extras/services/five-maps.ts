@@ -1,7 +1,6 @@
 import type { Atlas, MapNote } from '../../kit/map/atlas.ts';
-import { wholeSurvey } from '../../kit/map/survey-map.ts';
+import { unsurveyed } from '../../kit/map/survey.ts';
 import { writtenAtlas } from '../../kit/map/written-map.ts';
-import { writtenRuns } from '../../kit/map/written-run.ts';
 import { awayMs, fateCell, nextCell, type NextValue } from './cells.ts';
 import { rulesOf, timeoutOf } from './client-notes.ts';
 import { runsIn, type Simulated, type ClientId, type TrialId } from './trials.ts';
@@ -15,7 +14,7 @@ bo takes the lock, works 1 s, writes the report
 2 s: pause ana for ${awayMs / 1000} s
 expect a late write`;
 
-/** One text on each service, on one scale. A blank map has its price, so each also says what other faults do. */
+/** One text on each service, on one scale, not yet surveyed. A blank map has its price, so each also says what other faults do. */
 export function fiveMaps(simulated: readonly Simulated[]): Atlas {
   const settings = `Timeouts: ${timeoutOf('kazoo')}, Kubernetes ${timeoutOf('client-go')}.`;
   const atlas: Atlas = {
@@ -33,9 +32,8 @@ export function fiveMaps(simulated: readonly Simulated[]): Atlas {
     },
   };
   const sheets = serviceNotes.map(({ name, usual }) => {
-    const text = textOn(name);
-    const survey = wholeSurvey(atlas, writtenRuns(text, atlas), 7);
-    return { id: usual, title: name, text, knobs: {}, dots: [], survey, notes: pricesOf(simulated, usual) };
+    const notes = pricesOf(simulated, usual);
+    return { id: usual, title: name, text: textOn(name), knobs: {}, dots: [], survey: unsurveyed, notes };
   });
   return { ...atlas, sheets };
 }

@@ -6,7 +6,7 @@ import { embeddedJson, type PageParts } from '../../html.ts';
 import { mapsSvg } from '../../pages/map/picture.ts';
 import { cached } from '../generator/cache.ts';
 import { resultOf } from '../searches/saved.ts';
-import { lockTrials } from '../searches/searches.ts';
+import { lockTrials, surveyed } from '../searches/searches.ts';
 import type { Targets } from '../target.ts';
 import { type Measured, methodHtml, pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';
@@ -32,7 +32,7 @@ export function locksParts(root: string): PageParts {
 function outcomes(): { simulated: Simulated[]; atlas: Atlas } {
   return cached(['lock trials'], undefined, () => {
     const simulated = resultOf(lockTrials);
-    return { simulated, atlas: fiveMaps(simulated) };
+    return { simulated, atlas: surveyed(fiveMaps(simulated)) };
   });
 }
 

@@ -4,12 +4,15 @@ import { textIn } from '../../address/text-link.ts';
 import { parse } from '../../../core/language/index.ts';
 import { fateCell } from '../../../lessons/extras/services/cells.ts';
 import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
-import { runsIn, simulateTrials, clients, runTrial } from '../../../lessons/extras/services/trials.ts';
+import { runsIn, clients, runTrial } from '../../../lessons/extras/services/trials.ts';
+import { resultOf } from '../searches/saved.ts';
+import { lockTrials, surveyed } from '../searches/searches.ts';
 import { readMeasured } from './locks-page.ts';
 import { pickerHtml, servicesHtml, summariesHtml } from './prose.ts';
 import { tablesHtml } from './tables.ts';
 
-const simulated = simulateTrials();
+// searches.long.test.ts checks that these results are current.
+const simulated = resultOf(lockTrials);
 const { runs: measured } = readMeasured(`${import.meta.dirname}/../../..`);
 const tables = toHtml(tablesHtml(simulated, measured));
 
@@ -66,7 +69,7 @@ test('real servers kept or lost the lock wherever the simulated ones do', () => 
 });
 
 test('only PostgreSQL’s map is blank, and its price stands below it', () => {
-  const blank = fiveMaps(simulated).sheets.filter(({ survey }) => !survey.border);
+  const blank = surveyed(fiveMaps(simulated)).sheets.filter(({ survey }) => !survey.border);
   expect(blank.map(({ title }) => title)).toEqual(['PostgreSQL']);
   expect(blank[0]!.notes).toEqual(
     expect.arrayContaining([

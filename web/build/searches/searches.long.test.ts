@@ -2,14 +2,16 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { exercises } from '../../../lessons/exercises.ts';
+import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { variantOf } from '../../../lessons/kit/model.ts';
 import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
 import { primers } from '../../../lessons/primers.ts';
 import { preparedSources } from '../../exercise/outcome.ts';
+import { exampleAtlas } from '../maps.ts';
 import { chartSearch, readBeats } from '../primers.ts';
 import { inputsHash, resultOf } from './saved.ts';
-import { exerciseSearch, lockTrials, mapSearch } from './searches.ts';
+import { exerciseSearch, lockTrials, mapSearch, textMapSearches } from './searches.ts';
 
 const root = join(import.meta.dirname, '../../..');
 
@@ -26,6 +28,7 @@ test(
         readBeats(root, primer).flatMap((beat) => chartSearch(new BeatPlay(primer, beat)) ?? []),
       ),
       lockTrials,
+      ...[exampleAtlas(), fiveMaps(resultOf(lockTrials))].flatMap(textMapSearches),
     ];
     const lines = [];
     for (const search of searches)
