@@ -1,8 +1,8 @@
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { lessonsForLog } from '../../core/node/cli/lessons-for-log.ts';
-import { createGenerator } from '../build/generator/generator.ts';
 import type { SearchEntry } from '../build/search-index.ts';
 import { inflate } from '../inflate.ts';
 import { answerLog } from './answer-log.ts';
@@ -10,14 +10,9 @@ import queries from './fixtures/queries.json' with { type: 'json' };
 import { queryKind } from './query-kind.ts';
 import { createSearch } from './search.ts';
 
-/** As the site has them: the build has made all stories already, and they are in its cache. */
-async function siteEntries() {
-  const generator = createGenerator(join(import.meta.dirname, '../..'));
-  const code = await generator.make<string>('zootrope:search').finally(generator.close);
-  return JSON.parse(inflate(/inflate\('(.*)'\)/.exec(code)![1]!)) as SearchEntry[];
-}
-
-const entries = await siteEntries();
+const [index = ''] = globSync('dist/site/assets/_zootrope_search-*.js');
+const packed = /[\w+/=]{1000,}/.exec(readFileSync(index, 'utf8'))![0];
+const entries = JSON.parse(inflate(packed)) as SearchEntry[];
 const search = createSearch(entries);
 const found = (query: string) => search(query).entries.map(({ href }) => href.replace(/^\.\/|\.html$/g, ''));
 
