@@ -46,21 +46,21 @@ test('a story, a test, a fixture or a file saved unchanged builds nothing', asyn
   expect(await buildCore(root)).toBe(false);
 });
 
-test('a changed source reaches the command, which needs none of the single modules', async () => {
+test('a changed source reaches the command, which needs none of the single modules', { tags: 'long' }, async () => {
   write('lessons/title.ts', `export const title = 'second';`);
   await buildCore(root);
   rmSync(join(root, 'dist/lessons/title.js'));
   expect(command()).toBe('second\n');
 });
 
-test('a missing output is built again, and a stray one is removed', async () => {
+test('a missing output is built again, and a stray one is removed', { tags: 'long' }, async () => {
   rmSync(join(root, 'dist/core/node/client.js'));
   write('dist/lessons/deleted.js', '');
   await buildCore(root);
   expect([has('dist/core/node/client.js'), has('dist/lessons/deleted.js')]).toEqual([true, false]);
 });
 
-test('a build that failed is not taken for finished', async () => {
+test('a build that failed is not taken for finished', { tags: 'long' }, async () => {
   write('core/node/client.ts', `export { Refused } from './missing.ts';`);
   await expect(buildCore(root)).rejects.toThrow('missing');
   await expect(buildCore(root)).rejects.toThrow('missing');

@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nativeSources } from './e2e/native/native-sources.ts';
+import { isQuickSuite } from './e2e/suite/sampled.ts';
 
 const shared = {
   exclude: ['**/node_modules/**', 'dist/**'],
@@ -56,6 +57,7 @@ class LongestFirst extends BaseSequencer {
 
 export default defineConfig({
   test: {
+    tags: [{ name: 'long', description: 'A slow test among quick ones. `npm test` skips it.', skip: isQuickSuite }],
     sequence: { sequencer: LongestFirst },
     // One more than there are processors, since some tests wait for a socket or a child process.
     maxWorkers: availableParallelism() + 1,

@@ -67,7 +67,7 @@ test('the package installs on Node 20.19 and newer, and npm ci warns of nothing 
   expect(warnings).toEqual([]);
 });
 
-test('npx zootrope answers with what npm ci has built, and does not build it again', () => {
+test('npx zootrope answers with what npm ci has built, and does not build it again', { tags: 'long' }, () => {
   const cli = join(root, 'dist/core/node/cli.js');
   const before = statSync(cli).mtimeMs;
   // npm links the package into its cache at the first call: that is when it would build.

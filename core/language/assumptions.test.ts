@@ -49,7 +49,7 @@ test.each([
   'web calls api every 7 s\nthe breaker opens at 50 % of the last 100 calls for 43 s\nexpect the breaker opens',
 ])('offers no line that means more than it says: %j', checkWrittenOut);
 
-test('writing out an assumption removes it and changes no verdict', { timeout: 0 }, () => {
+test('writing out an assumption removes it and changes no verdict', { tags: 'long', timeout: 0 }, () => {
   const step = Math.ceil(fixtures.length / numRuns);
   for (const { text } of fixtures.filter((_, at) => at % step === 0)) checkWrittenOut(text);
   for (const outline of fc.sample(outlines, { seed: 1, numRuns })) checkWrittenOut(write(outline, ['ana', 'bo', 'cy']));

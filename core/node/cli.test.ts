@@ -189,7 +189,7 @@ describe('an ensemble that does not answer is a 3 and one line', () => {
   test.each([
     ['somebody listens and says nothing', '', 'no ZooKeeper answers at'],
     ['somebody listens who is no ZooKeeper', 'HTTP/1.1 400 Bad Request\r\n\r\n', 'no session from'],
-  ])('%s', async (_who, greeting, says) => {
+  ])('%s', { tags: 'long' }, async (_who, greeting, says) => {
     const server = createServer((socket) => {
       socket.on('error', () => {});
       socket.write(greeting);

@@ -54,11 +54,15 @@ test('MkDocs gets the page with a figure in place of the fence', () => {
   );
 });
 
-test('a claim that is not true stops `mkdocs build` with its line, and is shown by `mkdocs serve`', () => {
-  const { status, stderr, path } = built('build', 'expect no late write');
-  const problem = `${path}:11: ✗ expect no late write: Ana writes the report over Bo’s, at 22 s.`;
-  expect([status, stderr]).toEqual([1, expect.stringContaining(problem)]);
-  const writing = built('serve', 'expect no late write');
-  expect([writing.status, writing.stdout]).toEqual([0, expect.stringContaining(`role="alert"`)]);
-  expect(writing.stdout).toContain(problem);
-});
+test(
+  'a claim that is not true stops `mkdocs build` with its line, and is shown by `mkdocs serve`',
+  { tags: 'long' },
+  () => {
+    const { status, stderr, path } = built('build', 'expect no late write');
+    const problem = `${path}:11: ✗ expect no late write: Ana writes the report over Bo’s, at 22 s.`;
+    expect([status, stderr]).toEqual([1, expect.stringContaining(problem)]);
+    const writing = built('serve', 'expect no late write');
+    expect([writing.status, writing.stdout]).toEqual([0, expect.stringContaining(`role="alert"`)]);
+    expect(writing.stdout).toContain(problem);
+  },
+);

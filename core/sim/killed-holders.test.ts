@@ -3,6 +3,7 @@
  * with kazoo 2.8 on Apache ZooKeeper 3.8.0, 16 times for the first of the settings.
  */
 import { describe, expect, test } from 'vitest';
+import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
 import { header } from '../machines/fixtures/sessions.ts';
 import { contenders, handOvers, type HandOver } from './fixtures/contenders.ts';
@@ -59,7 +60,7 @@ function quartiles(values: readonly number[]): [number, number, number, number, 
   return [at(0), at(0.25), at(0.5), at(0.75), at(1)];
 }
 
-describe.each(settings)('with a tick of $tickTimeMs ms and $timeoutMs ms asked for', (setting) => {
+describe.each(sampleOf(settings))('with a tick of $tickTimeMs ms and $timeoutMs ms asked for', (setting) => {
   const over = seeds.map((seed) => run(seed, setting, 1));
   const granted = Math.max(setting.timeoutMs, 2 * setting.tickTimeMs);
 
@@ -80,13 +81,17 @@ describe.each(settings)('with a tick of $tickTimeMs ms and $timeoutMs ms asked f
   });
 });
 
-test('in an ensemble a follower tells of its sessions every half tick: that much later at most, and a round', () => {
-  const setting = settings[0]!;
-  const over = seeds.map((seed) => run(seed, setting, 3).goneMs);
-  const [first, , middle, , last] = quartiles(over);
-  expect(first).toBeGreaterThan(2000 - 2000 / 3 - 1);
-  expect(last).toBeLessThan(2000 + 500 + 250 + 5);
-  // Half a tick between two reports is a quarter of one on average.
-  expect(middle).toBeGreaterThan(2000 + 250 - 2000 / 6);
-  expect(middle).toBeLessThan(2000 + 250 + 250);
-});
+test(
+  'in an ensemble a follower tells of its sessions every half tick: that much later at most, and a round',
+  { tags: 'long' },
+  () => {
+    const setting = settings[0]!;
+    const over = seeds.map((seed) => run(seed, setting, 3).goneMs);
+    const [first, , middle, , last] = quartiles(over);
+    expect(first).toBeGreaterThan(2000 - 2000 / 3 - 1);
+    expect(last).toBeLessThan(2000 + 500 + 250 + 5);
+    // Half a tick between two reports is a quarter of one on average.
+    expect(middle).toBeGreaterThan(2000 + 250 - 2000 / 6);
+    expect(middle).toBeLessThan(2000 + 250 + 250);
+  },
+);

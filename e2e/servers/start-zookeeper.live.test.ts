@@ -36,21 +36,21 @@ describe.skipIf(found?.kind !== 'java')('a server of our own', () => {
     expect(existsSync(dataDir)).toBe(false);
   });
 
-  test('is stopped although it has crashed', async () => {
+  test('is stopped although it has crashed', { tags: 'long' }, async () => {
     server = await startZooKeeper();
     server.kill?.('SIGKILL');
     await server.stop();
     await isDeaf(server.hostPort);
   });
 
-  test('is stopped although it is frozen', async () => {
+  test('is stopped although it is frozen', { tags: 'long' }, async () => {
     server = await startZooKeeper();
     server.kill?.('SIGSTOP');
     await server.stop();
     await isDeaf(server.hostPort);
   });
 
-  test('goes with the process that started it, however that went', async () => {
+  test('goes with the process that started it, however that went', { tags: 'long' }, async () => {
     const file = JSON.stringify(new URL('start-zookeeper.ts', import.meta.url).pathname);
     const program = `
       const { runnerImport } = await import('vite');

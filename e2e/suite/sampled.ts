@@ -1,4 +1,14 @@
-/** How many of a sweep's cases to run: a tenth in `npm test`, and all of them anywhere else, CI included. */
+/** `npm test` runs a sample of each sweep. Everything else, CI included, runs all of it. */
+export const isQuickSuite = process.env['ZOOTROPE_SUITE'] === 'quick';
+
+const oneIn = isQuickSuite ? 10 : 1;
+
+/** How many of a sweep's generated cases to run. */
 export function sampled(cases: number): number {
-  return process.env['ZOOTROPE_SUITE'] === 'quick' ? Math.ceil(cases / 10) : cases;
+  return Math.ceil(cases / oneIn);
+}
+
+/** Which of a sweep's listed cases to run. The first is always among them. */
+export function sampleOf<T>(cases: readonly T[]): T[] {
+  return cases.filter((_, index) => index % oneIn === 0);
 }

@@ -7,7 +7,7 @@ import { type Act, breakerStory, served } from '../../core/check/fixtures/breake
 import { claimed, played } from '../../core/check/fixtures/played.ts';
 import { opensAtFailure, opensInTime, opensOnlyWhenSick, refusesNobody } from './checks.ts';
 
-test('the breaker of a healthy service refuses a third of all calls', () => {
+test('the breaker of a healthy service refuses a third of all calls', { tags: 'long' }, () => {
   const found = verdicts(variantOf(lesson, 'as-written'), runOf(lesson, 'as-written'));
   expect(found.map(({ id, verdict, measured }) => `${id} ${verdict}: ${measured}`)).toEqual([
     'never-forgets holds: 2',
@@ -15,7 +15,7 @@ test('the breaker of a healthy service refuses a third of all calls', () => {
   ]);
 });
 
-test('claims that can fail do', () => {
+test('claims that can fail do', { tags: 'long' }, () => {
   const brokenIn = (id: string, knobs: Record<string, number>) =>
     verdicts(variantOf(lesson, id), runOf(lesson, id, 7, knobs))
       .filter(({ verdict }) => verdict === 'broken')
@@ -68,7 +68,7 @@ test('callers wait for as long as the breaker lets them through to a service tha
   ]);
 });
 
-test('the corrected breaker opens only for a reason, however many call', () => {
+test('the corrected breaker opens only for a reason, however many call', { tags: 'long' }, () => {
   const [claim] = variantOf(lesson, 'corrected').claims;
   for (const perSecond of [5, 12, 50])
     for (const outage of [1, 2, 3])

@@ -8,25 +8,29 @@ test('every variant says in words what comes of it', () => {
   expect(everyVariant.filter(([, , { claims }]) => claims.length === 0).map(([id]) => id)).toEqual([]);
 });
 
-test('without the lesson’s own fault, every variant reaches its goal, but for those that need none to go wrong', () => {
-  const endings = everyVariant.map(([id, lesson, variant]) => {
-    const { verdict, why } = subjectOf(lesson, calmRun(lesson, { variant: variant.id }))([]);
-    return [id, why ?? verdict];
-  });
-  expect(endings.filter(([, ending]) => ending !== 'holds')).toEqual([
-    ['build-a-lock/looks-once', 'ana still believes it holds the lock when cleo takes it'],
-    ['which-lock/redis-slow', 'a report takes a write by an earlier holder after one by a later, with Redis'],
-    ['stale-read/changed-after-sync', 'bo acts on version 0 after version 1 was confirmed'],
-    ['retry-storm/agent', '0 of the last 44 questions are answered'],
-    ['retry-storm/agent-mended', '0 of the last 44 questions are answered'],
-    ['idempotency/bank-only', 'the order is shipped 3 times'],
-    // This variant has a fault of its own.
-    ['idempotency/stored-failure', 'there is no charge'],
-    ['idempotency/merged', 'there is one charge for 2 orders'],
-    ['clocks/counter-phone', 'the correction was written last, and the typo is stored'],
-    ['clocks/counter-busy-phone', 'the correction was written last, and the typo is stored'],
-  ]);
-});
+test(
+  'without the lesson’s own fault, every variant reaches its goal, but for those that need none to go wrong',
+  { tags: 'long' },
+  () => {
+    const endings = everyVariant.map(([id, lesson, variant]) => {
+      const { verdict, why } = subjectOf(lesson, calmRun(lesson, { variant: variant.id }))([]);
+      return [id, why ?? verdict];
+    });
+    expect(endings.filter(([, ending]) => ending !== 'holds')).toEqual([
+      ['build-a-lock/looks-once', 'ana still believes it holds the lock when cleo takes it'],
+      ['which-lock/redis-slow', 'a report takes a write by an earlier holder after one by a later, with Redis'],
+      ['stale-read/changed-after-sync', 'bo acts on version 0 after version 1 was confirmed'],
+      ['retry-storm/agent', '0 of the last 44 questions are answered'],
+      ['retry-storm/agent-mended', '0 of the last 44 questions are answered'],
+      ['idempotency/bank-only', 'the order is shipped 3 times'],
+      // This variant has a fault of its own.
+      ['idempotency/stored-failure', 'there is no charge'],
+      ['idempotency/merged', 'there is one charge for 2 orders'],
+      ['clocks/counter-phone', 'the correction was written last, and the typo is stored'],
+      ['clocks/counter-busy-phone', 'the correction was written last, and the typo is stored'],
+    ]);
+  },
+);
 
 test('what was decided before stays when more is decided', () => {
   const decisions = ['delay:ana>resource:write:1+1800'];

@@ -60,7 +60,7 @@ test('the capacity drops while the model is slow, below a load that counts as to
   expect(stairs[12]!.count).toBeGreaterThan(1);
 });
 
-test('the stage counts the queued calls that have timed out', () => {
+test('the stage counts the queued calls that have timed out', { tags: 'long' }, () => {
   const trace = runOf(lesson, 'crowd');
   const stage = stageFor(lesson, trace);
   const { atMs } = stage.steps.at(-1)!;

@@ -199,7 +199,7 @@ test('UTF-16 and Windows line ends are read', () => {
   expect(only(utf16).entries.map(({ kind }) => kind)).toEqual(['connected', 'wrote']);
 });
 
-test('a long log keeps the work in the intervals of interest, by the ensemble’s clock', () => {
+test('a long log keeps the work in the intervals of interest, by the ensemble’s clock', { tags: 'long' }, () => {
   const openedMs = new Map([['0x1000', ms('02:00:00')]]);
   // An hour later by its own clock.
   const around = [{ fromMs: ms('05:25:00'), toMs: ms('05:25:59') }];

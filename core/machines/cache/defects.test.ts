@@ -31,7 +31,7 @@ describe('a thousand gets from a store that hangs', () => {
     expect(isTooSlow(cache.context().latencies, bypass!)).toBe(true);
   });
 
-  test('corrected, with a breaker before the store, some dozen do', () => {
+  test('corrected, with a breaker before the store, some dozen do', { tags: 'long' }, () => {
     const { waitsMs, storeCalls } = hungStore({
       rules: cacheCorrected,
       gets: 1000,
@@ -56,7 +56,7 @@ describe('the mean of latencies that cannot exceed the timeout', () => {
   // f > (0.8 threshold - a) / (threshold - a), with a = 1 ms for a call that does not hang.
   const threshold = (0.8 * 50 - 1) / (50 - 1);
 
-  test('calls for a bypass only when four of five calls hang', () => {
+  test('calls for a bypass only when four of five calls hang', { tags: 'long' }, () => {
     const first = Array.from({ length: 20 }, (_, index) => 70 + index).find(bypasses);
     expect(bypasses(0)).toBe(false);
     expect(first).toBe(Math.floor(threshold * 100) + 1);
@@ -76,7 +76,7 @@ describe('the store is well again', () => {
     expect([before, cache.asked.store.length]).toEqual([10, 10]);
   });
 
-  test('corrected, the breaker finds out', () => {
+  test('corrected, the breaker finds out', { tags: 'long' }, () => {
     const { lastStoreCallsShare } = hungStore({ rules: cacheCorrected, gets: 1000, everyMs: 60, recoversAtMs: 20_000 });
     expect(lastStoreCallsShare).toBe(1);
   });

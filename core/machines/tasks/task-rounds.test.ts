@@ -94,7 +94,7 @@ describe('B-2: draining the pool', () => {
     expect(asWritten.wasted - wasted).toBeGreaterThan(2000);
   });
 
-  test('corrected, with a share for each, wastes nothing', () => {
+  test('corrected, with a share for each, wastes nothing', { tags: 'long' }, () => {
     const sharded = drained({ shardOf: (task) => task % W });
     expect([sharded.rounds, sharded.wasted]).toEqual([T / W, 0]);
   });
@@ -107,7 +107,7 @@ describe('B-2: draining the pool', () => {
     expect(sharded.rounds).toBeGreaterThan(tasks / 100);
   });
 
-  test('corrected, with attempts in proportion, wastes a third less', () => {
+  test('corrected, with attempts in proportion, wastes a third less', { tags: 'long' }, () => {
     const average = onAverage((left) => Math.min(W, left));
     const one = drained({ attempts: 'inProportion' });
     expect(Math.abs(one.wasted / average.wasted - 1)).toBeLessThan(0.03);
@@ -128,7 +128,7 @@ describe('B-2: tasks that stay on the list are collected like coupons', () => {
     [100, 518.7, 400],
     [1000, 7485.5, 40],
     [100_000, 1_209_014.6, 8],
-  ])('%d of them take %d tries', (tasks, known, runs) => {
+  ])('%d of them take %d tries', { tags: 'long' }, (tasks, known, runs) => {
     const mean = Array.from({ length: tasks }, (_, at) => tasks / (at + 1)).reduce((sum, term) => sum + term, 0);
     const draw = streams(3)(`coupons ${tasks}`);
     let tried = 0;

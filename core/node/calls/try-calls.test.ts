@@ -107,7 +107,7 @@ describe('a verdict', () => {
   test.each([
     ['gives up', 'The call fails', 1],
     ['changes its key', 'charged again', 2],
-  ])('the search breaks a payment that %s after a 503', async (bug, why, lines) => {
+  ])('the search breaks a payment that %s after a 503', { tags: 'long' }, async (bug, why, lines) => {
     const code = async (url: string, key = 'a'): Promise<Response> => {
       const init = { method: 'POST', headers: { 'Idempotency-Key': key }, signal: AbortSignal.timeout(30_000) };
       const response = await fetch(url, init).catch(ignore);

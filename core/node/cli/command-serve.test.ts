@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { converse } from '../../../e2e/servers/converse.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { connect } from '../client.ts';
@@ -30,7 +31,7 @@ function zootrope(...args: string[]) {
   };
 }
 
-test.each(['SIGINT', 'SIGTERM'] as const)('serves where it says until %s', async (signal) => {
+test.each(sampleOf(['SIGINT', 'SIGTERM'] as const))('serves where it says until %s', async (signal) => {
   const command = zootrope('--port', '0');
   const connectString = await command.line();
   expect(connectString).toMatch(/^127\.0\.0\.1:\d+$/);
@@ -76,7 +77,7 @@ test('a trial ends with a verdict, a picture and an exit status', async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('a picture that cannot be written keeps nobody from the verdict', async () => {
+test('a picture that cannot be written keeps nobody from the verdict', { tags: 'long' }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-trial-'));
   const out = join(folder, 'run.html');
   const command = zootrope('--port', '0', '--json', '--check', '/report under /lock', '--out', out);

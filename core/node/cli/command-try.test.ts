@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { startZootrope, zootrope } from '../fixtures/zootrope.ts';
 
 test.each([
@@ -9,7 +11,7 @@ test.each([
   [['--check', 'lock', '--', 'true'], '--check: "lock" is not a claim; try "/report under /lock"'],
   [['--', 'no-such-program'], 'cannot run "no-such-program": there is no such program'],
 ])('%s is refused', async (args, why) => {
-  const { exit, stdout, stderr } = await zootrope('try', ...args);
+  const { exit, stdout, stderr } = await callZootrope('try', ...args);
   expect([exit, stdout, stderr.split('\n').at(-2)]).toEqual([2, '', `zootrope: ${why}`]);
 });
 
@@ -22,26 +24,28 @@ const program = (then: string) => [
    const zk = await connect(process.env.ZK_CONNECT); ${then}`,
 ];
 
-test.each([
-  [
-    'never connects',
-    ['sh', '-c', 'test {hosts} = "$ZK_CONNECT"'],
-    /the program never connected to .* ended with status 0/,
-  ],
-  [
-    'fails',
-    program('console.error("out of paper"); process.exit(3)'),
-    /ended with status 3; its last output: out of paper$/,
-  ],
-  ['fails silently', program('process.exit(3)'), /ended with status 3, and printed nothing$/],
-  ['never ends', ['--limit', '3s', '--', ...program('')], /was still running after 3/],
-  ['does nothing', program('await zk.close()'), /held no lock and wrote nothing, so there is no moment for a fault$/],
-  [
-    'writes elsewhere',
-    ['--check', '/report under /lock', '--', ...program('await zk.create("/page"); await zk.close()')],
-    /no holder of \/lock wrote \/report; client-1 wrote \/page without a lock$/,
-  ],
-])('a program that %s without any fault is told in one line', async (_what, args, line) => {
+test.each(
+  sampleOf([
+    [
+      'never connects',
+      ['sh', '-c', 'test {hosts} = "$ZK_CONNECT"'],
+      /the program never connected to .* ended with status 0/,
+    ],
+    [
+      'fails',
+      program('console.error("out of paper"); process.exit(3)'),
+      /ended with status 3; its last output: out of paper$/,
+    ],
+    ['fails silently', program('process.exit(3)'), /ended with status 3, and printed nothing$/],
+    ['never ends', ['--limit', '3s', '--', ...program('')], /was still running after 3/],
+    ['does nothing', program('await zk.close()'), /held no lock and wrote nothing, so there is no moment for a fault$/],
+    [
+      'writes elsewhere',
+      ['--check', '/report under /lock', '--', ...program('await zk.create("/page"); await zk.close()')],
+      /no holder of \/lock wrote \/report; client-1 wrote \/page without a lock$/,
+    ],
+  ]),
+)('a program that %s without any fault is told in one line', async (_what, args, line) => {
   const { exit, stdout, stderr } = await zootrope('try', ...(args.includes('--') ? args : ['--', ...args]));
   expect([exit, stdout, stderr.trim().split('\n')]).toEqual([
     2,
@@ -87,7 +91,7 @@ test('Ctrl-C ends the program, and all that it started', async () => {
   await gone;
 });
 
-test('what a program leaves behind ends with it', async () => {
+test('what a program leaves behind ends with it', { tags: 'long' }, async () => {
   const { command, runs } = withChild('process.exit()');
   const { done } = startZootrope('try', '--', ...command);
   const { gone } = await runs;

@@ -2,6 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { asZooKeeper34, editingRelay, errorReply, type Edit } from '../../../e2e/servers/editing-relay.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { errors } from '../../zk/errors.ts';
@@ -57,7 +58,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     expect(await below()).toEqual([]);
   });
 
-  test.each(['SIGINT', 'SIGTERM'] as const)(
+  test.each(sampleOf(['SIGINT', 'SIGTERM'] as const))(
     'nor does one that is ended by %s, and its trace is kept',
     async (signal) => {
       const out = join(folder, `${signal}.ndjson`);
@@ -70,7 +71,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     },
   );
 
-  test('nor one whose trace finds no room', async () => {
+  test('nor one whose trace finds no room', { tags: 'long' }, async () => {
     const run = await zootrope('run', lock, ...small, '--on', server + home, '--out', '/dev/full');
     expect(run).toEqual({ exit: 2, stdout: '', stderr: 'zootrope: cannot write /dev/full: the disk is full\n' });
     expect(await below()).toEqual([]);
@@ -82,7 +83,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     expect(await below()).toEqual([`${home}/model-gate`]);
   });
 
-  test('one that another client has used is kept, even when it is empty', async () => {
+  test('one that another client has used is kept, even when it is empty', { tags: 'long' }, async () => {
     const { child, done } = startZootrope('run', lock, ...long, '--on', server + home);
     await isContended();
     await zk.delete(await zk.create(`${home}/model-gate/other-`, '', { mode: 'ephemeralSequential' }));
@@ -91,7 +92,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     expect(await below()).toEqual([`${home}/model-gate`]);
   });
 
-  test('a path that is not there is created, and removed again', async () => {
+  test('a path that is not there is created, and removed again', { tags: 'long' }, async () => {
     const on = `${server}${home}/some/where`;
     expect(await zootrope('run', lock, ...small, '--on', on)).toMatchObject({ exit: 0, stderr: '' });
     expect(await below()).toEqual([]);
@@ -108,11 +109,14 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
       ]);
     });
 
-    test.each(['', '/some/where'])('without a permission there is no verdict, but one line and a 3%s', async (path) => {
-      const { exit, stdout, stderr } = await zootrope('run', lock, ...small, '--on', server + home + path);
-      expect([exit, stdout, stderr.split('\n')]).toEqual([3, '', [expect.any(String), '']]);
-      expect(stderr).toContain(`zootrope: NoAuth: the ensemble does not permit "create ${home}/`);
-    });
+    test.each(sampleOf(['', '/some/where']))(
+      'without a permission there is no verdict, but one line and a 3%s',
+      async (path) => {
+        const { exit, stdout, stderr } = await zootrope('run', lock, ...small, '--on', server + home + path);
+        expect([exit, stdout, stderr.split('\n')]).toEqual([3, '', [expect.any(String), '']]);
+        expect(stderr).toContain(`zootrope: NoAuth: the ensemble does not permit "create ${home}/`);
+      },
+    );
 
     test('credentials open it, and are neither in the trace nor in the list of processes', async () => {
       const out = join(folder, 'ana.ndjson');
@@ -135,7 +139,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
       expect(await below()).toEqual([]);
     });
 
-    test('credentials may come from the environment', async () => {
+    test('credentials may come from the environment', { tags: 'long' }, async () => {
       vi.stubEnv('ZOOTROPE_AUTH', credentials);
       expect(await zootrope('run', lock, ...small, '--on', server + home)).toMatchObject({ exit: 0, stderr: '' });
       expect(await below()).toEqual([]);
@@ -152,7 +156,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
           : { refuse: errorReply(frame, errors.SessionClosedRequireSaslAuth.code) },
       'SessionClosedRequireSaslAuth: .* SASL',
     ],
-  ])('there is no verdict on one %s, but the reason and a 3', async (_which, edit, reason) => {
+  ])('there is no verdict on one %s, but the reason and a 3', { tags: 'long' }, async (_which, edit, reason) => {
     const relay = await editingRelay(server, edit);
     const { exit, stdout, stderr } = await zootrope('run', lock, ...small, '--on', relay.hostPort);
     expect([exit, stdout]).toEqual([3, '']);

@@ -31,15 +31,19 @@ describe.each(Object.entries(arms))('%s', (_arm, start) => {
   test.each([
     ['a lone server', 1, 0],
     ['an ensemble, in its first epoch,', 3, 2 ** 32],
-  ] as const)('%s counts transactions from 1, that of the first session included', async (_what, count, epoch) => {
-    const { servers, stop } = await start(count);
-    const client = await connect(servers[0]!, { timeoutMs: 5000 });
-    await client.create('/first');
-    const stat = await client.exists('/first');
-    expect(stat?.czxid).toBe(epoch + 2);
-    await client.close();
-    expect(await fourLetterWord(servers[0]!, 'srvr')).toContain(`\nZxid: 0x${(epoch + 3).toString(16)}\n`);
-    expect(await fourLetterWord(servers[0]!, 'hash')).toBe('');
-    await stop();
-  });
+  ] as const)(
+    '%s counts transactions from 1, that of the first session included',
+    { tags: 'long' },
+    async (_what, count, epoch) => {
+      const { servers, stop } = await start(count);
+      const client = await connect(servers[0]!, { timeoutMs: 5000 });
+      await client.create('/first');
+      const stat = await client.exists('/first');
+      expect(stat?.czxid).toBe(epoch + 2);
+      await client.close();
+      expect(await fourLetterWord(servers[0]!, 'srvr')).toContain(`\nZxid: 0x${(epoch + 3).toString(16)}\n`);
+      expect(await fourLetterWord(servers[0]!, 'hash')).toBe('');
+      await stop();
+    },
+  );
 });

@@ -173,7 +173,7 @@ describe('three embedded servers', () => {
     watcher.talk.hangUp();
   });
 
-  test('keep their leader, which keeps the sessions of the followers’ clients alive', async () => {
+  test('keep their leader, which keeps the sessions of the followers’ clients alive', { tags: 'long' }, async () => {
     // A follower that hears nothing for five ticks looks for another leader; a session of two ticks ends after three.
     const untilMs = Date.now() + 10 * tickTimeMs;
     const clients = await Promise.all(members.map((member) => join(member, 2 * tickTimeMs)));

@@ -20,7 +20,7 @@ const surveysOf = (lesson: Lesson, id: string, finest: number) => {
 test.each([
   [twoHolders, 'as-written'],
   [registration, 'short-session'],
-])('a survey says the same as a run at every spot', (lesson, id) => {
+])('a survey says the same as a run at every spot', { tags: 'long' }, (lesson, id) => {
   const map = lesson.story.map!;
   const runAt = runsOf(lesson, map, variantOf(lesson, id));
   const found = surveysOf(lesson, id, 4).at(-1)!;
