@@ -25,6 +25,7 @@ function pointAtSource(_error: unknown, frame: ParsedStack): void {
 const engineFlags = [
   '--min-semi-space-size=64',
   '--max-semi-space-size=64',
+  '--no-allocation-site-pretenuring',
   '--max-inlined-bytecode-size-cumulative=100',
   '--no-flush-bytecode',
 ];
