@@ -59,8 +59,9 @@ export default defineConfig({
   test: {
     tags: [{ name: 'long', description: 'A slow test among quick ones. `npm test` skips it.', skip: isQuickSuite }],
     sequence: { sequencer: LongestFirst },
-    // One more than there are processors, since some tests wait for a socket or a child process.
-    maxWorkers: availableParallelism() + 1,
+    // One more than there are processors, since some tests wait for a socket or a child process. In the quick suite, other
+    // steps fill those gaps, and an extra worker would only load and compile everything again.
+    maxWorkers: availableParallelism() + (isQuickSuite ? 0 : 1),
     projects: [
       computing('unit', {
         include: ['*.test.ts', '{core,lessons,web,e2e}/**/*.test.ts'],

@@ -37,24 +37,28 @@ test('the question is answered and tried by keyboard', async ({ page }) => {
   await expect(page).toHaveURL(/#0$/);
 });
 
-test('a clicker reaches the end, and only then the title, which may give the answer away', async ({ page }) => {
-  const trouble = watchForTrouble(page);
-  const title = page.getByRole('heading', { level: 1 });
-  await openBeat(page, 'two-holders.html');
-  const visited = new Set(['']);
-  while (!visited.has('#9')) {
-    await expect(title).toHaveText('Locks and sessions');
-    await page.keyboard.press('PageDown');
-    await atRest(page);
-    visited.add(await page.evaluate(() => location.hash));
-  }
-  await expect(title).toHaveText('Two holders');
-  await expect(beatLinks(page)).toHaveCount(visited.size);
-  await expect(page.getByRole('link', { name: /^Next/ })).toBeVisible();
-  expect(trouble).toEqual([]);
-});
+test(
+  'a clicker reaches the end, and only then the title, which may give the answer away',
+  { tag: '@long' },
+  async ({ page }) => {
+    const trouble = watchForTrouble(page);
+    const title = page.getByRole('heading', { level: 1 });
+    await openBeat(page, 'two-holders.html');
+    const visited = new Set(['']);
+    while (!visited.has('#9')) {
+      await expect(title).toHaveText('Locks and sessions');
+      await page.keyboard.press('PageDown');
+      await atRest(page);
+      visited.add(await page.evaluate(() => location.hash));
+    }
+    await expect(title).toHaveText('Two holders');
+    await expect(beatLinks(page)).toHaveCount(visited.size);
+    await expect(page.getByRole('link', { name: /^Next/ })).toBeVisible();
+    expect(trouble).toEqual([]);
+  },
+);
 
-test('Enter on the page goes on, and the progress bar is one stop for Tab', async ({ page }) => {
+test('Enter on the page goes on, and the progress bar is one stop for Tab', { tag: '@long' }, async ({ page }) => {
   await openBeat(page, 'two-holders.html#11');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#5$/);
@@ -79,34 +83,42 @@ test('a link and Back show a beat at rest, and an answer survives a reload', { t
   await expect(page.getByText('You said: Not sure')).toBeVisible();
 });
 
-test('fonts that came too late for the first paint are used from the next beat on', async ({ page }) => {
-  let draw: (() => void) | undefined;
-  const isDrawn = new Promise<void>((resolve) => (draw = resolve));
-  await page.route('**/*.woff2', (route) => isDrawn.then(() => route.continue()));
-  await page.goto('two-holders.html', { waitUntil: 'commit' });
-  await expect(page.locator('svg text').first()).toBeVisible();
-  // In one call, because the script may replace the prerendered link between two.
-  const width = () => page.evaluate(() => document.querySelector('header a')!.getBoundingClientRect().width);
-  const standIn = await width();
-  draw?.();
-  // `document.fonts.ready` doesn't wait for a font that the browser has given up on.
-  await page.waitForFunction(() =>
-    performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2')),
-  );
-  await atRest(page);
-  await page.getByRole('button', { name: /^(Skip|Go on)$/ }).click();
-  await expect.poll(width).not.toBe(standIn);
-});
+test(
+  'fonts that came too late for the first paint are used from the next beat on',
+  { tag: '@long' },
+  async ({ page }) => {
+    let draw: (() => void) | undefined;
+    const isDrawn = new Promise<void>((resolve) => (draw = resolve));
+    await page.route('**/*.woff2', (route) => isDrawn.then(() => route.continue()));
+    await page.goto('two-holders.html', { waitUntil: 'commit' });
+    await expect(page.locator('svg text').first()).toBeVisible();
+    // In one call, because the script may replace the prerendered link between two.
+    const width = () => page.evaluate(() => document.querySelector('header a')!.getBoundingClientRect().width);
+    const standIn = await width();
+    draw?.();
+    // `document.fonts.ready` doesn't wait for a font that the browser has given up on.
+    await page.waitForFunction(() =>
+      performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2')),
+    );
+    await atRest(page);
+    await page.getByRole('button', { name: /^(Skip|Go on)$/ }).click();
+    await expect.poll(width).not.toBe(standIn);
+  },
+);
 
-test('an old link to the lesson leads to its story, and one to a run to that run', async ({ page }) => {
-  await page.goto('#/two-holders');
-  await expect(page).toHaveURL(/two-holders\.html$/);
-  await page.getByRole('link', { name: 'Explore this run' }).click();
-  await expect(page).toHaveURL(/#\/two-holders\/as-written\?v=1/);
-  await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
-});
+test(
+  'an old link to the lesson leads to its story, and one to a run to that run',
+  { tag: '@long' },
+  async ({ page }) => {
+    await page.goto('#/two-holders');
+    await expect(page).toHaveURL(/two-holders\.html$/);
+    await page.getByRole('link', { name: 'Explore this run' }).click();
+    await expect(page).toHaveURL(/#\/two-holders\/as-written\?v=1/);
+    await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible();
+  },
+);
 
-test('stepping stays within the beat, and the reader can leave at any step', async ({ page }) => {
+test('stepping stays within the beat, and the reader can leave at any step', { tag: '@long' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   await openBeat(page, 'two-holders.html#11');
   const endMs = await stageMs(page);
@@ -121,7 +133,7 @@ test('stepping stays within the beat, and the reader can leave at any step', asy
   expect(trouble).toEqual([]);
 });
 
-test('on a phone, a card opens its chart', async ({ page }) => {
+test('on a phone, a card opens its chart', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
   await openBeat(page, 'two-holders.html#11');
   await button(page, 'Ana: show the state machine').click();
