@@ -277,6 +277,8 @@ describe('nothing leaves the process', () => {
   const host = '127.0.0.1';
   const seen: string[] = [];
   const server = http.createServer((request, response) => response.end(String(seen.push(request.url!))));
+  // By default, fetch closes its pooled connection after a few idle seconds, and its next one would look like a leak.
+  server.keepAliveTimeout = 600_000;
   const udp = createSocket('udp4').on('message', () => seen.push('datagram'));
   let [port, origin] = [0, ''];
   let open: net.Socket;
