@@ -4,9 +4,7 @@ const irregular: Readonly<Record<string, string>> = {
   has: 'have',
   'hasn’t': 'haven’t',
   was: 'were',
-  does: 'do',
   'doesn’t': 'don’t',
-  goes: 'go',
 };
 
 /** `waits for its turn` → `wait for their turn`. */
@@ -15,13 +13,14 @@ export function plural(phrase: string): string {
     irregular[word] ??
     word
       .replace(/ies$/, 'y')
-      .replace(/(ch|sh|ss)es$/, '$1 ')
+      .replace(/(ch|sh|ss|x|o)es$/, '$1 ')
       .replace(/s$/, '')
       .trim();
   return phrase
     .replace(/^(still )?(\S+)/, (_, still: string = '', word: string) => still + verb(word))
-    .replace(/, and (\S+)/, (_, word: string) => `, and ${verb(word)}`)
-    .replace(/\bit (holds|leads|has)\b/, (_, word: string) => `they ${verb(word)}`)
+    .replace(/(?<=(?:^\S+|,) and )\S+/, verb)
+    .replace(/^(are|aren’t) an? (\w+)$/, '$1 $2s')
+    .replace(/\bit (asks|has|holds|leads|reads?)\b/, (_, word: string) => `they ${verb(word)}`)
     .replace(/\bitself\b/, 'themselves')
     .replace(/\bits\b/, 'their');
 }
