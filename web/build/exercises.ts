@@ -7,11 +7,10 @@ import { loadProgram, playExercise } from '../../lessons/kit/exercise/play.ts';
 import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
 import { debuggedExercise } from '../../lessons/kit/exercise/stage.ts';
 import { preparedSources, type StagedOutcome } from '../exercise/outcome.ts';
-import { dataModule } from './deflate.ts';
 import { cachedAsync } from './generator/cache.ts';
 import { resultOf } from './searches/saved.ts';
 import { exerciseSearch } from './searches/searches.ts';
-import { lazyImports, type Targets, targetsFor } from './target.ts';
+import { dataModule, lazyImports, type Targets, targetsFor } from './target.ts';
 
 const moduleOf = (id: string): string => `zootrope:exercise/exercise-${id}`;
 

@@ -4,9 +4,8 @@ import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
-import { dataModule } from './deflate.ts';
 import { excerptOf } from './runs.ts';
-import { type Targets, targetsFor } from './target.ts';
+import { dataModule, type Targets, targetsFor } from './target.ts';
 
 /** The figure and links beside a glossary term. */
 export interface Drawn {

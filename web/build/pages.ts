@@ -10,7 +10,6 @@ import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { game } from '../../lessons/extras/gateway/rules.ts';
 import { clientNotes } from '../../lessons/extras/services/client-notes.ts';
 import { lessons } from '../../lessons/index.ts';
-import { deflateJson } from './deflate.ts';
 import { embeddedJson, markup, type PageParts, trusted } from '../html.ts';
 import { courseCards, type PageCard } from './cards.ts';
 import { homeParts } from './home.ts';
@@ -182,7 +181,7 @@ const table: readonly (SinglePage | PageFamily)[] = [
     description:
       'Short lessons in which every figure is a run of the real state machines, in an order somebody chose for you.',
     picture: 'index',
-    parts: (root) => ({ cards: deflateJson(courseCards(root, cardsOf(pages))) }),
+    parts: (root) => ({ cards: embeddedJson(courseCards(root, cardsOf(pages))) }),
     needs: Object.keys(posterSteps),
     search: {
       title: 'A course for your team',

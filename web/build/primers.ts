@@ -12,11 +12,10 @@ import { statusOf } from '../../lessons/kit/primer/status.ts';
 import { posterPlay, stillOf } from '../../lessons/kit/primer/still.ts';
 import { liveBeatsIn, type LiveBeat } from '../../lessons/kit/primer/story.ts';
 import { primers } from '../../lessons/primers.ts';
-import { markup, type PageParts, trusted } from '../html.ts';
+import { embeddedJson, markup, type PageParts, trusted } from '../html.ts';
 import { areaOf } from '../live/areas.ts';
 import type { NamedControl, PosterBeat, PrimerData } from '../live/poster-beat.ts';
 import { foreseenChart, withSharedLayouts } from './charts/foreseen-chart.ts';
-import { deflateJson } from './deflate.ts';
 import { cached } from './generator/cache.ts';
 import { headTags, previewSvg } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
@@ -82,7 +81,7 @@ function primerPage(data: PrimerData): PageParts {
   const tags = headTags({ name: id, title: `${title} · Zootrope`, heading: title, description });
   const beats = data.beats.map((beat, at) => (at === 0 ? beat : { ...beat, poster: undefined }));
   const head = [tags, markup`<style>${trusted(stageLooks)}</style>`];
-  return { head, id, firstBeat: beats[0]!.id, primer: deflateJson({ ...data, beats }) };
+  return { head, id, firstBeat: beats[0]!.id, primer: embeddedJson({ ...data, beats }) };
 }
 
 function primerPreview(root: string, primer: Primer): string {

@@ -3,11 +3,10 @@ import { glossary, type GlossaryTerm } from '../../lessons/kit/story/glossary.ts
 import { lessons } from '../../lessons/index.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
 import { primers } from '../../lessons/primers.ts';
-import { dataModule } from './deflate.ts';
 import { manualEntries } from './manual/manual-pages.ts';
 import { pages } from './pages.ts';
 import { outlineStep } from './reading/outline.ts';
-import type { Targets } from './target.ts';
+import { dataModule, type Targets } from './target.ts';
 import { lessonText, primerText } from './text-files.ts';
 
 /** Something that can be found: a lesson, a page, a glossary term, a playground set. */

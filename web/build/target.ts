@@ -49,3 +49,9 @@ export function lazyImports(keys: readonly string[], specifierOf: (key: string) 
 export function targetsFor<T>(items: readonly T[], named: (item: T) => Targets): Targets {
   return Object.fromEntries(items.flatMap((item) => Object.entries(named(item))));
 }
+
+/** @returns the code of a module that exports `data` under `name`. Bundlers and browsers parse JSON faster than a literal. */
+export function dataModule(data: unknown, name = 'default'): string {
+  return `const data = JSON.parse(${JSON.stringify(JSON.stringify(data))});
+export { data as ${name} };`;
+}

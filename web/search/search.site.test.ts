@@ -1,18 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { lessonsForLog } from '../../core/node/cli/lessons-for-log.ts';
 import type { SearchEntry } from '../build/search-index.ts';
-import { inflate } from '../inflate.ts';
 import { answerLog } from './answer-log.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
 import { queryKind } from './query-kind.ts';
 import { createSearch } from './search.ts';
 
-const [index = ''] = globSync('dist/site/assets/_zootrope_search-*.js');
-const packed = /[\w+/=]{1000,}/.exec(readFileSync(index, 'utf8'))![0];
-const entries = JSON.parse(inflate(packed)) as SearchEntry[];
+const [index = ''] = globSync('dist/site/assets/_zootrope_search-*.js', { absolute: true });
+const { entries } = (await import(index)) as { entries: SearchEntry[] };
 const search = createSearch(entries);
 const found = (query: string) => search(query).entries.map(({ href }) => href.replace(/^\.\/|\.html$/g, ''));
 

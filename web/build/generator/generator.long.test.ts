@@ -2,7 +2,6 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { copyCheckout } from '../../../e2e/copy-checkout.ts';
-import { inflate } from '../../inflate.ts';
 import type { Placeholders } from '../target.ts';
 import { createGenerator } from './generator.ts';
 
@@ -20,7 +19,7 @@ async function build() {
     const [lease, clocks] = await Promise.all(
       ['lease.html', 'clocks.html'].map((name) => generator.make<Placeholders>(name)),
     );
-    return { lease: inflate(lease!['story']!), clocks: inflate(clocks!['story']!), made: entries().length - before };
+    return { lease: lease!['story']!, clocks: clocks!['story']!, made: entries().length - before };
   } finally {
     await generator.close();
   }

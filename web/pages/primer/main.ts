@@ -1,11 +1,10 @@
 import { flushSync, mount } from 'svelte';
 import type { Primer } from '../../../lessons/kit/primer/primer.ts';
-import { inflate } from '../../inflate.ts';
 import type { PrimerData } from '../../live/poster-beat.ts';
 import PrimerPage from './PrimerPage.svelte';
 
 const primers = import.meta.glob<Primer>('../../../lessons/*/primer.ts', { import: 'default' });
-const data = JSON.parse(inflate(document.getElementById('primer')!.textContent)) as PrimerData;
+const data = JSON.parse(document.getElementById('primer')!.textContent) as PrimerData;
 const first = document.getElementById('first') as HTMLElement & { pressed: Element[] };
 const buttonsIn = (root: ParentNode) => [...root.querySelectorAll<HTMLElement>('main button')];
 const early = first.pressed.map((target) => buttonsIn(first).findIndex((button) => button.contains(target)));
