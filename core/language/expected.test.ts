@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { run } from './index.ts';
 import { verdictOf } from './judge/verdict.ts';
 
@@ -93,7 +92,7 @@ const runs: Record<string, [claim: string, holds: boolean, says?: string][]> = {
 
 const all = Object.entries(runs).flatMap(([text, claims]) => claims.map((claim) => [text, ...claim] as const));
 
-test.each(sampleOf(all))('%s: %s is %s', (text, claim, holds, says) => {
+test.each(all)('%s: %s is %s', (text, claim, holds, says) => {
   const { judged, diagnostics } = run(`${text}\nexpect ${claim}`);
   expect([diagnostics, judged?.[0]?.holds]).toEqual([[], holds]);
   if (says !== undefined) expect(judged![0]!.says).toBe(says);

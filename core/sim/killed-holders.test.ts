@@ -3,7 +3,6 @@
  * with kazoo 2.8 on Apache ZooKeeper 3.8.0, 16 times for the first of the settings.
  */
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { clientPresets } from '../machines/session/behaviour.ts';
 import { header } from '../machines/fixtures/sessions.ts';
 import { contenders, handOvers, type HandOver } from './fixtures/contenders.ts';
@@ -60,7 +59,7 @@ function quartiles(values: readonly number[]): [number, number, number, number, 
   return [at(0), at(0.25), at(0.5), at(0.75), at(1)];
 }
 
-describe.each(sampleOf(settings))('with a tick of $tickTimeMs ms and $timeoutMs ms asked for', (setting) => {
+describe.each(settings)('with a tick of $tickTimeMs ms and $timeoutMs ms asked for', (setting) => {
   const over = seeds.map((seed) => run(seed, setting, 1));
   const granted = Math.max(setting.timeoutMs, 2 * setting.tickTimeMs);
 

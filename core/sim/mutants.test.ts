@@ -1,6 +1,5 @@
 /** The suite can fail: a server that is wrong in one of these ways is told from ZooKeeper by its conversations. */
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../e2e/suite/sampled.ts';
 import type { Conversation } from './fixtures/conversation.ts';
 import { converse, type Dial } from './fixtures/converse.ts';
 import { dialSimulated } from './fixtures/dial-simulated.ts';
@@ -29,6 +28,6 @@ test('a sound server is caught in nothing', async () => {
   expect(await caughtIn(sound)).toEqual([]);
 });
 
-test.each(sampleOf(Object.entries(mutants)))('%s', async (_what, mutant) => {
+test.each(Object.entries(mutants))('%s', async (_what, mutant) => {
   expect(await caughtIn(() => mutated(sound(), mutant))).not.toEqual([]);
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled, sampleOf } from '../../e2e/suite/sampled.ts';
+import { sampled } from '../../e2e/suite/sampled.ts';
 import { stepsOf } from '../facts/steps.ts';
 import { replay } from '../kernel/replay.ts';
 import { header } from '../machines/fixtures/sessions.ts';
@@ -63,7 +63,7 @@ describe('the first round, with everybody at once, goes as theory has it', () =>
   const workers = 60;
   const runs = 6;
 
-  test.each(sampleOf([6, 60, 100]))('T = %d, W = 60', (tasks) => {
+  test.each([6, 60, 100])('T = %d, W = 60', (tasks) => {
     let wins = 0;
     for (let seed = 1; seed <= runs; seed++) {
       // Listed by 502, claimed by 504: nobody has come back for more.

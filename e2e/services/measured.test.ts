@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../suite/sampled.ts';
 import measured from '../../lessons/extras/services/measured.json';
 import type { ClientId, TrialId } from '../../lessons/extras/services/trials.ts';
 import { cases } from './cases.ts';
@@ -37,7 +36,7 @@ function explained({ client, trouble }: Entry, key: 'nextMs' | 'toldMs', realMs:
 }
 
 describe('the machine has the order of every kept run, and its times within a second', () => {
-  test.each(sampleOf(entries))('$client, $trouble', (entry) => {
+  test.each(entries)('$client, $trouble', (entry) => {
     const { client, trouble, nextMs, toldMs } = entry;
     expect(nextMs.length).toBeGreaterThan(0);
     expect(toldMs).toHaveLength(nextMs.length);

@@ -1,14 +1,9 @@
-/** `npm test` runs a sample of each sweep. Everything else, CI included, runs all of it. */
 export const isQuickSuite = process.env['ZOOTROPE_SUITE'] === 'quick';
 
-const oneIn = isQuickSuite ? 10 : 1;
-
-/** How many of a sweep's generated cases to run. */
+/**
+ * How many generated cases to run, such as seeds or random inputs: a tenth in `npm test`, and all of them everywhere else.
+ * Not for written tables, where every row is there for a reason.
+ */
 export function sampled(cases: number): number {
-  return Math.ceil(cases / oneIn);
-}
-
-/** Which of a sweep's listed cases to run. The first is always among them. */
-export function sampleOf<T>(cases: readonly T[]): T[] {
-  return cases.filter((_, index) => index % oneIn === 0);
+  return isQuickSuite ? Math.ceil(cases / 10) : cases;
 }

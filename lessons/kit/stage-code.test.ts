@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../e2e/suite/sampled.ts';
 import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/frame/stage/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
@@ -29,47 +28,42 @@ function listingsOf({ boxes }: Pick<Stage, 'boxes'>): [string, StageListing][] {
   return boxes.flatMap((box) => ('listing' in box && box.listing ? [[box.id, box.listing]] : []));
 }
 
-test.each(sampleOf(lessons.map((lesson) => [lesson.id, lesson] as const)))(
-  '%s has code that fits and is true',
-  (_id, lesson) => {
-    const trace = smallRun(lesson, lesson.variants[0]!);
-    const actors = actorsIn(lesson, trace);
-    // Without the steps and the charts, which take longer.
-    const stage = finishedStage(stagedRun(lesson, trace));
-    expect(codeProblems(stage, trace, actors)).toEqual([]);
-    for (const [, { lines }] of listingsOf(stage)) expect(lines.every(({ text }) => text.startsWith('#'))).toBe(false);
-  },
-);
+test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s has code that fits and is true', (_id, lesson) => {
+  const trace = smallRun(lesson, lesson.variants[0]!);
+  const actors = actorsIn(lesson, trace);
+  // Without the steps and the charts, which take longer.
+  const stage = finishedStage(stagedRun(lesson, trace));
+  expect(codeProblems(stage, trace, actors)).toEqual([]);
+  for (const [, { lines }] of listingsOf(stage)) expect(lines.every(({ text }) => text.startsWith('#'))).toBe(false);
+});
 
-test.each(
-  sampleOf([
-    ['lock-recipe', ['cleo: if prev := before(me): assumes I’m next']],
-    ['lock-recipe/corrected', []],
-    ['lock-recipe/holder', []],
-    ['two-holders', ['ana: await report.write(text); assumes I hold it']],
-    ['two-holders/long-session', []],
-    ['two-holders/corrected', []],
-    ['lost-watch', ["ana: '/price', refresh); // watch assumes it will fire"]],
-    ['lost-watch/only-watches', ['ana: onNewSession(setWatch); doesn’t read again']],
-    // She uses an old price only while she is cut off.
-    ['lost-watch/also-reads', []],
-    ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
-    ['did-it-happen/once', []],
-    ['kazoo-retry', ['ana: if elapsed() >= 0.5: break only between tries']],
-    ['kazoo-retry/each', []],
-    ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
-    ['idempotency/lock', []],
-    ['idempotency/stored-failure', ['shop-1: await store.set(key, result); stores a timeout, too']],
-    ['timing-not-load', ['callers: await limiter.acquire(); assumes a free slot']],
-    ['timing-not-load/spread', []],
-    ['runs-twice', ['bo: await bill(c); assumes I’m first']],
-    ['runs-twice/corrected', []],
-    ['orphan-lock', ['bo: catch {} // it’s ephemeral assumes it’s gone']],
-    ['orphan-lock/corrected', []],
-    ['timing-not-load/local', ['callers: await local.acquire(); // 5 per process counts one process']],
-    ['retry-storm', ['app', 'framework'].map((id) => `${id}: for attempt in range(3): retries the retries`)],
-  ]),
-)('%s blames %j', (name, expected) => {
+test.each([
+  ['lock-recipe', ['cleo: if prev := before(me): assumes I’m next']],
+  ['lock-recipe/corrected', []],
+  ['lock-recipe/holder', []],
+  ['two-holders', ['ana: await report.write(text); assumes I hold it']],
+  ['two-holders/long-session', []],
+  ['two-holders/corrected', []],
+  ['lost-watch', ["ana: '/price', refresh); // watch assumes it will fire"]],
+  ['lost-watch/only-watches', ['ana: onNewSession(setWatch); doesn’t read again']],
+  // She uses an old price only while she is cut off.
+  ['lost-watch/also-reads', []],
+  ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
+  ['did-it-happen/once', []],
+  ['kazoo-retry', ['ana: if elapsed() >= 0.5: break only between tries']],
+  ['kazoo-retry/each', []],
+  ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
+  ['idempotency/lock', []],
+  ['idempotency/stored-failure', ['shop-1: await store.set(key, result); stores a timeout, too']],
+  ['timing-not-load', ['callers: await limiter.acquire(); assumes a free slot']],
+  ['timing-not-load/spread', []],
+  ['runs-twice', ['bo: await bill(c); assumes I’m first']],
+  ['runs-twice/corrected', []],
+  ['orphan-lock', ['bo: catch {} // it’s ephemeral assumes it’s gone']],
+  ['orphan-lock/corrected', []],
+  ['timing-not-load/local', ['callers: await local.acquire(); // 5 per process counts one process']],
+  ['retry-storm', ['app', 'framework'].map((id) => `${id}: for attempt in range(3): retries the retries`)],
+])('%s blames %j', (name, expected) => {
   const blamed = listingsOf(stageNamed(name)).flatMap(([id, { lines, blame }]) =>
     blame ? [`${id}: ${lines[blame.line]!.text.trim()} ${blame.note}`] : [],
   );

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { dataOf } from '../../lessons/kit/lesson-data.ts';
 import { allSets } from '../../lessons/extras/playground/sets.ts';
 import twoHolders from '../../lessons/two-holders/lesson.ts';
@@ -38,7 +37,7 @@ test('a set that is not there, and a stranger in one, are a problem with a way o
   });
 });
 
-test.each(sampleOf(sets.map((set) => [set.id, set] as const)))('a run of %s can be sent to the page', (lesson, set) => {
+test.each(sets.map((set) => [set.id, set] as const))('a run of %s can be sent to the page', (lesson, set) => {
   const { variant, knobs, decisions } = usualRun(set);
   const job = { lesson, variant: variant.id, knobs, decisions, task: { kind: 'run', seed: 7 } } as const;
   const [answer] = runJob(job, allSets);

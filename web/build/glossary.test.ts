@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../e2e/suite/sampled.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples } from '../../lessons/extras/glossary-runs.ts';
@@ -56,7 +55,7 @@ const shows: Record<TermId, string> = {
   zxid: 'they disagree',
 };
 
-describe.each(sampleOf(Object.keys(glossary) as TermId[]))('%s', (id) => {
+describe.each(Object.keys(glossary) as TermId[])('%s', (id) => {
   const example = examples[id];
 
   test('its figure shows it', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampled, sampleOf } from '../../../e2e/suite/sampled.ts';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { replay } from '../../kernel/replay.ts';
 import { presets, type PresetId } from '../../machines/lock-service/presets.ts';
 import { hostOfClient } from '../parse/services.ts';
@@ -24,7 +24,7 @@ test.each(ids)('with %s and no fault, all take turns, and the run replays', (id)
   }
 });
 
-test.each(sampleOf(['redis-py', 'etcd', 'client-go', 'pg-lease']))(
+test.each(['redis-py', 'etcd', 'client-go', 'pg-lease'])(
   'with %s, tokens stop every late write of a frozen holder',
   (id) => {
     for (let seed = 1; seed <= 10; seed++) {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { run } from '../index.ts';
 import { coverageOf } from '../judge/untested.ts';
 import { additions, choicesAt, completionsAt, controlsIn, stepNumber, type AdditionKind } from './index.ts';
@@ -31,33 +30,31 @@ test('controls cover names, verbs and numbers, whatever surrounds a sentence', (
   );
 });
 
-test.each(
-  sampleOf([
-    ['take a lock', '+fault > pause', '+expect > late write', 'no late > a late write'],
-    [
-      'take a lock',
-      'work > take /orders',
-      'ana > ana',
-      '+participant > bo takes /orders',
-      '+expect > deadlock',
-      'no dead > a deadlock',
-    ],
-    ['Redis', '5 s > +10', '+expect > without the lock', 'no write > a write without'],
-    ['leader', '+fault > partition', '+expect > false leader', 'no false > a false leader'],
-    ['register', '+fault > kill checkout for', '+expect > missing', 'is missing > at the end'],
-    ['payment', '+setting > takes', '2 s > -1', '+expect > charge', 'at most > at least 2'],
-    [
-      'chain',
-      '+participant > tries',
-      '+fault > kill the database',
-      '+expect > 1 call',
-      'at most > 2 calls',
-      '2 calls > +25',
-    ],
-    ['breaker', '+fault > kill payments for', '+expect > breaker closes'],
-    ['overload', '50 > -24', '+expect > no throttled', 'call the > take /lock', '+setting > permits'],
-  ]),
-)('an outage is built by presses: %s, %s', { timeout: 30_000 }, (start, ...presses) => {
+test.each([
+  ['take a lock', '+fault > pause', '+expect > late write', 'no late > a late write'],
+  [
+    'take a lock',
+    'work > take /orders',
+    'ana > ana',
+    '+participant > bo takes /orders',
+    '+expect > deadlock',
+    'no dead > a deadlock',
+  ],
+  ['Redis', '5 s > +10', '+expect > without the lock', 'no write > a write without'],
+  ['leader', '+fault > partition', '+expect > false leader', 'no false > a false leader'],
+  ['register', '+fault > kill checkout for', '+expect > missing', 'is missing > at the end'],
+  ['payment', '+setting > takes', '2 s > -1', '+expect > charge', 'at most > at least 2'],
+  [
+    'chain',
+    '+participant > tries',
+    '+fault > kill the database',
+    '+expect > 1 call',
+    'at most > 2 calls',
+    '2 calls > +25',
+  ],
+  ['breaker', '+fault > kill payments for', '+expect > breaker closes'],
+  ['overload', '50 > -24', '+expect > no throttled', 'call the > take /lock', '+setting > permits'],
+])('an outage is built by presses: %s, %s', { timeout: 30_000 }, (start, ...presses) => {
   const text = pressed('', `+participant > ${start}`, ...presses);
   const result = run(text);
   expect(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampled, sampleOf } from '../../../e2e/suite/sampled.ts';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { run } from '../index.ts';
 import { additions, choicesAt, controlsIn, stepNumber } from './index.ts';
 
@@ -23,7 +23,7 @@ function press(text: string, pick: ReturnType<typeof picker>): string {
   return pick(choicesAt(text, from))?.text ?? text;
 }
 
-test.each(sampleOf(starts.map((start, at) => ({ ...start, seed: at + 1 }))))(
+test.each(starts.map((start, at) => ({ ...start, seed: at + 1 })))(
   'every text on a random walk from “$label” runs',
   { timeout: 2000 * presses },
   ({ text: first, seed }) => {

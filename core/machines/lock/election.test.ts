@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampled, sampleOf } from '../../../e2e/suite/sampled.ts';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import { elector, kazooElector } from '../../cast/elections.ts';
 import type { KazooLockSettings } from '../../cast/kazoo.ts';
 import { oneLeader } from '../../check/fixtures/one-leader.ts';
@@ -156,45 +156,42 @@ test('whatever is cut off and killed, one leads at a time, under growing epochs'
  * To hand over, the one who resigns deletes its znode and the next is told: half a round trip each. That one lists the
  * line, lists the tasks, claims one, and takes it from the list: one round trip each.
  */
-test.each(sampleOf([1, 20, 80]))(
-  'claims that leaders make one after the other take five round trips each, of %d ms',
-  (rttMs) => {
-    const names = ['ana', 'bo', 'cy', 'dan', 'eve'];
-    const actors = names.map((name) => {
-      const {
-        [`${name}/election`]: election,
-        [`${name}/session`]: session,
-        ...lock
-      } = elector(name, { ...latch, requeues: true }, gate);
-      const claimer = `${name}/claimer`;
-      return {
-        ...lock,
-        [`${name}/election`]: { ...election!, wires: { ...election!.wires, lead: [claimer], stepDown: [claimer] } },
-        [`${name}/session`]: { ...session!, wires: { ...session!.wires, replied: [`${name}/lock`, claimer] } },
-        [claimer]: {
-          machine: claimerMachine,
-          input: {},
-          wires: { submit: [`${name}/session`], resign: [`${name}/election`] },
-        },
-      };
-    });
-    const trace = simulate({
-      header: header('sim'),
-      scenario: {
-        actors: Object.assign({}, ...actors) as Actors,
-        ensemble: { tickTimeMs: 1000 },
-        script: stand(names),
-        faults: [],
-        network: { latencyMs: [rttMs / 2, rttMs / 2], loss: 0 },
-        endMs: 200 * rttMs + 4000,
+test.each([1, 20, 80])('claims that leaders make one after the other take five round trips each, of %d ms', (rttMs) => {
+  const names = ['ana', 'bo', 'cy', 'dan', 'eve'];
+  const actors = names.map((name) => {
+    const {
+      [`${name}/election`]: election,
+      [`${name}/session`]: session,
+      ...lock
+    } = elector(name, { ...latch, requeues: true }, gate);
+    const claimer = `${name}/claimer`;
+    return {
+      ...lock,
+      [`${name}/election`]: { ...election!, wires: { ...election!.wires, lead: [claimer], stepDown: [claimer] } },
+      [`${name}/session`]: { ...session!, wires: { ...session!.wires, replied: [`${name}/lock`, claimer] } },
+      [claimer]: {
+        machine: claimerMachine,
+        input: {},
+        wires: { submit: [`${name}/session`], resign: [`${name}/election`] },
       },
-    });
-    const led = names.flatMap((name) => stepsOf(trace, `${name}/claimer`).filter(({ event }) => event.type === 'lead'));
-    const atMs = led.map((step) => step.atMs).sort((a, b) => a - b);
-    const steady = atMs.slice(names.length);
-    expect(steady.length).toBeGreaterThan(20);
-    const ratePerMs = (steady.length - 1) / (steady.at(-1)! - steady[0]!);
-    expect(ratePerMs).toBeLessThanOrEqual((1 / (5 * rttMs)) * 1.0001);
-    expect(ratePerMs).toBeGreaterThan((1 / (5 * rttMs)) * 0.99);
-  },
-);
+    };
+  });
+  const trace = simulate({
+    header: header('sim'),
+    scenario: {
+      actors: Object.assign({}, ...actors) as Actors,
+      ensemble: { tickTimeMs: 1000 },
+      script: stand(names),
+      faults: [],
+      network: { latencyMs: [rttMs / 2, rttMs / 2], loss: 0 },
+      endMs: 200 * rttMs + 4000,
+    },
+  });
+  const led = names.flatMap((name) => stepsOf(trace, `${name}/claimer`).filter(({ event }) => event.type === 'lead'));
+  const atMs = led.map((step) => step.atMs).sort((a, b) => a - b);
+  const steady = atMs.slice(names.length);
+  expect(steady.length).toBeGreaterThan(20);
+  const ratePerMs = (steady.length - 1) / (steady.at(-1)! - steady[0]!);
+  expect(ratePerMs).toBeLessThanOrEqual((1 / (5 * rttMs)) * 1.0001);
+  expect(ratePerMs).toBeGreaterThan((1 / (5 * rttMs)) * 0.99);
+});

@@ -1,6 +1,5 @@
 /** What other people have measured of back-offs, measured of ours. Sums and seeds alone: the same in every engine. */
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { streams } from '../../sim/server/streams.ts';
 import { kazooRetry } from './kazoo-presets.ts';
 import { nextWait, type Backoff, type BackoffWait } from './backoff.ts';
@@ -54,7 +53,7 @@ describe('the AWS simulator: what contention costs under each back-off', () => {
     Object.entries(row).map(([kind, expected]) => [Number(clients), kind, expected] as const),
   );
 
-  test.each(sampleOf(cases))('%i clients, %s', (clients, kind, expected) => {
+  test.each(cases)('%i clients, %s', (clients, kind, expected) => {
     const trials = clients > 100 ? 16 : clients > 50 ? 40 : 100;
     const streamOf = streams(1);
     const runs = Array.from({ length: trials }, (_, trial) =>

@@ -4,7 +4,6 @@
  * Source: "When LLM Failures Weren't About Load, But Timing"; Brooker, Exponential Backoff and Jitter (AWS, 2015).
  */
 import { describe, expect, test, vi } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { arrivalsMachine } from '../workload/arrivals.ts';
 import type { Backoff } from './backoff.ts';
 import { run, stepsAt, successesMs } from '../fixtures/run.ts';
@@ -63,12 +62,10 @@ describe.each([5, 10])('a service that takes %d at once', (places) => {
     expect(makespan).toBe({ 5: 56, 10: 16 }[places]);
   });
 
-  test.each(
-    sampleOf([
-      ['full', { 5: [211.3, 16.0], 10: [162.1, 10.7] }],
-      ['equal', { 5: [208, 20.6], 10: [164, 14.1] }],
-    ] as const),
-  )('is called less often by those who wait with %s jitter, and is done later', (jitter, other) => {
+  test.each([
+    ['full', { 5: [211.3, 16.0], 10: [162.1, 10.7] }],
+    ['equal', { 5: [208, 20.6], 10: [164, 14.1] }],
+  ] as const)('is called less often by those who wait with %s jitter, and is done later', (jitter, other) => {
     const runs = Array.from({ length: seeds }, (_, index) => burst(places, { ...windows, jitter }, index + 1));
     const mean = (what: 'calls' | 'makespan') => runs.reduce((sum, each) => sum + each[what], 0) / seeds;
     const [calls, makespan] = other[places as 5 | 10];

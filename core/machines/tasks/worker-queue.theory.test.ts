@@ -4,7 +4,6 @@
  * three standard errors.
  */
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { arrivalsMachine } from '../workload/arrivals.ts';
 import { study, type Studied } from '../fixtures/queue-study.ts';
 import { erlangB, erlangC, meanWait, meanWaitOf, waitError } from '../fixtures/queue-theory.ts';
@@ -48,7 +47,7 @@ describe.each([
   ['M/D/1', fixed, 0, { 0.5: 0.5, 0.8: 2, 0.9: 4.5, 0.95: 9.5 }],
   ['M/M/1', exponential, 1, { 0.5: 1, 0.8: 4, 0.9: 9, 0.95: 19 }],
 ] as [string, Spread, 0 | 1, Record<number, number>][])('%s: who waits, waits', (_name, spread, cv, known) => {
-  test.each(sampleOf([0.5, 0.8, 0.9, 0.95]))('as Pollaczek and Khinchine say at a load of %d', { timeout }, (rho) => {
+  test.each([0.5, 0.8, 0.9, 0.95])('as Pollaczek and Khinchine say at a load of %d', { timeout }, (rho) => {
     const expected = meanWait(rho, cv);
     const found = run(rho, { servers: 1, spread });
     expect(Math.abs(found.waitMs / serviceMs / expected - 1)).toBeLessThan(tolerance(rho, cv));
@@ -64,24 +63,20 @@ describe('M/M/c', () => {
     [9, 10, { C: 0.6687, B: 0.168, wait: 0.66873 }],
   ] as const;
 
-  test.each(sampleOf(cases))(
-    '%d on %d: as many wait as Erlang’s C says, and as long',
-    { timeout },
-    (a, servers, known) => {
-      const found = run(a, { servers, spread: exponential });
-      const rho = a / servers;
-      const asked = (rho >= 0.9 ? 0.1 : 0.03) * meanWaitOf(servers, a) * serviceMs;
-      const within = Math.max(asked, 3 * found.waitErrorMs);
-      expect(Math.abs(found.waitMs - meanWaitOf(servers, a) * serviceMs)).toBeLessThan(within);
-      expect(Math.abs(found.waited - erlangC(servers, a))).toBeLessThan(inFull ? 0.02 : 0.1);
-      expectLittle(found);
-      expect(erlangC(servers, a)).toBeCloseTo(known.C, 4);
-      expect(meanWaitOf(servers, a)).toBeCloseTo(known.wait, 3);
-      expect(erlangB(servers, a)).toBeCloseTo(known.B, 4);
-    },
-  );
+  test.each(cases)('%d on %d: as many wait as Erlang’s C says, and as long', { timeout }, (a, servers, known) => {
+    const found = run(a, { servers, spread: exponential });
+    const rho = a / servers;
+    const asked = (rho >= 0.9 ? 0.1 : 0.03) * meanWaitOf(servers, a) * serviceMs;
+    const within = Math.max(asked, 3 * found.waitErrorMs);
+    expect(Math.abs(found.waitMs - meanWaitOf(servers, a) * serviceMs)).toBeLessThan(within);
+    expect(Math.abs(found.waited - erlangC(servers, a))).toBeLessThan(inFull ? 0.02 : 0.1);
+    expectLittle(found);
+    expect(erlangC(servers, a)).toBeCloseTo(known.C, 4);
+    expect(meanWaitOf(servers, a)).toBeCloseTo(known.wait, 3);
+    expect(erlangB(servers, a)).toBeCloseTo(known.B, 4);
+  });
 
-  test.each(sampleOf(cases))(
+  test.each(cases)(
     '%d on %d without a place to wait: as many are turned away as Erlang’s B says',
     { timeout },
     (a, servers) => {

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { streams } from '../../sim/server/streams.ts';
 import { drive } from '../fixtures/drive.ts';
 import { flakyServiceMachine } from './flaky-service.ts';
@@ -17,7 +16,7 @@ test('asks chance once, and lets so many go well before one fails', () => {
   expect(service.hear(call('c')).effects()).toMatchObject([post('refused', 'c'), { type: 'draw' }]);
 });
 
-test.each(sampleOf([0.01, 0.2, 0.9, 1]))('of many calls a share of %d fails', (failing) => {
+test.each([0.01, 0.2, 0.9, 1])('of many calls a share of %d fails', (failing) => {
   const chance = streams(1)('draws');
   const service = drive(flakyServiceMachine, { failing });
   const drawn = () => service.hear({ type: 'drawn', draw: chance() });

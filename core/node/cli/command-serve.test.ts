@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { converse } from '../../../e2e/servers/converse.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { connect } from '../client.ts';
@@ -31,7 +30,7 @@ function zootrope(...args: string[]) {
   };
 }
 
-test.each(sampleOf(['SIGINT', 'SIGTERM'] as const))('serves where it says until %s', async (signal) => {
+test.each(['SIGINT', 'SIGTERM'] as const)('serves where it says until %s', async (signal) => {
   const command = zootrope('--port', '0');
   const connectString = await command.line();
   expect(connectString).toMatch(/^127\.0\.0\.1:\d+$/);

@@ -1,7 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { startZootrope, zootrope } from '../fixtures/zootrope.ts';
 
@@ -24,28 +23,26 @@ const program = (then: string) => [
    const zk = await connect(process.env.ZK_CONNECT); ${then}`,
 ];
 
-test.each(
-  sampleOf([
-    [
-      'never connects',
-      ['sh', '-c', 'test {hosts} = "$ZK_CONNECT"'],
-      /the program never connected to .* ended with status 0/,
-    ],
-    [
-      'fails',
-      program('console.error("out of paper"); process.exit(3)'),
-      /ended with status 3; its last output: out of paper$/,
-    ],
-    ['fails silently', program('process.exit(3)'), /ended with status 3, and printed nothing$/],
-    ['never ends', ['--limit', '3s', '--', ...program('')], /was still running after 3/],
-    ['does nothing', program('await zk.close()'), /held no lock and wrote nothing, so there is no moment for a fault$/],
-    [
-      'writes elsewhere',
-      ['--check', '/report under /lock', '--', ...program('await zk.create("/page"); await zk.close()')],
-      /no holder of \/lock wrote \/report; client-1 wrote \/page without a lock$/,
-    ],
-  ]),
-)('a program that %s without any fault is told in one line', async (_what, args, line) => {
+test.each([
+  [
+    'never connects',
+    ['sh', '-c', 'test {hosts} = "$ZK_CONNECT"'],
+    /the program never connected to .* ended with status 0/,
+  ],
+  [
+    'fails',
+    program('console.error("out of paper"); process.exit(3)'),
+    /ended with status 3; its last output: out of paper$/,
+  ],
+  ['fails silently', program('process.exit(3)'), /ended with status 3, and printed nothing$/],
+  ['never ends', ['--limit', '3s', '--', ...program('')], /was still running after 3/],
+  ['does nothing', program('await zk.close()'), /held no lock and wrote nothing, so there is no moment for a fault$/],
+  [
+    'writes elsewhere',
+    ['--check', '/report under /lock', '--', ...program('await zk.create("/page"); await zk.close()')],
+    /no holder of \/lock wrote \/report; client-1 wrote \/page without a lock$/,
+  ],
+])('a program that %s without any fault is told in one line', async (_what, args, line) => {
   const { exit, stdout, stderr } = await zootrope('try', ...(args.includes('--') ? args : ['--', ...args]));
   expect([exit, stdout, stderr.trim().split('\n')]).toEqual([
     2,

@@ -2,7 +2,6 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { asZooKeeper34, editingRelay, errorReply, type Edit } from '../../../e2e/servers/editing-relay.ts';
 import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { errors } from '../../zk/errors.ts';
@@ -58,7 +57,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     expect(await below()).toEqual([]);
   });
 
-  test.each(sampleOf(['SIGINT', 'SIGTERM'] as const))(
+  test.each(['SIGINT', 'SIGTERM'] as const)(
     'nor does one that is ended by %s, and its trace is kept',
     async (signal) => {
       const out = join(folder, `${signal}.ndjson`);
@@ -109,14 +108,11 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
       ]);
     });
 
-    test.each(sampleOf(['', '/some/where']))(
-      'without a permission there is no verdict, but one line and a 3%s',
-      async (path) => {
-        const { exit, stdout, stderr } = await zootrope('run', lock, ...small, '--on', server + home + path);
-        expect([exit, stdout, stderr.split('\n')]).toEqual([3, '', [expect.any(String), '']]);
-        expect(stderr).toContain(`zootrope: NoAuth: the ensemble does not permit "create ${home}/`);
-      },
-    );
+    test.each(['', '/some/where'])('without a permission there is no verdict, but one line and a 3%s', async (path) => {
+      const { exit, stdout, stderr } = await zootrope('run', lock, ...small, '--on', server + home + path);
+      expect([exit, stdout, stderr.split('\n')]).toEqual([3, '', [expect.any(String), '']]);
+      expect(stderr).toContain(`zootrope: NoAuth: the ensemble does not permit "create ${home}/`);
+    });
 
     test('credentials open it, and are neither in the trace nor in the list of processes', async () => {
       const out = join(folder, 'ana.ndjson');

@@ -4,7 +4,6 @@ import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
@@ -50,7 +49,7 @@ test.each([
   expect(readdirSync(folder)).toEqual(['full']);
 });
 
-test.each(sampleOf(['| cat > trace', '> trace']))('on standard output the trace is alone: %s', (into) => {
+test.each(['| cat > trace', '> trace'])('on standard output the trace is alone: %s', (into) => {
   const command = `"${process.execPath}" dist/core/node/cli.js ${run.join(' ')} --out /dev/stdout 2>"$0/report" ${into.replace('trace', '"$0/trace"')}`;
   execFileSync('sh', ['-c', command, folder]);
   expect(readFileSync(path('trace'), 'utf8')).toMatch(/^\{"schema":.*"kind":"end"[^\n]*\n$/s);

@@ -2,7 +2,6 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { createActor, SimulatedClock, StateMachine, type AnyMachineSnapshot, type AnyStateMachine } from 'xstate';
 import { statePath } from '../../kernel/configuration.ts';
 import { Kernel, type Batch } from '../../kernel/kernel.ts';
@@ -186,7 +185,7 @@ function compare(machine: AnyStateMachine, world: World, input: object, seed: nu
   }
 }
 
-test.each(sampleOf(cases.map((row) => [row[0].id, ...row] as const)))(
+test.each(cases.map((row) => [row[0].id, ...row] as const))(
   '%s does under createActor what it does on the kernel',
   (_, machine, world, inputs, timers) => {
     const fired = new Set<string>();

@@ -1,6 +1,5 @@
 /** The tables once more, over TCP: what the embedded server puts on a socket is what Apache ZooKeeper does. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { converse } from '../../sim/fixtures/converse.ts';
 import { dialTcp } from '../../sim/fixtures/dial-tcp.ts';
 import { requestTable } from '../../sim/fixtures/request-table.ts';
@@ -13,7 +12,7 @@ describe.each([1, 3] as const)('%d served', (servers) => {
   });
   afterAll(() => serving.stop());
 
-  test.each(sampleOf(requestTable))('$title', async (conversation) => {
+  test.each(requestTable)('$title', async (conversation) => {
     const { host, port } = serving.servers[0]!;
     expect(await converse(conversation, dialTcp(`${host}:${port}`))).toEqual(conversation.steps);
   });

@@ -1,6 +1,5 @@
 import { runInThisContext } from 'node:vm';
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { actsOf } from '../../../core/facts/programs.ts';
 import { stepsOf } from '../../../core/facts/steps.ts';
 import { openNodeSandbox, withinTime } from '../../../core/node/sandbox.ts';
@@ -90,34 +89,32 @@ describe('the opponent', () => {
 });
 
 describe('the sandbox', () => {
-  test.each(
-    sampleOf([
-      ['\nwhile (true) {}', 'Line 2: This loops without ever waiting'],
-      ['for (;;) try { for (;;); } catch {}', 'Line 1: This loops without ever waiting'],
-      ['while (true) await null;', 'Line 1: This loops without ever waiting'],
-      ['for (;;) sleep(1);', 'Line 1: This makes more than 200 calls'],
-      ['const all = [];\nfor (;;) all.push(new Array(100000).fill(1));', 'Line 2: This needs more than the 32 MB'],
-      ["/(a+)+$/.test('a'.repeat(50) + '!');", 'Line 1: This takes too long'],
-      ['const f = () => f();\nf();', 'stack overflow'],
-      ['('.repeat(3000), 'Line 1: SyntaxError'],
-      ['const f = () => [1, 2].map(() => setTimeout(f));\nf();', 'Line 1: This runs too often'],
-      ['fetch;', "Line 1: ReferenceError: 'fetch' is not defined"],
-      ['window;', "Line 1: ReferenceError: 'window' is not defined"],
-      ["work.constructor('return process')();", "ReferenceError: 'process' is not defined"],
-      ["await import('fs');", 'Line 1: There is nothing to import'],
-      ["await using lock = await zk.lock('/a');", 'Line 1: “using” isn’t supported'],
-      ['await new Promise<string>(() => {});', 'This looks like TypeScript'],
-      ['const $$ = 1;', 'Line 1: The name $$ is reserved'],
-      ['if (true) {\n\n', 'Line 1: SyntaxError: Unexpected token'],
-      [';'.repeat(4001), 'the limit is 4,000 characters'],
-      ["const lock = await zk.lock('/a');\nlock.isMine();", 'Line 2: TypeError: lock.isMine is not a function'],
-      ["zk.create('a');\nawait sleep(99);", 'Line 1: BadArguments: create'],
-      ['[1].forEach(async () => {\n  await sleep(1);\n  missing;\n});', 'Line 3: ReferenceError'],
-      ["throw new TypeError('a\\n\\u001b[2Jb');", 'Line 1: TypeError: a [2Jb'],
-      ['Array.prototype.count = 1;', 'Line 1: TypeError'],
-      ["Object.getPrototypeOf(await zk.lock('/a')).count = 1;", 'Line 1: TypeError'],
-    ]),
-  )('ends %j with one line', async (code, text) => {
+  test.each([
+    ['\nwhile (true) {}', 'Line 2: This loops without ever waiting'],
+    ['for (;;) try { for (;;); } catch {}', 'Line 1: This loops without ever waiting'],
+    ['while (true) await null;', 'Line 1: This loops without ever waiting'],
+    ['for (;;) sleep(1);', 'Line 1: This makes more than 200 calls'],
+    ['const all = [];\nfor (;;) all.push(new Array(100000).fill(1));', 'Line 2: This needs more than the 32 MB'],
+    ["/(a+)+$/.test('a'.repeat(50) + '!');", 'Line 1: This takes too long'],
+    ['const f = () => f();\nf();', 'stack overflow'],
+    ['('.repeat(3000), 'Line 1: SyntaxError'],
+    ['const f = () => [1, 2].map(() => setTimeout(f));\nf();', 'Line 1: This runs too often'],
+    ['fetch;', "Line 1: ReferenceError: 'fetch' is not defined"],
+    ['window;', "Line 1: ReferenceError: 'window' is not defined"],
+    ["work.constructor('return process')();", "ReferenceError: 'process' is not defined"],
+    ["await import('fs');", 'Line 1: There is nothing to import'],
+    ["await using lock = await zk.lock('/a');", 'Line 1: “using” isn’t supported'],
+    ['await new Promise<string>(() => {});', 'This looks like TypeScript'],
+    ['const $$ = 1;', 'Line 1: The name $$ is reserved'],
+    ['if (true) {\n\n', 'Line 1: SyntaxError: Unexpected token'],
+    [';'.repeat(4001), 'the limit is 4,000 characters'],
+    ["const lock = await zk.lock('/a');\nlock.isMine();", 'Line 2: TypeError: lock.isMine is not a function'],
+    ["zk.create('a');\nawait sleep(99);", 'Line 1: BadArguments: create'],
+    ['[1].forEach(async () => {\n  await sleep(1);\n  missing;\n});', 'Line 3: ReferenceError'],
+    ["throw new TypeError('a\\n\\u001b[2Jb');", 'Line 1: TypeError: a [2Jb'],
+    ['Array.prototype.count = 1;', 'Line 1: TypeError'],
+    ["Object.getPrototypeOf(await zk.lock('/a')).count = 1;", 'Line 1: TypeError'],
+  ])('ends %j with one line', async (code, text) => {
     expect((await judge(code)).verdict).toMatchObject({ verdict: 'error', text: expect.stringContaining(text) });
   });
 
@@ -138,17 +135,15 @@ describe('the sandbox', () => {
     expect(await output(code)).toEqual(['Caught a mistake in line 2: TypeError: zk.exist is not a function']);
   });
 
-  test.each(
-    sampleOf([
-      'await sleep(1).then(() => zk.exist()).catch(() => {});',
-      'await typo().then(null, () => {});',
-      'await Promise.allSettled([typo(), sleep(1)]);',
-      'await Promise.any([typo(), sleep(1)]);',
-      'await Promise.race([sleep(1), sleep(9).then(typo)]);',
-      '[1, 2].map(typo);',
-      'try { zk.exist(); } finally { return String(1); }',
-    ]),
-  )('logs the typo that %j swallows', async (code) => {
+  test.each([
+    'await sleep(1).then(() => zk.exist()).catch(() => {});',
+    'await typo().then(null, () => {});',
+    'await Promise.allSettled([typo(), sleep(1)]);',
+    'await Promise.any([typo(), sleep(1)]);',
+    'await Promise.race([sleep(1), sleep(9).then(typo)]);',
+    '[1, 2].map(typo);',
+    'try { zk.exist(); } finally { return String(1); }',
+  ])('logs the typo that %j swallows', async (code) => {
     expect(await output(`const typo = async () => zk.exist(); ${code}`)).toEqual([
       'Caught a mistake in line 1: TypeError: zk.exist is not a function',
     ]);

@@ -1,6 +1,5 @@
 /** A reader is asked to fix the bug that the story showed, so the starting code must have that bug. */
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { chargedAgain } from '../../../core/check/charged-once.ts';
 import { foundInTheEnd } from '../../../core/check/found-in-the-end.ts';
 import { writesInOrder } from '../../../core/check/writes-in-order.ts';
@@ -82,20 +81,17 @@ const bugs: Record<string, Bug> = {
   idempotency: { faults: [], shows: (trace) => chargedAgain('bank/charges')(trace).measured === 3 },
 };
 
-test.each(sampleOf(Object.entries(bugs)))(
-  '%s: the start has the story’s bug, and the solution doesn’t',
-  async (id, bug) => {
-    const lesson = lessons.find((candidate) => candidate.id === id.replace(/-\d$/, ''))!;
-    const exercise = exercises.find((candidate) => candidate.id === id)!;
-    const decisions = bug.faults.map((fault) => (typeof fault === 'string' ? parseDecision(fault) : fault));
-    async function outcomeOf(source: ProgramSource) {
-      const program = loadProgram(await openNodeSandbox(), exercise, source);
-      const { trace, failure } = playExercise(program, { ...calmPlan(exercise), decisions });
-      return { hasBug: bug.shows(trace), fails: failure !== undefined };
-    }
+test.each(Object.entries(bugs))('%s: the start has the story’s bug, and the solution doesn’t', async (id, bug) => {
+  const lesson = lessons.find((candidate) => candidate.id === id.replace(/-\d$/, ''))!;
+  const exercise = exercises.find((candidate) => candidate.id === id)!;
+  const decisions = bug.faults.map((fault) => (typeof fault === 'string' ? parseDecision(fault) : fault));
+  async function outcomeOf(source: ProgramSource) {
+    const program = loadProgram(await openNodeSandbox(), exercise, source);
+    const { trace, failure } = playExercise(program, { ...calmPlan(exercise), decisions });
+    return { hasBug: bug.shows(trace), fails: failure !== undefined };
+  }
 
-    expect(bug.shows(play(lesson, choicesOf(lesson, lesson.variants[0]!)))).toBe(true);
-    expect(await outcomeOf(exercise.start)).toEqual({ hasBug: true, fails: true });
-    expect(await outcomeOf(exercise.edits.find(({ holds }) => holds)!.source)).toEqual({ hasBug: false, fails: false });
-  },
-);
+  expect(bug.shows(play(lesson, choicesOf(lesson, lesson.variants[0]!)))).toBe(true);
+  expect(await outcomeOf(exercise.start)).toEqual({ hasBug: true, fails: true });
+  expect(await outcomeOf(exercise.edits.find(({ holds }) => holds)!.source)).toEqual({ hasBug: false, fails: false });
+});

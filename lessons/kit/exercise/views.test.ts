@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { pictureOf } from '../../../core/frame/stage/picture.ts';
 import { planStage } from '../../../core/frame/stage/plan.ts';
 import { transcriptOf } from '../../../core/frame/stage/transcript.ts';
@@ -15,7 +14,7 @@ import { exerciseFigure } from './views.ts';
 const phone = { width: 340, height: 400 };
 const exerciseOf = (id: string): Exercise => exercises.find((exercise) => exercise.id === id)!;
 
-test.each(sampleOf(['build-a-lock-1', 'two-holders']))('the transcript of %s', async (id) => {
+test.each(['build-a-lock-1', 'two-holders'])('the transcript of %s', async (id) => {
   const exercise = exerciseOf(id);
   const { steps } = exerciseStage(exercise, await firstAttack(exercise, exercise.start));
   expect(transcriptOf(steps).join('\n')).toMatchSnapshot();

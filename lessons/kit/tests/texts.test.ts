@@ -1,6 +1,6 @@
 /** A lesson and its text describe the same run twice, so they are compared at many settings. */
 import { describe, expect, test } from 'vitest';
-import { sampled, sampleOf } from '../../../e2e/suite/sampled.ts';
+import { sampled } from '../../../e2e/suite/sampled.ts';
 import type { Figure, Span } from '../../../core/frame/figure/figure.ts';
 import { run } from '../../../core/language/index.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
@@ -50,7 +50,7 @@ function expectSameLanes(lesson: Lesson, knobs: Knobs): void {
   }
 }
 
-describe.each(sampleOf(lessons.filter(({ text }) => text)))('$id', (lesson) => {
+describe.each(lessons.filter(({ text }) => text))('$id', (lesson) => {
   test('its text expects what happens', () => {
     const { judged = [] } = run(textForKnobs(lesson)!, { draws: false });
     expect(judged.map(({ holds }) => holds)).toEqual([true]);

@@ -1,7 +1,6 @@
 /** The steps of the lessons that are told on the stage. Accept a change with `npx vitest run transcripts --update`. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { transcriptOf } from '../../../core/frame/stage/transcript.ts';
 import { run as runText } from '../../../core/language/index.ts';
 import { stageOfText } from '../../../core/language/stage.ts';
@@ -31,15 +30,13 @@ const stepsOf = (run: string) => staged(run).steps;
 const hears = (type: string) => (record: TraceRecord) => record.kind === 'step' && record.event.type === type;
 const deletesZnode = (record: TraceRecord) => record.kind === 'znode' && record.change === 'deleted';
 
-test.each(
-  sampleOf([
-    ['lock-recipe', 'corrected'],
-    ['two-holders', 'corrected'],
-    ['lost-watch', 'corrected'],
-    ['did-it-happen', 'corrected'],
-    ['timing-not-load', 'semaphore'],
-  ]),
-)('%s, as written and with the remedy %s', async (id, remedy) => {
+test.each([
+  ['lock-recipe', 'corrected'],
+  ['two-holders', 'corrected'],
+  ['lost-watch', 'corrected'],
+  ['did-it-happen', 'corrected'],
+  ['timing-not-load', 'semaphore'],
+])('%s, as written and with the remedy %s', async (id, remedy) => {
   const lines = ['as-written', remedy].flatMap((variant) => [
     variant,
     ...transcriptOf(stepsOf(`${id}/${variant}`)),

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { failedClaimsATask, firstTriesLost, firstTriesOf, longestSession, tasksDone } from './checks.ts';
 import { variantOf } from '../../kit/model.ts';
 import { choicesOf, draw, play, playKeeping, verdicts } from '../../kit/run.ts';
@@ -10,7 +9,7 @@ const lesson = today.earlier!;
 const runOf = (id: string, seed: number, knobs = {}) =>
   play(lesson, choicesOf(lesson, variantOf(lesson, id), knobs, seed));
 
-test.each(sampleOf([1, 2, 5]))('more claims fail than there are workers (seed %i)', (seed) => {
+test.each([1, 2, 5])('more claims fail than there are workers (seed %i)', (seed) => {
   const trace = runOf('as-written', seed);
   expect(failedClaimsATask(2)(trace).measured).toBeGreaterThan(trace.header.knobs['workers']!);
 });

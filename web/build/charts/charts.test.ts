@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { arrowKey, eventName, shownMoves } from '../../../core/frame/chart/chart.ts';
 import { remarkOf } from '../../../core/frame/chart/code.ts';
 import { drawChart, layoutOf } from '../../../core/frame/chart/draw-chart.ts';
@@ -139,18 +138,16 @@ test('a watch is no way on from the end of its session until it is set again', (
   expect(nextAt('only-watches', [19_000])).toEqual(['Ana can move on when a new session starts.']);
 });
 
-test.each(
-  sampleOf([
-    ['lock-recipe', 'as-written', 'if prev := before(me):', 'znode ahead deleted'],
-    ['two-holders', 'as-written', 'await report.write(text);', ''],
-    ['lost-watch', 'as-written', "'/price', refresh", '~watch fires'],
-    ['lost-watch', 'only-watches', 'onNewSession(setWatch);', 'request ends'],
-    ['orphan-lock', 'as-written', 'catch {}', 'delete works or fails'],
-    ['registration', 'as-written', 'catch {}', 'gets NodeExists'],
-    ['did-it-happen', 'as-written', 'await bank.charge(order);', 'time to retry'],
-    ['timing-not-load', 'as-written', 'await limiter.acquire();', 'turn comes'],
-  ]),
-)('the chart of %s/%s blames “%s” and its arrow, but not in advance', (id, variant, code, label) => {
+test.each([
+  ['lock-recipe', 'as-written', 'if prev := before(me):', 'znode ahead deleted'],
+  ['two-holders', 'as-written', 'await report.write(text);', ''],
+  ['lost-watch', 'as-written', "'/price', refresh", '~watch fires'],
+  ['lost-watch', 'only-watches', 'onNewSession(setWatch);', 'request ends'],
+  ['orphan-lock', 'as-written', 'catch {}', 'delete works or fails'],
+  ['registration', 'as-written', 'catch {}', 'gets NodeExists'],
+  ['did-it-happen', 'as-written', 'await bank.charge(order);', 'time to retry'],
+  ['timing-not-load', 'as-written', 'await limiter.acquire();', 'turn comes'],
+])('the chart of %s/%s blames “%s” and its arrow, but not in advance', (id, variant, code, label) => {
   const lesson = findLesson(lessons, id);
   const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, variant)));
   const machine = stage.machines![0]!;
@@ -166,26 +163,27 @@ test.each(
   expect([first!.remark?.kind === 'bug', last!.remark?.code, headlineOf(red.join(' '))]).toEqual([false, code, label]);
 });
 
-test.each(
-  sampleOf([
-    ['lock-recipe', 'corrected', 'fix'],
-    ['two-holders', 'corrected', 'fix'],
-    ['lost-watch', 'also-reads', 'fix'],
-    ['did-it-happen', 'corrected', 'fix'],
-    ['timing-not-load', 'semaphore', 'fix'],
-    ['timing-not-load', 'jitter', 'change'],
-  ]),
-)('the chart of %s/%s calls its changed line a %s, and names only an arrow that the run takes', (id, variant, kind) => {
-  const lesson = findLesson(lessons, id);
-  const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, variant)));
-  const machine = stage.machines![0]!;
-  const graph = graphOf(machineOf(machine.id));
-  const remark = remarkOf(stage, machine, stage.steps[0]!);
-  expect(remark?.kind).toBe(kind);
-  expect([undefined, ...shownMoves(graph, machine.moves).map(({ arrow }) => arrow && arrowKey(arrow))]).toContain(
-    remark!.arrow,
-  );
-});
+test.each([
+  ['lock-recipe', 'corrected', 'fix'],
+  ['two-holders', 'corrected', 'fix'],
+  ['lost-watch', 'also-reads', 'fix'],
+  ['did-it-happen', 'corrected', 'fix'],
+  ['timing-not-load', 'semaphore', 'fix'],
+  ['timing-not-load', 'jitter', 'change'],
+])(
+  'the chart of %s/%s calls its changed line a %s, and names only an arrow that the run takes',
+  (id, variant, kind) => {
+    const lesson = findLesson(lessons, id);
+    const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, variant)));
+    const machine = stage.machines![0]!;
+    const graph = graphOf(machineOf(machine.id));
+    const remark = remarkOf(stage, machine, stage.steps[0]!);
+    expect(remark?.kind).toBe(kind);
+    expect([undefined, ...shownMoves(graph, machine.moves).map(({ arrow }) => arrow && arrowKey(arrow))]).toContain(
+      remark!.arrow,
+    );
+  },
+);
 
 test.each([
   { width: 752, height: 519 },

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { wrapLines } from '../../../core/frame/figure/shape.ts';
 import { lessons } from '../../../lessons/index.ts';
 import twoHolders from '../../../lessons/two-holders/lesson.ts';
@@ -17,7 +16,7 @@ test('the preview of a link asks, and does not give the answer away', () => {
 });
 
 test('a renderer needs to know no style sheet, variable or mixed colour', () => {
-  for (const lesson of sampleOf(lessons)) expect(preview(lesson)).not.toMatch(/<style|data-look|var\(|color-mix|""/);
+  for (const lesson of lessons) expect(preview(lesson)).not.toMatch(/<style|data-look|var\(|color-mix|""/);
 });
 
 test('a question wraps into as few lines as possible, of similar length', () => {

@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { runLazily } from '../../../core/language/lazy.ts';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { answerText } from './answer.ts';
@@ -11,7 +10,7 @@ const others = [
   'ana and bo take /lock with a TTL of 10 s, work 15 s, write the order',
 ];
 
-test.each(sampleOf([...exampleTexts.map(({ text }) => text), ...others]))(
+test.each([...exampleTexts.map(({ text }) => text), ...others])(
   'the first answer is the whole one: %j',
   async (text) => {
     expect(answerOf(text, judgeRun((await runLazily(text))!))).toEqual(answerText(text).answer);

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { sampleOf } from '../../../e2e/suite/sampled.ts';
 import { run } from '../../../core/language/index.ts';
 import { textWithDecision } from '../../../core/language/offer-faults.ts';
 import { messageNames } from '../../../core/trace/message-names.ts';
@@ -33,7 +32,7 @@ function fateOf(records: readonly TraceRecord[], name: string) {
   return { past: records.slice(0, sent.seq + 1), sentMs: sent.atMs, end };
 }
 
-describe.each(sampleOf(texts))('%s', (text) => {
+describe.each(texts)('%s', (text) => {
   const { staged, played } = stageText(text)!;
   const { steps } = staged.stage;
   const { records } = played.run.trace;
