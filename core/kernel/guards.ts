@@ -1,17 +1,7 @@
 /** How guards are named in traces and statecharts. */
 
-import { and, not } from 'xstate';
 import type { Edge } from './configuration.ts';
-
-/** A guard composed of others; `check` says how they combine. */
-export interface Combined {
-  check?: unknown;
-  guards?: readonly unknown[];
-}
-
-/** Identified by behaviour, not by name, because bundlers rename functions. */
-export const checkAnd = (and([]) as Combined).check;
-export const checkNot = (not('') as Combined).check;
+import { checkAnd, checkNot, type Combined } from './xstate-internals.ts';
 
 /** `hasToken`, `done(enter)`, `isOurs & not hasLock`. */
 export function guardName(guard: unknown): string {

@@ -1,6 +1,5 @@
 /**
- * Steps a machine with XState itself, and refuses one that would not replay. Its requests come out as data, so no other
- * file depends on XState's action formats.
+ * Steps a machine with XState itself, and refuses one that would not replay. Its requests come out as data.
  *
  * `emit` arrives as `xstate.emit`; entering a state with `after` as `xstate.raise` with a delay and an id, leaving it
  * as `xstate.cancel`. Everything else (spawn, invoke, sendTo, log, a custom action) would make a run impossible to
@@ -19,6 +18,7 @@ import {
 import type { Typed } from '../trace/record.ts';
 import { statePath, withoutConflicts } from './configuration.ts';
 import { leavingGuard, withGuard } from './guards.ts';
+import { activeNodes, selectedTransitions } from './xstate-internals.ts';
 
 export type TimerCommand =
   | { kind: 'setTimer'; timer: string; afterMs: number; event: Typed }
@@ -99,7 +99,7 @@ function createScope(): Parameters<AnyStateMachine['transition']>[2] {
   const inert = createActor(createMachine({}), {
     inspect(seen) {
       if (seen.type !== '@xstate.microstep') return;
-      microsteps.push({ transitions: seen._transitions, after: seen.snapshot as AnyMachineSnapshot });
+      microsteps.push({ transitions: selectedTransitions(seen), after: seen.snapshot as AnyMachineSnapshot });
     },
   });
   return {
@@ -152,10 +152,10 @@ export function reference(machine: AnyStateMachine): MachineStepper {
 /** The guards of the latest step, which began at `before`. XState also reports transitions that lose a conflict. */
 function guardsSince(before: AnyMachineSnapshot): string | undefined {
   let guards: string | undefined;
-  let active = before._nodes;
+  let active = activeNodes(before);
   for (const { transitions, after } of microsteps) {
     guards = withoutConflicts(transitions, active).map(leavingGuard).reduce(withGuard, guards);
-    active = after._nodes;
+    active = activeNodes(after);
   }
   return guards;
 }

@@ -1,4 +1,5 @@
 import type { AnyActorRef, AnyActorScope, AnyEventObject, AnyMachineSnapshot, AnyStateMachine } from 'xstate';
+import { activeNodes, clockOf, hasListener } from '../../kernel/xstate-internals.ts';
 import { timerDelay } from '../wire/clock.ts';
 
 export interface ClockOptions {
@@ -81,14 +82,14 @@ export class ActorRuntime {
       string,
       number | ((args: object) => number)
     >;
-    const waits: { eventType: string; delay: unknown }[] = snapshot._nodes.flatMap(({ after }) => after);
+    const waits: { eventType: string; delay: unknown }[] = activeNodes(snapshot).flatMap(({ after }) => after);
     this.scope.defer(() => {
       for (const [type, delay] of new Map(waits.map(({ eventType, delay }) => [eventType, delays[delay as string]!]))) {
         const args = { context: snapshot.context as object, event: { type, nowMs: this.#nowMs } };
         const delayMs = typeof delay === 'number' ? delay : delay(args);
         this.#wait({ id: type, event: { type }, dueMs: this.#nowMs + delayMs }, delayMs);
       }
-      if (snapshot._nodes.some(({ entry }) => entry.includes('draw'))) this.scope.emit({ type: 'draw' });
+      if (activeNodes(snapshot).some(({ entry }) => entry.includes('draw'))) this.scope.emit({ type: 'draw' });
     });
   }
 
@@ -162,8 +163,7 @@ export class ActorRuntime {
   /** Without `withClock`, the program may answer: in its own time if it listens for `draw`, and otherwise before the next timer. */
   #draw(scope: AnyActorScope): void {
     if (this.#rules.clock) return this.#self.send({ type: 'drawn', draw: this.#random() });
-    const { eventListeners } = this.#self as { eventListeners?: Map<string, Set<unknown>> };
-    if (!eventListeners?.get('draw')?.size)
+    if (!hasListener(this.#self, 'draw'))
       this.#schedule({ type: 'drawn', draw: this.#random(), askedMs: this.#clockMs() }, 0, unansweredDraw);
     scope.emit({ type: 'draw' });
   }
@@ -183,7 +183,7 @@ export class ActorRuntime {
   }
 
   #actorClockMs(): number | undefined {
-    return (this.#system._clock as { now?: () => number }).now?.();
+    return (clockOf(this.#system) as { now?: () => number }).now?.();
   }
 }
 

@@ -1,6 +1,18 @@
+import { createRequire } from 'node:module';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { createActor, createMachine, fromPromise, sendParent, SimulatedClock, toPromise } from 'xstate';
+import {
+  createActor,
+  createMachine,
+  fromCallback,
+  fromObservable,
+  fromPromise,
+  fromTransition,
+  sendParent,
+  SimulatedClock,
+  toPromise,
+} from 'xstate';
+import { isPromiseLogic } from '../../kernel/xstate-internals.ts';
 import { invoke, stuckWork } from './fixtures/invoke.ts';
 import { http, withBreaker, withRetry, type WorkArgs } from './index.ts';
 
@@ -148,6 +160,28 @@ test('the work gets the number of its attempt, also through a breaker on another
     await invoke(logic).result;
   expect(attempts).toEqual([1, 1, 2, 3, 1, 2, 3]);
 });
+
+test('a promise actor from another build of XState gets the number of its attempt', async () => {
+  const minified = createRequire(import.meta.url)('../../../node_modules/xstate/dist/xstate.umd.min.js') as {
+    fromPromise: typeof fromPromise;
+  };
+  const attempts: unknown[] = [];
+  const work = minified.fromPromise((args) => {
+    attempts.push(Reflect.get(args, 'attempt'));
+    return Promise.reject(down);
+  });
+  await invoke(withRetry(work, atOnce)).result;
+  expect(attempts).toEqual([1, 2, 3]);
+});
+
+test.each(Object.entries({ fromPromise, fromCallback, fromObservable, fromTransition }))(
+  'logic made by %s is classified without running the user’s function',
+  (name, from) => {
+    let calls = 0;
+    const logic = (from as typeof fromCallback)(() => void calls++);
+    expect([isPromiseLogic(logic), calls]).toEqual([name === 'fromPromise', 0]);
+  },
+);
 
 test('a Request that a snapshot has lost is explained, and does not count against the service', async () => {
   const send = withBreaker(

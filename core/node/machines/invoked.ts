@@ -2,6 +2,7 @@
 
 import { createActor, fromPromise, toPromise } from 'xstate';
 import type { AnyActorLogic, AnyActorRef, EventObject, NonReducibleUnknown, PromiseActorLogic } from 'xstate';
+import { clockOf, isPromiseLogic, parentOf, withReceiver } from '../../kernel/xstate-internals.ts';
 import { httpCalls, httpMeaningOf, mixedMeaningOf, responseOf, responseRules, type HttpWork } from './http.ts';
 import { circuitBreaker, retry, stackings, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
 import type { ActorClock } from './policy-clock.ts';
@@ -63,7 +64,7 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
   const prepareHttp = httpCalls.get(work);
   const prepare: Prepare = (args, options) => {
     const invocation = args[0] as Invocation;
-    const clock = invocation.self.system._clock;
+    const clock = clockOf(invocation.self.system);
     stack.host.clock.follow('now' in clock ? (clock as ActorClock) : undefined);
     return {
       options: prepareHttp?.([invocation.input], options).options ?? options,
@@ -108,9 +109,7 @@ export function actorOf<Output, Input>(name: string, work: object, run: Job) {
 /** @throws {ArgumentError} for anything but `InvokedWork`. */
 export function runnerOf(work: object, wrapper: string): Job {
   if (isActorLogic(work)) {
-    // XState doesn't say what kind of logic this is, but all promise actors have the same code.
-    const isPromise = String(work.start) === String(fromPromise(async () => {}).start);
-    return isPromise ? runnerOf(work.config as Job, wrapper) : (invocation) => runChild(work, invocation);
+    return isPromiseLogic(work) ? runnerOf(work.config as Job, wrapper) : (invocation) => runChild(work, invocation);
   }
   if (typeof work !== 'function') refuse(work, `the work of ${wrapper}`, 'a function or actor logic');
   if (!httpCalls.has(work)) return (invocation) => (work as Job)(withToken(invocation));
@@ -130,7 +129,7 @@ export function fencingToken(self: AnyActorRef): number {
 }
 
 function tokenAround(self: Fenced | undefined): number | undefined {
-  return self && (self.zootropeToken ?? tokenAround(self._parent));
+  return self && (self.zootropeToken ?? tokenAround(parentOf(self)));
 }
 
 function withToken({ ...invocation }: Invocation): Invocation {
@@ -138,17 +137,17 @@ function withToken({ ...invocation }: Invocation): Invocation {
   return Object.defineProperty(invocation, 'token', { enumerable, get: () => fencingToken(invocation.self) });
 }
 
-/** The same actor, as one attempt sees it. */
-export function standIn(self: AnyActorRef, changes: Partial<Fenced> & { _send?: Fenced['send'] }): AnyActorRef {
-  return Object.assign(Object.create(self) as AnyActorRef, changes);
+/** The same actor, as the work under one lock sees it. */
+export function fenced(self: AnyActorRef, token: number): AnyActorRef {
+  return Object.assign(Object.create(self) as AnyActorRef, { zootropeToken: token });
 }
 
 function runChild(logic: AnyActorLogic, { input, signal, self }: Invocation): Promise<unknown> {
   // `sendParent` reaches the invoking machine. XState's own events don't: the end of an attempt is ours to handle.
   const send = (event: EventObject) => {
-    if (!signal.aborted && !event.type.startsWith('xstate.')) self._parent?.send(event);
+    if (!signal.aborted && !event.type.startsWith('xstate.')) parentOf(self)?.send(event);
   };
-  const child = createActor(logic, { input, parent: standIn(self, { send, _send: send }) });
+  const child = createActor(logic, { input, parent: withReceiver(self, send) });
   // `stop()` refuses an actor that has a parent.
   const stop = () => child.send({ type: 'xstate.stop' });
   const output = toPromise(child);

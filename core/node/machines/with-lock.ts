@@ -1,9 +1,10 @@
 import { createActor, type NonReducibleUnknown, type PromiseActorLogic } from 'xstate';
+import { clockOf } from '../../kernel/xstate-internals.ts';
 import type { Intruder } from '../../machines/lock/line.ts';
 import type { WhyFailed } from '../../machines/lock/lock.ts';
 import { kazooKinds, writeLock } from '../../machines/lock/read-write-lock.ts';
 import { warnOfUnknownLock } from '../client/lock.ts';
-import { actorOf, isActorLogic, runnerOf, standIn, type Invocation, type InvokedWork, type Job } from './invoked.ts';
+import { actorOf, fenced, isActorLogic, runnerOf, type Invocation, type InvokedWork, type Job } from './invoked.ts';
 import { findSession, lockWithInput, readInput, type LockActor, type LockOnInput } from './lock-on.ts';
 import { PolicyError } from './policy-error.ts';
 import type { SessionActor, SocketSession } from './session-on.ts';
@@ -33,7 +34,7 @@ export function withLock<Output, Input = NonReducibleUnknown>(
     const running = isActorLogic(session)
       ? createActor(session).start()
       : findSession(session, self.system, 'withLock');
-    const lock = createActor(lockWithInput(running, asClientLock), { input, clock: self.system._clock });
+    const lock = createActor(lockWithInput(running, asClientLock), { input, clock: clockOf(self.system) });
     try {
       return await whileHeld(lock, running, invocation, run);
     } finally {
@@ -68,7 +69,7 @@ async function whileHeld(lock: LockActor, session: SessionActor, invocation: Inv
   const { token } = await Promise.race([aborted, held]);
   signal.throwIfAborted();
   lock.send({ type: 'attend' });
-  const self = standIn(invocation.self, { zootropeToken: token });
+  const self = fenced(invocation.self, token);
   const output = await Promise.race([aborted, run({ ...invocation, self, signal })]);
   // A process that was paused finishes its work before it learns that its session has expired.
   if (!(await exists(session, lock.getSnapshot().context.own, aborted))) lose();
