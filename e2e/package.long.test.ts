@@ -3,17 +3,18 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { marked } from 'marked';
 import { expect, test } from 'vitest';
+import { downloadLimits } from './download-limits.ts';
 
 // npm 10 runs `prepare` despite --ignore-scripts, unless it has no shell to run it in.
 const pack = ['pack', '--dry-run', '--json', '--ignore-scripts', '--script-shell', 'true'];
-const [{ files, unpackedSize }] = JSON.parse(execFileSync('npm', pack, { encoding: 'utf8' })) as [
-  { files: { path: string }[]; unpackedSize: number },
+const [{ files, size }] = JSON.parse(execFileSync('npm', pack, { encoding: 'utf8' })) as [
+  { files: { path: string }[]; size: number },
 ];
 const shipped = files.map(({ path }) => path);
 const isShipped = (path: string) => shipped.some((file) => file === path || file.startsWith(posix.join(path, '/')));
 
-test('the package is at most 14 MB unpacked', () => {
-  expect(unpackedSize, '`npm pack --dry-run` lists the files').toBeLessThanOrEqual(14_000_000);
+test('the tarball is within its limit', () => {
+  expect(size, '`npm pack --dry-run` lists the files').toBeLessThanOrEqual(downloadLimits.tarball);
 });
 
 /** A page's relative links, and the anchors that GitHub gives its headings. */

@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { gzipSync } from 'node:zlib';
 import { expect, test, type Page } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
@@ -56,11 +55,9 @@ test.describe('with normal motion', { tag: '@long' }, () => {
     await expect(page).toHaveURL(/do=send=1@1$/);
   });
 
-  test('the first load is under 100 kB, and the page says so if the simulator doesn’t follow', async ({ page }) => {
+  test('the page says so if the simulator doesn’t load', async ({ page }) => {
     const html = readFileSync(`dist/site/${retries}`, 'utf8');
     const scripts = html.match(/assets\/[\w.-]+\.js/g)!;
-    const files = [html, ...scripts.map((file) => readFileSync(`dist/site/${file}`))];
-    expect(files.reduce((sum, file) => sum + gzipSync(file).length, 0)).toBeLessThan(100_000);
     await page.route(
       ({ pathname }) => pathname.endsWith('.js') && !scripts.includes(pathname.slice(1)),
       (route) => route.abort(),

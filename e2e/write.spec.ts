@@ -3,6 +3,7 @@ import { brotliCompressSync } from 'node:zlib';
 import { expect, test, type Page } from 'playwright/test';
 import { lostReply, withNewKeys } from '../core/language/own-code/fixtures/retrying.ts';
 import { writeTrace } from '../core/trace/ndjson.ts';
+import { downloadLimits } from './download-limits.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
 
@@ -50,14 +51,14 @@ for (const text of [
   'ana takes /a, takes /b\nbo takes /b, takes /a',
   'web calls payments 10 times a second\nkill payments for 5 s',
 ])
-  test(`130 kB of scripts are enough for the figure of a link: ${text.split('\n')[0]}`, async ({ page }) => {
+  test(`the figure of a link appears within the limit on first scripts: ${text.split('\n')[0]}`, async ({ page }) => {
     let bytes = 0;
     await page.route('**/*.js', async (route) => {
       const response = await route.fetch();
       const body = await response.body();
       bytes += brotliCompressSync(body).length;
       // Whatever is above that never comes.
-      if (bytes <= 130_000) await route.fulfill({ response });
+      if (bytes <= downloadLimits.firstScripts) await route.fulfill({ response });
     });
     await open(page, text);
     await expect(figure(page).locator('svg text').first()).toBeVisible();

@@ -1,6 +1,6 @@
 /**
  * The table of pages. A page is a folder in `web/pages`, with its template `page.html`, and a row here. Its HTML files, its head, its link
- * preview, its size budget, its search entry and the home page's and courses' links to it all come from that row.
+ * preview, its search entry and the home page's and courses' links to it all come from that row.
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -61,7 +61,6 @@ const table: readonly (SinglePage | PageFamily)[] = [
     heading: 'See why it broke.',
     description:
       'Short lessons for engineers who use ZooKeeper locks, retries and circuit breakers. Every figure is a live run, and you can break it.',
-    budgetBytes: 20_000,
     parts: (root) => ({
       ...homeParts(root, cardsOf(pages.filter(({ card }) => card?.isOnHome))),
       links: links(),
@@ -73,17 +72,15 @@ const table: readonly (SinglePage | PageFamily)[] = [
   // On the dev server, a prerendered first beat would take seconds and show without its styles.
   {
     folder: 'story',
-    budgetBytes: 100_000,
     prerender: 'build',
     targets: (root) => storyTargets(root, (id) => primerBefore(root, id)),
   },
   { folder: 'read', targets: readTargets },
-  { folder: 'primer', budgetBytes: 70_000, prerender: 'build', targets: primerTargets },
-  { folder: 'map', budgetBytes: 60_000, targets: mapTargets },
+  { folder: 'primer', prerender: 'build', targets: primerTargets },
+  { folder: 'map', targets: mapTargets },
   { folder: 'manual', targets: manualTargets },
   {
     folder: 'explore',
-    budgetBytes: 120_000,
     targets: () => ({ 'explore.html': { kind: 'page', make: () => ({ stories }) } }),
   },
   {
@@ -105,7 +102,6 @@ const table: readonly (SinglePage | PageFamily)[] = [
     heading: 'A lock watches a clock, a thread or a connection. Never the work.',
     description:
       'Look up your client: when the next one gets the lock, when the old holder finds out, and what a restart or a failover does. Every time opens its run.',
-    budgetBytes: 60_000,
     parts: locksParts,
     needs: Object.keys(lockSteps),
     preview: { svg: lockMapsSvg },
@@ -143,7 +139,6 @@ const table: readonly (SinglePage | PageFamily)[] = [
     title: 'Your own run · Zootrope',
     heading: 'Your own run, in a few sentences',
     description: 'Write who takes a lock, what goes wrong and what you expect. See it run, and whether you were right.',
-    budgetBytes: 70_000,
     hasFigures: true,
     prerender: 'always',
     preview: { foot: 'Write what goes wrong, and see it run', figure: () => writtenRun('A frozen holder') },
@@ -160,7 +155,6 @@ const table: readonly (SinglePage | PageFamily)[] = [
     heading: 'What happened to our lock last night?',
     description:
       'Drop the files of your ZooKeeper servers and clients, and see who held the lock, who lost it and who wrote too late. Nothing leaves your browser.',
-    budgetBytes: 70_000,
     hasFigures: true,
     prerender: 'always',
     parts: (root) => ({ files: embeddedJson(exampleIncident(root)) }),
@@ -198,7 +192,7 @@ export const pages: readonly SinglePage[] = table.filter((row) => 'name' in row)
 /** @param root the repository. */
 export function pageTargets(root: string): Targets {
   return targetsFor(table, (row) => {
-    const template: Template = { folder: row.folder, budgetBytes: row.budgetBytes, prerender: row.prerender };
+    const template: Template = { folder: row.folder, prerender: row.prerender };
     const targets = 'targets' in row ? row.targets(root) : singlePageTargets(root, row);
     return targetsFor(Object.entries(targets), ([name, target]) => ({
       [name]: target.kind === 'page' ? { ...target, template } : target,

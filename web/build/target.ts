@@ -7,8 +7,6 @@ export type Placeholders = Record<string, string>;
 export interface Template {
   /** In `web/pages`. It contains `page.html`. */
   folder: string;
-  /** The most script that the page may load before it starts, compressed. */
-  budgetBytes?: number;
   /** When the folder's `prerender.ts` adds its parts. The dev server skips `build`. */
   prerender?: 'always' | 'build';
 }

@@ -1,17 +1,11 @@
 import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import type { ViteBuilder } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 import { figureEnvironments } from './figures.ts';
 
 /** Runs the lessons on the generator's threads while Vite bundles the site and the embedded figures. */
 export async function buildSite(builder: ViteBuilder, generator: Generator): Promise<void> {
-  // Most code here is hot only for seconds, which doesn't repay optimizing it early, or inlining deeply.
-  setFlagsFromString('--max-inlined-bytecode-size-cumulative=100');
-  // Later versions of V8 don't have this flag.
-  if (process.versions.node.startsWith('20.')) setFlagsFromString('--interrupt-budget=800000');
-  setFlagsFromString('--no-flush-bytecode');
   const { root, build, logger } = builder.config;
   rmSync(resolve(root, build.outDir), { recursive: true, force: true });
   async function bundle(...environments: string[]): Promise<void> {

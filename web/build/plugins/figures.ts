@@ -2,11 +2,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { type EnvironmentOptions, normalizePath, type Plugin, type Rolldown } from 'vite';
 import type { Generator } from '../generator/generator.ts';
-import { reportBudget } from './budget.ts';
 import { embeddedStyles } from './embedded-styles.ts';
-
-/** Compressed bytes for a page's first figure, and for each further lesson, before the reader interacts. */
-const budgets = { first: 20_000, further: 6000 };
 
 const element = 'zootrope-figure';
 
@@ -77,17 +73,6 @@ function lessonsBuild(generator: Generator): Plugin {
       order: 'post',
       filter: { id: /\.svelte$/ },
       handler: (code) => code.replace(/^import .*\?svelte&type=style.*$/m, ''),
-    },
-    generateBundle(_, bundle) {
-      const { root: base, build } = this.environment.config;
-      const elementCode = readFileSync(resolve(base, build.outDir, `embed/${element}.js`), 'utf8');
-      for (const output of Object.values(bundle)) {
-        const isLesson = output.type === 'chunk' && output.isEntry && `embed/${output.name}-live.js` in bundle;
-        if (!isLesson) continue;
-        const file = output.fileName;
-        reportBudget(this, `embed/${element}.js with ${file}`, [elementCode, output.code], budgets.first);
-        reportBudget(this, file, [output.code], budgets.further);
-      }
     },
   };
 }

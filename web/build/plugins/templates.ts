@@ -56,7 +56,7 @@ export function templates(root: string): Plugin {
   };
 }
 
-/** These templates have many pages, or few visits begin on them. A copy of the styles in each would add 900 kB to the package. */
+/** These templates have many pages, or few visits begin on them. A linked style sheet is downloaded once for all. */
 const withLinkedStyles = ['story', 'read', 'manual', 'workshop', 'map', 'glossary', 'locks', 'course', 'gateway'];
 
 const styleLink = /<link rel="stylesheet"[^>]*href="\.\/([^"]+)"[^>]*>/g;

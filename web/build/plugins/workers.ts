@@ -1,7 +1,6 @@
 import { posix } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
-import { neededBy } from './budget.ts';
 import { figureEnvironments } from './figures.ts';
 
 const workerUrl = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
@@ -93,6 +92,14 @@ function filesOfWorkers(bundle: Rolldown.OutputBundle): WorkerFile[] {
     const indirect = isWorker(facadeModuleId) ? neededBy(chunk, bundle).slice(1 + imports.length) : [];
     return { fileName, facadeModuleId, code: code + indirect.map((file) => `\nimport"../${file.fileName}";`).join('') };
   });
+}
+
+/** @returns a chunk and its static imports, the direct ones first. */
+function neededBy(first: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): Rolldown.OutputChunk[] {
+  const chunks = new Set([first]);
+  for (const { imports } of chunks)
+    for (const imported of imports.map((file) => bundle[file])) if (imported?.type === 'chunk') chunks.add(imported);
+  return [...chunks];
 }
 
 /** Adds the workers' files to the pages' bundle, so that the service worker caches them too. */

@@ -11,25 +11,13 @@ import { type Markup, markup, responsiveSvg } from '../../html.ts';
 import { shapesSvg } from '../shapes-svg.ts';
 import { simulatorFor } from './outline.ts';
 
-/** Every page ships in the package, and one figure of a crowd can take this much. */
-const budgetBytes = 52_000;
-
-/** @returns figures by beat number: the failure and the fix, then the cause and the healthy system if they fit the budget. */
+/** @returns figures by beat number: the healthy system, the failure, its cause and the fix. */
 export function storyStills(lesson: Lesson, { beats }: Story): Map<number, Markup> {
   const played = beats.filter((beat) => 'script' in beat).filter(({ kind }) => kind !== 'your-turn');
   const [healthy, failure, cause] = played;
   const fix = played.findLast(({ kind }) => kind === 'remedies') ?? played.at(-1);
-  // The cause matters more if the failure hasn't shown the code.
-  const others = failure?.show === 'nothing' ? [cause, healthy] : [healthy, cause];
-  const stills = new Map<number, Markup>();
-  let bytes = 0;
-  for (const beat of new Set([failure, fix, ...others].flatMap((each) => each ?? []))) {
-    const still = beatStill(lesson, beat);
-    bytes += still.html.length;
-    if (stills.size >= 2 && bytes > budgetBytes) break;
-    stills.set(beat.number, still);
-  }
-  return stills;
+  const shown = [...new Set([healthy, failure, cause, fix])].filter((beat) => beat !== undefined);
+  return new Map(shown.map((beat) => [beat.number, beatStill(lesson, beat)]));
 }
 
 export const liveLink = ({ id }: Lesson, beat: number): Markup =>

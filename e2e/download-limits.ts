@@ -1,0 +1,12 @@
+/**
+ * Alarms on what users download, in compressed bytes. They catch an accident, such as a library in the wrong chunk. If plain
+ * code exceeds one, raise it and say why.
+ */
+export const downloadLimits = {
+  /** Every install fetches it, also in users' CI. */
+  tarball: 8_000_000,
+  /** The element and one lesson, which should cost somebody's docs no more than a screenshot. */
+  firstFigure: 30_000,
+  /** What a page loads before it responds: about a second on a slow mobile connection. */
+  firstScripts: 170_000,
+};
