@@ -10,8 +10,8 @@ import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { builtinModules } from 'node:module';
 import { join, posix } from 'node:path';
-import { brotliCompressSync, constants } from 'node:zlib';
 
 const repository = import.meta.dirname;
 const sources = ['core', 'lessons'];
@@ -40,7 +40,6 @@ export async function buildCore(root = repository) {
     bin.zootrope,
     libraries.map((library) => library.default),
   );
-  writeFileSync(join(root, posix.dirname(bin.zootrope), 'chunks/elk.js.br'), compressedElk());
   chmodSync(join(root, bin.zootrope), 0o755);
   pruneDeclarations(
     root,
@@ -105,56 +104,23 @@ async function bundle(root, command, libraries) {
       // Runs as a process of its own.
       ['chunks/read-machine', join(root, 'dist/core/node/own-machine/read-machine.js')],
     ]),
-    platform: 'node',
+    // For 'node', Rolldown's runtime imports node:module, and browsers load that runtime with zootrope/machines.
+    platform: 'neutral',
+    resolve: { conditionNames: ['node', 'import', 'default'], mainFields: ['main', 'module'] },
     transform: { target: 'node20' },
-    experimental: { attachDebugInfo: 'none' },
-    external: ['@sinonjs/fake-timers', 'valibot', 'xstate', 'yaml', /^acorn/, /quickjs/],
+    external: [/^node:/, ...builtinModules, '@sinonjs/fake-timers', 'valibot', 'xstate', 'yaml', /^acorn/, /quickjs/],
     // A chunk that imported from the command's entry point would wait forever for its top-level await.
     preserveEntrySignatures: 'strict',
-    plugins: [
-      {
-        name: 'short-lines',
-        async generateBundle(_, files) {
-          // Minifying leaves an empty import in Rolldown's runtime, which browsers load with zootrope/machines.
-          for (const file of Object.values(files))
-            if (file.type === 'chunk') file.code = await inShortLines(file.code.replace(/^import"node:module";/, ''));
-        },
-      },
-    ],
     output: {
       dir,
       // As deep as wire/version.js, which finds the package's files relative to itself.
       chunkFileNames: 'chunks/[name]-[hash].js',
-      comments: false,
       // Names that collide get a suffix, which would show in stack traces and in `connect.name`.
       keepNames: true,
-      minify: true,
+      // ELK only checks whether `require` exists. A polyfill in the shared runtime would make users' bundlers warn.
+      polyfillRequire: false,
     },
   });
-}
-
-/** The layout engine for `figure --machine FILE`. A higher quality saves a tenth, and takes over ten times as long. */
-function compressedElk() {
-  const code = readFileSync(join(repository, 'node_modules/elkjs/lib/elk.bundled.js'));
-  return brotliCompressSync(code, { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } });
-}
-
-/**
- * Node prints the whole line on which an uncaught error was thrown, so minified code gets line breaks where they change nothing.
- * @type {(code: string) => Promise<string>}
- */
-async function inShortLines(code) {
-  const { parse, tokTypes } = await import('acorn');
-  const breaksAfter = new Set([tokTypes.semi, tokTypes.comma, tokTypes.braceL]);
-  const starts = [0];
-  parse(code, {
-    ecmaVersion: 'latest',
-    sourceType: 'module',
-    onToken({ type, end }) {
-      if (breaksAfter.has(type) && end - (starts.at(-1) ?? 0) >= 80) starts.push(end);
-    },
-  });
-  return starts.map((start, at) => code.slice(start, starts[at + 1])).join('\n');
 }
 
 /**
@@ -179,8 +145,7 @@ export async function bundleGuest(root) {
 }
 
 /**
- * Deletes the declarations that no entry point's types import, so that they aren't published, and indents the rest with
- * tabs, since the machines' types are deeply nested.
+ * Deletes the declarations that no entry point's types import, so that they aren't published.
  * @type {(root: string, entries: string[]) => void}
  */
 function pruneDeclarations(root, entries) {
@@ -193,10 +158,7 @@ function pruneDeclarations(root, entries) {
   for (const file of reached) {
     // The last type argument of a StateMachine repeats its default, and older versions of XState don't take it.
     const text = readFileSync(join(root, file), 'utf8').replaceAll('}, import("xstate").MetaObject>;', '}>;');
-    writeFileSync(
-      join(root, file),
-      text.replace(/^( {4})+/gm, (indent) => '\t'.repeat(indent.length / 4)),
-    );
+    writeFileSync(join(root, file), text);
   }
 }
 

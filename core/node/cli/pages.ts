@@ -3,7 +3,6 @@ import { isUtf8 } from 'node:buffer';
 import { counted } from '../../text/count.ts';
 import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-element.ts';
 import { checkFigure } from '../docs/check-figure.ts';
-import { collectGarbage } from '../docs/collect-garbage.ts';
 import { scanPage, type PageElement } from '../docs/elements.ts';
 import { fencesIn, type Fence, fenceWarnings } from '../docs/fences.ts';
 import { withJsxStyles } from '../docs/jsx-styles.ts';
@@ -16,6 +15,7 @@ import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-lin
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
+import { collectGarbage } from './collect-garbage.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';

@@ -5,7 +5,6 @@ import { element, markupOf, type Element } from '../../frame/figure/svg.ts';
 import { printable } from '../../text/printable.ts';
 import { fencesIn } from './fences.ts';
 import { captionOf, checkFigure } from './check-figure.ts';
-import { collectGarbage } from './collect-garbage.ts';
 import { readFence } from './figure-spec.ts';
 import { syntaxOf } from './markdown.ts';
 import { stepperUrl } from './stepper-script.ts';
@@ -50,7 +49,7 @@ function checkedFigure(text: string, at: TextLocation, options: FenceOptions): E
   const key = JSON.stringify([seeds, theme, steps, text]);
   if (built.has(key)) return built.get(key)!;
   const spec = readFence(text);
-  const proof = checkFigure(spec, { seeds, theme, onSeed: collectGarbage });
+  const proof = checkFigure(spec, { seeds, theme });
   const { played, expected, view } = proof;
   const relativePath = relative('', at.file);
   const place = { file: relativePath.startsWith('..') ? at.file : relativePath, firstLine: lineOf(text, at) };

@@ -1,6 +1,3 @@
-import { readFileSync } from 'node:fs';
-import { compileFunction } from 'node:vm';
-import { brotliDecompressSync } from 'node:zlib';
 import type { ELK, ElkNode } from 'elkjs';
 import { arrowKey, type WholeChart } from '../../frame/chart/chart.ts';
 import { commonOptions, layoutFrom, onItsLine } from '../../frame/chart/elk-layout.ts';
@@ -8,7 +5,6 @@ import { passesThrough } from '../../frame/chart/labels.ts';
 import { chartText, sizeOfLines } from '../../frame/chart/text.ts';
 import { fillLines } from '../../frame/figure/shape.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { packageFile } from '../wire/version.ts';
 import { statesIn, type Diagram, type DiagramArrow, type DiagramState } from './diagram.ts';
 
 export const padding = { x: 14, y: 9 };
@@ -43,7 +39,7 @@ export async function layOutDiagram(diagram: Diagram): Promise<WholeChart> {
     ),
     ...diagram.arrows.map((arrow) => [arrowKey(arrow), labelLines(arrow)] as const),
   ]) as WholeChart['texts'];
-  const elk = loadElk();
+  const elk = await loadElk();
   const upward = new Set(states.flatMap((group) => upwardIn(group, diagram.arrows)));
   // ELK routes arrows through a group's title, so groups are widened on the left until their titles are clear.
   const indents: Record<string, number> = {};
@@ -137,10 +133,9 @@ function graphOf(
   return { id: '', layoutOptions: { ...commonOptions, ...options, ...nested }, children: [nodeOf(root)], edges };
 }
 
-/** The package has ELK's CommonJS bundle compressed, at 0.4 MB; as a dependency it would add 8 MB. */
-function loadElk(): ELK {
-  const code = String(brotliDecompressSync(readFileSync(packageFile('dist/core/node/chunks/elk.js.br'))));
-  const module = { exports: {} };
-  compileFunction(code, ['module', 'exports']).call(undefined, module, module.exports);
-  return new (module.exports as new () => ELK)();
+/** ELK is large, and Mermaid output doesn't need it. */
+async function loadElk(): Promise<ELK> {
+  const { default: Elk } = await import('elkjs/lib/elk.bundled.js');
+  // Its types describe an ES module, but it is CommonJS.
+  return new (Elk as unknown as new () => ELK)();
 }

@@ -9,7 +9,7 @@ let collect: (() => void) | undefined;
 
 /**
  * Frees finished runs, where V8 would wait until the heap is four times the size of a run. It acts only once the heap has
- * grown by half, so small runs, and site generators with large heaps, rarely pay for it.
+ * grown by half, so small runs rarely pay for it. It sets a V8 flag, which is acceptable only in a process of our own.
  */
 export function collectGarbage(): void {
   liveBytes ??= oldBytes();
