@@ -1,4 +1,4 @@
-/** The built package with the oldest and newest XState of its peer range. The kernel reads XState's internals. */
+/** The built package with the oldest and newest XState of its range. The kernel reads XState's internals. */
 
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,7 +7,7 @@ import { gte, satisfies } from 'semver';
 import { afterAll, describe, expect, test } from 'vitest';
 import { examples, inspects, nodeIn, page, root, testExamples } from './fixtures/examples.ts';
 
-type Manifest = { version: string } & Record<'dependencies' | 'peerDependencies', Record<string, string>>;
+type Manifest = { version: string; dependencies: Record<string, string> };
 const manifestIn = (folder: string) => JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')) as Manifest;
 const ends = ['e2e/node_modules/xstate-oldest', 'e2e/node_modules/xstate-newest'];
 const ours = manifestIn('.');
@@ -22,12 +22,11 @@ async function usualTrace(lesson: string, folder: string): Promise<string> {
   return usualTraces.get(lesson)!;
 }
 
-test('these versions span the range, whose start the manual names, and npm installs the peer', () => {
+test('these versions span the range, whose start the manual names', () => {
   const [oldest = '', newest = ''] = ends.map((end) => manifestIn(end).version);
-  expect(ours.peerDependencies['xstate']).toBe(`^${oldest}`);
+  expect(ours.dependencies['xstate']).toBe(`^${oldest}`);
   expect(satisfies(newest, `^${oldest}`) && gte(newest, manifestIn('node_modules/xstate').version)).toBe(true);
   expect(page).toContain(`^${oldest}`);
-  expect(ours).not.toHaveProperty('peerDependenciesMeta.xstate');
 });
 
 describe.each(ends)('%s', async (end) => {
@@ -40,7 +39,8 @@ describe.each(ends)('%s', async (end) => {
   // Copied, because linked code would find the repository's XState.
   for (const path of ['package.json', 'dist/core', 'dist/lessons'])
     cpSync(join(root, path), join(project, 'node_modules/zootrope', path), { recursive: true });
-  for (const name of [...Object.keys(ours.dependencies), '@types']) link(`node_modules/${name}`, name);
+  const others = Object.keys(ours.dependencies).filter((name) => name !== 'xstate');
+  for (const name of [...others, '@types']) link(`node_modules/${name}`, name);
   link('lessons', 'zootrope/lessons');
   link(end, 'xstate');
   const zootrope = (...args: string[]) => nodeIn(project, 'node_modules/zootrope/dist/core/node/cli.js', ...args);

@@ -10,7 +10,7 @@ export interface ServerReport {
   traffic: TrafficCounters;
   connections: readonly ConnectionStats[];
   config: ServerConfig;
-  /** As in `3.8.0-zootrope-0.1.0, built on 2024-12-29 17:54 UTC`. */
+  /** As in `3.8.0-zootrope-0.5.0, built on 2024-12-29 17:54 UTC`. */
   version: string;
   environment: () => Record<string, string>;
   /** Open file descriptors; -1 if unknown. */
