@@ -1,11 +1,10 @@
 import { defineConfig, type Project } from 'playwright/test';
-import { findFirefox, findHeadlessChromium } from './e2e/servers/find-browsers.ts';
+import { findFirefox, findHeadlessChromium, type Browser } from './e2e/servers/find-browsers.ts';
+import { isCi, type Finding } from './e2e/servers/finding.ts';
 import { quietChromium } from './e2e/servers/quiet-chromium.ts';
 
 const port = process.env['E2E_PORT'] ?? '4319';
-const inCi = process.env['CI'] !== undefined;
-/** Set for the workers, each of which reads this file again: what was not found need not be looked for again. */
-const noFirefox = 'E2E_NO_FIREFOX';
+const inCi = isCi();
 /** `npm test` visits the home page and plays lessons. The other journeys, and what is tagged @long, wait for `npm run test:all`. */
 const quick = ['home', 'story', 'primer', 'same-bytes'];
 const long = new RegExp(String.raw`@long|(?<![\w-])(?!(${quick.join('|')})\.)[\w-]+\.spec\.ts`);
@@ -15,7 +14,7 @@ export default defineConfig({
   testMatch: '**/*.spec.ts',
   outputDir: 'test-results',
   snapshotPathTemplate: 'e2e/snapshots/{arg}{ext}',
-  reporter: [['list']],
+  reporter: [['list'], ['./e2e/suite/skip-without-browser.ts']],
   forbidOnly: inCi,
   fullyParallel: true,
   // One more than there are processors on a small machine: a journey also waits for frames and timers.
@@ -40,34 +39,37 @@ export default defineConfig({
   },
 });
 
-/** @throws when there is no Chromium: without it nothing here can be said about the site. */
+/** Each worker reads this file again, and gets the browser's path from the variable instead of searching. */
+function locate(variable: string, find: () => Finding<Browser>): { executablePath?: string; missing?: string } {
+  if (process.env['TEST_WORKER_INDEX'] !== undefined) return { executablePath: process.env[variable] };
+  const { found, missing } = find();
+  if (found) process.env[variable] = found.executablePath;
+  return { executablePath: found?.executablePath, missing };
+}
+
 function chromium(): Project[] {
-  const { found, missing } = findHeadlessChromium();
-  if (missing !== undefined) throw new Error(missing);
-  // Saves each worker the search.
-  process.env['CHROMIUM_BIN'] = found.executablePath;
-  const launchOptions = { executablePath: found.executablePath, args: quietChromium };
+  const { executablePath, missing } = locate('CHROMIUM_BIN', findHeadlessChromium);
+  const launchOptions = { executablePath, args: quietChromium };
   const use = { browserName: 'chromium', launchOptions } as const;
   return [
     // Chosen by file, so that the other specs, which import every lesson, are not even loaded.
-    { name: 'chromium', testMatch: quick.map((name) => `${name}.spec.ts`), grepInvert: long, use },
-    { name: 'long', grep: long, use },
+    {
+      name: 'chromium',
+      testMatch: quick.map((name) => `${name}.spec.ts`),
+      grepInvert: long,
+      use,
+      metadata: { missing },
+    },
+    { name: 'long', grep: long, use, metadata: { missing } },
   ];
 }
 
-/** @throws under CI when there is no Firefox; elsewhere says so, and the journeys are made in Chromium alone. */
 function firefox(): Project[] {
-  if (process.env[noFirefox] !== undefined) return [];
-  const { found, missing } = findFirefox();
-  if (missing !== undefined) {
-    if (inCi) throw new Error(missing);
-    process.env[noFirefox] = 'yes';
-    process.stderr.write(`\nNO FIREFOX, so no test in it. ${missing}\n\n`);
-    return [];
-  }
+  const { executablePath, missing } = locate('FIREFOX_BIN', findFirefox);
   return [
     {
       name: 'firefox',
+      metadata: { missing },
       // Only where engines differ: arithmetic, dragging, editing, storage, workers, embeds and layout.
       grep: /@engines/,
       // Firefox ESR speaks WebDriver BiDi. It takes no notice of colorScheme and reducedMotion: use firefoxUserPrefs.
@@ -75,7 +77,7 @@ function firefox(): Project[] {
         browserName: 'firefox',
         channel: 'moz-firefox',
         launchOptions: {
-          executablePath: found.executablePath,
+          executablePath,
           firefoxUserPrefs: {
             // Every frame is drawn in software, and every context starts processes and pages that no journey uses.
             'layout.frame_rate': 20,

@@ -55,9 +55,13 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
+const tooSlow = { skip: true, meta: { skipReason: 'too slow for npm test\nTo enable: npm run test:all' } };
+
 export default defineConfig({
   test: {
-    tags: [{ name: 'long', description: 'A slow test among quick ones. `npm test` skips it.', skip: isQuickSuite }],
+    tags: [
+      { name: 'long', description: 'A slow test among quick ones. `npm test` skips it.', ...(isQuickSuite && tooSlow) },
+    ],
     sequence: { sequencer: LongestFirst },
     // One more than there are processors, since some tests wait for a socket or a child process. In the quick suite, other
     // steps fill those gaps, and an extra worker would only load and compile everything again.

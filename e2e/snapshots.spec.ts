@@ -13,9 +13,9 @@ import { runJob } from '../web/run/run-job.ts';
 import releasedBeats from './fixtures/kept/e1badc11/beats.json' with { type: 'json' };
 import { nowMs, useOurFonts, view } from './page.ts';
 import { findFont, inDejaVu } from './servers/find-font.ts';
+import { reasonToSkip } from './suite/needs.ts';
 
-const { missing } = findFont();
-if (missing !== undefined && process.env['CI'] !== undefined) throw new Error(missing);
+const missing = reasonToSkip(findFont());
 
 /** The Chromium that took them (to be changed with them). Another one draws controls and the edges of letters in its own way. */
 const takenWith = '156.';

@@ -3,7 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { findPython } from '../../e2e/servers/find-program.ts';
+import { needs } from '../../e2e/suite/needs.ts';
 
+const python = findPython();
 const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -44,7 +47,7 @@ function built(command: 'build' | 'serve', claim: string) {
   return { status, stdout, stderr, path };
 }
 
-test('MkDocs gets the page with a figure in place of the fence', () => {
+test('MkDocs gets the page with a figure in place of the fence', needs(python), () => {
   const { status, stdout, stderr } = built('build', 'expect a late write');
   expect([status, stderr]).toEqual([0, '']);
   const [before, figure, after] = stdout.split(/( {4}<figure .*<\/figure>\n)/);
@@ -56,7 +59,7 @@ test('MkDocs gets the page with a figure in place of the fence', () => {
 
 test(
   'a claim that is not true stops `mkdocs build` with its line, and is shown by `mkdocs serve`',
-  { tags: 'long' },
+  { ...needs(python), tags: 'long' },
   () => {
     const { status, stderr, path } = built('build', 'expect no late write');
     const problem = `${path}:11: ✗ expect no late write: Ana writes the report over Bo’s, at 22 s.`;

@@ -5,17 +5,16 @@
  * failure names its seed.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../e2e/servers/find-zookeeper.ts';
+import { javaZooKeeper, startableZooKeeper } from '../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble, type RunningEnsemble } from '../../e2e/servers/start-ensemble.ts';
 import { startZooKeeper, type RunningZooKeeper } from '../../e2e/servers/start-zookeeper.ts';
+import { needs } from '../../e2e/suite/needs.ts';
 import { converse } from './fixtures/converse.ts';
 import { dialSimulated } from './fixtures/dial-simulated.ts';
 import { dialTcp } from './fixtures/dial-tcp.ts';
 import { faultyConversation, shortTimeoutMs } from './fixtures/faulty-conversation.ts';
 import { randomConversation } from './fixtures/random-conversation.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const { CONVERSATIONS: count = '15', FIRST_SEED: first = '1' } = process.env;
 const seeds = Array.from({ length: Number(count) }, (_, at) => Number(first) + at);
 /** A look in the middle of a conversation would be a write that nobody has asked for. */
@@ -27,7 +26,7 @@ const kinds = [
   ['that knows more, and is stricter', strict],
 ] as const;
 
-describe.skipIf(!found || found.kind === 'running').each(kinds)('a server %s', (_name, rules) => {
+describe.each(kinds)('a server %s', needs(startableZooKeeper), (_name, rules) => {
   let server: RunningZooKeeper;
   beforeAll(async () => {
     server = await startZooKeeper({ tickTimeMs: 2000, settings: { config: rules, properties } });
@@ -41,7 +40,7 @@ describe.skipIf(!found || found.kind === 'running').each(kinds)('a server %s', (
   });
 });
 
-describe.skipIf(found?.kind !== 'java').each(kinds)('a server %s, when things go wrong', (_name, rules) => {
+describe.each(kinds)('a server %s, when things go wrong', needs(javaZooKeeper), (_name, rules) => {
   const timeoutsMs = [shortTimeoutMs, 40_000] as const;
   const tickTimeMs = shortTimeoutMs / 2;
   let alone: RunningEnsemble;

@@ -6,16 +6,15 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../e2e/servers/find-zookeeper.ts';
+import { javaZooKeeper } from '../../e2e/servers/own-zookeeper.ts';
 import { announce } from '../../e2e/servers/finding.ts';
 import { startEnsemble, type RunningEnsemble } from '../../e2e/servers/start-ensemble.ts';
+import { needs } from '../../e2e/suite/needs.ts';
 import type { Conversation, Step } from './fixtures/conversation.ts';
 import { converse } from './fixtures/converse.ts';
 import { dialTcp } from './fixtures/dial-tcp.ts';
 import { requestTable } from './fixtures/request-table.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const forEnsembles = requestTable.filter(({ aloneOnly }) => aloneOnly === undefined);
 const patienceMs = 5_000;
 const mostSilences = 3;
@@ -26,7 +25,7 @@ const start = {
   config: { minSessionTimeout: 4_000, maxSessionTimeout: 40_000, initLimit: 60, syncLimit: 20 },
 } as const;
 
-describe.skipIf(found?.kind !== 'java').each(['leader', 'follower'] as const)('the %s of three servers', (mode) => {
+describe.each(['leader', 'follower'] as const)('the %s of three servers', needs(javaZooKeeper), (mode) => {
   const silent: string[] = [];
   let ensemble: RunningEnsemble;
   beforeAll(async () => {

@@ -2,16 +2,15 @@
  * The tables against Apache ZooKeeper, for which they were written: what they say of it is true.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../e2e/servers/find-zookeeper.ts';
+import { startableZooKeeper } from '../../e2e/servers/own-zookeeper.ts';
 import { startZooKeeper, type RunningZooKeeper, type Settings } from '../../e2e/servers/start-zookeeper.ts';
+import { needs } from '../../e2e/suite/needs.ts';
 import type { Conversation } from './fixtures/conversation.ts';
 import { converse } from './fixtures/converse.ts';
 import { dialTcp } from './fixtures/dial-tcp.ts';
 import { requestTable } from './fixtures/request-table.ts';
 import { extendedTable } from './fixtures/tables/extended-table.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const strict = { extendedTypesEnabled: true, enforceQuota: true, reconfigEnabled: true };
 
 const servers: [string, Settings, readonly Conversation[]][] = [
@@ -20,7 +19,7 @@ const servers: [string, Settings, readonly Conversation[]][] = [
 ];
 
 // Somebody else's server may have other settings, and others who write to it.
-describe.skipIf(!found || found.kind === 'running').each(servers)('%s', (_name, settings, table) => {
+describe.each(servers)('%s', needs(startableZooKeeper), (_name, settings, table) => {
   let server: RunningZooKeeper;
   beforeAll(async () => {
     server = await startZooKeeper({ tickTimeMs: 2000, settings });

@@ -3,17 +3,17 @@
  * ensemble. A disk that stalls is imitated by stopping the server's thread that writes the log.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import { describe, expect, test } from 'vitest';
-import { zookeeper } from '../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../e2e/servers/find-zookeeper.ts';
+import { expect, test } from 'vitest';
+import { javaZooKeeper } from '../../e2e/servers/own-zookeeper.ts';
 import { inTime } from '../../e2e/servers/in-time.ts';
 import { javaThreads } from '../../e2e/servers/java-threads.ts';
 import { startEnsemble, type Member } from '../../e2e/servers/start-ensemble.ts';
+import { describeArms } from '../../e2e/suite/describe-arms.ts';
+import { needs } from '../../e2e/suite/needs.ts';
 import { connect, type ZooKeeper } from '../node/client.ts';
 import type { Fault } from '../scenario/faults.ts';
 import { asks, create, run, toldBy } from './fixtures/ensemble-runs.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 // Long enough for a busy machine not to look like one that stands still.
 const [timeoutMs, tickTimeMs, syncLimit] = [5000, 500, 6];
 const longerThanSession = timeoutMs + 3 * tickTimeMs;
@@ -107,9 +107,7 @@ function listen(client: ZooKeeper): string[] {
   return told;
 }
 
-const arms: Record<string, Run> = found?.kind === 'java' ? { simulated, real } : { simulated };
-
-describe.each(Object.entries(arms))('%s', (arm, run) => {
+describeArms({ simulated, real }, { real: needs(javaZooKeeper) }, (arm, run) => {
   /** All others. */
   const become = (stall: Stall, what: string) =>
     inTime(

@@ -3,14 +3,13 @@
  * of its own clients doesn't wait for that. Source: `Leader.tryToCommit`, `CommitProcessor`.
  */
 import { expect, test } from 'vitest';
-import { zookeeper } from '../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../e2e/servers/find-zookeeper.ts';
+import { javaZooKeeper } from '../../e2e/servers/own-zookeeper.ts';
 import { javaThreads } from '../../e2e/servers/java-threads.ts';
 import { startEnsemble } from '../../e2e/servers/start-ensemble.ts';
+import { describeArms } from '../../e2e/suite/describe-arms.ts';
+import { needs } from '../../e2e/suite/needs.ts';
 import { connect } from '../node/client.ts';
 import { answers, asks, create, run } from './fixtures/ensemble-runs.ts';
-
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 
 /**
  * Ana writes through a follower while the leader is late to apply it. She is answered, and then bo asks for a sync and reads.
@@ -61,12 +60,12 @@ const real: Run = async (where) => {
   return isThere;
 };
 
-const arms: Record<string, Run> = found?.kind === 'java' ? { simulated, real } : { simulated };
+describeArms({ simulated, real }, { real: needs(javaZooKeeper) }, (_arm, finds) => {
+  test('sync at a follower finds the newest write', async () => {
+    expect(await finds('at the other follower')).toBe(true);
+  });
 
-test.each(Object.entries(arms))('%s: sync at a follower finds the newest write', async (_, finds) => {
-  expect(await finds('at the other follower')).toBe(true);
-});
-
-test.each(Object.entries(arms))('%s: sync at the leader can miss it', async (_, finds) => {
-  expect(await finds('at the leader')).toBe(false);
+  test('sync at the leader can miss it', async () => {
+    expect(await finds('at the leader')).toBe(false);
+  });
 });

@@ -16,6 +16,6 @@ export function findJUnit(): Finding<string> {
 function look(): Finding<string> {
   const absent = jars.find((jar) => !existsSync(jar));
   if (absent !== undefined) return { missing: `there is no ${absent}` };
-  if (spawnSync('javac', ['-version'], { stdio: 'ignore' }).error) return { missing: 'there is no javac' };
+  if (spawnSync('javac', ['-version'], { stdio: 'ignore' }).status !== 0) return { missing: 'there is no javac' };
   return { found: jars.join(':') };
 }

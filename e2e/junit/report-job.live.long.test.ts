@@ -3,35 +3,28 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { announce } from '../servers/finding.ts';
 import { briefJvm } from '../servers/java.ts';
+import { needs } from '../suite/needs.ts';
 import { findJUnit } from './find-junit.ts';
 
 const jUnit = findJUnit();
-if (jUnit.missing !== undefined) announce(`THE JAVA EXAMPLE IN docs/testing.md IS NOT RUN: ${jUnit.missing}`);
 
-const { CI: ci = '' } = process.env;
-
-test.skipIf(!jUnit.found && (ci === '' || ci === 'false'))(
-  'a test finds the job that writes when its lock is gone, and passes the one that does not',
-  () => {
-    expect(jUnit.missing).toBeUndefined();
-    const folder = mkdtempSync(join(tmpdir(), 'zootrope-example-'));
-    const run = (command: string, ...args: string[]) =>
-      spawnSync(command, ['-cp', `${folder}:${jUnit.found!}`, ...args], { cwd: folder, encoding: 'utf8' });
-    const compiled = run(
-      'javac',
-      ...briefJvm.map((option) => `-J${option}`),
-      '-d',
-      folder,
-      resolve('docs/examples/java/ReportJobTest.java'),
-    );
-    expect(compiled).toMatchObject({ status: 0, stderr: '' });
-    const zootrope = `-Dzootrope=${process.execPath} ${resolve('dist/core/node/cli.js')}`;
-    const { stdout } = run('java', ...briefJvm, zootrope, 'org.junit.runner.JUnitCore', 'ReportJobTest');
-    expect(stdout).toContain('OK (2 tests)');
-    const picture = readFileSync(join(folder, 'findsTheJobThatWritesWithoutTheLock.html'), 'utf8');
-    expect(picture).toMatch(/Two clients believed they held \/lock for .* ana wrote \d+ times/);
-    rmSync(folder, { recursive: true });
-  },
-);
+test('a test finds the job that writes when its lock is gone, and passes the one that does not', needs(jUnit), () => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-example-'));
+  const run = (command: string, ...args: string[]) =>
+    spawnSync(command, ['-cp', `${folder}:${jUnit.found!}`, ...args], { cwd: folder, encoding: 'utf8' });
+  const compiled = run(
+    'javac',
+    ...briefJvm.map((option) => `-J${option}`),
+    '-d',
+    folder,
+    resolve('docs/examples/java/ReportJobTest.java'),
+  );
+  expect(compiled).toMatchObject({ status: 0, stderr: '' });
+  const zootrope = `-Dzootrope=${process.execPath} ${resolve('dist/core/node/cli.js')}`;
+  const { stdout } = run('java', ...briefJvm, zootrope, 'org.junit.runner.JUnitCore', 'ReportJobTest');
+  expect(stdout).toContain('OK (2 tests)');
+  const picture = readFileSync(join(folder, 'findsTheJobThatWritesWithoutTheLock.html'), 'utf8');
+  expect(picture).toMatch(/Two clients believed they held \/lock for .* ana wrote \d+ times/);
+  rmSync(folder, { recursive: true });
+});

@@ -3,30 +3,23 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { announce } from '../servers/finding.ts';
+import { needs } from '../suite/needs.ts';
 import { findKazoo } from './find-kazoo.ts';
 
 const kazoo = findKazoo();
-if (kazoo.missing !== undefined) announce(`THE EXAMPLE IN docs/testing.md IS NOT RUN: ${kazoo.missing}`);
 
-const { CI: ci = '' } = process.env;
-
-test.skipIf(!kazoo.found && (ci === '' || ci === 'false'))(
-  'a test finds the job that writes when its lock is gone, and passes the one that does not',
-  () => {
-    expect(kazoo.missing).toBeUndefined();
-    const folder = mkdtempSync(join(tmpdir(), 'zootrope-example-'));
-    const options = ['-p', 'no:cacheprovider', '-q', '--basetemp', join(folder, 'tests')];
-    const command = ['-W', 'ignore', '-m', 'pytest', ...options, resolve('docs/examples/python/test_report_job.py')];
-    const env = {
-      ...process.env,
-      ZOOTROPE: `${process.execPath} ${resolve('dist/core/node/cli.js')}`,
-      PYTHONDONTWRITEBYTECODE: '1',
-    };
-    const { stdout } = spawnSync(kazoo.found!.python, command, { cwd: folder, encoding: 'utf8', env });
-    expect(stdout).toContain('1 passed, 1 xfailed');
-    const picture = join(folder, 'tests', 'test_one_job_writes_at_a_time_0', 'run.html');
-    expect(readFileSync(picture, 'utf8')).toMatch(/Two clients believed they held \/lock for .* ana wrote \d+ times/);
-    rmSync(folder, { recursive: true });
-  },
-);
+test('a test finds the job that writes when its lock is gone, and passes the one that does not', needs(kazoo), () => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-example-'));
+  const options = ['-p', 'no:cacheprovider', '-q', '--basetemp', join(folder, 'tests')];
+  const command = ['-W', 'ignore', '-m', 'pytest', ...options, resolve('docs/examples/python/test_report_job.py')];
+  const env = {
+    ...process.env,
+    ZOOTROPE: `${process.execPath} ${resolve('dist/core/node/cli.js')}`,
+    PYTHONDONTWRITEBYTECODE: '1',
+  };
+  const { stdout } = spawnSync(kazoo.found!.python, command, { cwd: folder, encoding: 'utf8', env });
+  expect(stdout).toContain('1 passed, 1 xfailed');
+  const picture = join(folder, 'tests', 'test_one_job_writes_at_a_time_0', 'run.html');
+  expect(readFileSync(picture, 'utf8')).toMatch(/Two clients believed they held \/lock for .* ana wrote \d+ times/);
+  rmSync(folder, { recursive: true });
+});

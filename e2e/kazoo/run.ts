@@ -8,8 +8,9 @@
  */
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { announce, isCi } from '../servers/finding.ts';
+import { announce } from '../servers/finding.ts';
 import { startServe } from '../servers/start-serve.ts';
+import { reasonToSkip } from '../suite/needs.ts';
 import type { FileResult } from '../suite/reports.ts';
 import { findKazoo, type Kazoo } from './find-kazoo.ts';
 import { runTests, testFiles, type Outcome } from './run-tests.ts';
@@ -27,15 +28,19 @@ async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({ args, options: { report: { type: 'string' } }, allowPositionals: true });
   const [hosts] = positionals;
   const kazoo = findKazoo();
-  if (kazoo.missing !== undefined) {
-    announce(`KAZOO'S TESTS ARE NOT RUN: ${kazoo.missing}`);
-    return isCi() ? 1 : 0;
+  const save = (results: FileResult[]) => {
+    if (values.report !== undefined) writeFileSync(values.report, JSON.stringify(results));
+  };
+  if (!kazoo.found) {
+    const skips = [{ titles: ['kazoo’s own test suite'], reason: reasonToSkip(kazoo)! }];
+    save([{ file: 'kazoo/tests', durationMs: 0, outcomes: ['skipped'], skips }]);
+    return 0;
   }
   const server = hosts === undefined ? await startServe() : { hosts, stop: () => Promise.resolve() };
   try {
     const runs = await runAll(kazoo.found, server.hosts);
     await repeatRacingTests(kazoo.found, server.hosts, runs);
-    if (values.report !== undefined) writeFileSync(values.report, JSON.stringify(runs.map(resultOf)));
+    save(runs.map(resultOf));
     return report(kazoo.found, server.hosts, runs);
   } finally {
     await server.stop();

@@ -2,38 +2,50 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { announce, type Finding } from './finding.ts';
+import { announce, isCi, withAdvice, type Finding } from './finding.ts';
 
 /** Whether this process has fetched the package lists. */
 let isUpdated = false;
 
-/** How to get packages by hand, for users who may not or cannot have them installed. */
-export function aptCommand(packages: readonly string[]): string {
-  return `sudo apt-get install --no-install-recommends ${packages.join(' ')}`;
+/**
+ * How a user installs Debian's packages by hand.
+ *
+ * @param elsewhere what to do on a system without apt-get. Many long tests rely on Debian's paths and versions, and have no such way.
+ */
+export function installAdvice(packages: readonly string[], elsewhere?: string): string {
+  const command = `sudo apt-get install --no-install-recommends ${packages.join(' ')}`;
+  if (isDebianLike(osRelease())) return command;
+  return elsewhere ?? `run the tests on Debian or Ubuntu, such as in a container, after ${command}`;
 }
 
-/**
- * Installs packages where that is ours to do: on Debian or Ubuntu, as root (a container, a CI machine).
- *
- * @returns why they were not installed, or undefined when they were.
- */
-export function aptInstall(packages: readonly string[]): string | undefined {
-  if (!isDebianLike(osRelease())) return 'this is not Debian or Ubuntu, so there is no apt-get';
-  if (process.getuid?.() !== 0) return 'not root, so nothing is installed with apt-get';
+/** Whether the tests may download a browser or a server: where they also install packages, in CI, or on request. */
+export function mayDownload(): boolean {
+  return mayInstall() || isCi() || process.env['ZOOTROPE_DOWNLOAD'] === '1';
+}
+
+function mayInstall(): boolean {
+  return process.getuid?.() === 0 && isDebianLike(osRelease());
+}
+
+/** @returns what went wrong. */
+function aptInstall(packages: readonly string[]): string | undefined {
   announce(`installing ${packages.join(' and ')} with apt-get`);
   const failure = isUpdated ? undefined : aptGet('update');
   isUpdated = failure === undefined;
   return failure ?? aptGet('install', '-y', '--no-install-recommends', ...packages);
 }
 
-/** Looks for something, and again when the packages that have it are installed. */
-export function findOrInstall<T>(look: () => Finding<T>, packages: readonly string[]): Finding<T> {
+/** Looks for something. As root on Debian or Ubuntu (a container, a CI machine), installs the packages if need be and looks again. */
+export function lookOrInstall<T>(look: () => Finding<T>, packages: readonly string[]): Finding<T> {
   const here = look();
-  if (here.missing === undefined) return here;
-  const refusal = aptInstall(packages);
-  const installed: Finding<T> = refusal === undefined ? look() : { missing: refusal };
-  if (installed.missing === undefined) return installed;
-  return { missing: `${here.missing}; ${installed.missing}. What would help: ${aptCommand(packages)}` };
+  if (here.missing === undefined || !mayInstall()) return here;
+  const failure = aptInstall(packages);
+  return failure === undefined ? look() : { missing: `${here.missing}; ${failure}` };
+}
+
+/** The same, with `installAdvice` if it is still missing. */
+export function findOrInstall<T>(look: () => Finding<T>, packages: readonly string[], elsewhere?: string): Finding<T> {
+  return withAdvice(lookOrInstall(look, packages), installAdvice(packages, elsewhere));
 }
 
 /** Source: os-release(5). Derivatives name what they are like in `ID_LIKE`. */

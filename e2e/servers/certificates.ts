@@ -1,11 +1,19 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findOrInstall } from './apt.ts';
-import { runProgram, versionOf } from './find-program.ts';
+import { outputOf, runProgram } from './find-program.ts';
 import type { Finding } from './finding.ts';
 
 export function findOpenSsl(): Finding<string> {
-  return findOrInstall(() => versionOf('openssl', 'version'), ['openssl']);
+  const install = process.platform === 'darwin' ? 'brew install openssl@3' : 'install OpenSSL 3';
+  return findOrInstall(openSsl3, ['openssl'], `${install}, and put it first on the PATH`);
+}
+
+/** OpenSSL 1 has no `req -CA`, and neither has LibreSSL, which macOS installs as `openssl`. */
+function openSsl3(): Finding<string> {
+  const { found, missing } = outputOf('openssl', 'version');
+  if (missing !== undefined) return { missing };
+  return /^OpenSSL [3-9]/.test(found) ? { found } : { missing: `openssl is ${found}, not OpenSSL 3 or newer` };
 }
 
 /**

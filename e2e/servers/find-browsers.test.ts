@@ -15,5 +15,5 @@ test.each([
   ['Chromium', findChromium, { CHROMIUM_BIN: '/nowhere/chromium' }, '$CHROMIUM_BIN: there is no /nowhere/chromium'],
   ['Firefox', findFirefox, { FIREFOX_BIN: '/nowhere/firefox' }, '$FIREFOX_BIN: there is no /nowhere/firefox'],
 ])('%s is no other where the chosen one is missing', (_name, find, env, missing) => {
-  expect(find(env)).toEqual({ missing });
+  expect(find(env)).toEqual({ missing: `${missing}\nTo enable: correct or unset ${Object.keys(env)[0]}` });
 });

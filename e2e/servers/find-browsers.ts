@@ -1,13 +1,13 @@
 /**
- * Where the tests get their browsers from. Chromium they must have; Firefox ESR they take where they can get it.
+ * Where the tests get their browsers from.
  *
  * Synchronous, so that a test runner's configuration can ask.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from 'playwright';
-import { aptCommand, aptInstall } from './apt.ts';
-import { announce, firstFound } from './finding.ts';
+import { findOrInstall, lookOrInstall, mayDownload } from './apt.ts';
+import { announce, firstFound, withAdvice } from './finding.ts';
 import type { Finding } from './finding.ts';
 
 export interface Browser {
@@ -23,10 +23,11 @@ type Env = Readonly<Record<string, string | undefined>>;
  *   none: another one would not be what was asked for.
  */
 export function findChromium(env: Env = process.env): Finding<Browser> {
-  if (env['CHROMIUM_BIN']) return at(env['CHROMIUM_BIN'], '$CHROMIUM_BIN');
-  const finding = firstFound(debianChromium, playwrightChromium, () => installed('chromium', debianChromium), download);
-  if (finding.missing === undefined) return finding;
-  return { missing: `${finding.missing}. What would help: ${aptCommand(['chromium'])}, or ${playwrightInstall}` };
+  if (env['CHROMIUM_BIN']) return chosen('CHROMIUM_BIN', env);
+  // Ubuntu's package only points to a snap, so Chromium can still be missing after the install.
+  const here = lookOrInstall(() => firstFound(debianChromium, playwrightChromium), ['chromium']);
+  const finding = mayDownload() ? firstFound(() => here, download) : here;
+  return withAdvice(finding, `${playwrightInstall}, or set CHROMIUM_BIN to the path of Chrome or Chromium`);
 }
 
 /**
@@ -35,16 +36,14 @@ export function findChromium(env: Env = process.env): Finding<Browser> {
  */
 export function findHeadlessChromium(env: Env = process.env): Finding<Browser> {
   if (env['CHROMIUM_BIN']) return findChromium(env);
-  const shell = firstFound(debianShell, () => installed('chromium-headless-shell', debianShell));
+  const shell = lookOrInstall(debianShell, ['chromium-headless-shell']);
   return shell.missing === undefined ? shell : findChromium(env);
 }
 
 /** @returns Firefox ESR, or why there is none. Playwright's own Firefox is another browser, and not looked for. */
 export function findFirefox(env: Env = process.env): Finding<Browser> {
-  if (env['FIREFOX_BIN']) return at(env['FIREFOX_BIN'], '$FIREFOX_BIN');
-  const finding = firstFound(debianFirefox, () => installed('firefox-esr', debianFirefox));
-  if (finding.missing === undefined) return finding;
-  return { missing: `${finding.missing}. What would help: ${aptCommand(['firefox-esr'])}` };
+  if (env['FIREFOX_BIN']) return chosen('FIREFOX_BIN', env);
+  return findOrInstall(debianFirefox, ['firefox-esr'], 'install Firefox ESR, and set FIREFOX_BIN to its path');
 }
 
 const debianChromium = () => at('/usr/bin/chromium', 'Debian’s package');
@@ -58,10 +57,8 @@ function at(executablePath: string, from: string): Finding<Browser> {
   return { found: { executablePath, from } };
 }
 
-/** On Ubuntu the package is only a pointer to a snap: then the file is still not there, and the search goes on. */
-function installed(name: string, look: () => Finding<Browser>): Finding<Browser> {
-  const refusal = aptInstall([name]);
-  return refusal === undefined ? look() : { missing: refusal };
+function chosen(variable: string, env: Env): Finding<Browser> {
+  return withAdvice(at(env[variable]!, `$${variable}`), `correct or unset ${variable}`);
 }
 
 function download(): Finding<Browser> {

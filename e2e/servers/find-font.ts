@@ -1,7 +1,6 @@
 /** The one font that the site takes from the reader's machine, for pictures of it that are to be compared. */
 import { existsSync } from 'node:fs';
-import { aptCommand, aptInstall } from './apt.ts';
-import { firstFound } from './finding.ts';
+import { findOrInstall } from './apt.ts';
 import type { Finding } from './finding.ts';
 
 /** CSS that sets a page's numbers in it, whatever else is installed. */
@@ -12,12 +11,7 @@ const font = '/usr/share/fonts/truetype/dejavu/DejaVuSansMono.ttf';
 
 /** @returns the file of Debian's DejaVu Sans Mono, or why there is none. Another release of it is another picture. */
 export function findFont(): Finding<string> {
-  const finding = firstFound(debianFont, () => {
-    const refusal = aptInstall([debianPackage]);
-    return refusal === undefined ? debianFont() : { missing: refusal };
-  });
-  if (finding.missing === undefined) return finding;
-  return { missing: `${finding.missing}. What would help: ${aptCommand([debianPackage])}` };
+  return findOrInstall(debianFont, [debianPackage]);
 }
 
 function debianFont(): Finding<string> {

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -16,10 +16,15 @@ function folder(name: string, ...files: string[]): string {
   }
   return join(root, name);
 }
-/** `java -version` only has to run: any program that can be started will do. */
-const JAVA_HOME = folder('jvm', 'release');
-mkdirSync(join(JAVA_HOME, 'bin'));
-symlinkSync(process.execPath, join(JAVA_HOME, 'bin', 'java'));
+
+/** A Java installation whose `java` only exits. */
+function javaHome(name: string, exit: number): string {
+  mkdirSync(join(root, name, 'bin'), { recursive: true });
+  writeFileSync(join(root, name, 'bin', 'java'), `#!/bin/sh\nexit ${exit}\n`, { mode: 0o755 });
+  return join(root, name);
+}
+
+const JAVA_HOME = javaHome('jvm', 0);
 const java = join(JAVA_HOME, 'bin', 'java');
 
 describe('a server is looked for', () => {
@@ -61,6 +66,7 @@ describe('a server is looked for', () => {
     expect(fromDebian({ JAVA_HOME: '/nowhere' }, jars).missing).toBe(
       'Debian’s packages: no Java to run it with (/nowhere/bin/java)',
     );
+    expect(fromDebian({ JAVA_HOME: javaHome('stub', 1) }, jars).missing).toContain('no Java to run it with');
   });
 });
 

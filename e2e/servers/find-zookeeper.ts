@@ -4,10 +4,10 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { aptCommand, aptInstall } from './apt.ts';
+import { installAdvice, lookOrInstall, mayDownload } from './apt.ts';
 import { archiveFolder, fetchArchive } from './fetch-archive.ts';
 import type { Archive } from './fetch-archive.ts';
-import { announce, firstFound } from './finding.ts';
+import { announce, firstFound, withAdvice } from './finding.ts';
 import type { Finding } from './finding.ts';
 
 /** How to have a server, for `startZooKeeper`; `from` says where it comes from. */
@@ -23,6 +23,11 @@ const debianJarDir = '/usr/share/java';
 const dockerImage = 'zookeeper:3.8';
 const cacheDir = resolve(import.meta.dirname, '../../node_modules/.cache/zootrope');
 
+export const zooKeeperAdvice = installAdvice(
+  packages,
+  'install Java, then run ZOOTROPE_DOWNLOAD=1 npm test once to fetch ZooKeeper',
+);
+
 /** The last release of 3.8 with a checksum that others published too (vcpkg's port `zookeeper` pins the same). */
 export const release: Archive = {
   url: 'https://archive.apache.org/dist/zookeeper/zookeeper-3.8.4/apache-zookeeper-3.8.4-bin.tar.gz',
@@ -32,7 +37,7 @@ export const release: Archive = {
 };
 
 /**
- * Looks for a server, then obtains one: with apt-get where it may, else from Apache's archive.
+ * Looks for a server, then obtains one if it `mayDownload`: with apt-get, from Apache's archive, or with docker.
  *
  * @returns what `startZooKeeper` needs, or all the reasons, with the command that would help.
  */
@@ -45,13 +50,20 @@ export async function findZooKeeper(env: Env = process.env): Promise<Finding<Zoo
     fromDocker,
   );
   if (here.missing === undefined) return here;
-  const refusal = aptInstall(packages);
-  const installed: Finding<ZooKeeper> = refusal === undefined ? fromDebian(env) : { missing: refusal };
+  const obtained = mayDownload() ? await obtain(env) : here;
+  if (obtained.missing === undefined) return obtained;
+  return withAdvice({ missing: `no Apache ZooKeeper: ${obtained.missing}` }, zooKeeperAdvice);
+}
+
+async function obtain(env: Env): Promise<Finding<ZooKeeper>> {
+  const installed = lookOrInstall(() => fromDebian(env), packages);
   if (installed.missing === undefined) return installed;
   const fetched = await fromArchive(env);
-  if (fetched.missing === undefined) return fetched;
-  const reasons = [here.missing, installed.missing, fetched.missing].join('; ');
-  return { missing: `${reasons}. What would help: ${aptCommand(packages)}, or ZK_CONNECT=host:port` };
+  return firstFound(
+    () => installed,
+    () => fetched,
+    pullImage,
+  );
 }
 
 /** Somebody's own server. Taken at their word: `startZooKeeper` says so if nobody answers there. */
@@ -85,18 +97,25 @@ export function fromRelease(env: Env, folder: string, from = 'Apache’s release
 
 function withJava(env: Env, server: { classPath: string; from: string }): Finding<ZooKeeper> {
   const java = env['JAVA_HOME'] ? join(env['JAVA_HOME'], 'bin', 'java') : 'java';
-  const { error } = spawnSync(java, ['-version'], { stdio: 'ignore' });
-  if (error) return { missing: `${server.from}: no Java to run it with (${java})` };
+  // Without Java, macOS still has a `java` command, which fails.
+  const { status } = spawnSync(java, ['-version'], { stdio: 'ignore' });
+  if (status !== 0) return { missing: `${server.from}: no Java to run it with (${java})` };
   return { found: { kind: 'java', java, ...server } };
 }
 
+function docker(timeoutMs: number, ...args: string[]): boolean {
+  return spawnSync('docker', args, { stdio: 'ignore', timeout: timeoutMs }).status === 0;
+}
+
 function fromDocker(): Finding<ZooKeeper> {
-  const docker = (...args: string[]) => spawnSync('docker', args, { stdio: 'ignore', timeout: 300_000 }).status === 0;
-  if (!docker('info')) return { missing: 'docker info finds no docker' };
-  const isHere = docker('image', 'inspect', dockerImage);
-  if (!isHere) announce(`pulling ${dockerImage} with docker`);
-  if (!isHere && !docker('pull', dockerImage)) return { missing: `docker cannot pull ${dockerImage}` };
+  if (!docker(20_000, 'image', 'inspect', dockerImage)) return { missing: `no docker engine has ${dockerImage}` };
   return { found: { kind: 'docker', image: dockerImage, from: `docker’s ${dockerImage}` } };
+}
+
+function pullImage(): Finding<ZooKeeper> {
+  if (!docker(20_000, 'info')) return { missing: 'no docker engine is running' };
+  announce(`pulling ${dockerImage} with docker`);
+  return docker(300_000, 'pull', dockerImage) ? fromDocker() : { missing: `docker cannot pull ${dockerImage}` };
 }
 
 async function fromArchive(env: Env): Promise<Finding<ZooKeeper>> {

@@ -22,15 +22,7 @@ export function isCi(): boolean {
   return ci !== '' && ci !== 'false';
 }
 
-/**
- * @param what is not run without it, in capitals.
- * @returns what was found, or undefined, having said so loudly.
- * @throws in CI: a test that cannot run has not passed.
- */
-export function neededFor<T>(what: string, finding: Finding<T>): T | undefined {
-  if (finding.missing === undefined) return finding.found;
-  const why = `${what}: ${finding.missing}`;
-  if (isCi()) throw new Error(why);
-  announce(why);
-  return undefined;
+/** Adds how to get what is missing. */
+export function withAdvice<T>(finding: Finding<T>, advice: string): Finding<T> {
+  return finding.missing === undefined ? finding : { missing: `${finding.missing}\nTo enable: ${advice}` };
 }

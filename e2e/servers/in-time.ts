@@ -36,6 +36,8 @@ export async function inTime<T>(
       if (test) {
         const note = `skipped, because this machine is too busy to be in time: ${why}`;
         announce(note);
+        test.task.meta.skipReason =
+          'this machine was too busy for a timing check\nTo enable: run the tests when it is idle';
         test.onTestFinished(({ task }) => test.skip(task.result?.state === 'pass', note));
         return result;
       }

@@ -2,13 +2,11 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { afterEach, describe, expect, test } from 'vitest';
-import { zookeeper } from './own-zookeeper.ts';
-import { findZooKeeper } from './find-zookeeper.ts';
+import { needs } from '../suite/needs.ts';
+import { javaZooKeeper } from './own-zookeeper.ts';
 import { fourLetterWord } from './four-letter-word.ts';
 import { startZooKeeper } from './start-zookeeper.ts';
 import type { RunningZooKeeper } from './start-zookeeper.ts';
-
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 
 /** What a server says of its own configuration: `dataDir=/tmp/…`. */
 async function setting({ hostPort }: RunningZooKeeper, key: string): Promise<string> {
@@ -19,7 +17,7 @@ const isDeaf = (hostPort: string) =>
   expect.poll(() => fourLetterWord(hostPort, 'ruok').catch(String)).toMatch(/ECONNREFUSED/);
 
 // A JVM on a busy machine may take seconds to start, and as long to end.
-describe.skipIf(found?.kind !== 'java')('a server of our own', () => {
+describe('a server of our own', needs(javaZooKeeper), () => {
   let server: RunningZooKeeper;
   afterEach(() => server.stop());
 

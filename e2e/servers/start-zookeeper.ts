@@ -59,6 +59,6 @@ export async function startZooKeeper(start: Start = {}): Promise<RunningZooKeepe
 
 async function findOrThrow(): Promise<ZooKeeper> {
   const finding = await findZooKeeper();
-  if (finding.missing !== undefined) throw new Error(`no Apache ZooKeeper: ${finding.missing}`);
+  if (finding.missing !== undefined) throw new Error(finding.missing);
   return finding.found;
 }

@@ -2,7 +2,8 @@
  * The codec against Apache ZooKeeper itself: what we say is understood, and what it says is what we read.
  */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { zookeeper } from './own-zookeeper.ts';
+import { needs } from '../suite/needs.ts';
+import { anyZooKeeper, zookeeper } from './own-zookeeper.ts';
 import { fromBase64, toBase64 } from '../../core/zk/base64.ts';
 import { decodeServerMessage } from '../../core/zk/decode.ts';
 import { encodeClientMessage } from '../../core/zk/encode.ts';
@@ -23,7 +24,7 @@ const create = (path: string, mode: 'persistent' | 'ephemeral' = 'persistent'): 
   mode,
 });
 
-describe.skipIf(server === '')('Apache ZooKeeper', () => {
+describe('Apache ZooKeeper', needs(anyZooKeeper), () => {
   let talk: Conversation;
   let session: ConnectResponse;
   let asked = 0;

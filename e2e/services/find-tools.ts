@@ -21,7 +21,7 @@ export function findTools(): Finding<Tools> {
   const compiler = findOrInstall(() => versionOf('cc', '--version'), ['gcc', 'libc6-dev']);
   if (!redis.found || !etcd.found || !postgres.found || !redisPy.found || !psycopg2.found || !compiler.found) {
     const reasons = [redis, etcd, postgres, redisPy, psycopg2, compiler].flatMap(({ missing }) => missing ?? []);
-    return { missing: reasons.join('; ') };
+    return { missing: reasons.join('\n') };
   }
   const versions = {
     Redis: redis.found,

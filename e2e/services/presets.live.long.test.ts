@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { presets, type Preset } from '../../core/machines/lock-service/presets.ts';
-import { neededFor } from '../servers/finding.ts';
 import { inTime } from '../servers/in-time.ts';
+import { needs } from '../suite/needs.ts';
 import { cases, presetOf } from './cases.ts';
 import { agreementOf } from './compare.ts';
 import { findTools } from './find-tools.ts';
 import { runRealTrials, type RealRun } from './real-trials.ts';
 import { tableOf } from './table.ts';
 
-const tools = neededFor('THE PRESETS ARE NOT COMPARED WITH REDIS, ETCD AND POSTGRESQL', findTools());
+const tools = findTools();
 
 /** Time for `inTime` to repeat what was late. */
 const timeout = 600_000;
@@ -21,11 +21,11 @@ function expectNone(runs: RealRun[]): void {
   expect(runs.length, `not as in the machine: ${names}\n${tableOf(runs.map((run) => [run]))}\n`).toBe(0);
 }
 
-test.skipIf(!tools)('real servers and clients do what the presets do, within a second', { timeout }, async () => {
+test('real servers and clients do what the presets do, within a second', { ...needs(tools), timeout }, async () => {
   let open = cases;
   await inTime(
     async () => {
-      const runs = await runRealTrials(open, tools!);
+      const runs = await runRealTrials(open, tools.found!);
       expect(runs).toHaveLength(open.length);
       expectNone(runs.filter((run) => !renews(run) && !agreementOf(run).order));
       return runs;

@@ -1,13 +1,15 @@
 /** Every snippet of the ZooKeeper lessons meets its lesson's fault on an Apache ZooKeeper. */
 import { randomUUID } from 'node:crypto';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, type TestContext } from 'vitest';
 import { connect } from '../../core/node/client.ts';
+import { findDebian12 } from '../servers/find-system-feature.ts';
 import { announce } from '../servers/finding.ts';
-import { zookeeper } from '../servers/own-zookeeper.ts';
+import { anyZooKeeper } from '../servers/own-zookeeper.ts';
 import { startZooKeeper, type RunningZooKeeper } from '../servers/start-zookeeper.ts';
+import { needs } from '../suite/needs.ts';
 import { areSnippetsBroken, fileToRun, judge } from './harm.ts';
 import { lessonsWithSnippets, snippetsOf } from './snippets-of.ts';
 import { findLibraries } from './zookeeper/libraries.ts';
@@ -37,8 +39,6 @@ const trials: [lesson: string, claim: string, trial: Trial][] = [
 /** Longer than a test waits for anything, so that no expiry can come to a snippet's rescue. */
 const lastingMs = 120_000;
 const libraries = findLibraries();
-const { CI: ci = '' } = process.env;
-const isDebian12 = existsSync('/etc/debian_version') && readFileSync('/etc/debian_version', 'utf8').startsWith('12.');
 let server: RunningZooKeeper;
 let folder: string;
 
@@ -73,7 +73,7 @@ test('every lesson with snippets for ZooKeeper has a trial, and all three librar
   for (const lesson of lessons) expect(namesIn(lesson)).toEqual(Object.keys(libraries));
 });
 
-describe.skipIf(zookeeper === null).concurrent('on a real ZooKeeper', () => {
+describe.concurrent('on a real ZooKeeper', needs(anyZooKeeper), () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'zootrope-snippets-'));
     const compiled = Object.entries(libraries).map(async ([name, { found }]) => {
@@ -88,10 +88,9 @@ describe.skipIf(zookeeper === null).concurrent('on a real ZooKeeper', () => {
     await server.stop();
   });
 
-  const isSkipped = (name: string) => !libraries[name]!.found && (ci === '' || ci === 'false');
-
-  test.skipIf(isSkipped('kazoo'))(
+  test(
     'kazoo calls a plain watcher on disconnection, and its read fails after an expiry',
+    needs(libraries['kazoo']!),
     async (context) => {
       await plainKazooWatch(
         await stageFor('kazoo', join(import.meta.dirname, 'zookeeper/plain_watch.py'), [], context),
@@ -100,22 +99,24 @@ describe.skipIf(zookeeper === null).concurrent('on a real ZooKeeper', () => {
   );
 
   for (const [lesson, claim, trial] of trials)
-    for (const [name, { missing }] of Object.entries(libraries))
-      test.skipIf(isSkipped(name))(`${lesson}, ${name}: ${claim}`, async (context) => {
-        expect(missing).toBeUndefined();
+    for (const [name, library] of Object.entries(libraries))
+      test(`${lesson}, ${name}: ${claim}`, needs(library), async (context) => {
         const file = fileToRun(snippetOf(lesson, name).file);
         const printed: string[][] = [];
         await judge(file, trial(await stageFor(name, file, printed, context)), () => printed.flat().join('\n'));
       });
 
-  for (const [name, { found, missing }] of Object.entries(libraries)) {
-    if (missing !== undefined) announce(`THE SNIPPETS FOR ${name} ARE NOT RUN: ${missing}`);
-    const isLeftOut = isSkipped(name) || areSnippetsBroken || !isDebian12;
-
-    test.skipIf(isLeftOut)(`${name}: the snippets name the versions that they run with`, () => {
-      expect(missing).toBeUndefined();
-      for (const [lesson] of trials)
-        expect(snippetOf(lesson, name).ranWith).toEqual([`${name} ${found!.version}`, `ZooKeeper ${server.version}`]);
-    });
+  for (const [name, library] of Object.entries(libraries)) {
+    test.skipIf(areSnippetsBroken)(
+      `${name}: the snippets name the versions that they run with`,
+      needs(library, findDebian12()),
+      () => {
+        for (const [lesson] of trials)
+          expect(snippetOf(lesson, name).ranWith).toEqual([
+            `${name} ${library.found!.version}`,
+            `ZooKeeper ${server.version}`,
+          ]);
+      },
+    );
   }
 });

@@ -10,14 +10,19 @@ import { parseArgs } from 'node:util';
 import { findKazooPython } from '../contenders/find-contender.ts';
 import { findJUnit } from '../junit/find-junit.ts';
 import { findKazoo } from '../kazoo/find-kazoo.ts';
+import { findOpenSsl } from '../servers/certificates.ts';
 import { findChromium, findFirefox, findHeadlessChromium } from '../servers/find-browsers.ts';
 import { findFont } from '../servers/find-font.ts';
+import { findPs, findPython } from '../servers/find-program.ts';
 import { findZooKeeper } from '../servers/find-zookeeper.ts';
 
 const { values } = parseArgs({ options: { all: { type: 'boolean' } } });
 
 await findZooKeeper();
+findPython();
 findKazooPython();
+findOpenSsl();
+findPs();
 findHeadlessChromium();
 // Playwright's configuration looks for it, whichever project runs.
 findFirefox();

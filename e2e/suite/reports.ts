@@ -1,6 +1,6 @@
 /** Reads the test runners' JSON reports into one form. */
 import { relative } from 'node:path';
-import type { JSONReport, JSONReportSuite } from 'playwright/types/testReporter';
+import type { JSONReport, JSONReportSuite, JSONReportTest } from 'playwright/types/testReporter';
 import type { JsonTestResults } from 'vitest/node';
 import type { Step } from './steps.ts';
 
@@ -9,6 +9,14 @@ export interface FileResult {
   durationMs: number;
   /** One for each test. */
   outcomes: ('passed' | 'failed' | 'skipped')[];
+  /** The skipped tests that gave a reason. */
+  skips?: Skip[];
+}
+
+export interface Skip {
+  /** Those of the enclosing groups, then the test's own. */
+  titles: string[];
+  reason: string;
 }
 
 const readers = {
@@ -28,7 +36,10 @@ function fromVitest({ testResults }: JsonTestResults): FileResult[] {
     );
     // A file can fail outside its tests: on import, or in a hook.
     if (status === 'failed' && !outcomes.includes('failed')) outcomes.push('failed');
-    return { file: relative('.', name), durationMs: endTime - startTime, outcomes };
+    const skips = assertionResults.flatMap(({ status, ancestorTitles, title, meta: { skipReason: reason } }) =>
+      status === 'skipped' && reason !== undefined ? [{ titles: [...ancestorTitles, title], reason }] : [],
+    );
+    return { file: relative('.', name), durationMs: endTime - startTime, outcomes, skips };
   });
 }
 
@@ -44,11 +55,21 @@ function fromPlaywright({ suites }: JSONReport): FileResult[] {
         file: `e2e/${suite.file} (${project})`,
         durationMs: own.flatMap(({ results }) => results).reduce((sum, { duration }) => sum + duration, 0),
         outcomes: own.map(({ status }) => playwrightOutcomes[status]),
+        skips: own.flatMap(({ titles, annotations }) => {
+          const reason = annotations.find(({ type }) => type === 'skip')?.description;
+          return reason === undefined ? [] : [{ titles, reason }];
+        }),
       };
     });
   });
 }
 
-function testsIn({ specs, suites = [] }: JSONReportSuite): JSONReportSuite['specs'][number]['tests'] {
-  return [...specs.flatMap(({ tests }) => tests), ...suites.flatMap(testsIn)];
+function testsIn(
+  { specs, suites = [] }: JSONReportSuite,
+  groups: string[] = [],
+): (JSONReportTest & { titles: string[] })[] {
+  return [
+    ...specs.flatMap(({ title, tests }) => tests.map((test) => ({ ...test, titles: [...groups, title] }))),
+    ...suites.flatMap((suite) => testsIn(suite, [...groups, suite.title])),
+  ];
 }

@@ -3,6 +3,9 @@ import { getPriority, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { findPs } from '../servers/find-program.ts';
+import { findSystemFile } from '../servers/find-system-feature.ts';
+import { needs } from './needs.ts';
 import { runSuite } from './run-suite.ts';
 import type { Step } from './steps.ts';
 
@@ -71,8 +74,9 @@ test('computing steps take turns beside a waiting one, at a lower priority until
   expect(logOf('second')).toMatch(/^first$/m);
 });
 
-test.runIf(existsSync('/proc/self/autogroup'))(
+test(
   'a session that a computing step starts gets a lower weight',
+  needs(findSystemFile('/proc/self/autogroup'), findPs()),
   async () => {
     const untilLowered = `until grep -q "nice 5" /proc/self/autogroup; do sleep 0.1; done`;
     const { passed } = await run([
@@ -85,7 +89,7 @@ test.runIf(existsSync('/proc/self/autogroup'))(
   },
 );
 
-test('an interrupt ends the processes that a step started, and starts no other step', async () => {
+test('an interrupt ends the processes that a step started, and starts no other step', needs(findPs()), async () => {
   const interrupted = new AbortController();
   const script = `fs.writeFileSync('${folder}/started', ''); setTimeout(() => console.log('survived'), 60_000)`;
   const running = run(

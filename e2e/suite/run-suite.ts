@@ -18,7 +18,7 @@ export interface Settings {
 
 /** Vitest and Playwright print a line for each test that ends. */
 const [passedTest, failedTest] = [/^\s*✓ /, /^\s*[×✘] /];
-/** What `announce` writes, such as a missing server or a timing check that was skipped. */
+/** What `announce` writes, such as an install or a timing check that was skipped. */
 const notice = /^zootrope: /;
 
 /** Runs the steps, then prints the output of those that failed and a summary. @returns whether all passed. */

@@ -16,7 +16,7 @@ import { stepsNamed, stepsOf } from './steps.ts';
 const flag = { type: 'boolean' } as const;
 const { values, positionals } = parseArgs({ options: { all: flag, ci: flag, list: flag }, allowPositionals: true });
 const suite = values.ci ? 'ci' : values.all ? 'all' : 'quick';
-// Read by sampled.ts.
+// Read by sampled.ts and needs.ts.
 process.env['ZOOTROPE_SUITE'] = suite;
 const steps = positionals.length > 0 ? stepsNamed(positionals) : stepsOf(suite);
 

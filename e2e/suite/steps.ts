@@ -32,7 +32,7 @@ function vitest(...projects: string[]): Pick<Step, 'command' | 'report'> {
 function playwright(...projects: [string, ...string[]]): Pick<Step, 'command' | 'report'> {
   const chosen = projects.map((project) => `--project "${project}"`).join(' ');
   return {
-    command: `npx playwright test ${chosen} --reporter=list,json --output test-results/playwright-${projects[0]}`,
+    command: `npx playwright test ${chosen} --reporter=list,json,./e2e/suite/skip-without-browser.ts --output test-results/playwright-${projects[0]}`,
     report: 'playwright',
   };
 }
@@ -102,12 +102,11 @@ export const steps: readonly Step[] = [
     needs: ['site', 'packages'],
     after: ['live-long'],
   },
-  // The pattern matches nothing on a machine without Firefox, where a plain name would be an error.
   {
     name: 'journeys-long',
     suite: 'all',
     processors: 'all',
-    ...playwright('long', 'firefox*'),
+    ...playwright('long', 'firefox'),
     needs: ['site', 'tools', 'packages', 'more-packages'],
     after: ['journeys'],
   },

@@ -1,4 +1,4 @@
-import type { FileResult } from './reports.ts';
+import type { FileResult, Skip } from './reports.ts';
 import type { Status } from './schedule.ts';
 
 export interface StepResult {
@@ -11,6 +11,7 @@ export interface StepResult {
 }
 
 const slowestFiles = 20;
+const mostNamesPerGroup = 3;
 
 export function seconds(ms: number): string {
   return `${Math.round(ms / 1000)} s`;
@@ -26,7 +27,26 @@ export function countsOf(results: readonly StepResult[]): string {
   return ['passed', 'failed', 'skipped'].map(count).join(', ');
 }
 
-/** The slowest files, the time of each step, and the counts of all tests on the last line. */
+/** Each reason to skip, with its advice, and under it the tests that it affects. */
+function skippedIn(files: readonly FileResult[]): string[] {
+  const reasons = new Set(files.flatMap(({ skips = [] }) => skips.map(({ reason }) => reason)));
+  return [...reasons].flatMap((reason) => {
+    const tests = files.flatMap(({ file, skips = [] }) =>
+      namesOf(skips.filter((skip) => skip.reason === reason)).map((name) => `  ${file} > ${name}`),
+    );
+    return [`Skipped: ${reason}`, ...tests, ''];
+  });
+}
+
+/** Many tests of one group share a line. The step's log names each of them. */
+function namesOf(skips: readonly Skip[]): string[] {
+  return [...new Set(skips.map(({ titles }) => titles[0]))].flatMap((group) => {
+    const names = skips.filter(({ titles }) => titles[0] === group).map(({ titles }) => titles.join(' > '));
+    return names.length > mostNamesPerGroup ? [`${group} (${names.length} tests)`] : names;
+  });
+}
+
+/** The slowest files, the skipped tests, the time of each step, and the counts of all tests on the last line. */
 export function summaryOf(results: readonly StepResult[], totalMs: number): string {
   const column = (ms: number) => seconds(ms).padStart(8);
   const slowest = results
@@ -41,6 +61,7 @@ export function summaryOf(results: readonly StepResult[], totalMs: number): stri
   });
   return [
     ...(slowest.length > 0 ? ['Slowest files', ...slowest, ''] : []),
+    ...skippedIn(results.flatMap(({ files }) => files)),
     `${'Step'.padEnd(14)}${'start'.padStart(8)}${'time'.padStart(8)}`,
     ...steps,
     `${'Total'.padEnd(22)}${column(totalMs)}`,

@@ -4,6 +4,8 @@ import { applyDecisions, type Decision } from '../../core/scenario/decision.ts';
 import { simulateInto } from '../../core/sim/simulate.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { TraceRecord, Typed } from '../../core/trace/record.ts';
+import { findPython } from '../../e2e/servers/find-program.ts';
+import { needs } from '../../e2e/suite/needs.ts';
 import { runSnippet } from '../kit/fixtures/run-snippet.ts';
 import primer from './primer.ts';
 
@@ -34,27 +36,31 @@ for at_ms, id, outcome in given:
 const outcomeOf = ({ outcome }: Typed) =>
   textOf(outcome, 'error') === 'rejected' ? 'rejected' : textOf(outcome, 'type');
 
-test('the code to copy passes, fails and refuses the same calls as the last beat’s breaker', () => {
-  const turns = (['hung', 'healthy', 'down', 'half-broken', 'flaky', 'slow'] as const).map((health, i): Decision => ({
-    type: 'turn',
-    knob: 'service',
-    value: healths.indexOf(health),
-    atMs: 20_000 * i + 1,
-  }));
-  const scenario = applyDecisions(
-    { ...primer.beats['play']!.scenario({ traffic: 4 }), endMs: 120_000 },
-    turns,
-    callTurns,
-  );
-  const records: TraceRecord[] = [];
-  simulateInto(records, { seed: 1, scenario });
-  const steps = records
-    .filter((record) => record.kind === 'step')
-    .filter(({ actor, event }) => actor === 'app/breaker' && 'call' in event);
-  const ends = steps.flatMap(({ effects }) => effects.filter(({ type }) => type === 'settled'));
-  const given = steps.map(({ atMs, event }) => [atMs, event['call'], outcomeOf(event)]);
-  expect(new Set(ends.map(outcomeOf)).size).toBe(3);
-  expect(runSnippet(new URL('story.md', import.meta.url), driver, given)).toEqual(
-    Object.fromEntries(ends.map((end) => [end['call'], outcomeOf(end)])),
-  );
-});
+test(
+  'the code to copy passes, fails and refuses the same calls as the last beat’s breaker',
+  needs(findPython()),
+  () => {
+    const turns = (['hung', 'healthy', 'down', 'half-broken', 'flaky', 'slow'] as const).map((health, i): Decision => ({
+      type: 'turn',
+      knob: 'service',
+      value: healths.indexOf(health),
+      atMs: 20_000 * i + 1,
+    }));
+    const scenario = applyDecisions(
+      { ...primer.beats['play']!.scenario({ traffic: 4 }), endMs: 120_000 },
+      turns,
+      callTurns,
+    );
+    const records: TraceRecord[] = [];
+    simulateInto(records, { seed: 1, scenario });
+    const steps = records
+      .filter((record) => record.kind === 'step')
+      .filter(({ actor, event }) => actor === 'app/breaker' && 'call' in event);
+    const ends = steps.flatMap(({ effects }) => effects.filter(({ type }) => type === 'settled'));
+    const given = steps.map(({ atMs, event }) => [atMs, event['call'], outcomeOf(event)]);
+    expect(new Set(ends.map(outcomeOf)).size).toBe(3);
+    expect(runSnippet(new URL('story.md', import.meta.url), driver, given)).toEqual(
+      Object.fromEntries(ends.map((end) => [end['call'], outcomeOf(end)])),
+    );
+  },
+);

@@ -1,7 +1,8 @@
 /** Debian's KazooRetry and ours, side by side: the same calls, the same draws, at the same times. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
+import { findKazooPython } from '../../../e2e/contenders/find-contender.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { runKazoo, type KazooRun, type KazooScript } from '../fixtures/kazoo-retry-script.ts';
 import { theCall, trial } from '../fixtures/retry-trial.ts';
 import { kazoo211, kazoo28 } from './kazoo-presets.ts';
@@ -9,8 +10,8 @@ import { kazooRetryMachine } from './kazoo-retry.ts';
 import type { Outcome } from '../calls/layer.ts';
 import type { Layer } from '../stack/stack.ts';
 
-const kazoo = kazooFor('KAZOO’S RETRY IS NOT RUN BESIDE OURS');
-const preset = kazoo?.version.startsWith('2.8') ? kazoo28 : kazoo211;
+const kazoo = findKazooPython();
+const preset = kazoo.found?.version.startsWith('2.8') ? kazoo28 : kazoo211;
 
 /** Its exceptions in our words. */
 const words: Record<string, string> = {
@@ -102,10 +103,10 @@ const failing = fc
   })
   .chain((calls) => scripts.map((script): KazooScript => ({ ...script, calls })));
 
-test.skipIf(kazoo === undefined)(`kazoo ${kazoo?.version} calls, waits and gives up as ours does`, () => {
+test('kazoo calls, waits and gives up as ours does', needs(kazoo), () => {
   const seed = Date.now() % 1e9;
   const sample = [...fc.sample(scripts, { numRuns: 300, seed }), ...fc.sample(failing, { numRuns: 300, seed })];
-  const theirs = runKazoo(kazoo!.python, sample);
+  const theirs = runKazoo(kazoo.found!.python, sample);
   const differing = sample.flatMap((script, index) => {
     const [a, b] = [ours(script), theirs[index]!];
     // Ours rounds every instant to the microsecond.

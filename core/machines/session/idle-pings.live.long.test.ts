@@ -1,18 +1,18 @@
 /** How often an idle client says that it lives: Apache's Java client on a real server, and its preset in simulation. */
 import { spawn } from 'node:child_process';
 import { expect, test, vi } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
+import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { briefJvm } from '../../../e2e/servers/java.ts';
 import { relay } from '../../../e2e/servers/relay.ts';
 import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { decodeRequest } from '../../zk/decode.ts';
 import { header, sessions } from '../fixtures/sessions.ts';
 import { clientPresets } from './behaviour.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const timeoutMs = 6000;
 const pings = 4;
 
@@ -27,6 +27,7 @@ function simulated(): Promise<number[]> {
 
 /** Apache's command line, which waits for a command that never comes. */
 async function java(): Promise<number[]> {
+  const { found } = javaZooKeeper;
   if (found?.kind !== 'java') throw new Error('no Java to run the client with');
   const server = await startZooKeeper({ server: found, tickTimeMs: 1000 });
   const tap = await relay(server.hostPort);
@@ -46,10 +47,10 @@ async function java(): Promise<number[]> {
   return pinged();
 }
 
-const arms: Record<string, typeof simulated> = found?.kind === 'java' ? { simulated, java } : { simulated };
-
-test.each(Object.entries(arms))('%s: it pings after a third of its timeout', async (arm, run) => {
-  await inTime(run, everyThird, arm === 'java');
+describeArms({ simulated, java }, { java: needs(javaZooKeeper) }, (arm, run) => {
+  test('it pings after a third of its timeout', async () => {
+    await inTime(run, everyThird, arm === 'java');
+  });
 });
 
 function everyThird(atMs: readonly number[]): void {

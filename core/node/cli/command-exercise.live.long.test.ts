@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { exercises } from '../../../lessons/exercises.ts';
 import { firstSettings } from '../../../lessons/kit/exercise/play.ts';
 import type { ProgramSource } from '../../trace/record.ts';
@@ -30,7 +31,7 @@ function runOnEnsemble(id: string, { code, store }: ProgramSource, ...options: s
   return zootrope('exercise', id, ...files, '--on', zookeeper!, ...options);
 }
 
-describe.skipIf(zookeeper === null)('on a real ZooKeeper', () => {
+describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
   test.concurrent.for(exercises.filter((exercise) => firstSettings(exercise).zk))(
     'the reference solution of $id holds, and its trace replays',
     async ({ id, edits }, context) => {

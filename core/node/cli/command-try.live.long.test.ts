@@ -3,16 +3,14 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
+import { findKazooPython } from '../../../e2e/contenders/find-contender.ts';
 import { findJUnit } from '../../../e2e/junit/find-junit.ts';
-import { announce } from '../../../e2e/servers/finding.ts';
 import { briefJvm } from '../../../e2e/servers/java.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
-const kazoo = kazooFor('NO FAULTS ARE TRIED ON A KAZOO JOB');
+const kazoo = findKazooPython();
 const jars = findJUnit();
-const { CI: ci = '' } = process.env;
-if (jars.missing !== undefined) announce(`NO FAULTS ARE TRIED ON A JAVA JOB: ${jars.missing}`);
 
 /** Takes as long as forty JVMs do, one after the other, on a busy machine. */
 const timeout = 600_000;
@@ -32,12 +30,11 @@ async function isToldApart(job: readonly string[]) {
 }
 
 describe.concurrent('a pause breaks the job that writes without its lock, and nothing breaks the one that checks it', () => {
-  test.skipIf(!kazoo)('with kazoo', { timeout }, () =>
-    isToldApart([kazoo!.python, 'docs/examples/python/report_job.py', '{hosts}']),
+  test('with kazoo', { ...needs(kazoo), timeout }, () =>
+    isToldApart([kazoo.found!.python, 'docs/examples/python/report_job.py', '{hosts}']),
   );
 
-  test.skipIf(!jars.found && (ci === '' || ci === 'false'))('with Curator', { timeout }, async () => {
-    expect(jars.missing).toBeUndefined();
+  test('with Curator', { ...needs(jars), timeout }, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'zootrope-job-'));
     const compile = [
       ...briefJvm.map((option) => `-J${option}`),

@@ -4,6 +4,8 @@ import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
+import { findSystemFile } from '../../../e2e/servers/find-system-feature.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { startZootrope } from '../fixtures/zootrope.ts';
 
 // Starting a process can take seconds on a busy machine.
@@ -26,7 +28,7 @@ test.each([
   expect((await done).exit).toBe(exit);
 });
 
-test('output that finds no room is a failure', () => {
+test('output that finds no room is a failure', needs(findSystemFile('/dev/full')), () => {
   const full = openSync('/dev/full', 'w');
   const args = ['dist/core/node/cli.js', '--version'];
   const { status, stderr } = spawnSync(process.execPath, args, { stdio: ['ignore', full, 'pipe'], encoding: 'utf8' });

@@ -1,9 +1,13 @@
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { asZooKeeper34, editingRelay, errorReply, type Edit } from '../../../e2e/servers/editing-relay.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { findPs } from '../../../e2e/servers/find-program.ts';
+import { findSystemFile } from '../../../e2e/servers/find-system-feature.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { errors } from '../../zk/errors.ts';
 import { connect, type ZooKeeper } from '../client.ts';
 import { startZootrope, zootrope } from '../fixtures/zootrope.ts';
@@ -21,7 +25,7 @@ const small = ['callers=4', 'serviceMs=30', 'sessionTimeoutMs=4000', 'latencyMs=
 /** Nobody is done with this before the test is. */
 const long = ['--set', 'callers=8', '--set', 'serviceMs=10000', '--set', 'sessionTimeoutMs=4000'];
 
-describe.skipIf(server === '')('on an ensemble that is not ours', () => {
+describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
   let zk: ZooKeeper;
   let home = '';
   let made = 0;
@@ -70,7 +74,7 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
     },
   );
 
-  test('nor one whose trace finds no room', { tags: 'long' }, async () => {
+  test('nor one whose trace finds no room', { ...needs(findSystemFile('/dev/full')), tags: 'long' }, async () => {
     const run = await zootrope('run', lock, ...small, '--on', server + home, '--out', '/dev/full');
     expect(run).toEqual({ exit: 2, stdout: '', stderr: 'zootrope: cannot write /dev/full: the disk is full\n' });
     expect(await below()).toEqual([]);
@@ -114,26 +118,32 @@ describe.skipIf(server === '')('on an ensemble that is not ours', () => {
       expect(stderr).toContain(`zootrope: NoAuth: the ensemble does not permit "create ${home}/`);
     });
 
-    test('credentials open it, and are neither in the trace nor in the list of processes', async () => {
-      const out = join(folder, 'ana.ndjson');
-      const { child, done } = startZootrope(
-        'run',
-        lock,
-        ...long,
-        '--on',
-        server + home,
-        '--auth',
-        credentials,
-        '--out',
-        out,
-      );
-      await isContended();
-      expect(readFileSync(`/proc/${child.pid}/cmdline`, 'utf8')).not.toContain('cret');
-      child.kill('SIGINT');
-      expect(await done).toMatchObject({ exit: 1, stderr: '' });
-      expect(readFileSync(out, 'utf8')).not.toMatch(/cret|"auth"/);
-      expect(await below()).toEqual([]);
-    });
+    test(
+      'credentials open it, and are neither in the trace nor in the list of processes',
+      needs(findPs()),
+      async () => {
+        const out = join(folder, 'ana.ndjson');
+        const { child, done } = startZootrope(
+          'run',
+          lock,
+          ...long,
+          '--on',
+          server + home,
+          '--auth',
+          credentials,
+          '--out',
+          out,
+        );
+        await isContended();
+        expect(execFileSync('ps', ['-ww', '-o', 'args=', '-p', String(child.pid)], { encoding: 'utf8' })).not.toContain(
+          'cret',
+        );
+        child.kill('SIGINT');
+        expect(await done).toMatchObject({ exit: 1, stderr: '' });
+        expect(readFileSync(out, 'utf8')).not.toMatch(/cret|"auth"/);
+        expect(await below()).toEqual([]);
+      },
+    );
 
     test('credentials may come from the environment', { tags: 'long' }, async () => {
       vi.stubEnv('ZOOTROPE_AUTH', credentials);

@@ -4,6 +4,8 @@ import { lstatSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { findSystemFile } from '../../../e2e/servers/find-system-feature.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
@@ -41,17 +43,26 @@ test('what a link points to is not replaced, nor is the link', async () => {
 test.each([
   ['a missing folder', 'no/such/folder', 'there is no such folder'],
   ['a folder', '.', 'it is a folder'],
-  ['a full disk', 'full', 'the disk is full'],
 ])('%s is one line, and leaves nothing', async (_what, name, why) => {
-  symlinkSync('/dev/full', path('full'));
   const stderr = `zootrope: cannot write ${folder}/${name}: ${why}\n`;
   expect(await callZootrope(...run, '--out', `${folder}/${name}`)).toEqual({ exit: 2, stdout: '', stderr });
+  expect(readdirSync(folder)).toEqual([]);
+});
+
+test('a full disk is one line, and leaves nothing', needs(findSystemFile('/dev/full')), async () => {
+  symlinkSync('/dev/full', path('full'));
+  const stderr = `zootrope: cannot write ${path('full')}: the disk is full\n`;
+  expect(await callZootrope(...run, '--out', path('full'))).toEqual({ exit: 2, stdout: '', stderr });
   expect(readdirSync(folder)).toEqual(['full']);
 });
 
-test.each(['| cat > trace', '> trace'])('on standard output the trace is alone: %s', (into) => {
-  const command = `"${process.execPath}" dist/core/node/cli.js ${run.join(' ')} --out /dev/stdout 2>"$0/report" ${into.replace('trace', '"$0/trace"')}`;
-  execFileSync('sh', ['-c', command, folder]);
-  expect(readFileSync(path('trace'), 'utf8')).toMatch(/^\{"schema":.*"kind":"end"[^\n]*\n$/s);
-  expect(readFileSync(path('report'), 'utf8')).toContain(' · simulated · ');
-});
+test.each(['| cat > trace', '> trace'])(
+  'on standard output the trace is alone: %s',
+  needs(findSystemFile('/dev/stdout')),
+  (into) => {
+    const command = `"${process.execPath}" dist/core/node/cli.js ${run.join(' ')} --out /dev/stdout 2>"$0/report" ${into.replace('trace', '"$0/trace"')}`;
+    execFileSync('sh', ['-c', command, folder]);
+    expect(readFileSync(path('trace'), 'utf8')).toMatch(/^\{"schema":.*"kind":"end"[^\n]*\n$/s);
+    expect(readFileSync(path('report'), 'utf8')).toContain(' · simulated · ');
+  },
+);

@@ -1,6 +1,7 @@
 /** Whatever fails at once leaves the event loop a turn: `for (;;) try { await … } catch {}` must not stop a whole program. */
 import { afterAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { clientPresets, connect, type ClientBehaviour, type ZooKeeper } from '../client.ts';
 import { faultProxy, type FaultProxy } from '../live/fault-proxy.ts';
 import { readConnectString } from '../wire/servers.ts';
@@ -97,7 +98,7 @@ const calls: Record<string, (zk: ZooKeeper) => unknown> = {
   close: (zk) => zk.close(),
 };
 
-describe.skipIf(server === '')('a program that tries again as soon as it fails goes on with all else', () => {
+describe('a program that tries again as soon as it fails goes on with all else', needs(anyZooKeeper), () => {
   test.each(Object.entries(endings))('when its session is %s', async (_name, end) => {
     const zk = await end();
     ended.push(zk);

@@ -1,6 +1,7 @@
 /** Against a real server: what a wrong argument does to others shows only there. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ZooKeeper } from '../client.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
@@ -74,7 +75,7 @@ const wrong: Call[] = [
   ['register', '/a', '', { signal: AbortSignal.timeout(60_000) }],
 ];
 
-describe.skipIf(server === '')('a wrong argument', () => {
+describe('a wrong argument', needs(anyZooKeeper), () => {
   let zk: ZooKeeper;
   let bystander: ZooKeeper;
   beforeAll(async () => {

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
 import type { WatchedEvent } from './listeners.ts';
 import { Unreachable } from '../wire/reach.ts';
@@ -36,7 +37,7 @@ afterEach(async () => {
   for (const zk of clients.splice(0)) await zk.close();
 });
 
-describe.skipIf(server === '')('a client', () => {
+describe('a client', needs(anyZooKeeper), () => {
   test('does what its documentation says', async () => {
     const zk = await client();
     const path = fresh(zk);

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type Data, type ZooKeeper } from '../client.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
@@ -7,7 +8,7 @@ const server = zookeeper?.split(',')[0] ?? '';
 const bytes = Uint8Array.from('--ana:secret--', (letter) => letter.charCodeAt(0));
 const whole = bytes.slice(2, 12);
 
-describe.skipIf(server === '').each<[string, Data]>([
+describe.each<[string, Data]>([
   ['text', 'ana:secret'],
   ['a Buffer', Buffer.from(bytes.buffer, 2, 10)],
   ['a Uint8Array', bytes.subarray(2, 12)],
@@ -16,7 +17,7 @@ describe.skipIf(server === '').each<[string, Data]>([
   ['a Float64Array', new Float64Array([1.5, -2.5])],
   ['an ArrayBuffer', whole.buffer],
   ['a SharedArrayBuffer', shared(whole)],
-])('of %s, every byte is stored', (name, data) => {
+])('of %s, every byte is stored', needs(anyZooKeeper), (name, data) => {
   const expected = name === 'a Float64Array' ? Buffer.from(new Float64Array([1.5, -2.5]).buffer) : Buffer.from(whole);
   let zk: ZooKeeper;
   beforeAll(async () => {

@@ -2,7 +2,8 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { expectToPrintItsComments, plainExamples } from '../fixtures/client-examples.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
@@ -11,12 +12,13 @@ const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
 const trace = join(folder, 'ana.ndjson');
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test.skipIf(server === '').each(plainExamples)(
+test.each(plainExamples)(
   'an example in docs/client.md prints what its comments say: %#',
+  needs(anyZooKeeper),
   (example) => expectToPrintItsComments(example, server, folder),
 );
 
-test.skipIf(server === '')('the trace that the example leaves opens', async () => {
+test('the trace that the example leaves opens', needs(anyZooKeeper), async () => {
   const { stdout } = await zootrope('open', trace, '--json');
   expect(JSON.parse(stdout)).toMatchObject({
     incidents: [{ path: '/jobs/report', purpose: 'lock', holdings: [{ name: 'ana', end: 'released' }] }],

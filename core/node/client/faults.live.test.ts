@@ -1,7 +1,8 @@
 /** A client of Apache ZooKeeper behind a proxy that fails as networks do. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { editingRelay, type EditingRelay } from '../../../e2e/servers/editing-relay.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { clientPresets } from '../../machines/session/behaviour.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
 import type { SessionEvents, WatchedEvent } from './listeners.ts';
@@ -34,7 +35,7 @@ const next = <K extends keyof SessionEvents>(zk: ZooKeeper, type: K) =>
 /** Blocks the event loop, as a stopped process does. */
 const standStill = (forMs: number) => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, forMs);
 
-describe.skipIf(server === '')('a client', () => {
+describe('a client', needs(anyZooKeeper), () => {
   beforeEach(async () => {
     proxy = await faultProxy(readConnectString(server).servers[0]!);
   });

@@ -2,7 +2,8 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { editingRelay } from '../../../e2e/servers/editing-relay.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { opCodes } from '../../zk/wire-codes.ts';
 import { clientPresets, connect, type ClientOptions, type Znode, type ZooKeeper } from '../client.ts';
 import { faultProxy, type FaultProxy } from '../live/fault-proxy.ts';
@@ -31,7 +32,7 @@ function follower() {
   return { told, listener: (znode: Znode | null) => void told.push(znode && String(znode.data)) };
 }
 
-describe.skipIf(server === '')('following a znode', () => {
+describe('following a znode', needs(anyZooKeeper), () => {
   beforeEach(async () => {
     proxy = await faultProxy(readConnectString(server).servers[0]!);
     operator = await client(server);

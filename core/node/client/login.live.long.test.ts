@@ -1,12 +1,10 @@
 /** On Apache servers that require a login. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { type RunningZooKeeper, startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { type ClientOptions, clientPresets, connect, type ZooKeeper } from '../client.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
-
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 
 const name = 'SessionClosedRequireSaslAuth';
 const digest = { scheme: 'digest', auth: 'ana:secret' };
@@ -27,7 +25,7 @@ async function expectAllToFail(zk: ZooKeeper): Promise<void> {
   expect(results).toMatchObject(calls.map(() => ({ status: 'rejected', reason })));
 }
 
-describe.skipIf(found?.kind !== 'java').each(['sasl', 'digest'])('a server that requires %s', (scheme) => {
+describe.each(['sasl', 'digest'])('a server that requires %s', needs(javaZooKeeper), (scheme) => {
   let server: RunningZooKeeper;
   beforeAll(async () => {
     const provider = { 'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider' };

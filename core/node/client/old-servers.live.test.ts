@@ -1,12 +1,13 @@
 /** Behind a relay that answers as ZooKeeper 3.4 does. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { asZooKeeper34, editingRelay, type EditingRelay } from '../../../e2e/servers/editing-relay.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ZooKeeper } from '../client.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
 
-describe.skipIf(server === '')('on ZooKeeper 3.4', () => {
+describe('on ZooKeeper 3.4', needs(anyZooKeeper), () => {
   let old: EditingRelay;
   let clients: ZooKeeper[];
   let path: string;

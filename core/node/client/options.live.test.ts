@@ -1,11 +1,12 @@
 /** Against a real server: some of these options fail only once a connection has been made. */
 import { describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { clientPresets, connect, type ClientOptions } from '../client.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
 
-describe.skipIf(server === '')('connect() refuses', () => {
+describe('connect() refuses', needs(anyZooKeeper), () => {
   const numbers = [3333.33, 0, -1, 2 ** 31, NaN, Infinity, '4000', null];
   const names = ['timeoutMs', 'connectWithinMs', 'closeWithinMs', 'maxRequestBytes'];
   test.each(names.flatMap((name) => numbers.map((value) => ({ name, value }))))(
@@ -73,7 +74,7 @@ describe.skipIf(server === '')('connect() refuses', () => {
   });
 });
 
-test.skipIf(server === '')('an option may be undefined, and a behaviour one of your own', async () => {
+test('an option may be undefined, and a behaviour one of your own', needs(anyZooKeeper), async () => {
   const { timeoutMs, auth, trace } = {} as ClientOptions;
   const behaviour = { ...clientPresets.curator5, givesUp: { share: 0.5, since: 'suspended' } } as const;
   const options = { timeoutMs, auth, trace, behaviour, connectWithinMs: undefined } as ClientOptions;

@@ -1,6 +1,7 @@
 /** The recipes on a client of Apache ZooKeeper, and behind a proxy that fails as networks do. */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { clientPresets, connect, type ClientOptions, type Lock, type Term, type ZooKeeper } from '../client.ts';
 import { faultProxy, type FaultProxy } from '../live/fault-proxy.ts';
 import { readConnectString } from '../wire/servers.ts';
@@ -26,7 +27,7 @@ const inLine = (zk: ZooKeeper, count: number) =>
 /** Blocks the event loop, as a stopped process does. */
 const standStill = (forMs: number) => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, forMs);
 
-describe.skipIf(server === '')('on a real ZooKeeper', () => {
+describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
   beforeEach(async () => {
     proxy = await faultProxy(readConnectString(server).servers[0]!);
     path = `/recipes-${Date.now().toString(36)}/night/${++made}`;

@@ -1,7 +1,8 @@
 /** Requests that are larger than a server takes: it answers them by hanging up. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startZooKeeper, type RunningZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
 
 /** Long sessions: on a busy machine, handling a megabyte can keep the client from sending pings for seconds. */
@@ -18,7 +19,7 @@ afterEach(async () => {
   for (const zk of clients.splice(0)) await zk.close();
 });
 
-describe.skipIf(zookeeper === null)('a request that is too large', () => {
+describe('a request that is too large', needs(anyZooKeeper), () => {
   let server = '';
   beforeAll(async () => {
     const { hostPort, stop } = await startZooKeeper({ tickTimeMs });
@@ -60,37 +61,34 @@ describe.skipIf(zookeeper === null)('a request that is too large', () => {
   });
 });
 
-describe.skipIf(zookeeper === null || process.env['ZK_CONNECT'] !== undefined)(
-  'on a server with a limit of its own',
-  () => {
-    const started: RunningZooKeeper[] = [];
-    const withLimit = async (bytes: number) => {
-      started.push(await startZooKeeper({ tickTimeMs, settings: { properties: { 'jute.maxbuffer': bytes } } }));
-      return started.at(-1)!.hostPort;
-    };
-    let [small, big] = ['', ''];
-    beforeAll(async () => {
-      [small, big] = await Promise.all([withLimit(100_000), withLimit(4_000_000)]);
-    });
-    afterAll(() => Promise.all(started.map((keeper) => keeper.stop())));
+describe('on a server with a limit of its own', needs(startableZooKeeper), () => {
+  const started: RunningZooKeeper[] = [];
+  const withLimit = async (bytes: number) => {
+    started.push(await startZooKeeper({ tickTimeMs, settings: { properties: { 'jute.maxbuffer': bytes } } }));
+    return started.at(-1)!.hostPort;
+  };
+  let [small, big] = ['', ''];
+  beforeAll(async () => {
+    [small, big] = await Promise.all([withLimit(100_000), withLimit(4_000_000)]);
+  });
+  afterAll(() => Promise.all(started.map((keeper) => keeper.stop())));
 
-    test('larger requests are sent when the limit is raised', async () => {
-      const zk = await client(big, { maxRequestBytes: 4_000_000 });
-      await zk.create('/large', Buffer.alloc(3_000_000, 1));
-      expect((await zk.getData('/large')).data).toHaveLength(3_000_000);
-    });
+  test('larger requests are sent when the limit is raised', async () => {
+    const zk = await client(big, { maxRequestBytes: 4_000_000 });
+    await zk.create('/large', Buffer.alloc(3_000_000, 1));
+    expect((await zk.getData('/large')).data).toHaveLength(3_000_000);
+  });
 
-    test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
-      ['a registration', (zk) => zk.register('/large/web', Buffer.alloc(200_000))],
-      ['a lock', (zk) => zk.lock(`/${'n'.repeat(200_000)}`)],
-    ])('%s that can never be taken ends, and says why', async (_name, call) => {
-      const zk = await client(small);
-      await expect(call(zk)).rejects.toMatchObject({
-        name: 'MarshallingError',
-        definite: false,
-        message: expect.stringMatching(/3 connections in a row broke.*jute\.maxbuffer may be smaller/) as string,
-      });
-      expect(await zk.register('/large/web', 'small enough')).toBeDefined();
+  test.each<[string, (zk: ZooKeeper) => Promise<unknown>]>([
+    ['a registration', (zk) => zk.register('/large/web', Buffer.alloc(200_000))],
+    ['a lock', (zk) => zk.lock(`/${'n'.repeat(200_000)}`)],
+  ])('%s that can never be taken ends, and says why', async (_name, call) => {
+    const zk = await client(small);
+    await expect(call(zk)).rejects.toMatchObject({
+      name: 'MarshallingError',
+      definite: false,
+      message: expect.stringMatching(/3 connections in a row broke.*jute\.maxbuffer may be smaller/) as string,
     });
-  },
-);
+    expect(await zk.register('/large/web', 'small enough')).toBeDefined();
+  });
+});

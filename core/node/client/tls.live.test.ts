@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { createActor } from 'xstate';
 import { findOpenSsl, makeCertificates } from '../../../e2e/servers/certificates.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { lastingPort } from '../../../e2e/servers/free-port.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { javaZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { type RunningZooKeeper, startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { type ClientOptions, connect, type TlsOptions, type ZooKeeper } from '../client.ts';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 import { expectToPrintItsComments, tlsExample } from '../fixtures/client-examples.ts';
@@ -17,8 +17,6 @@ import { sessionOn } from '../machines/zookeeper.ts';
 import { checkReachable } from '../wire/reach.ts';
 import { readConnectString } from '../wire/servers.ts';
 import { withTls } from '../wire/tls.ts';
-
-const canRun = zookeeper !== null && (await findZooKeeper()).found?.kind === 'java' && !findOpenSsl().missing;
 
 /** By option, the name of its file. */
 type Files = Record<string, string>;
@@ -41,7 +39,7 @@ async function client(at: string, options: ClientOptions): Promise<ZooKeeper> {
   return zk;
 }
 
-describe.runIf(canRun)('TLS', () => {
+describe('TLS', needs(javaZooKeeper, findOpenSsl()), () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
     const port = await lastingPort();

@@ -1,6 +1,8 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { choose, findLesson } from '../../../lessons/kit/choose.ts';
 import { lessons } from '../../../lessons/index.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
@@ -59,9 +61,7 @@ async function live(what: Played): Promise<Trace> {
   return trace;
 }
 
-const arms = { simulated, ...(zookeeper !== null && { live }) };
-
-describe.each(Object.entries(arms))('%s', (arm, run) => {
+describeArms({ simulated, live }, { live: needs(anyZooKeeper) }, (arm, run) => {
   test.each(played)(
     '%s/%s: every claim holds on the trace it leaves, and the trace replays to the byte',
     async (...what) => {
@@ -77,7 +77,7 @@ describe.each(Object.entries(arms))('%s', (arm, run) => {
   );
 });
 
-test.runIf(zookeeper !== null)('what a client cannot know is not in a live trace', async () => {
+test('what a client cannot know is not in a live trace', needs(anyZooKeeper), async () => {
   const kinds = new Set((await live(played[1]!)).records.map(({ kind }) => kind));
   expect([...kinds].toSorted()).toEqual(['arrive', 'end', 'send', 'step']);
 });

@@ -2,10 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 
-test.runIf(zookeeper !== null)('on a real ensemble every claim holds, and its trace checks', async () => {
+test('on a real ensemble every claim holds, and its trace checks', needs(anyZooKeeper), async () => {
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
   const out = join(folder, 'live.ndjson');
   // One claim is about time, and allows for the network's delay: with a slow one, a busy machine is quick enough.

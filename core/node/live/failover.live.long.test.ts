@@ -2,10 +2,12 @@
  * What becomes of sessions when servers fail: in the simulated ensemble, and in three of Apache ZooKeeper whose
  * processes are killed and stopped at the same moments. `server-3` is the one that leads at first.
  */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
+import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble, type Member, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { asks, header, sessions, toldBy } from '../../machines/fixtures/sessions.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { Cue, Scenario } from '../../scenario/scenario.ts';
@@ -17,7 +19,6 @@ import { readConnectString } from '../wire/servers.ts';
 
 /** Short, so that syncLimit, five of them, is a second. */
 const tickTimeMs = 200;
-const java = (await findZooKeeper()).found?.kind === 'java';
 let ensemble: RunningEnsemble;
 
 function simulated(scenario: Scenario): Promise<Trace> {
@@ -56,7 +57,6 @@ function end({ type }: Fault, member: Member): unknown {
   return type === 'kill' ? member.start() : member.kill('SIGCONT');
 }
 
-const arms = { simulated, ...(java && { live }) };
 let made = 0;
 const fresh = () => `/failover-${process.pid}-${++made}`;
 const create = (path: string, mode: 'persistent' | 'ephemeral'): Request => ({ op: 'create2', path, data: '', mode });
@@ -80,13 +80,13 @@ const inOrder = (script: readonly Cue[]) => [...script].sort((a, b) => a.atMs - 
 const epochOf = (reply: Typed) => Math.floor((reply['body'] as { stat: { czxid: number } }).stat.czxid / 2 ** 32);
 
 beforeAll(async () => {
-  if (java) ensemble = await startEnsemble({ tickTimeMs });
+  if (javaZooKeeper.found) ensemble = await startEnsemble({ tickTimeMs });
 });
 afterAll(async () => {
-  if (java) await ensemble.stop();
+  if (javaZooKeeper.found) await ensemble.stop();
 });
 
-describe.each(Object.entries(arms))('%s', (name, arm) => {
+describeArms({ simulated, live }, { live: needs(javaZooKeeper) }, (name, arm) => {
   /** @param check of a run in which each server fails when it should, and no other. */
   const run = (scenario: Scenario, check: (trace: Trace) => void) =>
     inTime(() => arm(scenario), check, name === 'live');

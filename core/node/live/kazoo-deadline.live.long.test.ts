@@ -3,13 +3,14 @@ import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { describe, expect, test } from 'vitest';
-import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
+import { findKazooPython } from '../../../e2e/contenders/find-contender.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { readConnectString } from '../wire/servers.ts';
 import { faultProxy } from './fault-proxy.ts';
 
-const kazoo = kazooFor('THE TESTS OF KAZOO’S RETRY DEADLINE ARE SKIPPED');
+const kazoo = findKazooPython();
 const script = join(import.meta.dirname, '../fixtures/kazoo-deadline.py');
 const sessionTimeoutMs = 4000;
 
@@ -22,7 +23,9 @@ interface Ending {
 async function call(...options: string[]): Promise<Ending> {
   const proxy = await faultProxy(readConnectString(zookeeper!).servers[0]!);
   const { host, port } = proxy.address;
-  const child = spawn(kazoo!.python, [script, `${host}:${port}`, ...options], { stdio: ['pipe', 'pipe', 'ignore'] });
+  const child = spawn(kazoo.found!.python, [script, `${host}:${port}`, ...options], {
+    stdio: ['pipe', 'pipe', 'ignore'],
+  });
   try {
     for await (const line of createInterface(child.stdout)) {
       if (line !== 'connected') return JSON.parse(line) as Ending;
@@ -36,7 +39,7 @@ async function call(...options: string[]): Promise<Ending> {
   }
 }
 
-describe.runIf(kazoo !== undefined && zookeeper !== null)('with a retry deadline of 0.5 s', () => {
+describe('with a retry deadline of 0.5 s', needs(anyZooKeeper, kazoo), () => {
   test('the call ends with the connection, and the error names the deadline', async () => {
     const ending = await inTime(call, ({ tookMs }) => {
       // kazoo sends each of its two pings up to 0.4 s early.

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { choose } from '../../../lessons/kit/choose.ts';
 import lesson from '../../../lessons/dead-holder/lesson.ts';
 import { headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
@@ -9,8 +10,9 @@ import { stepsOf } from '../../facts/steps.ts';
 import { readConnectString } from '../wire/servers.ts';
 import { runLive } from './run-live.ts';
 
-test.runIf(zookeeper !== null)(
+test(
   'a client that is killed says nothing more, and keeps its lock until its session ends',
+  needs(anyZooKeeper),
   async () => {
     const [sessionTimeoutMs, atMs] = [4000, 2000];
     const knobs = Object.entries({ sessionTimeoutMs, atMs, workMs: 10_000 }).map(

@@ -7,11 +7,12 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
+import { afterEach, expect, test } from 'vitest';
+import { startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { header } from '../../machines/fixtures/sessions.ts';
 import { contenders, handOvers } from '../../sim/fixtures/contenders.ts';
 import type { TraceRecord } from '../../trace/record.ts';
@@ -20,7 +21,6 @@ import { runLive } from './run-live.ts';
 import { serve } from '../serve/serve.ts';
 import { readConnectString } from '../wire/servers.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const timeoutMs = 2000;
 const tickTimeMs = 500;
 const processes = 4;
@@ -135,21 +135,18 @@ const arms = {
   },
 };
 
-describe.each(Object.entries(arms))('%s', (name, start) => {
-  test.skipIf(name === 'real' && (!found || found.kind === 'running'))(
-    'sixteen locks of processes that are killed: free within the timeout and a tick, and held at once',
-    async () => {
-      const over = await inTime(async () => {
-        const [server, stop] = await start();
-        try {
-          return await killHolders(server);
-        } finally {
-          const left = running.filter((child) => child.kill('SIGKILL'));
-          await Promise.all(left.map((child) => once(child, 'exit')));
-          await stop();
-        }
-      }, inBand);
-      expect(over).toHaveLength(processes * locksEach);
-    },
-  );
+describeArms(arms, { real: needs(startableZooKeeper) }, (_name, start) => {
+  test('sixteen locks of processes that are killed: free within the timeout and a tick, and held at once', async () => {
+    const over = await inTime(async () => {
+      const [server, stop] = await start();
+      try {
+        return await killHolders(server);
+      } finally {
+        const left = running.filter((child) => child.kill('SIGKILL'));
+        await Promise.all(left.map((child) => once(child, 'exit')));
+        await stop();
+      }
+    }, inBand);
+    expect(over).toHaveLength(processes * locksEach);
+  });
 });

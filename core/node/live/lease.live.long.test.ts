@@ -1,7 +1,9 @@
 /** The lease of an ephemeral znode, whose holder falls silent: in the simulated ensemble and on Apache ZooKeeper. */
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { beliefsApart } from '../../check/mutual-exclusion.ts';
 import { entered } from '../../facts/steps.ts';
 import { replay } from '../../kernel/replay.ts';
@@ -58,9 +60,7 @@ function scenario(): Scenario {
   };
 }
 
-const arms = { simulated, ...(zookeeper !== null && { live }) };
-
-describe.each(Object.entries(arms))('%s', (arm, run) => {
+describeArms({ simulated, live }, { live: needs(anyZooKeeper) }, (arm, run) => {
   test('a holder that falls silent is followed, and its late write refused', async () => {
     const what = scenario();
     const into = ({ records }: Trace, name: string, machine: string, state: string) =>

@@ -3,14 +3,13 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
+import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble } from '../../../e2e/servers/start-ensemble.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { entered } from '../../facts/steps.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
 import type { Trace } from '../../trace/record.ts';
-
-const java = (await findZooKeeper()).found?.kind === 'java';
 
 /** @returns the run's exit code and, if that is 0, how much later Bo follows Ana by the log than by the trace. */
 async function compare(): Promise<{ exit: number | null; apartMs: number }> {
@@ -43,12 +42,16 @@ async function compare(): Promise<{ exit: number | null; apartMs: number }> {
   }
 }
 
-test.skipIf(!java)('the log of three servers tells who held the lock as their clients’ trace does', async () => {
-  const { exit } = await inTime(compare, ({ exit, apartMs }) => {
-    // The lesson's claims depend on timing, too.
+test(
+  'the log of three servers tells who held the lock as their clients’ trace does',
+  needs(javaZooKeeper),
+  async () => {
+    const { exit } = await inTime(compare, ({ exit, apartMs }) => {
+      // The lesson's claims depend on timing, too.
+      expect(exit).toBe(0);
+      // A client hears of it somewhat later than the leader.
+      expect(Math.abs(apartMs)).toBeLessThan(1000);
+    });
     expect(exit).toBe(0);
-    // A client hears of it somewhat later than the leader.
-    expect(Math.abs(apartMs)).toBeLessThan(1000);
-  });
-  expect(exit).toBe(0);
-});
+  },
+);

@@ -1,8 +1,9 @@
 /** Our contenders and kazoo's on one lock path: each in the other's line, on a real ZooKeeper. */
 import { describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { findKazooPython } from '../../../e2e/contenders/find-contender.ts';
 import { runContender, type ContenderOptions, type Meeting } from '../../../e2e/contenders/run-contender.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { header } from '../../machines/fixtures/sessions.ts';
 import { queueLockPath } from '../../machines/lock/semaphore.ts';
 import { kazooKinds, readLock, writeLock } from '../../machines/lock/read-write-lock.ts';
@@ -11,10 +12,10 @@ import { meetings, visiting, type Visit, type Visits } from '../fixtures/visits.
 import { runLive } from './run-live.ts';
 import { readConnectString } from '../wire/servers.ts';
 
-const kazoo = kazooFor('THE TESTS WITH KAZOO AS A CONTENDER ARE SKIPPED');
+const kazoo = findKazooPython();
 
 /** Before 2.9.0 a reader waits for the last writer in the line, also where that is behind it and waits for it in turn (kazoo #649). */
-const readersLookBehind = kazoo !== undefined && Number(kazoo.version.split('.')[1]) < 9;
+const readersLookBehind = kazoo.found !== undefined && Number(kazoo.found.version.split('.')[1]) < 9;
 
 const run = Date.now().toString(36);
 const stayMs = 10;
@@ -62,7 +63,7 @@ async function play(gate: Gate, visits: Visits, foreigners: ContenderOptions[]):
   const zk = await connect(zookeeper!);
   try {
     const { line, own, bars } = await gate(zk);
-    const theirs = Promise.all(foreigners.map((options) => runContender(kazoo!, options)));
+    const theirs = Promise.all(foreigners.map((options) => runContender(kazoo.found!, options)));
     await Promise.race([inLine(zk, line, own + foreigners.length), theirs]);
     const ours = runLive({ header: header('live'), scenario: visiting(visits), servers, giveUpAfterMs: 10_000 });
     await Promise.race([inLine(zk, line, own + foreigners.length + visits.visits.length), ours]);
@@ -112,7 +113,7 @@ function overtaken(book: readonly Line[]): [Line, Line][] {
   );
 }
 
-describe.runIf(zookeeper !== null && kazoo)('with kazoo on the same path', () => {
+describe('with kazoo on the same path', needs(anyZooKeeper, kazoo), () => {
   const common = (recipe: string) => ({ path: `/kazoo-${run}-${recipe}`, room: `/kazoo-room-${run}-${recipe}` });
   const foreigner = (recipe: ContenderOptions['recipe'], name: string, rounds: number, of = recipe as string) => ({
     hosts: zookeeper!,
@@ -172,7 +173,7 @@ describe.runIf(zookeeper !== null && kazoo)('with kazoo on the same path', () =>
       const queue = (name: string) =>
         zk.create(`${path}/${name}${kazooKinds.write}`, '', { mode: 'ephemeralSequential' });
       const before = await queue('ana');
-      const reader = runContender(kazoo!, { ...foreigner('read', 'kazoo-1', 1, of), patienceMs: 3000 });
+      const reader = runContender(kazoo.found!, { ...foreigner('read', 'kazoo-1', 1, of), patienceMs: 3000 });
       const ended = reader.then(
         () => 'in',
         (error: unknown) => (String(error).includes('LockTimeout') ? 'waits for ever' : String(error)),

@@ -1,6 +1,8 @@
 /** The recipes, in simulation and on a real ZooKeeper: the same bodies, the same checks. */
-import { describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { expect, test } from 'vitest';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { fencingTokensGrow } from '../../check/writes-in-order.ts';
 import { fifo } from '../../check/fixtures/fifo.ts';
 import { mutualExclusion } from '../../check/mutual-exclusion.ts';
@@ -24,7 +26,6 @@ const simulated = (scenario: Scenario) => Promise.resolve(simulate({ header: hea
 const live = (scenario: Scenario) =>
   runLive({ header: header('live'), scenario, servers: readConnectString(zookeeper!).servers, giveUpAfterMs: 10_000 });
 
-const arms = { simulated, ...(zookeeper !== null && { live }) };
 const names = ['ana', 'bo', 'cy', 'dan', 'eve', 'fay'];
 /** The server's znodes outlive a run of the tests against it. */
 const run = Date.now().toString(36);
@@ -87,7 +88,7 @@ const recipes: Record<string, Recipe> = {
   },
 };
 
-describe.each(Object.entries(arms))('%s', (_arm, runs) => {
+describeArms({ simulated, live }, { live: needs(anyZooKeeper) }, (_arm, runs) => {
   test.each(Object.entries(recipes))('%s', async (name, { visits, checks, allows, elected = false }) => {
     const rounds = elected ? 1 : 3;
     const scenario = visiting({

@@ -1,7 +1,9 @@
 /** A client is killed and started again: in simulation, and on a real ensemble. */
 import { expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { lookup, registered } from '../../cast/registries.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import { replay } from '../../kernel/replay.ts';
@@ -38,21 +40,18 @@ function asKilled(trace: Trace): void {
 
 const arms: Record<string, () => Promise<Trace>> = {
   simulated: () => Promise.resolve(simulate({ header: header('sim'), scenario })),
-  ...(zookeeper !== null && {
-    live: () =>
-      runLive({
-        header: header('live'),
-        scenario,
-        servers: readConnectString(zookeeper!).servers,
-        giveUpAfterMs: 30_000,
-      }),
-  }),
+  live: () =>
+    runLive({
+      header: header('live'),
+      scenario,
+      servers: readConnectString(zookeeper!).servers,
+      giveUpAfterMs: 30_000,
+    }),
 };
 
-test.each(Object.entries(arms))(
-  '%s: it has a new session, finds its old entry, and loses it with the old session',
-  async (arm, run) => {
+describeArms(arms, { live: needs(anyZooKeeper) }, (arm, run) => {
+  test('it has a new session, finds its old entry, and loses it with the old session', async () => {
     const trace = await inTime(run, asKilled, arm === 'live');
     expect(replay(trace, scenario.actors)).toEqual(trace);
-  },
-);
+  });
+});

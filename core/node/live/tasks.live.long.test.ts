@@ -6,8 +6,10 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { afterAll, afterEach, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { kazooFor } from '../../../e2e/contenders/find-contender.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { findKazooPython } from '../../../e2e/contenders/find-contender.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { replay } from '../../kernel/replay.ts';
 import { header } from '../../machines/fixtures/sessions.ts';
 import { taskName, taskPool, toldByWorkers, type Pool } from '../../machines/fixtures/tasks.ts';
@@ -47,9 +49,8 @@ function live(
 }
 
 const told = (trace: Trace, type: string) => toldByWorkers(trace, type).map(({ effect }) => String(effect['task']));
-const arms = { simulated, ...(zookeeper !== null && { live }) };
 
-describe.each(Object.entries(arms))('%s', (_arm, run) => {
+describeArms({ simulated, live }, { live: needs(anyZooKeeper) }, (_arm, run) => {
   test.each([12, 60])('%d workers do sixty tasks, each once', async (workers) => {
     const pool = poolOf(workers);
     const trace = await run(pool);
@@ -112,30 +113,27 @@ describe('workers that die in the middle', () => {
     asks(/task\/finish/),
   ];
 
-  test.runIf(zookeeper !== null)(
-    'live: each between two of its requests, and nothing is poisoned or lost',
-    async () => {
-      const pool = poolOf(12, { workMs: 20 });
-      for (const [at, isHere] of points.entries()) {
-        const death = new AbortController();
-        const dying = { ...pool, tasks: at === 0 ? tasks : 0, workers: 3, nameOf: (n: number) => `dying-${at}-${n}` };
-        const trace = await live(dying, {
-          signal: death.signal,
-          onRecord(record) {
-            if (record.kind === 'step' && record.effects.some(isHere)) death.abort();
-          },
-        });
-        expect(trace.records.at(-1)).toMatchObject({ why: 'stopped' });
-      }
-      const trace = await live({ ...pool, tasks: 0 });
-      expect(trace.records.at(-1)).toMatchObject({ why: 'quiet' });
-      expect(told(trace, 'recovered').length).toBeGreaterThan(0);
-      expect(await znodesOf(pool)).toEqual({ available: [], pending: [], done: names });
-    },
-  );
+  test('live: each between two of its requests, and nothing is poisoned or lost', needs(anyZooKeeper), async () => {
+    const pool = poolOf(12, { workMs: 20 });
+    for (const [at, isHere] of points.entries()) {
+      const death = new AbortController();
+      const dying = { ...pool, tasks: at === 0 ? tasks : 0, workers: 3, nameOf: (n: number) => `dying-${at}-${n}` };
+      const trace = await live(dying, {
+        signal: death.signal,
+        onRecord(record) {
+          if (record.kind === 'step' && record.effects.some(isHere)) death.abort();
+        },
+      });
+      expect(trace.records.at(-1)).toMatchObject({ why: 'stopped' });
+    }
+    const trace = await live({ ...pool, tasks: 0 });
+    expect(trace.records.at(-1)).toMatchObject({ why: 'quiet' });
+    expect(told(trace, 'recovered').length).toBeGreaterThan(0);
+    expect(await znodesOf(pool)).toEqual({ available: [], pending: [], done: names });
+  });
 });
 
-const kazoo = zookeeper === null ? undefined : kazooFor('THE TEST WITH A FOREIGN WORKER IS SKIPPED');
+const kazoo = findKazooPython();
 
 const foreign: ChildProcess[] = [];
 afterEach(async () => {
@@ -155,7 +153,7 @@ interface Foreign {
 
 function kazooWorker(pool: Pool, name: string, workMs: number): Foreign {
   const script = new URL('../fixtures/kazoo-task-worker.py', import.meta.url).pathname;
-  const process = spawn(kazoo!.python, ['-W', 'ignore', script, zookeeper!, pool.path!, name, String(workMs)], {
+  const process = spawn(kazoo.found!.python, ['-W', 'ignore', script, zookeeper!, pool.path!, name, String(workMs)], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   foreign.push(process);
@@ -176,8 +174,9 @@ function kazooWorker(pool: Pool, name: string, workMs: number): Foreign {
   return { process, said, says };
 }
 
-test.runIf(kazoo !== undefined)(
+test(
   'live: with kazoo on the same pool, one of its workers killed at work: every task is done once',
+  needs(anyZooKeeper, kazoo),
   async () => {
     const pool = poolOf(6, { workMs: 100 });
     // The pool is filled by a run in which nobody works.

@@ -1,15 +1,14 @@
 /** Every variant that runs on a real ensemble, as the command runs it: on three servers, each below a znode of its own. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { inTime } from '../../../e2e/servers/in-time.ts';
+import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { lessons } from '../../../lessons/index.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import type { verdicts } from '../../../lessons/kit/run.ts';
 import { connect } from '../client.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
-
-const java = (await findZooKeeper()).found?.kind === 'java';
 
 /** What makes a run short, where that doesn't decide its claims; some have a day of a fixed length. */
 const shorter: Record<string, readonly string[]> = {
@@ -71,7 +70,7 @@ function queue(limit: number): <T>(job: () => Promise<T>) => Promise<T> {
   };
 }
 
-describe.skipIf(!java)('on three servers', () => {
+describe('on three servers', needs(javaZooKeeper), () => {
   let ensemble: RunningEnsemble;
   let hosts = '';
   type Finding = ReturnType<typeof verdicts>[number];

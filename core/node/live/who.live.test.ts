@@ -1,13 +1,14 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ZooKeeper } from '../client.ts';
 import { startZootrope, zootrope } from '../fixtures/zootrope.ts';
 
 const server = zookeeper?.split(',')[0];
 const path = `/who-${Date.now().toString(36)}`;
 
-describe.runIf(server)('who', () => {
+describe('who', needs(anyZooKeeper), () => {
   let [ana, ben]: ZooKeeper[] = [];
 
   /** As a lock of ours does. */

@@ -12,8 +12,9 @@ import {
   type AnyActorRef,
   type AnyMachineSnapshot,
 } from 'xstate';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { relay } from '../../../e2e/servers/relay.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect } from '../client.ts';
 import { invoke, stuckWork } from './fixtures/invoke.ts';
 import { withBreaker, withRetry, type WorkArgs } from './index.ts';
@@ -43,7 +44,7 @@ function acquire(session: SessionActor, input: LockOnInput) {
   return lock;
 }
 
-describe.skipIf(server === '')('a lock actor on ZooKeeper', () => {
+describe('a lock actor on ZooKeeper', needs(anyZooKeeper), () => {
   test('leaves no znode when it is stopped while joining, queued or holding twice', async () => {
     const [session, path] = [open(), `/${randomUUID()}`];
     const holder = acquire(session, { path, reentrant: true });
@@ -123,7 +124,7 @@ test('a lock is not restored from a snapshot, whose belief may be out of date', 
   await expect(failed).rejects.toThrow("can't be restored");
 });
 
-describe.skipIf(server === '')('withLock on ZooKeeper', () => {
+describe('withLock on ZooKeeper', needs(anyZooKeeper), () => {
   async function clientAndPath() {
     const zk = await connect(server);
     onTestFinished(() => zk.close());

@@ -2,9 +2,11 @@
  * Four ways in which clients for Node are known to go wrong, and ours must not: against the simulated ensemble and against
  * Apache ZooKeeper behind a proxy that fails in the same way at the same time.
  */
-import { describe, expect, test, type TestContext } from 'vitest';
+import { expect, test, type TestContext } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { replay } from '../../kernel/replay.ts';
 import { clientPresets } from '../../machines/session/behaviour.ts';
 import type { Fault } from '../../scenario/faults.ts';
@@ -27,8 +29,6 @@ function live(scenario: Scenario): Promise<Trace> {
   return runLive({ header: header('live'), scenario, servers, giveUpAfterMs: 10_000 });
 }
 
-const arms = { simulated, ...(zookeeper !== null && { live }) };
-
 /** What a machine that is busy with other tests may add. */
 const slackMs = 400;
 
@@ -40,7 +40,7 @@ const replies = (trace: Trace, name: string) =>
   toldBy(trace, name).flatMap(({ effect }) => (effect.type === 'replied' ? [[effect['id'], effect['error']]] : []));
 
 // Longer than they take, for machines that have other things to do.
-describe.each(Object.entries(arms))('%s', (name, arm) => {
+describeArms({ simulated, live }, { live: needs(anyZooKeeper) }, (name, arm) => {
   /** Those that mostly wait do so together. */
   const waits = name === 'live' ? test.concurrent : test;
 

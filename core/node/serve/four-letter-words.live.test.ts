@@ -1,8 +1,9 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { serve, type Serving } from './serve.ts';
 
 const real = zookeeper?.split(',')[0];
@@ -44,7 +45,7 @@ async function wordWith(server: string, word: string, more: Uint8Array): Promise
 
 const keys = (answer: string): string[] => answer.match(/^\w[\w.]*(?=[=\t])/gm) ?? [];
 
-describe.skipIf(real === undefined)('as Apache ZooKeeper answers', () => {
+describe('as Apache ZooKeeper answers', needs(anyZooKeeper), () => {
   test.each(['ruok', 'srvr', 'stat', 'isro', 'wchs', 'cons', 'zzzz'])('%s', async (word) => {
     expect(shape(await fourLetterWord(ours, word))).toEqual(shape(await fourLetterWord(real!, word)));
   });

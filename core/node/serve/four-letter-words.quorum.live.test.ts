@@ -1,13 +1,12 @@
 /** What servers say of themselves that are three: Apache ZooKeeper's, and the embedded ones. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
+import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { startEnsemble } from '../../../e2e/servers/start-ensemble.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect } from '../client.ts';
 import { serve } from './serve.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const tickTimeMs = 500;
 
 interface Three {
@@ -75,7 +74,7 @@ function shape(answer: string): string[] {
 const figures = (answer: string) => [...answer.matchAll(/^zk_(\w+)\t(.*)$/gm)].map(([, key, value]) => [key!, value!]);
 const isNumber = (value: string) => /^-?\d+(\.\d+)?$/.test(value);
 
-describe.skipIf(found?.kind !== 'java')('as three servers of Apache ZooKeeper answer', () => {
+describe('as three servers of Apache ZooKeeper answer', needs(javaZooKeeper), () => {
   let theirs: Three;
   let ours: Three;
   beforeAll(async () => {

@@ -1,13 +1,13 @@
 /** What a server says that nobody has written to: one of Apache ZooKeeper's that has just begun, and the embedded one. */
-import { describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
+import { expect, test } from 'vitest';
+import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { startEnsemble } from '../../../e2e/servers/start-ensemble.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect } from '../client.ts';
 import { serve } from './serve.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const tickTimeMs = 500;
 
 interface Fresh {
@@ -25,9 +25,7 @@ async function served(servers: 1 | 3): Promise<Fresh> {
   return { servers: connectString.split(','), stop };
 }
 
-const arms: Record<string, typeof served> = found?.kind === 'java' ? { real, served } : { served };
-
-describe.each(Object.entries(arms))('%s', (_arm, start) => {
+describeArms({ real, served }, { real: needs(javaZooKeeper) }, (_arm, start) => {
   test.each([
     ['a lone server', 1, 0],
     ['an ensemble, in its first epoch,', 3, 2 ** 32],

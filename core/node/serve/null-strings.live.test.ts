@@ -1,17 +1,15 @@
 /** Strings that a client may send as null where there has to be one: Apache ZooKeeper and the embedded server answer alike. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { converse } from '../../../e2e/servers/converse.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { encodeClientMessage } from '../../zk/encode.ts';
 import { writeFrame } from '../../zk/jute-writer.ts';
 import type { JuteWriter } from '../../zk/jute-writer.ts';
 import { authXid, noPassword, noSession } from '../../zk/messages.ts';
 import { opCodes } from '../../zk/wire-codes.ts';
 import { serve } from './serve.ts';
-
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 
 type Entry = readonly [scheme: string | null, id: string | null];
 type Write = (jute: JuteWriter) => void;
@@ -110,7 +108,7 @@ function frame(code: number, body: readonly Write[] = []): Uint8Array {
 }
 
 /** Nobody else may write to the servers: zxids are compared. */
-describe.runIf(found && found.kind !== 'running')('as Apache ZooKeeper answers', () => {
+describe('as Apache ZooKeeper answers', needs(startableZooKeeper), () => {
   const servers: { address: string; stop: () => Promise<unknown> }[] = [];
   /** No session may expire before the last test: that would take a zxid. */
   const tickTimeMs = 10_000;

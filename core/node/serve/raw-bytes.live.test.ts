@@ -1,7 +1,9 @@
 /** What goes over a raw socket, byte by byte: from Apache ZooKeeper, and from the embedded server. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { converse, type Conversation } from '../../../e2e/servers/converse.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { fromBase64, toBase64 } from '../../zk/base64.ts';
 import { sessionPassword } from '../../sim/server/session-ids.ts';
 import { encodeClientMessage } from '../../zk/encode.ts';
@@ -14,7 +16,6 @@ const real = zookeeper?.split(',')[0];
 const tickTimeMs = 200;
 let serving: Serving;
 const addressOf = { real: () => real ?? '', served: () => serving.connectString };
-const arms: readonly (keyof typeof addressOf)[] = real === undefined ? ['served'] : ['real', 'served'];
 
 beforeAll(async () => {
   serving = await serve({ host: '127.0.0.1', port: 0, servers: 1, tickTimeMs, maxConnections: 0 });
@@ -55,7 +56,7 @@ let made = 0;
 const fresh = () => `/raw-${process.pid}-${++made}`;
 const persistent = (path: string, data = ''): Request => ({ op: 'create', path, data, mode: 'persistent' });
 
-describe.each(arms)('%s', (arm) => {
+describeArms(addressOf, { real: needs(anyZooKeeper) }, (arm) => {
   let server: string;
   let bystander: Conversation;
   beforeAll(async () => {

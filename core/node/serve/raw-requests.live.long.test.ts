@@ -3,10 +3,10 @@
  * them than they should, or in which a number is another one: they answer alike, error for error and zxid for zxid.
  */
 import { expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { converse } from '../../../e2e/servers/converse.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
 import { startZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { openAcl } from '../../zk/acl.ts';
 import { toBase64 } from '../../zk/base64.ts';
 import { encodeClientMessage } from '../../zk/encode.ts';
@@ -14,7 +14,6 @@ import { noPassword, noSession, pingXid, type Request } from '../../zk/messages.
 import { opCodes } from '../../zk/wire-codes.ts';
 import { serve } from './serve.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const ping = frame(pingXid, { op: 'ping' });
 
 function frame(xid: number, request: Request): Uint8Array {
@@ -126,7 +125,7 @@ async function putAll(server: string, request: Readable): Promise<string[]> {
 }
 
 // Nobody else may write to it: zxids are compared.
-test.runIf(found && found.kind !== 'running')('both answer alike whatever is sent', async () => {
+test('both answer alike whatever is sent', needs(startableZooKeeper), async () => {
   const real = await startZooKeeper({ tickTimeMs: 200 });
   const serving = await serve({ host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 200, maxConnections: 0 });
   let count = 0;

@@ -1,5 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ZooKeeper } from '../client.ts';
 import { startEnsemble, type TestEnsemble } from '../testing.ts';
 
@@ -36,7 +37,7 @@ test('a verdict says that an expired session was shorter than its client asked f
   await cut.heal();
 });
 
-describe.skipIf(!zookeeper)('in front of Apache ZooKeeper', () => {
+describe('in front of Apache ZooKeeper', needs(anyZooKeeper), () => {
   test('a partition holds back one client, known by its znode, until it is healed', async () => {
     const zoo = await start(zookeeper!);
     const [ana, ben] = [await join(zoo.connectString), await join(zoo.connectString)];

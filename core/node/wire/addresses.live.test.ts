@@ -3,13 +3,16 @@ import dns from 'node:dns';
 import { once } from 'node:events';
 import { createServer, type Server, type Socket } from 'node:net';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { findLoopbackAddress } from '../../../e2e/servers/find-system-feature.ts';
+import { anyZooKeeper, zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { connect } from '../client.ts';
 import { faultProxy, type FaultProxy } from '../live/fault-proxy.ts';
 import { checkReachable } from './reach.ts';
 import { readConnectString } from './servers.ts';
 
 const server = zookeeper?.split(',')[0] ?? '';
+const aliases = await Promise.all(['127.0.0.2', '127.0.0.3'].map(findLoopbackAddress));
 const sick: Server[] = [];
 const sockets = new Set<Socket>();
 let proxy: FaultProxy | undefined;
@@ -41,7 +44,7 @@ afterEach(async () => {
   await proxy?.close();
 });
 
-describe.skipIf(server === '')('of a name with several addresses', () => {
+describe('of a name with several addresses', needs(anyZooKeeper, ...aliases), () => {
   test('each is tried once before any is tried again', async () => {
     proxy = await faultProxy(readConnectString(server).servers[0]!);
     const { port } = proxy.address;

@@ -8,10 +8,11 @@ import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { findOpenSsl } from '../../../e2e/servers/certificates.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { ask } from './socket.ts';
 import { type TlsOptions, withTls } from './tls.ts';
 
-describe.skipIf(findOpenSsl().missing)('TLS', () => {
+describe('TLS', needs(findOpenSsl()), () => {
   let [folder, port] = ['', 0];
   const read = (file: string) => readFileSync(join(folder, file));
   const openssl = (line: string) => execFileSync('openssl', line.trim().split(' '), { cwd: folder, stdio: 'pipe' });

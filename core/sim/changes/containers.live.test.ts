@@ -2,16 +2,16 @@
  * Containers and znodes with a time to live go by themselves, simulated and real: the same body in both arms. Real ones
  * are looked for twice a second here.
  */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { zookeeper } from '../../../e2e/servers/own-zookeeper.ts';
-import { findZooKeeper } from '../../../e2e/servers/find-zookeeper.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startZooKeeper, type RunningZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
+import { describeArms } from '../../../e2e/suite/describe-arms.ts';
+import { needs } from '../../../e2e/suite/needs.ts';
 import { noPassword, noSession, type Request, type MultiOp } from '../../zk/messages.ts';
 import type { Dial } from '../fixtures/converse.ts';
 import { dialSimulated } from '../fixtures/dial-simulated.ts';
 import { dialTcp } from '../fixtures/dial-tcp.ts';
 
-const found = zookeeper === null ? undefined : (await findZooKeeper()).found;
 const everyMs = 500;
 
 /** A client that asks one thing after the other, and hears of everything. */
@@ -53,11 +53,6 @@ const brief = (path: string, ttlMs: number): MultiOp => ({
 const remove = (path: string): Request => ({ op: 'delete', path, version: -1 });
 const exists = (path: string, watch = false): Request => ({ op: 'exists', path, watch });
 
-const arms: [string, boolean, () => Promise<[Dial, () => Promise<void>]>][] = [
-  ['simulated', true, simulated],
-  ['live', found !== undefined && found.kind !== 'running', live],
-];
-
 function simulated(): Promise<[Dial, () => Promise<void>]> {
   const rules = { extendedTypesEnabled: true, containerCheckIntervalMs: everyMs };
   return Promise.resolve([dialSimulated({ tickTimeMs: 2000, rules, patienceMs: 5_000 }), () => Promise.resolve()]);
@@ -70,7 +65,7 @@ async function live(): Promise<[Dial, () => Promise<void>]> {
   return [dialTcp(server.hostPort), server.stop];
 }
 
-describe.each(arms.filter(([, can]) => can))('%s', (_name, _can, begin) => {
+describeArms({ simulated, live }, { live: needs(startableZooKeeper) }, (_name, begin) => {
   let dial: Dial;
   let end: () => Promise<void>;
   beforeAll(async () => {

@@ -1,12 +1,13 @@
 /** Every snippet of the lessons on calls, payments and time meets its lesson's fault, on real sockets, PostgreSQL and Redis. */
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, type TestContext } from 'vitest';
-import { announce } from '../../servers/finding.ts';
+import { findDebian12 } from '../../servers/find-system-feature.ts';
 import type { Server } from '../../servers/run-server.ts';
 import { startPostgres } from '../../servers/start-postgres.ts';
 import { startRedis } from '../../servers/start-redis.ts';
+import { needs } from '../../suite/needs.ts';
 import { areSnippetsBroken, fileToRun, judge } from '../harm.ts';
 import { lessonsWithSnippets, snippetsOf } from '../snippets-of.ts';
 import { openDatabase } from './database.ts';
@@ -37,8 +38,6 @@ const trials: [lesson: string, claim: string, trial: Trial][] = [
 const lessons = [...new Set(trials.map(([lesson]) => lesson))];
 const languages = findLanguages();
 const names = Object.keys(languages) as (keyof typeof languages)[];
-const { CI: ci = '' } = process.env;
-const isDebian12 = existsSync('/etc/debian_version') && readFileSync('/etc/debian_version', 'utf8').startsWith('12.');
 let folder: string;
 let postgres: Server | undefined;
 
@@ -94,35 +93,39 @@ describe.concurrent('on loopback', () => {
     await postgres?.close();
   });
 
-  const isSkipped = (name: (typeof names)[number]) => !languages[name].found && (ci === '' || ci === 'false');
-
   for (const [lesson, claim, trial] of trials)
     for (const name of names) {
-      const { found, missing } = languages[name];
+      const { found } = languages[name];
       const showsHarm = trial === trials.findLast(([other]) => other === lesson)![2];
-      const isLeftOut = isSkipped(name) || (areSnippetsBroken && !showsHarm);
-      test.skipIf(isLeftOut)(`${lesson}, ${name}: ${claim}`, async (context) => {
-        expect(missing).toBeUndefined();
-        const file = fileToRun(snippetOf(lesson, name).file);
-        const { stage, printed } = await stageFor(found!, file, context);
-        await judge(file, trial(stage), printed);
-      });
+      test.skipIf(areSnippetsBroken && !showsHarm)(
+        `${lesson}, ${name}: ${claim}`,
+        needs(languages[name]),
+        async (context) => {
+          const file = fileToRun(snippetOf(lesson, name).file);
+          const { stage, printed } = await stageFor(found!, file, context);
+          await judge(file, trial(stage), printed);
+        },
+      );
     }
 
   for (const name of names) {
-    const { found, missing } = languages[name];
-    if (missing !== undefined) announce(`THE SNIPPETS IN ${name} ARE NOT RUN: ${missing}`);
-    const isLeftOut = isSkipped(name) || areSnippetsBroken;
+    const { found } = languages[name];
 
-    test.skipIf(isLeftOut || !isDebian12)(`${name}: the snippets name the versions that they run with`, () => {
-      expect(missing).toBeUndefined();
-      const named = lessons.flatMap((lesson) => snippetOf(lesson, name).ranWith);
-      expect(named.filter((version) => !found!.versions.includes(version))).toEqual([]);
-    });
+    test.skipIf(areSnippetsBroken)(
+      `${name}: the snippets name the versions that they run with`,
+      needs(languages[name], findDebian12()),
+      () => {
+        const named = lessons.flatMap((lesson) => snippetOf(lesson, name).ranWith);
+        expect(named.filter((version) => !found!.versions.includes(version))).toEqual([]);
+      },
+    );
 
-    test.skipIf(isLeftOut)(`${name}: the libraries do by themselves what the snippets say`, async (context) => {
-      expect(missing).toBeUndefined();
-      await defaultTrials[name]((await stageFor(found!, found!.defaults, context)).stage);
-    });
+    test.skipIf(areSnippetsBroken)(
+      `${name}: the libraries do by themselves what the snippets say`,
+      needs(languages[name]),
+      async (context) => {
+        await defaultTrials[name]((await stageFor(found!, found!.defaults, context)).stage);
+      },
+    );
   }
 });

@@ -3,6 +3,7 @@ import { symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import manifest from '../../package.json' with { type: 'json' };
 import { findOrInstall } from '../../servers/apt.ts';
+import { outputOf } from '../../servers/find-program.ts';
 import type { Finding } from '../../servers/finding.ts';
 import { briefJvm, compileJava } from '../../servers/java.ts';
 import { compileTypeScript } from '../compile.ts';
@@ -90,7 +91,8 @@ function withPackages(language: Language, packages: Record<string, string>): Fin
       if (version === undefined) return { missing: `Debian's ${name} is not installed` };
       versions.push(`${title} ${version}`);
     }
-    return { found: { ...language, versions } };
+    const missing = language === java ? outputOf('javac', '-version').missing : undefined;
+    return missing === undefined ? { found: { ...language, versions } } : { missing };
   }, Object.values(all));
 }
 

@@ -1,16 +1,17 @@
 /** Every snippet of `which-lock` meets the lesson's freeze on a real server. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test, vi, type TestContext } from 'vitest';
 import { findPythonWith } from '../../servers/find-program.ts';
-import { neededFor, type Finding } from '../../servers/finding.ts';
+import { findDebian12 } from '../../servers/find-system-feature.ts';
+import { type Finding } from '../../servers/finding.ts';
 import { leash } from '../../servers/leash.ts';
 import type { Server } from '../../servers/run-server.ts';
 import { etcdctl, findEtcd, startEtcd } from '../../servers/start-etcd.ts';
 import { findPostgres, psql, startPostgres } from '../../servers/start-postgres.ts';
 import { findRedis, redisCli, startRedis } from '../../servers/start-redis.ts';
 import { openLine } from '../../services/line.ts';
+import { needs } from '../../suite/needs.ts';
 import { areSnippetsBroken, fileToRun, judge, rulesOut } from '../harm.ts';
 import { snippetsOf } from '../snippets-of.ts';
 
@@ -63,7 +64,6 @@ const timeoutS = 2;
 /** However busy the machine is, this doesn't run out. */
 const longS = 120;
 const snippets = snippetsOf('which-lock');
-const isDebian12 = existsSync('/etc/debian_version') && readFileSync('/etc/debian_version', 'utf8').startsWith('12.');
 
 function startHolder([program, file]: [string, string], env: Record<string, string>, context: TestContext) {
   const child = spawn(program, [file], {
@@ -97,12 +97,11 @@ test('every snippet has a setup', () => {
 
 describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
   const { uses, refusal } = setups[library]!;
-  const what = `THE SNIPPET FOR ${library} IS NOT RUN`;
-  const found = uses.map(({ find, python }) => {
-    const version = neededFor(what, find());
-    return { version, client: python ? neededFor(what, findPythonWith(...python)) : { python: 'sh', version } };
+  const tools = uses.map(({ find, python }) => {
+    const server = find();
+    return { server, client: python ? findPythonWith(...python) : { found: { python: 'sh', version: server.found } } };
   });
-  const isMissing = found.some(({ version, client }) => version === undefined || client === undefined);
+  const findings = tools.flatMap(({ server, client }) => [server, client]);
 
   async function setUp(context: TestContext) {
     const servers: Server[] = [];
@@ -116,7 +115,7 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
     const report = () => uses.at(-1)!.report(data);
     const start = (holder: string, seconds: number, dataPort = data.port) =>
       startHolder(
-        [found[0]!.client!.python, fileToRun(file)],
+        [tools[0]!.client.found!.python, fileToRun(file)],
         { HOLDER: holder, TIMEOUT_S: String(seconds), PORT: String(lock.port), DATA_PORT: String(dataPort) },
         context,
       );
@@ -135,13 +134,17 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
     return { lock, data, start, expectOnlyBoWrites };
   }
 
-  test.skipIf(isMissing || areSnippetsBroken || !isDebian12)('the snippet names the versions that it runs with', () => {
-    const named = ranWith.map((library) => library.split(' ')[1]!);
-    const versions = found.flatMap(({ version, client }) => [client?.version, version]);
-    expect(versions.map((version, at) => version?.slice(0, named[at]!.length))).toEqual(named);
-  });
+  test.skipIf(areSnippetsBroken)(
+    'the snippet names the versions that it runs with',
+    needs(...findings, findDebian12()),
+    () => {
+      const named = ranWith.map((library) => library.split(' ')[1]!);
+      const versions = tools.flatMap(({ server, client }) => [client.found?.version, server.found]);
+      expect(versions.map((version, at) => version?.slice(0, named[at]!.length))).toEqual(named);
+    },
+  );
 
-  test.skipIf(isMissing)('Bo gets the lock while Ana is frozen, and her late write is refused', async (context) => {
+  test('Bo gets the lock while Ana is frozen, and her late write is refused', needs(...findings), async (context) => {
     const { start, expectOnlyBoWrites } = await setUp(context);
     const beganMs = performance.now();
     const ana = start('Ana', timeoutS);
@@ -157,7 +160,7 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
 
   if (uses.length === 1 || areSnippetsBroken) return;
 
-  test.skipIf(isMissing)('Redis forgets her lock in a crash, and her late write is refused', async (context) => {
+  test('Redis forgets her lock in a crash, and her late write is refused', needs(...findings), async (context) => {
     const { lock, start, expectOnlyBoWrites } = await setUp(context);
     const ana = start('Ana', longS);
     await untilLocked(ana);
@@ -167,7 +170,7 @@ describe.concurrent.each(snippets)('$library', ({ library, file, ranWith }) => {
     await expectOnlyBoWrites(ana, start('Bo', longS));
   });
 
-  test.skipIf(isMissing)('Bo loses the lock before he has a number, and still only one writes', async (context) => {
+  test('Bo loses the lock before he has a number, and still only one writes', needs(...findings), async (context) => {
     const { lock, data, start, expectOnlyBoWrites } = await setUp(context);
     const line = await openLine(data.port);
     context.onTestFinished(line.close);

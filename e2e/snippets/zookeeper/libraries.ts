@@ -37,7 +37,7 @@ function curator(): Finding<Library> {
   const pom = '/usr/share/maven-repo/org/apache/curator/curator-recipes/debian/curator-recipes-debian.pom';
   const absent = [...jars, pom].find((file) => !existsSync(file));
   if (absent !== undefined) return { missing: `there is no ${absent}` };
-  if (spawnSync('javac', ['-version'], { stdio: 'ignore' }).error) return { missing: 'there is no javac' };
+  if (spawnSync('javac', ['-version'], { stdio: 'ignore' }).status !== 0) return { missing: 'there is no javac' };
   const classPath = jars.join(':');
   return {
     found: {

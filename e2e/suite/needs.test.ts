@@ -1,0 +1,71 @@
+/** Runs the real test runners on a machine that lacks something, and reads the suite's summary. */
+import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { PassThrough } from 'node:stream';
+import { afterAll, expect, test } from 'vitest';
+import { runSuite } from './run-suite.ts';
+
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-needs-')));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const files = {
+  'a.test.js': `
+    import { describe, test } from 'vitest';
+    import { needs } from ${JSON.stringify(resolve('e2e/suite/needs.ts'))};
+    const printer = { missing: 'there is no printer' };
+    test('draws', needs({ found: 'a screen' }), () => {});
+    test('prints', needs({ found: 'paper' }, printer), () => {});
+    describe('a book', needs(printer), () => test.each([1, 2, 3, 4])('page %i', () => {}));`,
+  'a.spec.js': `
+    import { test } from 'playwright/test';
+    test('the page opens', ({ page }) => page.goto('about:blank'));`,
+  'playwright.config.js': `
+    export default {
+      testMatch: 'a.spec.js',
+      reporter: [['list'], ['json'], [${JSON.stringify(resolve('e2e/suite/skip-without-browser.ts'))}]],
+      projects: [
+        { name: 'absent', metadata: { missing: 'there is no browser' } },
+        { name: 'broken', use: { browserName: 'chromium', launchOptions: { executablePath: process.execPath } } },
+      ],
+    };`,
+};
+for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
+
+const commands = {
+  vitest: 'vitest run a.test.js --no-cache --reporter=verbose --reporter=json --outputFile=$REPORT',
+  playwright: 'playwright test',
+};
+
+async function run(runner: keyof typeof commands, ci: string) {
+  const command = `cd "${folder}" && CI=${ci} node_modules/.bin/${commands[runner]}`;
+  const step = { name: runner, command, report: runner, suite: 'quick', processors: 'none' } as const;
+  const out = new PassThrough();
+  let printed = '';
+  out.on('data', (chunk) => (printed += String(chunk)));
+  const passed = await runSuite([step], { folder, out, signal: new AbortController().signal });
+  return { passed, printed };
+}
+
+test('a test that lacks something is skipped, and the summary names it under the reason', async () => {
+  const { passed, printed } = await run('vitest', '');
+  expect(printed).toMatch(/^Skipped: there is no printer\n.*a\.test\.js > prints\n.* > a book \(4 tests\)$/m);
+  expect(printed).toContain('1 passed, 0 failed, 5 skipped');
+  expect(passed).toBe(true);
+});
+
+test('a journey is skipped if its browser is missing or does not start', async () => {
+  const { passed, printed } = await run('playwright', '');
+  expect(printed).toMatch(/^Skipped: there is no browser\n.*\(absent\) > the page opens$/m);
+  expect(printed).toMatch(
+    /^Skipped: .* does not start: .+\nTo enable: .*CHROMIUM_BIN.*\n.*\(broken\) > the page opens$/m,
+  );
+  expect(passed).toBe(true);
+});
+
+test.each(['vitest', 'playwright'] as const)('in CI, %s fails instead', async (runner) => {
+  const { passed, printed } = await run(runner, 'true');
+  expect(printed).toContain('CI is set, so no test may be skipped: there is no');
+  expect(passed).toBe(false);
+});
