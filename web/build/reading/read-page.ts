@@ -2,7 +2,7 @@
 import { stageLooks } from '../../../core/frame/stage/looks.ts';
 import { lessons } from '../../../lessons/index.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
-import type { Story } from '../../../lessons/kit/story/story.ts';
+import type { Beat, Story } from '../../../lessons/kit/story/story.ts';
 import { type HtmlContent, markup, type PageParts, toHtml, trusted } from '../../html.ts';
 import { cached } from '../generator/cache.ts';
 import { headTags } from '../previews/link-previews.ts';
@@ -60,7 +60,7 @@ function articleOf(lesson: Lesson, story: Story): string {
 function blockHtml(block: OutlineBlock, stageHtml: (beat: number) => HtmlContent): HtmlContent {
   switch (block.is) {
     case 'beat':
-      return markup`<h2 class="${block.beat.kind}" id="${block.beat.number}">${block.beat.heading}</h2>${trusted(block.beat.html)}`;
+      return beatHtml(block.beat);
     case 'paragraph':
       return markup`<p>${block.label && markup`<b>${block.label}</b> `}${block.text}${trusted(block.html ?? '')}</p>`;
     case 'stops':
@@ -72,6 +72,12 @@ function blockHtml(block: OutlineBlock, stageHtml: (beat: number) => HtmlContent
     case 'folded':
       return markup`<details><summary>${block.summary}</summary>${block.blocks.map((inner) => blockHtml(inner, stageHtml))}</details>`;
   }
+}
+
+/** The heading also has an anchor for each beat that this one has replaced. */
+function beatHtml({ kind, number, was = [], heading, html }: Beat): HtmlContent {
+  const anchors = was.map((former) => markup`<span id="${former}"></span>`);
+  return markup`<h2 class="${kind}" id="${number}">${anchors}${heading}</h2>${trusted(html)}`;
 }
 
 const diffLine = (line: string) => (line.startsWith('+') ? markup`<ins>${line}</ins>` : markup`<del>${line}</del>`);
