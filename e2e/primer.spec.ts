@@ -92,6 +92,7 @@ test.describe('with normal motion', { tag: '@long' }, () => {
     for (const [hash, message] of [
       ['nothing', 'no such part'],
       ['retry?at=soon', 'isn’t a number'],
+      ['retry?at=5000&edition=99', 'needs edition 99'],
       ['retry?at=900001', 'at most 15 minutes'],
       ['retry?do=send=9999@5', '“send=9999@5” isn’t an action'],
       ['retry?do=%', '“%” isn’t an action'],

@@ -6,6 +6,7 @@ import { svgContent } from '../../core/frame/figure/svg.ts';
 import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
+import { idsOfBeat } from '../../lessons/kit/primer/beat-ids.ts';
 import { beatsIn } from '../../lessons/kit/story/markdown.ts';
 import { primers } from '../../lessons/primers.ts';
 import { type Markup, markup, trusted } from '../html.ts';
@@ -30,7 +31,7 @@ export function courseCards(root: string, pages: readonly PageCard[]): CourseCar
   ];
   return [
     ...primers.map((primer) => {
-      const beats = readBeats(root, primer).map(({ id }) => [id]);
+      const beats = readBeats(root, primer).map(idsOfBeat);
       const poster = primerSvg(root, primer).html;
       // A beat takes about a minute.
       return {

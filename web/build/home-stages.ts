@@ -1,6 +1,7 @@
 /** The home page's pictures of the stage: its running system before any script has loaded, and the primers' cards. */
 import type { StageSize } from '../../core/frame/stage/plan.ts';
 import type { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
+import { idsOfBeat } from '../../lessons/kit/primer/beat-ids.ts';
 import type { Primer } from '../../lessons/kit/primer/primer.ts';
 import { posterPlay, stillOf } from '../../lessons/kit/primer/still.ts';
 import { type Markup, markup, type PageParts, responsiveSvg, trusted } from '../html.ts';
@@ -26,7 +27,7 @@ export function primerCard(root: string, primer: Primer): Markup {
   return markup`<li><a href="./${id}.html" data-card>
     ${primerSvg(root, primer)}
     <h3>${title}</h3><p>${question}</p>
-    <span class="seen" data-lesson="${id}" data-beats="${beats.map((beat) => beat.id).join(' ')}"></span>
+    <span class="seen" data-lesson="${id}" data-beats="${beats.map(idsOfBeat).join(' ')}"></span>
   </a></li>`;
 }
 

@@ -4,6 +4,7 @@ import { formatDecision } from '../../core/scenario/decision.ts';
 import { withoutStory } from '../../lessons/kit/primer/bare-beat.ts';
 import { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
 import { canMake } from '../../lessons/kit/primer/controls.ts';
+import { editionNumber } from '../../lessons/kit/primer/editions.ts';
 import { stillOf } from '../../lessons/kit/primer/still.ts';
 import { primers } from '../../lessons/primers.ts';
 import type { RunAddress } from '../address/address.ts';
@@ -20,6 +21,8 @@ export function primerSnippet(run: RunAddress, site: string): string {
   const { setup, knobs, seed } = new BeatPlay(primer, beat, { isDrawn: false });
   const decisions = run.decisions.filter(({ type }) => type !== 'end');
   const isPlayable =
+    // An element's play always belongs to the first edition.
+    (decisions.length === 0 || editionNumber(primer) === 1) &&
     run.seed === seed &&
     Object.entries(knobs).every(([id, value]) => run.knobs[id] === value) &&
     decisions.every((decision) => setup.controls.some((id) => canMake(primer.controls[id]!, decision)));

@@ -32,8 +32,7 @@ sheet.replaceSync(stageLooks + legend + components);
 export function primerLoader(primer: Primer, data: PrimerData, from: string, site?: string) {
   const load = () => Promise.resolve(primer);
   return async (read: AttributeReader): Promise<LoadedFigure> => {
-    const ids = data.beats.map(({ id }) => id);
-    const { beat, query } = requestedBeat(read, primer, ids);
+    const { beat, query } = requestedBeat(read, primer, data.beats);
     const beats = data.beats.filter(({ id }) => id === (beat ?? id));
     // It waits for a press: motion would distract from the page around it.
     const first = new Player(beats[0]!, load, { query, isAtRest: true });

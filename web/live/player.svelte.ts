@@ -152,9 +152,9 @@ export class Player {
   async #start(engine: Engine, primer: Primer): Promise<void> {
     let play: BeatPlay;
     try {
-      const { atMs, decisions } = engine.parsePlay(this.#opening.query ?? '', this.beat.controls.flat());
-      play = new engine.BeatPlay(primer, this.beat, { decisions });
-      for (let sinceMs = performance.now(); !play.approach(atMs);) {
+      const linked = engine.openPlay(primer, this.beat, this.#opening.query ?? '');
+      play = linked.play;
+      for (let sinceMs = performance.now(); !play.approach(linked.atMs);) {
         if (performance.now() - sinceMs < sliceMs) continue;
         this.isAwaited = true;
         await new Promise((resolve) => setTimeout(resolve));

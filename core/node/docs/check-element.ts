@@ -84,12 +84,7 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
 function checkLesson(read: AttributeReader): void {
   const id = read('lesson') ?? '';
   const primer = primerNamed(id);
-  if (primer)
-    return void requestedBeat(
-      read,
-      primer,
-      storyBeats(primer).map((beat) => beat.id),
-    );
+  if (primer) return void requestedBeat(read, primer, storyBeats(primer));
   const known = [...lessons, ...primers].map((lesson) => lesson.id);
   const lesson = lessons[known.indexOf(id)];
   if (!lesson) throw new RangeError(unknownLesson(id, known));

@@ -1,4 +1,5 @@
 import type { Model } from '../../../lessons/kit/model.ts';
+import { findBeat } from '../../../lessons/kit/primer/beat-ids.ts';
 import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
 import type { Primer } from '../../../lessons/kit/primer/primer.ts';
 import { playGoals } from '../../../lessons/kit/primer/show-me.ts';
@@ -12,7 +13,7 @@ export function primerNamed(id: string | undefined): Primer | undefined {
 /** Nobody can press a static figure, so a primer's beat without decisions gets those of its “Show me”. */
 export function withShownPresses({ id }: Model, choices: Choices): Choices {
   const primer = primerNamed(id);
-  const beat = primer && storyBeats(primer).find((beat) => beat.id === choices.variant.id);
+  const beat = primer && findBeat(storyBeats(primer), choices.variant.id);
   if (!primer || !beat?.goals.length || choices.decisions.length > 0) return choices;
   const play = new BeatPlay(primer, beat, { seed: choices.seed, isDrawn: false });
   playGoals(play);

@@ -3,11 +3,15 @@ import breakers from '../../how-breakers-work/primer.ts';
 import { requestedBeat } from './primer-attributes.ts';
 
 const requested = (attributes: Record<string, string>) =>
-  requestedBeat((name) => attributes[name] ?? null, breakers, ['hang', 'recover']);
+  requestedBeat((name) => attributes[name] ?? null, breakers, [{ id: 'hang' }, { id: 'recover', was: ['trial'] }]);
 
 test('an element opens a play as a link does', () => {
   const { query } = requested({ beat: 'recover', at: '9s', do: 'service=2@5000 service=0@8000' });
   expect(Object.fromEntries(new URLSearchParams(query))).toEqual({ at: '9000', do: 'service=2@5000;service=0@8000' });
+});
+
+test('a former id opens the beat that has replaced it', () => {
+  expect(requested({ beat: 'trial', at: '9s' })).toEqual({ beat: 'recover', query: 'at=9000' });
 });
 
 test.each([

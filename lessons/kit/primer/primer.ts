@@ -68,6 +68,11 @@ export interface BeatSetup {
   stepMs?: number;
 }
 
+/** The settings in which an edition's runs differ from those of the next edition. */
+interface EarlierEdition extends Partial<Pick<Model, 'seed' | 'knobs' | 'turns'>> {
+  beats?: Readonly<Record<string, Partial<Pick<BeatSetup, 'knobs' | 'scenario' | 'startMs'>>>>;
+}
+
 /** What a live play needs. The page loads only this, and not the timeline's lanes. */
 export interface Primer<Facts = unknown> extends Pick<
   Model,
@@ -91,6 +96,8 @@ export interface Primer<Facts = unknown> extends Pick<
   poster: { beat: string; atMs: number };
   /** By the id in `story.md`. */
   beats: Readonly<Record<string, BeatSetup>>;
+  /** Oldest first. Add one whenever a released run changes, so that links to its plays still replay. */
+  earlier?: readonly EarlierEdition[];
 }
 
 /** Infers the type of the facts from `watch`, and hides it from everything else. */

@@ -30,6 +30,10 @@ test('a beat has its code, its goals with their misses, and a question at its pl
   });
 });
 
+test('a heading lists the former ids of its beat', () => {
+  expect(parse(['## A call {#call #retry #storm}'])).toMatchObject([{ id: 'call', was: ['retry', 'storm'] }]);
+});
+
 test.each([
   ['- goal answerd: Call.', '4: unknown condition "answerd"; did you mean "answered"?'],
   ['- good: {tokMs}', '4: unknown number "tokMs"'],
@@ -42,6 +46,8 @@ test.each([
   ['- good failed: Done.', '1: a beat with goals needs a last reply'],
   ['- ask: Why?', '1: a question needs a goal after it'],
   ['## Again {#call}', '4: two beats have the id "call"'],
+  ['## Again {#retry #call}', '4: two beats have the id "call"'],
+  ['## Again {#retry #again}', '4: unknown beat "again"'],
   ['## Again', '4: a heading ends with its id'],
 ])('%s is reported with its file and line', (line, problem) => {
   expect(() => parse([...start, line])).toThrow(`lessons/how-retries-work/story.md:${problem}`);

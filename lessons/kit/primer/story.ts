@@ -1,7 +1,7 @@
 /**
  * Parses a primer's `story.md`. Under each heading come the text, an optional block of code, and a list:
  *
- *     ## HEADING {#ID}                 links and progress use the id, so it never changes
+ *     ## HEADING {#ID}                 links and progress use the id; a renamed beat keeps it, as in {#NEW #OLD}
  *     - goal CONDITION: TASK           goals are met in order
  *     - miss CONDITION: REPLY          loses the goal above
  *     - ask: QUESTION                  a prediction, at this place among the goals
@@ -15,10 +15,10 @@ import { suggestOrList } from '../../../core/text/did-you-mean.ts';
 import { isTerm } from '../story/glossary.ts';
 import { choiceIn, itemsIn, sectionsIn, withApostrophes, withoutFence } from '../story/markdown.ts';
 import type { Item, Located, ReportProblem } from '../story/markdown.ts';
+import { type BeatIds, findBeat, idsOfBeat } from './beat-ids.ts';
 import { type BeatSetup, pressOf, type Primer } from './primer.ts';
 
-export interface LiveBeat {
-  id: string;
+export interface LiveBeat extends BeatIds {
   heading: string;
   html: string;
   code: { text: string; isNew: boolean }[];
@@ -68,8 +68,9 @@ export function liveBeatsIn(primer: Primer, markdown: string, services: Services
   const sections = sectionsIn(withApostrophes(markdown), reportStray);
   if (sections.length === 0) reportStray(1);
   const beats = sections.map((section) => beatIn(section, { ...services, primer, report, check }));
-  for (const [at, { id }] of beats.entries())
-    if (beats.findIndex((beat) => beat.id === id) < at) report(sections[at]![0]!.line, `two beats have the id "${id}"`);
+  for (const [at, beat] of beats.entries())
+    for (const id of idsOfBeat(beat))
+      if (findBeat(beats, id) !== beat) report(sections[at]![0]!.line, `two beats have the id "${id}"`);
   if (problems.size > 0) throw new RangeError([...problems].join('\n'));
   return beats;
 }
@@ -77,8 +78,10 @@ export function liveBeatsIn(primer: Primer, markdown: string, services: Services
 function beatIn([title, ...below]: Located[], context: Context): LiveBeat {
   const { primer, report, check } = context;
   const { line } = title!;
-  const [, heading = '', id = ''] = /^## (.+) \{#([a-z][\w-]*)\}$/.exec(title!.text) ?? [];
-  if (id) check(line, 'beat', id, Object.keys(primer.beats));
+  const [, heading = '', ids = ''] = /^## (.+) \{#([a-z][\w-]*(?: #[a-z][\w-]*)*)\}$/.exec(title!.text) ?? [];
+  const [id = '', ...was] = ids.split(' #');
+  // A former id stays in primer.ts too, because commands, fences and traces use it as a variant.
+  if (id) for (const name of [id, ...was]) check(line, 'beat', name, Object.keys(primer.beats));
   else report(line, 'a heading ends with its id: "## HEADING {#ID}"');
   const shown = withoutFence(below);
   const { prose, fence: snippet } = withoutFence(shown.prose);
@@ -86,6 +89,7 @@ function beatIn([title, ...below]: Located[], context: Context): LiveBeat {
   const words = firstItem === -1 ? prose : prose.slice(0, firstItem);
   const beat: LiveBeat = {
     id,
+    ...(was.length > 0 && { was }),
     heading: withUnbrokenTimes(heading),
     html: render({ text: words.map(({ text }) => text).join(' '), line: line + 1 }, context),
     code: (shown.fence?.lines ?? []).map((text) => ({ text: text.replace(/^\+/, ''), isNew: text.startsWith('+') })),

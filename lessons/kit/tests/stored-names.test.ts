@@ -3,6 +3,11 @@ import { expect, test } from 'vitest';
 import { exercises } from '../../exercises.ts';
 import { fallacies } from '../../extras/fallacies.ts';
 import { lessons } from '../../index.ts';
+import { primers } from '../../primers.ts';
+import { beatsOf } from '../fixtures/play-beat.ts';
+import { idsOfBeat } from '../primer/beat-ids.ts';
+import { modelOf } from '../primer/model.ts';
+import type { Primer } from '../primer/primer.ts';
 import type { Model } from '../model.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import { clients } from '../../extras/services/trials.ts';
@@ -20,7 +25,9 @@ interface Names {
   claims?: string[];
   /** Of knobs that are stored as the place of a choice. */
   choices?: Record<string, readonly string[]>;
-  beats?: number[];
+  beats?: (number | string)[];
+  /** Of a primer, as BEAT/CONTROL. A play's link is refused unless its beat has the controls that it pressed. */
+  controls?: string[];
   answers?: string[];
   caseAnswers?: string[];
   /** The code that each answer stands for, in a new case whose answers are lines. */
@@ -29,10 +36,10 @@ interface Names {
   cues?: string[];
 }
 
-const lists = ['variants', 'knobs', 'claims', 'beats', 'answers', 'caseAnswers', 'scenes', 'cues'] as const;
+const lists = ['variants', 'knobs', 'claims', 'beats', 'controls', 'answers', 'caseAnswers', 'scenes', 'cues'] as const;
 const stored = JSON.parse(readFileSync(file, 'utf8')) as Record<string, Names>;
 
-function namesOf({ id, variants, knobs, earlier }: Model): Names {
+function namesOf({ variants, knobs, earlier }: Model): Names {
   const editions = [{ variants, knobs }, ...(earlier ? [earlier] : [])];
   const all = editions.flatMap((edition) => edition.variants);
   const choices = Object.entries({ ...earlier?.knobs, ...knobs }).flatMap(([knob, { choices }]) =>
@@ -43,8 +50,15 @@ function namesOf({ id, variants, knobs, earlier }: Model): Names {
     knobs: unique(editions.flatMap((edition) => Object.keys(edition.knobs))),
     claims: unique(all.flatMap(({ claims }) => claims.flatMap((claim) => [claim.id, ...(claim.was ?? [])]))),
     choices: Object.fromEntries(choices),
-    ...(id.includes('/') ? {} : storyNames(id)),
   };
+}
+
+function primerNames(primer: Primer): Names {
+  const beats = beatsOf(primer);
+  const controls = beats.flatMap((beat) =>
+    idsOfBeat(beat).flatMap((id) => primer.beats[beat.id]!.controls.map((control) => `${id}/${control}`)),
+  );
+  return { ...namesOf(modelOf(primer, [], [])), beats: beats.flatMap(idsOfBeat), controls };
 }
 
 function storyNames(id: string): Names {
@@ -83,7 +97,9 @@ function unique<T extends string | number>(all: readonly T[]): T[] {
 }
 
 const now: Record<string, Names> = {
-  ...Object.fromEntries([...lessons, ...allSets].map((lesson) => [lesson.id, namesOf(lesson)])),
+  ...Object.fromEntries(lessons.map((lesson) => [lesson.id, { ...namesOf(lesson), ...storyNames(lesson.id) }])),
+  ...Object.fromEntries(allSets.map((set) => [set.id, namesOf(set)])),
+  ...Object.fromEntries(primers.map((primer) => [primer.id, primerNames(primer)])),
   // Which of them are crossed out is kept by their places.
   fallacies: { variants: [], knobs: [], claims: [], choices: { bitten: fallacies.map(({ believed }) => believed) } },
   // Links name a client: `locks.html#etcd`.
@@ -113,12 +129,10 @@ test('choices of a knob are stored by their place: new ones come last', () => {
       expect(now[id]?.choices?.[knob]?.slice(0, names.length), `${id}, ${knob}`).toEqual(names);
 });
 
-test('a line of a new case that has moved keeps its id: end it with {#ID}', () => {
-  for (const [id, { caseLines = {} }] of Object.entries(stored)) {
-    const lines = now[id]?.caseLines ?? {};
-    for (const [answer, code] of Object.entries(caseLines))
-      if (Object.values(lines).includes(code)) expect(lines[answer], `${id}, ${answer}`).toBe(code);
-  }
+test('an answer to a new case keeps its line of code', () => {
+  const advice = 'end a line that has moved with {#ID}; if it is only reworded, edit stored-names.json';
+  for (const [id, { caseLines = {} }] of Object.entries(stored))
+    expect(now[id]?.caseLines ?? {}, `${id}: ${advice}`).toMatchObject(caseLines);
 });
 
 test('the list has all current names (else: npm run update-lesson ID)', async () => {

@@ -1,6 +1,7 @@
 <!-- A primer: one beat at a time, with its words beside a running system. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
+  import { findBeat, idsOfBeat } from '../../../lessons/kit/primer/beat-ids.ts';
   import type { Primer } from '../../../lessons/kit/primer/primer.ts';
   import Goal from '../../live/Goal.svelte';
   import { stepByKey } from '../../live/keys.ts';
@@ -41,7 +42,7 @@
 
   function playerAt(hash: string, isAtRest: boolean): Player {
     const [id = '', query] = hash.slice(1).split('?', 2);
-    const named = beats.find((beat) => beat.id === id);
+    const named = findBeat(beats, id);
     const opened = new Player(named ?? beats[0]!, load, { query: named && query, isAtRest });
     if (id && !named) opened.problem = 'This primer has no such part, so it starts from the beginning.';
     return opened;
@@ -69,7 +70,7 @@
     if (!links || problem) return;
     ({ explore } = links);
     if (status.isTouched) history.replaceState(null, '', links.hash);
-    else if (location.hash.includes('&')) history.replaceState(null, '', `#${beat.id}`);
+    else if (location.hash.includes('&do=')) history.replaceState(null, '', `#${beat.id}`);
   }
 
   // Browsers limit how often the address may change, so this waits for a drag to end.
@@ -78,13 +79,7 @@
     const timer = setTimeout(keepPlay, 400);
     return () => clearTimeout(timer);
   });
-  $effect(() =>
-    markSeen(
-      data.id,
-      ids.map((id) => [id]),
-      at,
-    ),
-  );
+  $effect(() => markSeen(data.id, beats.map(idsOfBeat), at));
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, target } = event;
