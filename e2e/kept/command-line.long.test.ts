@@ -1,3 +1,3 @@
 import { describeKept } from './suite.ts';
 
-describeKept('surface', 'commandLine', 'texts');
+describeKept('surface', 'names', 'anchors', 'commandLine', 'texts');

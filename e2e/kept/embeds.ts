@@ -1,4 +1,5 @@
 /** `embeds/`: figures as people pasted them into their own pages. */
+import { controlsOn } from './plays.ts';
 import type { Probe } from './probe.ts';
 import type { Observation, Release } from './release.ts';
 import type { Tab } from './tab.ts';
@@ -19,7 +20,7 @@ async function embed({ page, open, idle, publish }: Tab, html: string): Promise<
     await open(publish(noteRest + html));
     await page.locator('zootrope-figure').locator('figure, [role=figure], .wrong').first().waitFor();
     await idle();
-    return await page.evaluate(look);
+    return { ...(await page.evaluate(look)), controls: await controlsOn(page) };
   } finally {
     await page.emulateMedia({ reducedMotion: 'reduce' });
   }

@@ -1,7 +1,11 @@
+import { anchors } from './anchors.ts';
+import { answers } from './answers.ts';
 import { commandLine } from './command-line.ts';
 import { embeds } from './embeds.ts';
 import { links } from './links.ts';
+import { names } from './names.ts';
 import { pages } from './pages.ts';
+import { plays } from './plays.ts';
 import type { Part, Probe } from './probe.ts';
 import { programs, tries } from './programs.ts';
 import type { Project } from './project.ts';
@@ -15,8 +19,13 @@ import { texts } from './texts.ts';
 
 async function browser(release: Release, project: Project): Promise<Probe[]> {
   const tab = await openTab(project);
-  return [links, stepLinks, embeds, storage, pages, stories].flatMap((probesOf) => probesOf(release, tab, project));
+  return [links, stepLinks, embeds, storage, pages, stories, plays, answers].flatMap((probesOf) =>
+    probesOf(release, tab, project),
+  );
 }
 
 /** By the name that entries of `seen.json` have in `part`. */
-export const parts = { surface, commandLine, texts, programs, tries, browser } satisfies Record<string, Part>;
+export const parts = { surface, names, anchors, commandLine, texts, programs, tries, browser } satisfies Record<
+  string,
+  Part
+>;

@@ -11,6 +11,7 @@ import type { Release } from './release.ts';
 export interface Ended {
   exit: number | null;
   stdout: string;
+  stderr: string;
   /** The error, or else the last line of stderr. */
   said: string;
 }
@@ -86,7 +87,7 @@ async function endOf(child: ChildProcess): Promise<Ended> {
   child.stdout!.setEncoding('utf8').on('data', (chunk: string) => (stdout += chunk));
   const [stderr] = await Promise.all([text(child.stderr!), once(child, 'close')]);
   const said = /^\w*Error.*$/m.exec(stderr)?.[0] ?? stderr.trim().split('\n').at(-1)!;
-  return { exit: child.exitCode, stdout, said };
+  return { exit: child.exitCode, stdout, stderr, said };
 }
 
 /** @throws with what the command said if it printed no JSON. */

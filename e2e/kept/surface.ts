@@ -61,9 +61,12 @@ async function statusesOf(project: Project): Promise<Observation> {
 }
 
 async function lessonsOf(project: Project): Promise<Record<string, Observation>> {
-  const { lessons } = jsonOf(await project.zootrope('lessons --json')) as { lessons: ListedLesson[] };
+  const { lessons, primers = [] } = jsonOf(await project.zootrope('lessons --json')) as {
+    lessons: ListedLesson[];
+    primers?: ListedLesson[];
+  };
   const found: Record<string, Observation> = { 'fields of lessons --json': fieldsOf(lessons) };
-  for (const { id, variants, knobs, claims } of lessons)
+  for (const { id, variants, knobs, claims } of [...lessons, ...primers])
     found[`lesson ${id}`] = {
       variants: setOf(variants.map((variant) => variant.id)),
       knobs: Object.fromEntries(

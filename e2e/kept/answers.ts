@@ -1,0 +1,46 @@
+/** `answers.json`: by lesson, the ids of a reader's answers to its question (`story`) and its new case (`case`). */
+import { beatsIn, choiceIn, idOfChoice, type BeatText } from '../../lessons/kit/story/markdown.ts';
+import type { Probe } from './probe.ts';
+import type { Project } from './project.ts';
+import type { Observation, Release } from './release.ts';
+import { isWorded, storyText } from './story-file.ts';
+import type { Tab } from './tab.ts';
+
+export function answers(release: Release, tab: Tab, { product }: Project): Probe[] {
+  const lessons = Object.entries((release.json('answers.json') ?? {}) as Record<string, Record<string, string>>);
+
+  async function observe(lesson: string, question: string, id: string, expected?: Observation): Promise<Observation> {
+    const kind = question === 'case' ? 'new case' : 'ask';
+    const beat = beatsIn(storyText(product, lesson), () => undefined).find((beat) => beat.kind === kind)!;
+    await tab.open(`${lesson}.html#${beat.number}`, { [`zootrope:said:${lesson}/${question}`]: id });
+    const pressed = tab.page.locator('main li [aria-pressed=true]');
+    await pressed.waitFor({ state: 'attached' });
+    return tab.watch(async () => {
+      const [line] = await pressed.locator('code').allTextContents();
+      if (line !== undefined) return { line };
+      return { choice: choiceWorded(beat, await pressed.evaluate(spokenText)) };
+    }, expected);
+  }
+  return lessons.flatMap(([lesson, ids]) =>
+    Object.entries(ids).map(([question, id]): Probe => [
+      `answer to ${lesson}/${question}: ${id}`,
+      (expected) => observe(lesson, question, id, expected),
+    ]),
+  );
+}
+
+/** Runs in the page. */
+function spokenText(element: Element): string {
+  const copy = element.cloneNode(true) as Element;
+  for (const hidden of copy.querySelectorAll('[aria-hidden=true]')) hidden.remove();
+  return copy.textContent;
+}
+
+/** @returns the id of the choice that has these words. */
+function choiceWorded({ items }: BeatText, shown: string): string {
+  for (const { key } of items) {
+    const { answer, id } = choiceIn(key);
+    if (answer !== undefined && isWorded(shown, answer)) return id ?? idOfChoice(answer);
+  }
+  return `none: “${shown}”`;
+}

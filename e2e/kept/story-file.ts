@@ -1,0 +1,27 @@
+/** Stories may be reworded and their beats moved or replaced, so the product's `story.md` says what a stored id stands for. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/** A lesson's beat has a number, and a primer's has a name. */
+export type BeatId = number | string;
+
+export function storyText(product: string, lesson: string): string {
+  return readFileSync(join(product, 'lessons', lesson, 'story.md'), 'utf8');
+}
+
+/** @returns the beat that has this id or has replaced it, with its place from 1. */
+export function beatOf(product: string, lesson: string, id: BeatId): { place: number; heading: string } | undefined {
+  const beats = [...storyText(product, lesson).matchAll(/^## (?:[a-z ]+: )?(.*) \{(#.*)\}$/gm)];
+  const index = beats.findIndex(([, , ids]) => ids!.split(' ').includes(`#${id}`));
+  return index < 0 ? undefined : { place: index + 1, heading: beats[index]![1]! };
+}
+
+/** Compares letters and digits only. A `{name}` in the source stands for whatever the build took from the run. */
+export function isWorded(shown: string, source: string): boolean {
+  const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, '');
+  const pattern = source
+    .split(/\{.*?\}/)
+    .map(letters)
+    .join('.+');
+  return new RegExp(`^${pattern}$`).test(letters(shown));
+}
