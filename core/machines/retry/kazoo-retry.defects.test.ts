@@ -2,8 +2,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import * as callTimeout from '../calls/call-timeout.ts';
+import { drive } from '../fixtures/drive.ts';
 import { always, inTurn, kazooRetry, retry, succeeded, timeout } from '../fixtures/retry-layers.ts';
 import { theCall, trial, type Trial } from '../fixtures/retry-trial.ts';
+import { kazooConnectionMachine } from './kazoo-retry-connection.ts';
 import { kazoo211, kazoo28 } from './kazoo-presets.ts';
 import type { Failure } from '../calls/layer.ts';
 import * as policies from './policy.ts';
@@ -94,6 +96,57 @@ test('a caller that stops waiting doesn’t stop it: as written it runs to its l
   });
 });
 
+describe('B-11: a partition, and tries that end', () => {
+  /** KazooClient's defaults: unlimited tries, up to an hour apart. */
+  const clientDefaults = { max_tries: -1, max_delay: 3600 };
+
+  /** The connection drops, and every dial is in vain. @returns what was said, and how often it was dialled. */
+  function partitioned(totalCalls: number, lostAfterMs: number, dials: number) {
+    const backoff = kazoo28(clientDefaults).backoff;
+    const connection = drive(kazooConnectionMachine, { totalCalls, backoff, lostAfterMs });
+    const said: string[] = [];
+    let dialled = 0;
+    const hear = (event: object) => {
+      const effects = connection.hear(event).effects();
+      said.push(...effects.map(({ type }) => type).filter((type) => !['dial', 'draw'].includes(type)));
+      if (effects.some(({ type }) => type === 'draw')) connection.hear({ type: 'drawn', draw: 0.5 });
+    };
+    hear({ type: 'opened' });
+    hear({ type: 'dropped' });
+    for (; dialled < dials && connection.waiting().includes('sleep'); dialled++) {
+      connection.wait('sleep');
+      hear({ type: 'failed' });
+    }
+    return { connection, said, dialled, hear };
+  }
+
+  test('as written and finite: CONNECTED, SUSPENDED, LOST, and then nobody dials, though the server is back', () => {
+    const { connection, said, dialled, hear } = partitioned(3, Infinity, 100);
+    expect(said).toEqual(['connected', 'suspended', 'lost']);
+    expect([dialled, connection.waiting()]).toEqual([2, []]);
+    expect(connection.state()).toBe('thread.ended + belief.lost');
+    // It would take a restart.
+    hear({ type: 'restarted' });
+    hear({ type: 'opened' });
+    expect(connection.state()).toBe('thread.serving + belief.connected');
+  });
+
+  test('as written and without end, as by default: SUSPENDED for as long as it lasts', () => {
+    const { connection, said } = partitioned(kazoo28(clientDefaults).totalCalls, Infinity, 100);
+    expect(said).toEqual(['connected', 'suspended']);
+    expect(connection.waiting()).toEqual(['sleep']);
+  });
+
+  test('corrected: LOST by its own clock, and it goes on dialling', () => {
+    const { connection, said, hear } = partitioned(Infinity, 10_000, 100);
+    expect(said).toEqual(['connected', 'suspended']);
+    expect(connection.wait('lostAfter').effects()).toEqual([{ type: 'lost' }]);
+    connection.wait('sleep');
+    hear({ type: 'opened' });
+    expect(connection.state()).toBe('thread.serving + belief.connected');
+  });
+});
+
 describe('B-13: a counter that is read, increased and written, under a retry', () => {
   /** Each call adds one; the answer to the first is lost with the connection. */
   function counting(layers: (below: Layer) => Layer, script?: Trial['script']) {
@@ -169,5 +222,34 @@ test('whatever is heard, a command is called no more often than it may be, and s
       },
     ),
     { numRuns: 300 },
+  );
+});
+
+test('whatever happens to the connection, lost is said at most once for each time that it was there', () => {
+  const events = fc.constantFrom('opened', 'failed', 'dropped', 'sleep', 'lostAfter', 'restarted', 'drawn');
+  fc.assert(
+    fc.property(fc.array(events, { maxLength: 80 }), fc.integer({ min: 1, max: 4 }), (happenings, totalCalls) => {
+      const input = { totalCalls, backoff: kazoo28().backoff, lostAfterMs: 1000 };
+      const connection = drive(kazooConnectionMachine, input);
+      const said: string[] = [];
+      for (const happening of happenings) {
+        // Only what is dialled is opened or fails, and only what is there drops.
+        const threads: Record<string, string> = { opened: 'dialling', failed: 'dialling', dropped: 'serving' };
+        const thread = threads[happening];
+        if (thread !== undefined && !connection.state().includes(thread)) continue;
+        if (connection.waiting().includes(happening)) connection.wait(happening);
+        else connection.hear({ type: happening, draw: 0.5 });
+        said.push(
+          ...connection
+            .effects()
+            .map(({ type }) => type)
+            .filter((type) => !['dial', 'draw'].includes(type)),
+        );
+        // An ended thread has said so.
+        if (connection.state().startsWith('thread.ended'))
+          expect(connection.state()).toBe('thread.ended + belief.lost');
+      }
+      expect(said.join(' ')).toMatch(/^(connected( suspended( lost)?)? ?)*$/);
+    }),
   );
 });
