@@ -60,14 +60,22 @@ export interface TestEnsemble extends AsyncDisposable {
    * Rejects if a line is not a fault, or if a fault is due at once and cannot happen.
    * A partition, pause or kill without a duration lasts until it is healed.
    */
-  fault(text: string): Promise<IgnorableFault>;
+  fault<Fault extends IgnorableFault = IgnorableFault>(text: string): Promise<Fault>;
+  /**
+   * No call selects this overload. It lets your own `fault` return nothing, as in 0.3.0: TypeScript erases the type
+   * parameters of overloads when it checks an implementation, and derives the type of a mock from the last one.
+   */
+  // oxlint-disable-next-line typescript/no-explicit-any
+  fault<_Fault extends IgnorableFault = IgnorableFault>(text: string): Promise<any>;
   /** Judges the run so far. Also works after `close`. */
   verdict(): Promise<TestVerdict>;
   /**
    * Draws the lock's holders, the faults and the writes as SVG; undefined if the lock was never used. With `html`, makes a
    * page that steps through the run; undefined if no client connected. Also works after `close`.
    */
-  figure(format?: 'svg' | 'html'): Promise<string | undefined>;
+  figure<Format extends 'svg' | 'html'>(format?: Format): Promise<string | undefined>;
+  /** Overloaded like `fault`, so that it still fits any callback, as in `zoo.close().then(zoo.figure)`. */
+  figure<Format extends 'svg' | 'html'>(format?: Format): Promise<string | undefined>;
   /** Closes the ports and their connections, and cancels planned faults. `await using` calls it. */
   close(): Promise<void>;
 }
@@ -94,7 +102,7 @@ export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<
         await Promise.resolve();
         trial.plan.heal(trial.plan.all.slice(first, first + faults.length));
       };
-      return { heal } as IgnorableFault;
+      return { heal } satisfies TestFault;
     },
     async verdict() {
       // A fault that has just been triggered may still fail.
