@@ -4,8 +4,8 @@
  */
 
 import { programLimits, type ProcessSetup, type ProgramEvent } from '../machines/program/protocol.ts';
-import { ArgumentError } from '../node/client/arguments.ts';
 import { HeldLock, warnedPaths } from '../node/client/lock.ts';
+import { ArgumentError, refuseOwnFields } from '../node/client/valid-options.ts';
 import { guestClient, type GuestClient } from './client.ts';
 import { crash, discard, logMistake, noteCaught, noteThrown, runCallback, textOf, watched } from './errors.ts';
 import { installGlobals } from './globals.ts';
@@ -61,6 +61,7 @@ const processes = new Map<number, RunningProcess>();
 let program: { code: Compiled<Promise<unknown>>; store: Compiled<unknown> };
 
 installGlobals();
+refuseOwnFields();
 harden([markers, ArgumentError, HeldLock]);
 
 export function load(code: typeof program.code, store: typeof program.store): void {

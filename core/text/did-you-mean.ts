@@ -21,7 +21,7 @@ export function suggestOrList(word: string, known: readonly string[], lead: stri
 const normalized = (name: string): string => name.toLowerCase().replace(/[-_ ]/g, '');
 
 /** Counts insertions, deletions, substitutions and swaps of adjacent letters (optimal string alignment). */
-function editDistance(a: string, b: string): number {
+export function editDistance(a: string, b: string): number {
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];
   for (let i = 1; i <= a.length; i++) {
     const [above, row] = [rows[i - 1]!, [i]];

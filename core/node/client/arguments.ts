@@ -5,10 +5,10 @@ import { isAnyArrayBuffer } from 'node:util/types';
 import { createFlags } from '../../zk/wire-codes.ts';
 import { setImmediate } from 'node:timers/promises';
 import type { Watcher } from './listeners.ts';
-import { ArgumentError, formatValue, validFunction, validOptions } from './valid-options.ts';
+import { ArgumentError, formatValue, validClientOptions, validFunction, validOptions } from './valid-options.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
-export { ArgumentError, formatValue, validFunction, validOptions };
+export { ArgumentError, formatValue, validClientOptions, validFunction, validOptions };
 
 /**
  * Validated here because, with a chroot in front, the server would take a malformed path for a different one.
@@ -48,7 +48,7 @@ export function validWatcher(watcher: unknown): Watcher | undefined {
 
 /** The abort signal from a call's options. */
 export function validSignal(options: { signal?: AbortSignal | null | undefined } = {}): { signal?: AbortSignal } {
-  validOptions(options, ['signal']);
+  validClientOptions(options, ['signal']);
   const { signal } = options;
   if (signal === undefined || signal === null) return {};
   if (typeof signal.throwIfAborted === 'function') return { signal };
@@ -61,7 +61,7 @@ export function validAcl(acl: unknown): RequestedAcl[] {
       `an ACL must be a list such as [{ perms: 31, scheme: 'world', id: 'anyone' }], not ${formatValue(acl)}`,
     );
   return Array.from(acl, (entry: unknown) => {
-    validOptions(entry, ['perms', 'scheme', 'id'], 'an entry of an ACL');
+    validClientOptions(entry, ['perms', 'scheme', 'id'], 'an entry of an ACL');
     const { perms, scheme, id } = entry as RequestedAcl;
     // Some clients send `auth` with a null id.
     const owner = id === null ? null : validText(id, 'id');
@@ -110,7 +110,7 @@ const fields = {
 /** Validates one operation of a multi, and returns it in message form. */
 export function validOperation(given: Operation): MultiOp {
   const op = validWord((given as Operation | null)?.op, fields, 'op');
-  validOptions(given, fields[op], op);
+  validClientOptions(given, fields[op], op);
   switch (given.op) {
     case 'delete':
     case 'check':

@@ -18,7 +18,7 @@ import {
   validAcl,
   validNumber,
   validOperation,
-  validOptions,
+  validClientOptions,
   validPath,
   validText,
   validWatcher,
@@ -159,7 +159,7 @@ function bytes(data: string | null): Buffer | null {
 }
 
 function newZnode(path: string, data: Data = '', options: CreateOptions = {}) {
-  validOptions(options, ['mode', 'acl', 'ttlMs']);
+  validClientOptions(options, ['mode', 'acl', 'ttlMs']);
   const { mode = 'persistent', acl, ttlMs } = options;
   const znode = validZnode({ path, data, mode, acl });
   return ttlMs === undefined ? znode : { ...znode, ttlMs: validNumber(ttlMs, 'ttlMs') };

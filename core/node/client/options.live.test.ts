@@ -7,9 +7,10 @@ import { clientPresets, connect, type ClientOptions } from '../client.ts';
 const server = zookeeper?.split(',')[0] ?? '';
 
 describe('connect() refuses', needs(anyZooKeeper), () => {
-  const numbers = [3333.33, 0, -1, 2 ** 31, NaN, Infinity, '4000', null];
+  const numbers = [0, -1, 2 ** 31, NaN, Infinity, null];
+  const wrongFor = (name: string) => (name === 'connectWithinMs' ? numbers : [...numbers, 3333.33, '4000']);
   const names = ['timeoutMs', 'connectWithinMs', 'closeWithinMs', 'maxRequestBytes'];
-  test.each(names.flatMap((name) => numbers.map((value) => ({ name, value }))))(
+  test.each(names.flatMap((name) => wrongFor(name).map((value) => ({ name, value }))))(
     '$name: $value',
     async ({ name, value }) => {
       const unit = name.endsWith('Ms') ? 'milliseconds' : 'bytes';
@@ -42,6 +43,14 @@ describe('connect() refuses', needs(anyZooKeeper), () => {
   ])('%s, and says %s', async (name, right) => {
     const refused = connect(server, { [name]: 4000 });
     await expect(refused).rejects.toThrow(new TypeError(`options can have ${right}, but not '${name}'`));
+  });
+
+  test.each([
+    ['ssl', 'tls'],
+    ['behavior', 'behaviour'],
+  ])('%s among an application’s own fields', async (name, right) => {
+    const config = { region: 'eu', timeoutMs: 4000, [name]: true };
+    await expect(connect(server, config)).rejects.toThrow(`options can have ${right}, but not '${name}'`);
   });
 
   test.each([4000, null, 'trace.ndjson'])('%j for options', async (options) => {

@@ -3,7 +3,7 @@ import type { Credential } from '../../machines/session/events.ts';
 import { maxFrameBytes } from '../../zk/frames.ts';
 import { isClientName, maxNameLength } from '../wire/client-name.ts';
 import type { TlsOptions } from '../wire/tls.ts';
-import { base64, type Data, isData, formatValue, validOptions } from './arguments.ts';
+import { base64, type Data, isData, formatValue, validClientOptions } from './arguments.ts';
 import { requestLimit } from './requests.ts';
 
 export interface ClientOptions {
@@ -51,12 +51,14 @@ const names: (keyof ClientOptions)[] = [
 
 /**
  * Fills in the defaults, and catches here what would otherwise fail inside a socket's callback, where no caller can.
- * @throws {TypeError} for an unknown option or an invalid value.
+ * @throws {TypeError} for a misspelt option or an invalid value.
  */
 export function readOptions(options: ClientOptions): Settings {
-  validOptions(options, names);
+  validClientOptions(options, names);
   const { timeoutMs = 10_000, closeWithinMs = 2000, behaviour = clientPresets.zooKeeper38, trace } = options;
-  const { connectWithinMs = timeoutMs, maxRequestBytes = maxFrameBytes, auth = [] } = options;
+  const { connectWithinMs: waitMs = timeoutMs, maxRequestBytes = maxFrameBytes, auth = [] } = options;
+  // It only sets a timer, so 0.1.0 also took a fraction, or a number as text.
+  const connectWithinMs = waitMs > 0 ? Math.ceil(waitMs) : waitMs;
   for (const [name, value] of Object.entries({ timeoutMs, connectWithinMs, closeWithinMs, maxRequestBytes })) {
     if (Number.isInteger(value) && value >= 1 && value <= maxInt32) continue;
     const unit = name === 'maxRequestBytes' ? 'bytes' : 'milliseconds';

@@ -1,5 +1,7 @@
 /** The validation that the client shares with the wrappers. Those run in browsers, so it imports nothing from Node. */
 
+import { likelyTypos } from './likely-typos.ts';
+
 /**
  * A caller passed an invalid argument. JavaScript lets callers pass anything, and a bad value in a request would fail
  * inside a socket callback, where no caller can catch it.
@@ -21,6 +23,24 @@ export function validOptions(given: unknown, names: readonly string[], what = 'o
   }
 }
 
+let allowsOwnFields = true;
+
+/** For exercises. A reader's code has no configuration of its own, so any unknown field is a mistake to point out. */
+export function refuseOwnFields(): void {
+  allowsOwnFields = false;
+}
+
+/**
+ * Like `validOptions`, but ignores an application's own fields beside our options, as the client did before 0.2.0.
+ * @throws {ArgumentError} for a likely typo, or an object that has only unknown fields.
+ */
+export function validClientOptions(given: unknown, names: readonly string[], what = 'options'): void {
+  const hasOption = isRecord(given, names) && names.some((name) => name in given);
+  if (!hasOption || !allowsOwnFields) return validOptions(given, names, what);
+  const [typo] = likelyTypos(given, names);
+  if (typo) throw new ArgumentError(`${what} can have ${typo.meant}, but not ${formatValue(typo.name)}`);
+}
+
 /** An AbortSignal, array or date is not a record, even with no fields of its own; an AbortController has a `signal`. */
 function isRecord(given: unknown, names: readonly string[]): given is Record<string, unknown> {
   if (typeof given !== 'object' || given === null) return false;
@@ -28,7 +48,7 @@ function isRecord(given: unknown, names: readonly string[]): given is Record<str
 }
 
 /** The valid name closest to a wrong one, such as `timeoutMs` for `sessionTimeout`. */
-export function nearest(wrong: string, names: readonly string[]): string | undefined {
+function nearest(wrong: string, names: readonly string[]): string | undefined {
   const likely = names.map((name) => ({ name, likeness: likeness(plain(wrong), plain(name)) }));
   const best = likely.reduce((best, candidate) => (candidate.likeness > best.likeness ? candidate : best));
   return best.likeness > 2 ? best.name : undefined;

@@ -201,6 +201,6 @@ test('there is no token without a lock', async () => {
 
 test('bad arguments are refused at once', () => {
   expect(() => withRetry(undefined as never)).toThrow('the work of withRetry must be a function or actor logic');
-  expect(() => withRetry(failing(0), { retries: 3 } as never)).toThrow("totalCalls, but not 'retries'");
-  expect(() => withBreaker(failing(0), { openForMs: -1 })).toThrow('openForMs must be');
+  expect(() => withRetry(failing(0), { totalCalls: NaN })).toThrow('totalCalls must be');
+  expect(() => withBreaker(failing(0), { openForMs: NaN })).toThrow('openForMs must be');
 });

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { libraries } from '../../machines/breaker/libraries.ts';
 import { breakerAsWritten } from '../../machines/breaker/rules.ts';
 import { asWritten } from '../../machines/retry/policy.ts';
@@ -10,64 +10,99 @@ const wrap = (name: Wrapper, options: unknown, work: unknown = () => 42) =>
   (all[name] as (work: unknown, options: unknown) => () => Promise<unknown>)(work, options);
 const fixed = { kind: 'fixed', baseMs: 1 };
 
+function warningsOf(create: () => unknown): unknown[] {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  create();
+  return warn.mock.calls.flat();
+}
+
 test.for<[Wrapper, unknown, string]>([
   ['retry', { totalCalls: NaN }, 'retry: options.totalCalls must be a number from 0 up, not NaN'],
-  ['retry', { totalCalls: '' }, 'totalCalls must'],
-  ['retry', 3, 'options must be { totalCalls'],
-  ['retry', { retries: 0 }, "retry: options can have totalCalls, but not 'retries'"],
-  ['retry', { maxAttempts: 5 }, 'have totalCalls, but'],
-  ['retry', { minTimeout: 5 }, 'have backoff, but'],
-  ['retry', { totalMs: 5 }, 'have deadlineMs, but'],
-  ['retry', { timeout: 5 }, 'have tryTimeoutMs, but'],
-  ['retry', { bakcoff: fixed }, 'have backoff, but'],
+  ['retry', { totalCalls: 'many' }, 'totalCalls must'],
   ['retry', { backoff: 200 }, "backoff must be an object such as { kind: 'exponential', baseMs, factor, … }, not 200"],
   ['retry', { backoff: { baseMs: 1 } }, "backoff.kind must be 'exponential' or 'fixed'"],
-  ['retry', { backoff: { type: 'fixed' } }, 'have kind, but'],
   ['retry', { backoff: { kind: 'linear', baseMs: 1 } }, 'backoff.incrementMs must'],
-  ['retry', { backoff: { ...fixed, maxDelay: 1 } }, 'have capMs, but'],
   ['retry', { backoff: { ...fixed, jitter: true } }, "jitter must be 'none' or 'full'"],
   ['retry', { backoff: { ...fixed, jitter: {} } }, 'jitter.plusMs must'],
   ['retry', { backoff: { ...fixed, jitter: { times: [1] } } }, 'times must be [from, to]'],
-  ['retry', { retryOn: [503] }, 'retryOn[0] must'],
   ['retry', { retryOn: () => true }, 'retryOn must be a list'],
   ['retry', { meaningOf: 'http' }, 'meaningOf must be a function'],
-  ['circuitBreaker', { resetTimeout: 1 }, 'have openForMs, but'],
-  ['circuitBreaker', { errorThresholdPercentage: 1 }, 'have failureShare, but'],
   ['circuitBreaker', { openForMs: { firstMs: 1 } }, 'openForMs.maxMs must'],
-  ['circuitBreaker', { jitter: 50 }, 'from 0 to 1'],
   ['circuitBreaker', { rules: all.opossum }, 'rules must be an object'],
-  ['circuitBreaker', { rules: { ...all.opossum(), slowMs: NaN } }, 'rules.slowMs must'],
-  ['circuitBreaker', { rules: all.opossum(), slowMs: 1 }, 'rules or slowMs, but not both'],
-  ['timeout', { timeout: 1 }, 'have totalMs, but'],
   ['timeout', { totalMs: '5s' }, 'totalMs must'],
   ['bulkhead', undefined, 'maxConcurrent'],
-  ['bulkhead', { concurrency: 1 }, 'have maxConcurrent, but'],
-  ['bulkhead', { maxConcurrent: 1, queue: 5 }, 'have queueLength, but'],
-  ['hedge', { delay: 1 }, 'have hedgingDelayMs, but'],
   ['rateLimit', { quota: 10 }, "quota must be { kind: 'tokenBucket'"],
-  ['rateLimit', { quota: { kind: 'tokenBucket', capacity: 1, interval: 1 } }, 'have intervalMs, but'],
   ['adaptiveLimit', { rule: { ...all.aimd, max: NaN } }, 'rule.max must'],
-  ['retryBudget', { budget: 0.1 }, 'budget must'],
+  ['hedge', { hedgingDelayMs: null }, 'hedgingDelayMs must'],
+  ['circuitBreaker', 5, 'options must be an object'],
+  ['retry', null, 'options must be { totalCalls'],
 ])('%s refuses %o', ([name, options, message]) => {
   expect(() => wrap(name, options)).toThrow(message);
 });
 
+test.for<[Wrapper, unknown, string]>([
+  ['retry', { retries: 0 }, 'zootrope: retry: options.retries is ignored; did you mean totalCalls?'],
+  ['retry', { url: '/quote', maxAttempts: 5 }, 'mean totalCalls?'],
+  ['retry', { url: '/quote', totalCalls: 2, totalCals: 5 }, 'mean totalCalls?'],
+  ['retry', { minTimeout: 5 }, 'mean backoff?'],
+  ['retry', { timeout: 5 }, 'mean tryTimeoutMs?'],
+  ['retry', { deadline: 5 }, 'mean deadlineMs?'],
+  ['retry', { bakcoff: fixed }, 'mean backoff?'],
+  ['retry', { backoff: { ...fixed, maxDelay: 1 } }, 'backoff.maxDelay is ignored; did you mean capMs?'],
+  ['retry', 3, 'options should be { totalCalls'],
+  ['retry', { retryOn: [503] }, 'retryOn[0] should'],
+  ['retry', { whenUnsure: 'never' }, "should be 'always' or 'ifIdempotent', not 'never'"],
+  ['circuitBreaker', { resetTimeout: 1 }, 'mean openForMs?'],
+  ['circuitBreaker', { errorThresholdPercentage: 1 }, 'mean failureShare?'],
+  ['circuitBreaker', { jitter: 50 }, 'from 0 to 1'],
+  ['retryBudget', all.finagleBudget(), 'mean budget?'],
+  ['circuitBreaker', { rules: { ...all.opossum(), slowMs: NaN } }, 'rules.slowMs should'],
+  ['circuitBreaker', { rules: all.opossum(), slowMs: 1 }, 'slowMs is ignored, because options.rules'],
+  ['timeout', { timeout: 1 }, 'mean totalMs?'],
+  ['bulkhead', { maxConcurrent: 1, queue: 5 }, 'mean queueLength?'],
+  ['hedge', { delay: 1 }, 'mean hedgingDelayMs?'],
+  ['retryBudget', { budget: 0.1 }, 'budget should'],
+])('%s works with %o, and warns once', async ([name, options, message]) => {
+  expect(warningsOf(() => [wrap(name, options), wrap(name, options)])).toEqual([expect.stringContaining(message)]);
+  expect(await wrap(name, options)()).toBe(42);
+});
+
+test('a typo that passes through a preset and two wrappers gets one warning', () => {
+  const policy = () => all.retryCorrected({ totlaCalls: 2 } as never);
+  expect(warningsOf(() => wrap('retry', policy(), wrap('hedge', policy())))).toHaveLength(1);
+});
+
 test.for<[Wrapper, unknown]>([
+  ['retry', { url: '/quote', timeout: 5000, retryCount: 0, totalCalls: 4 }],
+  ['retry', { kind: 'http', countries: [], pollInterval: 5, backend: 'eu', baseUrl: '/' }],
+  ['retry', { totalMs: 5, jitter: 0.5, maxConcurrent: 'many' }],
+  ['circuitBreaker', { totalCalls: 4, rule: all.aimd, routes: [] }],
+  ['circuitBreaker', { rules: all.opossum(), deadlineMs: 5000 }],
+  ['rateLimit', { quote: 'ACME', quota: { kind: 'tokenBucket', capacity: 1, intervalMs: 0, plan: 'free' } }],
   ['retry', { totalCalls: Infinity, deadlineMs: Infinity, backoff: undefined, retries: undefined }],
   ['retry', { totalCalls: 0, retryOn: 'timeout', onRecord: false, backoff: { ...fixed, kind: 'none' } }],
   ['retry', { name: 'quotes', ...asWritten }],
   ['retry', all.retryCorrected({ deadlineMs: undefined })],
   ['circuitBreaker', { slowMs: Infinity, slowShare: 101, openForMs: 0, ignored: [], rules: undefined }],
-  ['bulkhead', { maxConcurrent: 2.5, queue: 0, maxWaitMs: null }],
+  ['bulkhead', { maxConcurrent: 2.5, maxWaitMs: null }],
   ['retry', { totalCalls: 2, totalMs: 500, maxConcurrent: 5 }],
   ['hedge', { hedgingDelayMs: Infinity }],
   ['retryBudget', { budget: all.awsRetryQuota2026() }],
-])('%s accepts %o', async ([name, options]) => {
+])('%s silently accepts %o', async ([name, options]) => {
+  expect(warningsOf(() => wrap(name, options))).toEqual([]);
   expect(await wrap(name, options)()).toBe(42);
 });
 
 test('complete rules reach the breaker unchanged', () => {
-  for (const rules of [...Object.values(libraries), breakerAsWritten(), all.breakerCorrected({ ignored: ['mine'] })])
+  const { halfOpen, ...rest } = all.breakerCorrected();
+  const unlimitedTrials = { ...rest, halfOpen: { ...halfOpen, permits: undefined } };
+  for (const rules of [
+    unlimitedTrials,
+    ...Object.values(libraries),
+    breakerAsWritten(),
+    all.breakerCorrected({ ignored: ['mine'] }),
+  ])
     expect(all.circuitBreaker(() => 1, { rules }).actors()['breaker']!.input).toEqual({ name: 'breaker', rules });
 });
 
@@ -78,8 +113,10 @@ test('numbers may be text, and a backoff doubles by default', async () => {
 });
 
 test('presets and the function are validated too', () => {
-  expect(() => all.opossum({ resetTimeout: 1 } as never)).toThrow('have resetTimeoutMs, but');
-  expect(() => all.ratioBudget({ ratio: NaN })).toThrow('ratio must');
+  expect(warningsOf(() => all.opossum({ resetTimeout: 1 } as never))).toEqual([
+    expect.stringContaining('resetTimeoutMs?'),
+  ]);
+  expect(() => all.opossum({ resetTimeoutMs: NaN })).toThrow('resetTimeoutMs must');
   expect(() => all.retryCorrected({ totalCalls: NaN })).toThrow('totalCalls must');
   expect(all.retryCorrected({ totalCalls: undefined }).totalCalls).toBe(3);
   expect(() => wrap('retry', {}, Promise.resolve())).toThrow('must be a function, not [Promise]');

@@ -5,45 +5,77 @@ import { breakerAsWritten, breakerCorrected } from '../../machines/breaker/rules
 import { aimd, gradient2, vegas } from '../../machines/limit/adaptive-limit-rules.ts';
 import { ratioBudget } from '../../machines/retry/budget.ts';
 import { validFunction } from '../client/valid-options.ts';
-import { either, numberThat, optional, refuse, validShape, type OptionCheck } from './valid-shape.ts';
+import {
+  either,
+  looseFields,
+  numberThat,
+  optional,
+  refuse,
+  tolerate,
+  validShape,
+  type OptionCheck,
+} from './valid-shape.ts';
 
 const number = 0;
 const boolean = true;
 export const positive = numberThat((value) => value > 0, 'a number above 0');
 const fraction = numberThat((value) => value >= 0 && value <= 1, 'a number from 0 to 1');
+
+function refuseNaN(value: unknown, what: string, expected: string): unknown {
+  // Arithmetic reads `null`, `false` and empty text as 0.
+  const isNumeric =
+    value === null || (['number', 'string', 'boolean'].includes(typeof value) && !Number.isNaN(Number(value)));
+  return isNumeric ? tolerate(value, what, expected) : refuse(value, what, expected);
+}
+
+/** A number that some wait depends on. With NaN, that wait would never end. */
+export const amount = numberThat((value) => value >= 0, 'a number from 0 up', refuseNaN);
 /** A deadline that has passed is negative, and fails the call with `timeout`. */
-const timeLeft = numberThat((value) => !Number.isNaN(value), 'a number');
-const error: OptionCheck = (value, what) =>
-  typeof value === 'string' ? value : refuse(value, what, "a name such as 'timeout'");
-const errors: OptionCheck = (value, what) => (typeof value === 'string' ? value : validShape(value, [error], what));
-const factor: OptionCheck = (value = 2, what) => validShape(value, number, what);
+const timeLeft = numberThat((value) => !Number.isNaN(value), 'a number', refuseNaN);
+/** Becomes a timer without any arithmetic, so it has to be a real number. */
+const delay = numberThat((value) => !Number.isNaN(value), 'a number', refuse);
+const aboveZero = numberThat((value) => value > 0, 'a number above 0', refuse);
+const factor: OptionCheck = (value = 2, what) => amount(value, what);
+const smoothFactor: OptionCheck = (value = 2, what) => aboveZero(value, what);
+/** A bucket that refills at once limits nothing. With exactly 0, two calls in one instant would compute 0 / 0. */
+const refillInterval: OptionCheck = (value, what) => amount(value, what) || Number.MIN_VALUE;
 const range: OptionCheck = (value, what) =>
-  Array.isArray(value) && value.length === 2
-    ? validShape<unknown>(value, [number], what)
+  Array.isArray(value) && value.length >= 2
+    ? validShape<unknown>(value.slice(0, 2), [amount], what)
     : refuse(value, what, '[from, to]');
-const costs: OptionCheck = (value, what) => validShape(value, numbers('timeout', ...Object.keys(value ?? {})), what);
+
+const error: OptionCheck = (value, what) =>
+  typeof value === 'string' ? value : tolerate(value, what, "a name such as 'timeout'");
+/** The machines only call `includes`, so a single name works too. */
+const errors: OptionCheck = (value, what) =>
+  !Array.isArray(value) && 'includes' in Object(value) ? value : validShape(value, [error], what);
+const costs: OptionCheck = (value, what) => looseFields(numbers('timeout', ...Object.keys(value ?? {})))(value, what);
 
 /** Optional fields that are numbers. */
 export function numbers(...names: string[]): Record<string, unknown> {
   return optional(Object.fromEntries(names.map((name) => [name, number])));
 }
 
-const jitter = either('none', 'full', 'equal', { plusMs: number }, { times: range }, { stepMs: positive });
-const randomization = {
-  ...numbers('capMs', 'floorMs', 'windowCapMs'),
-  ...optional({ jitter, round: either('down', 'nearest') }),
-};
+const jitter = either('none', 'full', 'equal', { plusMs: amount }, { times: range }, { stepMs: aboveZero });
+const randomization = optional({
+  capMs: amount,
+  floorMs: amount,
+  windowCapMs: amount,
+  jitter,
+  round: either('down', 'nearest'),
+});
 const backoff = either(
-  { kind: 'exponential', baseMs: number, factor, ...randomization },
-  { kind: 'fixed', baseMs: number, ...randomization },
-  { kind: 'linear', baseMs: number, incrementMs: number, ...randomization },
-  { kind: 'listed', delaysMs: [number] },
-  { kind: 'decorrelated', baseMs: number, factor, capMs: number },
-  { kind: 'smooth', medianMs: number, factor, capMs: number },
-  { kind: 'compounding', baseMs: number, factor, spread: fraction, capMs: number },
+  { kind: 'exponential', baseMs: amount, factor, ...randomization },
+  { kind: 'fixed', baseMs: amount, ...randomization },
+  { kind: 'linear', baseMs: amount, incrementMs: amount, ...randomization },
+  { kind: 'listed', delaysMs: [either(delay, null, undefined)] },
+  { kind: 'decorrelated', baseMs: amount, factor, capMs: amount },
+  { kind: 'smooth', medianMs: amount, factor: smoothFactor, capMs: amount },
+  { kind: 'compounding', baseMs: amount, factor, spread: amount, capMs: amount },
   { kind: 'none' },
 );
 
+const trials = optional({ permits: amount, deadlineMs: either(delay, null) });
 const usual = breakerCorrected();
 /** The presets, and the choices that none of them makes. */
 const rules = either(
@@ -51,36 +83,55 @@ const rules = either(
   breakerAsWritten(),
   cockatielSampling({ threshold: 1, durationMs: 1000, halfOpenAfterMs: 0 }),
   { ...usual, errors: { ...usual.errors, ignored: errors, successes: errors } },
-  { ...usual, halfOpen: { ...usual.halfOpen, permitsFor: 'inFlight', reopens: libraries.opossum.trips } },
-  { ...usual, trips: usual.halfOpen.reopens, open: { ...usual.open, jitter: either(boolean, null) } },
+  { ...usual, halfOpen: { ...usual.halfOpen, ...trials, permitsFor: 'inFlight', reopens: libraries.opossum.trips } },
+  {
+    ...usual,
+    trips: usual.halfOpen.reopens,
+    open: { ...usual.open, firstMs: amount, maxMs: amount, jitter: either(boolean, null) },
+  },
 );
 
-export const openTime = either(number, { firstMs: number, factor, maxMs: number });
+export const openTime = either(delay, { firstMs: amount, factor, maxMs: amount });
 export const breakerChanges = {
-  ...numbers('failureShare', 'slowShare', 'slowMs', 'minimumCalls', 'deadlineMs'),
-  ...optional({ windowMs: positive, openForMs: openTime, permits: positive, ignored: errors }),
+  ...numbers('failureShare', 'slowShare', 'slowMs', 'minimumCalls'),
+  ...trials,
+  ...optional({ windowMs: positive, openForMs: openTime, ignored: errors }),
   jitter: either(fraction, boolean, null, undefined),
 };
 
 const callersDeadline = either('kept', 'ignored');
 const maxWaitMs = either(number, null);
 const queue = optional({ queueLength: either(number, null), maxWaitMs, sheds: either(boolean, null) });
-const rule = either({ ...aimd, ...numbers('timeoutMs') }, { ...vegas, ...numbers('probe') }, gradient2, {
-  kind: 'fixed',
-  limit: number,
-});
-const quota = either(
-  { kind: 'tokenBucket', capacity: number, intervalMs: positive },
-  { kind: 'fixedWindow', quota: positive, windowMs: positive },
-  { kind: 'paced', intervalMs: number, toleranceMs: number },
+const rule = either(
+  { ...aimd, start: amount, min: amount, max: amount, ratio: amount, ...numbers('timeoutMs') },
+  { ...vegas, start: amount, max: amount, smoothing: amount, ...numbers('probe') },
+  {
+    ...gradient2,
+    start: amount,
+    min: amount,
+    max: amount,
+    smoothing: amount,
+    tolerance: amount,
+    queue: amount,
+    window: amount,
+  },
+  { kind: 'fixed', limit: amount },
 );
-const budget = { ...ratioBudget(), ...optional({ windowMs: positive, refunds: boolean, perRetryAfter: costs }) };
+const quota = either(
+  { kind: 'tokenBucket', capacity: amount, intervalMs: refillInterval },
+  { kind: 'fixedWindow', quota: number, windowMs: amount },
+  { kind: 'paced', intervalMs: amount, toleranceMs: amount },
+);
+const budget = looseFields({
+  ...ratioBudget(),
+  ...optional({ windowMs: positive, refunds: boolean, perRetryAfter: either(costs, null) }),
+});
 
 export const wrapperShapes = {
   retry: optional({
-    totalCalls: number,
+    totalCalls: amount,
     backoff,
-    tryTimeoutMs: number,
+    tryTimeoutMs: amount,
     deadlineMs: timeLeft,
     callersDeadline,
     retryOn: errors,
@@ -90,19 +141,19 @@ export const wrapperShapes = {
   }),
   circuitBreaker: { ...breakerChanges, ...optional({ rules }) },
   retryBudget: optional({ budget, counts: errors }),
-  bulkhead: { maxConcurrent: number, ...queue },
+  bulkhead: { maxConcurrent: amount, ...queue },
   adaptiveLimit: { ...optional({ rule }), ...queue },
   rateLimit: { quota, ...optional({ per: either('all', 'caller'), maxWaitMs }) },
   timeout: optional({
     totalMs: timeLeft,
-    connectTimeoutMs: number,
-    readTimeoutMs: either(number, null),
+    connectTimeoutMs: amount,
+    readTimeoutMs: either(amount, null),
     callersDeadline,
     onTimeout: either('cancels', 'abandons'),
   }),
   hedge: optional({
     totalCalls: number,
-    hedgingDelayMs: number,
+    hedgingDelayMs: delay,
     nonFatal: errors,
     hedges: either('everything', 'idempotent'),
   }),
@@ -110,5 +161,8 @@ export const wrapperShapes = {
 
 /** Allows `onRecord: isDebugging && log`. */
 const listener: OptionCheck = (value, what) => value && validFunction(value, what);
-/** `name` is part of every machine's input, although a wrapper names its machines itself. */
-export const stackShape = optional({ meaningOf: validFunction, onRecord: listener, name: String });
+/** `meaningOf` is checked where it is used, since an outer wrapper ignores it. */
+export const stackShape = optional({ meaningOf: (value: unknown) => value, onRecord: listener });
+
+/** One object may configure several wrappers and presets, and also be a machine's input, which has a `name`. */
+export const sharedNames = ['name', ...[...Object.values(wrapperShapes), stackShape].flatMap(Object.keys)];

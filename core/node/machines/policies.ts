@@ -22,11 +22,11 @@ import type { Layer } from '../../machines/stack/stack.ts';
 import type { TraceRecord } from '../../trace/record.ts';
 import { meaningOf, type ErrorMeaning } from './policy-error.ts';
 import type { StackedPolicy, StateChange } from './host.ts';
-import { ArgumentError, validFunction } from '../client/valid-options.ts';
+import { validFunction } from '../client/valid-options.ts';
 import { httpCalls, httpMeaningOf } from './http.ts';
-import { stackShape, wrapperShapes } from './option-shapes.ts';
-import { breakerCorrected } from './presets.ts';
-import { validShape } from './valid-shape.ts';
+import { breakerChanges, sharedNames, stackShape, wrapperShapes } from './option-shapes.ts';
+import { correctedRules } from './presets.ts';
+import { refuse, validSettings, warnOnce } from './valid-shape.ts';
 import { plainCalls, stackOver, type CallContext, type CallOptions, type Stack } from './work.ts';
 
 /** Any function, async or not. One more parameter than it is called with gets a CallContext. */
@@ -77,10 +77,7 @@ export function circuitBreaker<F extends WorkFunction>(
   work: F,
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
 ): CircuitBreaker<F> {
-  const { rules: complete, ...changes }: { rules?: BreakerRules } = ownOptions('circuitBreaker', options);
-  const [change] = Object.keys(changes);
-  if (complete && change) throw new ArgumentError(`circuitBreaker: options can have rules or ${change}, but not both`);
-  const rules = complete ?? breakerCorrected(changes);
+  const rules = breakerRules(options);
   const { policy, stack, stacked } = addPolicy(work, options, (below) => layers.breakerLayer(below, rules));
   const types = ['isolate', 'disable', 'observe', 'trip', 'reset'];
   const commands = Object.fromEntries(types.map((type) => [type, () => stack.host.command(stacked, { type })]));
@@ -88,12 +85,22 @@ export function circuitBreaker<F extends WorkFunction>(
   return Object.assign(policy, commands) as unknown as CircuitBreaker<F>;
 }
 
+function breakerRules(options: BreakerCorrectedOptions & { rules?: BreakerRules } & StackOptions): BreakerRules {
+  if (Object(options) !== options) refuse(options, 'circuitBreaker: options', 'an object such as { minimumCalls: 5 }');
+  if (!options.rules) return correctedRules(ownOptions('circuitBreaker', options));
+  for (const [name, value] of Object.entries<unknown>({ ...options }))
+    if (value !== undefined && name in breakerChanges && !(name in wrapperShapes.retry))
+      warnOnce(`circuitBreaker: options.${name} is ignored, because options.rules replaces it`);
+  return ownOptions('circuitBreaker', options, Object.keys(breakerChanges)).rules!;
+}
+
 /**
  * Retries after transient errors; by default three calls with full jitter. Set `whenUnsure` for work that must not be
  * done twice.
  */
 export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPolicy> & StackOptions = {}): Policy<F> {
-  const given = ownOptions('retry', options);
+  const neverWaits = Number({ ...options }.totalCalls) <= 1;
+  const given = ownOptions('retry', options, neverWaits ? ['backoff'] : []);
   const whenUnsure = httpCalls.has(work) ? 'ifIdempotent' : 'always';
   const usual = { ...boundedRetry, retryOn: [...transientErrors, 'error'], whenUnsure } as const;
   return addPolicy(work, options, (below) => layers.retryLayer(below, { ...usual, ...given })).policy;
@@ -110,9 +117,7 @@ export function bulkhead<F extends WorkFunction>(
   work: F,
   options: Without<BulkheadInput> & { maxConcurrent: number },
 ): Policy<F> {
-  // Existing programs pass `queue: 0`, which is not an option but describes the default.
-  const hasNoQueue = (options as { queue?: unknown } | undefined)?.queue === 0;
-  const given = ownOptions('bulkhead', hasNoQueue ? { ...options, queue: undefined } : options);
+  const given = ownOptions('bulkhead', options);
   return addPolicy(work, options, (below) => layers.bulkheadLayer(below, given)).policy;
 }
 
@@ -161,6 +166,7 @@ function addPolicy<F extends WorkFunction>(
   layerOver: (below: Layer) => Layer,
 ): { policy: Policy<F>; stack: Stack; stacked: StackedPolicy } {
   const below = stackings.get(validFunction(work, 'the first argument of a wrapper'));
+  if (!below?.stacked) validFunction(meaning, 'options.meaningOf');
   const prepareHttp = httpCalls.get(work);
   const stack = below?.stack ?? stackOver(prepareHttp ?? plainCalls(work as never), meaning);
   const { host, ask } = stack;
@@ -177,18 +183,17 @@ function addPolicy<F extends WorkFunction>(
   return { policy, stack, stacked };
 }
 
-/** Validates a wrapper's options, and returns those that are set and belong to its machine. */
+/**
+ * Validates a wrapper's options, and returns those that are set and belong to its machine.
+ * @param unused options that others make irrelevant. They may hold anything.
+ */
 function ownOptions<O extends StackOptions>(
   wrapper: keyof typeof wrapperShapes,
   options: O,
+  unused: readonly string[] = [],
 ): Omit<O, keyof StackOptions> {
-  const shape = wrapperShapes[wrapper];
-  const given = Object.keys({ ...options });
-  // One object may configure several wrappers.
-  const isShared = given.some((name) => name in shape);
-  const others = Object.values(wrapperShapes).flatMap(Object.entries<unknown>);
-  const shared = Object.fromEntries(others.filter(([name]) => isShared && given.includes(name)));
-  const valid = validShape(options, { ...shared, ...shape, ...stackShape }, `${wrapper}: options`);
+  const shape = Object.fromEntries(Object.entries(wrapperShapes[wrapper]).filter(([name]) => !unused.includes(name)));
+  const valid = validSettings(options, { ...shape, ...stackShape }, `${wrapper}: options`, sharedNames);
   const own = Object.entries(valid).filter(([name, value]) => value !== undefined && name in shape);
   return Object.fromEntries(own) as Omit<O, keyof StackOptions>;
 }

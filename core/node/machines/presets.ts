@@ -4,28 +4,43 @@ import * as breakers from '../../machines/breaker/libraries.ts';
 import * as rules from '../../machines/breaker/rules.ts';
 import * as budgets from '../../machines/retry/budget.ts';
 import { corrected, type RetryPolicy } from '../../machines/retry/policy.ts';
-import { breakerChanges, numbers, openTime, positive, stackShape, wrapperShapes } from './option-shapes.ts';
-import { either, optional, validShape } from './valid-shape.ts';
+import { amount, breakerChanges, numbers, openTime, positive, sharedNames, wrapperShapes } from './option-shapes.ts';
+import { either, looseFields, optional, validSettings } from './valid-shape.ts';
+
+/** Rules for `breakerMachine` or `circuitBreaker`: by default it opens when half of the calls in 10 s fail or are slow. */
+export function breakerCorrected(options: rules.BreakerCorrectedOptions = {}): rules.BreakerRules {
+  return correctedRules(validSettings(options, breakerChanges, 'breakerCorrected: options', sharedNames));
+}
 
 /** Existing programs rely on a breaker that stays open for up to a minute. The lessons' breaker retries sooner. */
-export function breakerCorrected(options: rules.BreakerCorrectedOptions = {}): rules.BreakerRules {
-  const valid = validShape(options, { ...breakerChanges, ...stackShape }, 'breakerCorrected: options');
+export function correctedRules(valid: rules.BreakerCorrectedOptions): rules.BreakerRules {
   const { openForMs = { firstMs: 5000, factor: 2, maxMs: 60_000 } } = valid;
   return rules.breakerCorrected({ ...valid, openForMs });
 }
 
 /** A policy for `retryMachine`: by default three calls with full jitter, within 30 s. `undefined` removes a time limit. */
 export function retryCorrected(changes: Partial<RetryPolicy> = {}): RetryPolicy {
-  const valid = validShape(changes, { ...wrapperShapes.retry, ...stackShape }, 'retryCorrected: options');
-  const set = Object.entries<unknown>(valid).filter(([name, value]) => value !== undefined || name.endsWith('Ms'));
+  const valid = validSettings(
+    (changes as object | null) ?? {},
+    wrapperShapes.retry,
+    'retryCorrected: options',
+    sharedNames,
+  );
+  const set = Object.entries<unknown>({ ...changes, ...valid }).filter(
+    ([name, value]) => value !== undefined || name.endsWith('Ms'),
+  );
   return { ...corrected, ...Object.fromEntries(set) };
 }
 
-function validating<Preset extends (options: never) => unknown>(preset: Preset, shape: object): Preset {
-  return ((options: unknown = {}) => preset(validShape(options, shape, 'options') as never)) as unknown as Preset;
+function validating<Preset extends (options: never) => unknown>(
+  preset: Preset,
+  shape: Record<string, unknown>,
+): Preset {
+  const read = (options: unknown) => validSettings(options, shape, "a preset's options", sharedNames);
+  return ((options: unknown = {}) => preset(read(options) as never)) as unknown as Preset;
 }
 
-const sampling = optional({ halfOpenSampling: { calls: positive, threshold: 0 } });
+const sampling = optional({ halfOpenSampling: looseFields({ calls: either(amount, undefined), threshold: 0 }) });
 const cockatiel = { threshold: 0, halfOpenAfterMs: openTime, ...sampling };
 export const cockatielConsecutive = validating(breakers.cockatielConsecutive, cockatiel);
 export const cockatielCount = validating(breakers.cockatielCount, {
@@ -45,10 +60,10 @@ export const opossum = validating(breakers.opossum, {
 export const resilience4j = validating(breakers.resilience4j, {
   ...numbers('minimumNumberOfCalls', 'failureRateThreshold', 'slowCallRateThreshold', 'slowCallDurationThresholdMs'),
   ...optional({
-    slidingWindow: { type: either('COUNT_BASED', 'TIME_BASED'), size: positive },
+    slidingWindow: looseFields({ type: either('COUNT_BASED', 'TIME_BASED'), size: positive }),
     waitDurationInOpenStateMs: openTime,
     automaticTransitionFromOpenToHalfOpen: true,
-    permittedNumberOfCallsInHalfOpenState: positive,
+    permittedNumberOfCallsInHalfOpenState: amount,
     maxWaitDurationInHalfOpenStateMs: 0,
   }),
 });

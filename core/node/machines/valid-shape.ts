@@ -2,10 +2,14 @@
  * Validates nested options against a shape. A shape is written as an example, so a preset is its own shape: a number
  * stands for any number from 0 up, a list for any list of such items, and an object for one with such fields.
  * A function is a check of its own, and any other value stands for itself.
+ *
+ * Releases before 0.4.0 validated nothing, and their programs must keep working. So a wrong number or word only gets a
+ * warning, and reaches the machine as it is. A value that would hang or crash a machine is refused: a missing object or
+ * list, an unknown `kind`, and whatever a check refuses.
  */
 
-import { didYouMean } from '../../text/did-you-mean.ts';
-import { ArgumentError, formatValue, nearest, validOptions } from '../client/valid-options.ts';
+import { likelyTypos } from '../client/likely-typos.ts';
+import { ArgumentError, formatValue } from '../client/valid-options.ts';
 
 type Fields = Record<string, unknown>;
 export type OptionCheck = (value: unknown, what: string) => unknown;
@@ -16,40 +20,71 @@ export function optional(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).map(([name, shape]) => [name, either(shape, undefined)]));
 }
 
-/** Also takes a number as text, as it comes from an environment variable. */
-export function numberThat(isValid: (value: number) => boolean, expected: string): OptionCheck {
-  return (value, what) => (isValid(numberOf(value)) ? numberOf(value) : refuse(value, what, expected));
+/** @param otherwise what to do with any other value. */
+export function numberThat(isValid: (value: number) => boolean, expected: string, otherwise = tolerate): OptionCheck {
+  return (value, what) => (isValid(numberOf(value)) ? numberOf(value) : otherwise(value, what, expected));
+}
+
+/** An object that a machine only reads fields from, so that nothing but `null` crashes it. */
+export function looseFields(shape: Fields): OptionCheck {
+  return (value, what) =>
+    isFields(value) || value === null ? validShape(value, shape, what) : tolerate(value, what, describe(shape));
+}
+
+const warned = new Set<string>();
+
+/** @param key identifies the mistake. A program may repeat it in every request, or pass one object to several wrappers. */
+export function warnOnce(message: string, key = message): void {
+  if (warned.has(key)) return;
+  warned.add(key);
+  console.warn(`zootrope: ${message}`);
+}
+
+/** Warns of a value, and returns it unchanged. */
+export function tolerate(value: unknown, what: string, expected: string): unknown {
+  warnOnce(`${what} should be ${expected}, not ${formatValue(value)}`, what);
+  return value;
 }
 
 export function refuse(value: unknown, what: string, expected: string): never {
   throw new ArgumentError(`${what} must be ${expected}, not ${formatValue(value)}`);
 }
 
-/** @returns a copy. @throws {ArgumentError} that names the option by its path from `what`. */
+/**
+ * Validates a function's whole options. Anything but an object counts as none, as in `isStrict && options`.
+ * @param others the options of other functions, which may share the object.
+ */
+export function validSettings<T>(value: T, shape: Fields, what: string, others: readonly string[]): T {
+  if (isFields(value)) return validFields(value, [shape], what, others) as T;
+  if (value === null || value === undefined) refuse(value, what, describe(shape));
+  const defaults = validFields({}, [shape], what);
+  tolerate(value, what, describe(shape));
+  return defaults as T;
+}
+
+/** @returns a copy without unknown fields. @throws {ArgumentError} that names the option by its path from `what`. */
 export function validShape<T>(value: T, shape: unknown, what: string): T {
   const shapes = alternatives(shape);
   if (shapes.includes(value)) return value;
+  const objects = shapes.filter(isFields);
+  if (isFields(value) && objects.length > 0) return validFields(value, objects, what) as T;
   const check = shapes.find((shape): shape is OptionCheck => typeof shape === 'function');
   if (check) return check(value, what) as T;
   if (numberOf(value) >= 0 && shapes.some((shape) => typeof shape === 'number')) return numberOf(value) as T;
-  if (isFields(value) && shapes.some(isFields)) return validFields(value, shapes.filter(isFields), what) as T;
   const items: unknown[] = shapes.filter(Array.isArray).flat();
   if (Array.isArray(value) && items.length > 0)
     return value.map((item: unknown, index) => validShape(item, either(...items), `${what}[${index}]`)) as T;
-  const expected = shapes.filter((shape) => shape !== undefined && shape !== null).map(describe);
-  if (shapes.filter(isFields).length > 3) refuse(value, what, `an object such as ${expected[0]}`);
-  return refuse(value, what, [...new Set(expected)].join(' or '));
+  if (objects.length > 0 || items.length > 0) refuse(value, what, describeAll(shapes));
+  return tolerate(value, what, describeAll(shapes)) as T;
 }
 
-/** Alternatives are told apart by their `kind`, or else by the name of their first field. */
-function validFields(value: Fields, shapes: Fields[], what: string): Fields {
-  const namesIn = (shapes: Fields[]): string[] => [...new Set(shapes.flatMap(Object.keys))];
-  const ofKind = shapes.filter((shape) => shape['kind'] === value['kind']);
+function validFields(value: Fields, shapes: Fields[], what: string, others: readonly string[] = []): Fields {
+  const ofKind = shapes.filter((shape) => typeof shape['kind'] !== 'string' || shape['kind'] === value['kind']);
+  if (ofKind.length === 0) refuse(value['kind'], `${what}.kind`, describeAll(shapes.map((shape) => shape['kind'])));
   // The fields of other kinds may stay, as in `{ ...backoff, kind: 'none' }`.
-  validOptions(value, namesIn(shapes), what, (wrong, all) => meantName(wrong, ofKind[0] ? namesIn(ofKind) : all));
-  validShape(value['kind'], either(...shapes.map((shape) => shape['kind'])), `${what}.kind`);
-  const matching = ofKind.filter((shape) => value[Object.keys(shape)[0]!] !== undefined);
-  const candidates = matching.length > 0 ? matching : shapes.slice(0, 1);
+  for (const { name, meant } of likelyTypos(value, namesIn(ofKind), [...namesIn(shapes), ...others]))
+    warnOnce(`${what}.${name} is ignored; did you mean ${meant}?`, `${name} for ${meant}`);
+  const candidates = candidatesFor(value, ofKind);
   const valid: Fields = {};
   for (const name of namesIn(candidates)) {
     const field = validShape(value[name], either(...candidates.map((shape) => shape[name])), `${what}.${name}`);
@@ -58,31 +93,20 @@ function validFields(value: Fields, shapes: Fields[], what: string): Fields {
   return valid;
 }
 
-/** What other libraries call our options. The first match that the object can have wins. */
-const otherNames: Record<string, RegExp> = {
-  totalCalls: /tries|attempts$|^(times|limit|retry(count|limit)?)$/i,
-  backoff: /delay|interval|wait|factor|jitter|random|^(min|max)timeout|^basems/i,
-  tryTimeoutMs: /^(attempt|pertry)?timeout/i,
-  deadlineMs: /^max(retrytime|elapsed|duration)|^total(ms|time)/i,
-  retryOn: /^(shouldretry|retryif|retrycondition|statuscodes)/i,
-  openForMs: /reset|halfopenafter|cooldown|recovery|(wait|break)duration/i,
-  minimumCalls: /volume|throughput/i,
-  failureShare: /^(error|failure(rate)?)?threshold/i,
-  windowMs: /rolling|sampling|period|interval/i,
-  ignored: /errorfilter/i,
-  totalMs: /^(timeout|ms$|milliseconds|duration|deadline)/i,
-  maxConcurrent: /^(limit|max|capacity|concurrency)$/i,
-  queueLength: /queue/i,
-  quota: /^(limit|max$|rate|points|interval|tokens|capacity)/i,
-  kind: /^(type|strategy)$/i,
-  capMs: /^max/i,
-  baseMs: /^(initial|starting|min|delay(ms)?$)/i,
-  factor: /multipl|exponent/i,
-};
+/** Shapes with a common field are examples of one type. Any others are told apart by the name of their first field. */
+function candidatesFor(value: Fields, shapes: Fields[]): Fields[] {
+  if (namesIn(shapes).some((name) => shapes.every((shape) => name in shape))) return shapes;
+  const matching = shapes.filter((shape) => value[Object.keys(shape)[0]!] !== undefined);
+  return matching.length > 0 ? matching : shapes.slice(0, 1);
+}
 
-function meantName(wrong: string, names: readonly string[]): string | undefined {
-  const translated = Object.keys(otherNames).find((name) => names.includes(name) && otherNames[name]!.test(wrong));
-  return translated ?? didYouMean(wrong, names) ?? nearest(wrong, names);
+function namesIn(shapes: Fields[]): string[] {
+  return [...new Set(shapes.flatMap(Object.keys))];
+}
+
+function describeAll(shapes: unknown[]): string {
+  const expected = shapes.filter((shape) => shape !== undefined && shape !== null).map(describe);
+  return shapes.filter(isFields).length > 3 ? `an object such as ${expected[0]}` : [...new Set(expected)].join(' or ');
 }
 
 function describe(shape: unknown): string {
@@ -98,8 +122,11 @@ function alternatives(shape: unknown): unknown[] {
   return shape instanceof Set ? [...(shape as Set<unknown>)] : [shape];
 }
 
-function numberOf(value: unknown): number {
-  return typeof value === 'number' || (typeof value === 'string' && value.trim() !== '') ? Number(value) : NaN;
+/** Also reads text, as it comes from an environment variable, and objects that stand for a number, such as durations. */
+function numberOf(given: unknown): number {
+  const value: unknown = given instanceof Object ? given.valueOf() : given;
+  if (typeof value === 'string') return value.trim() === '' ? NaN : Number(value);
+  return typeof value === 'number' || typeof value === 'bigint' ? Number(value) : NaN;
 }
 
 function isFields(value: unknown): value is Fields {

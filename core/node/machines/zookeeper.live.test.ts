@@ -266,6 +266,6 @@ test('withLock refuses bad arguments', async () => {
   const work = () => {};
   expect(() => withLock({} as never, '/l', work)).toThrow('the session of withLock must be');
   expect(() => withLock('zk', 'l', work)).toThrow("a lock's path");
-  expect(() => withLock('zk', '/l', work, { timeout: 1 } as never)).toThrow('can have acquireWithinMs');
+  expect(() => withLock('zk', '/l', work, 1000 as never)).toThrow('options must be { acquireWithinMs }');
   expect(String((await invoke(withLock('nobody', '/l', work)).result).error)).toContain("running one, not 'nobody'");
 });

@@ -52,6 +52,7 @@ export interface TestVerdict extends TrialDetails {
 // oxlint-disable-next-line typescript/no-invalid-void-type
 type IgnorableFault = TestFault & void;
 
+/* oxlint-disable typescript/no-unnecessary-type-parameters, typescript/unified-signatures -- see the second `fault`. */
 export interface TestEnsemble extends AsyncDisposable {
   /** Such as `127.0.0.1:40123`, for any ZooKeeper client in any process. */
   readonly connectString: string;
@@ -65,8 +66,8 @@ export interface TestEnsemble extends AsyncDisposable {
    * No call selects this overload. It lets your own `fault` return nothing, as in 0.3.0: TypeScript erases the type
    * parameters of overloads when it checks an implementation, and derives the type of a mock from the last one.
    */
-  // oxlint-disable-next-line typescript/no-explicit-any
-  fault<_Fault extends IgnorableFault = IgnorableFault>(text: string): Promise<any>;
+  // oxlint-disable-next-line typescript/no-explicit-any, no-unused-vars
+  fault<Fault extends IgnorableFault = IgnorableFault>(text: string): Promise<any>;
   /** Judges the run so far. Also works after `close`. */
   verdict(): Promise<TestVerdict>;
   /**
@@ -79,6 +80,7 @@ export interface TestEnsemble extends AsyncDisposable {
   /** Closes the ports and their connections, and cancels planned faults. `await using` calls it. */
   close(): Promise<void>;
 }
+/* oxlint-enable typescript/no-unnecessary-type-parameters, typescript/unified-signatures */
 
 /** Starts an empty ensemble, or a proxy. Rejects if an option or a check is invalid, the port is taken, or `upstream` doesn't answer. */
 export async function startEnsemble(options: TestEnsembleOptions = {}): Promise<TestEnsemble> {
