@@ -1,3 +1,5 @@
+import fc from 'fast-check';
+import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
 import { fencesIn, fenceWarnings } from './fences.ts';
 import type { PageSyntax } from './markdown.ts';
@@ -68,6 +70,10 @@ test.each<[PageSyntax, string, number[]]>([
   ['markdown', '<br>\n\nWrite this:\n\n    @', []],
   ['markdown', '<details>\n<summary>More</summary>\n  Text\n    @\n</details>', [5]],
   ['markdown', '- <!-- open\n\n@', [4]],
+  ['markdown', '<div>\n<img src="a.png"> when load <capacity:\n@', [4]],
+  ['markdown', '<pre>\n</PRE>\n\n!!! note\n\n    @', [7]],
+  ['markdown', '---\n# Slide\n@\n---', [4]],
+  ['mdx', '<Tab> when load < capacity:\n@', [3]],
   ['mdx', '<Tab>\n    ```zootrope\ntext\n          ```\n</Tab>\n@', [3, 7]],
   ['mdx', 'Text\n    @\n\n- item\n\n        @', [3, 9]],
 ])('in %s, %j has fences at lines %j', (syntax, outline, lines) => {
@@ -81,4 +87,21 @@ test('line ends are no part of a text', () => {
 test('a misspelt name and settings on the opening line get a warning', () => {
   const page = ['zoetrope', 'zootrope view=stage', 'zootrope title="x"', 'js', ''].map((info) => `~~~${info}\n~~~`);
   expect(fenceWarnings(page.join('\n')).map(({ line }) => line)).toEqual([1, 3]);
+});
+
+test('every fence that markdown-it sees is found once, with the same text', () => {
+  const parser = new MarkdownIt({ html: true });
+  const tags = ['<img src="a"> a < b', '<a', '<div>', '<pre>', '</PRE>', '</script>', '<!--', '-->', '<?a', '?>'];
+  const marks = ['', 'text', '===', '- a', '2. a', '!!! note', '::: tip', ': a', '[a]: b', 'a|b\n-|-', '```', '~~~'];
+  const prefix = fc.constantFrom('', '', '', '  ', '    ', '\t', '> ', '- ');
+  const line = fc.tuple(prefix, fc.oneof(fc.constant('@'), fc.constantFrom(...tags), fc.constantFrom(...marks)));
+  const agrees = fc.property(fc.array(line, { minLength: 4 }), (lines) => {
+    const source = withFences(lines.map((parts) => parts.join('')).join('\n'));
+    const seen = parser
+      .parse(source, {})
+      .filter(({ info }) => info === 'zootrope')
+      .map(({ map, content }) => ({ line: map![0] + 2, text: content.trimEnd() }));
+    expect(fencesIn(source).filter((fence) => seen.some((other) => other.line === fence.line))).toMatchObject(seen);
+  });
+  fc.assert(agrees, { seed: 7, numRuns: 400 });
 });

@@ -1,5 +1,6 @@
+import type { Token } from 'markdown-it';
 import { didYouMean } from '../../text/did-you-mean.ts';
-import { parseMarkdown, type PageSyntax } from './markdown.ts';
+import { parseMarkdown, standardBlocks, type PageSyntax } from './markdown.ts';
 
 /** The sentences between ```` ```zootrope ```` and ```` ``` ```` of a Markdown page. */
 export interface Fence {
@@ -14,9 +15,27 @@ export interface Fence {
   missingMark?: string;
 }
 
-function allFences(page: string, syntax: PageSyntax): { name: string; info: string; fence: Fence }[] {
+interface NamedFence {
+  name: string;
+  info: string;
+  fence: Fence;
+}
+
+/** A .md file doesn't say which tool builds it. Our rules for MkDocs and MDX may add to markdown-it's fences, but never hide one. */
+function allFences(page: string, syntax: PageSyntax): NamedFence[] {
   if (!/```|~~~/.test(page)) return [];
   const { lines, blocks } = parseMarkdown(page, syntax);
+  const standard = syntax === 'mdx' ? [] : namedFences(standardBlocks(page), lines);
+  const added = namedFences(blocks, lines).filter((own) => !standard.some((other) => isSameFence(own, other)));
+  return [...standard, ...added].sort((a, b) => a.fence.line - b.fence.line);
+}
+
+/** Two parsers may disagree on where a fence begins or ends. */
+function isSameFence(a: NamedFence, b: NamedFence): boolean {
+  return a.fence.line - 1 <= b.fence.lastLine && b.fence.line - 1 <= a.fence.lastLine && a.name === b.name;
+}
+
+function namedFences(blocks: readonly Token[], lines: readonly string[]): NamedFence[] {
   return blocks.flatMap(({ type, map, info, content, markup }) => {
     if (type !== 'fence') return [];
     const [from, to] = map!;

@@ -23,8 +23,8 @@ const leavesList = (state: StateBlock, line: number): boolean =>
 function rawHtml(state: StateBlock, line: number, end: number, isProbe: boolean): boolean {
   const [opening, tag] = /^<(?:!--|(pre|script|style|textarea)(?=[\s>]|$)(?!.*\/>))/.exec(textAt(state, line)) ?? [];
   if (opening === undefined) return false;
-  while (line < end - 1 && !leavesList(state, line + 1) && !textAt(state, line).includes(tag ? `</${tag}` : '-->'))
-    line++;
+  const closing = tag ? new RegExp(`</${tag}`, 'i') : /-->/;
+  while (line < end - 1 && !leavesList(state, line + 1) && !closing.test(textAt(state, line))) line++;
   if (!isProbe) state.line = line + 1;
   return true;
 }
@@ -32,6 +32,10 @@ function rawHtml(state: StateBlock, line: number, end: number, isProbe: boolean)
 /** Admonitions, tabs, footnotes, definitions, and the tags of templates. */
 const containerMark = /^(?:(?:!!!|\?\?\?\+?|===[+!]*|:{3,}|\/{3,}) *[\w"{]|\[\^.*\]:|: |\{%|\{\{[<%])/;
 const openTag = /^<[a-z][\w.-]*(?=[\s>]|$)(?!.*(?:<\/|\/>))|^<summary|<zootrope-figure[^>]*$/i;
+
+function tagContinues(state: StateBlock, line: number): boolean {
+  return /^[^>]+$|<[/a-z][^<>]*$/i.test(textAt(state, line)) && !/```|~~~/.test(textAt(state, line + 1));
+}
 
 function containerLine(state: StateBlock, line: number, end: number, isProbe: boolean): boolean {
   const { isMdx, containers } = state.env as Dialect;
@@ -42,7 +46,7 @@ function containerLine(state: StateBlock, line: number, end: number, isProbe: bo
   if (isProbe) return true;
   containers.set(line, isTag || isUnderTag ? Infinity : state.sCount[line]! + 4);
   // A formatter may put the `>` that ends a tag at the start of a line, where it is no quotation.
-  while (isTag && line < end - 1 && /^[^>]+$|<[^<>]*$/.test(textAt(state, line))) containers.set(++line, Infinity);
+  while (isTag && line < end - 1 && tagContinues(state, line)) containers.set(++line, Infinity);
   state.line = line + 1;
   return true;
 }
@@ -82,12 +86,28 @@ parser.block.ruler.before('fence', 'align_mdx_fence', alignMdxFence);
 parser.block.ruler.at('html_block', rawHtml, { alt: ['paragraph', 'blockquote'] });
 parser.block.ruler.before('lheading', 'container_line', containerLine, { alt: ['paragraph'] });
 
+const standardParser = new MarkdownIt({ html: true }).disable('inline');
+
 export const decodeEntities = (html: string): string =>
   html.replace(/&#?\w+;/g, (entity) => parser.utils.unescapeAll(entity));
 
 /** @returns the page's lines, with its front matter left empty, and its blocks, whose `map` is a range of those lines. */
 export function parseMarkdown(page: string, syntax: PageSyntax): { lines: string[]; blocks: Token[] } {
-  const body = page.replace(/\r\n?/g, '\n').replace(/^---\n(?=[\w#"'])[^]*?\n---(?=\n|$)/, onlyLineBreaks);
+  const body = bodyOf(page);
   const dialect: Dialect = { isMdx: syntax === 'mdx', containers: new Map() };
   return { lines: body.split('\n'), blocks: parser.parse(`${body}\n`, dialect).filter(({ map }) => map) };
+}
+
+/** @returns the blocks that markdown-it finds without any of our rules. */
+export function standardBlocks(page: string): Token[] {
+  return standardParser.parse(`${bodyOf(page)}\n`, {});
+}
+
+/** YAML can't hold an unindented fence, so dashes around one are horizontal rules and not front matter. */
+function bodyOf(page: string): string {
+  return page
+    .replace(/\r\n?/g, '\n')
+    .replace(/^---\n(?=[\w#"'])[^]*?\n---[ \t]*(?=\n|$)/, (block) =>
+      /^(?:```|~~~)/m.test(block) ? block : onlyLineBreaks(block),
+    );
 }
