@@ -51,3 +51,7 @@ test('a time of day after the end is answered with a time of day', () => {
   const { mistakes } = check('at="02:19:00"', `starts at 02:14:04\n${text}`);
   expect(mistakes).toEqual([expect.stringMatching(/which is at 02:14:0[\d.]+$/)]);
 });
+
+test.each(['alt', 'name', 'type', 'action', 'loading'])('HTML’s "%s" is not taken for a typo', (name) => {
+  expect(check(`${name}="a"`, text)).toMatchObject({ skipped: undefined, mistakes: [] });
+});
