@@ -148,7 +148,7 @@ function guardOf(guard: unknown): string {
   if (guards) return `${name}(${guards.map(guardOf).join(', ')})`;
   if (stateValue) return `stateIn(${inspect(stateValue)})`;
   if (type) return params === undefined || typeof params === 'function' ? type : `${type}(${inspect(params)})`;
-  if (name && name !== 'guard') return name;
+  if (name && name !== 'guard' && name !== 'cond') return name;
   const body = String(guard)
     .replace(/\s+/g, ' ')
     .replace(/^(\w+ ?=>|.*?\) ?(=>)?) ?/, '')
@@ -162,6 +162,6 @@ function actionsOf(actions: readonly unknown[]): string {
     .map((action) =>
       typeof action === 'string' ? action : ((action as GuardOrAction).type ?? (action as GuardOrAction).name),
     )
-    .filter((name) => name && !/^(xstate\..*|actions|entry|exit)$/.test(name));
+    .filter((name) => name && !/^(xstate\..*|actions|entry|exit|onEntry|onExit)$/.test(name));
   return names.length > 0 ? ` / ${names.join(', ')}` : '';
 }

@@ -1,4 +1,5 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -46,4 +47,13 @@ test('a name stays text in a page', async () => {
 test('--out does not overwrite the machine', async () => {
   const { stderr } = await figure('kept.json', wanted, '--format', 'svg', '--out', join(folder, 'kept.json'));
   expect(stderr).toContain('would overwrite an input');
+});
+
+test('XState 4’s keys are drawn in a config, and reported in a machine that ignores them', async () => {
+  const old = JSON.stringify({ initial: 'a', states: { a: { on: { GO: { in: '#hasBadge' } } } } });
+  const xstate = JSON.stringify(createRequire(import.meta.url).resolve('xstate'));
+  const plain = await figure('old.json', old, '--format', 'mermaid');
+  const made = await figure('old.cjs', `exports.a = require(${xstate}).createMachine(${old});`, '--format', 'mermaid');
+  expect(plain).toMatchObject({ exit: 0, stdout: expect.stringContaining('hasBadge') });
+  expect(made).toMatchObject({ exit: 0, stderr: expect.stringMatching(/warning: .*"in".* ignore/) });
 });

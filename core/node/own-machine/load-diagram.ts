@@ -1,6 +1,7 @@
 import { fork } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { withFileErrors } from '../wire/file-lines.ts';
+import { writeErr } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 import type { Diagram } from './diagram.ts';
@@ -26,5 +27,6 @@ export async function loadDiagram(file: string, exportName: string | undefined):
   });
   child.kill('SIGKILL');
   if ('error' in reading) throw new UsageError(reading.error);
+  if (reading.warning) writeErr(`${file}: warning: ${reading.warning}\n`);
   return reading.diagram;
 }

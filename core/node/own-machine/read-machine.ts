@@ -5,8 +5,9 @@ import { createMachine, type AnyStateMachine } from 'xstate';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { diagramOf, type Diagram } from './diagram.ts';
+import { upgradeConfig } from './upgrade-config.ts';
 
-export type LoadResult = { diagram: Diagram } | { error: string };
+export type LoadResult = { diagram: Diagram; warning: string | undefined } | { error: string };
 
 const [file = '', wanted] = process.argv.splice(2);
 const largestJsonMb = 2;
@@ -38,10 +39,22 @@ async function read(): Promise<LoadResult> {
   const name = chooseExport(all);
   const value = all[name];
   if (has(value, '__xstatenode') && !isMachine(value))
-    throw new UsageError(`${file} has a machine of XState 4; only XState 5 can be drawn`);
+    throw new UsageError(`${file} has a machine of XState 4; export its config (machine.config) instead`);
   if (has(value, 'transitions')) throw new UsageError(`${file} has a serialized machine; save machine.config instead`);
-  const { root } = isMachine(value) ? value : createMachine(value as never);
-  return { diagram: diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name)) };
+  const { machine, warning } = machineOf(value as object);
+  const { root } = machine;
+  return { diagram: diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name)), warning };
+}
+
+/** A config is drawn as its author meant it. A machine that XState 5 has already created is drawn as it runs. */
+function machineOf(value: object): { machine: AnyStateMachine; warning?: string } {
+  const { config, oldForms } = upgradeConfig(isMachine(value) ? (value.config as object) : value);
+  if (oldForms.length === 0) return { machine: isMachine(value) ? value : createMachine(value as never) };
+  const found = `it has the syntax of XState 4 (${oldForms.join(', ')})`;
+  if (!isMachine(value))
+    return { machine: createMachine(config as never), warning: `${found}, and is drawn as that version reads it` };
+  const advice = 'export the config alone to draw what version 4 means';
+  return { machine: value, warning: `${found}, which this XState 5 machine and its drawing ignore; ${advice}` };
 }
 
 function explain(thrown: unknown): LoadResult {
