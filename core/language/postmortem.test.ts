@@ -228,3 +228,17 @@ test.each(['1m10s', '2h30m'])('%s can be a name', (name) => {
   expect(diagnostics).toEqual([]);
   expect(script.faults[0]!.fault).toMatchObject({ targets: [name], forMs: 70_000 });
 });
+
+test.each(['👨\u200D🔬', 'می\u200Cرود'])('%s keeps its joiner in a note and in a name, with the same run', (word) => {
+  const source = `"${word}" ta\u200Dkes /lock\nnote at 100 ms: start ${word}\nexpect "${word}" holds the lock`;
+  const played = run(source);
+  expect(verdictOf(played)!.says).toContain(word);
+  expect(transcriptOf(stageOfText(played)!.steps).join()).toContain(`start ${word}`);
+  expect(played.run!.trace.records).toEqual(run(source.replace(/\p{Join_Control}/gu, '')).run!.trace.records);
+});
+
+test('a joined emoji counts as one character', () => {
+  const emoji = (count: number) => '👨\u200D🔬'.repeat(count);
+  expect(parse(`"${emoji(32)}" takes /lock\nnote at 0 s: ${emoji(120)}`).diagnostics).toEqual([]);
+  expect(parse(`"${emoji(33)}" takes /lock`).diagnostics[0]!.message).toContain('not 33');
+});

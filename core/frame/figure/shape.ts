@@ -1,3 +1,5 @@
+import { graphemesOf } from '../../text/graphemes.ts';
+
 /**
  * What a painter draws, in order: everything is already computed. `look` is a list of words that `looks.ts` has styles
  * for; coordinates are pixels.
@@ -80,14 +82,14 @@ export function wrapLines(text: string, width: number, size: number): string[] {
 export function breakLine(line: string, width: number, size: number): string[] {
   if (textWidth(line, size) <= width) return [line];
   const lines = [''];
-  for (const letter of line)
+  for (const letter of graphemesOf(line))
     lines.push(textWidth(lines.at(-1)! + letter, size) <= width ? lines.pop()! + letter : letter);
   return lines;
 }
 
 /** Shortens a bold name in the middle, since names often differ only at the end. */
 export function elided(name: string, width: number, size: number): string {
-  const letters = Array.from(name);
+  const letters = graphemesOf(name);
   let text = name;
   for (let kept = Math.min(40, letters.length >> 1); kept > 0 && textWidth(text, size, true) > width; kept--)
     text = [...letters.slice(0, kept), '…', ...letters.slice(-kept)].join('');

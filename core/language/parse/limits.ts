@@ -1,3 +1,4 @@
+import { graphemesOf } from '../../text/graphemes.ts';
 import { ParseError } from './diagnostic.ts';
 import type { Action } from './actions.ts';
 import { formatTime, type Token } from './tokens.ts';
@@ -45,8 +46,9 @@ const exceeds = (message: string) => new ParseError('limit', message);
 /** @throws {ParseError} for a time, a count or a name that no sentence may have. */
 export function checkTokens(tokens: readonly Token[]): void {
   for (const { kind, text, value, isQuoted, spelling = '' } of tokens) {
-    if (isQuoted && (spelling === '' || spelling.length > limits.nameLength))
-      throw exceeds(`A name in quotes has 1 to ${limits.nameLength} characters, not ${spelling.length}`);
+    const { length } = graphemesOf(spelling);
+    if (isQuoted && (length === 0 || length > limits.nameLength))
+      throw exceeds(`A name in quotes has 1 to ${limits.nameLength} characters, not ${length}`);
     if (value > limits.number) throw exceeds(`${text} is too large`);
     if (kind === 'share' && value > 100) throw exceeds(`A share is 100 % at most, not ${text}`);
   }

@@ -1,3 +1,4 @@
+import { graphemesOf } from '../../text/graphemes.ts';
 import { roundToMicros } from '../../scenario/faults.ts';
 import { isNote, plainWords } from './quotes.ts';
 import { actionForms, type Action, isActionVerb } from './actions.ts';
@@ -84,8 +85,9 @@ function parseNote(line: string, elapsed: Elapsed): Note {
   const text = plainWords(line.slice(colon?.to));
   if (time?.kind !== 'time' || colon?.text !== ':' || text === '') throw syntaxError('A note needs a time and a text');
   if (time.value > limits.runMs) throw new ParseError('limit', runTooLong);
-  if (text.length > limits.noteLength)
-    throw new ParseError('limit', `A note has at most ${limits.noteLength} characters, not ${text.length}`);
+  const { length } = graphemesOf(text);
+  if (length > limits.noteLength)
+    throw new ParseError('limit', `A note has at most ${limits.noteLength} characters, not ${length}`);
   return { atMs: time.value, text };
 }
 

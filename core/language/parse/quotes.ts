@@ -30,13 +30,16 @@ export function plainWords(words: string): string {
     .trim();
 }
 
+/** Joiners change how a name looks, but not whom it names. */
+export const withoutJoiners = (text: string): string => text.replace(/\p{Join_Control}/gu, '');
+
 /** Words that mean something else where a name may stand. */
 const grammarWords =
   /^(?:the|an?|its|their|and|then|expects?|when|before|after|at|on|never|always|again|still|no|end|are|late|refused|(?:no|some|every)body|everyone)$/;
 
 /** @returns what a trace calls a quoted name: `billing_a` for `Billing A`. A single word has the same id without quotes. */
 export function idOfName(name: string): string {
-  const id = name
+  const id = withoutJoiners(name)
     .toLowerCase()
     .replace(/^the /, '')
     .replaceAll(' ', '_')

@@ -1,5 +1,5 @@
 /** The lexer: a text becomes lines, a line sentences, and a sentence tokens. */
-import { editGrammar, idOfName, isNote, plainWords, quotedName } from './quotes.ts';
+import { editGrammar, idOfName, isNote, plainWords, quotedName, withoutJoiners } from './quotes.ts';
 
 /** A sentence without its bullet and full stop. */
 export interface SourceSentence {
@@ -11,6 +11,9 @@ export interface SourceSentence {
   after: string;
 }
 
+/** Emoji and scripts such as Persian need joiners. After ASCII, a space or punctuation, they join nothing. */
+const strayJoiners = /(?<=^|[\p{ASCII}\p{P}\s])\p{Join_Control}+/gu;
+
 /** Removes what pasting brings along: odd line ends and spaces, stray quotes and bullets. Titles and notes keep their punctuation. */
 export function normalizedLines(text: string, quotesAreNames = true): string[] {
   return text
@@ -18,7 +21,8 @@ export function normalizedLines(text: string, quotesAreNames = true): string[] {
     .split(/\r\n|[\n\r\u2028\u2029]/)
     .map((line) => {
       const spaced = line
-        .replace(/[\u200B-\u200D\u2060\uFEFF]/g, '')
+        .replace(/[\u200B\u2060\uFEFF]/g, '')
+        .replace(strayJoiners, '')
         .replace(/[\t\u00A0\u1680\u2000-\u200A\u202F\u205F\u3000]/g, ' ')
         .trim();
       if (spaced.startsWith('#')) return spaced;
@@ -31,7 +35,7 @@ export const isQuotedLine = (line: string): boolean => /^[^\p{L}"“`]*["“`][^
 
 function normalize(line: string): string {
   return (
-    line
+    withoutJoiners(line)
       .replace(/[\u2018\u2019\u02BC]/g, "'")
       .replace(/["\u201C-\u201F`]/g, '')
       // `ana takes /lock; works 5 s; writes the report`
