@@ -86,6 +86,17 @@ test('Mermaid shows awkward names and paths as they are', async ({ page }) => {
   }
 });
 
+test('Mermaid shows the labels of a statechart as they are', async ({ page }) => {
+  await loadMermaid(page);
+  for (const word of ['set direction LR', '*a* **b**', '- a']) {
+    const { root } = createMachine({ initial: 'a', states: { a: { on: { [word]: word } }, [word]: {} } });
+    const source = await renderDiagram(diagramOf(root, 'door'), 'mermaid');
+    const { svg } = await page.evaluate((text) => mermaid.render('diagram', text), source);
+    await page.setContent(svg);
+    expect.soft((await page.locator('text').allTextContents()).filter((text) => text === word)).toEqual([word, word]);
+  }
+});
+
 test('a frame shows the statechart, and says when it has no such view', async ({ page }) => {
   await page.goto('explore.html?embed=machines#/two-holders?at=12000');
   await expect(page.getByRole('group', { name: 'Statechart of the lock' })).toBeVisible();

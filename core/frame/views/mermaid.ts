@@ -69,9 +69,12 @@ export function indent(lines: readonly string[]): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
-/** Mermaid reads `#59;` as a character. Two dollar signs would begin a formula. */
+/**
+ * Mermaid reads `#59;` as a character. Two dollar signs would begin a formula, a leading dash a list, and `direction LR` is a
+ * command anywhere in a line.
+ */
 export function escape(text: string): string {
   return printable(text)
     .replace(/\s+/g, ' ')
-    .replace(/[#;:<>&"`%{}[\]\\*_@]|\$(?=\$)/g, (sign) => `#${sign.charCodeAt(0)};`);
+    .replace(/[#;:<>&"`%{}[\]\\*_@]|\$(?=\$)|(?<=direction) |^[-+](?= )/gi, (sign) => `#${sign.charCodeAt(0)};`);
 }
