@@ -94,6 +94,20 @@ test('a fence that names a lesson gets its verdict, which goes out of date with 
   expect(await check(page)).toMatchObject({ exit: 1, stdout: expect.stringContaining('out of date') });
 });
 
+test.each([
+  ['At 22&nbsp;s, Ana [overwrites](https://docs.example/?page=3) Bo.', 0, undefined],
+  ['Ana writes over Bo, at 12 s.', 1, 5],
+])('with --strict, the verdict “%s” exits with %i', async (verdict, exit, outdated) => {
+  const page = saved('numbers.md', `${fence('lesson: two-holders')}\n> True. ${verdict}\n`);
+  const result = await check(page, '--strict', '--json');
+  const [text] = (JSON.parse(result.stdout) as { texts: [Record<string, unknown>] }).texts;
+  expect([result.exit, text['outdated'], text['warnings']]).toMatchObject([
+    exit,
+    outdated,
+    [{ code: 'stale-verdict' }],
+  ]);
+});
+
 test('a released beat that now plays another run opens in an element and in a fence', async () => {
   const element = '<zootrope-figure lesson="which-lock" beat="5"></zootrope-figure>';
   const page = saved('beats.md', `${element}\n\n${fence('lesson: runs-twice\nbeat: 6')}`);

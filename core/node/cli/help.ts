@@ -173,7 +173,7 @@ you name is checked as one text. Exits with 1 if one is not true, and 2 if a lin
 if a fault hits nothing, or a run is cut short before it decides an "expect".
 
   --seeds N   how many runs, each with a different seed (default 20)
-  --strict    also exits with 1 if something was not tested
+  --strict    also exits with 1 if something was not tested, or a written verdict has a false time or count
   --write     writes the verdict under each fence, for readers who see the page without figures. From then on,
               "check" also exits with 1 if one no longer holds, and warns if only its details differ
   --site URL  with --write: the address of the Zootrope site. The verdicts become links that open the run there

@@ -108,11 +108,13 @@ function report(
   runs: number,
   { json, write, strict }: Options,
 ) {
-  const isOld = !write && verdict?.isOutdated === true;
+  const isOld = !write && verdict && (verdict.isOutdated || (strict && verdict.falseNumber !== undefined));
   const outdated = isOld ? { outdated: verdict.at + 1 } : {};
   const warnings = [...own, ...(proof.played.script.warnings ?? [])];
-  if (!write && !isOld && verdict?.stands !== undefined && verdict.stands !== verdict.due[0]) {
-    const says = 'The details of this verdict are out of date; --write updates them.';
+  if (!write && verdict?.stands !== undefined && !verdict.isOutdated && verdict.stands !== verdict.due[0]) {
+    const says = verdict.falseNumber
+      ? `“${verdict.falseNumber}” in this verdict doesn’t match the run; --write updates it.`
+      : 'The details of this verdict are out of date; --write updates them.';
     warnings.push({ line: verdict.at + 2 - line, code: 'stale-verdict', says });
   }
   if (!json) {

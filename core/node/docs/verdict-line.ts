@@ -1,7 +1,9 @@
 import { verdictOf, type Verdict } from '../../language/judge/verdict.ts';
 import type { CheckedFigure } from './check-figure.ts';
+import { falseNumber, wordingOf } from './false-number.ts';
 import type { Fence } from './fences.ts';
 import { readFence } from './figure-spec.ts';
+import { decodeEntities } from './markdown.ts';
 import { exitStatus } from './report.ts';
 
 /** The quotation under a fence with its verdict, for sites such as GitHub that show the fence as plain text. */
@@ -14,6 +16,8 @@ export interface VerdictLine {
   due: string[];
   /** Whether the current line claims something else. If not, it differs at most in its details. */
   isOutdated?: boolean;
+  /** A time or count among those details that the run doesn't support. */
+  falseNumber?: string | undefined;
 }
 
 /** How a verdict begins on a page, and what that claims. Pages keep these words, so none may be removed. */
@@ -59,8 +63,10 @@ export function verdictLine(
   const says = asMarkdownText(verdict.says);
   const due = `${indent}> ${host === undefined ? says : `[${says}](${link})`}`;
   if (linkedTo !== undefined || plain.test(stands)) {
-    const isOutdated = lines[at] !== due && !stillHolds(stands, verdict.is, link, lesson);
-    return { at, stands: lines[at]!, due: [due], isOutdated };
+    const found = { at, stands: lines[at]!, due: [due] };
+    if (found.stands === due) return found;
+    if (!stillHolds(stands, verdict.is, link, lesson)) return { ...found, isOutdated: true };
+    return { ...found, falseNumber: falseNumber(asPlainText(stands), verdict.says, spec, proof) };
   }
   if (verdict.is === 'open' && host === undefined) return undefined;
   const empty = indent.trimEnd();
@@ -68,19 +74,23 @@ export function verdictLine(
   return { at: lastLine, due: [...closing, empty, due, ...(isApart ? [] : [empty])] };
 }
 
+/** @returns what a reader sees of a written verdict. */
+function asPlainText(quotation: string): string {
+  return decodeEntities(quotation.replace(/^> \[?|\]\(\S*\)|<[^<>]*>|\\/g, '')).trim();
+}
+
 /** A verdict quotes its text's paths. Not every dialect lets a backslash escape `<`, `&` or a brace, but all read references. */
 function asMarkdownText(text: string): string {
   return text.replace(/[<>&{}~$|]/g, (sign) => `&#${sign.charCodeAt(0)};`).replace(/[\\*_`[\]]/g, '\\$&');
 }
 
-/** Words and times change between releases, so only the claim is compared. */
+/** Words change between releases, so only the claim is compared. */
 function stillHolds(written: string, is: Verdict['is'], link: string, lesson: CheckedFigure['lesson']): boolean {
   const [, lead = ''] = new RegExp(`^> \\[?(${anyLead})\\. `).exec(written) ?? [];
   if ((leads[lead] ?? 'open') !== is) return false;
   if (is === 'open') return written.endsWith(`(${link})`);
   // Limitation: a lesson's verdict is always “True.”, so the opposite outcome is recognized only in today's words.
-  const wordsOf = (line: string): string => line.replace(/[\d.]+/g, '');
-  const isWritten = (says: string): boolean => wordsOf(written) === wordsOf(`> True. ${asMarkdownText(says)}`);
+  const isWritten = (says: string): boolean => wordingOf(written) === wordingOf(`> True. ${asMarkdownText(says)}`);
   return !lesson || isWritten(lesson.says) || !lesson.opposites().some(isWritten);
 }
 
