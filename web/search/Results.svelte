@@ -3,6 +3,7 @@
   import { entries } from 'zootrope:search';
   import type { LogAnswer } from './answer-log.ts';
   import { queryKind } from './query-kind.ts';
+  import QuotedErrors from './QuotedErrors.svelte';
   import { createSearch } from './search.ts';
 
   const { text }: { text: string } = $props();
@@ -36,6 +37,7 @@
 
 <div role="status">
   {#if answer?.says !== undefined}<p class="meaning">{answer.says}</p>{/if}
+  {#if answer?.errors}<QuotedErrors {...answer.errors} />{/if}
   {#if found.length > 0 && !fits && !answer?.isDiagnosis}
     <p>No lesson fits this closely. These share some of its words:</p>
   {:else if found.length > 0}

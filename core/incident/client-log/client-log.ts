@@ -43,6 +43,7 @@ export interface ClientLog {
   served: ServedSession[];
   /** Problems that lines name outright. Those of one kind are in order. */
   findings: LogFinding[];
+  unknownErrors: UnknownErrors;
   /** The session timeouts that its clients asked for. A server may have granted others. */
   askedTimeoutsMs: number[];
   /** Whether any line is certainly from ZooKeeper, one of its client libraries, or a program's report about them. */
@@ -68,6 +69,18 @@ export interface LogLines {
 /** Lines that name a problem outright. */
 export interface LogFinding extends LogLines, FindingDetails {
   kind: FindingKind;
+}
+
+/** The ERROR and FATAL records about ZooKeeper that no pattern recognises. */
+export interface UnknownErrors {
+  /** Includes those that weren't kept. */
+  count: number;
+  /** Their times are as logged, without the clock's correction. */
+  kept: UnknownError[];
+}
+
+export interface UnknownError extends LogLines {
+  isFatal: boolean;
 }
 
 /** The correction that has been applied to a log's times. */
@@ -150,6 +163,8 @@ export interface LogMessage extends LogLines, MessageTraits {
   unresolvedHost: 'name' | 'needsNoDns' | undefined;
   /** How long the server had been silent, by the client's own count. */
   silentMs: number | undefined;
+  /** How long Curator had been SUSPENDED. That begins only when the client notices a silence. */
+  suspendedMs: number | undefined;
   pausedMs: number;
   session: string | undefined;
   timeoutMs: number | undefined;
@@ -173,9 +188,11 @@ export interface LostConnection extends Omit<LogMessage, 'session'> {
   expiry?: Expiry;
 }
 
-export interface Expiry extends Pick<LogMessage, 'atMs' | 'silentMs' | 'text'> {
+export interface Expiry extends Pick<LogMessage, 'atMs' | 'silentMs' | 'suspendedMs' | 'text'> {
   /** Whether a server reported it, or the client gave up by its own clock without reaching one. */
   by: 'server' | 'client';
+  /** Curator's repeated attempts to expire the session, if the log ends before one succeeds. */
+  injections?: LogLines;
 }
 
 export interface LogEntry {

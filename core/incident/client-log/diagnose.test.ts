@@ -164,7 +164,7 @@ const curator: Row[] = [
   [
     'no server for a whole timeout',
     'ensemble',
-    ['After 30 s without contact', 'own clock'],
+    ['After being suspended for 30 s, the client', 'own clock'],
     `[WARN] 2022-12-28 21:55:58.593 org.apache.zookeeper.ClientCnxn:[1108] - Session 0x1000 for server zk1/10.0.0.1:2181, Closing socket connection.
 java.io.IOException: Connection reset by peer
 [INFO] 2022-12-28 21:55:58.709 org.apache.curator.framework.state.ConnectionStateManager:[251] - State change: SUSPENDED
@@ -928,3 +928,43 @@ test.each(['\x1b(B\x1b[m', '\x1b]0;job\x07', '\x1b]8;;file:a\x1b\\', '\x1b[?25l'
     for (const log of [message, JSON.stringify({ message })]) expect(verdict(log)?.text).toContain('on disk now”');
   },
 );
+
+describe('a Curator that gives up', () => {
+  const silent = `2026-04-02 10:00:06,000 WARN Client session timed out, have not heard from server in 6003ms for session id 0x1a`;
+  const state = (second: number, name: string) => `2026-04-02 10:00:${second},200 INFO State change: ${name}`;
+  const injects = (second: number) =>
+    `2026-04-02 10:00:${second},101 WARN Session timeout has elapsed while SUSPENDED. Injecting a session expiration. Elapsed ms: 9001. Adjusted session timeout ms: 9000`;
+  const says = (...lines: string[]) => verdict(lines.join('\n'))!.text;
+
+  test('was without contact for the silence and the time suspended together', () => {
+    expect(says(silent, injects(15))).toContain('suspended for 9 s, which makes 15 s without contact');
+  });
+
+  test('has no time without contact unless the log shows the silence that suspended it', () => {
+    expect(says(injects(15))).not.toContain('without contact');
+    expect(says(silent, injects(50))).not.toContain('without contact');
+    expect(says('Session timeout has elapsed while SUSPENDED')).not.toContain('without contact');
+  });
+
+  test('may be stuck if it keeps injecting an expiry without reaching LOST', () => {
+    const lines = [silent, injects(15), injects(24), injects(33)];
+    expect(says(...lines)).toContain('3 times in 18 s, but the log doesn’t show it reaching LOST');
+    expect(says(...lines, state(33, 'LOST'))).not.toContain('stuck');
+  });
+});
+
+test.each(['Operation timeout, path: /log', 'Coordination error: Operation timeout, path /log'])(
+  'ClickHouse’s "%s" is a request without an answer',
+  (words) => {
+    expect(verdict(`2026.04.02 10:00:00.000100 [ 41 ] {} <Error> Coordination::Exception: ${words}`)?.text).toContain(
+      'request',
+    );
+  },
+);
+
+test('zkclient’s timeout is not taken for a shutdown', () => {
+  const log = `[2026-04-02 10:00:06,000] INFO Session: 0x1a closed (org.apache.zookeeper.ZooKeeper)
+[2026-04-02 10:00:06,010] FATAL Fatal error during KafkaServer startup (kafka.server.KafkaServer)
+org.I0Itec.zkclient.exception.ZkTimeoutException: Unable to connect to zookeeper server 'zk:2181' with timeout of 6000 ms`;
+  expect(verdict(log)?.text).toContain('gave up waiting for a connection');
+});

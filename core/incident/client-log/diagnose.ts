@@ -9,6 +9,7 @@ import type {
   LossDiagnosis,
   LostConnection,
   ReadOptions,
+  UnknownErrors,
 } from './client-log.ts';
 import { explainExpiry } from './explain-expiry.ts';
 import { meanings } from './explain-finding.ts';
@@ -24,6 +25,8 @@ export interface DiagnosedClient extends Pick<ClientLog, 'name' | 'title' | 'isR
   main?: Account;
   /** The lines that report problems, by what they say, in the order of their first appearance. */
   lines?: (LogLines & { says: string })[];
+  /** Absent in an answer that an earlier release left in the browser's history. */
+  unknownErrors?: UnknownErrors;
   /** Whether the program closed the last session that it opened. */
   isClosed: boolean;
 }
@@ -48,8 +51,8 @@ export function diagnoseLogs(files: readonly LogFile[], options?: ReadOptions): 
 const mostAsides = 2;
 
 function diagnose(log: ClientLog): DiagnosedClient {
-  const { name, title, isRecognised, excerpt } = log;
-  const client = { name, title, isRecognised, excerpt, isClosed: log.sessions.at(-1)?.end === 'closed' };
+  const { name, title, isRecognised, excerpt, unknownErrors } = log;
+  const client = { name, title, isRecognised, excerpt, unknownErrors, isClosed: log.sessions.at(-1)?.end === 'closed' };
   const findings = summarise(log.findings);
   const serious = findings.filter(({ kind }) => meanings[kind].effect !== 'minor');
   const accounts = [accountOfLosses(log), accountOfExpiries(log), accountOfFinding(serious[0]), accountOfPause(log)];

@@ -117,6 +117,7 @@ const table = {
     effect: 'closes',
     says: () => 'The server was up but not serving requests: it had no quorum, or was starting or stopping.',
   },
+  gaveUpWaiting: { says: ({ text }) => `The program gave up waiting for a connection to ZooKeeper: “${text}”.` },
   foreignClient: {
     says: ({ amount }) => `The server’s client port received ${describeBytes(amount)}, and it closed that connection.`,
   },

@@ -1,7 +1,15 @@
 /** Explains one lost connection in a client's log. Where the log doesn't decide, it lists possible causes. */
 import { formatPreciseDuration } from './format.ts';
 import { formatList } from '../../text/sentence.ts';
-import type { ClientLog, Expiry, FailureReason, LogMessage, LossCause, LostConnection } from './client-log.ts';
+import type {
+  ClientLog,
+  Expiry,
+  FailureReason,
+  LogLines,
+  LogMessage,
+  LossCause,
+  LostConnection,
+} from './client-log.ts';
 import { cannotTell, explainMeasuredSilence, explainSilence, linesBefore, pauseCauses } from './explain-silence.ts';
 
 export const reasonLabels: Readonly<Record<FailureReason, string>> = {
@@ -55,15 +63,32 @@ function describeOutcome(loss: LostConnection): string {
   const { atMs, session, backMs, backWith, expiry, retries, text } = loss;
   const endMs = expiry?.atMs ?? backMs ?? NaN;
   const later = endMs > atMs ? `, ${formatPreciseDuration(endMs - atMs)} after the failure` : '';
-  if (expiry?.by === 'client') {
-    const silence = expiry.silentMs === undefined ? 'a whole session timeout' : formatPreciseDuration(expiry.silentMs);
-    return ` After ${silence} without contact, the client gave up its session by its own clock.`;
-  }
+  if (expiry?.injections) return describeInjections(expiry.injections);
+  if (expiry?.by === 'client')
+    return ` After ${describeWait(loss, expiry)}, the client gave up its session by its own clock.`;
   if (expiry) return expiry.text === text ? '' : ` The client learned that the session had expired${later}.`;
   if (!backWith) return retries.size > 0 ? ' The log doesn’t show this client connecting again.' : '';
   if (mayBeShutdown(loss)) return '';
   if (backWith === session) return ` The session survived: the client reconnected in time${later}.`;
   return ` ${session ? 'Another' : 'A'} session was established${later}.`;
+}
+
+/** Curator becomes SUSPENDED within this time after the client library reports a failure. */
+const suspendsWithinMs = 1000;
+
+/** The Java client counts from the server's last message, and Curator only from when the connection was given up. */
+function describeWait(loss: LostConnection, { atMs, silentMs, suspendedMs }: Expiry): string {
+  if (silentMs !== undefined) return `${formatPreciseDuration(silentMs)} without contact`;
+  if (suspendedMs === undefined) return 'being suspended for too long';
+  const suspended = `being suspended for ${formatPreciseDuration(suspendedMs)}`;
+  const isOtherFailure = loss.phase !== 'connected' || Math.abs(atMs - suspendedMs - loss.atMs) > suspendsWithinMs;
+  if (loss.silentMs === undefined || isOtherFailure) return suspended;
+  return `${suspended}, which makes ${formatPreciseDuration(loss.silentMs + suspendedMs)} without contact`;
+}
+
+function describeInjections({ count, atMs, lastMs }: LogLines): string {
+  const span = lastMs > atMs ? ` in ${formatPreciseDuration(lastMs - atMs)}` : '';
+  return ` Curator injected a session expiry ${count} times${span}, but the log doesn’t show it reaching LOST. It may be stuck in SUSPENDED, without telling your program that the session is gone.`;
 }
 
 export function describePause({ pausedMs, text }: LogMessage): string {
@@ -85,6 +110,8 @@ function pauseAt(loss: LostConnection, pauses: readonly LogMessage[]): LogMessag
 const turnedAwayCauses =
   'Possible causes include a server that is starting or has no quorum, its connection limit, a port that expects TLS, rejected credentials, a proxy with no server behind it, and a server that has lost its data and refuses its old clients until they are restarted. The server’s log should say which.';
 
+const noAnswer = 'The client was trying to connect, and a server didn’t answer in time.';
+
 const attemptTexts: Readonly<Record<FailureReason, string>> = {
   refused:
     'The connection was refused: nothing was listening at that address. Possible causes include a server that is down or still starting, and a wrong address or port.',
@@ -92,8 +119,7 @@ const attemptTexts: Readonly<Record<FailureReason, string>> = {
     'The server was unreachable: there was no route to its address. Possible causes include a host that is down, a firewall and a wrong address.',
   unresolved: 'The server was unreachable: its name couldn’t be resolved. Check the host name and DNS.',
   hungUp: `The server closed the connection before granting a session. ${turnedAwayCauses}`,
-  silent:
-    'The client was trying to connect, and a server didn’t answer in time. Possible causes include a wrong address, a firewall, a slow name lookup, and a server that is down, overloaded or stuck.',
+  silent: `${noAnswer} Possible causes include a wrong address, a firewall, a slow name lookup, and a server that is down, overloaded or stuck.`,
   unknown: 'The client was trying to connect, and failed. These lines don’t say why.',
 };
 
@@ -101,7 +127,8 @@ const attemptTexts: Readonly<Record<FailureReason, string>> = {
 const oldClient =
   'a ZooKeeper 3.4 client library on Java 14 or later, which can’t resolve any address (upgrade the library)';
 
-function explainAttempt({ why, silentMs = 0, session, unresolvedHost }: LostConnection, log: ClientLog): LossCause {
+function explainAttempt(loss: LostConnection, log: ClientLog): LossCause {
+  const { why, silentMs = 0, session, unresolvedHost, backWith } = loss;
   if (why === 'unresolved' && unresolvedHost === 'needsNoDns') {
     const text = `The client couldn’t resolve an address that needs no DNS, so it never contacted that server. Possible causes include ${oldClient}, and a stray character in the connect string.`;
     return { whose: 'unknown', text };
@@ -109,6 +136,10 @@ function explainAttempt({ why, silentMs = 0, session, unresolvedHost }: LostConn
   if (silentMs > 1.5 * (session?.timeoutMs ?? log.askedTimeoutsMs.at(-1) ?? Infinity)) {
     const text = `The client was trying to connect, and waited ${formatPreciseDuration(silentMs)}, longer than it should. Possible causes include a slow name lookup and a pause in your own process.`;
     return { whose: 'unknown', text };
+  }
+  if (why === 'silent' && backWith) {
+    const text = `${noAnswer} Possible causes include a slow name lookup, and a server that was unreachable or overloaded.`;
+    return { whose: 'ensemble', text };
   }
   const other = why === 'unresolved' && unresolvedHost ? ` If they are right, the cause may be ${oldClient}.` : '';
   return { whose: why === 'unknown' ? 'unknown' : 'ensemble', text: `${attemptTexts[why]}${other}` };

@@ -39,6 +39,7 @@ const patterns: readonly FindingPattern[] = [
     regex: /SaslException|state: AUTH_FAILED|Authentication scheme \S+ failed|SASL authentication failed/,
     isGeneric: true,
   },
+  { kind: 'gaveUpWaiting', regex: /Unable to connect to zookeeper server.{0,500}? with(?:in)? timeout/ },
   { kind: 'loginSkipped', regex: /Will continue connection to Zoo[Kk]eeper server without SASL/ },
   { kind: 'tlsOnOneSide', regex: /NotSslRecordException|WRONG_VERSION_NUMBER/, isGeneric: true },
   { kind: 'tlsFailed', regex: /Unsuccessful handshake with session 0x/ },

@@ -103,7 +103,7 @@ const patterns: readonly MessagePattern[] = [
   {
     kind: 'gaveUp',
     regex:
-      /Session timeout has elapsed while SUSPENDED.*Elapsed ms: (?<silentMs>\d+).*session timeout ms: (?<timeoutMs>\d+)/,
+      /Session timeout has elapsed while SUSPENDED.*Elapsed ms: (?<suspendedMs>\d+).*session timeout ms: (?<timeoutMs>\d+)/,
   },
   { kind: 'gaveUp', regex: /Session timeout has elapsed while SUSPENDED/ },
   { kind: 'expired', regex: /Session expired event received/ },
@@ -176,7 +176,7 @@ const patterns: readonly MessagePattern[] = [
     why: 'silent',
     awaited: 'request',
     regex:
-      /Operation timeout \((?:no response|deadline (?:of \d+ ms )?already expired)|Nothing is received in session timeout/,
+      /Operation timeout \((?:no response|deadline (?:of \d+ ms )?already expired)|Coordination(?:::Exception| error): Operation timeout|Nothing is received in session timeout/,
   },
   { kind: 'failed', regex: /All connection tries failed while connecting to ZooKeeper/, isAttempt: true },
   { kind: 'expired', regex: /ZooKeeper session has expired\. Switching/ },
@@ -299,7 +299,8 @@ export const quoted = (text: string) => ` ${text.trim().slice(0, maxQuoteLength)
 /** Also drops the bracket or colon that closed the timestamp. */
 export const quotedRecord = (text: string): string => quoted(text.replace(/^[\]\s:|]+/, ''));
 
-const namesZooKeeper = /zoo ?keeper|\bzk|curator|kazoo|\bZOO_|ClientCnxn|\bo\.a\.z\.|ConnectionStateManager|:2181\b/i;
+export const namesZooKeeper =
+  /zoo ?keeper|\bzk|curator|kazoo|\bZOO_|ClientCnxn|\bo\.a\.z\.|ConnectionStateManager|:2181\b/i;
 const level = /\b(?:DEBUG|INFO|WARN|WARNING|ERROR|FATAL|SEVERE)\b|\blevel\W/;
 
 /** Generic words count if they are in a log line that names ZooKeeper, and not in the title of a bug report. */
@@ -322,6 +323,7 @@ export function parseMessage(text: string, line: LogLines): LogMessage | undefin
     session: fields['session'] && toHexId(BigInt(fields['session'])),
     timeoutMs: number('timeoutMs'),
     silentMs: number('silentMs'),
+    suspendedMs: number('suspendedMs'),
     lateMs: number('lateMs'),
     pausedMs: 60_000 * minutes + 1000 * seconds + ms - (number('usualMs') ?? usualMs),
     address: fields['address'] && quoted(fields['address']),

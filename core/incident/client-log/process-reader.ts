@@ -4,7 +4,8 @@ import type { FindingKind } from './explain-finding.ts';
 import { addFinding, findingIn, mayBeFinding, mergeLines } from './findings.ts';
 import { mayBeMessage, parseMessage, quoted, quotedRecord, reasonIn } from './messages.ts';
 import type { Timestamp } from './timestamps.ts';
-import { textOfJson } from './unwrap.ts';
+import { UnknownErrorReader } from './unknown-errors.ts';
+import { textOf } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
 
 /** The relevant lines that one process wrote to one file. */
@@ -14,6 +15,7 @@ export interface ProcessLog {
   knownBy: Timestamp['knownBy'];
   messages: LogMessage[];
   findings: Map<FindingKind, LogFinding[]>;
+  unknownErrors: UnknownErrorReader;
   work: LogEntry[];
   firstLines: string[];
   firstErrors: string[];
@@ -38,6 +40,8 @@ const maxSilences = 10_000;
 const maxInRow = 60;
 
 const attemptKinds = new Set<LogMessage['kind']>(['failed', 'connecting', 'reached']);
+/** An error that also has the words of such a message, as in “…, closing ZooKeeper client”, is still unexplained. */
+const routineKinds = new Set<LogMessage['kind']>(['connecting', 'connected', 'reached', 'closing']);
 const excerptLines = 20;
 const sampledLines = 20_000;
 const isError = /\b(?:WARN|WARNING|ERROR|FATAL|SEVERE)\b|Exception|[Ee]rror|^[WEF]\d{4} /;
@@ -50,6 +54,7 @@ export class ProcessReader {
     knownBy: 'none',
     messages: [],
     findings: new Map(),
+    unknownErrors: new UnknownErrorReader((text) => this.#lineOf(text)),
     work: [],
     firstLines: [],
     firstErrors: [],
@@ -85,10 +90,11 @@ export class ProcessReader {
     this.log.isPartial ||= isSkipped;
     if (this.#count <= sampledLines) this.#sample(whole);
     const isFinding = mayBeFinding.test(line) && this.#readFinding(line);
-    const isCandidate = mayBeMessage(line);
-    if (!isCandidate && !this.#failure && (isSkipped || !mayBeWork.test(line))) return;
-    const text = line.startsWith('{') ? textOfJson(line) : line;
-    const message = isCandidate ? parseMessage(text, this.#lineOf(text)) : undefined;
+    const message = mayBeMessage(line) ? this.#messageIn(textOf(line)) : undefined;
+    if (!isFinding && (!message || routineKinds.has(message.kind)))
+      this.log.unknownErrors.read(line, whole, this.#head);
+    if (!message && !this.#failure && (isSkipped || !mayBeWork.test(line))) return;
+    const text = textOf(line);
     // A server's pause is a finding, and mustn't be taken for the client's.
     if (isFinding && message?.kind === 'paused') return;
     const continues = isContinuation.test(text) || (!stamp && !Number.isNaN(this.#lastMs) && !isMessage.test(text));
@@ -98,7 +104,12 @@ export class ProcessReader {
     else if (!isSkipped) this.#readWork(text);
   }
 
+  #messageIn(text: string): LogMessage | undefined {
+    return parseMessage(text, this.#lineOf(text));
+  }
+
   #startRecord(whole: string, stamp: Timestamp | undefined): void {
+    this.log.unknownErrors.endRecord();
     this.#head = whole;
     this.#stamp = stamp;
     this.#hasFinding = false;
@@ -125,7 +136,7 @@ export class ProcessReader {
 
   /** @returns whether the line names a problem. */
   #readFinding(line: string): boolean {
-    const finding = findingIn(line.startsWith('{') ? textOfJson(line) : line, this.#head, this.#lineOf);
+    const finding = findingIn(textOf(line), this.#head, this.#lineOf);
     if (!finding || this.#hasFinding) return finding !== undefined;
     this.#hasFinding = true;
     addFinding(this.log.findings, finding);

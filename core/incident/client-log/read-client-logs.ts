@@ -14,6 +14,7 @@ import { readSessions } from './sessions.ts';
 import { formatFirst } from '../../text/sentence.ts';
 import { type ProcessLog, ProcessReader } from './process-reader.ts';
 import { timestampReader } from './timestamps.ts';
+import { joinUnknownErrors } from './unknown-errors.ts';
 import { headingOf, sourceOfJson, unwrap, unwrapAfterTimestamp, joinJsonRecords } from './unwrap.ts';
 
 /**
@@ -132,6 +133,7 @@ function joinParts(names: Names, inOrder: readonly ProcessLog[], clock: ClockCor
     mentionsWrites: logs.some(({ work }) => work.some(({ kind }) => kind === 'wrote')),
     served: servedIn(messages),
     findings,
+    unknownErrors: joinUnknownErrors(logs.map(({ unknownErrors }) => unknownErrors.finish())),
     isRecognised: findings.length > 0 || messages.some(({ isCertain }) => isCertain),
     excerpt: logs
       .flatMap(({ firstLines, firstErrors }) => (firstErrors.length > 0 ? firstErrors : firstLines))

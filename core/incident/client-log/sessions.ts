@@ -3,6 +3,7 @@
  * Libraries log one failure in any number of lines, so nothing here counts attempts or clients.
  */
 import type { ClientLog, Expiry, LogEntry, LogMessage, LostConnection, OwnSession } from './client-log.ts';
+import { mergeLines } from './findings.ts';
 
 type Sessions = Pick<ClientLog, 'sessions' | 'losses' | 'entries' | 'problems' | 'isShared'>;
 
@@ -10,7 +11,19 @@ export function readSessions(all: readonly LogMessage[]): Sessions {
   const messages = withoutEchoes(withoutShutdowns(all));
   const reader = new SessionReader(messages);
   for (const message of messages) reader.read(message);
+  const expiry = reader.found.losses.findLast((loss) => loss.expiry)?.expiry;
+  const injections = pendingInjections(messages);
+  if (expiry && injections.length > 1) expiry.injections = injections.reduce(mergeLines);
   return reader.found;
+}
+
+/** Curator injects an expiry once, and becomes LOST. One that is stuck keeps injecting. Source: CURATOR-405, CURATOR-627. */
+function pendingInjections(messages: readonly LogMessage[]): LogMessage[] {
+  const changedAt = messages.findLastIndex(({ text }) => text.includes('State change: '));
+  // A log of warnings alone has no changes of state.
+  const from =
+    changedAt >= 0 ? changedAt : messages.findLastIndex(({ kind }) => kind === 'expired' || kind === 'connected');
+  return messages.filter(({ kind }, at) => at > from && kind === 'gaveUp');
 }
 
 /** How long a program's threads may take to notice that it has closed its session. */
@@ -160,13 +173,13 @@ class SessionReader {
   #expire(message: LogMessage, by: Expiry['by']): void {
     const session = this.#sessionOf(message) ?? this.#open(message);
     if (session.end) return;
-    const { atMs, silentMs, timeoutMs, text } = message;
+    const { atMs, silentMs, suspendedMs, timeoutMs, text } = message;
     const loss =
       this.#ongoing.get(session) ??
       this.#ongoing.get(undefined) ??
       this.#lose({ ...message, why: 'unknown', silentMs: undefined }, 'connected', session);
     [session.end, session.toMs] = ['expired', atMs];
-    loss.expiry = { atMs, by, silentMs, text };
+    loss.expiry = { atMs, by, silentMs, suspendedMs, text };
     // Curator logs a configurable share of the session timeout. It is the whole if the silence was two thirds of it.
     const share = (loss.silentMs ?? 0) / (timeoutMs ?? Infinity);
     if (share > 0.66 && share < 0.7) session.timeoutMs ??= timeoutMs;

@@ -3,6 +3,8 @@ import { groupBy } from '../../collections/group-by.ts';
 import { firstSentence } from './format.ts';
 import type { LogLines } from './client-log.ts';
 import type { DiagnosedClient } from './diagnose.ts';
+import { mergeLines } from './findings.ts';
+import { joinUnknownErrors, likenessOf } from './unknown-errors.ts';
 
 interface LogSummary {
   headline: string;
@@ -26,7 +28,7 @@ export function summariseLogs(logs: readonly DiagnosedClient[]): LogSummary | un
   const headline = firstSentence(text);
   const own = lines.map((line) => ({ says: line.says, where: describeLines(line) }));
   const elsewhere = [...groupBy(others, (other) => firstSentence(other.text))].map(([says, [first, ...same]]) => {
-    const where = `${placeIn(first!)}${same.length > 0 ? `, one of ${same.length + 1} such logs` : ''}`;
+    const where = `${placeIn(first!)}${amongLogs(same.length)}`;
     return { says: says === headline ? 'The same problem elsewhere.' : says, where };
   });
   const items = [...own.slice(0, mostLines), ...elsewhere.slice(0, mostOthers)];
@@ -34,6 +36,8 @@ export function summariseLogs(logs: readonly DiagnosedClient[]): LogSummary | un
   if (rest[0]) items.push(rest[1] ? { says: `${rest.length} more problems.`, where: `see ${rest[0].where}` } : rest[0]);
   return { headline, detail: `${text.slice(headline.length)} See ${placeIn(worst)}.`.trim(), items };
 }
+
+const amongLogs = (others: number): string => (others > 0 ? `, one of ${others + 1} such logs` : '');
 
 const placeOf = ({ file, time }: LogLines): string => (time === undefined ? file : `${file} at ${time}`);
 
@@ -44,8 +48,34 @@ function describeLines(lines: LogLines): string {
     : `${placeOf(lines)}; ${count} lines${lastTime && lastTime !== time ? ` until ${lastTime}` : ''}`;
 }
 
+export interface ErrorQuotes {
+  heading: string;
+  quotes: { text: string; where: string }[];
+}
+
+const mostQuotes = 5;
+
+/** Quotes the errors about ZooKeeper that no diagnosis covers, fatal ones first. @returns undefined if there are none. */
+export function quoteUnknownErrors(logs: readonly DiagnosedClient[]): ErrorQuotes | undefined {
+  const { count, kept } = joinUnknownErrors(logs.flatMap(({ unknownErrors }) => unknownErrors ?? []));
+  if (count === 0) return undefined;
+  const fatalFirst = kept.toSorted((a, b) => Number(b.isFatal) - Number(a.isFatal));
+  const groups = [...groupBy(fatalFirst, likenessOf).values()].slice(0, mostQuotes);
+  const omitted = groups.flat().reduce((rest, error) => rest - error.count, count);
+  return {
+    heading: `Errors about ZooKeeper that Zootrope can’t explain${omitted > 0 ? ` (${omitted} more not shown)` : ''}:`,
+    quotes: groups.map((alike) => {
+      const [first, ...others] = groupBy(alike, ({ file }) => file).values();
+      const lines = first!.reduce(mergeLines);
+      return { text: lines.text, where: `${describeLines(lines)}${amongLogs(others.length)}` };
+    }),
+  };
+}
+
 /** The answer if no log has a diagnosis. Unknown lines may report anything, so it never says that all was well. */
 export function whyNoDiagnosis(logs: readonly DiagnosedClient[]): string {
+  if (quoteUnknownErrors(logs))
+    return 'These lines report an error about ZooKeeper, but Zootrope can’t tell what caused it';
   const known = logs.filter(({ isRecognised }) => isRecognised);
   if (known.length === 0) return 'Zootrope recognises none of these lines, so it can’t tell what happened';
   return known.every(({ isClosed }) => isClosed)

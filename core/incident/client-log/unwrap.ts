@@ -59,8 +59,9 @@ const fields =
     ' ',
   );
 
-/** @returns a JSON line as a logger would have written it as text. */
-export function textOfJson(line: string): string {
+/** @returns a JSON line as a logger would have written it as text, and any other line unchanged. */
+export function textOf(line: string): string {
+  if (!line.startsWith('{')) return line;
   let entry: Record<string, unknown>;
   try {
     entry = JSON.parse(line) as Record<string, unknown>;

@@ -17,7 +17,7 @@ import {
   whyNoHistory,
 } from '../../incident/sources.ts';
 import type { DiagnosedClient } from '../../incident/client-log/diagnose.ts';
-import { summariseLogs, whyNoDiagnosis } from '../../incident/client-log/summary.ts';
+import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from '../../incident/client-log/summary.ts';
 import { fewNotes } from '../../incident/wording.ts';
 import { formatFirst } from '../../text/sentence.ts';
 import { clientOf, isClientLog } from '../../incident/match-clients.ts';
@@ -145,16 +145,18 @@ function reportClientLogs(sources: IncidentSources, paths: string[], { json }: O
   const logs = diagnoseSources(sources);
   const notes = skippedIn(sources);
   const summary = summariseLogs(logs);
+  const errors = quoteUnknownErrors(logs);
+  const quotes = errors ? [errors.heading, ...errors.quotes.map(({ text, where }) => `  - “${text}” (${where})`)] : [];
   if (!summary) {
     const why = logs.length > 0 ? explainNoDiagnosis(logs) : [whyNoHistory(paths, sources.servers.others)];
-    throw new UsageError([...why, ...fewNotes(notes)].join('; '));
+    throw new UsageError([[...why, ...fewNotes(notes)].join('; '), ...quotes].join('\n'));
   }
   const clients = logs.flatMap(({ name, main, judgement }) =>
     main ? { name, file: main.source.file, judgement } : [],
   );
   const items = summary.items.map(({ says, where }) => `  - ${says} (${where})`);
-  const lines = [summary.headline, summary.detail, ...items, ...fewNotes(notes).map((note) => `${note}.`)];
-  writeOut(`${json ? JSON.stringify({ clients, notes }) : lines.join('\n')}\n`);
+  const lines = [summary.headline, summary.detail, ...items, ...quotes, ...fewNotes(notes).map((note) => `${note}.`)];
+  writeOut(`${json ? JSON.stringify({ clients, notes, unknownErrors: errors?.quotes }) : lines.join('\n')}\n`);
   return 0;
 }
 

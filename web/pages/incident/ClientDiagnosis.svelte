@@ -2,7 +2,8 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte';
   import type { DiagnosedClient } from '../../../core/incident/client-log/diagnose.ts';
-  import { summariseLogs, whyNoDiagnosis } from '../../../core/incident/client-log/summary.ts';
+  import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from '../../../core/incident/client-log/summary.ts';
+  import QuotedErrors from '../../search/QuotedErrors.svelte';
   import OpenFiles from './OpenFiles.svelte';
 
   interface Props extends ComponentProps<typeof OpenFiles> {
@@ -12,6 +13,7 @@
   }
   const { judged, leftOut, findLessons, ...files }: Props = $props();
   const summary = $derived(summariseLogs(judged));
+  const errors = $derived(quoteUnknownErrors(judged));
 </script>
 
 <OpenFiles {...files} />
@@ -23,6 +25,7 @@
       {#each summary.items as item (item)}<li>{item.says} <small>{item.where}</small></li>{/each}
     </ul>
   {/if}
+  {#if errors}<QuotedErrors {...errors} />{/if}
   {#if judged.some(({ isRecognised }) => isRecognised)}
     <p>
       Who held a lock at that time is in the server’s files: add its <code>version-2</code> folder, or drop it here.
