@@ -80,6 +80,29 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
     expect(await below()).toEqual([]);
   });
 
+  test.each(['throw new Error("boom")', 'Promise.reject(new Error("boom"))'])(
+    'nor one in which nothing catches `%s`',
+    async (bug) => {
+      const preload = encodeURIComponent(`process.on('SIGUSR2', () => { ${bug} })`);
+      vi.stubEnv('NODE_OPTIONS', `--import=data:text/javascript,${preload}`);
+      const { child, done } = startZootrope('run', lock, ...long, '--on', server + home);
+      await isContended();
+      child.kill('SIGUSR2');
+      expect(await done).toMatchObject({
+        exit: 2,
+        stderr: expect.stringMatching(/^zootrope: internal error \(boom\).*\n$/),
+      });
+      expect(await below()).toEqual([]);
+    },
+  );
+
+  test('nor one whose output is closed', async () => {
+    const { child, done } = startZootrope('run', lock, ...small, '--on', server + home);
+    child.stdout.destroy();
+    expect(await done).toMatchObject({ stderr: '' });
+    expect(await below()).toEqual([]);
+  });
+
   test('a znode that was there before stays', async () => {
     await zk.create(`${home}/model-gate`);
     expect(await zootrope('run', lock, ...small, '--on', server + home)).toMatchObject({ exit: 0, stderr: '' });

@@ -41,13 +41,16 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
   const stop = new AbortController();
   const interruption = catchInterruption();
   interruption.signal.addEventListener('abort', () => stop.abort());
-  let failure: Error | undefined;
+  const failure = new AbortController();
   const fail = (error: Error) => {
-    failure ??= error;
+    failure.abort(error);
     stop.abort();
   };
   const sandbox = ensembleSandbox({ servers, chroot: target.chroot, ...access, denied: fail });
   const bar = liveProgress(subject.callers);
+  // By default, an error in a timer or an event handler would end the process before it has cleaned up.
+  process.on('uncaughtException', fail);
+  let trace: Trace;
   try {
     await sandbox.setUp();
     const run: Omit<LiveRun, 'scenario'> = {
@@ -57,19 +60,13 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
       signal: stop.signal,
       sandbox,
       onRecord(record) {
-        // This runs in an event handler, where nothing would catch an exception.
-        try {
-          file?.add(record);
-        } catch (error) {
-          fail(error as Error);
-        }
+        file?.add(record);
         bar.onRecord(record);
       },
     };
-    const trace = await subject.play(run, fail);
-    if (failure) throw failure;
+    trace = await subject.play(run, fail);
+    failure.signal.throwIfAborted();
     file?.keep();
-    return trace;
   } catch (error) {
     file?.discard();
     throw error;
@@ -77,7 +74,10 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
     bar.clear();
     for (const note of await waitingFor('cleaning up', sandbox.cleanUp())) writeErr(`zootrope: ${note}\n`);
     interruption.release();
+    process.off('uncaughtException', fail);
   }
+  failure.signal.throwIfAborted();
+  return trace;
 }
 
 /** Shows the progress of a real run, even while it is only waiting. */

@@ -214,6 +214,7 @@ function createdZnodes() {
   const childrenCreated = new Map<string, number>();
   /** How many times we have changed the data of each. */
   const writes = new Map<string, number>();
+  const unanswered = new Set<Request>();
 
   function count(request: Request, by: 1 | -1): void {
     for (const { path } of operationsIn(request).filter(isCreate)) {
@@ -233,6 +234,7 @@ function createdZnodes() {
   }
 
   function answered(request: Request, { error, body }: Reply): void {
+    unanswered.delete(request);
     if (error !== null) return count(request, -1);
     const results = 'results' in body ? body.results : [body];
     for (const [index, operation] of operationsIn(request).entries()) {
@@ -241,8 +243,19 @@ function createdZnodes() {
     }
   }
 
+  /** The znodes whose create may have succeeded, although its reply was lost. */
+  function doubtful(): string[] {
+    const creates = [...unanswered].flatMap(operationsIn).filter(isCreate);
+    return [
+      ...new Set(creates.flatMap((create) => (isEphemeral(create) || paths.has(create.path) ? [] : create.path))),
+    ];
+  }
+
   return {
-    asked: (request: Request) => count(request, 1),
+    asked(request: Request): void {
+      unanswered.add(request);
+      count(request, 1);
+    },
     answered,
     /** Creates a persistent znode for the run, unless it already exists. */
     async create(zk: ZooKeeper, path: string): Promise<void> {
@@ -253,7 +266,7 @@ function createdZnodes() {
         if ((error as Error).name !== 'NodeExists') throw error;
       }
     },
-    isEmpty: () => paths.size === 0,
+    isEmpty: () => paths.size === 0 && doubtful().length === 0,
     /**
      * Deletes them, except those that another client has used: with current or former children, or data, that aren't
      * ours.
@@ -262,6 +275,12 @@ function createdZnodes() {
     async erase(zk: ZooKeeper): Promise<string[]> {
       await zk.sync(rootPath);
       const stays: string[] = [];
+      for (const path of doubtful()) {
+        // Below a znode of ours, it can't have existed before the run.
+        if (ancestorsOf(path).some((ancestor) => paths.has(ancestor))) paths.add(path);
+        else if (await zk.exists(path))
+          stays.push(`${path} was kept, because the reply to its create was lost and it may have existed before`);
+      }
       for (const path of [...paths].sort(deepestFirst))
         try {
           if (await isOursAlone(zk, path)) await zk.delete(path, writes.get(path) ?? 0);
