@@ -1,3 +1,5 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { startService, type TestService, type TestServiceOptions } from '../testing.ts';
 
@@ -60,4 +62,34 @@ test.each([
 test('a bad text or option is refused', async () => {
   await expect(startService('shop pays the bank, tries 3 times')).rejects.toThrow('Your code decides');
   await expect(startService('shop pays the bank', { port: -1 })).rejects.toThrow('port must be');
+});
+
+test.each([
+  ['a request for a stream', ['{"str', 'eam":', ' '.repeat(200_000), 'true}'], 400],
+  ['a body that is too large', Array<string>(17).fill('x'.repeat(2 ** 20)), 413],
+])('%s is refused even if it comes in pieces', async (_what, pieces, status) => {
+  const { url } = await started('app calls api');
+  const body = ReadableStream.from(pieces.map((piece) => Buffer.from(piece)));
+  expect((await fetch(url, { method: 'POST', body, duplex: 'half' })).status).toBe(status);
+});
+
+test('the bodies of waiting requests are not kept', async () => {
+  const program = `
+    import { request } from 'node:http';
+    import { startService } from 'zootrope/testing';
+    const api = await startService('app calls api. api takes 200 s. expect 8 calls');
+    const body = Buffer.alloc(5e6);
+    for (let sent = 0; sent < 8; sent++)
+      await new Promise((next) => request(api.url, { method: 'POST' }).on('error', next).end(body, next));
+    while (!(await api.verdict()).holds);
+    gc();
+    gc();
+    console.log(process.memoryUsage().arrayBuffers);
+    await api.close();`;
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    ['--expose-gc', '--input-type=module', '-e', program],
+    { timeout: 20_000 },
+  );
+  expect(Number.parseInt(stdout)).toBeLessThan(20e6);
 });

@@ -26,7 +26,7 @@ export async function serveCommand(operands: string[], options: Options): Promis
   const isTrial = [script, check, control, out].some((option) => option !== undefined);
   const trial = isTrial ? await startScriptedTrial(settings, options) : undefined;
   const { connectString, servers, stop } = trial ?? (await listening('port', () => serve(settings), settings.host));
-  const controller = trial && (await openControlPort(control, controlsOf(trial), stop));
+  const controller = trial && (await openControlPort(control, controlsOf(trial), stop, settings.host));
   const told = whenToldToStop('fails');
   const { tickTimeMs } = settings;
   const about = { connectString, servers, tickTimeMs, pid: process.pid, control: controller?.url };

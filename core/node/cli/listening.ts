@@ -28,10 +28,11 @@ export async function openControlPort(
   port: number | undefined,
   controlled: Controlled,
   stop: () => Promise<void>,
+  host?: string,
 ): Promise<ControlPort | undefined> {
   if (port === undefined) return undefined;
   try {
-    return await listening('control', () => controlPort(port, controlled));
+    return await listening('control', () => controlPort(port, controlled, host));
   } catch (error) {
     await stop();
     throw error;

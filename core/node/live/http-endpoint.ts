@@ -1,7 +1,7 @@
-import { once } from 'node:events';
-import { Agent, createServer, request, type ServerResponse, type IncomingMessage } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { randomUUID } from 'node:crypto';
+import { Agent, request, type ServerResponse, type IncomingMessage } from 'node:http';
 import type { Typed } from '../../trace/record.ts';
+import { listenOnLoopback, sendAndClose } from '../wire/loopback-http.ts';
 
 /** A message in flight: its sender, its recipient, and the record of the send. */
 export interface Envelope {
@@ -21,6 +21,8 @@ interface EndpointListener {
 /** Source: RFC 6585, section 4. */
 const tooManyRequests = 429;
 
+const refusal = { status: 403, body: { error: 'this port is internal to a run of zootrope' } };
+
 /**
  * A real HTTP endpoint for one actor, on a free loopback port. Messages to the actor are POSTs, and its messages back
  * are the responses.
@@ -29,21 +31,20 @@ export async function httpEndpoint(listener: EndpointListener) {
   const open = new Map<string, ServerResponse>();
   const agent = new Agent({ keepAlive: true });
 
-  // A server that closes idle connections can do so just as the agent reuses one, which loses the request.
-  const server = createServer({ keepAliveTimeout: 0 }, (incoming, response) => {
+  // Any program on this machine can reach the port, but only the run knows this path.
+  const path = `/${randomUUID()}`;
+  const server = await listenOnLoopback(0, (incoming, response) => {
+    if (incoming.url !== path) return void sendAndClose(refusal, incoming, response);
     readEnvelope(incoming, (envelope) => {
       open.set(String(envelope.message['call']), response);
       listener.onRequest(envelope);
     });
   });
-  server.listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
 
   return {
     /** Posts a message to the endpoint. The response goes to `onResponse`. */
     request(envelope: Envelope): void {
-      const outgoing = request({ host: '127.0.0.1', port, method: 'POST', path: '/call', agent }, (response) =>
+      const outgoing = request(server.url + path, { method: 'POST', agent }, (response) =>
         readEnvelope(response, listener.onResponse),
       );
       outgoing.on('error', listener.onLost);
@@ -61,9 +62,7 @@ export async function httpEndpoint(listener: EndpointListener) {
     },
     async close(): Promise<void> {
       agent.destroy();
-      server.closeAllConnections();
-      server.close();
-      await once(server, 'close');
+      await server.close();
     },
   };
 }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type RequestListener, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { isIP, type AddressInfo } from 'node:net';
 import { megabyte } from './file-lines.ts';
 import { PortError } from './port-error.ts';
 
@@ -32,20 +32,34 @@ export async function listenOnLoopback(port: number, listener: RequestListener):
   };
 }
 
-/** @returns undefined as soon as the body is known to be too large. */
-export function bodyOf(request: IncomingMessage, mostMb: number): Promise<Buffer | undefined> {
+/**
+ * Whether a request names a host other than localhost, an IP address or `ownName`. A web page can point its own domain
+ * at 127.0.0.1 (DNS rebinding), and its GETs then have no Origin. Only the Host header gives them away.
+ */
+export function hasForeignHost({ headers: { host } }: IncomingMessage, ownName = 'localhost'): boolean {
+  // Browsers always send one.
+  if (!host) return false;
+  const normalize = (name: string): string => name.toLowerCase().replace(/\.$/, '');
+  const name = normalize(host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1'));
+  return isIP(name) === 0 && !/^(?:[\w-]+\.)*localhost$/.test(name) && name !== normalize(ownName);
+}
+
+/** Passes the body on piece by piece, and keeps none of it. @returns false as soon as it is known to be too large. */
+export async function readBody(
+  request: IncomingMessage,
+  mostMb: number,
+  onPiece: (piece: Buffer) => void,
+): Promise<boolean> {
   const mostBytes = mostMb * megabyte;
-  return new Promise((resolve, reject) => {
-    if (Number(request.headers['content-length']) > mostBytes) return resolve(undefined);
-    const pieces: Buffer[] = [];
-    let bytes = 0;
-    request.on('data', (piece: Buffer) => {
-      bytes += piece.length;
-      if (bytes > mostBytes) resolve(undefined);
-      else pieces.push(piece);
-    });
-    request.on('end', () => resolve(Buffer.concat(pieces))).on('error', reject);
-  });
+  if (Number(request.headers['content-length']) > mostBytes) return false;
+  let bytes = 0;
+  // The connection has to stay open for the refusal.
+  for await (const piece of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+    bytes += piece.length;
+    if (bytes > mostBytes) return false;
+    onPiece(piece);
+  }
+  return true;
 }
 
 /** Resolves when the answer is on its way, or the client has gone. */

@@ -1,4 +1,4 @@
-import { isIP, isIPv6, type LookupFunction } from 'node:net';
+import { isIP, isIPv6, type LookupFunction, type Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { validatePath } from '../../zk/paths.ts';
 import dns, { type LookupAddress } from 'node:dns';
@@ -10,6 +10,8 @@ export interface ServerAddress {
   port: number;
   /** Set by `withTls`. Without it, connections are in plain text. */
   tls?: { connection: ConnectionOptions; hasCertificate: boolean };
+  /** Called with each socket that is opened to it. */
+  onSocket?: (socket: Socket) => void;
 }
 
 /** @returns a server as connect strings name it: IPv6 addresses go in brackets. */

@@ -6,12 +6,13 @@ import type { ServerAddress } from './servers.ts';
 
 /** @param onReady is called when it may be written to: with TLS, once the server's certificate is verified. */
 export function openSocket(
-  { host, port, tls }: ServerAddress,
+  { host, port, tls, onSocket }: ServerAddress,
   onReady: () => void,
   options: Pick<TcpNetConnectOpts, 'lookup' | 'onread'> = {},
 ): Socket {
   const target = { host, port, ...options };
   const socket = tls ? connectTls({ ...target, ...tls.connection }, onReady) : connect(target, onReady);
+  onSocket?.(socket);
   return socket.setNoDelay();
 }
 

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { performance } from 'node:perf_hooks';
 import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
-import { bodyOf, listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
+import { listenOnLoopback, readBody, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 import { asksForStream, httpAnswer, idempotencyKeyOf, noStreams } from '../http-answer.ts';
 import { resultOf, type CallsResult } from '../result.ts';
@@ -22,10 +22,9 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
       run.noteRefusal(message);
       return sendAndClose({ status, body: { error: { message: `zootrope: ${message}` } } }, request, response);
     };
-    bodyOf(request, largestBodyMb)
-      .then(async (body) => {
-        if (!body) return refuse(413, `its body is larger than ${largestBodyMb} MB`);
-        if (asksForStream(request.url!, request.headers.accept, body.toString())) return refuse(400, `it ${noStreams}`);
+    refusalOf(request)
+      .then(async (refusal) => {
+        if (refusal) return refuse(refusal.status, refusal.why);
         clock.start();
         const abort = clock.now(() => run.request(servedRequest(request, response, options)));
         response.once('close', () => abort && clock.now(abort));
@@ -56,6 +55,23 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+/** More than the length of `"stream" : true`, which may be split between two pieces of a body. */
+const overlapLength = 32;
+
+/** Reads the request to its end without keeping its body, since thousands may be waiting for a slow service. */
+async function refusalOf(request: IncomingMessage): Promise<{ status: number; why: string } | undefined> {
+  const isStreamIn = (text: string): boolean => asksForStream(request.url!, request.headers.accept, text);
+  let wantsStream = isStreamIn('');
+  let overlap = '';
+  const fits = await readBody(request, largestBodyMb, (piece) => {
+    const text = overlap + piece.toString();
+    wantsStream ||= isStreamIn(text);
+    overlap = text.replace(/\s{2,}/g, ' ').slice(-overlapLength);
+  });
+  if (!fits) return { status: 413, why: `its body is larger than ${largestBodyMb} MB` };
+  return wantsStream ? { status: 400, why: `it ${noStreams}` } : undefined;
 }
 
 function realClock(run: ServedRun) {

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { get } from 'node:http';
 import { createConnection } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect } from '../../client.ts';
@@ -9,7 +10,7 @@ let trial: Trial;
 let control: Awaited<ReturnType<typeof controlPort>>;
 beforeAll(async () => {
   trial = await startTrial({ host: '127.0.0.1', port: 0, servers: 1, tickTimeMs: 200, maxConnections: 0 }, {});
-  control = await controlPort(0, controlsOf(trial));
+  control = await controlPort(0, controlsOf(trial), 'Devbox');
 });
 afterAll(() => Promise.all([trial.stop(), control.close()]));
 
@@ -72,7 +73,7 @@ test.each([
 test('an unfinished request does not keep it open', async () => {
   const other = await controlPort(0, controlsOf(trial));
   const socket = createConnection(Number(new URL(other.url).port), '127.0.0.1');
-  socket.write('POST /faults HTTP/1.1\r\nHost: here\r\nExpect: 100-continue\r\nContent-Length: 99\r\n\r\n');
+  socket.write('POST /faults HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: 99\r\n\r\n');
   await once(socket, 'data');
   await Promise.all([other.close(), once(socket, 'close')]);
   expect(socket.destroyed).toBe(true);
@@ -81,6 +82,22 @@ test('an unfinished request does not keep it open', async () => {
 test('it is not for web pages', async () => {
   expect(await ask('POST', '/stop', '', { Origin: 'https://example.com' })).toMatchObject({ status: 403 });
   expect(await ask('GET', '/')).toMatchObject({ status: 404 });
+});
+
+test.each([
+  ['localhost:8000', 200],
+  ['LOCALHOST.', 200],
+  ['zoo.localhost', 200],
+  ['[::1]:8000', 200],
+  ['0.0.0.0', 200],
+  ['devbox:8000', 200],
+  ['other.test', 403],
+  ['localhost.other.test', 403],
+  ['127.0.0.1.other.test:8000', 403],
+  ['notlocalhost', 403],
+])('a request with the Host header %s gets %i', async (host, status) => {
+  const [response] = await once(get(`${control.url}/state`, { headers: { host } }), 'response');
+  expect(response.resume().statusCode).toBe(status);
 });
 
 test('POST /heal cancels a fault that is still to come', async () => {

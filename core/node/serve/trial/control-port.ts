@@ -2,7 +2,13 @@ import type { IncomingMessage } from 'node:http';
 import { addFaults, trialOutcome, type Trial } from './trial.ts';
 import { largestScriptMb, readScript, shortened } from './fault-script.ts';
 import { fileText } from '../../wire/file-lines.ts';
-import { bodyOf, listenOnLoopback, sendAndClose, type LoopbackServer } from '../../wire/loopback-http.ts';
+import {
+  hasForeignHost,
+  listenOnLoopback,
+  readBody,
+  sendAndClose,
+  type LoopbackServer,
+} from '../../wire/loopback-http.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 
 /** An ensemble or a service, as its control port sees it. */
@@ -41,13 +47,15 @@ export function controlsOf(trial: Trial): Controlled {
  *   GET /state     the outcome so far
  *   POST /stop     the same, and then resolves `stopped`, which ends the trial
  *
- * @param port 0 for any free port. @throws {PortError}
+ * @param port 0 for any free port.
+ * @param ownName the user's `--host`, by which requests may also address it.
+ * @throws {PortError}
  */
-export async function controlPort(port: number, controlled: Controlled): Promise<ControlPort> {
+export async function controlPort(port: number, controlled: Controlled, ownName?: string): Promise<ControlPort> {
   let stop = () => {};
   const stopped = new Promise<void>((resolve) => (stop = resolve));
   const server = await listenOnLoopback(port, (request, response) => {
-    void answerTo(request, controlled)
+    void answerTo(request, controlled, ownName)
       .catch((error: unknown) => refusal(error instanceof UsageError ? 400 : 500, (error as Error).message))
       .then(async (answer) => {
         await sendAndClose(answer, request, response);
@@ -57,9 +65,11 @@ export async function controlPort(port: number, controlled: Controlled): Promise
   return { ...server, stopped };
 }
 
-async function answerTo(request: IncomingMessage, controlled: Controlled): Promise<ControlAnswer> {
+async function answerTo(request: IncomingMessage, controlled: Controlled, ownName?: string): Promise<ControlAnswer> {
   // Browsers send an origin, and a web page that is open on this machine must not inject faults.
   if (request.headers.origin !== undefined) return refusal(403, 'not for web pages');
+  if (hasForeignHost(request, ownName))
+    return refusal(403, `not for the host "${shortened(request.headers.host!)}"; use 127.0.0.1 or localhost`);
   const route = `${request.method} ${request.url}`;
   if (route === 'POST /faults') return postFaults(request, controlled);
   if (route === 'POST /heal') await controlled.heal();
@@ -73,9 +83,10 @@ async function answerTo(request: IncomingMessage, controlled: Controlled): Promi
 }
 
 async function postFaults(request: IncomingMessage, controlled: Controlled): Promise<ControlAnswer> {
-  const bytes = await bodyOf(request, largestScriptMb);
-  if (!bytes) return refusal(413, `the request is too large: the limit is ${largestScriptMb} MB`);
-  const error = await controlled.addFaults(fileText('the request', bytes));
+  const pieces: Buffer[] = [];
+  const fits = await readBody(request, largestScriptMb, (piece) => pieces.push(piece));
+  if (!fits) return refusal(413, `the request is too large: the limit is ${largestScriptMb} MB`);
+  const error = await controlled.addFaults(fileText('the request', Buffer.concat(pieces)));
   return { status: error === undefined ? 200 : 409, body: { ...(await controlled.state()), error } };
 }
 
