@@ -39,13 +39,19 @@ const mostKept = 20;
 export const likenessOf = ({ text }: LogLines): string =>
   text.replace(/[\da-fx]+/g, (run) => (/\d/.test(run) ? '0' : run));
 
+interface ErrorRecord {
+  line: string;
+  isFatal: boolean;
+  quote?: UnknownError;
+}
+
 export class UnknownErrorReader {
   readonly #errors = new Map<string, UnknownError>();
   readonly #fatals = new Map<string, UnknownError>();
   readonly #lineOf: (text: string) => LogLines;
   #count = 0;
-  /** The current record, if it is an error. Perhaps only its stack trace will show that it is about ZooKeeper. */
-  #record: { error: UnknownError; isRelevant: boolean } | undefined;
+  /** The current record, if it is an error. It gets a `quote` once one of its lines mentions ZooKeeper. */
+  #record: ErrorRecord | undefined;
 
   constructor(lineOf: (text: string) => LogLines) {
     this.#lineOf = lineOf;
@@ -58,9 +64,9 @@ export class UnknownErrorReader {
    */
   read(line: string, whole: string, head: string): void {
     if (this.#record && exception.test(line)) {
-      if (!this.#record.isRelevant && !isAboutZooKeeper(line)) return;
-      this.#record.isRelevant = true;
-      this.#record.error.text += ` … ${quoted(line)}`;
+      if (!this.#record.quote && !isAboutZooKeeper(line)) return;
+      this.#record.quote ??= this.#quote(this.#record);
+      this.#record.quote.text += ` … ${quoted(line)}`;
       return this.endRecord();
     }
     const level = levelOf(line, whole);
@@ -69,18 +75,22 @@ export class UnknownErrorReader {
     const isInStackTrace = whole !== head && exception.test(line);
     if (isInStackTrace || !(isFatal || errorLevel.test(level))) return;
     this.endRecord();
-    const text = textOf(line) || line;
+    this.#record = { line, isFatal };
     // `java.util.logging` names the logger in the line above.
     const isRelevant = isAboutZooKeeper(whole) || (line.startsWith('SEVERE: ') && isAboutZooKeeper(head));
-    this.#record = { error: Object.assign(this.#lineOf(text.replace(/[\t\r\n]+/g, ' ')), { isFatal }), isRelevant };
+    if (isRelevant) this.#record.quote = this.#quote(this.#record);
+  }
+
+  #quote({ line, isFatal }: ErrorRecord): UnknownError {
+    const text = (textOf(line) || line).replace(/[\t\r\n]+/g, ' ');
+    return Object.assign(this.#lineOf(text), { isFatal });
   }
 
   endRecord(): void {
-    const record = this.#record;
+    const error = this.#record?.quote;
     this.#record = undefined;
-    if (!record?.isRelevant) return;
+    if (!error) return;
     this.#count++;
-    const { error } = record;
     const kept = error.isFatal ? this.#fatals : this.#errors;
     const key = likenessOf(error);
     const alike = kept.get(key);
