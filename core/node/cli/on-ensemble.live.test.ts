@@ -103,6 +103,12 @@ describe('on an ensemble that is not ours', needs(anyZooKeeper), () => {
     expect(await below()).toEqual([]);
   });
 
+  test('a run that loses a reply ends when its callers are done', async () => {
+    const fault = ['--decide', '0 s: lose a reply to caller-1'];
+    const { stdout } = await zootrope('run', lock, ...small, ...fault, '--on', server + home);
+    expect(stdout).toContain('Callers served: 4 of 4');
+  });
+
   test('a znode that was there before stays', async () => {
     await zk.create(`${home}/model-gate`);
     expect(await zootrope('run', lock, ...small, '--on', server + home)).toMatchObject({ exit: 0, stderr: '' });
