@@ -28,7 +28,7 @@ test('stray requests to a served ensemble, its proxy and its control port change
   const proxy = await startEnsemble({ upstream: trial.connectString });
   onTestFinished(() => proxy.close());
   const { servers } = readConnectString(proxy.connectString);
-  const state = async () => (await fetch(`${control.url}/state`)).json();
+  const state = async () => (await fetch(`${control.url}/state`)).text();
   const before = await state();
   for (const port of [trial.servers[0]!.port, servers[0]!.port, portOf(control.url)]) await sendStrayRequests(port);
   expect(await state()).toEqual(before);

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { Readable } from 'node:stream';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 import { startService, type TestService, type TestServiceOptions } from '../testing.ts';
@@ -69,7 +70,7 @@ test.each([
   ['a body that is too large', Array<string>(17).fill('x'.repeat(2 ** 20)), 413],
 ])('%s is refused even if it comes in pieces', async (_what, pieces, status) => {
   const { url } = await started('app calls api');
-  const body = ReadableStream.from(pieces.map((piece) => Buffer.from(piece)));
+  const body = Readable.from(pieces.map((piece) => Buffer.from(piece)));
   expect((await fetch(url, { method: 'POST', body, duplex: 'half' })).status).toBe(status);
 });
 

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { get } from 'node:http';
+import { get, type IncomingMessage } from 'node:http';
 import { createConnection } from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { connect } from '../../client.ts';
@@ -96,7 +96,7 @@ test.each([
   ['127.0.0.1.other.test:8000', 403],
   ['notlocalhost', 403],
 ])('a request with the Host header %s gets %i', async (host, status) => {
-  const [response] = await once(get(`${control.url}/state`, { headers: { host } }), 'response');
+  const [response] = (await once(get(`${control.url}/state`, { headers: { host } }), 'response')) as [IncomingMessage];
   expect(response.resume().statusCode).toBe(status);
 });
 
