@@ -76,7 +76,7 @@ describe('a primer that has been retuned twice', () => {
   });
 
   test.each([
-    ['4', 'It needs edition 4 of this primer, and this site’s latest is edition 3.'],
+    ['4', 'It needs edition 4 of this primer, and this site’s latest is 3.'],
     ['0', 'isn’t a number'],
     ['1.5', 'isn’t a number'],
     ['', 'isn’t a number'],

@@ -15,7 +15,7 @@ export function inEdition(primer: Primer, edition: string): Primer {
   if (!/^[1-9]\d{0,5}$/.test(edition)) throw new RangeError('Its edition isn’t a number such as 1.');
   const latest = editionNumber(primer);
   if (Number(edition) > latest)
-    throw new RangeError(`It needs edition ${edition} of this primer, and this site’s latest is edition ${latest}.`);
+    throw new RangeError(`It needs edition ${edition} of this primer, and this site’s latest is ${latest}.`);
   return Number(edition) === latest ? primer : inEdition(previousEdition(primer), edition);
 }
 

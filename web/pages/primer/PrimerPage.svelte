@@ -70,7 +70,7 @@
     if (!links || problem) return;
     ({ explore } = links);
     if (status.isTouched) history.replaceState(null, '', links.hash);
-    else if (location.hash.includes('&do=')) history.replaceState(null, '', `#${beat.id}`);
+    else if (location.hash.includes('do=')) history.replaceState(null, '', `#${beat.id}`);
   }
 
   // Browsers limit how often the address may change, so this waits for a drag to end.
