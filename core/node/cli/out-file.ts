@@ -83,6 +83,8 @@ function open(file: string): { descriptor: number; part?: string } {
 export function isStandardOutput(file: string): boolean {
   const stats = withFileErrors(file, () => statSync(file, { throwIfNoEntry: false }), 'write');
   if (!stats || stats.isCharacterDevice()) return false;
+  // Outside Linux these are not links to the open file, so the device numbers need not match.
+  if (file === '/dev/stdout' || file === '/dev/fd/1') return true;
   const { dev, ino } = fstatSync(standardOutput);
   return stats.dev === dev && stats.ino === ino;
 }
