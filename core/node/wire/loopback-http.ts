@@ -32,8 +32,11 @@ export async function listenOnLoopback(port: number, listener: RequestListener):
   };
 }
 
+/** Nobody can register these names. Docker and Podman give containers the second kind, to reach their host's loopback. */
+const localName = /^(?:(?:[\w-]+\.)*localhost|host\.(?:docker|containers)\.internal)$/;
+
 /**
- * Whether a request names a host other than localhost, an IP address or `ownName`. A web page can point its own domain
+ * Whether a request names a host other than a local name, an IP address or `ownName`. A web page can point its own domain
  * at 127.0.0.1 (DNS rebinding), and its GETs then have no Origin. Only the Host header gives them away.
  */
 export function hasForeignHost({ headers: { host } }: IncomingMessage, ownName = 'localhost'): boolean {
@@ -41,7 +44,7 @@ export function hasForeignHost({ headers: { host } }: IncomingMessage, ownName =
   if (!host) return false;
   const normalize = (name: string): string => name.toLowerCase().replace(/\.$/, '');
   const name = normalize(host.replace(/:\d*$/, '').replace(/^\[(.*)\]$/, '$1'));
-  return isIP(name) === 0 && !/^(?:[\w-]+\.)*localhost$/.test(name) && name !== normalize(ownName);
+  return isIP(name) === 0 && !localName.test(name) && name !== normalize(ownName);
 }
 
 /** Passes the body on piece by piece, and keeps none of it. @returns false as soon as it is known to be too large. */

@@ -88,6 +88,7 @@ test.each([
   ['localhost:8000', 200],
   ['LOCALHOST.', 200],
   ['zoo.localhost', 200],
+  ['host.docker.internal:8000', 200],
   ['[::1]:8000', 200],
   ['0.0.0.0', 200],
   ['devbox:8000', 200],
