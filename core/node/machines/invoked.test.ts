@@ -178,7 +178,9 @@ test.each(Object.entries({ fromPromise, fromCallback, fromObservable, fromTransi
   'logic made by %s is classified without running the user’s function',
   (name, from) => {
     let calls = 0;
-    const logic = (from as typeof fromCallback)(() => void calls++);
+    const logic = (from as typeof fromCallback)(() => {
+      calls++;
+    });
     expect([isPromiseLogic(logic), calls]).toEqual([name === 'fromPromise', 0]);
   },
 );

@@ -8,7 +8,9 @@ import { actorOf, fenced, isActorLogic, runnerOf, type Invocation, type InvokedW
 import { findSession, lockWithInput, readInput, type LockActor, type LockOnInput } from './lock-on.ts';
 import { PolicyError } from './policy-error.ts';
 import type { SessionActor, SocketSession } from './session-on.ts';
-import { optional, validShape } from './valid-shape.ts';
+import { numberThat, optional, refuse, validShape } from './valid-shape.ts';
+
+const waitLimit = numberThat((ms) => ms >= 0, 'a number from 0 up', refuse);
 
 /**
  * A promise actor that takes the same lock as the client's `lock()`, does the work, and releases it.
@@ -25,7 +27,7 @@ export function withLock<Output, Input = NonReducibleUnknown>(
   if (typeof session !== 'string' && !isActorLogic(session)) findSession(session, undefined, 'withLock');
   if (typeof path !== 'function') readInput({ path });
   const run = runnerOf(work, 'withLock');
-  const limits = validShape(options, optional({ acquireWithinMs: 0 }), 'withLock: options');
+  const limits = validShape(options, optional({ acquireWithinMs: waitLimit }), 'withLock: options');
 
   return actorOf<Output, Input>('lock', work, async (invocation) => {
     const { self } = invocation;

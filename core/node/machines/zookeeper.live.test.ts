@@ -267,5 +267,6 @@ test('withLock refuses bad arguments', async () => {
   expect(() => withLock({} as never, '/l', work)).toThrow('the session of withLock must be');
   expect(() => withLock('zk', 'l', work)).toThrow("a lock's path");
   expect(() => withLock('zk', '/l', work, 1000 as never)).toThrow('options must be { acquireWithinMs }');
+  expect(() => withLock('zk', '/l', work, { acquireWithinMs: -1 })).toThrow('must be a number from 0 up');
   expect(String((await invoke(withLock('nobody', '/l', work)).result).error)).toContain("running one, not 'nobody'");
 });
