@@ -9,7 +9,8 @@ import { queryKind } from './query-kind.ts';
 import { createSearch } from './search.ts';
 
 const [index = ''] = globSync('dist/site/assets/_zootrope_search-*.js', { absolute: true });
-const { entries } = (await import(index)) as { entries: SearchEntry[] };
+// The bundler renames the module's exports.
+const entries = Object.values((await import(index)) as object).find(Array.isArray) as SearchEntry[];
 const search = createSearch(entries);
 const found = (query: string) => search(query).entries.map(({ href }) => href.replace(/^\.\/|\.html$/g, ''));
 

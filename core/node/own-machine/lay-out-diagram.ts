@@ -135,7 +135,7 @@ function graphOf(
 
 /** ELK is large, and Mermaid output doesn't need it. */
 async function loadElk(): Promise<ELK> {
-  const { default: Elk } = await import('elkjs/lib/elk.bundled.js');
   // Its types describe an ES module, but it is CommonJS.
-  return new (Elk as unknown as new () => ELK)();
+  const module: { default: unknown } = await import('elkjs/lib/elk.bundled.js');
+  return new (module.default as new () => ELK)();
 }
