@@ -4,6 +4,7 @@ import { globSync } from 'tinyglobby';
 import { expect, test } from 'vitest';
 import { readFigureText } from '../../../core/node/views/package-data.ts';
 import { lessons } from '../../index.ts';
+import { primers } from '../../primers.ts';
 import lesson from '../../two-holders/lesson.ts';
 import { findLesson } from '../choose.ts';
 import { runOf } from '../fixtures/means.ts';
@@ -43,6 +44,8 @@ test('a malformed stop is reported with its line', () => {
 test.each(globSync('e2e/fixtures/kept/*/beats.json', { cwd: root }))('every beat in %s has one stop', (file) => {
   const beats = JSON.parse(readFileSync(join(root, file), 'utf8')) as Record<string, number[]>;
   for (const [id, released] of Object.entries(beats)) {
+    // An embedded primer runs live, and has no stops.
+    if (primers.some((primer) => primer.id === id)) continue;
     const opened = readFigureText(findLesson(lessons, id)).stops.flatMap(({ beat, was }) => [beat, ...was]);
     expect(opened.filter((beat) => released.includes(beat)).sort(), id).toEqual(released.toSorted());
   }
