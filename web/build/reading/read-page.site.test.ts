@@ -10,3 +10,9 @@ test.each(lessons.map(({ id }) => id))('%s: a heading has an anchor for every nu
   const anchors = headings.map((html) => html.match(/(?<= id=")\d+/g)?.map(Number));
   expect(anchors).toEqual(beatsIn(read(`lessons/${id}/story.md`)).map(({ number, was }) => [number, ...was]));
 });
+
+test.each(lessons.map(({ id }) => id))('%s: no picture of the stage is shown twice', (id) => {
+  const pictures = read(`dist/site/${id}-read.html`).match(/<figure><svg.*?<\/svg>/gs)!;
+  expect(pictures.length).toBeGreaterThanOrEqual(3);
+  expect(new Set(pictures).size).toBe(pictures.length);
+});

@@ -16,15 +16,23 @@ export function storyStills(lesson: Lesson, { beats }: Story): Map<number, Marku
   const played = beats.filter((beat) => 'script' in beat).filter(({ kind }) => kind !== 'your-turn');
   const [healthy, failure, cause] = played;
   const fix = played.findLast(({ kind }) => kind === 'remedies') ?? played.at(-1);
-  const shown = [...new Set([healthy, failure, cause, fix])].filter((beat) => beat !== undefined);
-  return new Map(shown.map((beat) => [beat.number, beatStill(lesson, beat)]));
+  const stills = new Map<number, Markup>();
+  const drawn = new Set<string>();
+  for (const beat of new Set([healthy, failure, cause, fix])) {
+    if (!beat) continue;
+    const { drawing, caption } = beatStill(lesson, beat);
+    // A beat that replays the failure may end on the same picture.
+    if (!drawn.has(drawing.html)) stills.set(beat.number, markup`<figure>${drawing}${caption}</figure>`);
+    drawn.add(drawing.html);
+  }
+  return stills;
 }
 
 export const liveLink = ({ id }: Lesson, beat: number): Markup =>
   markup`<a class="muted no-print" href="./${id}.html#${beat}">Play this part</a>`;
 
 /** Draws a beat's stage at its last stop. The opener's is drawn at its first, while the system is still at work. */
-function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): Markup {
+function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): { drawing: Markup; caption: Markup } {
   const simulate = simulatorFor(lesson);
   const { variant, knobs, stops, until } = takeWords(lesson, script, script.shown, simulate);
   const stage = storyStage(lesson, simulate(variant, knobs), { speed: script.speed });
@@ -40,7 +48,8 @@ function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): 
   const drawings = responsiveSvg(plans, description, (plan) =>
     shapesSvg(pictureOf(stage, plan, position, open).shapes),
   );
-  return markup`<figure>${drawings}<figcaption class="muted">
+  const caption = markup`<figcaption class="muted">
     ${stops.length > 1 && `At step ${stop + 1}. `}${liveLink(lesson, number)}
-  </figcaption></figure>`;
+  </figcaption>`;
+  return { drawing: markup`${drawings}`, caption };
 }
