@@ -31,6 +31,10 @@ const bucketOfTen: Quota = { kind: 'tokenBucket', capacity: 10, intervalMs: 100 
 const pacer: Quota = { kind: 'paced', intervalMs: 100, toleranceMs: 0 };
 const gcraOfTen: Quota = { kind: 'paced', intervalMs: 100, toleranceMs: 900 };
 
+test('a quota of 0 lets no call pass, in any window', () => {
+  expect(passes({ ...perSecond, quota: 0 }, [0, 1500, 7000])).toEqual([]);
+});
+
 describe('ten calls just before a boundary and ten just after', () => {
   const around = [...Array<number>(10).fill(999), ...Array<number>(10).fill(1001)];
 

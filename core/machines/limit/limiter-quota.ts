@@ -48,9 +48,10 @@ interface Algorithm<Q> {
 const fixedWindow: Algorithm<Extract<Quota, { kind: 'fixedWindow' }>> = {
   fresh: () => ({ atMs: 0, count: 0 }),
   isAsNew: ({ windowMs }, { atMs }, nowMs) => Math.floor(nowMs / windowMs) * windowMs > atMs,
-  book({ quota, windowMs }, { atMs, count }, nowMs) {
+  book({ quota, windowMs }, last, nowMs) {
     const thisWindowMs = Math.floor(nowMs / windowMs) * windowMs;
-    if (thisWindowMs > atMs) return { atMs: nowMs, after: { atMs: thisWindowMs, count: 1 } };
+    if (thisWindowMs > last.atMs && quota !== 0) return { atMs: nowMs, after: { atMs: thisWindowMs, count: 1 } };
+    const { atMs, count } = thisWindowMs > last.atMs ? { atMs: thisWindowMs, count: 0 } : last;
     const after = count < quota ? { atMs, count: count + 1 } : { atMs: atMs + windowMs, count: 1 };
     return { atMs: Math.max(nowMs, after.atMs), after };
   },
