@@ -62,6 +62,10 @@ export function isPromiseLogic(logic: AnyActorLogic): boolean {
   }
 }
 
+export function isVersion4Machine(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && '__xstatenode' in value && !('root' in value);
+}
+
 /** A guard made by `and`, `or` or `not`. `check` tells which. */
 export interface Combined {
   check?: unknown;

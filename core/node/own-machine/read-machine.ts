@@ -2,6 +2,7 @@
 import { parse } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
+import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { diagramOf, type Diagram } from './diagram.ts';
@@ -38,7 +39,7 @@ async function read(): Promise<LoadResult> {
   const all = await exportsOfFile();
   const name = chooseExport(all);
   const value = all[name];
-  if (has(value, '__xstatenode') && !isMachine(value))
+  if (isVersion4Machine(value))
     throw new UsageError(`${file} has a machine of XState 4; export its config (machine.config) instead`);
   if (has(value, 'transitions')) throw new UsageError(`${file} has a serialized machine; save machine.config instead`);
   const { machine, warning } = machineOf(value as object);
