@@ -185,6 +185,17 @@ test.each(Object.entries({ fromPromise, fromCallback, fromObservable, fromTransi
   },
 );
 
+test('logic that wraps a promise actor has its own start called for every attempt', async () => {
+  const inner = fromPromise(failing(1));
+  let starts = 0;
+  const start: typeof inner.start = (...args) => {
+    starts++;
+    inner.start!(...args);
+  };
+  expect(await invoke(withRetry({ ...inner, start }, atOnce), 7).result).toEqual({ output: 7 });
+  expect(starts).toBe(2);
+});
+
 test('a Request that a snapshot has lost is explained, and does not count against the service', async () => {
   const send = withBreaker(
     http((request: Request) => new Response(new Request(request).url)),
