@@ -12,7 +12,7 @@ import type { Model } from './kit/model.ts';
 import { share, topic } from './kit/outcome/note.ts';
 import type { OutcomeReader } from './kit/outcome/outcome.ts';
 import { expiredSessions, lostConnections } from './kit/outcome/sessions.ts';
-import { modelOf } from './kit/primer/model.ts';
+import { modelOf } from './kit/source/open/model.ts';
 import { primers } from './primers.ts';
 
 /** The users don't listen for results, so these are read from the outermost layer of each caller. */

@@ -9,7 +9,7 @@ import type { Scenario } from '../../core/scenario/scenario.ts';
 import { threadedApp } from '../how-breakers-work/cast.ts';
 import { fixed, retrying } from '../how-retries-work/cast.ts';
 import { oneClient, timeoutMs } from '../how-sessions-work/cast.ts';
-import type { Primer } from '../kit/primer/primer.ts';
+import type { Primer } from '../kit/source/open/primer.ts';
 import type { Fallacy } from './fallacies.ts';
 
 /** A figure plays from a system that has settled, through the fault, to its result. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
-import type { BeatPlay } from '../kit/primer/beat-play.ts';
+import type { BeatPlay } from '../kit/source/open/beat-play.ts';
 import primer from './primer.ts';
 
 /** @returns fifty plays, each with its own seed and timing, that have met all goals. */

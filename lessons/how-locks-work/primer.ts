@@ -1,8 +1,8 @@
 import { writerOf } from '../../core/facts/report.ts';
 import { nameOf } from '../../core/text/names.ts';
 import { count } from '../kit/knobs.ts';
-import type { BeatControl } from '../kit/primer/controls.ts';
-import { definePrimer, type BeatMoment, type CodePointers } from '../kit/primer/primer.ts';
+import type { BeatControl } from '../kit/source/open/controls.ts';
+import { definePrimer, type BeatMoment, type CodePointers } from '../kit/source/open/primer.ts';
 import { type Protection, sharedReport } from './cast.ts';
 import { type Facts, judge, watch } from './facts.ts';
 

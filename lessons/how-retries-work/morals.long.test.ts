@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
-import type { BeatPlay } from '../kit/primer/beat-play.ts';
-import type { Primer } from '../kit/primer/primer.ts';
+import type { BeatPlay } from '../kit/source/open/beat-play.ts';
+import type { Primer } from '../kit/source/open/primer.ts';
 import { doubling, jittered, retrying, type Retrying } from './cast.ts';
 import primer from './primer.ts';
 

@@ -1,6 +1,6 @@
 import { callTurns, healths } from '../../core/cast/visible-calls.ts';
-import { callKnobs, healthControls, trafficControl } from '../kit/primer/call-controls.ts';
-import { type BeatSetup, definePrimer } from '../kit/primer/primer.ts';
+import { callKnobs, healthControls, trafficControl } from '../kit/source/open/call-controls.ts';
+import { type BeatSetup, definePrimer } from '../kit/source/open/primer.ts';
 import { doubling, fixed, jittered, retrying, type Retrying } from './cast.ts';
 import { RetryFacts } from './facts.ts';
 

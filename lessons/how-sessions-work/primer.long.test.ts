@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { boxesOfKind, isAlive } from '../../core/frame/stage/scene.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { openBeat, playBeat } from '../kit/fixtures/play-beat.ts';
-import type { BeatPlay } from '../kit/primer/beat-play.ts';
+import type { BeatPlay } from '../kit/source/open/beat-play.ts';
 import primer from './primer.ts';
 
 const seeds = Array.from({ length: 50 }, (_, index) => index + 1);

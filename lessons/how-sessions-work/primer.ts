@@ -1,6 +1,6 @@
 import { isInState } from '../../core/facts/steps.ts';
 import type { Feed } from '../../core/trace/feed.ts';
-import { definePrimer } from '../kit/primer/primer.ts';
+import { definePrimer } from '../kit/source/open/primer.ts';
 import { oneClient, timeoutMs } from './cast.ts';
 
 interface Facts {

@@ -6,7 +6,7 @@ import { svgContent } from '../../core/frame/figure/svg.ts';
 import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
-import { idsOfBeat } from '../../lessons/kit/primer/beat-ids.ts';
+import { idsOfBeat } from '../../lessons/kit/story/beat-ids.ts';
 import { beatsIn } from '../../lessons/kit/story/markdown.ts';
 import { primers } from '../../lessons/primers.ts';
 import { type Markup, markup, trusted } from '../html.ts';

@@ -1,9 +1,9 @@
 /** The home page's pictures of the stage: its running system before any script has loaded, and the primers' cards. */
 import type { StageSize } from '../../core/frame/stage/plan.ts';
-import type { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
-import { idsOfBeat } from '../../lessons/kit/primer/beat-ids.ts';
-import type { Primer } from '../../lessons/kit/primer/primer.ts';
-import { posterPlay, stillOf } from '../../lessons/kit/primer/still.ts';
+import type { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
+import { idsOfBeat } from '../../lessons/kit/story/beat-ids.ts';
+import type { Primer } from '../../lessons/kit/source/open/primer.ts';
+import { posterPlay, stillOf } from '../../lessons/kit/source/open/still.ts';
 import { type Markup, markup, type PageParts, responsiveSvg, trusted } from '../html.ts';
 import { openHero, replyTo } from '../pages/home/hero-play.ts';
 import { cached } from './generator/cache.ts';

@@ -1,7 +1,7 @@
 import { glossary } from '../../lessons/kit/story/glossary.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import type { Primer } from '../../lessons/kit/primer/primer.ts';
+import type { Primer } from '../../lessons/kit/source/open/primer.ts';
 import { primers } from '../../lessons/primers.ts';
 import { cached } from './generator/cache.ts';
 import { readBeats, shownPlay } from './primers.ts';

@@ -2,14 +2,14 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
-  import type { Primer } from '../../lessons/kit/primer/primer.ts';
-  import Goal from '../live/Goal.svelte';
-  import { stepByKey } from '../live/keys.ts';
-  import LiveFigure from '../live/LiveFigure.svelte';
-  import { Player } from '../live/player.svelte.ts';
-  import type { PosterBeat } from '../live/poster-beat.ts';
-  import BeatCode from '../pages/primer/BeatCode.svelte';
-  import Prose from '../pages/story/Prose.svelte';
+  import type { Primer } from '../../lessons/kit/source/open/primer.ts';
+  import Goal from '../player/Goal.svelte';
+  import { stepByKey } from '../player/keys.ts';
+  import LiveFigure from '../player/LiveFigure.svelte';
+  import { Player } from '../player/player.svelte.ts';
+  import type { PosterBeat } from '../../lessons/kit/source/open/poster-beat.ts';
+  import BeatCode from '../player/BeatCode.svelte';
+  import Prose from '../player/Prose.svelte';
 
   interface Props {
     title: string;

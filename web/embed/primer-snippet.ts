@@ -1,11 +1,11 @@
 import { svgFile } from '../../core/frame/figure/in-page.ts';
 import { markupOf } from '../../core/frame/figure/svg.ts';
 import { formatDecision } from '../../core/scenario/decision.ts';
-import { withoutStory } from '../../lessons/kit/primer/bare-beat.ts';
-import { BeatPlay } from '../../lessons/kit/primer/beat-play.ts';
-import { canMake } from '../../lessons/kit/primer/controls.ts';
-import { editionNumber } from '../../lessons/kit/primer/editions.ts';
-import { stillOf } from '../../lessons/kit/primer/still.ts';
+import { withoutStory } from '../../lessons/kit/source/open/bare-beat.ts';
+import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
+import { canMake } from '../../lessons/kit/source/open/controls.ts';
+import { editionNumber } from '../../lessons/kit/source/open/editions.ts';
+import { stillOf } from '../../lessons/kit/source/open/still.ts';
 import { primers } from '../../lessons/primers.ts';
 import type { RunAddress } from '../address/address.ts';
 import { primerHeight } from './attributes.ts';

@@ -4,10 +4,10 @@ import { stageLooks } from '../../core/frame/stage/looks.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
 import { requestedBeat } from '../../lessons/kit/element/primer-attributes.ts';
-import type { Primer } from '../../lessons/kit/primer/primer.ts';
-import legend from '../live/legend.css?inline';
-import { Player } from '../live/player.svelte.ts';
-import type { PrimerData } from '../live/poster-beat.ts';
+import type { Primer } from '../../lessons/kit/source/open/primer.ts';
+import legend from '../player/legend.css?inline';
+import { Player } from '../player/player.svelte.ts';
+import type { PrimerData } from '../../lessons/kit/source/open/poster-beat.ts';
 import { lessonLink } from './attributes.ts';
 import EmbeddedPrimer from './EmbeddedPrimer.svelte';
 

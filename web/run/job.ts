@@ -6,7 +6,7 @@ import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
 import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
 import type { GradedRun } from '../../lessons/kit/story/fifty-runs.ts';
-import type { Take } from '../../lessons/kit/story/take.ts';
+import type { Take } from '../../lessons/kit/source/finished/take.ts';
 import { createWorker, type LazyWorker } from '../worker.ts';
 
 /** A job for `run.worker.ts`. Lessons contain functions, so both sides look them up by id. */

@@ -22,7 +22,7 @@ import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { gradedRuns } from '../../lessons/kit/story/fifty-runs.ts';
-import { takeOf } from '../../lessons/kit/story/take.ts';
+import { takeOf } from '../../lessons/kit/source/finished/take.ts';
 import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 

@@ -1,8 +1,8 @@
 import type { Model } from '../../../lessons/kit/model.ts';
-import { findBeat } from '../../../lessons/kit/primer/beat-ids.ts';
-import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
-import type { Primer } from '../../../lessons/kit/primer/primer.ts';
-import { playGoals } from '../../../lessons/kit/primer/show-me.ts';
+import { findBeat } from '../../../lessons/kit/story/beat-ids.ts';
+import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
+import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
+import { playGoals } from '../../../lessons/kit/source/open/show-me.ts';
 import type { Choices } from '../../../lessons/kit/run.ts';
 import { catalog, storyBeats } from './package-data.ts';
 

@@ -1,11 +1,11 @@
 import { suggestOrList } from '../../../core/text/did-you-mean.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
-import { withoutStory } from '../primer/bare-beat.ts';
-import { type BeatIds, findBeat } from '../primer/beat-ids.ts';
-import { BeatPlay } from '../primer/beat-play.ts';
-import { inEdition } from '../primer/editions.ts';
-import { readPlay } from '../primer/read-play.ts';
-import type { Primer } from '../primer/primer.ts';
+import { withoutStory } from '../source/open/bare-beat.ts';
+import { type BeatIds, findBeat } from '../story/beat-ids.ts';
+import { BeatPlay } from '../source/open/beat-play.ts';
+import { inEdition } from '../source/open/editions.ts';
+import { readPlay } from '../source/open/read-play.ts';
+import type { Primer } from '../source/open/primer.ts';
 import { type AttributeReader, wordsIn } from './attributes.ts';
 
 /** @throws {RangeError} unless it is one of the primer's beats. */

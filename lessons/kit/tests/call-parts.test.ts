@@ -6,7 +6,7 @@ import { instantAt } from '../../../core/frame/stage/track.ts';
 import breakers from '../../how-breakers-work/primer.ts';
 import retries from '../../how-retries-work/primer.ts';
 import { openBeat, playBeat } from '../fixtures/play-beat.ts';
-import type { BeatPlay } from '../primer/beat-play.ts';
+import type { BeatPlay } from '../source/open/beat-play.ts';
 
 function labelsOf({ stage, nowMs }: BeatPlay): string[] {
   const { shapes } = pictureOf(stage, planStage(stage, { width: 752, height: 300 }), { atMs: nowMs });

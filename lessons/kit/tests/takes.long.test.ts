@@ -12,7 +12,7 @@ import { momentIn, untilIn } from '../story/numbers.ts';
 import { isCalledFor } from '../story/replies.ts';
 import { storyOf } from '../story/story-of.ts';
 import type { Beat, StagedBeat } from '../story/story.ts';
-import { pickedRun, type StorySimulator, takeWords } from '../story/take.ts';
+import { pickedRun, type StorySimulator, takeWords } from '../source/finished/take.ts';
 
 const isStaged = (beat: Beat): beat is StagedBeat => 'script' in beat;
 

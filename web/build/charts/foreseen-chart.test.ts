@@ -7,7 +7,7 @@ import breakers from '../../../lessons/how-breakers-work/primer.ts';
 import locks from '../../../lessons/how-locks-work/primer.ts';
 import retries from '../../../lessons/how-retries-work/primer.ts';
 import { openBeat, playBeat } from '../../../lessons/kit/fixtures/play-beat.ts';
-import type { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
+import type { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
 import { foreseenChart, withSharedLayouts } from './foreseen-chart.ts';
 
 function chartOf({ scenario, stage }: BeatPlay, id: string): ChartGraph {

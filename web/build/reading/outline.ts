@@ -4,7 +4,7 @@ import { exercises } from '../../../lessons/exercises.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { variantOf } from '../../../lessons/kit/model.ts';
 import type { Beat, Choice, ReaderPick, Snippet, StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
-import { type StorySimulator, takeWords } from '../../../lessons/kit/story/take.ts';
+import { type StorySimulator, takeWords } from '../../../lessons/kit/source/finished/take.ts';
 import { cached } from '../generator/cache.ts';
 import { runOf } from '../runs.ts';
 

@@ -6,7 +6,7 @@ import { momentOf } from '../../../core/frame/stage/playback.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { storyStage } from '../../../lessons/kit/stage.ts';
 import type { StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
-import { takeWords } from '../../../lessons/kit/story/take.ts';
+import { takeWords } from '../../../lessons/kit/source/finished/take.ts';
 import { type Markup, markup, responsiveSvg } from '../../html.ts';
 import { shapesSvg } from '../shapes-svg.ts';
 import { simulatorFor } from './outline.ts';

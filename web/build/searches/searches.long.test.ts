@@ -5,7 +5,7 @@ import { exercises } from '../../../lessons/exercises.ts';
 import { fiveMaps } from '../../../lessons/extras/services/five-maps.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { variantOf } from '../../../lessons/kit/model.ts';
-import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
+import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
 import { primers } from '../../../lessons/primers.ts';
 import { preparedSources } from '../../exercise/outcome.ts';
 import { exampleAtlas } from '../maps.ts';

@@ -18,7 +18,7 @@
   import { copyLink } from '../../storage/clipboard.ts';
   import { readStored } from '../../storage/storage.ts';
   import { currentCourse } from '../course/current-course.ts';
-  import { frameClock } from '../../live/frame-clock.ts';
+  import { frameClock } from '../../player/frame-clock.ts';
   import Counts from './Counts.svelte';
   import Dials from './Dials.svelte';
   import { createGame } from './game.svelte.ts';

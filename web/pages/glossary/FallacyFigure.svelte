@@ -7,8 +7,8 @@
   import { instantAt } from '../../../core/frame/stage/track.ts';
   import type { Fallacy } from '../../../lessons/extras/fallacies.ts';
   import { endMs, startMs } from '../../../lessons/extras/fallacy-runs.ts';
-  import Canvas from '../../live/Canvas.svelte';
-  import { frameClock } from '../../live/frame-clock.ts';
+  import Canvas from '../../player/Canvas.svelte';
+  import { frameClock } from '../../player/frame-clock.ts';
   import { playFallacy } from './play-fallacy.ts';
 
   const { id, isFalse }: { id: Fallacy['id']; isFalse: boolean } = $props();

@@ -1,6 +1,6 @@
 import breakers from '../../../lessons/how-breakers-work/primer.ts';
-import { BeatPlay } from '../../../lessons/kit/primer/beat-play.ts';
-import { withoutStory } from '../../../lessons/kit/primer/bare-beat.ts';
+import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
+import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
 
 /** Steady traffic through a circuit breaker. */
 export function openHero(): BeatPlay {

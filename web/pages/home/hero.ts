@@ -3,7 +3,7 @@ import { describeStage } from '../../../core/frame/stage/describe.ts';
 import { pictureOf } from '../../../core/frame/stage/picture.ts';
 import { planStage, type StagePlan } from '../../../core/frame/stage/plan.ts';
 import { instantAt } from '../../../core/frame/stage/track.ts';
-import { frameClock } from '../../live/frame-clock.ts';
+import { frameClock } from '../../player/frame-clock.ts';
 import { createPainter } from '../../stage/painter.ts';
 import { openHero, replyTo, setBroken, skipToResult } from './hero-play.ts';
 

@@ -1,23 +1,23 @@
 <!-- A primer: one beat at a time, with its words beside a running system. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import { findBeat, idsOfBeat } from '../../../lessons/kit/primer/beat-ids.ts';
-  import type { Primer } from '../../../lessons/kit/primer/primer.ts';
-  import Goal from '../../live/Goal.svelte';
-  import { stepByKey } from '../../live/keys.ts';
-  import LiveFigure from '../../live/LiveFigure.svelte';
-  import { Player } from '../../live/player.svelte.ts';
-  import type { PrimerData } from '../../live/poster-beat.ts';
-  import Transport from '../../live/Transport.svelte';
+  import { findBeat, idsOfBeat } from '../../../lessons/kit/story/beat-ids.ts';
+  import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
+  import Goal from '../../player/Goal.svelte';
+  import { stepByKey } from '../../player/keys.ts';
+  import LiveFigure from '../../player/LiveFigure.svelte';
+  import { Player } from '../../player/player.svelte.ts';
+  import type { PrimerData } from '../../../lessons/kit/source/open/poster-beat.ts';
+  import Transport from '../../player/Transport.svelte';
   import { markSeen } from '../../storage/storage.ts';
   import { nextInCourse } from '../course/current-course.ts';
   import Header from '../story/Header.svelte';
   import { admitLateFonts } from '../story/late-fonts.ts';
   import { directionOf } from '../story/navigation.svelte.ts';
   import Progress from '../story/Progress.svelte';
-  import Prose from '../story/Prose.svelte';
-  import BeatCode from './BeatCode.svelte';
-  import LessonLinks from './LessonLinks.svelte';
+  import Prose from '../../player/Prose.svelte';
+  import BeatCode from '../../player/BeatCode.svelte';
+  import LessonLinks from '../story/LessonLinks.svelte';
 
   interface Props {
     data: PrimerData;

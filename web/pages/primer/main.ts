@@ -1,6 +1,6 @@
 import { flushSync, mount } from 'svelte';
-import type { Primer } from '../../../lessons/kit/primer/primer.ts';
-import type { PrimerData } from '../../live/poster-beat.ts';
+import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
+import type { PrimerData } from '../../../lessons/kit/source/open/poster-beat.ts';
 import PrimerPage from './PrimerPage.svelte';
 
 const primers = import.meta.glob<Primer>('../../../lessons/*/primer.ts', { import: 'default' });

@@ -1,6 +1,6 @@
 import { render } from 'svelte/server';
 import { type PageParts, trusted } from '../../html.ts';
-import type { PrimerData } from '../../live/poster-beat.ts';
+import type { PrimerData } from '../../../lessons/kit/source/open/poster-beat.ts';
 import PrimerPage from './PrimerPage.svelte';
 
 /** The first beat, with its first picture. */

@@ -7,7 +7,7 @@
   import MainButton from './MainButton.svelte';
   import NewCase from './NewCase.svelte';
   import Pair from './Pair.svelte';
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
   import Reply from './Reply.svelte';
   import Snippets from './Snippets.svelte';
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
   import { copyText } from '../../storage/clipboard.ts';
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
 
   const { snippet }: { snippet: Snippet } = $props();
   /** Alternating code and comments. */

@@ -4,7 +4,7 @@
   import type { Beat } from '../../../lessons/kit/story/story.ts';
   import type { loadExercise } from '../../exercise/load.ts';
   import MainButton from './MainButton.svelte';
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
 
   interface Props {
     beat: Beat & { kind: 'fix-it' };

@@ -3,7 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { Beat } from '../../../lessons/kit/story/story.ts';
   import Figure from '../../figure/Figure.svelte';
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
 
   interface Props {
     figures: (Beat & { kind: 'end' })['figures'];

@@ -1,6 +1,6 @@
 <!-- The story's reply to the reader's answer, once the run has shown the result. -->
 <script lang="ts">
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
 
   interface Props {
     /** `You said: Only Bo`. */

@@ -3,7 +3,7 @@
   import { formatRoughDuration } from '../../../core/text/duration.ts';
   import type { RemediesBeat, Remedy } from '../../../lessons/kit/story/story.ts';
   import { type Fifty, medianOf, safeIn, scoreOf } from './fifty.svelte.ts';
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
 
   const { beat, remedy, fifty }: { beat: RemediesBeat; remedy: Remedy; fifty: Fifty } = $props();
   const { runs, danger, outcomes } = $derived(beat);

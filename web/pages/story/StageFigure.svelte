@@ -2,10 +2,10 @@
 <script lang="ts">
   import { hasChart } from '../../../core/frame/stage/has-chart.ts';
   import { stageLooks } from '../../../core/frame/stage/looks.ts';
-  import { frameClock } from '../../live/frame-clock.ts';
+  import { frameClock } from '../../player/frame-clock.ts';
   import type { StageProps } from '../../stage/Stage.svelte';
   import type { BeatPlayer } from './beat-player.svelte.ts';
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
   import StepButtons from './StepButtons.svelte';
 
   interface Props {

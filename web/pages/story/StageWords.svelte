@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import { withUnbrokenTimes } from '../../../core/text/count.ts';
   import type { BeatPlayer } from './beat-player.svelte.ts';
-  import Prose from './Prose.svelte';
+  import Prose from '../../player/Prose.svelte';
 
   interface Props {
     player: BeatPlayer;

@@ -1,6 +1,6 @@
 <!-- Moves through a take by hand. -->
 <script lang="ts">
-  import { transportIcons as icons } from '../../live/transport-icons.ts';
+  import { transportIcons as icons } from '../../player/transport-icons.ts';
   import type { Playback } from './playback.svelte.ts';
 
   const { playback }: { playback: Playback | undefined } = $props();

@@ -1,6 +1,6 @@
 import { mount } from 'svelte';
 import type { Story } from '../../../lessons/kit/story/story.ts';
-import '../../live/legend.css';
+import '../../player/legend.css';
 import StoryPage from './StoryPage.svelte';
 
 const [data, first] = ['story', 'first'].map((id) => document.getElementById(id));

@@ -1,6 +1,6 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { type Pacing, pacingOf } from '../../../core/frame/stage/pacing.ts';
-import type { Take } from '../../../lessons/kit/story/take.ts';
+import type { Take } from '../../../lessons/kit/source/finished/take.ts';
 
 /** What playback does at a stop: wait for the reader, pause for long enough to read, or hurry on. */
 export type StopMode = 'waits' | 'pauses' | 'hurries';

@@ -1,6 +1,6 @@
 import { afterAll, expect, test, vi } from 'vitest';
 import type { BeatScript } from '../../../lessons/kit/story/story.ts';
-import { takeOf } from '../../../lessons/kit/story/take.ts';
+import { takeOf } from '../../../lessons/kit/source/finished/take.ts';
 import lesson from '../../../lessons/two-holders/lesson.ts';
 import { BeatPlayer } from './beat-player.svelte.ts';
 import { Playback } from './playback.svelte.ts';

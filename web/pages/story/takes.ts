@@ -1,5 +1,5 @@
 import type { BeatScript, ReaderPick } from '../../../lessons/kit/story/story.ts';
-import type { Take } from '../../../lessons/kit/story/take.ts';
+import type { Take } from '../../../lessons/kit/source/finished/take.ts';
 import { createRunWorker } from '../../run/job.ts';
 import { askOnce } from '../../worker.ts';
 

@@ -1,6 +1,0 @@
-import type { LiveBeat } from './story.ts';
-
-/** @returns a beat with no words or goals, for running its system alone. */
-export function withoutStory(id: string): LiveBeat {
-  return { id, heading: '', html: '', code: [], goals: [], replies: [], lessons: [] };
-}

@@ -1,0 +1,32 @@
+import type { PageDrawing } from '../../../../core/frame/figure/in-page.ts';
+import { styleRules } from '../../../../core/frame/figure/looks.ts';
+import { describeStage } from '../../../../core/frame/stage/describe.ts';
+import { stageRules } from '../../../../core/frame/stage/looks.ts';
+import { pictureOf } from '../../../../core/frame/stage/picture.ts';
+import { planStage, type StageSize } from '../../../../core/frame/stage/plan.ts';
+import { instantAt } from '../../../../core/frame/stage/track.ts';
+import { BeatPlay } from './beat-play.ts';
+import type { Primer } from './primer.ts';
+import type { LiveBeat } from '../../story/live-beats.ts';
+
+/** @returns the play at the moment that stands for its primer. */
+export function posterPlay(primer: Primer, beats: readonly LiveBeat[]): BeatPlay {
+  const { beat, atMs } = primer.poster;
+  const play = new BeatPlay(
+    primer,
+    beats.find(({ id }) => id === beat)!,
+  );
+  play.showMe();
+  play.seek(atMs);
+  return play;
+}
+
+/** @returns a play's stage at its cursor, as a static picture. */
+export function stillOf({ stage, nowMs }: BeatPlay, size: StageSize): PageDrawing {
+  return {
+    view: { x: 0, y: 0, ...size },
+    shapes: pictureOf(stage, planStage(stage, size), { atMs: nowMs, isStill: true }).shapes,
+    rules: [...styleRules, ...stageRules],
+    description: describeStage(stage, instantAt(nowMs)).join(' '),
+  };
+}

@@ -1,0 +1,30 @@
+<!-- The ways from a primer into the lessons. -->
+<script lang="ts">
+  import type { PrimerData } from '../../../lessons/kit/source/open/poster-beat.ts';
+  import Prose from '../../player/Prose.svelte';
+
+  const { lessons }: Pick<PrimerData['beats'][number], 'lessons'> = $props();
+</script>
+
+<ul>
+  {#each lessons as { id, html } (id)}
+    <li><a class="row" href="./{id}.html"><span><Prose {html} /></span></a></li>
+  {/each}
+</ul>
+
+<style>
+  a {
+    justify-content: space-between;
+    gap: 12px;
+    min-height: max(40px, 2.4rem);
+    border-top: 1px solid var(--hair);
+    font: 600 0.85rem/1.2 var(--sans);
+  }
+  a::after {
+    content: '→' / '';
+    color: var(--soft);
+  }
+  a:hover {
+    color: var(--calls-ink);
+  }
+</style>
