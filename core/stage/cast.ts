@@ -53,6 +53,8 @@ export interface StoryScene extends Pick<Cast, 'omits' | 'hanging' | 'wires'> {
   cluster?: string;
   /** Participants that get no box. */
   hides?: readonly string[];
+  /** Puts ZooKeeper at the left and the store at the right, so that the cause is read before the harm. */
+  isMirrored?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];
   /** How a client's own side of its session is drawn. */

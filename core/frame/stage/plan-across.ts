@@ -78,12 +78,14 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   const band = columns.length > 3 && !stage.clock ? labelBand : 0;
   const hasZooKeeper = stage.boxes.some(({ kind }) => kind === 'zookeeper');
   const frames = new Map<string, Box>();
+  // The longer wire is at the right: ZooKeeper's, for its labels, or in a mirrored stage the one that writes take.
+  const wireWeights = stage.isMirrored ? [1.18, 0.82, 0] : [0.82, 1.18, 0];
   let x = 0;
   for (const [index, boxes] of columns.entries()) {
     const areCards = boxes.length > 1 && boxes[0]!.kind === 'card';
     const top = areCards && hasZooKeeper ? head - 4 : band;
     const column = {
-      x,
+      x: stage.isMirrored ? room.width - x - widths[index]! : x,
       y: room.y + top,
       width: widths[index]!,
       height: room.height - top - band - windowHeight(stage, room.width),
@@ -93,8 +95,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
       const height = areBare ? Math.min(tallestBareCard, row.height) : row.height;
       frames.set(boxes[place]!.id, { ...row, y: row.y + (row.height - height) / 2, height });
     }
-    // ZooKeeper's messages have the longer labels.
-    x += column.width + wire * (columns.length === 3 ? [0.82, 1.18, 0][index]! : 1);
+    x += column.width + wire * (columns.length === 3 ? wireWeights[index]! : 1);
   }
   return frames;
 }
@@ -114,6 +115,8 @@ const hasNamedPages = (box: StageBox): boolean =>
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
   if (columns > 4 && stage.clock) return { below: 0.55, code: 0.6, above: 1.5 }[box.tier] / columns;
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
+  if (columns === 3 && stage.isMirrored)
+    return (isNarrow ? { below: 0.31, code: 0.3, above: 0.27 } : { below: 0.25, code: 0.26, above: 0.28 })[box.tier];
   if (columns === 3 && stage.clock && stage.boxes.some(hasQueue))
     return (isNarrow ? { below: 0.24, code: 0.22, above: 0.38 } : { below: 0.17, code: 0.21, above: 0.36 })[box.tier];
   if (columns === 3 && isNarrow && stage.boxes.some(hasNamedPages))
