@@ -22,7 +22,7 @@ export function drawPanel(scene: Scene, panel: PanelBox): void {
   const isHarmed = panel.parts.some((part) => part.is === 'value' && valueAt(part.value, scene.now)?.tone === 'harm');
   if (isHarmed) rect(scene, 'ground harm', inset(frame, 0.75), 10);
   if (scene.plan.isAcross) drawColumn(scene, panel, frame);
-  else drawRow(scene, panel, frame);
+  else drawRow(scene, scene.plan.showsCode ? panel : { ...panel, listing: undefined }, frame);
 }
 
 /** The parts are stacked. The status stands beside the name if it always fits there, and otherwise at the foot. */

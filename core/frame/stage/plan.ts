@@ -22,6 +22,8 @@ export interface StagePlan extends StageSize {
   /** The size of a travelling call. */
   dotRadius: number;
   listings: PlannedListing[];
+  /** Whether a store that stands in a row lists its code in its box. */
+  showsCode: boolean;
   /** The room that is left free for the statechart. */
   chart?: Box;
   /** Where the chart doesn't fit beside the code, it takes the place of both cards and code. */
@@ -61,10 +63,11 @@ const ghostRoom = 24;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
 export function planStage(
-  stage: Stage,
+  whole: Stage,
   size: StageSize,
-  { code = stage.steps.length > 0, chart = false, ghost }: PlanOptions = {},
+  { code = whole.steps.length > 0, chart = false, ghost }: PlanOptions = {},
 ): StagePlan {
+  const stage = code ? whole : withoutPanelCode(whole);
   const { width, height } = size;
   const isPhone = width < 520;
   const isWide = width >= acrossFrom || fitsNarrowColumns(stage);
@@ -86,7 +89,7 @@ export function planStage(
   const gap = stage.isStory && (isAcross || !code) && !chart ? ghostRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
   const fits = widest <= listingWidth && least + gap + lower <= height;
   if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code });
-  if (chart && !fits) return planFlipped(stage, size);
+  if (chart && !fits) return planFlipped(stage, size, code);
 
   // A story shortens the wires between its rows, rather than have its type scaled down.
   const squeezed = stage.isStory && !isAcross ? tiersHeight(stage, tight, width, wireLengths.shortest / 2) : least;
@@ -113,16 +116,22 @@ export function planStage(
     lane: isAcross ? laneOf(stage, isTight) : 0,
     dotRadius: dotRadiusOf(stage) * (isTight ? 0.68 : 1),
     listings: placed,
+    showsCode: code,
     ...(chart && { chart: { ...under, x: listingWidth + 8, width: width - listingWidth - 8 } }),
     hidesCards: false,
   };
 }
 
-/** Dots need less room between columns than labels do. The dials and znodes of several cards still need a row. */
+/** A remedy that gives a store a check must not resize it, unless that check is drawn. */
+function withoutPanelCode(stage: Stage): Stage {
+  return { ...stage, boxes: stage.boxes.map((box) => (box.kind === 'panel' ? { ...box, listing: undefined } : box)) };
+}
+
+/** Dots need less room between columns than labels do. Three cards, or two with znodes, still need a row. */
 function fitsNarrowColumns(stage: Stage): boolean {
   const hasZnodes = stage.boxes.some((box) => box.kind === 'zookeeper' && !box.hidesRecipe);
   const cards = stage.boxes.filter(({ kind }) => kind === 'card');
-  return stage.clock !== undefined && columnsOf(stage).length <= 3 && !(hasZnodes && cards.length > 1);
+  return stage.clock !== undefined && columnsOf(stage).length <= 3 && cards.length <= (hasZnodes ? 1 : 2);
 }
 
 /** In rows, a store has its code in its own box. */
@@ -132,14 +141,14 @@ function listedGroups({ boxes, wires }: Stage, isAcross: boolean): CodeOwner[][]
 }
 
 /** The chart gets the row of the cards, with all the height that the other rows can spare. */
-function planFlipped(stage: Stage, { width, height }: StageSize): StagePlan {
+function planFlipped(stage: Stage, { width, height }: StageSize, code: boolean): StagePlan {
   const [above = 0, , below = 0] = rowHeights(stage, tight, width);
   const [over = 0, under = 0] = [above, below].map((row) => row && row + wireLengths.shortest + 2);
   const chart = { x: 0, y: over, width, height: Math.max(chartRoom.leastHeight, height - over - under) };
   const size = { width, height: over + chart.height + under };
   const frames = framesInTiers(stage, { x: 0, y: 0, ...size }, [above, chart.height, below]);
   return {
-    ...planStage(stage, size),
+    ...planStage(stage, size, { code }),
     ...size,
     frames,
     isAcross: false,
