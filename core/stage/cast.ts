@@ -49,11 +49,13 @@ export interface Cast extends Naming {
 export interface StoryScene extends Pick<Cast, 'omits' | 'hanging' | 'wires'> {
   /** What each participant's writes stand for: `$10`. */
   writes?: Readonly<Record<string, string>>;
+  /** What the holders' work is called, in about five letters: `query`. */
+  job?: string;
   /** Numbered participants with this stem, such as `node`, share one box. */
   cluster?: string;
   /** Participants that get no box. */
   hides?: readonly string[];
-  /** Puts ZooKeeper at the left and the store at the right, so that the cause is read before the harm. */
+  /** Puts ZooKeeper at the left, so that the cause is read before the harm. For scenes that omit the `recipe`. */
   isMirrored?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];

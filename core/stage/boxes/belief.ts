@@ -58,9 +58,11 @@ function judgedBelief(feed: Feed, cast: Cast, member: Member): Track<Status> {
     return event.type === 'hang' ? true : undefined;
   });
   const belief = beliefWords[member.machine]!;
+  const isIdle = trackOf(feed, member.steps, ({ to }) => belief === beliefWords['lock'] && to === 'idle');
   const words = believing(belief, belief.length > longestShort ? 'I hold it' : belief);
-  const beliefs = derived(feed, [states, truth, isClosing, hangs], (): Status | undefined => {
+  const beliefs = derived(feed, [states, isIdle, truth, isClosing, hangs], (): Status | undefined => {
     const [state, fact] = [latest(states), latest(truth)];
+    if (latest(isIdle)) return { text: latest(isClosing) ? 'is done' : 'is idle', tone: 'done' };
     if (state?.tone !== 'holds') return state;
     if (latest(isClosing)) return { text: 'closes its session', tone: 'done' };
     if (fact === 'lost' || fact === 'waits') return { ...words, tone: 'waits', isFalse: true };

@@ -13,7 +13,7 @@ import { patienceParts } from './patience.ts';
 
 export function libraryParts(feed: Feed, cast: Cast, who: string, members: readonly Member[]): StagePart[] {
   const session = members.find(({ machine }) => machine === 'session');
-  if (cast.hanging?.includes(who)) return [pulse(feed, who, members)];
+  if (cast.hanging?.includes(who)) return [pulse(feed, cast, who, members)];
   if (!session) return [];
   const retry = members.find(({ machine }) => machine === 'kazooRetry');
   if (retry) return deadline(feed, cast, retry);
@@ -37,7 +37,7 @@ function deadline(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[]
   return [part];
 }
 
-function pulse(feed: Feed, owner: string, members: readonly Member[]): StagePart {
+function pulse(feed: Feed, { scene }: Cast, owner: string, members: readonly Member[]): StagePart {
   const beats = totalOf(feed, feed.records('send'), ({ actor, message }) =>
     Number(participantOf(actor) === owner && (message.type === 'renew' || message['xid'] === pingXid)),
   );
@@ -53,5 +53,5 @@ function pulse(feed: Feed, owner: string, members: readonly Member[]): StagePart
     else if (!/(working|writing)$/.test(step.to)) put(work, step, null);
   });
   killsOf(feed, [owner]).forEach((kill) => put(work, kill, null));
-  return { is: 'heartbeats', owner, beats, work };
+  return { is: 'heartbeats', owner, label: scene?.job ?? 'work', beats, work };
 }
