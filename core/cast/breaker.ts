@@ -5,6 +5,7 @@ import { arrivalsMachine } from '../machines/workload/arrivals.ts';
 import { flakyServiceMachine } from '../machines/workload/flaky-service.ts';
 import * as layers from '../machines/stack/call-layers.ts';
 import { type Layer, stack } from '../machines/stack/stack.ts';
+import { workerQueueMachine } from '../machines/tasks/worker-queue.ts';
 import type { Cue } from '../scenario/scenario.ts';
 
 export interface Traffic {
@@ -44,6 +45,17 @@ export function behindBreaker(
 /** A service at the address `service`. @param failing failures per thousand calls while it is healthy. */
 export function flakyService(failing: number): Actors {
   return { service: { machine: flakyServiceMachine, input: { failing: failing / 1000 } } };
+}
+
+/** Replaces `flakyService` with one whose instances take calls in turn. Each works off its own queue, even after a caller has left. */
+export function balancedService(failing: number, instances: readonly string[], serviceMs: number): Actors {
+  const input = { failing: failing / 1000, forwardsAs: 'service', instances };
+  return {
+    service: { machine: flakyServiceMachine, input, wires: { call: [...instances], cancel: [] } },
+    ...actorsFor(instances, (address) => ({
+      [address]: { machine: workerQueueMachine, input: { servers: 1, serviceMs }, wires: { settled: ['service'] } },
+    })),
+  };
 }
 
 /** The service refuses every call from then on, or every second one, or hangs, until it recovers. */

@@ -1,9 +1,10 @@
 import { breakerSteps, openingsOf, type BreakerStep } from '../../core/facts/breaker.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { outagesOf, deathOf, type Outage } from '../../core/facts/faults.ts';
+import { deathOf, type Outage } from '../../core/facts/faults.ts';
 import { isComplete, endMsOf } from '../../core/facts/steps.ts';
 import { type Check, didNotHappen, type Finding, holdsSoFar } from '../../core/check/verdict.ts';
+import { serviceOutages } from './two-servers.ts';
 
 /** How many recent calls are judged, and after how long an unanswered call counts as failed. */
 const windowSize = 20;
@@ -82,7 +83,7 @@ export function opensOnlyAtFailure(count: number): Check {
  */
 export function opensInTime(withinMs: number): Check {
   return (trace) => {
-    const outages = outagesOf(trace, 'service');
+    const outages = serviceOutages(trace);
     const excused = outages.map(({ fromMs, toMs }) => [fromMs, Math.max(toMs, fromMs + withinMs)] as const);
     const early = openingsOf(trace).find(
       ({ atMs }) => !excused.some(([fromMs, toMs]) => fromMs <= atMs && atMs <= toMs),
@@ -110,7 +111,7 @@ function judgeOpening(trace: Trace, outage: Outage, withinMs: number): Finding {
 
 /** @returns the steps that refuse calls while the service is healthy, how many calls they refuse, and the number of all calls. */
 export function needlessRefusals(trace: Trace) {
-  const [steps, outages] = [breakerSteps(trace), outagesOf(trace, 'service')];
+  const [steps, outages] = [breakerSteps(trace), serviceOutages(trace)];
   const refusals = steps.filter(({ atMs, rejected }) => rejected.length > 0 && !isIn(outages, atMs));
   const refused = refusals.reduce((sum, { rejected }) => sum + rejected.length, 0);
   return { refusals, refused, calls: callsIn(steps) };
@@ -138,7 +139,7 @@ export function opensOnceHung(withinMs: number): Check {
   return (trace) => {
     const life = breakerSteps(trace);
     const delayOf = (outage: Outage) => (openingAfter(trace, outage)?.atMs ?? Infinity) - outage.fromMs;
-    const hangs = outagesOf(trace, 'service').filter((outage) => {
+    const hangs = serviceOutages(trace).filter((outage) => {
       const { how, fromMs, toMs } = outage;
       const isOpen = life.findLast(({ atMs }) => atMs < fromMs)?.to === 'open';
       return how === 'hung' && !isOpen && (toMs - fromMs > withinMs || delayOf(outage) <= withinMs);
@@ -155,7 +156,7 @@ export function closedWhileHung(forMs: number): Check {
   return (trace) => {
     const endMs = (deathOf(trace, 'breaker') ?? trace.records.at(-1))?.atMs ?? 0;
     const life = breakerSteps(trace);
-    for (const { how, seq, fromMs, toMs } of outagesOf(trace, 'service')) {
+    for (const { how, seq, fromMs, toMs } of serviceOutages(trace)) {
       const [untilMs, before] = [Math.min(toMs, endMs), life.findLast(({ atMs }) => atMs < fromMs)?.to ?? 'closed'];
       const states = [before, ...life.filter(({ atMs }) => atMs >= fromMs && atMs <= untilMs).map(({ to }) => to)];
       const measured = untilMs - fromMs;
@@ -174,7 +175,7 @@ export function stuckHalfOpen(forMs: number): Check {
   return (trace) => {
     const life = breakerSteps(trace);
     const endMs = endMsOf(trace);
-    const wellMs = Math.max(0, ...outagesOf(trace, 'service').map(({ toMs }) => toMs));
+    const wellMs = Math.max(0, ...serviceOutages(trace).map(({ toMs }) => toMs));
     const answered = new Set(life.map(({ ended }) => ended?.call));
     const probe = life.findLast(({ to, passed }) => to === 'halfOpen' && passed.some((call) => !answered.has(call)));
     const isStuck = probe && life.every(({ seq, to }) => seq < probe.seq || to === 'halfOpen');

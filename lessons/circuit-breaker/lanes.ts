@@ -8,12 +8,19 @@ import { harms } from '../../core/lanes/bands.ts';
 import { service } from '../../core/lanes/calls.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { type Breaker, periodsIn, breakerOf } from '../../core/facts/breaker.ts';
-import { isIn } from '../../core/frame/figure/spans.ts';
+import { during, ground, isIn } from '../../core/frame/figure/spans.ts';
+import { stallsOf } from './two-servers.ts';
 
 /** The service's real health, with a note that explains its first mark. */
-export const failingService = amendLane(service('The service'), ({ marks: [first] }) =>
-  first ? { notes: [{ atMs: first.atMs, text: 'a call fails' }] } : {},
-);
+export const failingService = amendLane(service('The service'), ({ spans, marks: [first] }, { trace }) => {
+  const stalls = stallsOf(trace);
+  const stopped = stalls.map(({ fromMs, resumedMs }) => ({ fromMs, toMs: resumedMs }));
+  const behind = during(spans, stalls, ground('doubtful', 'server 2 has a backlog', 'backlog'));
+  return {
+    spans: during(behind, stopped, { ...ground('done', 'server 2 is stalled', 'stalled'), look: 'hatched' }),
+    ...(first && { notes: [{ atMs: first.atMs, text: 'a call fails' }] }),
+  };
+});
 
 const recovering = ['recovery', 'outage', 'fallback'];
 

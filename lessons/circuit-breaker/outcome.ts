@@ -4,13 +4,13 @@ import { harmAt, missedDeadline } from '../../core/check/harm.ts';
 import { breakerSteps, openingsOf, mostProbes } from '../../core/facts/breaker.ts';
 import { endMsOf } from '../../core/facts/steps.ts';
 import { isIn } from '../../core/frame/figure/spans.ts';
-import { outagesOf } from '../../core/facts/faults.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { at, times, topic, recordOf } from '../kit/outcome/note.ts';
 import type { LessonFindings, OutcomeNote, OutcomeReader } from '../kit/outcome/outcome.ts';
 import { needlessRefusals, closedWhileHung, opensOnlyWhenSick, stuckHalfOpen } from './checks.ts';
+import { serviceOutages } from './two-servers.ts';
 
 /** How long a breaker may take to notice an outage, or the end of one. */
 export const noticesMs = 10_000;
@@ -60,7 +60,7 @@ function missedOutage(trace: Trace, { goal }: LessonFindings): OutcomeNote[] {
   const hung = closedWhileHung(noticesMs)(trace);
   const sinceMs =
     recordOf(trace, hung)?.atMs ??
-    outagesOf(trace, 'service').find(({ fromMs, toMs }) => toMs - fromMs > noticesMs)?.fromMs ??
+    serviceOutages(trace).find(({ fromMs, toMs }) => toMs - fromMs > noticesMs)?.fromMs ??
     0;
   const text = `the breaker is still closed, ${formatDuration(noticesMs)} into the outage.`;
   const missed = () => [{ ...missedDeadline(trace, sinceMs + noticesMs, 'breaker', text), sinceMs }];
@@ -81,7 +81,7 @@ function refusals(trace: Trace, { goal }: LessonFindings): OutcomeNote {
   const found = goal.verdict === 'unknown' ? opensOnlyWhenSick(0.5)(trace) : goal;
   const early = breakerSteps(trace).find(({ seq, to }) => seq === found.records?.[0] && to === 'open');
   const price = `The breaker opens, and still refuses ${counted(count, 'calls')} after the service is back.`;
-  if (!early || goal.measured !== undefined || isIn(outagesOf(trace, 'service'), early.atMs))
+  if (!early || goal.measured !== undefined || isIn(serviceOutages(trace), early.atMs))
     return count === 0 ? note('well', answer) : note('open', answer, price, refusing[0]!.atMs);
   const opening = harmAt(recordOf(trace, found)!, 'broken-rule', 'it shuts out a healthy service.');
   const refused = refusing

@@ -601,6 +601,9 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
         words: 'never goes down, so even rare failures add up to the limit',
       },
     },
+    fixes: {
+      drop_older_than: { arrow: 'closed>open', words: 'forgets old calls, so rare failures never add up' },
+    },
     triggers: {
       'call [trips]': 'bad calls reach the limit',
       'settled [trips]': 'bad calls reach the limit',

@@ -47,7 +47,7 @@ export function breakerWords({ state, failures, limit, window }: PartOf<'breaker
   if (position === 'half-open') return ['trial only'];
   if (position === 'open' && dueMs === undefined) return ['refuses calls', 'refuses'];
   if (position === 'open') return [`for ${seconds(dueMs! - now.atMs)}`];
-  if (window?.opensAt) return [`opens at ${window.opensAt}%`];
+  if (window?.opensAt) return [`opens at ${window.opensAt}%`, `limit ${window.opensAt}%`];
   const count = valueAt(failures, now);
   if (count === undefined) return [];
   if (limit === undefined) return [counted(count, 'recent failures'), `${count} failed`];
@@ -70,7 +70,7 @@ export function countedCalls(
 export function windowWords(window: StageWindow, now: Instant): string {
   const { total, failures } = countedCalls(window, now);
   if (window.keeps === 'consecutive') return `${failures} failed in a row`;
-  if (window.keeps === 'cumulative') return `${counted(failures, 'failures')} counted`;
+  if (window.keeps === 'cumulative') return `${counted(failures, 'failures')} in ${counted(total, 'calls')}`;
   return `${formatDuration(window.keeps)} window: ${Math.floor((100 * failures) / Math.max(1, total))}% failed`;
 }
 

@@ -144,6 +144,8 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
     }
     case 'bills':
       return `${counted(part.bills.filter((bill) => !bill.isDropped && hasHappened(bill, now)).length, 'bills')} for ${part.customers} customers`;
+    case 'instance':
+      return `${part.name}: ${valueAt(part.isStalled, now) ? 'stalled, ' : ''}${queueWords(part.queue, now)[0]}`;
     case 'outcomes':
       return undefined;
     case 'meters':

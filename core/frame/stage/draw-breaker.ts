@@ -2,15 +2,15 @@
 
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
-import { breakerWords } from './call-words.ts';
+import { breakerWords, countedCalls } from './call-words.ts';
 import { shareLeft } from './draw-tries.ts';
 import { drawWindow } from './draw-window.ts';
 import { isTall } from './draw-work.ts';
 import { ease, faded, mix, polar } from './pen.ts';
 import { partInWire, windowHeight } from './plan-across.ts';
 import { switchIn } from './rooms.ts';
-import { baseline, boxesOfKind, frameOf, middleOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, SwitchState } from './stage.ts';
+import { baseline, boxesOfKind, drawMeter, frameOf, middleOf, type Scene, writeFitting } from './scene.ts';
+import type { PartOf, StageWindow, SwitchState } from './stage.ts';
 import { indexAt, recentChanges, valueAt } from './track.ts';
 
 type Breaker = PartOf<'breaker'>;
@@ -47,8 +47,11 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   drawLever(scene, part, from, to);
   const wordsY = bottom - (isSmall ? 10 : 16);
   write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);
-  if (wordsY - returnY > 24)
-    drawProgress(scene, part, state, [x, (returnY + wordsY - 6) / 2], isSmall ? 4 : 7, room.width - 10);
+  if (wordsY - returnY > 24) {
+    const centre: Point = [x, (returnY + wordsY - 6) / 2];
+    if (part.window?.opensAt && state.position === 'closed') drawRate(scene, part.window, centre, room.width - 14);
+    else drawProgress(scene, part, state, centre, isSmall ? 4 : 7, room.width - 10);
+  }
   if (!scene.stage.clock) drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
 }
 
@@ -78,6 +81,15 @@ function drawLever({ pen, now }: Scene, { state }: Breaker, from: Point, to: Poi
   pen.line(`line round heavy ${tones[position]}`, to, polar(to, length, 0.75 + lift));
   for (const end of [from, to]) pen.dot('grip', end, length < 50 ? 3.5 : 5);
   if (index > 0) pen.ripple(tones[position], from, length / 6, now.atMs - atMs);
+}
+
+/** The share of failures in its window, and a mark where it opens. */
+function drawRate(scene: Scene, window: StageWindow, [x, y]: Point, width: number): void {
+  const { failures, total } = countedCalls(window, scene.now);
+  const left = x - width / 2;
+  const limitX = left + (width * (window.opensAt ?? 0)) / 100;
+  drawMeter(scene, 'harm', { x: left, y: y - 4, width, height: 8 }, failures / Math.max(1, total));
+  scene.pen.line('line ink', [limitX, y - 8], [limitX, y + 8]);
 }
 
 /** Its count of failures and, beside it, its timer while it is open or the trial that it then allows. */

@@ -22,6 +22,7 @@ const tones: Record<FlightKind, string> = {
   answer: 'holds',
   error: 'harm',
   refusal: 'waits',
+  cached: 'doubtful',
   late: 'harm',
 };
 /** The most dots that stand for one tally of a step's traffic. */
@@ -215,7 +216,7 @@ function drawDot(
   caller = '',
 ): void {
   const [[x, y], tone] = [course(part), tones[kind]];
-  if (kind === 'late') return pen.dot(`hollow ${tone}`, [x, y], radius);
+  if (kind === 'late' || kind === 'cached') return pen.dot(`hollow ${tone}`, [x, y], radius);
   const [dx, dy] = [Math.abs(x - course(0)[0]), Math.abs(y - course(0)[1])];
   if (dx + dy > radius) {
     const [across, down] = dx > dy ? [0, radius * 0.85] : [radius * 0.85, 0];

@@ -46,7 +46,7 @@ export function winding(room: Box, count: number, widest: number): Winding {
 }
 
 /** Work that nobody waits for is grey where the judge has found no harm in it. */
-function wasteTone({ stage: { steps } }: Scene): Tone {
+export function wasteTone({ stage: { steps } }: Scene): Tone {
   return steps.length === 0 || steps.some(({ isHarm }) => isHarm) ? 'harm' : 'done';
 }
 

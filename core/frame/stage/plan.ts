@@ -266,6 +266,7 @@ const partWeights: Record<StagePart['is'], number> = {
   count: 1.5,
   bills: 5,
   outcomes: 2,
+  instance: 3,
 };
 
 export function partWeight(part: StagePart): number {

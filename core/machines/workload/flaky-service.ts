@@ -48,6 +48,8 @@ interface FlakyServiceInput {
   failing: number;
   /** Its own address, if it passes calls on to a layer below. Wires: call, cancel and slow. */
   forwardsAs?: string;
+  /** With `forwardsAs`: the actors below, which get its calls in turn. */
+  instances?: readonly string[];
   /** How long a throttled caller is asked to wait, if the layer below doesn't say. */
   retryAfterMs?: number;
 }
@@ -58,6 +60,8 @@ interface FlakyServiceContext extends FlakyServiceInput {
   /** How long a call takes. */
   serviceMs: number;
   serving: readonly Asking[];
+  /** How many calls it has started work on. */
+  started: number;
   /** Calls that arrived or finished while it hung and are still unanswered, oldest first. */
   held: readonly Held[];
 }
@@ -148,7 +152,7 @@ export const flakyServiceMachine = setup({
   },
 }).createMachine({
   id: 'flakyService',
-  context: ({ input }) => ({ wellFor: Infinity, serviceMs: 0, serving: [], held: [], ...input }),
+  context: ({ input }) => ({ wellFor: Infinity, serviceMs: 0, serving: [], started: 0, held: [], ...input }),
   initial: 'deciding',
   on: {
     broke: '.down',
@@ -213,17 +217,19 @@ function answerHeld(context: FlakyServiceContext, calls: number): Step {
 }
 
 /** Answers at once what takes no time, or is done. */
-function serve({ serviceMs, serving, forwardsAs }: FlakyServiceContext, calls: readonly Held[]): Step {
+function serve(context: FlakyServiceContext, calls: readonly Held[]): Step {
+  const { serviceMs, serving, forwardsAs, instances, started } = context;
+  const routeOf = (index: number) => instances && { to: instances[(started + index) % instances.length]! };
   const takesTime = (held: Held) => (serviceMs > 0 || forwardsAs !== undefined) && !held.isDone;
   // A call with a payload is a real request, and the bank below needs all of it.
-  const begin = ({ call, ...rest }: Held): FlakyServiceEffect =>
+  const begin = ({ call, ...rest }: Held, index: number): FlakyServiceEffect =>
     forwardsAs
-      ? { ...(rest.payload && rest), type: 'call', call, from: forwardsAs }
+      ? { ...(rest.payload && rest), type: 'call', call, from: forwardsAs, ...routeOf(index) }
       : { type: 'work', id: call, forMs: serviceMs };
   const begun = calls.filter(takesTime).map(({ call, from }) => ({ call, from }));
   return {
-    change: { serving: serving.concat(begun) },
-    effects: calls.map((call) => (takesTime(call) ? begin(call) : answered(call))),
+    change: { serving: serving.concat(begun), started: started + begun.length },
+    effects: calls.map((call, index) => (takesTime(call) ? begin(call, index) : answered(call))),
   };
 }
 

@@ -2,11 +2,12 @@ import { isSuccess, turnsAway } from '../../facts/calls.ts';
 import type { StageWindow } from '../../frame/stage/stage.ts';
 import type { BreakerRules } from '../../machines/breaker/rules.ts';
 import type { Feed } from '../../trace/feed.ts';
-import type { Member } from '../cast.ts';
+import type { Cast, Member } from '../cast.ts';
+import { addressOf } from '../code/listing.ts';
 import { latest, openTrack, put } from '../fold.ts';
 
 /** Limitation: a window of buckets, or of a number of calls, is not drawn. */
-export function windowOf(feed: Feed, { input, steps }: Member): StageWindow | undefined {
+export function windowOf(feed: Feed, { actors }: Cast, { input, steps }: Member): StageWindow | undefined {
   const {
     window,
     trips: [trip],
@@ -26,6 +27,7 @@ export function windowOf(feed: Feed, { input, steps }: Member): StageWindow | un
   return {
     calls,
     counting,
+    hasFallback: addressOf(actors, 'fallback') !== undefined,
     keeps: window.kind === 'time' ? window.windowMs : window.kind,
     ...(trip && 'share' in trip && { opensAt: (100 * trip.share) / trip.per }),
   };

@@ -4,6 +4,7 @@ import { type Cast, membersOf } from '../cast.ts';
 import { inputOf } from '../code/listing.ts';
 import { type BoxRole, type PartBuilder, semaphoresId } from '../roles.ts';
 import { bankOf } from './bank.ts';
+import { balancedPanel } from './instances.ts';
 import { leaseParts, lockServiceParts, roundParts } from './leases.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
 import { replicaParts } from './quorum.ts';
@@ -51,6 +52,7 @@ export function panelOf(feed: Feed, cast: Cast, role: BoxRole): Pick<PanelBox, '
   if (bank) return bankOf(feed, cast, bank);
   const isRetried = cast.isStory && inputOf(cast.actors, 'retry') !== undefined;
   const service = members.find(({ machine }) => machine === 'flakyService' || (isRetried && machine === 'workerQueue'));
+  if (service && 'instances' in service.input) return balancedPanel(feed, cast, service, members);
   return {
     status: service ? healthOf(feed, cast, service) : [],
     parts: members.flatMap((member) => partsByMachine[member.machine]?.(feed, cast, member, role) ?? []),

@@ -95,7 +95,7 @@ export function arrivalParts(feed: Feed, cast: Cast, { address, steps }: Member)
     inHindsight(failures, () => [hasRefused() || failures.tone !== 'harm' ? { ...failures, tone: 'done' } : failures]),
     fallback === undefined
       ? keptIf(failureCount(feed, cast, 'refused', refused), () => !isStuck())
-      : { is: 'count', label: 'cached', tone: 'holds', count: cached },
+      : { is: 'count', label: 'cached', tone: 'doubtful', count: cached },
   ];
 }
 

@@ -61,7 +61,7 @@ function withoutIdsIfMany(jobs: StageJob[]): StageJob[] {
 
 const callIn = (message: unknown): string => textOf(message, 'call') ?? textOf(message, 'id') ?? '';
 
-function workOf(feed: Feed, { input, steps }: Member): Workload {
+export function workOf(feed: Feed, { input, steps }: Member): Workload {
   const work = new Workload(feed, numberOf(input, 'waitingRoom'));
   steps.forEach((step) => {
     const { event, effects, from } = step;
