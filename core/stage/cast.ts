@@ -53,6 +53,8 @@ export interface StoryScene extends Pick<Cast, 'omits' | 'hanging' | 'wires'> {
   job?: string;
   /** Numbered participants with this stem, such as `node`, share one box. */
   cluster?: string;
+  /** The service that a crowd calls. In continuous time, whatever limits those calls is drawn as a doorway before it. */
+  doorway?: string;
   /** Participants that get no box. */
   hides?: readonly string[];
   /** Puts ZooKeeper at the left, so that the cause is read before the harm. For scenes that omit the `recipe`. */

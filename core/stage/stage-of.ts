@@ -2,6 +2,7 @@ import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
 import { finishedStage } from './hindsight.ts';
+import { withDoorway } from './hindsight/doorway.ts';
 import { streamOf } from './hindsight/stream.ts';
 import { thinBoxes } from './hindsight/thin.ts';
 import { withTraffic } from './hindsight/traffic.ts';
@@ -30,7 +31,8 @@ export function streamingStage(run: Run, speed: number): Stage {
   const narration = narrationOf(run, stage.boxes);
   stage.steps = stageSteps(narration, stage.wires);
   for (const wire of stage.wires) delete wire.attempts;
-  return { ...stage, ...streamOf(stage, narration.episodes.transfers, speed) };
+  const shown = withDoorway(stage, run);
+  return { ...shown, ...streamOf(shown, narration.episodes.transfers, speed) };
 }
 
 function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {

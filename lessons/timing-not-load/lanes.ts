@@ -12,7 +12,9 @@ import { periodsMs, teamOf } from './teams.ts';
 export const refusalShare = 1 / 70;
 
 /** The variants in which a refusal may be final. */
-const givingUp = ['by-the-second', 'three-tries', 'local-three-tries', 'jitter-alone'];
+const givingUp = ['by-the-second', 'three-tries', 'local-three-tries', 'jitter-alone', 'paced-three-tries'];
+/** The variants in which each caller calls several times. */
+const repeating = ['drifting', 'on-timers'];
 
 /** A row for each caller, with a block for each refused call, and the name of what they wait for. */
 const callerRows = amendLane(callers('callers', 'The callers'), ({ spans, marks }, run) => {
@@ -30,14 +32,15 @@ const callerRows = amendLane(callers('callers', 'The callers'), ({ spans, marks 
 });
 
 /** A row has room for only one answer. */
-export const namedCallers: LaneOf = (run) => (run.trace.header.variant === 'drifting' ? undefined : callerRows(run));
+export const namedCallers: LaneOf = (run) =>
+  repeating.includes(run.trace.header.variant) ? undefined : callerRows(run);
 
 /** By variant. */
 const awaited: Readonly<Record<string, string>> = { semaphore: 'a permit', lock: 'the lock' };
 
 /** A row for each team, with a bar from its first caller's start to its last one's, in each round. */
 export const teams: LaneOf = ({ trace }) => {
-  if (trace.header.variant !== 'drifting') return undefined;
+  if (!repeating.includes(trace.header.variant)) return undefined;
   const names = named('caller', trace.header.knobs['callers']!);
   const spans = periodsMs.flatMap((_, row) => {
     const starts = names

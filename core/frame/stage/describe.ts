@@ -15,6 +15,7 @@ import {
   windowWords,
 } from './call-words.ts';
 import { nameOf as plainName } from '../../text/names.ts';
+import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
 import { seconds } from './pen.ts';
@@ -36,6 +37,7 @@ type Facts = (string | undefined)[];
 
 function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
   const nameOf: NameOf = (who) => stage.boxes.find(({ id }) => id === who)?.name ?? plainName(who);
+  if (stage.doorway && box.id !== stage.doorway.service) return doorwayFacts(stage.doorway, box.id, now);
   if (box.kind === 'zookeeper') return zookeeperFacts(stage, box, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now, nameOf);

@@ -42,7 +42,7 @@ function tallyOf({ now, stage }: Scene, { tries = [], fates = [] }: CrowdBox): s
 }
 
 /** Like the seeds of a sunflower, or in rows where the room is low. */
-function seatsIn(room: Box, count: number): { radius: number; spot: (index: number) => Point } {
+export function seatsIn(room: Box, count: number): { radius: number; spot: (index: number) => Point } {
   if (room.width > 2 * room.height || count < 12) {
     const { pitch, spot } = winding(room, count, 40);
     return { radius: pitch * 0.38, spot: (index) => spot(count - 1 - index) };

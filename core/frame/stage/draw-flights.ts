@@ -87,7 +87,7 @@ function scatterOf({ from, kind, isNamed }: StageFlight): number {
   return isNamed || kind === 'heartbeat' ? 0 : ((from.seq * from.seq) % 101) / 50 - 1;
 }
 
-function courseThrough(stops: readonly Point[]): Course {
+export function courseThrough(stops: readonly Point[]): Course {
   const [first, last] = [stops[0]!, stops.at(-1)!];
   return (part) => {
     const [x] = mix(first, last, part);
@@ -207,7 +207,7 @@ function radiusOf({ plan }: Scene, { kind, call, isPage }: Pick<StageFlight, 'ki
 }
 
 /** An error is a diamond, a write is its person's mark, and what nobody waits for is hollow and has no tail. */
-function drawDot(
+export function drawDot(
   { pen, stage }: Scene,
   kind: FlightKind,
   course: Course,

@@ -55,9 +55,9 @@ function drawLanes(scene: Scene, wire: StageWire, state: 'up' | 'down' | 'cut', 
 }
 
 /** With its control points at the thirds, the curve is the `ease` along which calls travel. */
-function drawStrand({ pen }: Scene, [[x, y], [toX, toY]]: [Point, Point]): void {
+export function drawStrand({ pen }: Scene, [[x, y], [toX, toY]]: [Point, Point], look = 'hair o3'): void {
   const [dx, dy] = [toX - x, toY - y];
-  pen.path('hair o3', `M${px(x)} ${px(y)}c${[dx / 3, 0, (2 * dx) / 3, dy, dx, dy].map(px).join(' ')}`);
+  pen.path(look, `M${px(x)} ${px(y)}c${[dx / 3, 0, (2 * dx) / 3, dy, dx, dy].map(px).join(' ')}`);
 }
 
 export function drawBreak(scene: Scene, [x, y]: Point): void {

@@ -92,7 +92,7 @@ function recentJobs({ now }: Scene, jobs: readonly StageJob[]): StageJob[] {
   return jobs.filter(({ from, to }) => hasHappened(from, now) && now.atMs < (to?.atMs ?? Infinity) + 1000);
 }
 
-export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void {
+export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box, { isColumn = false } = {}): void {
   const { pen, now, plan } = scene;
   const count = Math.min(mostDots, part.count ?? openPlaces);
   const queue = part.queue?.places ? part.queue : undefined;
@@ -101,7 +101,8 @@ export function drawSlots(scene: Scene, part: PartOf<'slots'>, room: Box): void 
   const symptom = plan.isTight ? undefined : valueAt(owner?.status ?? [], now)?.symptom;
   const [left, right] = captionSlots(scene, { ...part, jobs, queue }, room, symptom);
   if (queue) drawChannel(scene, queue, left);
-  const { pitch, spot } = winding(right, count, count === 1 ? 96 : 44);
+  const widest = count === 1 ? 96 : 44;
+  const { pitch, spot } = winding(right, count, isColumn ? Math.min(widest, right.height / count) : widest);
   const [ring, radius] = [pitch * 0.39, Math.min(plan.dotRadius, pitch * 0.19)];
   const distance = ([x, y]: Point) => x + Math.abs(y - right.y - right.height / 2) * 1.1;
   const places = Array.from({ length: count }, (_, index) => spot(index)).sort((a, b) => distance(a) - distance(b));

@@ -1,5 +1,6 @@
 /** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
 import type { Box } from '../figure/shape.ts';
+import { doorwayFrames } from './doorway.ts';
 import type { Stage, StageBox, StagePart } from './stage.ts';
 
 /** Divides a column among things by their weights. */
@@ -30,6 +31,7 @@ export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
 
 /** Whether every wire would join neighbouring columns, and no column would be overfull. */
 export function suitsAcross(stage: Stage): boolean {
+  if (stage.doorway) return true;
   const columns = columnsOf(stage);
   const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
   const mostBeside = (box: StageBox) => {
@@ -71,6 +73,7 @@ const tallestBareCard = 92;
 
 /** @param head the height of ZooKeeper's heading, which has to stay clear of the rows of its clients. */
 export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
+  if (stage.doorway) return doorwayFrames(stage.boxes, stage.doorway, room);
   const columns = columnsOf(stage);
   const isNarrow = room.width < 520;
   const widths = columns.map(([first]) => room.width * shareOf(stage, first!, columns.length, isNarrow));
