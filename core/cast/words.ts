@@ -1,3 +1,4 @@
+import { memoizeByKey } from '../collections/memoize-by-key.ts';
 import type { StateMark, StateWords, Words } from '../frame/reading/words.ts';
 import type { Actors } from '../kernel/actor.ts';
 
@@ -10,15 +11,15 @@ interface Described {
 
 /** @returns how every actor's states appear in a figure. A state without its own words inherits its parent's. */
 export function wordsOf(actors: Actors): Words {
-  const known = new Map<object, Record<string, StateWords>>();
   return Object.fromEntries(
-    Object.entries(actors).map(([address, { machine }]) => {
-      const words = known.get(machine) ?? Object.fromEntries(within(machine.config as Described, '', undefined));
-      known.set(machine, words);
-      return [address, words];
-    }),
+    Object.keys(actors).map((address) => [address, wordsOfMachine(actors[address]!.machine.config as Described)]),
   );
 }
+
+const wordsOfMachine = memoizeByKey(
+  (config: Described) => Object.fromEntries(within(config, '', undefined)),
+  new WeakMap(),
+);
 
 function within({ states = {} }: Described, path: string, around: StateWords | undefined): [string, StateWords][] {
   return Object.entries(states).flatMap(([name, state]) => {

@@ -1,7 +1,7 @@
 /** What a circuit breaker did. Limitation: a trace is assumed to have at most one. */
 
 import { isSuccess } from './calls.ts';
-import { oncePerTrace, stepsOf, type Interval } from './steps.ts';
+import { type Interval, oncePerTrace, stepsOf, topStateOf } from './steps.ts';
 import { textOf } from '../trace/fields.ts';
 import type { Typed, Trace } from '../trace/record.ts';
 
@@ -27,8 +27,8 @@ export const breakerSteps = oncePerTrace((trace): readonly BreakerStep[] =>
       seq,
       atMs,
       begins: from === null,
-      from: (from ?? to).split('.', 1)[0]!,
-      to: to.split('.', 1)[0]!,
+      from: topStateOf(from ?? to),
+      to: topStateOf(to),
       passed: callsIn(({ type }) => type === 'call'),
       rejected: callsIn(({ type, outcome }) => type === 'settled' && textOf(outcome, 'error') === 'rejected'),
       ended: event.type === 'settled' ? { call: String(event['call']), ok: isSuccess(event) } : null,
@@ -36,9 +36,9 @@ export const breakerSteps = oncePerTrace((trace): readonly BreakerStep[] =>
   }),
 );
 
-export function openingsOf(trace: Trace): BreakerStep[] {
-  return breakerSteps(trace).filter(({ from, to }) => from !== 'open' && to === 'open');
-}
+export const openingsOf = oncePerTrace((trace): readonly BreakerStep[] =>
+  breakerSteps(trace).filter(({ from, to }) => from !== 'open' && to === 'open'),
+);
 
 /** `by-hand` stands for all states that an operator sets. */
 export type BreakerPosition = 'closed' | 'open' | 'half-open' | 'by-hand';
@@ -63,12 +63,15 @@ export const breakerOf = oncePerTrace((trace): Breaker | null => {
     for (const id of passed) calls.set(id, { atMs, endedMs: null, ok: false });
   }
   const moves = steps
+    .filter(({ from, to }) => from !== to)
     .map(({ atMs, from, to }) => ({ atMs, from: positions[from] ?? 'by-hand', to: positions[to] ?? 'by-hand' }))
     .filter(({ from, to }) => from !== to);
   return {
     moves,
     calls: [...calls.values()],
-    rejectedMs: steps.flatMap(({ atMs, rejected }) => rejected.map(() => atMs)),
+    rejectedMs: steps
+      .filter(({ rejected }) => rejected.length > 0)
+      .flatMap(({ atMs, rejected }) => rejected.map(() => atMs)),
   };
 });
 

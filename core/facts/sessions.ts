@@ -1,6 +1,6 @@
 /** ZooKeeper sessions: who owns them, when they expire, and what they watch. */
 
-import { oncePerTrace, type Step, stepsOf } from './steps.ts';
+import { oncePerTrace, type Step, stepsOf, stepsOn } from './steps.ts';
 import { textOf, numberOf, fieldOf } from '../trace/fields.ts';
 import { machineOf, participantOf } from '../trace/participant-of.ts';
 import type { Trace, RecordOf } from '../trace/record.ts';
@@ -53,9 +53,7 @@ export function hangOf(trace: Trace, who: string): Step | undefined {
   return hangsOf(trace).find(({ actor }) => participantOf(actor) === who);
 }
 
-const hangsOf = oncePerTrace((trace) =>
-  stepsOf(trace).filter(({ event, from, to }) => event.type === 'hang' && from !== to),
-);
+const hangsOf = oncePerTrace((trace) => stepsOn(trace, 'hang').filter(({ from, to }) => from !== to));
 
 /** @returns the first heartbeat that ZooKeeper gets from a participant whose work has hung for a whole session timeout. */
 export function heartbeatWhileHung(trace: Trace, who: string): RecordOf<'session'> | undefined {

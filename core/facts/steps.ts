@@ -5,6 +5,7 @@
  * disagree about what happened.
  */
 
+import { groupBy } from '../collections/group-by.ts';
 import { machineOf, participantOf } from '../trace/participant-of.ts';
 import type { RecordOf, Trace, TraceRecord, Typed } from '../trace/record.ts';
 
@@ -39,26 +40,36 @@ export function endMsOf({ records }: Trace): number {
   return records.at(-1)?.atMs ?? 0;
 }
 
-/** All steps, and the steps by address (`ana/lock`) and by machine (`lock`). */
-const stepIndex = oncePerTrace(({ records }) => {
-  const all: Step[] = [];
+const kindIndex = oncePerTrace(({ records }) => groupBy(records, ({ kind }) => kind));
+
+export function recordsOfKind<Kind extends TraceRecord['kind']>(trace: Trace, kind: Kind): readonly RecordOf<Kind>[] {
+  return (kindIndex(trace).get(kind) ?? []) as RecordOf<Kind>[];
+}
+
+const eventIndex = oncePerTrace((trace) => groupBy(stepsOf(trace), ({ event }) => event.type));
+
+/** @returns the steps at which any actor received an event of this type. */
+export function stepsOn(trace: Trace, event: string): readonly Step[] {
+  return eventIndex(trace).get(event) ?? [];
+}
+
+/** The steps by address (`ana/lock`) and by machine (`lock`). */
+const stepIndex = oncePerTrace((trace) => {
   const byName = new Map<string, Step[]>();
   const listOf = (name: string) => byName.get(name) ?? byName.set(name, []).get(name)!;
   const listsByActor = new Map<string, Step[][]>();
-  for (const record of records) {
-    if (record.kind !== 'step') continue;
+  for (const record of recordsOfKind(trace, 'step')) {
     const { actor } = record;
     let lists = listsByActor.get(actor);
-    if (!lists) listsByActor.set(actor, (lists = [all, ...[...new Set([actor, machineOf(actor)])].map(listOf)]));
+    if (!lists) listsByActor.set(actor, (lists = [...new Set([actor, machineOf(actor)])].map(listOf)));
     for (const list of lists) list.push(record);
   }
-  return { all, byName };
+  return byName;
 });
 
 /** @param name an address (`ana/lock`), or a machine of any participant (`lock`). All steps by default. */
 export function stepsOf(trace: Trace, name?: string): readonly Step[] {
-  const { all, byName } = stepIndex(trace);
-  return name === undefined ? all : (byName.get(name) ?? []);
+  return name === undefined ? recordsOfKind(trace, 'step') : (stepIndex(trace).get(name) ?? []);
 }
 
 /** @returns the steps at which an actor entered a state or one of its substates. @param name as in `stepsOf`. */
@@ -84,6 +95,12 @@ export function entered(record: TraceRecord, name: string, state: string): boole
 /** @param path a step's `from` or `to`. Of parallel regions, only the first counts. */
 export function isInState(path: string, state: string): boolean {
   return path.startsWith(state) && (path.length === state.length || path[state.length] === '.');
+}
+
+/** `open.resting` → `open`. */
+export function topStateOf(path: string): string {
+  const dot = path.indexOf('.');
+  return dot === -1 ? path : path.slice(0, dot);
 }
 
 export interface TimedEffect {

@@ -60,7 +60,7 @@ export function countsOfBreaker({ calls, moves }: Breaker, { window: kind, trips
   const stairs: Lane['stairs'] = [{ atMs: 0, count: 0 }];
   let [window, state] = [emptyWindow(kind), 'closed'];
   const all = [
-    ...calls.flatMap(({ endedMs: atMs, ok }) => (atMs === null ? [] : [{ atMs, ok, to: null }])),
+    ...calls.filter(({ endedMs }) => endedMs !== null).map(({ endedMs, ok }) => ({ atMs: endedMs!, ok, to: null })),
     ...moves.map(({ atMs, to }) => ({ atMs, ok: false, to })),
   ];
   for (const { atMs, ok, to } of all.sort((a, b) => a.atMs - b.atMs)) {

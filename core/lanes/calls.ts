@@ -2,7 +2,7 @@ import type { Span } from '../frame/figure/figure.ts';
 import { requestsIn, isAnswered } from '../facts/calls.ts';
 import { stepsOf, type Step } from '../facts/steps.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
-import { during, ground, inTurn, type Look, blank } from '../frame/figure/spans.ts';
+import { during, ground, inTurn, type Look, type LookChange, blank } from '../frame/figure/spans.ts';
 import { stopAt, markOf, statesOf } from './states.ts';
 import { formatDuration } from '../text/duration.ts';
 import { numberOf, textOf } from '../trace/fields.ts';
@@ -79,15 +79,22 @@ export function service(name: string, address = 'service', limitMs = 0): LaneOf 
   return (run) => {
     const steps = stepsOf(run.trace, address);
     if (steps.length === 0) return undefined;
-    let [serviceMs, failing] = [0, 0];
-    const looks = steps.map(({ atMs, to, event }) => {
+    let serviceMs = 0;
+    let failing = 0;
+    const looks: LookChange[] = [];
+    const failures: Step[] = [];
+    for (const step of steps) {
+      const { atMs, from, to, event, effects } = step;
       if (event.type === 'slow') serviceMs = numberOf(event, 'serviceMs') ?? 0;
       if (event.type === 'fails') failing = numberOf(event, 'failing') ?? 0;
-      return { atMs, ...(unwell[wordsFor(run.words, address, to).mark] ?? answering(serviceMs, failing, limitMs)) };
-    });
-    const failures = steps.filter(({ effects }, at) => {
-      return looks[at]!.tone === well.tone && effects.some(({ message }) => textOf(message, 'type') === 'refused');
-    });
+      if (looks.length === 0 || from !== to || event.type === 'slow' || event.type === 'fails')
+        looks.push({
+          atMs,
+          ...(unwell[wordsFor(run.words, address, to).mark] ?? answering(serviceMs, failing, limitMs)),
+        });
+      if (looks.at(-1)!.tone === well.tone && effects.some(({ message }) => textOf(message, 'type') === 'refused'))
+        failures.push(step);
+    }
     return { id: address, name, spans: inTurn(looks), marks: failures.map(stopAt) };
   };
 }

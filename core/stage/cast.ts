@@ -90,9 +90,13 @@ export interface Member {
 
 /** @param participants all by default. */
 export function membersOf(feed: Feed, { actors }: Pick<Cast, 'actors'>, participants?: readonly string[]): Member[] {
-  return Object.entries(actors)
-    .filter(([address]) => participants?.includes(participantOf(address)) ?? true)
-    .map(([address, { machine, input }]) => ({ address, machine: machine.id, input, steps: feed.steps(address) }));
+  const wanted = participants && new Set(participants);
+  return Object.keys(actors)
+    .filter((address) => wanted?.has(participantOf(address)) ?? true)
+    .map((address) => {
+      const { machine, input } = actors[address]!;
+      return { address, machine: machine.id, input, steps: feed.steps(address) };
+    });
 }
 
 /** @returns the timeline's words, which are the lesson's own. An open run has none, and uses those of its machines. */

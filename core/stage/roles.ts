@@ -1,3 +1,4 @@
+import { memoizeByKey } from '../collections/memoize-by-key.ts';
 import type { StageBox, StagePart, Tier } from '../frame/stage/stage.ts';
 import type { Actors } from '../kernel/actor.ts';
 import { byName } from '../text/names.ts';
@@ -176,9 +177,10 @@ function withCrowds(roles: BoxRole[], players: ReadonlyMap<string, Player>, cast
 
 /** @returns a function that finds the box of an address, such as `ana/lock`. */
 export function boxFinder(roles: readonly BoxRole[]): (address: string) => BoxRole | undefined {
-  const boxes = new Map(roles.flatMap((role) => role.members.map((member) => [member, role] as const)));
+  const boxes = new Map<string, BoxRole>();
+  for (const role of roles) for (const member of role.members) boxes.set(member, role);
   // A client's trace doesn't say which server answered.
   const zookeeper = roles.find(({ kind }) => kind === 'zookeeper');
   if (zookeeper) boxes.set('ensemble', zookeeper);
-  return (address) => boxes.get(participantOf(address));
+  return memoizeByKey((address: string) => boxes.get(participantOf(address)));
 }

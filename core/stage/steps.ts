@@ -4,7 +4,7 @@
  *   records ──episodes.ts──▶ episodes ──tell.ts──▶ candidates ──fold.ts──▶ passages ──▶ steps
  */
 import type { Transfer } from '../facts/messages.ts';
-import { isAct } from '../check/harm.ts';
+import { type Harm, isAct } from '../check/harm.ts';
 import type { StageBox, StageMessage, StageStep, StageWire } from '../frame/stage/stage.ts';
 import { instantOf, valueAt } from '../frame/stage/track.ts';
 import { operationOf } from '../trace/fields.ts';
@@ -43,19 +43,19 @@ export function stageSteps({ run, cast, candidates }: RunNarration, wires: reado
   const steps: StageStep[] = [
     { ...instantOf(start), text: run.capitalize(firstSentence(cast, wires)), focus: code, messages: [] },
   ];
-  let waiting: Transfer[] = [];
+  const waiting = new Set<Transfer>();
   const drawn = new Set<Transfer>();
   for (const passage of fold(cast, candidates)) {
-    const step = stepOf(cast, passage, steps.at(-1)!.atMs, pillsOf(cast, passage, waiting, drawn));
-    const shown = passage.candidates.flatMap(({ told }) => told.transfers);
-    waiting = [...new Set([...waiting, ...shown])].filter(
-      (transfer) => operationOf(transfer.body) !== 'ping' && isOnItsWay(transfer, step.seq),
-    );
+    const step = stepOf(cast, passage, steps.at(-1)!.atMs, pillsOf(cast, passage, [...waiting], drawn));
+    for (const transfer of waiting) if (!isOnItsWay(transfer, step.seq)) waiting.delete(transfer);
+    for (const { told } of passage.candidates)
+      for (const transfer of told.transfers)
+        if (isOnItsWay(transfer, step.seq) && operationOf(transfer.body) !== 'ping') waiting.add(transfer);
     steps.push(step);
   }
   const end = records.at(-1);
   if (!end || end.seq <= steps.at(-1)!.seq) return steps;
-  const told = new Set(candidates.flatMap(({ harms }) => harms));
+  const told = new Set(harmsIn(candidates));
   const harm = run.harms.find((own) => !told.has(own));
   const focus =
     cast.boxOf(harm?.victim ?? run.harms[0]?.culprit ?? '')?.id ??
@@ -63,6 +63,10 @@ export function stageSteps({ run, cast, candidates }: RunNarration, wires: reado
     code;
   const text = run.capitalize(lastSentence(cast, candidates));
   return [...steps, { ...instantOf(end), text, focus, messages: [], ...(harm && { isHarm: true }) }];
+}
+
+function harmsIn(candidates: readonly StepCandidate[]): Harm[] {
+  return candidates.filter(({ harms }) => harms.length > 0).flatMap(({ harms }) => harms);
 }
 
 /** @returns the last record before any code starts or anything is told. */
@@ -81,7 +85,7 @@ function stepOf(cast: StageCast, passage: Passage, sinceMs: number, messages: St
   const line = is === 'single' ? lineOf(last) : undefined;
   const harm = candidates.find(({ harms }) => harms.length > 0);
   const text = is === 'single' ? last.told.text : countingSentence(cast, passage, sinceMs);
-  const untold = candidates.flatMap(({ harms }) => harms).filter((own) => !isAct(own) && own.text !== text);
+  const untold = harmsIn(candidates).filter((own) => !isAct(own) && own.text !== text);
   const isFault = candidates.some(({ episode }) => episode.first.kind === 'fault' || tellCue(cast, episode));
   return {
     ...instantOf(last.episode.last),

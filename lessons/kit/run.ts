@@ -1,3 +1,5 @@
+import { oncePerTrace } from '../../core/facts/steps.ts';
+import { memoizeByKey } from '../../core/collections/memoize-by-key.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import type { Finding } from '../../core/check/verdict.ts';
 import { figureOf } from '../../core/frame/figure/figure-of.ts';
@@ -67,8 +69,13 @@ export function verdicts({ claims }: Pick<Variant, 'claims'>, trace: Trace): (Fi
   });
 }
 
-export function actorsIn(lesson: Model, { header: { variant, knobs, servers = 1 } }: Trace): Actors {
-  return variantOf(lesson, variant).scenario(knobs, { servers }).actors;
+/** A scenario can have thousands of actors, and every view of a run asks for them. */
+const castsOf = oncePerTrace(({ header: { variant, knobs, servers = 1 } }) =>
+  memoizeByKey((lesson: Model) => variantOf(lesson, variant).scenario(knobs, { servers }).actors),
+);
+
+export function actorsIn(lesson: Model, trace: Trace): Actors {
+  return castsOf(trace)(lesson);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { memoizeByKey } from '../../core/collections/memoize-by-key.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { viewOf } from '../../core/frame/figure/run.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
@@ -30,12 +31,12 @@ export function storyStage(
 }
 
 /** Everybody's, if the lesson's own run has a fault or a hang. An ensemble of several needs the room for its servers. */
-function sessionsAtRisk(lesson: Lesson): string[] {
+const sessionsAtRisk = memoizeByKey((lesson: Lesson): readonly string[] => {
   const variant = variantOf(lesson, baseline);
   const { actors, ensemble, faults, script } = variant.scenario(defaultKnobs(lesson, variant), { servers: 1 });
   const isAtRisk = faults.length > 0 || script.some(({ event }) => event.type === 'hang');
   return isAtRisk && (ensemble?.servers ?? 1) === 1 ? Object.keys(actors).map(participantOf) : [];
-}
+}, new WeakMap());
 
 export function stagedRun(lesson: Model, trace: Trace): Run {
   const actors = actorsIn(lesson, trace);

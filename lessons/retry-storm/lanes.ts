@@ -1,3 +1,4 @@
+import { bisect } from '../../core/collections/bisect.ts';
 import { numberOf } from '../../core/trace/fields.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { callsTo } from '../../core/facts/calls.ts';
@@ -9,10 +10,12 @@ const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as co
 
 /** When the model is told how long a call takes. */
 function changesOf(run: RunView): { atMs: number; serviceMs: number }[] {
-  return stepsOf(run.trace, 'the-model').flatMap(({ atMs, event }) => {
-    const serviceMs = event.type === 'slow' ? numberOf(event, 'serviceMs') : undefined;
-    return serviceMs === undefined ? [] : [{ atMs, serviceMs }];
-  });
+  return stepsOf(run.trace, 'the-model')
+    .filter(({ event }) => event.type === 'slow')
+    .flatMap(({ atMs, event }) => {
+      const serviceMs = numberOf(event, 'serviceMs');
+      return serviceMs === undefined ? [] : [{ atMs, serviceMs }];
+    });
 }
 
 /** When the model is at its slowest, if that changes during the run. */
@@ -32,10 +35,11 @@ export function load(serviceMs: number): LaneOf {
   return (run) => {
     if (stepsOf(run.trace, 'users/client').length === 0) return undefined;
     const calls = callsTo(run.trace, 'the-model');
+    const callsBy = (atMs: number) => bisect(calls, (call) => call.atMs > atMs);
     const stairs = Array.from({ length: Math.ceil(run.endMs / 1000) }, (_, second) => {
       const atMs = 1000 * second;
-      const recent = calls.filter((call) => call.atMs <= atMs && call.atMs > atMs - 1000 * seconds);
-      return { atMs, count: Math.round(recent.length / seconds) };
+      const recent = callsBy(atMs) - callsBy(atMs - 1000 * seconds);
+      return { atMs, count: Math.round(recent / seconds) };
     });
     const changes = changesOf(run);
     const capacityAt = (atMs: number) =>

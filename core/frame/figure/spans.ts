@@ -26,7 +26,14 @@ export function inTurn(changes: readonly LookChange[]): Span[] {
 }
 
 function isAlike(a: Look | undefined, b: Look): boolean {
-  return (['look', 'tone', 'says', 'label', 'number', 'wrong'] as const).every((part) => a?.[part] === b[part]);
+  return (
+    a?.look === b.look &&
+    a.tone === b.tone &&
+    a.says === b.says &&
+    a.label === b.label &&
+    a.number === b.number &&
+    a.wrong === b.wrong
+  );
 }
 
 /** Changes how spans look where these stretches cover them; a function may leave some of them as they are. */
@@ -35,6 +42,7 @@ export function during(
   intervals: readonly Interval[],
   lookOf: Partial<Look> | ((span: Span) => Partial<Look> | false),
 ): Span[] {
+  if (intervals.length === 0) return [...spans];
   const edges = intervals.flatMap(({ fromMs, toMs }) => [fromMs, toMs]).sort((a, b) => a - b);
   const covered = joinIntervals(
     intervals.filter(({ fromMs, toMs }) => fromMs < toMs).sort((a, b) => a.fromMs - b.fromMs),

@@ -1,4 +1,5 @@
-import type { RecordOf, Trace, TraceRecord } from '../../trace/record.ts';
+import { recordsOfKind, stepsOn } from '../../facts/steps.ts';
+import type { RecordOf, Trace } from '../../trace/record.ts';
 import type { Figure } from '../figure/figure.ts';
 import { simulatedFaults } from '../../scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -14,13 +15,17 @@ const shownByLanes = ['pause', 'kill', 'partition', 'disconnect', 'expire', 'cut
 /** Captions for expired sessions, and for what happens to participants without a lane. @param shown ids of the lanes. */
 export function worldEvents(trace: Trace, shown: readonly string[], naming: Naming): Figure['told'] {
   const { nameOf, whoIs } = naming;
-  return trace.records.filter(mayNeedCaption).flatMap((record): Figure['told'] => {
+  const expiries = recordsOfKind(trace, 'session').filter(({ change }) => change === 'expired');
+  const records = [...expiries, ...stepsOn(trace, 'slow'), ...recordsOfKind(trace, 'fault')].sort(
+    (a, b) => a.seq - b.seq,
+  );
+  return records.flatMap((record): Figure['told'] => {
     const { atMs } = record;
-    if (record.kind === 'session' && record.change === 'expired') {
+    if (record.kind === 'session') {
       const whose = nameOf(sessionsOf(trace).owners.get(record.session) ?? 'a client');
       return [{ atMs, text: `ZooKeeper ends ${whose}’s session`, decisive: true }];
     }
-    if (record.kind === 'step' && record.event.type === 'slow' && !shown.includes(participantOf(record.actor))) {
+    if (record.kind === 'step' && !shown.includes(participantOf(record.actor))) {
       const takes = formatDuration(numberOf(record.event, 'serviceMs') ?? 0);
       return [{ atMs, text: `a call to ${whoIs(participantOf(record.actor))} now takes ${takes}`, decisive: true }];
     }
@@ -28,10 +33,6 @@ export function worldEvents(trace: Trace, shown: readonly string[], naming: Nami
     const isShown = shownByLanes.includes(record.fault.type) && affectedBy(record).some((who) => shown.includes(who));
     return isShown ? [] : [{ atMs, text: faultWords(record, naming), decisive: true }];
   });
-}
-
-function mayNeedCaption(record: TraceRecord): boolean {
-  return record.kind === 'step' ? record.event.type === 'slow' : record.kind === 'session' || record.kind === 'fault';
 }
 
 /** @returns what a fault does and to which actor, or that it has ended: a sentence without its capital and full stop. */

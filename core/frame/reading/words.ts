@@ -15,8 +15,14 @@ export type Words = Readonly<Record<string, Readonly<Record<string, StateWords>>
  * @returns how to display the state; its own name if it has no description.
  */
 export function wordsFor(words: Words, actor: string, state: string): StateWords {
-  const [path = ''] = state.split(' + ', 1);
+  const path = firstRegionOf(state);
   return words[actor]?.[path] ?? { mark: 'other', word: spaced(path.slice(path.lastIndexOf('.') + 1)) };
+}
+
+/** `held.believing + held.renewing` → `held.believing`. */
+export function firstRegionOf(state: string): string {
+  const end = state.indexOf(' + ');
+  return end === -1 ? state : state.slice(0, end);
 }
 
 /** `retryFailed` → `retry failed`. */

@@ -21,7 +21,7 @@ export function hasHappened(event: Instant | undefined, now: Instant): boolean {
 
 /** @returns the index of the entry that holds at `now`, or -1 before the first. */
 export function indexAt(track: Track<unknown>, now: Instant): number {
-  return bisect(track, ([atMs, seq]) => !hasHappened({ atMs, seq }, now)) - 1;
+  return bisect(track, (entry) => !hasHappened({ atMs: entry[0], seq: entry[1] }, now)) - 1;
 }
 
 /** @returns the value at `now`; undefined before the first entry. */
@@ -39,8 +39,9 @@ export function setValue<T>(track: Track<T>, { atMs, seq }: Instant, value: T): 
 /** Values are primitives, or objects of primitives. */
 function isEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  const [first, second] = [a as Record<string, unknown>, b as Record<string, unknown>];
-  return Object.keys({ ...first, ...second }).every((key) => first[key] === second[key]);
+  for (const key in a) if (a[key as keyof object] !== b[key as keyof object]) return false;
+  for (const key in b) if (a[key as keyof object] !== b[key as keyof object]) return false;
+  return true;
 }
 
 /** @returns only the place of a record, to store it without the rest. */

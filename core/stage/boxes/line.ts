@@ -1,3 +1,4 @@
+import { ownedBy } from '../code/program.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { Stream } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
@@ -13,8 +14,8 @@ export function isUnder(path: string, ancestor: string): boolean {
 
 /** Whether a participant takes one of several permits. */
 export function usesSemaphore({ actors }: Cast, who: string): boolean {
-  const own = Object.keys(actors).filter((address) => participantOf(address) === who);
-  return own.some((at) => actors[at]!.machine.id === 'semaphore' || (numberOf(actors[at]!.input, 'permits') ?? 1) > 1);
+  const own = Object.values(ownedBy([who], actors));
+  return own.some(({ machine, input }) => machine.id === 'semaphore' || (numberOf(input, 'permits') ?? 1) > 1);
 }
 
 /** Each ephemeral znode when it is created, when its turn changes, and when it is deleted. Sequential ones stand in a line. */

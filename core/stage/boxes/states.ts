@@ -1,3 +1,4 @@
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import type { Step } from '../../facts/steps.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import { type StateMark, wordsFor } from '../../frame/reading/words.ts';
@@ -27,16 +28,20 @@ export function believing(belief: string, short = belief): Omit<Status, 'tone'> 
   return { text: `believes: ${belief}`, short, belief };
 }
 
+/** The object goes without saying: `waits`, `gives it back`. */
+const briefOf = memoizeByKey((word: string) =>
+  word
+    .replace(/ (for the (lock|lease)|the queue|to be elected)$/, '')
+    .replace(/ the (lock|lease)\b/, ' it')
+    .replace('no longer', 'not'),
+);
+
 /** @returns the state that a step leads to, in its machine's words. */
 export function stateOf({ words, actors }: Cast, { actor, to }: Step): Status {
   const { mark, word: own } = wordsFor(words, actor, to);
   // A holder that stops halfway is in the same state as one that has nothing to do.
   const word = mark === 'idle' && leaseMachines.includes(actors[actor]?.machine.id ?? '') ? 'has no lease' : own;
-  // The object goes without saying: `waits`, `gives it back`.
-  const brief = word
-    .replace(/ (for the (lock|lease)|the queue|to be elected)$/, '')
-    .replace(/ the (lock|lease)\b/, ' it')
-    .replace('no longer', 'not');
+  const brief = briefOf(word);
   const short = mark === 'idle' && brief.length > longestShort ? 'idle' : brief;
   return { text: word, tone: toneByMark[mark] ?? 'done', ...(short !== word && { short }) };
 }

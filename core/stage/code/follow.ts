@@ -1,5 +1,7 @@
 /** Follows a program through its listing, record by record. */
 
+import { firstRegionOf } from '../../frame/reading/words.ts';
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { affectedBy } from '../../facts/faults.ts';
 import { type Interval, isInState, type Step } from '../../facts/steps.ts';
 import type { Instant } from '../../frame/stage/track.ts';
@@ -40,26 +42,31 @@ export function positionsOf(feed: Feed, program: Program, { main, lines }: Progr
   const linesIn = lineFinder(lines);
   const cursors = new Map<string, Cursor>();
   /** The cursors that are on a line, the last to move at the end. */
-  let active: Cursor[] = [];
+  const active = { main: [] as Cursor[], others: [] as Cursor[] };
   let pauses = 0;
-  const machineAt = ({ actor }: Step) => program.own[actor]!.machine.id;
   let last: { seq: number; from: Instant } | undefined;
   return picked(recordsOf(feed, program, lines), (record): Position => {
     if (record.kind === 'step') {
       const before = cursors.get(record.actor);
-      const cursor = advance(before, record, lines, linesIn(machineAt(record), record.to));
+      const machine = program.own[record.actor]!.machine.id;
+      const cursor = advance(before, record, lines, linesIn(machine)(record.to));
       cursors.set(record.actor, cursor);
-      active = active.filter((other) => other !== before);
-      if (cursor.line >= 0) active.push(cursor);
-    } else if (record.fault.type === 'kill') active = [];
+      requeue(machine === main ? active.main : active.others, before, cursor);
+    } else if (record.fault.type === 'kill') Object.assign(active, { main: [], others: [] });
     else pauses += record.change === 'begins' ? 1 : -1;
-    const current = active.findLast(({ step }) => machineAt(step) !== main) ?? active.at(-1);
+    const current = active.others.at(-1) ?? active.main.at(-1);
     const timer = current && pauses === 0 ? timerOf(current, record.atMs) : null;
     // One machine handing over to another is a single move of the program.
     const from = record.cause === last?.seq && record.atMs === last.from.atMs ? last.from : record;
     last = { seq: record.seq, from };
     return { from, line: current?.line ?? -1, step: current?.step, timer };
   });
+}
+
+function requeue(active: Cursor[], before: Cursor | undefined, cursor: Cursor): void {
+  const index = before ? active.indexOf(before) : -1;
+  if (index >= 0) active.splice(index, 1);
+  if (cursor.line >= 0) active.push(cursor);
 }
 
 /** @returns the steps of the machines that the lines name, and the faults that stop the program, in order. */
@@ -78,17 +85,12 @@ function recordsOf(feed: Feed, { own }: Program, lines: readonly Line[]): Stream
 }
 
 /** @returns a function that lists the lines that name a machine's state. */
-function lineFinder(lines: readonly Line[]): (machine: string, state: string) => number[] {
-  const known = new Map<string, number[]>();
-  return (machine, state) => {
-    const key = `${machine}:${state}`;
-    if (!known.has(key)) {
-      const [path = ''] = key.split(' + ', 1);
-      const naming = lines.flatMap(({ at = [] }, line) => (at.some((own) => isInState(path, own)) ? [line] : []));
-      known.set(key, naming);
-    }
-    return known.get(key)!;
-  };
+function lineFinder(lines: readonly Line[]): (machine: string) => (state: string) => number[] {
+  const naming = (path: string) =>
+    [...lines.keys()].filter((line) => lines[line]!.at?.some((own) => isInState(path, own)));
+  return memoizeByKey((machine: string) =>
+    memoizeByKey((state: string) => naming(`${machine}:${firstRegionOf(state)}`)),
+  );
 }
 
 function advance(last: Cursor | undefined, step: Step, lines: readonly Line[], candidates: number[]): Cursor {

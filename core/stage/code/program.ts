@@ -1,3 +1,5 @@
+import { groupBy } from '../../collections/group-by.ts';
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { BoxRole } from '../roles.ts';
@@ -21,27 +23,17 @@ export function programOf(
 }
 
 /** A crowd asks once for each member, so the addresses are grouped only once. */
-const addressIndex = new WeakMap<Actors, Map<string, string[]>>();
+const addressIndex = memoizeByKey((actors: Actors) => groupBy(Object.keys(actors), participantOf), new WeakMap());
 
 export function ownedBy(members: readonly string[], actors: Actors): Actors {
-  const index = addressIndex.get(actors) ?? byParticipant(Object.keys(actors));
-  addressIndex.set(actors, index);
+  const index = addressIndex(actors);
   const addresses = members.flatMap((member) => index.get(member) ?? []);
   return Object.fromEntries(addresses.map((address) => [address, actors[address]!]));
-}
-
-function byParticipant(addresses: readonly string[]): Map<string, string[]> {
-  const groups = new Map<string, string[]>();
-  for (const address of addresses) {
-    const who = participantOf(address);
-    if (!groups.has(who)) groups.set(who, []);
-    groups.get(who)!.push(address);
-  }
-  return groups;
 }
 
 /** Limitation: of a process with a client for each of several services (`ana/etcd/lock`), only the first is shown. */
 function firstClient(own: Actors): Actors {
   const client = /^[^/]+\/[^/]+\//.exec(Object.keys(own)[0] ?? '')?.[0] ?? '';
+  if (client === '') return own;
   return Object.fromEntries(Object.entries(own).filter(([address]) => address.startsWith(client)));
 }

@@ -2,7 +2,7 @@
 
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import { hangOf } from '../../facts/sessions.ts';
-import { stepsOf } from '../../facts/steps.ts';
+import { recordsOfKind, stepsOf } from '../../facts/steps.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import { byName } from '../../text/names.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
@@ -22,7 +22,7 @@ import { laneOf, placedSpans, storedWords } from './timeline.ts';
 export function boxCastOf(run: Run): Cast {
   const { actors, figure, trace } = run;
   const ids = new Set([...Object.keys(actors).map(participantOf), ...Object.values(outputs)]);
-  const servers = new Set(trace.records.filter(({ kind }) => kind === 'ensemble').map(({ actor }) => actor));
+  const servers = new Set(recordsOfKind(trace, 'ensemble').map(({ actor }) => actor));
   return {
     ...run,
     omits: run.scene?.omits,
@@ -37,16 +37,16 @@ export function boxCastOf(run: Run): Cast {
 
 /** Every run with a lock has a resource, also if its holders write nothing. */
 function isUnused({ trace, figure, actors, scene }: Run, id: string): boolean {
-  if (scene?.wires?.flat().includes(id)) return false;
   if (actors[id]!.machine.id !== 'resource' || figure.lanes.some((lane) => lane.id === id)) return false;
-  return !trace.records.some((record) => record.kind === 'send' && participantOf(record.to) === id);
+  if (scene?.wires?.flat().includes(id)) return false;
+  return !recordsOfKind(trace, 'send').some(({ to }) => participantOf(to) === id);
 }
 
 export function finishedCast(feed: Feed, run: Run): Cast {
   const { trace } = run;
   const cast = boxCastOf(run);
   const roles = rolesOf(cast);
-  const elected = trace.records.filter((record) => record.kind === 'ensemble' && record.change === 'leading');
+  const elected = recordsOfKind(trace, 'ensemble').filter(({ change }) => change === 'leading');
   const clients = clientsOf(trace);
   const serverOf = (id: string) => [...clients].find(([, own]) => own.includes(id))?.[0] ?? '';
   const hasCopies = cast.servers === 3 && inputOf(run.actors, 'reader') !== undefined;
@@ -68,6 +68,7 @@ function hindsightOf(feed: Feed, run: Run): Hindsight {
   const isRecording = trace.header.vantage === 'client';
   return {
     spansOf: (lane, addresses) => {
+      if (!laneOf(run, lane)) return [];
       const steps = addresses.flatMap((address) => stepsOf(trace, address).filter(({ actor }) => actor === address));
       const spans = placedSpans(run, laneOf(run, lane), steps.sort(bySeq)).map(([atMs, seq, span]) => ({
         atMs,
@@ -125,10 +126,10 @@ function addressesOf(record: TraceRecord, records: readonly TraceRecord[]): [fro
 }
 
 /** @returns by server, the clients that talk only to it. */
-function clientsOf({ records }: Trace): Map<string, string[]> {
+function clientsOf(trace: Trace): Map<string, string[]> {
   const servers = new Map<string, Set<string>>();
-  for (const record of records) {
-    if (record.kind !== 'send' || machineOf(record.actor) !== 'session') continue;
+  for (const record of recordsOfKind(trace, 'send')) {
+    if (machineOf(record.actor) !== 'session') continue;
     const who = participantOf(record.actor);
     servers.set(who, (servers.get(who) ?? new Set<string>()).add(record.to));
   }

@@ -37,13 +37,18 @@ export function streamOf(
   transfers: readonly Transfer[],
   speed: number,
 ): Pick<Stage, 'clock' | 'flights'> {
-  const all = exchangesOf(stage, transfers).map((exchange) => (hasPool(stage) ? upToQueue(exchange) : exchange));
+  const paired = exchangesOf(stage, transfers);
+  const all = hasPool(stage) ? paired.map(upToQueue) : paired;
   const requests = all.map(({ first }) => first).filter(({ kind }) => kind !== 'heartbeat');
   const isBusy = stage.wires.some((_, index) => requests.filter(({ wire }) => wire === index).length > mostOnQuietWire);
   const clock = clockOf(isBusy ? waitsOf(stage, all, speed) : nameFlights(stage, all).flatMap(slowdownFor), speed);
   const exchanges = isBusy ? thinned(all, speed) : all;
   for (const exchange of exchanges) schedule(exchange, clock, isBusy);
-  const flights = exchanges.flatMap(({ first, reply }) => (reply ? [first, reply] : [first]));
+  const flights: StageFlight[] = [];
+  for (const { first, reply } of exchanges) {
+    flights.push(first);
+    if (reply) flights.push(reply);
+  }
   return { clock, flights: flights.sort((a, b) => a.from.seq - b.from.seq) };
 }
 
@@ -63,10 +68,11 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     const [kind, at] = [isReply ? 'answer' : 'call', instantOf(sent)] as const;
     return { from: at, to: at, forMs: 0, wire, isReply, kind, label: kind, caller: participantOf(isReply ? to : from) };
   }
-  return transfers.flatMap((transfer) => {
+  const exchanges: Exchange[] = [];
+  for (const transfer of transfers) {
     const { request, answer, isLocal, body } = transfer;
     const first = request?.answer === transfer ? undefined : flightOf(transfer);
-    if (!first) return [];
+    if (!first) continue;
     const reply = answer && flightOf(answer);
     if (reply && isLocal) reply.abandonedMs = abandonedMs.get(textOf(body, 'call') ?? '');
     const error = answer && (answer.body.type === 'reply' ? textOf(answer.body, 'error') : errorIn(answer.body));
@@ -74,8 +80,9 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
       Object.assign(reply, { kind: error === 'rejected' ? 'refusal' : 'error', label: error });
     if (reply && textOf(answer?.body['outcome'], 'value') === 'cached') reply.kind = 'cached';
     const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
-    return { first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' };
-  });
+    exchanges.push({ first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' });
+  }
+  return exchanges;
 }
 
 const hasPool = ({ boxes }: Pick<Stage, 'boxes'>): boolean => boxes.some((box) => box.kind === 'zookeeper' && box.pool);
@@ -146,7 +153,9 @@ function clockOf(slowdowns: Slowdown[], speed: number): ScreenClock {
 }
 
 function waitsOf({ boxes, steps, flights = [] }: Stage, exchanges: readonly Exchange[], speed: number): Slowdown[] {
-  const calls = exchanges.flatMap(({ first, isLocal }) => (isLocal || first.kind === 'heartbeat' ? [] : first));
+  const calls = exchanges
+    .filter(({ first, isLocal }) => !isLocal && first.kind !== 'heartbeat')
+    .map(({ first }) => first);
   const waitAt = (fromMs: number, neededMs: number) => {
     const nextMs = calls[bisect(calls, ({ from }) => from.atMs >= fromMs)]?.from.atMs ?? Infinity;
     return { fromMs, toMs: fromMs + waitMs, lastsMs: neededMs - (nextMs - fromMs) / speed };

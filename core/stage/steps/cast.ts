@@ -1,3 +1,6 @@
+import { groupBy } from '../../collections/group-by.ts';
+import { ownedBy } from '../code/program.ts';
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { isServer } from '../../scenario/faults.ts';
 import type { Naming } from '../../text/names.ts';
@@ -23,6 +26,8 @@ export interface StageCast {
   machineAt: (address: string) => string | undefined;
   /** The addresses at which a machine runs. */
   addressesOf: (machine: string) => readonly string[];
+  /** The boxes in which a machine runs. */
+  boxesWith: (machine: string) => ReadonlySet<StageBox | undefined>;
   bankWords: BankWords;
   hasPermits: (address: string) => boolean;
   /** What a process has while it is the holder. */
@@ -39,18 +44,18 @@ export function stageCast(run: Run, boxes: readonly StageBox[]): StageCast {
   // A lesson may have its own name for the root.
   znodeNames.set('/', run.whoIs('/') === '/' ? 'the root znode' : run.whoIs('/'));
   const lines = new Set(zookeeper?.znodes.flatMap(({ path }) => /^(.*)\/[^/]*\d{10}$/.exec(path)?.[1] ?? []));
-  const boxOf = memoized((address) => {
+  const boxOf = memoizeByKey((address: string) => {
     const who = participantOf(address);
     // A recording calls all servers `ensemble`.
     return byMember.get(who) ?? (who === 'ensemble' || isServer(who) ? zookeeper : undefined);
   });
-  const name = memoized((address) => {
+  const name = memoizeByKey((address: string) => {
     const box = boxOf(address);
     return box && box.kind !== 'crowd' ? nameOfBox(run, box) : run.whoIs(participantOf(address));
   });
-  const addressesOf = memoized((id) =>
-    Object.keys(run.actors).filter((address) => run.actors[address]!.machine.id === id),
-  );
+  const machineAt = memoizeByKey((address: string) => run.actors[address]?.machine.id);
+  const byMachine = groupBy(Object.keys(run.actors), machineAt);
+  const addressesOf = (machine: string) => byMachine.get(machine) ?? [];
   // A name such as `etcd` stays in lower case at the start of a sentence.
   const lowerCase = new Set(boxes.filter((box) => box.name === box.id).map(({ id }) => id));
   const capitalize = (text: string) => (lowerCase.has(/^[\w-]*/.exec(text)![0]) ? text : run.capitalize(text));
@@ -61,11 +66,12 @@ export function stageCast(run: Run, boxes: readonly StageBox[]): StageCast {
     name,
     znodeName: (path) => znodeNames.get(path) ?? path.replace(/^.*\d{6}(\d{4})$/, 'number $1'),
     isLine: (path) => lines.has(path),
-    machineAt: (address) => run.actors[address]?.machine.id,
+    machineAt,
     addressesOf,
+    boxesWith: memoizeByKey((machine: string) => new Set(addressesOf(machine).map(boxOf))),
     bankWords: bankWordsOf(run.actors),
-    hasPermits: memoized((address) => usesSemaphore(run, participantOf(address))),
-    heldBy: memoized((address) => heldBy(run, participantOf(address))),
+    hasPermits: memoizeByKey((address: string) => usesSemaphore(run, participantOf(address))),
+    heldBy: memoizeByKey((address: string) => heldBy(run, participantOf(address))),
   };
 }
 
@@ -76,7 +82,7 @@ export function isInSemaphoreCrowd({ boxOf, hasPermits }: StageCast, address: st
 
 function heldBy(run: Run, who: string): ReturnType<StageCast['heldBy']> {
   if (usesSemaphore(run, who)) return 'a permit';
-  const own = Object.entries(run.actors).flatMap(([address, actor]) => (participantOf(address) === who ? [actor] : []));
+  const own = Object.values(ownedBy([who], run.actors));
   return own.some(({ machine }) => leaseMachines.includes(machine.id)) ? 'the lease' : 'the lock';
 }
 
@@ -87,13 +93,4 @@ export function nameOfBox({ whoIs, capitalize, startsWithName }: Naming, { id, n
   return name
     .replace(/^(The|An?) /, (article) => article.toLowerCase())
     .replace(/^(First|Second|Third|Fourth) /, (ordinal) => `the ${ordinal.toLowerCase()}`);
-}
-
-function memoized<T>(compute: (key: string) => T): (key: string) => T {
-  const known = new Map<string, T>();
-  return (key) => {
-    const found = known.get(key);
-    if (found !== undefined || known.has(key)) return found as T;
-    return known.set(key, compute(key)).get(key) as T;
-  };
 }

@@ -92,8 +92,7 @@ function inBursts(cast: StageCast, candidates: readonly StepCandidate[]): Keyed[
       ranks.indexOf(candidate.told.rank) >= ranks.indexOf('change') &&
       !isHarm(candidate));
   return runsOf(candidates, standsAlone).flatMap((run): Keyed[] => {
-    if (new Set(run.flatMap((candidate) => crowdMemberOf(candidate) ?? [])).size < smallestBurst)
-      return run.map(single);
+    if (new Set(run.map(crowdMemberOf).filter((who) => who !== undefined)).size < smallestBurst) return run.map(single);
     const keys = [...new Set(run.map(keyOf))].sort();
     const rank = run.some(({ told }) => told.rank === 'always') ? 'always' : 'plain';
     // A crowd that is busy all the time has no rounds to compare.
@@ -149,7 +148,9 @@ function swept(repeats: readonly Keyed[], spared: number): Passage[] {
 
 function sweepOf(passages: readonly Passage[]): Passage {
   if (passages.length === 1) return passages[0]!;
-  return { is: 'sweep', candidates: passages.flatMap(({ candidates }) => candidates), rank: 'plain' };
+  const candidates: StepCandidate[] = [];
+  for (const passage of passages) for (const candidate of passage.candidates) candidates.push(candidate);
+  return { is: 'sweep', candidates, rank: 'plain' };
 }
 
 /** Cuts a burst wherever all that came before is over: first everybody starts, and then they call. */

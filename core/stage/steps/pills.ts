@@ -26,13 +26,11 @@ export function pillsOf(
   drawn: Set<Transfer>,
 ): StageMessage[] {
   const { seq } = candidates.at(-1)!.episode.last;
-  const transfers = new Set(candidates.flatMap(({ told }) => told.transfers));
-  const harmful = new Set(
-    candidates.flatMap(({ told, harms }) =>
-      is === 'single' && harms.some(isAct) ? harmfulIn(told.transfers, seq) : [],
-    ),
-  );
-  if (is !== 'single' && candidates.some(({ harms }) => harms.some(isAct)))
+  const transfers = new Set<Transfer>();
+  for (const { told } of candidates) for (const transfer of told.transfers) transfers.add(transfer);
+  const acts = candidates.filter(({ harms }) => harms.some(isAct));
+  const harmful = new Set(is === 'single' ? acts.flatMap(({ told }) => harmfulIn(told.transfers, seq)) : []);
+  if (is !== 'single' && acts.length > 0)
     for (const transfer of transfers) if (errorIn(transfer.body) !== undefined) harmful.add(transfer);
   const unwanted = new Set(candidates.map(({ told }) => told.unwanted));
   const toneOf = (transfer: Transfer): Tone => {
@@ -49,10 +47,12 @@ export function pillsOf(
     true,
   );
   const shown = [...left.slice(0, mostPills - own.length), ...own];
-  for (const transfer of shown.flat()) drawn.add(transfer);
+  for (const group of shown) for (const transfer of group) drawn.add(transfer);
   return shown.map((group) => {
     const pill = pillOf(cast, group, seq, toneOf(group.find((transfer) => harmful.has(transfer)) ?? group[0]!));
-    const calls = group.flatMap(({ request }) => (request?.body.type === 'call' && !drawn.has(request) ? request : []));
+    const calls = group
+      .filter(({ request }) => request?.body.type === 'call' && !drawn.has(request))
+      .map(({ request }) => request!);
     if (calls.length === 0) return pill;
     const { label, sent } = pillOf(cast, calls, seq, 'calls');
     return { ...pill, request: { label, sent } };

@@ -26,8 +26,13 @@ export function countingSentence(cast: StageCast, { is, candidates, rounds }: Pa
   const tallies = new Map<string, Tally>();
   for (const { told, harms } of candidates)
     // The first deed is the outcome of the others, so it is told after them.
-    for (const [index, deed] of [...told.deeds.entries()].reverse())
-      addDeed(cast, tallies, deed, index > 0 ? 1 : ranks.indexOf(harms.some(isAct) ? 'always' : told.rank));
+    for (let index = told.deeds.length - 1; index >= 0; index--)
+      addDeed(
+        cast,
+        tallies,
+        told.deeds[index]!,
+        index > 0 ? 1 : ranks.indexOf(harms.some(isAct) ? 'always' : told.rank),
+      );
   const verdicts = verdictClause(cast, [...tallies.values()]);
   const deeds = [...tallies.values()].filter(({ deed }) => !deed.verdict);
   const counts = clausesOf(cast, deeds, verdicts === '' ? mostClauses : mostClauses - 1);

@@ -3,7 +3,7 @@ import { errorIn, isRefusal, isSkip } from '../../facts/calls.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
 import { ownRequestsOf } from '../../facts/requests.ts';
-import { type Step, stepsOf } from '../../facts/steps.ts';
+import { type Step, stepsOn } from '../../facts/steps.ts';
 import { spaced, wordsFor } from '../../frame/reading/words.ts';
 import { valueAt } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -75,8 +75,8 @@ class CallTeller {
 
   #madeMsOf(call: Typed): number | undefined {
     if (!this.#madeMs) {
-      const calls = stepsOf(this.#cast.run.trace).filter(({ event }) => event.type === 'call');
-      this.#madeMs = new Map(calls.reverse().map(({ event, atMs }) => [idOf(event), atMs]));
+      const calls = stepsOn(this.#cast.run.trace, 'call');
+      this.#madeMs = new Map(calls.toReversed().map(({ event, atMs }) => [idOf(event), atMs]));
     }
     return this.#madeMs.get(idOf(call));
   }
@@ -235,9 +235,9 @@ class CallTeller {
     }
     const [outcome, fate] = [outcomeOf(name(from), error), fateOf(name(from), error)];
     if (isStream) {
-      const told = telling(to, `a call ${fate}.`, outcome, { transfers });
       const focus = error === undefined || this.#cast.boxOf(from)?.tier === 'code' ? from : to;
-      return this.#inStream(episode, { ...told, focus }, outcome, error === undefined ? 'routine' : 'plain');
+      const told = { text: `a call ${fate}.`, focus, transfers };
+      return this.#inStream(episode, told, outcome, error === undefined ? 'routine' : 'plain');
     }
     const does = error === undefined ? 'gets an answer' : failureOf(this.#cast, answer, error);
     const asks = paymentRoleOf(this.#cast, from) === 'ask' ? `asks ${name(from)} whether the order is paid` : undefined;
@@ -269,7 +269,12 @@ class CallTeller {
   }
 
   /** Counts a call instead of its caller, and adds what a breaker's card now shows. */
-  #inStream(episode: Episode, told: Telling, does: string, rank: Telling['rank']): Telling {
+  #inStream(
+    episode: Episode,
+    { text, focus, transfers }: Pick<Telling, 'text' | 'focus' | 'transfers'>,
+    does: string,
+    rank: Telling['rank'],
+  ): Telling {
     const step = episode.steps.find(
       ({ actor, event }) => event.type === 'settled' && this.#cast.machineAt(actor) === 'breaker',
     );
@@ -281,7 +286,7 @@ class CallTeller {
         )
       : [];
     const counts = part?.limit && now > before ? ` The breaker counts ${now} of ${part.limit}.` : '';
-    return { ...told, text: told.text + counts, rank, deeds: [{ who: undefined, does }], detail: counts };
+    return { text: text + counts, focus, rank, deeds: [{ who: undefined, does }], transfers, detail: counts };
   }
 
   #withBreaker({ actor, to }: Step, told: Telling | undefined): Telling {
@@ -305,8 +310,8 @@ function topOf(state: string): string {
 }
 
 /** A hedged call has a second attempt too, and so has one that is only passed on. */
-function isRetry({ addressesOf, boxOf }: StageCast, { from, body }: Transfer): boolean {
-  const retriesAt = (machine: string) => addressesOf(machine).some((address) => boxOf(address) === boxOf(from));
+function isRetry({ boxesWith, boxOf }: StageCast, { from, body }: Transfer): boolean {
+  const retriesAt = (machine: string) => boxesWith(machine).has(boxOf(from));
   return (numberOf(body, 'attempt') ?? 1) > 1 && (retriesAt('retry') || retriesAt('kazooRetry'));
 }
 

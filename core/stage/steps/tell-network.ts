@@ -61,9 +61,9 @@ export function heldTransfers(cast: StageCast, { transfers }: Episodes): Set<Tra
   const { header, records } = cast.run.trace;
   const endMs = records.at(-1)?.atMs ?? 0;
   const stride = Math.ceil(transfers.length / 99);
-  const sample = transfers.flatMap(({ isLocal, sent, ended }, index) =>
-    index % stride === 0 && !isLocal && ended && ended !== sent ? [ended.atMs - sent.atMs] : [],
-  );
+  const sample = transfers
+    .filter((_, index) => index % stride === 0)
+    .flatMap(({ isLocal, sent, ended }) => (!isLocal && ended && ended !== sent ? [ended.atMs - sent.atMs] : []));
   const usualMs = sample.sort((a, b) => a - b)[sample.length >> 2] ?? 0;
   const delayed = new Set(header.decisions?.flatMap((decision) => /^delay:(.*)\+/.exec(decision)?.[1] ?? []));
   const isHeld = (transfer: Transfer) => {

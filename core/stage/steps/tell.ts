@@ -29,10 +29,12 @@ export function candidatesOf(cast: StageCast, episodes: Episodes): StepCandidate
   const tell = tellerOf(cast, episodes);
   const held = heldTransfers(cast, episodes);
   const [alerts, harmsIn] = [byEpisode(alertsOf(cast), episodes), byEpisode(cast.run.harms, episodes)];
+  const hasProgram = cast.addressesOf('program').length > 0;
   const seen = new Set<string>();
   const candidates: StepCandidate[] = [];
   for (const episode of episodes.all) {
-    let told = withProgram(cast, episode, tell(episode) ?? untold);
+    let told = tell(episode) ?? untold;
+    if (hasProgram) told = withProgram(cast, episode, told);
     if (episode.first.kind === 'end' || episode.steps[0]?.event.type === 'start-of-run') continue;
     if (held.size > 0) told = withDelay(cast, episode, told, held);
     const own = alerts.get(episode);
@@ -73,11 +75,14 @@ function tellerOf(cast: StageCast, episodes: Episodes): Teller {
     // These keep track of the run, so they see every episode.
     const fault = faults(episode);
     const call = calls(episode);
-    const [election, session, znode] = hasZooKeeper ? [elections(episode), sessions(episode), znodes(episode)] : [];
+    const election = hasZooKeeper ? elections(episode) : undefined;
+    const session = hasZooKeeper ? sessions(episode) : undefined;
+    const znode = hasZooKeeper ? znodes(episode) : undefined;
     const outer = expiries(episode) ?? hangs(episode) ?? fault ?? tellLoss(cast, episode) ?? tellCue(cast, episode);
-    const ofZooKeeper = [session, znode === untold ? undefined : znode, election].find((told) => told !== undefined);
+    const ofZooKeeper = session ?? (znode === untold ? undefined : znode) ?? election;
     if (!outer && ofZooKeeper && call && call !== untold) return joined(cast, ofZooKeeper, call);
-    const isConsulted = [episode.received ?? [], episode.sent].flat().some(isStoreAnswer);
+    const { received, sent } = episode;
+    const isConsulted = (received !== undefined && isStoreAnswer(received)) || sent.some(isStoreAnswer);
     return (
       outer ??
       ofZooKeeper ??
