@@ -1,11 +1,13 @@
 import type { Page } from 'playwright';
 import { type Meter, openMeter } from './meter.ts';
-import { measured } from './rounds.ts';
-import { withSite } from './site.ts';
+import { compared, measured } from './rounds.ts';
+import { openBeat, root, withServer, withSite } from './site.ts';
 
 /** Fifty clients, whose retries keep the service overloaded for good after one outage. */
 const beat = 'how-retries-work.html#storm';
 const stormAt = (atMs: number) => `${beat}?at=${atMs}&do=service=2@7000;service=0@22000`;
+/** After the beat's reply, at which the clock would stop. */
+const earlyStorm = stormAt(45_000);
 const frameCount = 180;
 const idleMs = 1000;
 
@@ -16,13 +18,10 @@ export async function benchLive(rounds: number, progress: (line: string) => void
     for (let round = 1; round <= rounds; round++)
       for (const [address, measure] of [
         [beat, atStart],
-        // After the beat's reply, at which the clock would stop.
-        [stormAt(45_000), inStorm],
+        [earlyStorm, inStorm],
         [stormAt(600_000), afterTenMinutes],
       ] as const) {
-        const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
-        await page.goto(`${origin}/${address}`);
-        await page.locator('figure[data-clock]').waitFor({ timeout: 120_000 });
+        const page = await openBeat(browser, `${origin}/${address}`);
         for (const [name, value] of Object.entries(await measure(page, await openMeter(page)))) {
           found.set(name, [...(found.get(name) ?? []), value]);
           progress(`  round ${round} of ${rounds}, ${name}: ${value.toPrecision(4)}`);
@@ -31,6 +30,23 @@ export async function benchLive(rounds: number, progress: (line: string) => void
       }
   });
   return Object.fromEntries([...found].map(([name, values]) => [name, measured(values)]));
+}
+
+/** Only the frame, which can be compared with another checkout's. */
+export function benchFrame(rounds: number, progress: (line: string) => void, against?: string) {
+  return withSite((browser, origin) =>
+    withServer(against ?? root, async (otherOrigin) => {
+      const frameAt = (site: string) => async () => {
+        const page = await openBeat(browser, `${site}/${earlyStorm}`);
+        await play(page);
+        const cpuMs = await frameMs(page, await openMeter(page));
+        await page.close();
+        return cpuMs;
+      };
+      const theirs = against === undefined ? undefined : frameAt(otherOrigin);
+      return { unit: 'ms of CPU', ...(await compared(frameAt(origin), theirs, rounds, progress)) };
+    }),
+  );
 }
 
 async function atStart(page: Page) {
@@ -71,7 +87,7 @@ async function play(page: Page): Promise<void> {
 }
 
 async function checkRunning(page: Page): Promise<void> {
-  const clock = await page.locator('figure[data-clock]').getAttribute('data-clock');
+  const clock = await page.locator('[data-clock]').getAttribute('data-clock');
   if (clock !== 'running') throw new Error(`the clock was ${clock} during a measurement`);
 }
 

@@ -28,6 +28,18 @@ export async function interleaved<Name extends string>(
   return Object.fromEntries(names.map((name) => [name, measured(found.get(name)!)])) as Record<Name, Measured>;
 }
 
+/** One measure of this checkout, alternating with the same measure of another if there is one. */
+export async function compared(
+  ours: Measure,
+  theirs: Measure | undefined,
+  rounds: number,
+  progress: (line: string) => void,
+) {
+  if (!theirs) return interleaved({ this: ours }, rounds, progress);
+  const found = await interleaved({ this: ours, other: theirs }, rounds, progress);
+  return { ...found, ratios: { 'this / other': ratio(found.this, found.other) } };
+}
+
 /** The median of the ratios within each round. */
 export function ratio(a: Measured, b: Measured): number {
   return medianOf(a.rounds.map((value, round) => value / b.rounds[round]!));

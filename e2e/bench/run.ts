@@ -1,7 +1,7 @@
 /**
  * What our code costs, as ratios between contestants that are measured in the same run:
  *
- *   npm run bench [-- kernel|locks|trace|scrub|write|live|calls …] [--rounds N] [--json]
+ *   npm run bench [-- NAME…] [--rounds N] [--against CHECKOUT] [--no-build] [--json]
  *
  *   kernel   events a second through the kernel, stepped by XState and compiled
  *   locks    zootrope/client on a real ZooKeeper, beside node-zookeeper-client and kazoo: lock cycles with 1, 10 and 50
@@ -11,17 +11,24 @@
  *   write    the time from a keystroke or a drag on write.html to the painted figure
  *   live     a running primer with fifty clients: CPU time a frame (target 6 ms), from a press to its paint (50 ms), the heap
  *            (50 MB), and CPU time in a hidden tab and off screen (none)
+ *   frame    only that primer's CPU time a frame
+ *   take     CPU time to simulate a lesson's run and build its stage, timeline and verdict
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
+ *
+ * --against compares `frame` and `take` with another checkout, which must be built. --no-build uses dist/site as it is.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.
  */
+import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { benchCalls } from './calls.ts';
 import { benchKernel } from './kernel.ts';
-import { benchLive } from './live.ts';
+import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
 import { benchScrub } from './scrub.ts';
+import { buildSite } from './site.ts';
+import { benchTake } from './take.ts';
 import { benchTrace } from './trace.ts';
 import { benchWrite } from './write.ts';
 import type { Measured } from './rounds.ts';
@@ -33,14 +40,22 @@ const benches = {
   scrub: benchScrub,
   write: benchWrite,
   live: benchLive,
+  frame: benchFrame,
+  take: benchTake,
   calls: benchCalls,
 };
 type Bench = keyof typeof benches;
+const onSite: Bench[] = ['scrub', 'write', 'live', 'frame'];
 
 async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
     args,
-    options: { json: { type: 'boolean' }, rounds: { type: 'string', default: '5' } },
+    options: {
+      json: { type: 'boolean' },
+      rounds: { type: 'string', default: '5' },
+      against: { type: 'string' },
+      'no-build': { type: 'boolean' },
+    },
     allowPositionals: true,
   });
   const rounds = Number(values.rounds);
@@ -48,10 +63,13 @@ async function main(args: string[]): Promise<number> {
   if (unknown !== undefined)
     return complain(`there is no bench "${unknown}"; there are ${Object.keys(benches).join(', ')}`);
   if (!Number.isInteger(rounds) || rounds < 1) return complain('--rounds wants a whole number, at least 1');
+  const names = (positionals.length > 0 ? positionals : Object.keys(benches)) as Bench[];
+  const against = values.against && resolve(values.against);
+  if (!values['no-build'] && names.some((name) => onSite.includes(name))) buildSite();
   const results: Record<string, unknown> = {};
-  for (const name of (positionals.length > 0 ? positionals : Object.keys(benches)) as Bench[]) {
+  for (const name of names) {
     console.error(name);
-    const found = await benches[name](rounds, (line) => console.error(line));
+    const found = await benches[name](rounds, (line) => console.error(line), against);
     results[name] = found;
     if (!values.json) show(name, found);
   }

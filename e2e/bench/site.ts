@@ -1,23 +1,48 @@
 import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { chromium, type Browser } from 'playwright';
+import { chromium, type Browser, type Page } from 'playwright';
 import { findChromium } from '../servers/find-browsers.ts';
 import { quietChromium } from '../servers/quiet-chromium.ts';
 import { serveFolder } from '../servers/serve-folder.ts';
 
-const root = join(import.meta.dirname, '../..');
+export const root = join(import.meta.dirname, '../..');
 
-/** Builds and serves the site, and runs Chromium, for as long as `use` takes. */
-export async function withSite(use: (browser: Browser, origin: string) => Promise<void>): Promise<void> {
-  const { found, missing } = findChromium();
-  if (missing !== undefined) throw new Error(missing);
+export function buildSite(): void {
   execFileSync('npm', ['run', '--silent', 'build:site'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
-  const server = await serveFolder(join(root, 'dist/site'));
-  const browser = await chromium.launch({ executablePath: found.executablePath, args: [...quietChromium] });
+}
+
+/** Serves the built site, and runs Chromium, for as long as `use` takes. */
+export function withSite<T>(use: (browser: Browser, origin: string) => Promise<T>): Promise<T> {
+  return withServer(root, (origin) => withBrowser((browser) => use(browser, origin)));
+}
+
+export async function withServer<T>(checkout: string, use: (origin: string) => Promise<T>): Promise<T> {
+  const site = join(checkout, 'dist/site');
+  if (!existsSync(site)) throw new Error(`${site} doesn't exist; run "npm run build" in ${checkout}`);
+  const server = await serveFolder(site);
   try {
-    await use(browser, server.origin);
+    return await use(server.origin);
   } finally {
-    await browser.close();
     server.close();
   }
+}
+
+export async function withBrowser<T>(use: (browser: Browser) => Promise<T>): Promise<T> {
+  const { found, missing } = findChromium();
+  if (missing !== undefined) throw new Error(missing);
+  const browser = await chromium.launch({ executablePath: found.executablePath, args: [...quietChromium] });
+  try {
+    return await use(browser);
+  } finally {
+    await browser.close();
+  }
+}
+
+/** Opens a beat of a lesson or a primer on a laptop's screen. */
+export async function openBeat(browser: Browser, url: string): Promise<Page> {
+  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
+  await page.goto(url);
+  await page.locator('[data-clock]').waitFor({ timeout: 120_000 });
+  return page;
 }
