@@ -1,48 +1,67 @@
 import type { Attachment } from 'svelte/attachments';
+import { groupBy } from '../../core/collections/group-by.ts';
 import type { Shape } from '../../core/frame/figure/shape.ts';
 import { elementOf } from '../../core/frame/figure/svg.ts';
+
+interface Painted {
+  shape: Shape;
+  element: Element;
+}
 
 /**
  * Paints one picture after another into an <svg>, and leaves alone every element whose shape is unchanged.
  *
  * Most of a picture is the same from one step to the next. A template would match shapes by index, so one new shape
- * would make the browser restyle and lay out all that follow it. A path that moves keeps its element.
+ * would make the browser restyle and lay out all that follow it. A shape that changes reuses an element with its look.
  */
 export function createPainter(): (shapes: readonly Shape[]) => Attachment {
-  /** By shape. A picture may have the same shape several times. */
-  let painted = new Map<string, Element[]>();
-  const outlines = new WeakMap<Element, string>();
+  let painted: Painted[] = [];
 
   return (shapes) => (svg) => {
-    const unused = painted;
-    painted = new Map();
-    const elements = shapes.map((shape) => {
-      const key = keyOf(shape);
-      const element = unused.get(key)?.shift() ?? createElement(shape);
-      if (shape.is === 'path') {
-        if ((outlines.get(element) ?? shape.d) !== shape.d) element.setAttribute('d', shape.d);
-        outlines.set(element, shape.d);
-      }
-      painted.set(key, [...(painted.get(key) ?? []), element]);
-      return element;
-    });
-    for (const element of [...unused.values()].flat()) element.remove();
-    let next = svg.firstElementChild;
-    for (const element of elements) {
-      if (element === next) next = next.nextElementSibling;
-      else svg.insertBefore(element, next);
-    }
+    const unused = groupBy(painted, ({ shape }) => shape.look);
+    const unchanged = shapes.map((shape) => takeFirst(unused.get(shape.look), (old) => isSame(old, shape)));
+    painted = shapes.map(
+      (shape, index) =>
+        unchanged[index] ??
+        paint(
+          shape,
+          takeFirst(unused.get(shape.look), ({ is }) => is === shape.is),
+        ),
+    );
+    for (const group of unused.values()) for (const { element } of group) element.remove();
+    putInOrder(svg, painted);
   };
 }
 
-function keyOf(shape: Shape): string {
-  return shape.is === 'path' ? shape.look : Object.values(shape).join();
+function takeFirst(candidates: Painted[] | undefined, fits: (shape: Shape) => boolean): Painted | undefined {
+  const index = candidates?.findIndex(({ shape }) => fits(shape)) ?? -1;
+  return index === -1 ? undefined : candidates!.splice(index, 1)[0];
 }
 
-function createElement(shape: Shape): Element {
-  const markup = elementOf(shape, (_is, look) => ({ 'data-look': look }));
-  const element = document.createElementNS('http://www.w3.org/2000/svg', markup.tagName);
-  for (const [name, value] of Object.entries(markup.properties)) element.setAttribute(name, String(value));
-  if (shape.is === 'text') element.textContent = shape.text;
-  return element;
+function isSame(a: Shape, b: Shape): boolean {
+  for (const key in a) if (a[key as keyof Shape] !== b[key as keyof Shape]) return false;
+  for (const key in b) if (!(key in a)) return false;
+  return true;
+}
+
+const attributesOf = (shape: Shape) => elementOf(shape, (_is, look) => ({ 'data-look': look })).properties;
+
+/** Writes only what differs from the old shape, if there is one. */
+function paint(shape: Shape, old: Painted | undefined): Painted {
+  const element = old?.element ?? document.createElementNS('http://www.w3.org/2000/svg', shape.is);
+  const before = old ? attributesOf(old.shape) : {};
+  const after = attributesOf(shape);
+  for (const name in before) if (!(name in after)) element.removeAttribute(name);
+  for (const name in after) if (after[name] !== before[name]) element.setAttribute(name, String(after[name]));
+  if (shape.is === 'text' && element.textContent !== shape.text) element.textContent = shape.text;
+  return { shape, element };
+}
+
+function putInOrder(svg: Element, painted: readonly Painted[]): void {
+  let next = svg.firstElementChild;
+  for (const { element } of painted) {
+    // An element that is in the way moves when its turn comes, so that all the others needn't move past it.
+    if (element === next || element === next?.nextElementSibling) next = element.nextElementSibling;
+    else svg.insertBefore(element, next);
+  }
 }

@@ -1,3 +1,4 @@
+import { memoizeRecent } from '../../collections/memoize-recent.ts';
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { countRetrying } from './call-words.ts';
@@ -20,9 +21,9 @@ export function drawCrowd(scene: Scene, crowd: CrowdBox): void {
   const { body, foot } = roomsOf(scene, crowd);
   drawPlate(scene, crowd, frameOf(scene, crowd.id), true);
   drawHeading(scene, crowd);
-  const { radius, spot } = seatsIn(body, crowd.members.length);
+  const { radius, seats } = seatingOf({ room: body, count: crowd.members.length });
   for (const [index, member] of crowd.members.entries()) {
-    const seat = spot(index);
+    const seat = seats[index]!;
     scene.seats.set(member, seat);
     drawMember(scene, crowd, index, seat, radius);
   }
@@ -40,6 +41,14 @@ function tallyOf({ now, stage }: Scene, { tries = [], fates = [] }: CrowdBox): s
   const words = counts.filter(({ count }) => count > 0).map(({ count, word }) => `${count} ${word}`);
   return [words.join(', '), words.at(-1) ?? ''];
 }
+
+/** Enough for the crowds that a page shows at once. */
+const keptSeatings = 4;
+
+const seatingOf = memoizeRecent(keptSeatings, ({ room, count }: { room: Box; count: number }) => {
+  const { radius, spot } = seatsIn(room, count);
+  return { radius, seats: Array.from({ length: count }, (_, index) => spot(index)) };
+});
 
 /** Like the seeds of a sunflower, or in rows where the room is low. */
 export function seatsIn(room: Box, count: number): { radius: number; spot: (index: number) => Point } {

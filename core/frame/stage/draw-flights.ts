@@ -37,11 +37,11 @@ export function drawFlights(scene: Scene): void {
   pen.layer();
   if (!stage.flights) return drawTraffic(scene);
   const screenMs = stage.clock ? screenMsOf(stage.clock, now.atMs) : 0;
+  const isOver = now.atMs >= (stage.steps.at(-1)?.atMs ?? Infinity);
   const underWay = stage.flights.filter((flight) => {
     const { onScreenMs: shown, isReply, isLost, isNamed } = flight;
     if (!shown) return isAlive(flight, now);
     if (isLost && isNamed) return shown[0] - 1 <= screenMs && screenMs <= shown[1] + lingersMs.lost;
-    const isOver = now.atMs >= stage.steps.at(-1)!.atMs;
     return !isOver && shown[0] < screenMs && screenMs <= shown[1] + lingersMs[isReply ? 'reply' : 'call'];
   });
   for (const [index, wire] of stage.wires.entries()) {
@@ -128,11 +128,12 @@ function progressOf(
 }
 
 function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]): void {
+  if (flights.length === 0) return;
   const { plan, stage, seats, slots, now } = scene;
   const route = routeOf(scene, ...wire.between);
   const [cutX] = pointOn(route, cutShare(scene, wire));
   const [left, right] = [Math.min(route[0][0], route[2][0]), Math.max(route[0][0], route[2][0])];
-  const courseOf = coursesOn(scene, wire, flights[0]?.isReply ?? false);
+  const courseOf = coursesOn(scene, wire, flights[0]!.isReply);
   const isOnlyWire = stage.wires.length === 1;
   // A stream on a short wire needs small dots to stay apart.
   const largest = stage.clock && plan.isAcross ? Math.max(2.6, (right - left) / 40 + 2) : Infinity;

@@ -1,3 +1,5 @@
+import type { StagePlan } from './plan.ts';
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { px } from '../figure/shape.ts';
 import { line, type Point } from '../figure/sheet.ts';
 import { mix } from './pen.ts';
@@ -43,7 +45,7 @@ function drawLanes(scene: Scene, wire: StageWire, state: 'up' | 'down' | 'cut', 
   const look = state === 'down' ? 'wire dotted' : 'wire';
   const [fan, terminals] = [fanOf(scene, wire), switchOf(scene, wire)];
   if (!plan.isAcross) curve(scene, look, ...out);
-  else if (fan.length > 0) for (const strand of fan.map(strandsOf(scene, wire))) drawStrand(scene, strand);
+  else if (fan.length > 0) drawFan(scene, wire, fan);
   else {
     if (terminals) pen.line(look, out[0], [terminals[0][0] - 5, out[0][1]]);
     pen.line(look, terminals ? [terminals[1][0] + 5, out[0][1]] : out[0], out[2]);
@@ -54,10 +56,24 @@ function drawLanes(scene: Scene, wire: StageWire, state: 'up' | 'down' | 'cut', 
   if (state === 'cut') drawCut(scene, pointOn(out, share), pointOn(back, 1 - share));
 }
 
+/** By wire. A fan is the longest path of a picture, and changes only with the layout. */
+const fansOf = memoizeByKey((_: StagePlan) => new WeakMap<StageWire, string>(), new WeakMap());
+
+function drawFan(scene: Scene, wire: StageWire, seats: readonly Point[]): void {
+  const fans = fansOf(scene.plan);
+  if (!fans.has(wire)) fans.set(wire, seats.map(strandsOf(scene, wire)).map(strandPath).join(''));
+  scene.pen.path('hair o3', fans.get(wire)!);
+}
+
+export function drawStrand({ pen }: Scene, ends: [Point, Point], look: string): void {
+  pen.path(look, strandPath(ends));
+}
+
 /** With its control points at the thirds, the curve is the `ease` along which calls travel. */
-export function drawStrand({ pen }: Scene, [[x, y], [toX, toY]]: [Point, Point], look = 'hair o3'): void {
-  const [dx, dy] = [toX - x, toY - y];
-  pen.path(look, `M${px(x)} ${px(y)}c${[dx / 3, 0, (2 * dx) / 3, dy, dx, dy].map(px).join(' ')}`);
+function strandPath([[x, y], [toX, toY]]: [Point, Point]): string {
+  const dx = toX - x;
+  const dy = toY - y;
+  return `M${px(x)} ${px(y)}c${[dx / 3, 0, (2 * dx) / 3, dy, dx, dy].map(px).join(' ')}`;
 }
 
 export function drawBreak(scene: Scene, [x, y]: Point): void {
