@@ -1,6 +1,7 @@
 /** The faults of a run, and the outages that they cause. */
 
-import { oncePerTrace, type Interval, type Step, stepsOf } from './steps.ts';
+import { memoizeByKey } from '../collections/memoize-by-key.ts';
+import { type Interval, oncePerTrace, recordsOfKind, type Step, stepsOf } from './steps.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { RecordOf, Trace, TraceRecord } from '../trace/record.ts';
 
@@ -28,9 +29,9 @@ export function isEmptyFault({ fault }: RecordOf<'fault'>): boolean {
   return (fault.type === 'pause' || fault.type === 'partition') && fault['toMs'] === fault['fromMs'];
 }
 
-export const faultRecordsOf = oncePerTrace(({ records }): readonly RecordOf<'fault'>[] =>
-  records.filter((record) => record.kind === 'fault'),
-);
+export function faultRecordsOf(trace: Trace): readonly RecordOf<'fault'>[] {
+  return recordsOfKind(trace, 'fault');
+}
 
 /** @returns when the fault that begins at this record ends, as announced or by a heal; Infinity if it never does. */
 export function faultEndMs(trace: Trace, begins: RecordOf<'fault'>): number {
@@ -82,7 +83,13 @@ export interface Outage extends Interval {
 const outageByFault: Readonly<Record<string, Outage['how']>> = { kill: 'broke', pause: 'hung', partition: 'cut' };
 
 /** @returns the outages in order, from the events sent to the service and the faults in its process and network. */
-export function outagesOf({ records }: Trace, service: string): Outage[] {
+export function outagesOf(trace: Trace, service: string): readonly Outage[] {
+  return outagesByService(trace)(service);
+}
+
+const outagesByService = oncePerTrace((trace) => memoizeByKey((service: string) => findOutages(trace, service)));
+
+function findOutages({ records }: Trace, service: string): Outage[] {
   const outages: Outage[] = [];
   /** By cause: a fault, or `event` for what the scenario sent to the service. */
   const ongoing = new Map<string, Outage>();

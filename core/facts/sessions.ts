@@ -1,6 +1,6 @@
 /** ZooKeeper sessions: who owns them, when they expire, and what they watch. */
 
-import { oncePerTrace, type Step, stepsOf, stepsOn } from './steps.ts';
+import { oncePerTrace, recordsOfKind, type Step, stepsOf, stepsOn } from './steps.ts';
 import { textOf, numberOf, fieldOf } from '../trace/fields.ts';
 import { machineOf, participantOf } from '../trace/participant-of.ts';
 import type { Trace, RecordOf } from '../trace/record.ts';
@@ -34,15 +34,13 @@ export const sessionsOf = oncePerTrace(({ records }): Sessions => {
 /** @returns the ensemble's records of a participant's sessions. A client's trace has none. */
 export function sessionRecordsOf(trace: Trace, who: string): RecordOf<'session'>[] {
   const { owners } = sessionsOf(trace);
-  return trace.records.filter(
-    (record): record is RecordOf<'session'> => record.kind === 'session' && owners.get(record.session) === who,
-  );
+  return recordsOfKind(trace, 'session').filter(({ session }) => owners.get(session) === who);
 }
 
 /** @returns when the ensemble expired whose session. The client may learn of it much later, or never. */
 export const expiriesOf = oncePerTrace((trace): readonly { who: string; record: RecordOf<'session'> }[] =>
-  trace.records.flatMap((record) => {
-    if (record.kind !== 'session' || record.change !== 'expired') return [];
+  recordsOfKind(trace, 'session').flatMap((record) => {
+    if (record.change !== 'expired') return [];
     const who = sessionsOf(trace).owners.get(record.session);
     return who === undefined ? [] : [{ who, record }];
   }),
@@ -75,7 +73,7 @@ export interface Watching {
 }
 
 export function watchesOf(trace: Trace): Watching[] {
-  const changes = trace.records.some(({ kind }) => kind === 'watch') ? seenByEnsemble(trace) : seenByClients(trace);
+  const changes = recordsOfKind(trace, 'watch').length > 0 ? seenByEnsemble(trace) : seenByClients(trace);
   const watches: Watching[] = [];
   const latest = new Map<string, Watching>();
   for (const { atMs, path, participant, isSet } of changes) {
@@ -100,9 +98,12 @@ interface WatchChange {
 
 function seenByEnsemble(trace: Trace): WatchChange[] {
   const { owners } = sessionsOf(trace);
-  return trace.records
-    .filter((record) => record.kind === 'watch')
-    .map((record) => ({ ...record, participant: owners.get(record.session) ?? '', isSet: record.change === 'set' }));
+  return recordsOfKind(trace, 'watch').map(({ atMs, path, session, change }) => ({
+    atMs,
+    path,
+    participant: owners.get(session) ?? '',
+    isSet: change === 'set',
+  }));
 }
 
 /** For a client, a watch is set once the reply has arrived. */

@@ -1,3 +1,4 @@
+import { groupBy } from '../collections/group-by.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { requestsIn } from '../facts/calls.ts';
@@ -20,8 +21,7 @@ export function callers(id: string, name: string): LaneOf {
       served.toReversed().map((work) => [participantOf(String(work.request['id']).replace(/#.*$/, '')), work]),
     );
     const steps = stepsOf(run.trace, 'caller').filter((step) => markOf(run, step) !== 'idle');
-    const all = [...new Set(steps.map(({ actor }) => actor))].map((caller): CallerTurn => {
-      const calls = steps.filter(({ actor }) => actor === caller);
+    const all = [...groupBy(steps, ({ actor }) => actor)].map(([caller, calls]): CallerTurn => {
       const { fromMs = Infinity, toMs = Infinity } = works.get(participantOf(caller)) ?? {};
       const wastedMs = calls.filter(({ event }) => event.type === 'throttled').map(({ atMs }) => atMs);
       const tone = wastedMs.length > 0 ? 'harm' : 'waits';

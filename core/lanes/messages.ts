@@ -1,6 +1,6 @@
 import type { RecordOf } from '../trace/record.ts';
 import type { RequestInterval } from '../facts/calls.ts';
-import type { Step } from '../facts/steps.ts';
+import { oncePerTrace, recordsOfKind, type Step } from '../facts/steps.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow } from '../frame/figure/figure.ts';
 import type { RunView } from '../frame/figure/run.ts';
@@ -12,23 +12,24 @@ export interface Message {
   heard?: Step;
 }
 
+/** By `seq`: the last arrival or step that a record causes. */
+const consequencesOf = oncePerTrace(({ records }) => {
+  const caused = records.filter(({ kind }) => kind === 'arrive' || kind === 'step');
+  return new Map(caused.map((record) => [record.cause, record]));
+});
+
 /**
  * Draws the messages that a participant sends and receives.
  *
  * @param lookOf returns what is special about a message's arrow, or undefined to leave it out.
  */
 export function arrowsOf(
-  { trace: { records } }: RunView,
+  { trace }: RunView,
   who: string,
   lookOf: (message: Message) => Partial<Arrow> | undefined,
 ): Arrow[] {
-  const ends = new Map(
-    records.flatMap((record) =>
-      record.kind === 'arrive' || record.kind === 'step' ? [[record.cause, record] as const] : [],
-    ),
-  );
-  return records.flatMap((sent): Arrow[] => {
-    if (sent.kind !== 'send') return [];
+  const ends = consequencesOf(trace);
+  return recordsOfKind(trace, 'send').flatMap((sent): Arrow[] => {
     const [from, to] = [participantOf(sent.actor), participantOf(sent.to)];
     if (from !== who && to !== who) return [];
     const arrival = ends.get(sent.seq);

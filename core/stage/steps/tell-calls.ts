@@ -59,6 +59,7 @@ class CallTeller {
       this.#tellMessage(episode);
     for (const { effects } of episode.steps)
       for (const effect of effects) if (effect.type === 'cancel') this.#abandoned.add(idOf(effect));
+    if (this.#cast.addressesOf('breaker').length === 0) return told;
     const breaker = episode.steps.findLast(
       ({ actor, from, to }) =>
         from !== to && from !== null && this.#cast.machineAt(actor) === 'breaker' && topOf(from) !== topOf(to),
