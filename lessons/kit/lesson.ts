@@ -1,17 +1,18 @@
 import type { Check } from '../../core/check/verdict.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
+import type { Decision } from '../../core/scenario/decision.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import { assembleScenario, startCues, type Cue, type EnsembleSettings } from '../../core/scenario/scenario.ts';
 import type { StoryScene } from '../../core/stage/cast.ts';
-import type { Knobs } from '../../core/trace/record.ts';
+import type { Knobs, Trace } from '../../core/trace/record.ts';
 import type { IncidentTopic } from '../../core/incident/wording.ts';
 import { latencyKnob, type Danger, type Knob, defaultKnobs } from './knobs.ts';
 import type { DangerMap } from './map/danger-map.ts';
 import { baseline, type Claim, type Edition, type LogReading, type Model, type Variant } from './model.ts';
 import { withGoal } from './outcome/note.ts';
 import type { Event } from './story/events.ts';
-import type { Outcomes } from './story/story.ts';
+import type { FaultTiming, Outcomes } from './story/story.ts';
 
 /** A model with a story. `lesson()` builds one; the story's words are in the lesson's `story.md`. */
 export interface Lesson extends Model {
@@ -30,6 +31,9 @@ export interface Lesson extends Model {
   /** See `LessonParts` for these fields. */
   story: {
     events: Readonly<Record<string, Event>>;
+    timedFaults: Readonly<Record<string, TimedFault>>;
+    conditions: Readonly<Record<string, RunReader<boolean>>>;
+    numbers: Readonly<Record<string, RunReader<number | string>>>;
     goal: Check;
     goalClaim: Pick<Claim, 'id' | 'statement'>;
     inTime?: Check;
@@ -47,6 +51,16 @@ export interface Lesson extends Model {
     claims: Readonly<Record<string, readonly string[]>>;
   };
 }
+
+/** A fault that the reader can start at any time, and make as long as they like. It must not change the run before it starts. */
+export interface TimedFault {
+  /** Its row on the timeline: `Ana is frozen`. */
+  label: string;
+  apply: (timing: FaultTiming) => { knobs?: Knobs; decisions?: Decision[] };
+}
+
+/** @param timing of the beat's timed fault, if the run has it. */
+type RunReader<Value> = (trace: Trace, timing: FaultTiming | undefined) => Value;
 
 /** The story's run in the sentence language, for “Try it with your numbers”. */
 export interface LessonText<K extends string> {
@@ -175,6 +189,11 @@ interface LessonParts<K extends string, C extends string>
   names?: Record<string, string>;
   /** Events that the story can name, in addition to the standard ones in `events.ts`. */
   events?: Record<string, Event>;
+  timedFaults?: Record<string, TimedFault>;
+  /** What replies and goals can depend on, besides events and claims. */
+  conditions?: Record<string, RunReader<boolean>>;
+  /** What the story can quote. One whose name ends in `Ms` is shown as a duration. */
+  numbers?: Record<string, RunReader<number | string>>;
   earlier?: Edition;
 }
 
@@ -201,6 +220,9 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     text: parts.text,
     story: {
       events: parts.events ?? {},
+      timedFaults: parts.timedFaults ?? {},
+      conditions: parts.conditions ?? {},
+      numbers: parts.numbers ?? {},
       goal: goal.check,
       goalClaim: { id: parts.goal, statement: goal.statement },
       ...(parts.inTime && { inTime: parts.inTime }),

@@ -11,7 +11,8 @@ import { defaultKnobs } from './knobs.ts';
 import { isLesson, type Lesson } from './lesson.ts';
 import { baseline, type Model, variantOf } from './model.ts';
 import { whatHappened } from './outcome/outcome.ts';
-import { actorsIn, draw } from './run.ts';
+import { actorsIn, choicesOf, draw, scenarioOf } from './run.ts';
+import type { StoryRun } from './story/story.ts';
 
 /** @returns the stage for any run of a lesson. */
 export function stageFor(lesson: Model, trace: Trace): Stage {
@@ -22,11 +23,11 @@ export function stageFor(lesson: Model, trace: Trace): Stage {
 export function storyStage(
   lesson: Lesson,
   trace: Trace,
-  { speed, ghost }: { speed?: number | undefined; ghost?: Trace | undefined } = {},
+  { speed, ghost }: { speed?: number | undefined; ghost?: StoryRun | undefined } = {},
 ): Stage {
   const run = { ...stagedRun(lesson, trace), scene: { sessions: sessionsAtRisk(lesson), ...lesson.scene } };
   // Lines are marked where they differ from the run that it is compared with.
-  if (ghost) run.baseline = actorsIn(lesson, ghost);
+  if (ghost) run.baseline = scenarioOf(lesson, choicesOf(lesson, variantOf(lesson, ghost.variant), ghost.knobs)).actors;
   return { ...(speed === undefined ? stageOf(run) : streamingStage(run, speed)), isStory: true };
 }
 

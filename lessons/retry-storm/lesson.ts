@@ -67,6 +67,12 @@ export default lesson({
   ],
   endMs: forMs,
   latencyMs: null,
+  timedFaults: {
+    slowdown: {
+      label: 'The model is slow',
+      apply: ({ fromMs, forMs }) => ({ knobs: { stumbleFromMs: fromMs, stumbleMs: forMs } }),
+    },
+  },
   events: {
     'model-slows': hears('the-model', 'slow'),
     'model-is-fast-again': last(hears('the-model', 'slow')),

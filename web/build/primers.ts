@@ -2,8 +2,7 @@ import { readFileSync } from 'node:fs';
 import { streams } from '../../core/sim/server/streams.ts';
 import type { ChartGraph } from '../../core/frame/chart/chart.ts';
 import type { MachineMove } from '../../core/frame/stage/stage.ts';
-import { stageLooks } from '../../core/frame/stage/looks.ts';
-import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
+import { planStage } from '../../core/frame/stage/plan.ts';
 import { lessons } from '../../lessons/index.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
@@ -12,7 +11,7 @@ import { statusOf } from '../../lessons/kit/source/open/status.ts';
 import { posterPlay, stillOf } from '../../lessons/kit/source/open/still.ts';
 import { liveBeatsIn, type LiveBeat } from '../../lessons/kit/story/live-beats.ts';
 import { primers } from '../../lessons/primers.ts';
-import { embeddedJson, markup, type PageParts, trusted } from '../html.ts';
+import { embeddedJson, type PageParts, trusted } from '../html.ts';
 import { areaOf } from '../player/areas.ts';
 import type { NamedControl, PosterBeat, PrimerData } from '../../lessons/kit/source/open/poster-beat.ts';
 import { foreseenChart, withSharedLayouts } from './charts/foreseen-chart.ts';
@@ -20,17 +19,16 @@ import { cached } from './generator/cache.ts';
 import { headTags, previewSvg } from './previews/link-previews.ts';
 import { rasterize } from './previews/rasterize.ts';
 import { resultOf, type Search } from './searches/saved.ts';
+import type { Beat, Story } from '../../lessons/kit/story/story.ts';
+import { posterSizes, stagePoster } from './stage-poster.ts';
 import { storyHtml } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
-
-/** The room that a first beat's stage has at 1280 × 800 and at 360 × 660. */
-const posterSizes = { wide: { width: 752, height: 350 }, narrow: { width: 328, height: 262 } };
 
 /** Each primer's page and link preview. @param root the repository. */
 export function primerTargets(root: string): Targets {
   const cards = primers.map(({ id, title, question }) => ({ id, title, question }));
   const pages = targetsFor(primers, (primer) => ({
-    [`${primer.id}.html`]: { kind: 'page', make: () => primerPage(primerData(root, primer)) },
+    [`${primer.id}.html`]: { kind: 'page', make: () => primerPage(primer, primerData(root, primer)) },
     [`${primer.id}.png`]: { kind: 'file', make: () => rasterize(root, primerPreview(root, primer)) },
   }));
   return {
@@ -75,22 +73,37 @@ export function shownPlay(primer: Primer, beat: LiveBeat): BeatPlay {
   return play;
 }
 
-function primerPage(data: PrimerData): PageParts {
-  const { id, title, question } = data;
+function primerPage(primer: Primer, { id, title, question, beats, next }: PrimerData): PageParts {
   const description = `${question} Find out on a running system that you can break.`;
-  const tags = headTags({ name: id, title: `${title} · Zootrope`, heading: title, description });
-  const beats = data.beats.map((beat, at) => (at === 0 ? beat : { ...beat, poster: undefined }));
-  const head = [tags, markup`<style>${trusted(stageLooks)}</style>`];
-  return { head, id, firstBeat: beats[0]!.id, primer: embeddedJson({ ...data, beats }) };
+  const head = headTags({ name: id, title: `${title} · Zootrope`, heading: title, description });
+  const { moral = '', lessons, snippet, code } = beats.at(-1)!;
+  const ending: Beat = { kind: 'end', id: 'end', step: 'Keep it', heading: moral, html: '', figures: [], lessons };
+  const story: Story<Beat | PosterBeat> = {
+    id,
+    title,
+    question,
+    description,
+    path: primer.path,
+    beats: [...beats, ending],
+    snippets: [
+      {
+        library: 'Python',
+        title: 'The code',
+        ranWith: '',
+        html: '',
+        code: snippet ?? code.map(({ text }) => text).join('\n'),
+      },
+    ],
+    next: next ? { id: next.id, question: next.title } : { id: 'index', question: 'All lessons' },
+  };
+  const { stage, nowMs } = new BeatPlay(primer, beats[0]!);
+  const poster = trusted(stagePoster(stage, { atMs: nowMs, isStill: true }));
+  return { head, text: `${id}.md`, firstBeat: beats[0]!.id, story: embeddedJson(story), poster };
 }
 
 function primerPreview(root: string, primer: Primer): string {
   const play = posterPlay(primer, readBeats(root, primer));
-  return previewSvg({ heading: primer.title, foot: primer.question, figure: (size) => posterOf(play, size).shapes });
-}
-
-function posterOf(play: BeatPlay, size: StageSize) {
-  return { ...size, shapes: stillOf(play, size).shapes };
+  return previewSvg({ heading: primer.title, foot: primer.question, figure: (size) => stillOf(play, size).shapes });
 }
 
 function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
@@ -100,8 +113,8 @@ function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
     ...beat,
     controls: controlsBySide(play),
     status: statusOf(play),
-    description: stillOf(play, posterSizes.wide).description,
-    poster: { wide: posterOf(play, posterSizes.wide), narrow: posterOf(play, posterSizes.narrow) },
+    kind: 'live',
+    step: beat.id,
     chart: search && resultOf(search),
     foldsChart: play.setup.foldsChart ?? false,
   };

@@ -3,6 +3,7 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import { withLanes } from '../../core/frame/figure/with-lanes.ts';
 import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { run } from '../../core/language/index.ts';
+import type { Decision } from '../../core/scenario/decision.ts';
 import { movesByMachine } from '../../core/stage/machines.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
@@ -14,6 +15,7 @@ import { lessons } from '../../lessons/index.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';
 import { type Model, type Variant, variantOf } from '../../lessons/kit/model.ts';
 import { actorsIn, choicesOf, play, draw } from '../../lessons/kit/run.ts';
+import type { StorySimulator } from '../../lessons/kit/source/finished/picked-run.ts';
 import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
 import { type Targets, targetsFor } from './target.ts';
@@ -22,13 +24,22 @@ import { type Targets, targetsFor } from './target.ts';
 let recent = { lesson: '', runs: new Map<string, Trace>() };
 
 /** @returns a variant's run with the lesson's seed. @param changed knobs that differ from the variant's. */
-export function runOf(lesson: Model, variant: Variant, changed: Knobs = {}): Trace {
+export function runOf(
+  lesson: Model,
+  variant: Variant,
+  changed: Knobs = {},
+  decisions: readonly Decision[] = [],
+): Trace {
   if (recent.lesson !== lesson.id) recent = { lesson: lesson.id, runs: new Map() };
-  const choices = choicesOf(lesson, variant, changed);
-  const key = JSON.stringify([variant.id, choices.knobs]);
+  const choices = { ...choicesOf(lesson, variant, changed), decisions };
+  const key = JSON.stringify([variant.id, choices.knobs, decisions]);
   const trace = recent.runs.get(key) ?? play(lesson, choices);
   recent.runs.set(key, trace);
   return trace;
+}
+
+export function simulatorFor(lesson: Model): StorySimulator {
+  return (variant, knobs, decisions) => runOf(lesson, variantOf(lesson, variant), knobs, decisions);
 }
 
 /** @returns the whole figure of a variant. The first variant represents the lesson. */

@@ -11,7 +11,7 @@ import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { baseline, variantOf } from '../../lessons/kit/model.ts';
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { beatsIn, choiceIn } from '../../lessons/kit/story/markdown.ts';
-import { stopOrReplyIn } from '../../lessons/kit/story/script.ts';
+import { scriptItemIn } from '../../lessons/kit/story/script-items.ts';
 import { fixDiff } from '../../lessons/kit/story/story-code.ts';
 import type { FixDiff, Story } from '../../lessons/kit/story/story.ts';
 import { type HtmlContent, type Markup, markup, type PageParts, trusted } from '../html.ts';
@@ -134,7 +134,7 @@ function slotHtml(time: string, title: HtmlContent, rows: readonly Row[]): Marku
 function lessonRows(root: string, lesson: Lesson, { discuss, search }: WorkshopLesson): Row[] {
   const { heading, choices } = makeStory(root, lesson, 'markdown').beats.find((beat) => beat.kind === 'ask')!;
   const at = choices.findIndex(({ right }) => !right);
-  const written = textOf(root, lesson)[1]!.items.filter((item) => !stopOrReplyIn(item, ''));
+  const written = textOf(root, lesson)[1]!.items.filter((item) => !scriptItemIn(item.key, ''));
   const { misconception } = choiceIn(written[at]!.key);
   const { text, reply } = choices[at]!;
   return [

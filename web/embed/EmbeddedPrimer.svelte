@@ -3,10 +3,18 @@
   import { untrack } from 'svelte';
   import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
   import type { Primer } from '../../lessons/kit/source/open/primer.ts';
-  import Goal from '../player/Goal.svelte';
-  import { stepByKey } from '../player/keys.ts';
-  import LiveFigure from '../player/LiveFigure.svelte';
-  import { Player } from '../player/player.svelte.ts';
+  import { createAnswer } from '../player/answer.svelte.ts';
+  import { BeatPlayer } from '../player/beat-player.svelte.ts';
+  import type { BeatSource } from '../player/beat-source.ts';
+  import BeatStage from '../player/BeatStage.svelte';
+  import BeatTask from '../player/BeatTask.svelte';
+  import * as drawings from '../player/drawings.ts';
+  import { handlePlayerKey } from '../player/keys.ts';
+  import { openBeat } from '../player/open-beat.ts';
+  import { openStatus } from '../player/open-status.ts';
+  import ShowMe from '../player/ShowMe.svelte';
+  import Transport from '../player/Transport.svelte';
+  import TransportButton from '../player/TransportButton.svelte';
   import type { PosterBeat } from '../../lessons/kit/source/open/poster-beat.ts';
   import BeatCode from '../player/BeatCode.svelte';
   import Prose from '../player/Prose.svelte';
@@ -14,39 +22,65 @@
   interface Props {
     title: string;
     beats: PosterBeat[];
-    first: Player;
-    load: () => Promise<Primer>;
+    first: BeatSource;
+    primer: Primer;
     href: string | null;
     /** Replaces the first beat's text. */
     words: string | null;
     caption: string | null;
     onRest: (stop: Stop) => void;
   }
-  const { title, beats, first, load, href, words, caption, onRest }: Props = $props();
-  let player = $derived(first);
-  const { beat } = $derived(player);
-  const at = $derived(beats.indexOf(beat));
+  const { title, beats, first, primer, href, words, caption, onRest }: Props = $props();
+  let at = $state(0);
+  const beat = $derived(beats[at]!);
+  let player = $state.raw(untrack(() => play(first)));
+  let showsChart = $derived(!beat.foldsChart);
   const code = $derived(beat.snippet?.split('\n').map((text) => ({ text, isNew: false })) ?? beat.code);
 
+  function play(source: BeatSource | Promise<BeatSource>): BeatPlayer {
+    const opened = new BeatPlayer(openStatus(beat), beat.ask && createAnswer(beat.ask));
+    void opened.load(source);
+    return opened;
+  }
+
   function go(by: 1 | -1): void {
-    const next = beats[at + by];
-    if (next) player = new Player(next, load);
+    if (!beats[at + by]) return;
+    at += by;
+    player = play(openBeat(primer, beat));
   }
 
   $effect(() => {
-    const frame = player.clock !== 'running' && player.frame;
+    const frame = !player.isPlaying && player.frame;
     if (frame) untrack(() => onRest({ atMs: frame.atMs, text: beat.heading }));
   });
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
-<div class="frame primer" role="group" aria-label={title} tabindex="-1" onkeydown={(event) => stepByKey(player, event)}>
+<div
+  class="frame primer"
+  role="group"
+  aria-label={title}
+  tabindex="-1"
+  onkeydown={(event) => handlePlayerKey(event, player)}
+>
   <p aria-live="polite">
     {#if words !== null && at === 0}{words}{:else}<b>{beat.heading}</b> <Prose html={beat.html} />{/if}
   </p>
-  <Goal {player} />
+  <div class="goal"><BeatTask {player} isBrief /><ShowMe {player} /></div>
   <div class="figure">
-    {#key player}<LiveFigure {player} />{/key}
+    <BeatStage {player} {drawings} />
+    <div class="support">
+      {#if player.frame && beat.chart && showsChart}<drawings.BeatChart frame={player.frame} chart={beat.chart} />
+      {:else if player.frame}<drawings.Strip frame={player.frame.strip()!} onseek={(atMs) => player.seek(atMs)} />{/if}
+    </div>
+    <Transport {player}>
+      {#if beat.chart}<TransportButton
+          icon="machine"
+          label="State machine"
+          aria-pressed={showsChart}
+          onclick={() => (showsChart = !showsChart)}
+        />{/if}
+    </Transport>
   </div>
   <div class="ways">
     {#if beats.length > 1}
@@ -64,8 +98,7 @@
 <style>
   .primer {
     --mono: ui-monospace, Menlo, Consolas, monospace;
-    --goal-size: 15px;
-    --goal-height: 64px;
+    --gap: 6px;
     font-size: 16px;
     line-height: 1.35;
     outline: 0;
@@ -77,11 +110,32 @@
     display: block;
     font-size: 1.15em;
   }
-  .figure {
-    flex: 1;
-    min-height: 0;
+  .goal {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    align-items: center;
+    min-height: 64px;
+    font-size: 0.94em;
   }
-  .figure > :global(figure) {
+  .goal > :global(button) {
+    min-height: 40px;
+    border: 0;
+    padding: 0 0 0 8px;
+    background: none;
+    color: var(--soft);
+    font: inherit;
+    text-decoration: underline var(--line);
+    cursor: pointer;
+  }
+  .support {
+    position: relative;
+  }
+  .figure {
+    display: grid;
+    flex: 1;
+    grid-template: minmax(0, 7fr) minmax(96px, 3fr) 40px / minmax(0, 1fr);
+    gap: 6px;
+    min-height: 0;
     /* The drawing is laid out for the site's font, whose letters are smaller than those of most others. */
     font-size-adjust: 0.486;
   }
@@ -108,7 +162,6 @@
   }
   @container (width < 520px) {
     .primer {
-      --goal-size: 14px;
       font-size: 15px;
     }
     span {

@@ -6,8 +6,8 @@ import type { Stop } from '../../lessons/kit/element/lesson-figures.ts';
 import { requestedBeat } from '../../lessons/kit/element/primer-attributes.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
 import legend from '../player/legend.css?inline';
-import { Player } from '../player/player.svelte.ts';
 import type { PrimerData } from '../../lessons/kit/source/open/poster-beat.ts';
+import { openBeat } from '../player/open-beat.ts';
 import { lessonLink } from './attributes.ts';
 import EmbeddedPrimer from './EmbeddedPrimer.svelte';
 
@@ -30,16 +30,14 @@ sheet.replaceSync(stageLooks + legend + components);
 
 /** @param from the address of the primer's file. @param site from `SITE_URL`, if the build had it. */
 export function primerLoader(primer: Primer, data: PrimerData, from: string, site?: string) {
-  const load = () => Promise.resolve(primer);
   return async (read: AttributeReader): Promise<LoadedFigure> => {
     const { beat, query } = requestedBeat(read, primer, data.beats);
     const beats = data.beats.filter(({ id }) => id === (beat ?? id));
     // It waits for a press: motion would distract from the page around it.
-    const first = new Player(beats[0]!, load, { query, isAtRest: true });
-    await first.load();
-    if (first.problem) throw new Error(first.problem);
+    const first = await openBeat(primer, beats[0]!, { query, isAtRest: true });
+    if (first.linkProblem) throw new Error(first.linkProblem);
     const href = lessonLink(read, primer.id, from, document.baseURI, site);
-    const props = { title: data.title, beats, first, load, href, words: read('words'), caption: read('caption') };
+    const props = { title: data.title, beats, first, primer, href, words: read('words'), caption: read('caption') };
     return {
       sheet,
       show(target, onRest) {

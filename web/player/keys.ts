@@ -1,11 +1,42 @@
 import type { Player } from './player.svelte.ts';
 
-/** Steps with → and ←, unless a slider or the browser needs the key. */
-export function stepByKey(player: Player, event: KeyboardEvent): void {
-  const { key, target, defaultPrevented, altKey, ctrlKey, metaKey } = event;
-  if (key !== 'ArrowRight' && key !== 'ArrowLeft') return;
-  if (defaultPrevented || altKey || ctrlKey || metaKey || target instanceof HTMLInputElement) return;
+/** Whether a key belongs to the browser, or to the field or dialog in which it was pressed. */
+export function isTaken({ key, target, defaultPrevented, altKey, ctrlKey, metaKey }: KeyboardEvent): boolean {
+  if (defaultPrevented || altKey || ctrlKey || metaKey) return true;
+  if (!(target instanceof Element)) return false;
+  // A reader who has just pressed “Step” expects Space to play.
+  if (key === ' ' && target.closest('button:not([data-steps]), a, summary')) return true;
+  // A clicker has no other keys, so a slider doesn't get these.
+  if (key.startsWith('Page') && target.matches('input[type=range], select')) return false;
+  return target.closest('dialog:not([data-debugger]), select, textarea, input') !== null;
+}
+
+/**
+ * The keys of every player. The arrows step, Space plays and pauses, and Home and End go to either end. PageDown and PageUp, which
+ * presentation clickers send, lead through the story; where there is none, they step.
+ *
+ * @returns whether the key was handled.
+ */
+export function handlePlayerKey(
+  event: KeyboardEvent,
+  player: Player | undefined,
+  lead = (by: 1 | -1): void => player?.step(by),
+): boolean {
+  const actions: Partial<Record<string, () => void>> = {
+    PageDown: () => lead(1),
+    PageUp: () => lead(-1),
+    ...(player && {
+      ' ': () => player.toggle(),
+      ArrowRight: () => player.step(1),
+      ArrowLeft: () => player.step(-1),
+      Home: () => player.seek(-Infinity),
+      End: () => player.seek(Infinity),
+    }),
+  };
+  const action = actions[event.key];
+  if (!action || isTaken(event)) return false;
   event.preventDefault();
   event.stopPropagation();
-  player.step(key === 'ArrowRight' ? 1 : -1);
+  action();
+  return true;
 }

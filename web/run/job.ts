@@ -5,7 +5,6 @@ import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
 import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
-import type { GradedRun } from '../../lessons/kit/story/fifty-runs.ts';
 import type { Take } from '../../lessons/kit/source/finished/take.ts';
 import { createWorker, type LazyWorker } from '../worker.ts';
 
@@ -30,9 +29,7 @@ export type RunTask =
   /** A spot on a map: the variant with the job's knobs changed, drawn up to `endMs`. */
   | { kind: 'spot'; endMs: number }
   /** The lesson's run at full size, with one reply per part. */
-  | { kind: 'full-size' }
-  /** This many runs of a variant, the least dangerous first, with one reply each. */
-  | { kind: 'strokes'; runs: number };
+  | { kind: 'full-size' };
 
 export type ClaimFinding = Finding & { id: string; statement: string };
 
@@ -53,7 +50,6 @@ export interface RunReplies {
   take: { kind: 'take'; take: Take };
   spot: { kind: 'spot'; figure: Figure; isHarmed: boolean };
   'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
-  strokes: { kind: 'stroke'; stroke: GradedRun };
 }
 
 export type RunReply = RunReplies[RunTask['kind']];

@@ -21,7 +21,6 @@ import {
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
-import { gradedRuns } from '../../lessons/kit/story/fifty-runs.ts';
 import { takeOf } from '../../lessons/kit/source/finished/take.ts';
 import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
@@ -51,8 +50,6 @@ export function* runJob(job: RunJob, known: readonly Model[]): Generator<RunRepl
     yield { kind: 'drawn', figure: draw(lesson, run(task.seed)) };
   } else if (task.kind === 'full-size') {
     yield* atFullSize(lesson);
-  } else if (task.kind === 'strokes') {
-    for (const stroke of gradedRuns(storyLesson(lesson), variant, task.runs)) yield { kind: 'stroke', stroke };
   } else {
     yield { kind: 'saved', ndjson: writeTrace(run(task.seed)) };
   }

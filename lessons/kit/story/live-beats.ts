@@ -13,10 +13,11 @@
 import { withUnbrokenTimes } from '../../../core/text/count.ts';
 import { suggestOrList } from '../../../core/text/did-you-mean.ts';
 import { isTerm } from './glossary.ts';
-import { choiceIn, itemsIn, sectionsIn, withApostrophes, withoutFence } from './markdown.ts';
+import { choiceIn, idOfChoice, itemsIn, sectionsIn, withApostrophes, withoutFence } from './markdown.ts';
 import type { Item, Located, ReportProblem } from './markdown.ts';
 import { type BeatIds, findBeat, idsOfBeat } from './beat-ids.ts';
 import { type BeatSetup, pressOf, type Primer } from '../source/open/primer.ts';
+import type { Choice } from './story.ts';
 
 export interface LiveBeat extends BeatIds {
   heading: string;
@@ -26,7 +27,7 @@ export interface LiveBeat extends BeatIds {
   snippet?: string | undefined;
   goals: { when: string; html: string; misses: BeatReply[] }[];
   /** It is asked once `after` goals are met. */
-  ask?: { after: number; html: string; answers: { text: string; isRight: boolean; html: string }[] };
+  ask?: { after: number; html: string; choices: Choice[] };
   replies: BeatReply[];
   lessons: { id: string; html: string }[];
   moral?: string;
@@ -103,7 +104,7 @@ function beatIn([title, ...below]: Located[], context: Context): LiveBeat {
   for (const item of itemsIn(prose.slice(words.length), report)) addItem(beat, item, context);
   if (beat.goals.length > 0 && (beat.replies.length === 0 || beat.replies.at(-1)!.when))
     report(line, 'a beat with goals needs a last reply without a condition: "- good: TEXT"');
-  if (beat.ask && !beat.ask.answers.some(({ isRight }) => isRight)) report(line, 'mark the right answer with ✓');
+  if (beat.ask && !beat.ask.choices.some(({ right }) => right)) report(line, 'mark the right answer with ✓');
   if (beat.ask?.after === beat.goals.length) report(line, 'a question needs a goal after it');
   checkSetup(setup, line, context);
   return beat;
@@ -130,11 +131,12 @@ function addItem(beat: LiveBeat, item: Item, context: Context): void {
       break;
     case 'ask':
       if (beat.ask) report(line, 'a beat asks only one question');
-      beat.ask = { after: beat.goals.length, html, answers: [] };
+      beat.ask = { after: beat.goals.length, html, choices: [] };
       break;
     case 'answer': {
       const { answer, misconception } = choiceIn(name);
-      if (beat.ask && answer) beat.ask.answers.push({ text: answer, isRight: !misconception, html });
+      if (beat.ask && answer)
+        beat.ask.choices.push({ id: idOfChoice(answer), text: answer, right: !misconception, reply: html });
       else report(line, 'an answer follows "- ask:", and ends with [MISCONCEPTION] or ✓');
       break;
     }

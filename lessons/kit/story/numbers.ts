@@ -8,6 +8,8 @@
  *     {corrected/bo-takes-the-lock}           the same in another run: a variant, or `ghost`
  *     {value of cleo-reads}                   the number that the event's message carries: 10
  *     {token of bo-writes}                    its fencing token, numbered as in the figures: 2
+ *     {fault-length}, {fault-starts}          the beat's timed fault; also {fault-ends}
+ *     {waitMs}                                one of the lesson's `numbers`
  *     {~ bo-takes-the-lock}                   rounded to whole seconds
  */
 import { shownToken } from '../../../core/facts/fencing-numbers.ts';
@@ -16,24 +18,39 @@ import { timeIn } from '../../../core/trace/time-in.ts';
 import { amountOf } from './amount-of.ts';
 import { recordOf } from './events.ts';
 import type { Lesson } from '../lesson.ts';
+import type { FaultTiming } from './story.ts';
 import { drawOnce } from './draw-once.ts';
 
 /** @returns another run by its name. @throws {RangeError} when there is none. */
 export type RunOf = (name: string) => Trace;
 
 /** @throws {RangeError} with a one-line message, for a name that is not an event of the run, a knob or a claim. */
-export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf): string {
+export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf, timing?: FaultTiming): string {
   return text.replace(/\{(?! )(~?)\s*([^{}]+?)\s*\}/g, (_, rounded: string, names: string) => {
     const [value, less] = names.split(' - ').map((name) => {
       const [run, ...rest] = name.split('/').reverse();
-      return quantity(run!, lesson, rest.length > 0 ? runOf(rest.reverse().join('/')) : trace);
+      return quantity(run!, lesson, rest.length > 0 ? runOf(rest.reverse().join('/')) : trace, timing);
     });
+    if (value!.text !== undefined && !less) return value!.text;
     const amount = value!.amount - (less?.amount ?? 0);
     return amountOf(rounded ? Math.round(amount / 1000) * 1000 : amount, value!.unit);
   });
 }
 
-function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number; unit: string } {
+interface Quantity {
+  amount: number;
+  unit: string;
+  /** It is quoted as it is, without rounding. */
+  text?: string;
+}
+
+function quantity(name: string, lesson: Lesson, trace: Trace, timing: FaultTiming | undefined): Quantity {
+  const faultMs = name === 'fault-length' ? timing?.forMs : faultMoment(name, timing);
+  if (faultMs !== undefined) return { amount: faultMs, unit: 'ms' };
+  if (Object.hasOwn(lesson.story.numbers, name)) {
+    const value = lesson.story.numbers[name]!(trace, timing);
+    return { amount: Number(value), ...(name.endsWith('Ms') ? { unit: 'ms' } : { unit: '', text: String(value) }) };
+  }
   const [, field, event] = /^(value|token) of (.+)$/.exec(name) ?? [];
   if (field && event) return { amount: fieldOf(field, event, lesson, trace), unit: '' };
   const knob = Object.hasOwn(lesson.knobs, name) ? lesson.knobs[name] : undefined;
@@ -43,6 +60,12 @@ function quantity(name: string, lesson: Lesson, trace: Trace): { amount: number;
   const { measured, unit = '' } = claim.check(trace.header.knobs)(trace);
   if (measured === undefined) throw new RangeError(`the claim "${name}" measures nothing`);
   return { amount: measured, unit };
+}
+
+/** @returns the time of `fault-starts` or `fault-ends`, in a run that has a timed fault. */
+export function faultMoment(event: string, timing: FaultTiming | undefined): number | undefined {
+  if (event === 'fault-starts') return timing?.fromMs;
+  return timing && event === 'fault-ends' ? timing.fromMs + timing.forMs : undefined;
 }
 
 function fieldOf(field: string, event: string, lesson: Lesson, trace: Trace): number {

@@ -33,7 +33,7 @@ export function replyToTry(lesson: Lesson, answers: readonly TurnReply[], trace:
 }
 
 /** Whether the event happens or the claim holds. @throws {RangeError} when it is neither. */
-export function isCalledFor({ when }: TurnReply, lesson: Lesson, trace: Trace): boolean {
+export function isCalledFor({ when }: Pick<TurnReply, 'when'>, lesson: Lesson, trace: Trace): boolean {
   const what = when.replace(/^just /, '');
   if (what === 'else') return true;
   const claim = claimOf(what, lesson);

@@ -1,34 +1,34 @@
 /**
- * The settings and items of a beat on the stage. A moment is `EVENT`, `just before EVENT`, `2 s after EVENT`, `1.9 s` or `the end`.
+ * The settings of a beat that plays finished runs. Its list is described in `script-items.ts`.
+ * A moment is `EVENT`, `just before EVENT`, `2 s after EVENT`, `1.9 s` or `the end`. A timed fault adds the events
+ * `fault-starts` and `fault-ends`.
  *
  *     run: crowd                         the variant
  *     set: silenceMs 0 s                 a knob
  *     from: MOMENT                       where playback starts
- *     until: MOMENT                      where it ends, if that is after the last stop
+ *     rest: MOMENT, MOMENT               the proof frame: the first of these that the run has; by default, the last sentence's
  *     speed: 4                           virtual seconds a second; without it, playback goes message by message
  *     axis: 30 s                         where the timeline ends
  *     lanes: ana bo                      the timeline's lanes
- *     ghost: as-written                  a variant to compare with
- *     slider: workers 5, 20, 60          values of a knob that the reader chooses from
- *     press ana: Freeze Ana              a button; "run", "set" and these two below it say what it does
- *                                        “Show me” presses the one that ends in ✓, or else the first
- *     hold: silenceMs from ana-freezes   sets this knob to the time from the event to the second press
- *     release: Wake her                  the label for the second press
+ *     ghost: as-written                  the variant against which changed lines of code are marked
  *
- *     - at MOMENT [BOXES]: SENTENCE      a stop: the sentence appears, and the run plays up to the moment
- *     - if EVENT OR CLAIM: REPLY         the first reply that fits is shown; `✗` marks a failure that isn't harm
- *     - else: REPLY
- *     - Freeze Ana/at …                  for one press or remedy only
+ *     press ana: Freeze Ana              a button; "run" and "set" below it say what it does. In a question, answering presses it
+ *     choose: workers 5, 20, 60          a button for each of these values of a knob
+ *     fault: freeze at 2 s for 20 s      one of the lesson's `timedFaults`; with a press or a switch, it waits for that
+ *     switch ana: Freeze Ana, Wake her   starts that fault at the cursor; with a second label, also ends it
+ *     wait: MOMENT                       where the clock waits for the switch, so that the reader can't miss it
+ *     drag: length 0 s to 22 s by 0.5 s  a handle on the timeline, for the fault's `length` or `start`, or for a knob
+ *     plot: errors                       plots the tries by one of the lesson's `numbers`; otherwise by remedy, or by result
  */
 import { timeIn } from '../../../core/trace/time-in.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline, variantOf } from '../model.ts';
 import { amountOf } from './amount-of.ts';
-import type { Attempt, BeatSetting, Item } from './markdown.ts';
+import type { Attempt, BeatSetting } from './markdown.ts';
 import { valueIn } from './replies.ts';
-import type { BeatScript, ScriptStop, StoryOption, StorySlider, TurnReply } from './story.ts';
+import type { BeatScript, ScriptDrag, ScriptFault, ScriptValues } from './story.ts';
 
-/** @returns a script without stops or replies. */
+/** @returns a script without its list. */
 export function scriptIn(settings: readonly BeatSetting[], lesson: Lesson, attempt: Attempt): BeatScript {
   const script: BeatScript = {
     variant: baseline,
@@ -36,62 +36,78 @@ export function scriptIn(settings: readonly BeatSetting[], lesson: Lesson, attem
     fromMs: 0,
     options: [],
     stops: [],
+    captions: [],
     replies: [],
+    goals: [],
     shown: {},
   };
   for (const setting of settings) attempt(setting.line, undefined, () => apply(script, setting, lesson));
   const [first] = script.options;
-  return {
-    ...script,
-    shown: first ? { option: first.id, ...script.shown } : { value: script.slider?.steps.at(-1)?.value },
-  };
+  if (first) script.shown.option ??= first.id;
+  else if (script.values) script.shown.value = script.values.steps.at(-1)!.value;
+  return script;
 }
 
 function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Lesson): void {
   const run = script.options.at(-1) ?? script;
   if (key === 'run') run.variant = variantOf(lesson, text).id;
   if (key === 'set') Object.assign(run.knobs, valueIn(text, lesson));
-  if (key === 'from' || key === 'until') script[key] = text;
+  if (key === 'from' || key === 'wait') script[key] = text;
+  if (key === 'rest') script.rest = text.split(', ');
   if (key === 'speed')
     script.speed = text === 'steps' ? undefined : positive(Number(text), '"speed: 4" or "speed: steps"');
   if (key === 'axis') script.axisMs = positive(timeIn(text), '"axis: 30 s"');
   if (key === 'lanes') script.lanes = text.split(' ');
   if (key === 'ghost') script.ghost = variantOf(lesson, text).id;
-  if (key === 'slider') script.slider = sliderIn(text, lesson);
   if (key === 'press') addPress(script, text, box);
-  if (key === 'release') lastPress(script, key).release = text;
-  if (key === 'hold') {
-    const [knob = '', from] = text.split(' from ');
-    if (from === undefined) throw new RangeError('"hold" takes "KNOB from EVENT"');
-    lastPress(script, key).hold = { knob: knobNamed(knob, lesson), from };
-  }
+  if (key === 'choose') script.values = valuesIn(text, lesson);
+  if (key === 'fault') script.fault = faultIn(text, lesson);
+  if (key === 'switch') addSwitch(script, text, box);
+  if (key === 'drag') script.drag = dragIn(text, script, lesson);
+  if (key === 'plot') script.plot = named('number', text, lesson.story.numbers);
 }
 
 function addPress(script: BeatScript, text: string, box: string): void {
   const label = text.replace(/ ✓$/, '');
   script.options.push({ id: label, label, box, variant: script.variant, knobs: {} });
-  if (label !== text) script.shown = { option: label };
+  if (label !== text) script.shown.option = label;
 }
 
-function positive(value: number | undefined, example: string): number {
-  if (value !== undefined && value > 0) return value;
-  throw new RangeError(`write it as in ${example}`);
+function addSwitch(script: BeatScript, text: string, box: string): void {
+  const [label = text, undo] = text.split(', ');
+  script.shown.timing = faultOf(script, 'switch').timing;
+  script.switch = { box, label, undo };
 }
 
-function lastPress({ options }: BeatScript, key: string): StoryOption {
-  if (options.length === 0) throw new RangeError(`"${key}" belongs below "press"`);
-  return options.at(-1)!;
+function faultOf({ fault }: BeatScript, key: string): ScriptFault {
+  if (fault) return fault;
+  throw new RangeError(`"${key}" belongs below "fault: NAME at 2 s for 20 s"`);
 }
 
-function knobNamed(id: string, { knobs }: Lesson): string {
-  if (Object.hasOwn(knobs, id)) return id;
-  throw new RangeError(`unknown knob "${id}"; expected one of: ${Object.keys(knobs).join(', ')}`);
+function faultIn(text: string, { story }: Lesson): ScriptFault {
+  const [, id = '', from = '', length = '0 s'] = /^(\S+) at (.+?)(?: for (.+))?$/.exec(text) ?? [];
+  const fromMs = timeIn(from);
+  const forMs = timeIn(length);
+  if (fromMs === undefined || forMs === undefined) throw new RangeError('write it as in "fault: NAME at 2 s for 20 s"');
+  const { label } = story.timedFaults[named('timed fault', id, story.timedFaults)]!;
+  return { id, label, timing: { fromMs, forMs } };
 }
 
-function sliderIn(text: string, lesson: Lesson): StorySlider {
+function dragIn(text: string, script: BeatScript, lesson: Lesson): ScriptDrag {
+  const [, target = '', ...written] = /^(\w+) (.+) to (.+) by (.+)$/.exec(text) ?? [];
+  const [min = NaN, max = NaN, step = NaN] = written.map((amount) => timeIn(amount) ?? Number(amount));
+  if (!(min < max && step > 0)) throw new RangeError('write it as in "drag: length 0 s to 20 s by 0.5 s"');
+  if (target === 'length' || target === 'start')
+    return { target, min, max, step, label: faultOf(script, 'drag').label, unit: 'ms' };
+  for (const end of [min, max]) valueIn(`${target} ${end}`, lesson);
+  const { label, plainLabel = label, unit } = lesson.knobs[target]!;
+  return { target: 'knob', knob: target, min, max, step, label: plainLabel, unit };
+}
+
+function valuesIn(text: string, lesson: Lesson): ScriptValues {
   const [, knob, values = ''] = /^(\w+) (.+, .+)$/.exec(text) ?? [];
-  if (knob === undefined) throw new RangeError('"slider" takes "KNOB 1, 2, 3"');
-  const { label, plainLabel = label, choices, min, unit } = lesson.knobs[knobNamed(knob, lesson)]!;
+  if (knob === undefined) throw new RangeError('write it as in "choose: KNOB 1, 2, 3"');
+  const { label, plainLabel = label, choices, min, unit } = lesson.knobs[named('knob', knob, lesson.knobs)]!;
   const steps = values.split(', ').map((written) => {
     const value = valueIn(`${knob} ${written}`, lesson)[knob]!;
     return { value, name: choices?.[value - min] ?? amountOf(value, ['ms', '%'].includes(unit) ? unit : '') };
@@ -99,11 +115,12 @@ function sliderIn(text: string, lesson: Lesson): StorySlider {
   return { label: plainLabel, knob, steps };
 }
 
-/** @returns undefined for an item of another kind, such as a choice. */
-export function stopOrReplyIn({ key }: Item, html: string): ScriptStop | TurnReply | undefined {
-  const [, option, rest = key] = /^(.+?)\/((?:at |if |else).*)$/.exec(key) ?? [];
-  const [, at, look] = /^at (.+?)(?: \[(.+)\])?$/.exec(rest) ?? [];
-  if (at !== undefined) return { at, option, look: look?.split(' ') ?? [], html };
-  const [found, when = 'else', cross] = /^(?:if (\S+)|else)( ✗)?$/.exec(rest) ?? [];
-  return found === undefined ? undefined : { when, option, isAmiss: cross !== undefined, html };
+function positive(value: number | undefined, example: string): number {
+  if (value !== undefined && value > 0) return value;
+  throw new RangeError(`write it as in ${example}`);
+}
+
+function named(kind: string, id: string, known: object): string {
+  if (Object.hasOwn(known, id)) return id;
+  throw new RangeError(`unknown ${kind} "${id}"; lesson.ts has: ${Object.keys(known).join(', ') || 'none'}`);
 }

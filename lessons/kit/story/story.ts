@@ -1,16 +1,17 @@
 import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { DiffLine } from '../../../core/stage/code/changes.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
+import type { BeatIds } from './beat-ids.ts';
 
 /** A lesson as its page shows it: text and figures as plain data, generated at build time. */
-export interface Story {
+export interface Story<AnyBeat = Beat> {
   id: string;
   title: string;
   question: string;
   path: string;
   /** One or two sentences for a link preview and for search. */
   description: string;
-  beats: Beat[];
+  beats: AnyBeat[];
   /** The story's run in the sentence language. Absent if the lesson has no text. */
   text?: string | undefined;
   /** The text of the link to its map: `See every freeze`. Absent if it has no map. */
@@ -42,11 +43,9 @@ export interface EarlierQuestion {
   choices: Pick<Choice, 'id' | 'text'>[];
 }
 
-interface Words {
-  /** As in a link to it: `two-holders.html#4`. It stays the same when beats are added or removed. */
-  number: number;
-  /** The numbers of the beats that it has replaced. */
-  was?: number[];
+interface Words extends BeatIds {
+  /** Its name in the page's header: `Break it`. */
+  step: string;
   heading: string;
   /** Paragraphs under the heading, as HTML. */
   html: string;
@@ -59,12 +58,16 @@ export type Beat =
         | ({ kind: 'new-case' } & NewCase)
         /** The page loads the exercise when it is needed. */
         | { kind: 'fix-it'; exercise: string }
-        | { kind: 'end'; figures: { title: string; note: string; figure: Figure }[] }
+        | {
+            kind: 'end';
+            figures: { title: string; note: string; figure: Figure }[];
+            lessons?: { id: string; html: string }[];
+          }
       ));
 
 export type StagedBeat = Words & {
   script: BeatScript;
-  /** What is drawn under the system. */
+  /** What the beat shows besides the stage. */
   show: 'nothing' | 'code' | 'chart' | 'timeline';
   /** The card whose code is spelled out. */
   open?: string | undefined;
@@ -72,11 +75,7 @@ export type StagedBeat = Words & {
   tree?: string | undefined;
   /** What the reader's tries add up to, as HTML. */
   rule?: string | undefined;
-} & (
-    | { kind: 'watch' | 'your-turn' }
-    | { kind: 'ask'; choices: Choice[] }
-    | { kind: 'remedies'; remedies: Remedy[]; runs: number; danger: DangerLabel; outcomes?: Outcomes | undefined }
-  );
+} & ({ kind: 'watch' | 'your-turn' } | { kind: 'ask'; choices: Choice[] } | { kind: 'remedies'; remedies: Remedy[] });
 
 export interface StoryRun {
   variant: string;
@@ -89,16 +88,24 @@ export interface BeatScript extends StoryRun {
   from?: string | undefined;
   /** Stands in for `from` in a run that lacks its event. */
   fromMs: number;
-  until?: string | undefined;
+  rest?: string[] | undefined;
+  wait?: string | undefined;
   speed?: number | undefined;
   axisMs?: number | undefined;
   lanes?: string[] | undefined;
   ghost?: string | undefined;
   options: StoryOption[];
-  slider?: StorySlider | undefined;
+  values?: ScriptValues | undefined;
+  fault?: ScriptFault | undefined;
+  /** `undo` is its label while the fault lasts, if the reader can end it. */
+  switch?: { box: string; label: string; undo: string | undefined } | undefined;
+  drag?: ScriptDrag | undefined;
+  plot?: string | undefined;
   stops: ScriptStop[];
+  captions: ScriptCaption[];
+  goals: ScriptGoal[];
   replies: TurnReply[];
-  /** What “Show me” picks. */
+  /** The run that stands for the beat, which its own words quote. */
   shown: ReaderPick;
 }
 
@@ -106,45 +113,76 @@ export interface BeatScript extends StoryRun {
 export interface StoryOption extends StoryRun {
   id: string;
   label: string;
-  /** Pressing this box has the same effect. */
+  /** The box that a press acts on. A remedy has none. */
   box?: string;
-  /** The knob that says how long the fault lasts, and the event at which it begins. */
-  hold?: { knob: string; from: string };
-  /** The label while the fault lasts. */
-  release?: string;
+  /** What a remedy does, as HTML. */
+  about?: string;
 }
 
-export interface StorySlider {
+export interface ScriptValues {
   label: string;
   knob: string;
   steps: { value: number; name: string }[];
 }
 
+export interface FaultTiming {
+  fromMs: number;
+  forMs: number;
+}
+
+export interface ScriptFault {
+  id: string;
+  /** Its row on the timeline: `Ana is frozen`. */
+  label: string;
+  /** As authored. */
+  timing: FaultTiming;
+}
+
+export interface ScriptDrag {
+  target: 'length' | 'start' | 'knob';
+  knob?: string;
+  label: string;
+  unit: string;
+  min: number;
+  max: number;
+  step: number;
+}
+
 /** What the reader has done in a beat. */
 export interface ReaderPick {
   option?: string | undefined;
-  /** The slider's. */
+  /** Of the knob that they choose or drag. */
   value?: number | undefined;
-  heldMs?: number | undefined;
+  timing?: FaultTiming | undefined;
 }
 
-export interface ScriptStop {
+interface TimedWords {
   at: string;
+  /** Limits it to runs that meet a condition. */
+  when?: string | undefined;
   /** Limits it to one option. */
   option?: string | undefined;
-  /** Boxes, or `code`. */
-  look: string[];
   /** With placeholders for numbers from the run. */
   html: string;
 }
 
-export interface DangerLabel {
-  /** `Ana is frozen for`. */
-  label: string;
-  /** Whether the values are milliseconds; otherwise they are counts. */
-  isTime: boolean;
-  /** For a knob that is a choice, the names of its values: the runs are shown in groups. */
-  groups?: readonly string[];
+export interface ScriptStop extends TimedWords {
+  /** Boxes, or `code`. */
+  look: string[];
+  /** It appears when the previous stop is left, and not at its own moment. */
+  isAhead: boolean;
+}
+
+export interface ScriptCaption extends TimedWords {
+  box: string;
+  mark: string;
+}
+
+export interface ScriptGoal {
+  when: string;
+  html: string;
+  /** What “Show me” does. The goal needs this many different tries. */
+  moves: ReaderPick[];
 }
 
 export interface Choice {
@@ -172,6 +210,8 @@ export interface TurnReply {
   when: string;
   /** The run is a failure, even if it reaches the lesson's goal. */
   isAmiss?: boolean;
+  /** A few words to remember the try by. */
+  result?: string | undefined;
   /** Limits it to one option. */
   option?: string | undefined;
   /** With placeholders for numbers from the run. */
@@ -191,8 +231,10 @@ export interface FixDiff {
 export interface Remedy extends FixDiff {
   /** The remedy's drawback. */
   cost: string;
-  /** Explains its score in the fifty runs, as HTML. */
-  why: string;
+  /** How it does over fifty runs: `Harm in 26 of 50 runs.` */
+  count?: string | undefined;
+  /** Explains that count, as HTML. */
+  note: string | undefined;
   wins: boolean;
 }
 

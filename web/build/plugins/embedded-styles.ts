@@ -19,13 +19,15 @@ export function embeddedStyles(root: string): Plugin {
     load: {
       filter: { id: new RegExp(`${name}$`) },
       handler() {
-        const files = new Set(globSync('web/{embed,live}/*.svelte', { cwd: root, absolute: true }).sort());
+        const files = new Set(
+          globSync(['web/embed/*.svelte', 'web/player/drawings.ts'], { cwd: root, absolute: true }).sort(),
+        );
         let css = '';
         for (const filename of files) {
           this.addWatchFile(filename);
           const source = readFileSync(filename, 'utf8');
           for (const [, path] of source.matchAll(/from '(.+\.svelte)'/g)) files.add(posix.join(filename, '..', path!));
-          css += compile(source, { filename }).css?.code ?? '';
+          if (filename.endsWith('.svelte')) css += compile(source, { filename }).css?.code ?? '';
         }
         return `export default ${JSON.stringify(css.replace(/(\/\*.*?\*\/|\s)+/gs, ' '))};`;
       },

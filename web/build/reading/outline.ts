@@ -2,11 +2,10 @@
 import type { DiffLine } from '../../../core/stage/code/changes.ts';
 import { exercises } from '../../../lessons/exercises.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
-import { variantOf } from '../../../lessons/kit/model.ts';
 import type { Beat, Choice, ReaderPick, Snippet, StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
-import { type StorySimulator, takeWords } from '../../../lessons/kit/source/finished/take.ts';
+import { takeWords } from '../../../lessons/kit/source/finished/take.ts';
 import { cached } from '../generator/cache.ts';
-import { runOf } from '../runs.ts';
+import { simulatorFor } from '../runs.ts';
 
 /** `html` is in the story's form, HTML or Markdown. All other text is plain. */
 export type OutlineBlock =
@@ -18,11 +17,6 @@ export type OutlineBlock =
   | { is: 'folded'; summary: string; blocks: OutlineBlock[] };
 
 export const outlineStep = ({ id }: Lesson): string => `outline/${id}`;
-
-export const simulatorFor =
-  (lesson: Lesson): StorySimulator =>
-  (variant, knobs) =>
-    runOf(lesson, variantOf(lesson, variant), knobs);
 
 export function storyOutline(lesson: Lesson, story: Story): OutlineBlock[] {
   return cached(['outline', story], lesson.id, () => [
@@ -53,32 +47,32 @@ function blocksOf(lesson: Lesson, beat: Beat): OutlineBlock[] {
 }
 
 function stagedBlocks(lesson: Lesson, beat: StagedBeat): OutlineBlock[] {
-  const { options, slider, shown } = beat.script;
+  const { options, values, shown } = beat.script;
   function told(pick: ReaderPick): OutlineBlock[] {
-    const { stops, reply } = takeWords(lesson, beat.script, pick, simulatorFor(lesson));
+    const { stops, verdict } = takeWords(lesson, beat.script, pick, simulatorFor(lesson));
     const blocks: OutlineBlock[] = stops.length > 0 ? [{ is: 'stops', html: stops.map(({ html }) => html) }] : [];
     if (pick.option === shown.option) blocks.push({ is: 'stage', beat });
     // A remedy's replies are for attacks on it.
-    return beat.kind === 'remedies' ? blocks : [...blocks, ...paragraph(reply)];
+    return beat.kind === 'remedies' ? blocks : [...blocks, ...paragraph(verdict?.reply)];
   }
   if (beat.kind === 'remedies')
     return beat.remedies
       .toSorted((a, b) => Number(a.wins) - Number(b.wins))
-      .flatMap(({ id, name, diff, why, cost, wins }) => {
+      .flatMap(({ id, name, diff, note, cost, wins }) => {
         const blocks: OutlineBlock[] = [
           ...diffBlocks(diff),
-          ...told({ option: id }),
-          ...paragraph(why),
+          ...told({ ...shown, option: id }),
+          ...paragraph(note),
           { is: 'paragraph', label: 'Cost:', text: cost },
         ];
         return wins ? [{ is: 'paragraph', label: `Best: ${name}` }, ...blocks] : folded(name, ...blocks);
       });
   const choices = beat.kind === 'ask' ? beat.choices.map(choiceBlock) : [];
-  const step = slider?.steps.find(({ value }) => value === shown.value);
-  if (step) return [...choices, { is: 'paragraph', label: `${slider!.label}: ${step.name}` }, ...told(shown)];
+  const step = values?.steps.find(({ value }) => value === shown.value);
+  if (step) return [...choices, { is: 'paragraph', label: `${values!.label}: ${step.name}` }, ...told(shown)];
   const presses = options.flatMap(({ id, label }): OutlineBlock[] => [
     { is: 'paragraph', label },
-    ...told({ option: id }),
+    ...told({ ...shown, option: id }),
   ]);
   return [...choices, ...(options.length > 0 ? presses : told(shown))];
 }

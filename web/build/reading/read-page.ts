@@ -48,7 +48,7 @@ function readPage(lesson: Lesson, story: Story): PageParts {
 
 function articleOf(lesson: Lesson, story: Story): string {
   const stills = storyStills(lesson, story);
-  const stageHtml = (beat: number) => stills.get(beat) ?? markup`<p>${liveLink(lesson, beat)}</p>`;
+  const stageHtml = (beat: string) => stills.get(beat) ?? markup`<p>${liveLink(lesson, beat)}</p>`;
   const blocks = storyOutline(lesson, story);
   // A term can be explained in several beats, and each popover needs its own id.
   return toHtml(blocks.map((block) => blockHtml(block, stageHtml))).replace(
@@ -57,7 +57,7 @@ function articleOf(lesson: Lesson, story: Story): string {
   );
 }
 
-function blockHtml(block: OutlineBlock, stageHtml: (beat: number) => HtmlContent): HtmlContent {
+function blockHtml(block: OutlineBlock, stageHtml: (beat: string) => HtmlContent): HtmlContent {
   switch (block.is) {
     case 'beat':
       return beatHtml(block.beat);
@@ -68,16 +68,16 @@ function blockHtml(block: OutlineBlock, stageHtml: (beat: number) => HtmlContent
     case 'code':
       return markup`<pre>${block.lines.map((line) => (block.isDiff ? diffLine(line) : markup`<span>${line}</span>`))}</pre>`;
     case 'stage':
-      return stageHtml(block.beat.number);
+      return stageHtml(block.beat.id);
     case 'folded':
       return markup`<details><summary>${block.summary}</summary>${block.blocks.map((inner) => blockHtml(inner, stageHtml))}</details>`;
   }
 }
 
 /** The heading also has an anchor for each beat that this one has replaced. */
-function beatHtml({ kind, number, was = [], heading, html }: Beat): HtmlContent {
+function beatHtml({ kind, id, was = [], heading, html }: Beat): HtmlContent {
   const anchors = was.map((former) => markup`<span id="${former}"></span>`);
-  return markup`<h2 class="${kind}" id="${number}">${anchors}${heading}</h2>${trusted(html)}`;
+  return markup`<h2 class="${kind}" id="${id}">${anchors}${heading}</h2>${trusted(html)}`;
 }
 
 const diffLine = (line: string) => (line.startsWith('+') ? markup`<ins>${line}</ins>` : markup`<del>${line}</del>`);

@@ -9,35 +9,35 @@ import type { StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
 import { takeWords } from '../../../lessons/kit/source/finished/take.ts';
 import { type Markup, markup, responsiveSvg } from '../../html.ts';
 import { shapesSvg } from '../shapes-svg.ts';
-import { simulatorFor } from './outline.ts';
+import { simulatorFor } from '../runs.ts';
 
 /** @returns figures by beat number: the healthy system, the failure, its cause and the fix. */
-export function storyStills(lesson: Lesson, { beats }: Story): Map<number, Markup> {
+export function storyStills(lesson: Lesson, { beats }: Story): Map<string, Markup> {
   const played = beats.filter((beat) => 'script' in beat).filter(({ kind }) => kind !== 'your-turn');
   const [healthy, failure, cause] = played;
   const fix = played.findLast(({ kind }) => kind === 'remedies') ?? played.at(-1);
-  const stills = new Map<number, Markup>();
+  const stills = new Map<string, Markup>();
   const drawn = new Set<string>();
   for (const beat of new Set([healthy, failure, cause, fix])) {
     if (!beat) continue;
     const { drawing, caption } = beatStill(lesson, beat);
     // A beat that replays the failure may end on the same picture.
-    if (!drawn.has(drawing.html)) stills.set(beat.number, markup`<figure>${drawing}${caption}</figure>`);
+    if (!drawn.has(drawing.html)) stills.set(beat.id, markup`<figure>${drawing}${caption}</figure>`);
     drawn.add(drawing.html);
   }
   return stills;
 }
 
-export const liveLink = ({ id }: Lesson, beat: number): Markup =>
+export const liveLink = ({ id }: Lesson, beat: string): Markup =>
   markup`<a class="muted no-print" href="./${id}.html#${beat}">Play this part</a>`;
 
 /** Draws a beat's stage at its last stop. The opener's is drawn at its first, while the system is still at work. */
-function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): { drawing: Markup; caption: Markup } {
+function beatStill(lesson: Lesson, { script, show, open, id }: StagedBeat): { drawing: Markup; caption: Markup } {
   const simulate = simulatorFor(lesson);
-  const { variant, knobs, stops, until } = takeWords(lesson, script, script.shown, simulate);
-  const stage = storyStage(lesson, simulate(variant, knobs), { speed: script.speed });
+  const { variant, knobs, decisions, stops, until } = takeWords(lesson, script, script.shown, simulate);
+  const stage = storyStage(lesson, simulate(variant, knobs, decisions), { speed: script.speed });
   const pacing = pacingOf(stage, script.speed);
-  const stop = number === 0 ? 0 : stops.length - 1;
+  const stop = id === '0' ? 0 : stops.length - 1;
   const position = pacing.positionAt(pacing.screenMsAt(stops[stop] ?? until));
   const code = show === 'code' || show === 'chart';
   const plans = {
@@ -49,7 +49,7 @@ function beatStill(lesson: Lesson, { script, show, open, number }: StagedBeat): 
     shapesSvg(pictureOf(stage, plan, position, open).shapes),
   );
   const caption = markup`<figcaption class="muted">
-    ${stops.length > 1 && `At step ${stop + 1}. `}${liveLink(lesson, number)}
+    ${stops.length > 1 && `At step ${stop + 1}. `}${liveLink(lesson, id)}
   </figcaption>`;
   return { drawing: markup`${drawings}`, caption };
 }

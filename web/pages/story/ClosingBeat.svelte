@@ -15,10 +15,10 @@
     story: Story;
     beat: Extract<Beat, { kind: 'new-case' | 'end' }>;
     ownText: string | undefined;
-    back: number | undefined;
+    onback: (() => void) | undefined;
     ongo: () => void;
   }
-  const { story, beat, ownText, back, ongo }: Props = $props();
+  const { story, beat, ownText, onback, ongo }: Props = $props();
   const answer = $derived(beat.kind === 'new-case' ? createCaseAnswer(story.id, beat) : undefined);
 
   export function pressNth(index: number): void {
@@ -47,7 +47,7 @@
   <div class="case-reply say" role="status">
     {#if answer.reply}<Reply {...answer.reply} />{/if}
   </div>
-  <div class="turn"><MainButton label="Go on" isModest={!answer.chosen} {back} onclick={ongo} /></div>
+  <div class="turn"><MainButton isModest={!answer.chosen} {onback} {ongo} /></div>
 {/if}
 
 <style>

@@ -8,12 +8,12 @@
 
   interface Props {
     beat: Beat & { kind: 'fix-it' };
-    back: number | undefined;
+    onback: (() => void) | undefined;
     /** The lesson's map. It compares the remedies, so it is offered once the code holds. */
     map: { text: string | undefined; page: string };
     ongo: () => void;
   }
-  const { beat, back, map, ongo }: Props = $props();
+  const { beat, onback, map, ongo }: Props = $props();
   let loaded = $state.raw<Awaited<ReturnType<typeof loadExercise>>>();
   let hasFailed = $state(false);
 
@@ -36,13 +36,19 @@
 {/snippet}
 
 {#snippet exits(isSolved: boolean)}
-  <MainButton label="Go on" isModest={!isSolved} {back} onclick={ongo}>
+  <MainButton isModest={!isSolved} {onback} {ongo}>
     {#if isSolved && map.text}<a class="quiet" href="{map.page}{location.search}">{map.text}</a>{/if}
   </MainButton>
 {/snippet}
 
 {#if loaded}
-  <loaded.FixIt prepared={loaded.prepared} number={beat.number} was={beat.was ?? []} {words} {exits} />
+  <loaded.FixIt
+    prepared={loaded.prepared}
+    number={Number(beat.id)}
+    was={(beat.was ?? []).map(Number)}
+    {words}
+    {exits}
+  />
 {:else}
   <div class="waiting stack">
     {@render words()}

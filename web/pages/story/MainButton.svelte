@@ -1,44 +1,69 @@
-<!-- The main button, which always stays in the same place, and secondary actions. -->
+<!-- The main button. It always leaves the beat, and always stands in the same place. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
   interface Props {
-    label: string;
-    /** Plays the button down, because the reader should press something else first. */
+    /** Plays the button down, because the reader should do something else first. */
     isModest: boolean;
-    /** The number of the previous beat. */
-    back: number | undefined;
-    onclick: () => void;
+    onback: (() => void) | undefined;
+    ongo: () => void;
+    /** Help with the beat. */
     children?: Snippet;
   }
-  const { label, isModest, back, onclick, children }: Props = $props();
+  const { isModest, onback, ongo, children }: Props = $props();
 </script>
 
 <div class="go row">
-  <button type="button" class="strong" class:modest={isModest} {onclick}>{label}</button>
-  {#if back !== undefined}<a class="quiet" href="#{back}">Back</a>{/if}
-  {@render children?.()}
+  <button type="button" class="strong" class:modest={isModest} onclick={ongo}>Go on</button>
+  {#if onback}<button type="button" class="quiet back" onclick={onback}>Back</button>{/if}
+  <span class="help">{@render children?.()}</span>
 </div>
 
 <style>
   .go {
-    gap: 22px;
-    margin-top: 30px;
+    grid-area: go;
+    gap: 18px;
+  }
+  .strong {
+    gap: 8px;
+    height: 46px;
+    font-weight: 600;
+  }
+  .strong::after {
+    content: '';
+    width: 8px;
+    height: 8px;
+    border: solid;
+    border-width: 2px 2px 0 0;
+    rotate: 45deg;
+  }
+  .go :global(.quiet) {
+    justify-content: center;
+    min-width: 40px;
+  }
+  .help {
+    margin-left: auto;
   }
   @media (max-width: 900px) {
     .go {
-      gap: 8px;
-      margin-top: 12px;
+      flex-direction: row-reverse;
+      gap: 6px;
     }
     .strong {
-      flex: 1;
-      order: 2;
-      min-width: 0;
-      height: 42px;
-      padding: 0;
+      min-width: 66px;
+      height: 40px;
+      padding: 0 10px;
+      font-size: 16px;
     }
-    .go :global(.quiet) {
-      min-width: 44px;
+    .help :global(.quiet) {
+      font-size: 14px;
+    }
+  }
+  /* The header's steps and the browser lead back too. */
+  @media (max-width: 520px) {
+    .back,
+    .strong::after {
+      display: none;
     }
   }
 </style>

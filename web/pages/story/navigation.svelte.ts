@@ -1,61 +1,85 @@
-import type { Beat, Story } from '../../../lessons/kit/story/story.ts';
-import { type BeatNumbers, markSeen } from '../../storage/storage.ts';
+import { type BeatIds, idsOfBeat } from '../../../lessons/kit/story/beat-ids.ts';
+import type { BeatBookmark } from '../../player/beat-source.ts';
+import { markSeen } from '../../storage/storage.ts';
+import type { BeatVisit, PageStory } from './beat-players.ts';
 
-/**
- * The reader's position in a story. The URL names the beat, so that Back, a reload and a link all show it.
- *
- * @param hash the URL's fragment.
- */
-export function createNavigation({ id, beats }: Story, hash: string) {
-  const numbers = beats.map(({ number, was = [] }) => [number, ...was]);
-  const first = beatIn(hash, numbers);
-  let at = $state(first);
-  /** The reader has come by going on, or is at the start. Otherwise the beat is shown at rest. */
-  let plays = $state(first === 0);
-  markSeen(id, numbers, first);
+/** A history entry's state. It outlives a release, whose story may differ, so it names the beat that it was made from. */
+interface SavedVisit {
+  beat: string;
+  memory: unknown;
+}
 
-  function show(next: number, isGoingOn = false): void {
-    [at, plays] = [next, isGoingOn || next === 0];
-    markSeen(id, numbers, at);
+/** The reader's position in a story. The address names the beat, so that Back, a reload and a link all show it. */
+export class Navigation {
+  visit: BeatVisit;
+  /** The address names no beat of this story. */
+  isLost = $state(false);
+  readonly #story: PageStory;
+  /** By the beat's index: how the reader has left it. */
+  readonly #bookmarks = new Map<number, BeatBookmark>();
+
+  /** @param hash the address's fragment. */
+  constructor(story: PageStory, hash: string) {
+    this.#story = story;
+    this.visit = $state.raw(this.#arrive(hash, !['', '#0'].includes(hash)));
   }
 
-  function move(by: 1 | -1): void {
-    const next = beats[at + by];
-    if (!next) return;
-    history.pushState(null, '', `#${next.number}`);
-    show(at + by, by > 0);
+  /** The reader's last run of their own, in the sentence language. */
+  get ownText(): string | undefined {
+    return this.#bookmarks.get(this.#story.beats.findIndex(({ kind }) => kind === 'your-turn'))?.text;
   }
 
-  return {
-    get at() {
-      return at;
-    },
-    get beat(): Beat {
-      return beats[at]!;
-    },
-    get plays() {
-      return plays;
-    },
-    /** Call when the URL has changed. */
-    follow: (hash: string): void => show(beatIn(hash, numbers)),
-    goOn: (): void => move(1),
-    back: (): void => move(-1),
-  };
+  /** Call when the address has changed. */
+  follow(): void {
+    this.visit = this.#arrive(location.hash, true);
+  }
+
+  move(by: 1 | -1): void {
+    const at = this.visit.at + by;
+    const beat = this.#story.beats[at];
+    if (!beat) return;
+    const left = this.#bookmarks.get(at)?.hash;
+    history.pushState(null, '', left ?? `#${beat.id}`);
+    this.visit = this.#arrive(location.hash, by < 0 || left !== undefined);
+  }
+
+  /** Notes how the current beat stands, for when the reader returns to it. */
+  remember(bookmark: BeatBookmark): void {
+    this.#bookmarks.set(this.visit.at, bookmark);
+  }
+
+  /** Puts that note into the history, so that it survives a reload. */
+  save(): void {
+    const beat = this.#story.beats[this.visit.at]!;
+    const { hash, memory } = this.#bookmarks.get(this.visit.at) ?? {};
+    const state: SavedVisit = { beat: JSON.stringify(beat), memory };
+    history.replaceState(state, '', hash ?? (location.hash.includes('do=') ? `#${beat.id}` : undefined));
+  }
+
+  #arrive(hash: string, isAtRest: boolean): BeatVisit {
+    const { id, beats } = this.#story;
+    const named = beatIn(hash, beats);
+    const at = named ?? 0;
+    this.isLost = named === undefined;
+    // A primer counts as read at its last run.
+    const counted = beats.filter((beat) => beat.id !== 'end');
+    markSeen(id, counted.map(idsOfBeat), Math.min(at, counted.length - 1));
+    const saved = typeof history === 'undefined' ? null : (history.state as SavedVisit | null);
+    const memory =
+      this.#bookmarks.get(at)?.memory ?? (saved?.beat === JSON.stringify(beats[at]) ? saved.memory : undefined);
+    return { at, query: named === undefined ? undefined : hash.split('?')[1], isAtRest, memory };
+  }
 }
 
 /**
- * @param hash `#4` is the beat that has or replaced this number, `#99` the last; anything else is the first.
- * @returns its index.
+ * @param hash `#4` is the beat that has or replaced this id. Where ids are numbers, `#99` is the last beat, and anything else the first.
+ * @returns its index, or undefined for an unknown name.
  */
-export function beatIn(hash: string, numbers: BeatNumbers): number {
-  const named = Number(/^#(\d+)(&|$)/.exec(hash)?.[1] ?? 0);
-  if (named > Math.max(...numbers.flat())) return numbers.length - 1;
-  const index = numbers.findIndex((own) => own.includes(named));
-  return Math.max(0, index);
-}
-
-/** @returns which way a key turns the beat. Presentation clickers send PageDown and PageUp. */
-export function directionOf(key: string): 'on' | 'back' | undefined {
-  if (key === 'ArrowRight' || key === 'PageDown') return 'on';
-  return key === 'ArrowLeft' || key === 'PageUp' ? 'back' : undefined;
+export function beatIn(hash: string, beats: readonly BeatIds[]): number | undefined {
+  const [id = ''] = hash.slice(1).split(/[?&]/);
+  const index = beats.findIndex((beat) => idsOfBeat(beat).includes(id));
+  if (index >= 0 || id === '') return Math.max(0, index);
+  const highest = Math.max(...beats.flatMap(idsOfBeat).map(Number));
+  if (Number.isNaN(highest)) return undefined;
+  return Number(id) > highest ? beats.length - 1 : 0;
 }

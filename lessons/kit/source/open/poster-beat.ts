@@ -1,5 +1,4 @@
 import type { ChartGraph } from '../../../../core/frame/chart/chart.ts';
-import type { Shape } from '../../../../core/frame/figure/shape.ts';
 import type { BeatControl } from './controls.ts';
 import type { PlayStatus } from './status.ts';
 import type { LiveBeat } from '../../story/live-beats.ts';
@@ -9,9 +8,8 @@ export interface PosterBeat extends LiveBeat {
   /** Those under the left, the middle and the right of the stage. */
   controls: NamedControl[][];
   status: PlayStatus;
-  /** The first picture, in words and in two sizes. */
-  description: string;
-  poster?: Record<'wide' | 'narrow', { width: number; height: number; shapes: readonly Shape[] }> | undefined;
+  kind: 'live';
+  step: string;
   chart?: ChartGraph | undefined;
   foldsChart: boolean;
 }

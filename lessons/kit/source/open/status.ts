@@ -11,17 +11,11 @@ export interface PlayStatus {
   /** For each line of code. */
   pointers: string[];
   isShowing: boolean;
-  isRewound: boolean;
+  /** The picture has moved on from the numbers in the reply. */
+  isPastReply: boolean;
   isTouched: boolean;
   /** Why the play can't go on. */
   limit: string | undefined;
-}
-
-/** An instant of a play to draw. A play changes in place, so each picture gets a new frame. */
-export interface PlayFrame {
-  play: BeatPlay;
-  atMs: number;
-  isStill: boolean;
 }
 
 /** How long a press by “Show me” is shown, before and after it happens. */
@@ -44,7 +38,7 @@ export function statusOf(play: BeatPlay): PlayStatus {
     needed: neededControl(play),
     pointers: play.pointers,
     isShowing: script !== undefined,
-    isRewound: nowMs < play.headMs,
+    isPastReply: play.setup.holdsAtReply === true && nowMs > (play.progress.reply?.atMs ?? Infinity),
     isTouched: play.decisions.length > 0,
     limit: play.run.limit,
   };

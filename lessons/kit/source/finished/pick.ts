@@ -1,0 +1,37 @@
+/** What a reader's pick means for a script. This needs no simulator, so the page uses it too. */
+import type { BeatScript, FaultTiming, ReaderPick } from '../../story/story.ts';
+
+/** Whether nothing happens until the reader presses something. Remedies are instead chosen in view of the damage. */
+export function isWaiting({ options, values, switch: faultSwitch }: BeatScript, pick: ReaderPick): boolean {
+  if (faultSwitch) return pick.timing === undefined;
+  const needsPress = options[0] ? options[0].box !== undefined : values !== undefined;
+  return needsPress && !isTouched(pick);
+}
+
+export function isTouched({ option, value, timing }: ReaderPick): boolean {
+  return (option ?? value ?? timing) !== undefined;
+}
+
+/** @returns when the script's fault strikes, if it does. */
+export function timingOf(script: BeatScript, pick: ReaderPick): FaultTiming | undefined {
+  return isWaiting(script, pick) ? undefined : (pick.timing ?? script.fault?.timing);
+}
+
+/** @returns the pick with the timeline's handle at this value. */
+export function withDragged({ drag, fault }: BeatScript, pick: ReaderPick, value: number): ReaderPick {
+  if (!drag || drag.target === 'knob') return { ...pick, value };
+  const timing = pick.timing ?? fault!.timing;
+  return { ...pick, timing: drag.target === 'length' ? { ...timing, forMs: value } : { ...timing, fromMs: value } };
+}
+
+/** @returns where the handle is, or undefined for a knob that the reader hasn't changed. */
+export function draggedValue(script: BeatScript, pick: ReaderPick): number | undefined {
+  if (script.drag?.target === 'length') return timingOf(script, pick)?.forMs;
+  if (script.drag?.target === 'start') return timingOf(script, pick)?.fromMs;
+  return pick.value;
+}
+
+/** @returns the pick after a move of “Show me”, which keeps whatever it doesn't name. */
+export function afterMove(script: BeatScript, pick: ReaderPick, move: ReaderPick): ReaderPick {
+  return { ...(script.switch && { timing: script.fault!.timing }), ...pick, ...move };
+}

@@ -1,0 +1,87 @@
+/** The run that a reader has picked, and how a story's moments, conditions and numbers are read from it. */
+import type { Decision } from '../../../../core/scenario/decision.ts';
+import { memoize } from '../../../../core/search/memoize.ts';
+import { withUnbrokenTimes } from '../../../../core/text/count.ts';
+import type { Knobs, Trace } from '../../../../core/trace/record.ts';
+import { timeIn } from '../../../../core/trace/time-in.ts';
+import type { Lesson } from '../../lesson.ts';
+import { variantOf } from '../../model.ts';
+import { whatHappened } from '../../outcome/outcome.ts';
+import { choicesOf, play } from '../../run.ts';
+import { faultMoment, fillIn, firstRecordOf, untilIn } from '../../story/numbers.ts';
+import { isCalledFor } from '../../story/replies.ts';
+import type { BeatScript, FaultTiming, ReaderPick, StoryRun } from '../../story/story.ts';
+import { timingOf } from './pick.ts';
+
+/** Runs a variant under the lesson's seed. It should remember its runs. */
+export type StorySimulator = (variant: string, knobs: Knobs, decisions?: readonly Decision[]) => Trace;
+
+export interface RunMoment {
+  atMs: number;
+  seq?: number;
+  isJustBefore?: boolean;
+}
+
+/** `fill` and `find` throw a RangeError for an event that the run lacks. */
+export interface PickedRun {
+  run: StoryRun & { decisions: readonly Decision[] };
+  trace: Trace;
+  timing: FaultTiming | undefined;
+  fill: (text: string) => string;
+  find: (moment: string) => RunMoment;
+  /** Whether an item of the script applies to this run. */
+  fits: (item: { option?: string | undefined; when?: string | undefined }) => boolean;
+}
+
+export function simulatorOf(lesson: Lesson): StorySimulator {
+  return memoize((variant: string, knobs: Knobs, decisions: readonly Decision[] = []) =>
+    play(lesson, { ...choicesOf(lesson, variantOf(lesson, variant), knobs), decisions }),
+  );
+}
+
+export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, simulate: StorySimulator): PickedRun {
+  const option = script.options.find(({ id }) => id === (pick.option ?? script.variant));
+  const timing = timingOf(script, pick);
+  const fault = timing && lesson.story.timedFaults[script.fault!.id]!.apply(timing);
+  const knobs = {
+    ...script.knobs,
+    ...option?.knobs,
+    ...(pick.value !== undefined && { [(script.values ?? script.drag)!.knob!]: pick.value }),
+    ...fault?.knobs,
+  };
+  const run = { variant: (option ?? script).variant, knobs, decisions: fault?.decisions ?? [] };
+  const runOf = (name: string): Trace =>
+    simulate(name === 'ghost' ? (script.ghost ?? script.variant) : name, knobs, run.decisions);
+  const trace = runOf(run.variant);
+
+  function holds(condition: string): boolean {
+    if (script.options.some(({ id }) => id === condition)) return condition === option?.id;
+    if (condition.includes(' and ')) return condition.split(' and ').map(holds).every(Boolean);
+    if (condition.startsWith('not ')) return !holds(condition.slice('not '.length));
+    if (condition === 'harm') return whatHappened(lesson, trace).isHarmed;
+    const { conditions, events, claims } = lesson.story;
+    if (Object.hasOwn(conditions, condition)) return conditions[condition]!(trace, timing);
+    const isVariant = lesson.variants.some(({ id }) => id === condition && !(id in events || id in claims));
+    return isVariant ? condition === run.variant : isCalledFor({ when: condition }, lesson, trace);
+  }
+
+  function find(text: string): RunMoment {
+    const endMs = Math.min(script.axisMs ?? Infinity, trace.records.at(-1)!.atMs);
+    const fixedMs = text === 'the end' ? endMs : timeIn(text);
+    if (fixedMs !== undefined) return { atMs: fixedMs };
+    const { event, offsetMs, isJustBefore } = untilIn(text);
+    const faultMs = faultMoment(event, timing);
+    if (faultMs !== undefined) return { atMs: faultMs + offsetMs, isJustBefore };
+    const { atMs, seq } = firstRecordOf(event, lesson, trace);
+    return offsetMs === 0 ? { atMs, seq, isJustBefore } : { atMs: atMs + offsetMs };
+  }
+
+  return {
+    run,
+    trace,
+    timing,
+    find,
+    fill: (text) => withUnbrokenTimes(fillIn(text, lesson, trace, runOf, timing)),
+    fits: (item) => (item.option ?? option?.id) === option?.id && holds(item.when ?? 'else'),
+  };
+}

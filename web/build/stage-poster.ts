@@ -1,0 +1,17 @@
+import { describeStage } from '../../core/frame/stage/describe.ts';
+import { pictureOf } from '../../core/frame/stage/picture.ts';
+import { type LivePosition, momentOf, type StagePosition } from '../../core/frame/stage/playback.ts';
+import type { Stage } from '../../core/frame/stage/stage.ts';
+import { responsiveSvg, toHtml } from '../html.ts';
+import { fitStage } from '../player/fit-stage.ts';
+import { shapesSvg } from './shapes-svg.ts';
+
+/** The stage's room at 1280 × 800 and at 360 × 660. */
+export const posterSizes = { wide: { width: 775, height: 438 }, small: { width: 336, height: 240 } };
+
+/** @returns the HTML that a page shows until its run has loaded. */
+export function stagePoster(stage: Stage, position: StagePosition | LivePosition): string {
+  const plans = { wide: fitStage(stage, posterSizes.wide).plan, small: fitStage(stage, posterSizes.small).plan };
+  const label = describeStage(stage, momentOf(stage, position).now).join(' ');
+  return toHtml(responsiveSvg(plans, label, (plan) => shapesSvg(pictureOf(stage, plan, position).shapes)));
+}

@@ -1,0 +1,74 @@
+import { escaped } from '../../core/text/escaped.ts';
+import type { Choice, EarlierQuestion, Story } from '../../lessons/kit/story/story.ts';
+import { idOfChoice } from '../../lessons/kit/story/markdown.ts';
+import { writeStored, readStored } from '../storage/storage.ts';
+
+/** The answer of a reader who would rather be shown. */
+export const notSure = 'Not sure';
+
+/** Stored instead if the question has changed, to distinguish it from “Not sure” to the earlier question. */
+const notSureAgain = 'not-sure-again';
+
+export type QuestionState = ReturnType<typeof createAnswer>;
+
+interface Question {
+  /** Absent if the beat's heading asks it. */
+  html?: string;
+  choices: readonly Choice[];
+}
+
+/** The reader's answer to a question. With a story, it is stored on their device. */
+export function createAnswer({ html, choices }: Question, story?: Pick<Story, 'id' | 'earlier'>) {
+  const key = story && `said:${story.id}/story`;
+  const earlier = story?.earlier;
+  const stored = readAnswer(key ? readStored(key) : null, choices, earlier);
+  let chosen = $state(stored.chosen);
+  return {
+    html,
+    choices,
+    get chosen() {
+      return chosen;
+    },
+    /** Their answer to the lesson's earlier question, until they answer the current one. */
+    get earlier() {
+      return chosen === null ? stored.earlier : undefined;
+    },
+    /** The story's reply; for a reader who wasn't sure, the right answer. */
+    get reply(): ChoiceReply | null {
+      const choice = choices.find(({ text }) => text === chosen);
+      const correct = choices.find(({ right }) => right);
+      if (chosen === null || !correct) return null;
+      return choice
+        ? replyTo(choice, correct)
+        : { lead: `The answer: ${correct.text}`, reply: correct.reply, right: true };
+    },
+    choose(answer: string): void {
+      chosen = answer;
+      if (key) writeStored(key, choices.find(({ text }) => text === answer)?.id ?? (earlier ? notSureAgain : notSure));
+    },
+  };
+}
+
+type ChoiceReply = Pick<Choice, 'reply' | 'right'> & { lead: string };
+
+/** @param correct is named after a wrong choice, where the reader can't try again. */
+export function replyTo({ text, reply, right }: Choice, correct?: Choice): ChoiceReply {
+  const verdict = right ? 'Right.' : correct ? `No, it’s “${escaped(correct.text)}”.` : 'No.';
+  return { lead: `You said: ${text}`, reply: `${verdict} ${reply}`, right };
+}
+
+/** @param text the stored answer: a choice's id, or its text as early releases stored it. */
+export function readAnswer(
+  text: string | null,
+  choices: Readonly<EarlierQuestion['choices']>,
+  earlier: readonly EarlierQuestion[] = [],
+): { chosen: string | null; earlier?: { question: string; chosen: string } } {
+  if (text === null) return { chosen: null };
+  const among = (all: typeof choices) =>
+    text === notSure ? notSure : all.find(({ id }) => id === idOfChoice(text))?.text;
+  for (const question of earlier) {
+    const before = among(question.choices);
+    if (before) return { chosen: null, earlier: { question: question.heading, chosen: before } };
+  }
+  return { chosen: text === notSureAgain ? notSure : (among(choices) ?? null) };
+}

@@ -1,0 +1,67 @@
+import { prefersReducedMotion } from 'svelte/motion';
+import { notSure, type QuestionState } from './answer.svelte.ts';
+import type { BeatPress, BeatSource, BeatStatus } from './beat-source.ts';
+import { Player } from './player.svelte.ts';
+
+/** The player of a beat: it adds the story's words and the reader's presses. */
+export class BeatPlayer extends Player<BeatSource> {
+  status: BeatStatus;
+  readonly firstStatus: BeatStatus;
+  readonly question: QuestionState | undefined;
+  #statusKey = '';
+
+  /** @param status what to show until the source has loaded. */
+  constructor(status: BeatStatus, question?: QuestionState) {
+    super();
+    this.status = $state.raw(status);
+    this.firstStatus = status;
+    this.question = question;
+  }
+
+  press(press: BeatPress): void {
+    this.interrupt((source) => source.press(press));
+  }
+
+  pressControl(id: string, value?: number): void {
+    const isPaused = this.state === 'paused' || (prefersReducedMotion.current && !this.isPlaying);
+    this.press({ is: 'control', id, value, isPaused });
+  }
+
+  answer(text: string): void {
+    this.question?.choose(text);
+    this.press({ is: 'answer' });
+  }
+
+  /** What a digit presses: an answer, or else a remedy. */
+  pressNth(index: number): void {
+    const choice = this.status.isAsking ? this.question?.choices[index] : undefined;
+    if (choice) this.answer(choice.text);
+    else if (this.status.options?.[index]) this.press({ is: 'option', index });
+  }
+
+  /** Takes the next step towards the beat's goals: it skips ahead in a run that is under way, or else makes the next move. */
+  showMe(): void {
+    this.act((source) => {
+      const { isUnderWay, isAsking, isDone } = this.status;
+      if (isAsking && !this.question?.chosen) this.question?.choose(notSure);
+      if (isUnderWay && !isAsking) return source.skip();
+      return isDone && !isAsking ? undefined : source.press({ is: 'showMe' });
+    });
+  }
+
+  protected override refresh(): void {
+    super.refresh();
+    const status = this.source?.status() ?? this.status;
+    const key = JSON.stringify(status);
+    // Most frames change no words.
+    if (key === this.#statusKey) return;
+    this.#statusKey = key;
+    // The next goal may need the reader to act in time.
+    if (goalsMet(status) !== goalsMet(this.status)) this.isFast = false;
+    this.status = status;
+  }
+}
+
+function goalsMet({ goals }: BeatStatus): number {
+  return goals.filter(({ isMet }) => isMet).length;
+}
