@@ -1,4 +1,4 @@
-/** Plays every lesson with its main button, and measures each beat on a laptop and on a phone. `-g ID` picks one. */
+/** Plays every lesson with “Show me”, and measures each beat on a laptop and on a phone. `-g ID` picks one. */
 import { expect, test, type Page } from 'playwright/test';
 import { lessons } from '../lessons/index.ts';
 import { defectsOn, readScreen } from './labels.ts';
@@ -10,7 +10,7 @@ const [laptop, phone] = [
   { width: 360, height: 660 },
 ];
 const mostWords = 70;
-const mostBeats = (lesson: string) => (lesson === 'build-a-lock' ? 12 : 8);
+const mostBeats = (lesson: string) => (lesson === 'build-a-lock' ? 12 : 9);
 
 test.use({ viewport: laptop, reducedMotion: 'reduce' });
 
@@ -38,7 +38,7 @@ for (const { id } of lessons)
     expect.soft(beats).toBeLessThanOrEqual(mostBeats(id));
     for (let at = 0; at < beats; at++) {
       if (at > 0) await button(page, 'Go on').dispatchEvent('click');
-      if (at === 1) await answerAndPress(page, measure);
+      if (at === 1) await answer(page, measure);
       await playBeat(page, measure);
       await expect(page.getByRole('alert')).toHaveCount(0);
     }
@@ -51,12 +51,10 @@ async function runOn(page: Page): Promise<string> {
   return (await page.locator('header .explore').getAttribute('href'))!.replace(/&at=\d+/, '');
 }
 
-async function answerAndPress(page: Page, measure: (stop: string) => Promise<void>): Promise<void> {
+async function answer(page: Page, measure: (stop: string) => Promise<void>): Promise<void> {
   const healthy = await runOn(page);
   await measure('asked');
   await page.keyboard.press('1');
-  await measure('answered');
-  await page.getByRole('group', { name: 'Change the run' }).getByRole('button').first().click();
   expect(await runOn(page), 'the reader changes the run on the second screen').not.toBe(healthy);
 }
 

@@ -18,8 +18,8 @@ export interface Screen {
 
 export function readScreen(page: Page): Promise<Screen> {
   return page.evaluate(async () => {
-    // Figures are laid out in the frame after their size changes.
-    for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+    // Figures are laid out in the frame after their size changes, and words are fitted in the one after that.
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
 
     /** Code may scroll in a pane that takes the focus. @returns the part of a line that is in view, and whether any is lost. */
     function inView(line: Edges, parent: Element): Edges & { isClipped: boolean } {

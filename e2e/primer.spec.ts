@@ -2,19 +2,16 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
+import { atRest, button, expectPlayer, reply } from './story-page.ts';
 import { violations } from './violations.ts';
 
 const primers = ['retries', 'breakers', 'sessions', 'locks'].map((name) => `how-${name}-work`);
 const retries = 'how-retries-work.html';
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const control = (page: Page, id: string) => page.locator(`[data-control=${id}]`);
-const reply = (page: Page) => page.locator('.goal:is(.good, .bad, .plain)');
-const expectClock = (page: Page, state: string | RegExp) =>
-  expect(page.locator('figure')).toHaveAttribute('data-clock', state);
 
 async function open(page: Page, address: string): Promise<void> {
   await page.goto(address);
-  await expectClock(page, /./);
+  await expectPlayer(page, /^(?!loading)/);
 }
 
 test('a reader meets a goal, rewinds, and finds the play again', { tag: '@engines' }, async ({ page }) => {
@@ -32,10 +29,10 @@ test('a reader meets a goal, rewinds, and finds the play again', { tag: '@engine
   await page.clock.runFor(1000);
   await expect(reply(page)).toContainText('try 2');
   await button(page, 'Go on').click();
-  await expectClock(page, 'running');
+  await expectPlayer(page, 'playing');
   await page.evaluate(() => history.back());
   await expect(reply(page)).toContainText('try 2');
-  await expectClock(page, 'waiting');
+  await expectPlayer(page, 'waiting');
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('ArrowLeft');
   await expect(reply(page)).toBeHidden();
@@ -138,15 +135,14 @@ test.describe('with reduced motion, on a touch screen', { tag: '@long' }, () => 
       const trouble = watchForTrouble(page);
       await page.emulateMedia({ colorScheme: index % 2 ? 'dark' : 'light' });
       await open(page, `${id}.html`);
-      const words = (await page.locator('body').innerText()).split(/[ \n]+/).filter((word) => /\p{L}/u.test(word));
+      const words = (await page.locator('main').innerText()).split(/[ \n]+/).filter((word) => /\p{L}/u.test(word));
       expect.soft(words.length, words.join(' ')).toBeLessThanOrEqual(60);
       // A person's mark is a single letter.
-      const labels = await page.locator('figure text', { hasText: /../ }).allTextContents();
+      const labels = await page.locator('.stage text', { hasText: /../ }).allTextContents();
       expect.soft(labels.length, labels.join(', ')).toBeLessThanOrEqual(8);
       await page.setViewportSize({ width: 360, height: 660 });
-      const ending = page.getByRole('dialog');
-      while (await ending.isHidden()) {
-        await expectClock(page, 'paused');
+      while (!page.url().endsWith('#end')) {
+        await atRest(page);
         while (await page.locator('.strong.modest').isVisible()) {
           expect.soft(await misfits(page), page.url()).toEqual([]);
           await page.keyboard.press('PageDown');
@@ -154,23 +150,23 @@ test.describe('with reduced motion, on a touch screen', { tag: '@long' }, () => 
         expect.soft([...(await misfits(page)), ...(await violations(page))], page.url()).toEqual([]);
         await page.keyboard.press('PageDown');
       }
-      await button(page, 'Close').tap();
-      await button(page, 'Code').tap();
-      await expect(button(page, 'Copy the code')).toBeInViewport();
-      await expect(ending.getByRole('listitem').last()).toBeInViewport();
+      await expect(page.getByRole('button', { name: /^Copy/ })).toBeInViewport();
+      await expect(page.getByRole('main').getByRole('listitem').last()).toBeInViewport();
       expect([...trouble, ...(await violations(page))]).toEqual([]);
     });
 });
 
-/** @returns targets that are too small or off the screen, and a figure that is squeezed or spills over the words. */
+/** @returns targets that are too small or off the screen, and a figure that is squeezed or leaves the words too little room. */
 function misfits(page: Page): Promise<string[]> {
-  return page.evaluate(() => {
+  return page.evaluate(async () => {
+    for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    const words = document.querySelector('.words')!;
     const boxOf = (selector: string) => document.querySelector(selector)!.getBoundingClientRect();
     const targets = [...document.querySelectorAll('main :is(button:not(.term), input)')].filter((target) => {
       const { width, height, right, bottom } = target.getBoundingClientRect();
       return width > 0 && (Math.min(width, height) < 40 || right > innerWidth || bottom > innerHeight);
     });
-    const isSqueezed = boxOf('.stage').height < 140 || boxOf('.strip').bottom > boxOf('.words').top + 1;
+    const isSqueezed = boxOf('.stage').height < 140 || words.scrollHeight > words.clientHeight + 1;
     return [
       ...targets.map(({ outerHTML }) => outerHTML),
       ...(isSqueezed ? [`a stage of ${boxOf('.stage').height} px`] : []),

@@ -4,21 +4,19 @@ export const button = (page: Page, name: string) => page.getByRole('button', { n
 export const beatHeading = (page: Page) => page.getByRole('heading', { level: 2 });
 export const beatLinks = (page: Page) => page.getByRole('navigation', { name: 'Beats' }).getByRole('link');
 export const mainButton = (page: Page) => page.locator('.go > button.strong');
-export const reply = (page: Page) => page.locator('main .reply');
-/** The sentences of the stops that have begun. */
+export const reply = (page: Page) => page.locator('main .verdict');
+/** The sentences that have appeared. */
 export const sentences = (page: Page) => page.locator('.told > li');
 /** Where the stage stands, in milliseconds of the run. */
 export const stageMs = async (page: Page) => Number(await page.locator('[data-at-ms]').getAttribute('data-at-ms'));
+export const expectPlayer = (page: Page, state: string | RegExp) =>
+  expect(page.locator('[data-player]')).toHaveAttribute('data-player', state);
 
 /** Waits until the script has taken over, and nothing is loading or playing. */
 export async function atRest(page: Page): Promise<void> {
-  await page.waitForFunction(
-    () =>
-      document.querySelector('main h2') &&
-      !document.querySelector(
-        '#first, main [aria-busy=true], .sheet > .chart:not(:has(svg)), .fix-it:not(:has(textarea))',
-      ),
-  );
+  const moving = ['playing', 'reading', 'stepping'].map((state) => `[data-player=${state}]`);
+  const busy = ['#first', 'main [aria-busy=true]', '.fix-it:not(:has(textarea))', ...moving].join();
+  await page.waitForFunction((busy) => document.querySelector('main h2') && !document.querySelector(busy), busy);
 }
 
 export async function openBeat(page: Page, link: string): Promise<void> {
@@ -26,14 +24,15 @@ export async function openBeat(page: Page, link: string): Promise<void> {
   await atRest(page);
 }
 
-/** Presses the main button until it would leave the beat. Needs reduced motion. @param onRest is called at the start, and at every stop. */
+/** Presses “Show me” until the beat is done. Needs reduced motion. @param onRest is called at the start, and after every press. */
 export async function playBeat(page: Page, onRest = async (_stop: number, _isOnTheWay: boolean) => {}): Promise<void> {
+  const showMe = page.locator('[data-show-me]');
   for (let stop = 0; ; stop++) {
     expect(stop, 'a beat comes to an end').toBeLessThan(12);
     await atRest(page);
-    const [label = 'Go on'] = await mainButton(page).allTextContents();
-    await onRest(stop, label === 'Next');
-    if (label === 'Go on') return;
-    await mainButton(page).dispatchEvent('click');
+    const hasMore = (await showMe.count()) > 0;
+    await onRest(stop, hasMore && stop > 0);
+    if (!hasMore) return;
+    await showMe.dispatchEvent('click');
   }
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
 import { atRest, beatHeading, beatLinks, button, mainButton, openBeat } from './story-page.ts';
-import { playBeat, reply, sentences, stageMs } from './story-page.ts';
+import { expectPlayer, playBeat, reply, sentences, stageMs } from './story-page.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -10,56 +10,48 @@ test('the reader sees it work, predicts wrongly, and causes the fault', { tag: '
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await page.goto('two-holders.html');
   await expect.poll(() => stageMs(page)).toBeGreaterThan(0);
-  await page.getByRole('button', { name: /^(Skip|Go on)$/ }).click();
-  await expect(button(page, 'Freeze Ana')).toBeHidden();
-  await button(page, 'Only Bo').click();
-  await button(page, 'Freeze Ana').click();
-  // It stops at the first cause, and keeps the answer to itself.
-  await atRest(page);
-  await expect(sentences(page)).toHaveCount(1);
-  await expect(reply(page)).toBeHidden();
   await mainButton(page).click();
-  await expect(sentences(page)).toHaveCount(2);
+  await button(page, 'Only Bo').click();
+  // The clock rests at each sentence, goes on without a press, and keeps the answer to itself until the end.
+  await expectPlayer(page, 'reading');
+  await expect(reply(page)).toBeHidden();
+  await expect(sentences(page).nth(1)).toBeVisible();
   await expect(sentences(page).first()).toBeVisible();
-  await page.getByRole('slider').press('End');
-  await expect(reply(page)).toContainText(/You said: Only Bo\s+No.*Bo, then Ana/);
+  await page.keyboard.press('End');
+  await expect(reply(page)).toContainText(/You said: Only Bo\.\s+No.*Bo, then Ana/);
+  const endMs = await stageMs(page);
+  await button(page, 'Show moment 1').click();
+  expect(await stageMs(page)).toBeLessThan(endMs);
   expect(trouble).toEqual([]);
 });
 
 test('the question is answered and tried by keyboard', async ({ page }) => {
   await openBeat(page, 'two-holders.html#1');
   await page.keyboard.press('3');
-  await expect(button(page, 'Freeze Ana')).toBeFocused();
-  await page.keyboard.press('Enter');
-  await playBeat(page);
   await expect(reply(page)).toContainText('Right.');
-  await page.keyboard.press('ArrowLeft');
+  await page.keyboard.press('PageUp');
   await expect(page).toHaveURL(/#0$/);
 });
 
-test(
-  'a clicker reaches the end, and only then the title, which may give the answer away',
-  { tag: '@long' },
-  async ({ page }) => {
-    const trouble = watchForTrouble(page);
-    const title = page.getByRole('heading', { level: 1 });
-    await openBeat(page, 'two-holders.html');
-    const visited = new Set(['']);
-    while (!visited.has('#9')) {
-      await expect(title).toHaveText('Locks and sessions');
-      await page.keyboard.press('PageDown');
-      await atRest(page);
-      visited.add(await page.evaluate(() => location.hash));
-    }
-    await expect(title).toHaveText('Two holders');
-    await expect(beatLinks(page)).toHaveCount(visited.size);
-    await expect(page.getByRole('link', { name: /^Next/ })).toBeVisible();
-    expect(trouble).toEqual([]);
-  },
-);
+test('a clicker reaches the end, past a stage that keeps its size and place', { tag: '@long' }, async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await openBeat(page, 'two-holders.html');
+  const stage = await page.locator('main > .stage').boundingBox();
+  const visited = new Set(['']);
+  while (!visited.has('#9')) {
+    if (await page.locator('[data-player]').count())
+      expect(await page.locator('main > .stage').boundingBox()).toEqual(stage);
+    await page.keyboard.press('PageDown');
+    await atRest(page);
+    visited.add(await page.evaluate(() => location.hash));
+  }
+  await expect(beatLinks(page)).toHaveCount(visited.size);
+  await expect(page.locator('.go a.strong')).toBeVisible();
+  expect(trouble).toEqual([]);
+});
 
 test('Enter on the page goes on, and the progress bar is one stop for Tab', { tag: '@long' }, async ({ page }) => {
-  await openBeat(page, 'two-holders.html#11');
+  await openBeat(page, 'two-holders.html#1');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#5$/);
   await expect(beatHeading(page)).toBeFocused();
@@ -69,7 +61,7 @@ test('Enter on the page goes on, and the progress bar is one stop for Tab', { ta
 });
 
 test('a link and Back show a beat at rest, and an answer survives a reload', { tag: '@engines' }, async ({ page }) => {
-  await openBeat(page, 'two-holders.html#4');
+  await openBeat(page, 'two-holders.html#13');
   const [words, endMs] = [await beatHeading(page).innerText(), await stageMs(page)];
   await expect(mainButton(page)).toHaveText('Go on');
   await mainButton(page).click();
@@ -78,9 +70,9 @@ test('a link and Back show a beat at rest, and an answer survives a reload', { t
   await expect(beatHeading(page)).toHaveText(words);
   await expect.poll(() => stageMs(page)).toBe(endMs);
   await beatLinks(page).nth(1).click();
-  await button(page, 'Not sure').click();
+  await button(page, 'Only Bo').click();
   await page.reload();
-  await expect(page.getByText('You said: Not sure')).toBeVisible();
+  await expect(page.getByText('You said: Only Bo')).toBeVisible();
 });
 
 test(
@@ -101,7 +93,7 @@ test(
       performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2')),
     );
     await atRest(page);
-    await page.getByRole('button', { name: /^(Skip|Go on)$/ }).click();
+    await mainButton(page).click();
     await expect.poll(width).not.toBe(standIn);
   },
 );
@@ -120,23 +112,24 @@ test(
 
 test('stepping stays within the beat, and the reader can leave at any step', { tag: '@long' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
-  await openBeat(page, 'two-holders.html#11');
+  await openBeat(page, 'two-holders.html#1');
+  await playBeat(page);
   const endMs = await stageMs(page);
-  await button(page, 'Next step').click();
+  await button(page, 'Step').click();
   expect(await stageMs(page)).toBe(endMs);
-  await button(page, 'Previous step').click();
+  await button(page, 'Step back').click();
   await page.keyboard.press('ArrowLeft');
   expect(await stageMs(page)).toBeLessThan(endMs);
-  await expect(page).toHaveURL(/#11$/);
+  await expect(page).toHaveURL(/#1$/);
   await beatLinks(page).last().click();
   await expect(beatHeading(page)).toContainText('fencing token');
   expect(trouble).toEqual([]);
 });
 
-test('on a phone, a card opens its chart', { tag: '@long' }, async ({ page }) => {
+test('on a phone, the state machine is one press away', { tag: '@long' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
-  await openBeat(page, 'two-holders.html#11');
-  await button(page, 'Ana: show the state machine').click();
+  await openBeat(page, 'two-holders.html#1');
+  await button(page, 'State machine').click();
   await button(page, 'Whole machine').click();
   await expect(page.getByRole('dialog').locator('svg').getByText('held', { exact: true })).toBeInViewport();
 });

@@ -67,11 +67,15 @@
     {#if words !== null && at === 0}{words}{:else}<b>{beat.heading}</b> <Prose html={beat.html} />{/if}
   </p>
   <div class="goal"><BeatTask {player} isBrief /><ShowMe {player} /></div>
-  <div class="figure">
-    <BeatStage {player} {drawings} />
+  <figure data-clock={player.isPlaying ? 'running' : player.state}>
+    <div class="stage"><BeatStage {player} {drawings} /></div>
+    {#if beat.chart && showsChart}
+      <div class="support chart">
+        {#if player.frame}<drawings.BeatChart frame={player.frame} chart={beat.chart} />{/if}
+      </div>
+    {/if}
     <div class="support">
-      {#if player.frame && beat.chart && showsChart}<drawings.BeatChart frame={player.frame} chart={beat.chart} />
-      {:else if player.frame}<drawings.Strip frame={player.frame.strip()!} onseek={(atMs) => player.seek(atMs)} />{/if}
+      {#if player.frame}<drawings.Strip frame={player.frame.strip()!} onseek={(atMs) => player.seek(atMs)} />{/if}
     </div>
     <Transport {player}>
       {#if beat.chart}<TransportButton
@@ -81,7 +85,7 @@
           onclick={() => (showsChart = !showsChart)}
         />{/if}
     </Transport>
-  </div>
+  </figure>
   <div class="ways">
     {#if beats.length > 1}
       <button type="button" aria-disabled={at === 0} onclick={() => go(-1)}>Back</button>
@@ -127,13 +131,33 @@
     text-decoration: underline var(--line);
     cursor: pointer;
   }
+  .stage {
+    flex: 8 1 206px;
+    min-height: 0;
+  }
   .support {
     position: relative;
+    flex: 2 0 66px;
+    min-height: 0;
   }
-  .figure {
-    display: grid;
+  .chart {
+    flex-basis: 96px;
+  }
+  /* The stage comes first. */
+  @container (height < 380px) {
+    .chart + .support {
+      display: none;
+    }
+  }
+  figure > :global(.transport) {
+    flex: none;
+  }
+  figure {
+    container-type: size;
+    display: flex;
     flex: 1;
-    grid-template: minmax(0, 7fr) minmax(96px, 3fr) 40px / minmax(0, 1fr);
+    flex-direction: column;
+    margin: 0;
     gap: 6px;
     min-height: 0;
     /* The drawing is laid out for the site's font, whose letters are smaller than those of most others. */
