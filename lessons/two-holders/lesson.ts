@@ -6,17 +6,17 @@ import { beliefs, lostLock } from '../../core/lanes/beliefs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { stored } from '../../core/lanes/stored.ts';
 import type { LockHolderInput } from '../../core/machines/lock/holder.ts';
-import { writesOf } from '../../core/facts/writes.ts';
 import { cutOff } from '../../core/scenario/faults.ts';
 import { sessionActor } from '../../core/cast/session.ts';
 import { kazooLockHolder, lockHolder, resource } from '../../core/cast/zookeeper.ts';
 import { kazooPlace } from '../../core/cast/kazoo.ts';
 import { ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { refused, withKnobs, writtenLate } from '../kit/story/events.ts';
+import { hears, refused, withKnobs, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { learnsLate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
+import { firstWrite, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
 
 interface Help {
   stopsOn?: LockHolderInput['stopsOn'];
@@ -25,6 +25,7 @@ interface Help {
   writes?: number;
 }
 
+const longSessionMs = 40_000;
 const path = '/report-lock';
 const deleteAnasPlace = { op: 'delete', path: kazooPlace('ana', path), version: -1 };
 
@@ -70,9 +71,24 @@ export default lesson({
     'late-write': writtenLate('ana', 'bo'),
     'write-refused': refused('ana'),
     'bo-is-heard': heartbeatDuringFreeze,
-    'ana-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'ana')?.step },
-    'bo-writes': { find: (trace) => writesOf(trace).find(({ who }) => who === 'bo')?.step },
+    'ana-writes': { find: (trace) => firstWrite(trace, 'ana') },
+    'bo-writes': { find: (trace) => firstWrite(trace, 'bo') },
+    'bo-asks': hears('bo/caller', 'start'),
+    'write-without-lock': { find: writeWithoutLock },
   },
+  timedFaults: {
+    freeze: {
+      label: 'Ana is frozen',
+      apply: ({ fromMs, forMs }) => ({ knobs: { silentFromMs: fromMs, silenceMs: forMs } }),
+    },
+  },
+  conditions: {
+    frozen: ({ header }) => header.knobs['silenceMs']! > 0,
+    'long-freeze': ({ header }) => header.knobs['silenceMs']! > longSessionMs,
+    'wrote-before-freeze': wroteBeforeFreeze,
+    'dial-ran-out': (trace) => sessionLeftMs(trace) <= 0,
+  },
+  numbers: { sessionLeftMs },
   axisMs: 25_000,
   lanes: [
     lock('The lock'),
@@ -90,7 +106,7 @@ export default lesson({
     'long-session': {
       title: 'A longer timeout: 40 s',
       summary: 'When a holder dies, everyone waits 40 s.',
-      knobs: { sessionTimeoutMs: 40_000 },
+      knobs: { sessionTimeoutMs: longSessionMs },
     },
     careful: {
       title: 'Stop when the connection drops',
