@@ -77,7 +77,7 @@ function primerPage(primer: Primer, { id, title, question, beats, next }: Primer
   const description = `${question} Find out on a running system that you can break.`;
   const head = headTags({ name: id, title: `${title} · Zootrope`, heading: title, description });
   const { moral = '', lessons, snippet, code } = beats.at(-1)!;
-  const ending: Beat = { kind: 'end', id: 'end', step: 'Keep it', heading: moral, html: '', figures: [], lessons };
+  const ending: Beat = { kind: 'end', id: 'end', step: 'Keep it', heading: moral, html: '', runs: [], lessons };
   const story: Story<Beat | PosterBeat> = {
     id,
     title,

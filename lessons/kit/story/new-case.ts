@@ -10,6 +10,8 @@
  *     - line 2 ✓: REPLY               the reader presses a line
  *     - line 3 [MISCONCEPTION]: REPLY
  *     - else: REPLY                   to any other line
+ *     - after line 2: WORDS           opens between two lines once it is answered
+ *     - Ana is: the paused pod        who plays that part of the story here; also "… are:"
  *
  * If its choices are not lines, they are listed as in the first question.
  *
@@ -19,15 +21,17 @@ import { type BeatText, type Item, type ReportProblem, settingOf } from './markd
 import type { Choice, NewCase } from './story.ts';
 
 const lineId = / \{#([\w-]+)\}$/;
+const noteKey = /^after line (\d+)$/;
+const roleKey = / (is|are)$/;
 
 /** @param choiceOf compiles one item of the list. */
 export function newCaseIn(text: BeatText, choiceOf: (item: Item) => Choice, report: ReportProblem): NewCase {
   const { caption = '', lines: written = [] } = text.fence ?? {};
   const lines = written.map((line) => line.replace(lineId, ''));
   if (caption === '' || lines.length === 0) report(text.line, '"new case" needs a fenced block with a caption');
-  const listed = text.items.map((item) =>
-    choiceOf(item.key === 'else' ? { ...item, key: 'else [another line]' } : item),
-  );
+  const listed = text.items
+    .filter(({ key }) => !noteKey.test(key) && !roleKey.test(key))
+    .map((item) => choiceOf(item.key === 'else' ? { ...item, key: 'else [another line]' } : item));
   const isByLine = listed.every(({ id }) => /^(line-\d+|else)$/.test(id));
   const choices = isByLine ? written.flatMap((line, at) => choiceOfLine(line, at + 1, listed)) : listed;
   const twice = choices.find(({ id }, at) => choices.findIndex((other) => other.id === id) < at);
@@ -39,7 +43,20 @@ export function newCaseIn(text: BeatText, choiceOf: (item: Item) => Choice, repo
   const marked = mark ? mark.text.split(' ').map((number) => Number(number) - 1) : rightLines;
   if (mark && marked.some((at) => lines[at] === undefined))
     report(mark.line, `"mark" takes line numbers from 1 to ${lines.length}`);
-  return { caption, lines, marked, choices, isByLine };
+  const notes = notesIn(text.items, lines.length, report);
+  const roles = text.items
+    .filter(({ key }) => roleKey.test(key))
+    .map((item) => ({ part: item.key, player: item.text }));
+  return { caption, lines, marked, choices, isByLine, notes, roles };
+}
+
+function notesIn(items: readonly Item[], lineCount: number, report: ReportProblem): NewCase['notes'] {
+  return items.flatMap(({ key, text, line }) => {
+    const number = Number(noteKey.exec(key)?.[1]);
+    if (Number.isNaN(number)) return [];
+    if (number < 1 || number > lineCount) report(line, `"after line" takes a line number from 1 to ${lineCount}`);
+    return [{ after: number - 1, text }];
+  });
 }
 
 function choiceOfLine(line: string, number: number, listed: readonly Choice[]): Choice[] {

@@ -1,4 +1,3 @@
-import type { Figure } from '../../../core/frame/figure/figure.ts';
 import type { DiffLine } from '../../../core/stage/code/changes.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { BeatIds } from './beat-ids.ts';
@@ -31,7 +30,7 @@ export interface Snippet {
   library: string;
   /** `The fix in kazoo`. */
   title: string;
-  /** `kazoo 2.8.0, ZooKeeper 3.8.0`. */
+  /** `kazoo 2.8.0, ZooKeeper 3.8.0`. Empty for code that wasn't tested with a library. */
   ranWith: string;
   /** What the library does by itself, and what the lines add. */
   html: string;
@@ -58,12 +57,23 @@ export type Beat =
         | ({ kind: 'new-case' } & NewCase)
         /** The page loads the exercise when it is needed. */
         | { kind: 'fix-it'; exercise: string }
-        | {
-            kind: 'end';
-            figures: { title: string; note: string; figure: Figure }[];
-            lessons?: { id: string; html: string }[];
-          }
+        | ({ kind: 'end' } & Ending)
       ));
+
+interface Ending {
+  /** The broken run, then the fixed one. A primer has none. */
+  runs: EndRun[];
+  /** The lessons to which a primer leads. */
+  lessons?: { id: string; html: string }[];
+}
+
+export interface EndRun {
+  title: string;
+  /** How it ends, as HTML. */
+  note: string;
+  /** It plays with an empty pick. */
+  script: BeatScript;
+}
 
 export type StagedBeat = Words & {
   script: BeatScript;
@@ -203,6 +213,10 @@ export interface NewCase {
   choices: Choice[];
   /** The reader presses a line, and `choices` has one for each. */
   isByLine: boolean;
+  /** What happens between the lines, shown once it is answered. `after` counts lines from 0. */
+  notes: { after: number; text: string }[];
+  /** Who plays each of the story's parts here: `Ana is`, `the paused pod`. */
+  roles: { part: string; player: string }[];
 }
 
 export interface TurnReply {

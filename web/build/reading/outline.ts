@@ -31,7 +31,7 @@ const paragraph = (html: string | undefined): OutlineBlock[] => (html ? [{ is: '
 function blocksOf(lesson: Lesson, beat: Beat): OutlineBlock[] {
   if (beat.kind === 'fix-it') return exerciseBlocks(beat.exercise);
   if (beat.kind === 'end')
-    return beat.figures.map(({ title, note }) => ({ is: 'paragraph', label: `${title}:`, html: note }));
+    return beat.runs.map(({ title, note }) => ({ is: 'paragraph', label: `${title}:`, html: note }));
   if (beat.kind === 'new-case') {
     const answers = beat.choices
       .filter(({ right }) => right)

@@ -36,9 +36,9 @@
 {#if beat.kind === 'end'}
   <div class="figure stack">
     {#if story.snippets?.length}
-      <Snippets snippets={story.snippets}><Pair figures={beat.figures} canFold /></Snippets>
+      <Snippets snippets={story.snippets}><Pair figures={[]} canFold /></Snippets>
     {:else}
-      <Pair figures={beat.figures} />
+      <Pair figures={[]} />
     {/if}
   </div>
   <div class="turn"><EndLinks {story} {ownText} /></div>
