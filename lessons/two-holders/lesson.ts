@@ -16,6 +16,7 @@ import { hears, refused, withKnobs, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { learnsLate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
+import { turnOf } from './lanes.ts';
 import { firstWrite, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
 
 interface Help {
@@ -26,6 +27,7 @@ interface Help {
 }
 
 const longSessionMs = 40_000;
+const report = stored('resource', 'The report', 'numbers');
 const path = '/report-lock';
 const deleteAnasPlace = { op: 'delete', path: kazooPlace('ana', path), version: -1 };
 
@@ -90,12 +92,8 @@ export default lesson({
   },
   numbers: { sessionLeftMs },
   axisMs: 25_000,
-  lanes: [
-    lock('The lock'),
-    beliefs('ana', lostLock),
-    beliefs('bo', lostLock),
-    stored('resource', 'The report', 'numbers'),
-  ],
+  lanes: [lock('The lock'), beliefs('ana', lostLock), beliefs('bo', lostLock), report],
+  storyLanes: [turnOf('ana'), turnOf('bo'), report],
   bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'both claim it')],
   remedies: {
     'short-session': {

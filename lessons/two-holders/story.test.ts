@@ -35,7 +35,7 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
   const isUnlocked = expiredMs < ana.atMs && ana.atMs <= nowMs;
   const isLucky = isUnlocked && ana.isAccepted && nowMs < bo.atMs;
   const isLost = isUnlocked && whatHappened(lesson, trace).isHarmed;
-  const isOrderly = ana.atMs < expiredMs && bo.atMs <= nowMs && writesOf(trace).at(-1)!.who === 'bo';
+  const isOrderly = ana.atMs < expiredMs && nowMs < bo.atMs && writesOf(trace).at(-1)!.who === 'bo';
   const facts: [boolean, ...string[]][] = [
     [isLost, 'Bo’s work is lost', 'erase Bo’s', 'The same accident', 'her write has left'],
     [isLost, `wrote ${duration(ana.atMs - bo.atMs)} after Bo`],
@@ -49,8 +49,13 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
     [isUnlocked, 'Ana writes anyway', 'Ana wasn’t told', 'that the lock is hers: two holders'],
     [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'token 1. The report has seen Bo’s 2'],
     [expiredMs <= nowMs, `Took her lock at ${duration(expiredMs)}`, 'ZooKeeper gives Bo the lock'],
-    [isOrderly, 'No harm', 'They took turns', 'Bo wrote last'],
-    [isKept, 'Her session survived', `Safe, but Bo waits ${Math.round((bo.atMs - workMs) / 1000) - 1} s`],
+    [isOrderly, 'No harm', 'Still one holder', 'Bo will write next'],
+    [
+      isKept,
+      'Her session survived',
+      'Ana keeps the lock',
+      `Safe, but Bo waits ${Math.round((bo.atMs - workMs) / 1000) - 1} s`,
+    ],
     [isKept, dialMs > 0 ? `with ${duration(dialMs)} left` : 'Her dial was empty'],
     [silenceMs === 0, 'Without a freeze'],
     [silenceMs > 0 && silentFromMs > workMs && ana.atMs < wakesMs, 'had already sent'],
@@ -74,8 +79,8 @@ test.each<[string, ReaderPick[]]>([
   for (const pick of picks) {
     const { variant, knobs, until, stops, captions, verdict } = takeWords(lesson, script, pick, simulate);
     const phrases = truePhrases(simulate(variant, knobs), until.atMs);
-    const said = [...stops, ...captions].map(({ html }) => html);
-    if (script.replies.length > 0) said.push(verdict!.reply!, verdict!.result);
+    const said = [...stops, ...captions].filter(({ atMs }) => atMs <= until.atMs).map(({ html }) => html);
+    if (script.replies.length > 0) said.push(verdict!.reply!.replace(/^\*\*Frozen.*\*\*/, ''), verdict!.result);
     expect(said.length).toBeGreaterThan(3);
     const unfounded = said.filter((text) => !phrases.some((phrase) => plain(text).includes(phrase)));
     expect(unfounded, JSON.stringify(pick)).toEqual([]);
