@@ -31,6 +31,7 @@ export interface Lesson extends Model {
   /** See `LessonParts` for these fields. */
   story: {
     events: Readonly<Record<string, Event>>;
+    lanes: readonly LaneOf[] | undefined;
     timedFaults: Readonly<Record<string, TimedFault>>;
     conditions: Readonly<Record<string, RunReader<boolean>>>;
     numbers: Readonly<Record<string, RunReader<number | string>>>;
@@ -84,6 +85,12 @@ export function textForKnobs(lesson: Lesson, changed: Knobs = {}): string | unde
     ([id, value]) => value === defaults[id] || write({ [id]: value }) !== write({}),
   );
   return write(isExpressed ? changed : {});
+}
+
+/** @returns the lesson as its story draws it. */
+export function withStoryLanes(lesson: Lesson): Lesson {
+  const { lanes } = lesson.story;
+  return lanes ? { ...lesson, figure: { ...lesson.figure, lanes, bands: [] } } : lesson;
 }
 
 /** False for playground sets and earlier editions, which have no story. */
@@ -189,6 +196,8 @@ interface LessonParts<K extends string, C extends string>
   names?: Record<string, string>;
   /** Events that the story can name, in addition to the standard ones in `events.ts`. */
   events?: Record<string, Event>;
+  /** The timeline under the story's stage, if it differs from the `lanes` of Explore and embedded figures. */
+  storyLanes?: readonly LaneOf[];
   timedFaults?: Record<string, TimedFault>;
   /** What replies and goals can depend on, besides events and claims. */
   conditions?: Record<string, RunReader<boolean>>;
@@ -220,6 +229,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
     text: parts.text,
     story: {
       events: parts.events ?? {},
+      lanes: parts.storyLanes,
       timedFaults: parts.timedFaults ?? {},
       conditions: parts.conditions ?? {},
       numbers: parts.numbers ?? {},
