@@ -63,7 +63,9 @@ export function drawPassingFlights(scene: Scene, doorway: StageDoorway): void {
   pen.layer();
   for (const { from, to, onScreenMs, caller, isReply, kind } of stage.flights ?? []) {
     const [leavesMs, arrivesMs] = onScreenMs ?? [from.atMs, to?.atMs ?? Infinity];
-    const part = ((onScreenMs ? screenMs : now.atMs) - leavesMs) / (arrivesMs - leavesMs);
+    // However fast the run plays, an answer leaves only once its slot is free.
+    const startMs = onScreenMs && kind === 'answer' ? screenMsOf(stage.clock!, from.atMs) : leavesMs;
+    const part = ((onScreenMs ? screenMs : now.atMs) - startMs) / (arrivesMs - leavesMs);
     if (!(part > 0 && part < 1)) continue;
     const seat = seats.get(caller)!;
     const way = doorway.detours[from.seq] ?? 'through';
