@@ -18,7 +18,7 @@ const unshared = {
 };
 
 export const keyLines: Readonly<Record<string, KeyLine>> = {
-  'circuit-breaker/breaker.py': ['self.rate *= 0.95', 'pass'],
+  'circuit-breaker/breaker.py': ['self.window.append(True)', 'pass'],
   'circuit-breaker/Breaker.java': ['0.95 * rate', 'rate'],
   'circuit-breaker/breaker.ts': ['errorThresholdPercentage: 40', 'errorThresholdPercentage: 0'],
 

@@ -1,5 +1,6 @@
 /** What those who ask are told. */
 
+import { involving } from '../../check/harm.ts';
 import { billReader } from '../../facts/bills.ts';
 import { errorIn, isRefusal, isSkip, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
@@ -88,11 +89,12 @@ export function arrivalParts(feed: Feed, cast: Cast, { address, steps }: Member)
     return [isTimed ? longestWait(feed, cast, steps) : waiting, answers, inHindsight(failures, named)];
   }
   const hasRefused = () => refused.length > 1;
+  const areFailuresHarm = () => failures.tone === 'harm' || involving(cast.harms, 'breaker').length > 0;
   const isStuck = () => !hasRefused() && latest(open)! > 0;
   return [
     keptIf(waiting, isStuck),
     answers,
-    inHindsight(failures, () => [hasRefused() || failures.tone !== 'harm' ? { ...failures, tone: 'done' } : failures]),
+    inHindsight(failures, () => [{ ...failures, tone: !hasRefused() && areFailuresHarm() ? 'harm' : 'done' }]),
     fallback === undefined
       ? keptIf(failureCount(feed, cast, 'refused', refused), () => !isStuck())
       : { is: 'count', label: 'cached', tone: 'doubtful', count: cached },

@@ -4,7 +4,8 @@ import { faultWords } from '../../frame/narration/world-events.ts';
 import { isServer } from '../../scenario/faults.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
-import { numberOf } from '../../trace/fields.ts';
+import { fieldOf, numberOf } from '../../trace/fields.ts';
+import { inputOf } from '../code/listing.ts';
 import type { RecordOf } from '../../trace/record.ts';
 import type { StageCast } from './cast.ts';
 import type { Episode } from './episodes.ts';
@@ -100,6 +101,8 @@ export function tellCue(cast: StageCast, { first }: Episode): Telling | undefine
   if (serviceMs !== undefined)
     return always(`a call to ${name} now takes ${formatDuration(serviceMs)}`, 'changes speed');
   if (event.type === 'hang' && from !== to) return always(`${name}’s work hangs, but the process lives on`, 'hangs');
+  const isInstance = fieldOf(inputOf(cast.run.actors, 'flakyService'), 'instances') !== undefined;
+  if (isInstance && numberOf(event, 'servers') === 0) return always(`one of ${name}’s servers stalls`, 'stalls');
   if (event.type === 'hung') return always(`${name} hangs: calls get no answer`, 'hangs');
   const does = Object.hasOwn(cues, event.type) ? cues[event.type] : undefined;
   return does === undefined ? undefined : always(`${name} ${does}`, does);

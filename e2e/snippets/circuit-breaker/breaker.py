@@ -1,4 +1,5 @@
 import os
+from collections import deque
 from time import monotonic
 
 import httpx
@@ -17,20 +18,22 @@ async def call_service(timeout: float) -> str:
 
 
 class Breaker:
-    rate = test_at = 0.0
+    def __init__(self) -> None:
+        self.window: deque[bool] = deque(maxlen=20)
+        self.test_at = 0.0
 
     # region
-    async def call(self) -> str:  # rate and test_at start at 0
-        is_test = self.rate >= 0.4  # open, or half-open
+    async def call(self) -> str:  # window = deque(maxlen=20)
+        is_test = self.window.count(False) >= 8  # 40% failed
         if is_test and monotonic() < self.test_at: raise BreakerOpen
         self.test_at = monotonic() + 5  # one test call in 5 s
         try:
             answer = await call_service(timeout=1)
         except httpx.HTTPError:  # A timeout is a failure, too.
-            self.rate = 0.95 * self.rate + 0.05
+            self.window.append(False)
             raise
-        if is_test: self.rate = 0  # closed again
-        elif self.rate < 0.4: self.rate *= 0.95  # Failures fade.
+        if is_test: self.window.clear()  # closed again
+        elif self.window.count(False) < 8: self.window.append(True)
         return answer
     # endregion
 
