@@ -10,7 +10,7 @@ import type { Cue } from '../../core/scenario/scenario.ts';
 import { numberOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
 
-export const stallingServer = 'service/server-2';
+const stallingServer = 'service/server-2';
 /** At five calls a second, each server gets one every 400 ms. */
 const serviceMs = 395;
 
@@ -51,7 +51,8 @@ export const stallsOf = oncePerTrace((trace): readonly Stall[] => {
   const stalls: Stall[] = [];
   let stall: Stall | undefined;
   let waiting = 0;
-  for (const { seq, atMs, event, values } of stepsOf(trace, stallingServer)) {
+  for (const step of stepsOf(trace, stallingServer)) {
+    const { seq, atMs, event, values } = step;
     const servers = numberOf(event, 'servers');
     waiting = numberOf(values, 'waiting') ?? waiting;
     if (servers === 0) {
@@ -61,6 +62,7 @@ export const stallsOf = oncePerTrace((trace): readonly Stall[] => {
     } else if (stall && servers !== undefined) stall.resumedMs = Math.min(stall.resumedMs, atMs);
     if (stall && stall.resumedMs <= atMs && waiting === 0) {
       stall.toMs = atMs;
+      stall.over = step;
       stall = undefined;
     }
   }

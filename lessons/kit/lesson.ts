@@ -33,7 +33,7 @@ export interface Lesson extends Model {
     events: Readonly<Record<string, Event>>;
     lanes: readonly LaneOf[] | undefined;
     timedFaults: Readonly<Record<string, TimedFault>>;
-    conditions: Readonly<Record<string, RunReader<boolean>>>;
+    conditions: Readonly<Record<string, Condition>>;
     numbers: Readonly<Record<string, RunReader<number | string>>>;
     goal: Check;
     goalClaim: Pick<Claim, 'id' | 'statement'>;
@@ -62,6 +62,9 @@ export interface TimedFault {
 
 /** @param timing of the beat's timed fault, if the run has it. */
 type RunReader<Value> = (trace: Trace, timing: FaultTiming | undefined) => Value;
+
+/** @param runOf another variant's run, under the same fault. */
+type Condition = (trace: Trace, timing: FaultTiming | undefined, runOf: (variant: string) => Trace) => boolean;
 
 /** The story's run in the sentence language, for “Try it with your numbers”. */
 export interface LessonText<K extends string> {
@@ -200,7 +203,7 @@ interface LessonParts<K extends string, C extends string>
   storyLanes?: readonly LaneOf[];
   timedFaults?: Record<string, TimedFault>;
   /** What replies and goals can depend on, besides events and claims. */
-  conditions?: Record<string, RunReader<boolean>>;
+  conditions?: Record<string, Condition>;
   /** What the story can quote. One whose name ends in `Ms` is shown as a duration. */
   numbers?: Record<string, RunReader<number | string>>;
   earlier?: Edition;

@@ -60,7 +60,7 @@ export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, 
     if (condition.startsWith('not ')) return !holds(condition.slice('not '.length));
     if (condition === 'harm') return whatHappened(lesson, trace).isHarmed;
     const { conditions, events, claims } = lesson.story;
-    if (Object.hasOwn(conditions, condition)) return conditions[condition]!(trace, timing);
+    if (Object.hasOwn(conditions, condition)) return conditions[condition]!(trace, timing, runOf);
     const isVariant = lesson.variants.some(({ id }) => id === condition && !(id in events || id in claims));
     return isVariant ? condition === run.variant : isCalledFor({ when: condition }, lesson, trace);
   }

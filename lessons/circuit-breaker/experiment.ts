@@ -1,0 +1,82 @@
+/** The fault that the story's reader times, and what its replies quote and depend on. */
+
+import { errorIn, requestsIn } from '../../core/facts/calls.ts';
+import { oncePerTrace, stepsOf } from '../../core/facts/steps.ts';
+import { textOf } from '../../core/trace/fields.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import type { Lesson } from '../kit/lesson.ts';
+import { outages } from './two-servers.ts';
+
+const halfDown = outages.indexOf('lostInstance') + 1;
+
+const app = 'the-app/client';
+
+/** How each of the app's calls ended, in that order. */
+export const outcomesOf = oncePerTrace((trace) => {
+  const sentMs = new Map(requestsIn(stepsOf(trace, app)).map(({ request, fromMs }) => [request['call'], fromMs]));
+  return stepsOf(trace).flatMap((step) =>
+    step.effects
+      .filter(({ type, to }) => type === 'settled' && to === app)
+      .map((settled) => ({
+        step,
+        how: errorIn(settled) ?? textOf(settled['outcome'], 'value') ?? 'answered',
+        tookMs: step.atMs - sentMs.get(settled['call'])!,
+      })),
+  );
+});
+
+const tallyOf = oncePerTrace((trace) => {
+  const outcomes = outcomesOf(trace);
+  const count = (...ways: string[]): number => outcomes.filter(({ how }) => ways.includes(how)).length;
+  return {
+    calls: outcomes.length,
+    answered: count('answered'),
+    cached: count('cached'),
+    refused: count('rejected'),
+    failed: outcomes.length - count('answered', 'cached', 'rejected'),
+    timedOut: count('timeout'),
+    longestWaitMs: Math.max(...outcomes.map(({ tookMs }) => tookMs)),
+  };
+});
+
+const quoted = (name: keyof ReturnType<typeof tallyOf>) => (trace: Trace) => tallyOf(trace)[name];
+
+/** How long stray failures take to reach the threshold, on average. */
+function countingMs({ header: { knobs } }: Trace): number {
+  const failuresPerSecond = (knobs['perSecond']! * knobs['failing']!) / 1000;
+  return (1000 * knobs['threshold']!) / failuresPerSecond;
+}
+
+export const experiment: Pick<Lesson['story'], 'timedFaults' | 'conditions' | 'numbers'> = {
+  timedFaults: {
+    stall: {
+      label: 'Server 2 stalls',
+      apply: ({ fromMs, forMs }) => ({
+        decisions: [
+          { type: 'turn', knob: 'outage', value: halfDown, atMs: fromMs },
+          { type: 'turn', knob: 'outage', value: 0, atMs: fromMs + forMs },
+        ],
+      }),
+    },
+  },
+  conditions: {
+    'refuses-half': (trace) => 2 * tallyOf(trace).refused >= tallyOf(trace).calls,
+    'opening-pays': (_trace, _timing, runOf) =>
+      tallyOf(runOf('busy-by-rate')).answered > tallyOf(runOf('busy-in-a-row')).answered,
+  },
+  numbers: {
+    calls: quoted('calls'),
+    answered: quoted('answered'),
+    cached: quoted('cached'),
+    refused: quoted('refused'),
+    failed: quoted('failed'),
+    'timed-out': quoted('timedOut'),
+    longestWaitMs: quoted('longestWaitMs'),
+    countingMs,
+    'failure-rate': ({ header }) => `${header.knobs['failing']! / 10}%`,
+    tally(trace) {
+      const { answered, failed, refused } = tallyOf(trace);
+      return `${answered} answered, ${failed} failed, ${refused} refused`;
+    },
+  },
+};

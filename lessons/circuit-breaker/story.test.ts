@@ -1,0 +1,98 @@
+/** Checks what the story says against the breaker's own records, the stage and the judge. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { breakerOf, openingsOf } from '../../core/facts/breaker.ts';
+import { describeStage } from '../../core/frame/stage/describe.ts';
+import { instantAt } from '../../core/frame/stage/track.ts';
+import { meansFor } from '../kit/fixtures/means.ts';
+import { simulatorOf } from '../kit/source/finished/picked-run.ts';
+import { takeOf, takeWords } from '../kit/source/finished/take.ts';
+import { storyOf } from '../kit/story/story-of.ts';
+import type { BeatScript, ReaderPick, StagedBeat } from '../kit/story/story.ts';
+import lesson from './lesson.ts';
+import { stallsOf } from './two-servers.ts';
+
+const simulate = simulatorOf(lesson);
+const markdown = readFileSync(new URL('story.md', import.meta.url), 'utf8');
+const { beats } = storyOf(lesson, markdown, { ...meansFor(lesson), simulate });
+
+const scriptOf = (step: string): BeatScript => (beats.find((beat) => beat.step === step) as StagedBeat).script;
+
+function tried(step: string, pick: ReaderPick) {
+  const { variant, knobs, decisions, verdict, captions, until } = takeWords(lesson, scriptOf(step), pick, simulate);
+  const trace = simulate(variant, knobs, decisions);
+  const { calls, rejectedMs } = breakerOf(trace)!;
+  const answered = calls.filter(({ ok }) => ok).length;
+  const failed = calls.length - answered;
+  const refused = rejectedMs.length;
+  const shown = captions.filter(({ atMs }) => atMs <= until.atMs).map(({ html }) => html);
+  const tally = `${answered} answered, ${failed} failed, ${refused} refused`;
+  return { ...verdict!, trace, answered, failed, refused, tally, says: [verdict!.reply, ...shown].join('\n') };
+}
+
+/** @returns the stage in words, at each sentence and then at rest. */
+function framesOf(step: string, pick = scriptOf(step).shown): string[] {
+  const { stage, stops, until } = takeOf(lesson, scriptOf(step), pick, simulate);
+  return [...stops, until].map(({ atMs }) => describeStage(stage, instantAt(atMs)).join(' '));
+}
+
+test('the guess rests on an open breaker that has refused a third of the calls to a healthy service', () => {
+  const [counting, ...open] = framesOf('Guess');
+  expect(counting).toContain('2 of 5 failures');
+  for (const frame of open) expect(frame).toMatch(/switch is open.*5 failures in/);
+  for (const frame of open) expect(frame).toContain('healthy');
+  expect(open.at(-1)).toContain('215 answered; 10 failed; 100 refused');
+});
+
+test.each([0, 5, 15, 20, 50, 100, 150])('the reply to %i failures in 1,000 is true', (value) => {
+  const { says, grade, failed, refused } = tried('Break it', { value });
+  expect(grade === 'harm').toBe(refused > 0);
+  expect(says.includes('Shut out')).toBe(refused > 0);
+  expect(says.includes('Nothing fails')).toBe(failed === 0);
+  expect(says.includes(`The count is at ${failed} of 5`)).toBe(failed > 0 && failed < 5);
+  expect(says.includes(`${failed} failures, and ${refused} of 325 calls refused`)).toBe(failed >= 5);
+});
+
+test('only the two rules that forget refuse nobody', () => {
+  const tries = scriptOf('Fix it').options.map(({ id }) => tried('Fix it', { option: id }));
+  expect(tries.map(({ grade }) => grade)).toEqual(['harm', 'well', 'well']);
+  for (const { result, tally, says, refused } of tries) {
+    expect(result).toBe(tally);
+    expect(says.includes('Nobody is refused')).toBe(refused === 0);
+  }
+});
+
+const timings = [700, 6000, 12_000].flatMap((fromMs) => [500, 1500, 3000, 10_000].map((forMs) => ({ fromMs, forMs })));
+
+test.each(timings)('both replies to a stall of $forMs ms at $fromMs ms are true', (timing) => {
+  const inARow = tried('Attack it', { option: 'busy-in-a-row', timing });
+  const byRate = tried('Attack it', { option: 'busy-by-rate', timing });
+  const pays = byRate.answered > inARow.answered;
+  const behindMs = stallsOf(inARow.trace)[0]!.toMs - timing.fromMs;
+  expect([inARow.result, byRate.result]).toEqual([inARow.tally, byRate.tally]);
+  expect(pays || timing.forMs < 3000).toBe(true);
+
+  expect(openingsOf(inARow.trace)).toEqual([]);
+  expect(inARow.says.includes('It never opens')).toBe(pays);
+  expect(inARow.says.includes('Too short to matter')).toBe(behindMs <= 10_000);
+  expect(inARow.says.includes('Half time out')).toBe(inARow.grade === 'harm');
+  expect(pays || behindMs < 30_000).toBe(true);
+
+  expect(byRate.grade).not.toBe('harm');
+  expect(byRate.says).toContain('Caught up');
+  expect(byRate.says.includes('Served again')).toBe(byRate.refused > 0);
+  expect(byRate.says.includes(`${byRate.answered} answered, not ${inARow.answered}`)).toBe(pays);
+  expect(byRate.says.includes('Opening gained nothing')).toBe(byRate.refused > 0 && !pays);
+});
+
+test('a missed outage rests on the one queue that is still full of abandoned calls', () => {
+  expect(framesOf('Attack it').at(-1)).toMatch(/Server 1: 0 in the queue.*Server 2: \d+ in the queue, \d+ abandoned/);
+});
+
+test('the fallback’s sentences follow the switch, and old answers are counted apart', () => {
+  const frames = framesOf('Fall back');
+  const { says, answered, failed, refused } = tried('Fall back', scriptOf('Fall back').shown);
+  expect(frames.map((frame) => /switch is ([\w-]+)/.exec(frame)?.[1])).toEqual(['open', 'half-open', 'closed', 'closed']);
+  expect(frames.at(-1)).toContain(`${answered} answered; 0 failed; ${failed + refused} cached`);
+  expect(says).toContain(`${failed + refused} of 325 answers were old`);
+});
