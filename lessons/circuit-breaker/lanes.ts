@@ -12,12 +12,15 @@ import { during, ground, isIn } from '../../core/frame/figure/spans.ts';
 import { stallsOf } from './two-servers.ts';
 
 /** The service's real health, with a note that explains its first mark. */
-export const failingService = amendLane(service('The service'), ({ spans, marks: [first] }, { trace }) => {
+export const failingService = amendLane(service('The service'), ({ spans, marks }, { trace }) => {
   const stalls = stallsOf(trace);
+  const strays = marks.filter(({ atMs }) => !isIn(stalls, atMs));
+  const [first] = strays;
   const stopped = stalls.map(({ fromMs, resumedMs }) => ({ fromMs, toMs: resumedMs }));
   const behind = during(spans, stalls, ground('doubtful', 'server 2 has a backlog', 'backlog'));
   return {
     spans: during(behind, stopped, { ...ground('done', 'server 2 is stalled', 'stalled'), look: 'hatched' }),
+    marks: strays,
     ...(first && { notes: [{ atMs: first.atMs, text: 'a call fails' }] }),
   };
 });

@@ -82,7 +82,7 @@ test.each(timings)('both replies to a stall of $forMs ms at $fromMs ms are true'
   expect(byRate.says).toContain('Caught up');
   expect(byRate.says.includes('Served again')).toBe(byRate.refused > 0);
   expect(byRate.says.includes(`${byRate.answered} answered, not ${inARow.answered}`)).toBe(pays);
-  expect(byRate.says.includes('Opening gained nothing')).toBe(byRate.refused > 0 && !pays);
+  expect(byRate.says.includes('Opening didn’t pay')).toBe(byRate.refused > 0 && !pays);
 });
 
 test('a missed outage rests on the one queue that is still full of abandoned calls', () => {
@@ -95,4 +95,11 @@ test('the fallback’s sentences follow the switch, and old answers are counted 
   expect(frames.map((frame) => /switch is ([\w-]+)/.exec(frame)?.[1])).toEqual(['open', 'half-open', 'closed', 'closed']);
   expect(frames.at(-1)).toContain(`${answered} answered; 0 failed; ${failed + refused} cached`);
   expect(says).toContain(`${failed + refused} of 325 answers were old`);
+});
+
+test('the ending quotes the scores of the fifty runs', () => {
+  const scores = readFileSync(new URL('scores.txt', import.meta.url), 'utf8');
+  const well = (remedy: string) => new RegExp(`^${remedy} +(\\d+)`, 'm').exec(scores)![1];
+  expect(markdown).toContain(`The window caught ${well('by-rate')} in time`);
+  expect(markdown).toContain(`five in a row ${well('in-a-row')}, and the total ${well('as-written')}.`);
 });

@@ -18,6 +18,7 @@ type Breaker = PartOf<'breaker'>;
 const tones = { closed: 'holds', open: 'waits', 'half-open': 'doubtful' };
 /** How far the lever is raised, in turns. */
 const lifts = { closed: 0, open: 0.1, 'half-open': 0.035 };
+const captionHeight = 24;
 const [mostDiamonds, mostBounces, bounceMs] = [5, 6, 600];
 
 export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
@@ -55,9 +56,13 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   if (!scene.stage.clock) drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
 }
 
-function windowRoom({ stage, plan: { width, isTight } }: Scene, card: Box): Box {
-  const gap = isTight ? 5 : 14;
-  return { x: 0, y: card.y + card.height + gap, width, height: windowHeight(stage, width) - gap };
+/** In a story without code, it leaves the room under the boxes to their captions. */
+function windowRoom({ stage, plan }: Scene, card: Box): Box {
+  const gap = plan.isTight ? 5 : 14;
+  const y = card.y + card.height + gap;
+  const height = windowHeight(stage, plan.width) - gap;
+  const shift = stage.isStory && !plan.showsCode ? Math.min(captionHeight, plan.height - y - height) : 0;
+  return { x: 0, y: y + shift, width: plan.width, height };
 }
 
 function drawInCard(scene: Scene, part: Breaker, state: SwitchState, { x, y, width, height }: Box): void {

@@ -24,7 +24,7 @@
  * answers them late or never, but its kernel still accepts connections. While it is down, connections and calls are
  * refused. Calls alternate between two instances, so losing one fails every second call. It answers at once unless it
  * is told to be `slow`, and serves any number of calls concurrently. With `forwardsAs`, layers below it do the work,
- * and a call that they turn away is throttled.
+ * in turn if it has `instances`, and a call that they turn away is throttled.
  *
  * Source: "Distributed Systems: Hard Lessons from Production", whose breaker stands before such a service.
  */
