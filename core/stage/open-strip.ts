@@ -1,5 +1,6 @@
 import { turnsAway } from '../facts/calls.ts';
-import type { LiveStrip, StripBand, StripCalls, StripRow } from '../frame/stage/live-strip.ts';
+import type { LiveRow, LiveStrip, StripBand } from '../frame/strip/live-strip.ts';
+import type { StripCalls } from '../frame/strip/strip.ts';
 import type { Stage, StageBox, ZooKeeperBox } from '../frame/stage/stage.ts';
 import { type Instant, type Track, valueAt } from '../frame/stage/track.ts';
 import type { Actors } from '../kernel/actor.ts';
@@ -71,7 +72,7 @@ export function openStrip(feed: Feed, actors: Actors, stage: Stage, harms: LiveS
 
 const fault = (text: string): StripBand => ({ text, tone: 'done', pattern: 'hatched' });
 
-function healthRow(feed: Feed, box: StageBox): StripRow[] {
+function healthRow(feed: Feed, box: StageBox): LiveRow[] {
   if (box.kind !== 'panel') return [];
   const bands = derived(feed, [box.status], (now): StripBand => {
     const status = valueAt(box.status, now);
@@ -82,7 +83,7 @@ function healthRow(feed: Feed, box: StageBox): StripRow[] {
   return [{ id: box.id, name: box.name, bands }];
 }
 
-function cardRow(feed: Feed, box: StageBox, members: readonly Member[]): StripRow[] {
+function cardRow(feed: Feed, box: StageBox, members: readonly Member[]): LiveRow[] {
   const [main] = Object.keys(bandsByMachine).flatMap((id) => members.filter(({ machine }) => machine === id));
   if (box.kind !== 'card' || !main) return [];
   const own = trackOf(feed, main.steps, ({ to }) => bandsByMachine[main.machine]![to.split('.')[0]!] ?? null, null);
@@ -97,7 +98,7 @@ function cardRow(feed: Feed, box: StageBox, members: readonly Member[]): StripRo
 }
 
 /** Who really has the lock: the owner of the oldest ephemeral znode. */
-function holderRow(feed: Feed, { id, znodes }: ZooKeeperBox, { boxes }: Stage): StripRow {
+function holderRow(feed: Feed, { id, znodes }: ZooKeeperBox, { boxes }: Stage): LiveRow {
   const holder = (): StripBand | null => {
     const first = znodes.find(({ owner, to }) => owner !== undefined && !to);
     const box = boxes.find((other) => other.id === first?.owner);
@@ -107,7 +108,7 @@ function holderRow(feed: Feed, { id, znodes }: ZooKeeperBox, { boxes }: Stage): 
 }
 
 /** It has no bands until a wire is cut. */
-function wireRow(feed: Feed, { wires, boxes }: Stage): StripRow {
+function wireRow(feed: Feed, { wires, boxes }: Stage): LiveRow {
   let wasCut = false;
   const bands = derived(
     feed,

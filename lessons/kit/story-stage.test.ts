@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { ghostReadings } from '../../core/frame/stage/draw-ghost.ts';
-import { planStrip } from '../../core/frame/stage/draw-story-strip.ts';
 import { pacingOf } from '../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
@@ -58,11 +57,6 @@ describe('message by message', () => {
     const boxesAt = (atMs: number) => ghostReadings(fixed.stage, stage, atMs).map(({ box }) => box.id);
     expect(boxesAt(5000)).toEqual([]);
     expect(boxesAt(25_000)).toContain('resource');
-  });
-
-  test('a low strip keeps the lane that is compared', () => {
-    const [own, ghost, ...others] = planStrip(fixed.figure, broken.figure, { width: 328, height: 58 }).rows;
-    expect([ghost.isGhost, ghost.lane.id, others]).toEqual([true, own.lane.id, []]);
   });
 });
 

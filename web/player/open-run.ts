@@ -1,8 +1,9 @@
+import { liveStrip } from '../../core/frame/strip/live-strip.ts';
 import { timeOf } from '../../core/scenario/decision.ts';
 import type { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import { newsOf } from './news.ts';
 import type { RunEvent, RunFrame, RunSource } from './run-source.ts';
-import type { StripFrame } from './strip-frame.ts';
+import { looksTheSameAt, type StripFrame } from './strip-frame.ts';
 
 /** How long “Show me” stays where the clock would wait for the reader. */
 const lingerMs = 1500;
@@ -12,6 +13,7 @@ const skipMs = 4000;
 /** A run that is simulated as it plays. */
 export class OpenRun implements RunSource {
   readonly play: BeatPlay;
+  #strip: StripFrame | undefined;
 
   constructor(play: BeatPlay) {
     this.play = play;
@@ -28,7 +30,7 @@ export class OpenRun implements RunSource {
       stage,
       position: { atMs, isStill },
       atMs,
-      strip: () => stripOf(this.play),
+      strip: () => this.#stripFrame(isStill),
       news: () => newsOf(this.play, undefined),
     };
   }
@@ -73,12 +75,15 @@ export class OpenRun implements RunSource {
   prepare(): boolean {
     return this.play.prepare();
   }
+
+  #stripFrame(isStill: boolean): StripFrame {
+    if (isStill || !this.#strip || !looksTheSameAt(this.#strip, this.play.nowMs)) this.#strip = stripOf(this.play);
+    return this.#strip;
+  }
 }
 
 function stripOf({ strip, nowMs, headMs, decisions, ghost }: BeatPlay): StripFrame {
   const pressesMs = decisions.map(timeOf);
-  return {
-    strip,
-    view: { nowMs, headMs, pressesMs, ghost: ghost && { label: ghost.setup.title, strip: ghost.strip } },
-  };
+  const view = { nowMs, headMs, pressesMs, ghost: ghost && { label: ghost.setup.title, strip: ghost.strip } };
+  return { strip: liveStrip(strip, view), nowMs };
 }

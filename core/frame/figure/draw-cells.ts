@@ -1,6 +1,6 @@
 import type { Cells } from './figure.ts';
 import type { LanePosition } from './plan.ts';
-import { px } from './shape.ts';
+import { type Box, px, type Shape } from './shape.ts';
 import { x, type Sheet } from './sheet.ts';
 
 /** Rows of cells that fill up in reading order: each answer takes the next one. */
@@ -8,10 +8,15 @@ export function drawCells(sheet: Sheet, { lane, y, height }: LanePosition): void
   if (!lane.cells || lane.cells.count === 0) return;
   const { left, right } = sheet.plan.axis;
   const { pitch, columns } = gridIn(right - left, height, lane.cells.count);
-  const row = columns * pitch;
+  sheet.shapes.push(...cellShapes(lane.cells, sheet.nowMs, { x: left, y, width: right - left, height }));
+  sheet.bars.push({ x: x(sheet, sheet.plan.axis.fromMs), y, width: columns * pitch, height });
+}
+
+export function cellShapes(cells: Cells, nowMs: number, { x: left, y, width, height }: Box): Shape[] {
+  const { pitch, columns } = gridIn(width, height, cells.count);
   // Rounded to a tenth of a pixel, so that a cell’s path is the same text at any position and compresses well.
   const paths = new Map<string, string>();
-  for (const [look, from, to] of runsOf(lane.cells, sheet.nowMs, columns)) {
+  for (const [look, from, to] of runsOf(cells, nowMs, columns)) {
     const part = look === 'pale harm' ? 0.7 : 0.85;
     const side = px(pitch * part);
     const inset = (pitch - side) / 2;
@@ -21,8 +26,7 @@ export function drawCells(sheet: Sheet, { lane, y, height }: LanePosition): void
     const next = `m${pitch} 0${cell}`;
     paths.set(look, `${paths.get(look) ?? ''}M${atX} ${atY}${cell}${next.repeat(to - from - 1)}`);
   }
-  for (const [look, d] of paths) sheet.shapes.push({ is: 'path', look, d });
-  sheet.bars.push({ x: x(sheet, sheet.plan.axis.fromMs), y, width: row, height });
+  return [...paths].map(([look, d]) => ({ is: 'path', look, d }));
 }
 
 /** @returns the largest square cells at which this many fit. */

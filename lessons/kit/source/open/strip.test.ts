@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { liveStripShapes } from '../../../../core/frame/stage/draw-live-strip.ts';
-import { windowOf } from '../../../../core/frame/stage/live-strip.ts';
+import { stripShapes } from '../../../../core/frame/strip/draw-strip.ts';
+import { liveStrip } from '../../../../core/frame/strip/live-strip.ts';
+import { planStrip } from '../../../../core/frame/strip/plan-strip.ts';
 import breakers from '../../../how-breakers-work/primer.ts';
 import locks from '../../../how-locks-work/primer.ts';
 import retries from '../../../how-retries-work/primer.ts';
@@ -46,10 +47,11 @@ test('the lock moves on while its frozen holder still believes', () => {
 test('a cut wire gets a row, in words', () => {
   const play = openBeat(sessions, 'reconnect');
   const texts = () =>
-    liveStripShapes(
-      play.strip,
-      { nowMs: play.nowMs, headMs: play.headMs, pressesMs: [] },
-      { width: 328, height: 76 },
+    stripShapes(
+      planStrip(liveStrip(play.strip, { nowMs: play.nowMs, headMs: play.headMs, pressesMs: [] }), {
+        width: 328,
+        height: 76,
+      }),
     ).flatMap((shape) => (shape.is === 'text' ? shape.text : []));
   expect(texts()).not.toContain('Wire');
   play.press({ control: 'cut' });
@@ -59,7 +61,7 @@ test('a cut wire gets a row, in words', () => {
 
 test('the window keeps a press in view for 50 s, and holds still under a drag', () => {
   const { strip } = openBeat(breakers, 'trip');
-  const at = (nowMs: number) => windowOf(strip, { nowMs, headMs: 70_000, pressesMs: [20_000] }, 752);
+  const at = (nowMs: number) => liveStrip(strip, { nowMs, headMs: 70_000, pressesMs: [20_000] }).period;
   expect(at(70_000).fromMs).toBeLessThan(20_000);
   expect(at(30_000)).toEqual(at(70_000));
   expect(at(5000).fromMs).toBe(5000);

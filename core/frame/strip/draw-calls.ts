@@ -1,0 +1,98 @@
+/** The calls of each second as a column. To the right of the run's head are the retries that are already due. */
+import { range } from 'd3-array';
+import { type Box, px, textWidth } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
+import type { Pen } from '../stage/pen.ts';
+import { clamp, inset } from '../stage/scene.ts';
+import type { StripSheet } from './plan-strip.ts';
+import type { CallsRow, StripCalls, StripRow } from './strip.ts';
+
+const stripePitch = 5;
+const callLooks = { answered: 'holds fill', failed: 'harm fill', pending: 'calls pale', refused: 'done line thinly' };
+
+/** Failures are striped, so that they differ from answers without colour. Refusals are hollow: they are no load. */
+function drawBar(pen: Pen, look: string, box: Box): void {
+  const { x, y, width, height } = look === callLooks.refused ? inset(box, 0.6) : box;
+  pen.bar(look, x, y, width, height);
+  if (look !== callLooks.failed || box.width <= 0 || box.height <= stripePitch) return;
+  // Level stripes are all alike. Computing slanted ones would take a tenth of a frame.
+  const stripes = `m${-px(box.width)} ${-stripePitch}h${px(box.width)}`.repeat((box.height - 1) / stripePitch);
+  pen.path('line thinly scored o3', `M${px(box.x + box.width)} ${px(box.y + box.height)}${stripes}`);
+}
+
+export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsRow, { y: top, height }: Box): void {
+  const { pen, axis, x, isNarrow } = sheet;
+  const headMs = sheet.strip.seenMs;
+  const floor = top + height;
+  const first = Math.floor(axis.fromMs / 1000);
+  const shown = range(first, Math.ceil(axis.toMs / 1000));
+  const ghostly = shown.map((second) => sentIn(ghost?.calls, second));
+  const refused = shown.map((second) => calls.refused[second] ?? 0);
+  const most = Math.max(
+    6,
+    2 * (calls.capacity ?? 0),
+    ...ghostly,
+    ...shown.map((second, i) => sentIn(calls, second) + refused[i]!),
+  );
+  const unit = (height - (ghost ? 12 : 0)) / most;
+  const gap = isNarrow ? 1 : 2;
+  const bar = (look: string, fromMs: number, toMs: number, base: number, count: number): void =>
+    drawBar(pen, look, {
+      x: x(fromMs),
+      y: floor - (base + count) * unit,
+      width: x(toMs) - x(fromMs) - gap,
+      height: count * unit,
+    });
+  const due = shown.map(() => 0);
+  for (const dueMs of retriesMs) if (dueMs >= headMs && dueMs < axis.toMs) due[Math.floor(dueMs / 1000) - first]!++;
+  for (const [i, second] of shown.entries()) {
+    const fromMs = second * 1000;
+    const toMs = fromMs + 1000;
+    let base = 0;
+    for (const outcome of ['answered', 'failed', 'pending'] as const) {
+      const count = calls.seconds[second]?.[outcome] ?? 0;
+      bar(callLooks[outcome], fromMs, Math.min(toMs, headMs), base, count);
+      base += count;
+    }
+    bar(callLooks.refused, fromMs, Math.min(toMs, headMs), base, refused[i]!);
+    bar('trough', fromMs, toMs, base, ghostly[i]! - base);
+    bar('waits planned', Math.max(fromMs, headMs), toMs, 0, Math.min(most, due[i]!));
+  }
+  if (calls.capacity) {
+    const y = floor - calls.capacity * unit;
+    pen.line('ink dashed o3', [axis.left, y], [axis.right, y]);
+    pen.text('halo', [axis.right, y - 8], isNarrow ? 'capacity' : `capacity: ${Math.floor(calls.capacity)}`, 13, 'end');
+  }
+  if (due.some(Boolean)) pen.text('waits strong', [x(headMs) + 6, 7], isNarrow ? 'due' : 'retries due', 13, 'start');
+}
+
+function sentIn(calls: StripCalls | undefined, second: number): number {
+  const counts = calls?.seconds[second];
+  return counts ? counts.answered + counts.failed + counts.pending : 0;
+}
+
+/** Keys stand under the graph's name, and at its far end if there is no room. A phone names only ghosts and current refusals. */
+export function drawCallKeys(sheet: StripSheet, row: StripRow & CallsRow, { y: top, height }: Box): void {
+  const { pen, axis, isNarrow } = sheet;
+  const { ghost } = row;
+  const { refused, capacity } = row.calls;
+  const headMs = sheet.strip.seenMs;
+  const floor = top + height;
+  const key = (look: string, [x, y]: Point, text: string): void => {
+    drawBar(pen, look, { x, y: y - 4, width: 9, height: 9 });
+    pen.text('halo', [x + 13, y], text, 13, 'start');
+  };
+  const keys = isNarrow ? [] : Object.entries(callLooks).filter(([name]) => name !== 'refused' || refused.length > 0);
+  if (ghost) keys.unshift([ghost.label, 'trough']);
+  const fitting = isNarrow ? 0 : clamp(Math.floor((floor - top - 14) / 15), 0, keys.length);
+  pen.text('', [0, floor - 7 - fitting * 15], isNarrow ? row.short : row.name, 13, 'start');
+  // Only one fits above the capacity's label.
+  if (capacity) keys.splice(fitting + 1);
+  const widest = Math.max(...keys.slice(fitting).map(([name]) => textWidth(name, 13)));
+  const farTop = Math.min(top + 5, floor - 7 - (keys.length - fitting - 1) * 15);
+  for (const [i, [name, look]] of keys.entries())
+    if (i < fitting) key(look, [2, floor - 6 - i * 15], name);
+    else key(look, [isNarrow ? 2 : axis.right - widest - 14, farTop + (i - fitting) * 15], name);
+  if (isNarrow && refused.length > 0 && refused.length * 1000 > headMs - 1000 && headMs < axis.toMs)
+    pen.text('halo', [sheet.x(headMs) + 4, floor - 7], 'refused', 13, 'start');
+}
