@@ -21,6 +21,7 @@ import {
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
+import { recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
 import { takeOf } from '../../lessons/kit/source/finished/take.ts';
 import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
@@ -43,6 +44,8 @@ export function* runJob(job: RunJob, known: readonly Model[]): Generator<RunRepl
       yield { kind: 'checked', seed, findings: verdicts(variant, run(seed)).map(withoutRecords) };
   } else if (task.kind === 'take') {
     yield { kind: 'take', take: takeOf(storyLesson(lesson), task.script, task.pick) };
+  } else if (task.kind === 'recorded-take') {
+    yield { kind: task.kind, ...recordedTake(storyLesson(lesson), readTrace(task.ndjson), task.like) };
   } else if (task.kind === 'spot') {
     const trace = play(lesson, choicesOf(lesson, variant, job.knobs));
     yield { kind: 'spot', figure: draw(lesson, trace, task.endMs), isHarmed: whatHappened(lesson, trace).isHarmed };

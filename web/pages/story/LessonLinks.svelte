@@ -16,9 +16,9 @@
   a {
     justify-content: space-between;
     gap: 12px;
-    min-height: max(40px, 2.4rem);
+    min-height: max(40px, 2.8em);
     border-top: 1px solid var(--hair);
-    font: 600 0.85rem/1.2 var(--sans);
+    font: 600 1.04em/1.2 var(--sans);
   }
   a::after {
     content: '→' / '';

@@ -6,15 +6,21 @@
     /** Plays the button down, because the reader should do something else first. */
     isModest: boolean;
     onback: (() => void) | undefined;
-    ongo: () => void;
+    ongo?: () => void;
+    /** Where the last beat leads, in place of `ongo`. */
+    link?: { href: string; text: string };
     /** Help with the beat. */
     children?: Snippet;
   }
-  const { isModest, onback, ongo, children }: Props = $props();
+  const { isModest, onback, ongo, link, children }: Props = $props();
 </script>
 
 <div class="go row">
-  <button type="button" class="strong" class:modest={isModest} onclick={ongo}>Go on</button>
+  {#if link}
+    <a class="strong" class:modest={isModest} href={link.href}><span>{link.text}</span></a>
+  {:else}
+    <button type="button" class="strong" class:modest={isModest} onclick={ongo}>Go on</button>
+  {/if}
   {#if onback}<button type="button" class="quiet back" onclick={onback}>Back</button>{/if}
   <span class="help">{@render children?.()}</span>
 </div>
@@ -28,6 +34,12 @@
     gap: 8px;
     height: 46px;
     font-weight: 600;
+  }
+  /* A course's name can be any length. */
+  a span {
+    max-width: min(30vw, 240px);
+    overflow-x: clip;
+    text-overflow: ellipsis;
   }
   .strong::after {
     content: '';

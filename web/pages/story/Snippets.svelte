@@ -1,14 +1,10 @@
-<!--
-  The run, next to the winning remedy as code in the reader's library. On a narrow screen the reader switches between
-  them.
--->
+<!-- The winning remedy as code, in the reader's library. -->
 <script lang="ts">
-  import type { Snippet as Children } from 'svelte';
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
   import Code from './Code.svelte';
   import { readStored, writeStored } from '../../storage/storage.ts';
 
-  const { snippets, children }: { snippets: readonly Snippet[]; children: Children } = $props();
+  const { snippets }: { snippets: readonly Snippet[] } = $props();
 
   /** The reader's language is remembered, so that a reader who chose Curator gets Java in the lessons on calls. */
   const languages: Readonly<Record<string, string>> = {
@@ -30,93 +26,41 @@
   }
 </script>
 
-<div class="tomorrow" class:chosen>
-  <div class="run stack">{@render children()}</div>
-  <div class="libraries row" role="group" aria-label="The fix, in your library">
+{#if snippets.length > 1}
+  <div class="row wrap" role="group" aria-label="The fix, in your library">
     <h3>The fix in</h3>
-    <button type="button" class="back" aria-pressed={!chosen} onclick={() => (chosen = undefined)}>The run</button>
     {#each snippets as snippet (snippet.library)}
-      <button
-        type="button"
-        class:own={snippet === shown}
-        aria-pressed={snippet === chosen}
-        onclick={() => choose(snippet)}
-      >
-        {snippet.library}
-      </button>
+      <button type="button" aria-pressed={snippet === shown} onclick={() => choose(snippet)}>{snippet.library}</button>
     {/each}
   </div>
-  <div class="code stack">
-    {#key shown}<Code snippet={shown} />{/key}
-  </div>
-</div>
+{/if}
+{#key shown}<Code snippet={shown} />{/key}
 
 <style>
-  /* Where there is room, the page's grid places the parts. */
-  .tomorrow {
-    display: contents;
-  }
-  .run,
-  .code {
-    min-width: 0;
-  }
-  .run {
-    grid-area: run;
-  }
-  .code {
-    grid-area: code;
-  }
-  .libraries {
-    grid-area: libraries;
-    gap: 20px;
-    font: 500 max(15px, 0.85rem)/1 var(--sans);
-    white-space: nowrap;
+  div {
+    gap: 0 1.2em;
+    margin-bottom: var(--gap);
+    box-shadow: inset 0 -1px var(--hair);
   }
   h3 {
-    font: inherit;
-    font-weight: 700;
+    font: 640 1.2em/1.15 var(--serif);
   }
   button {
-    height: 40px;
     min-width: 40px;
+    height: 44px;
     color: var(--soft);
+    font-weight: 650;
     text-align: center;
   }
   button:hover {
     color: var(--ink);
   }
-  @media (min-width: 1101px) {
-    .back {
-      display: none;
-    }
-    .own {
-      box-shadow: inset 0 -3px var(--ink);
-      color: var(--ink);
-    }
+  button[aria-pressed='true'] {
+    box-shadow: inset 0 -3px var(--ink);
+    color: var(--ink);
   }
-  @media (max-width: 1100px) {
-    .tomorrow {
-      display: grid;
-      flex: 1;
-      grid-template: 'libraries' auto 'run' minmax(0, 1fr) / minmax(0, 1fr);
-      gap: 6px;
-      min-height: 0;
-    }
-    .libraries {
-      flex-wrap: wrap;
-      gap: 0 clamp(12px, 4vw, 20px);
-      font-size: 15px;
-    }
-    [aria-pressed='true'] {
-      box-shadow: inset 0 -3px var(--ink);
-      color: var(--ink);
-    }
-    .code {
-      grid-area: run;
-    }
-    h3,
-    .chosen .run,
-    .tomorrow:not(.chosen) .code {
+  @media (max-width: 600px) {
+    h3 {
       display: none;
     }
   }

@@ -1,0 +1,173 @@
+<!-- The last beat: the moral, beside the broken and the fixed run, the code to copy, or a recording from a real server. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import { withUnbrokenTimes } from '../../../core/text/count.ts';
+  import type { Beat } from '../../../lessons/kit/story/story.ts';
+  import type { BeatPlayer } from '../../player/beat-player.svelte.ts';
+  import BeatStage from '../../player/BeatStage.svelte';
+  import * as drawings from '../../player/drawings.ts';
+  import Prose from '../../player/Prose.svelte';
+  import type { TakeSource } from '../../run/takes.ts';
+  import { nextInCourse } from '../course/current-course.ts';
+  import type { PageStory } from './beat-players.ts';
+  import { endPlayer, Recordings } from './end-players.svelte.ts';
+  import EndLinks from './EndLinks.svelte';
+  import EndParts, { type EndPart } from './EndParts.svelte';
+  import EndPlayback from './EndPlayback.svelte';
+  import EndRuns from './EndRuns.svelte';
+  import LessonLinks from './LessonLinks.svelte';
+  import MainButton from './MainButton.svelte';
+  import RecordingNotes from './RecordingNotes.svelte';
+  import RecordingTitle from './RecordingTitle.svelte';
+  import Snippets from './Snippets.svelte';
+
+  interface Props {
+    story: PageStory;
+    beat: Extract<Beat, { kind: 'end' }>;
+    takes: TakeSource;
+    ownText: string | undefined;
+    onback: (() => void) | undefined;
+  }
+  const props: Props = $props();
+  const { story, beat, takes } = untrack(() => props);
+  const { snippets = [] } = story;
+  const runs = beat.runs.map((run) => ({ ...run, player: endPlayer(story.id, run, takes) }));
+  const recordings = new Recordings(story.id, beat.runs);
+  const contents = { runs, code: snippets, recording: recordings.variants };
+  const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
+  const inCourse = nextInCourse(story.id);
+  const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 680px)');
+
+  let part = $state(parts[0]);
+  let seen = $state.raw(parts.slice(0, 1));
+  let runAt = $state(0);
+  /** The reader has played or stepped a run, so it has the stage and a timeline to itself. */
+  let isOpened = $state(false);
+  const isPair = $derived(part === 'runs' && runs.length > 1 && hasRoomForTwo.current && !isOpened);
+  const player = $derived(part && { runs: runs[runAt]?.player, code: undefined, recording: recordings.player }[part]);
+  const isStepping = $derived(player?.state === 'paused' || player?.state === 'stepping');
+  const isOpening = $derived(part === parts[0] && !isOpened);
+  const unseen = $derived(parts.find((id) => !seen.includes(id)));
+
+  $effect(() => {
+    if (isStepping || player?.isPlaying) isOpened = true;
+  });
+
+  export const currentPlayer = (): BeatPlayer | undefined => player;
+
+  export function pressNth(index: number): void {
+    if (parts[index]) show(parts[index]);
+  }
+
+  export function showNext(): boolean {
+    const next = parts[parts.indexOf(part!) + 1];
+    if (part === 'runs' && !isPair && runAt + 1 < runs.length) showRun(runAt + 1);
+    else if (next) show(next);
+    else return false;
+    return true;
+  }
+
+  function showRun(index: number): void {
+    player?.seek(Infinity);
+    runAt = index;
+  }
+
+  function show(chosen: EndPart): void {
+    showRun(0);
+    isOpened = false;
+    part = chosen;
+    seen = [...seen, chosen];
+    if (chosen === 'recording' && !recordings.player?.frame) recordings.show(recordings.variants[0]!);
+  }
+</script>
+
+<div class="words" class:opening={isOpening}>
+  <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
+  {#if beat.html && part !== 'recording'}<div class="lead say"><Prose html={beat.html} /></div>{/if}
+  {#if parts.length > 1}
+    <EndParts {parts} {part} {unseen} {snippets} runCount={runs.length} onchoose={show} />
+  {/if}
+  <p class="step" role="status">
+    {#if isStepping}<b>Just now</b> {player?.frame?.news()}{/if}
+  </p>
+  {#if part === 'recording'}<RecordingNotes {recordings} isBrief={isStepping} />{/if}
+  {#if beat.lessons?.length}<LessonLinks lessons={beat.lessons} />{/if}
+  {#if part !== 'recording'}
+    <div class="onward">
+      <EndLinks {story} ownText={props.ownText} />
+      {#if !inCourse}<p class="next"><b>Next:</b> {story.next.question}</p>{/if}
+    </div>
+  {/if}
+</div>
+<div class="stage" class:whole={isPair || !player}>
+  {#if part === 'runs'}
+    <EndRuns {runs} at={isPair ? undefined : runAt} onchoose={showRun} />
+  {:else if part === 'code'}
+    <Snippets {snippets} />
+  {:else if player}
+    <RecordingTitle {recordings} />
+    <div class="recorded"><BeatStage {player} {drawings} /></div>
+  {/if}
+</div>
+{#if player && !isPair}<EndPlayback {player} needsStrip={isOpened && part === 'runs'} />{/if}
+<MainButton
+  isModest={unseen === 'code'}
+  onback={props.onback}
+  link={inCourse ?? { href: `./${story.next.id}.html`, text: story.next.id === 'index' ? 'Go on' : 'Next lesson' }}
+/>
+
+<style>
+  .words,
+  .stage {
+    display: flex;
+    flex-direction: column;
+  }
+  .words {
+    position: relative;
+    gap: var(--gap);
+  }
+  .recorded {
+    flex: 1;
+    min-height: 0;
+    margin-top: -14px;
+  }
+  .step:empty {
+    position: absolute;
+  }
+  .onward {
+    margin-top: auto;
+  }
+  .next {
+    border-top: 1px solid var(--hair);
+    padding-top: 10px;
+  }
+  @media (min-width: 901px) {
+    div.stage.whole {
+      grid-row-end: clock;
+      margin-bottom: 10px;
+    }
+  }
+  @media (min-width: 901px) and (max-height: 760px) {
+    .words {
+      --gap: 8px;
+      font-size: 0.9em;
+    }
+  }
+  /* The stage takes whatever the words leave, and the moral makes way once it has been read. */
+  @media (max-width: 900px) {
+    :global(main.beat.end) {
+      grid-template-rows: minmax(280px, 1fr) auto minmax(0, auto) 48px;
+    }
+    .words:not(.opening) h2 {
+      position: absolute;
+      clip-path: inset(50%);
+      height: 1px;
+      overflow: hidden;
+    }
+    .words:not(.opening) :is(.lead, .onward),
+    .next {
+      display: none;
+    }
+  }
+</style>

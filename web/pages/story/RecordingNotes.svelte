@@ -1,0 +1,56 @@
+<!-- The verdict on a recording, what it can't show, and the command that makes one. -->
+<script lang="ts">
+  import { escaped } from '../../../core/text/escaped.ts';
+  import Verdict from '../../player/Verdict.svelte';
+  import CopyButton from './CopyButton.svelte';
+  import type { Recordings } from './end-players.svelte.ts';
+
+  interface Props {
+    recordings: Recordings;
+    /** Leaves the verdict's room to the sentence about a step. */
+    isBrief: boolean;
+  }
+  const { recordings, isBrief }: Props = $props();
+  const { player, loaded, command } = $derived(recordings);
+  const verdict = $derived(player?.status.verdict);
+</script>
+
+<div role="status">
+  {#if verdict && loaded && !isBrief}
+    <Verdict {...verdict} note="<b>Simulated:</b> {escaped(loaded.says.simulated)}" />
+  {/if}
+</div>
+<p class="limits">
+  A recording has only what the clients saw. It can’t show what happened inside the server, such as the moment a session
+  expired.
+</p>
+<div class="command">
+  <p>Record your own, in a Zootrope checkout:</p>
+  <code>
+    {#each command.split(/ (?=--)|(?<=run) /) as words (words)}<span>{words}</span>{' '}{/each}
+  </code>
+  {#key command}<CopyButton text={command} />{/key}
+</div>
+
+<style>
+  p {
+    color: var(--soft);
+    font-size: max(13px, 0.92em);
+  }
+  .command {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
+    gap: 2px 6px;
+    margin-top: auto;
+    border-radius: 10px;
+    padding: calc(var(--gap) * 0.7) calc(var(--gap) + 2px);
+    background: var(--wash);
+  }
+  .command p {
+    grid-column: 1 / -1;
+  }
+  span {
+    display: inline-block;
+  }
+</style>
