@@ -1,42 +1,78 @@
-/** The beats in which the reader acts: they hold a fault, pick a remedy, and answer a new case. */
-import { expect, test } from 'playwright/test';
+/** The beats in which the reader acts: they time and drag a fault, pick a remedy, and answer a new case. */
+import { expect, type Page, test } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
-import { atRest, button, mainButton, openBeat, playBeat, reply, sentences, stageMs } from './story-page.ts';
+import { atRest, button, mainButton, openBeat, playBeat, reply, stageMs } from './story-page.ts';
 import { violations } from './violations.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
-test('the reader ends a fault when they like, and two tries bring the rule', async ({ page }) => {
+const handle = (page: Page) => page.getByRole('slider', { name: 'Ana is frozen' });
+const goalsMet = (page: Page) => page.getByRole('img', { name: 'Done:' });
+
+test('the reader starts and ends a fault when they like, and finds each try again', async ({ page }) => {
   await openBeat(page, 'two-holders.html#5');
-  await button(page, 'Act on Ana').click();
+  await page.locator('[data-area]').click();
   await button(page, 'Wake her').click();
   await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
-  await expect(page.getByText('The rule:')).toBeHidden();
   await button(page, 'Freeze Ana').click();
   await atRest(page);
-  while ((await stageMs(page)) < 18_000) await page.getByRole('slider').press('ArrowRight');
+  while ((await stageMs(page)) < 18_000) await page.getByRole('slider', { name: 'Timeline' }).press('ArrowRight');
   await button(page, 'Wake her').click();
   await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
-  await expect(page.getByText('The rule:')).toBeVisible();
+  await expect(goalsMet(page)).toHaveCount(2);
+  const said = await reply(page).innerText();
+
+  await mainButton(page).click();
+  await page.goBack();
+  await page.reload();
+  await expect(reply(page)).toHaveText(said);
+  await page.getByLabel('Your tries').selectOption('0');
+  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
+  await page.getByLabel('Your tries').selectOption('1');
+  await expect(reply(page)).toHaveText(said);
   // Their own pause goes along to the end.
   await page.goto('two-holders.html#9');
   const own = page.getByRole('link', { name: 'Try it with your numbers' });
-  await expect(own).toHaveAttribute('href', /pause\+ana\+for\+1[67]/);
+  await expect(own).toHaveAttribute('href', /pause\+ana\+for\+1[678]/);
 });
 
-test('a pick plays before it is scored, and the reader is then offered the winner', async ({ page }) => {
+test('a drag breaks one fix, and the other faces the same fault', { tag: '@engines' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
-  await openBeat(page, 'two-holders.html#13');
-  await page.keyboard.press('1');
-  await expect(sentences(page)).toHaveCount(1);
-  await expect(reply(page)).toBeHidden();
-  await page.getByRole('slider').press('End');
+  await openBeat(page, 'two-holders.html#17');
+  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
+  await expect(goalsMet(page)).toHaveCount(0);
+  const { x, y, height } = (await handle(page).boundingBox())!;
+  await handle(page).hover();
+  await page.mouse.down();
+  await page.mouse.move(x + 380, y + height / 2, { steps: 5 });
+  await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
+  await page.mouse.up();
   await expect(reply(page)).toContainText(/Harm in [1-4]\d of 50 runs/);
-  await expect(mainButton(page)).toHaveText('Show the fix');
-  await playBeat(page);
-  await expect(page.locator('[data-variant]')).toHaveAttribute('data-variant', 'corrected');
-  await expect(reply(page)).toContainText('No harm in 50 of 50 runs');
+  const length = (await handle(page).getAttribute('aria-valuenow'))!;
+  await page.keyboard.press('2');
+  await page.getByRole('slider', { name: 'Timeline' }).press('End');
+  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
+  await expect(handle(page)).toHaveAttribute('aria-valuenow', length);
+  await expect(page.getByRole('group', { name: 'Change the run' }).getByRole('button')).toHaveText([/lost/, /Safe/]);
   expect(trouble).toEqual([]);
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 360, height: 660 }, hasTouch: true });
+
+  test('a finger drags the fault, with the goal and the verdict in view', async ({ page, context }) => {
+    await openBeat(page, 'two-holders.html#17');
+    const { x, y, width, height } = (await handle(page).boundingBox())!;
+    const screen = await context.newCDPSession(page);
+    const touch = (type, ...xs) =>
+      screen.send('Input.dispatchTouchEvent', { type, touchPoints: xs.map((x) => ({ x, y: y + height / 2 })) });
+    await touch('touchStart', x + width / 2);
+    for (const to of [250, 300, 340]) await touch('touchMove', to);
+    await touch('touchEnd');
+    await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
+    for (const part of [page.locator('.goals .current'), handle(page), reply(page)])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+  });
 });
 
 test('a new case takes another try, by key or press, and keeps the answer', async ({ page }) => {
@@ -54,7 +90,7 @@ test('a new case takes another try, by key or press, and keeps the answer', asyn
 test('a lesson says when its worker fails to load, and recovers on the next beat', async ({ page }) => {
   await page.route('**/*.worker-*.js', (route) => route.abort());
   await openBeat(page, 'two-holders.html');
-  await expect(page.getByRole('alert')).toContainText('a script failed to load');
+  await expect(page.getByRole('alert')).toContainText('didn’t load');
   await page.unrouteAll();
   await mainButton(page).click();
   await playBeat(page);
