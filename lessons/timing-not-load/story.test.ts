@@ -16,6 +16,7 @@ const simulate = simulatorOf(lesson);
 const markdown = readFileSync(new URL('story.md', import.meta.url), 'utf8');
 const { beats } = storyOf(lesson, markdown, { ...meansFor(lesson), simulate });
 const scriptOf = (step: string) => (beats.find((beat) => beat.step === step) as { script: BeatScript }).script;
+const spreadOver = (forMs: number) => ({ timing: { fromMs: 200, forMs } });
 const upTo = (last: number, step: number) => Array.from({ length: last / step + 1 }, (_, index) => index * step);
 
 /** Checks every claim that a try's words make. @returns those words. */
@@ -64,9 +65,11 @@ test('the burst gets five more in with each sentence', () => {
 
 test('a spread helps from 10.5 s, but on timers only for the first round', () => {
   for (const value of upTo(13_000, 500))
-    expect(checkedWords('Spread it', { value }).includes('nobody is refused')).toBe(value >= 10_500);
+    expect(checkedWords('Spread it', spreadOver(value)).includes('nobody is refused')).toBe(value >= 10_500);
   for (const value of [0, 10_000, 10_500, 13_000])
-    expect(checkedWords('Spread it', { option: 'on-timers', value }).includes('drift')).toBe(value >= 10_500);
+    expect(checkedWords('Spread it', { option: 'on-timers', ...spreadOver(value) }).includes('drift')).toBe(
+      value >= 10_500,
+    );
 });
 
 test('two fixes answer everyone in time', () => {

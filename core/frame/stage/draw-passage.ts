@@ -1,11 +1,13 @@
 /** The ways through and around a doorway, and the messages on them. */
 import type { Point } from '../figure/sheet.ts';
-import { doorwayId, hasBypass, type StageDoorway, wallParts } from './doorway.ts';
+import { doorwayId, type StageDoorway, wallParts } from './doorway.ts';
 import { countIn, phasesAt } from './doorway-words.ts';
 import { courseThrough, drawDot } from './draw-flights.ts';
 import { drawStrand } from './draw-wires.ts';
 import { arrowhead, baseline, centreOf, frameOf, middleOf, type Scene, writeFitting } from './scene.ts';
 import { screenMsOf } from './screen-clock.ts';
+import type { StageFlight } from './stage.ts';
+import { hasHappened } from './track.ts';
 
 /** The points of a way, from the crowd's edge to the service's. @param offset from its middle, between -1 and 1. */
 type Way = (offset: number) => Point[];
@@ -13,6 +15,8 @@ type Way = (offset: number) => Point[];
 const strandOffsets = [-1, -0.75, -0.5, -0.25, 0, 0.25, 0.5, 0.75, 1];
 /** Half the width of the bypass. */
 const bypassReach = 6;
+/** On screen. A call that set out any earlier would seem to jump the line. */
+const fromLineMs = 160;
 
 function waysOf(scene: Scene, doorway: StageDoorway): Record<'through' | 'bypass' | 'from-line', Way> {
   const { opening, sill, bypass } = wallParts(frameOf(scene, doorwayId), doorway.limit);
@@ -43,7 +47,8 @@ export function drawWays(scene: Scene, doorway: StageDoorway): void {
     for (const [leg, to] of points.slice(1).entries()) drawStrand(scene, [points[leg]!, to], look);
   };
   for (const offset of strandOffsets) draw('hair', ways.through(offset));
-  if (!hasBypass(doorway.limit)) return;
+  const firstRefusal = scene.stage.flights?.find(({ from }) => doorway.detours[from.seq] === 'bypass');
+  if (!hasHappened(firstRefusal?.from, scene.now)) return;
   const wall = frameOf(scene, doorwayId);
   const tone = countIn(phasesAt(doorway, scene.now), 'retrying', 'failed') > 0 ? 'waits' : '';
   const points = ways.bypass(0);
@@ -61,16 +66,26 @@ export function drawPassingFlights(scene: Scene, doorway: StageDoorway): void {
   const crowd = frameOf(scene, doorway.crowd);
   const screenMs = screenMsOf(stage.clock!, now.atMs);
   pen.layer();
-  for (const { from, to, onScreenMs, caller, isReply, kind } of stage.flights ?? []) {
-    const [leavesMs, arrivesMs] = onScreenMs ?? [from.atMs, to?.atMs ?? Infinity];
-    // However fast the run plays, an answer leaves only once its slot is free.
-    const startMs = onScreenMs && kind === 'answer' ? screenMsOf(stage.clock!, from.atMs) : leavesMs;
-    const part = ((onScreenMs ? screenMs : now.atMs) - startMs) / (arrivesMs - leavesMs);
+  for (const flight of stage.flights ?? []) {
+    const { from, caller, isReply, kind } = flight;
+    const way = doorway.detours[from.seq] ?? 'through';
+    const part = progressOf(scene, flight, screenMs, way === 'from-line');
     if (!(part > 0 && part < 1)) continue;
     const seat = seats.get(caller)!;
-    const way = doorway.detours[from.seq] ?? 'through';
     const points = ways[way]((seat[1] - centreOf(crowd)[1]) / (crowd.height * 0.3));
     const stops = way === 'from-line' ? points : [seat, ...points];
     drawDot(scene, kind, courseThrough(isReply ? stops.reverse() : stops), part, plan.dotRadius);
   }
+}
+
+/** @returns how far a message has come. It is under way between 0 and 1. */
+function progressOf({ stage, now }: Scene, flight: StageFlight, screenMs: number, isFromLine: boolean): number {
+  const { from, to, onScreenMs, kind } = flight;
+  if (!onScreenMs) return (now.atMs - from.atMs) / ((to?.atMs ?? Infinity) - from.atMs);
+  const [leavesMs, arrivesMs] = onScreenMs;
+  if (screenMs < leavesMs) return 0;
+  if (isFromLine && to) return 1 + (screenMs - screenMsOf(stage.clock!, to.atMs)) / fromLineMs;
+  // However fast the run plays, an answer leaves only once its slot is free.
+  const startMs = kind === 'answer' ? screenMsOf(stage.clock!, from.atMs) : leavesMs;
+  return (screenMs - startMs) / (arrivesMs - leavesMs);
 }

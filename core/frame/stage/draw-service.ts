@@ -22,7 +22,7 @@ export function drawService(scene: Scene, service: PanelBox): void {
   if (status) drawStatus(scene, status, [body.x + 3, body.y + 4], body.width - 3, plan.sizes.text);
   scene.door = [frame.x, centreOf(frame)[1]];
   for (const part of service.parts) {
-    if (part.is === 'slots') drawSlots(scene, part, slots, { isColumn: !plan.isTight });
+    if (part.is === 'slots') drawSlots(scene, part, slots, { isColumn: true });
     if (part.is !== 'count') continue;
     const { label, tone } = part;
     const count = valueAt(part.count, now) ?? 0;

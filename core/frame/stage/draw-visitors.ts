@@ -64,7 +64,7 @@ function drawSeat({ pen }: Scene, phase: VisitPhase, seat: Point, radius: number
   if (phase === 'failed') pen.diamond('fill harm', seat, radius * 0.85);
   else if (phase === 'dead') pen.mark({ letter: '×', place: 0 }, seat, Math.max(7.5, radius * 1.15));
   else pen.dot(seatLooks[phase], seat, radius);
-  if (phase === 'answered') pen.tick('line round holds', seat, radius * 0.45);
+  if (phase === 'answered') pen.tick(radius < 7 ? 'line round thinly holds' : 'line round holds', seat, radius * 0.45);
 }
 
 export function drawTally({ pen, plan }: Scene, tally: readonly TallyEntry[], room: Box): void {
