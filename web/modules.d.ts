@@ -9,7 +9,7 @@ declare module 'zootrope:lessons' {
   export const sets: () => Promise<{ listed: readonly SetData[]; retired: readonly SetData[] }>;
 }
 
-/** Made by web/build/primers.ts. */
+/** Made by web/build/lesson-files.ts. */
 declare module 'zootrope:primers' {
   export const cards: readonly { id: string; title: string; question: string }[];
 }

@@ -12,7 +12,7 @@ export function answers(release: Release, tab: Tab, { product }: Project): Probe
   async function observe(lesson: string, question: string, id: string, expected?: Observation): Promise<Observation> {
     const kind = question === 'case' ? 'new case' : 'ask';
     const beat = beatsIn(storyText(product, lesson), () => undefined).find((beat) => beat.kind === kind)!;
-    await tab.open(`${lesson}.html#${beat.number}`, { [`zootrope:said:${lesson}/${question}`]: id });
+    await tab.open(`${lesson}.html#${beat.id}`, { [`zootrope:said:${lesson}/${question}`]: id });
     const pressed = tab.page.locator('main li [aria-pressed=true]');
     await pressed.waitFor({ state: 'attached' });
     return tab.watch(async () => {

@@ -169,7 +169,6 @@ export default lesson({
   onlookers: ['phone'],
   outcome: [chargeCount(ordersIn), extraShipments],
   goal: 'pays-once',
-  takes: shipsOnce,
   claims: {
     'pays-again': {
       statement: 'Ana pays more than once, though every request has the same key.',

@@ -13,8 +13,6 @@ export interface Knob {
   step?: number;
   /** The names of its values, from `min` up. Absent for a numeric knob. */
   choices?: readonly string[];
-  /** A heading for each choice's group of the fifty runs, where its name is unclear without the label. */
-  headings?: readonly string[];
   /** Has no effect here: links may name it, but readers are not offered it. */
   isIdle?: boolean;
 }

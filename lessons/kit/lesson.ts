@@ -39,7 +39,6 @@ export interface Lesson extends Model {
     goalClaim: Pick<Claim, 'id' | 'statement'>;
     inTime?: Check;
     outcomes?: Outcomes | undefined;
-    takes: Check | undefined;
     danger: Danger<string>;
     map?: DangerMap;
     calm: Knobs;
@@ -141,7 +140,7 @@ interface EditionParts<K extends string, C extends string = string> extends RunP
   /** One-way network delay; 10 by default. Null if no actor uses the network. */
   latencyMs?: number | null;
   /** By id, in the order in which the story presents them. Each becomes a variant. */
-  remedies: Record<string, VariantParts<NoInfer<K>>>;
+  remedies?: Record<string, VariantParts<NoInfer<K>>>;
   /** More variants, offered only in Explore and on the command line. */
   variants?: Record<string, VariantParts<NoInfer<K>>>;
   claims: Record<C, ClaimParts>;
@@ -183,16 +182,14 @@ interface LessonParts<K extends string, C extends string>
   goal: NoInfer<C>;
   /** Whether the run also ended in time, or met another lesser aim. A harmless run that didn't is graded late. */
   inTime?: Check;
-  /** Other labels for the three grades, where “late” and “wrong” would mislead. */
+  /** Other labels for the three grades, where “safe”, “slow” and “harm” would mislead. */
   outcomes?: Outcomes;
-  /** A cost in which the remedies differ, such as duration or refusals. The page shows the median of the fifty runs. */
-  takes?: Check;
-  /** The knobs that vary between the fifty runs. Runs are sorted by the first, then by the second, and so on. */
-  danger: Danger<NoInfer<K>>;
+  /** The knobs that vary between the fifty runs. Without them, remedies get no count. */
+  danger?: Danger<NoInfer<K>>;
   /** Plots every start and duration of one fault, where that shows more than fifty runs do. */
   map?: DangerMap<NoInfer<K>>;
   /** A small run without the lesson's own fault, in which the goal holds. The fault search starts from it. */
-  calm: Partial<Settings<NoInfer<K>>>;
+  calm?: Partial<Settings<NoInfer<K>>>;
   /** People, and clients that only observe. The fault search leaves them alone. */
   onlookers?: readonly string[];
   /** What the stage calls a participant that has no lane: `{ resource: 'the report' }`. */
@@ -240,14 +237,13 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
       goalClaim: { id: parts.goal, statement: goal.statement },
       ...(parts.inTime && { inTime: parts.inTime }),
       outcomes: parts.outcomes,
-      takes: parts.takes,
-      danger: parts.danger,
+      danger: parts.danger ?? {},
       ...(parts.map && { map: parts.map }),
-      calm: parts.calm as Knobs,
+      calm: (parts.calm ?? {}) as Knobs,
       onlookers: parts.onlookers ?? [],
       names: parts.names ?? {},
       small: (parts.small ?? {}) as Knobs,
-      remedies: [baseline, ...Object.keys(parts.remedies)],
+      remedies: [baseline, ...Object.keys(parts.remedies ?? {})],
       claims: Object.fromEntries(claims.map(([claim, { of = [baseline] }]) => [claim, of])),
     },
   };

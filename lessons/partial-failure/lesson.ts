@@ -16,7 +16,6 @@ const knobs = {
   lost: {
     ...choice('What gets lost', losses),
     value: losses.indexOf('undo’s answer'),
-    headings: losses.map((loss) => `${loss} lost`),
   },
   undo: choice('The undo is sent', ['until confirmed', 'once']),
   timeoutMs: ms('An order waits for', 2500, { min: 500, max: 5000, step: 100 }),

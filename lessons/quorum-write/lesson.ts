@@ -15,7 +15,7 @@ const [confirms, okLost, refuses] = [0, 1, 2];
 
 const knobs = {
   first: choice('Server 1', fates),
-  second: { ...choice('Server 2', fates), value: okLost, headings: fates.map((fate) => `server 2: ${fate}`) },
+  second: { ...choice('Server 2', fates), value: okLost },
   third: { ...choice('Server 3', fates), value: okLost },
   timeoutMs: ms('The write waits for', 1000, { min: 500, max: 5000, step: 100 }),
 };

@@ -7,7 +7,7 @@ import { elections } from '../../lessons/extras/playground/elections.ts';
 import { lessons } from '../../lessons/index.ts';
 import type { CourseCard } from '../../lessons/kit/lesson-data.ts';
 import { idsOfBeat } from '../../lessons/kit/story/beat-ids.ts';
-import { beatsIn } from '../../lessons/kit/story/markdown.ts';
+import { beatNumbersIn } from '../../lessons/kit/story/markdown.ts';
 import { primers } from '../../lessons/primers.ts';
 import { type Markup, markup, trusted } from '../html.ts';
 import { primerSvg } from './home-stages.ts';
@@ -57,7 +57,7 @@ export function courseCards(root: string, pages: readonly PageCard[]): CourseCar
 /** @returns each beat's number, with those of the beats that it has replaced. */
 export function beatsOf(root: string, lesson: string): number[][] {
   const markdown = readFileSync(`${root}/lessons/${lesson}/story.md`, 'utf8');
-  return beatsIn(markdown).map(({ number, was }) => [number, ...was]);
+  return beatNumbersIn(markdown);
 }
 
 const room = { width: 264, height: 104, isCard: true };

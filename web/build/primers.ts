@@ -8,60 +8,44 @@ import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
 import { playAtRandom, playGoals } from '../../lessons/kit/source/open/show-me.ts';
 import { statusOf } from '../../lessons/kit/source/open/status.ts';
-import { posterPlay, stillOf } from '../../lessons/kit/source/open/still.ts';
-import { liveBeatsIn, type LiveBeat } from '../../lessons/kit/story/live-beats.ts';
+import { type LiveBeat, type LiveStory, liveStoryOf } from '../../lessons/kit/story/live-beats.ts';
 import { primers } from '../../lessons/primers.ts';
-import { embeddedJson, type PageParts, trusted } from '../html.ts';
 import { areaOf } from '../player/areas.ts';
 import type { NamedControl, PosterBeat, PrimerData } from '../../lessons/kit/source/open/poster-beat.ts';
 import { foreseenChart, withSharedLayouts } from './charts/foreseen-chart.ts';
 import { cached } from './generator/cache.ts';
-import { headTags, previewSvg } from './previews/link-previews.ts';
-import { rasterize } from './previews/rasterize.ts';
 import { resultOf, type Search } from './searches/saved.ts';
 import type { Beat, Story } from '../../lessons/kit/story/story.ts';
-import { posterSizes, stagePoster } from './stage-poster.ts';
+import { posterSizes } from './stage-poster.ts';
 import { storyHtml } from './stories.ts';
-import { type Targets, targetsFor } from './target.ts';
-
-/** Each primer's page and link preview. @param root the repository. */
-export function primerTargets(root: string): Targets {
-  const cards = primers.map(({ id, title, question }) => ({ id, title, question }));
-  const pages = targetsFor(primers, (primer) => ({
-    [`${primer.id}.html`]: { kind: 'page', make: () => primerPage(primer, primerData(root, primer)) },
-    [`${primer.id}.png`]: { kind: 'file', make: () => rasterize(root, primerPreview(root, primer)) },
-  }));
-  return {
-    ...pages,
-    'zootrope:primers': { kind: 'module', make: () => `export const cards = ${JSON.stringify(cards)};` },
-  };
-}
 
 /** @param html renders a line of Markdown. @throws {RangeError} when the text doesn't fit the primer. */
-export function readBeats(
+export function readPrimer(
   root: string,
   primer: Primer,
   html = (text: string) => storyHtml(text, 'inline'),
-): LiveBeat[] {
+): LiveStory {
   const markdown = readFileSync(`${root}/lessons/${primer.id}/story.md`, 'utf8');
-  return liveBeatsIn(primer, markdown, { html, lessons: [...lessons, ...primers].map(({ id }) => id) });
+  return liveStoryOf(primer, markdown, { html, lessons: [...lessons, ...primers].map(({ id }) => id) });
+}
+
+/** @returns the beats that play, which progress and embeds count. The ending isn't one. */
+export function readBeats(root: string, primer: Primer): LiveBeat[] {
+  return readPrimer(root, primer).beats;
 }
 
 export function primerData(root: string, primer: Primer): PrimerData {
   const { id, title, question } = primer;
-  const next = primers[primers.indexOf(primer) + 1];
   const beats = readBeats(root, primer).map((beat) =>
     cached(['primer', id, beat], undefined, () => posterBeat(primer, beat)),
   );
-  return { id, title, question, beats: withSharedLayouts(beats), next: next && { id: next.id, title: next.title } };
+  return { id, title, question, beats: withSharedLayouts(beats) };
 }
 
 /** @returns the first primer that leads to this lesson. */
 export function primerBefore(root: string, lesson: string): Pick<Primer, 'id' | 'title'> | undefined {
   const found = primers.find((primer) =>
-    readBeats(root, primer, String)
-      .at(-1)!
-      .lessons.some(({ id }) => id === lesson),
+    readPrimer(root, primer, String).ending.lessons.some(({ id }) => id === lesson),
   );
   return found && { id: found.id, title: found.title };
 }
@@ -73,37 +57,18 @@ export function shownPlay(primer: Primer, beat: LiveBeat): BeatPlay {
   return play;
 }
 
-function primerPage(primer: Primer, { id, title, question, beats, next }: PrimerData): PageParts {
-  const description = `${question} Find out on a running system that you can break.`;
-  const head = headTags({ name: id, title: `${title} · Zootrope`, heading: title, description });
-  const { moral = '', lessons, snippet, code } = beats.at(-1)!;
-  const ending: Beat = { kind: 'end', id: 'end', step: 'Keep it', heading: moral, html: '', runs: [], lessons };
-  const story: Story<Beat | PosterBeat> = {
-    id,
-    title,
-    question,
-    description,
+export function primerStory(root: string, primer: Primer): Story<Beat | PosterBeat> {
+  const data = primerData(root, primer);
+  const { ending, code } = readPrimer(root, primer);
+  const next = primers[primers.indexOf(primer) + 1];
+  return {
+    ...data,
+    description: `${primer.question} Find out on a running system that you can break.`,
     path: primer.path,
-    beats: [...beats, ending],
-    snippets: [
-      {
-        library: 'Python',
-        title: 'The code',
-        ranWith: '',
-        html: '',
-        code: snippet ?? code.map(({ text }) => text).join('\n'),
-      },
-    ],
+    beats: [...data.beats, ending],
+    snippets: code ? [{ library: 'Python', title: 'The code', ranWith: '', html: '', code }] : [],
     next: next ? { id: next.id, question: next.title } : { id: 'index', question: 'All lessons' },
   };
-  const { stage, nowMs } = new BeatPlay(primer, beats[0]!);
-  const poster = trusted(stagePoster(stage, { atMs: nowMs, isStill: true }));
-  return { head, text: `${id}.md`, firstBeat: beats[0]!.id, story: embeddedJson(story), poster };
-}
-
-function primerPreview(root: string, primer: Primer): string {
-  const play = posterPlay(primer, readBeats(root, primer));
-  return previewSvg({ heading: primer.title, foot: primer.question, figure: (size) => stillOf(play, size).shapes });
 }
 
 function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
@@ -114,7 +79,6 @@ function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {
     controls: controlsBySide(play),
     status: statusOf(play),
     kind: 'live',
-    step: beat.id,
     chart: search && resultOf(search),
     foldsChart: play.setup.foldsChart ?? false,
   };

@@ -4,7 +4,7 @@ import type { Lesson } from '../../lessons/kit/lesson.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
 import { primers } from '../../lessons/primers.ts';
 import { cached } from './generator/cache.ts';
-import { readBeats, shownPlay } from './primers.ts';
+import { readPrimer, shownPlay } from './primers.ts';
 import { type OutlineBlock, outlineStep, storyOutline } from './reading/outline.ts';
 import { makeStory, storyStep, withoutLinks } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
@@ -47,14 +47,16 @@ export function lessonText(root: string, lesson: Lesson): string {
 
 /** @returns a primer as Markdown, with the replies that “Show me” gets. @param root the repository. */
 export function primerText(root: string, primer: Primer): string {
-  const parts = readBeats(root, primer, withoutLinks).flatMap((beat) => [
+  const { beats, ending } = readPrimer(root, primer, withoutLinks);
+  const parts = beats.flatMap((beat) => [
     `## ${beat.heading}`,
     beat.html,
     beat.code.length > 0 && fenced(beat.snippet ? [beat.snippet] : beat.code.map(({ text }) => text)),
     beat.goals.map(({ html }, at) => `${at + 1}. ${html}`).join('\n'),
     cached(['reply', primer.id, beat], undefined, () => shownPlay(primer, beat).progress.reply?.html ?? ''),
-    beat.lessons.map(({ id, html }) => `- [${html}](${id}.md)`).join('\n'),
   ]);
+  const links = ending.lessons.map(({ id, html }) => `- [${html}](${id}.md)`);
+  parts.push(`## ${ending.heading}`, ending.html, links.join('\n'));
   return [`# ${primer.title}`, `> ${primer.question}`, ...parts.filter(Boolean)].join('\n\n') + '\n';
 }
 

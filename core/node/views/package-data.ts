@@ -8,7 +8,7 @@ import { lessons } from '../../../lessons/index.ts';
 import { type FigureText, figureTextOf } from '../../../lessons/kit/element/figure-text.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
-import { type LiveBeat, liveBeatsIn } from '../../../lessons/kit/story/live-beats.ts';
+import { type LiveBeat, liveStoryOf } from '../../../lessons/kit/story/live-beats.ts';
 import { primerModels } from '../../../lessons/primer-models.ts';
 import { primers } from '../../../lessons/primers.ts';
 import type { Chart } from '../../frame/chart/chart.ts';
@@ -29,7 +29,8 @@ export function storyBeats(
   story: string | URL = packageFile(`lessons/${primer.id}/story.md`),
 ): LiveBeat[] {
   const markdown = readFileSync(story, 'utf8');
-  return liveBeatsIn(primer, markdown, { html: (text) => text, lessons: [...lessons, ...primers].map(({ id }) => id) });
+  return liveStoryOf(primer, markdown, { html: (text) => text, lessons: [...lessons, ...primers].map(({ id }) => id) })
+    .beats;
 }
 
 /** @param story the path of the lesson's `story.md`. */

@@ -15,7 +15,7 @@
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline, variantOf } from '../model.ts';
-import { beatsIn, type Item, itemsIn, sectionsIn, withApostrophes } from '../story/markdown.ts';
+import { beatNumbersIn, type Item, itemsIn, sectionsIn, withApostrophes } from '../story/markdown.ts';
 import { momentIn } from '../story/numbers.ts';
 
 export interface FigureText {
@@ -38,10 +38,10 @@ export function figureTextOf(lesson: Lesson, story: string, figure: string | und
   const fail = (line: number, problem = 'expected "## Stops"'): never => {
     throw new RangeError(`lessons/${lesson.id}/figure.md:${line}: ${problem}`);
   };
-  const beats = beatsIn(story).map(({ number, was }) => [number, ...was]);
+  const beats = beatNumbersIn(story);
   const plain = `## Stops
 - 1 [0 s]: ${lesson.question}
-- ${beats.flat().find((beat) => beat > 1)} [the end]: ${variantOf(lesson, baseline).title}`;
+- ${beats.flat().find((beat) => beat > 1) ?? 2} [the end]: ${variantOf(lesson, baseline).title}`;
   const sections = sectionsIn(withApostrophes(figure ?? plain), (line) => fail(line));
   const list = (name: string): Item[] => {
     const [, ...lines] = sections.find(([heading]) => heading!.text === `## ${name}`) ?? [];

@@ -18,7 +18,7 @@ interface Lookup {
 }
 
 /** Events available in every lesson: `ana-freezes`, `bo-takes-the-lock`. */
-const common: Readonly<Record<string, (name: string) => Event>> = {
+export const commonEvents: Readonly<Record<string, (name: string) => Event>> = {
   freezes: (name) => fault('pause', name, 'begins'),
   'wakes-up': (name) => fault('pause', name, 'ends'),
   'is-cut-off': (name) => fault('partition', name, 'begins'),
@@ -53,9 +53,9 @@ export function recordOf(name: string, own: Readonly<Record<string, Event>>, tra
 
 function eventOf(name: string, own: Readonly<Record<string, Event>>): Event {
   if (Object.hasOwn(own, name)) return own[name]!;
-  const what = Object.keys(common).find((suffix) => name.endsWith(`-${suffix}`));
-  if (what !== undefined) return common[what]!(name.slice(0, -what.length - 1));
-  const known = [...Object.keys(own), ...Object.keys(common).map((suffix) => `NAME-${suffix}`)];
+  const what = Object.keys(commonEvents).find((suffix) => name.endsWith(`-${suffix}`));
+  if (what !== undefined) return commonEvents[what]!(name.slice(0, -what.length - 1));
+  const known = [...Object.keys(own), ...Object.keys(commonEvents).map((suffix) => `NAME-${suffix}`)];
   throw new RangeError(`no event "${name}"; there are: ${known.join(', ')}`);
 }
 

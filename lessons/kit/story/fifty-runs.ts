@@ -1,4 +1,3 @@
-import type { Check } from '../../../core/check/verdict.ts';
 import { streams } from '../../../core/sim/server/streams.ts';
 import type { Knobs, Trace } from '../../../core/trace/record.ts';
 import type { Danger } from '../knobs.ts';
@@ -32,38 +31,13 @@ export interface GradedRun {
   seed: number;
   /** The knobs that vary between runs. */
   knobs: Knobs;
-  /** The value of the knob that the runs are sorted by. */
-  danger: number;
   outcome: RunGrade;
-  /** What else the lesson compares: the run's duration, or the number of refusals. */
-  cost?: Amount | undefined;
 }
 
-export interface Amount {
-  amount: number;
-  unit: string;
-}
-
-/** Runs a variant many times with random danger knobs, least dangerous first. */
+/** Runs a variant many times with random danger knobs. */
 export function* gradedRuns(lesson: Lesson, variant: Variant, runs: number): Generator<GradedRun> {
-  const names = Object.keys(lesson.story.danger);
-  const dangers = Array.from({ length: runs }, (_, i) => ({
-    seed: i + 1,
-    danger: drawDanger(lesson.story.danger, i + 1),
-  }));
-  dangers.sort(({ danger: a }, { danger: b }) => {
-    const differing = names.find((name) => a[name] !== b[name]) ?? '';
-    return (a[differing] ?? 0) - (b[differing] ?? 0);
-  });
-  for (const { seed, danger } of dangers) {
-    const trace = play(lesson, choicesOf(lesson, variant, danger, seed));
-    const outcome = gradeOf(lesson, trace);
-    const cost = amountBy(lesson.story.takes, trace);
-    yield { seed, knobs: danger, danger: danger[names[0]!]!, outcome, cost };
+  for (let seed = 1; seed <= runs; seed++) {
+    const knobs = drawDanger(lesson.story.danger, seed);
+    yield { seed, knobs, outcome: gradeOf(lesson, play(lesson, choicesOf(lesson, variant, knobs, seed))) };
   }
-}
-
-function amountBy(check: Check | undefined, trace: Trace): Amount | undefined {
-  const { measured, unit = '' } = check?.(trace) ?? {};
-  return measured === undefined ? undefined : { amount: measured, unit };
 }

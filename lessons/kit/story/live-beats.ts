@@ -1,36 +1,24 @@
-/**
- * Parses a primer's `story.md`. Under each heading come the text, an optional block of code, and a list:
- *
- *     ## HEADING {#ID}                 links and progress use the id; a renamed beat keeps it, as in {#NEW #OLD}
- *     - goal CONDITION: TASK           goals are met in order
- *     - miss CONDITION: REPLY          loses the goal above
- *     - ask: QUESTION                  a prediction, at this place among the goals
- *     - answer TEXT [MISCONCEPTION]: REPLY, or  - answer TEXT ✓: REPLY
- *     - good CONDITION: REPLY          or bad, or plain; the first that fits is shown, and the last has no condition
- *     - lesson ID: TEXT                a link
- *     - moral: SENTENCE                in the last beat: what to remember
- */
+/** Compiles a story for a primer, whose beats play open runs. `primer.ts` sets up those runs and their controls. */
 import { withUnbrokenTimes } from '../../../core/text/count.ts';
-import { suggestOrList } from '../../../core/text/did-you-mean.ts';
-import { isTerm } from './glossary.ts';
-import { choiceIn, idOfChoice, itemsIn, sectionsIn, withApostrophes, withoutFence } from './markdown.ts';
-import type { Item, Located, ReportProblem } from './markdown.ts';
-import { type BeatIds, findBeat, idsOfBeat } from './beat-ids.ts';
 import { type BeatSetup, pressOf, type Primer } from '../source/open/primer.ts';
-import type { Choice } from './story.ts';
+import { type BeatIds, idsOfBeat } from './beat-ids.ts';
+import { checkLinks } from './links.ts';
+import { type BeatText, type Item, type Located, namesOfBeat, parseStory } from './markdown.ts';
+import { knownName, type Reporter, withProblems } from './problems.ts';
+import { answerIn, checkAnswers, type ScriptItem, scriptItemIn } from './script-items.ts';
+import type { Beat, Choice } from './story.ts';
 
 export interface LiveBeat extends BeatIds {
+  step: string;
   heading: string;
   html: string;
   code: { text: string; isNew: boolean }[];
-  /** A second block: what “Copy” copies, if that is more than `code`. */
+  /** In the last beat: the ending's code, for embeds, which don't show the ending. */
   snippet?: string | undefined;
   goals: { when: string; html: string; misses: BeatReply[] }[];
   /** It is asked once `after` goals are met. */
   ask?: { after: number; html: string; choices: Choice[] };
   replies: BeatReply[];
-  lessons: { id: string; html: string }[];
-  moral?: string;
 }
 
 export interface BeatReply {
@@ -41,8 +29,14 @@ export interface BeatReply {
   quotes: string[];
 }
 
-/** `[call](#calls)` gives a word the colour and mark that it has in the picture. */
-export const legendMarks = ['calls', 'holds', 'waits', 'harm', 'refused', 'doubtful'];
+export interface LiveStory {
+  beats: LiveBeat[];
+  ending: Required<Pick<EndBeat, 'lessons'>> & EndBeat;
+  /** What readers copy: the ending's fenced block, or else the last beat's. */
+  code: string;
+}
+
+type EndBeat = Extract<Beat, { kind: 'end' }>;
 
 interface Services {
   /** Renders a line of Markdown. */
@@ -51,128 +45,124 @@ interface Services {
   lessons: readonly string[];
 }
 
-interface Context extends Services {
+interface Context extends Services, Reporter {
   primer: Primer;
-  report: ReportProblem;
-  /** Reports a name that isn't known. */
-  check: (line: number, kind: string, name: string, known: readonly string[]) => void;
 }
 
-/** @throws {RangeError} with every mistake on a line of its own, after the file and line. */
-export function liveBeatsIn(primer: Primer, markdown: string, services: Services): LiveBeat[] {
-  const problems = new Set<string>();
-  const report: ReportProblem = (line, problem) => problems.add(`lessons/${primer.id}/story.md:${line}: ${problem}`);
-  const check: Context['check'] = (line, kind, name, known) => {
-    if (!known.includes(name)) report(line, `unknown ${kind} "${name}"; ${suggestOrList(name, known, 'expected:')}`);
-  };
-  const reportStray = (line: number) => report(line, 'a story begins with a beat: "## HEADING {#ID}"');
-  const sections = sectionsIn(withApostrophes(markdown), reportStray);
-  if (sections.length === 0) reportStray(1);
-  const beats = sections.map((section) => beatIn(section, { ...services, primer, report, check }));
-  for (const [at, beat] of beats.entries())
-    for (const id of idsOfBeat(beat))
-      if (findBeat(beats, id) !== beat) report(sections[at]![0]!.line, `two beats have the id "${id}"`);
-  if (problems.size > 0) throw new RangeError([...problems].join('\n'));
-  return beats;
+/** @throws {RangeError} when the text doesn't match the primer, with the file and line of each mistake. */
+export function liveStoryOf(primer: Primer, markdown: string, services: Services): LiveStory {
+  const { beats, ending, snippet } = withProblems(`lessons/${primer.id}/story.md`, (reporter) => {
+    const context = { ...services, ...reporter, primer };
+    const texts = parseStory(markdown, reporter.report);
+    const end = texts.find(({ kind }) => kind === 'end');
+    const played = texts.filter((text) => text !== end && text.id !== '');
+    return {
+      beats: played.flatMap((text) => reporter.attempt(text.line, [], () => [compileBeat(text, context)])),
+      ending: end && compileEnding(end, context),
+      snippet: end?.fence?.lines.join('\n'),
+    };
+  });
+  const last = { ...beats.at(-1)!, snippet };
+  const code = snippet ?? last.code.map(({ text }) => text).join('\n');
+  return { beats: beats.with(-1, last), ending: ending!, code };
 }
 
-function beatIn([title, ...below]: Located[], context: Context): LiveBeat {
-  const { primer, report, check } = context;
-  const { line } = title!;
-  const [, heading = '', ids = ''] = /^## (.+) \{#([a-z][\w-]*(?: #[a-z][\w-]*)*)\}$/.exec(title!.text) ?? [];
-  const [id = '', ...was] = ids.split(' #');
+function wordsOf(text: BeatText, context: Context): Pick<LiveBeat, 'id' | 'was' | 'step' | 'heading' | 'html'> {
+  for (const { key, line } of text.settings)
+    if (key !== 'step') context.report(line, `only a lesson has "${key}:"; set up a primer's run in primer.ts`);
+  return { ...namesOfBeat(text), heading: withUnbrokenTimes(text.heading), html: render(text.body, context) };
+}
+
+function compileEnding(text: BeatText, context: Context): LiveStory['ending'] {
+  if (text.id !== 'end') context.report(text.line, 'a primer’s ending has the id {#end}');
+  const lessons = text.items.flatMap((item) =>
+    context.attempt(item.line, [], () => {
+      const found = scriptItemIn(item.key, '');
+      if (found?.is !== 'lesson') throw new RangeError('a primer’s ending lists only links: "- lesson ID: TEXT"');
+      return [{ id: knownName('lesson', found.name, context.lessons), html: render(item, context) }];
+    }),
+  );
+  return { ...wordsOf(text, context), kind: 'end', runs: [], lessons };
+}
+
+function compileBeat(text: BeatText, context: Context): LiveBeat {
+  const { primer, report, attempt } = context;
+  const { kind, line, fence } = text;
+  if (kind !== 'watch' && kind !== 'your turn')
+    throw new RangeError(`only a lesson has "## ${kind}:"; use a plain heading, with "- goal" and "- ask" in its list`);
   // A former id stays in primer.ts too, because commands, fences and traces use it as a variant.
-  if (id) for (const name of [id, ...was]) check(line, 'beat', name, Object.keys(primer.beats));
-  else report(line, 'a heading ends with its id: "## HEADING {#ID}"');
-  const shown = withoutFence(below);
-  const { prose, fence: snippet } = withoutFence(shown.prose);
-  const firstItem = prose.findIndex(({ text }) => text.startsWith('- '));
-  const words = firstItem === -1 ? prose : prose.slice(0, firstItem);
-  const beat: LiveBeat = {
-    id,
-    ...(was.length > 0 && { was }),
-    heading: withUnbrokenTimes(heading),
-    html: render({ text: words.map(({ text }) => text).join(' '), line: line + 1 }, context),
-    code: (shown.fence?.lines ?? []).map((text) => ({ text: text.replace(/^\+/, ''), isNew: text.startsWith('+') })),
-    snippet: snippet?.lines.join('\n'),
-    goals: [],
-    replies: [],
-    lessons: [],
-  };
-  const setup = primer.beats[id];
-  if (!setup) return beat;
-  for (const item of itemsIn(prose.slice(words.length), report)) addItem(beat, item, context);
-  if (beat.goals.length > 0 && (beat.replies.length === 0 || beat.replies.at(-1)!.when))
-    report(line, 'a beat with goals needs a last reply without a condition: "- good: TEXT"');
-  if (beat.ask && !beat.ask.choices.some(({ right }) => right)) report(line, 'mark the right answer with ✓');
-  if (beat.ask?.after === beat.goals.length) report(line, 'a question needs a goal after it');
-  checkSetup(setup, line, context);
+  for (const id of idsOfBeat(text)) knownName('beat', id, Object.keys(primer.beats));
+  const code = (fence?.lines ?? []).map((each) => ({ text: each.replace(/^\+/, ''), isNew: each.startsWith('+') }));
+  const beat: LiveBeat = { ...wordsOf(text, context), code, goals: [], replies: [] };
+  for (const item of text.items) attempt(item.line, undefined, () => addItem(beat, item, context));
+  const { goals, replies, ask } = beat;
+  if (goals.length > 0 && (replies.length === 0 || replies.at(-1)!.when))
+    report(line, 'a beat with goals needs a last reply: "- else: REPLY"');
+  if (ask) attempt(line, undefined, () => checkAnswers(ask.choices));
+  if (ask?.after === goals.length) report(line, 'a question needs a goal after it');
+  checkSetup(primer.beats[beat.id]!, line, context);
   return beat;
 }
 
 function addItem(beat: LiveBeat, item: Item, context: Context): void {
-  const { primer, report, check } = context;
-  const { line } = item;
-  const [, kind = '', name = ''] = /^(\S*) ?(.*)$/.exec(item.key)!;
   const html = render(item, context);
-  switch (kind) {
+  const found = scriptItemIn(item.key, html);
+  const condition = (name: string): string =>
+    context.attempt(item.line, name, () => knownName('condition', name, Object.keys(context.primer.conditions)));
+  const words = { html, quotes: quotesIn(item, beat, context) };
+  switch (found?.is) {
     case 'goal':
-      check(line, 'condition', name, Object.keys(primer.conditions));
-      beat.goals.push({ when: name, html, misses: [] });
+      if (found.moves) throw new RangeError('remove the brackets: a primer has its moves in primer.ts, as "showMe"');
+      beat.goals.push({ when: condition(found.when), html, misses: [] });
       break;
     case 'miss':
-      if (beat.goals.length === 0 || !name) report(line, '"- miss CONDITION:" goes under the goal that it loses');
-      beat.goals.at(-1)?.misses.push(replyOf(kind));
+      if (beat.goals.length === 0) throw new RangeError('move this below the goal that it loses');
+      beat.goals.at(-1)!.misses.push({ ...words, when: condition(found.name), tone: 'miss' });
       break;
-    case 'good':
-    case 'bad':
-    case 'plain':
-      beat.replies.push(replyOf(kind));
-      break;
-    case 'ask':
-      if (beat.ask) report(line, 'a beat asks only one question');
-      beat.ask = { after: beat.goals.length, html, choices: [] };
-      break;
-    case 'answer': {
-      const { answer, misconception } = choiceIn(name);
-      if (beat.ask && answer)
-        beat.ask.choices.push({ id: idOfChoice(answer), text: answer, right: !misconception, reply: html });
-      else report(line, 'an answer follows "- ask:", and ends with [MISCONCEPTION] or ✓');
+    case 'reply': {
+      const { when, result, option } = found.reply;
+      if (result ?? option) throw new RangeError('a primer keeps no tries; write only "- if CONDITION:" or "- else:"');
+      beat.replies.push({ ...words, when: when === 'else' ? undefined : condition(when), tone: toneOf(found) });
       break;
     }
+    case 'ask':
+      if (beat.ask) throw new RangeError('a beat asks only one question; move this one to another');
+      beat.ask = { after: beat.goals.length, html, choices: [] };
+      break;
+    case undefined:
+      if (!beat.ask) throw new RangeError(`"${item.key}" is no known item; begin with goal, miss, if, else or ask`);
+      beat.ask.choices.push(answerIn(item, html));
+      break;
     case 'lesson':
-      check(line, 'lesson', name, context.lessons);
-      beat.lessons.push({ id: name, html });
-      break;
-    case 'moral':
-      beat.moral = html;
-      break;
-    default:
-      check(line, 'item', kind, ['goal', 'miss', 'good', 'bad', 'plain', 'ask', 'answer', 'lesson', 'moral']);
-  }
-
-  function replyOf(tone: BeatReply['tone']): BeatReply {
-    if (name) check(line, 'condition', name, Object.keys(primer.conditions));
-    const prefixes = primer.beats[beat.id]!.ghost ? ['', 'ghost/', 'ghost-end/'] : [''];
-    const known = prefixes.flatMap((prefix) => Object.keys(primer.numbers ?? {}).map((number) => prefix + number));
-    const quotes = item.text.match(/(?<=\{)[^}]+/g) ?? [];
-    for (const quote of quotes) check(line, 'number', quote, known);
-    return { when: name || undefined, tone, html, quotes };
+      throw new RangeError('move this link to the ending');
+    case 'stop':
+    case 'caption':
+    case 'rule':
+      throw new RangeError(`"${item.key}" needs a lesson's finished run; in a primer, use a goal or a reply`);
   }
 }
 
-function render({ text, line }: Located, { html, report, check }: Context): string {
-  for (const [, term, id = ''] of text.matchAll(/\]\(#(term:)?([^)]*)\)/g)) {
-    if (!term) check(line, 'mark', id, legendMarks);
-    else if (!isTerm(id)) report(line, `the glossary has no term "${id}"`);
-  }
-  return html(withUnbrokenTimes(text.trim()));
+function toneOf({ reply, isSuccess }: Extract<ScriptItem, { is: 'reply' }>): BeatReply['tone'] {
+  if (isSuccess) return 'good';
+  return reply.isAmiss ? 'bad' : 'plain';
+}
+
+function quotesIn({ text, line }: Item, { id }: LiveBeat, { primer, attempt }: Context): string[] {
+  const prefixes = primer.beats[id]!.ghost ? ['', 'ghost/', 'ghost-end/'] : [''];
+  const known = prefixes.flatMap((prefix) => Object.keys(primer.numbers ?? {}).map((number) => prefix + number));
+  const quotes = text.match(/(?<=\{)[^}]+/g) ?? [];
+  return quotes.map((quote) => attempt(line, quote, () => knownName('number', quote, known)));
+}
+
+function render({ text, line }: Located, { html, attempt }: Context): string {
+  return attempt(line, '', () => html(withUnbrokenTimes(checkLinks(text).replaceAll('\n', ' '))));
 }
 
 /** Checks the names that `primer.ts` uses for a beat. */
-function checkSetup(setup: BeatSetup, line: number, { primer, check }: Context): void {
+function checkSetup(setup: BeatSetup, line: number, { primer, attempt }: Context): void {
   const checkAll = (kind: string, names: readonly (string | undefined)[], known: readonly string[]) => {
-    for (const name of names) if (name !== undefined) check(line, `${kind} in primer.ts:`, name, known);
+    for (const name of names)
+      if (name !== undefined) attempt(line, '', () => knownName(`${kind} in primer.ts:`, name, known));
   };
   const moves = Object.values(setup.showMe ?? {}).flat();
   const controls = setup.controls.flatMap((id) => primer.controls[id] ?? []);

@@ -21,12 +21,14 @@ import type { Lesson } from '../lesson.ts';
 import type { FaultTiming } from './story.ts';
 import { drawOnce } from './draw-once.ts';
 
+export const placeholder = /\{(?! )(~?)\s*([^{}]+?)\s*\}/g;
+
 /** @returns another run by its name. @throws {RangeError} when there is none. */
 export type RunOf = (name: string) => Trace;
 
 /** @throws {RangeError} with a one-line message, for a name that is not an event of the run, a knob or a claim. */
 export function fillIn(text: string, lesson: Lesson, trace: Trace, runOf: RunOf, timing?: FaultTiming): string {
-  return text.replace(/\{(?! )(~?)\s*([^{}]+?)\s*\}/g, (_, rounded: string, names: string) => {
+  return text.replace(placeholder, (_, rounded: string, names: string) => {
     const [value, less] = names.split(' - ').map((name) => {
       const [run, ...rest] = name.split('/').reverse();
       return quantity(run!, lesson, rest.length > 0 ? runOf(rest.reverse().join('/')) : trace, timing);

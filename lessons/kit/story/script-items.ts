@@ -1,13 +1,27 @@
 /**
- * The list of a beat that plays finished runs. A condition is an event, a claim, one of the lesson's `conditions`, a
+ * A beat's list. These items are the same in lessons and primers:
+ *
+ *     - ANSWER ✓: REPLY                      the right answer to the beat's question
+ *     - ANSWER [MISCONCEPTION]: REPLY        a wrong one
+ *     - goal CONDITION: TASK
+ *     - if CONDITION: REPLY                  the first reply that fits is shown
+ *     - else ✗: REPLY                        ✗ marks a failure, even if no judge finds harm
+ *
+ * These need a primer's open run, in which goals are met in order:
+ *
+ *     - ask: QUESTION                        stops the clock at this place among the goals
+ *     - miss CONDITION: REPLY                loses the goal above
+ *     - if CONDITION ✓: REPLY                ✓ marks a success
+ *     - lesson ID: TEXT                      a link in the ending
+ *
+ * These need a lesson's finished runs. There, a condition is an event, a claim, one of the lesson's `conditions`, a
  * variant, a press, or `harm`; `not` and `and` combine them.
  *
  *     - at MOMENT [BOXES]: SENTENCE          appears at the moment, where the clock rests while it is read
  *     - until MOMENT [BOXES]: SENTENCE       appears earlier, and describes the run up to the moment
  *     - caption BOX at MOMENT [MARK]: WORDS  a few words under a box; the latest stays. MARK is holds, waits, harm or calls
  *     - at MOMENT if CONDITION [BOXES]: …    limits any of those three to some runs
- *     - if CONDITION [RESULT]: REPLY         the first reply that fits is shown, and RESULT stays beside the try
- *     - else ✗ [RESULT]: REPLY               ✗ marks a failure that isn't harm
+ *     - if CONDITION [RESULT]: REPLY         RESULT stays beside the try
  *     - goal CONDITION [MOVE]: TASK          met by a try of the reader's. MOVE is what “Show me” does: `corrected, 40 s`
  *     - goal CONDITION [MOVE; MOVE]: TASK    needs as many different tries as it has moves
  *     - rule: SENTENCE                       appears once the goals are met
@@ -19,16 +33,22 @@
  */
 import { timeIn } from '../../../core/trace/time-in.ts';
 import { withDragged } from '../source/finished/pick.ts';
-import type { BeatScript, ReaderPick, ScriptCaption, ScriptGoal, ScriptStop, TurnReply } from './story.ts';
+import { choiceIn, idOfChoice, type Item } from './markdown.ts';
+import type { BeatScript, Choice, ReaderPick, ScriptCaption, ScriptGoal, ScriptStop, TurnReply } from './story.ts';
 
 export type ScriptItem =
   | { is: 'stop'; stop: ScriptStop }
   | { is: 'caption'; caption: ScriptCaption }
-  | { is: 'reply'; reply: TurnReply }
+  | { is: 'reply'; reply: TurnReply; isSuccess: boolean }
+  | { is: 'rule' | 'ask' }
+  | { is: 'miss' | 'lesson'; name: string }
   | { is: 'goal'; when: string; moves: string };
 
 /** @returns undefined for an item of another kind, such as a choice. */
 export function scriptItemIn(key: string, html: string): ScriptItem | undefined {
+  if (key === 'rule' || key === 'ask') return { is: key };
+  const [, verb, name = ''] = /^(\w+) (\S+)$/.exec(key) ?? [];
+  if (verb === 'miss' || verb === 'lesson') return { is: verb, name };
   const [, option, rest = key] = /^([^[]+?)\/((?:at |until |caption |if |else).*)$/.exec(key) ?? [];
   const [, head = rest, bracketed] = /^(.+?) \[(.+)\]$/.exec(rest) ?? [];
   const [, box, lead, at, when] = /^(?:caption (\S+) )?(at|until) (.+?)(?: if (.+))?$/.exec(head) ?? [];
@@ -38,9 +58,27 @@ export function scriptItemIn(key: string, html: string): ScriptItem | undefined 
     return { is: 'stop', stop: { ...timed, look: bracketed?.split(' ') ?? [], isAhead: lead === 'until' } };
   }
   if (head.startsWith('goal ')) return { is: 'goal', when: head.slice('goal '.length), moves: bracketed ?? '' };
-  const [found, condition = 'else', cross] = /^(?:if (.+?)|else)( ✗)?$/.exec(head) ?? [];
+  const [found, condition = 'else', sign] = /^(?:if (.+?)|else)(?: ([✓✗]))?$/.exec(head) ?? [];
   if (found === undefined) return undefined;
-  return { is: 'reply', reply: { when: condition, option, isAmiss: cross !== undefined, result: bracketed, html } };
+  const reply = { when: condition, option, isAmiss: sign === '✗', result: bracketed, html };
+  return { is: 'reply', reply, isSuccess: sign === '✓' };
+}
+
+/** @throws {RangeError} if the item is no answer. */
+export function answerIn({ key }: Item, reply: string, fill = (answer: string): string => answer): Choice {
+  const { answer, id, misconception } = choiceIn(key);
+  if (answer === undefined)
+    throw new RangeError(`"${key}" is no known item; an answer is "- ANSWER ✓:" or "- ANSWER [MISCONCEPTION]:"`);
+  const text = fill(answer);
+  return { id: id ?? idOfChoice(text), text, reply, right: misconception === undefined };
+}
+
+/** @throws {RangeError} unless one answer is right, and each has an id of its own. */
+export function checkAnswers(choices: readonly Choice[]): void {
+  if (choices.filter(({ right }) => right).length !== 1)
+    throw new RangeError('mark exactly one answer as right: "- ANSWER ✓: REPLY"');
+  const twice = choices.find(({ id }, at) => choices.findIndex((other) => other.id === id) < at);
+  if (twice) throw new RangeError(`two answers have the id "${twice.id}"; give the new one another: {#ID}`);
 }
 
 /** @param move a remedy or a press, the handle's value, or both: `corrected, 40 s`. */

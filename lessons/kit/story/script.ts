@@ -25,6 +25,7 @@ import type { Lesson } from '../lesson.ts';
 import { baseline, variantOf } from '../model.ts';
 import { amountOf } from './amount-of.ts';
 import type { Attempt, BeatSetting } from './markdown.ts';
+import { knownName } from './problems.ts';
 import { valueIn } from './replies.ts';
 import type { BeatScript, ScriptDrag, ScriptFault, ScriptValues } from './story.ts';
 
@@ -64,7 +65,7 @@ function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Less
   if (key === 'fault') script.fault = faultIn(text, lesson);
   if (key === 'switch') addSwitch(script, text, box);
   if (key === 'drag') script.drag = dragIn(text, script, lesson);
-  if (key === 'plot') script.plot = named('number', text, lesson.story.numbers);
+  if (key === 'plot') script.plot = knownName('number', text, Object.keys(lesson.story.numbers));
 }
 
 function addPress(script: BeatScript, text: string, box: string): void {
@@ -89,7 +90,7 @@ function faultIn(text: string, { story }: Lesson): ScriptFault {
   const fromMs = timeIn(from);
   const forMs = timeIn(length);
   if (fromMs === undefined || forMs === undefined) throw new RangeError('write it as in "fault: NAME at 2 s for 20 s"');
-  const { label } = story.timedFaults[named('timed fault', id, story.timedFaults)]!;
+  const { label } = story.timedFaults[knownName('timed fault', id, Object.keys(story.timedFaults))]!;
   return { id, label, timing: { fromMs, forMs } };
 }
 
@@ -107,7 +108,13 @@ function dragIn(text: string, script: BeatScript, lesson: Lesson): ScriptDrag {
 function valuesIn(text: string, lesson: Lesson): ScriptValues {
   const [, knob, values = ''] = /^(\w+) (.+, .+)$/.exec(text) ?? [];
   if (knob === undefined) throw new RangeError('write it as in "choose: KNOB 1, 2, 3"');
-  const { label, plainLabel = label, choices, min, unit } = lesson.knobs[named('knob', knob, lesson.knobs)]!;
+  const {
+    label,
+    plainLabel = label,
+    choices,
+    min,
+    unit,
+  } = lesson.knobs[knownName('knob', knob, Object.keys(lesson.knobs))]!;
   const steps = values.split(', ').map((written) => {
     const value = valueIn(`${knob} ${written}`, lesson)[knob]!;
     return { value, name: choices?.[value - min] ?? amountOf(value, ['ms', '%'].includes(unit) ? unit : '') };
@@ -118,9 +125,4 @@ function valuesIn(text: string, lesson: Lesson): ScriptValues {
 function positive(value: number | undefined, example: string): number {
   if (value !== undefined && value > 0) return value;
   throw new RangeError(`write it as in ${example}`);
-}
-
-function named(kind: string, id: string, known: object): string {
-  if (Object.hasOwn(known, id)) return id;
-  throw new RangeError(`unknown ${kind} "${id}"; lesson.ts has: ${Object.keys(known).join(', ') || 'none'}`);
 }

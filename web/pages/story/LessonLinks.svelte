@@ -1,9 +1,9 @@
 <!-- The ways from a primer into the lessons. -->
 <script lang="ts">
-  import type { PrimerData } from '../../../lessons/kit/source/open/poster-beat.ts';
+  import type { LiveStory } from '../../../lessons/kit/story/live-beats.ts';
   import Prose from '../../player/Prose.svelte';
 
-  const { lessons }: Pick<PrimerData['beats'][number], 'lessons'> = $props();
+  const { lessons }: Pick<LiveStory['ending'], 'lessons'> = $props();
 </script>
 
 <ul>

@@ -9,7 +9,6 @@ export interface PosterBeat extends LiveBeat {
   controls: NamedControl[][];
   status: PlayStatus;
   kind: 'live';
-  step: string;
   chart?: ChartGraph | undefined;
   foldsChart: boolean;
 }
@@ -21,5 +20,4 @@ export interface PrimerData {
   title: string;
   question: string;
   beats: PosterBeat[];
-  next?: { id: string; title: string } | undefined;
 }
