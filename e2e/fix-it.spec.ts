@@ -39,7 +39,7 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(button(page, 'Step through it')).toBeFocused();
   await button(page, 'Timeline').click();
-  await button(page, 'Send the lock’s number').click();
+  await button(page, 'Send a token').click();
   await expect(verdict(page)).toContainText('It held through');
   await expect(page.getByText(/the starting code\. Ana freezes/)).toBeVisible();
   const engines = page.workers().filter((worker) => worker.url().includes('engine'));
@@ -163,7 +163,7 @@ test('after a failed download the presses work, and then code that held can be a
   await page.goto(beat);
   await run(page, 'return');
   await expect(verdict(page)).toContainText('the download failed');
-  await button(page, 'Send the lock’s number').click();
+  await button(page, 'Send a token').click();
   await expect(verdict(page)).toContainText('It held through');
   await context.unrouteAll();
   await button(page, 'Break it yourself').click();

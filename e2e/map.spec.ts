@@ -10,7 +10,7 @@ const said = (page: Page) => page.getByRole('region', { name: 'The run at this s
 test('from code that held to every freeze, to one of them, and back', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('two-holders.html#6');
-  await page.getByRole('button', { name: 'Send the lock’s number' }).click();
+  await page.getByRole('button', { name: 'Send a token' }).click();
   await page.getByRole('link', { name: 'See every freeze' }).click();
 
   // The page comes with its maps.

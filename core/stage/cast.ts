@@ -46,7 +46,7 @@ export interface Cast extends Naming {
 }
 
 /** Keeps a story's picture the same in every run. Without it, a stage shows what matters in that one run. */
-export interface StoryScene extends Pick<Cast, 'omits' | 'hanging' | 'wires'> {
+export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | 'wires'> {
   /** What each participant's writes stand for: `$10`. */
   writes?: Readonly<Record<string, string>>;
   /** What the holders' work is called, in about five letters: `query`. */

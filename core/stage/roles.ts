@@ -1,6 +1,5 @@
 import { memoizeByKey } from '../collections/memoize-by-key.ts';
 import type { StageBox, StagePart, Tier } from '../frame/stage/stage.ts';
-import type { Actors } from '../kernel/actor.ts';
 import { byName } from '../text/names.ts';
 import type { Feed } from '../trace/feed.ts';
 import { participantOf } from '../trace/participant-of.ts';
@@ -38,7 +37,7 @@ const mostProgramCards = 6;
 
 /** @returns the boxes of a run. Every participant is a member of at most one, and at least one is a card or a crowd. */
 export function rolesOf(cast: Cast): BoxRole[] {
-  const players = playersOf(cast.actors).filter(({ id }) => !cast.hidden?.includes(id));
+  const players = playersOf(cast).filter(({ id }) => !cast.hidden?.includes(id));
   const byId = new Map(players.map((player) => [player.id, player]));
   const isCopy = ({ id, machines }: Player) =>
     machines.every((machine) => copied.has(machine)) && stemOf(id) !== id && byId.has(stemOf(id));
@@ -107,8 +106,8 @@ function outputsOf({ boxes = [] }: Cast, players: readonly Player[]): BoxRole[] 
   return listed.map(({ id, name = id }) => ({ id, name, kind: 'panel', tier: 'below', members: [] }));
 }
 
-/** The bare session beside a pool of workers or a reader's code only prepares their znodes, and is left out. */
-function playersOf(actors: Actors): Player[] {
+/** The bare session beside a pool of workers or a reader's code only prepares their znodes, and is left out unless the scene lists it. */
+function playersOf({ actors, scene }: Cast): Player[] {
   const players = new Map<string, Player>();
   for (const [address, { machine }] of Object.entries(actors)) {
     const id = participantOf(address);
@@ -119,7 +118,8 @@ function playersOf(actors: Actors): Player[] {
   const isPrepared = all.some(({ machines }) =>
     ['taskSeeker', 'taskWorker', 'program'].some((id) => machines.includes(id)),
   );
-  return all.filter(({ machines }) => !isPrepared || machines.join() !== 'session');
+  const isListed = (id: string) => scene?.boxes?.some((box) => box.id === id);
+  return all.filter(({ id, machines }) => !isPrepared || machines.join() !== 'session' || isListed(id));
 }
 
 /** `app-12` → `app`. */

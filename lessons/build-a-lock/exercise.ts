@@ -56,6 +56,7 @@ const commonCalls = [
 ] as const;
 
 const shared = {
+  staging: { speed: 1.5 },
   titles: { code: 'What every worker runs' },
   notTried: 'lost connections, or a freeze that outlasts a session',
 };

@@ -34,6 +34,7 @@ const orderIdAt = ({ secondOrderAt }: ShopScene, name: string) => (name === seco
 export const idempotencyExercise: Exercise<ShopScene> = {
   id: 'idempotency',
   goal: 'Charge each order once, then ship it once, within a minute. A server may freeze for 3 s, or die before the bank answers. Until then, a message may be lost or late. Ana retries after 10 s.',
+  staging: { names: { store: 'the key store' } },
   titles: { code: 'What the shop runs for each request' },
   start: { code },
   calls: [

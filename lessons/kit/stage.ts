@@ -3,6 +3,7 @@ import { wordsOf } from '../../core/cast/words.ts';
 import { viewOf } from '../../core/frame/figure/run.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
+import type { StoryScene } from '../../core/stage/cast.ts';
 import type { Run } from '../../core/stage/run.ts';
 import { stageOf, streamingStage } from '../../core/stage/stage-of.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
@@ -25,10 +26,14 @@ export function storyStage(
   trace: Trace,
   { speed, ghost }: { speed?: number | undefined; ghost?: StoryRun | undefined } = {},
 ): Stage {
-  const run = { ...stagedRun(lesson, trace), scene: { sessions: sessionsAtRisk(lesson), ...lesson.scene } };
+  const run = { ...stagedRun(lesson, trace), scene: storyScene(lesson) };
   // Lines are marked where they differ from the run that it is compared with.
   if (ghost) run.baseline = scenarioOf(lesson, choicesOf(lesson, variantOf(lesson, ghost.variant), ghost.knobs)).actors;
   return { ...(speed === undefined ? stageOf(run) : streamingStage(run, speed)), isStory: true };
+}
+
+export function storyScene(lesson: Lesson): StoryScene {
+  return { sessions: sessionsAtRisk(lesson), ...lesson.scene };
 }
 
 /** Everybody's, if the lesson's own run has a fault or a hang. An ensemble of several needs the room for its servers. */

@@ -30,6 +30,7 @@ const usual = { starts: { ana: 200 }, dueMs: 70_000 };
 export const lostWatchExercise: Exercise = {
   id: 'lost-watch',
   goal: 'Show each new price within a second, and the latest one after any outage. Ask nothing while nothing changes.',
+  staging: { speed: 2.5, names: { admin: 'Bo' }, scene: { boxes: [{ id: 'ana' }, { id: 'admin' }] } },
   titles: { code: 'What Ana runs' },
   start: { code },
   calls: [

@@ -43,6 +43,7 @@ const longFreeze = away('pause', 15_000);
 export const registrationExercise: Exercise = {
   id: 'registration',
   goal: 'Within 30 s of any restart, freeze, outage or lost message, Ana is on the list to stay, without polling. If she dies, her znode goes.',
+  staging: { speed: 2 },
   titles: { code: 'What Ana runs when she starts' },
   start: { code },
   calls: [

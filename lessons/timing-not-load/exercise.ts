@@ -23,6 +23,7 @@ const usual = { starts, serviceMs: 1000, dueMs: 15_500 };
 export const timingNotLoadExercise: Exercise<ModelScene> = {
   id: 'timing-not-load',
   goal: 'Fifty callers share five slots, and some may die. Nobody is refused, and it takes at most 50% longer than the model needs: 15 s for calls of 1 s.',
+  staging: { speed: 1.5 },
   titles: { code: 'What each of the fifty callers runs' },
   start: { code },
   calls: [
@@ -40,7 +41,7 @@ export const timingNotLoadExercise: Exercise<ModelScene> = {
     },
     {
       label: 'Take one of five permits',
-      source: { code: `const permit =\n  await zk.semaphore('/model', 5);\n${code}\nawait permit.release();` },
+      source: { code: `const permit =\n  await zk.semaphore('/model', 5);\ntry {\n  ${code}\n} finally {\n  await permit.release();\n}` },
       why: 'A semaphore counts the calls in progress across all processes, however long each one takes.',
       holds: true,
     },
@@ -53,7 +54,7 @@ export const timingNotLoadExercise: Exercise<ModelScene> = {
   hints: [
     'The model limits calls in progress, not calls a second. And the callers share no memory.',
     'You need a lock that five can hold at once.',
-    "Take zk.semaphore('/model', 5) before the call, and release it afterwards.",
+    "Take zk.semaphore('/model', 5) before the call, and release it in a finally block.",
   ],
   notTried: 'freezes, lost connections, or other users of the model',
   scenes: {

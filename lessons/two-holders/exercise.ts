@@ -12,6 +12,7 @@ import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, overlappingJobs, unfinished } from '../kit/exercise/failures.ts';
+import { reportCaptions } from './exercise-captions.ts';
 
 const code = `const lock = await zk.lock('/report');
 const text = await work();
@@ -23,6 +24,7 @@ const anaFirst = { starts: { ana: 200, bo: 1000 }, dueMs: 30_000 };
 export const twoHoldersExercise: Exercise = {
   id: 'two-holders',
   goal: 'Ana and Bo each write the report, one at a time. An earlier holder never writes over a later one, even after a freeze.',
+  staging: { speed: 3, captions: reportCaptions },
   titles: { code: 'What Ana and Bo run', store: 'What the report does with a write' },
   start: { code, store },
   calls: [
@@ -40,12 +42,12 @@ export const twoHoldersExercise: Exercise = {
       why: 'However close the check is to the write, a freeze fits between them.',
     },
     {
-      label: 'Send the lock’s number',
+      label: 'Send a token',
       source: {
         code: code.replace('(text)', '(text, lock.token)'),
         store: `if (token < memory.highest)\n  return false;\nmemory.highest = token;\n${store}`,
       },
-      why: 'The report checks and writes in one step, so no freeze fits in between. The number is a fencing token.',
+      why: 'The report checks and writes in one step, so no freeze fits in between.',
       holds: true,
     },
     {

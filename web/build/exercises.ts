@@ -1,12 +1,17 @@
 import guest from 'virtual:guest';
 import { openNodeSandbox } from '../../core/node/sandbox.ts';
+import type { StoryScene } from '../../core/stage/cast.ts';
 import { exercises } from '../../lessons/exercises.ts';
+import { lessons } from '../../lessons/index.ts';
+import { attackOn } from '../../lessons/kit/exercise/attack.ts';
 import type { Exercise, ExerciseTask } from '../../lessons/kit/exercise/exercise.ts';
 import { type JudgedProgram, verdictOfRun } from '../../lessons/kit/exercise/judge.ts';
 import { loadProgram, playExercise } from '../../lessons/kit/exercise/play.ts';
 import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
-import { debuggedExercise } from '../../lessons/kit/exercise/stage.ts';
-import { preparedSources, type StagedOutcome } from '../exercise/outcome.ts';
+import { lessonIdOf } from '../../lessons/kit/exercise/setting.ts';
+import { exerciseTake } from '../../lessons/kit/exercise/take.ts';
+import { storyScene } from '../../lessons/kit/stage.ts';
+import { type CodeOutcome, preparedSources } from '../exercise/outcome.ts';
 import { cachedAsync } from './generator/cache.ts';
 import { resultOf } from './searches/saved.ts';
 import { exerciseSearch } from './searches/searches.ts';
@@ -30,26 +35,27 @@ function modulesOf(exercise: Exercise): Targets {
   const outcomeAt = (at: number) => preparedOutcome(exercise, at);
   async function make(): Promise<string> {
     const outcomes = await Promise.all(stages.map((_, at) => outcomeAt(at)));
-    const withoutStages = outcomes.map(({ verdict, run }) => ({ verdict, run }));
-    return `${dataModule(withoutStages, 'outcomes')}
+    const verdicts = outcomes.map(({ verdict }) => verdict);
+    return `${dataModule(verdicts, 'verdicts')}
 export const task = ${JSON.stringify(task)};
-export const stages = Object.values(${lazyImports(stages, (name) => name)});`;
+export const scene = ${JSON.stringify(sceneOf(exercise))};
+export const rematch = ${JSON.stringify(outcomes[0]!.take!.plan)};
+export const takes = Object.values(${lazyImports(stages, (name) => name)});`;
   }
   return {
     ...targetsFor([...stages.entries()], ([at, name]) => ({
-      [name]: { kind: 'module', make: async () => stageModule(await outcomeAt(at)) },
+      [name]: { kind: 'module', make: async () => dataModule((await outcomeAt(at)).take) },
     })),
     [moduleOf(id)]: { kind: 'module', needs: stages, make },
   };
 }
 
-/** The page has the figure already, and a prepared run takes no faults. */
-function stageModule({ debugged: { stage, why, keySteps } }: StagedOutcome): string {
-  return dataModule({ stage, why: { ...why, nodeOf: Array.from(why.nodeOf) }, keySteps });
+function sceneOf(exercise: Exercise): StoryScene {
+  return storyScene(lessons.find(({ id }) => id === lessonIdOf(exercise.id))!);
 }
 
-function preparedOutcome(exercise: Exercise, at: number): Promise<StagedOutcome> {
-  return cachedAsync(['exercise', exercise.id, at], () => judgePrepared(exercise, at));
+function preparedOutcome(exercise: Exercise, at: number): Promise<CodeOutcome> {
+  return cachedAsync(['exercise', exercise.id, at, sceneOf(exercise)], () => judgePrepared(exercise, at));
 }
 
 /** Plays and judges the run that the opponent found. @throws if the saved verdict no longer fits that run. */
@@ -65,13 +71,12 @@ async function replayVerdict(exercise: Exercise, at: number): Promise<JudgedProg
 }
 
 /** @throws unless the edit marked `holds` holds, and the rest run and fail. */
-async function judgePrepared(exercise: Exercise, at: number): Promise<StagedOutcome> {
+async function judgePrepared(exercise: Exercise, at: number): Promise<CodeOutcome> {
   const judged = await replayVerdict(exercise, at);
   const start = judged.verdict.verdict === 'holds' && at > 0 ? await preparedOutcome(exercise, 0) : undefined;
-  const { verdict, run, caption } = withRematch(judged, start?.run?.plan);
+  const { verdict, run, program } = withRematch(judged, start?.take?.plan);
   const { label = 'the starting code', holds = false } = exercise.edits[at - 1] ?? {};
   if (!run || verdict.verdict === 'error' || holds !== (verdict.verdict === 'holds'))
     throw new Error(`${exercise.id}: "${label}" should ${holds ? 'hold' : 'run and fail'}, but: ${verdict.text}`);
-  const debugged = debuggedExercise(exercise, run);
-  return { verdict, run: { plan: run.plan, figure: debugged.figure, caption }, debugged };
+  return { verdict, take: exerciseTake(exercise, run, sceneOf(exercise), attackOn(program!, run)) };
 }

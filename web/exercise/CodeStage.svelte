@@ -25,7 +25,7 @@
   /** One for each fault that the reader has added. */
   let branches = $state.raw<StagedOutcome[]>([]);
   let view: ReturnType<typeof Debugger>;
-  const { debugged, run, verdict } = $derived(branches.at(-1) ?? first);
+  const { debugged, plan, verdict } = $derived(branches.at(-1) ?? first);
   const { stage, index } = $derived(debugged);
   const targets = $derived(index ? [...index.cast.callers, ...index.cast.others] : []);
   const canBreak = $derived(index !== undefined);
@@ -45,7 +45,6 @@
   const onundo = () => show(branches.slice(0, -1));
 
   async function apply([decision, ...rest]: Decision[]): Promise<void> {
-    const { plan } = run!;
     const next = await play({ ...plan, decisions: [...fork(plan.decisions, decision!, index!.flights), ...rest] });
     if (next) show([...branches, next]);
   }
@@ -62,10 +61,9 @@
     <button type="button" class="chip" onclick={onleave}>Back to the code</button>
     <div class="said" class:repeated={!canBreak}>
       <CodeVerdict
-        {engine}
-        verdict={isUntouched && verdict.verdict === 'holds' ? undefined : verdict}
+        verdict={engine.failure || (isUntouched && verdict.verdict === 'holds') ? undefined : verdict}
         why={isUntouched ? prompt : undefined}
-        {prompt}
+        prompt={engine.failure || prompt}
       />
     </div>
     {#if branches.length > 0}

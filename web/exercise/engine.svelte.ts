@@ -22,7 +22,7 @@ export class Engine {
 
   preload(id: string): void {
     // The next job tries again, and reports the failure.
-    if (!this.#isPreloaded) askOnce(worker, { id }).catch(() => this.progress ?? worker.stop());
+    if (!this.#isPreloaded) askOnce(worker, { is: 'warm-up', id }).catch(() => this.progress ?? worker.stop());
     this.#isPreloaded = true;
   }
 

@@ -1,28 +1,31 @@
-/** Runs a reader's code. Every job gets a sandbox of its own, which is opened while the reader is still typing. */
+/** Runs a reader's code. Every version gets a sandbox of its own, which is opened while the reader is still typing. */
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import guest from 'virtual:guest';
 import { openSandbox, type Sandbox } from '../../core/sandbox/sandbox.ts';
 import type { OpponentProgress, RunPlan } from '../../core/search/opponent.ts';
 import type { ProgramSource } from '../../core/trace/record.ts';
+import { attackOn, type DraggedAttack, draggedPlan } from '../../lessons/kit/exercise/attack.ts';
 import type { Exercise } from '../../lessons/kit/exercise/exercise.ts';
 import { judgeInSteps, verdictOfRun } from '../../lessons/kit/exercise/judge.ts';
-import { loadProgram, playExercise } from '../../lessons/kit/exercise/play.ts';
+import { type LoadedProgram, loadProgram, playExercise } from '../../lessons/kit/exercise/play.ts';
 import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
+import { lessonIdOf } from '../../lessons/kit/exercise/setting.ts';
 import { debuggedExercise } from '../../lessons/kit/exercise/stage.ts';
-import { exerciseFigure } from '../../lessons/kit/exercise/views.ts';
+import { exerciseTake } from '../../lessons/kit/exercise/take.ts';
 import { gunzip } from '../gunzip.ts';
 import { nextTask, onJob } from '../worker.ts';
-import type { CodeOutcome, StagedOutcome } from './outcome.ts';
+import type { CodeOutcome, PreparedExercise, StagedOutcome } from './outcome.ts';
 
-export interface EngineJob {
+interface CodeJob {
   id: string;
-  /** Without it, the job only loads the engine and the exercise, and warms them up. */
-  source?: ProgramSource;
-  /** Stages this one run. Without it, the opponent searches. */
-  plan?: RunPlan;
-  /** The run that broke the starting code. It is shown if the search finds nothing. */
-  rematch?: RunPlan;
+  source: ProgramSource;
 }
+
+/** The opponent searches. If it finds nothing, the code is shown in the `rematch`. */
+type JudgeJob = CodeJob & { is: 'judge' } & Pick<PreparedExercise, 'scene' | 'rematch'>;
+type DragJob = CodeJob & { is: 'drag'; attack: DraggedAttack } & Pick<PreparedExercise, 'scene'>;
+type DebugJob = CodeJob & { is: 'debug'; plan: RunPlan };
+export type EngineJob = JudgeJob | DragJob | DebugJob | { is: 'warm-up'; id: string };
 
 /** The first progress says that the engine has loaded. */
 export type EngineReply = OpponentProgress | CodeOutcome | StagedOutcome;
@@ -43,7 +46,7 @@ const files = import.meta.glob<Record<string, Exercise | Exercise[]>>('../../les
 
 /** Loads only its lesson's file. */
 async function findExercise(id: string): Promise<Exercise> {
-  const file = await files[`../../lessons/${id.replace(/-\d+$/, '')}/exercise.ts`]!();
+  const file = await files[`../../lessons/${lessonIdOf(id)}/exercise.ts`]!();
   return Object.values(file)
     .flat()
     .find((exercise) => exercise.id === id)!;
@@ -53,6 +56,8 @@ const compiled = compileQuickJs();
 const open = async (): Promise<Sandbox> => openSandbox({ wasmModule: await compiled, guest });
 let nextSandbox = open();
 let hasHadCode = false;
+/** A drag replays the same code many times a second. After an error, the page starts another worker. */
+let replayed: { key: string; program: LoadedProgram } | undefined;
 
 /** The first runs are several times slower than later ones, so the solution is tried until the reader's code arrives. */
 async function warmUp(exercise: Exercise): Promise<void> {
@@ -64,28 +69,35 @@ async function warmUp(exercise: Exercise): Promise<void> {
   }
 }
 
-onJob<EngineJob, EngineReply>(async ({ id, source, plan, rematch }, reply) => {
-  const [sandbox, exercise] = await Promise.all([nextSandbox, findExercise(id)]);
-  if (!source) return warmUp(exercise);
-  hasHadCode = true;
-  nextSandbox = nextTask().then(open);
-  reply({ runs: 0, part: 0 });
-  if (plan) {
-    const run = playExercise(loadProgram(sandbox, exercise, source), plan);
-    const debugged = debuggedExercise(exercise, run);
-    reply({ verdict: verdictOfRun(exercise, run), run: { plan, figure: debugged.figure }, debugged });
-    return;
-  }
-  const steps = judgeInSteps(sandbox, exercise, source);
+function takeSandbox(): Promise<Sandbox> {
+  const sandbox = nextSandbox;
+  nextSandbox = sandbox.then(nextTask).then(open);
+  return sandbox;
+}
+
+async function judge(exercise: Exercise, job: JudgeJob, report: (progress: OpponentProgress) => void): Promise<CodeOutcome> {
+  const steps = judgeInSteps(await takeSandbox(), exercise, job.source);
   let step = steps.next();
-  for (; !step.done; step = steps.next()) reply(step.value);
-  const { verdict, run, caption } = withRematch(step.value, rematch);
-  if (!run) return reply({ verdict });
+  for (; !step.done; step = steps.next()) report(step.value);
+  const { verdict, run, program } = withRematch(step.value, job.rematch);
   // Runaway code can leave a trace that takes seconds to stage.
-  const debugged = verdict.verdict === 'error' || run.isCutShort ? undefined : debuggedExercise(exercise, run);
-  reply({
-    verdict,
-    run: { plan: run.plan, figure: debugged?.figure ?? exerciseFigure(exercise, run), caption },
-    debugged,
-  });
+  if (!run || !program || verdict.verdict === 'error' || run.isCutShort) return { verdict };
+  return { verdict, take: exerciseTake(exercise, run, job.scene, attackOn(program, run)) };
+}
+
+async function replay(exercise: Exercise, job: DragJob | DebugJob): Promise<CodeOutcome | StagedOutcome> {
+  const key = JSON.stringify([job.id, job.source]);
+  if (replayed?.key !== key) replayed = { key, program: loadProgram(await takeSandbox(), exercise, job.source) };
+  const run = playExercise(replayed.program, job.is === 'drag' ? draggedPlan(job.attack) : job.plan);
+  const verdict = verdictOfRun(exercise, run);
+  if (job.is === 'debug') return { verdict, plan: run.plan, debugged: debuggedExercise(exercise, run) };
+  return { verdict, take: exerciseTake(exercise, run, job.scene, job.attack) };
+}
+
+onJob<EngineJob, EngineReply>(async (job, reply) => {
+  const [exercise] = await Promise.all([findExercise(job.id), nextSandbox]);
+  if (job.is === 'warm-up') return warmUp(exercise);
+  hasHadCode = true;
+  reply({ runs: 0, part: 0 });
+  reply(await (job.is === 'judge' ? judge(exercise, job, reply) : replay(exercise, job)));
 });

@@ -1,28 +1,42 @@
 /** What the page shows of a reader's code. The build makes it for the start and the edits, and the worker for anything else. */
-import type { Figure } from '../../core/frame/figure/figure.ts';
+import type { StoryScene } from '../../core/stage/cast.ts';
 import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
 import type { RunPlan } from '../../core/search/opponent.ts';
 import type { ProgramSource } from '../../core/trace/record.ts';
 import type { ExerciseTask } from '../../lessons/kit/exercise/exercise.ts';
 import type { ExerciseVerdict } from '../../lessons/kit/exercise/judge.ts';
+import type { ExerciseTake } from '../../lessons/kit/exercise/take.ts';
 
 export interface CodeOutcome {
   verdict: ExerciseVerdict;
   /** Absent if the code couldn't run. */
-  run?: { plan: RunPlan; figure: Figure; caption?: string | undefined } | undefined;
-  debugged?: DebuggedRun | undefined;
+  take?: ExerciseTake | undefined;
 }
 
-export interface StagedOutcome extends CodeOutcome {
+/** A run for the debugger. */
+export interface StagedOutcome {
+  verdict: ExerciseVerdict;
+  plan: RunPlan;
   debugged: DebuggedRun;
 }
 
 /** Both lists are in the order of `preparedSources`. */
 export interface PreparedExercise {
   task: ExerciseTask;
-  outcomes: readonly CodeOutcome[];
-  stages: readonly (() => Promise<{ default: Omit<DebuggedRun, 'figure'> }>)[];
+  /** Its lesson's. */
+  scene: StoryScene;
+  /** The run that breaks the starting code. */
+  rematch: RunPlan;
+  verdicts: readonly ExerciseVerdict[];
+  takes: readonly (() => Promise<{ default: ExerciseTake }>)[];
 }
+
+export const verdictLooks = {
+  broken: { lead: 'Broken', mark: 'harm' },
+  incomplete: { lead: 'Not done', mark: 'waits' },
+  error: { lead: 'Error', mark: 'harm' },
+  holds: { lead: 'Held', mark: 'holds' },
+};
 
 export function preparedSources({ start, edits }: ExerciseTask): ProgramSource[] {
   return [start, ...edits.map(({ source }) => ({ ...start, ...source }))];

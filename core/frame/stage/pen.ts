@@ -29,7 +29,7 @@ export function markOf({ boxes, keepsNames }: Pick<Stage, 'boxes' | 'keepsNames'
 }
 
 /** `Ana` is A, `The shop` S, and `Shop 2` 2. */
-const initialOf = (name: string): string =>
+export const initialOf = (name: string): string =>
   (/\d$/.exec(name) ?? /./u.exec(name.replace(/^(the|an?) /i, '')))?.[0].toUpperCase() ?? '';
 
 /** Names with the same initial take the first free letter in which they differ: `Billing West` beside `Billing East` is W. */

@@ -16,7 +16,7 @@ import type { Exercise, SceneRun } from './exercise.ts';
 export interface LineMark {
   part: keyof ProgramSource;
   line: number;
-  kind: 'fault' | 'harm' | 'error';
+  kind: 'check' | 'fault' | 'harm' | 'error';
   /** It belongs in the gap above the line, and not beside it. */
   isAbove?: boolean;
   text: string;

@@ -2,8 +2,9 @@ import type { BandOf, LaneOf } from '../../../core/frame/figure/run.ts';
 import type { Actors } from '../../../core/kernel/actor.ts';
 import type { ProgramSettings } from '../../../core/machines/program/protocol.ts';
 import type { Cue } from '../../../core/scenario/scenario.ts';
-import type { Attack, GoalFailure, RunPlan } from '../../../core/search/opponent.ts';
+import type { Attack, GoalFailure, JudgedRun, RunPlan } from '../../../core/search/opponent.ts';
 import type { Strike } from '../../../core/search/strikes.ts';
+import type { StoryScene } from '../../../core/stage/cast.ts';
 import type { ProgramSource, Trace } from '../../../core/trace/record.ts';
 
 /** What the reader sees of an exercise. It is plain data, and all of its strings are plain text. */
@@ -63,6 +64,25 @@ export interface SceneRun<Scene extends ExerciseScene = ExerciseScene> {
   trace: Trace;
 }
 
+/** A few words under a box, from this time on. `mark` names one of the site's state colours. */
+export interface ExerciseCaption {
+  box: string;
+  text: string;
+  mark: string;
+  atMs: number;
+}
+
+/** How the lesson's page draws the runs. It affects neither traces nor verdicts. */
+interface ExerciseStaging {
+  /** Seconds of the run for each second on screen. Without it, a run plays message by message. */
+  speed?: number;
+  /** What the lesson calls these participants. */
+  names?: Readonly<Record<string, string>>;
+  /** Added to the lesson's scene. */
+  scene?: StoryScene;
+  captions?(run: SceneRun & JudgedRun): ExerciseCaption[];
+}
+
 /** A task, the runs in which the reader's code is tried, and what counts as failure. */
 export interface Exercise<Scene extends ExerciseScene = ExerciseScene> extends ExerciseTask {
   /** By id. The first is the one that the reader sees, and the one that runs on a real ensemble. */
@@ -80,6 +100,7 @@ export interface Exercise<Scene extends ExerciseScene = ExerciseScene> extends E
   /** The timeline. By default, the lock and then each process. Leave out what the verdict isn't about, such as other orders. */
   lanes?(run: SceneRun<Scene>): LaneOf[];
   bands?: readonly BandOf[];
+  staging?: ExerciseStaging;
   /** Only faults that some solution survives, the most instructive first. */
   attacks(calm: SceneRun<Scene>): Attack[];
   /** Second faults for a run that had one. */

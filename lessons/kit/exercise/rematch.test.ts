@@ -19,27 +19,26 @@ async function rematch(id: string, decision: Decision, source?: ProgramSource) {
 const death = parseDecision('kill:ana@1200');
 
 test('code that held is shown with the fault, on its own line', async () => {
-  const { verdict, run, caption } = await rematch('build-a-lock-1', death);
+  const { verdict, run } = await rematch('build-a-lock-1', death);
   expect(run?.plan.decisions).toEqual([death]);
-  expect(caption).toContain('Ana dies during line 6.');
   expect(verdict).toMatchObject({ verdict: 'holds', marks: [{ line: 6, text: 'Ana dies here' }] });
 });
 
 test('a failure that the opponent missed is not hidden', async () => {
   const { start } = exercises.find(({ id }) => id === 'build-a-lock-1')!;
-  const { verdict, caption } = await rematch('build-a-lock-1', death, start);
-  expect([verdict.verdict, caption]).toEqual(['incomplete', undefined]);
+  const { verdict } = await rematch('build-a-lock-1', death, start);
+  expect(verdict.verdict).toBe('incomplete');
 });
 
 test('the calm run stays if the code never sends the message', async () => {
-  const { run, caption } = await rematch('did-it-happen', { type: 'drop', message: 'bank>the-shop:answered:9' });
-  expect([run?.plan.decisions, caption]).toEqual([[], undefined]);
+  const { run } = await rematch('did-it-happen', { type: 'drop', message: 'bank>the-shop:answered:9' });
+  expect(run?.plan.decisions).toEqual([]);
 });
 
 test('a late fault leaves registration its 30 s', async () => {
   const code = `await sleep(20_000);\nawait zk.create(path, '', { mode: 'ephemeral' });`;
-  const { verdict, caption } = await rematch('registration', parseDecision('kill:ana@58000-59000'), { code });
-  expect([verdict.verdict, caption]).toEqual(['holds', expect.stringContaining('Ana restarts')]);
+  const { verdict, run } = await rematch('registration', parseDecision('kill:ana@58000-59000'), { code });
+  expect([verdict.verdict, run?.plan.decisions.length]).toEqual(['holds', 1]);
 });
 
 test.each([

@@ -2,25 +2,17 @@
 
 import type { RunPlan } from '../../../core/search/opponent.ts';
 import { UnsentMessage } from '../../../core/sim/message-faults.ts';
-import { describeFaults } from './describe.ts';
 import { verdictOfRun, type JudgedProgram } from './judge.ts';
 import { playExercise, type ExerciseRun, type LoadedProgram } from './play.ts';
 
-interface ShownProgram extends JudgedProgram {
-  /** Says which run it is, if the verdict doesn't. */
-  caption?: string;
-}
-
 /** If the code fails in that run, the opponent has missed it, and the failure becomes the verdict. @param plan what broke the start. */
-export function withRematch(judged: JudgedProgram, plan: RunPlan | undefined): ShownProgram {
+export function withRematch(judged: JudgedProgram, plan: RunPlan | undefined): JudgedProgram {
   const { verdict, program } = judged;
   const run = verdict.verdict === 'holds' && program && plan && playIfPossible(program, plan);
   if (!run || run.isCutShort) return judged;
   const own = verdictOfRun(program.exercise, run);
   if (run.failure) return { verdict: { ...own, runs: verdict.runs }, run, program };
-  const { sentences } = describeFaults(program.exercise, run);
-  const caption = ['The fix, in the run that broke the starting code.', run.scene.summary ?? [], sentences];
-  return { verdict: { ...verdict, marks: own.marks, logs: own.logs }, run, program, caption: caption.flat().join(' ') };
+  return { verdict: { ...verdict, marks: own.marks, logs: own.logs }, run, program };
 }
 
 /** @returns undefined if this code never sends the message that a fault is meant for. */

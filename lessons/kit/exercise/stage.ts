@@ -5,32 +5,52 @@ import { wordsOf } from '../../../core/cast/words.ts';
 import { claimsOf } from '../../../core/facts/claims.ts';
 import { actsOf } from '../../../core/facts/programs.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
+import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { viewOf } from '../../../core/frame/figure/run.ts';
 import type { Stage, StageBox, StageLock, StageZnode } from '../../../core/frame/stage/stage.ts';
 import { setValue } from '../../../core/frame/stage/track.ts';
+import type { StoryScene } from '../../../core/stage/cast.ts';
 import { type DebuggedRun, debuggedRun } from '../../../core/stage/debugged-run.ts';
+import type { Run } from '../../../core/stage/run.ts';
+import { stageOf, streamingStage } from '../../../core/stage/stage-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
 import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
+import { nameIn, sceneFor } from './setting.ts';
 import { exerciseFigure } from './views.ts';
 
 export const exerciseStage = (exercise: Exercise, run: ExerciseRun): Stage => debuggedExercise(exercise, run).stage;
 
 export function debuggedExercise(exercise: Exercise, run: ExerciseRun): Required<DebuggedRun> {
   const figure = exerciseFigure(exercise, run);
+  const staged = stagedRun(run, figure);
+  const { stage, ...rest } = debuggedRun(staged, figure);
+  return { ...rest, stage: withReadersZnodes(stage, staged) };
+}
+
+/** @returns the run with the boxes, the names and the pace of the lesson's other beats. @param scene the lesson's. */
+export function stageInLesson(exercise: Exercise, run: ExerciseRun, figure: Figure, scene: StoryScene): Stage {
+  const staged = {
+    ...stagedRun(run, figure),
+    scene: sceneFor(exercise, run, scene, figure.endMs),
+    whoIs: (participant: string) => nameIn(exercise, participant),
+  };
+  const speed = exercise.staging?.speed;
+  const stage = speed === undefined ? stageOf(staged) : streamingStage(staged, speed);
+  return { ...withReadersZnodes(stage, staged), isStory: true };
+}
+
+function stagedRun(run: ExerciseRun, figure: Figure): Run {
   const trace = cropped(run.trace, figure.endMs);
   const actors = withSpawned(run.actors, trace);
-  const staged = {
-    ...viewOf(trace, wordsOf(actors)),
-    actors,
-    figure,
-    harms: exerciseHarms(run),
-    language: 'javascript' as const,
-  };
-  const { stage, ...rest } = debuggedRun(staged, figure);
-  if (figure.lanes.some(({ id }) => id === 'lock')) stage.lock ??= builtLock(stage, trace);
-  return { ...rest, stage: { ...stage, boxes: stage.boxes.map((box) => withoutUnusedZnodes(box, trace)) } };
+  return { ...viewOf(trace, wordsOf(actors)), actors, figure, harms: exerciseHarms(run), language: 'javascript' };
+}
+
+function withReadersZnodes(stage: Stage, { figure, trace }: Run): Stage {
+  const boxes = stage.boxes.map((box) => withoutUnusedZnodes(box, trace));
+  const hasOwnLock = !stage.lock && figure.lanes.some(({ id }) => id === 'lock');
+  return { ...stage, boxes, ...(hasOwnLock && { lock: builtLock(stage, trace) }) };
 }
 
 /** A lock that the reader's code makes out of znodes has no machine. Its holder is the one that the timeline shows. */

@@ -16,7 +16,8 @@ import { bothWork, withBlame } from './blame.ts';
 import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
 
-export function exerciseFigure(exercise: Exercise, run: ExerciseRun): Figure {
+/** @param axisMs by default, it ends soon after the last event that matters. */
+export function exerciseFigure(exercise: Exercise, run: ExerciseRun, axisMs?: number): Figure {
   const { trace, actors, people } = run;
   const harms = exerciseHarms(run);
   const lanes = exercise.lanes?.(run) ?? [claimedLock, ...people.map((who) => programLane(who))];
@@ -41,7 +42,7 @@ export function exerciseFigure(exercise: Exercise, run: ExerciseRun): Figure {
   const untilMs = harm
     ? aftermathMs(run, harm.atMs)
     : 1.25 * Math.max(lastEventfulMs(trace, leftOut), exercise.runsToEnd ? 10_000 : 1000);
-  return trimmed(figureOf(trace, { lanes: shown, bands, words, harms, endMs: Math.min(endMsOf(trace), untilMs) }), run);
+  return trimmed(figureOf(trace, { lanes: shown, bands, words, harms, endMs: axisMs ?? Math.min(endMsOf(trace), untilMs) }), run);
 }
 
 /** What follows the harm is shown for long enough to see that it lasts. */

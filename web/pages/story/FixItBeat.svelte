@@ -1,10 +1,15 @@
-<!-- Loads a “fix it” beat. Its words and “Go on” don't wait for that. -->
+<!-- Loads a “fix it” beat, and gives it the page's parts. Its words and “Go on” don't wait for that. -->
 <script lang="ts">
-  import { onMount, tick } from 'svelte';
+  import { onMount, type Snippet, tick } from 'svelte';
+  import { idsOfBeat } from '../../../lessons/kit/story/beat-ids.ts';
   import type { Beat } from '../../../lessons/kit/story/story.ts';
+  import type FixIt from '../../exercise/FixIt.svelte';
   import type { loadExercise } from '../../exercise/load.ts';
-  import MainButton from './MainButton.svelte';
+  import type { Player } from '../../player/player.svelte.ts';
   import Prose from '../../player/Prose.svelte';
+  import { WordsFit } from './fit-words.svelte.ts';
+  import MainButton from './MainButton.svelte';
+  import StateMachine from './StateMachine.svelte';
 
   interface Props {
     beat: Beat & { kind: 'fix-it' };
@@ -14,64 +19,67 @@
     ongo: () => void;
   }
   const { beat, onback, map, ongo }: Props = $props();
+  const fit = new WordsFit();
   let loaded = $state.raw<Awaited<ReturnType<typeof loadExercise>>>();
+  let view = $state.raw<ReturnType<typeof FixIt>>();
   let hasFailed = $state(false);
+  const isSolved = $derived(loaded?.attempts.isSolved ?? false);
+
+  export const currentPlayer = (): Player | undefined => view?.currentPlayer();
+  export const pressNth = (index: number): void => view?.pressNth(index);
+  export const showNext = (): boolean => view?.showNext() ?? !hasFailed;
 
   onMount(() => void load().catch(() => (hasFailed = true)));
 
   async function load(): Promise<void> {
     loaded = await (await import('../../exercise/load.ts')).loadExercise(beat.exercise);
     if (!document.activeElement?.closest('main')) return;
-    // The focused button is about to be replaced. From the heading, Tab leads to the editor.
+    // The focused element is about to be replaced.
     await tick();
     document.querySelector<HTMLElement>('.fix-it h2')?.focus();
   }
 </script>
 
-{#snippet words()}
-  <div class="say">
-    <h2 tabindex="-1">{beat.heading}</h2>
-    <Prose html={beat.html} />
+{#snippet column(content: Snippet<[isCrowded: boolean]>, hasBegun: boolean)}
+  <div class="column" class:full={fit.saves('sentences')} {@attach fit.watch}>
+    <h2 tabindex="-1" class:unseen={hasBegun && fit.saves('heading')}>{beat.heading}</h2>
+    <div class="lead" class:unseen={fit.saves(hasBegun ? 'spacing' : 'lead')}><Prose html={beat.html} /></div>
+    {@render content(fit.saves('history'))}
+    {#if isSolved && map.text}<a class="muted" href="{map.page}{location.search}">{map.text}</a>{/if}
   </div>
 {/snippet}
 
-{#snippet exits(isSolved: boolean)}
-  <MainButton isModest={!isSolved} {onback} {ongo}>
-    {#if isSolved && map.text}<a class="quiet" href="{map.page}{location.search}">{map.text}</a>{/if}
-  </MainButton>
+{#snippet exits(help?: Snippet)}
+  <MainButton isModest={!isSolved} {onback} {ongo}>{@render help?.()}</MainButton>
+{/snippet}
+
+{#snippet waiting()}
+  {#if hasFailed}<p role="alert">The exercise didn’t load. Check your connection, and reload the page.</p>{/if}
 {/snippet}
 
 {#if loaded}
-  <loaded.FixIt
-    prepared={loaded.prepared}
-    number={Number(beat.id)}
-    was={(beat.was ?? []).map(Number)}
-    {words}
-    {exits}
-  />
+  <loaded.FixIt attempts={loaded.attempts} ids={idsOfBeat(beat)} {column} {exits} bind:this={view}>
+    {#snippet chart(frame)}<StateMachine {frame} />{/snippet}
+  </loaded.FixIt>
 {:else}
-  <div class="waiting stack">
-    {@render words()}
-    {#if hasFailed}<p role="alert">The exercise didn’t load. Try reloading the page.</p>{/if}
-    {@render exits(false)}
-  </div>
+  <div class="words say" aria-busy={!hasFailed}>{@render column(waiting, false)}</div>
+  {@render exits()}
 {/if}
 
 <style>
-  .say {
-    font-size: max(15px, 0.85rem);
-    line-height: 1.38;
+  .column {
+    display: flex;
+    flex-direction: column;
+    gap: var(--gap);
   }
-  h2 {
-    margin-bottom: 6px;
-    outline: none;
-    font-size: 1.35rem;
-    font-weight: 640;
-    line-height: 1.15;
-  }
-  .waiting {
-    max-width: 600px;
-    height: 100%;
-    justify-content: space-between;
+  @media (min-width: 901px) {
+    .column {
+      --gap: 9px;
+      font-size: 0.94em;
+    }
+    /* When nothing else can give way, the code scrolls. */
+    .full {
+      max-height: 100%;
+    }
   }
 </style>

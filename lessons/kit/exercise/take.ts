@@ -1,0 +1,92 @@
+/** A run of the reader's code, as its lesson's page plays it. */
+
+import { actsOf } from '../../../core/facts/programs.ts';
+import { expiriesOf } from '../../../core/facts/sessions.ts';
+import type { Figure } from '../../../core/frame/figure/figure.ts';
+import type { Stage } from '../../../core/frame/stage/stage.ts';
+import type { StoryScene } from '../../../core/stage/cast.ts';
+import type { RunPlan } from '../../../core/search/opponent.ts';
+import type { RunMoment } from '../source/finished/picked-run.ts';
+import { type DraggedAttack, startOf } from './attack.ts';
+import { describeFaults, type LineMark } from './describe.ts';
+import type { Exercise, ExerciseCaption } from './exercise.ts';
+import { exerciseHarms } from './harm.ts';
+import type { ExerciseRun } from './play.ts';
+import { stageInLesson } from './stage.ts';
+import { exerciseFigure } from './views.ts';
+
+/** Plain data. Its strings may contain the reader's own, so they must be shown as text. */
+export interface ExerciseTake {
+  plan: RunPlan;
+  stage: Stage;
+  figure: Figure;
+  /** The proof frame. */
+  until: RunMoment;
+  /** Where the clock rests on its way there. */
+  stops: (RunMoment & { text: string })[];
+  captions: ExerciseCaption[];
+  attack: DraggedAttack | undefined;
+  /** When the first fault begins. */
+  faultMs: number | undefined;
+  /** The check that a freeze has made worthless. */
+  overtakenCheck: LineMark | undefined;
+}
+
+const mostStops = 3;
+/** The verdict on these counts or waits until the end. */
+const lastingHarms = new Set(['never', 'extra-charge', 'failed-call']);
+
+/** @param scene the lesson's. */
+export function exerciseTake(
+  exercise: Exercise,
+  run: ExerciseRun,
+  scene: StoryScene,
+  attack: DraggedAttack | undefined,
+): ExerciseTake {
+  const { plan, trace } = run;
+  const figure = exerciseFigure(exercise, run);
+  const stage = stageInLesson(exercise, run, figure, scene);
+  const { atMs, seq } = proofOf(run, stage);
+  const faultMs = plan.decisions[0] && startOf(plan.decisions[0], trace);
+  const overtakenCheck = overtakenCheckIn(run);
+  const faults = describeFaults(exercise, run).sentences.slice(0, 1);
+  const text = [...(overtakenCheck ? ['The check passes.'] : []), ...faults].join(' ');
+  const stops = faultMs === undefined ? [] : [{ atMs: faultMs, text }, ...turningPoints(run, stage, faultMs)];
+  return {
+    plan,
+    stage,
+    figure: attack ? exerciseFigure(exercise, run, Math.max(attack.axisMs, atMs)) : figure,
+    until: { atMs, seq },
+    stops: stops.filter((stop) => stop.atMs < atMs).slice(0, mostStops),
+    captions: exercise.staging?.captions?.(run) ?? [],
+    attack,
+    faultMs,
+    overtakenCheck,
+  };
+}
+
+function proofOf(run: ExerciseRun, { steps }: Stage): RunMoment {
+  const [harm] = exerciseHarms(run);
+  if (harm) return lastingHarms.has(harm.kind) ? steps.at(-1)! : (steps.find(({ isHarm }) => isHarm) ?? harm);
+  // A write that the store turns away is the fix at work. The error that it then throws isn't the point.
+  const refusal = steps.findLast(({ messages }) => messages.some(({ isRefused }) => isRefused));
+  return refusal ?? steps.at(-2) ?? steps.at(-1)!;
+}
+
+/** @returns what a fault leads to: the first session that expires, and the faults that begin or end later. */
+function turningPoints({ trace }: ExerciseRun, { steps }: Stage, faultMs: number): ExerciseTake['stops'] {
+  const expirySeq = expiriesOf(trace)[0]?.record.seq ?? Infinity;
+  const expiry = steps.find(({ seq }) => seq >= expirySeq);
+  const [, ...laterFaults] = steps.filter(({ isFault }) => isFault);
+  return steps
+    .filter((step) => step.atMs > faultMs && (step === expiry || laterFaults.includes(step)))
+    .map(({ atMs, seq, text }) => ({ atMs, seq, text }));
+}
+
+function overtakenCheckIn({ trace, failure }: ExerciseRun): LineMark | undefined {
+  if (failure?.verdict !== 'broken') return undefined;
+  const freeze = actsOf(trace, 'interrupted').find(({ who, hasChecked }) => hasChecked && who === failure.blame?.who);
+  const line = freeze?.afterLine;
+  const isCheck = line !== undefined && /\bif\b/.test(trace.header.program?.code.split('\n')[line - 1] ?? '');
+  return isCheck ? { part: 'code', line, kind: 'check', text: 'right when it ran' } : undefined;
+}

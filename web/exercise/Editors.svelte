@@ -1,0 +1,63 @@
+<!-- An exercise's editors. They follow the run: who is at which line, where the fault strikes, and which line does the harm. -->
+<script lang="ts">
+  import { initialOf } from '../../core/frame/stage/pen.ts';
+  import { momentOf } from '../../core/frame/stage/playback.ts';
+  import { valueAt } from '../../core/frame/stage/track.ts';
+  import type { Attempts } from './attempts.svelte.ts';
+  import Editor from './Editor.svelte';
+
+  const { attempts, onrun }: { attempts: Attempts; onrun: () => void } = $props();
+  const { player, draft, verdict } = $derived(attempts);
+  const { start, titles } = $derived(attempts.prepared.task);
+  const parts = $derived((['code', 'store'] as const).filter((part) => start[part] !== undefined));
+  const take = $derived(verdict && attempts.runs.shown?.take);
+  const isUnderWay = $derived(player.status.isUnderWay);
+  const hasStruck = $derived(Math.ceil(player.frame?.atMs ?? 0) >= (take?.faultMs ?? 0));
+  const marks = $derived(
+    [take?.overtakenCheck ?? [], verdict?.marks ?? []]
+      .flat()
+      .filter(({ kind }) => !isUnderWay || (hasStruck && (kind === 'fault' || kind === 'check'))),
+  );
+  const pointers = $derived.by(() => {
+    if (!take || !player.frame) return [];
+    const { stage, position } = player.frame;
+    const { now } = momentOf(stage, position);
+    return stage.boxes
+      .filter((box) => box.kind === 'card')
+      .filter(({ listing }) => listing.lines.length > 0)
+      .map(({ name, line }) => ({ letter: initialOf(name), at: valueAt(line, now) }));
+  });
+  let root: HTMLElement;
+
+  $effect(() => {
+    if (marks.length > 0) root.querySelector('.line.harm, .line.error, .gap')?.scrollIntoView({ block: 'nearest' });
+  });
+</script>
+
+<div class="editors" bind:this={root}>
+  {#each parts as part (part)}
+    <Editor
+      title={titles[part]!}
+      text={draft.source[part]!}
+      start={start[part]!}
+      marks={marks.filter((mark) => mark.part === part)}
+      pointers={part === 'code' ? pointers : []}
+      oninput={(text) => attempts.type(part, text)}
+      {onrun}
+    />
+  {/each}
+</div>
+
+<style>
+  /* Typed code can be of any length. */
+  .editors {
+    position: relative;
+    flex: 1 1 auto;
+    min-height: 0;
+    overflow-y: auto;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--panel);
+    scrollbar-width: thin;
+  }
+</style>

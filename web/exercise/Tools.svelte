@@ -1,0 +1,63 @@
+<!-- The row of buttons under the editors. -->
+<script lang="ts">
+  import type { ProgramSource } from '../../core/trace/record.ts';
+  import { copyLink } from '../storage/clipboard.ts';
+  import type { Attempts } from './attempts.svelte.ts';
+  import { encodeSource } from './draft.svelte.ts';
+
+  interface Props {
+    attempts: Attempts;
+    /** The beat's id. */
+    beat: string;
+    hintCount: number;
+    showsCalls: boolean;
+    oncalls: () => void;
+    /** Undefined while there is no run. */
+    onbreak: (() => void) | undefined;
+  }
+  let { attempts, beat, hintCount = $bindable(), showsCalls, oncalls, onbreak }: Props = $props();
+  const { source, canRestore } = $derived(attempts.draft);
+  const { hints } = $derived(attempts.prepared.task);
+  const laterHint = $derived(hintCount < hints.length ? 'Next hint' : 'Hide hint');
+  let copied = $state.raw<ProgramSource>();
+
+  async function share(): Promise<void> {
+    if (await copyLink(new URL(`#${beat}&${encodeSource(source)}`, location.href).href)) copied = source;
+  }
+</script>
+
+<div class="tools wrap no-print">
+  <button type="button" class="quiet link" onclick={() => (hintCount = (hintCount + 1) % (hints.length + 1))}>
+    {hintCount === 0 ? 'Hint' : laterHint}
+  </button>
+  <button type="button" class="quiet link" aria-pressed={showsCalls} onclick={oncalls}>Calls</button>
+  <button type="button" class="quiet link" onclick={() => attempts.choose(attempts.start)}>Reset</button>
+  <button type="button" class="quiet link" aria-live="polite" onclick={share}>
+    {copied === source ? 'Copied' : 'Copy link'}
+  </button>
+  <button type="button" class="quiet link" disabled={!onbreak} onclick={onbreak}>Break it yourself</button>
+  {#if canRestore}
+    <button type="button" class="quiet link" onclick={() => attempts.restore()}>Restore my code</button>
+  {/if}
+</div>
+
+<style>
+  .tools {
+    flex: none;
+    justify-content: space-between;
+    gap: 0 6px;
+    margin-block: -3px -7px;
+  }
+  button {
+    justify-content: center;
+    min-width: 40px;
+    min-height: 40px;
+    font-size: max(14px, 0.9em);
+  }
+  [aria-pressed='true'] {
+    color: var(--ink);
+  }
+  :disabled {
+    opacity: 0.5;
+  }
+</style>

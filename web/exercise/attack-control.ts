@@ -1,0 +1,17 @@
+import { formatDuration } from '../../core/text/duration.ts';
+import type { DraggedAttack } from '../../lessons/kit/exercise/attack.ts';
+import type { ExerciseTake } from '../../lessons/kit/exercise/take.ts';
+import type { StripControl } from '../player/strip-frame.ts';
+
+/** The attack as the timeline's top row. @param dragged where the reader has put it. */
+export function attackControl(take: ExerciseTake, dragged: DraggedAttack | undefined): StripControl | undefined {
+  const attack = dragged ?? take.attack;
+  if (!attack) return undefined;
+  const { label, value, max, step } = attack;
+  const originMs = attack.drags === 'message' ? undefined : attack.originMs;
+  const control = { label, handle: { value, min: 0, max, step, originMs, invites: !dragged } };
+  if (value === 0) return { ...control, text: 'not yet' };
+  if (attack.drags === 'message') return { ...control, text: `${value} of ${max}` };
+  if (attack.drags === 'time') return { ...control, text: `at ${formatDuration(value)}` };
+  return { ...control, text: formatDuration(value), bar: { fromMs: attack.originMs, toMs: attack.originMs + value } };
+}
