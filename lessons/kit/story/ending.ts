@@ -48,6 +48,7 @@ export function endRunsIn(text: BeatText, context: EndingContext): EndRun[] {
     }),
   );
   script.options = runs.map(({ id, title }) => ({ id, label: title, variant: id, knobs: {} }));
+  script.variant = runs[0]?.id ?? script.variant;
   context.completeScript();
   for (const { key, line } of text.items)
     if (key.endsWith('/rest') && !runs.some(({ id }) => key === `${id}/rest`))
