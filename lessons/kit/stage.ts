@@ -26,9 +26,9 @@ export function storyStage(
   trace: Trace,
   { speed, ghost }: { speed?: number | undefined; ghost?: StoryRun | undefined } = {},
 ): Stage {
-  const run = { ...stagedRun(lesson, trace), scene: storyScene(lesson) };
   // Lines are marked where they differ from the run that it is compared with.
-  if (ghost) run.baseline = scenarioOf(lesson, choicesOf(lesson, variantOf(lesson, ghost.variant), ghost.knobs)).actors;
+  const compared = ghost && scenarioOf(lesson, choicesOf(lesson, variantOf(lesson, ghost.variant), ghost.knobs)).actors;
+  const run = { ...stagedRun(lesson, trace, compared), scene: storyScene(lesson) };
   return { ...(speed === undefined ? stageOf(run) : streamingStage(run, speed)), isStory: true };
 }
 
@@ -44,7 +44,7 @@ const sessionsAtRisk = memoizeByKey((lesson: Lesson): readonly string[] => {
   return isAtRisk && (ensemble?.servers ?? 1) === 1 ? Object.keys(actors).map(participantOf) : [];
 }, new WeakMap());
 
-export function stagedRun(lesson: Model, trace: Trace): Run {
+export function stagedRun(lesson: Model, trace: Trace, compared = baselineActors(lesson, trace)): Run {
   const actors = actorsIn(lesson, trace);
   const run = viewOf(trace, wordsOf(actors));
   // A figure leaves out what happens at its very end.
@@ -52,7 +52,7 @@ export function stagedRun(lesson: Model, trace: Trace): Run {
   const whoIs = (id: string) => (isLesson(lesson) ? lesson.story.names[id] : undefined) ?? run.whoIs(id);
   const { harms, says } = whatHappened(lesson, trace);
   const language = isLesson(lesson) ? lesson.language : undefined;
-  return { ...run, language, whoIs, actors, figure, harms, verdict: says, baseline: baselineActors(lesson, trace) };
+  return { ...run, language, whoIs, actors, figure, harms, verdict: says, baseline: compared };
 }
 
 /** A remedy, or another variant that is claimed to reach the lesson's goal. */

@@ -38,7 +38,8 @@ export function setValue<T>(track: Track<T>, { atMs, seq }: Instant, value: T): 
 
 /** Values are primitives, or objects of primitives. */
 function isEqual(a: unknown, b: unknown): boolean {
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
   for (const key in a) if (a[key as keyof object] !== b[key as keyof object]) return false;
   for (const key in b) if (a[key as keyof object] !== b[key as keyof object]) return false;
   return true;
