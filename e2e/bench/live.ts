@@ -1,7 +1,7 @@
-import type { Page } from 'playwright';
+import type { Browser, Page } from 'playwright';
 import { type Meter, openMeter } from './meter.ts';
-import { compared, measured } from './rounds.ts';
-import { openBeat, root, withServer, withSite } from './site.ts';
+import { compared, repeated } from './rounds.ts';
+import { openPage, root, withServer, withSite } from './site.ts';
 
 /** Fifty clients, whose retries keep the service overloaded for good after one outage. */
 const beat = 'how-retries-work.html#storm';
@@ -12,24 +12,22 @@ const frameCount = 180;
 const idleMs = 1000;
 
 /** The cost of a running primer. Every round has fresh pages, since a first press is never warmed up either. */
-export async function benchLive(rounds: number, progress: (line: string) => void) {
-  const found = new Map<string, number[]>();
-  await withSite(async (browser, origin) => {
-    for (let round = 1; round <= rounds; round++)
-      for (const [address, measure] of [
-        [beat, atStart],
-        [earlyStorm, inStorm],
-        [stormAt(600_000), afterTenMinutes],
-      ] as const) {
-        const page = await openBeat(browser, `${origin}/${address}`);
-        for (const [name, value] of Object.entries(await measure(page, await openMeter(page)))) {
-          found.set(name, [...(found.get(name) ?? []), value]);
-          progress(`  round ${round} of ${rounds}, ${name}: ${value.toPrecision(4)}`);
-        }
-        await page.close();
-      }
-  });
-  return Object.fromEntries([...found].map(([name, values]) => [name, measured(values)]));
+export function benchLive(rounds: number, progress: (line: string) => void) {
+  return withSite((browser, origin) => repeated(() => liveRound(browser, origin), rounds, progress));
+}
+
+async function liveRound(browser: Browser, origin: string): Promise<Record<string, number>> {
+  const found: Record<string, number> = {};
+  for (const [address, measure] of [
+    [beat, atStart],
+    [earlyStorm, inStorm],
+    [stormAt(600_000), afterTenMinutes],
+  ] as const) {
+    const page = await openPage(browser, `${origin}/${address}`);
+    Object.assign(found, await measure(page, await openMeter(page)));
+    await page.close();
+  }
+  return found;
 }
 
 /** Only the frame, which can be compared with another checkout's. */
@@ -37,7 +35,7 @@ export function benchFrame(rounds: number, progress: (line: string) => void, aga
   return withSite((browser, origin) =>
     withServer(against ?? root, async (otherOrigin) => {
       const frameAt = (site: string) => async () => {
-        const page = await openBeat(browser, `${site}/${earlyStorm}`);
+        const page = await openPage(browser, `${site}/${earlyStorm}`);
         await play(page);
         const cpuMs = await frameMs(page, await openMeter(page));
         await page.close();
@@ -87,8 +85,8 @@ async function play(page: Page): Promise<void> {
 }
 
 async function checkRunning(page: Page): Promise<void> {
-  const clock = await page.locator('[data-clock]').getAttribute('data-clock');
-  if (clock !== 'running') throw new Error(`the clock was ${clock} during a measurement`);
+  const running = page.locator('[data-player=playing], [data-clock=running]');
+  if ((await running.count()) === 0) throw new Error('the clock stopped during a measurement');
 }
 
 function frames(page: Page, count: number): Promise<void> {
@@ -133,5 +131,5 @@ function setHidden(isHidden: boolean): void {
 }
 
 function setOffScreen(isOffScreen: boolean): void {
-  document.querySelector('figure')!.style.translate = isOffScreen ? '0 -300vh' : '';
+  document.querySelector<HTMLElement>('[data-player]')!.style.translate = isOffScreen ? '0 -300vh' : '';
 }

@@ -40,6 +40,21 @@ export async function compared(
   return { ...found, ratios: { 'this / other': ratio(found.this, found.other) } };
 }
 
+/** For a measure that gives several figures. No round warms up. */
+export async function repeated(
+  measure: () => Promise<Record<string, number>>,
+  rounds: number,
+  progress: (line: string) => void,
+): Promise<Record<string, Measured>> {
+  const found = new Map<string, number[]>();
+  for (let round = 1; round <= rounds; round++)
+    for (const [name, value] of Object.entries(await measure())) {
+      found.set(name, [...(found.get(name) ?? []), value]);
+      progress(`  round ${round} of ${rounds}, ${name}: ${value.toPrecision(4)}`);
+    }
+  return Object.fromEntries([...found].map(([name, values]) => [name, measured(values)]));
+}
+
 /** The median of the ratios within each round. */
 export function ratio(a: Measured, b: Measured): number {
   return medianOf(a.rounds.map((value, round) => value / b.rounds[round]!));

@@ -13,6 +13,8 @@
  *            (50 MB), and CPU time in a hidden tab and off screen (none)
  *   frame    only that primer's CPU time a frame
  *   take     CPU time to simulate a lesson's run and build its stage, timeline and verdict
+ *   press    time until a press in a lesson is acknowledged (100 ms); fails if one is lost on a processor slowed four times
+ *   drag     pictures a second while a fault is dragged, and how long a heavy lesson works without saying so
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *
  * --against compares `frame` and `take` with another checkout, which must be built. --no-build uses dist/site as it is.
@@ -23,9 +25,11 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { benchCalls } from './calls.ts';
+import { benchDrag } from './drag.ts';
 import { benchKernel } from './kernel.ts';
 import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
+import { benchPress } from './press.ts';
 import { benchScrub } from './scrub.ts';
 import { buildSite } from './site.ts';
 import { benchTake } from './take.ts';
@@ -42,10 +46,12 @@ const benches = {
   live: benchLive,
   frame: benchFrame,
   take: benchTake,
+  press: benchPress,
+  drag: benchDrag,
   calls: benchCalls,
 };
 type Bench = keyof typeof benches;
-const onSite: Bench[] = ['scrub', 'write', 'live', 'frame'];
+const onSite: Bench[] = ['scrub', 'write', 'live', 'frame', 'press', 'drag'];
 
 async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({

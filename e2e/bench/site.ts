@@ -39,10 +39,17 @@ export async function withBrowser<T>(use: (browser: Browser) => Promise<T>): Pro
   }
 }
 
-/** Opens a beat of a lesson or a primer on a laptop's screen. */
-export async function openBeat(browser: Browser, url: string): Promise<Page> {
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, serviceWorkers: 'block' });
+/** Opens a beat of a lesson or a primer on a laptop's screen, and waits for its run. */
+export async function openPage(browser: Browser, url: string, reducedMotion?: 'reduce'): Promise<Page> {
+  const page = await browser.newPage({
+    viewport: { width: 1280, height: 800 },
+    reducedMotion,
+    serviceWorkers: 'block',
+  });
   await page.goto(url);
-  await page.locator('[data-clock]').waitFor({ timeout: 120_000 });
+  // The second is how 0.4.0 marks a primer.
+  await page.locator('[data-player][aria-busy=false], figure[data-clock]').waitFor({ timeout: 120_000 });
   return page;
 }
+
+export const handleOf = (page: Page) => page.locator('.handle[role=slider]');
