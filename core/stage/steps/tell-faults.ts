@@ -101,8 +101,9 @@ export function tellCue(cast: StageCast, { first }: Episode): Telling | undefine
   if (serviceMs !== undefined)
     return always(`a call to ${name} now takes ${formatDuration(serviceMs)}`, 'changes speed');
   if (event.type === 'hang' && from !== to) return always(`${name}’s work hangs, but the process lives on`, 'hangs');
-  const isInstance = fieldOf(inputOf(cast.run.actors, 'flakyService'), 'instances') !== undefined;
-  if (isInstance && numberOf(event, 'servers') === 0) return always(`one of ${name}’s servers stalls`, 'stalls');
+  const isStall =
+    numberOf(event, 'servers') === 0 && fieldOf(inputOf(cast.run.actors, 'flakyService'), 'instances') !== undefined;
+  if (isStall) return always(`one of ${name}’s servers stalls`, 'stalls');
   if (event.type === 'hung') return always(`${name} hangs: calls get no answer`, 'hangs');
   const does = Object.hasOwn(cues, event.type) ? cues[event.type] : undefined;
   return does === undefined ? undefined : always(`${name} ${does}`, does);
