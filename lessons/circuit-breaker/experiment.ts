@@ -76,7 +76,7 @@ export const experiment: Pick<Lesson['story'], 'timedFaults' | 'conditions' | 'n
     'failure-rate': ({ header }) => `${header.knobs['failing']! / 10}%`,
     tally(trace) {
       const { answered, failed, refused } = tallyOf(trace);
-      return `${answered} answered, ${failed} failed, ${refused} refused`;
+      return `${answered}\u00a0answered, ${failed}\u00a0failed, ${refused}\u00a0refused`;
     },
   },
 };

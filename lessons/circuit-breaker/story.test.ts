@@ -26,7 +26,7 @@ function tried(step: string, pick: ReaderPick) {
   const failed = calls.length - answered;
   const refused = rejectedMs.length;
   const shown = captions.filter(({ atMs }) => atMs <= until.atMs).map(({ html }) => html);
-  const tally = `${answered} answered, ${failed} failed, ${refused} refused`;
+  const tally = `${answered}\u00a0answered, ${failed}\u00a0failed, ${refused}\u00a0refused`;
   return { ...verdict!, trace, answered, failed, refused, tally, says: [verdict!.reply, ...shown].join('\n') };
 }
 
@@ -92,7 +92,12 @@ test('a missed outage rests on the one queue that is still full of abandoned cal
 test('the fallback’s sentences follow the switch, and old answers are counted apart', () => {
   const frames = framesOf('Fall back');
   const { says, answered, failed, refused } = tried('Fall back', scriptOf('Fall back').shown);
-  expect(frames.map((frame) => /switch is ([\w-]+)/.exec(frame)?.[1])).toEqual(['open', 'half-open', 'closed', 'closed']);
+  expect(frames.map((frame) => /switch is ([\w-]+)/.exec(frame)?.[1])).toEqual([
+    'open',
+    'half-open',
+    'closed',
+    'closed',
+  ]);
   expect(frames.at(-1)).toContain(`${answered} answered; 0 failed; ${failed + refused} cached`);
   expect(says).toContain(`${failed + refused} of 325 answers were old`);
 });
@@ -101,5 +106,5 @@ test('the ending quotes the scores of the fifty runs', () => {
   const scores = readFileSync(new URL('scores.txt', import.meta.url), 'utf8');
   const well = (remedy: string) => new RegExp(`^${remedy} +(\\d+)`, 'm').exec(scores)![1];
   expect(markdown).toContain(`The window caught ${well('by-rate')} in time`);
-  expect(markdown).toContain(`five in a row ${well('in-a-row')}, and the total ${well('as-written')}.`);
+  expect(markdown).toContain(`“five in a row” ${well('in-a-row')}, and the original ${well('as-written')}.`);
 });

@@ -48,7 +48,7 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   drawLever(scene, part, from, to);
   const wordsY = bottom - (isSmall ? 10 : 16);
   write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);
-  if (wordsY - returnY > 24) {
+  if (wordsY - returnY > (isSmall ? 20 : 24)) {
     const centre: Point = [x, (returnY + wordsY - 6) / 2];
     if (part.window?.opensAt && state.position === 'closed') drawRate(scene, part.window, centre, room.width - 14);
     else drawProgress(scene, part, state, centre, isSmall ? 4 : 7, room.width - 10);

@@ -23,7 +23,11 @@ export function drawInstance(scene: Scene, part: Instance, room: Box): void {
   const look = valueAt(part.queue.abandoned ?? [], now) ? `strong ${wasteTone(scene)}` : '';
   pen.rect(valueAt(part.isStalled, now) ? 'ground doubtful' : 'listing', room, 8);
   pen.text('ink', [inner.x, headY], part.name, 13, 'start');
-  writeFitting(scene, loadWords(part, now), [inner.x + inner.width, baseline(headY, 13), 'end'], { look, size: 13, width });
+  writeFitting(scene, loadWords(part, now), [inner.x + inner.width, baseline(headY, 13), 'end'], {
+    look,
+    size: 13,
+    width,
+  });
   drawLine(scene, part.queue, { ...body, width: body.width - 2 * radius - 6 });
   drawWorker(scene, part, [body.x + body.width - radius - 1, body.y + body.height / 2], radius);
 }
@@ -33,7 +37,8 @@ const idleMs = 1000;
 
 function loadWords({ queue, jobs, isStalled }: Instance, now: Instant): string[] {
   const abandoned = valueAt(queue.abandoned ?? [], now);
-  if (abandoned) return [`${abandoned} already timed out`, `${abandoned} timed out`, `${abandoned} late`, `${abandoned}`];
+  if (abandoned)
+    return [`${abandoned} already timed out`, `${abandoned} timed out`, `${abandoned} late`, `${abandoned}`];
   if (valueAt(isStalled, now)) return ['stalled'];
   const last = jobs.findLast(({ from }) => hasHappened(from, now));
   return now.atMs - (last?.to?.atMs ?? Infinity) > idleMs ? ['idle'] : [];

@@ -50,7 +50,13 @@ export function drawWindow(scene: Scene, window: StageWindow, room: Box): void {
 /** @param top as a share of the tape's height. */
 function drawTick({ pen }: Scene, tape: Tape, atMs: number, tone: string, top: number): void {
   const { y, height, tickWidth, xOf, fadeOf } = tape;
-  pen.bar(`fill ${tone} ${fadeOf(atMs)}`, xOf(atMs) - tickWidth / 2, y + height * top, tickWidth, height * (0.85 - top));
+  pen.bar(
+    `fill ${tone} ${fadeOf(atMs)}`,
+    xOf(atMs) - tickWidth / 2,
+    y + height * top,
+    tickWidth,
+    height * (0.85 - top),
+  );
 }
 
 /** Groups the times whose marks are less than `gap` pixels apart. */
