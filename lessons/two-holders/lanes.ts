@@ -11,6 +11,13 @@ export function turnOf(who: string): LaneOf {
   }));
 }
 
+/** Leaves an empty store blank, so that each write starts a bar. */
+export function writtenTo(store: LaneOf): LaneOf {
+  return amendLane(store, ({ spans }) => ({
+    spans: spans.slice(1).map((span) => (span.tone === 'done' ? { ...span, tone: 'calls' } : span)),
+  }));
+}
+
 function lookOf({ tone, wrong }: Span): Look {
   if (wrong) return { look: 'bar', tone, wrong, ...words('only believes she holds it', 'believes') };
   if (tone === 'holds') return { look: 'bar', tone, ...words('holds the lock', 'holds') };

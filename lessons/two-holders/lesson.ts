@@ -16,7 +16,7 @@ import { hears, refused, withKnobs, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { learnsLate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
-import { turnOf } from './lanes.ts';
+import { turnOf, writtenTo } from './lanes.ts';
 import { firstWrite, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
 
 interface Help {
@@ -93,7 +93,7 @@ export default lesson({
   numbers: { sessionLeftMs },
   axisMs: 25_000,
   lanes: [lock('The lock'), beliefs('ana', lostLock), beliefs('bo', lostLock), report],
-  storyLanes: [turnOf('ana'), turnOf('bo'), report],
+  storyLanes: [turnOf('ana'), turnOf('bo'), writtenTo(report)],
   bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'both claim it')],
   remedies: {
     'short-session': {

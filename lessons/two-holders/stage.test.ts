@@ -11,7 +11,7 @@ const fixed = stageOf('corrected');
 
 describe.each([
   { width: 680, height: 380 },
-  { width: 336, height: 250 },
+  { width: 336, height: 226 },
 ])('at a width of $width', (size) => {
   const plan = planStage(broken, size, { code: false });
   const wordsAt = (atMs: number, stage = broken) =>

@@ -23,7 +23,7 @@ const duration = (ms: number) => plain(amountOf(ms, 'ms'));
 
 /** @returns phrases that are true of a run at an instant. */
 function truePhrases(trace: Trace, nowMs: number): string[] {
-  const { silentFromMs, silenceMs, workMs } = trace.header.knobs;
+  const { silentFromMs = 0, silenceMs = 0, workMs = 0 } = trace.header.knobs;
   const stage = storyStage(lesson, trace, { speed: 3 });
   const ana = writesOf(trace).find(({ who }) => who === 'ana')!;
   const bo = writesOf(trace).find(({ who }) => who === 'bo')!;
@@ -43,11 +43,12 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
       isLucky,
       'Two holders',
       'Accepted',
+      'Took her write',
       `is ${duration(bo.atMs - ana.atMs)} ahead`,
       'token 1 only once Bo has written with 2',
     ],
     [isUnlocked, 'Ana writes anyway', 'Ana wasn’t told', 'that the lock is hers: two holders'],
-    [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'token 1. The report has seen Bo’s 2'],
+    [isUnlocked && !ana.isAccepted, 'Refused her', 'Safe, and Bo waits 11 s', 'token 1 for Ana, then 2 for Bo'],
     [expiredMs <= nowMs, `Took her lock at ${duration(expiredMs)}`, 'ZooKeeper gives Bo the lock'],
     [isOrderly, 'No harm', 'Still one holder', 'Bo will write next'],
     [
