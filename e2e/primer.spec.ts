@@ -138,7 +138,7 @@ test.describe('with reduced motion, on a touch screen', { tag: '@long' }, () => 
       const words = (await page.locator('main').innerText()).split(/[ \n]+/).filter((word) => /\p{L}/u.test(word));
       expect.soft(words.length, words.join(' ')).toBeLessThanOrEqual(60);
       // A person's mark is a single letter.
-      const labels = await page.locator('.stage text', { hasText: /../ }).allTextContents();
+      const labels = await page.locator('main text', { hasText: /../ }).allTextContents();
       expect.soft(labels.length, labels.join(', ')).toBeLessThanOrEqual(8);
       await page.setViewportSize({ width: 360, height: 660 });
       while (!page.url().endsWith('#end')) {

@@ -28,6 +28,8 @@ test('the reader sees it work, predicts wrongly, and causes the fault', { tag: '
 test('the question is answered and tried by keyboard', async ({ page }) => {
   await openBeat(page, 'two-holders.html#1');
   await page.keyboard.press('3');
+  await expect(sentences(page)).toHaveCount(1);
+  await page.keyboard.press('End');
   await expect(reply(page)).toContainText('Right.');
   await page.keyboard.press('PageUp');
   await expect(page).toHaveURL(/#0$/);

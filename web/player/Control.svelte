@@ -80,8 +80,18 @@
     border-start-end-radius: 0;
     border-end-end-radius: 0;
   }
+  /* It has to fit above a box, so its target reaches beyond it. */
   .alone {
-    border: 1.5px solid var(--ink);
+    height: clamp(28px, 4.6cqw, 36px);
+    min-width: 7em;
+    border-color: transparent;
+    background: var(--calls-ink);
+    color: var(--ground);
+  }
+  .alone::after {
+    content: '';
+    position: absolute;
+    inset: -7px;
   }
   .on {
     background: var(--on, var(--ink));

@@ -7,8 +7,8 @@
   const { tries, onchoose }: { tries: TriesStatus; onchoose: (index: number) => void } = $props();
   const { dots, plot, unit } = $derived(tries);
   const mostRows = 5;
-  const rowHeight = 24;
-  const plotHeight = 96;
+  const rowHeight = 28;
+  const plotHeight = 112;
   const highest = $derived(Math.max(1, ...dots.map(({ level }) => level)));
   const rows = $derived(tries.rows.length > mostRows ? [''] : tries.rows);
   const names = $derived(plot ? [`${highest} ${plot}`, 'none'] : rows);
