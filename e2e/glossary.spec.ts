@@ -70,6 +70,6 @@ test('only a fallacy on screen runs, and it can be paused', async ({ page }) => 
   await items.first().getByRole('switch').click();
   await expect(items.first().getByRole('img')).toHaveAccessibleName(/([89]|1\d) of 12 threads busy/);
   await items.first().getByRole('button', { name: 'Pause' }).click();
-  await expect(items.first().getByRole('button', { name: 'Play' })).toBeVisible();
+  await expect(items.first().getByRole('button', { name: 'Play', exact: true })).toBeVisible();
   await expect(items.last().getByRole('img')).toHaveCount(0);
 });

@@ -82,15 +82,19 @@
   }
   button {
     gap: 10px;
+    /* The transport stands beside it. */
+    max-width: calc(100% - 124px);
     height: 48px;
     border: 0;
     padding: 0;
     background: none;
     color: inherit;
-    font: 600 16px var(--sans);
+    font: 600 16px/1.15 var(--sans);
+    text-align: left;
   }
   button::before {
     content: '';
+    flex: none;
     width: 42px;
     height: 24px;
     border-radius: 12px;

@@ -1,25 +1,51 @@
-import { wordsOf } from '../../../core/cast/words.ts';
-import type { Stage } from '../../../core/frame/stage/stage.ts';
-import { Play } from '../../../core/play/play.ts';
-import type { Cast } from '../../../core/stage/cast.ts';
-import { openStage } from '../../../core/stage/open-stage.ts';
-import { plainNaming } from '../../../core/text/names.ts';
 import type { Fallacy } from '../../../lessons/extras/fallacies.ts';
-import { fallacyRuns, startMs } from '../../../lessons/extras/fallacy-runs.ts';
+import { endMs, fallacyRuns, startMs } from '../../../lessons/extras/fallacy-runs.ts';
+import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
+import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
+import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
+import { OpenRun } from '../../player/open-run.ts';
+import type { RunEvent } from '../../player/run-source.ts';
 
-export function playFallacy(id: Fallacy['id'], isFalse: boolean): Play<Stage> {
+/** An open run that ends once its result can be seen. */
+class FallacyClip extends OpenRun {
+  override advance(screenMs: number): RunEvent | undefined {
+    const event = this.seek(this.play.nowMs + screenMs);
+    return event.type === 'finished' ? event : undefined;
+  }
+
+  override settle(): RunEvent {
+    return this.seek(endMs);
+  }
+
+  override step(by: 1 | -1): RunEvent {
+    super.step(by);
+    return this.seek(this.play.nowMs);
+  }
+
+  override seek(atMs: number): RunEvent {
+    this.play.seek(Math.max(startMs, Math.min(atMs, endMs)));
+    return { type: atMs < endMs ? 'moved' : 'finished' };
+  }
+}
+
+/** A fallacy plays as a primer of one beat, without words or controls. It is never listed, so it needs no title. */
+export function playFallacy(id: Fallacy['id'], isFalse: boolean): OpenRun {
   const { names, cast, ...scenario } = fallacyRuns[id](isFalse);
-  const { actors, network } = scenario;
-  const whole: Cast = {
-    ...plainNaming,
-    actors,
-    words: wordsOf(actors),
-    harms: [],
-    boxes: Object.entries({ app: 'Your app', service: 'The service', ...names }).map(([id, name]) => ({ id, name })),
-    hidden: ['users'],
-    omits: ['patience'],
-    latencyMs: network.latencyMs,
-    ...cast,
+  const primer: Primer = {
+    id,
+    title: '',
+    question: '',
+    path: 'Overload',
+    sources: [],
+    poster: { beat: id, atMs: endMs },
+    seed: 1,
+    knobs: {},
+    names: { app: 'Your app', service: 'The service', ...names },
+    cast: { hidden: ['users'], omits: ['patience'], ...cast },
+    controls: {},
+    conditions: {},
+    watch: () => undefined,
+    beats: { [id]: { title: '', scenario: () => scenario, startMs, controls: [] } },
   };
-  return new Play({ seed: 1, scenario, startMs, observe: (feed) => openStage(feed, whole) });
+  return new FallacyClip(new BeatPlay(primer, withoutStory(id)));
 }

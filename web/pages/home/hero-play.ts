@@ -1,20 +1,36 @@
 import breakers from '../../../lessons/how-breakers-work/primer.ts';
 import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
 import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
+import { OpenRun } from '../../player/open-run.ts';
+import type { RunEvent } from '../../player/run-source.ts';
 
 /** Steady traffic through a circuit breaker. */
 export function openHero(): BeatPlay {
   return new BeatPlay(breakers, withoutStory('recover'));
 }
 
-/** A play that has reached its limit starts again, since the home page may stay open all day. */
-export function setBroken(play: BeatPlay, isBroken: boolean): void {
-  if (play.run.limit) play.restart();
-  play.press({ control: isBroken ? 'down' : 'healthy' });
+/** An open run that never waits or ends. */
+export class HeroRun extends OpenRun {
+  /** A play that has reached its limit starts again, since the home page may stay open all day. */
+  setBroken(isBroken: boolean): RunEvent {
+    if (this.play.run.limit) this.play.restart();
+    this.play.press({ control: isBroken ? 'down' : 'healthy' });
+    return { type: 'pressed' };
+  }
+
+  override advance(screenMs: number): undefined {
+    if (this.play.run.limit) this.setBroken(this.play.valueOf('down') > 0);
+    super.advance(screenMs);
+  }
+
+  override settle(): RunEvent {
+    skipToResult(this.play);
+    return { type: 'moved' };
+  }
 }
 
 /** For a figure that stands still: goes on until the breaker has reacted to the service's health. */
-export function skipToResult(play: BeatPlay): void {
+function skipToResult(play: BeatPlay): void {
   const result = play.valueOf('down') ? 'open' : 'closed';
   if (play.holds(result)) return;
   while (!play.holds(result) && !play.isOver) play.step();
@@ -24,6 +40,7 @@ export function skipToResult(play: BeatPlay): void {
 
 /** @returns what is going on, as HTML. */
 export function replyTo(play: BeatPlay): string {
+  if (play.nowMs < play.headMs) return '<b>You’ve gone back in time.</b> Play on, or change what happens next.';
   const isClosed = play.holds('closed');
   if (play.valueOf('down'))
     return isClosed
