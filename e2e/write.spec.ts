@@ -99,7 +99,7 @@ test('the stage opens where an expectation fails, and a press on it writes a sen
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, late.replace('a late', 'no late'));
   await page.getByRole('button', { name: 'See where it fails' }).click();
-  await expect(player.getByRole('slider')).toHaveAttribute('aria-valuetext', /at 22/);
+  await expect(player.getByRole('slider')).toHaveAttribute('aria-valuetext', '22.0 s');
   const step = (await player.getAttribute('data-step'))!;
   await player
     .getByRole('button', { name: /drop or delay it/ })
@@ -415,7 +415,7 @@ test('the debugger opens a trace of the reader’s own code, and offers no fault
   await expect(dialog).toContainText('can’t be opened');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await choose(trace);
-  await expect(dialog.getByRole('button', { name: 'Next step' })).toBeFocused();
+  await expect(dialog.getByRole('button', { name: 'Step', exact: true })).toBeFocused();
   await page.keyboard.press('End');
   await expect(dialog).toContainText('2 charges for 1 order');
   await page.keyboard.press('w');

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { ghostReadings } from '../../core/frame/stage/draw-ghost.ts';
 import { pacingOf } from '../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
@@ -8,13 +7,13 @@ import circuitBreaker from '../circuit-breaker/lesson.ts';
 import twoHolders from '../two-holders/lesson.ts';
 import type { Lesson } from './lesson.ts';
 import { variantOf } from './model.ts';
-import { choicesOf, draw, play } from './run.ts';
+import { choicesOf, play } from './run.ts';
 import { storyStage } from './stage.ts';
 
 function take(lesson: Lesson, variant: string, knobs: Knobs = {}, speed?: number) {
   const trace = play(lesson, choicesOf(lesson, variantOf(lesson, variant), knobs));
   const stage = storyStage(lesson, trace, { speed });
-  return { trace, stage, pacing: pacingOf(stage, speed), figure: draw(lesson, trace) };
+  return { trace, stage, pacing: pacingOf(stage, speed) };
 }
 
 const size = { width: 760, height: 480 };
@@ -51,12 +50,6 @@ describe('message by message', () => {
     const { shapes } = pictureOf(stage, planStage(stage, size), { step: 5 }, undefined, { look: ['ana'] });
     const faded = shapes.filter((shape) => shape.look.endsWith(' dim'));
     expect(new Set(faded.map(({ is }) => is))).toEqual(new Set(['rect', 'path']));
-  });
-
-  test('the ghost appears only once the broken run has done harm', () => {
-    const boxesAt = (atMs: number) => ghostReadings(fixed.stage, stage, atMs).map(({ box }) => box.id);
-    expect(boxesAt(5000)).toEqual([]);
-    expect(boxesAt(25_000)).toContain('resource');
   });
 });
 

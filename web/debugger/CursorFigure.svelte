@@ -9,14 +9,14 @@
   import { planOf } from '../../core/frame/figure/plan.ts';
   import { textWidth } from '../../core/frame/figure/shape.ts';
   import Figure from '../figure/Figure.svelte';
-  import type { Stepper } from '../stage/stepper.svelte.ts';
+  import type { Cursor } from './cursor.svelte.ts';
   import { stepOf } from './what-if/options.ts';
 
   interface Props extends Pick<
     ComponentProps<typeof Figure>,
     'figure' | 'title' | 'beside' | 'grip' | 'ondrag' | 'onrest'
   > {
-    cursor: Stepper;
+    cursor: Cursor;
     /** Makes lanes pressable. The cursor first moves to the pressed instant. */
     laneAction?: { fits: (lane: Lane) => boolean; press: (lane: Lane, anchor: HTMLElement) => void } | undefined;
   }

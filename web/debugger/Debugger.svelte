@@ -1,8 +1,8 @@
 <!-- The debugger of lessons, texts and exercises: four views with one cursor, “Why?”, the keys and the fault menus. It fills its parent. -->
 <script lang="ts">
   import type { ComponentProps, Snippet } from 'svelte';
-  import StagePlayer from '../stage/StagePlayer.svelte';
-  import { focusStepButton, handleStepKey } from '../stage/stepper.svelte.ts';
+  import StagePlayer from './StagePlayer.svelte';
+  import { handlePlayerKey, stepButtonIn } from '../player/keys.ts';
   import Tabs from '../views/Tabs.svelte';
   import CursorFigure from './CursorFigure.svelte';
   import type { Debugging } from './debugging.svelte.ts';
@@ -42,7 +42,8 @@
   /** The binding outlasts the faults by one update. */
   const whatIf = $derived(faults && index && menus);
 
-  export const focus = (): void => focusStepButton(root);
+  /** Lets the keys step at once. */
+  export const focus = (): void => stepButtonIn(root)?.focus({ preventScroll: true });
   export const askWhatIf = (): void => whatIf?.open({ kind: 'next' }, root);
 
   function showCauses(seq: number): void {
@@ -58,7 +59,7 @@
     const ownsKeys =
       'dialog[open]:not([data-debugger]), select, textarea, input:not([type="range"]), [contenteditable], [role="listbox"]';
     if ((event.target as Element).closest(ownsKeys) || root.closest('[inert]')) return;
-    if (handleStepKey(event, cursor) || altKey) return;
+    if (handlePlayerKey(event, cursor.player) || altKey) return;
     const plain = {
       n: () => cursor.go(keySteps.find((step) => step > cursor.step) ?? Infinity),
       p: () => cursor.go(keySteps.findLast((step) => step < cursor.step) ?? 0),
@@ -94,7 +95,7 @@
 <div class="debugger workbench stack" bind:this={root}>
   <StagePlayer
     {stage}
-    stepper={cursor}
+    {cursor}
     bind:flipped={debugging.flipped}
     figure={view === 'timeline' ? undefined : figure}
     picture={view === 'stage' ? undefined : picture}

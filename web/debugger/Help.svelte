@@ -7,8 +7,8 @@
   }
 
   const keys = $derived([
-    ['← →', 'previous, next step; also PageUp, PageDown'],
-    ['space', 'play, pause'],
+    ['← →', 'step back, step; also PageUp, PageDown'],
+    ['space', 'play, pause, replay'],
     ['p n', 'previous, next step that is decisive or does harm'],
     ['Home End', 'beginning, end of the run'],
     ...(canBreak ? [['w', 'what if: everything that may happen next']] : []),

@@ -1,21 +1,21 @@
 import { chainOf } from '../../core/frame/narration/why.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
-import { createStepper } from '../stage/stepper.svelte.ts';
+import { Cursor } from './cursor.svelte.ts';
 
 export type ViewName = 'stage' | 'timeline' | 'messages' | 'steps';
 
 /** What the cursor is in until the first run is ready. */
 const emptyStage: Stage = { boxes: [], wires: [], steps: [{ atMs: 0, seq: -1, text: '', focus: '', messages: [] }] };
 
-/** The debugger's state, which a page may read and set. Create it while a component initializes. */
+/** The debugger's state, which a page may read and set. */
 export class Debugging {
   view = $state<ViewName>('stage');
   /** The box that shows its state machine. */
   flipped = $state<string>();
   readonly run: DebuggedRun | null | undefined;
   readonly stage = $derived.by(() => this.run?.stage ?? emptyStage);
-  readonly cursor = createStepper(() => this.stage);
+  readonly cursor = new Cursor(() => this.stage);
   #asked = $state.raw<{ seq: number; within: Stage }>();
   readonly chain = $derived.by(() =>
     this.#asked?.within === this.stage ? chainOf(this.run!.why, this.#asked.seq) : null,

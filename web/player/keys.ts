@@ -40,3 +40,8 @@ export function handlePlayerKey(
   action();
   return true;
 }
+
+/** @returns the button to focus, so that both the arrows and Space reach the player. */
+export function stepButtonIn(root: Element): HTMLElement | null {
+  return root.querySelector('[data-icon="step"]');
+}

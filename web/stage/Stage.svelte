@@ -1,73 +1,42 @@
-<!-- Draws a stage at a position, in the available space. All layout comes from `planStage` and `pictureOf`. -->
+<!-- The debugger's stage, with its code and statechart, and buttons on its boxes and messages. It fills its parent. -->
 <script lang="ts">
   import type { Box } from '../../core/frame/figure/shape.ts';
   import { describeStage } from '../../core/frame/stage/describe.ts';
-  import { drawGhost, ghostReadings } from '../../core/frame/stage/draw-ghost.ts';
   import { hasChart } from '../../core/frame/stage/has-chart.ts';
   import { pictureOf } from '../../core/frame/stage/picture.ts';
-  import { planStage } from '../../core/frame/stage/plan.ts';
-  import { momentOf, type StagePosition } from '../../core/frame/stage/playback.ts';
+  import type { StagePosition } from '../../core/frame/stage/playback.ts';
   import type { Stage, StageBox, StageMessage } from '../../core/frame/stage/stage.ts';
+  import { fitStage } from '../player/fit-stage.ts';
   import { createPainter } from './painter.ts';
 
   export interface StageProps {
     stage: Stage;
     position: StagePosition;
-    /** The card whose code is spelled out. By default it follows the steps. */
-    open?: string | undefined;
     /** The box whose state machine the reader has asked for. */
     flipped?: string | undefined;
     /** Leaves the chart out until it is asked for. Otherwise it is shown wherever there is room. */
     isFolded?: boolean;
-    /** With false, there are no listings, and the system fills the room. */
-    code?: boolean | undefined;
-    /** The boxes to look at, or `code`. The rest is dimmed. */
-    look?: readonly string[] | undefined;
-    /** Another run, whose values at the same instant are shown where they differ. */
-    ghost?: Stage | undefined;
     /** Replaces flipping as the effect of pressing a box. */
     boxAction?: { label: (box: StageBox) => string | undefined; press: (box: StageBox, target: HTMLElement) => void };
     /** Makes messages pressable. */
     messageAction?: { label: string; press: (message: StageMessage, target: HTMLElement) => void };
   }
-  let {
-    stage: given,
-    position,
-    open,
-    flipped = $bindable(),
-    isFolded = false,
-    code = true,
-    look,
-    ghost,
-    boxAction,
-    messageAction,
-  }: StageProps = $props();
+  let { stage, position, flipped = $bindable(), isFolded = false, boxAction, messageAction }: StageProps = $props();
 
-  /** In rows, a store would list its code in its own box. */
-  const withoutCode = (box: StageBox) => (box.kind === 'panel' ? { ...box, listing: undefined } : box);
-  const stage = $derived(code ? given : { ...given, boxes: given.boxes.map(withoutCode) });
   const paint = createPainter();
   let root: HTMLElement;
-  let [width, height] = $state([0, 0]);
-  /** On a large screen, or without code, everything is drawn larger, type included. */
-  const zoom = $derived(Math.max(1, Math.min(width / (code ? 800 : 680), height / (code ? 540 : 400), 1.7)));
+  let width = $state(0);
+  let height = $state(0);
   const { step, atMs, seq = Infinity } = $derived(position);
-  const now = $derived.by(() => {
-    // A story may rest halfway through a step, and must not give its end away.
-    if (stage.isStory) return momentOf(stage, position).now;
-    return atMs === undefined ? stage.steps[step]! : { atMs, seq };
-  });
+  const now = $derived(atMs === undefined ? stage.steps[step]! : { atMs, seq });
   const isAtRest = $derived(position.progress === undefined);
   const flippable = $derived(stage.boxes.filter(({ id }) => hasChart(stage, id)));
   const isFlipped = $derived(flippable.some(({ id }) => id === flipped));
-  const chart = $derived(isFlipped || (code && !isFolded && flippable.some(({ tier }) => tier === 'code') && 'auto'));
-  const plan = $derived(
-    width > 0 ? planStage(stage, { width: width / zoom, height: height / zoom }, { chart, code, ghost }) : undefined,
-  );
-
-  const picture = $derived(
-    plan && pictureOf(stage, plan, position, open, { look, overlay: ghost && ((scene) => drawGhost(scene, ghost)) }),
-  );
+  const chart = $derived(isFlipped || (!isFolded && flippable.some(({ tier }) => tier === 'code') && 'auto'));
+  const fitted = $derived(width > 0 ? fitStage(stage, { width, height }, { chart, code: true }) : undefined);
+  const plan = $derived(fitted?.plan);
+  const scale = $derived(fitted?.scale ?? 1);
+  const picture = $derived(plan && pictureOf(stage, plan, position));
   const pressablePills = $derived(
     isAtRest && messageAction ? picture?.pills.filter(({ message }) => message.name) : [],
   );
@@ -78,7 +47,7 @@
 
   /** Targets are at least 40 px high. */
   function styleOf({ x, y, width, height }: Box): string {
-    const targetHeight = Math.max(height, 40 / zoom);
+    const targetHeight = Math.max(height, 40 / Math.max(1, scale));
     return `left:${x}px;top:${y - (targetHeight - height) / 2}px;width:${width}px;height:${targetHeight}px`;
   }
 
@@ -109,12 +78,7 @@
 
 <div class="stage-view" bind:this={root} bind:clientWidth={width} bind:clientHeight={height}>
   {#if plan && picture}
-    <div
-      class="sheet"
-      style:width="{plan.width}px"
-      style:height="{plan.height}px"
-      style:scale={Math.min(zoom, height / plan.height)}
-    >
+    <div class="sheet" style:width="{plan.width}px" style:height="{plan.height}px" style:scale>
       <svg viewBox="0 0 {plan.width} {plan.height}" aria-hidden="true" {@attach paint(picture.shapes)}></svg>
       {#if plan.chart}
         <div class="chart" style={styleOf(plan.chart)} tabindex="-1" {@attach takeLostFocus}>
@@ -161,9 +125,6 @@
   {/if}
   <ul class="unseen" aria-label="On the stage">
     {#each describeStage(stage, now) as sentence, i (i)}<li>{sentence}</li>{/each}
-    {#each ghost ? ghostReadings(stage, ghost, now.atMs) : [] as { box, text } (box.id)}<li>
-        {box.name}, without the fix: {text}.
-      </li>{/each}
   </ul>
 </div>
 

@@ -9,6 +9,8 @@ export interface Pacing {
   screenMsAt: (moment: { atMs: number; seq?: number | undefined; isJustBefore?: boolean | undefined }) => number;
   positionAt: (screenMs: number) => StagePosition;
   atMs: (screenMs: number) => number;
+  /** Where each step rests. */
+  restsMs: readonly number[];
   /** @returns where the next or the previous step rests. */
   stepFrom: (screenMs: number, direction: 1 | -1) => number;
   /** @returns what is moving now; empty while only time passes. */
@@ -50,6 +52,7 @@ function byMessage(stage: Stage): Pacing {
   }
 
   return {
+    restsMs,
     stepFrom: stepping(restsMs),
     positionAt: positionOn,
     atMs: (screenMs) => momentOf(stage, positionOn(screenMs)).now.atMs,
@@ -75,6 +78,7 @@ function continuous(stage: Stage, speed: number): Pacing {
   const within = (screenMs: number) => Math.max(0, Math.min(restsMs.at(-1)!, screenMs));
   const atMs = (screenMs: number) => runMsOf(clock, within(screenMs));
   return {
+    restsMs,
     stepFrom: stepping(restsMs),
     atMs,
     positionAt: (screenMs) => ({ ...positionAt(stage, atMs(screenMs)), atMs: atMs(screenMs) }),

@@ -35,8 +35,6 @@ export interface PlanOptions {
   code?: boolean;
   /** With `auto`, only if nothing has to give way to it. */
   chart?: boolean | 'auto';
-  /** The run that this one is compared with, whose layout it keeps if it can. */
-  ghost?: Stage | undefined;
 }
 
 export interface Sizes {
@@ -58,14 +56,14 @@ const chartRoom = { width: 370, height: 214, leastHeight: 176 };
 /** The labels of a step's messages need this width to fit between columns. */
 const acrossFrom = 620;
 const [tallestAcross, tallestInStory] = [350, 470];
-/** Under a story's boxes, for the tags that compare them with another run. */
-const ghostRoom = 24;
+/** Under a story's boxes, for their captions. */
+const captionRoom = 24;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
 export function planStage(
   whole: Stage,
   size: StageSize,
-  { code = whole.steps.length > 0, chart = false, ghost }: PlanOptions = {},
+  { code = whole.steps.length > 0, chart = false }: PlanOptions = {},
 ): StagePlan {
   const stage = code ? whole : withoutPanelCode(whole);
   const { width, height } = size;
@@ -80,13 +78,13 @@ export function planStage(
     ? leastAcross(stage, isPhone)
     : tiersHeight(stage, tight, width, chart ? wireLengths.fair : wireLengths.shortest);
   const reserved = Math.min(
-    reservedForCode(listedGroups(ghost ?? stage, isAcross), width),
-    height - least - (isAcross ? ghostRoom : 4),
+    reservedForCode(listedGroups(stage, isAcross), width),
+    height - least - (isAcross ? captionRoom : 4),
   );
   const codeHeight =
     stage.isStory && code ? Math.max(reserved, listings.leastHeight ?? listings.height) : listings.height;
   const lower = Math.max(codeHeight, chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0);
-  const gap = stage.isStory && (isAcross || !code) && !chart ? ghostRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
+  const gap = stage.isStory && (isAcross || !code) && !chart ? captionRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
   const fits = widest <= listingWidth && least + gap + lower <= height;
   if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code });
   if (chart && !fits) return planFlipped(stage, size, code);

@@ -1,10 +1,10 @@
 import { untrack } from 'svelte';
 import { formatAddress, runKey, type RunAddress } from '../../address/address.ts';
 import type { Location } from '../../address/location.svelte.ts';
+import type { Cursor } from '../../debugger/cursor.svelte.ts';
 import { Debugging } from '../../debugger/debugging.svelte.ts';
 import type { RunResult } from '../../run/job.ts';
 import { runOnce } from '../../run/runner.ts';
-import type { Stepper } from '../../stage/stepper.svelte.ts';
 import { failureMessage } from '../../worker.ts';
 import { createComparison } from './comparison.svelte.ts';
 import { openStoredView, type SidebarPart } from './panes.ts';
@@ -129,7 +129,7 @@ function createLoader(runOf: () => RunAddress, onLoad: (replace: () => void) => 
 function syncCursorWithAddress(
   runOf: () => RunAddress,
   loader: Loader,
-  { cursor, seek, isOwn }: { cursor: Stepper; seek: Stepper['seek']; isOwn: () => boolean },
+  { cursor, seek, isOwn }: { cursor: Cursor; seek: Cursor['seek']; isOwn: () => boolean },
   here: Location,
 ): void {
   // The Back button, or a link, to another instant of the same run.
@@ -139,7 +139,7 @@ function syncCursorWithAddress(
   });
   // The address bar gets the cursor's position once it has stopped.
   $effect(() => {
-    if (cursor.playing || !loader.current) return;
+    if (cursor.isPlaying || !loader.current) return;
     const { atMs, seq } = cursor.now;
     const isAmbiguous = isOwn() && loader.current.stage.steps[cursor.step + 1]?.atMs === atMs;
     const link = formatAddress({ ...runOf(), atMs, seq: isAmbiguous ? seq : Infinity });

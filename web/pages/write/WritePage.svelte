@@ -5,6 +5,7 @@
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { placeIn, textFragment, textIn } from '../../address/text-link.ts';
   import Figure from '../../figure/Figure.svelte';
+  import { stepButtonIn } from '../../player/keys.ts';
   import { writeStored, readStored } from '../../storage/storage.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
   import type { TextAnswer } from './first-answer.ts';
@@ -171,7 +172,7 @@
   /** The button that was pressed may be gone. */
   async function keepFocus(): Promise<void> {
     await tick();
-    const next = page!.querySelector<HTMLElement>('[aria-label="Next step"]') ?? field!;
+    const next = stepButtonIn(page!) ?? field!;
     if (document.activeElement === document.body) next.focus({ preventScroll: true });
   }
 

@@ -1,4 +1,4 @@
-<!-- The stage with its controls: back, play and next, the step's sentence, and the timeline as a scrubber. It fills its parent. -->
+<!-- The stage with the transport, the step's sentence and the strip. It fills its parent. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Figure } from '../../core/frame/figure/figure.ts';
@@ -6,13 +6,17 @@
   import { stageLooks } from '../../core/frame/stage/looks.ts';
   import { cardInFocus } from '../../core/frame/stage/picture.ts';
   import { hasHappened } from '../../core/frame/stage/track.ts';
-  import FlipIcon from './FlipIcon.svelte';
-  import Stage, { type StageProps } from './Stage.svelte';
-  import { handleStepKey, type Stepper } from './stepper.svelte.ts';
-  import Strip from './Strip.svelte';
+  import { figureStrip } from '../../core/frame/strip/figure-strip.ts';
+  import { compactHeight } from '../../core/frame/strip/plan-strip.ts';
+  import type { Cursor } from './cursor.svelte.ts';
+  import { handlePlayerKey } from '../player/keys.ts';
+  import Strip from '../player/Strip.svelte';
+  import Transport from '../player/Transport.svelte';
+  import FlipIcon from '../stage/FlipIcon.svelte';
+  import Stage, { type StageProps } from '../stage/Stage.svelte';
 
-  interface Props extends Omit<StageProps, 'position'> {
-    stepper: Stepper;
+  interface Props extends Omit<StageProps, 'position' | 'isFolded'> {
+    cursor: Cursor;
     /** The timeline. Without it there is no strip. */
     figure?: Figure | undefined;
     /** Takes the place of the stage: another view of the same steps. */
@@ -20,25 +24,20 @@
     /** More controls, at the end of the row. */
     children?: Snippet;
   }
-  let { stepper, figure, picture, children, flipped = $bindable(), isFolded = false, ...view }: Props = $props();
+  let { cursor, figure, picture, children, flipped = $bindable(), ...view }: Props = $props();
   const { stage } = $derived(view);
-  const { position, lastStep, playing } = $derived(stepper);
+  const { position, lastStep, player, movingMs } = $derived(cursor);
   const step = $derived(stage.steps[position.step]!);
   let stageView = $state<{ showsChart: () => boolean }>();
   /** The reader has put the chart away. */
   let isDismissed = $state(false);
   const showsChart = $derived(stageView?.showsChart() ?? false);
   const firstWithMachine = $derived(stage.boxes.find(({ id, tier }) => tier === 'code' && hasChart(stage, id))?.id);
-  const icons = {
-    previous: 'M12.5 4.5 7 10l5.5 5.5',
-    next: 'M7.5 4.5 13 10l-5.5 5.5',
-    play: 'M6.5 4.5v11L15.5 10z',
-    pause: 'M7 4.5v11M13 4.5v11',
-  };
+  const strip = $derived(figure && { ...figureStrip(figure), stepsMs: stage.steps.map(({ atMs }) => atMs) });
 
   function flip(): void {
     const blamed = stage.boxes.find((box) => box.kind === 'card' && hasHappened(box.listing.blame?.from, step));
-    const cards = [view.open, blamed?.id, cardInFocus(stage, position.step), firstWithMachine];
+    const cards = [blamed?.id, cardInFocus(stage, position.step), firstWithMachine];
     isDismissed = showsChart;
     flipped = isDismissed ? undefined : cards.find((id) => hasChart(stage, id));
   }
@@ -47,17 +46,10 @@
   function onkeydown(event: KeyboardEvent): void {
     if (event.key === 'Escape' && flipped !== undefined && !(event.target as Element).closest('dialog'))
       flipped = undefined;
-    else if (!handleStepKey(event, stepper)) return;
+    else if (!handlePlayerKey(event, player)) return;
     event.stopPropagation();
   }
 </script>
-
-{#snippet control(label: string, icon: string, onclick: () => void, isDisabled = false)}
-  <!-- Not `disabled`, which would drop the focus at either end. -->
-  <button type="button" class="icon" aria-label={label} title={label} aria-disabled={isDisabled} data-steps {onclick}>
-    <svg viewBox="0 0 20 20" aria-hidden="true"><path d={icon} /></svg>
-  </button>
-{/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div
@@ -65,22 +57,21 @@
   role="group"
   aria-label="The run, step by step"
   data-step={position.step}
-  data-at-ms={stepper.atMs}
+  data-at-ms={cursor.atMs}
   {onkeydown}
+  {@attach player.clock}
 >
   <svelte:element this={'style'}>{stageLooks}</svelte:element>
   {#if picture}{@render picture()}{:else}<Stage
       {...view}
       {position}
-      isFolded={isFolded || isDismissed}
+      isFolded={isDismissed}
       bind:flipped
       bind:this={stageView}
     />{/if}
   <div class="bar no-print">
     <div class="row steps">
-      {@render control('Previous step', icons.previous, stepper.previous, stepper.isAtStart)}
-      {@render control(playing ? 'Pause' : 'Play', playing ? icons.pause : icons.play, stepper.togglePlay)}
-      {@render control('Next step', icons.next, stepper.next, position.step === lastStep)}
+      <Transport {player} isBare />
     </div>
     <div class="sentence" class:harm={step.isHarm}>
       <p aria-live="polite"><span class="count">{position.step + 1} of {lastStep + 1}</span> {step.text}</p>
@@ -94,7 +85,11 @@
       {@render children?.()}
     </div>
   </div>
-  {#if figure}<div class="timeline"><Strip {stage} {figure} {stepper} /></div>{/if}
+  {#if strip}
+    <div class="timeline" style:height="{compactHeight(strip)}px">
+      <Strip frame={{ strip: { ...strip, seenMs: movingMs }, nowMs: movingMs }} onseek={cursor.seek} />
+    </div>
+  {/if}
 </div>
 
 <style>
@@ -114,7 +109,6 @@
   }
   .steps {
     grid-area: steps;
-    margin-left: -8px;
   }
   .more {
     grid-area: more;
@@ -158,28 +152,6 @@
   .flip:is(:hover, [aria-pressed='true']) span {
     border-color: var(--ink);
     background: var(--wash);
-  }
-  .icon {
-    display: grid;
-    place-items: center;
-    width: 40px;
-    border-radius: 8px;
-    color: var(--ink);
-  }
-  .bar .icon:hover {
-    background: var(--wash);
-  }
-  .icon[aria-disabled='true'] {
-    color: var(--line);
-  }
-  .icon svg {
-    width: 20px;
-    height: 20px;
-    fill: none;
-    stroke: currentColor;
-    stroke-width: 2;
-    stroke-linecap: round;
-    stroke-linejoin: round;
   }
   .timeline {
     flex: none;
