@@ -100,3 +100,9 @@ test('a dead caller’s permit leaves a slot empty until its session expires', (
   for (const fact of ['1 dead', '5 of 5 permits taken', '4 of 5 slots busy']) expect(stuck).toContain(fact);
   expect(freed).toContain('5 of 5 slots busy');
 });
+
+test('a spread that is too tight rests on full slots, with all its errors counted', () => {
+  const [proof] = frames('Spread it', spreadOver(8000));
+  expect(checkedWords('Spread it', spreadOver(8000))).toContain('9 get an error');
+  for (const fact of ['9 errors', '5 of 5 slots busy']) expect(proof).toContain(fact);
+});
