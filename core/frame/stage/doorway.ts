@@ -72,7 +72,7 @@ export function hasBypass({ is }: DoorwayLimit): boolean {
   return is === 'quota' || is === 'pace';
 }
 
-export interface WallParts {
+interface WallParts {
   lintel: Box;
   opening: Box;
   sill: Box;
