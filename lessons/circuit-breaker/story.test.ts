@@ -105,6 +105,8 @@ test('the fallback’s sentences follow the switch, and old answers are counted 
 test('the ending quotes the scores of the fifty runs', () => {
   const scores = readFileSync(new URL('scores.txt', import.meta.url), 'utf8');
   const well = (remedy: string) => new RegExp(`^${remedy} +(\\d+)`, 'm').exec(scores)![1];
-  expect(markdown).toContain(`The window caught ${well('by-rate')} in time`);
-  expect(markdown).toContain(`“five in a row” ${well('in-a-row')}, and the original ${well('as-written')}.`);
+  expect(markdown).toContain(`the window caught ${well('by-rate')} in time`);
+  expect(markdown).toContain(
+    `“Five in a row” managed ${well('in-a-row')}, and the original rule ${well('as-written')}.`,
+  );
 });

@@ -40,8 +40,9 @@ export function drawWindow(scene: Scene, window: StageWindow, room: Box): void {
   pen.rect('box', box, 8);
   if (toMs >= startMs) pen.rect('grip', { ...box, x: left, width: right - left }, 6);
   for (const atMs of timesOf('answered')) drawTick(scene, tape, atMs, 'holds', 0.45);
+  for (const atMs of timesOf('failed')) drawTick(scene, tape, atMs, 'harm', 0.2);
   drawRefusals(scene, tape, timesOf('refused'), window.hasFallback);
-  drawFailures(scene, tape, timesOf('failed'));
+  drawDiamonds(scene, tape, timesOf('failed'));
   const words = windowWords(window, now);
   const half = textWidth(words, size, true) / 2;
   pen.text('strong ink', [clamp((left + right) / 2, half, room.width - half), room.y + size / 2], words, size);
@@ -70,16 +71,14 @@ function streaksOf(times: readonly number[], { xOf }: Tape, gap: number): number
   return streaks;
 }
 
-function drawFailures(scene: Scene, tape: Tape, times: readonly number[]): void {
+function drawDiamonds({ pen }: Scene, tape: Tape, times: readonly number[]): void {
   const radius = clamp(tape.height / 12, 3, 5);
-  scene.pen.layer();
-  for (const streak of streaksOf(times, tape, 2 * radius)) {
+  pen.layer();
+  for (const streak of streaksOf(times, tape, 2 * radius).filter(({ length }) => length <= mostDiamonds)) {
     for (const [index, atMs] of streak.entries()) {
       // Neighbours stand at two heights, so that they can be counted.
-      const top = streak.length <= mostDiamonds && index % 2 === 1 ? 0.36 : 0.2;
-      drawTick(scene, tape, atMs, 'harm', top);
-      if (streak.length <= mostDiamonds)
-        scene.pen.diamond(`fill harm ${tape.fadeOf(atMs)}`, [tape.xOf(atMs), tape.y + tape.height * top], radius);
+      const y = tape.y + tape.height * (index % 2 === 1 ? 0.36 : 0.2);
+      pen.diamond(`fill harm ${tape.fadeOf(atMs)}`, [tape.xOf(atMs), y], radius);
     }
   }
 }

@@ -90,16 +90,19 @@ function statusOf(
     return trackOf(feed, speaker.steps, requestStatus, { text: 'is ready', tone: 'done' });
   if (speakers.length > 1) return (cast.isStory && ofCalls) || callsInProgress(feed, cast, speakers);
   const status = laneStatusOf(feed, cast, role, speaker, ofCalls ?? machineStatusOf(feed, cast, speaker));
-  return kind === 'breaker' && cast.isStory ? withMissedOutage(feed, cast, status) : status;
+  return kind === 'breaker' && cast.isStory ? breakerStatus(feed, cast, status) : status;
 }
 
 /** A closed breaker looks healthy, even once the judge has found that it should have opened. */
-function withMissedOutage(feed: Feed, cast: Cast, status: Track<Status>): Track<Status> {
+function breakerStatus(feed: Feed, cast: Cast, status: Track<Status>): Track<Status> {
   const missed: Status = { text: 'misses the outage', short: 'still closed', tone: 'harm' };
   const isLate = trackOf(feed, harmsOf(feed, cast), ({ kind }) => kind === 'too-late');
-  return derived(feed, [status, isLate], () =>
-    latest(isLate) && latest(status)?.tone === 'holds' ? missed : latest(status),
-  );
+  return derived(feed, [status, isLate], (): Status | undefined => {
+    const own = latest(status);
+    // The timeline draws a trial as a call, but the card has the colour of doubt.
+    if (own?.tone === 'calls') return { ...own, tone: 'doubtful' };
+    return latest(isLate) && own?.tone === 'holds' ? missed : own;
+  });
 }
 
 function writerStatus(cast: Cast, step: Step): Status | undefined {

@@ -78,7 +78,7 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     const error = answer && (answer.body.type === 'reply' ? textOf(answer.body, 'error') : errorIn(answer.body));
     if (reply?.kind === 'answer' && error !== undefined)
       Object.assign(reply, { kind: error === 'rejected' ? 'refusal' : 'error', label: error });
-    if (reply && textOf(answer?.body['outcome'], 'value') === 'cached') reply.kind = 'cached';
+    if (reply && textOf(answer.body['outcome'], 'value') === 'cached') reply.kind = 'cached';
     const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
     exchanges.push({ first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' });
   }
