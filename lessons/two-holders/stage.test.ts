@@ -1,8 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
+import { boxesOfKind } from '../../core/frame/stage/scene.ts';
+import type { PartOf } from '../../core/frame/stage/stage.ts';
+import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import { stageInLesson } from '../kit/exercise/stage.ts';
+import { exerciseFigure } from '../kit/exercise/views.ts';
+import { firstAttack } from '../kit/fixtures/first-attack.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { storyStage } from '../kit/stage.ts';
+import { twoHoldersExercise as exercise } from './exercise.ts';
 import lesson from './lesson.ts';
 
 const stageOf = (variant: string) => storyStage(lesson, runOf(lesson, variant), { speed: 3 });
@@ -37,4 +44,12 @@ describe.each([
     expect(wordsAt(22_050, fixed)).toContain('1 < 2: refused');
     expect(wordsAt(22_050, fixed)).not.toContain('erased');
   });
+});
+
+test('a reader’s own call of work() fills the query’s bar', async () => {
+  const run = await firstAttack(exercise, exercise.start);
+  const [ana] = boxesOfKind(stageInLesson(exercise, run, exerciseFigure(exercise, run), lesson.scene!), 'card');
+  const { work } = ana.parts[0] as PartOf<'heartbeats'>;
+  const { fromMs, toMs } = valueAt(work, instantAt(2000))!;
+  expect(toMs - fromMs).toBeCloseTo(4500);
 });

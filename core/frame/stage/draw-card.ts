@@ -132,11 +132,10 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   if (condition === 'frozen') hatch(scene, 'frost', inset(frame, 3));
   if (stuck) rect(scene, `line thick dotted ${stuck}`, inset(frame, 1), 10);
   if (!condition || (ailment && box.kind === 'panel')) return;
-  // A flat cardiogram has room for the tag, which leaves the card's edge to the fault's switch.
-  const isFlat =
-    scene.plan.isAcross && condition === 'frozen' && box.kind === 'card' && box.parts[0]?.is === 'heartbeats';
-  const inside: TextAnchor = [frame.x + frame.width - 9, frame.y + frame.height * 0.6, 'end'];
-  drawTag(scene, condition, condition === 'hung' ? 'doubtful' : 'ink', isFlat ? inside : tagSpot(scene, frame));
+  const hasPulse = partsInBox(scene.stage, box, scene.plan.isAcross)[0]?.is === 'heartbeats';
+  // Its cardiogram carries the tag, which leaves the card's edge to the fault's switch.
+  if (condition === 'frozen' && hasPulse && roomsOf(scene, box).body.width > 0) return;
+  drawTag(scene, condition, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));
 }
 
 /** On the edge or beside the box, where it takes no room from the name and the status. */

@@ -271,6 +271,9 @@ export function partWeight(part: StagePart): number {
   return part.is === 'slots' && part.queue ? partWeights.slots + partWeights.queue : partWeights[part.is];
 }
 
+/** It needs room for a value and the comparison that decided it. */
+const isDisk = (part: StagePart): boolean => part.is === 'value' && part.on === 'disk';
+
 function weightOf(box: StageBox): number {
   if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.pool ? 8 : 5;
   if (box.kind === 'panel') return Math.max(box.listing ? 11 : 4, sum(box.parts.map(partWeight)));
@@ -308,7 +311,7 @@ export function isInline({ tier, parts }: PanelBox, count: number, width: number
 }
 
 function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {
-  const isTall = parts.some(({ is }) => is === 'slots' || is === 'entries');
+  const isTall = parts.some(({ is }) => is === 'slots' || is === 'entries') || (!listing && parts.some(isDisk));
   const body = sizes === tight ? (isTall ? 44 : 34) : isTall ? 84 : 52;
   const lines = shownLineCount(listing) * sizes.line;
   const label = parts.some(({ is }) => is === 'slots') ? 12 : 0;

@@ -29,7 +29,7 @@ export function roomsOf(scene: Pick<Scene, 'plan' | 'stage'>, box: StageBox): Ro
   const twoLines = [inner.height * 0.54, inner.height * 0.46] as const;
   if (!hasParts && frame.height < 100) return rows(...twoLines);
   if (frame.height >= 78 && frame.height < 100 && box.parts[0]?.is === 'draft') return rows(24, 25);
-  if (frame.height >= 74) return rows(...(frame.height < 100 ? ([21, 19] as const) : ([line, line] as const)));
+  if (frame.height >= 72) return rows(...(frame.height < 100 ? ([21, 19] as const) : ([line, line] as const)));
   // A low card has its thing at its side, if anywhere.
   const side = frame.width < 140 ? 0 : frame.width < 300 ? inner.height - 8 : inner.width * 0.62;
   const body = { x: inner.x + inner.width - side, y: inner.y + 4, width: side, height: inner.height - 8 };

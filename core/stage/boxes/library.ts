@@ -52,6 +52,14 @@ function pulse(feed: Feed, { scene }: Cast, owner: string, members: readonly Mem
     else if (step.to.endsWith('hanging')) put(work, step, job ? { hungMs: step.atMs, ...job } : null);
     else if (!/(working|writing)$/.test(step.to)) put(work, step, null);
   });
+  const program = members.find(({ machine }) => machine === 'program');
+  program?.steps.forEach((step) => {
+    const began = step.effects.findIndex(({ type }) => type === 'beganWork');
+    const timer = began < 0 ? undefined : step.effects.slice(began).find(({ type }) => type === 'work');
+    const forMs = numberOf(timer, 'forMs');
+    if (forMs !== undefined) put(work, step, { fromMs: step.atMs, toMs: step.atMs + forMs });
+    else if (!/(working|calling)$/.test(step.to)) put(work, step, null);
+  });
   killsOf(feed, [owner]).forEach((kill) => put(work, kill, null));
   return { is: 'heartbeats', owner, label: scene?.job ?? 'work', beats, work };
 }
