@@ -1,7 +1,23 @@
-import { expect, test } from 'playwright/test';
+import { expect, type Locator, type Page, test } from 'playwright/test';
+
+const button = (page: Page, name: string): Locator => page.getByRole('main').getByRole('button', { name });
+
+test('an ending shows both proof frames, and plays either at full size', async ({ page }) => {
+  await page.goto('two-holders.html#9');
+  await expect(page.locator('[data-player=ended]')).toContainText(['Ana’s old numbers', 'refused']);
+  await button(page, 'Play: With a token').click();
+  await expect(page.locator('[data-player]')).toHaveCount(1);
+  await expect(button(page, 'With a token')).toHaveAttribute('aria-pressed', 'true');
+  await page.keyboard.press('ArrowLeft');
+  await expect(page.getByText('Just now')).toBeVisible();
+  await button(page, 'Before and after').click();
+  await expect(page.locator('[data-player=ended]')).toHaveCount(2);
+  await expect(page.getByRole('link', { name: 'Next lesson' })).toHaveAttribute('href', './which-lock.html');
+});
 
 test('a lesson ends with its fix, and the next one shows it in the same language', async ({ page }) => {
   await page.goto('two-holders.html#9');
+  await button(page, 'Tested code').click();
   await expect(page.getByRole('region', { name: 'The fix in kazoo' })).toContainText('czxid');
   await page.getByRole('button', { name: 'Curator' }).click();
   await expect(page.getByRole('button', { name: 'Curator' })).toHaveAttribute('aria-pressed', 'true');
@@ -14,18 +30,54 @@ test('a lesson ends with its fix, and the next one shows it in the same language
   await expect(page).toHaveURL(/#9$/);
 
   await page.goto('did-it-happen.html#9');
+  await button(page, 'Tested code').click();
   await expect(page.getByRole('region', { name: 'The fix in Java' })).toBeVisible();
   await page.getByRole('button', { name: 'Test yours' }).click();
   await expect(page.getByRole('region', { name: 'A test for your own code' })).toContainText('tryCalls');
 });
 
-test('on a phone the fix takes the place of the run, and gives it back', async ({ page }) => {
+test('on a phone, a clicker leads from the new case through the whole ending', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
+  await page.goto('two-holders.html#15');
+  await expect(page.getByText('Press a line.')).toBeVisible();
+  for (const next of [
+    page.getByText('the paused pod'),
+    page.getByRole('button', { name: 'Without a token', pressed: true }),
+    page.getByRole('button', { name: 'With a token', pressed: true }),
+    page.getByRole('region', { name: 'The fix in kazoo' }),
+    page.getByText('Recorded:'),
+  ]) {
+    await page.keyboard.press('PageDown');
+    await expect(next).toBeInViewport();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
+  }
+});
+
+test('a recording from a real ZooKeeper plays on the stage, with its verdict and its command', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('two-holders.html#9');
-  const code = page.getByRole('region', { name: 'The fix in kazoo' });
-  await page.getByRole('button', { name: 'kazoo' }).click();
-  await expect(code).toBeVisible();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
-  await page.getByRole('button', { name: 'The run' }).click();
-  await expect(code).toBeHidden();
+  await page.route('**/*.ndjson*', (route) =>
+    route.request().resourceType() === 'fetch' ? route.abort() : route.continue(),
+  );
+  await button(page, 'On a real ZooKeeper').click();
+  await expect(page.getByRole('alert')).toContainText('didn’t load');
+  await page.unrouteAll();
+  await button(page, 'On a real ZooKeeper').click();
+  await expect(page.getByRole('heading', { name: /^Recorded on Apache ZooKeeper \d/ })).toBeVisible();
+  await expect(page.getByText('Recorded: Ana writes over Bo')).toBeVisible();
+  // No client saw Ana's session expire, so the stage mustn't vouch for it.
+  await expect(page.locator('[data-player]')).not.toContainText('alive');
+  await page.getByRole('button', { name: 'Replay', exact: true }).click();
+  await expect(page.locator('[data-player=playing]')).toBeVisible();
+
+  await page.getByRole('combobox', { name: 'Recording' }).selectOption('With a token');
+  await expect(page.getByText('Recorded: No harm done.')).toBeVisible();
+  await page.getByRole('button', { name: 'Copy', exact: true }).click();
+  await expect(button(page, 'Copied')).toBeVisible();
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
+    'npx zootrope run two-holders/corrected --on 127.0.0.1:2181 --out real.ndjson',
+  );
 });

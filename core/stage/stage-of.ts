@@ -3,6 +3,7 @@ import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
 import { finishedStage } from './hindsight.ts';
 import { withDoorway } from './hindsight/doorway.ts';
+import { recordedFlights } from './hindsight/recorded-flights.ts';
 import { streamOf } from './hindsight/stream.ts';
 import { thinBoxes } from './hindsight/thin.ts';
 import { withTraffic } from './hindsight/traffic.ts';
@@ -31,6 +32,8 @@ export function streamingStage(run: Run, speed: number): Stage {
   const narration = narrationOf(run, stage.boxes);
   stage.steps = stageSteps(narration, stage.wires);
   for (const wire of stage.wires) delete wire.attempts;
+  if (run.trace.header.vantage === 'client')
+    stage.flights = recordedFlights(stage.flights ?? [], narration.episodes.transfers);
   const shown = withDoorway(stage, run);
   return { ...shown, ...streamOf(shown, narration.episodes.transfers, speed) };
 }

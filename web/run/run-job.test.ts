@@ -1,9 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
 import { allSets } from '../../lessons/extras/playground/sets.ts';
+import type { RecordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
+import { scriptIn } from '../../lessons/kit/story/script.ts';
 import { runJob } from './run-job.ts';
 import type { RunJob } from './job.ts';
 
@@ -76,19 +79,39 @@ test('a recording gives the recorded run, and any other file is an error', () =>
 });
 
 describe('a story’s runs', () => {
-  test('many runs of a remedy come in the order of their danger, each with what is needed to open it', () => {
-    const task = { kind: 'strokes', runs: 12 } as const;
-    const strokes = (variant: string) =>
-      [...repliesTo({ lesson: 'two-holders', knobs: {}, decisions: [], variant, task })].map((answer) => {
-        if (answer.kind !== 'stroke') throw new Error(JSON.stringify(answer));
-        return answer.stroke;
-      });
-    const asWritten = strokes('as-written');
-    const dangers = asWritten.map(({ danger }) => danger);
-    expect(dangers).toEqual([...dangers].sort((a, b) => a - b));
-    expect(new Set(asWritten.map(({ outcome }) => outcome))).toEqual(new Set(['well', 'harm']));
-    expect(asWritten[0]!.knobs).toHaveProperty('silenceMs', dangers[0]);
-    expect(strokes('corrected').every(({ outcome }) => outcome === 'well')).toBe(true);
+  const script = scriptIn([], lesson, (_line, _fallback, make) => make());
+  const story = { lesson: 'two-holders', variant: 'as-written', knobs: {}, decisions: [] };
+
+  function recorded(variant: string): RecordedTake {
+    const ndjson = readFileSync(`lessons/two-holders/recorded/${variant}.ndjson`, 'utf8');
+    const like = { ...script, speed: 4, rest: ['5 s'] };
+    const [reply] = repliesTo({ ...story, task: { kind: 'recorded-take', ndjson, like } });
+    if (reply?.kind !== 'recorded-take') throw new Error(JSON.stringify(reply));
+    return structuredClone(reply);
+  }
+
+  test('a take comes with its verdict', () => {
+    const replies = [...repliesTo({ ...story, task: { kind: 'take', script, pick: {} } })];
+    expect(replies).toMatchObject([{ take: { verdict: { grade: 'harm' } } }]);
+  });
+
+  test('a recording has its own verdict, even where the simulation ends differently', () => {
+    expect(recorded('careful').says).toEqual({
+      recorded: expect.stringContaining('no late write'),
+      simulated: expect.stringContaining('Ana writes over Bo'),
+    });
+  });
+
+  test('a recording doesn’t rest before its harm', () => {
+    expect(recorded('as-written').take.until.atMs).toBeGreaterThan(22_000);
+  });
+
+  test('every request of a recording’s healthy client arrives, and is answered', () => {
+    const flights = recorded('as-written').take.stage.flights!.filter(({ caller }) => caller === 'bo');
+    const replies = flights.filter(({ isReply }) => isReply);
+    expect(flights.filter(({ to }) => !to)).toEqual([]);
+    // The one more is the news that the lock is free.
+    expect(replies).toHaveLength(flights.length - replies.length + 1);
   });
 
   test('its figure can be drawn again', () => {
@@ -97,7 +120,7 @@ describe('a story’s runs', () => {
   });
 
   test('a playground set has no story to run', () => {
-    const task = { kind: 'strokes', runs: 1 } as const;
+    const task = { kind: 'take', script, pick: {} } as const;
     const inGround = { lesson: 'playground/locks', variant: 'lock', knobs: {}, decisions: [], task };
     expect(() => [...runJob(inGround, allSets)]).toThrow('"playground/locks" has no story');
   });

@@ -5,10 +5,15 @@
   import CopyButton from './CopyButton.svelte';
 
   const { snippet }: { snippet: Snippet } = $props();
-  /** Alternating code and comments. */
-  const parts = $derived(snippet.code.split(/((?<=^| )(?:#|\/\/) .*)/m));
-  const columns = $derived(Math.max(...snippet.code.split('\n').map((line) => line.length)));
+  const lines = $derived(snippet.code.split('\n'));
+  const columns = $derived(Math.max(...lines.map((line) => line.length)));
+  const comment = /((?<=^| )(?:#|\/\/) .*)/;
 </script>
+
+{#snippet row(line: string)}
+  {@const [code, remark = ''] = line.split(comment)}
+  <code style:--indent={line.length - line.trimStart().length}>{code}<span class="comment">{remark}</span>{'\n'}</code>
+{/snippet}
 
 {#if snippet.html}<p class="note say"><Prose html={snippet.html} /></p>{/if}
 <div class="listing">
@@ -17,9 +22,12 @@
     <CopyButton text={snippet.code} />
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <pre tabindex="0" role="region" aria-label={snippet.title} style:--columns={columns}><code
-      >{#each parts as part, at (at)}<span class:comment={at % 2 === 1}>{part}</span>{/each}</code
-    ></pre>
+  <pre
+    tabindex="0"
+    role="region"
+    aria-label={snippet.title}
+    style:--columns={columns}
+    style:--rows={lines.length}>{#each lines as line, at (at)}{@render row(line)}{/each}</pre>
 </div>
 
 <style>
@@ -51,20 +59,27 @@
     margin: 0;
     overflow: auto;
     padding: var(--gap) calc(var(--gap) + 4px);
-    /* As large as its longest line allows: a character is 0.6 em wide. */
-    font: clamp(13px, 152cqw / var(--columns), 1.06em) / 1.5 var(--mono);
+    /* As large as its lines allow: a character is 0.6 em wide. */
+    font: clamp(13px, min(152cqw / var(--columns), 42dvh / var(--rows)), 1.2em) / 1.5 var(--mono);
   }
   pre:focus-visible {
     outline-offset: -3px;
   }
+  /* A line that wraps hangs under its start. */
   code {
+    display: block;
+    padding-left: calc((var(--indent) + 2) * 1ch);
     font: inherit;
+    text-indent: calc((var(--indent) + 2) * -1ch);
+    white-space: pre-wrap;
+    overflow-wrap: anywhere;
   }
   .comment {
     color: var(--soft);
   }
   @media (max-width: 900px) {
     pre {
+      font-size: 13px;
       line-height: 1.35;
     }
   }

@@ -28,7 +28,7 @@
     <button type="button" class:inviting={id === unseen} aria-pressed={id === part} onclick={() => onchoose(id)}>
       <span>
         <b>{words[id].label}</b>
-        {#if part !== 'recording'}<small>{words[id].about}</small>{/if}
+        <small>{words[id].about}</small>
       </span>
     </button>
   {/each}
@@ -77,6 +77,11 @@
     [aria-pressed='false']::after {
       content: '→' / '';
       font-size: 1.2em;
+    }
+  }
+  @media (max-height: 760px) {
+    small {
+      display: none;
     }
   }
   /* They stand last, so that they stay put when the words above them change. */

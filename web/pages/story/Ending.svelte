@@ -47,11 +47,13 @@
   const isPair = $derived(part === 'runs' && runs.length > 1 && hasRoomForTwo.current && !isOpened);
   const player = $derived(part && { runs: runs[runAt]?.player, code: undefined, recording: recordings.player }[part]);
   const isStepping = $derived(player?.state === 'paused' || player?.state === 'stepping');
-  const isOpening = $derived(part === parts[0] && !isOpened);
+  const isUnderWay = $derived(isStepping || player?.isPlaying === true);
+  const needsStrip = $derived(part === 'runs' ? isOpened : isUnderWay);
+  const isFirstView = $derived(part === parts[0] && !isOpened);
   const unseen = $derived(parts.find((id) => !seen.includes(id)));
 
   $effect(() => {
-    if (isStepping || player?.isPlaying) isOpened = true;
+    if (isUnderWay) isOpened = true;
   });
 
   export const currentPlayer = (): BeatPlayer | undefined => player;
@@ -82,16 +84,16 @@
   }
 </script>
 
-<div class="words" class:opening={isOpening}>
+<div class="words" class:first={isFirstView}>
   <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
-  {#if beat.html && part !== 'recording'}<div class="lead say"><Prose html={beat.html} /></div>{/if}
   {#if parts.length > 1}
     <EndParts {parts} {part} {unseen} {snippets} runCount={runs.length} onchoose={show} />
   {/if}
-  <p class="step" role="status">
+  {#if beat.html && part !== 'recording' && !isStepping}<div class="lead say"><Prose html={beat.html} /></div>{/if}
+  <p class="step" class:reserved={needsStrip} role="status">
     {#if isStepping}<b>Just now</b> {player?.frame?.news()}{/if}
   </p>
-  {#if part === 'recording'}<RecordingNotes {recordings} isBrief={isStepping} />{/if}
+  {#if part === 'recording'}<RecordingNotes {recordings} {isUnderWay} />{/if}
   {#if beat.lessons?.length}<LessonLinks lessons={beat.lessons} />{/if}
   {#if part !== 'recording'}
     <div class="onward">
@@ -110,7 +112,7 @@
     <div class="recorded"><BeatStage {player} {drawings} /></div>
   {/if}
 </div>
-{#if player && !isPair}<EndPlayback {player} needsStrip={isOpened && part === 'runs'} />{/if}
+{#if player && !isPair}<EndPlayback {player} {needsStrip} />{/if}
 <MainButton
   isModest={unseen === 'code'}
   onback={props.onback}
@@ -159,13 +161,18 @@
     :global(main.beat.end) {
       grid-template-rows: minmax(280px, 1fr) auto minmax(0, auto) 48px;
     }
-    .words:not(.opening) h2 {
+    /* Three lines, so that the stage keeps its size from step to step. */
+    .step.reserved {
+      position: static;
+      min-height: 3lh;
+    }
+    .words:not(.first) h2 {
       position: absolute;
       clip-path: inset(50%);
       height: 1px;
       overflow: hidden;
     }
-    .words:not(.opening) :is(.lead, .onward),
+    .words:not(.first) :is(.lead, .onward),
     .next {
       display: none;
     }

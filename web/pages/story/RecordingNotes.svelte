@@ -7,24 +7,28 @@
 
   interface Props {
     recordings: Recordings;
-    /** Leaves the verdict's room to the sentence about a step. */
-    isBrief: boolean;
+    /** The verdict waits for the run's end, and a phone needs the room for the timeline. */
+    isUnderWay: boolean;
   }
-  const { recordings, isBrief }: Props = $props();
+  const { recordings, isUnderWay }: Props = $props();
   const { player, loaded, command } = $derived(recordings);
   const verdict = $derived(player?.status.verdict);
 </script>
 
 <div role="status">
-  {#if verdict && loaded && !isBrief}
-    <Verdict {...verdict} note="<b>Simulated:</b> {escaped(loaded.says.simulated)}" />
+  {#if verdict && loaded && !isUnderWay}
+    <Verdict
+      html={verdict.html}
+      mark={verdict.mark === 'harm' ? 'harm' : 'done'}
+      note="<b>Simulated:</b> {escaped(loaded.says.simulated)}"
+    />
   {/if}
 </div>
-<p class="limits">
-  A recording has only what the clients saw. It can’t show what happened inside the server, such as the moment a session
-  expired.
+<p class:spared={isUnderWay}>
+  A recording has only what the clients saw, so it can’t show when the server expired a session. Real timing varies, and
+  a race can go either way.
 </p>
-<div class="command">
+<div class="command" class:spared={isUnderWay}>
   <p>Record your own, in a Zootrope checkout:</p>
   <code>
     {#each command.split(/ (?=--)|(?<=run) /) as words (words)}<span>{words}</span>{' '}{/each}
@@ -52,5 +56,10 @@
   }
   span {
     display: inline-block;
+  }
+  @media (max-width: 900px) {
+    .spared {
+      display: none;
+    }
   }
 </style>

@@ -39,7 +39,7 @@ export function recordedTake(lesson: Lesson, trace: Trace, like: BeatScript): Re
   const { says, harms } = whatHappened(lesson, trace);
   const [harm] = harms;
   // Real timing differs, and the frame must still show the harm that the verdict names.
-  const until = harm && harm.atMs > take.until.atMs ? { atMs: harm.atMs, seq: harm.seq } : take.until;
+  const until = harm && (!script.rest || harm.atMs > take.until.atMs) ? { atMs: harm.atMs, seq: harm.seq } : take.until;
   return {
     take: { ...take, until },
     ensemble,

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { memoize } from '../../../core/search/memoize.ts';
+import lesson from '../../two-holders/lesson.ts';
+import { meansFor } from '../fixtures/means.ts';
+import { storyOf } from './story-of.ts';
+import type { BeatScript } from './story.ts';
+
+const means = { ...meansFor(lesson), simulate: memoize(meansFor(lesson).simulate) };
+
+function scriptsOf(settings: string, items = ''): BeatScript[] {
+  const markdown = `## They take turns. {#0}
+## ask: Who writes? {#1}
+set: silenceMs 0 s
+from: 1 s
+speed: 3
+press ana: Freeze Ana
+set: silenceMs 20 s
+- Only Bo [the lock protects the report]: No.
+- Both ✓: Yes.
+- at late-write: She writes.
+## end: Check the token. {#2}
+${settings}
+- as-written: Late.
+- corrected: Refused.
+${items}`;
+  const { beats } = storyOf(lesson, markdown, means);
+  return beats.flatMap((beat) => (beat.kind === 'end' ? beat.runs.map(({ script }) => script) : []));
+}
+
+test('a run is shown as the earlier beat that played it showed it', () => {
+  expect(scriptsOf('')[0]).toMatchObject({ from: '1 s', speed: 3, rest: ['late-write'] });
+});
+
+test('a run with another variant or other knobs takes nothing from that beat', () => {
+  expect(scriptsOf('set: silenceMs 25 s').map(({ rest }) => rest)).toEqual([undefined, undefined]);
+});
+
+test('the ending’s own settings come first, and a run can have its own proof frame', () => {
+  expect(scriptsOf('speed: 5\nrest: 9 s', '- corrected/rest: write-refused')).toMatchObject([
+    { speed: 5, rest: ['9 s'] },
+    { speed: 5, rest: ['write-refused'] },
+  ]);
+});
+
+test.each([
+  ['- careful/rest: 9 s', /:15: "careful\/rest" names no run/],
+  ['- as-written/rest: write-refused', /:15: .*write-refused/],
+  ['- careful: A third.', /:11: the end shows one or two runs/],
+])('the mistake %j is named with its line', (item, problem) => {
+  expect(() => scriptsOf('', item)).toThrow(problem);
+});
