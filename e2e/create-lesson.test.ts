@@ -1,18 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { meansFor } from '../lessons/kit/fixtures/means.ts';
-import template from '../lessons/kit/fixtures/template/lesson.ts';
-import { storyOf } from '../lessons/kit/story/story-of.ts';
 import { createLesson } from './create-lesson.ts';
 
 const root = join(import.meta.dirname, '..');
-
-test('the template’s story builds', () => {
-  const read = (file: string) => readFileSync(join(root, 'lessons/kit/fixtures/template', file), 'utf8');
-  const { beats } = storyOf(template, read('story.md'), { ...meansFor(template), code: read('lesson.ts') });
-  expect(beats.map(({ kind }) => kind)).toEqual(['watch', 'ask', 'watch', 'remedies', 'new-case', 'end']);
-});
 
 test.each([
   ['', '', /^Invalid id "".*$/],

@@ -19,7 +19,7 @@ export function createLesson(root: string, id: string, question: string): void {
   // A lesson's page is ID.html.
   if (id === 'index' || existsSync(join(root, 'web/pages', id)))
     throw new RangeError(`The site already has a page ${id}.html`);
-  // Braces in a story name a value of the run.
+  // An embedded figure shows the question as a caption, where braces name a value of the run.
   if (!/^[^\n{}]+\?$/.test(question.trim()))
     throw new RangeError(`The question must be one line without braces, and end with "?". ${usage}`);
 
@@ -29,7 +29,7 @@ export function createLesson(root: string, id: string, question: string): void {
   const lesson = read('kit/fixtures/template/lesson.ts')
     .replaceAll("from '../../", "from '")
     .replace(/'(template|TITLE|QUESTION)'/g, (_, key: string) => JSON.stringify(values[key]));
-  const story = read('kit/fixtures/template/story.md').replace('QUESTION', () => question.trim());
+  const story = read('kit/fixtures/template/story.md');
   // A one-word id could be a keyword, such as `switch`.
   const name = id.includes('-') ? id.replace(/-(.)/g, (_, letter: string) => letter.toUpperCase()) : `${id}Lesson`;
   const index = read('index.ts')

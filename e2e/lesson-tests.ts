@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { createVitest } from 'vitest/node';
+import { createVitest, type TestModule } from 'vitest/node';
 
 /** Tests of the whole list of lessons. They simulate nothing, so they run unfiltered. */
 const listTests = ['tests/stored-names.test.ts', 'tests/listed.test.ts'];
@@ -11,23 +11,25 @@ const perLessonTests = [
   'tests/lessons.long.test.ts',
   'tests/takes.long.test.ts',
   'tests/fifty-seeds.long.test.ts',
-  'tests/fifty-runs.long.test.ts',
-  'tests/hashes.long.test.ts',
+  'stage-code.test.ts',
   'outcome/outcome.long.test.ts',
   'lesson-data.long.test.ts',
 ];
+
+/** The same, but only for a lesson that has `danger`, or is released. */
+const optionalTests = ['tests/fifty-runs.long.test.ts', 'tests/hashes.long.test.ts'];
 
 /**
  * Runs the tests that every lesson must pass, for one lesson, and rewrites the files that they generate.
  * It stops at the first failure, so that a name that has gone missing stays in the list of stored names.
  *
  * @param root the repository.
- * @returns whether they all passed. A file in which no test ran counts as failed.
+ * @returns whether they all passed. A required file in which no test ran counts as failed.
  */
 export async function updateLesson(root: string, id: string): Promise<boolean> {
   // The repository's own configuration would first install the packages that other long tests need.
   const options = { root, config: false as const, watch: false, isolate: false, maxWorkers: 1, testTimeout: 180_000 };
-  const vitest = await createVitest('test', { ...options, update: true, bail: 1, reporters: ['dot'] });
+  const vitest = await createVitest('test', { ...options, update: true, bail: 1, reporters: ['minimal'] });
   try {
     const project = vitest.getRootProject();
     const pathOf = (file: string) => join(root, 'lessons/kit', file);
@@ -35,11 +37,14 @@ export async function updateLesson(root: string, id: string): Promise<boolean> {
     await vitest.standalone();
     const { testModules } = await vitest.runTestSpecifications([
       ...listTests.map((file) => project.createSpecification(pathOf(file))),
-      ...perLessonTests.map((file) => project.createSpecification(pathOf(file), { testNamePattern })),
+      ...[...perLessonTests, ...optionalTests].map((file) =>
+        project.createSpecification(pathOf(file), { testNamePattern }),
+      ),
     ]);
-    return (
-      testModules.filter((module) => module.state() === 'passed').length === listTests.length + perLessonTests.length
-    );
+    const isFine = (module: TestModule) =>
+      module.state() === 'passed' ||
+      (module.state() === 'skipped' && optionalTests.some((file) => module.moduleId.endsWith(file)));
+    return testModules.filter(isFine).length === listTests.length + perLessonTests.length + optionalTests.length;
   } finally {
     await vitest.close();
   }

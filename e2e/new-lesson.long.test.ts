@@ -1,33 +1,42 @@
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
 
 const root = join(import.meta.dirname, '..');
-const scripts = ['run.js', 'new-lesson.ts', 'create-lesson.ts', 'lesson-tests.ts', 'write-formatted.ts'].map(
-  (file) => `e2e/${file}`,
-);
+const scripts = [
+  'run.js',
+  'new-lesson.ts',
+  'update-lesson.ts',
+  'create-lesson.ts',
+  'lesson-tests.ts',
+  'write-formatted.ts',
+].map((file) => `e2e/${file}`);
 
-test('in a copy of the repository, a new lesson passes the tests that every lesson must pass', async () => {
+test('in a copy of the repository, a new lesson with the guide’s edits passes its tests, and none of it is frozen', async () => {
   const copy = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-lesson-')));
   onTestFinished(() => rmSync(copy, { recursive: true }));
   for (const path of ['core', 'lessons', 'docs', 'package.json', 'tsconfig.json', '.oxfmtrc.json', ...scripts])
     cpSync(join(root, path), join(copy, path), { recursive: true });
   symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'), 'junction');
 
-  // The script runs the real tests, and exits with 1 unless every file passes.
-  const question = "Two leaders. Who doesn't win $1?";
-  const command = ['e2e/run.js', 'new-lesson.ts', 'split-brain', question];
-  const { stdout } = await promisify(execFile)(process.execPath, command, { cwd: copy });
-
+  const run = (...command: string[]) =>
+    promisify(execFile)(process.execPath, ['e2e/run.js', ...command], { cwd: copy });
   const read = (file: string) => readFileSync(join(copy, file), 'utf8');
-  expect(stdout).toContain('lessons/split-brain is ready');
+  const edit = (file: string, before: string, added: string) =>
+    writeFileSync(join(copy, file), read(file).replace(before, `${added}\n${before}`));
+  const question = "Two leaders. Who doesn't win $1?";
+  await run('new-lesson.ts', 'split-brain', question);
+  const guide = read('docs/writing-a-lesson.md');
+  edit('lessons/split-brain/story.md', '## end:', /^## remedies:[^`]+/m.exec(guide)![0]);
+  edit('lessons/split-brain/lesson.ts', 'retry: {', /^patient: .*/m.exec(guide)![0]);
+  edit('lessons/split-brain/lesson.ts', 'calm:', /^danger: .*/m.exec(guide)![0]);
+
+  expect((await run('update-lesson.ts', 'split-brain')).stdout).toContain('lessons/split-brain passes its tests');
   expect(read('docs/lessons.md')).toContain(`| ${question} `);
-  expect(read('lessons/split-brain/scores.txt')).toMatch(/^long-session /m);
-  expect(read('lessons/kit/fixtures/stored-names.json')).toContain('"split-brain"');
-  const hashes = 'lessons/kit/tests/__snapshots__/hashes.long.test.ts.snap';
-  expect(read(hashes)).toContain('split-brain/as-written');
-  expect(read(hashes).replace(/^.*split-brain.*\n\n/gm, '')).toBe(readFileSync(join(root, hashes), 'utf8'));
+  expect(read('lessons/split-brain/scores.txt')).toMatch(/^patient /m);
+  for (const file of ['fixtures/stored-names.json', 'tests/__snapshots__/hashes.long.test.ts.snap'])
+    expect(read(`lessons/kit/${file}`)).toBe(readFileSync(join(root, 'lessons/kit', file), 'utf8'));
 });

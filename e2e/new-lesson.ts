@@ -1,17 +1,17 @@
 /**
- * Creates a small lesson that passes every test, for you to change step by step:
+ * Creates a small working lesson, for you to change step by step:
  *
  *   npm run new-lesson ID "Question"
  *
- * It copies lessons/kit/fixtures/template to lessons/ID, adds it to lessons/index.ts, and then does what
- * `npm run update-lesson ID` does.
+ * It copies lessons/kit/fixtures/template to lessons/ID, and adds it to lessons/index.ts.
  */
 import { join } from 'node:path';
 import { createLesson } from './create-lesson.ts';
-import { updateLesson } from './lesson-tests.ts';
 
 const root = join(import.meta.dirname, '..');
 const [id = '', question = ''] = process.argv.slice(2);
 createLesson(root, id, question);
-if (!(await updateLesson(root, id))) throw new Error(`lessons/${id} was created, but its tests fail`);
-process.stdout.write(`lessons/${id} is ready. After each change, run: npm run update-lesson ${id}\n`);
+process.stdout.write(`Created lessons/${id}/story.md and lesson.ts. docs/writing-a-lesson.md explains both.
+To play it: npm start, then open /${id}.html. The page reloads as you edit.
+To test it, and list it in the manual: npm run update-lesson ${id}
+`);

@@ -3,7 +3,7 @@
  *
  *   npm run update-lesson ID
  *
- * It rewrites the lesson's scores.txt and the hashes of its runs, the list of stored names, and the list in docs/lessons.md.
+ * It rewrites the lesson's scores.txt and the list in docs/lessons.md, and for a released lesson its hashes and stored names.
  * Review the changes with git diff.
  */
 import { existsSync } from 'node:fs';
@@ -12,6 +12,7 @@ import { updateLesson } from './lesson-tests.ts';
 
 const root = join(import.meta.dirname, '..');
 const [id = ''] = process.argv.slice(2);
-if (!existsSync(join(root, 'lessons', id, 'story.md')))
+if (!existsSync(join(root, 'lessons', id, 'lesson.ts')))
   throw new Error(`Unknown lesson "${id}". Usage: npm run update-lesson ID`);
-process.exitCode = (await updateLesson(root, id)) ? 0 : 1;
+if (!(await updateLesson(root, id))) throw new Error(`lessons/${id} fails its tests`);
+process.stdout.write(`lessons/${id} passes its tests\n`);

@@ -3,7 +3,6 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import { withLanes } from '../../core/frame/figure/with-lanes.ts';
 import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { run } from '../../core/language/index.ts';
-import type { Decision } from '../../core/scenario/decision.ts';
 import { movesByMachine } from '../../core/stage/machines.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
@@ -28,7 +27,7 @@ export function runOf(
   lesson: Model,
   variant: Variant,
   changed: Knobs = {},
-  decisions: readonly Decision[] = [],
+  decisions: Parameters<StorySimulator>[2] = [],
 ): Trace {
   if (recent.lesson !== lesson.id) recent = { lesson: lesson.id, runs: new Map() };
   const choices = { ...choicesOf(lesson, variant, changed), decisions };

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { lessonText } from './text-files.ts';
+import { lessonText, primerText } from './text-files.ts';
+import locks from '../../lessons/how-locks-work/primer.ts';
 import twoHolders from '../../lessons/two-holders/lesson.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -12,4 +13,14 @@ test('a lesson as text has the numbers of its run, and no links into the page', 
   const [story, code] = markdown.split('### The fix in kazoo');
   expect(story).not.toMatch(/[{}]|\]\(#|until:/);
   expect(code).toContain('stat.czxid');
+});
+
+test('a goal is followed by a try that meets it, and a remedy by its count', () => {
+  const markdown = lessonText(root, twoHolders);
+  expect(markdown).toMatch(/^\*\*Try it:\*\* .+\n\n### .+ · Ana is frozen: \d+\ss\n\n\*\*/m);
+  expect(markdown).toMatch(/ in \d+ of 50 runs /);
+});
+
+test('a primer as text ends with what to remember, and its links', () => {
+  expect(primerText(root, locks)).toMatch(/\n## A lock makes conflicts rare\..*\n\n(- \[.+\.md\)\n)+$/);
 });

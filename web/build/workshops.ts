@@ -78,7 +78,7 @@ const setup: readonly Row[] = [
   ],
   [
     'Clicker',
-    'Forward and back (PageDown, PageUp) turn the steps. On the question, forward answers “Not sure”. Keep the laptop in reach to answer, pick and edit.',
+    'Forward (PageDown) plays each goal, then goes on. On the question, it answers “Not sure”. Keep the laptop in reach to answer, drag and edit.',
   ],
   [
     'Each lesson',
@@ -134,7 +134,9 @@ function slotHtml(time: string, title: HtmlContent, rows: readonly Row[]): Marku
 function lessonRows(root: string, lesson: Lesson, { discuss, search }: WorkshopLesson): Row[] {
   const { heading, choices } = makeStory(root, lesson, 'markdown').beats.find((beat) => beat.kind === 'ask')!;
   const at = choices.findIndex(({ right }) => !right);
-  const written = textOf(root, lesson)[1]!.items.filter((item) => !scriptItemIn(item.key, ''));
+  const written = textOf(root, lesson)
+    .find(({ kind }) => kind === 'ask')!
+    .items.filter((item) => !scriptItemIn(item.key, ''));
   const { misconception } = choiceIn(written[at]!.key);
   const { text, reply } = choices[at]!;
   return [
@@ -172,15 +174,17 @@ interface Fix extends FixDiff {
   code: string;
 }
 
-/** @returns the remedy that wins. In a story without remedies, it's the last run that its end shows. */
+/** @returns the remedy that wins. In a story without one, it's the last run that its end shows. */
 function fixOf(root: string, lesson: Lesson): Fix {
   const { beats } = makeStory(root, lesson, 'markdown');
-  const winner = beats.find((beat) => beat.kind === 'remedies')?.remedies.find(({ wins }) => wins);
-  const variant = winner?.id ?? textOf(root, lesson).at(-1)!.items.at(-1)?.key.split(' ')[0] ?? 'corrected';
-  return cached(['fix', lesson.id, variant, winner], lesson.id, () => {
+  const winner = beats.flatMap((beat) => (beat.kind === 'remedies' ? beat.remedies : [])).find(({ wins }) => wins);
+  const ended = beats.find((beat) => beat.kind === 'end')!.runs.map(({ script }) => script.variant);
+  const variant = winner?.id ?? ended.at(-1)!;
+  const original = ended.length > 1 ? ended[0]! : baseline;
+  return cached(['fix', lesson.id, variant, original, winner], lesson.id, () => {
     const run = (id: string) => runOf(lesson, variantOf(lesson, id), lesson.story.small);
-    const fix = winner ?? fixDiff(lesson, run, variant);
-    const listings = [variant, baseline].flatMap((id) => listingsOf(stagedRun(lesson, run(id))));
+    const fix = winner ?? fixDiff(lesson, run, variant, original);
+    const listings = [variant, original].flatMap((id) => listingsOf(stagedRun(lesson, run(id))));
     const ownerOf = ({ text }: DiffLine) => listings.find(({ lines }) => lines.some((line) => line.text === text));
     const changed = fix.diff.filter(({ sign }) => sign === '+').map(ownerOf)[0]?.lines ?? [];
     return { ...fix, code: changed.map(({ text }) => text).join('\n') };

@@ -2,14 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { meansFor } from '../fixtures/means.ts';
 import lesson from '../../two-holders/lesson.ts';
 import { storyOf } from './story-of.ts';
-import { memoize } from '../../../core/search/memoize.ts';
 import type { RemediesBeat } from './story.ts';
 
-const means = { ...meansFor(lesson), simulate: memoize(meansFor(lesson).simulate) };
+const means = { ...meansFor(lesson), scores: 'long-session 24 0 26' };
 
 const whole = `axis: 30 s
 ## They take turns. {#0}
-## ask: Who writes?
+## ask: Who writes? {#1}
 set: silenceMs 0 s
 press ana: Freeze Ana for {silenceMs}
 set: silenceMs 20 s
@@ -17,13 +16,14 @@ One morning it's wrong.
 - Only Bo [the lock protects the report]: No: it does not.
 - Bo, and Ana over it ✓: After {~ bo-takes-the-lock - ana-freezes}.
 - at 1 s before late-write [ana code]: She wakes after {silenceMs}.
-## end: Check the number.
+## end: Check the number. {#3}
 - as-written [Frozen]: Late.
 - corrected: Refused at {~ write-refused}.
 `;
 
 /** Compiles one more beat, whose heading is on line 11. */
-const beatIn = (text: string) => storyOf(lesson, whole.replace('## end', `${text}\n\n## end`), means).beats[2];
+const beatIn = (text: string) =>
+  storyOf(lesson, whole.replace('## end', `${text.replace(/$/m, ' {#2}')}\n\n## end`), means).beats[2];
 
 test('a question quotes the run of its press, and leaves the numbers of its stops to the reader’s run', () => {
   const { beats, description } = storyOf(lesson, whole, means);
@@ -57,7 +57,7 @@ test('a formatter may put an empty line under a heading', () => {
 test('a run at the end has its own numbers, and its variant’s title unless it is given one', () => {
   const { title } = lesson.variants.find(({ id }) => id === 'corrected')!;
   expect(storyOf(lesson, whole, means).beats[2]).toMatchObject({
-    figures: [{ title: 'Frozen' }, { title, note: 'Refused at 22\u00a0s.', figure: { endMs: 30_000 } }],
+    runs: [{ title: 'Frozen' }, { title, note: 'Refused at 22\u00a0s.', script: { axisMs: 30_000 } }],
   });
 });
 
@@ -73,13 +73,23 @@ describe('remedies', () => {
 
   test('each is a button that plays against the beat’s own run, and “Show me” picks the winner', () => {
     expect(beatIn(text)).toMatchObject({
-      danger: { label: 'Ana is frozen for', isTime: true },
       script: {
         ghost: 'as-written',
         shown: { option: 'corrected' },
         options: [{ variant: 'long-session' }, { variant: 'corrected', label: 'A token' }],
       },
     });
+  });
+
+  test('a remedy gets its count only in a beat that names a winner', () => {
+    const countIn = (beat: string) => (beatIn(beat) as RemediesBeat).remedies[0]!.count;
+    expect(countIn(`${text}\nvaried: random freezes`)).toBe('Harm in 26 of 50 runs with random freezes.');
+    expect(countIn(text.replace(' ✓', ''))).toBeUndefined();
+  });
+
+  test('“Show me” keeps the beat’s own fault, whatever else can be chosen', () => {
+    const { script } = beatIn(`${text}\nchoose: silenceMs 20 s, 30 s`) as RemediesBeat;
+    expect(script.shown).toEqual({ option: 'corrected' });
   });
 
   test('each has a diff of the stage’s code, or else of its settings', () => {
@@ -92,9 +102,8 @@ describe('remedies', () => {
   });
 
   test.each([
-    ['corrected/at', 'careful/at', /:14: there is no press or remedy "careful"/],
+    ['corrected/at', 'careful/at', /:14: unknown press or remedy "careful"/],
     ['corrected/at', 'long-session/at', /:14: "write-refused" never happens in two-holders\/long-session/],
-    [' ✓', '', /:11: list at most three remedies, of which one wins/],
   ])('%j changed to %j is named with its line', (right, wrong, problem) => {
     expect(() => beatIn(text.replace(right, wrong))).toThrow(problem);
   });
@@ -150,20 +159,21 @@ key = b'{id}'
 
 describe('your turn', () => {
   const turn = `## your turn: Freeze her.
-slider: workMs 1 s, 8 s
+choose: workMs 1 s, 8 s
 press ana: Freeze
-release: Wake her
-hold: silenceMs from ana-freezes
+set: silenceMs 9 s
+step: Break it
 - Freeze/if two-believe ✗: Both.
 - else: Fine.
 - rule: Longer than {sessionTimeoutMs}.`;
 
-  test('has a slider, presses, replies and a rule', () => {
+  test('has values, presses, replies and a rule', () => {
     expect(beatIn(turn)).toMatchObject({
+      step: 'Break it',
       rule: 'Longer than 10\u00a0s.',
       script: {
-        slider: { knob: 'workMs', steps: [{ value: 1000, name: '1\u00a0s' }, { value: 8000 }] },
-        options: [{ release: 'Wake her', hold: { knob: 'silenceMs', from: 'ana-freezes' } }],
+        values: { knob: 'workMs', steps: [{ value: 1000, name: '1\u00a0s' }, { value: 8000 }] },
+        options: [{ box: 'ana', knobs: { silenceMs: 9000 } }],
         replies: [{ option: 'Freeze', when: 'two-believe', isAmiss: true }, { when: 'else' }],
       },
     });
@@ -172,10 +182,9 @@ hold: silenceMs from ana-freezes
   test.each([
     ['workMs', 'calls', /:12: unknown knob "calls"; expected one of: /],
     ['8 s', '80 s', /:12: knob "workMs" takes a whole number from 100 to 20000 \(ms\), not "80000"/],
-    ['press ana: Freeze\n', '', /:13: "release" belongs below "press"/],
-    [' from ana-freezes', '', /:15: "hold" takes "KNOB from EVENT"/],
-    ['two-believe', 'three-believe', /:16: no event "three-believe"/],
-    ['else', 'otherwise', /:17: expected "- at MOMENT:"/],
+    ['press ana', 'switch ana', /:13: "switch" belongs below "fault:/],
+    ['two-believe', 'three-believe', /:16: unknown condition "three-believe"/],
+    ['else', 'otherwise', /:17: "otherwise" is no known item/],
   ])('%j changed to %j is named with its line', (right, wrong, problem) => {
     expect(() => beatIn(turn.replace(right, wrong))).toThrow(problem);
   });
@@ -191,20 +200,19 @@ test('a claim that nothing checks is named with its line', () => {
 });
 
 test.each([
-  ['an unknown event', 'late-write', 'ana-sleeps', /^lessons\/two-holders\/story.md:10: no event "ana-sleeps"; there/],
+  ['an unknown event', 'late-write', 'ana-sleeps', /^lessons\/two-holders\/story.md:10: unknown event "ana-sleeps"; /],
   ['an event that never happens', 'late-write', 'write-refused', /:10: "write-refused" never happens in /],
   ['a beat without a heading', 'They take turns.', '', /:2: a beat needs a heading/],
   ['an unknown kind of beat', '## They', '## quiz: They', /:2: unknown kind of beat "quiz"; expected one of: /],
   ['a setting of another beat', 'set: silenceMs 0 s', 'mark: 1', /:4: there is no setting "mark:" here/],
   ['text before the first beat', 'axis: 30 s', 'Hello.', /:1: only settings may come before/],
   ['an axis that ends at no time', '30 s', 'soon', /:1: write it as in "axis: 30 s"/],
-  ['an unknown number', 'after {silenceMs}', '{pauseMs}', /:10: no event "pauseMs"/],
-  ['an unknown term', 'wrong.', '[wrong](#term:wrong).', /:7: the glossary has no term "wrong"$/],
-  ['two right answers', '[the lock protects the report]', '✓', /:3: one choice is right/],
-  ['an unexplained choice', ' [the lock protects the report]', '', /:8: a choice names its misconception/],
-  ['no opener', ' {#0}', '', /:2: the first beat shows the system working/],
-  ['no question', '## ask: ', '## ', /:3: the second beat must be a question/],
-  ['a question without a press', 'press ana: Freeze Ana for {silenceMs}\n', '', /:3: the reader causes the fault/],
+  ['an unknown number', 'after {silenceMs}', '{pauseMs}', /:10: unknown number "pauseMs"/],
+  ['an unknown term', 'wrong.', '[wrong](#term:wrong).', /:7: unknown glossary term "wrong"/],
+  ['two right answers', '[the lock protects the report]', '✓', /:3: mark exactly one answer/],
+  ['an unexplained choice', ' [the lock protects the report]', '', /:8: "Only Bo" is no known item; an answer is/],
+  ['no opener', ' {#0}', '', /:2: the first beat shows a run/],
+  ['a question without a press', 'press ana: Freeze Ana for {silenceMs}\n', '', /:3: add what an answer sets off/],
 ])('%s is named with its line', (_, right, wrong, problem) => {
   expect(whole).toContain(right);
   expect(() => storyOf(lesson, whole.replace(right, wrong), means)).toThrow(problem);

@@ -1,6 +1,6 @@
-/** The fifty runs of every remedy, as on the lessons' pages. To accept new scores: npm run update-lesson ID */
+/** The fifty runs of every remedy, which the stories quote. To accept new scores: npm run update-lesson ID */
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Trace } from '../../../core/trace/record.ts';
 import { findLesson } from '../choose.ts';
 import { lessons } from '../../index.ts';
@@ -12,8 +12,8 @@ import { beatsIn } from '../story/markdown.ts';
 /** The fifty runs of one remedy. */
 interface Row {
   remedy: string;
-  strokes: GradedRun[];
-  /** How many of them the goal can't judge. Their strokes show them as harm. */
+  runs: GradedRun[];
+  /** How many of them the goal can't judge. They count as harm. */
   unknown: number;
 }
 
@@ -24,13 +24,13 @@ function rowOf(lesson: Lesson, remedy: string): Row {
     if (finding.verdict === 'unknown') unknown++;
     return finding;
   };
-  const strokes = [...gradedRuns({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), 50)];
-  return { remedy, strokes, unknown };
+  const runs = [...gradedRuns({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), 50)];
+  return { remedy, runs, unknown };
 }
 
 const rowsByLesson = new Map<string, Row[]>();
 
-/** @returns the same runs as on the lesson's page, made once for all tests. */
+/** @returns a lesson's runs, made once for all tests. */
 function rowsOf(id: string): Row[] {
   const lesson = findLesson<Lesson>(lessons, id);
   const rows = rowsByLesson.get(id) ?? lesson.story.remedies.map((remedy) => rowOf(lesson, remedy));
@@ -38,13 +38,12 @@ function rowsOf(id: string): Row[] {
   return rows;
 }
 
-const countOf = ({ strokes }: Row, wanted: RunGrade) => strokes.filter(({ outcome }) => outcome === wanted).length;
-const costsOf = ({ strokes }: Row) => strokes.map(({ cost }) => cost!.amount).sort((a, b) => a - b);
-const medianCostOf = (row: Row) => costsOf(row)[25]!;
+const countOf = ({ runs }: Row, wanted: RunGrade) => runs.filter(({ outcome }) => outcome === wanted).length;
 
+const scored = lessons.filter(({ story }) => Object.keys(story.danger).length > 0).map(({ id }) => id);
 const grades: readonly RunGrade[] = ['well', 'late', 'harm'];
 
-test.each(lessons.map(({ id }) => id))('%s: the scores are those in its scores.txt', async (id) => {
+test.each(scored)('%s: the scores are those in its scores.txt', async (id) => {
   const line = (name: string, cells: readonly (string | number)[]) =>
     `${name.padEnd(20)}${cells.map((cell) => String(cell).padStart(6)).join('')}\n`;
   const rows = rowsOf(id).map((row) =>
@@ -56,15 +55,17 @@ test.each(lessons.map(({ id }) => id))('%s: the scores are those in its scores.t
   await expect([line('remedy', grades), ...rows].join('')).toMatchFileSnapshot(`../../${id}/scores.txt`);
 });
 
-test.each(lessons.map(({ id }) => id))(
+test.each(scored)(
   '%s: no remedy goes well more often than the story’s winner, and the winner beats the code as it is',
   (id) => {
     const beats = beatsIn(readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8'), () => undefined);
-    const ticked = beats.find(({ kind }) => kind === 'remedies')?.items.find(({ key }) => key.endsWith(' ✓'));
+    const ticked = beats
+      .flatMap(({ kind, items }) => (kind === 'remedies' ? items : []))
+      .find(({ key }) => key.endsWith(' ✓'));
     const remedies = rowsOf(id).map(({ remedy }) => remedy);
     const scores = rowsOf(id).map((row) => countOf(row, 'well'));
-    // A story with an exercise names no winner.
-    const winner = ticked ? scores[remedies.indexOf(ticked.key.split(' ')[0]!)] : Math.max(...scores);
+    // A story may name no winner, or one that isn't scored.
+    const winner = scores[remedies.indexOf(ticked?.key.split(' ')[0] ?? '')] ?? Math.max(...scores);
     expect(winner, `${remedies.join(', ')}: ${scores.join(', ')}`).toBe(Math.max(...scores));
     expect(winner).toBeGreaterThan(scores[0]!);
   },
@@ -72,36 +73,4 @@ test.each(lessons.map(({ id }) => id))(
 
 test.each(['leader-election', 'stale-read'])('%s: the goal can judge every run', (id) => {
   expect(rowsOf(id).filter(({ unknown }) => unknown > 0)).toEqual([]);
-});
-
-describe('what remedies cost', () => {
-  test('idempotency: the bank’s key alone ships again in all fifty runs, and together with a claim in none', () => {
-    const shippedAgain = rowsOf('idempotency').map((row) => [
-      row.remedy,
-      costsOf(row).filter((cost) => cost > 1).length,
-    ]);
-    expect(Object.fromEntries(shippedAgain)).toMatchObject({ 'bank-only': 50, corrected: 0 });
-  });
-
-  test('latency-aware-cache: stale answers spare most customers an error', () => {
-    expect(rowsOf('latency-aware-cache').map((row) => `${row.remedy}: ${medianCostOf(row)} refused`)).toEqual([
-      'as-written: 0 refused',
-      'one-query: 0 refused',
-      'faster: 0 refused',
-      'kept: 0 refused',
-      'limited: 32 refused',
-      'both: 4 refused',
-    ]);
-  });
-
-  test('timing-not-load: a lock takes longest', () => {
-    expect(rowsOf('timing-not-load').map((row) => `${row.remedy}: ${Math.round(medianCostOf(row) / 1000)} s`)).toEqual([
-      'as-written: 39 s',
-      'jitter: 42 s',
-      'five-a-second: 39 s',
-      'semaphore: 38 s',
-      'one-a-second: 50 s',
-      'lock: 67 s',
-    ]);
-  });
 });

@@ -7,6 +7,7 @@ import { expect, test } from 'vitest';
 import { svgContent } from '../../../core/frame/figure/svg.ts';
 import { writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';
+import { isReleased } from '../fixtures/released.ts';
 import type { Model } from '../model.ts';
 import { choicesOf, draw, play } from '../run.ts';
 import { allSets } from '../../extras/playground/sets.ts';
@@ -15,7 +16,7 @@ function editionsOf(lesson: Model, name = lesson.id): { name: string; lesson: Mo
   return [{ name, lesson }, ...(lesson.earlier ? editionsOf(lesson.earlier, `${name}/earlier`) : [])];
 }
 
-const runs = [...lessons, ...allSets]
+const runs = [...lessons.filter(({ id }) => isReleased(id)), ...allSets]
   .flatMap((lesson) => editionsOf(lesson))
   .flatMap(({ name, lesson }) => lesson.variants.map((variant) => [`${name}/${variant.id}`, lesson, variant] as const));
 

@@ -5,6 +5,7 @@ import { fallacies } from '../../extras/fallacies.ts';
 import { lessons } from '../../index.ts';
 import { primers } from '../../primers.ts';
 import { beatsOf } from '../fixtures/play-beat.ts';
+import { isReleased, storedNamesFile } from '../fixtures/released.ts';
 import { idsOfBeat } from '../story/beat-ids.ts';
 import { modelOf } from '../source/open/model.ts';
 import type { Primer } from '../source/open/primer.ts';
@@ -13,11 +14,8 @@ import { allSets } from '../../extras/playground/sets.ts';
 import { clients } from '../../extras/services/trials.ts';
 import { beatsIn, choiceIn, idOfChoice, type Item } from '../story/markdown.ts';
 import { newCaseIn } from '../story/new-case.ts';
-import { stopOrReplyIn } from '../story/script.ts';
+import { scriptItemIn } from '../story/script-items.ts';
 import type { Choice } from '../story/story.ts';
-
-/** What links, traces, scripts and browsers have stored since a release: every name that can't be taken back. */
-const file = new URL('../fixtures/stored-names.json', import.meta.url);
 
 interface Names {
   variants?: string[];
@@ -37,7 +35,7 @@ interface Names {
 }
 
 const lists = ['variants', 'knobs', 'claims', 'beats', 'controls', 'answers', 'caseAnswers', 'scenes', 'cues'] as const;
-const stored = JSON.parse(readFileSync(file, 'utf8')) as Record<string, Names>;
+const stored = JSON.parse(readFileSync(storedNamesFile, 'utf8')) as Record<string, Names>;
 
 function namesOf({ variants, knobs, earlier }: Model): Names {
   const editions = [{ variants, knobs }, ...(earlier ? [earlier] : [])];
@@ -66,22 +64,19 @@ function storyNames(id: string): Names {
   const beats = beatsIn(text, () => undefined);
   const former = new URL(`../../${id}/earlier/question.md`, import.meta.url);
   const asked = [
-    beats.find(({ kind }) => kind === 'ask')!,
+    ...beats.filter(({ kind }) => kind === 'ask'),
     ...(existsSync(former) ? beatsIn(readFileSync(former, 'utf8'), () => undefined) : []),
   ];
-  const newCase = newCaseIn(
-    beats.find(({ kind }) => kind === 'new case')!,
-    choiceOf,
-    () => undefined,
-  );
-  const caseAnswers = newCase.choices.map((choice) => choice.id);
+  const caseBeat = beats.find(({ kind }) => kind === 'new case');
+  const newCase = caseBeat && newCaseIn(caseBeat, choiceOf, () => undefined);
+  const caseAnswers = newCase?.choices.map((choice) => choice.id) ?? [];
   return {
-    beats: beats.flatMap(({ number, was }) => [number, ...was]),
+    beats: beats.flatMap(idsOfBeat).map(Number),
     answers: asked
-      .flatMap(({ items }) => items.filter((item) => item.key !== 'rule' && !stopOrReplyIn(item, '')))
+      .flatMap(({ items }) => items.filter((item) => !scriptItemIn(item.key, '')))
       .map((item) => choiceOf(item).id),
     caseAnswers,
-    ...(newCase.isByLine && {
+    ...(newCase?.isByLine && {
       caseLines: Object.fromEntries(caseAnswers.map((answer, at) => [answer, newCase.lines[at]!.trim()])),
     }),
   };
@@ -135,14 +130,10 @@ test('an answer to a new case keeps its line of code', () => {
     expect(now[id]?.caseLines ?? {}, `${id}: ${advice}`).toMatchObject(caseLines);
 });
 
-test('the list has all current names (else: npm run update-lesson ID)', async () => {
-  await expect(`${JSON.stringify(now, null, 1)}\n`).toMatchFileSnapshot(file.pathname);
-});
-
-test.each(lessons.map(({ id }) => id))('%s: every beat has a number of its own', (id) => {
-  const text = readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8');
-  const headings = text.split('\n').filter((line) => line.startsWith('## '));
-  expect(headings.filter((line) => !/ \{#\d+( #\d+)*\}$/.test(line))).toEqual([]);
-  const numbers = beatsIn(text, () => undefined).flatMap(({ number, was }) => [number, ...was]);
-  expect(new Set(numbers).size).toBe(numbers.length);
+test('the list has all current names of what is released (else: npm run update-lesson ID)', async () => {
+  const drafts = [...lessons, ...primers].map(({ id }) => id).filter((id) => !isReleased(id));
+  const released = Object.entries(now).filter(([id]) => !drafts.includes(id.replace('exercise ', '')));
+  await expect(`${JSON.stringify(Object.fromEntries(released), null, 1)}\n`).toMatchFileSnapshot(
+    storedNamesFile.pathname,
+  );
 });

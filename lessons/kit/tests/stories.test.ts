@@ -1,8 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { lessons } from '../../index.ts';
-import { earlierQuestionsIn, beatsIn, type BeatText, choiceIn, idOfChoice, type Item } from '../story/markdown.ts';
-import { stopOrReplyIn } from '../story/script.ts';
+import { primers } from '../../primers.ts';
+import { isReleased } from '../fixtures/released.ts';
+import {
+  earlierQuestionsIn,
+  beatsIn,
+  type BeatText,
+  choiceIn,
+  idOfChoice,
+  type Item,
+  namesOfBeat,
+} from '../story/markdown.ts';
+import { scriptItemIn } from '../story/script-items.ts';
 
 function beatsOf(lesson: string): BeatText[] {
   return beatsIn(readFileSync(new URL(`../../${lesson}/story.md`, import.meta.url), 'utf8'));
@@ -12,23 +22,25 @@ function beatOf(lesson: string, kind: BeatText['kind']): BeatText | undefined {
   return beatsOf(lesson).find((beat) => beat.kind === kind);
 }
 
-const isChoice = (item: Item) => !stopOrReplyIn(item, '');
+const isChoice = (item: Item) => !scriptItemIn(item.key, '');
 const isTicked = ({ key }: { key: string }) => key.endsWith('✓');
 
 test('no place has more than half of the right answers, counted from the top or from the bottom', () => {
-  const asked = lessons.map(({ id }) => beatOf(id, 'ask')!.items.filter(isChoice));
+  const asked = lessons
+    .filter(({ id }) => isReleased(id))
+    .flatMap(({ id }) => beatOf(id, 'ask') ?? [])
+    .map(({ items }) => items.filter(isChoice));
   for (const lists of [asked, asked.map((items) => items.toReversed())]) {
     const places = lists.map((items) => items.findIndex(isTicked));
     const counts = places.map((place) => places.filter((other) => other === place).length);
-    expect(Math.max(...counts), places.join(' ')).toBeLessThanOrEqual(lessons.length / 2);
+    expect(Math.max(...counts), places.join(' ')).toBeLessThanOrEqual(asked.length / 2);
   }
 });
 
-describe.each(lessons.map(({ id }) => id))('%s', (id) => {
-  test('opens on the working system, asks second, and has a new case before its end', () => {
-    const beats = beatsOf(id);
-    expect(beats.slice(0, 2)).toMatchObject([{ number: 0 }, { number: 1, kind: 'ask' }]);
-    expect(beats.at(-2)!.kind).toBe('new case');
+describe.each([...lessons, ...primers].map(({ id }) => id))('%s', (id) => {
+  test('each beat has a name of its own (else: add "step: NAME")', () => {
+    const steps = beatsOf(id).map((beat) => namesOfBeat(beat).step);
+    expect(steps).toEqual([...new Set(steps)]);
   });
 
   const earlier = new URL(`../../${id}/earlier/question.md`, import.meta.url);

@@ -50,13 +50,13 @@ test('an edited module of one lesson is run again, and no other lesson is', asyn
 });
 
 test('after an edit to what all lessons share, all are run again', async () => {
-  edit('lessons/kit/story/story-of.ts', 'runs: 50', 'runs: 49');
+  edit('lessons/kit/story/markdown.ts', 'Keep it', 'Keep this');
   const { lease, clocks, made } = await build();
-  for (const story of [lease, clocks]) expect(story).toContain('"runs":49');
+  for (const story of [lease, clocks]) expect(story).toContain('Keep this');
   expect(made).toBe(4);
 });
 
 test('a mistake in a story is reported with its file and line', async () => {
-  edit('lessons/lease/story.md', /^- at [^:]*/m, '- at pigs-fly');
+  edit('lessons/lease/story.md', /^- until [^:]*/m, '- until pigs-fly');
   await expect(build()).rejects.toThrow(/^lessons\/lease\/story\.md:\d+: .*pigs-fly/);
 });

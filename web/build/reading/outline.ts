@@ -2,7 +2,19 @@
 import type { DiffLine } from '../../../core/stage/code/changes.ts';
 import { exercises } from '../../../lessons/exercises.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
-import type { Beat, Choice, ReaderPick, Snippet, StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
+import type {
+  Beat,
+  BeatScript,
+  Choice,
+  ReaderPick,
+  RemediesBeat,
+  Remedy,
+  Snippet,
+  StagedBeat,
+  Story,
+} from '../../../lessons/kit/story/story.ts';
+import { amountOf } from '../../../lessons/kit/story/amount-of.ts';
+import { draggedValue, shownTries } from '../../../lessons/kit/source/finished/pick.ts';
 import { takeWords } from '../../../lessons/kit/source/finished/take.ts';
 import { cached } from '../generator/cache.ts';
 import { simulatorFor } from '../runs.ts';
@@ -41,40 +53,87 @@ function blocksOf(lesson: Lesson, beat: Beat): OutlineBlock[] {
       ...(beat.isByLine ? [folded('The answer', ...answers)] : beat.choices.map(choiceBlock)),
     ];
   }
-  // The replies to single tries make sense only to someone who is trying.
-  if (beat.kind === 'your-turn' && beat.rule) return [{ is: 'stage', beat }, ...paragraph(beat.rule)];
   return [...stagedBlocks(lesson, beat), ...paragraph(beat.rule)];
 }
 
 function stagedBlocks(lesson: Lesson, beat: StagedBeat): OutlineBlock[] {
-  const { options, values, shown } = beat.script;
-  function told(pick: ReaderPick): OutlineBlock[] {
-    const { stops, verdict } = takeWords(lesson, beat.script, pick, simulatorFor(lesson));
-    const blocks: OutlineBlock[] = stops.length > 0 ? [{ is: 'stops', html: stops.map(({ html }) => html) }] : [];
-    if (pick.option === shown.option) blocks.push({ is: 'stage', beat });
-    // A remedy's replies are for attacks on it.
-    return beat.kind === 'remedies' ? blocks : [...blocks, ...paragraph(verdict?.reply)];
-  }
-  if (beat.kind === 'remedies')
-    return beat.remedies
-      .toSorted((a, b) => Number(a.wins) - Number(b.wins))
-      .flatMap(({ id, name, diff, note, cost, wins }) => {
-        const blocks: OutlineBlock[] = [
-          ...diffBlocks(diff),
-          ...told({ ...shown, option: id }),
-          ...paragraph(note),
-          { is: 'paragraph', label: 'Cost:', text: cost },
-        ];
-        return wins ? [{ is: 'paragraph', label: `Best: ${name}` }, ...blocks] : folded(name, ...blocks);
-      });
-  const choices = beat.kind === 'ask' ? beat.choices.map(choiceBlock) : [];
-  const step = values?.steps.find(({ value }) => value === shown.value);
-  if (step) return [...choices, { is: 'paragraph', label: `${values!.label}: ${step.name}` }, ...told(shown)];
-  const presses = options.flatMap(({ id, label }): OutlineBlock[] => [
-    { is: 'paragraph', label },
-    ...told({ ...shown, option: id }),
+  const { script } = beat;
+  const stage: OutlineBlock = { is: 'stage', beat };
+  if (beat.kind === 'ask') return [...beat.choices.map(choiceBlock), ...tryBlocks(lesson, script, script.shown), stage];
+  const isExperiment = (script.drag ?? script.switch) !== undefined && script.goals.length > 0;
+  if (isExperiment)
+    return [...goalBlocks(lesson, script), stage, ...(beat.kind === 'remedies' ? countBlocks(beat) : [])];
+  if (beat.kind === 'remedies') return [...remedyBlocks(lesson, beat), stage];
+  return [...offeredPicks(script).flatMap((pick) => tryBlocks(lesson, script, pick)), stage];
+}
+
+/** Every press, or else the first and the last value. */
+function offeredPicks({ options, values, shown }: BeatScript): ReaderPick[] {
+  if (options.length > 0) return options.map(({ id }) => ({ ...shown, option: id }));
+  return values ? [{ ...shown, value: values.steps[0]!.value }, shown] : [shown];
+}
+
+/** Each goal, with the tries by which “Show me” meets it. */
+function goalBlocks(lesson: Lesson, script: BeatScript): OutlineBlock[] {
+  return shownTries(script).flatMap((picks, goal): OutlineBlock[] => [
+    { is: 'paragraph', label: 'Try it:', html: script.goals[goal]!.html },
+    ...picks.map((pick) => folded(nameOfTry(script, pick), ...runBlocks(lesson, script, pick))),
   ]);
-  return [...choices, ...(options.length > 0 ? presses : told(shown))];
+}
+
+function tryBlocks(lesson: Lesson, script: BeatScript, pick: ReaderPick): OutlineBlock[] {
+  const label = nameOfTry(script, pick);
+  return [...(label ? [{ is: 'paragraph', label } as const] : []), ...runBlocks(lesson, script, pick)];
+}
+
+/** `Add a token · Ana is frozen: 50 s` */
+function nameOfTry(script: BeatScript, pick: ReaderPick): string {
+  const { options, values, drag } = script;
+  const value = draggedValue(script, pick);
+  const chosen = values?.steps.find((step) => step.value === value);
+  const parts = [
+    options.find(({ id }) => id === (pick.option ?? script.variant))?.label,
+    chosen && `${values!.label}: ${chosen.name}`,
+    drag && value !== undefined ? `${drag.label}: ${amountOf(value, drag.unit)}` : script.switch?.label,
+  ];
+  return parts.filter(Boolean).join(' · ');
+}
+
+function runBlocks(lesson: Lesson, script: BeatScript, pick: ReaderPick): OutlineBlock[] {
+  const { stops, verdict } = takeWords(lesson, script, pick, simulatorFor(lesson));
+  const sentences: OutlineBlock[] = stops.length > 0 ? [{ is: 'stops', html: stops.map(({ html }) => html) }] : [];
+  return [...sentences, ...paragraph(verdict?.reply)];
+}
+
+function remedyBlocks(lesson: Lesson, { script, remedies }: RemediesBeat): OutlineBlock[] {
+  const hasWinner = remedies.some(({ wins }) => wins);
+  return remedies
+    .toSorted((a, b) => Number(a.wins) - Number(b.wins))
+    .flatMap((remedy) => {
+      const { label, about } = script.options.find(({ id }) => id === remedy.id)!;
+      const blocks = [
+        ...paragraph(about),
+        ...diffBlocks(remedy.diff),
+        ...runBlocks(lesson, script, { ...script.shown, option: remedy.id }),
+        ...paragraph(remedy.note),
+        // Without a winner, a later beat finds the drawbacks.
+        ...(hasWinner ? [{ is: 'paragraph', text: countAndCost(remedy) } as const] : []),
+      ];
+      return remedy.wins
+        ? [{ is: 'paragraph', label: `Best: ${label}` } as const, ...blocks]
+        : folded(label, ...blocks);
+    });
+}
+
+function countBlocks({ script, remedies }: RemediesBeat): OutlineBlock[] {
+  return remedies.flatMap((remedy, at): OutlineBlock[] => [
+    { is: 'paragraph', label: `${script.options[at]!.label}:`, text: countAndCost(remedy) },
+    ...paragraph(remedy.note),
+  ]);
+}
+
+function countAndCost({ count, cost }: Remedy): string {
+  return count ? `${count} Cost: ${cost}` : cost;
 }
 
 /** A fix can change several programs, each of which gets its own listing. */

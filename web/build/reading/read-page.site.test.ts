@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lessons } from '../../../lessons/index.ts';
+import { isReleased } from '../../../lessons/kit/fixtures/released.ts';
 import { beatNumbersIn } from '../../../lessons/kit/story/markdown.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
@@ -13,6 +14,6 @@ test.each(lessons.map(({ id }) => id))('%s: a heading has an anchor for every nu
 
 test.each(lessons.map(({ id }) => id))('%s: no picture of the stage is shown twice', (id) => {
   const pictures = read(`dist/site/${id}-read.html`).match(/<figure><svg.*?<\/svg>/gs)!;
-  expect(pictures.length).toBeGreaterThanOrEqual(3);
+  expect(pictures.length).toBeGreaterThanOrEqual(isReleased(id) ? 3 : 1);
   expect(new Set(pictures).size).toBe(pictures.length);
 });

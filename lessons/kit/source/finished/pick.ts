@@ -35,3 +35,9 @@ export function draggedValue(script: BeatScript, pick: ReaderPick): number | und
 export function afterMove(script: BeatScript, pick: ReaderPick, move: ReaderPick): ReaderPick {
   return { ...(script.switch && { timing: script.fault!.timing }), ...pick, ...move };
 }
+
+/** @returns for each goal, what “Show me” picks if the reader does nothing else. */
+export function shownTries(script: BeatScript): ReaderPick[][] {
+  let pick: ReaderPick = {};
+  return script.goals.map(({ moves }) => moves.map((move) => (pick = afterMove(script, pick, move))));
+}

@@ -1,12 +1,11 @@
 import { expect, test } from 'vitest';
-import { memoize } from '../../../../core/search/memoize.ts';
 import lesson from '../../../two-holders/lesson.ts';
 import { meansFor } from '../../fixtures/means.ts';
 import { replyToTry } from '../../story/replies.ts';
 import type { BeatScript, ReaderPick } from '../../story/story.ts';
 import { takeOf, takeWords } from './take.ts';
 
-const simulate = memoize(meansFor(lesson).simulate);
+const { simulate } = meansFor(lesson);
 const frozen = { variant: 'as-written', knobs: { silenceMs: 20_000 } };
 const script: BeatScript = {
   variant: 'as-written',
@@ -14,10 +13,12 @@ const script: BeatScript = {
   fromMs: 1000,
   axisMs: 30_000,
   options: [
-    { ...frozen, id: 'freeze', label: '', hold: { knob: 'silenceMs', from: 'ana-freezes' } },
-    { ...frozen, id: 'fence', label: '', variant: 'corrected' },
+    { ...frozen, id: 'freeze', label: '', box: 'ana' },
+    { ...frozen, id: 'fence', label: '', box: 'resource', variant: 'corrected' },
   ],
-  slider: { label: '', knob: 'silenceMs', steps: [] },
+  captions: [],
+  goals: [{ when: 'harm and not fence', html: '', moves: [] }],
+  values: { label: '', knob: 'silenceMs', steps: [] },
   stops: [
     { at: 'late-write', look: [], html: 'Late.' },
     { at: 'bo-takes-the-lock', look: ['bo'], html: 'Bo.' },
@@ -30,7 +31,12 @@ const script: BeatScript = {
   ],
   shown: { option: 'fence' },
 };
-const remedies = { ...script, ...frozen, ghost: 'as-written' };
+const remedies = {
+  ...script,
+  ...frozen,
+  ghost: 'as-written',
+  options: [{ id: 'fence', label: '', variant: 'corrected', knobs: {} }],
+};
 const take = (pick: ReaderPick) => takeWords(lesson, script, pick, simulate);
 const said = (pick: ReaderPick) => take(pick).stops.map(({ html }) => html);
 
@@ -39,7 +45,7 @@ test('before a press, a beat rests at its start and says nothing', () => {
 });
 
 test('before a pick, remedies rest on the damage', () => {
-  expect(takeWords(lesson, remedies, {}, simulate).from.atMs).toBeGreaterThan(22_000);
+  expect(takeWords(lesson, remedies, {}, simulate).until.atMs).toBeGreaterThan(22_000);
 });
 
 test('stops come in the order of the run, without those that it lacks or that belong to another press', () => {
@@ -53,25 +59,23 @@ test.each([
   [14_500, 'Two holders.', 'late'],
   [20_000, 'Late after 20\u00a0s.', 'harm'],
 ])('a freeze of %i ms gets the first reply that fits: %s', (value, reply, grade) => {
-  expect(take({ option: 'freeze', value })).toMatchObject({ reply, grade });
+  expect(take({ option: 'freeze', value }).verdict).toMatchObject({ reply, grade, goals: [grade === 'harm'] });
 });
 
-test('a press and a release leave the past unchanged', () => {
-  const past = (pick: ReaderPick, nowMs: number) =>
-    simulate('as-written', take(pick).knobs).records.filter(({ kind, atMs }) => kind === 'step' && atMs <= nowMs);
-  const pressed = { option: 'freeze' };
-  const released = { ...pressed, heldMs: 6789 };
-  const { fromMs, toMs } = take(released).held!;
-  expect(toMs - fromMs).toBe(7000);
-  expect(past(pressed, fromMs - 1)).toEqual(past({}, fromMs - 1));
-  expect(past(released, fromMs + 6789)).toEqual(past(pressed, fromMs + 6789));
+test('the proof frame is the first of its moments that the run has', () => {
+  const resting = { ...script, rest: ['late-write', '9 s'] };
+  const restMs = (value: number) => takeWords(lesson, resting, { option: 'freeze', value }, simulate).until.atMs;
+  expect(restMs(5000)).toBe(9000);
+  expect(restMs(20_000)).toBeGreaterThan(22_000);
 });
 
-test('a fix has the broken run as its ghost, under the same fault and on the same axis', () => {
-  const [broken, fixed] = ['freeze', 'fence'].map((option) => takeOf(lesson, remedies, { option }, simulate));
-  expect(broken!.ghost).toBeUndefined();
-  expect(fixed!.ghost!.figure).toEqual(broken!.figure);
-  expect(structuredClone(fixed)).toMatchObject({ grade: 'well', figure: { endMs: 30_000 } });
+test('a try without a result of its own gets the judge’s whole sentence', () => {
+  expect(take({ option: 'freeze' }).verdict?.result).toBe('Ana writes over Bo, at 22 s');
+});
+
+test('a fix meets the same fault on the same axis, and its take can leave a worker', () => {
+  const fixed = structuredClone(takeOf(lesson, remedies, { option: 'fence' }, simulate));
+  expect(fixed).toMatchObject({ knobs: frozen.knobs, verdict: { grade: 'well' }, figure: { endMs: 30_000 } });
 });
 
 test('an embedded figure says “just” only for the smallest value that causes an event', () => {

@@ -101,7 +101,7 @@ function placed<Item extends ScriptStop | ScriptCaption>(
 }
 
 function verdictOf(lesson: Lesson, script: BeatScript, { trace, timing, fits, fill }: PickedRun): TakeVerdict {
-  const { isHarmed, parts, says } = whatHappened(lesson, trace);
+  const { isHarmed, says } = whatHappened(lesson, trace);
   const { inTime, outcomes, numbers } = lesson.story;
   const reply = script.replies.find(fits);
   const filled = (text: string | undefined): string | undefined => text && ifItHappens(() => fill(text));
@@ -109,7 +109,7 @@ function verdictOf(lesson: Lesson, script: BeatScript, { trace, timing, fits, fi
   const harmless = isLate ? 'late' : 'well';
   const grade = isHarmed ? 'harm' : harmless;
   const judged = {
-    harm: parts[0].replace(/[,.]$/, '') || says,
+    harm: says.replace(/\.$/, ''),
     late: outcomes?.late ?? 'falls short',
     well: 'no harm',
   };
