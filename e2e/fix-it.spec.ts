@@ -7,6 +7,8 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const editor = (page: Page) => page.getByRole('textbox', { name: 'What Ana and Bo run' });
 const verdict = (page: Page) => page.getByRole('main').getByRole('status');
 
+test.use({ reducedMotion: 'reduce' });
+
 async function run(page: Page, code: string): Promise<void> {
   await editor(page).focus();
   await page.keyboard.press('ControlOrMeta+a');
@@ -26,22 +28,12 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   await expect(page.getByText(/^Ana freezes .* here$/)).toBeVisible();
   await expect(button(page, 'Go on')).toBeInViewport();
   expect(await violations(page)).toEqual([]);
-  await button(page, 'The run').click();
-  await button(page, 'Step through it').click();
-  await expect(button(page, 'Back to the code')).toBeVisible();
-  await expect(caption(page)).toContainText('Ana freezes');
-  await button(page, 'Why?').click();
-  await expect(page.getByRole('list', { name: 'Causes' })).toContainText('Ana freezes');
-  expect(await scrollable(page)).toBe(0);
-  await page.keyboard.press('Home');
-  await page.keyboard.press('ArrowRight');
-  await expect(caption(page)).toContainText('2 of');
-  await page.keyboard.press('Escape');
-  await expect(button(page, 'Step through it')).toBeFocused();
-  await button(page, 'Timeline').click();
+  await button(page, 'Stage').click();
+  await expect(page.getByText(/^Ana checked at/)).toBeVisible();
   await button(page, 'Send a token').click();
   await expect(verdict(page)).toContainText('It held through');
-  await expect(page.getByText(/the starting code\. Ana freezes/)).toBeVisible();
+  await expect(verdict(page)).toBeInViewport({ ratio: 1 });
+  await expect(button(page, 'Check the lock first Late write')).toBeVisible();
   const engines = page.workers().filter((worker) => worker.url().includes('engine'));
   expect([engines, trouble, await page.evaluate(() => document.body.scrollWidth)]).toEqual([[], [], 360]);
 });
@@ -61,17 +53,37 @@ test('the longest exercise is solved by keyboard, and nothing scrolls', async ({
   await expect(verdict(page)).toContainText('asks ZooKeeper');
   await page.keyboard.press('3');
   await expect(verdict(page)).toContainText('It held through');
-  for (const [width, height, tabs] of [
-    [1280, 800, ['The run', 'Timeline', 'What you can use']],
-    [360, 660, ['Goal', 'Code', 'The run', 'Timeline', 'Calls']],
-  ] as const) {
-    await page.setViewportSize({ width, height });
-    for (const tab of tabs) {
-      await button(page, tab).press('Enter');
-      await expect(button(page, tab)).toHaveAttribute('aria-pressed', 'true');
-      expect(await scrollable(page), `${tab}, at ${width} px`).toBe(0);
-    }
-  }
+  expect(await scrollable(page)).toBe(0);
+  await page.setViewportSize({ width: 360, height: 660 });
+  await expect.poll(() => scrollable(page)).toBe(0);
+});
+
+test('the freeze falls between the check and the write, and the reader drags it', async ({ page }) => {
+  const handle = page.getByRole('slider', { name: 'Ana is frozen' });
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await page.goto(beat);
+  await button(page, 'Check the lock first').click();
+  await expect(verdict(page)).toContainText('The check passes. Ana freezes for 16 s between lines 3 and 4.');
+  await expect(page.locator('.line.check')).toContainText('lock.state');
+  await page.keyboard.press('End');
+  await expect(page.locator('.line.harm')).toContainText('report.write');
+  await handle.press('ArrowLeft');
+  await expect(verdict(page)).toContainText('It held in this run. That was luck');
+  await handle.press('End');
+  await expect(verdict(page)).toContainText(/Broken.*freezes for 24\ss/);
+  await button(page, 'Send a token').click();
+  await handle.press('End');
+  await expect(verdict(page)).toContainText(/freezes for 24\ss.*It held in this run/);
+});
+
+test('the debugger opens at the fault, and leads back', async ({ page }) => {
+  await page.goto(beat);
+  await button(page, 'Debug').click();
+  await expect(caption(page)).toContainText('Ana freezes');
+  await button(page, 'Why?').click();
+  await expect(page.getByRole('list', { name: 'Causes' })).toContainText('Ana freezes');
+  await button(page, 'Back to the code').click();
+  await expect(button(page, 'Debug')).toBeFocused();
 });
 
 test('where WebAssembly is refused, one line says so', async ({ page, context }) => {
@@ -91,7 +103,7 @@ test('where WebAssembly is refused, one line says so', async ({ page, context })
 
 test('the starting code opens on its harm, and can be attacked by hand', async ({ page }) => {
   await page.goto(beat);
-  await expect(caption(page)).toContainText('Ana writes to the report');
+  await expect(page.getByText(/^Overwritten at/)).toBeVisible();
   await button(page, 'Break it yourself').click();
   await expect(verdict(page)).toContainText('press a card');
   await button(page, 'Ana: add a fault').click();
@@ -125,6 +137,10 @@ test('typed code is judged, and survives a press, a reload and a link', { tag: '
   await page.keyboard.press('Tab');
   await expect(page.getByRole('textbox').last()).toBeFocused();
   await button(page, 'Time the work').click();
+  await button(page, 'Your try 1 Error').click();
+  await expect(verdict(page)).toContainText('Line 2');
+  await page.getByRole('button', { name: 'Your try 2' }).click();
+  await button(page, 'Reset').click();
   await page.reload();
   await button(page, 'Restore my code').click();
   await expect(editor(page)).toHaveValue(code);

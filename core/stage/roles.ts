@@ -98,7 +98,11 @@ function semaphoresOf(players: readonly Player[]): BoxRole[] {
 }
 
 /** By machine: the box for what it does to the world outside the run, if the cast lists it. It has no members. */
-export const outputs: Readonly<Record<string, string>> = { follower: 'orders', scheduledJob: 'customers' };
+export const outputs: Readonly<Record<string, string>> = {
+  follower: 'orders',
+  scheduledJob: 'customers',
+  program: 'shown',
+};
 
 function outputsOf({ boxes = [] }: Cast, players: readonly Player[]): BoxRole[] {
   const ids = new Set(players.flatMap(({ machines }) => machines.map((machine) => outputs[machine])));

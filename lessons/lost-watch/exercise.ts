@@ -30,7 +30,11 @@ const usual = { starts: { ana: 200 }, dueMs: 70_000 };
 export const lostWatchExercise: Exercise = {
   id: 'lost-watch',
   goal: 'Show each new price within a second, and the latest one after any outage. Ask nothing while nothing changes.',
-  staging: { speed: 2.5, names: { admin: 'Bo' }, scene: { boxes: [{ id: 'ana' }, { id: 'admin' }] } },
+  staging: {
+    speed: 2.5,
+    names: { admin: 'Bo' },
+    scene: { boxes: [{ id: 'ana' }, { id: 'admin' }, { id: 'shown', name: 'Her page' }] },
+  },
   titles: { code: 'What Ana runs' },
   start: { code },
   calls: [

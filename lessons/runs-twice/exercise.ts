@@ -28,7 +28,11 @@ const usual = { starts: { ana: 200, bo: 500, cleo: 40_000 }, dueMs: 70_000, boAh
 export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> = {
   id: 'runs-twice',
   goal: 'Each customer is billed exactly once a night, even if a replica dies or freezes.',
-  staging: { speed: 1.3, scene: { boxes: [{ id: 'bank', name: 'Customers', tier: 'below' }] } },
+  staging: {
+    speed: 1.3,
+    stripLanes: (lanes) => lanes.filter((lane) => lane !== claimedLock),
+    scene: { boxes: [{ id: 'bank', name: 'Customers', tier: 'below' }] },
+  },
   titles: { code: 'What Ana and Bo run tonight, and Cleo tomorrow' },
   start: { code: underLock(billAll) },
   calls: [

@@ -1,15 +1,13 @@
-import { requestsIn } from '../../core/facts/calls.ts';
 import { deathOf } from '../../core/facts/faults.ts';
 import { actsOf } from '../../core/facts/programs.ts';
+import { inRows } from '../../core/facts/rows.ts';
 import { endMsOf, stepsOf } from '../../core/facts/steps.ts';
 import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { crossAt } from '../../core/lanes/states.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
-import type { Trace } from '../../core/trace/record.ts';
 import { refusalShare } from './lanes.ts';
-
-const servedCalls = (trace: Trace) => requestsIn(stepsOf(trace, 'model'), 'work', 'worked');
+import { servedCalls } from './readings.ts';
 
 /** A row for each caller, in the order in which they are served. A wait that never ends is harm. */
 const callers: LaneOf = ({ trace, endMs }) => {
@@ -54,17 +52,11 @@ const callers: LaneOf = ({ trace, endMs }) => {
 };
 
 /** A row for each slot. A call takes the first that is free. */
-function slotsInUse(slots: number): LaneOf {
+export function slotsInUse(slots: number): LaneOf {
   return ({ trace }) => {
-    const freeMs = Array<number>(slots).fill(0);
-    const spans = servedCalls(trace).map(({ fromMs, toMs }): Span => {
-      const row = Math.max(
-        0,
-        freeMs.findIndex((atMs) => atMs <= fromMs),
-      );
-      freeMs[row] = toMs;
-      return { row, fromMs, toMs, look: 'bar', tone: 'holds', says: 'is busy' };
-    });
+    const spans = inRows(servedCalls(trace), slots).flatMap((calls, row) =>
+      calls.map(({ fromMs, toMs }): Span => ({ row, fromMs, toMs, look: 'bar', tone: 'holds', says: 'is busy' })),
+    );
     return { id: 'model', name: 'The model', rows: slots, spans };
   };
 }

@@ -5,9 +5,10 @@ import { killsOf, strikeWith } from '../../core/search/strikes.ts';
 import { counted } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { textOf } from '../../core/trace/fields.ts';
-import { singly, type Exercise, type ExerciseScene } from '../kit/exercise/exercise.ts';
+import { singly, type Exercise, type ExerciseScene, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, unfinished } from '../kit/exercise/failures.ts';
-import { modelLanes } from './exercise-lanes.ts';
+import { modelLanes, slotsInUse } from './exercise-lanes.ts';
+import { refusals } from './story-lanes.ts';
 
 interface ModelScene extends ExerciseScene {
   serviceMs: number;
@@ -23,7 +24,11 @@ const usual = { starts, serviceMs: 1000, dueMs: 15_500 };
 export const timingNotLoadExercise: Exercise<ModelScene> = {
   id: 'timing-not-load',
   goal: 'Fifty callers share five slots, and some may die. Nobody is refused, and it takes at most 50% longer than the model needs: 15 s for calls of 1 s.',
-  staging: { speed: 1.5 },
+  staging: {
+    speed: 1.5,
+    stripLanes: () => [refusals, slotsInUse(slots)],
+    proofMs: lastRefusalMs,
+  },
   titles: { code: 'What each of the fifty callers runs' },
   start: { code },
   calls: [
@@ -41,7 +46,9 @@ export const timingNotLoadExercise: Exercise<ModelScene> = {
     },
     {
       label: 'Take one of five permits',
-      source: { code: `const permit =\n  await zk.semaphore('/model', 5);\ntry {\n  ${code}\n} finally {\n  await permit.release();\n}` },
+      source: {
+        code: `const permit =\n  await zk.semaphore('/model', 5);\ntry {\n  ${code}\n} finally {\n  await permit.release();\n}`,
+      },
       why: 'A semaphore counts the calls in progress across all processes, however long each one takes.',
       holds: true,
     },
@@ -92,3 +99,8 @@ export const timingNotLoadExercise: Exercise<ModelScene> = {
     return waiting[0] === undefined ? undefined : unfinished(trace, waiting[0], consequence);
   },
 };
+
+/** @returns when the last refusal reaches its caller. */
+function lastRefusalMs({ trace }: SceneRun): number | undefined {
+  return stepsOf(trace, 'caller').findLast(({ event }) => event.type === 'throttled')?.atMs;
+}

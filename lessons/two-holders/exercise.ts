@@ -24,7 +24,7 @@ const anaFirst = { starts: { ana: 200, bo: 1000 }, dueMs: 30_000 };
 export const twoHoldersExercise: Exercise = {
   id: 'two-holders',
   goal: 'Ana and Bo each write the report, one at a time. An earlier holder never writes over a later one, even after a freeze.',
-  staging: { speed: 3, captions: reportCaptions },
+  staging: { speed: 3, stripLanes: (lanes) => lanes.filter((lane) => lane !== claimedLock), captions: reportCaptions },
   titles: { code: 'What Ana and Bo run', store: 'What the report does with a write' },
   start: { code, store },
   calls: [

@@ -27,9 +27,8 @@
   let view: ReturnType<typeof Debugger>;
   const { debugged, plan, verdict } = $derived(branches.at(-1) ?? first);
   const { stage, index } = $derived(debugged);
-  const targets = $derived(index ? [...index.cast.callers, ...index.cast.others] : []);
-  const canBreak = $derived(index !== undefined);
-  const isUntouched = $derived(canBreak && branches.length === 0);
+  const targets = $derived([...index.cast.callers, ...index.cast.others]);
+  const isUntouched = $derived(branches.length === 0);
   const prompt = 'Step to any moment, then press a card or a message to break something.';
   const debugging = new Debugging(() => debugged);
   untrack(() => debugging.cursor.go(firstStep));
@@ -45,7 +44,7 @@
   const onundo = () => show(branches.slice(0, -1));
 
   async function apply([decision, ...rest]: Decision[]): Promise<void> {
-    const next = await play({ ...plan, decisions: [...fork(plan.decisions, decision!, index!.flights), ...rest] });
+    const next = await play({ ...plan, decisions: [...fork(plan.decisions, decision!, index.flights), ...rest] });
     if (next) show([...branches, next]);
   }
 
@@ -59,7 +58,7 @@
 <div class="run stack">
   <div class="top wrap">
     <button type="button" class="chip" onclick={onleave}>Back to the code</button>
-    <div class="said" class:repeated={!canBreak}>
+    <div class="said">
       <CodeVerdict
         verdict={engine.failure || (isUntouched && verdict.verdict === 'holds') ? undefined : verdict}
         why={isUntouched ? prompt : undefined}
@@ -71,12 +70,7 @@
     {/if}
   </div>
   <div class="player">
-    <Debugger
-      bind:this={view}
-      {debugging}
-      faults={canBreak ? { targets, lengthMs, delayMs, apply } : undefined}
-      {onundo}
-    />
+    <Debugger bind:this={view} {debugging} faults={{ targets, lengthMs, delayMs, apply }} {onundo} />
   </div>
 </div>
 
@@ -102,10 +96,6 @@
     min-height: 440px;
   }
   @media (max-width: 900px) {
-    /* The stage needs the room. */
-    .repeated {
-      display: none;
-    }
     .said {
       flex-basis: 100%;
       order: 1;

@@ -3,17 +3,17 @@
   import Options from '../player/Options.svelte';
   import type { Attempts } from './attempts.svelte.ts';
 
-  const { attempts, isBrief }: { attempts: Attempts; isBrief: boolean } = $props();
+  const { attempts }: { attempts: Attempts } = $props();
 </script>
 
-{#snippet list(label: string, versions: Attempts['edits'], isBrief: boolean)}
+{#snippet list(label: string, versions: Attempts['edits'])}
   <Options
     {label}
-    {isBrief}
+    isRow
     options={versions.map((version) => attempts.optionOf(version))}
     onchoose={(index) => attempts.choose(versions[index]!)}
   />
 {/snippet}
 
-{@render list('Ready-made edits', attempts.edits, isBrief)}
-{#if attempts.typed.length > 0}{@render list('Your tries', attempts.typed, attempts.typed.length > 1)}{/if}
+{@render list('Ready-made edits', attempts.edits)}
+{#if attempts.typed.length > 0}{@render list('Your tries', attempts.typed)}{/if}

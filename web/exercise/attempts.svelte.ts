@@ -17,7 +17,7 @@ interface CodeVersion {
   load: () => Promise<CodeOutcome>;
 }
 
-const mostTypedVersions = 4;
+const mostTypedVersions = 3;
 
 /** What the reader has tried in one exercise, and which version is on the stage. */
 export class Attempts {

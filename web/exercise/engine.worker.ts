@@ -75,7 +75,11 @@ function takeSandbox(): Promise<Sandbox> {
   return sandbox;
 }
 
-async function judge(exercise: Exercise, job: JudgeJob, report: (progress: OpponentProgress) => void): Promise<CodeOutcome> {
+async function judge(
+  exercise: Exercise,
+  job: JudgeJob,
+  report: (progress: OpponentProgress) => void,
+): Promise<CodeOutcome> {
   const steps = judgeInSteps(await takeSandbox(), exercise, job.source);
   let step = steps.next();
   for (; !step.done; step = steps.next()) report(step.value);

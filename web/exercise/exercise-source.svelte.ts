@@ -138,5 +138,9 @@ export class ExerciseSource implements BeatSource {
 }
 
 function runOf(take: ExerciseTake): FinishedRun {
-  return new FinishedRun({ ...take, showsAftermath: true, stops: take.stops.map((stop) => ({ ...stop, html: escaped(stop.text) })) });
+  return new FinishedRun({
+    ...take,
+    showsAftermath: true,
+    stops: take.stops.map((stop) => ({ ...stop, html: escaped(stop.text) })),
+  });
 }

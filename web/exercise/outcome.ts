@@ -17,7 +17,7 @@ export interface CodeOutcome {
 export interface StagedOutcome {
   verdict: ExerciseVerdict;
   plan: RunPlan;
-  debugged: DebuggedRun;
+  debugged: Required<DebuggedRun>;
 }
 
 /** Both lists are in the order of `preparedSources`. */

@@ -18,6 +18,7 @@ import { harmsOf } from './harmed.ts';
 import { libraryParts } from './library.ts';
 import { memoryParts } from './memory.ts';
 import { sessionStatusOf } from './patience.ts';
+import { priceParts, programStatus } from './programs.ts';
 import { voteParts } from './quorum.ts';
 import { draftParts } from './report.ts';
 import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
@@ -27,7 +28,9 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
   const members = membersOf(feed, cast, role.members);
   const speakers = speakersOf(members.filter(({ machine }) => machine === (cast.speaker ?? machine)));
   const caller = callerOf(feed, cast, members);
-  const alive = statusOf(feed, cast, role, speakers, caller.status);
+  const spoken = statusOf(feed, cast, role, speakers, caller.status);
+  const alive =
+    cast.isStory && speakers[0]!.machine === 'program' ? programStatus(feed, cast, members, spoken) : spoken;
   const isDead = deathsOf(feed, speakers[0]!.steps, role.id);
   const status = derived(feed, [alive, isDead], (): Status | undefined =>
     latest(isDead) ? { text: 'was killed', tone: 'done' } : latest(alive),
@@ -41,6 +44,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   appender: draftParts,
   follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
+  program: priceParts,
   cache: memoryParts,
   clock: clockParts,
   editor: clockParts,

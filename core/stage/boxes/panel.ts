@@ -7,6 +7,7 @@ import { bankOf } from './bank.ts';
 import { balancedPanel } from './instances.ts';
 import { leaseParts, lockServiceParts, roundParts } from './leases.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
+import { billParts } from './programs.ts';
 import { replicaParts } from './quorum.ts';
 import { reportParts } from './report.ts';
 import { salesParts } from './sales.ts';
@@ -49,6 +50,8 @@ export function panelOf(feed: Feed, cast: Cast, role: BoxRole): Pick<PanelBox, '
   const members = membersOf(feed, cast, role.members);
   if (members.length === 0) return { status: [], parts: outputParts(feed, cast, role) };
   const bank = members.find(({ machine }) => machine === 'charge');
+  const bills = bank && billParts(feed, cast, bank);
+  if (bills) return { status: [], parts: bills };
   if (bank) return bankOf(feed, cast, bank);
   const isRetried = cast.isStory && inputOf(cast.actors, 'retry') !== undefined;
   const service = members.find(({ machine }) => machine === 'flakyService' || (isRetried && machine === 'workerQueue'));

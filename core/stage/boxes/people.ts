@@ -15,6 +15,7 @@ import { add, changesOf, derived, inHindsight, keptIf, latest, merged, openTrack
 import type { BoxRole } from '../roles.ts';
 import { copyOf } from './copies.ts';
 import { failureCount, withHarms } from './harmed.ts';
+import { shownParts } from './programs.ts';
 import { laneStatusOf, machineStatusOf } from './states.ts';
 
 /** A person's state, or a parcel's. */
@@ -129,6 +130,8 @@ const mostOrders = 200;
 /** What the code has done to the world outside the run: the orders that a follower fills, or the bills that a job sends. */
 export function outputParts(feed: Feed, cast: Cast, { id }: BoxRole): StagePart[] {
   const members = membersOf(feed, cast);
+  const program = members.find(({ machine }) => machine === 'program');
+  if (program) return shownParts(feed, program);
   const follower = members.find(({ machine }) => machine === 'follower');
   if (follower) {
     const entries = copyOf(feed, cast, follower).uses;

@@ -4,7 +4,7 @@ import type { Step } from '../../facts/steps.ts';
 import { stockReader } from '../../facts/stock.ts';
 import { type ResourceWrite, writeAt } from '../../facts/writes.ts';
 import type { CardBox, StagePage, StagePart, Status } from '../../frame/stage/stage.ts';
-import { type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
+import { type Instant, instantOf, type Track, valueAt } from '../../frame/stage/track.ts';
 import type { OrderInput } from '../../machines/stock/order.ts';
 import { stampText } from '../../text/stamp.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
@@ -15,6 +15,7 @@ import {
   beforeStart,
   derived,
   forecast,
+  inHindsight,
   keptIf,
   latest,
   oncePerFeed,
@@ -49,7 +50,17 @@ export function resourceParts(feed: Feed, cast: Cast, member: Member): StagePart
     machine === 'resource' && address.includes('/')
       ? cast.boxes?.find(({ id }) => id === machineOf(address))?.name
       : undefined;
-  return [{ is: 'page', name, value: lastWriteOf(feed, cast, member), fence, refusal }];
+  const page: StagePart = { is: 'page', name, value: lastWriteOf(feed, cast, member), fence, refusal };
+  if (machine !== 'programmedStore') return [page];
+  // A reader's check is drawn as a fence if it has acted like one.
+  function hasFenced(): boolean {
+    const refused = refusal.filter(([, , write]) => write);
+    const areLower = refused.every(
+      ([atMs, seq, write]) => (write!.token ?? Infinity) < valueAt(highest, { atMs, seq })!,
+    );
+    return refused.length > 0 && areLower;
+  }
+  return [inHindsight(page, () => [hasFenced() ? { ...page, fence: highest } : page])];
 }
 
 function writesTo({ steps }: Pick<Member, 'steps'>): Stream<Instant & Omit<ResourceWrite, 'turn'>> {

@@ -27,9 +27,11 @@ export function boxCastOf(run: Run): Cast {
     ...run,
     omits: run.scene?.omits,
     // A box has no room for a lane's remark: `Redis (a clock)` → `Redis`.
-    boxes: run.scene?.boxes ?? figure.lanes
-      .filter(({ id }) => ids.has(id))
-      .map(({ id, name }) => ({ id, name: run.startsWithName(name) ? name : name.replace(/ \(.*\)$/, '') })),
+    boxes:
+      run.scene?.boxes ??
+      figure.lanes
+        .filter(({ id }) => ids.has(id))
+        .map(({ id, name }) => ({ id, name: run.startsWithName(name) ? name : name.replace(/ \(.*\)$/, '') })),
     hidden: [...Object.keys(actors).filter((address) => isUnused(run, address)), ...(run.scene?.hides ?? [])],
     servers: Math.max(servers.size, trace.header.servers ?? 1),
   };

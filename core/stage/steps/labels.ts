@@ -36,7 +36,7 @@ export function labelOf(cast: StageCast, transfer: Transfer): Label {
 function semaphoreLabel(cast: StageCast, transfer: Transfer): Label | undefined {
   const { from, to, body } = transfer;
   if (body.type === 'notification' && isInSemaphoreCrowd(cast, to))
-    return cast.isLine(parentOf(textOf(body, 'path') ?? '') ?? '') ? [wakeUp] : undefined;
+    return isAboutLine(cast, textOf(body, 'path') ?? '') ? [wakeUp] : undefined;
   const deletes = body.type === 'request' && operationOf(body) === 'delete' && isInSemaphoreCrowd(cast, from);
   return deletes && isInState(submitterState(cast, transfer), 'releasing') ? release : undefined;
 }
@@ -47,6 +47,11 @@ export function submitterState({ run }: StageCast, { sent }: Transfer): string {
   const submitted = records[sent.cause ?? -1];
   const step = submitted?.kind === 'step' && submitted.event.type === 'submit' && records[submitted.cause ?? -1];
   return step && step.kind === 'step' ? step.to : '';
+}
+
+/** A waiter watches the places ahead of it, or the line itself. */
+function isAboutLine(cast: StageCast, path: string): boolean {
+  return cast.isLine(path) || cast.isLine(parentOf(path) ?? '');
 }
 
 function plainLabel(cast: StageCast, transfer: Transfer): Label {

@@ -1,4 +1,5 @@
 import type { Transfer } from '../../facts/messages.ts';
+import { actsOf } from '../../facts/programs.ts';
 import type { Step } from '../../facts/steps.ts';
 import { type StateWords, wordsFor } from '../../frame/reading/words.ts';
 import { type Instant, valueAt } from '../../frame/stage/track.ts';
@@ -79,6 +80,10 @@ const toldApart = new Set<string | undefined>(['session', 'program']);
 /** @returns the states that a participant's own code enters, if they read differently from those that it leaves. */
 export function newStates({ run, machineAt }: StageCast, { steps }: Episode, who: string) {
   const participant = participantOf(who);
+  // A reader's code that crashes takes its locks with it, and the crash has been told.
+  const crash =
+    machineAt(`${participant}/caller`) === 'program' ? actsOf(run.trace, 'threw', participant)[0] : undefined;
+  if (crash && steps.some(({ seq, to }) => seq > crash.seq && to === 'lost')) return [];
   const states = new Map<string, StateWords & { before: string }>();
   for (const { actor, from, to } of steps) {
     if (from === null || from === to || participantOf(actor) !== participant || toldApart.has(machineAt(actor)))

@@ -80,6 +80,10 @@ interface ExerciseStaging {
   names?: Readonly<Record<string, string>>;
   /** Added to the lesson's scene. */
   scene?: StoryScene;
+  /** Chooses the lanes under the stage, given the timeline's. */
+  stripLanes?(lanes: LaneOf[]): LaneOf[];
+  /** Where a run that has failed comes to rest, if its first harm doesn't show all that the verdict says. */
+  proofMs?(run: SceneRun): number | undefined;
   captions?(run: SceneRun & JudgedRun): ExerciseCaption[];
 }
 

@@ -1,6 +1,6 @@
 /** How an exercise stands on its lesson's stage. */
 
-import type { StoryScene } from '../../../core/stage/cast.ts';
+import type { Figure } from '../../../core/frame/figure/figure.ts';
 import { whoIs } from '../../../core/text/names.ts';
 import type { Exercise } from './exercise.ts';
 import type { ExerciseRun } from './play.ts';
@@ -13,8 +13,8 @@ export function nameIn({ staging }: Exercise, participant: string): string {
   return staging?.names?.[participant] ?? whoIs(participant);
 }
 
-/** The lesson's scene, with the exercise's own boxes. Those who start after `endMs` get none. */
-export function sceneFor({ staging }: Exercise, run: ExerciseRun, scene: StoryScene, endMs: number): StoryScene {
-  const absent = run.people.filter((who) => run.scene.starts[who]! > endMs);
-  return { ...scene, ...staging?.scene, hides: [...(scene.hides ?? []), ...absent] };
+/** @returns those whom the timeline leaves out, because the verdict isn't about them. A crowd has no lanes by name, and stays. */
+export function bystandersOf({ people }: ExerciseRun, { lanes }: Figure): string[] {
+  const leftOut = people.filter((who) => !lanes.some(({ id }) => id === who));
+  return leftOut.length < people.length ? leftOut : [];
 }

@@ -17,8 +17,8 @@ import type { Trace } from '../../../core/trace/record.ts';
 import type { Exercise } from './exercise.ts';
 import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
-import { nameIn, sceneFor } from './setting.ts';
-import { exerciseFigure } from './views.ts';
+import { bystandersOf, nameIn } from './setting.ts';
+import { exerciseFigure, lastEventfulMs } from './views.ts';
 
 export const exerciseStage = (exercise: Exercise, run: ExerciseRun): Stage => debuggedExercise(exercise, run).stage;
 
@@ -31,9 +31,13 @@ export function debuggedExercise(exercise: Exercise, run: ExerciseRun): Required
 
 /** @returns the run with the boxes, the names and the pace of the lesson's other beats. @param scene the lesson's. */
 export function stageInLesson(exercise: Exercise, run: ExerciseRun, figure: Figure, scene: StoryScene): Stage {
+  const bystanders = bystandersOf(run, figure);
+  const settledMs = Math.max(lastEventfulMs(run.trace, bystanders), exerciseHarms(run)[0]?.atMs ?? 0);
+  // Where it can, the stage ends before they begin.
+  const entrancesMs = bystanders.map((who) => run.scene.starts[who]! - 1).filter((atMs) => atMs > settledMs);
   const staged = {
-    ...stagedRun(run, figure),
-    scene: sceneFor(exercise, run, scene, figure.endMs),
+    ...stagedRun(run, { ...figure, endMs: Math.min(figure.endMs, ...entrancesMs) }),
+    scene: { ...scene, ...exercise.staging?.scene, hides: [...(scene.hides ?? []), ...bystanders] },
     whoIs: (participant: string) => nameIn(exercise, participant),
   };
   const speed = exercise.staging?.speed;

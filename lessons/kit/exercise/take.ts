@@ -13,7 +13,7 @@ import type { Exercise, ExerciseCaption } from './exercise.ts';
 import { exerciseHarms } from './harm.ts';
 import type { ExerciseRun } from './play.ts';
 import { stageInLesson } from './stage.ts';
-import { exerciseFigure } from './views.ts';
+import { exerciseFigure, lanesOf } from './views.ts';
 
 /** Plain data. Its strings may contain the reader's own, so they must be shown as text. */
 export interface ExerciseTake {
@@ -33,8 +33,9 @@ export interface ExerciseTake {
 }
 
 const mostStops = 3;
+const aftermathMs = 3000;
 /** The verdict on these counts or waits until the end. */
-const lastingHarms = new Set(['never', 'extra-charge', 'failed-call']);
+const lastingHarms = new Set(['never', 'extra-charge']);
 
 /** @param scene the lesson's. */
 export function exerciseTake(
@@ -44,9 +45,10 @@ export function exerciseTake(
   attack: DraggedAttack | undefined,
 ): ExerciseTake {
   const { plan, trace } = run;
-  const figure = exerciseFigure(exercise, run);
+  const proofMs = run.failure && exercise.staging?.proofMs?.(run);
+  const figure = exerciseFigure(exercise, run, proofMs && proofMs + aftermathMs);
   const stage = stageInLesson(exercise, run, figure, scene);
-  const { atMs, seq } = proofOf(run, stage);
+  const { atMs, seq }: RunMoment = proofMs === undefined ? proofOf(run, stage, attack?.axisMs) : { atMs: proofMs };
   const faultMs = plan.decisions[0] && startOf(plan.decisions[0], trace);
   const overtakenCheck = overtakenCheckIn(run);
   const faults = describeFaults(exercise, run).sentences.slice(0, 1);
@@ -55,7 +57,7 @@ export function exerciseTake(
   return {
     plan,
     stage,
-    figure: attack ? exerciseFigure(exercise, run, Math.max(attack.axisMs, atMs)) : figure,
+    figure: stripOf(exercise, run, Math.max(attack?.axisMs ?? figure.endMs, atMs)),
     until: { atMs, seq },
     stops: stops.filter((stop) => stop.atMs < atMs).slice(0, mostStops),
     captions: exercise.staging?.captions?.(run) ?? [],
@@ -65,12 +67,19 @@ export function exerciseTake(
   };
 }
 
-function proofOf(run: ExerciseRun, { steps }: Stage): RunMoment {
+function stripOf(exercise: Exercise, run: ExerciseRun, axisMs: number): Figure {
+  const lanes = lanesOf(exercise, run);
+  return exerciseFigure({ ...exercise, lanes: () => exercise.staging?.stripLanes?.(lanes) ?? lanes }, run, axisMs);
+}
+
+function proofOf(run: ExerciseRun, { steps }: Stage, axisMs = Infinity): RunMoment {
   const [harm] = exerciseHarms(run);
-  if (harm) return lastingHarms.has(harm.kind) ? steps.at(-1)! : (steps.find(({ isHarm }) => isHarm) ?? harm);
+  const lastEventMs = Math.max(steps.at(-2)?.atMs ?? 0, harm?.atMs ?? 0);
+  const end = steps.at(-1)!.atMs > axisMs ? { atMs: Math.max(axisMs, lastEventMs) } : steps.at(-1)!;
+  if (harm) return lastingHarms.has(harm.kind) ? end : (steps.find(({ isHarm }) => isHarm) ?? harm);
   // A write that the store turns away is the fix at work. The error that it then throws isn't the point.
   const refusal = steps.findLast(({ messages }) => messages.some(({ isRefused }) => isRefused));
-  return refusal ?? steps.at(-2) ?? steps.at(-1)!;
+  return refusal ?? end;
 }
 
 /** @returns what a fault leads to: the first session that expires, and the faults that begin or end later. */

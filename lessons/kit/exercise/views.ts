@@ -5,7 +5,7 @@ import { wordsOf } from '../../../core/cast/words.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
 import { figureOf } from '../../../core/frame/figure/figure-of.ts';
 import type { Figure } from '../../../core/frame/figure/figure.ts';
-import { viewOf } from '../../../core/frame/figure/run.ts';
+import { type LaneOf, viewOf } from '../../../core/frame/figure/run.ts';
 import { hasHarmTone } from '../../../core/frame/figure/show-harms.ts';
 import { bothHold } from '../../../core/lanes/bands.ts';
 import { claimedLock, programLane } from '../../../core/lanes/programs.ts';
@@ -20,7 +20,7 @@ import type { ExerciseRun } from './play.ts';
 export function exerciseFigure(exercise: Exercise, run: ExerciseRun, axisMs?: number): Figure {
   const { trace, actors, people } = run;
   const harms = exerciseHarms(run);
-  const lanes = exercise.lanes?.(run) ?? [claimedLock, ...people.map((who) => programLane(who))];
+  const lanes = lanesOf(exercise, run);
   const words = wordsOf(withSpawned(actors, trace));
   const view = viewOf(trace, words);
   const read = lanes.flatMap((lane) => lane(view) ?? []);
@@ -42,7 +42,14 @@ export function exerciseFigure(exercise: Exercise, run: ExerciseRun, axisMs?: nu
   const untilMs = harm
     ? aftermathMs(run, harm.atMs)
     : 1.25 * Math.max(lastEventfulMs(trace, leftOut), exercise.runsToEnd ? 10_000 : 1000);
-  return trimmed(figureOf(trace, { lanes: shown, bands, words, harms, endMs: axisMs ?? Math.min(endMsOf(trace), untilMs) }), run);
+  return trimmed(
+    figureOf(trace, { lanes: shown, bands, words, harms, endMs: axisMs ?? Math.min(endMsOf(trace), untilMs) }),
+    run,
+  );
+}
+
+export function lanesOf(exercise: Exercise, run: ExerciseRun): LaneOf[] {
+  return exercise.lanes?.(run) ?? [claimedLock, ...run.people.map((who) => programLane(who))];
 }
 
 /** What follows the harm is shown for long enough to see that it lasts. */
@@ -61,7 +68,7 @@ function trimmed(figure: Figure, { scene }: ExerciseRun): Figure {
 }
 
 /** @param leftOut what these do or cause doesn't count. */
-function lastEventfulMs({ records }: Trace, leftOut: readonly string[]): number {
+export function lastEventfulMs({ records }: Trace, leftOut: readonly string[]): number {
   const theirs = new Set<number | null>();
   for (const { seq, actor, cause } of records)
     if (leftOut.includes(participantOf(actor)) || theirs.has(cause)) theirs.add(seq);

@@ -40,11 +40,11 @@
   }
 </script>
 
-{#snippet column(content: Snippet<[isCrowded: boolean]>, hasBegun: boolean)}
+{#snippet column(content: Snippet, hasBegun: boolean)}
   <div class="column" class:full={fit.saves('sentences')} {@attach fit.watch}>
     <h2 tabindex="-1" class:unseen={hasBegun && fit.saves('heading')}>{beat.heading}</h2>
-    <div class="lead" class:unseen={fit.saves(hasBegun ? 'spacing' : 'lead')}><Prose html={beat.html} /></div>
-    {@render content(fit.saves('history'))}
+    <div class="lead" class:unseen={fit.saves('lead')}><Prose html={beat.html} /></div>
+    {@render content()}
     {#if isSolved && map.text}<a class="muted" href="{map.page}{location.search}">{map.text}</a>{/if}
   </div>
 {/snippet}
@@ -71,6 +71,9 @@
     display: flex;
     flex-direction: column;
     gap: var(--gap);
+  }
+  a {
+    align-self: start;
   }
   @media (min-width: 901px) {
     .column {

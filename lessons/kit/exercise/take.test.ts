@@ -1,0 +1,85 @@
+import { expect, test } from 'vitest';
+import { pacingOf } from '../../../core/frame/stage/pacing.ts';
+import { pictureOf } from '../../../core/frame/stage/picture.ts';
+import { planStage } from '../../../core/frame/stage/plan.ts';
+import type { Stage } from '../../../core/frame/stage/stage.ts';
+import { openNodeSandbox } from '../../../core/node/sandbox.ts';
+import { exercises } from '../../exercises.ts';
+import { lessons } from '../../index.ts';
+import { simulatorOf } from '../source/finished/picked-run.ts';
+import { storyScene, storyStage } from '../stage.ts';
+import { attackOn, draggedPlan } from './attack.ts';
+import { type JudgedProgram, judgeProgram } from './judge.ts';
+import { calmPlan, loadProgram, playExercise } from './play.ts';
+import { exerciseStage } from './stage.ts';
+import { type ExerciseTake, exerciseTake } from './take.ts';
+
+const planOf = (stage: Stage) => planStage(stage, { width: 680, height: 380 }, { code: false });
+
+function proofFrame({ stage, until }: ExerciseTake): string {
+  const pacing = pacingOf(stage, stage.clock?.speed);
+  return JSON.stringify(pictureOf(stage, planOf(stage), pacing.positionAt(pacing.screenMsAt(until))).shapes);
+}
+
+/** @param label of an edit; by default, the starting code. */
+async function attacked(id: string, label?: string) {
+  const exercise = exercises.find((one) => one.id === id)!;
+  const lesson = lessons.find((one) => one.id === id)!;
+  const source = exercise.edits.find((edit) => edit.label === label)?.source ?? exercise.start;
+  const { run, program } = judgeProgram(await openNodeSandbox(), exercise, source) as Required<JudgedProgram>;
+  const attack = attackOn(program, run);
+  const dragTo = (value: number) => playExercise(program, draggedPlan({ ...attack!, value }));
+  const takeOf = (shown = run) => exerciseTake(exercise, shown, storyScene(lesson), attack);
+  return { lesson, run, attack: attack!, dragTo, takeOf };
+}
+
+test.each(['two-holders', 'lost-watch', 'runs-twice'])('%s has its lesson’s people, in their places', async (id) => {
+  const { lesson, takeOf } = await attacked(id);
+  const placesIn = (stage: Stage) =>
+    stage.boxes.filter(({ kind }) => kind !== 'panel').map((box) => [box.name, planOf(stage).frames.get(box.id)]);
+  const story = storyStage(lesson, simulatorOf(lesson)('as-written', {}, []), { speed: 2 });
+  expect(placesIn(takeOf().stage)).toEqual(placesIn(story));
+});
+
+test('a short freeze does no harm and a long one does, on the same axis', async () => {
+  const { attack, dragTo, takeOf } = await attacked('two-holders');
+  const runs = [0, 2000, attack.max].map(dragTo);
+  expect(runs.map(({ failure }) => failure?.kind)).toEqual([undefined, undefined, 'late-write']);
+  expect(new Set(runs.map((run) => takeOf(run).figure.endMs)).size).toBe(1);
+});
+
+test.each([
+  ['two-holders', 'length', undefined],
+  ['runs-twice', 'time', 'Leave a note afterwards'],
+  ['orphan-lock', 'message', undefined],
+])('the handle of %s drags a %s, and starts at the opponent’s run', async (id, drags, label) => {
+  const { attack, run, dragTo } = await attacked(id, label);
+  expect(attack.drags).toBe(drags);
+  expect(draggedPlan(attack)).toEqual(run.plan);
+  expect(dragTo(attack.value + attack.step).plan).not.toEqual(run.plan);
+});
+
+test('the proof frame shows every refusal that the verdict counts, beside the full slots', async () => {
+  const { run, takeOf } = await attacked('timing-not-load', 'Wait a random time');
+  const [refused] = /\d+/.exec(run.failure!.text)!;
+  const frame = proofFrame(takeOf());
+  expect(frame).toContain(`"${refused}"`);
+  expect(frame).toContain('5 of 5 slots busy');
+});
+
+test('the other shop stays off the stage while the verdict is about the first', async () => {
+  const { takeOf } = await attacked('did-it-happen');
+  expect(proofFrame(takeOf())).toContain('2 charges for 1 order');
+  expect(proofFrame(takeOf())).not.toContain('other shop');
+});
+
+test('callers who crash with a permit are not said to lose a lock', async () => {
+  const exercise = exercises.find(({ id }) => id === 'timing-not-load')!;
+  const code = "const permit = await zk.semaphore('/model', 20);\nawait model.call();\nawait permit.release();";
+  const run = playExercise(loadProgram(await openNodeSandbox(), exercise, { code }), calmPlan(exercise));
+  const told = exerciseStage(exercise, run).steps.flatMap(({ text, messages }) => [
+    text,
+    ...messages.map(({ label }) => label),
+  ]);
+  expect(told.join('\n')).not.toMatch(/lost the lock|× changed/);
+});
