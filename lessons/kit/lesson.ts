@@ -32,7 +32,7 @@ export interface Lesson extends Model {
   story: {
     events: Readonly<Record<string, Event>>;
     lanes: readonly LaneOf[] | undefined;
-    timedFaults: Readonly<Record<string, TimedFault>>;
+    timedFaults: Readonly<Record<string, StoryFault>>;
     conditions: Readonly<Record<string, Condition>>;
     numbers: Readonly<Record<string, RunReader<number | string>>>;
     goal: Check;
@@ -53,7 +53,7 @@ export interface Lesson extends Model {
 }
 
 /** A fault that the reader can start at any time, and make as long as they like. It must not change the run before it starts. */
-export interface TimedFault {
+export interface StoryFault {
   /** Its row on the timeline: `Ana is frozen`. */
   label: string;
   apply: (timing: FaultTiming) => { knobs?: Knobs; decisions?: Decision[] };
@@ -198,7 +198,7 @@ interface LessonParts<K extends string, C extends string>
   events?: Record<string, Event>;
   /** The timeline under the story's stage, if it differs from the `lanes` of Explore and embedded figures. */
   storyLanes?: readonly LaneOf[];
-  timedFaults?: Record<string, TimedFault>;
+  timedFaults?: Record<string, StoryFault>;
   /** What replies and goals can depend on, besides events and claims. */
   conditions?: Record<string, Condition>;
   /** What the story can quote. One whose name ends in `Ms` is shown as a duration. */

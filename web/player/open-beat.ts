@@ -6,7 +6,7 @@ import { nextTask } from '../worker.ts';
 import type { BeatBookmark, BeatPress, BeatSource, BeatStatus } from './beat-source.ts';
 import { exploreLinkOf, hashOf, openPlay } from './link.ts';
 import { newsOf } from './news.ts';
-import { OpenRun } from './open-run.ts';
+import { OpenRunSource } from './open-run.ts';
 import { openStatus } from './open-status.ts';
 import type { RunEvent, RunFrame } from './run-source.ts';
 
@@ -37,7 +37,7 @@ export async function openBeat(primer: Primer, beat: PosterBeat, opening: Openin
 }
 
 /** A primer's beat: an open run with controls, goals and perhaps a question. */
-class OpenBeat extends OpenRun implements BeatSource {
+class OpenBeat extends OpenRunSource implements BeatSource {
   readonly #beat: PosterBeat;
   #isAtRest: boolean;
   linkProblem: string | undefined;

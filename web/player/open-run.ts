@@ -11,7 +11,7 @@ const lingerMs = 1500;
 const skipMs = 4000;
 
 /** A run that is simulated as it plays. */
-export class OpenRun implements RunSource {
+export class OpenRunSource implements RunSource {
   readonly play: BeatPlay;
   #strip: StripFrame | undefined;
 

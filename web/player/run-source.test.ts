@@ -7,14 +7,14 @@ import { storyStage } from '../../lessons/kit/stage.ts';
 import twoHolders from '../../lessons/two-holders/lesson.ts';
 import { SteppedRun } from '../debugger/stepped-run.ts';
 import { FinishedRun } from './finished-run.ts';
-import { OpenRun } from './open-run.ts';
+import { OpenRunSource } from './open-run.ts';
 import type { RunSource } from './run-source.ts';
 
 const trace = play(twoHolders, choicesOf(twoHolders, variantOf(twoHolders, 'as-written'), {}));
 const stage = storyStage(twoHolders, trace);
 const figure = draw(twoHolders, trace);
 const sources: Record<string, () => RunSource> = {
-  'an open run': () => new OpenRun(openBeat(sessions, 'reconnect')),
+  'an open run': () => new OpenRunSource(openBeat(sessions, 'reconnect')),
   'a finished run': () => new FinishedRun({ stage, figure }),
   'a finished run in continuous time': () =>
     new FinishedRun({ stage: storyStage(twoHolders, trace, { speed: 1 }), figure }),

@@ -25,7 +25,7 @@ interface RunChanges {
 }
 
 /** A lesson is `two-holders`, `two-holders/corrected` or `playground/locks/lock`. A text may have been run already. */
-export type RunSource = ({ lesson: string } | { text: string | TextRun } | { trace: Trace }) & RunChanges;
+export type RunOrigin = ({ lesson: string } | { text: string | TextRun } | { trace: Trace }) & RunChanges;
 
 export interface ResolvedRun extends DrawableRun {
   /** Absent for a text. */
@@ -33,7 +33,7 @@ export interface ResolvedRun extends DrawableRun {
 }
 
 /** @throws {UsageError} */
-export function resolveRun(source: RunSource): ResolvedRun {
+export function resolveRun(source: RunOrigin): ResolvedRun {
   const resolve = (): ResolvedRun => {
     if ('lesson' in source) return playLesson(source.lesson, source);
     return 'text' in source ? playText(source.text, source) : openTrace(source.trace, source);

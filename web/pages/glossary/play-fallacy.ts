@@ -3,11 +3,11 @@ import { endMs, fallacyRuns, startMs } from '../../../lessons/extras/fallacy-run
 import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
 import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
 import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
-import { OpenRun } from '../../player/open-run.ts';
+import { OpenRunSource } from '../../player/open-run.ts';
 import type { RunEvent } from '../../player/run-source.ts';
 
 /** An open run that ends once its result can be seen. */
-class FallacyClip extends OpenRun {
+class FallacyClip extends OpenRunSource {
   override advance(screenMs: number): RunEvent | undefined {
     const event = this.seek(this.play.nowMs + screenMs);
     return event.type === 'finished' ? event : undefined;
@@ -29,7 +29,7 @@ class FallacyClip extends OpenRun {
 }
 
 /** A fallacy plays as a primer of one beat, without words or controls. It is never listed, so it needs no title. */
-export function playFallacy(id: Fallacy['id'], isFalse: boolean): OpenRun {
+export function playFallacy(id: Fallacy['id'], isFalse: boolean): OpenRunSource {
   const { names, cast, ...scenario } = fallacyRuns[id](isFalse);
   const primer: Primer = {
     id,

@@ -1,7 +1,7 @@
 import breakers from '../../../lessons/how-breakers-work/primer.ts';
 import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
 import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
-import { OpenRun } from '../../player/open-run.ts';
+import { OpenRunSource } from '../../player/open-run.ts';
 import type { RunEvent } from '../../player/run-source.ts';
 
 /** Steady traffic through a circuit breaker. */
@@ -10,7 +10,7 @@ export function openHero(): BeatPlay {
 }
 
 /** An open run that never waits or ends. */
-export class HeroRun extends OpenRun {
+export class HeroRun extends OpenRunSource {
   /** A play that has reached its limit starts again, since the home page may stay open all day. */
   setBroken(isBroken: boolean): RunEvent {
     if (this.play.run.limit) this.play.restart();
