@@ -11,7 +11,7 @@ const addresses = {
   'lesson, 3 workers': 'lock-recipe.html#1',
   'lesson, 50 callers': 'timing-not-load.html#1',
 };
-/** A lesson's timeline has no steps: an arrow key moves it by a share of its length. */
+/** A lesson doesn't number its steps. */
 const lessonMoves = 20;
 /** Places to drag to, as shares of the timeline's width, back and forth. */
 const dragShares = Array.from({ length: 11 }, (_, i) => ((i * 7) % 11) / 10);
@@ -41,7 +41,7 @@ async function benchPage(browser: Browser, url: string, rounds: number, progress
   const isLesson = !url.includes('explore.html');
   if (isLesson) await playBeat(page);
   const timeline = page.getByRole('slider', { name: 'Timeline' });
-  const moveCount = isLesson ? lessonMoves : Number(await timeline.getAttribute('aria-valuemax')) - 1;
+  const moveCount = isLesson ? lessonMoves : (await stepCount(page)) - 1;
   const { x, y, width } = (await timeline.boundingBox())!;
   const timesOf = await createMeter(page);
   const medianMs = async (actions: Action[]) => measured(await timesOf(actions)).median;
@@ -69,6 +69,12 @@ async function benchPage(browser: Browser, url: string, rounds: number, progress
   const result = await interleaved(measures, rounds, progress);
   await page.close();
   return result;
+}
+
+/** Reads the debugger's “1 of 23”. */
+async function stepCount(page: Page): Promise<number> {
+  const text = await page.locator('.sentence .count').textContent();
+  return Number(/of\s+(\d+)/.exec(text!)![1]);
 }
 
 /** @returns a function that performs actions, one a frame, and gives the CPU time of each. */
