@@ -11,6 +11,7 @@
  *     - line 3 [MISCONCEPTION]: REPLY
  *     - else: REPLY                   to any other line
  *     - after line 2: WORDS           opens between two lines once it is answered
+ *     - after line 2 [12 x 20, limit 100]: WORDS    also draws 12 groups of 20 dots, of which the first 100 succeed
  *     - Ana is: the paused pod        who plays that part of the story here; also "… are:"
  *
  * If its choices are not lines, they are listed as in the first question.
@@ -21,7 +22,7 @@ import { type BeatText, type Item, type ReportProblem, settingOf } from './markd
 import type { Choice, NewCase } from './story.ts';
 
 const lineId = / \{#([\w-]+)\}$/;
-const noteKey = /^after line (\d+)$/;
+const noteKey = /^after line (\d+)(?: \[(.+)\])?$/;
 const roleKey = / (is|are)$/;
 
 /** @param choiceOf compiles one item of the list. */
@@ -52,10 +53,15 @@ export function newCaseIn(text: BeatText, choiceOf: (item: Item) => Choice, repo
 
 function notesIn(items: readonly Item[], lineCount: number, report: ReportProblem): NewCase['notes'] {
   return items.flatMap(({ key, text, line }) => {
-    const number = Number(noteKey.exec(key)?.[1]);
+    const [, after, drawing] = noteKey.exec(key) ?? [];
+    const number = Number(after);
     if (Number.isNaN(number)) return [];
     if (number < 1 || number > lineCount) report(line, `"after line" takes a line number from 1 to ${lineCount}`);
-    return [{ after: number - 1, text }];
+    const note = { after: number - 1, text };
+    if (drawing === undefined) return [note];
+    const [, groups = 0, each = 0, limit = 0] = /^(\d\d?) x (\d\d?), limit (\d+)$/.exec(drawing)?.map(Number) ?? [];
+    if (groups * each === 0) report(line, 'write it as in "[12 x 20, limit 100]", with 1 to 99 groups of 1 to 99');
+    return [{ ...note, tally: { groups, each, limit } }];
   });
 }
 

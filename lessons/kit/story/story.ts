@@ -214,7 +214,7 @@ export interface NewCase {
   /** The reader presses a line, and `choices` has one for each. */
   isByLine: boolean;
   /** What happens between the lines, shown once it is answered. `after` counts lines from 0. */
-  notes: { after: number; text: string }[];
+  notes: { after: number; text: string; tally?: { groups: number; each: number; limit: number } }[];
   /** Who plays each of the story's parts here: `Ana is`, `the paused pod`. */
   roles: { part: string; player: string }[];
 }

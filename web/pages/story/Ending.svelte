@@ -37,7 +37,7 @@
   const contents = { runs, code: snippets, recording: recordings.variants };
   const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
   const inCourse = nextInCourse(story.id);
-  const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 680px)');
+  const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 720px)');
 
   let part = $state(parts[0]);
   let seen = $state.raw(parts.slice(0, 1));
@@ -116,7 +116,7 @@
 <MainButton
   isModest={unseen === 'code'}
   onback={props.onback}
-  link={inCourse ?? { href: `./${story.next.id}.html`, text: story.next.id === 'index' ? 'Go on' : 'Next lesson' }}
+  link={inCourse ?? { href: `./${story.next.id}.html`, text: runs.length > 0 ? 'Next lesson' : 'Go on' }}
 />
 
 <style>
