@@ -33,11 +33,11 @@ test('each cast, layer, lane, event and check is exported by its file, and is sh
   const rows = [...guide.matchAll(/^\| (`.+?) +\| `((?:core|lessons)\/\S+\.ts)` /gm)];
   expect(rows.length).toBeGreaterThan(40);
   for (const [, calls, file] of rows) {
-    const exported = await import(/* @vite-ignore */ `../../../${file}`);
+    const exported = (await import(/* @vite-ignore */ `../../../${file}`)) as Record<string, () => unknown>;
     for (const [, name, written] of calls!.matchAll(/`(\w+)(?:\((.*?)\))?`/g)) {
       expect(exported[name!], `${name} in ${file}`).toBeTypeOf('function');
       const given = written?.replace(/\{.*?\}|\[.*?\]/g, 'value').split(',');
-      if (given) expect.soft(given.length, `the arguments of ${name}`).toBeGreaterThanOrEqual(exported[name!].length);
+      if (given) expect.soft(given.length, `the arguments of ${name}`).toBeGreaterThanOrEqual(exported[name!]!.length);
     }
   }
 });

@@ -79,5 +79,5 @@ function expectFigureEvents(lesson: Lesson, simulate: StorySimulator): void {
     ...replies.flatMap(({ key, text }) => [key, ...(text.match(/\w[\w-]*(?=\}| - [\w-]+\})/g) ?? [])]),
   ];
   for (const when of names.filter((name) => !(name in lesson.knobs)))
-    expect.soft(() => isCalledFor({ when, html: '' }, lesson, trace), 'figure.md').not.toThrow();
+    expect.soft(() => isCalledFor({ when }, lesson, trace), 'figure.md').not.toThrow();
 }
