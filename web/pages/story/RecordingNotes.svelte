@@ -25,8 +25,7 @@
   {/if}
 </div>
 <p class:spared={isUnderWay}>
-  A recording has only what the clients saw, so it can’t show when the server expired a session. Real timing varies, and
-  a race can go either way.
+  This is only what the clients saw, so it can’t show when a session expired. Real races can go either way.
 </p>
 <div class="command" class:spared={isUnderWay}>
   <p>Record your own, in a Zootrope checkout:</p>
