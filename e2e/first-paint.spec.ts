@@ -36,7 +36,7 @@ test('nothing on the home page moves under its reader', async ({ page }) => {
     await page.setViewportSize(viewport);
     await page.addInitScript(() => localStorage.setItem('zootrope:seen:two-holders/story', '4'));
     await page.goto('');
-    await expect(page.getByRole('img', { name: /^3 of \d seen/ })).toBeAttached();
+    await expect(page.getByRole('img', { name: /^2 of \d seen/ })).toBeAttached();
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
     expect(await layoutShift(page)).toBe(0);
   }
