@@ -2,12 +2,12 @@
 <script lang="ts">
   import { tick } from 'svelte';
   import type { RunPlan } from '../../core/search/opponent.ts';
-  import type { Attempts } from './attempts.svelte.ts';
+  import type { CodeAttempts } from './attempts.svelte.ts';
   import CodeStage from './CodeStage.svelte';
   import { openingStep } from './opening-step.ts';
   import { editedLines, type StagedOutcome } from './outcome.ts';
 
-  let { attempts, isOpen = $bindable() }: { attempts: Attempts; isOpen: boolean } = $props();
+  let { attempts, isOpen = $bindable() }: { attempts: CodeAttempts; isOpen: boolean } = $props();
   const { engine, draft } = $derived(attempts);
   const { id, start } = $derived(attempts.prepared.task);
   let opening = $state.raw<{ first: StagedOutcome; firstStep: number }>();

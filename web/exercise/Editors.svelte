@@ -3,10 +3,10 @@
   import { initialOf } from '../../core/frame/stage/pen.ts';
   import { momentOf } from '../../core/frame/stage/playback.ts';
   import { valueAt } from '../../core/frame/stage/track.ts';
-  import type { Attempts } from './attempts.svelte.ts';
+  import type { CodeAttempts } from './attempts.svelte.ts';
   import Editor from './Editor.svelte';
 
-  const { attempts, onrun }: { attempts: Attempts; onrun: () => void } = $props();
+  const { attempts, onrun }: { attempts: CodeAttempts; onrun: () => void } = $props();
   const { player, draft, verdict } = $derived(attempts);
   const { start, titles } = $derived(attempts.prepared.task);
   const parts = $derived((['code', 'store'] as const).filter((part) => start[part] !== undefined));
@@ -52,7 +52,9 @@
   /* Typed code can be of any length. */
   .editors {
     position: relative;
+    display: flex;
     flex: 1 1 auto;
+    flex-direction: column;
     min-height: 0;
     overflow-y: auto;
     border: 1px solid var(--line);

@@ -1,11 +1,11 @@
 <!-- What became of the code in the editors: the button that runs it, the sentences of its run, and then the verdict. -->
 <script lang="ts">
   import { counted } from '../../core/text/count.ts';
-  import type { Attempts } from './attempts.svelte.ts';
+  import type { CodeAttempts } from './attempts.svelte.ts';
   import CodeVerdict from './CodeVerdict.svelte';
 
   interface Props {
-    attempts: Attempts;
+    attempts: CodeAttempts;
     /** The code came with the address. */
     isLinked: boolean;
     onrun: () => void;

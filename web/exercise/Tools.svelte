@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { ProgramSource } from '../../core/trace/record.ts';
   import { copyLink } from '../storage/clipboard.ts';
-  import type { Attempts } from './attempts.svelte.ts';
+  import type { CodeAttempts } from './attempts.svelte.ts';
   import { encodeSource } from './draft.svelte.ts';
 
   interface Props {
-    attempts: Attempts;
+    attempts: CodeAttempts;
     /** The beat's id. */
     beat: string;
     hintCount: number;

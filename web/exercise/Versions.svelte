@@ -1,12 +1,12 @@
 <!-- The ready-made edits and the reader's own tries. Each keeps its result. -->
 <script lang="ts">
   import Options from '../player/Options.svelte';
-  import type { Attempts } from './attempts.svelte.ts';
+  import type { CodeAttempts } from './attempts.svelte.ts';
 
-  const { attempts }: { attempts: Attempts } = $props();
+  const { attempts }: { attempts: CodeAttempts } = $props();
 </script>
 
-{#snippet list(label: string, versions: Attempts['edits'])}
+{#snippet list(label: string, versions: CodeAttempts['edits'])}
   <Options
     {label}
     isRow

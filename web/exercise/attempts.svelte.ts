@@ -20,7 +20,7 @@ interface CodeVersion {
 const mostTypedVersions = 3;
 
 /** What the reader has tried in one exercise, and which version is on the stage. */
-export class Attempts {
+export class CodeAttempts {
   readonly prepared: PreparedExercise;
   readonly draft: ReturnType<typeof createDraft>;
   readonly engine = new Engine();

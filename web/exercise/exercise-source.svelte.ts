@@ -1,3 +1,4 @@
+import { withUnbrokenTimes } from '../../core/text/count.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import type { DraggedAttack } from '../../lessons/kit/exercise/attack.ts';
 import type { ExerciseTake } from '../../lessons/kit/exercise/take.ts';
@@ -100,7 +101,7 @@ export class ExerciseSource implements BeatSource {
       isDone: this.#hasReachedProof,
       isUnderWay: !isAtEnd,
       prompt: take.stops[currentStop]?.text,
-      captions: captions.map(({ box, text, mark }) => ({ box, mark, html: escaped(text) })),
+      captions: captions.map(({ box, text, mark }) => ({ box, mark, html: escaped(withUnbrokenTimes(text)) })),
       strip: attackControl(take, this.dragged),
     };
   }

@@ -75,6 +75,17 @@
   a {
     align-self: start;
   }
+  /* When nothing else can give way, the type shrinks, and the goal makes room for a hint, or goes once it is met. */
+  @media (max-width: 900px) {
+    .full {
+      --gap: 4px;
+      font-size: 13px;
+      line-height: 1.18;
+    }
+    .full:has(:global(:is(.met, .hint b))) :global(.goals) {
+      display: none;
+    }
+  }
   @media (min-width: 901px) {
     .column {
       --gap: 9px;
