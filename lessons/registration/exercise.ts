@@ -67,11 +67,13 @@ export const registrationExercise: Exercise = {
     },
     {
       label: 'Delete the old znode first',
+      result: 'Off the list',
       source: { code: code.replace('  try', '  await zk.delete(path).catch(() => {});\n$&') },
       why: 'That fixes the restart. But nothing registers her again after a lost session or a lost request.',
     },
     {
       label: 'Register on reconnect',
+      result: 'Off the list',
       source: { code: onConnection },
       why: 'Enough for a freeze. But after a quick restart, she still takes the old znode for her own.',
     },

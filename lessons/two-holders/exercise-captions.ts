@@ -1,10 +1,27 @@
+import { faultRecordsOf } from '../../core/facts/faults.ts';
+import { grantsOf } from '../../core/facts/holdings.ts';
 import { actsOf } from '../../core/facts/programs.ts';
 import { expiriesOf } from '../../core/facts/sessions.ts';
 import { writesOf } from '../../core/facts/writes.ts';
 import type { JudgedRun } from '../../core/search/opponent.ts';
 import { formatDuration } from '../../core/text/duration.ts';
 import { nameOf } from '../../core/text/names.ts';
-import type { ExerciseCaption } from '../kit/exercise/exercise.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
+import type { ExerciseCaption, SceneRun } from '../kit/exercise/exercise.ts';
+
+/** Tells a freeze that outlasts the session, without the znodes and watches that this lesson leaves out. */
+export function freezeSentences({ trace, people }: SceneRun): { atMs: number; text: string }[] {
+  const name = nameOf(people[0]!);
+  const expiredMs = expiriesOf(trace)[0]?.record.atMs;
+  const wokeMs = faultRecordsOf(trace).at(-1)?.atMs;
+  if (expiredMs === undefined || wokeMs === undefined || wokeMs < expiredMs) return [];
+  const grant = grantsOf(trace).find(({ step }) => expiredMs <= step.atMs && step.atMs < wokeMs)?.step;
+  const handover = grant ? `, and ${nameOf(participantOf(grant.actor))} gets the lock` : '';
+  return [
+    { atMs: grant?.atMs ?? expiredMs, text: `${name}’s session expires${handover}.` },
+    { atMs: wokeMs, text: `${name} wakes up, and carries on from the very same spot.` },
+  ];
+}
 
 /** The cause, the culprit and the victim of a late write. */
 export function reportCaptions(run: JudgedRun): ExerciseCaption[] {

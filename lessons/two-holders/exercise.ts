@@ -12,7 +12,7 @@ import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, overlappingJobs, unfinished } from '../kit/exercise/failures.ts';
-import { reportCaptions } from './exercise-captions.ts';
+import { freezeSentences, reportCaptions } from './exercise-captions.ts';
 
 const code = `const lock = await zk.lock('/report');
 const text = await work();
@@ -24,7 +24,12 @@ const anaFirst = { starts: { ana: 200, bo: 1000 }, dueMs: 30_000 };
 export const twoHoldersExercise: Exercise = {
   id: 'two-holders',
   goal: 'Ana and Bo each write the report, one at a time. An earlier holder never writes over a later one, even after a freeze.',
-  staging: { speed: 3, stripLanes: (lanes) => lanes.filter((lane) => lane !== claimedLock), captions: reportCaptions },
+  staging: {
+    speed: 3,
+    stripLanes: (lanes) => lanes.filter((lane) => lane !== claimedLock),
+    sentences: freezeSentences,
+    captions: reportCaptions,
+  },
   titles: { code: 'What Ana and Bo run', store: 'What the report does with a write' },
   start: { code, store },
   calls: [

@@ -12,6 +12,8 @@ import { type CodeOutcome, type PreparedExercise, preparedSources, verdictLooks 
 /** A version of the code that the opponent has judged. */
 interface CodeVersion {
   label: string;
+  /** In place of the verdict's one word. */
+  result?: string | undefined;
   source: ProgramSource;
   verdict: ExerciseVerdict;
   load: () => Promise<CodeOutcome>;
@@ -38,7 +40,9 @@ export class CodeAttempts {
     const versions = preparedSources(task).map((source, at): CodeVersion => {
       const verdict = verdicts[at]!;
       const load = async () => ({ verdict, take: (await takes[at]!()).default });
-      return { label: task.edits[at - 1]?.label ?? 'The starting code', source, verdict, load };
+      const note = verdict.marks.find(({ kind }) => kind === 'harm')?.text;
+      const { label = 'The starting code', result = note } = task.edits[at - 1] ?? {};
+      return { label, result, source, verdict, load };
     });
     this.prepared = prepared;
     this.draft = createDraft(task);
@@ -67,7 +71,7 @@ export class CodeAttempts {
     const isChosen = version === this.current;
     const isSeen = this.#seen.includes(version) || (isChosen && this.player.status.isDone);
     const { mark, lead } = verdictLooks[verdict.verdict];
-    const result = capitalize(verdict.marks.find(({ kind }) => kind === 'harm')?.text || lead);
+    const result = capitalize(version.result ?? lead);
     return { label, isChosen, tried: isSeen ? { result, mark } : undefined };
   }
 

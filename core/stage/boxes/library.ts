@@ -17,7 +17,9 @@ export function libraryParts(feed: Feed, cast: Cast, who: string, members: reado
   if (!session) return [];
   const retry = members.find(({ machine }) => machine === 'kazooRetry');
   if (retry) return deadline(feed, cast, retry);
-  return members.length === 1 || members.some(({ machine }) => machine === 'registrar')
+  return members.length === 1 ||
+    cast.scene?.client === 'heart' ||
+    members.some(({ machine }) => machine === 'registrar')
     ? patienceParts(feed, cast, session)
     : [];
 }

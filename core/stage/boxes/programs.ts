@@ -19,13 +19,13 @@ const longestPrice = 5;
 
 const setupOf = ({ input }: Member): ProgramInput['setup'] => (input as ProgramInput).setup;
 
-/** @returns the harm that the code is blamed for, or else its belief that it holds a lock, or else its `own` status. */
+/** @returns a late write that the code is blamed for, or else its belief that it holds a lock, or else its `own` status. */
 export function programStatus(feed: Feed, cast: Cast, members: readonly Member[], own: Track<Status>): Track<Status> {
   const who = participantOf(members[0]!.address);
   const locks = members.filter(({ machine }) => machine === 'lock');
   const belief = locks.length === 1 ? beliefOf(feed, cast, locks) : [];
-  const blamed = trackOf(feed, harmsOf(feed, cast), ({ blame }): Status | undefined =>
-    blame?.who === who && blame.note ? { text: blame.note, tone: 'harm' } : undefined,
+  const blamed = trackOf(feed, harmsOf(feed, cast), ({ blame, kind }): Status | undefined =>
+    blame?.who === who && kind === 'late-write' ? { text: blame.note, tone: 'harm' } : undefined,
   );
   return derived(feed, [own, belief, blamed], () => {
     const believed = latest(belief);

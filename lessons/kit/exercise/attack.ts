@@ -49,8 +49,11 @@ export function attackOn(program: LoadedProgram, run: ExerciseRun): DraggedAttac
   return isCalm ? { ...attack, value: 0 } : attack;
 }
 
+/** A scene that the opponent leaves alone gets the attacks of the first. */
 function attacksOn(exercise: Exercise, calm: ExerciseRun): Decision[][] {
-  return exercise.attacks(calm).map((strikes) => strikes.map(({ decision }) => decision));
+  const own = exercise.attacks(calm);
+  const attacks = own.length > 0 ? own : exercise.attacks({ ...calm, scene: Object.values(exercise.scenes)[0]! });
+  return attacks.map((strikes) => strikes.map(({ decision }) => decision));
 }
 
 function draggable(program: LoadedProgram, run: ExerciseRun, plan: RunPlan): DraggedAttack {

@@ -32,6 +32,8 @@ export interface ExerciseEdit {
   source: ProgramSource;
   /** Why it fails or holds. It is shown after the verdict. */
   why: string;
+  /** A few words to remember its failure by, if the note on the guilty line makes no sense alone. */
+  result?: string;
   /** Marks the reference solution. */
   holds?: true;
 }
@@ -84,6 +86,8 @@ interface ExerciseStaging {
   stripLanes?(lanes: LaneOf[]): LaneOf[];
   /** Where a run that has failed comes to rest, if its first harm doesn't show all that the verdict says. */
   proofMs?(run: SceneRun): number | undefined;
+  /** Tells what a fault leads to, in place of the stage's own sentences. */
+  sentences?(run: SceneRun): { atMs: number; text: string }[];
   captions?(run: SceneRun & JudgedRun): ExerciseCaption[];
 }
 

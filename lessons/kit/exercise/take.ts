@@ -53,13 +53,17 @@ export function exerciseTake(
   const overtakenCheck = overtakenCheckIn(run);
   const faults = describeFaults(exercise, run).sentences.slice(0, 1);
   const text = [...(overtakenCheck ? ['The check passes.'] : []), ...faults].join(' ');
-  const stops = faultMs === undefined ? [] : [{ atMs: faultMs, text }, ...turningPoints(run, stage, faultMs)];
+  const consequences = exercise.staging?.sentences?.(run) ?? turningPoints(run, stage, faultMs ?? 0);
+  const stops = faultMs === undefined ? [] : [{ atMs: faultMs, text }, ...consequences];
   return {
     plan,
     stage,
     figure: stripOf(exercise, run, Math.max(attack?.axisMs ?? figure.endMs, atMs)),
     until: { atMs, seq },
-    stops: stops.filter((stop) => stop.atMs < atMs).slice(0, mostStops),
+    stops: stops
+      .filter((stop) => stop.atMs < atMs)
+      .sort((a, b) => a.atMs - b.atMs)
+      .slice(0, mostStops),
     captions: exercise.staging?.captions?.(run) ?? [],
     attack,
     faultMs,
