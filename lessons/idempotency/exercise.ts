@@ -34,7 +34,11 @@ const orderIdAt = ({ secondOrderAt }: ShopScene, name: string) => (name === seco
 export const idempotencyExercise: Exercise<ShopScene> = {
   id: 'idempotency',
   goal: 'Charge each order once, then ship it once, within a minute. A server may freeze for 3 s, or die before the bank answers. Until then, a message may be lost or late. Ana retries after 10 s.',
-  staging: { names: { store: 'the key store' } },
+  staging: {
+    names: { store: 'the key store' },
+    // A low strip drops its last lanes, so the charges and the shipments come first.
+    stripLanes: (lanes) => [...lanes.slice(-2), ...lanes.slice(0, -2)],
+  },
   titles: { code: 'What the shop runs for each request' },
   start: { code },
   calls: [
