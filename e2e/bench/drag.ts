@@ -32,6 +32,8 @@ export function benchDrag(rounds: number, progress: (line: string) => void) {
 async function drag(browser: Browser, url: string): Promise<DragFrame[]> {
   const page = await openPage(browser, url);
   const handle = handleOf(page);
+  // A fault that has a switch gets its handle once it has been started.
+  if ((await handle.count()) === 0) await page.locator('button[data-control]').click();
   async function centreAfter(key: string): Promise<{ x: number; y: number }> {
     await handle.press(key);
     await atRest(page);

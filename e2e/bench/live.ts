@@ -79,7 +79,21 @@ async function afterTenMinutes(page: Page, meter: Meter) {
   };
 }
 
+/** Every frame counts as a sixtieth of a second. Otherwise a busy machine would have more of the run to simulate and draw in each. */
+function fixFrameRate(): void {
+  const request = requestAnimationFrame;
+  let lastMs = 0;
+  let count = 0;
+  globalThis.requestAnimationFrame = (callback) =>
+    request((nowMs) => {
+      if (nowMs !== lastMs) count++;
+      lastMs = nowMs;
+      callback((count * 1000) / 60);
+    });
+}
+
 async function play(page: Page): Promise<void> {
+  await page.evaluate(fixFrameRate);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await frames(page, 30);
 }
