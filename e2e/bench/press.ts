@@ -31,7 +31,7 @@ const timedPresses: Record<string, Record<string, Press>> = {
 /** By beat. Without any one of its presses, a series would end elsewhere. */
 const series: Record<string, Press[]> = {
   'two-holders.html#17': [remedy(1), ...times(6, nudge), ...times(3, stepBack)],
-  'timing-not-load.html#19': [...times(6, nudge), ...times(3, stepBack)],
+  'timing-not-load.html#19': [...times(6, nudge), stepBack],
   'circuit-breaker.html#0': times(3, goOn),
 };
 
