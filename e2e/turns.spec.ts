@@ -16,7 +16,7 @@ test('the reader starts and ends a fault when they like, and finds each try agai
   await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
   await button(page, 'Freeze Ana').click();
   await atRest(page);
-  while ((await stageMs(page)) < 18_000) await page.getByRole('slider', { name: 'Timeline' }).press('ArrowRight');
+  while ((await stageMs(page)) < 18_000) await page.getByRole('slider', { name: 'Timeline' }).press('ArrowUp');
   await button(page, 'Wake her').click();
   await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
   await expect(goalsMet(page)).toHaveCount(2);

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { pacingOf } from '../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
+import { momentOf } from '../../core/frame/stage/playback.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import circuitBreaker from '../circuit-breaker/lesson.ts';
 import twoHolders from '../two-holders/lesson.ts';
@@ -26,14 +27,17 @@ describe('message by message', () => {
   test('a record leads to the rest of its step, with that step’s sentence', () => {
     for (const [step, told] of stage.steps.entries()) {
       const screenMs = pacing.screenMsAt(told);
-      expect([pacing.positionAt(screenMs), pacing.captionAt(screenMs)]).toEqual([{ step }, told.text]);
+      expect([pacing.positionAt(screenMs), momentOf(stage, pacing.positionAt(screenMs)).step.text]).toEqual([
+        { step },
+        told.text,
+      ]);
     }
   });
 
   test('a time leads to that very instant, and a wait gives nothing away', () => {
     const screenMs = pacing.screenMsAt({ atMs: 1900 });
     expect(pacing.atMs(screenMs)).toBeCloseTo(1900);
-    expect(pacing.captionAt(screenMs)).toBe('');
+    expect(momentOf(stage, pacing.positionAt(screenMs)).step.text).toBe('');
   });
 
   test('a freeze of no length is neither told nor drawn', () => {

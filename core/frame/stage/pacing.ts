@@ -13,14 +13,10 @@ export interface Pacing {
   restsMs: readonly number[];
   /** @returns where the next or the previous step rests. */
   stepFrom: (screenMs: number, direction: 1 | -1) => number;
-  /** @returns what is moving now; empty while only time passes. */
-  captionAt: (screenMs: number) => string;
 }
 
 /** The resolution of a trace's times. */
 const tickMs = 0.001;
-/** In continuous time, how long a sentence stays on screen. */
-const captionMs = 1500;
 
 /** @param speed seconds of the run for each second on screen. Without it, the run plays message by message. */
 export function pacingOf(stage: Stage, speed?: number): Pacing {
@@ -68,7 +64,6 @@ function byMessage(stage: Stage): Pacing {
       const { step } = positionAt(stage, wantedMs);
       return restsMs[step]! + (step < last ? playedMsAt(stage, step + 1, wantedMs) : 0);
     },
-    captionAt: (screenMs) => momentOf(stage, positionOn(screenMs)).step.text,
   };
 }
 
@@ -83,12 +78,5 @@ function continuous(stage: Stage, speed: number): Pacing {
     atMs,
     positionAt: (screenMs) => ({ ...positionAt(stage, atMs(screenMs)), atMs: atMs(screenMs) }),
     screenMsAt: (moment) => within(screenMsOf(clock, moment.atMs - (moment.isJustBefore ? tickMs : 0))),
-    captionAt(screenMs) {
-      // Single calls pass too quickly to be read about.
-      const step = stage.steps.findLastIndex(
-        ({ isChange, isFault }, index) => (isChange ?? isFault) && restsMs[index]! <= screenMs,
-      );
-      return step >= 0 && screenMs - restsMs[step]! < captionMs ? stage.steps[step]!.text : '';
-    },
   };
 }
