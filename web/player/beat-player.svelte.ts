@@ -57,11 +57,11 @@ export class BeatPlayer extends Player<BeatSource> {
     if (key === this.#statusKey) return;
     this.#statusKey = key;
     // The next goal may need the reader to act in time.
-    if (goalsMet(status) !== goalsMet(this.status)) this.isFast = false;
+    if (currentGoal(status) !== currentGoal(this.status)) this.isFast = false;
     this.status = status;
   }
 }
 
-function goalsMet({ goals }: BeatStatus): number {
-  return goals.filter(({ isMet }) => isMet).length;
+function currentGoal({ goals }: BeatStatus): string | undefined {
+  return goals.find(({ isMet }) => !isMet)?.html;
 }

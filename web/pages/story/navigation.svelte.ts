@@ -16,7 +16,7 @@ export class Navigation {
   isLost = $state(false);
   readonly #story: PageStory;
   /** By the beat's index: how the reader has left it. */
-  readonly #bookmarks = new Map<number, BeatBookmark>();
+  readonly #bookmarks: BeatBookmark[] = [];
 
   /** @param hash the address's fragment. */
   constructor(story: PageStory, hash: string) {
@@ -26,7 +26,7 @@ export class Navigation {
 
   /** The reader's last run of their own, in the sentence language. */
   get ownText(): string | undefined {
-    return this.#bookmarks.get(this.#story.beats.findIndex(({ kind }) => kind === 'your-turn'))?.text;
+    return this.#bookmarks[this.#story.beats.findIndex(({ kind }) => kind === 'your-turn')]?.text;
   }
 
   /** Call when the address has changed. */
@@ -38,20 +38,20 @@ export class Navigation {
     const at = this.visit.at + by;
     const beat = this.#story.beats[at];
     if (!beat) return;
-    const left = this.#bookmarks.get(at)?.hash;
+    const left = this.#bookmarks[at]?.hash;
     history.pushState(null, '', left ?? `#${beat.id}`);
     this.visit = this.#arrive(location.hash, by < 0 || left !== undefined);
   }
 
   /** Notes how the current beat stands, for when the reader returns to it. */
   remember(bookmark: BeatBookmark): void {
-    this.#bookmarks.set(this.visit.at, bookmark);
+    this.#bookmarks[this.visit.at] = bookmark;
   }
 
   /** Puts that note into the history, so that it survives a reload. */
   save(): void {
     const beat = this.#story.beats[this.visit.at]!;
-    const { hash, memory } = this.#bookmarks.get(this.visit.at) ?? {};
+    const { hash, memory } = this.#bookmarks[this.visit.at] ?? {};
     const state: SavedVisit = { beat: JSON.stringify(beat), memory };
     history.replaceState(state, '', hash ?? (location.hash.includes('do=') ? `#${beat.id}` : undefined));
   }
@@ -66,7 +66,7 @@ export class Navigation {
     markSeen(id, counted.map(idsOfBeat), Math.min(at, counted.length - 1));
     const saved = typeof history === 'undefined' ? null : (history.state as SavedVisit | null);
     const memory =
-      this.#bookmarks.get(at)?.memory ?? (saved?.beat === JSON.stringify(beats[at]) ? saved.memory : undefined);
+      this.#bookmarks[at]?.memory ?? (saved?.beat === JSON.stringify(beats[at]) ? saved.memory : undefined);
     return { at, query: named === undefined ? undefined : hash.split('?')[1], isAtRest, memory };
   }
 }
