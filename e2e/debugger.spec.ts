@@ -9,7 +9,7 @@ const text = 'ana and bo take /lock, work 4.5 s, write the report';
 for (const { what, link, presses } of [
   { what: 'a lesson', link: 'explore.html#/two-holders/as-written', presses: [] },
   { what: 'a text', link: `write.html#text=${encodeURIComponent(text)}`, presses: ['Step through it'] },
-  { what: 'an exercise', link: 'two-holders.html#14', presses: ['Send a token', 'Break it yourself'] },
+  { what: 'an exercise', link: 'two-holders.html#14', presses: ['Send a token', 'More', 'Break it yourself'] },
 ])
   test(`${what} has every view, “Why?”, the keys and the menus`, async ({ page }) => {
     const trouble = watchForTrouble(page);

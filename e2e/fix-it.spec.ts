@@ -22,7 +22,7 @@ test('a phone plays it by presses, without the engine', async ({ page }) => {
   await page.goto(beat);
   await expect(verdict(page)).toBeInViewport({ ratio: 1 });
   await expect(editor(page)).toBeInViewport({ ratio: 1 });
-  await expect(button(page, 'Break it yourself')).toBeInViewport();
+  await expect(button(page, 'More')).toBeInViewport();
   await button(page, 'Check the lock first').click();
   await expect(verdict(page)).toContainText('Broken. Your check was right when it ran.');
   await expect(page.getByText(/^Ana freezes .* here$/)).toBeVisible();
@@ -86,6 +86,15 @@ test('the debugger opens at the fault, and leads back', async ({ page }) => {
   await expect(button(page, 'Debug')).toBeFocused();
 });
 
+test('code that throws has a run to debug', async ({ page }) => {
+  await page.goto(beat);
+  await run(page, 'await work();\nnothing();');
+  await expect(verdict(page)).toContainText('Error. Line 2');
+  await expect(page.getByRole('slider', { name: 'Timeline' })).toBeVisible();
+  await button(page, 'Debug').click();
+  await expect(caption(page)).toContainText(/\d+ of \d+/);
+});
+
 test('where WebAssembly is refused, one line says so', async ({ page, context }) => {
   await context.route(/engine\.worker/, async (route) => {
     const response = await route.fetch();
@@ -104,6 +113,7 @@ test('where WebAssembly is refused, one line says so', async ({ page, context })
 test('the starting code opens on its harm, and can be attacked by hand', async ({ page }) => {
   await page.goto(beat);
   await expect(page.getByText(/^Overwritten at/)).toBeVisible();
+  await button(page, 'More').click();
   await button(page, 'Break it yourself').click();
   await expect(verdict(page)).toContainText('press a card');
   await button(page, 'Ana: add a fault').click();
@@ -114,6 +124,7 @@ test('the starting code opens on its harm, and can be attacked by hand', async (
 test('a message can be dropped by hand', async ({ page }) => {
   await page.goto('did-it-happen.html#14');
   await button(page, 'Send a key').click();
+  await button(page, 'More').click();
   await button(page, 'Break it yourself').click();
   await expect(button(page, 'Back to the code')).toBeVisible();
   await expect(caption(page)).toContainText('1 of');
@@ -140,6 +151,7 @@ test('typed code is judged, and survives a press, a reload and a link', { tag: '
   await button(page, 'Your try 1 Error').click();
   await expect(verdict(page)).toContainText('Line 2');
   await page.getByRole('button', { name: 'Your try 2' }).click();
+  await button(page, 'More').click();
   await button(page, 'Reset').click();
   await page.reload();
   await button(page, 'Restore my code').click();
@@ -182,6 +194,7 @@ test('after a failed download the presses work, and then code that held can be a
   await button(page, 'Send a token').click();
   await expect(verdict(page)).toContainText('It held through');
   await context.unrouteAll();
+  await button(page, 'More').click();
   await button(page, 'Break it yourself').click();
   await button(page, 'Ana: add a fault').click();
   await page.getByRole('menuitem').first().click();

@@ -23,3 +23,10 @@ test('embed/ can be copied alone: it imports only its own files', () => {
   expect(needed).toContain('./two-holders-live.js');
   expect(needed.filter((file) => !files.includes(file))).toEqual([]);
 });
+
+test('the pictures of the exercises are cached at the first visit', () => {
+  const pictures = readdirSync('dist/site/assets').filter((file) => file.startsWith('exercise-stage'));
+  const worker = read('offline.js');
+  expect(pictures).not.toEqual([]);
+  expect(pictures.filter((file) => !worker.includes(file))).toEqual([]);
+});

@@ -24,6 +24,7 @@ const usual = { starts, serviceMs: 1000, dueMs: 15_500 };
 export const timingNotLoadExercise: Exercise<ModelScene> = {
   id: 'timing-not-load',
   goal: 'Fifty callers share five slots, and some may die. Nobody is refused, and it takes at most 50% longer than the model needs: 15 s for calls of 1 s.',
+  brief: 'No refusals and little waiting, even if callers die.',
   staging: {
     speed: 1.5,
     stripLanes: () => [refusals, slotsInUse(slots)],
@@ -49,7 +50,7 @@ export const timingNotLoadExercise: Exercise<ModelScene> = {
       source: {
         code: `const permit =\n  await zk.semaphore('/model', 5);\ntry {\n  ${code}\n} finally {\n  await permit.release();\n}`,
       },
-      why: 'A semaphore counts the calls in progress across all processes, however long each one takes.',
+      why: 'A semaphore counts the calls in progress across all processes, however long each one takes. In this run, all five holders die.',
       holds: true,
     },
     {

@@ -24,6 +24,7 @@ const anaFirst = { starts: { ana: 200, bo: 1000 }, dueMs: 30_000 };
 export const twoHoldersExercise: Exercise = {
   id: 'two-holders',
   goal: 'Ana and Bo each write the report, one at a time. An earlier holder never writes over a later one, even after a freeze.',
+  brief: 'Both write in turn, and no freeze erases newer work.',
   staging: {
     speed: 3,
     stripLanes: (lanes) => lanes.filter((lane) => lane !== claimedLock),
@@ -35,7 +36,7 @@ export const twoHoldersExercise: Exercise = {
   calls: [
     ['await zk.lock(path)', 'waits for the lock, and returns it'],
     ['lock.state', '“held”, “doubtful”, “lost” or “released”'],
-    ['lock.token', 'a number that goes up with each holder'],
+    ['lock.token', 'a ZooKeeper transaction id, higher for each holder'],
     ['await work()', 'takes 4.5 s, and returns the text'],
     ['await report.write(text, token?)', 'throws Refused if the report returns false'],
     ['token, memory.highest', 'in the report: the write’s token, and a number that it keeps'],
@@ -52,7 +53,7 @@ export const twoHoldersExercise: Exercise = {
         code: code.replace('(text)', '(text, lock.token)'),
         store: `if (token < memory.highest)\n  return false;\nmemory.highest = token;\n${store}`,
       },
-      why: 'The report checks and writes in one step, so no freeze fits in between.',
+      why: 'The report checks and writes in one step, so no freeze fits in between. Real tokens are ZooKeeper’s transaction ids, so they don’t start at 1.',
       holds: true,
     },
     {

@@ -29,8 +29,8 @@ export function exerciseTargets(): Targets {
 }
 
 function modulesOf(exercise: Exercise): Targets {
-  const { id, goal, titles, start, calls, edits, hints, notTried } = exercise;
-  const task: ExerciseTask = { id, goal, titles, start, calls, edits, hints, notTried };
+  const { id, goal, brief, titles, start, calls, edits, hints, notTried } = exercise;
+  const task: ExerciseTask = { id, goal, brief, titles, start, calls, edits, hints, notTried };
   const stages = preparedSources(task).map((_, at) => moduleOf(`stage-${id}-${at}`));
   const outcomeAt = (at: number) => preparedOutcome(exercise, at);
   async function make(): Promise<string> {

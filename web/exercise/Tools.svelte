@@ -10,12 +10,21 @@
     /** The beat's id. */
     beat: string;
     hintCount: number;
+    showsMore: boolean;
     showsCalls: boolean;
     oncalls: () => void;
     /** Undefined while there is no run. */
     onbreak: (() => void) | undefined;
   }
-  let { attempts, beat, hintCount = $bindable(), showsCalls, oncalls, onbreak }: Props = $props();
+  let {
+    attempts,
+    beat,
+    hintCount = $bindable(),
+    showsMore = $bindable(),
+    showsCalls,
+    oncalls,
+    onbreak,
+  }: Props = $props();
   const { source, canRestore } = $derived(attempts.draft);
   const { hints } = $derived(attempts.prepared.task);
   const laterHint = $derived(hintCount < hints.length ? 'Next hint' : 'Hide hint');
@@ -31,22 +40,35 @@
     {hintCount === 0 ? 'Hint' : laterHint}
   </button>
   <button type="button" class="quiet link" aria-pressed={showsCalls} onclick={oncalls}>Calls</button>
-  <button type="button" class="quiet link" onclick={() => attempts.choose(attempts.start)}>Reset</button>
-  <button type="button" class="quiet link" aria-live="polite" onclick={share}>
-    {copied === source ? 'Copied' : 'Copy link'}
-  </button>
-  <button type="button" class="quiet link" disabled={!onbreak} onclick={onbreak}>Break it yourself</button>
   {#if canRestore}
     <button type="button" class="quiet link" onclick={() => attempts.restore()}>Restore my code</button>
+  {/if}
+  <button type="button" class="quiet link more" aria-expanded={showsMore} onclick={() => (showsMore = !showsMore)}>
+    {showsMore ? 'Less' : 'More'}
+  </button>
+  {#if showsMore}
+    <div class="others wrap">
+      <button type="button" class="quiet link" onclick={() => attempts.choose(attempts.start)}>Reset</button>
+      <button type="button" class="quiet link" aria-live="polite" onclick={share}>
+        {copied === source ? 'Copied' : 'Copy link'}
+      </button>
+      <button type="button" class="quiet link" disabled={!onbreak} onclick={onbreak}>Break it yourself</button>
+    </div>
   {/if}
 </div>
 
 <style>
   .tools {
     flex: none;
-    justify-content: space-between;
-    gap: 0 6px;
+    gap: 0 14px;
     margin-block: -3px -7px;
+  }
+  .more {
+    margin-left: auto;
+  }
+  .others {
+    flex-basis: 100%;
+    gap: inherit;
   }
   button {
     justify-content: center;

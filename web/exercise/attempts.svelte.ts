@@ -110,7 +110,7 @@ export class CodeAttempts {
     const version = { label: `Your try ${++this.#typedCount}`, source, ...judgedAs(outcome) };
     this.typed = [...this.typed, version].slice(-mostTypedVersions);
     if (!outcome.take) this.#seen = [...this.#seen, version];
-    this.#show(version, 'play');
+    this.#show(version, outcome.verdict.verdict === 'error' ? 'rest' : 'play');
   }
 
   #leave(): void {

@@ -75,6 +75,9 @@ function takeSandbox(): Promise<Sandbox> {
   return sandbox;
 }
 
+/** Runaway code can leave a trace that takes seconds to stage. */
+const runawayRecords = 2000;
+
 async function judge(
   exercise: Exercise,
   job: JudgeJob,
@@ -84,8 +87,9 @@ async function judge(
   let step = steps.next();
   for (; !step.done; step = steps.next()) report(step.value);
   const { verdict, run, program } = withRematch(step.value, job.rematch);
-  // Runaway code can leave a trace that takes seconds to stage.
-  if (!run || !program || verdict.verdict === 'error' || run.isCutShort) return { verdict };
+  if (!run || !program) return { verdict };
+  const isRunaway = run.isCutShort || (verdict.verdict === 'error' && run.trace.records.length > runawayRecords);
+  if (isRunaway) return { verdict, unstaged: run.plan };
   return { verdict, take: exerciseTake(exercise, run, job.scene, attackOn(program, run)) };
 }
 

@@ -11,6 +11,8 @@ export interface CodeOutcome {
   verdict: ExerciseVerdict;
   /** Absent if the code couldn't run. */
   take?: ExerciseTake | undefined;
+  /** A run that is too long to stage unasked. The debugger can still open it. */
+  unstaged?: RunPlan;
 }
 
 /** A run for the debugger. */

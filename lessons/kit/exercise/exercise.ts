@@ -13,6 +13,8 @@ export interface ExerciseTask {
   id: string;
   /** Safety and the job to be done, including every deadline that the judge applies. */
   goal: string;
+  /** The goal in a line or two. The page shows it until the reader asks for more. */
+  brief?: string | undefined;
   /** The editors' headings: `What Ana and Bo run`. */
   titles: ProgramSource;
   start: ProgramSource;

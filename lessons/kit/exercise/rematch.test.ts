@@ -8,12 +8,15 @@ import { calmPlan, loadProgram, playExercise } from './play.ts';
 import { withRematch } from './rematch.ts';
 
 /** Takes a calm run for the opponent's search. Without a source, it runs the solution. */
-async function rematch(id: string, decision: Decision, source?: ProgramSource) {
+async function rematch(id: string, decision?: Decision, source?: ProgramSource) {
   const exercise = exercises.find((candidate) => candidate.id === id)!;
   const solution = exercise.edits.find(({ holds }) => holds)!.source;
   const program = loadProgram(await openNodeSandbox(), exercise, source ?? solution);
   const run = playExercise(program, calmPlan(exercise));
-  return withRematch({ verdict: verdictOfRun(exercise, run), run, program }, { ...run.plan, decisions: [decision] });
+  return withRematch(
+    { verdict: verdictOfRun(exercise, run), run, program },
+    { ...run.plan, decisions: decision ? [decision] : [] },
+  );
 }
 
 const death = parseDecision('kill:ana@1200');
@@ -22,6 +25,12 @@ test('code that held is shown with the fault, on its own line', async () => {
   const { verdict, run } = await rematch('build-a-lock-1', death);
   expect(run?.plan.decisions).toEqual([death]);
   expect(verdict).toMatchObject({ verdict: 'holds', marks: [{ line: 6, text: 'Ana dies here' }] });
+});
+
+test('where the starting code fails without a fault, code that held is shown under the first attack', async () => {
+  const { verdict, run } = await rematch('build-a-lock-2');
+  expect(verdict.verdict).toBe('holds');
+  expect(run?.plan.decisions).not.toEqual([]);
 });
 
 test('a failure that the opponent missed is not hidden', async () => {

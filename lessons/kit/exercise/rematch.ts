@@ -12,7 +12,10 @@ export function withRematch(judged: JudgedProgram, plan: RunPlan | undefined): J
   if (!run || run.isCutShort) return judged;
   const own = verdictOfRun(program.exercise, run);
   if (run.failure) return { verdict: { ...own, runs: verdict.runs }, run, program };
-  return { verdict: { ...verdict, marks: own.marks, logs: own.logs }, run, program };
+  const held = { verdict: { ...verdict, marks: own.marks, logs: own.logs }, run, program };
+  // The starting code may fail without a fault, but the verdict speaks of the faults that this code survived.
+  const [attack] = run.plan.decisions.length === 0 ? program.exercise.attacks(run) : [];
+  return attack?.length ? withRematch(held, { ...run.plan, decisions: attack.map(({ decision }) => decision) }) : held;
 }
 
 /** @returns undefined if this code never sends the message that a fault is meant for. */

@@ -3,8 +3,8 @@ import type { Plugin } from 'vite';
 
 /** Files for chats, crawlers and the command line, which no page loads. */
 const forOthers = /\.(png|md|txt)$|statecharts\.json\.gz$/;
-/** Large files that many readers never need: for exercises, and for links with a step's number. They are cached when they are first used. */
-const onDemand = /assets\/(engine|exercise-stage|released-steps)[.-]|\.wasm-/;
+/** Large files that many readers never need: for running their own code, and for links with a step's number. They are cached when they are first used. */
+const onDemand = /assets\/(engine|released-steps)[.-]|\.wasm-/;
 
 /** Adds a service worker that caches the files of the site, so that it opens without a network after the first visit. */
 export function offline(): Plugin {

@@ -1,6 +1,7 @@
 <!-- Loads a “fix it” beat, and gives it the page's parts. Its words and “Go on” don't wait for that. -->
 <script lang="ts">
   import { onMount, type Snippet, tick } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { idsOfBeat } from '../../../lessons/kit/story/beat-ids.ts';
   import type { Beat } from '../../../lessons/kit/story/story.ts';
   import type FixIt from '../../exercise/FixIt.svelte';
@@ -20,6 +21,7 @@
   }
   const { beat, onback, map, ongo }: Props = $props();
   const fit = new WordsFit();
+  const isPhone = new MediaQuery('max-width: 900px');
   let loaded = $state.raw<Awaited<ReturnType<typeof loadExercise>>>();
   let view = $state.raw<ReturnType<typeof FixIt>>();
   let hasFailed = $state(false);
@@ -40,9 +42,13 @@
   }
 </script>
 
-{#snippet column(content: Snippet, hasBegun: boolean)}
-  <div class="column" class:full={fit.saves('sentences')} {@attach fit.watch}>
-    <h2 tabindex="-1" class:unseen={hasBegun && fit.saves('heading')}>{beat.heading}</h2>
+{#snippet heading()}
+  <h2 tabindex="-1" class:unseen={view?.hasBegun() && fit.saves('heading')}>{beat.heading}</h2>
+{/snippet}
+
+{#snippet column(content: Snippet)}
+  <div class="column" class:tight={fit.saves('spacing')} class:full={fit.saves('sentences')} {@attach fit.watch}>
+    {#if !isPhone.current}{@render heading()}{/if}
     <div class="lead" class:unseen={fit.saves('lead')}><Prose html={beat.html} /></div>
     {@render content()}
     {#if isSolved && map.text}<a class="muted" href="{map.page}{location.search}">{map.text}</a>{/if}
@@ -57,12 +63,13 @@
   {#if hasFailed}<p role="alert">The exercise didn’t load. Check your connection, and reload the page.</p>{/if}
 {/snippet}
 
+{#if isPhone.current}{@render heading()}{/if}
 {#if loaded}
   <loaded.FixIt attempts={loaded.attempts} ids={idsOfBeat(beat)} {column} {exits} bind:this={view}>
     {#snippet chart(frame)}<StateMachine {frame} />{/snippet}
   </loaded.FixIt>
 {:else}
-  <div class="words say" aria-busy={!hasFailed}>{@render column(waiting, false)}</div>
+  <div class="words say" aria-busy={!hasFailed}>{@render column(waiting)}</div>
   {@render exits()}
 {/if}
 
@@ -74,6 +81,23 @@
   }
   a {
     align-self: start;
+  }
+  /* On a phone, the question stands above the code. */
+  @media (max-width: 900px) {
+    :global(main.beat.fix-it) {
+      grid-template-areas: 'question question' 'stage stage' 'support support' 'words words' 'clock go';
+      grid-template-rows: auto var(--stage-height) auto minmax(0, 1fr) 48px;
+    }
+    h2 {
+      grid-area: question;
+      outline: 0;
+      padding-top: 6px;
+      font: 640 1.3em/1.15 var(--serif);
+      letter-spacing: -0.012em;
+    }
+    h2:has(~ :global(.debugger)) {
+      display: none;
+    }
   }
   /* When nothing else can give way, the type shrinks, and the goal makes room for a hint, or goes once it is met. */
   @media (max-width: 900px) {
@@ -88,8 +112,11 @@
   }
   @media (min-width: 901px) {
     .column {
-      --gap: 9px;
+      --gap: 13px;
       font-size: 0.94em;
+    }
+    .tight {
+      --gap: 9px;
     }
     /* When nothing else can give way, the code scrolls. */
     .full {
