@@ -15,6 +15,18 @@ test('an ending shows both proof frames, and plays either at full size', async (
   await expect(page.getByRole('link', { name: 'Next lesson' })).toHaveAttribute('href', './which-lock.html');
 });
 
+test('an ending opens with the fixed code, and one handle changes both runs', async ({ page }) => {
+  const handle = page.getByRole('slider', { name: 'Ana is frozen' });
+  const titles = page.getByRole('main').getByRole('heading', { level: 3 });
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto('two-holders.html#9');
+  await expect(page.getByRole('img', { name: /runs: .*token/ })).toBeVisible();
+  await handle.press('Home');
+  await expect(titles).toContainText(['No harm', 'No harm']);
+  await handle.press('End');
+  await expect(titles).toContainText(['is lost', 'is safe']);
+});
+
 test('a lesson ends with its fix, and the next one shows it in the same language', async ({ page }) => {
   await page.goto('two-holders.html#9');
   await button(page, 'Tested code').click();

@@ -42,6 +42,14 @@ test('the ending’s own settings come first, and a run can have its own proof f
   ]);
 });
 
+test('both runs get the handle, and take nothing from a beat that showed only one of its values', () => {
+  const scripts = scriptsOf('drag: silenceMs 0 s to 20 s by 1 s');
+  expect(scripts.map(({ drag, rest }) => [drag?.knob, rest])).toEqual([
+    ['silenceMs', undefined],
+    ['silenceMs', undefined],
+  ]);
+});
+
 test.each([
   ['- careful/rest: 9 s', /:15: "careful\/rest" names no run/],
   ['- as-written/rest: write-refused', /:15: .*write-refused/],

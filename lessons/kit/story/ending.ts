@@ -3,13 +3,15 @@
  *
  *     ## end: A lock can't stop a late write. A fencing token can. {#9}
  *     fault: freeze at 2 s for 20 s              also set, from, rest, speed, axis, lanes and reuse: see `script.ts`
+ *     drag: length 0 s to 22 s by 0.5 s          one handle for both runs
  *     - as-written [Without a token]: RESULT     a variant, its title, and how it ends
  *     - corrected [With a token]: RESULT
  *     - corrected/rest: MOMENT                   the proof frame of one run
+ *     - if CONDITION [RESULT]: REPLY             how a dragged run ends; only RESULT is shown
  *     - caption BOX at MOMENT [MARK]: WORDS      see `script-items.ts`
  *
  * A run that an earlier beat has played takes from that beat whatever the ending leaves out: its start, its proof frame, its
- * speed and its captions.
+ * speed and its captions. An ending with `drag` takes nothing, because those describe only one value.
  */
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
@@ -58,10 +60,11 @@ export function endRunsIn(text: BeatText, context: EndingContext): EndRun[] {
 
 function scriptOfRun(variant: string, { items, settings, line }: BeatText, context: EndingContext): BeatScript {
   const { lesson, simulate, attempt } = context;
-  const script: BeatScript = { ...context.script, variant, goals: [] };
+  const script: BeatScript = { ...context.script, variant, ghost: context.script.variant, goals: [] };
   const run = pickedRun(lesson, script, {}, simulate);
   const rest = items.find(({ key }) => key === `${variant}/rest`);
   if (rest && attempt(rest.line, undefined, () => run.find(rest.text))) script.rest = [rest.text];
+  if (script.drag) return script;
   const earlier = attempt(line, undefined, () => earlierShowing(run, context));
   if (!earlier) return script;
   const states = (key: string): boolean => settings.some((setting) => setting.key === key && setting.line > line);

@@ -15,6 +15,12 @@
   }
   const { runs, at, onchoose }: Props = $props();
   let root: HTMLElement;
+  let previous: { html: string; mark?: string | undefined }[] = [];
+  /** A result stays with its picture while the next run is simulated. */
+  const results = $derived.by(() => {
+    previous = runs.map(({ player, note }, index) => player.status.verdict ?? previous[index] ?? { html: note });
+    return previous;
+  });
 
   function play(index: number): void {
     // The pressed button is about to go, and the focus would go with it.
@@ -26,24 +32,26 @@
 
 <div class="runs" tabindex="-1" bind:this={root}>
   {#if at === undefined}
-    {#each runs as { title, note, player }, index (index)}
-      <div class="title row" data-mark={player.status.verdict?.mark ?? 'done'}>
-        <h3><b>{title}</b> <span><Prose html={note} /></span></h3>
+    {#each runs as { title, player }, index (index)}
+      {@const { html, mark = 'done' } = results[index]!}
+      <div class="title row" data-mark={mark}>
+        <h3 aria-live="polite" aria-atomic="true"><b>{title}</b> <span><Prose {html} /></span></h3>
         <div><TransportButton icon="play" label="Play" aria-label="Play: {title}" onclick={() => play(index)} /></div>
       </div>
       <div class="run"><BeatStage {player} {drawings} /></div>
     {/each}
   {:else}
     <div class="tabs" role="group" aria-label="Runs">
-      {#each runs as { title, note, player }, index (index)}
+      {#each runs as { title }, index (index)}
+        {@const { html, mark = 'done' } = results[index]!}
         <button
           type="button"
           class="title"
-          data-mark={player.status.verdict?.mark ?? 'done'}
+          data-mark={mark}
           aria-pressed={index === at}
           onclick={() => onchoose(index)}
         >
-          <b>{title}</b> <span><Prose html={note} /></span>
+          <b>{title}</b> <span><Prose {html} /></span>
         </button>
       {/each}
     </div>
@@ -63,7 +71,7 @@
     z-index: 1;
     justify-content: space-between;
     gap: 0 12px;
-    min-height: 44px;
+    min-height: 42px;
     border-bottom: 2px solid var(--mark);
   }
   h3 {

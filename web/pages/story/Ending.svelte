@@ -12,6 +12,8 @@
   import { nextInCourse } from '../course/current-course.ts';
   import type { PageStory } from './beat-players.ts';
   import { endPlayer, Recordings } from './end-players.svelte.ts';
+  import EndCode from './EndCode.svelte';
+  import EndHandle from './EndHandle.svelte';
   import EndLinks from './EndLinks.svelte';
   import EndParts, { type EndPart } from './EndParts.svelte';
   import EndPlayback from './EndPlayback.svelte';
@@ -37,10 +39,10 @@
   const contents = { runs, code: snippets, recording: recordings.variants };
   const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
   const inCourse = nextInCourse(story.id);
+  const isWide = new MediaQuery('min-width: 901px');
   const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 720px)');
 
   let part = $state(parts[0]);
-  let seen = $state.raw(parts.slice(0, 1));
   let runAt = $state(0);
   /** The reader has played or stepped a run, so it has the stage and a timeline to itself. */
   let isOpened = $state(false);
@@ -50,7 +52,7 @@
   const isUnderWay = $derived(isStepping || player?.isPlaying === true);
   const needsStrip = $derived(part === 'runs' ? isOpened : isUnderWay);
   const isFirstView = $derived(part === parts[0] && !isOpened);
-  const unseen = $derived(parts.find((id) => !seen.includes(id)));
+  const codeFrame = $derived(part === 'runs' && (isOpened ? player : runs.at(-1)!.player)?.frame);
 
   $effect(() => {
     if (isUnderWay) isOpened = true;
@@ -70,6 +72,10 @@
     return true;
   }
 
+  function ondrag(value: number, isReleased: boolean): void {
+    for (const run of runs) run.player.press({ is: 'drag', value, isReleased });
+  }
+
   function showRun(index: number): void {
     player?.seek(Infinity);
     runAt = index;
@@ -79,7 +85,6 @@
     showRun(0);
     isOpened = false;
     part = chosen;
-    seen = [...seen, chosen];
     if (chosen === 'recording' && !recordings.player?.frame) recordings.show(recordings.variants[0]!);
   }
 </script>
@@ -87,12 +92,13 @@
 <div class="words" class:first={isFirstView}>
   <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
   {#if parts.length > 1}
-    <EndParts {parts} {part} {unseen} {snippets} runCount={runs.length} onchoose={show} />
+    <EndParts {parts} {part} runCount={runs.length} onchoose={show} />
   {/if}
   {#if beat.html && part !== 'recording' && !isStepping}<div class="lead say"><Prose html={beat.html} /></div>{/if}
   <p class="step" class:reserved={needsStrip} role="status">
     {#if isStepping}<b>Just now</b> {player?.frame?.news()}{/if}
   </p>
+  {#if codeFrame && isWide.current}<EndCode frame={codeFrame} />{/if}
   {#if part === 'recording'}<RecordingNotes {recordings} {isUnderWay} />{/if}
   {#if beat.lessons?.length}<LessonLinks lessons={beat.lessons} />{/if}
   {#if part !== 'recording'}
@@ -105,6 +111,7 @@
 <div class="stage" class:whole={isPair || !player}>
   {#if part === 'runs'}
     <EndRuns {runs} at={isPair ? undefined : runAt} onchoose={showRun} />
+    {#if isPair && runs[0]?.script.drag}<EndHandle player={runs[0].player} {ondrag} />{/if}
   {:else if part === 'code'}
     <Snippets {snippets} />
   {:else if player}
@@ -112,9 +119,9 @@
     <div class="recorded"><BeatStage {player} {drawings} /></div>
   {/if}
 </div>
-{#if player && !isPair}<EndPlayback {player} {needsStrip} />{/if}
+{#if player && !isPair}<EndPlayback {player} {needsStrip} {ondrag} />{/if}
 <MainButton
-  isModest={unseen === 'code'}
+  isModest={false}
   onback={props.onback}
   link={inCourse ?? { href: `./${story.next.id}.html`, text: runs.length > 0 ? 'Next lesson' : 'Go on' }}
 />
@@ -141,8 +148,8 @@
     margin-top: auto;
   }
   .next {
-    border-top: 1px solid var(--hair);
-    padding-top: 10px;
+    color: var(--soft);
+    font-size: max(14px, 0.88em);
   }
   @media (min-width: 901px) {
     div.stage.whole {

@@ -1,5 +1,6 @@
 /** The players of an ending's runs, simulated and recorded. */
 import { escaped } from '../../../core/text/escaped.ts';
+import { isTouched } from '../../../lessons/kit/source/finished/pick.ts';
 import type { RecordedTake } from '../../../lessons/kit/source/finished/recorded-take.ts';
 import type { Take } from '../../../lessons/kit/source/finished/take.ts';
 import type { BeatScript, EndRun, StagedBeat } from '../../../lessons/kit/story/story.ts';
@@ -10,9 +11,12 @@ import { loadRecordedTake } from '../../run/recorded-takes.ts';
 import { recordingsOf } from '../../run/recordings.ts';
 import type { TakeSource } from '../../run/takes.ts';
 
-/** @returns a player that opens on the run's proof frame. */
+/** @returns a player that opens on the run's proof frame. The author's note describes only the run before any drag. */
 export function endPlayer(lesson: string, { script, note }: EndRun, takes: TakeSource): BeatPlayer {
-  return watch(script, lesson, async () => withResult(await takes(script, {}), note));
+  return watch(script, lesson, async (_, pick) => {
+    const take = await takes(script, pick);
+    return withResult(take, isTouched(pick) ? escaped(take.verdict!.result) : note);
+  });
 }
 
 /** A lesson's recordings, of which one is on the stage. */
@@ -53,7 +57,7 @@ export class Recordings {
       return withResult(loaded.take, `<strong>Recorded:</strong> ${escaped(loaded.says.recorded)}`);
     };
     this.variant = variant;
-    this.player = watch({ ...script, fault: undefined }, lesson, takes);
+    this.player = watch({ ...script, fault: undefined, drag: undefined }, lesson, takes);
   }
 
   #runOf(variant: string): EndRun | undefined {
