@@ -21,7 +21,7 @@ test.each([
   ['holder-dies', 'shared', '15 got in, 0 waiting, 1 dead'],
 ])('%s has its doorway in the same place, and a tally that always counts everybody', (variant, kind, outcome) => {
   const { doorway, steps } = stageOf(variant);
-  const tallies = steps.map((step) => tallyOf(phasesAt(doorway!, step)));
+  const tallies = steps.map((step) => tallyOf(doorway!, phasesAt(doorway!, step)));
   expect(doorway!.limit.is).toBe(kind);
   expect(placesIn(variant)).toEqual(placesIn('as-written'));
   for (const tally of tallies) expect(tally.reduce((sum, { count }) => sum + count, 0)).toBe(callers);

@@ -1,9 +1,10 @@
 import { inRows } from '../../core/facts/rows.ts';
+import { expiriesOf } from '../../core/facts/sessions.ts';
 import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { counted } from '../../core/text/count.ts';
 import { throttledCalls } from './checks.ts';
-import { isSlowed, servedCalls } from './readings.ts';
+import { deathMs, isSlowed, servedCalls } from './readings.ts';
 
 /** A row for each slot, and a bar for each call that it serves. */
 export const slots: LaneOf = ({ trace }) => {
@@ -16,6 +17,14 @@ export const slots: LaneOf = ({ trace }) => {
     }),
   );
   return { id: 'slots', name: `The ${counted(rows.length, 'slots')}`, rows: rows.length, spans };
+};
+
+/** The dead caller's permit, until its session expires. */
+export const stuckPermit: LaneOf = ({ trace }) => {
+  const toMs = expiriesOf(trace)[0]?.record.atMs;
+  if (toMs === undefined) return undefined;
+  const words = { label: 'stuck: one slot is empty', short: 'stuck', says: 'is stuck' };
+  return { id: 'permit', name: 'Its permit', spans: [{ fromMs: deathMs, toMs, look: 'bar', tone: 'waits', ...words }] };
 };
 
 const columnMs = 240;

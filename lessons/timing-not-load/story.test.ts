@@ -7,10 +7,12 @@ import { instantAt } from '../../core/frame/stage/track.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { simulatorOf } from '../kit/source/finished/picked-run.ts';
 import { takeOf, takeWords } from '../kit/source/finished/take.ts';
+import { scoresIn } from '../kit/story/scores.ts';
 import { storyOf } from '../kit/story/story-of.ts';
 import type { BeatScript, ReaderPick } from '../kit/story/story.ts';
 import { servesAtMost, throttledCalls } from './checks.ts';
 import lesson from './lesson.ts';
+import { deathMs } from './readings.ts';
 
 const simulate = simulatorOf(lesson);
 const markdown = readFileSync(new URL('story.md', import.meta.url), 'utf8');
@@ -34,7 +36,7 @@ function checkedWords(step: string, pick: ReaderPick): string {
     [/runs out of slots/gi, () => verdict!.grade === 'harm'],
     [/no errors|all answered|retries got in/gi, () => errors === 0],
     [/refuses (\d+) call/g, (count) => count === refusals.length],
-    [/= ([\d.]+) at once/g, (calls) => calls >= 5 === refusals.length > 0],
+    [/= \*\*([\d.]+) at once/g, (calls) => calls >= 5 === refusals.length > 0],
     [/calm for (\d+) s/gi, (seconds) => seconds > 13 && Math.round(refusals[0]!.atMs / 1000) === seconds],
     [/very first round/g, () => refusals[0]!.atMs < 12_000],
     [/never reaches its limit/gi, () => passed.length < 300],
@@ -58,8 +60,8 @@ function frames(step: string, pick: ReaderPick): string[] {
 
 test('the burst gets five more in with each sentence', () => {
   const [first, second, third] = frames('Guess', { option: 'All call at once' });
-  for (const fact of ['50 of 300 a minute', '5 got in; 45 waiting', '45 refused']) expect(first).toContain(fact);
-  expect(second).toContain('10 got in; 40 waiting');
+  for (const fact of ['50 of 300 a minute', '5 got in; 45 retrying', '45 refused']) expect(first).toContain(fact);
+  expect(second).toContain('10 got in; 40 retrying');
   expect(third).toContain('15 got in; 0 waiting; 35 errors');
 });
 
@@ -70,6 +72,20 @@ test('a spread helps from 10.5 s, but on timers only for the first round', () =>
     expect(checkedWords('Spread it', { option: 'on-timers', ...spreadOver(value) }).includes('drift')).toBe(
       value >= 10_500,
     );
+});
+
+test('the drift rests on the refusals that it quotes, and counts no errors for callers that never give up', () => {
+  const pick = { option: 'on-timers', ...spreadOver(12_000) };
+  const [proof] = frames('Spread it', pick);
+  expect(proof).toContain(`${/(\d+) calls are refused/.exec(checkedWords('Spread it', pick))![1]} refused`);
+  expect(proof).toMatch(/\d+ retrying/);
+  expect(proof).not.toContain('errors');
+});
+
+test('the attack quotes the scores of the fifty runs', () => {
+  const scores = scoresIn(readFileSync(new URL('scores.txt', import.meta.url), 'utf8'));
+  expect(markdown).toContain(`Safe in ${scores.get('semaphore')!.well} of 50`);
+  expect(markdown).toContain(`one call a second fails in ${scores.get('one-a-second')!.harm}.`);
 });
 
 test('two fixes answer everyone in time', () => {
@@ -84,7 +100,7 @@ test('a long slow spell breaks the pace whenever it starts, and never the semaph
     for (const forMs of [0, 200, 500, 1000, 2500, 16_000]) {
       const words = checkedWords('Attack it', { option: 'paced-three-tries', timing: { fromMs, forMs } });
       if (forMs === 0) expect(words).toContain('Nothing went wrong');
-      if (forMs === 16_000) expect(words).toContain('4 calls a second × 2 s each = 8 at once');
+      if (forMs === 16_000) expect(words).toContain('**4** calls a second × **2 s** = **8 at once**');
     }
   for (const forMs of [0, 2500, 16_000])
     expect(checkedWords('Attack it', { option: 'semaphore-three-tries', timing: { fromMs: 0, forMs } })).toContain(
@@ -95,7 +111,9 @@ test('a long slow spell breaks the pace whenever it starts, and never the semaph
 test('a dead caller’s permit leaves a slot empty until its session expires', () => {
   const option = 'Kill a caller';
   const { min, max, step } = scriptOf('Kill one').drag!;
-  for (let value = min; value <= max; value += step) checkedWords('Kill one', { option, value });
+  expect(scriptOf('Kill one').fault!.timing.fromMs).toBe(deathMs);
+  for (let forMs = min; forMs <= max; forMs += step)
+    checkedWords('Kill one', { option, timing: { fromMs: deathMs, forMs } });
   const [stuck, freed] = frames('Kill one', { option });
   for (const fact of ['1 dead', '5 of 5 permits taken', '4 of 5 slots busy']) expect(stuck).toContain(fact);
   expect(freed).toContain('5 of 5 slots busy');

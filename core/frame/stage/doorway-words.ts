@@ -19,17 +19,21 @@ export interface TallyEntry {
 }
 
 /** Counts every member of the crowd exactly once. */
-export function tallyOf(phases: readonly VisitPhase[]): TallyEntry[] {
+export function tallyOf({ visitors }: StageDoorway, phases: readonly VisitPhase[]): TallyEntry[] {
   const pending = countIn(phases, 'idle', 'in-line', 'calling', 'retrying');
   const failed = countIn(phases, 'failed');
   const dead = countIn(phases, 'dead');
+  const isRetrying = phases.includes('retrying') && !phases.includes('in-line');
+  // Callers on timers never give up, so “0 errors” would read as a success.
+  const canFail = visitors.every(({ periodMs }) => periodMs === undefined);
   const tally: TallyEntry[] = [
     { count: countIn(phases, 'served', 'answered'), label: 'got in', tone: 'holds' },
     phases.includes('idle')
       ? { count: pending, label: 'to go', tone: 'done' }
-      : { count: pending, label: 'waiting', tone: 'waits' },
+      : { count: pending, label: isRetrying ? 'retrying' : 'waiting', tone: 'waits' },
   ];
-  if (failed > 0 || dead === 0) tally.push({ count: failed, label: failed === 1 ? 'error' : 'errors', tone: 'harm' });
+  if (failed > 0 || (canFail && dead === 0))
+    tally.push({ count: failed, label: failed === 1 ? 'error' : 'errors', tone: 'harm' });
   if (dead > 0) tally.push({ count: dead, label: 'dead', tone: 'ink' });
   return tally;
 }
@@ -78,6 +82,6 @@ export function lineWords(phases: readonly VisitPhase[]): string[] {
 /** @returns for a screen reader, the tally if the box is the crowd, or the limit if the wall replaces the box. */
 export function doorwayFacts(doorway: StageDoorway, box: string, now: Instant): string[] {
   const phases = phasesAt(doorway, now);
-  if (box === doorway.crowd) return tallyOf(phases).map(({ count, label }) => `${count} ${label}`);
+  if (box === doorway.crowd) return tallyOf(doorway, phases).map(({ count, label }) => `${count} ${label}`);
   return [limitWords(doorway.limit, now)[0]!, lineWords(phases)[0]!];
 }
