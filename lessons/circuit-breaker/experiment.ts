@@ -73,7 +73,6 @@ export const experiment: Pick<Lesson['story'], 'timedFaults' | 'conditions' | 'n
     'timed-out': quoted('timedOut'),
     longestWaitMs: quoted('longestWaitMs'),
     countingMs,
-    'failure-rate': ({ header }) => `${header.knobs['failing']! / 10}%`,
     tally(trace) {
       const { answered, failed, refused } = tallyOf(trace);
       return `${answered}\u00a0answered, ${failed}\u00a0failed, ${refused}\u00a0refused`;

@@ -7,6 +7,7 @@ import { instantAt } from '../../core/frame/stage/track.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { simulatorOf } from '../kit/source/finished/picked-run.ts';
 import { takeOf, takeWords } from '../kit/source/finished/take.ts';
+import { momentOf } from '../kit/story/numbers.ts';
 import { storyOf } from '../kit/story/story-of.ts';
 import type { BeatScript, ReaderPick, StagedBeat } from '../kit/story/story.ts';
 import lesson from './lesson.ts';
@@ -75,7 +76,7 @@ test.each(timings)('both replies to a stall of $forMs ms at $fromMs ms are true'
   expect(openingsOf(inARow.trace)).toEqual([]);
   expect(inARow.says.includes('It never opens')).toBe(pays);
   expect(inARow.says.includes('Too short to matter')).toBe(behindMs <= 10_000);
-  expect(inARow.says.includes('Half time out')).toBe(inARow.grade === 'harm');
+  expect(inARow.says.includes('Calls time out')).toBe(inARow.grade === 'harm');
   expect(pays || behindMs < 30_000).toBe(true);
 
   expect(byRate.grade).not.toBe('harm');
@@ -89,15 +90,24 @@ test('a missed outage rests on the one queue that is still full of abandoned cal
   expect(framesOf('Attack it').at(-1)).toMatch(/Server 1: 0 in the queue.*Server 2: \d+ in the queue, \d+ abandoned/);
 });
 
-test('the fallback’s sentences follow the switch, and old answers are counted apart', () => {
-  const frames = framesOf('Fall back');
-  const { says, answered, failed, refused } = tried('Fall back', scriptOf('Fall back').shown);
+test('a trial fails while the server is behind, and one passes after it has caught up', () => {
+  const frames = framesOf('Close it');
+  const { trace, grade } = tried('Close it', scriptOf('Close it').shown);
   expect(frames.map((frame) => /switch is ([\w-]+)/.exec(frame)?.[1])).toEqual([
-    'open',
     'half-open',
+    'open',
     'closed',
     'closed',
   ]);
+  expect(openingsOf(trace)).toHaveLength(2);
+  expect(stallsOf(trace)[0]!.toMs).toBeLessThan(momentOf('breaker-closes', lesson, trace));
+  expect(grade).toBe('well');
+});
+
+test('the fallback’s sentences follow the switch, and old answers are counted apart', () => {
+  const frames = framesOf('Fall back');
+  const { says, answered, failed, refused } = tried('Fall back', scriptOf('Fall back').shown);
+  expect(frames.map((frame) => /switch is ([\w-]+)/.exec(frame)?.[1])).toEqual(['open', 'closed', 'closed']);
   expect(frames.at(-1)).toContain(`${answered} answered; 0 failed; ${failed + refused} cached`);
   expect(says).toContain(`${failed + refused} of 325 answers were old`);
 });

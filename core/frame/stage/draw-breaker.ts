@@ -40,7 +40,8 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   } else {
     // The wire runs through the card, which has the name and the state.
     const { x: left, width } = frameOf(scene, card.id);
-    pen.rect(`band ${valueAt(card.status, now)?.tone === 'harm' ? 'harm' : tone}`, frameOf(scene, card.id), 10);
+    const shutsOut = state.position === 'open' && valueAt(card.status, now)?.tone === 'harm';
+    pen.rect(`band ${shutsOut ? 'harm' : tone}`, frameOf(scene, card.id), 10);
     pen.line('wire', [left, from[1]], from);
     pen.line('wire', to, [left + width, to[1]]);
     pen.line('wire', [left, returnY], [left + width, returnY]);
