@@ -73,8 +73,12 @@ export function takeWords(
   const from = firstOf(script.from) ?? { atMs: script.fromMs };
   const value = draggedValue(script, pick) ?? trace.header.knobs[(script.values ?? script.drag)?.knob ?? ''];
   const base = { ...run, from, value, stops: [], captions: [] };
-  if (isWaiting(script, pick))
-    return script.switch ? { ...base, until: find('the end'), wait: firstOf(script.wait) } : { ...base, until: from };
+  if (isWaiting(script, pick)) {
+    if (!script.switch) return { ...base, until: from };
+    const wait = firstOf(script.wait);
+    // It stops halfway, so that even the latest fault has time to take effect.
+    return { ...base, wait, until: { atMs: Math.round(((wait ?? from).atMs + find('the end').atMs) / 2) } };
+  }
 
   /** Remedies are chosen in view of the damage, over the period that they get. */
   function damage(): RunMoment {
