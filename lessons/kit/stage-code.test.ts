@@ -108,7 +108,7 @@ describe('a card', () => {
 
   test('numbers fencing tokens as the timeline does', () => {
     const stage = stageNamed('two-holders/corrected');
-    expect(['ana', 'bo'].map((id) => card(stage, id).values[0]![0]![2]?.text)).toEqual(['1', '2']);
+    expect(['ana', 'bo'].map((id) => card(stage, id).values[0]![0]![2]?.text)).toEqual(['token 1', 'token 2']);
   });
 
   test('skips the condition of an `if`, and returns to that of a `while`', () => {

@@ -1,3 +1,4 @@
+import { writesOf } from '../../core/facts/writes.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import type { Span } from '../../core/frame/figure/figure.ts';
 import { blank, inTurn, type Look } from '../../core/frame/figure/spans.ts';
@@ -6,9 +7,13 @@ import { amendLane } from '../kit/amend-lane.ts';
 
 /** Whether a worker waits, holds the lock or only believes so. The freeze has a row of its own in the story. */
 export function turnOf(who: string): LaneOf {
-  return amendLane(beliefs(who), ({ spans }) => ({
-    spans: inTurn(spans.map((span) => ({ atMs: span.fromMs, ...lookOf(span) }))),
-  }));
+  return amendLane(beliefs(who), ({ spans }, run) => {
+    const turns = spans.map((span) => ({ atMs: span.fromMs, ...lookOf(span) }));
+    const refusal = writesOf(run.trace).find((write) => write.who === who && !write.isAccepted);
+    if (!refusal) return { spans: inTurn(turns) };
+    const refused: Look = { look: 'bar', tone: 'done', ...words(`${run.nameOf(who)} is refused`, 'refused') };
+    return { spans: inTurn([...turns.filter(({ atMs }) => atMs < refusal.atMs), { atMs: refusal.atMs, ...refused }]) };
+  });
 }
 
 /** Leaves an empty store blank, so that each write starts a bar. */

@@ -17,7 +17,7 @@ import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { learnsLate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { turnOf, writtenTo } from './lanes.ts';
-import { firstWrite, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
+import { firstWrite, freezeDecided, sessionLeftMs, writeWithoutLock, wroteBeforeFreeze } from './readings.ts';
 
 interface Help {
   stopsOn?: LockHolderInput['stopsOn'];
@@ -75,6 +75,7 @@ export default lesson({
     'bo-is-heard': heartbeatDuringFreeze,
     'ana-writes': { find: (trace) => firstWrite(trace, 'ana') },
     'bo-writes': { find: (trace) => firstWrite(trace, 'bo') },
+    'freeze-decided': { find: freezeDecided },
     'bo-asks': hears('bo/caller', 'start'),
     'write-without-lock': { find: writeWithoutLock },
   },

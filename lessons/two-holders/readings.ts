@@ -2,7 +2,7 @@
 import { expiriesOf, sessionRecordsOf } from '../../core/facts/sessions.ts';
 import type { Step } from '../../core/facts/steps.ts';
 import { writesOf } from '../../core/facts/writes.ts';
-import type { Trace } from '../../core/trace/record.ts';
+import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 
 export function firstWrite(trace: Trace, writer: string): Step | undefined {
   return writesOf(trace).find(({ who }) => who === writer)?.step;
@@ -19,6 +19,13 @@ export function writeWithoutLock(trace: Trace): Step | undefined {
 export function wroteBeforeFreeze({ records, header }: Trace): boolean {
   const sent = records.find(({ kind, actor }) => kind === 'send' && actor === 'ana/caller');
   return sent !== undefined && sent.atMs <= header.knobs['silentFromMs']!;
+}
+
+/** Where a freeze is decided: as she wakes if her session survives it, and otherwise at her write. */
+export function freezeDecided(trace: Trace): TraceRecord | undefined {
+  const { silentFromMs = 0, silenceMs = 0 } = trace.header.knobs;
+  if (silenceMs === 0 || expiriesOf(trace).length > 0 || wroteBeforeFreeze(trace)) return firstWrite(trace, 'ana');
+  return trace.records.findLast(({ atMs }) => atMs <= silentFromMs + silenceMs);
 }
 
 /** What is left of her session timeout when she wakes. It can be negative before ZooKeeper notices. */

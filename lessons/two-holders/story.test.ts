@@ -87,3 +87,8 @@ test.each<[string, ReaderPick[]]>([
     expect(unfounded, JSON.stringify(pick)).toEqual([]);
   }
 });
+
+test.each([500, 7000])('a freeze of %i ms rests as she wakes, on the dial that the reply quotes', (forMs) => {
+  const { script } = beats.find((beat) => beat.step === 'Break it') as StagedBeat;
+  expect(takeWords(lesson, script, { timing: { fromMs: 2000, forMs } }, simulate).until.atMs).toBe(2000 + forMs);
+});

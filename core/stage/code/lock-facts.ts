@@ -48,7 +48,9 @@ export function watchedZnodes(program: Program): LineValues {
 }
 
 /** A token is stale once another client has been granted the lock after it, while this one still means to use it. */
-export function tokens({ actors }: Program, lock: string): LineValues {
+export function tokens({ actors, language }: Program, lock: string): LineValues {
+  // In JavaScript the line assigns a lock, so the number needs its name.
+  const name = language === 'javascript' ? 'token ' : '';
   const isShared = (numberOf(actors[lock]?.input, 'permits') ?? 1) > 1;
   const rivals = isShared ? [lock] : Object.keys(actors).filter((address) => machineOf(address) === machineOf(lock));
   return (feed, cast) => {
@@ -61,7 +63,7 @@ export function tokens({ actors }: Program, lock: string): LineValues {
       newest = Math.max(newest, token);
       if (from.actor !== lock) return token > inUse ? { from, value: stale } : undefined;
       inUse = token;
-      return { from, value: { text: String(numbered(token)), tone: 'calls', ...(token < newest && stale) } };
+      return { from, value: { text: `${name}${numbered(token)}`, tone: 'calls', ...(token < newest && stale) } };
     });
   };
 }
