@@ -25,6 +25,10 @@ test('an ending opens with the fixed code, and one handle changes both runs', as
   await expect(titles).toContainText(['No harm', 'No harm']);
   await handle.press('End');
   await expect(titles).toContainText(['is lost', 'is safe']);
+  await handle.press('Home');
+  await button(page, 'Play: With a token').click();
+  await button(page, 'Start again').click();
+  await expect(button(page, 'Without a token')).toContainText('is lost');
 });
 
 test('a lesson ends with its fix, and the next one shows it in the same language', async ({ page }) => {

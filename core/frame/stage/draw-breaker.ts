@@ -47,7 +47,8 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
     pen.line('wire', [left, returnY], [left + width, returnY]);
   }
   drawLever(scene, part, from, to);
-  const wordsY = bottom - (isSmall ? 10 : 16);
+  const belowWireY = part.window && plan.isAcross ? returnY + 12 : 0;
+  const wordsY = Math.max(belowWireY, bottom - (isSmall ? 10 : 16));
   write(breakerWords(part, now), wordsY, 'ink', plan.sizes.text);
   if (wordsY - returnY > (isSmall ? 20 : 24)) {
     const centre: Point = [x, (returnY + wordsY - 6) / 2];

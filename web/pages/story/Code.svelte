@@ -12,7 +12,7 @@
 
 {#snippet row(line: string)}
   {@const [code, remark = ''] = line.split(comment)}
-  <code style:--indent={line.length - line.trimStart().length}>{code}<span class="comment">{remark}</span>{'\n'}</code>
+  <code style:--indent={line.length - line.trimStart().length}>{code}<span class="comment">{`${remark}\n`}</span></code>
 {/snippet}
 
 {#if snippet.html}<p class="note say"><Prose html={snippet.html} /></p>{/if}

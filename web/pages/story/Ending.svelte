@@ -58,6 +58,16 @@
     if (isUnderWay) isOpened = true;
   });
 
+  // “Start again” undoes the drag in one run, and the other must follow.
+  $effect(() => {
+    const [dragged, another] = runs.filter((run) => run.player.status.isTouched);
+    if (!dragged || another || runs.length === 1) return;
+    untrack(() => {
+      dragged.player.restart();
+      dragged.player.seek(Infinity);
+    });
+  });
+
   export const currentPlayer = (): BeatPlayer | undefined => player;
 
   export function pressNth(index: number): void {
@@ -166,7 +176,13 @@
   /* The stage takes whatever the words leave, and the moral makes way once it has been read. */
   @media (max-width: 900px) {
     :global(main.beat.end) {
-      grid-template-rows: minmax(280px, 1fr) auto minmax(0, auto) 48px;
+      grid-template-rows: minmax(278px, 1fr) auto minmax(0, auto) 48px;
+    }
+    .words .lead {
+      font-size: 1em;
+    }
+    .onward {
+      margin-block: calc(-1 * var(--gap));
     }
     /* Three lines, so that the stage keeps its size from step to step. */
     .step.reserved {

@@ -47,9 +47,9 @@
 {/snippet}
 
 {#snippet column(content: Snippet)}
-  <div class="column" class:tight={fit.saves('spacing')} class:full={fit.saves('sentences')} {@attach fit.watch}>
+  <div class="column" class:tight={fit.saves('aside')} class:full={fit.saves('sentences')} {@attach fit.watch}>
     {#if !isPhone.current}{@render heading()}{/if}
-    <div class="lead" class:unseen={fit.saves('lead')}><Prose html={beat.html} /></div>
+    <div class="lead" class:unseen={fit.saves(view?.hasBegun() ? 'spacing' : 'lead')}><Prose html={beat.html} /></div>
     {@render content()}
     {#if isSolved && map.text}<a class="muted" href="{map.page}{location.search}">{map.text}</a>{/if}
   </div>

@@ -6,6 +6,7 @@
   const { lessons }: Pick<LiveStory['ending'], 'lessons'> = $props();
 </script>
 
+<h3>Now see how it fails</h3>
 <ul>
   {#each lessons as { id, html } (id)}
     <li><a class="row" href="./{id}.html"><span><Prose {html} /></span></a></li>
@@ -13,6 +14,10 @@
 </ul>
 
 <style>
+  h3 {
+    color: var(--soft);
+    font: 600 1em/1.2 var(--sans);
+  }
   a {
     justify-content: space-between;
     gap: 12px;

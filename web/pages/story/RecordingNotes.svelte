@@ -13,6 +13,8 @@
   const { recordings, isUnderWay }: Props = $props();
   const { player, loaded, command } = $derived(recordings);
   const verdict = $derived(player?.status.verdict);
+  /** Svelte would trim a literal one at the end of a block. */
+  const space = ' ';
 </script>
 
 <div role="status">
@@ -30,7 +32,7 @@
 <div class="command" class:spared={isUnderWay}>
   <p>Record your own, in a Zootrope checkout:</p>
   <code>
-    {#each command.split(/ (?=--)|(?<=run) /) as words (words)}<span>{words}</span>{' '}{/each}
+    {#each command.split(/ (?=--)|(?<=run) /) as words (words)}<span>{words}</span>{space}{/each}
   </code>
   {#key command}<CopyButton text={command} />{/key}
 </div>
