@@ -21,10 +21,16 @@ export function readScreen(page: Page): Promise<Screen> {
     // Figures are laid out in the frame after their size changes, and words are fitted in the one after that.
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
 
+    /** An absolutely positioned element isn't clipped by the ancestors between it and its containing block. */
+    function containerOf(element: Element): Element | null {
+      const isAbsolute = element instanceof HTMLElement && getComputedStyle(element).position === 'absolute';
+      return isAbsolute ? element.offsetParent : element.parentElement;
+    }
+
     /** Code may scroll in a pane that takes the focus. @returns the part of a line that is in view, and whether any is lost. */
     function inView(line: Edges, parent: Element): Edges & { isClipped: boolean } {
       let [{ left, right, top, bottom }, isClipped] = [line, false];
-      for (let pane: Element | null = parent; pane; pane = pane.parentElement) {
+      for (let pane: Element | null = parent; pane; pane = containerOf(pane)) {
         if (pane.parentElement && getComputedStyle(pane).overflow === 'visible') continue;
         const edges = pane.parentElement ? pane.getBoundingClientRect() : new DOMRect(0, 0, innerWidth, innerHeight);
         const beyond = Math.max(edges.left - left, right - edges.right, edges.top - top, bottom - edges.bottom);
