@@ -11,7 +11,7 @@ interface ScreenLabel extends Edges {
 
 export interface Screen {
   labels: ScreenLabel[];
-  /** Numbers and symbols aren't counted. */
+  /** Numbers and symbols aren't counted, nor are the names of the steps and of the playback buttons. */
   words: string[];
   scrolls: boolean;
 }
@@ -54,7 +54,8 @@ export function readScreen(page: Page): Promise<Screen> {
       // A range ignores `textLength`.
       const boxes = parent instanceof SVGElement ? [parent.getBoundingClientRect()] : [...range.getClientRects()];
       const lines = boxes.filter(({ width }) => width > 0);
-      if (lines.length > 0) words.push(...text.split(/\s+/).filter((word) => /\p{L}/u.test(word)));
+      if (lines.length > 0 && !parent.closest('nav, .transport'))
+        words.push(...text.split(/\s+/).filter((word) => /\p{L}/u.test(word)));
       // A line's box has room above and below its letters.
       for (const { left, right, top, bottom, height } of lines)
         labels.push({ text, ...inView({ left, right, top: top + height / 5, bottom: bottom - height / 5 }, parent) });

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from 'playwright/test';
+import { readScreen } from './labels.ts';
 import { watchForTrouble } from './page.ts';
 import { atRest, button, expectPlayer, reply } from './story-page.ts';
 import { violations } from './violations.ts';
@@ -135,7 +136,7 @@ test.describe('with reduced motion, on a touch screen', { tag: '@long' }, () => 
       const trouble = watchForTrouble(page);
       await page.emulateMedia({ colorScheme: index % 2 ? 'dark' : 'light' });
       await open(page, `${id}.html`);
-      const words = (await page.locator('main').innerText()).split(/[ \n]+/).filter((word) => /\p{L}/u.test(word));
+      const { words } = await readScreen(page);
       expect.soft(words.length, words.join(' ')).toBeLessThanOrEqual(60);
       // A person's mark is a single letter.
       const labels = await page.locator('main text', { hasText: /../ }).allTextContents();
