@@ -11,8 +11,11 @@ import { numberOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
 
 const stallingServer = 'service/server-2';
-/** At five calls a second, each server gets one every 400 ms. */
-const serviceMs = 395;
+
+/** The servers only just keep up: at five calls a second, each gets one every 400 ms. More traffic gets faster servers. */
+function serviceMsFor({ perSecond }: Traffic): number {
+  return Math.floor(395 / Math.max(1, perSecond / 5));
+}
 
 /** Two trial calls for each server: a bad server fails the trial, and one stray failure doesn't. */
 const fourTrials: BreakerRules['halfOpen'] = {
@@ -27,7 +30,7 @@ export function twoServers(rules: BreakerRules, traffic: Traffic, around?: (brea
   const open = { ...rules.open, since: 'opening' } as const;
   return {
     ...behindBreaker(['the-app'], { ...rules, open, halfOpen: fourTrials, stale: 'dropped' }, traffic, around),
-    ...balancedService(traffic.failing, ['service/server-1', stallingServer], serviceMs),
+    ...balancedService(traffic.failing, ['service/server-1', stallingServer], serviceMsFor(traffic)),
   };
 }
 
