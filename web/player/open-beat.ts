@@ -63,6 +63,12 @@ class OpenBeat extends OpenRunSource implements BeatSource {
     return event && this.#unlessAsking(event);
   }
 
+  /** Before the first press, there is no step to report. */
+  override settle(): RunEvent {
+    const event = super.settle();
+    return this.play.decisions.length > 0 ? event : { type: 'blocked' };
+  }
+
   override skip(): RunEvent {
     return this.#unlessAsking(super.skip());
   }
