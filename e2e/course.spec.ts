@@ -79,7 +79,6 @@ test('a ready course begins with its primer, which leads on to the first lesson'
     .getByRole('link', { name: /^Beat \d+ of/ })
     .last()
     .click();
-  await page.getByRole('button', { name: 'Go on' }).click();
   await expect(page.getByRole('link', { name: 'Next in Charge once' })).toHaveAttribute(
     'href',
     /did-it-happen\.html\?course=/,

@@ -21,14 +21,14 @@ const asWritten = 'two-holders/as-written';
 
 test('from a beat of the story to its run, at that instant, and back to the same beat', async ({ page }) => {
   const trouble = watchForTrouble(page);
-  await openBeat(page, 'two-holders.html#11');
+  await openBeat(page, 'two-holders.html#13');
   await page.getByRole('link', { name: 'Explore this run' }).first().click();
   await expect(caption(page)).not.toBeEmpty();
   expect(await nowMs(page)).toBeGreaterThan(20_000);
   await detail(page, 'What if').click();
   await page.getByRole('link', { name: 'Refuse writes from old holders' }).click();
   await page.getByRole('link', { name: 'Back to the story' }).click();
-  await expect(page).toHaveURL(/two-holders\.html#11$/);
+  await expect(page).toHaveURL(/two-holders\.html#13$/);
   expect(trouble).toEqual([]);
 });
 

@@ -415,7 +415,7 @@ test('the debugger opens a trace of the reader’s own code, and offers no fault
   await expect(dialog).toContainText('can’t be opened');
   await dialog.getByRole('button', { name: 'Close' }).click();
   await choose(trace);
-  await expect(dialog.getByRole('button', { name: 'Step', exact: true })).toBeFocused();
+  await expect(dialog.getByRole('button', { name: 'Next step' })).toBeFocused();
   await page.keyboard.press('End');
   await expect(dialog).toContainText('2 charges for 1 order');
   await page.keyboard.press('w');

@@ -71,7 +71,7 @@
     />{/if}
   <div class="bar no-print">
     <div class="row steps">
-      <Transport {player} isBare />
+      <Transport {player} isBare stepLabels={['Previous step', 'Next step']} />
     </div>
     <div class="sentence" class:harm={step.isHarm}>
       <p aria-live="polite"><span class="count">{position.step + 1} of {lastStep + 1}</span> {step.text}</p>

@@ -10,6 +10,6 @@
   <button type="button" class="quiet link" onclick={() => player.restart()}>Try again</button>
 {:else if isAsking || isUnderWay || !isDone}
   <button type="button" class="quiet link" data-show-me onclick={() => player.showMe()}>
-    {#if isAsking}Not sure{:else if isUnderWay}{player.state === 'paused' ? 'Next' : 'Skip'}{:else}Show me{/if}
+    {#if isAsking}Not sure{:else if isUnderWay}{player.state === 'paused' ? 'Continue' : 'Skip'}{:else}Show me{/if}
   </button>
 {/if}
