@@ -26,8 +26,8 @@ export interface Harm {
   culprit?: string | undefined;
   /** For a late write or a lost update: the participant whose write it replaces. */
   overwritten?: string;
-  /** In a reader's code: the culprit's line, from 1, and a few words to put beside it. */
-  blame?: { line: number; note: string } | undefined;
+  /** In a reader's code: the culprit's line, from 1, a few words to put beside it, and the record at which it ran. */
+  blame?: { line: number; note: string; seq: number } | undefined;
   /** One sentence about this occurrence, without its first capital. */
   text: string;
 }

@@ -24,8 +24,8 @@ export function programStatus(feed: Feed, cast: Cast, members: readonly Member[]
   const who = participantOf(members[0]!.address);
   const locks = members.filter(({ machine }) => machine === 'lock');
   const belief = locks.length === 1 ? beliefOf(feed, cast, locks) : [];
-  const blamed = trackOf(feed, harmsOf(feed, cast), ({ blame, kind }): Status | undefined =>
-    blame?.who === who && kind === 'late-write' ? { text: blame.note, tone: 'harm' } : undefined,
+  const blamed = trackOf(feed, harmsOf(feed, cast), ({ blame, culprit, kind }): Status | undefined =>
+    blame && culprit === who && kind === 'late-write' ? { text: blame.note, tone: 'harm' } : undefined,
   );
   return derived(feed, [own, belief, blamed], () => {
     const believed = latest(belief);
