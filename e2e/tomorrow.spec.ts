@@ -33,7 +33,7 @@ test('an ending opens with the fixed code, and one handle changes both runs', as
 
 test('a lesson ends with its fix, and the next one shows it in the same language', async ({ page }) => {
   await page.goto('two-holders.html#9');
-  await button(page, 'Tested code').click();
+  await page.getByRole('button', { name: 'Tested code' }).click();
   await expect(page.getByRole('region', { name: 'The fix in kazoo' })).toContainText('czxid');
   await page.getByRole('button', { name: 'Curator' }).click();
   await expect(page.getByRole('button', { name: 'Curator' })).toHaveAttribute('aria-pressed', 'true');
@@ -46,7 +46,7 @@ test('a lesson ends with its fix, and the next one shows it in the same language
   await expect(page).toHaveURL(/#9$/);
 
   await page.goto('did-it-happen.html#9');
-  await button(page, 'Tested code').click();
+  await page.getByRole('button', { name: 'Tested code' }).click();
   await expect(page.getByRole('region', { name: 'The fix in Java' })).toBeVisible();
   await page.getByRole('button', { name: 'Test yours' }).click();
   await expect(page.getByRole('region', { name: 'A test for your own code' })).toContainText('tryCalls');
@@ -75,9 +75,7 @@ test('a recording from a real ZooKeeper plays on the stage, with its verdict and
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('two-holders.html#9');
-  await page.route('**/*.ndjson*', (route) =>
-    route.request().resourceType() === 'fetch' ? route.abort() : route.continue(),
-  );
+  await page.route('**/as-written-*.gz', (route) => route.abort());
   await button(page, 'On a real ZooKeeper').click();
   await expect(page.getByRole('alert')).toContainText('didn’t load');
   await page.unrouteAll();

@@ -8,12 +8,14 @@
     parts: readonly EndPart[];
     part: EndPart | undefined;
     runCount: number;
+    /** Of the code, if the reader has chosen one before. */
+    language: string | undefined;
     onchoose: (part: EndPart) => void;
   }
-  const { parts, part, runCount, onchoose }: Props = $props();
+  const { parts, part, runCount, language, onchoose }: Props = $props();
   const labels = $derived({
     runs: runCount > 1 ? 'Before and after' : 'The finished run',
-    code: 'Tested code',
+    code: language ? `Tested code in ${language}` : 'Tested code',
     recording: 'On a real ZooKeeper',
   });
 </script>

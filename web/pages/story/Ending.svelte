@@ -22,6 +22,7 @@
   import MainButton from './MainButton.svelte';
   import RecordingNotes from './RecordingNotes.svelte';
   import RecordingTitle from './RecordingTitle.svelte';
+  import { preferredLanguage } from './snippet-language.ts';
   import Snippets from './Snippets.svelte';
 
   interface Props {
@@ -102,7 +103,13 @@
 <div class="words" class:first={isFirstView}>
   <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
   {#if parts.length > 1}
-    <EndParts {parts} {part} runCount={runs.length} onchoose={show} />
+    <EndParts
+      {parts}
+      {part}
+      runCount={runs.length}
+      language={part !== 'code' ? preferredLanguage(snippets) : undefined}
+      onchoose={show}
+    />
   {/if}
   {#if beat.html && part !== 'recording' && !isStepping}<div class="lead say"><Prose html={beat.html} /></div>{/if}
   <p class="step" class:reserved={needsStrip} role="status">

@@ -2,27 +2,16 @@
 <script lang="ts">
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
   import Code from './Code.svelte';
-  import { readStored, writeStored } from '../../storage/storage.ts';
+  import { preferredSnippet, rememberLanguage } from './snippet-language.ts';
 
   const { snippets }: { snippets: readonly Snippet[] } = $props();
 
-  /** The reader's language is remembered, so that a reader who chose Curator gets Java in the lessons on calls. */
-  const languages: Readonly<Record<string, string>> = {
-    kazoo: 'Python',
-    Curator: 'Java',
-    'zootrope/client': 'TypeScript',
-  };
-  const languageOf = ({ library }: Snippet): string => languages[library] ?? library;
-
   let chosen = $state.raw<Snippet>();
-  const shown = $derived(
-    chosen ?? snippets.find((snippet) => languageOf(snippet) === readStored('language')) ?? snippets[0]!,
-  );
+  const shown = $derived(chosen ?? preferredSnippet(snippets) ?? snippets[0]!);
 
   function choose(snippet: Snippet): void {
     chosen = snippet;
-    // A service, such as Redis, says nothing about the reader's language.
-    if (Object.values(languages).includes(languageOf(snippet))) writeStored('language', languageOf(snippet));
+    rememberLanguage(snippet);
   }
 </script>
 
