@@ -1,7 +1,7 @@
 import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
 import type { Take } from '../../lessons/kit/source/finished/take.ts';
 import { createRunWorker } from './job.ts';
-import { askOnce } from '../worker.ts';
+import { askOnce, nextTask } from '../worker.ts';
 
 export type TakeSource = (script: BeatScript, pick: ReaderPick) => Promise<Take>;
 
@@ -19,6 +19,8 @@ export function createTakeSource(lesson: string): TakeSource {
     cache.set(key, reply);
     if (cache.size > mostCached) cache.delete(cache.keys().next().value!);
     reply.catch(() => cache.delete(key));
+    // A cached take would be drawn within the press that asks for it, and delay the frame that acknowledges that press.
+    await nextTask();
     return (await reply).take;
   };
 }
