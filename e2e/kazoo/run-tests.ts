@@ -16,11 +16,16 @@ export interface Outcome {
 const others = ['test_build.py', 'test_sasl.py'];
 const perTestS = 60;
 
-/** The files of kazoo's tests. */
-export function testFiles({ tests }: Kazoo): string[] {
-  return readdirSync(tests)
-    .filter((name) => /^test_.*\.py$/.test(name) && !others.includes(name))
-    .sort();
+/**
+ * It waits for an event that another thread sets and clears at once, and a delay of 30 ms makes it miss that against
+ * Apache ZooKeeper too. Its teardown joins threads without a timeout, which can block the rest of its file.
+ */
+export const hangingTest = 'test_handle_session_loss';
+
+/** What to run, each in a process of its own: kazoo's test files, and the test that can hang. */
+export function testTargets({ tests }: Kazoo): string[] {
+  const files = readdirSync(tests).filter((name) => /^test_.*\.py$/.test(name) && !others.includes(name));
+  return [...files, `test_lock.py::TestSemaphore::${hangingTest}`].sort();
 }
 
 /**
@@ -34,6 +39,7 @@ export async function runTests({ python, tests }: Kazoo, what: string, hosts: st
   const file = join(folder, 'outcomes');
   writeFileSync(file, '');
   const options = ['-p', 'no:cacheprovider', '-p', 'external_server', '-q', '--timeout', String(perTestS)];
+  if (!what.endsWith(hangingTest)) options.push('-k', `not ${hangingTest}`);
   const child = spawn(python, ['-W', 'ignore', '-m', 'pytest', ...options, join(tests, what)], {
     cwd: folder,
     // pytest's own timeout can't end a deadlock outside a test.

@@ -13,7 +13,7 @@ import { startServe } from '../servers/start-serve.ts';
 import { reasonToSkip } from '../suite/needs.ts';
 import type { FileResult } from '../suite/reports.ts';
 import { findKazoo, type Kazoo } from './find-kazoo.ts';
-import { runTests, testFiles, type Outcome } from './run-tests.ts';
+import { hangingTest, runTests, testTargets, type Outcome } from './run-tests.ts';
 
 /** How many pass against Apache ZooKeeper 3.8.0, by kazoo's version: fewer means that some were not run. */
 const passAgainstApache: Record<string, number> = { '2.8.0': 459 };
@@ -49,7 +49,7 @@ async function main(args: string[]): Promise<number> {
 
 async function runAll(kazoo: Kazoo, hosts: string): Promise<FileRun[]> {
   const runs: FileRun[] = [];
-  for (const file of testFiles(kazoo)) {
+  for (const file of testTargets(kazoo)) {
     const began = performance.now();
     const outcomes = await runTests(kazoo, file, hosts);
     const durationMs = performance.now() - began;
@@ -65,6 +65,7 @@ const racingTests = [
   'LockingQueue',
   // It queues a write and then a disconnect. If the test's thread is preempted between the two, the write succeeds.
   'test_connection_dropped',
+  hangingTest,
 ];
 
 /** Repeats each failed racing test once. Its second outcome replaces the first. */
