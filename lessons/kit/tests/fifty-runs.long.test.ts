@@ -1,9 +1,12 @@
 /** The fifty runs of every remedy, which the stories quote. To accept new scores: npm run update-lesson ID */
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Trace } from '../../../core/trace/record.ts';
 import { findLesson } from '../choose.ts';
+import { shipsOnce } from '../../idempotency/checks.ts';
 import { lessons } from '../../index.ts';
+import { noneTurnedAway } from '../../latency-aware-cache/checks.ts';
+import { allServedIn } from '../../timing-not-load/checks.ts';
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
 import { type RunGrade, type GradedRun, gradedRuns } from '../story/fifty-runs.ts';
@@ -15,17 +18,28 @@ interface Row {
   runs: GradedRun[];
   /** How many of them the goal can't judge. They count as harm. */
   unknown: number;
+  /** In ascending order. */
+  costs: number[];
 }
+
+/** What a lesson's remedies differ in, apart from its goal. */
+const costChecks = {
+  idempotency: shipsOnce,
+  'latency-aware-cache': noneTurnedAway('customers/calls'),
+  'timing-not-load': (trace: Trace) => allServedIn(trace.header.knobs.callers, [0, Infinity])(trace),
+};
 
 function rowOf(lesson: Lesson, remedy: string): Row {
   let unknown = 0;
+  const costs: number[] = [];
   const goal = (trace: Trace) => {
     const finding = lesson.story.goal(trace);
     if (finding.verdict === 'unknown') unknown++;
+    if (lesson.id in costChecks) costs.push(costChecks[lesson.id](trace).measured);
     return finding;
   };
   const runs = [...gradedRuns({ ...lesson, story: { ...lesson.story, goal } }, variantOf(lesson, remedy), 50)];
-  return { remedy, runs, unknown };
+  return { remedy, runs, unknown, costs: costs.sort((a, b) => a - b) };
 }
 
 const rowsByLesson = new Map<string, Row[]>();
@@ -73,4 +87,35 @@ test.each(scored)(
 
 test.each(['leader-election', 'stale-read'])('%s: the goal can judge every run', (id) => {
   expect(rowsOf(id).filter(({ unknown }) => unknown > 0)).toEqual([]);
+});
+
+describe('what remedies cost', () => {
+  const medianCostOf = ({ costs }: Row) => costs[25]!;
+
+  test('idempotency: the bank’s key alone ships again in all fifty runs, and together with a claim in none', () => {
+    const shippedAgain = rowsOf('idempotency').map((row) => [row.remedy, row.costs.filter((cost) => cost > 1).length]);
+    expect(Object.fromEntries(shippedAgain)).toMatchObject({ 'bank-only': 50, corrected: 0 });
+  });
+
+  test('latency-aware-cache: stale answers spare most customers an error', () => {
+    expect(rowsOf('latency-aware-cache').map((row) => `${row.remedy}: ${medianCostOf(row)} refused`)).toEqual([
+      'as-written: 0 refused',
+      'one-query: 0 refused',
+      'faster: 0 refused',
+      'kept: 0 refused',
+      'limited: 32 refused',
+      'both: 4 refused',
+    ]);
+  });
+
+  test('timing-not-load: a lock takes longest', () => {
+    expect(rowsOf('timing-not-load').map((row) => `${row.remedy}: ${Math.round(medianCostOf(row) / 1000)} s`)).toEqual([
+      'as-written: 39 s',
+      'jitter: 42 s',
+      'five-a-second: 39 s',
+      'semaphore: 38 s',
+      'one-a-second: 50 s',
+      'lock: 67 s',
+    ]);
+  });
 });

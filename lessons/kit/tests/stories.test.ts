@@ -37,6 +37,15 @@ test('no place has more than half of the right answers, counted from the top or 
   }
 });
 
+test.each(lessons.map(({ id }) => id).filter(isReleased))(
+  '%s opens on the working system, asks second, and has a new case before its end',
+  (id) => {
+    const beats = beatsOf(id);
+    expect(beats.slice(0, 2)).toMatchObject([{ id: '0' }, { id: '1', kind: 'ask' }]);
+    expect(beats.at(-2)!.kind).toBe('new case');
+  },
+);
+
 describe.each([...lessons, ...primers].map(({ id }) => id))('%s', (id) => {
   test('each beat has a name of its own (else: add "step: NAME")', () => {
     const steps = beatsOf(id).map((beat) => namesOfBeat(beat).step);
