@@ -5,6 +5,7 @@ import type { ExerciseTake } from '../../lessons/kit/exercise/take.ts';
 import type { BeatPress, BeatSource, BeatStatus } from '../player/beat-source.ts';
 import { FinishedRun } from '../player/finished-run.ts';
 import type { RunChange, RunEvent, RunFrame } from '../player/run-source.ts';
+import { SerialQueue } from '../player/serial-queue.ts';
 import { attackControl } from './attack-control.ts';
 import type { CodeOutcome } from './outcome.ts';
 
@@ -37,7 +38,7 @@ export class ExerciseSource implements BeatSource {
   #hasReachedProof = false;
   /** Counts the versions, so that a late run of an earlier one is dropped. */
   #version = 0;
-  #simulating: Promise<unknown> = Promise.resolve();
+  readonly #simulations = new SerialQueue();
 
   constructor(replay: (attack: DraggedAttack) => PendingOutcome) {
     this.#replay = replay;
@@ -112,15 +113,13 @@ export class ExerciseSource implements BeatSource {
     if (press.is !== 'drag' || !attack || press.value === this.dragged?.value) return undefined;
     const dragged = (this.dragged = { ...attack, value: press.value });
     const version = this.#version;
-    const loading = this.#simulating.then(async () => {
+    return this.#simulations.add(async () => {
       if (this.dragged !== dragged) return undefined;
       const outcome = await this.#replay(dragged);
       if (version !== this.#version) return undefined;
       if (!outcome) this.dragged = undefined;
       return this.#stage(outcome ?? this.#opponents, 'rest');
     });
-    this.#simulating = loading;
-    return loading;
   }
 
   /** The draft keeps the code, and Explore can't run it. */

@@ -1,6 +1,14 @@
 /** What a reader's pick means for a script. This needs no simulator, so the page uses it too. */
 import type { BeatScript, FaultTiming, ReaderPick } from '../../story/story.ts';
 
+/** A reader's fault starts and ends on this grid. */
+export const faultGridMs = 100;
+
+/** A press takes effect just after it, so that the past stays as it was. */
+export function faultInstantAfter(pressMs: number): number {
+  return (Math.floor(pressMs / faultGridMs) + 1) * faultGridMs;
+}
+
 /** Whether nothing happens until the reader presses something. Remedies are instead chosen in view of the damage. */
 export function isWaiting({ options, values, switch: faultSwitch }: BeatScript, pick: ReaderPick): boolean {
   if (faultSwitch) return pick.timing === undefined;
