@@ -39,7 +39,7 @@ export async function runTests({ python, tests }: Kazoo, what: string, hosts: st
   const file = join(folder, 'outcomes');
   writeFileSync(file, '');
   const options = ['-p', 'no:cacheprovider', '-p', 'external_server', '-q', '--timeout', String(perTestS)];
-  if (!what.endsWith(hangingTest)) options.push('-k', `not ${hangingTest}`);
+  if (what === 'test_lock.py') options.push('-k', `not ${hangingTest}`);
   const child = spawn(python, ['-W', 'ignore', '-m', 'pytest', ...options, join(tests, what)], {
     cwd: folder,
     // pytest's own timeout can't end a deadlock outside a test.
