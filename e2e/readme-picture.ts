@@ -1,14 +1,27 @@
 /**
- * Redraws docs/stage.svg, the README's picture, from the primer on retries:
+ * Redraws the pictures in docs/. It needs the built site.
  *
  *   npm run readme-picture
  */
-import { writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { svgFile } from '../core/frame/figure/in-page.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
 import { storyBeats } from '../core/node/views/package-data.ts';
 import retries from '../lessons/how-retries-work/primer.ts';
 import { posterPlay, stillOf } from '../lessons/kit/source/open/still.ts';
+import { openPage, withSite } from './bench/site.ts';
+import { playBeat } from './story-page.ts';
+
+await withSite(async (browser, origin) => {
+  const page = await openPage(browser, `${origin}/two-holders.html#5`, 'reduce');
+  await playBeat(page);
+  await page.screenshot({ path: 'docs/lesson.png' });
+});
+
+const fenceLine = readFileSync('README.md', 'utf8').split('\n').indexOf('```zootrope') + 1;
+const figureArguments = ['figure', 'README.md', '--line', String(fenceLine), '--out', 'docs/figure.svg'];
+execFileSync(process.execPath, ['dist/core/node/cli.js', ...figureArguments], { stdio: 'inherit' });
 
 const drawing = stillOf(posterPlay(retries, storyBeats(retries)), { width: 752, height: 310 });
-writeFileSync(`${import.meta.dirname}/../docs/stage.svg`, `${markupOf(svgFile(drawing, { title: retries.title }))}\n`);
+writeFileSync('docs/stage.svg', `${markupOf(svgFile(drawing, { title: retries.title }))}\n`);

@@ -24,6 +24,9 @@ export interface Section {
   html: string;
 }
 
+/** A picture under a fence and its verdict is for GitHub. The site draws the fence itself. */
+const fenceWithPicture = /(```zootrope\n[^`]*```\n\n> .*\n\n)!\[.*/g;
+
 /**
  * @returns a page of the manual as HTML, and its sections.
  * @throws {RangeError} for an insert that does not exist.
@@ -63,7 +66,7 @@ export function manualHtml(markdown: string, context: ManualContext): { article:
       },
     },
   });
-  const html = marked.parse(markdown, { async: false });
+  const html = marked.parse(markdown.replaceAll(fenceWithPicture, '$1'), { async: false });
   const script = html.includes('<div data-zootrope=') ? `<script>${stepperScript}</script>` : '';
   return { article: html + script, sections };
 }

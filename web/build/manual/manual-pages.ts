@@ -45,7 +45,10 @@ export function manualTargets(root: string): Targets {
       [`${alias}.html`]: { kind: 'file', make: () => redirectTo(href, title) },
     })),
   }));
-  return { ...pages, 'stage.svg': { kind: 'file', make: () => readFileSync(join(root, 'docs/stage.svg'), 'utf8') } };
+  const pictures = targetsFor(['lesson.png', 'stage.svg'], (name) => ({
+    [name]: { kind: 'file', make: () => readFileSync(join(root, 'docs', name)) },
+  }));
+  return { ...pages, ...pictures };
 }
 
 function redirectTo(href: string, title: string): string {
