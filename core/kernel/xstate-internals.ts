@@ -6,6 +6,7 @@ import { and, fromPromise, not, transition } from 'xstate';
 import type {
   AnyActorLogic,
   AnyActorRef,
+  AnyActorScope,
   AnyMachineSnapshot,
   AnyStateNode,
   AnyTransitionDefinition,
@@ -32,6 +33,28 @@ export function clockOf(system: System): System['_clock'] {
 
 export function parentOf(actor: AnyActorRef): AnyActorRef | undefined {
   return actor._parent;
+}
+
+interface ActorInternals {
+  logic: AnyActorLogic;
+  _actorScope: AnyActorScope;
+  _stop(): void;
+}
+
+/** Stops an actor that has a parent, and frees its `systemId`, even if it has failed or never started. */
+export function forceStop(actor: AnyActorRef): void {
+  const internals = actor as unknown as ActorInternals;
+  const { logic } = internals;
+  const snapshot = actor.getSnapshot() as Snapshot<unknown>;
+  internals._stop();
+  actor.system._unregister(actor);
+  if (snapshot.status !== 'error' || typeof logic.config !== 'function' || !logic.start) return;
+  try {
+    // XState skips the cleanup of a `fromCallback` whose listener threw.
+    logic.transition(snapshot, { type: 'xstate.stop' }, internals._actorScope);
+  } catch {
+    // The actor's first error is the one to report.
+  }
 }
 
 /** Whether somebody has called `actor.on(type, …)`. */
@@ -68,7 +91,8 @@ export function isPromiseLogic(logic: AnyActorLogic): boolean {
  */
 function overridesPromiseStart(logic: AnyActorLogic): boolean {
   const stock = fromPromise(async () => {});
-  const isSameBuild = String(logic.getInitialSnapshot) === String(stock.getInitialSnapshot);
+  const { zootropePromise: original = logic } = logic as { zootropePromise?: AnyActorLogic };
+  const isSameBuild = String(original.getInitialSnapshot) === String(stock.getInitialSnapshot);
   return isSameBuild && String(logic.start) !== String(stock.start);
 }
 

@@ -15,6 +15,7 @@ export {
   type StackOptions,
 } from './policies.ts';
 export { withBreaker, withRetry, type WorkArgs } from './invoked.ts';
+export { progressOf } from './progress.ts';
 export { http } from './http.ts';
 export { PolicyError, type ErrorMeaning } from './policy-error.ts';
 export type { CallContext, CallOptions } from './work.ts';

@@ -3,9 +3,11 @@
 import { createActor, fromPromise, toPromise } from 'xstate';
 import type { AnyActorLogic, AnyActorRef, EventObject, NonReducibleUnknown, PromiseActorLogic } from 'xstate';
 import { clockOf, isPromiseLogic, parentOf, withReceiver } from '../../kernel/xstate-internals.ts';
+import { trackDescendants } from './descendants.ts';
 import { httpCalls, httpMeaningOf, mixedMeaningOf, responseOf, responseRules, type HttpWork } from './http.ts';
 import { circuitBreaker, retry, stackings, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
 import type { ActorClock } from './policy-clock.ts';
+import { followRetries, progressReporter, retryProgress, withProgress, type WorkProgress } from './progress.ts';
 import { refuse } from './valid-shape.ts';
 import { stackOver, type Prepare } from './work.ts';
 
@@ -33,7 +35,11 @@ export type InvokedWork<Input, Output> =
   | MachineOf<Input, Output>
   | HttpWork<Input, Output>;
 
-export type Invocation = Omit<WorkArgs<unknown>, 'token'> & { self: AnyActorRef };
+export type Invocation = Omit<WorkArgs<unknown>, 'token'> & {
+  self: AnyActorRef;
+  /** Tells the enclosing wrapper, or else the actor, the progress of everything inside it. */
+  reportProgress: (progress: WorkProgress) => void;
+};
 export type Job = (invocation: Invocation) => unknown;
 
 /** Each attempt's `self` has its own token, so work that outlives its lock never sees a later one. */
@@ -66,11 +72,19 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
     const invocation = args[0] as Invocation;
     const clock = clockOf(invocation.self.system);
     stack.host.clock.follow('now' in clock ? (clock as ActorClock) : undefined);
+    let own: WorkProgress = {};
     return {
+      onStep: followRetries((progress) => {
+        own = progress;
+        invocation.reportProgress(own);
+      }),
       options: prepareHttp?.([invocation.input], options).options ?? options,
       attempt(context) {
         const { signal, call } = context();
-        return run({ ...invocation, signal, attempt: Number(/\.(\d+)$/.exec(call)?.[1] ?? invocation.attempt) });
+        return run({
+          ...inside(invocation, own, signal),
+          attempt: Number(/\.(\d+)$/.exec(call)?.[1] ?? invocation.attempt),
+        });
       },
       ...responseRules,
     };
@@ -83,8 +97,17 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
   return run;
 }
 
+/** The invocation as a wrapper passes it on. The work's progress is added to the wrapper's own until `signal` aborts. */
+export function inside(invocation: Invocation, own: WorkProgress, signal: AbortSignal): Invocation {
+  const reportProgress = (inner: WorkProgress) => {
+    if (!signal.aborted) invocation.reportProgress({ ...own, ...inner });
+  };
+  return { ...invocation, signal, reportProgress };
+}
+
 function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy<Job>) {
-  const logic = actorOf<Output, Input>(name, work, async (invocation) => {
+  const initial = retryProgress(stackings.get(policy)!.stacked!.layer, 'trying', 1);
+  const logic = actorOf<Output, Input>(name, work, initial, async (invocation) => {
     const output = await policy.with({ signal: invocation.signal })(invocation);
     if (!responseRules.isFailure(output)) return output;
     const response = responseOf(output);
@@ -95,13 +118,16 @@ function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy
 }
 
 /** `zootropeWrappers` is for the chart, which another copy of this package may draw. */
-export function actorOf<Output, Input>(name: string, work: object, run: Job) {
+export function actorOf<Output, Input>(name: string, work: object, initial: WorkProgress, run: Job) {
   const { zootropeWrappers: inner = [] } = work as { zootropeWrappers?: string[] };
-  const logic = fromPromise<Output, Input>((invocation) => {
+  const promise = fromPromise<Output, Input>((invocation) => {
     const isEmpty = invocation.input?.constructor === Object && Object.keys(invocation.input).length === 0;
     if (httpCalls.has(work) && isEmpty) return Promise.reject(new TypeError(lostRequest));
-    return run({ attempt: 1, ...invocation }) as Promise<Output>;
+    // An enclosing wrapper supplies its own `attempt` and `reportProgress`.
+    const outermost = { attempt: 1, reportProgress: progressReporter(invocation.self, initial) };
+    return run({ ...outermost, ...invocation }) as Promise<Output>;
   });
+  const logic = withProgress(promise, initial);
   if (httpCalls.has(work)) httpCalls.set(logic, httpCalls.get(work)!);
   return Object.assign(logic, { zootropeWrappers: [name, ...inner] });
 }
@@ -147,7 +173,10 @@ function runChild(logic: AnyActorLogic, { input, signal, self }: Invocation): Pr
   const send = (event: EventObject) => {
     if (!signal.aborted && !event.type.startsWith('xstate.')) parentOf(self)?.send(event);
   };
-  const child = createActor(logic, { input, parent: withReceiver(self, send) });
+  const parent = withReceiver(self, send);
+  const stopDescendants = trackDescendants(parent);
+  const child = createActor(logic, { input, parent });
+  child.subscribe({ error: stopDescendants, complete: stopDescendants });
   // `stop()` refuses an actor that has a parent.
   const stop = () => child.send({ type: 'xstate.stop' });
   const output = toPromise(child);

@@ -1,6 +1,7 @@
 import type { Failure, Outcome, Settled } from '../../machines/calls/layer.ts';
-import { outside, PolicyHost, type StackedPolicy, type CallProgress } from './host.ts';
+import { outside, PolicyHost, type StackedPolicy, type CallProgress, type CallStep } from './host.ts';
 import { cancelled, PolicyError, type ErrorMeaning } from './policy-error.ts';
+import { TimeLimits } from './time-limits.ts';
 
 /** Passed to a function as its last argument, if it declares one more parameter than it is called with. */
 export interface CallContext {
@@ -35,6 +36,8 @@ export interface PreparedCall {
   attempt(context: () => CallContext): unknown;
   /** Whether a result counts as a failure. If it is the last, the caller still gets it as a result. */
   isFailure?: (result: unknown) => boolean;
+  /** Gets each step that a retry, timeout or hedge takes for this call. */
+  onStep?: (layer: CallStep['layer'], record: CallStep['record']) => void;
   /** Frees a result or error that the caller will never see. */
   discard?: (answer: unknown) => void;
 }
@@ -50,6 +53,7 @@ export function plainCalls(work: (...args: unknown[]) => unknown): Prepare {
 
 interface PendingCall {
   prepared: PreparedCall;
+  limits: TimeLimits;
   /** The function's results and errors, by the name of the attempt. */
   answers: Map<string, { value: unknown; isThrown: boolean }>;
   resolve(value: unknown): void;
@@ -67,7 +71,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
   /** The running calls, each with a controller if the function takes a context. */
   const busy = new Map<string, AbortController | undefined>();
   let calls = 0;
-  const host = new PolicyHost({ work: start, stopWork, settled, isAwaited: () => pending.size > 0 });
+  const host = new PolicyHost({ work: start, stopWork, settled, stepped, isAwaited: () => pending.size > 0 });
 
   function start({ call, from }: { call: string; from: string }, cause: number): void {
     const caller = pending.get(rootCallOf(call));
@@ -111,6 +115,12 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     controller?.abort(cancelled());
   }
 
+  function stepped({ call, layer, record }: CallStep): void {
+    const caller = pending.get(rootCallOf(call));
+    caller?.limits.follow(layer, record);
+    caller?.prepared.onStep?.(layer, record);
+  }
+
   function settled({ call, outcome }: Settled): void {
     const caller = pending.get(call);
     if (!caller) return;
@@ -118,7 +128,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     const answered = causeOf(outcome);
     discardAnswers(caller, (attempt) => attempt !== answered);
     const answer = caller.answers.get(answered ?? '');
-    if (!answer) caller.reject(new PolicyError(outcome as Failure));
+    if (!answer) caller.reject(policyErrorOf(outcome as Failure, caller));
     else if (answer.isThrown) caller.reject(answer.value);
     else caller.resolve(answer.value);
   }
@@ -133,7 +143,8 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
       let cancel = () => {};
       try {
         return await new Promise((resolve, reject) => {
-          const caller: PendingCall = { prepared, answers: new Map(), resolve, reject };
+          const limits = new TimeLimits(options.leftMs);
+          const caller: PendingCall = { prepared, limits, answers: new Map(), resolve, reject };
           pending.set(call, caller);
           cancel = () => {
             if (pending.delete(call)) discardAnswers(caller, () => true);
@@ -148,6 +159,10 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
       }
     },
   };
+}
+
+function policyErrorOf(failure: Failure, { limits }: PendingCall): PolicyError {
+  return new PolicyError(failure, failure.error === 'timeout' ? limits.reason : undefined);
 }
 
 function discardAnswers({ answers, prepared }: PendingCall, isUnwanted: (attempt: string) => boolean): void {

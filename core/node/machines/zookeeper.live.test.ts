@@ -209,7 +209,11 @@ describe('withLock on ZooKeeper', needs(anyZooKeeper), () => {
     const waiter = invoke(withLock(session, path, work));
     const hasty = invoke(withLock(session, path, work, { acquireWithinMs: 20 }));
     expect(await hasty.result).toMatchObject({
-      error: { error: 'timeout', definite: true, message: `timeout: did not get the lock on ${path}` },
+      error: {
+        error: 'timeout',
+        definite: true,
+        message: `timeout: did not get the lock on ${path} (acquireWithinMs is 20)`,
+      },
     });
     waiter.leave();
     expect(signal.aborted).toBe(false);
@@ -255,7 +259,7 @@ test('a timeout without a connection says so', async () => {
   onTestFinished(() => void dropping.close());
   await once(dropping, 'listening');
   const session = sessionOn(`127.0.0.1:${(dropping.address() as AddressInfo).port}`);
-  const message = 'timeout: did not get the lock on /l: no connection to ZooKeeper';
+  const message = 'timeout: did not get the lock on /l: no connection to ZooKeeper (acquireWithinMs is 20)';
   for (const on of [session, createActor(session)]) {
     const { error } = await invoke(withLock(on, '/l', () => {}, { acquireWithinMs: 20 })).result;
     expect(error).toMatchObject({ error: 'timeout', message });

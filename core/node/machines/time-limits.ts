@@ -1,0 +1,80 @@
+/** Works out which option ended a call. The machines say only `timeout`, and their records must not change. */
+
+import { isMadeFor, type Call } from '../../machines/calls/layer.ts';
+import type { Layer } from '../../machines/stack/stack.ts';
+import type { StepRecord, Typed } from '../../trace/record.ts';
+
+interface TimeLimit {
+  owner: string;
+  option: string;
+  ms: number;
+}
+
+/** The limits of one retry or timeout machine. */
+interface MachineLimits {
+  /** The sooner of its own limit on the whole call and the one that it inherited. */
+  overall: TimeLimit;
+  endsAtMs: number;
+  /** What its running timer stands for. */
+  armed?: TimeLimit;
+  /** Its latest call to the policy below, and the limit behind that call's `leftMs`. */
+  passed?: { call: string; limit: TimeLimit };
+}
+
+const overallOptions: Record<string, string> = { retry: 'deadlineMs', timeout: 'totalMs' };
+const optionsByState: Record<string, string> = {
+  trying: 'tryTimeoutMs',
+  connecting: 'connectTimeoutMs',
+  reading: 'readTimeoutMs',
+};
+
+/** Follows one call through a stack. A deadline that is passed down keeps the name of the option that set it. */
+export class TimeLimits {
+  /** By address, in the order in which the call reached them. */
+  readonly #machines = new Map<string, MachineLimits>();
+  readonly #callers: TimeLimit;
+  #expired: TimeLimit | undefined;
+
+  constructor(leftMs = Infinity) {
+    this.#callers = { owner: 'the caller', option: 'leftMs', ms: leftMs };
+  }
+
+  /** Names the limit that expired last, if any has. */
+  get reason(): string | undefined {
+    const limit = this.#expired;
+    return limit && `it took too long (${limit.owner}'s ${limit.option} is ${limit.ms})`;
+  }
+
+  follow(layer: Layer, step: StepRecord): void {
+    if (!(layer.name in overallOptions)) return;
+    if (step.event.type === 'call') this.#begin(layer, step);
+    const limits = this.#machines.get(step.actor)!;
+    if (step.event.type.startsWith('xstate.after.') && step.from! in optionsByState) this.#expired = limits.armed;
+    const option = optionsByState[step.to];
+    if (!option || !step.set) return;
+    const own = limitOf(layer, option);
+    limits.armed = step.atMs + own.ms < limits.endsAtMs ? own : limits.overall;
+    const made = step.effects.find(({ type }) => type === 'call') as Call | undefined;
+    if (made) limits.passed = { call: made.call, limit: layer.name === 'retry' ? limits.armed : limits.overall };
+  }
+
+  #begin(layer: Layer, { actor, atMs, event, to }: StepRecord): void {
+    const { call, leftMs = Infinity } = event as Typed & Call;
+    const own = limitOf(layer, overallOptions[layer.name]!);
+    const inherits = Reflect.get(layer.input, 'callersDeadline') === 'kept' && leftMs < own.ms;
+    this.#machines.delete(actor);
+    const overall = inherits ? this.#inheritedBy(call) : own;
+    this.#machines.set(actor, { overall, endsAtMs: atMs + (inherits ? leftMs : own.ms) });
+    // The call was refused, because no time was left.
+    if (to === 'idle') this.#expired = overall;
+  }
+
+  #inheritedBy(call: string): TimeLimit {
+    const above = [...this.#machines.values()].findLast(({ passed }) => passed && isMadeFor(call, passed.call));
+    return above?.passed?.limit ?? this.#callers;
+  }
+}
+
+function limitOf({ name, input }: Layer, option: string): TimeLimit {
+  return { owner: name, option, ms: Number(Reflect.get(input, option) ?? Infinity) };
+}
