@@ -38,6 +38,7 @@ export function parentOf(actor: AnyActorRef): AnyActorRef | undefined {
 interface ActorInternals {
   logic: AnyActorLogic;
   _actorScope: AnyActorScope;
+  system: { _unregister(actor: AnyActorRef): void };
   _stop(): void;
 }
 
@@ -47,7 +48,7 @@ export function forceStop(actor: AnyActorRef): void {
   const { logic } = internals;
   const snapshot = actor.getSnapshot() as Snapshot<unknown>;
   internals._stop();
-  actor.system._unregister(actor);
+  internals.system._unregister(actor);
   if (snapshot.status !== 'error' || typeof logic.config !== 'function' || !logic.start) return;
   try {
     // XState skips the cleanup of a `fromCallback` whose listener threw.

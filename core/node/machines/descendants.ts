@@ -1,5 +1,5 @@
 /**
- * Stops the actors that an attempt leaves behind. Before 5.33.4, XState doesn't stop the children of a machine that fails.
+ * Stops the actors that an attempt leaves behind. XState doesn't always stop the children of a machine that fails.
  * Snapshots don't list them all: an actor that was created in the failing step has already taken its `systemId`.
  */
 

@@ -37,7 +37,7 @@ test('concurrent invocations each see their own attempts and backoffs', async ()
 
 test('a lock and a retry show through each other, and through a breaker', async () => {
   const ensemble = await startEnsemble();
-  onTestFinished(async () => void (await ensemble.close()));
+  onTestFinished(() => ensemble.close());
   const session = sessionOn(ensemble.connectString);
   expect(await labelsOf(withLock(session, '/a', withBreaker(withRetry(failsOnce, options))))).toEqual([
     'waiting',
