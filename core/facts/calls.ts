@@ -68,6 +68,12 @@ export function callsTo(trace: Trace, address?: string): Step[] {
   return stepsOf(trace, address).filter(({ event }) => event.type === 'call');
 }
 
+/** The calls to a service, and the requests of somebody's own code that its closed port refused. */
+export function attemptsAt(trace: Trace, address?: string): Step[] {
+  const refused = trace.header.ownCode ? stepsOf(trace, 'code').filter(({ event }) => event['isRefused']) : [];
+  return [...callsTo(trace, address), ...refused].sort((a, b) => a.seq - b.seq);
+}
+
 /** @returns why a call failed, from its answer on the network or from its outcome. */
 export function errorIn(body: Typed): string | undefined {
   if (body.type === 'settled') return textOf(body['outcome'], 'error');

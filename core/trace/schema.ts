@@ -28,6 +28,7 @@ export const headerSchema = v.object({
   ownCode: v.optional(
     v.object({
       onDemand: v.optional(v.boolean()),
+      unseenOutagesMs: v.optional(v.array(v.number())),
       untilMs: v.optional(v.number()),
       untested: v.optional(v.array(v.object({ line: v.optional(v.number()), says: v.string() }))),
     }),

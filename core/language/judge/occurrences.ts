@@ -3,7 +3,7 @@
 import { displayName } from '../build/naming.ts';
 import { describeLateWrite } from '../../check/writes-in-order.ts';
 import { breakerOf } from '../../facts/breaker.ts';
-import { callsTo, requestsIn, isAnswered } from '../../facts/calls.ts';
+import { attemptsAt, requestsIn, isAnswered } from '../../facts/calls.ts';
 import type { Holding } from '../../facts/holdings.ts';
 import { callOutcomes, throttlesOf } from '../../facts/overload.ts';
 import { intersect } from '../../facts/intervals.ts';
@@ -70,7 +70,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
       return charges.map(({ fromMs }) => ({ atMs: fromMs, says: `${displayName(who, setup.naming)} charges` }));
     }
     case 'call':
-      return callsTo(trace, setup.served).map(({ atMs }) => ({ atMs, says: 'a call comes' }));
+      return attemptsAt(trace, setup.served).map(({ atMs }) => ({ atMs, says: 'a call comes' }));
     case 'deadlock':
       return (setup.deadlocks?.(run) ?? []).map((deadlock) => ({ ...deadlock, toMs: Infinity }));
     case 'refusedCall':

@@ -20,6 +20,14 @@ export type CallsEvent =
   /** The request or its reply. It stays open until it is aborted. */
   | { type: 'lost'; request: string };
 
+interface SentRequest {
+  method: string;
+  path: string;
+  key?: string | undefined;
+  /** It met a real port that was closed, so it never reaches the service. */
+  isRefused?: boolean;
+}
+
 type Input = CodeEvent | { type: 'burst'; calls: 1 };
 
 const inputTypes: readonly string[] = ['burst', 'requested', 'aborted', 'finished'] satisfies Input['type'][];
@@ -91,7 +99,7 @@ export class CallsRun {
   }
 
   /** The call may have finished. @returns the request. */
-  request(call: string, { method, path, key }: { method: string; path: string; key?: string | undefined }): string {
+  request(call: string, { method, path, key, isRefused }: SentRequest): string {
     const attempt = this.#attempts.get(call)! + 1;
     const request = `${call}.${attempt}`;
     this.#tell({
@@ -100,6 +108,7 @@ export class CallsRun {
       attempt,
       payload: oneLine(`${method} ${path}`),
       ...(key && { key }),
+      ...(isRefused && { isRefused }),
     });
     return request;
   }

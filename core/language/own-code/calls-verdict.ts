@@ -42,6 +42,8 @@ export function verdictOfCalls(played: TextRun): CallsVerdict {
 
 /** What a pass may hide. */
 function caveatOf({ run, setup }: TextRun): string | undefined {
+  if (run!.trace.header.ownCode?.unseenOutagesMs)
+    return 'The service can’t see whether anybody called while it was killed, so assert that in your test.';
   const [calls, requests] = [callOutcomes(run!.trace, setup!.sources!), [...ownRequestsOf(run!.trace).values()]];
   const answers = requests.filter(({ ended }) => ended && isSuccess(ended.event)).length;
   const unanswered = calls.filter(({ result }) => result === 'answered').length - answers;

@@ -92,6 +92,8 @@ function describeStep({ event }: Step, { trace }: RunView): string {
   const [id, error] = [textOf(event, 'call')!, textOf(event, 'error')];
   if (event.type === 'finished') return error === undefined ? '’s call succeeds' : `’s call fails: ${error}`;
   const request = `request ${numberIn(id)}`;
+  if (event.type === 'aborted' && ownRequestsOf(trace).get(id)!.sent.event['isRefused'])
+    return `’s ${request} fails: the service is down`;
   if (event['isReset']) return ` gets a connection reset for ${request}`;
   if (event.type === 'aborted') return ` stops waiting for ${request}`;
   if (event.type === 'settled') {

@@ -32,8 +32,8 @@ interface RelayContext extends RelayInput {
   requests: number;
 }
 
-/** `payload` is the method and the path. */
-type Requested = { type: 'requested' } & Pick<Call, 'call' | 'attempt' | 'key' | 'payload'>;
+/** `payload` is the method and the path. With `isRefused`, a real port was closed, so nothing is sent. */
+type Requested = { type: 'requested'; isRefused?: true } & Pick<Call, 'call' | 'attempt' | 'key' | 'payload'>;
 type Aborted = { type: 'aborted'; call: string; isReset?: true };
 /** The code has returned, or has thrown this error. */
 type Finished = { type: 'finished'; call: string; error?: string };
@@ -63,7 +63,7 @@ export const relayMachine = setup({
     begin: act(({ calls }) => updates({ calls: calls + 1 })),
     send: act(({ requests, name }, event: Requested) => ({
       change: { requests: requests + 1 },
-      effects: [{ ...event, type: 'call', from: name }],
+      effects: event.isRefused ? [] : [{ ...event, type: 'call', from: name }],
     })),
     receive: act(({ requests }) => updates({ requests: requests - 1 })),
     abort: act(({ requests }, { call }: Aborted) => ({

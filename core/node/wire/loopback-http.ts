@@ -1,29 +1,36 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage, type RequestListener, type ServerResponse } from 'node:http';
+import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { isIP, type AddressInfo } from 'node:net';
 import { megabyte } from './file-lines.ts';
 import { PortError } from './port-error.ts';
 
 export interface LoopbackServer {
   url: string;
+  port: number;
+  server: Server;
   /** Also closes its connections. */
   close(): Promise<void>;
 }
+
+export const loopbackAddress = '127.0.0.1';
 
 /** How long a client may go on sending a request that has been answered. */
 const lingerMs = 1000;
 
 /** @param port 0 for any free port. @throws {PortError} */
-export async function listenOnLoopback(port: number, listener: RequestListener): Promise<LoopbackServer> {
+export async function listenOnLoopback(port: number, listener?: RequestListener): Promise<LoopbackServer> {
   // Closing an idle connection just as a client reuses it would lose a request.
   const server = createServer({ keepAliveTimeout: 0 }, listener);
   try {
-    await once(server.listen(port, '127.0.0.1'), 'listening');
+    await once(server.listen(port, loopbackAddress), 'listening');
   } catch (error) {
     throw new PortError(port, (error as NodeJS.ErrnoException).code ?? String(error));
   }
+  const bound = server.address() as AddressInfo;
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `http://${loopbackAddress}:${bound.port}`,
+    port: bound.port,
+    server,
     async close() {
       server.close();
       server.closeAllConnections();

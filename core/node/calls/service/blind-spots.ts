@@ -1,5 +1,6 @@
 /** A server sees requests, but not who sent them, which are retries, or when a caller gives up. */
 import { chargesOf } from '../../../facts/charges.ts';
+import type { Interval } from '../../../facts/steps.ts';
 import { countsCharges } from '../../../language/own-code/calls-verdict.ts';
 import { eventsIn, type Expectation } from '../../../language/parse/script.ts';
 import type { TextRun } from '../../../language/run.ts';
@@ -20,30 +21,70 @@ interface Observed {
   /** The text's callers, if there are several and a request didn't say which it came from. */
   guessedCallers: readonly string[];
   isClosed: boolean;
+  /** When the port was closed, if it may have refused attempts that nobody reported. */
+  unseen: readonly Interval[];
   /** Why the run isn't the one that the test asked for. What went wrong in it still counts. */
   flaw: string | undefined;
 }
 
+const unseenAttempts =
+  'A killed service can’t see the attempts that it refuses, unless they come from fetch or node:http in its own process. To count every attempt, use “fails 100 % of calls” instead of “kill”.';
+
 /** @returns the expectations that can't be judged, each with the reason. */
 export function blindSpots({ script, judged, run }: TextRun, observed: Observed): NonNullable<OwnCode['untested']> {
   const { calls, flaw } = observed;
-  if (calls.length === 0) return [{ says: flaw ?? 'No request reached the service.' }];
+  const blindness = observed.unseen.length > 0 ? unseenAttempts : undefined;
+  if (calls.length === 0) return [{ says: flaw ?? `No request reached the service. ${blindness ?? ''}`.trim() }];
   const charges = chargesOf(run!.trace);
   const orders = 'The bank can’t tell how many orders these calls are for. Add a line such as “expect 1 charge”.';
   if (script.expects.length === 0) {
     const isAmbiguous = calls.length > 1 && charges.length > 0 && !charges.some(({ isRepeat }) => isRepeat);
-    const says = flaw ?? (isAmbiguous ? orders : whyOutcomesUnknown(observed));
+    const isHarmed = charges.some(({ isRepeat }) => isRepeat) || calls.some(({ hasSucceeded }) => !hasSucceeded);
+    const says = flaw ?? (isAmbiguous ? orders : whyOutcomesUnknown(observed)) ?? (isHarmed ? undefined : blindness);
     return says === undefined ? [] : [{ says }];
   }
   const repeated = calls.find(({ id }) => id === charges.find(({ isRepeat }) => isRepeat)?.order);
-  const isRefuted = script.expects.some((line, at) => !judged![at]!.holds && !whyUnknown(line, observed));
+  const reasons = script.expects.map((expectation, at) =>
+    needsAttempts(expectation, judged![at]!.isWitnessed, observed.unseen)
+      ? blindness
+      : whyUnknown(expectation, observed),
+  );
+  const isRefuted = judged!.some(({ holds }, at) => !holds && !reasons[at]);
   if (repeated && !repeated.label && !isRefuted && !script.expects.some(countsCharges)) return [{ says: orders }];
   return script.expects.flatMap((expectation, at) => {
     const { holds, isWitnessed } = judged![at]!;
-    const says = whyUnknown(expectation, observed) ?? (!holds && isWitnessed ? undefined : flaw);
+    const says = reasons[at] ?? (!holds && isWitnessed ? undefined : flaw);
     return says === undefined ? [] : [{ line: expectation.line, says }];
   });
 }
+
+function topicsOf(expectation: Expectation): string[] {
+  const { claim } = expectation;
+  return [...eventsIn(expectation).map(({ does }) => does), ...('counter' in claim ? [claim.counter.id] : [])];
+}
+
+/** Whether attempts that were refused unseen could change the result. They would add requests and failures, and lengthen waits. */
+function needsAttempts(
+  expectation: Expectation,
+  isWitnessed: boolean | undefined,
+  unseen: readonly Interval[],
+): boolean {
+  const { claim } = expectation;
+  const { bound } = claim;
+  const topics = topicsOf(expectation);
+  const isAlways = 'how' in claim && claim.how === 'always';
+  if (unseen.length === 0 || (!isAlways && topics.every((topic) => needLiveService.includes(topic)))) return false;
+  if (!bound) return !isWitnessed;
+  if (!('atMs' in bound.than) || bound.is === 'at') return true;
+  const { atMs } = bound.than;
+  if (bound.is === 'before' && unseen.every(({ fromMs }) => fromMs >= atMs)) return false;
+  // “Calls after 5 s” is about the first call, which may have been refused.
+  if ('how' in claim && claim.how === 'ever') return true;
+  const isAfterwards = bound.is === 'after' && unseen.every(({ toMs }) => toMs <= atMs) && !topics.includes('wait');
+  return !isWitnessed && !isAfterwards;
+}
+
+const needLiveService: readonly string[] = ['charge', 'succeed', 'throttledCall', 'throttle'];
 
 function whyUnknown(expectation: Expectation, observed: Observed): string | undefined {
   const { calls, guessedCallers } = observed;
@@ -54,7 +95,7 @@ function whyUnknown(expectation: Expectation, observed: Observed): string | unde
     events.some(({ who, count }) => count || ['everybody', ...guessedCallers].includes(who))
   )
     return 'The service can’t tell its callers apart. Send a Zootrope-Caller header with a name from the text.';
-  const topics = [...events.map(({ does }) => does), ...('counter' in claim ? [claim.counter.id] : [])];
+  const topics = topicsOf(expectation);
   if (topics.every((topic) => seenByServer.includes(topic))) return undefined;
   const needsTimes = claim.bound !== undefined || topics.includes('wait');
   if (needsTimes && calls.some(({ hasSucceeded }) => !hasSucceeded))

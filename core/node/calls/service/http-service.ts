@@ -1,6 +1,5 @@
 /** Puts a `ServedRun` behind an HTTP port, on a real clock that starts with the first request. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { performance } from 'node:perf_hooks';
 import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { listenOnLoopback, readBody, sendAndClose } from '../../wire/loopback-http.ts';
@@ -8,53 +7,133 @@ import { UsageError } from '../../wire/usage-error.ts';
 import { asksForStream, httpAnswer, idempotencyKeyOf, noStreams } from '../http-answer.ts';
 import { resultOf, type CallsResult } from '../result.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
-import { firstRequestMs, ServedRun, type ServedRequest } from './served-run.ts';
+import { LocalClients, type RequestHead } from './local-clients.ts';
+import { refuseOtherProtocols } from './other-protocols.ts';
+import { RealClock } from './real-clock.ts';
+import { ServedRun, type ServedAttempt, type ServedRequest } from './served-run.ts';
+import { ServicePort } from './service-port.ts';
 
 const largestBodyMb = 16;
 
+/** The run rounds a change up to the next millisecond, and a timer may fire a millisecond early. */
+const timerSlackMs = 3;
+
+interface ServiceParts {
+  run: ServedRun;
+  clock: RealClock;
+  port: ServicePort;
+  clients: LocalClients;
+}
+
 /** @throws {CallsTextError | PortError} */
 export async function httpService(text: string, options: TestServiceOptions): Promise<TestService> {
-  const run = new ServedRun(text, options.seed ?? defaultSeed);
-  const clock = realClock(run);
-  const server = await listenOnLoopback(options.port ?? 0, (request, response) => {
-    if (answerBrowser(request, response)) return;
-    const refuse = (status: number, message: string) => {
-      run.noteRefusal(message);
-      return sendAndClose({ status, body: { error: { message: `zootrope: ${message}` } } }, request, response);
-    };
-    refusalOf(request)
-      .then(async (refusal) => {
-        if (refusal) return refuse(refusal.status, refusal.why);
-        clock.start();
-        const abort = clock.now(() => run.request(servedRequest(request, response, options)));
-        response.once('close', () => abort && clock.now(abort));
-      })
-      // An upload that breaks off never reaches the service.
-      .catch((error: unknown) =>
-        request.complete ? refuse(error instanceof UsageError ? 400 : 500, (error as Error).message) : undefined,
-      );
-  });
+  const run = new ServedRun(text, options.seed ?? defaultSeed, () => port.setOpen(false));
+  const loopback = await listenOnLoopback(options.port ?? 0);
+  const port = new ServicePort(loopback);
+  // A timed kill at the start waits for the first attempt. Behind a closed port, its time would never begin.
+  const clock: RealClock = new RealClock(run, () =>
+    port.setOpen(clock.hasStarted ? run.downForMs === 0 : run.downForMs < Infinity),
+  );
+  const clients = watchClients(run, clock, port);
+  const parts = { run, clock, port, clients };
+  loopback.server.on('request', (request, response) => void serve(request, response, parts, options));
+  refuseOtherProtocols(loopback.server, (why) => run.noteRefusal(why));
+  clock.now();
   let closed: Promise<void> | undefined;
   const close = (): Promise<void> => {
     clock.stop();
-    return (closed ??= server.close());
+    clients.close();
+    return (closed ??= port.settled().then(() => loopback.close()));
   };
-  /** Requests and disconnections that have already arrived come first. */
-  const afterPendingIo = <T>(act: () => T): Promise<T | undefined> => setImmediate().then(() => clock.now(act));
-  const verdict = async (): Promise<CallsResult> =>
-    resultOf((await afterPendingIo(() => run.judge(false))) ?? run.judge(true));
+  const judge = (isClosed: boolean) => run.judge(isClosed, { seesRefusals: clients.seesAll, failure: port.failure });
+  const verdict = async (): Promise<CallsResult> => {
+    await pendingIo();
+    return resultOf(clock.now(() => judge(false)) ?? judge(true));
+  };
   return {
-    url: server.url,
-    async fault(faults) {
-      const heal = await afterPendingIo(() => run.addFaults(faults));
-      if (!heal) throw new Error('the service is closed, so it takes no more faults');
-      return { heal: async () => delay(clock.now(heal)) };
-    },
+    url: loopback.url,
+    fault: (faults) => inject(faults, parts),
     verdict,
     figure: async () => (await verdict()).figure(),
     close,
     [Symbol.asyncDispose]: close,
   };
+}
+
+/** Lets requests and disconnections that have already arrived come first. Only the second turn is sure to follow a poll. */
+async function pendingIo(): Promise<void> {
+  await setImmediate();
+  await setImmediate();
+}
+
+function watchClients(run: ServedRun, clock: RealClock, port: ServicePort): LocalClients {
+  return new LocalClients(port.number, {
+    onConnecting() {
+      if (run.downForMs === 0) return;
+      clock.start();
+      clock.now();
+    },
+    onMissed(head) {
+      try {
+        if (clock.hasStarted) clock.now(() => run.missed(attemptOf(head)));
+      } catch (error) {
+        run.noteRefusal((error as Error).message);
+      }
+    },
+  });
+}
+
+async function inject(faults: string, { run, clock, port }: ServiceParts): ReturnType<TestService['fault']> {
+  await pendingIo();
+  const wasOpen = port.isOpen;
+  const heal = clock.now(() => run.addFaults(faults));
+  if (!heal) throw new Error('the service is closed, so it takes no more faults');
+  const hasClosedPort = wasOpen && !port.isOpen;
+  // Clients in this process get to see that their idle connections were reset.
+  await pendingIo();
+  return {
+    async heal() {
+      // The first request may have been refused unseen.
+      if (hasClosedPort) clock.start();
+      const takesMs = clock.now(heal);
+      if (takesMs === undefined) return;
+      await delay(takesMs + timerSlackMs);
+      clock.now();
+      await port.settled();
+      if (port.failure) throw new UsageError(port.failure);
+    },
+  };
+}
+
+async function serve(
+  request: IncomingMessage,
+  response: ServerResponse,
+  { run, clock, clients }: ServiceParts,
+  options: TestServiceOptions,
+): Promise<void> {
+  // Reading it now keeps it available after a reset.
+  const { remotePort } = request.socket;
+  const noteRead = () => clients.noteRequest(remotePort, request.socket.bytesRead);
+  if (answerBrowser(request, response)) return noteRead();
+  const refuse = (status: number, message: string) => {
+    run.noteRefusal(message);
+    return sendAndClose({ status, body: { error: { message: `zootrope: ${message}` } } }, request, response);
+  };
+  try {
+    const refusal = await refusalOf(request);
+    noteRead();
+    if (refusal) return await refuse(refusal.status, refusal.why);
+    const served = servedRequest(request, response, options);
+    clock.start();
+    clock.now(() => {
+      if (run.downForMs > 0) return run.missed(served);
+      const abort = run.request(served);
+      response.once('close', () => clock.now(abort));
+    });
+  } catch (error) {
+    // An upload that breaks off never reaches the service.
+    if (request.complete) await refuse(error instanceof UsageError ? 400 : 500, (error as Error).message);
+  }
 }
 
 /** More than the length of `"stream" : true`, which may be split between two pieces of a body. */
@@ -74,28 +153,14 @@ async function refusalOf(request: IncomingMessage): Promise<{ status: number; wh
   return wantsStream ? { status: 400, why: `it ${noStreams}` } : undefined;
 }
 
-function realClock(run: ServedRun) {
-  let zeroMs: number | undefined;
-  let timer: NodeJS.Timeout | undefined;
-  let isStopped = false;
-  /** Brings the run up to date, and acts on it. Does nothing after `stop`. */
-  function now<T>(act?: () => T): T | undefined {
-    if (isStopped) return undefined;
-    if (zeroMs === undefined) return act?.();
-    run.advanceTo(performance.now() - zeroMs);
-    const result = act?.();
-    clearTimeout(timer);
-    if (run.nextMs < Infinity) timer = setTimeout(now, Math.max(1, zeroMs + run.nextMs - performance.now()));
-    return result;
-  }
+function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
   return {
-    start: () => void (zeroMs ??= performance.now() - firstRequestMs),
-    now,
-    stop() {
-      now();
-      isStopped = true;
-      clearTimeout(timer);
-    },
+    method,
+    // A query may have credentials, which must stay out of traces.
+    path: path.split('?')[0]!,
+    key: idempotencyKeyOf(header),
+    caller: header('zootrope-caller'),
+    label: header('zootrope-call'),
   };
 }
 
@@ -106,12 +171,7 @@ function servedRequest(
 ): ServedRequest {
   const header = (name: string) => request.headers[name]?.toString() || undefined;
   return {
-    method: request.method!,
-    // A query may have credentials, which must stay out of traces.
-    path: request.url!.split('?')[0]!,
-    key: idempotencyKeyOf(header),
-    caller: header('zootrope-caller'),
-    label: header('zootrope-call'),
+    ...attemptOf({ method: request.method!, path: request.url!, header }),
     onAnswer(outcome) {
       const { status, headers, body } = httpAnswer(outcome, answer);
       response.writeHead(status, { ...headers, 'content-length': Buffer.byteLength(body) }).end(body);

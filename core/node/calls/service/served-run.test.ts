@@ -7,17 +7,20 @@ import { ServedRun, type ServedRequest } from './served-run.ts';
 function served(text: string) {
   const run = new ServedRun(text, 7);
   let nowMs = 200;
-  /** @returns the status, unless it takes longer than `timeoutMs`. */
+  /** @returns the status, unless the service is down or takes longer than `timeoutMs`. */
   function send(named: Partial<ServedRequest> = {}, timeoutMs = 2000): number | undefined {
     let status: number | undefined;
-    const abort = run.request({
+    const request: ServedRequest = {
       method: 'POST',
       path: '/',
       onAnswer: (outcome) => (status = httpAnswer(outcome).status),
       ...named,
-    });
+    };
+    const isDown = run.downForMs > 0;
+    if (isDown) run.missed(request);
+    const abort = isDown ? undefined : run.request(request);
     run.advanceTo((nowMs += timeoutMs));
-    abort();
+    abort?.();
     return status;
   }
   return { run, send, verdict: (isClosed = false) => verdictOfCalls(run.judge(isClosed)) };
@@ -49,7 +52,7 @@ test('a fault’s time counts from now', () => {
   const { run, send } = served('app calls api');
   send();
   run.addFaults('1.5 s: kill api for 2 s');
-  expect([send(), send(), send()]).toEqual([200, 503, 200]);
+  expect([send(), send(), send()]).toEqual([200, undefined, 200]);
 });
 
 test('a service with a capacity restarts no sooner than a call takes', () => {
@@ -122,7 +125,7 @@ test.each([
   ['nobody waits longer than 1 s', ['a', 'b'], 'unknown', 'unknown'],
 ])('after a failure and a success, “%s” with labels %j is %s, and %s once closed', (claim, labels, open, closed) => {
   const { send, verdict } = served(`app calls api. kill api for 1 s. expect ${claim}`);
-  expect([send({ label: labels[0] }), send({ label: labels[1] })]).toEqual([503, 200]);
+  expect([send({ label: labels[0] }), send({ label: labels[1] })]).toEqual([undefined, 200]);
   expect([verdict().status, verdict(true).status]).toEqual([open, closed]);
 });
 
@@ -141,4 +144,24 @@ test('after ten minutes it takes no more requests, and keeps its verdict', () =>
   send({}, 700_000);
   expect(verdict().status).toBe('holds');
   expect(send).toThrow('at most 10 min');
+});
+
+test.each([
+  ['expect 2 charges', 'holds'],
+  ['expect 1 charge', 'broken'],
+  ['expect shop succeeds', 'holds'],
+  ['expect shop always succeeds', 'unknown'],
+  ['expect at most 1 call', 'broken'],
+  ['expect at least 2 calls', 'holds'],
+  ['expect at most 2 calls', 'unknown'],
+  ['expect at least 3 calls', 'unknown'],
+  ['expect 1 call before 1 s', 'holds'],
+  ['expect no failed call', 'unknown'],
+  ['expect no failed call after 2 s', 'holds'],
+  ['expect nobody waits longer than 1 s', 'unknown'],
+])('if attempts may have been refused unseen, “%s” is %s', (line, status) => {
+  const { run, send } = served(`shop pays the bank. 1 s: kill the bank for 1 s. ${line}`);
+  send({ label: 'a' });
+  send({ label: 'b' });
+  expect(verdictOfCalls(run.judge(true, { seesRefusals: false }))).toMatchObject({ status });
 });

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Interval } from '../../../facts/steps.ts';
 import type { CallsEvent, CallsRun } from '../../../language/own-code/calls-run.ts';
 import { CallsTextError } from '../../../language/own-code/parse-calls.ts';
 import { judgeCalls, openCalls, withOwnCode } from '../../../language/own-code/play-calls.ts';
@@ -12,16 +13,26 @@ import { UsageError } from '../../wire/usage-error.ts';
 import { earliestEndMs, readFaults, withFaults, type AddedFault } from './added-faults.ts';
 import { blindSpots, type ServedCall } from './blind-spots.ts';
 
-export interface ServedRequest {
+export interface ServedAttempt {
   method: string;
   path: string;
   key?: string | undefined;
   caller?: string | undefined;
   /** The same for all tries of a call. */
   label?: string | undefined;
+}
+
+export interface ServedRequest extends ServedAttempt {
   onAnswer(outcome: Outcome): void;
   /** Resets the connection. Without it, a lost message is silent. */
   reset?: (() => void) | undefined;
+}
+
+interface PortReport {
+  /** Whether every attempt that the closed port refused was passed to `missed`. */
+  seesRefusals?: boolean;
+  /** Why it stayed closed after a kill. */
+  failure?: string | undefined;
 }
 
 /** When the callers of a text start, and its faults that have no time. */
@@ -30,45 +41,67 @@ export const firstRequestMs = 200;
 const noSuccess = 'no success seen';
 const overLimit = `a run lasts at most ${limits.runMs / 60_000} min, ${limits.tries} requests and ${limits.records} steps; start a new service`;
 
+/** When the service is killed. */
+function outagesOf(text: string, seed: number): Interval[] {
+  const { injected = [] } = judgeCalls(openCalls(text, seed).end());
+  return injected.flatMap(({ fromMs, scheduled: { fault } }) =>
+    fault.type === 'kill' ? [{ fromMs, toMs: fromMs + (fault.forMs ?? Infinity) }] : [],
+  );
+}
+
 /** A text's run, fed with requests and faults as they come. It has no clock: call `advanceTo` before each input. */
 export class ServedRun {
   readonly #text: string;
   readonly #seed: number;
+  readonly #onKill: (() => void) | undefined;
   readonly #calls: ServedCall[] = [];
   readonly #open = new Map<string, { call: ServedCall; request: ServedRequest; isLost?: boolean }>();
   /** Stays at the last thing that happened, so that the time when a test asks for the verdict is no part of it. */
   #run: CallsRun;
   #nowMs = firstRequestMs;
   #faults: readonly AddedFault[] = [];
+  #outages: readonly Interval[];
+  #hasStarted = false;
   #requests = 0;
   #hasGuessedCaller = false;
   #flaw: string | undefined;
 
-  /** @throws {CallsTextError} */
-  constructor(text: string, seed: number) {
+  /** @param onKill resets every connection. @throws {CallsTextError} */
+  constructor(text: string, seed: number, onKill?: () => void) {
+    this.#onKill = onKill;
     this.#text = text;
     this.#seed = seed;
     this.#run = openCalls(text, seed);
+    this.#outages = outagesOf(text, seed);
   }
 
   get nextMs(): number {
-    return this.#run.nextMs;
+    const changes = this.#outages.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
+    return Math.min(this.#run.nextMs, ...changes.filter((atMs) => atMs > this.#nowMs && atMs <= limits.runMs));
+  }
+
+  /** How much longer the current kill lasts: 0 if the service is up, and Infinity if it has to be healed. */
+  get downForMs(): number {
+    const begun = this.#outages.filter(({ fromMs }) => fromMs <= this.#nowMs);
+    return Math.max(0, ...begun.map(({ toMs }) => toMs - this.#nowMs));
   }
 
   advanceTo(nowMs: number): void {
-    this.#nowMs = Math.min(limits.runMs, Math.max(this.#nowMs, nowMs));
-    while (this.nextMs <= this.#nowMs) this.#deliver(this.#run.advanceTo(this.nextMs));
+    this.#hasStarted = true;
+    const untilMs = Math.min(limits.runMs, Math.max(this.#nowMs, nowMs));
+    while (this.nextMs <= untilMs) {
+      const { nextMs } = this;
+      const isKill = nextMs > this.#nowMs && this.#outages.some(({ fromMs }) => fromMs === nextMs);
+      this.#nowMs = Math.max(this.#nowMs, nextMs);
+      this.#deliver(this.#run.advanceTo(nextMs));
+      if (isKill) this.#kill();
+    }
+    this.#nowMs = untilMs;
   }
 
   /** @returns a function to call if the connection closes. @throws {UsageError} */
   request(request: ServedRequest): () => void {
-    if (this.#nowMs >= limits.runMs || this.#requests >= limits.tries || this.#run.isFull)
-      throw new UsageError(overLimit);
-    this.#catchUp();
-    const call = this.#callOf(request);
-    const id = this.#run.request(call.id, request);
-    call.requests++;
-    this.#requests++;
+    const { id, call } = this.#send(request, false);
     this.#open.set(id, { call, request });
     this.#catchUp();
     return () => {
@@ -76,6 +109,11 @@ export class ServedRun {
       this.#catchUp();
       this.#run.abort(id);
     };
+  }
+
+  /** Records an attempt that failed because the service was down. @throws {UsageError} */
+  missed(attempt: ServedAttempt): void {
+    this.#run.abort(this.#send(attempt, true).id, true);
   }
 
   /** A request that isn't in the run could have changed the verdict. */
@@ -95,7 +133,7 @@ export class ServedRun {
   }
 
   /** Judges a copy of the run, in which the service finishes its work and no more requests come. */
-  judge(isClosed: boolean): TextRun {
+  judge(isClosed: boolean, { seesRefusals = true, failure }: PortReport = {}): TextRun {
     const run = openCalls(withFaults(this.#text, this.#faults), this.#seed, this.#run);
     if (this.#open.size > 0) run.advanceTo(this.#nowMs);
     const waiting = new Map(isClosed ? [] : this.#open);
@@ -107,15 +145,37 @@ export class ServedRun {
         if (event.type === 'answered' && event.outcome.type === 'succeeded' && waiting.has(event.request))
           run.finish(waiting.get(event.request)!.call.id);
     for (const call of awaited) run.finish(call.id, noSuccess);
-    const trace = run.end();
+    const unseen = seesRefusals ? [] : this.#outages.filter(({ fromMs }) => fromMs <= this.#nowMs);
+    const trace = withOwnCode(
+      run.end(),
+      unseen.length > 0 ? { unseenOutagesMs: unseen.map(({ fromMs }) => fromMs) } : {},
+    );
+    if (failure) return judgeCalls(withOwnCode(trace, { untested: [{ says: failure }] }));
     const played = judgeCalls(trace);
     const guessedCallers = this.#hasGuessedCaller ? run.callers : [];
-    const untested = blindSpots(played, { calls: this.#calls, guessedCallers, isClosed, flaw: this.#flaw });
+    const untested = blindSpots(played, { calls: this.#calls, guessedCallers, isClosed, unseen, flaw: this.#flaw });
     return untested.length === 0 ? played : judgeCalls(withOwnCode(trace, { untested }));
   }
 
+  #send(attempt: ServedAttempt, isRefused: boolean): { id: string; call: ServedCall } {
+    if (this.#nowMs >= limits.runMs || this.#requests >= limits.tries || this.#run.isFull)
+      throw new UsageError(overLimit);
+    this.#hasStarted = true;
+    this.#catchUp();
+    const call = this.#callOf(attempt);
+    call.requests++;
+    this.#requests++;
+    return { id: this.#run.request(call.id, { ...attempt, isRefused }), call };
+  }
+
+  #kill(): void {
+    for (const id of this.#open.keys()) this.#run.abort(id, true);
+    this.#open.clear();
+    this.#onKill?.();
+  }
+
   /** A request without a label is drawn as the retry of one that failed. No verdict rests on that guess. */
-  #callOf({ caller: name, label }: ServedRequest): ServedCall {
+  #callOf({ caller: name, label }: ServedAttempt): ServedCall {
     const { callers } = this.#run;
     const caller = name === undefined ? callers[0]! : idOfName(name);
     if (!callers.includes(caller))
@@ -174,13 +234,14 @@ export class ServedRun {
 
   /** The first whole millisecond at which the text can change without changing what has happened. */
   #nextInstant(): number {
-    return this.#requests === 0 ? firstRequestMs : Math.floor(this.#nowMs) + 1;
+    return this.#hasStarted ? Math.floor(this.#nowMs) + 1 : firstRequestMs;
   }
 
   #rewrite(faults: readonly AddedFault[]): void {
     this.#run = openCalls(withFaults(this.#text, faults), this.#seed, this.#run);
     this.#faults = faults;
+    this.#outages = outagesOf(withFaults(this.#text, faults), this.#seed);
     // The next request must come after the change, even within the same millisecond.
-    if (this.#requests > 0) this.advanceTo(this.#nextInstant() + 0.01);
+    if (this.#hasStarted) this.advanceTo(this.#nextInstant() + 0.01);
   }
 }

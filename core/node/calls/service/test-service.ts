@@ -12,7 +12,8 @@ export interface TestService extends AsyncDisposable {
   readonly url: string;
   /**
    * Injects a fault now (`kill the bank`, `the bank takes 3 s`), or later (`2 s: pause the bank for 5 s`). Takes one per line.
-   * Without a duration, it lasts until it is healed.
+   * Without a duration, it lasts until it is healed. A kill resets every connection and closes the port; `heal` resolves once
+   * the port is open again, and rejects if something else has taken it.
    */
   fault(text: string): Promise<TestFault>;
   /** Judges the requests so far, including those that the service is still working on. Also works after `close`. */

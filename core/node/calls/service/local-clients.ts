@@ -1,0 +1,113 @@
+/**
+ * A closed port learns nothing about the attempts that it refuses. Node's diagnostics channels report those that are made
+ * in this process, so a test that calls its own service still has every attempt counted. Nothing is patched.
+ */
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
+import { errorMonitor } from 'node:events';
+import type { ClientRequest } from 'node:http';
+import type { Socket } from 'node:net';
+import { loopbackAddress } from '../../wire/loopback-http.ts';
+
+export interface RequestHead {
+  method: string;
+  path: string;
+  /** @param name in lower case. */
+  header: (name: string) => string | undefined;
+}
+
+interface AttemptListener {
+  /** Called just before a socket connects to the port. */
+  onConnecting(): void;
+  /** A request failed without the service having read it. */
+  onMissed(head: RequestHead): void;
+}
+
+interface UndiciRequest {
+  method: string;
+  path: string;
+  /** Names and values in turn. Before undici 6, the lines as they are sent. */
+  headers: unknown[] | string;
+}
+
+const deadPortCodes: readonly unknown[] = ['ECONNREFUSED', 'ECONNRESET', 'EPIPE'];
+
+export class LocalClients {
+  readonly #port: number;
+  readonly #listener: AttemptListener;
+  /** By the port of each client socket, how many of its bytes belong to requests that the service has read. */
+  readonly #bytesRead = new Map<number | undefined, number>();
+  /** Errors of sockets that no request has reported as its own. */
+  readonly #unexplained = new Set<Error>();
+  #hasLocalCaller = false;
+  #hasOutsideCaller = false;
+
+  readonly #channels = Object.entries<(message: unknown) => void>({
+    'net.client.socket': (message) => this.#watch((message as { socket: Socket }).socket),
+    'undici:request:error': (message) => {
+      const { request, error } = message as { request: UndiciRequest; error: Error };
+      if (this.#unexplained.delete(error)) this.#listener.onMissed(headOfUndici(request));
+    },
+    'http.client.request.start': (message) => {
+      const { request } = message as { request: ClientRequest };
+      const header = (name: string) => request.getHeader(name)?.toString();
+      request.once(errorMonitor, (error: Error) => {
+        if (this.#unexplained.delete(error))
+          this.#listener.onMissed({ method: request.method, path: request.path, header });
+      });
+    },
+  });
+
+  constructor(port: number, listener: AttemptListener) {
+    this.#port = port;
+    this.#listener = listener;
+    for (const [name, onMessage] of this.#channels) subscribe(name, onMessage);
+  }
+
+  /** Whether every caller so far is in this process, and each of their failed attempts has been reported. */
+  get seesAll(): boolean {
+    return this.#hasLocalCaller && !this.#hasOutsideCaller && this.#unexplained.size === 0;
+  }
+
+  /** The service has read a request, and `bytesRead` in all, from the client at `remotePort`. */
+  noteRequest(remotePort: number | undefined, bytesRead: number): void {
+    if (this.#bytesRead.has(remotePort)) this.#bytesRead.set(remotePort, bytesRead);
+    else this.#hasOutsideCaller = true;
+  }
+
+  close(): void {
+    for (const [name, onMessage] of this.#channels) unsubscribe(name, onMessage);
+  }
+
+  #watch(socket: Socket): void {
+    socket.on('connectionAttempt', (address, port) => {
+      if (address !== loopbackAddress || port !== this.#port) return;
+      this.#hasLocalCaller = true;
+      this.#follow(socket);
+      this.#listener.onConnecting();
+    });
+  }
+
+  #follow(socket: Socket): void {
+    let port: number | undefined;
+    socket.once('connect', () => {
+      port = socket.localPort;
+      this.#bytesRead.set(port, 0);
+    });
+    socket.once(errorMonitor, (error: NodeJS.ErrnoException) => {
+      const isMissed =
+        port === undefined
+          ? error instanceof AggregateError || deadPortCodes.includes(error.code)
+          : deadPortCodes.includes(error.code) && socket.bytesWritten > this.#bytesRead.get(port)!;
+      if (isMissed) this.#unexplained.add(error);
+    });
+  }
+}
+
+function headOfUndici({ method, path, headers }: UndiciRequest): RequestHead {
+  const fields =
+    typeof headers === 'string'
+      ? headers.split('\r\n').flatMap((line) => line.split(/: (.*)/, 2))
+      : headers.map(String);
+  const header = (name: string) => fields.find((_, at) => at % 2 === 1 && fields[at - 1]!.toLowerCase() === name);
+  return { method, path, header };
+}

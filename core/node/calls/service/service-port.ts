@@ -1,0 +1,63 @@
+import { once } from 'node:events';
+import type { Socket } from 'node:net';
+import { loopbackAddress, type LoopbackServer } from '../../wire/loopback-http.ts';
+
+/** A port that dies and returns with its service, as that of a real process does. */
+export class ServicePort {
+  readonly number: number;
+  readonly #loopback: LoopbackServer;
+  readonly #sockets = new Set<Socket>();
+  #isOpen = true;
+  #opening: Promise<void> | undefined;
+  #failure: string | undefined;
+
+  constructor(loopback: LoopbackServer) {
+    this.#loopback = loopback;
+    this.number = loopback.port;
+    loopback.server.on('connection', (socket) => {
+      this.#sockets.add(socket);
+      socket.once('close', () => this.#sockets.delete(socket));
+    });
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen;
+  }
+
+  /** Why it couldn't be opened again. It then stays closed. */
+  get failure(): string | undefined {
+    return this.#failure;
+  }
+
+  /** Closing resets every connection, including idle ones. */
+  setOpen(isOpen: boolean): void {
+    if (isOpen === this.#isOpen || this.#failure) return;
+    this.#isOpen = isOpen;
+    if (this.#opening) return;
+    if (isOpen) this.#opening = this.#listen();
+    else this.#kill();
+  }
+
+  async settled(): Promise<void> {
+    await this.#opening;
+  }
+
+  #kill(): void {
+    // Node can't reset a socket that it is already shutting down.
+    for (const socket of this.#sockets) if (socket.writable) socket.resetAndDestroy();
+    this.#loopback.server.close();
+  }
+
+  async #listen(): Promise<void> {
+    try {
+      await once(this.#loopback.server.listen(this.number, loopbackAddress), 'listening');
+      if (!this.#isOpen) this.#kill();
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      const reason = code === 'EADDRINUSE' ? 'something else took the port while the service was down' : code;
+      this.#isOpen = false;
+      this.#failure = `The service could not restart on port ${this.number}: ${reason}. Give it a port that nothing else uses.`;
+    }
+    this.#opening = undefined;
+  }
+}
