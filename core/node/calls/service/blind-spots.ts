@@ -23,6 +23,8 @@ interface Observed {
   isClosed: boolean;
   /** When the port was closed, if it may have refused attempts that nobody reported. */
   unseen: readonly Interval[];
+  /** The first request, from which times count, may have been one of those. */
+  isStartUnseen: boolean;
   /** Why the run isn't the one that the test asked for. What went wrong in it still counts. */
   flaw: string | undefined;
 }
@@ -45,9 +47,7 @@ export function blindSpots({ script, judged, run }: TextRun, observed: Observed)
   }
   const repeated = calls.find(({ id }) => id === charges.find(({ isRepeat }) => isRepeat)?.order);
   const reasons = script.expects.map((expectation, at) =>
-    needsAttempts(expectation, judged![at]!.isWitnessed, observed.unseen)
-      ? blindness
-      : whyUnknown(expectation, observed),
+    needsAttempts(expectation, judged![at]!.isWitnessed, observed) ? blindness : whyUnknown(expectation, observed),
   );
   const isRefuted = judged!.some(({ holds }, at) => !holds && !reasons[at]);
   if (repeated && !repeated.label && !isRefuted && !script.expects.some(countsCharges)) return [{ says: orders }];
@@ -67,11 +67,12 @@ function topicsOf(expectation: Expectation): string[] {
 function needsAttempts(
   expectation: Expectation,
   isWitnessed: boolean | undefined,
-  unseen: readonly Interval[],
+  { unseen, isStartUnseen }: Observed,
 ): boolean {
   const { claim } = expectation;
   const { bound } = claim;
   const topics = topicsOf(expectation);
+  if (isStartUnseen && bound && 'atMs' in bound.than) return true;
   const isAlways = 'how' in claim && claim.how === 'always';
   if (unseen.length === 0 || (!isAlways && topics.every((topic) => needLiveService.includes(topic)))) return false;
   if (!bound) return !isWitnessed;

@@ -61,6 +61,7 @@ test.each([
 test.each([
   ['1 charge', 'holds'],
   ['at most 1 call', 'unknown'],
+  ['1 charge before 60 s', 'unknown'],
 ])('after refusing another process, “%s” is %s, and says what was not seen', async (claim, status) => {
   const bank = await started(`shop pays the bank. expect ${claim}`);
   const kill = await bank.fault('kill the bank');

@@ -88,7 +88,7 @@ async function inject(faults: string, { run, clock, port }: ServiceParts): Retur
   const wasOpen = port.isOpen;
   const heal = clock.now(() => run.addFaults(faults));
   if (!heal) throw new Error('the service is closed, so it takes no more faults');
-  const hasClosedPort = wasOpen && !port.isOpen;
+  const hasClosedPort = wasOpen && run.downForMs === Infinity;
   // Clients in this process get to see that their idle connections were reset.
   await pendingIo();
   return {

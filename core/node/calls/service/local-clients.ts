@@ -3,7 +3,7 @@
  * in this process, so a test that calls its own service still has every attempt counted. Nothing is patched.
  */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
-import { errorMonitor } from 'node:events';
+import { errorMonitor, type EventEmitter } from 'node:events';
 import type { ClientRequest } from 'node:http';
 import type { Socket } from 'node:net';
 import { loopbackAddress } from '../../wire/loopback-http.ts';
@@ -50,7 +50,7 @@ export class LocalClients {
     'http.client.request.start': (message) => {
       const { request } = message as { request: ClientRequest };
       const header = (name: string) => request.getHeader(name)?.toString();
-      request.once(errorMonitor, (error: Error) => {
+      withRoom(request).once(errorMonitor, (error: Error) => {
         if (this.#unexplained.delete(error))
           this.#listener.onMissed({ method: request.method, path: request.path, header });
       });
@@ -79,7 +79,7 @@ export class LocalClients {
   }
 
   #watch(socket: Socket): void {
-    socket.on('connectionAttempt', (address, port) => {
+    withRoom(socket).on('connectionAttempt', (address, port) => {
       if (address !== loopbackAddress || port !== this.#port) return;
       this.#hasLocalCaller = true;
       this.#follow(socket);
@@ -93,7 +93,7 @@ export class LocalClients {
       port = socket.localPort;
       this.#bytesRead.set(port, 0);
     });
-    socket.once(errorMonitor, (error: NodeJS.ErrnoException) => {
+    (socket as EventEmitter).once(errorMonitor, (error: NodeJS.ErrnoException) => {
       const isMissed =
         port === undefined
           ? error instanceof AggregateError || deadPortCodes.includes(error.code)
@@ -101,6 +101,12 @@ export class LocalClients {
       if (isMissed) this.#unexplained.add(error);
     });
   }
+}
+
+/** Every open service adds a listener, and Node warns of a leak at eleven. */
+function withRoom<Emitter extends EventEmitter>(emitter: Emitter): Emitter {
+  const most = emitter.getMaxListeners();
+  return most === 0 ? emitter : emitter.setMaxListeners(most + 1);
 }
 
 function headOfUndici({ method, path, headers }: UndiciRequest): RequestHead {

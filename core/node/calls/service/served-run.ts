@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { ownRequestsOf } from '../../../facts/requests.ts';
 import type { Interval } from '../../../facts/steps.ts';
 import type { CallsEvent, CallsRun } from '../../../language/own-code/calls-run.ts';
 import { CallsTextError } from '../../../language/own-code/parse-calls.ts';
@@ -153,7 +154,16 @@ export class ServedRun {
     if (failure) return judgeCalls(withOwnCode(trace, { untested: [{ says: failure }] }));
     const played = judgeCalls(trace);
     const guessedCallers = this.#hasGuessedCaller ? run.callers : [];
-    const untested = blindSpots(played, { calls: this.#calls, guessedCallers, isClosed, unseen, flaw: this.#flaw });
+    const [first] = ownRequestsOf(trace).values();
+    const isStartUnseen = unseen.some(({ fromMs }) => fromMs <= firstRequestMs) && !first?.sent.event['isRefused'];
+    const untested = blindSpots(played, {
+      calls: this.#calls,
+      guessedCallers,
+      isClosed,
+      unseen,
+      isStartUnseen,
+      flaw: this.#flaw,
+    });
     return untested.length === 0 ? played : judgeCalls(withOwnCode(trace, { untested }));
   }
 
