@@ -1,9 +1,13 @@
 import { once } from 'node:events';
-import { createServer, type ServerResponse } from 'node:http';
+import { createServer, get, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { createActor, toPromise } from 'xstate';
 import { expect, onTestFinished, test } from 'vitest';
-import { circuitBreaker, hedge, http, retry, retryBudget, timeout } from './index.ts';
+import { circuitBreaker, hedge, http, retry, retryBudget, timeout, withRetry } from './index.ts';
 
 /** Gives these replies in turn, and repeats the last. */
 async function serve(...replies: (number | ((response: ServerResponse) => unknown))[]) {
@@ -103,4 +107,95 @@ test('the request’s own signal cancels the call', async () => {
   const breaker = circuitBreaker(http(fetch), { minimumCalls: 1, slowMs: Infinity });
   await expect(retry(breaker, atOnce)(url, { signal: stop.signal })).rejects.toThrow('enough');
   expect([breaker.state, bodies.length]).toEqual(['closed', 1]);
+});
+
+test.for([
+  [new URLSearchParams({ amount: '10' }), (body) => body.set('amount', '99')],
+  [Buffer.from('amount=10'), (body) => body.fill(0)],
+  [new TextEncoder().encode('amount=10').buffer, (body) => new Uint8Array(body).fill(0)],
+])('a retry sends the body as it was at the call (%#)', async ([body, change]) => {
+  const { url, bodies } = await serve(503, 200);
+  const sent = request(url, { ...keyed, body });
+  change(body);
+  await sent;
+  expect(bodies).toEqual(['amount=10', 'amount=10']);
+});
+
+test('a retry sends nested JSON as it was at the call', async () => {
+  const { url, bodies } = await serve(503, 200);
+  const json = { items: [{ amount: 10 }] };
+  const send = (to, init) => fetch(to, { ...init, body: JSON.stringify(init.json) });
+  const sent = retry(http(send), atOnce)(url, { method: 'PUT', json });
+  json.items[0].amount = 99;
+  await sent;
+  expect(bodies).toEqual(Array(2).fill('{"items":[{"amount":10}]}'));
+});
+
+test.for(['ifIdempotent', 'always'])('a stream in `data` is sent once, with whenUnsure: %s', async (whenUnsure) => {
+  const { url, bodies } = await serve(503, 200);
+  const send = async (to, { method, data }) => fetch(to, { method, body: await text(data) });
+  const response = await retry(http(send), { ...atOnce, whenUnsure })(url, {
+    method: 'PUT',
+    data: Readable.from(['hello']),
+  });
+  expect([response.status, await response.text(), bodies]).toEqual([503, 'reply 1', ['hello']]);
+});
+
+test('the caller’s timeout counts against the service, and ends the retries', async () => {
+  const stop = new AbortController();
+  const { url, bodies } = await serve(() => stop.abort(new DOMException('late', 'TimeoutError')));
+  const breaker = circuitBreaker(http(fetch), { minimumCalls: 1, slowMs: Infinity });
+  await expect(retry(breaker, atOnce)(url, { signal: stop.signal })).rejects.toThrow('late');
+  expect([breaker.state, bodies.length]).toEqual(['open', 1]);
+});
+
+test('the caller’s timeout ends a stalled body after a garbage collection', async () => {
+  setFlagsFromString('--expose-gc');
+  const collecting = setInterval(runInNewContext('gc'), 200);
+  onTestFinished(() => clearInterval(collecting));
+  const { url } = await serve((response) => response.write('x'));
+  const body = request(url, { signal: AbortSignal.timeout(1500) }).then((response) => response.text());
+  await expect(body).rejects.toMatchObject({ name: 'TimeoutError' });
+});
+
+test.for([['/relative'], ['htp://127.0.0.1'], ['http://127.0.0.1:4', { body: 'in a GET' }]])(
+  'a request that cannot be sent is no outage (%#)',
+  async (args) => {
+    const breaker = circuitBreaker(http(fetch), { minimumCalls: 1, slowMs: Infinity });
+    await expect(retry(breaker, atOnce)(...args)).rejects.toBeInstanceOf(TypeError);
+    expect(breaker.state).toBe('closed');
+  },
+);
+
+test.for([
+  [409, keyed],
+  [404, { method: 'DELETE' }],
+])('a hedge waits for the other copy after a %i', async ([status, init]) => {
+  let first: ServerResponse;
+  const { url } = await serve((response) => (first = response), status);
+  const send = (...args) => fetch(...args).finally(() => first.end());
+  expect((await hedge(http(send), { hedgingDelayMs: 0 })(url, init)).status).toBe(200);
+});
+
+test('a 409 is the answer, unless an earlier attempt may have caused it', async () => {
+  const statusAfter = async (...replies) => (await request((await serve(...replies)).url, keyed)).status;
+  expect(await statusAfter(409, 200)).toBe(409);
+  expect(await statusAfter(503, 409, 200)).toBe(409);
+  expect(await statusAfter(reset, 409, 200)).toBe(200);
+  await expect(statusAfter(reset, 409)).rejects.toMatchObject({ definite: false, cause: { status: 409 } });
+  const input = new Request((await serve(reset, 409, 200)).url, keyed);
+  expect((await toPromise(createActor(withRetry(http(fetch), atOnce), { input }).start())).status).toBe(200);
+});
+
+test('a response of node:http is read by its statusCode, and released if it is discarded', async () => {
+  let closed: Promise<unknown>;
+  const { url } = await serve(
+    (response) => {
+      closed = once(response, 'close');
+      response.writeHead(503).write('endless');
+    },
+    (response) => closed.then(() => response.end('ok')),
+  );
+  const send = (to) => new Promise((resolve) => get(to, resolve));
+  expect(await text(await retry(http(send), atOnce)(url))).toBe('ok');
 });

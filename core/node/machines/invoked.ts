@@ -3,8 +3,9 @@
 import { createActor, fromPromise, toPromise } from 'xstate';
 import type { AnyActorLogic, AnyActorRef, EventObject, NonReducibleUnknown, PromiseActorLogic } from 'xstate';
 import { clockOf, isPromiseLogic, parentOf, withReceiver } from '../../kernel/xstate-internals.ts';
+import { responseOf, statusOf } from '../wire/http-response.ts';
 import { trackDescendants } from './descendants.ts';
-import { httpCalls, httpMeaningOf, mixedMeaningOf, responseOf, responseRules, type HttpWork } from './http.ts';
+import { httpCalls, httpMeaningOf, mixedMeaningOf, responseRules, type HttpWork } from './http.ts';
 import { circuitBreaker, retry, stackings, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
 import type { ActorClock } from './policy-clock.ts';
 import { followRetries, progressReporter, retryProgress, withProgress, type WorkProgress } from './progress.ts';
@@ -73,12 +74,13 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
     const clock = clockOf(invocation.self.system);
     stack.host.clock.follow('now' in clock ? (clock as ActorClock) : undefined);
     let own: WorkProgress = {};
+    const request = prepareHttp?.([invocation.input], options);
     return {
       onStep: followRetries((progress) => {
         own = progress;
         invocation.reportProgress(own);
       }),
-      options: prepareHttp?.([invocation.input], options).options ?? options,
+      options: request?.options ?? options,
       attempt(context) {
         const { signal, call } = context();
         return run({
@@ -87,6 +89,8 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
         });
       },
       ...responseRules,
+      // All attempts at a plain `http(fetch)` share one copy of the request.
+      ...(!isActorLogic(work) && !stackings.has(work) && request),
     };
   };
   // A stack has one `meaningOf`, so another one needs a new stack.
@@ -111,7 +115,7 @@ function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy
     const output = await policy.with({ signal: invocation.signal })(invocation);
     if (!responseRules.isFailure(output)) return output;
     const response = responseOf(output);
-    throw Object.assign(new Error(`HTTP ${response.status}`), { response });
+    throw Object.assign(new Error(`HTTP ${statusOf(output)}`), { response });
   });
   stackings.set(logic, stackings.get(policy)!);
   return logic;

@@ -1,4 +1,5 @@
 import type { Failure } from '../../machines/calls/layer.ts';
+import { statusOf } from '../wire/http-response.ts';
 
 const reasons: Record<string, string> = {
   rejected: 'the circuit breaker is open',
@@ -46,14 +47,24 @@ const systemErrors: Record<string, ErrorMeaning> = {
   ETIMEDOUT: { error: 'timeout', definite: false },
 };
 
-/** Classifies by Node's error codes, HTTP 429 and 503, and timeout or abort errors; anything else is `error`. */
+/** How Node and its HTTP clients report a request that can't be sent as it is. */
+const mistakeCodes =
+  /^(ERR_(INVALID_(URL|PROTOCOL|CHAR|HTTP_TOKEN)|UNSUPPORTED_PROTOCOL|BAD_OPTION)|UND_ERR_(INVALID_ARG|NOT_SUPPORTED|REQ_CONTENT_LENGTH))/;
+
+function isMistake(error: unknown): boolean {
+  return error instanceof ReferenceError || mistakeCodes.test(String((error as { code?: string } | undefined)?.code));
+}
+
+/** Classifies by Node's error codes, HTTP 429 and 503, timeouts, aborts and clear programming errors; anything else is `error`. */
 export function meaningOf(thrown: unknown): ErrorMeaning {
   if (typeof thrown !== 'object' || thrown === null) return { error: 'error', definite: false };
-  const { error, definite, retryAfterMs, code, status, name } = thrown as Record<string, unknown>;
+  const { error, definite, retryAfterMs, code, name } = thrown as Record<string, unknown>;
+  const status = statusOf(thrown);
   const later = typeof retryAfterMs === 'number' ? { retryAfterMs } : {};
   if (typeof error === 'string' && typeof definite === 'boolean') return { error, definite, ...later };
   if (status === 429) return { error: 'throttled', definite: true, ...later };
   if (status === 503) return { error: 'unavailable', definite: false, ...later };
   if (name === 'TimeoutError' || name === 'AbortError') return { error: 'timeout', definite: false };
+  if (isMistake(thrown) || isMistake((thrown as Error).cause)) return { error: 'invalid', definite: false };
   return (typeof code === 'string' && systemErrors[code]) || { error: 'error', definite: false };
 }

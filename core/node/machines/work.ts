@@ -1,4 +1,4 @@
-import type { Failure, Outcome, Settled } from '../../machines/calls/layer.ts';
+import { failure, type Failure, type Outcome, type Settled } from '../../machines/calls/layer.ts';
 import { outside, PolicyHost, type StackedPolicy, type CallProgress, type CallStep } from './host.ts';
 import { cancelled, PolicyError, type ErrorMeaning } from './policy-error.ts';
 import { TimeLimits } from './time-limits.ts';
@@ -60,6 +60,14 @@ interface PendingCall {
   reject(reason: unknown): void;
 }
 
+interface RunningAttempt {
+  /** The address that waits for it, and the record that asked for it. */
+  from: string;
+  cause: number;
+  /** Only if the function takes a context. */
+  controller?: AbortController;
+}
+
 export interface Stack {
   host: PolicyHost;
   ask(policy: StackedPolicy, args: unknown[], options?: CallOptions): Promise<unknown>;
@@ -68,8 +76,7 @@ export interface Stack {
 /** Connects a function to a stack of policies. Its results stay here; only their names pass through the machines. */
 export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => ErrorMeaning): Stack {
   const pending = new Map<string, PendingCall>();
-  /** The running calls, each with a controller if the function takes a context. */
-  const busy = new Map<string, AbortController | undefined>();
+  const busy = new Map<string, RunningAttempt>();
   let calls = 0;
   const host = new PolicyHost({ work: start, stopWork, settled, stepped, isAwaited: () => pending.size > 0 });
 
@@ -79,7 +86,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     if (!caller) return;
     const { prepared } = caller;
     discardAnswers(caller, (earlier) => parentOf(earlier) === parentOf(call));
-    busy.set(call, undefined);
+    busy.set(call, { from, cause });
     const reporter = (type: CallProgress['type']) => () => {
       if (busy.has(call)) host.progress({ type, call }, cause);
     };
@@ -97,7 +104,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     };
     const context = (): CallContext => {
       const controller = new AbortController();
-      busy.set(call, controller);
+      busy.set(call, { from, cause, controller });
       return { signal: controller.signal, call, connected: reporter('connected'), progressed: reporter('progressed') };
     };
     try {
@@ -110,9 +117,18 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
   }
 
   function stopWork(call: string): void {
-    const controller = busy.get(call);
+    const { controller } = busy.get(call) ?? {};
     busy.delete(call);
     controller?.abort(cancelled());
+  }
+
+  /** A cancelled attempt says nothing about the service, but one that outlasts its caller's timeout has failed. */
+  function timeOut(rootCall: string): void {
+    for (const [call, { from, cause }] of busy) {
+      if (rootCallOf(call) !== rootCall) continue;
+      stopWork(call);
+      host.settle({ type: 'settled', call, to: from, outcome: failure('timeout', false) }, cause);
+    }
   }
 
   function stepped({ call, layer, record }: CallStep): void {
@@ -148,6 +164,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
           pending.set(call, caller);
           cancel = () => {
             if (pending.delete(call)) discardAnswers(caller, () => true);
+            if ((signal!.reason as Error | undefined)?.name === 'TimeoutError') timeOut(call);
             host.cancel(policy, call);
             reject(signal!.reason as Error);
           };
@@ -161,8 +178,8 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
   };
 }
 
-function policyErrorOf(failure: Failure, { limits }: PendingCall): PolicyError {
-  return new PolicyError(failure, failure.error === 'timeout' ? limits.reason : undefined);
+function policyErrorOf(outcome: Failure, { limits }: PendingCall): PolicyError {
+  return new PolicyError(outcome, outcome.error === 'timeout' ? limits.reason : undefined);
 }
 
 function discardAnswers({ answers, prepared }: PendingCall, isUnwanted: (attempt: string) => boolean): void {

@@ -1,0 +1,26 @@
+/** Reads the response of any HTTP client, whether it was returned or is attached to an error. */
+
+interface AnyResponse {
+  status?: unknown;
+  statusCode?: unknown;
+  headers?: Partial<Pick<Headers, 'get'>> & { 'retry-after'?: string };
+  body?: unknown;
+  /** The body, in axios. */
+  data?: unknown;
+}
+
+/** Most clients attach it as `response`, and the AWS SDK as `$response`. Others copy its fields to the error. */
+export function responseOf(answer: unknown): AnyResponse {
+  const own = Object(answer) as AnyResponse & { response?: AnyResponse; $response?: AnyResponse };
+  return [own.response, own.$response].find((attached) => attached && statusIn(attached)) ?? own;
+}
+
+export function statusOf(answer: unknown): number | undefined {
+  return statusIn(responseOf(answer));
+}
+
+function statusIn({ status, statusCode }: AnyResponse): number | undefined {
+  return [status, statusCode]
+    .map((code) => (typeof code === 'string' ? Number(code) : code))
+    .find((code): code is number => typeof code === 'number' && code > 0);
+}
