@@ -17,6 +17,7 @@ const unsupported: readonly Hint[] = [
     /\b(?:(?:from|to|into) (?:a |the )?queue|message queues?|enqueues?|dequeues?|kafka|rabbitmq|sqs|consumer lag|redeliver\w*)\b/,
     'There are no message queues here',
   ],
+  [/\btokens (?:a|per) (?:minute|second)\b/, 'A rate limit counts calls here, so divide by the tokens in one call'],
   [/\b(?:sagas?|transactions?|roll(?:s|ed)? ?back)\b/, 'There are no transactions here'],
   [/\b(?:falls?|fell) ?backs?\b/, 'A fallback can’t be simulated here. The lesson “latency-aware-cache” has one'],
   [
