@@ -70,7 +70,9 @@ export function callsTo(trace: Trace, address?: string): Step[] {
 
 /** The calls to a service, and the requests of somebody's own code that its closed port refused. */
 export function attemptsAt(trace: Trace, address?: string): Step[] {
-  const refused = trace.header.ownCode ? stepsOf(trace, 'code').filter(({ event }) => event['isRefused']) : [];
+  const refused = trace.header.ownCode
+    ? stepsOf(trace, 'code').filter(({ event }) => event.type === 'aborted' && event['isRefused'])
+    : [];
   return [...callsTo(trace, address), ...refused].sort((a, b) => a.seq - b.seq);
 }
 

@@ -1,12 +1,20 @@
 /** The HTTP requests of somebody's own code. */
-import { textOf } from '../trace/fields.ts';
+import { numberOf, textOf } from '../trace/fields.ts';
 import { callOfTry } from './overload.ts';
 import { oncePerTrace, stepsOf, type Step } from './steps.ts';
 
-/** @param outcome of a request, as in `settled`. */
+/** @param outcome of a request, as in `settled`. In format 1.3, an error has no status of its own. */
 export function httpStatusOf(outcome: unknown): number {
   if (textOf(outcome, 'type') === 'succeeded') return 200;
-  return textOf(outcome, 'error') === 'throttled' ? 429 : 503;
+  return textOf(outcome, 'error') === 'throttled' ? 429 : (numberOf(outcome, 'status') ?? 503);
+}
+
+export type ConnectionError = 'refused' | 'reset';
+
+/** @param event the one that ends a request. */
+export function connectionErrorOf(event: Step['event']): ConnectionError | undefined {
+  if (event['isReset']) return 'reset';
+  return event['isRefused'] || textOf(event['outcome'], 'error') === 'refused' ? 'refused' : undefined;
 }
 
 const reasons: Readonly<Record<number, string>> = { 200: 'OK', 429: 'Too Many Requests', 503: 'Service Unavailable' };
@@ -14,8 +22,7 @@ const reasons: Readonly<Record<number, string>> = { 200: 'OK', 429: 'Too Many Re
 /** @param ended the step that ends a request. @returns `200 OK`, `aborted`. */
 export function endingOf({ event }: Step): string {
   const status = httpStatusOf(event['outcome']);
-  if (event['isReset']) return 'reset';
-  return event.type === 'settled' ? `${status} ${reasons[status]}` : 'aborted';
+  return connectionErrorOf(event) ?? (event.type === 'settled' ? `${status} ${reasons[status] ?? 'Error'}` : 'aborted');
 }
 
 export interface OwnRequest {

@@ -448,10 +448,16 @@ function breaker(context: Context): Found {
 }
 
 /** These are part of what the text's words mean, so no sentence changes them. */
-function modelRules({ clients, resources, played }: Context): Found {
+function modelRules({ clients, resources, played, faults, setup }: Context): Found {
+  const isKilled = faults.some(({ fault }) => fault.type === 'kill' && fault.targets.includes(setup.partitionable!));
+  const fails = findInAny(resources, 'fail') ?? findInAny(resources, 'failNext');
   const { lateMs, calmMs } = overloadDefaults;
   const isShared = firstCallers(clients).length > 1;
   return [
+    isKilled && { says: 'a killed service fails every call at once' },
+    fails &&
+      (findInAny(resources, 'last') ?? findInAny(resources, 'serve')) && { says: 'a failing call takes no time' },
+    findInAny(resources, 'failNext')?.status !== undefined && { says: 'callers treat every status alike' },
     isShared && resources.some(isBreaker) && { says: 'one breaker for all callers' },
     isShared && without(clients, 'cap', 'pace', 'budget').length === 0 && { says: 'the callers share their limits' },
     findInAny(resources, 'queue') && findInAny(clients, 'giveUp') && { says: 'abandoned calls stay in the queue' },

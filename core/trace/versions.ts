@@ -9,3 +9,6 @@ export function asInVersion(record: TraceRecord, version: string): TraceRecord {
   const { guard: _guard, values: _values, ...earlier } = record;
   return earlier;
 }
+
+/** In format 1.3, somebody's own code met a service that failed calls at once, and answered 503 while it was killed. */
+export const hasHttpFaults = (version: string): boolean => version !== '1.3';

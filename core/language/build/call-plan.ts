@@ -47,7 +47,7 @@ export function callPlanOf(participants: Participants, faults = writtenFaults(pa
   const gapMs = findInAny(periodic, 'call')?.everyMs ?? 1000;
   const changes = [
     ...faults.map(({ fault: { forMs }, fromMs }) => ({ fromMs, forMs })),
-    ...resources.flatMap(changesOf),
+    ...resources.flatMap((resource) => changesOf(resource, gapMs / periodic.length)),
   ];
   const startMs = Math.max(
     ...clients.map(({ atMs = 0, actions }) => atMs + (findAction(actions, 'call')?.withinMs ?? 0)),
@@ -70,10 +70,11 @@ function writtenFaults({ faults }: Participants): readonly { fault: FaultSentenc
   return faults.map(({ when, fault }) => ({ fault, fromMs: 'atMs' in when ? when.atMs : when.byMs }));
 }
 
-function changesOf({ atMs = 0, actions }: Participant): Change[] {
-  return actions.flatMap((action) =>
-    action.does === 'last' || action.does === 'fail' ? [{ fromMs: atMs, forMs: action.forMs }] : [],
-  );
+function changesOf({ atMs = 0, actions }: Participant, gapMs: number): Change[] {
+  return actions.flatMap((action) => {
+    if (action.does === 'failNext') return [{ fromMs: atMs, forMs: action.count * gapMs }];
+    return action.does === 'last' || action.does === 'fail' ? [{ fromMs: atMs, forMs: action.forMs }] : [];
+  });
 }
 
 /** How long it takes until a change that lasts has made a call fail, and a breaker has seen enough calls to open. */

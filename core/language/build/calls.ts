@@ -1,6 +1,7 @@
 import { displayName } from './naming.ts';
 import { cockatielConsecutive, resilience4j } from '../../machines/breaker/libraries.ts';
 import { breakerAsWritten, type BreakerRules } from '../../machines/breaker/rules.ts';
+import { unavailableStatus } from '../../machines/calls/layer.ts';
 import { arrivalsMachine } from '../../machines/workload/arrivals.ts';
 import { asWritten } from '../../machines/retry/policy.ts';
 import { endpointLayer, retryLayer, timeoutLayer } from '../../machines/stack/call-layers.ts';
@@ -221,6 +222,7 @@ export function calledService(target: string, resources: readonly Participant[])
         to: 'service',
         event: { type: 'fails', failing: action ? action.calls / action.of : 0 },
       })),
+      ...declarations.flatMap(countedFailures),
     ],
     faultTypes: outageTypes,
     partitionable: target,
@@ -232,6 +234,16 @@ export function calledService(target: string, resources: readonly Participant[])
     },
   };
   return { actors, setup };
+}
+
+function countedFailures({ atMs = 0, actions }: Participant): Cue[] {
+  return actions
+    .filter((action) => action.does === 'failNext')
+    .map(({ count, status = unavailableStatus }) => ({
+      atMs,
+      to: 'service',
+      event: { type: 'failsNext', calls: count, status },
+    }));
 }
 
 const outageTypes = ['pause', 'kill', 'partition'] as const;

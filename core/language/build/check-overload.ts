@@ -68,7 +68,7 @@ function callProblem(client: Participant, { clients, resources, spellings }: Par
   const { name, actions, atMs = 0 } = client;
   const callers = firstCallers(clients);
   const { withinMs } = findAction(actions, 'call')!;
-  if (hasAny(actions, 'serve', 'queue', 'allow', 'last', 'fail'))
+  if (hasAny(actions, 'serve', 'queue', 'allow', 'last', 'fail', 'failNext'))
     return `Only the last service can have a limit, take time or fail, and ${typedName(name, { spellings })} calls another`;
   const callsLayer = clients.some((other) => other.name === calleeOf(client));
   if (callsLayer && hasAny(actions, 'giveUp') && findAction(actions, 'try')?.times === Infinity)
@@ -92,7 +92,7 @@ function callProblem(client: Participant, { clients, resources, spellings }: Par
 function resourceProblem(resource: Participant, { clients, resources, spellings }: Participants): string | undefined {
   const { name, actions } = resource;
   const target = calleeOf(callChain(clients).at(-1)!)!;
-  if (hasAny(actions, 'serve', 'queue', 'allow', 'last', 'fail') && name !== target)
+  if (hasAny(actions, 'serve', 'queue', 'allow', 'last', 'fail', 'failNext') && name !== target)
     return `That can be said only of the called service, here ${typedName(target, { spellings })}`;
   if (hasAny(actions, 'queue') && !findInAny(resources, 'serve'))
     return 'A queue needs a capacity: add “serves 5 calls at a time”';

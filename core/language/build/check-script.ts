@@ -104,7 +104,20 @@ const rules: Record<Topic, { noun: string; actions: readonly Verb[]; properties:
   call: {
     noun: 'calls',
     actions: ['take', 'giveUp', 'try', 'wait', 'backOff', 'jitter', 'budget', 'retryAfter', 'cap', 'pace'],
-    properties: ['last', 'fail', 'open', 'openAt', 'probe', 'slowCall', 'bucket', 'serve', 'queue', 'allow', 'permit'],
+    properties: [
+      'last',
+      'fail',
+      'failNext',
+      'open',
+      'openAt',
+      'probe',
+      'slowCall',
+      'bucket',
+      'serve',
+      'queue',
+      'allow',
+      'permit',
+    ],
   },
   pay: { noun: 'a payment', actions: ['giveUp', 'try', 'wait', 'useKey'], properties: ['last', 'keepKeys'] },
 };
@@ -290,14 +303,14 @@ function checkResource(
   const { name, line, actions, atMs } = resource;
   const { noun, properties } = rules[topic];
   const invalid = (message: string) => diagnosticAt(line, 'invalid-action', message);
-  const allowed = script.isOwnCode ? [...properties, 'fail', 'allow'] : properties;
+  const allowed = script.isOwnCode ? [...properties, 'fail', 'failNext', 'allow'] : properties;
   if (actions.some(({ does }) => !allowed.includes(does))) {
     const isClient = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
     const message = isClient ? `${typed(name)} needs ${noun} first` : `That doesn’t go with ${noun}`;
     return invalid(message);
   }
-  // Only properties with a value can contradict each other.
-  if (hasDuplicates(actions.filter((action) => Object.keys(action).length > 1)))
+  // Only properties with a value can contradict each other. Counted failures follow one another.
+  if (hasDuplicates(actions.filter((action) => Object.keys(action).length > 1 && action.does !== 'failNext')))
     return diagnosticAt(line, 'duplicate', 'The same thing is said twice');
   if (findAction(actions, 'open') && findAction(actions, 'openAt'))
     return diagnosticAt(line, 'duplicate', 'A breaker has one rule for opening: a count of failures, or a share');
@@ -306,7 +319,7 @@ function checkResource(
     (findAction(actions, 'slowCall') && !findAction(actions, 'openAt'))
   )
     return invalid('That needs a breaker that “opens at 50 % of the last 100 calls for 30 s”');
-  if (atMs !== undefined && !actions.every(({ does }) => does === 'last' || does === 'fail'))
+  if (atMs !== undefined && !actions.every(({ does }) => ['last', 'fail', 'failNext'].includes(does)))
     return invalid('That applies to the whole run, and needs no time');
   if (
     topic === 'call' &&

@@ -7,6 +7,9 @@ import { endpointLayer, retryLayer } from '../../machines/stack/call-layers.ts';
 import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
 import { attemptsLane, charges } from '../../lanes/payments.ts';
+import type { Fault } from '../../scenario/faults.ts';
+import type { FaultSentence } from '../parse/faults.ts';
+import { limits } from '../parse/limits.ts';
 import { findAction, findInAny, retriesOf, type Participants } from './participants.ts';
 import { latencyCues, type BuiltSetup } from './setup.ts';
 
@@ -52,13 +55,28 @@ export function paymentSetup(participants: Participants): BuiltSetup {
       attemptsLane(name, displayName(name, participants.naming), `${name}/retry`),
       charges(displayName(bank, participants.naming), charging),
     ],
-    inject({ type, forMs }, fromMs) {
-      // A `cut` between a and b loses the next message from b to a.
-      const toMs = fromMs + (forMs ?? 600_000);
-      if (type === 'loseReply') return { faults: [{ type: 'cut', between: [name, bank], fromMs, toMs }] };
-      if (type === 'loseRequest') return { faults: [{ type: 'cut', between: [bank, name], fromMs, toMs }] };
-      if (type === 'partition') return { faults: [{ type, between: [name, bank], fromMs, toMs }] };
-      return undefined;
+    inject(fault, fromMs) {
+      const { type, forMs = limits.runMs } = fault;
+      if (type === 'partition') return { faults: [{ type, between: [name, bank], fromMs, toMs: fromMs + forMs }] };
+      return lostMessages(fault, fromMs, [name], bank);
     },
   };
+}
+
+/** @returns undefined unless the fault loses a request or a reply. */
+export function lostMessages(
+  { type, forMs = limits.runMs }: FaultSentence,
+  fromMs: number,
+  callers: readonly string[],
+  service: string,
+): { faults: Fault[] } | undefined {
+  if (type !== 'loseReply' && type !== 'loseRequest') return undefined;
+  // A `cut` between a and b loses the next message from b to a.
+  const faults = callers.map((caller): Fault => ({
+    type: 'cut',
+    between: type === 'loseReply' ? [caller, service] : [service, caller],
+    fromMs,
+    toMs: fromMs + forMs,
+  }));
+  return { faults };
 }

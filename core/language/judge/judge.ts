@@ -132,7 +132,9 @@ function inViewOfRecovery(
   if (troubleMs === undefined)
     return { ...judged, isVacuous: true, says: 'No call fails or is late, so there is nothing to recover from.' };
   const name = displayName(event.who, setup.naming);
-  const says = `${name} hasn’t recovered by ${run.instant(Math.max(troubleMs, seenUntilMs))}, which is as far as this run can tell.`;
+  // A breaker in somebody's own code can fail calls to a healthy service.
+  const subject = run.trace.header.ownCode ? `Calls to ${name} haven’t` : `${name} hasn’t`;
+  const says = `${subject} recovered by ${run.instant(Math.max(troubleMs, seenUntilMs))}, which is as far as this run can tell.`;
   if (isDraining && !bound)
     return { ...judged, isVacuous: true, says: `${says} The queue is shrinking: name a later time with “before”.` };
   const limitMs = bound && limitOf(bound, run, setup);
@@ -465,9 +467,13 @@ function judgeCount(claim: CountAssertion, part: Interval, run: RunView, setup: 
   const rest = all.length < least ? butNoMore(part, run) : '';
   if (all.length === 1) {
     const only = holds || least < 2 ? '' : `${when}there is only 1 ${counter.singular}: `;
+    const says =
+      only && counter.id === 'call'
+        ? `${when}there is only 1 call`
+        : only + (only ? inSentence(first.says, setup) : first.says);
     return {
       holds,
-      says: `${only}${only ? inSentence(first.says, setup) : first.says}, at ${run.instant(first.atMs)}${rest}.`,
+      says: `${says}, at ${run.instant(first.atMs)}${rest}.`,
       ...times,
     };
   }

@@ -9,7 +9,7 @@ import type { Action } from '../parse/actions.ts';
 import type { Assertion, Declaration, Expectation, ScheduledFault, Script } from '../parse/script.ts';
 import { calledName, clientsIn, hasBreaker, timesOf } from './event-times.ts';
 import { describeNever, type Judgement } from './judge.ts';
-import { whyMissed, whyUnmet } from './missed-faults.ts';
+import { whyMissed, whyNoFailure, whyUnmet } from './missed-faults.ts';
 import type { TimedFault } from './next-fault.ts';
 import { lockHarms } from './occurrences.ts';
 import { nameInSentence } from './wording.ts';
@@ -128,17 +128,29 @@ function unmetChanges({ declarations }: Script, run: RunView, setup: Setup): Mis
     .flatMap(changesIn)
     .sort((a, b) => a.fromMs - b.fromMs);
   return changes.flatMap((change, at) => {
-    const replaces = ({ does, toMs }: ServiceChange) => does === change.does && toMs === Infinity;
+    const replaces = ({ does, toMs }: ServiceChange) =>
+      does === change.does && does !== 'failNext' && toMs === Infinity;
     if (change.level <= (changes.slice(0, at).findLast(replaces)?.level ?? 0)) return [];
     const toMs = Math.min(change.toMs, changes.slice(at + 1).find(replaces)?.fromMs ?? Infinity);
-    const isFault = change.fromMs > 0 || change.toMs < Infinity;
-    const why = isFault ? whyUnmet({ fromMs: change.fromMs, toMs }, change.does === 'last', run, setup) : undefined;
+    const why = whyChangeMissed(change, { fromMs: change.fromMs, toMs }, run, setup);
     return why === undefined ? [] : [hitsNothing(change.line, change.fromMs, why, run)];
   });
 }
 
+/** A simulated text may be about a rare failure, but a test of real code needs one to happen. */
+function whyChangeMissed(
+  { does, fromMs, toMs }: ServiceChange,
+  span: Interval,
+  run: RunView,
+  setup: Setup,
+): string | undefined {
+  if (does === 'failNext' || (does === 'fail' && run.trace.header.ownCode)) return whyNoFailure(span, run, setup);
+  return fromMs > 0 || toMs < Infinity ? whyUnmet(span, does === 'last', run, setup) : undefined;
+}
+
 function changesIn({ line, atMs: fromMs = 0, actions }: Declaration): ServiceChange[] {
-  return actions.flatMap((action) => {
+  return actions.flatMap((action): ServiceChange[] => {
+    if (action.does === 'failNext') return [{ line, does: action.does, level: 1, fromMs, toMs: Infinity }];
     if (action.does !== 'last' && action.does !== 'fail') return [];
     const level = action.does === 'last' ? action.ms : action.calls / action.of;
     return [{ line, does: action.does, level, fromMs, toMs: fromMs + (action.forMs ?? Infinity) }];

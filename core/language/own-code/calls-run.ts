@@ -1,13 +1,20 @@
+import { killed } from '../../facts/faults.ts';
 import { callOfTry } from '../../facts/overload.ts';
+import { connectionErrorOf, type ConnectionError } from '../../facts/requests.ts';
+import type { Interval, Step } from '../../facts/steps.ts';
 import type { Outcome } from '../../machines/calls/layer.ts';
 import { relayMachine, type CodeEvent } from '../../machines/calls/relay.ts';
+import { chargeMachine } from '../../machines/idempotency/charge.ts';
 import { roundToMicros } from '../../scenario/faults.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { OpenRun } from '../../sim/open-run.ts';
-import { textOf } from '../../trace/fields.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { SendRecord, Trace, TraceHeader, TraceRecord } from '../../trace/record.ts';
+import { hasHttpFaults } from '../../trace/versions.ts';
 import { relayOf } from './relay-setup.ts';
+import { downtimesOf, intervalAt, restartCues, silencesOf } from './service-faults.ts';
+import { StreamSchedule } from './streams.ts';
 
 export interface CallsPlan {
   header: TraceHeader;
@@ -17,6 +24,10 @@ export interface CallsPlan {
 export type CallsEvent =
   | { type: 'started'; call: string; caller: string }
   | { type: 'answered'; request: string; outcome: Outcome }
+  /** The head of a streamed success has arrived, and this many chunks. The rest come with the answer. */
+  | { type: 'streamed'; request: string; chunks: number }
+  /** The service is killed. The driver aborts the request. */
+  | { type: 'disconnected'; request: string; error: ConnectionError }
   /** The request or its reply. It stays open until it is aborted. */
   | { type: 'lost'; request: string };
 
@@ -26,6 +37,14 @@ interface SentRequest {
   key?: string | undefined;
   /** It met a real port that was closed, so it never reaches the service. */
   isRefused?: boolean;
+  /** A success is streamed in this many chunks. */
+  chunks?: number | undefined;
+}
+
+interface OpenRequest {
+  chunks: number | undefined;
+  /** The request or its reply is on its way, so a kill doesn't affect it yet. */
+  isInTransit: boolean;
 }
 
 type Input = CodeEvent | { type: 'burst'; calls: 1 };
@@ -41,13 +60,16 @@ const oneLine = (text: string): string => text.slice(0, 200).replace(/[\s\p{Cc}]
  */
 export class CallsRun {
   readonly callers: string[];
+  /** When the service is killed. */
+  readonly downtimes: readonly Interval[];
   readonly #plan: CallsPlan;
   readonly #records: TraceRecord[] = [];
   readonly #run: OpenRun;
   /** For each call so far, how many requests it has made. */
   readonly #attempts = new Map<string, number>();
   readonly #openCalls = new Set<string>();
-  readonly #openRequests = new Set<string>();
+  readonly #openRequests = new Map<string, OpenRequest>();
+  readonly #streams: StreamSchedule;
   readonly #events: CallsEvent[] = [];
   #read = 0;
 
@@ -56,6 +78,9 @@ export class CallsRun {
     const relays = Object.entries(scenario.actors).filter(([, { machine }]) => machine === relayMachine);
     this.callers = relays.map(([address]) => participantOf(address));
     const script = scenario.script.filter(({ event }) => !header.ownCode?.onDemand || event.type !== 'start');
+    if (hasHttpFaults(header.version)) script.push(...restartCues(scenario));
+    this.downtimes = downtimesOf(scenario);
+    this.#streams = new StreamSchedule(silencesOf(scenario));
     this.#run = new OpenRun(this.#records, header.seed, { ...scenario, script });
     this.#advance(0);
   }
@@ -78,8 +103,13 @@ export class CallsRun {
 
   /** Infinity if nothing is due before the run's end, which is when a lasting fault heals. */
   get nextMs(): number {
-    const { nextMs } = this.#run;
+    const nextMs = Math.min(this.#run.nextMs, this.#streams.nextMs);
     return nextMs < this.#plan.scenario.endMs ? nextMs : Infinity;
+  }
+
+  /** Whether a connection that is begun now is refused. */
+  get isRefusing(): boolean {
+    return intervalAt(this.downtimes, this.nowMs + this.#plan.scenario.network.latencyMs[1]) !== undefined;
   }
 
   get isFull(): boolean {
@@ -99,7 +129,7 @@ export class CallsRun {
   }
 
   /** The call may have finished. @returns the request. */
-  request(call: string, { method, path, key, isRefused }: SentRequest): string {
+  request(call: string, { method, path, key, isRefused, chunks }: SentRequest): string {
     const attempt = this.#attempts.get(call)! + 1;
     const request = `${call}.${attempt}`;
     this.#tell({
@@ -109,12 +139,22 @@ export class CallsRun {
       payload: oneLine(`${method} ${path}`),
       ...(key && { key }),
       ...(isRefused && { isRefused }),
+      ...(chunks && { chunks }),
     });
     return request;
   }
 
-  abort(request: string, isReset = false): void {
-    if (this.#openRequests.has(request)) this.#tell({ type: 'aborted', call: request, ...(isReset && { isReset }) });
+  /** @param error is absent if the code gave the request up. */
+  abort(request: string, error?: ConnectionError): void {
+    if (!this.#openRequests.has(request)) return;
+    const chunks = this.#streams.receivedBy(request);
+    this.#tell({
+      type: 'aborted',
+      call: request,
+      ...(error === 'reset' && { isReset: true }),
+      ...(error === 'refused' && { isRefused: true }),
+      ...(chunks !== undefined && { chunks }),
+    });
   }
 
   finish(call: string, error?: string): void {
@@ -148,15 +188,50 @@ export class CallsRun {
   #advance(untilMs: number): void {
     this.#run.advanceTo(Math.max(this.nowMs, roundToMicros(untilMs)));
     while (this.#read < this.#records.length) this.#note(this.#records[this.#read++]!);
+    for (const progress of this.#streams.advanceTo(this.nowMs)) this.#events.push({ type: 'streamed', ...progress });
   }
 
   #note(record: TraceRecord): void {
-    if (record.kind === 'lost') {
-      const request = textOf((this.#records[record.cause!] as SendRecord).message, 'call')!;
-      if (this.#openRequests.has(request)) this.#events.push({ type: 'lost', request });
+    if (killed(record)) this.#resetConnections();
+    else if (record.kind === 'send') this.#noteMessage(record, record);
+    else if (record.kind === 'arrive' || record.kind === 'lost')
+      this.#noteMessage(record, this.#records[record.cause!] as SendRecord);
+    else if (record.kind !== 'step') return;
+    else if (this.#plan.scenario.actors[record.actor]!.machine === relayMachine) this.#noteCode(record);
+    else if (record.event.type === 'broke') this.#resetConnections();
+    else this.#noteWork(record);
+  }
+
+  #resetConnections(): void {
+    for (const [request, { isInTransit }] of this.#openRequests)
+      if (!isInTransit) this.#events.push({ type: 'disconnected', request, error: 'reset' });
+  }
+
+  #noteMessage({ kind, atMs }: TraceRecord, { message }: SendRecord): void {
+    const request = textOf(message, 'call')!;
+    const open = this.#openRequests.get(request);
+    if (open) open.isInTransit = kind === 'send';
+    if (!open || kind !== 'lost') return;
+    const downtime = intervalAt(this.downtimes, atMs);
+    // A paused process loses its unread requests at the instant when it is killed.
+    const error = message.type === 'call' && atMs !== downtime?.fromMs ? 'refused' : 'reset';
+    this.#events.push(downtime ? { type: 'disconnected', request, error } : { type: 'lost', request });
+  }
+
+  /** A stream lasts as long as the work on its request. Work with a status ends in that error. */
+  #noteWork({ actor, atMs, event, effects }: Step): void {
+    for (const effect of effects) {
+      if (effect.type !== 'work' || 'status' in effect) continue;
+      // A bank numbers its work itself.
+      const request =
+        this.#plan.scenario.actors[actor]!.machine === chargeMachine ? textOf(event, 'call')! : textOf(effect, 'id')!;
+      const chunks = this.#openRequests.get(request)?.chunks;
+      const fromMs = atMs + this.#plan.scenario.network.latencyMs[0];
+      if (chunks) this.#streams.begin(request, chunks, { fromMs, toMs: fromMs + numberOf(effect, 'forMs')! });
     }
-    if (record.kind !== 'step' || this.#plan.scenario.actors[record.actor]!.machine !== relayMachine) return;
-    const { event, actor } = record;
+  }
+
+  #noteCode({ event, actor }: Step): void {
     const id = textOf(event, 'call') ?? '';
     if (event.type === 'call') {
       this.#attempts.set(id, 0);
@@ -164,10 +239,17 @@ export class CallsRun {
       this.#events.push({ type: 'started', call: id, caller: participantOf(actor) });
     } else if (event.type === 'requested') {
       this.#attempts.set(callOfTry(id), event['attempt'] as number);
-      this.#openRequests.add(id);
+      this.#openRequests.set(id, { chunks: numberOf(event, 'chunks'), isInTransit: true });
     } else if (event.type === 'finished') this.#openCalls.delete(id);
-    else this.#openRequests.delete(id);
-    if (event.type === 'settled')
-      this.#events.push({ type: 'answered', request: id, outcome: event['outcome'] as Outcome });
+    else {
+      this.#openRequests.delete(id);
+      this.#streams.end(id);
+    }
+    if (event.type !== 'settled') return;
+    const error = connectionErrorOf(event);
+    const outcome = event['outcome'] as Outcome;
+    this.#events.push(
+      error ? { type: 'disconnected', request: id, error } : { type: 'answered', request: id, outcome },
+    );
   }
 }

@@ -32,9 +32,10 @@ export function verdictOfCalls(played: TextRun): CallsVerdict {
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
   const harm = script.expects.some(countsCharges) ? undefined : harmIn(played);
   const failure = wrong ? `“${wrong.text.trim()}” is not true. ${wrong.says}` : harm;
-  if (failure !== undefined) return { status: 'broken', why: failure };
-  const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}.`;
-  if (untested[0]) return untestedVerdict(untested[0].says + (played.cut ? unfinished : ''));
+  const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}`;
+  if (failure !== undefined)
+    return { status: 'broken', why: failure + (played.cut ? `${unfinished}, so the run was stopped.` : '') };
+  if (untested[0]) return untestedVerdict(untested[0].says + (played.cut ? `${unfinished}.` : ''));
   const findings = judged.length > 0 ? judged.map(({ says }) => says) : [allClear(played)];
   const remarks = [describeExcess(script, run, setup), caveatOf(played)].filter(Boolean);
   return { status: 'holds', why: [...new Set(findings), ...remarks].join(' ') };
@@ -47,6 +48,8 @@ function caveatOf({ run, setup }: TextRun): string | undefined {
   const [calls, requests] = [callOutcomes(run!.trace, setup!.sources!), [...ownRequestsOf(run!.trace).values()]];
   const answers = requests.filter(({ ended }) => ended && isSuccess(ended.event)).length;
   const unanswered = calls.filter(({ result }) => result === 'answered').length - answers;
+  if (unanswered > 0 && requests.some(({ ended }) => ended && 'chunks' in ended.event))
+    return `${counted(unanswered, 'calls')} succeeded with only part of a stream: was the rest not needed, or an error hidden?`;
   if (unanswered > 0) return `${counted(unanswered, 'calls')} succeeded without a 200: a fallback, or a hidden error?`;
   if (calls.length > 1 || chargesOf(run!.trace).length === 0 || requests[0]!.key === undefined) return undefined;
   return 'With one order, a constant key passes too; “ana and bo pay the bank” tests two.';

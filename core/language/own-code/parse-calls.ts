@@ -1,5 +1,6 @@
 /** Reads a text for a run of somebody's own code, and refuses what only that code can decide. */
-import type { OwnCode } from '../../trace/record.ts';
+import { newestTraceVersion, type OwnCode } from '../../trace/record.ts';
+import { hasHttpFaults } from '../../trace/versions.ts';
 import { calleeOf, findInAny, isBreaker, participantsOf, topicOf } from '../build/participants.ts';
 import type { Setup } from '../build/setup.ts';
 import { validate } from '../build/validate.ts';
@@ -26,12 +27,18 @@ export class CallsTextError extends Error {
 }
 
 /** @throws {CallsTextError} */
-export function parseCalls(text: string, ownCode: OwnCode): { script: Script; setup: Setup } {
+export function parseCalls(
+  text: string,
+  ownCode: OwnCode,
+  version: string = newestTraceVersion,
+): { script: Script; setup: Setup } {
   const { script, diagnostics: unparsed } = parseText(text);
   const [problem] =
     unparsed.length > 0 ? diagnose(text).map((found) => withAdvice(found, unparsed, text)) : refusals(script, ownCode);
   if (problem) throw new CallsTextError(problem);
-  const { setup, diagnostics } = validate({ ...script, isOwnCode: true }, (all) => relaySetup(all, ownCode));
+  const { setup, diagnostics } = validate({ ...script, isOwnCode: true }, (all) =>
+    relaySetup(all, ownCode, hasHttpFaults(version)),
+  );
   if (diagnostics[0]) throw new CallsTextError(diagnostics[0]);
   return { script, setup: setup! };
 }
@@ -39,7 +46,8 @@ export function parseCalls(text: string, ownCode: OwnCode): { script: Script; se
 const observable =
   'Only requests and results can be seen, so write something like “expect at most 10 calls”, “expect no failed call” or “expect 1 charge”';
 
-const errorSentences = 'The only errors are 503 (“fails 100 % of calls for 5 s”) and 429 (“allows 1 call a second”)';
+const errorSentences =
+  'For errors, write “fails the next 2 calls with 500”, “fails 100 % of calls for 5 s” (503) or “allows 1 call a second” (429)';
 
 /** @param unparsed the parser's own diagnostics, whose codes tell an expectation from other lines. */
 function withAdvice(
@@ -87,8 +95,11 @@ function* refusals(script: Script, { onDemand }: OwnCode): Generator<Problem> {
   for (const { line, when, fault } of script.faults) {
     if (['kill', 'pause', 'hang'].includes(fault.type) && fault.targets.some((who) => names.includes(who)))
       yield { line, message: `Your code can’t be paused or killed, but its service can: “pause ${service} for 5 s”` };
-    if (fault.type === 'kill' && first.does === 'pay' && findInAny(resources, 'fail'))
-      yield { line, message: 'A restart would end the bank’s failures, so pause it instead of killing it' };
+    if (fault.type === 'kill' && first.does === 'pay' && findInAny(resources, 'failNext'))
+      yield {
+        line,
+        message: 'A bank that restarts loses count of its failures, so write “fails 100 % of calls for 5 s” instead',
+      };
     if (onDemand && 'after' in when)
       yield { line, message: `Here a fault can’t wait for an event; give it a time: “2 s: pause ${service} for 5 s”` };
   }

@@ -44,7 +44,7 @@ export function openCalls(text: string, seed: number, before?: CallsRun): CallsR
 /** @throws {CallsTextError} */
 export function judgeCalls(trace: Trace, draws = false): TextRun {
   const { text = '', seed, ownCode = {} } = trace.header;
-  const { script, setup } = parseCalls(text, ownCode);
+  const { script, setup } = parseCalls(text, ownCode, trace.header.version);
   return withGaps(runScript(script, setup, { seed, draws, simulate: () => trace }));
 }
 

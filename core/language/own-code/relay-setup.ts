@@ -14,21 +14,16 @@ import { calledService } from '../build/calls.ts';
 import { overloadDefaults } from '../build/overload-defaults.ts';
 import { overloadSetup, withQuota } from '../build/overload.ts';
 import { runKindOf, type Participants } from '../build/participants.ts';
-import { paymentSetup } from '../build/payments.ts';
+import { lostMessages, paymentSetup } from '../build/payments.ts';
 import { mergeActors, type BuiltSetup } from '../build/setup.ts';
 
 export const relayOf = (caller: string): string => `${caller}/code`;
 
-/** Real clients rely on these, by machine. A text without code gets them only if it asks. */
-const serviceInputs: Partial<Record<string, object>> = {
-  charge: { knowsKeys: true },
-  flakyService: { retryAfterMs: 1000 },
-};
-
-export function relaySetup(participants: Participants, { onDemand, untilMs }: OwnCode): BuiltSetup {
+/** @param isHttp false for a trace of format 1.3. */
+export function relaySetup(participants: Participants, { onDemand, untilMs }: OwnCode, isHttp: boolean): BuiltSetup {
   const { names } = participants;
   const pays = runKindOf(participants) === 'payments';
-  const { calling, ...plain } = (pays ? bankSetup : overloadSetup)(participants);
+  const { calling, ...plain } = pays ? bankSetup(participants, isHttp) : serviceSetup(participants);
   const service = participantOf(plain.served!);
   const sources = names.map((name, at) => (onDemand ? `${name}/client` : (plain.sources?.[at] ?? `${name}/asker`)));
   const sourceIn = (actors: Actors, name: string): Actors[string] =>
@@ -38,7 +33,7 @@ export function relaySetup(participants: Participants, { onDemand, untilMs }: Ow
   const withRelays = (actors: Actors) =>
     mergeActors([
       ...sources.map((source) => callerActors(source, sourceIn(actors, source), plain.served!)),
-      serviceActors(actors, service),
+      serviceActors(actors, service, isHttp),
     ]);
   const setup: BuiltSetup = { ...plain, sources, actors: withRelays(plain.actors) };
   if (pays || (names.length === 1 && !calling && !onDemand)) {
@@ -63,8 +58,19 @@ export function relaySetup(participants: Participants, { onDemand, untilMs }: Ow
   };
 }
 
+/** Any caller can also lose a request or a reply. */
+function serviceSetup(participants: Participants): BuiltSetup {
+  const plain = overloadSetup(participants);
+  return {
+    ...plain,
+    faultTypes: [...plain.faultTypes, 'loseReply', 'loseRequest'],
+    inject: (fault, fromMs, all) =>
+      lostMessages(fault, fromMs, fault.targets, plain.served!) ?? plain.inject!(fault, fromMs, all),
+  };
+}
+
 /** Each client pays one order. The bank stands behind an ordinary service, which can fail and throttle. */
-function bankSetup(participants: Participants): BuiltSetup {
+function bankSetup(participants: Participants, isHttp: boolean): BuiltSetup {
   const { clients, resources, names } = participants;
   const plain = paymentSetup(participants);
   const [workers, bank] = [plain.served!, participantOf(plain.served!)];
@@ -73,8 +79,13 @@ function bankSetup(participants: Participants): BuiltSetup {
   const charges = { ...plain.actors[workers], name: 'charges', kind: 'shared', beside } as Layer;
   const top = withQuota(charges, resources);
   const { actors, setup } = calledService(bank, resources);
-  const front = { input: { failing: 0, forwardsAs: served }, wires: { call: [`${bank}/${top.name}`] } };
-  const failures = setup.cues!.filter(({ event }) => event.type === 'fails');
+  const front = {
+    input: { failing: 0, forwardsAs: served },
+    wires: { call: [`${bank}/${top.name}`], slow: [workers] },
+  };
+  const failures = setup.cues!.filter(({ event }) => event.type !== 'slow');
+  // The front needs the time for the calls that it fails, and passes it on.
+  const times = plain.cues!.map((cue) => (isHttp ? { ...cue, to: served } : cue));
   return {
     ...plain,
     names: [...names, bank],
@@ -82,7 +93,7 @@ function bankSetup(participants: Participants): BuiltSetup {
     workers,
     actors: { [served]: { ...actors['service']!, ...front }, ...stack(bank, top, { callers: [served] }) },
     starts: Object.fromEntries(clients.map(({ name, atMs = overloadDefaults.startMs }) => [name, atMs])),
-    cues: [...plain.cues!, ...failures.map((cue) => ({ ...cue, to: served }))],
+    cues: [...times, ...failures.map((cue) => ({ ...cue, to: served }))],
     // The other faults are those of a single link.
     ...(names.length > 1 && { faultTypes: ['pause', 'kill'] }),
   };
@@ -101,7 +112,12 @@ function callerActors(source: string, actor: Actors[string], endpoint: string): 
   };
 }
 
-function serviceActors(actors: Actors, service: string): Actors {
+function serviceActors(actors: Actors, service: string, isHttp: boolean): Actors {
+  // Real clients rely on these. A text without code gets them only if it asks.
+  const serviceInputs: Partial<Record<string, object>> = {
+    charge: { knowsKeys: true },
+    flakyService: { retryAfterMs: 1000, isHttp },
+  };
   const own = Object.entries(actors).filter(([address]) => participantOf(address) === service);
   return Object.fromEntries(
     own.map(([address, actor]) => [

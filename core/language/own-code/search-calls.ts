@@ -1,12 +1,15 @@
 /** Sets the search for faults on somebody's own code. */
-import { stepsOf } from '../../facts/steps.ts';
+import { callsTo } from '../../facts/calls.ts';
 import type { RunEnding } from '../../search/attempts.ts';
 import type { Candidate } from '../../search/candidates.ts';
 import type { InjectionPoint, SearchLimits } from '../../search/moments.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import { shortestKillMs } from '../build/check-overload.ts';
+import { participantsOf } from '../build/participants.ts';
 import { calledName } from '../judge/event-times.ts';
 import { spellingOf, type PlayedText } from '../offer-faults.ts';
 import type { FaultSentence } from '../parse/faults.ts';
+import { isAboutRecovery } from '../parse/script.ts';
 import type { TextRun } from '../run.ts';
 import { breakingWith } from '../search-faults.ts';
 import { verdictOfCalls, whySpoiled } from './calls-verdict.ts';
@@ -35,7 +38,7 @@ export interface CallsSearch {
   judged: { type: FaultSentence['type'] | 'fail'; forMs?: number | undefined }[][];
   unjudged: number;
   /** The budget ran out before the fault was as short as it can be. */
-  mayBeShorter?: boolean;
+  mayBeShorter?: boolean | undefined;
 }
 
 export async function searchFaults(
@@ -46,7 +49,8 @@ export async function searchFaults(
   const endings = new Map<string, RunEnding>([
     [calm.text.trimEnd(), { verdict: 'holds', records: calm.run.trace.records }],
   ]);
-  const refusals = [refusalIn(calm, calm)];
+  const latestMs = latestFaultEndMs(calm);
+  const probes = [withError(calm, calm, latestMs), refusedConnection(calm, latestMs)];
 
   async function attempt(text: string): Promise<RunEnding> {
     const played = await runText(text).catch((error: unknown) => {
@@ -57,7 +61,8 @@ export async function searchFaults(
     const { status: verdict, why } = verdictOfCalls(played);
     const failures = played.script.declarations.slice(calm.script.declarations.length).map(asFailure);
     const added = [...played.script.faults.slice(calm.script.faults.length), ...failures];
-    if (added.length === 1 && added[0]!.fault.type === 'drop') refusals.push(refusalIn(played, calm));
+    if (added.length === 1 && added[0]!.fault.type === 'drop' && !calm.setup.calling)
+      probes.push(withError(played, calm, latestMs));
     const { trace } = played.run!;
     if (verdict !== 'unknown') found.judged.push(added.map(({ fault }) => fault));
     else if (played.cut) found.unjudged++;
@@ -66,16 +71,20 @@ export async function searchFaults(
     return { verdict, ...(verdict === 'broken' && { why }), records: trace.records };
   }
 
-  const rules = { limits: limitsFor(calm), isFrugal: true, sentenceOf: (fault: Candidate) => fairFault(calm, fault) };
+  const rules = {
+    limits: limitsFor(calm),
+    isFrugal: true,
+    sentenceOf: (fault: Candidate) => fairFault(calm, fault, latestMs),
+  };
   const { lines = found.lines, isDone } = await withAnswers(
     (endingOf: (text: string) => RunEnding) => breakingWith(calm, { ...rules, endingOf }).next().value,
     async (text) => endings.get(text) ?? endings.set(text, await attempt(text)).get(text)!,
   );
-  for (const added of lines || calm.setup.partitionable ? [] : refusals) {
+  for (const added of lines ? [] : probes.filter((probe) => probe !== undefined)) {
     const { verdict } = await attempt([calm.text.trimEnd(), ...added].join('\n'));
     if (verdict === 'broken' || found.lines) return { ...found, lines: added };
   }
-  const mayBeShorter = !isDone && found.judged.flat().some(({ forMs }) => forMs !== undefined);
+  const mayBeShorter = !isDone && found.judged.at(-1)?.some(({ forMs }) => forMs !== undefined);
   // A fault without a time begins with callers that have none.
   const needsTime = calm.script.declarations.some(({ atMs }) => atMs !== undefined);
   const untimed = lines?.map((line) => line.replace(/^0 s: (?=drop)/, ''));
@@ -84,25 +93,61 @@ export async function searchFaults(
 
 const asFailure = ({ text = '' }) => ({ text, fault: { type: 'fail' as const } });
 
-/** A bank gets this instead of an outage. @returns the faults added to a run, and a 503 for its last request. */
-function refusalIn({ script, run }: TextRun | PlayedText, calm: PlayedText): string[] {
-  const { atMs = 0 } = stepsOf(run!.trace, calm.setup.served).findLast(({ event }) => event.type === 'call') ?? {};
-  const bank = spellingOf(calm, participantOf(calm.setup.served!), 'first');
+/**
+ * A text that expects calm from some time on allows a recovery between its last fault and that time, so added faults end no later
+ * than its own. If it has none, they may use half of the time.
+ */
+function latestFaultEndMs({ script, injected = [] }: PlayedText & Pick<TextRun, 'injected'>): number {
+  const deadlines = script.expects.flatMap(({ claim }) => {
+    const { bound } = claim;
+    return bound && 'atMs' in bound.than && (bound.is === 'after' || isAboutRecovery(claim)) ? bound.than.atMs : [];
+  });
+  if (deadlines.length === 0) return Infinity;
+  const calmMs = Math.min(...deadlines);
+  const changes = script.declarations.flatMap(({ atMs = 0, actions }) =>
+    actions.flatMap((action) =>
+      (action.does === 'last' || action.does === 'fail') && action.forMs ? atMs + action.forMs : [],
+    ),
+  );
+  const faults = injected.map(({ fromMs, scheduled }) => fromMs + (scheduled.fault.forMs ?? 0));
+  const ends = [...faults, ...changes].filter((endMs) => endMs <= calmMs);
+  return ends.length > 0 ? Math.max(...ends) : calmMs / 2;
+}
+
+const serviceIn = (calm: PlayedText): string =>
+  spellingOf(calm, participantOf(calm.setup.served!), 'first') ?? calledName(calm.setup)!;
+
+/** @returns the faults added to a run, and a 503 for the last request that the service could answer. */
+function withError({ script, run }: TextRun | PlayedText, calm: PlayedText, latestMs: number): string[] | undefined {
+  const last = callsTo(run!.trace, calm.setup.served).findLast(({ atMs, from }) => atMs < latestMs && from !== 'down');
   const added = script.faults.slice(calm.script.faults.length).map(({ text }) => text);
-  return [...added, `${Math.floor(atMs)} ms: ${bank} fails 100 % of calls for 1 ms`];
+  return last && [...added, `${Math.floor(last.atMs)} ms: ${serviceIn(calm)} fails 100 % of calls for 1 ms`];
+}
+
+/** @returns a kill that refuses the first request. A bank has no keys to forget yet. */
+function refusedConnection(calm: PlayedText, latestMs: number): string[] | undefined {
+  const [first] = callsTo(calm.run.trace, calm.setup.served);
+  const forMs = Math.max(2, shortestKillMs(participantsOf(calm.script).resources));
+  if (!first || first.atMs + forMs > latestMs) return undefined;
+  return [`${Math.max(0, Math.floor(first.atMs) - 1)} ms: kill ${serviceIn(calm)} for ${forMs} ms`];
 }
 
 /**
  * Only what a client can be expected to survive. A bank that is killed forgets its keys, which no client can make up for.
  * To the client, a delay or a partition is a pause.
  */
-function fairFault(played: PlayedText, { kind, targets, first, lastsMs: forMs }: Candidate): FaultSentence | undefined {
+function fairFault(
+  played: PlayedText,
+  { kind, targets, first, fromMs, lastsMs }: Candidate,
+  latestMs: number,
+): FaultSentence | undefined {
   const { served, partitionable } = played.setup;
   const isService = (who: string) => who === participantOf(served!);
   const isFair =
     kind === 'drop' ||
     (isService(targets[0]!) && (kind === 'kill' ? partitionable : kind === 'pause' && first !== 'news'));
-  if (!isFair) return undefined;
+  if (!isFair || fromMs + 1 > latestMs) return undefined;
+  const forMs = Math.min(lastsMs, Math.floor(latestMs - fromMs));
   const names = targets.map(
     (who) => spellingOf(played, who, 'first') ?? (isService(who) ? calledName(played.setup)! : who),
   );

@@ -1,7 +1,7 @@
 /** A run of somebody's own code, short enough for a test's failure message. */
 import { chargesOf } from '../../facts/charges.ts';
 import { callOfTry, callOutcomes, type CallOutcome } from '../../facts/overload.ts';
-import { httpStatusOf, keyLabel, ownRequestsOf } from '../../facts/requests.ts';
+import { connectionErrorOf, httpStatusOf, keyLabel, ownRequestsOf } from '../../facts/requests.ts';
 import { stepsOf, type Step } from '../../facts/steps.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { counted } from '../../text/count.ts';
@@ -9,6 +9,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { SendRecord } from '../../trace/record.ts';
+import { eventsIn } from '../parse/script.ts';
 import type { TextRun } from '../run.ts';
 
 interface Line {
@@ -41,13 +42,17 @@ export function storyOf(played: TextRun): string {
   return [totals(calls, run) + (calls.length > shown.length ? ' One of the calls:' : ''), ...lines].join('\n');
 }
 
-/** One that is charged twice, or else all payments. Of other calls, one that fails where the verdict points, or else the slowest. */
-function tellingCalls(calls: readonly CallOutcome[], { run, judged = [] }: TextRun): readonly CallOutcome[] {
+/** One that is charged twice, or else all payments. Of other calls, the one that broke the expectation, or else the slowest. */
+function tellingCalls(all: readonly CallOutcome[], { script, run, judged = [] }: TextRun): readonly CallOutcome[] {
+  const wrong = judged.findIndex(({ holds }) => !holds);
+  const [event] = wrong === -1 ? [] : eventsIn(script.expects[wrong]!);
+  const named = all.filter(({ who }) => who === event?.who);
   const charges = chargesOf(run!.trace);
   const repeat = charges.find(({ isRepeat }) => isRepeat);
-  if (charges.length > 0) return calls.filter(({ id }) => !repeat || id === repeat.order);
-  const sinceMs = judged.find(({ holds }) => !holds)?.atMs ?? 0;
-  const failed = calls.find(({ result, toMs }) => result !== 'answered' && toMs >= sinceMs);
+  if (charges.length > 0 && named.length === 0) return all.filter(({ id }) => !repeat || id === repeat.order);
+  const calls = named.length > 0 ? named : all;
+  const sinceMs = judged[wrong]?.atMs ?? 0;
+  const failed = event?.does !== 'wait' && calls.find(({ result, toMs }) => result !== 'answered' && toMs >= sinceMs);
   return failed ? [failed] : calls.toSorted((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs)).slice(0, 1);
 }
 
@@ -71,6 +76,7 @@ function linesOf({ id, who }: CallOutcome, run: RunView): Line[] {
   const losses = trace.records.flatMap((record) => {
     const message = record.kind === 'lost' && (trace.records[record.cause!] as SendRecord).message;
     if (!message || !isOwn(message)) return [];
+    if (ownRequestsOf(trace).get(textOf(message, 'call')!)?.ended?.event['isRefused']) return [];
     const what = message.type === 'call' ? 'request' : 'the reply to request';
     return { ...record, says: `${what} ${numberIn(textOf(message, 'call')!)} is lost` };
   });
@@ -92,16 +98,19 @@ function describeStep({ event }: Step, { trace }: RunView): string {
   const [id, error] = [textOf(event, 'call')!, textOf(event, 'error')];
   if (event.type === 'finished') return error === undefined ? '’s call succeeds' : `’s call fails: ${error}`;
   const request = `request ${numberIn(id)}`;
-  if (event.type === 'aborted' && ownRequestsOf(trace).get(id)!.sent.event['isRefused'])
-    return `’s ${request} fails: the service is down`;
-  if (event['isReset']) return ` gets a connection reset for ${request}`;
-  if (event.type === 'aborted') return ` stops waiting for ${request}`;
+  const own = ownRequestsOf(trace).get(id)!;
+  const received = numberOf(event, 'chunks');
+  const progress =
+    received === undefined ? '' : `, after ${received} of ${counted(numberOf(own.sent.event, 'chunks')!, 'chunks')}`;
+  if (event.type !== 'requested' && connectionErrorOf(event) === 'refused')
+    return `’s ${request} is refused: the service is down`;
+  if (event['isReset']) return ` gets a connection reset for ${request}${progress}`;
+  if (event.type === 'aborted') return ` stops waiting for ${request}${progress}`;
   if (event.type === 'settled') {
     const waitMs = numberOf(event['outcome'], 'retryAfterMs');
     const wait = waitMs ? `, with Retry-After ${formatDuration(1000 * Math.ceil(waitMs / 1000))}` : '';
     return ` gets ${httpStatusOf(event['outcome'])} for ${request}${wait}`;
   }
-  const own = ownRequestsOf(trace).get(id)!;
   const keyless = chargesOf(trace).length > 0 ? ', no Idempotency-Key' : '';
   return ` sends ${request}: ${own.target}${own.key === undefined ? keyless : `, ${keyLabel(own, 30)}`}`;
 }

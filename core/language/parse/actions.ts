@@ -47,6 +47,7 @@ export type Action =
   /** A service's latency or failure rate, which reverts after `forMs`. */
   | { does: 'last'; ms: number; forMs?: number }
   | { does: 'fail'; calls: number; of: number; forMs?: number }
+  | { does: 'failNext'; count: number; status?: number | undefined }
   /** The calls by which a half-open breaker decides. */
   | { does: 'probe'; count: number }
   | { does: 'slowCall'; ms: number }
@@ -81,6 +82,7 @@ const callsPer =
     ...(isRandom && { isRandom }),
   });
 const failShare = (calls: number, forMs?: number): Action => ({ does: 'fail', calls, of: 100, forMs });
+const failNext = (count: number, status?: number): Action => ({ does: 'failNext', count, status });
 const serve = (count: number): Action => ({ does: 'serve', count });
 const rateOf =
   (does: 'allow' | 'pace', perMs: number) =>
@@ -215,6 +217,10 @@ export const actionForms: readonly Form<Action>[] = [
   })),
   action('fail {share} of calls', 'fails 1 % of calls', failShare),
   action('fail {share} of calls for {time}', 'fails 50 % of calls for 10 s', failShare),
+  action('fail next {count} call', 'fails the next 2 calls', failNext),
+  action('fail next {count} call with {count}', 'fails the next 2 calls with 500', failNext),
+  action('fail next call', 'fails the next call', () => failNext(1)),
+  action('fail next call with {count}', 'fails the next call with 500', (status) => failNext(1, status)),
   action(
     'open at {share} of at least {count} call in {time} for {time}',
     'opens at 50 % of at least 20 calls in 60 s for 30 s',

@@ -63,6 +63,8 @@ export function checkAction(action: Action): void {
     throw exceeds('A backoff grows from a short wait to a longer one, as in “back off from 1 s to 8 s”');
   if (action.does === 'fail' && (action.of === 0 || action.calls > action.of))
     throw exceeds(`${action.calls} of ${action.of} calls can’t fail`);
+  if (action.does === 'failNext' && action.status !== undefined && (action.status < 400 || action.status > 599))
+    throw exceeds(`A call fails with a status from 400 to 599, not ${action.status}`);
   if (action.does === 'take' && action.leaseMs !== undefined) checkTtl(action.leaseMs);
   if ('ms' in action && action.ms > limits.runMs) throw exceeds(runTooLong);
   if (!('everyMs' in action) || action.everyMs === undefined) return;

@@ -93,7 +93,12 @@ export interface Failure {
   definite: boolean;
   /** The server's request not to retry sooner than this. */
   retryAfterMs?: number;
+  /** Of a simulated HTTP error. */
+  status?: number;
 }
+
+/** The HTTP status of a failure that names none. */
+export const unavailableStatus = 503;
 
 export function success(value?: string): Success {
   return value === undefined ? { type: 'succeeded' } : { type: 'succeeded', value };
@@ -114,15 +119,21 @@ export type EndpointAnswer =
   | { type: 'answered'; call: string; value?: string }
   | { type: 'throttled'; call: string; retryAfterMs: number }
   /** `definite` is true by default. */
-  | { type: 'refused'; call: string; error?: string; definite?: boolean; retryAfterMs?: number };
+  | { type: 'refused'; call: string; error?: string; definite?: boolean; retryAfterMs?: number; status?: number };
 
 export function fromEndpointAnswer(answer: EndpointAnswer): Outcome {
   switch (answer.type) {
     case 'throttled':
       return { type: 'failed', error: 'throttled', definite: true, retryAfterMs: answer.retryAfterMs };
     case 'refused': {
-      const { error = 'refused', definite = true, retryAfterMs } = answer;
-      return { type: 'failed', error, definite, ...(retryAfterMs !== undefined && { retryAfterMs }) };
+      const { error = 'refused', definite = true, retryAfterMs, status } = answer;
+      return {
+        type: 'failed',
+        error,
+        definite,
+        ...(retryAfterMs !== undefined && { retryAfterMs }),
+        ...(status && { status }),
+      };
     }
     case 'answered':
       return success(answer.value);

@@ -32,9 +32,13 @@ interface RelayContext extends RelayInput {
   requests: number;
 }
 
-/** `payload` is the method and the path. With `isRefused`, a real port was closed, so nothing is sent. */
-type Requested = { type: 'requested'; isRefused?: true } & Pick<Call, 'call' | 'attempt' | 'key' | 'payload'>;
-type Aborted = { type: 'aborted'; call: string; isReset?: true };
+/** `payload` is the method and the path. With `isRefused`, a real port was closed, so nothing is sent. With `chunks`, a success is streamed. */
+type Requested = { type: 'requested'; isRefused?: true; chunks?: number } & Pick<
+  Call,
+  'call' | 'attempt' | 'key' | 'payload'
+>;
+/** By the code, unless its connection was reset or refused. `chunks` is how much of a stream it had received. */
+type Aborted = { type: 'aborted'; call: string; isReset?: true; isRefused?: true; chunks?: number };
 /** The code has returned, or has thrown this error. */
 type Finished = { type: 'finished'; call: string; error?: string };
 

@@ -6,7 +6,7 @@
  *                   ──hung──────────────────▶ .hanging
  *                   ──lostInstance──────────▶ .halfDown
  *                   ──restarted, recovered──▶ .well
- *                   ╌╌thawed, connect, worked, settled, slow, fails╌╌
+ *                   ╌╌thawed, connect, worked, settled, slow, fails, failsNext╌╌
  *   ● deciding      ──always [neverFails]───▶ well
  *                   ──always [else]─────────▶ asking
  *     asking        ──drawn─────────────────▶ well
@@ -32,6 +32,7 @@
 import { setup } from 'xstate';
 import {
   accepted,
+  unavailableStatus,
   type Connected,
   type ConnectAsked,
   type Asking,
@@ -52,6 +53,11 @@ interface FlakyServiceInput {
   instances?: readonly string[];
   /** How long a throttled caller is asked to wait, if the layer below doesn't say. */
   retryAfterMs?: number;
+  /**
+   * It behaves as an HTTP server does. A failing call takes as long as any other, even one that arrives while it hangs.
+   * Going down leaves its calls unanswered, and refuses new connections. By default, each of these is an immediate error.
+   */
+  isHttp?: boolean;
 }
 
 interface FlakyServiceContext extends FlakyServiceInput {
@@ -59,14 +65,17 @@ interface FlakyServiceContext extends FlakyServiceInput {
   wellFor: number;
   /** How long a call takes. */
   serviceMs: number;
-  serving: readonly Asking[];
+  serving: readonly Held[];
   /** How many calls it has started work on. */
   started: number;
   /** Calls that arrived or finished while it hung and are still unanswered, oldest first. */
   held: readonly Held[];
+  /** Failures that are due whatever the probability, in order. */
+  toFail?: readonly Omit<FailsNext, 'type'>[];
 }
 
-type Held = Asking & Pick<Call, 'payload'> & { isDone?: true };
+/** With a `status`, the call is going to fail. */
+type Held = Asking & Pick<Call, 'payload'> & { isDone?: true; status?: number | undefined };
 
 type Asked = { type: 'call' } & Asking;
 /** This many of the oldest hanging calls are answered after all. */
@@ -76,6 +85,7 @@ type Thawed = { type: 'thawed'; calls: number };
 type Slow = { type: 'slow'; serviceMs: number };
 /** From now on a call fails with this probability. */
 type Fails = { type: 'fails'; failing: number };
+type FailsNext = { type: 'failsNext'; calls: number; status: number };
 
 type FlakyServiceEvent =
   | Asked
@@ -86,6 +96,7 @@ type FlakyServiceEvent =
   | Settled
   | Slow
   | Fails
+  | FailsNext
   /** From now on every call is refused; nothing is answered; every second call is refused. */
   | { type: 'broke' | 'hung' | 'lostInstance' }
   /** It is healthy again. `recovered` answers the held calls, and `restarted` drops them. */
@@ -101,7 +112,9 @@ type FlakyServiceEffect =
   | Post<Connected>
   | Post<{ type: 'refused'; call: string; of: 'connect' }>
   | Post<{ type: 'answered'; call: string; value?: string }>
-  | Post<{ type: 'refused'; call: string; error: 'broken'; definite: false }>;
+  | Post<{ type: 'refused'; call: string; error: ServiceError; definite: boolean; status?: number }>;
+
+type ServiceError = 'broken' | 'refused';
 
 type Step = Plan<FlakyServiceContext, FlakyServiceEffect>;
 
@@ -111,15 +124,22 @@ export const flakyServiceMachine = setup({
   types: types<FlakyServiceInput, FlakyServiceContext, FlakyServiceEvent, FlakyServiceEffect>(),
   guards: {
     neverFails: ({ context }) => context.failing <= 0,
-    isDue: ({ context }) => context.wellFor === 0,
+    isDue: ({ context }) => context.wellFor === 0 && !context.toFail?.length,
   },
   actions: {
     draw: act((): Step => emits({ type: 'draw' })),
     note: act(({ failing }, { draw }: { draw: number }) => updates({ wellFor: successesBeforeFailure(failing, draw) })),
     serve: act((context, event: Asked) => {
-      const { change, effects } = serve(context, [event]);
-      return { change: { wellFor: context.wellFor - 1, ...change }, effects };
+      const { status, ...counts } = admit(context);
+      const { change, effects } = serve(context, [status ? { ...event, status } : event]);
+      return { change: { ...counts, ...change }, effects };
     }),
+    fail: act((context, { call, from }: Asked) =>
+      context.isHttp ? serve(context, [{ call, from, status: unavailableStatus }]) : emits(refused({ call, from })),
+    ),
+    failNext: act(({ toFail = [] }, { calls, status }: FailsNext) =>
+      updates({ toFail: [...toFail, { calls, status }] }),
+    ),
     answer: act((context, event: Worked | Settled) => {
       const { done, serving } = finish(context, idOf(event));
       return { change: { serving }, effects: done.map((asking) => replyTo(asking, event, context.retryAfterMs)) };
@@ -131,21 +151,26 @@ export const flakyServiceMachine = setup({
         held: [...context.held, ...done.map((asking): Held => ({ ...asking, isDone: true }))],
       });
     }),
-    drop: act(({ serving, forwardsAs }) => {
+    drop: act(({ serving, forwardsAs, isHttp }) => {
       const cancels = forwardsAs ? serving.map(({ call }): Cancel => ({ type: 'cancel', call })) : [];
-      return { change: { serving: [] }, effects: [...serving.map(refused), ...cancels] };
+      if (!isHttp)
+        return { change: { serving: [] }, effects: [...serving.map((asking) => refused(asking)), ...cancels] };
+      return { change: { serving: [], held: [] }, effects: cancels };
     }),
     slowDown: act(({ forwardsAs }, { type, serviceMs }: Slow) => ({
       change: { serviceMs },
       effects: forwardsAs ? [{ type, serviceMs }] : [],
     })),
     worsen: act((_, { failing }: Fails) => updates({ failing, wellFor: failing > 0 ? 0 : Infinity })),
-    refuse: act((_, event: Asked) => emits(refused(event))),
+    refuse: act(({ isHttp }, event: Asked) => emits(refused(event, isHttp ? 'refused' : 'broken'))),
     accept: act((_, event: ConnectAsked) => emits(accepted(event))),
     refuseConnection: act((_, { call, from }: ConnectAsked) =>
       emits(post(from, { type: 'refused', call, of: 'connect' })),
     ),
-    hold: act(({ held }, { call, from }: Asked) => updates({ held: [...held, { call, from }] })),
+    hold: act((context, { call, from }: Asked) => {
+      const { status, ...counts }: Admission = context.isHttp || context.toFail?.length ? admit(context) : {};
+      return updates({ ...counts, held: [...context.held, { call, from, ...(status && { status }) }] });
+    }),
     thaw: act((context, { calls }: Thawed) => answerHeld(context, calls)),
     forget: act((): Step => updates({ serving: [], held: [] })),
     thawAll: act((context) => answerHeld(context, context.held.length)),
@@ -166,6 +191,7 @@ export const flakyServiceMachine = setup({
     settled: { actions: 'answer' },
     slow: { actions: 'slowDown' },
     fails: { actions: 'worsen' },
+    failsNext: { actions: 'failNext' },
   },
   states: {
     deciding: { always: [{ guard: 'neverFails', target: 'well' }, { target: 'asking' }] },
@@ -179,7 +205,7 @@ export const flakyServiceMachine = setup({
       tags: 'holds',
       description: 'is well',
       on: {
-        call: [{ guard: 'isDue', target: 'asking', actions: 'refuse' }, { actions: 'serve' }],
+        call: [{ guard: 'isDue', target: 'asking', actions: 'fail' }, { actions: 'serve' }],
         fails: { target: 'deciding', actions: 'worsen' },
       },
     },
@@ -211,6 +237,22 @@ function successesBeforeFailure(failing: number, draw: number): number {
   return failing >= 1 ? 0 : Math.floor(naturalLog(1 - draw) / naturalLog(1 - failing));
 }
 
+type Admission = Partial<Pick<FlakyServiceContext, 'wellFor' | 'toFail'>> & Pick<Held, 'status'>;
+
+/** Counts a call that arrives. @returns the new counts, and the call's `status` if it is to fail. */
+function admit({ toFail = [], wellFor, failing, isHttp }: FlakyServiceContext): Admission {
+  const next = toFail[0];
+  if (next)
+    return {
+      status: next.status,
+      toFail: next.calls > 1 ? toFail.with(0, { ...next, calls: next.calls - 1 }) : toFail.slice(1),
+    };
+  // It can't draw while it hangs, so the next failure follows at the mean distance.
+  return isHttp && wellFor === 0
+    ? { status: unavailableStatus, wellFor: Math.round(1 / failing) - 1 }
+    : { wellFor: wellFor - 1 };
+}
+
 function answerHeld(context: FlakyServiceContext, calls: number): Step {
   const { change, effects } = serve(context, context.held.slice(0, calls));
   return { change: { ...change, held: context.held.slice(calls) }, effects };
@@ -218,15 +260,16 @@ function answerHeld(context: FlakyServiceContext, calls: number): Step {
 
 /** Answers at once what takes no time, or is done. */
 function serve(context: FlakyServiceContext, calls: readonly Held[]): Step {
-  const { serviceMs, serving, forwardsAs, instances, started } = context;
+  const { serviceMs, serving, forwardsAs, instances, started, isHttp } = context;
   const routeOf = (index: number) => instances && { to: instances[(started + index) % instances.length]! };
-  const takesTime = (held: Held) => (serviceMs > 0 || forwardsAs !== undefined) && !held.isDone;
+  const takesTime = ({ isDone, status }: Held) =>
+    !isDone && (status ? isHttp && serviceMs > 0 : serviceMs > 0 || forwardsAs !== undefined);
   // A call with a payload is a real request, and the bank below needs all of it.
-  const begin = ({ call, ...rest }: Held, index: number): FlakyServiceEffect =>
-    forwardsAs
+  const begin = ({ call, status, ...rest }: Held, index: number): FlakyServiceEffect =>
+    forwardsAs && !status
       ? { ...(rest.payload && rest), type: 'call', call, from: forwardsAs, ...routeOf(index) }
-      : { type: 'work', id: call, forMs: serviceMs };
-  const begun = calls.filter(takesTime).map(({ call, from }) => ({ call, from }));
+      : { type: 'work', id: call, forMs: serviceMs, ...(status && { status }) };
+  const begun = calls.filter(takesTime).map(({ call, from, status }) => ({ call, from, ...(status && { status }) }));
   return {
     change: { serving: serving.concat(begun), started: started + begun.length },
     effects: calls.map((call, index) => (takesTime(call) ? begin(call, index) : answered(call))),
@@ -234,7 +277,7 @@ function serve(context: FlakyServiceContext, calls: readonly Held[]): Step {
 }
 
 /** Forwarded calls have unique ids and finish oldest first, so a backlog of thousands needn't be searched to its end. */
-function finish({ serving, forwardsAs }: FlakyServiceContext, id: string): Record<'done' | 'serving', Asking[]> {
+function finish({ serving, forwardsAs }: FlakyServiceContext, id: string): Record<'done' | 'serving', Held[]> {
   const at = forwardsAs ? serving.findIndex(({ call }) => call === id) : -1;
   // `toSpliced` copies more slowly.
   if (at !== -1) return { done: [serving[at]!], serving: serving.slice(0, at).concat(serving.slice(at + 1)) };
@@ -243,7 +286,7 @@ function finish({ serving, forwardsAs }: FlakyServiceContext, id: string): Recor
 
 const idOf = (event: Worked | Settled): string => (event.type === 'worked' ? event.id : event.call);
 
-function replyTo(asking: Asking, event: Worked | Settled, waitMs = 0): FlakyServiceEffect {
+function replyTo(asking: Held, event: Worked | Settled, waitMs = 0): FlakyServiceEffect {
   if (event.type === 'worked') return answered(asking);
   if (event.outcome.type === 'succeeded') return answered(asking, event.outcome.value);
   return post(asking.from, {
@@ -253,10 +296,11 @@ function replyTo(asking: Asking, event: Worked | Settled, waitMs = 0): FlakyServ
   });
 }
 
-function answered({ call, from }: Asking, value?: string): FlakyServiceEffect {
+function answered({ call, from, status }: Held, value?: string): FlakyServiceEffect {
+  if (status) return refused({ call, from, status });
   return post(from, { type: 'answered', call, ...(value && { value }) });
 }
 
-function refused({ call, from }: Asking): FlakyServiceEffect {
-  return post(from, { type: 'refused', call, error: 'broken', definite: false });
+function refused({ call, from, status }: Held, error: ServiceError = 'broken'): FlakyServiceEffect {
+  return post(from, { type: 'refused', call, error, definite: error === 'refused', ...(status && { status }) });
 }

@@ -1,11 +1,8 @@
+/** What the service reads in an HTTP request, and how it writes its answer. */
+import { STATUS_CODES } from 'node:http';
 import { httpStatusOf } from '../../facts/requests.ts';
 import type { Outcome } from '../../machines/calls/layer.ts';
-
-interface HttpAnswer {
-  status: number;
-  headers: Record<string, string>;
-  body: string;
-}
+import type { TryCallsOptions } from './virtual/options.ts';
 
 export const idempotencyKeyOf = (header: (name: string) => string | undefined): string | undefined =>
   header('idempotency-key') ?? header('x-idempotency-key') ?? header('paypal-request-id');
@@ -14,15 +11,57 @@ export const idempotencyKeyOf = (header: (name: string) => string | undefined): 
 export const asksForStream = (url: string, accept: string | undefined, body: string): boolean =>
   /[?&]alt=sse\b/.test(url) || accept === 'text/event-stream' || /"stream"\s*:\s*true/.test(body);
 
-export const noStreams = 'asks for a stream, and the service answers only with JSON; turn streaming off for this test';
+export const noChunks =
+  'asks for a stream, and the service has none; give tryCalls or startService the option chunks, or turn streaming off';
 
-/** @param answer the body of a success, as JSON. By default it has only an `id`, such as that of the charge. */
-export function httpAnswer(outcome: Outcome, answer?: unknown): HttpAnswer {
-  const status = httpStatusOf(outcome);
-  const headers: HttpAnswer['headers'] = { 'content-type': 'application/json' };
-  if (outcome.type === 'succeeded')
-    return { status, headers, body: JSON.stringify(answer === undefined ? { id: outcome.value ?? 'ok' } : answer) };
-  if (outcome.retryAfterMs) headers['retry-after'] = String(Math.ceil(outcome.retryAfterMs / 1000));
-  const message = status === 429 ? 'Too many requests' : 'Service unavailable';
-  return { status, headers, body: JSON.stringify({ error: { message } }) };
+/** The part of Node's `ServerResponse` that an answer needs. */
+export interface ResponseSink {
+  writeHead(status: number, headers: Record<string, string>): void;
+  write(text: string): void;
+  end(text: string): void;
+}
+
+/** The answer to one request. */
+export class HttpAnswer {
+  /** Set if a success is streamed. */
+  readonly chunks: readonly string[] | undefined;
+  readonly #sink: ResponseSink;
+  readonly #json: unknown;
+  /** How many chunks have been written; undefined before the head. */
+  #written: number | undefined;
+
+  constructor(sink: ResponseSink, { answer, chunks }: TryCallsOptions, wantsStream: boolean) {
+    this.#sink = sink;
+    this.#json = answer;
+    this.chunks = wantsStream || answer === undefined ? chunks : undefined;
+  }
+
+  streamUpTo(count: number): void {
+    if (this.#written === undefined) {
+      this.#sink.writeHead(200, { 'content-type': 'text/event-stream' });
+      // Node holds the head back until something is written.
+      this.#sink.write('');
+    }
+    for (const chunk of this.chunks!.slice(this.#written, count)) this.#sink.write(chunk);
+    this.#written = count;
+  }
+
+  finish(outcome: Outcome): void {
+    const status = httpStatusOf(outcome);
+    if (outcome.type === 'failed') {
+      const wait = outcome.retryAfterMs ? { 'retry-after': String(Math.ceil(outcome.retryAfterMs / 1000)) } : undefined;
+      const reason = STATUS_CODES[status] ?? 'Error';
+      this.#sendJson(status, { error: { message: reason[0]! + reason.slice(1).toLowerCase() } }, wait);
+    } else if (this.chunks) {
+      this.streamUpTo(this.chunks.length);
+      this.#sink.end('');
+    } else this.#sendJson(status, this.#json === undefined ? { id: outcome.value ?? 'ok' } : this.#json);
+  }
+
+  #sendJson(status: number, value: unknown, headers?: Record<string, string>): void {
+    const body = JSON.stringify(value);
+    const length = String(Buffer.byteLength(body));
+    this.#sink.writeHead(status, { 'content-type': 'application/json', 'content-length': length, ...headers });
+    this.#sink.end(body);
+  }
 }

@@ -46,22 +46,26 @@ test('an error’s message stays text in the figure', async () => {
   expect(page).not.toContain('<tries');
 });
 
+const search = async (client) => searchCalls({ ...(await client(pays)), text: pays }, '', client);
+
 test('the search names a fault that can be pasted', async () => {
-  const { status, fault } = await searchCalls(pays, withNewKeys);
+  const { status, fault } = await search(withNewKeys);
   expect([status, fault]).toEqual(['broken', 'drop the next message from the bank to shop']);
 });
 
 test('the search finds a key that changes only at the third try', async () => {
   const client = retrying((attempt) => (attempt < 3 ? 'a' : 'b'));
-  const { fault = '' } = await searchCalls(pays, client);
+  const { fault = '' } = await search(client);
   expect(fault.split('\n')).toHaveLength(2);
   expect(resultOf(await client(`${pays}\n${fault}`)).why).toContain('2 charges');
 });
 
 test('a search that finds nothing says what it tried', async () => {
-  const { holds, why } = await searchCalls(pays, withOneKey);
+  const { holds, why } = await search(withOneKey);
   expect([holds, why]).toEqual([
     true,
-    expect.stringMatching(/2 lost messages, \d+ pauses of up to 60 s, 1 HTTP 503 error and \d+ pairs/),
+    expect.stringMatching(
+      /2 lost messages, \d+ pauses of up to 60 s, 1 outage of up to 2 ms, 1 HTTP 503 error and \d+ pairs/,
+    ),
   ]);
 });

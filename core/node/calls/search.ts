@@ -10,19 +10,21 @@ import { resultOf, type CallsResult } from './result.ts';
 /**
  * Looks for the smallest fault that breaks the code, unless the text breaks it already.
  *
+ * @param calm the run of the text as it is written.
+ * @param aboutSeeds a sentence, if several seeds were tried.
  * @param runText `isFinal` is true for a run that may be reported.
  */
 export async function searchCalls(
-  text: string,
+  calm: TextRun & { text: string },
+  aboutSeeds: string,
   runText: (text: string, isFinal: boolean) => Promise<TextRun>,
 ): Promise<CallsResult> {
-  const calm = await runText(text, true);
-  const asWritten = resultOf(calm);
+  const asWritten = resultOf(calm, { remark: aboutSeeds });
   if (asWritten.status === 'broken' || calm.cut || whySpoiled(calm.run!.trace)) return asWritten;
-  const found = await searchFaults({ ...calm, text } as PlayedText, (changed) => runText(changed, false));
+  const found = await searchFaults(calm as PlayedText, (changed) => runText(changed, false));
   const fault = found.lines?.join('\n');
   if (fault !== undefined) {
-    const played = await runText(`${text.trimEnd()}\n${fault}`, true);
+    const played = await runText(`${calm.text.trimEnd()}\n${fault}`, true);
     const result = resultOf(played, { fault, remark: found.mayBeShorter ? 'A shorter fault may do the same.' : '' });
     return result.holds
       ? resultOf(played, { notTested: 'Your code fails with this fault only sometimes.', fault })
@@ -30,7 +32,7 @@ export async function searchCalls(
   }
   if (found.judged.length === 0 && asWritten.holds)
     return resultOf(calm, { notTested: 'The search found no fault to try.' });
-  return resultOf(calm, { remark: describeTried(found) });
+  return resultOf(calm, { remark: `${aboutSeeds} ${describeTried(found)}`.trim() });
 }
 
 function describeTried({ judged, unjudged }: CallsSearch): string {

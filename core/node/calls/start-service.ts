@@ -15,7 +15,7 @@ import { checkService, demand } from './virtual/options.ts';
  * Rejects if the text or an option is invalid, or the port is taken.
  */
 export async function startService(text: string, options: TestServiceOptions = {}): Promise<TestService> {
-  validOptions(options, ['seed', 'answer', 'lostAs', 'port']);
+  validOptions(options, ['seed', 'answer', 'chunks', 'lostAs', 'port']);
   checkService(text, options);
   const { port = 0 } = options;
   demand(Number.isInteger(port) && port >= 0 && port <= 65_535, 'port must be a whole number from 0 to 65535', port);

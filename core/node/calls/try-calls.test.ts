@@ -19,7 +19,7 @@ import { tryCalls, type TryCallsOptions } from '../testing.ts';
 type Code = (url: string) => unknown;
 
 const healthy = 'app calls the model\nexpect no failed call';
-const down = 'app calls the model\nkill the model\nexpect at most 3 calls';
+const down = 'app calls the model\nthe model fails 100 % of calls\nexpect at most 3 calls';
 const lostReply = 'shop pays the bank\ndrop the next message from the bank to shop\nexpect 1 charge';
 const saved = { fetch, setTimeout };
 const ignore = () => {};
@@ -169,7 +169,7 @@ describe('a verdict', () => {
   });
 
   test('a returned 503 is a failed call', async () => {
-    expect((await run(`${healthy}\nkill the model`, get)).status).toBe('broken');
+    expect((await run(`${healthy}\nthe model fails 100 % of calls`, get)).status).toBe('broken');
   });
 
   test('a queue that starts each job from the last one keeps the callers apart', async () => {

@@ -77,6 +77,7 @@ function plainLabel(cast: StageCast, transfer: Transfer): Label {
     return [stamp === undefined ? `write “${id}”` : `“${id}”, ${noun} ${stamp}`, 'write'];
   }
   const error = errorIn(body);
+  if (error !== undefined && 'status' in body) return [`error ${numberOf(body, 'status')}`, 'failed'];
   if (error !== undefined)
     return isRefusal(error) ? ['refused', 'refused', 'refusals'] : [errorLabels[error] ?? 'failed'];
   if (body.type === 'answered' || body.type === 'settled') return paymentLabel(cast, transfer) ?? answerLabel(transfer);

@@ -46,7 +46,7 @@ function isFault(text: string): boolean {
     const sentence = parseSentence(text, []);
     if (!('declaration' in sentence)) return 'scheduled' in sentence;
     const [action, ...more] = sentence.declaration.actions;
-    return more.length === 0 && (action?.does === 'last' || action?.does === 'fail');
+    return more.length === 0 && ['last', 'fail', 'failNext'].includes(action!.does);
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     if (error.code === 'limit') throw new UsageError(error.message);

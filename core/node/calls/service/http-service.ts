@@ -4,7 +4,7 @@ import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { listenOnLoopback, readBody, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../wire/usage-error.ts';
-import { asksForStream, httpAnswer, idempotencyKeyOf, noStreams } from '../http-answer.ts';
+import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
 import { resultOf, type CallsResult } from '../result.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
 import { LocalClients, type RequestHead } from './local-clients.ts';
@@ -120,10 +120,11 @@ async function serve(
     return sendAndClose({ status, body: { error: { message: `zootrope: ${message}` } } }, request, response);
   };
   try {
-    const refusal = await refusalOf(request);
+    const { fits, wantsStream } = await scanBody(request);
     noteRead();
-    if (refusal) return await refuse(refusal.status, refusal.why);
-    const served = servedRequest(request, response, options);
+    if (!fits) return await refuse(413, `its body is larger than ${largestBodyMb} MB`);
+    if (wantsStream && !options.chunks) return await refuse(400, `it ${noChunks}`);
+    const served = servedRequest(request, new HttpAnswer(response, options, wantsStream), options);
     clock.start();
     clock.now(() => {
       if (run.downForMs > 0) return run.missed(served);
@@ -140,7 +141,7 @@ async function serve(
 const overlapLength = 32;
 
 /** Reads the request to its end without keeping its body, since thousands may be waiting for a slow service. */
-async function refusalOf(request: IncomingMessage): Promise<{ status: number; why: string } | undefined> {
+async function scanBody(request: IncomingMessage): Promise<{ fits: boolean; wantsStream: boolean }> {
   const isStreamIn = (text: string): boolean => asksForStream(request.url!, request.headers.accept, text);
   let wantsStream = isStreamIn('');
   let overlap = '';
@@ -149,8 +150,7 @@ async function refusalOf(request: IncomingMessage): Promise<{ status: number; wh
     wantsStream ||= isStreamIn(text);
     overlap = text.replace(/\s{2,}/g, ' ').slice(-overlapLength);
   });
-  if (!fits) return { status: 413, why: `its body is larger than ${largestBodyMb} MB` };
-  return wantsStream ? { status: 400, why: `it ${noStreams}` } : undefined;
+  return { fits, wantsStream };
 }
 
 function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
@@ -164,18 +164,11 @@ function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
   };
 }
 
-function servedRequest(
-  request: IncomingMessage,
-  response: ServerResponse,
-  { answer, lostAs }: TestServiceOptions,
-): ServedRequest {
+function servedRequest(request: IncomingMessage, answer: HttpAnswer, { lostAs }: TestServiceOptions): ServedRequest {
   const header = (name: string) => request.headers[name]?.toString() || undefined;
   return {
     ...attemptOf({ method: request.method!, path: request.url!, header }),
-    onAnswer(outcome) {
-      const { status, headers, body } = httpAnswer(outcome, answer);
-      response.writeHead(status, { ...headers, 'content-length': Buffer.byteLength(body) }).end(body);
-    },
+    answer,
     reset: lostAs === 'reset' ? () => request.socket.resetAndDestroy() : undefined,
   };
 }

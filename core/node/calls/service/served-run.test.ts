@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { verdictOfCalls } from '../../../language/own-code/calls-verdict.ts';
 import { storyOf } from '../../../language/own-code/story.ts';
-import { httpAnswer } from '../http-answer.ts';
+import { HttpAnswer } from '../http-answer.ts';
 import { ServedRun, type ServedRequest } from './served-run.ts';
 
 function served(text: string) {
@@ -13,7 +13,7 @@ function served(text: string) {
     const request: ServedRequest = {
       method: 'POST',
       path: '/',
-      onAnswer: (outcome) => (status = httpAnswer(outcome).status),
+      answer: new HttpAnswer({ writeHead: (sent) => (status = sent), write() {}, end() {} }, {}, false),
       ...named,
     };
     const isDown = run.downForMs > 0;

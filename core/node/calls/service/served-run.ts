@@ -7,10 +7,10 @@ import { judgeCalls, openCalls, withOwnCode } from '../../../language/own-code/p
 import { limits } from '../../../language/parse/limits.ts';
 import { idOfName } from '../../../language/parse/quotes.ts';
 import type { TextRun } from '../../../language/run.ts';
-import type { Outcome } from '../../../machines/calls/layer.ts';
 import { suggestOrList } from '../../../text/did-you-mean.ts';
 import { formatValue } from '../../client/arguments.ts';
 import { UsageError } from '../../wire/usage-error.ts';
+import type { HttpAnswer } from '../http-answer.ts';
 import { earliestEndMs, readFaults, withFaults, type AddedFault } from './added-faults.ts';
 import { blindSpots, type ServedCall } from './blind-spots.ts';
 
@@ -24,7 +24,7 @@ export interface ServedAttempt {
 }
 
 export interface ServedRequest extends ServedAttempt {
-  onAnswer(outcome: Outcome): void;
+  answer: HttpAnswer;
   /** Resets the connection. Without it, a lost message is silent. */
   reset?: (() => void) | undefined;
 }
@@ -42,14 +42,6 @@ export const firstRequestMs = 200;
 const noSuccess = 'no success seen';
 const overLimit = `a run lasts at most ${limits.runMs / 60_000} min, ${limits.tries} requests and ${limits.records} steps; start a new service`;
 
-/** When the service is killed. */
-function outagesOf(text: string, seed: number): Interval[] {
-  const { injected = [] } = judgeCalls(openCalls(text, seed).end());
-  return injected.flatMap(({ fromMs, scheduled: { fault } }) =>
-    fault.type === 'kill' ? [{ fromMs, toMs: fromMs + (fault.forMs ?? Infinity) }] : [],
-  );
-}
-
 /** A text's run, fed with requests and faults as they come. It has no clock: call `advanceTo` before each input. */
 export class ServedRun {
   readonly #text: string;
@@ -61,7 +53,6 @@ export class ServedRun {
   #run: CallsRun;
   #nowMs = firstRequestMs;
   #faults: readonly AddedFault[] = [];
-  #outages: readonly Interval[];
   #hasStarted = false;
   #requests = 0;
   #hasGuessedCaller = false;
@@ -73,7 +64,6 @@ export class ServedRun {
     this.#text = text;
     this.#seed = seed;
     this.#run = openCalls(text, seed);
-    this.#outages = outagesOf(text, seed);
   }
 
   get nextMs(): number {
@@ -102,7 +92,7 @@ export class ServedRun {
 
   /** @returns a function to call if the connection closes. @throws {UsageError} */
   request(request: ServedRequest): () => void {
-    const { id, call } = this.#send(request, false);
+    const { id, call } = this.#send(request, { chunks: request.answer.chunks?.length });
     this.#open.set(id, { call, request });
     this.#catchUp();
     return () => {
@@ -114,7 +104,7 @@ export class ServedRun {
 
   /** Records an attempt that failed because the service was down. @throws {UsageError} */
   missed(attempt: ServedAttempt): void {
-    this.#run.abort(this.#send(attempt, true).id, true);
+    this.#run.abort(this.#send(attempt, { isRefused: true }).id, 'refused');
   }
 
   /** A request that isn't in the run could have changed the verdict. */
@@ -167,7 +157,15 @@ export class ServedRun {
     return untested.length === 0 ? played : judgeCalls(withOwnCode(trace, { untested }));
   }
 
-  #send(attempt: ServedAttempt, isRefused: boolean): { id: string; call: ServedCall } {
+  /** In whole milliseconds, as the text has them. The simulator kills a process a microsecond later. */
+  get #outages(): Interval[] {
+    return this.#run.downtimes.map(({ fromMs, toMs }) => ({ fromMs: Math.floor(fromMs), toMs: Math.floor(toMs) }));
+  }
+
+  #send(
+    attempt: ServedAttempt,
+    fate: { isRefused?: true; chunks?: number | undefined },
+  ): { id: string; call: ServedCall } {
     if (this.#nowMs >= limits.runMs || this.#requests >= limits.tries || this.#run.isFull)
       throw new UsageError(overLimit);
     this.#hasStarted = true;
@@ -175,11 +173,11 @@ export class ServedRun {
     const call = this.#callOf(attempt);
     call.requests++;
     this.#requests++;
-    return { id: this.#run.request(call.id, { ...attempt, isRefused }), call };
+    return { id: this.#run.request(call.id, { ...attempt, ...fate }), call };
   }
 
   #kill(): void {
-    for (const id of this.#open.keys()) this.#run.abort(id, true);
+    for (const id of this.#open.keys()) this.#run.abort(id, 'reset');
     this.#open.clear();
     this.#onKill?.();
   }
@@ -208,18 +206,23 @@ export class ServedRun {
 
   #deliver(events: readonly CallsEvent[]): void {
     for (const event of events) {
-      if (event.type === 'started' || !this.#open.has(event.request)) continue;
+      // `#kill` resets the real connections.
+      if (event.type === 'started' || event.type === 'disconnected' || !this.#open.has(event.request)) continue;
       const open = this.#open.get(event.request)!;
+      if (event.type === 'streamed') {
+        open.request.answer.streamUpTo(event.chunks);
+        continue;
+      }
       if (event.type === 'lost') {
         open.isLost = true;
-        if (open.request.reset) this.#run.abort(event.request, true);
+        if (open.request.reset) this.#run.abort(event.request, 'reset');
         open.request.reset?.();
         continue;
       }
       this.#open.delete(event.request);
       open.call.hasSucceeded ||= event.outcome.type === 'succeeded';
       if (open.call.hasSucceeded) this.#run.finish(open.call.id);
-      open.request.onAnswer(event.outcome);
+      open.request.answer.finish(event.outcome);
     }
   }
 
@@ -250,7 +253,6 @@ export class ServedRun {
   #rewrite(faults: readonly AddedFault[]): void {
     this.#run = openCalls(withFaults(this.#text, faults), this.#seed, this.#run);
     this.#faults = faults;
-    this.#outages = outagesOf(withFaults(this.#text, faults), this.#seed);
     // The next request must come after the change, even within the same millisecond.
     if (this.#hasStarted) this.advanceTo(this.#nextInstant() + 0.01);
   }

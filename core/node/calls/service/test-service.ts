@@ -2,7 +2,7 @@ import type { TestFault } from '../../serve/trial/outcome.ts';
 import type { CallsResult } from '../result.ts';
 import type { TryCallsOptions } from '../virtual/options.ts';
 
-export interface TestServiceOptions extends Pick<TryCallsOptions, 'seed' | 'answer' | 'lostAs'> {
+export interface TestServiceOptions extends Pick<TryCallsOptions, 'seed' | 'answer' | 'chunks' | 'lostAs'> {
   /** On 127.0.0.1. By default, a free port. */
   port?: number;
 }

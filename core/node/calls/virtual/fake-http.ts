@@ -1,127 +1,150 @@
-/** Turns `fetch`, node:http and node:https into requests to the sandbox, without a socket. */
+/** Turns node:http and node:https into requests to the sandbox. Node's own agents, requests and parser run over a fake socket. */
 import { AsyncResource } from 'node:async_hooks';
-import { Agent, STATUS_CODES, type ClientRequest } from 'node:http';
+import http, { type ClientRequest } from 'node:http';
+import https from 'node:https';
 import { Duplex } from 'node:stream';
-import { divert, type Diverted } from './sandbox.ts';
+import { divert, serviceUrl, type Diverted, type FakeConnection } from './sandbox.ts';
 import type { GlobalPatch } from './scope.ts';
+import { unsupported, unsupportedInHttp, wrongLength } from './supported-options.ts';
 
-/** How long Node's `fetch` waits for an answer. */
-const headersTimeoutMs = 300_000;
+const endOfHead = '\r\n\r\n';
 
-async function fakeFetch(
-  { sandbox, call, real }: Diverted,
-  input: Request | string,
-  init?: RequestInit,
-): Promise<unknown> {
-  const request = new Request(input, init);
-  const url = new URL(request.url);
-  if (url.protocol === 'data:') return real();
-  // Like the real one, this uses up the body. Nobody can tell with a string.
-  const sent = typeof init?.body === 'string' ? init.body : request.body && (await request.text());
-  request.signal.throwIfAborted();
-  return new Promise((resolve, reject) => {
-    const giveUp = (error: Error) => {
-      stopTimer();
-      abort();
-      reject(error);
-    };
-    const reset = (cause: Error) => giveUp(new TypeError('fetch failed', { cause }));
-    const timeout = { name: 'HeadersTimeoutError', code: 'UND_ERR_HEADERS_TIMEOUT' };
-    const timer = sandbox.clock.setTimeout(
-      () => reset(Object.assign(new Error('Headers Timeout Error'), timeout)),
-      headersTimeoutMs,
-    );
-    const stopTimer = () => sandbox.clock.clearTimeout(timer);
-    const abort = sandbox.send({
-      call,
-      url,
-      // Signals follow each other through weak references, so a Request that was collected would miss its abort.
-      source: input,
-      method: request.method,
-      header: (name) => request.headers.get(name) ?? undefined,
-      body: sent ?? '',
-      reset,
-      answer({ status, headers, body }) {
-        stopTimer();
-        const head = { status, headers, statusText: STATUS_CODES[status] ?? '' };
-        resolve(withUrl(new Response(request.method === 'HEAD' ? null : body, head), request.url));
-      },
-    });
-    request.signal.addEventListener('abort', () => giveUp(request.signal.reason as Error));
-  });
-}
-
-function withUrl(response: Response, url: string): Response {
-  const clone = () => withUrl(Response.prototype.clone.call(response), url);
-  return Object.defineProperties(response, { url: { value: url }, type: { value: 'basic' }, clone: { value: clone } });
-}
-
-/** As much of a connected socket as HTTP clients use. */
+/** As much of a socket as HTTP clients use. As on a real one, no write completes until it has connected. */
 class FakeSocket extends Duplex {
-  readonly connecting = false;
+  connecting = true;
+  timeout = 0;
+  /** One character for each byte. */
   written = '';
   #timer: NodeJS.Timeout | undefined;
 
   constructor() {
-    super({ read() {} });
+    super({ read() {}, allowHalfOpen: false, emitClose: false });
     for (const name of ['setNoDelay', 'setKeepAlive', 'ref', 'unref']) Reflect.set(this, name, () => this);
     this.once('close', () => this.setTimeout(0));
   }
 
-  override _write(chunk: Buffer, _encoding: string, done: () => void): void {
-    this.written += chunk.toString();
-    done();
+  override _write(chunk: Buffer, _encoding: string, done: (error?: Error) => void): void {
+    this.written += chunk.toString('latin1');
+    this.#timer?.refresh();
+    this.emit('written');
+    if (!this.connecting) return done();
+    this.once('connect', done).once('close', () => {
+      if (!this.connecting) return;
+      const error = new Error('Socket closed before the connection was established');
+      done(Object.assign(error, { code: 'ERR_SOCKET_CLOSED_BEFORE_CONNECTION' }));
+    });
+  }
+
+  /** A real socket closes a turn after it reports an error. */
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    done(error);
+    setImmediate(() => this.emit('close', error !== null));
+  }
+
+  connect(): void {
+    if (!this.connecting || this.destroyed) return;
+    this.connecting = false;
+    for (const event of ['connect', 'ready', 'secureConnect']) this.emit(event);
+  }
+
+  receive(text: string): void {
+    this.#timer?.refresh();
+    this.push(text);
   }
 
   setTimeout(delayMs: number, listener?: () => void): this {
     clearTimeout(this.#timer);
-    if (delayMs > 0) this.#timer = setTimeout(() => this.emit('timeout'), delayMs).unref();
+    this.timeout = delayMs;
+    this.#timer = delayMs > 0 ? setTimeout(() => this.emit('timeout'), delayMs).unref() : undefined;
     return delayMs > 0 && listener ? this.once('timeout', listener) : this;
   }
 }
 
-type Connection = [use: Diverted, request: ClientRequest, options: { port: number; timeout?: number }];
-
-/** An agent's `maxSockets` limits concurrent requests. @param queues by agent: those with a socket, then those that wait. */
-function addRequest(queues: Map<Agent, Connection[]>, connection: Connection): void {
-  const agent = connection[0].self as Agent;
-  const most = Math.min(agent.maxSockets, agent.maxTotalSockets);
-  const queue = queues.get(agent) ?? [];
-  queues.set(agent, queue);
-  connection[1].once('close', () => {
-    queue.shift();
-    if (queue.length >= most) connect(...queue[most - 1]!);
-  });
-  if (queue.push(connection) <= most) connect(...connection);
+/** Writes HTTP/1.1 to a socket. Each method runs as part of the code that made the request. */
+function connectionTo(socket: FakeSocket, hasBody: boolean): FakeConnection {
+  let isChunked = false;
+  return {
+    writeHead: AsyncResource.bind((status: number, headers: Record<string, string>) => {
+      isChunked = !('content-length' in headers);
+      const fields = Object.entries({
+        ...headers,
+        ...(isChunked && { 'transfer-encoding': 'chunked' }),
+        connection: 'close',
+      });
+      const lines = [
+        `HTTP/1.1 ${status} ${http.STATUS_CODES[status] ?? 'unknown'}`,
+        ...fields.map((field) => field.join(': ')),
+      ];
+      socket.connect();
+      socket.receive(lines.join('\r\n') + endOfHead);
+    }),
+    write: AsyncResource.bind((text: string) => {
+      if (hasBody && text !== '') socket.receive(`${Buffer.byteLength(text).toString(16)}\r\n${text}\r\n`);
+    }),
+    end: AsyncResource.bind((text: string) => {
+      if (hasBody) socket.receive(isChunked ? `0${endOfHead}` : text);
+      socket.push(null);
+    }),
+    destroy: AsyncResource.bind((error: Error) => void socket.destroy(error)),
+  };
 }
 
-function connect(...[{ sandbox, call, self }, request, options]: Connection): void {
+/** Sends the request once it is complete. One that is going to be refused never connects, so its head has to do. */
+function attach({ sandbox, call }: Diverted, request: ClientRequest, url: URL, socket: FakeSocket): void {
+  const head = () => socket.written.split(endOfHead, 1)[0]!;
+  const header = (name: string) => new RegExp(`^${name}: (.*)`, 'im').exec(head())?.[1];
+  const connection = connectionTo(socket, request.method !== 'HEAD');
+  function send(): void {
+    if (socket.destroyed) return;
+    const body = socket.written.slice(head().length + endOfHead.length);
+    const problem = socket.connecting ? undefined : wrongLength(header('content-length'), body.length);
+    if (problem) sandbox.fail(unsupported(problem));
+    socket.once('close', sandbox.send({ call, url, method: request.method, header, body, connection }));
+  }
+  if (sandbox.isRefusing()) return void socket.once('written', send);
+  socket.once('written', () => {
+    if (header('expect')?.toLowerCase() === '100-continue')
+      setImmediate(() => socket.receive(`HTTP/1.1 100 Continue${endOfHead}`));
+    else if (header('expect')) sandbox.fail(unsupported('the header expect'));
+  });
+  request.once('finish', send);
+  setImmediate(() => socket.connect());
+}
+
+function addRequest(use: Diverted, request: ClientRequest, options: { port: number }): void {
+  const { sandbox, real } = use;
+  const agent = use.self as http.Agent & { options: object };
   const host = request.host.includes(':') ? `[${request.host}]` : request.host;
-  const url = new URL(request.path.replace(/^\/+/, '/'), `${request.protocol}//${host}:${options.port}`);
-  const timeoutMs = options.timeout ?? (self as { options: typeof options }).options.timeout ?? 0;
-  const socket = new FakeSocket().setTimeout(timeoutMs);
-  request.once('finish', () => {
-    const [sentHead] = socket.written.split('\r\n\r\n', 1);
-    const abort = sandbox.send({
-      call,
-      url,
-      method: request.method,
-      header: (name) => new RegExp(`^${name}: (.*)`, 'im').exec(sentHead!)?.[1],
-      body: socket.written.slice(sentHead!.length),
-      reset: AsyncResource.bind((error: Error) => socket.destroy(error)),
-      answer: AsyncResource.bind(({ status, headers, body }) => {
-        const fields = Object.entries({ ...headers, 'content-length': Buffer.byteLength(body), connection: 'close' });
-        const head = [`HTTP/1.1 ${status} ${STATUS_CODES[status]}`, ...fields.map((field) => field.join(': '))];
-        socket.push([...head, '', request.method === 'HEAD' ? '' : body].join('\r\n'));
-        socket.push(null);
-      }),
-    });
-    socket.once('close', abort);
-  });
-  request.onSocket(socket as never);
+  const origin = new URL(`${request.protocol}//${host}:${options.port}`);
+  const url = new URL(request.path.replace(/^\/+/, '/'), origin);
+  const isProxied = url.host === serviceUrl.host && origin.host !== url.host;
+  const problem = isProxied ? 'a proxy' : unsupportedInHttp(request, { ...options, ...agent.options });
+  if (problem) return sandbox.fail(unsupported(problem));
+  if (!sandbox.allows(origin)) return;
+  request.once(
+    'socket',
+    AsyncResource.bind((socket: unknown) => {
+      if (socket instanceof FakeSocket) attach(use, request, url, socket);
+      else sandbox.fail(unsupported('an agent with its own sockets'));
+    }),
+  );
+  real();
 }
 
-export const httpPatches = (queues = new Map<Agent, Connection[]>()): GlobalPatch[] => [
-  divert(globalThis, 'fetch', fakeFetch),
-  divert(Agent.prototype, 'addRequest', (...connection: Connection) => addRequest(queues, connection)),
+function createConnection({ sandbox, self }: Diverted, options: http.ClientRequestArgs): FakeSocket {
+  const socket = new FakeSocket().setTimeout(options.timeout ?? 0);
+  const agent = self as http.Agent;
+  // An agent can outlive the run, and must not keep its requests or count its sockets.
+  const detach = () => {
+    Reflect.deleteProperty(agent.requests, agent.getName(options));
+    socket.emit('agentRemove');
+  };
+  sandbox.cleanups.add(detach);
+  return socket.once('close', () => sandbox.cleanups.delete(detach));
+}
+
+export const httpPatches = (): GlobalPatch[] => [
+  divert(http.Agent.prototype, 'addRequest', addRequest),
+  divert(http.Agent.prototype, 'createConnection', createConnection),
+  divert(https.Agent.prototype, 'createConnection', createConnection),
 ];

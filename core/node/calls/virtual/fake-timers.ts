@@ -1,10 +1,10 @@
-/** Connects Node's timers and clocks to the sandbox's clock. `setImmediate` stays real, since it takes no time. */
+/** Connects Node's timers to the sandbox's clock. `setImmediate` stays real, since it takes no time. */
 import { AsyncResource } from 'node:async_hooks';
 import timers, { type TimerOptions } from 'node:timers';
 import promises from 'node:timers/promises';
 import { describeThrown } from './thrown.ts';
-import { divert, epochMs, type Diverted } from './sandbox.ts';
-import { redefine, scopeOf, type GlobalPatch } from './scope.ts';
+import { divert, type Diverted } from './sandbox.ts';
+import type { GlobalPatch } from './scope.ts';
 
 function setTimer(name: 'setTimeout' | 'setInterval') {
   return (
@@ -30,6 +30,13 @@ function setTimer(name: 'setTimeout' | 'setInterval') {
       delayMs >= 1 && delayMs < 2 ** 31 ? delayMs : 1,
     ) as unknown as NodeJS.Timeout;
     const refresh = timer.refresh.bind(timer);
+    timer.close = () => {
+      // Node's own timers can't be refreshed once they are cleared.
+      timer.refresh = () => timer;
+      if (sandbox.timers.delete(Number(timer))) sandbox.clock.clearTimeout(Number(timer));
+      return timer;
+    };
+    timer[Symbol.dispose] = () => void timer.close();
     timer.refresh = () => {
       sandbox.timers.set(Number(timer), { timer, isChore: name === 'setInterval' || !call });
       return refresh();
@@ -39,7 +46,8 @@ function setTimer(name: 'setTimeout' | 'setInterval') {
 }
 
 function clearTimer({ sandbox, real }: Diverted, timer: NodeJS.Timeout | number | undefined): void {
-  if (sandbox.timers.delete(Number(timer))) sandbox.clock.clearTimeout(Number(timer));
+  const own = sandbox.timers.get(Number(timer));
+  if (own) own.timer.close();
   else real();
 }
 
@@ -72,9 +80,7 @@ function timeoutSignal(_: Diverted, delayMs: number): AbortSignal {
   return controller.signal;
 }
 
-const { timeOrigin } = performance;
-
-export const timePatches = (): GlobalPatch[] => [
+export const timerPatches = (): GlobalPatch[] => [
   ...[globalThis, timers].flatMap((owner) => [
     divert(owner, 'setTimeout', setTimer('setTimeout')),
     divert(owner, 'setInterval', setTimer('setInterval')),
@@ -87,11 +93,4 @@ export const timePatches = (): GlobalPatch[] => [
     sleep(delayMs, undefined, options),
   ),
   divert(AbortSignal, 'timeout', timeoutSignal),
-  divert(Date, 'now', ({ sandbox }) => sandbox.clock.now),
-  divert(globalThis, 'Date', ({ sandbox, real }, ...args) => real(args.length > 0 ? args : [sandbox.clock.now])),
-  divert(performance, 'now', ({ sandbox }) => sandbox.clock.now - epochMs),
-  () => redefine(performance, 'timeOrigin', { get: () => (scopeOf() ? epochMs : timeOrigin) }),
-  divert(process, 'uptime', () => performance.now() / 1000),
-  divert(process.hrtime, 'bigint', () => BigInt(performance.now()) * 1_000_000n),
-  divert(process, 'hrtime', ({ sandbox }, since?: [number, number]) => sandbox.clock.hrtime(since)),
 ];

@@ -3,11 +3,13 @@ import childProcess from 'node:child_process';
 import dgram from 'node:dgram';
 import dns from 'node:dns';
 import fs from 'node:fs';
+import http2 from 'node:http2';
 import net from 'node:net';
 import threads from 'node:worker_threads';
 import { realWork } from './real-work.ts';
 import { divert, serviceUrl, type Diverted, type CodeSandbox } from './sandbox.ts';
 import { scopeOf, within, wrap, type GlobalPatch } from './scope.ts';
+import { globalDispatchers } from './supported-options.ts';
 import { describeThrown } from './thrown.ts';
 
 function forbid(owner: object, names: readonly string[], reason: string): GlobalPatch[] {
@@ -38,16 +40,11 @@ function postMessage({ sandbox, self, real }: Diverted): unknown {
   return isHarmless ? real() : sandbox.fail(realWork('uses a worker or a message port'));
 }
 
-/** Node's own `fetch` sends everything through one dispatcher, which may have open connections. */
+/** They may have open connections. */
 function guardDispatchers(): GlobalPatch[] {
-  // Node creates it when a class of fetch is first used.
-  Reflect.get(globalThis, 'Headers');
   const reason =
-    'your code uses undici or a fetch saved before the run, which was blocked; create the client inside the function that you give tryCalls, with the global fetch, or use startService';
-  return [1, 2].flatMap((version) => {
-    const dispatcher = Reflect.get(globalThis, Symbol.for(`undici.globalDispatcher.${version}`)) as object | undefined;
-    return dispatcher ? divert(dispatcher, 'dispatch', ({ sandbox }) => sandbox.fail(reason)) : [];
-  });
+    'your code uses undici or a fetch saved before the run, which was blocked; create the client inside the function that you give tryCalls, with the global fetch and no dispatcher, or use startService';
+  return globalDispatchers().map((dispatcher) => divert(dispatcher, 'dispatch', ({ sandbox }) => sandbox.fail(reason)));
 }
 
 /** A queue's loop that began before the run is on the real clock, and shows only by using our address. */
@@ -85,6 +82,11 @@ export function guardPatches(sandbox: CodeSandbox): GlobalPatch[] {
   return [
     ...['connect', 'write', '_write', '_writev'].map((name) => divert(net.Socket.prototype, name, useSocket)),
     ...guardDispatchers(),
+    ...forbid(
+      http2,
+      ['connect'],
+      'your code uses HTTP/2, which the service doesn’t speak; switch the client to HTTP/1.1',
+    ),
     ...forbid(net.Server.prototype, ['listen'], realWork('starts a server')),
     ...forbid(dgram.Socket.prototype, ['bind', 'connect', 'send'], realWork('uses UDP')),
     ...[dns, dns.promises, dns.Resolver.prototype, dns.promises.Resolver.prototype].flatMap((owner) =>

@@ -1,57 +1,61 @@
-/** Runs code as often as a verdict needs, and checks that the runs repeat. */
-import { playCalls } from '../../../language/own-code/play-calls.ts';
+/** Runs code as often as a verdict needs. */
+import { verdictOfCalls, whySpoiled } from '../../../language/own-code/calls-verdict.ts';
 import type { TextRun } from '../../../language/run.ts';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { notTested, resultOf, type CallsResult } from '../result.ts';
 import { searchCalls } from '../search.ts';
+import { CodeRunner, SpoiledRun } from './code-runner.ts';
 import type { CreateCaller, TryCallsOptions } from './options.ts';
-import { VirtualRun } from './virtual-run.ts';
 
-class SpoiledRun extends Error {}
-
-const unrepeatable =
-  'the run does not repeat, so your code keeps state between runs or has its own source of time or chance; create breakers, queues and caches inside the function that you give tryCalls';
-
-/** Paths and error messages may contain ids from a counter, and the service ignores both. */
-const behaviourOf = ({ run }: TextRun): string =>
-  JSON.stringify(
-    run!.trace.records.map((record) => [
-      record.atMs,
-      record.actor,
-      record.kind === 'step' && [record.event.type, record.event['key'], 'error' in record.event],
-    ]),
-  );
+/** A large run meets a random fault many times, so it needs fewer seeds. */
+const seedBudget = { least: 3, most: 20, records: 20_000 };
 
 export async function judgeCode(text: string, create: CreateCaller, options: TryCallsOptions): Promise<CallsResult> {
-  const behaviours = new Map<string, string>();
-
-  async function runText(variant: string, repeats: boolean): Promise<TextRun> {
-    const added = variant.slice(text.trimEnd().length).trim().replaceAll('\n', '” and “');
-    const remark = added && ` (the search added “${added}”)`;
-    const played = await playCalls(variant, options.seed ?? defaultSeed, async (plan) => {
-      for (let isFirst = true; ; isFirst = false) {
-        const run = new VirtualRun(plan, options);
-        const trace = await run.play(create);
-        if (run.sandbox.failure !== undefined) throw new SpoiledRun(run.sandbox.failure + remark);
-        // A module may draw random numbers as it loads, which it won't do again.
-        if (!(isFirst && run.sandbox.work.hasImported)) return trace;
-      }
-    });
-    const behaviour = behaviourOf(played);
-    if ((behaviours.get(variant) ?? behaviour) !== behaviour) throw new SpoiledRun(unrepeatable);
-    behaviours.set(variant, behaviour);
-    if (repeats) await runText(variant, false);
-    return played;
-  }
-
+  const runner = new CodeRunner(text, create, options);
   try {
-    if (!options.search) return resultOf(await runText(text, true));
-    const result = await searchCalls(text, runText);
+    const first = await runner.runTwice(text, options.seed ?? defaultSeed);
+    const { played, remark } =
+      options.seed === undefined && hasRandomFault(first)
+        ? await trySeeds(first, runner)
+        : { played: first, remark: '' };
+    if (!options.search) return resultOf(played, { remark });
+    const { seed } = played.run!.trace.header;
+    const result = await searchCalls({ ...played, text }, remark, (changed, isFinal) =>
+      isFinal ? runner.runTwice(changed, seed) : runner.run(changed, seed),
+    );
     // A fault may have left state behind, and so misled the rest of the search.
-    await runText(text, false);
+    await runner.run(text, seed);
     return result;
   } catch (error) {
     if (error instanceof SpoiledRun) return notTested(error.message);
     throw error;
   }
 }
+
+function hasRandomFault({ script }: TextRun): boolean {
+  const actions = script.declarations.flatMap((declaration) => declaration.actions);
+  return actions.some((action) => action.does === 'fail' && action.calls > 0 && action.calls < action.of);
+}
+
+/** @returns the first run that is broken or doesn't finish; or else one that holds, since in the others the fault hit nothing. */
+async function trySeeds(first: TextRun, runner: CodeRunner): Promise<{ played: TextRun; remark: string }> {
+  const { least, most, records } = seedBudget;
+  const count = Math.max(least, Math.min(most, Math.floor(records / first.run!.trace.records.length)));
+  const passes: TextRun[] = [];
+  for (let seed = defaultSeed; seed < defaultSeed + count; seed++) {
+    const played = seed === defaultSeed ? first : await runner.run(runner.text, seed);
+    const { status } = verdictOfCalls(played);
+    if (status === 'holds') passes.push(played);
+    else if (status === 'broken' || isUnfinished(played))
+      return { played: await runner.run(runner.text, seed), remark: `The fault is random; this run has seed ${seed}.` };
+  }
+  const [played] = passes;
+  if (!played) return { played: first, remark: `None of ${count} seeds tests it.` };
+  const tested = passes.length === count ? `all ${count} seeds` : `the ${passes.length} of ${count} seeds that test it`;
+  return {
+    played,
+    remark: `The fault is random; this run has seed ${played.run!.trace.header.seed}, and the text holds under ${tested}.`,
+  };
+}
+
+const isUnfinished = ({ cut, run }: TextRun): boolean => cut !== undefined || whySpoiled(run!.trace) !== undefined;

@@ -6,20 +6,27 @@ export type CreateCaller = (service: { url: string }) => MakeCall | Promise<Make
 type MakeCall = (call: { caller: string }) => unknown;
 
 export interface TryCallsOptions {
-  /** Decides latencies, `Math.random` and crypto's random numbers. 7 by default. */
+  /** Decides latencies, `Math.random` and crypto's random numbers. By default it is 7, and a random fault is tried under others too. */
   seed?: number;
   /** Looks for the smallest fault that breaks the code. */
   search?: boolean;
   /** The JSON body of a success. By default it has only an `id`. */
   answer?: unknown;
+  /**
+   * The body of a streamed success, sent as it is and spread over the time that the service takes. With `answer` too,
+   * only requests that ask for a stream get it.
+   */
+  chunks?: readonly string[];
   /** What the code notices of a lost message: nothing (the default), or a connection reset. */
   lostAs?: 'silence' | 'reset';
 }
 
+const mostChunks = 10_000;
+
 /** @throws {TypeError} */
 export function checkArguments(text: unknown, create: unknown, options: TryCallsOptions): void {
   demand(typeof create === 'function', 'the setup must be a function such as ({ url }) => () => fetch(url)', create);
-  validOptions(options, ['seed', 'search', 'answer', 'lostAs'], 'options', didYouMean);
+  validOptions(options, ['seed', 'search', 'answer', 'chunks', 'lostAs'], 'options', didYouMean);
   checkService(text, options);
   const { search = false } = options;
   demand(typeof search === 'boolean', 'search must be true or false', search);
@@ -28,9 +35,15 @@ export function checkArguments(text: unknown, create: unknown, options: TryCalls
 /** What `startService` has in common with `tryCalls`. @throws {TypeError} */
 export function checkService(text: unknown, options: TryCallsOptions): void {
   demand(typeof text === 'string', 'the text must be a string such as "shop pays the bank"', text);
-  const { seed = 0, answer = {}, lostAs = 'silence' } = options;
+  const { seed = 0, answer = {}, chunks = [''], lostAs = 'silence' } = options;
   demand(Number.isSafeInteger(seed) && seed >= 0, 'seed must be a whole number, at least 0', seed);
   demand(isJson(answer), 'answer must be a JSON value', answer);
+  const areChunks =
+    Array.isArray(chunks) &&
+    chunks.length > 0 &&
+    chunks.length <= mostChunks &&
+    chunks.every((chunk) => typeof chunk === 'string');
+  demand(areChunks, `chunks must be an array of 1 to ${mostChunks} strings`, chunks);
   demand(['silence', 'reset'].includes(lostAs), 'lostAs must be "silence" or "reset"', lostAs);
 }
 

@@ -28,9 +28,11 @@ const kinds: [type: RegExp, reason: string, isUnderWay?: (resource: NodeResource
 export class RealWork {
   /** Whether a module was imported, which only a first run does. */
   hasImported = false;
+  /** Whether the code itself read or wrote a file. */
+  hasUsedFiles = false;
   /** Questions that a module loader in another thread or process has yet to answer. */
   loaderQuestions = 0;
-  readonly moduleReads = new Set<object>();
+  readonly fileRequests = new Set<object>();
   readonly #immediates = new Set<NodeResource>();
   readonly #suspects = new Map<NodeResource, (typeof kinds)[number]>();
   readonly #fail: (reason: string) => void;
@@ -45,7 +47,10 @@ export class RealWork {
     if (type === 'Immediate') this.#immediates.add(resource);
     else if (type === 'FILEHANDLECLOSEREQ' || (kind && isLoadingModule())) {
       this.hasImported = true;
-      if (type !== 'Timeout') this.moduleReads.add(resource);
+      if (type !== 'Timeout') this.fileRequests.add(resource);
+    } else if (type.startsWith('FSREQ')) {
+      this.hasUsedFiles = true;
+      this.fileRequests.add(resource);
     } else if (kind) this.#suspects.set(resource, kind);
   }
 
@@ -57,7 +62,7 @@ export class RealWork {
   }
 
   resumed(resource: object): void {
-    this.moduleReads.delete(resource);
+    this.fileRequests.delete(resource);
     const [, reason] = this.#suspects.get(resource) ?? [];
     if (reason) this.#fail(reason);
   }
@@ -68,6 +73,7 @@ export class RealWork {
   }
 
   check(): void {
+    if (this.fileRequests.size > 0) this.#fail(realWork('does file I/O'));
     for (const [resource, [, reason, isUnderWay]] of this.#suspects)
       if (!isUnderWay || isUnderWay(resource)) this.#fail(reason);
       else this.#suspects.delete(resource);

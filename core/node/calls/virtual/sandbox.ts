@@ -2,15 +2,28 @@
 import timers from 'node:timers/promises';
 import { createClock, type Clock } from '@sinonjs/fake-timers';
 import { streams, type Draw } from '../../../sim/server/streams.ts';
-import type { httpAnswer } from '../http-answer.ts';
+import type { ResponseSink } from '../http-answer.ts';
 import { RealWork } from './real-work.ts';
-import { redefine, scopeOf, wrap, type CodeScope, type ScopeOwner, type GlobalPatch } from './scope.ts';
+import {
+  redefine,
+  scopeOf,
+  wrap,
+  type ClockReading,
+  type CodeScope,
+  type ScopeOwner,
+  type GlobalPatch,
+} from './scope.ts';
 
 /** An unassigned port on loopback, so the address is harmless if it is used after the run. */
 export const serviceUrl = new URL('http://127.0.0.1:4');
-export const epochMs = Date.UTC(2026, 0, 1);
+/** How long a turn waits for files, in real time. */
+const longestFileWaitMs = 30_000;
 /** A turn is an endless loop if it runs this many callbacks, and then goes on for this much processor time. */
 const endless = { callbacks: 10_000, cpuMs: 1000 };
+
+export interface FakeConnection extends ResponseSink {
+  destroy(error: Error): void;
+}
 
 /** One HTTP request, whichever API made it. */
 export interface SentRequest {
@@ -19,10 +32,7 @@ export interface SentRequest {
   url: URL;
   header: (name: string) => string | undefined;
   body: string;
-  /** Kept alive for as long as the request. */
-  source?: unknown;
-  answer(answer: ReturnType<typeof httpAnswer>): void;
-  reset(error: Error): void;
+  connection: FakeConnection;
 }
 
 /** What the code did, in order. The driver passes it on to the simulation. */
@@ -31,7 +41,12 @@ export type CodeAction =
   | { type: 'finish'; call: string; error?: string };
 
 export class CodeSandbox implements ScopeOwner {
-  readonly clock: Clock = createClock(epochMs);
+  readonly clock: Clock;
+  readonly origin: ClockReading;
+  /** Whether the service would refuse a connection now. */
+  readonly isRefusing: () => boolean;
+  /** Called when the run ends. */
+  readonly cleanups = new Set<() => void>();
   readonly work = new RealWork((reason) => this.fail(reason));
   /** The code's timers that have yet to fire. A chore is an interval, or belongs to no call. */
   readonly timers = new Map<number, { timer: NodeJS.Timeout; isChore: boolean }>();
@@ -46,7 +61,10 @@ export class CodeSandbox implements ScopeOwner {
   #cpuLimitMs = Infinity;
   #thaws: (() => void)[] = [];
 
-  constructor(seed: number) {
+  constructor(seed: number, origin: ClockReading, isRefusing: () => boolean) {
+    this.clock = createClock(origin.dateMs);
+    this.origin = origin;
+    this.isRefusing = isRefusing;
     this.random = streams(seed)('own code');
     this.entropy = streams(seed)('own bytes');
   }
@@ -55,11 +73,22 @@ export class CodeSandbox implements ScopeOwner {
     this.failure ??= reason;
   }
 
-  /** A request to any other address is never answered. @returns what aborts it. */
+  readClocks(): ClockReading {
+    const { dateMs, uptimeMs, monotonicMs } = this.origin;
+    const elapsedMs = this.clock.now - dateMs;
+    return { dateMs: this.clock.now, uptimeMs: uptimeMs + elapsedMs, monotonicMs: monotonicMs + elapsedMs };
+  }
+
+  /** Any address but the service's spoils the run. */
+  allows({ host, protocol }: URL): boolean {
+    if (host === serviceUrl.host) return true;
+    this.fail(`your code calls ${protocol}//${host}, which was blocked; give it the url that tryCalls passes`);
+    return false;
+  }
+
+  /** @returns what aborts it. */
   send(request: SentRequest): () => void {
-    const { host, protocol } = request.url;
-    if (host === serviceUrl.host) this.actions.push({ type: 'request', request });
-    else this.fail(`your code calls ${protocol}//${host}, which was blocked; give it the url that tryCalls passes`);
+    if (this.allows(request.url)) this.actions.push({ type: 'request', request });
     return () => this.actions.push({ type: 'abort', request });
   }
 
@@ -80,8 +109,13 @@ export class CodeSandbox implements ScopeOwner {
     const { work } = this;
     this.#callbacks = 0;
     await timers.setImmediate();
+    const untilMs = performance.now() + longestFileWaitMs;
     // A loader's answer shows only in that the code wakes. Several may come at once, so a long silence also ends the wait.
-    for (let silentMs = 0; work.moduleReads.size > 0 || (work.loaderQuestions > 0 && silentMs < 1000); silentMs++) {
+    for (
+      let silentMs = 0;
+      (work.fileRequests.size > 0 && performance.now() < untilMs) || (work.loaderQuestions > 0 && silentMs < 1000);
+      silentMs++
+    ) {
       const before = this.#callbacks;
       await timers.setTimeout(1);
       if (this.#callbacks > before) [work.loaderQuestions, silentMs] = [Math.max(0, work.loaderQuestions - 1), 0];
@@ -92,6 +126,7 @@ export class CodeSandbox implements ScopeOwner {
 
   close(): void {
     this.work.cancel();
+    for (const cleanup of this.cleanups) cleanup();
     for (const thaw of this.#thaws.splice(0)) thaw();
     // Nobody would thaw what leftover work froze.
     this.#callbacks = Infinity;

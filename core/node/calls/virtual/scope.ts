@@ -5,11 +5,21 @@
 import { AsyncResource, createHook, executionAsyncResource } from 'node:async_hooks';
 import { syncBuiltinESMExports } from 'node:module';
 
+/** What the clocks show at one instant. */
+export interface ClockReading {
+  dateMs: number;
+  /** Of `performance.now()`. */
+  uptimeMs: number;
+  /** Of `process.hrtime()`. */
+  monotonicMs: number;
+}
+
 export interface ScopeOwner {
   patches: readonly GlobalPatch[];
   started(type: string, resource: object): void;
   resumed(resource: object): void;
   fail(reason: string): void;
+  readClocks(): ClockReading;
 }
 
 export interface CodeScope {

@@ -14,7 +14,12 @@ export function describeThrown(thrown: unknown): string {
 export function findBug(thrown: unknown, depth = 5): unknown {
   if (!thrown || depth === 0) return undefined;
   const { name = '', message, cause, errors } = thrown as Partial<AggregateError>;
-  if (/^(Reference|Syntax|Range|Type|Assertion)Error$/.test(name) && message !== 'fetch failed') return thrown;
+  if (
+    /^(Reference|Syntax|Range|Type|Assertion)Error$/.test(name) &&
+    message !== 'fetch failed' &&
+    message !== 'terminated'
+  )
+    return thrown;
   return [cause, errors]
     .flat()
     .map((inner) => findBug(inner, depth - 1))

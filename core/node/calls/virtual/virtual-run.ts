@@ -1,18 +1,25 @@
 /** One run: the code and the simulation take turns on the sandbox's clock. */
+import { constants } from 'node:os';
 import { callOfTry } from '../../../facts/overload.ts';
+import { httpStatusOf, type ConnectionError } from '../../../facts/requests.ts';
 import { CallsRun, type CallsEvent, type CallsPlan } from '../../../language/own-code/calls-run.ts';
 import { withOwnCode } from '../../../language/own-code/play-calls.ts';
+import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import { asksForStream, httpAnswer, idempotencyKeyOf, noStreams } from '../http-answer.ts';
+import { statusOf } from '../../wire/http-response.ts';
+import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
+import { clockPatches } from './fake-clocks.ts';
+import { fetchPatches } from './fake-fetch.ts';
 import { httpPatches } from './fake-http.ts';
 import { randomPatches } from './fake-random.ts';
-import { timePatches } from './fake-time.ts';
+import { timerPatches } from './fake-timers.ts';
 import { guardPatches } from './guards.ts';
 import { OpenCalls } from './open-calls.ts';
 import type { CreateCaller, TryCallsOptions } from './options.ts';
-import { epochMs, CodeSandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
-import { applyPatches, within } from './scope.ts';
+import { CodeSandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
+import { savedClockPatches } from './saved-clocks.ts';
+import { applyPatches, within, type ClockReading } from './scope.ts';
 import { describeThrown, findBug } from './thrown.ts';
 
 /** A call with this many requests retries for ever, and the run is cut short. */
@@ -21,27 +28,61 @@ const maxTurns = 200_000;
 /** Code that stays busy for this many turns has used a millisecond. */
 const turnsPerMs = 20;
 
+interface PendingRequest extends SentRequest {
+  answer: HttpAnswer;
+}
+
+/** With the fields that Node gives it. */
+function socketError(error: ConnectionError): Error {
+  const { ECONNREFUSED, ECONNRESET } = constants.errno;
+  const { host, hostname: address, port } = serviceUrl;
+  if (error === 'reset')
+    return Object.assign(new Error('read ECONNRESET'), { errno: -ECONNRESET, code: 'ECONNRESET', syscall: 'read' });
+  const fields = { errno: -ECONNREFUSED, code: 'ECONNREFUSED', syscall: 'connect', address, port: Number(port) };
+  return Object.assign(new Error(`connect ECONNREFUSED ${host}`), fields);
+}
+
 export class VirtualRun {
   readonly sandbox: CodeSandbox;
   readonly #run: CallsRun;
   readonly #endMs: number;
   readonly #options: TryCallsOptions;
   readonly #calls = new OpenCalls();
-  readonly #requests = new Map<string, SentRequest>();
+  readonly #requests = new Map<string, PendingRequest>();
+  /** The statuses of the errors that the service has sent. */
+  readonly #errorStatuses = new Set<number>();
+  /** The calls whose latest request got a 200. */
+  readonly #answered = new Set<string>();
+  /** The error of each such call that has ended, if it had one. */
+  readonly #endings: (string | undefined)[] = [];
   readonly #ids = new Map<SentRequest, string>();
   readonly #keys = new Map<string | undefined, string>();
   #makeCall: Awaited<ReturnType<CreateCaller>> | undefined;
   #lastRequestMs = 0;
   #firstError: string | undefined;
   /** What the clock showed when setup ended. */
-  #startMs = epochMs;
+  #startMs: number;
 
-  constructor(plan: CallsPlan, options: TryCallsOptions) {
-    this.sandbox = new CodeSandbox(plan.header.seed);
-    this.sandbox.patches.push(...timePatches(), ...randomPatches(), ...httpPatches(), ...guardPatches(this.sandbox));
+  constructor(plan: CallsPlan, options: TryCallsOptions, origin: ClockReading) {
+    this.sandbox = new CodeSandbox(plan.header.seed, origin, () => this.#run.isRefusing);
+    this.#startMs = origin.dateMs;
+    this.sandbox.patches.push(
+      ...timerPatches(),
+      ...savedClockPatches(),
+      ...clockPatches(),
+      ...randomPatches(),
+      ...fetchPatches(),
+      ...httpPatches(),
+      ...guardPatches(this.sandbox),
+    );
     this.#run = new CallsRun(plan);
     this.#endMs = plan.scenario.endMs;
     this.#options = options;
+  }
+
+  /** Set if every call that got a 200 failed all the same, and not for an abort or a timeout. */
+  get errorAfterSuccess(): string | undefined {
+    return this.#endings.every((error) => error && !/^(Abort|Timeout)Error/.test(error)) ? this.#endings[0] : undefined;
   }
 
   async play(create: CreateCaller): Promise<Trace> {
@@ -108,6 +149,7 @@ export class VirtualRun {
   }
 
   #apply(action: CodeAction): void {
+    if (action.type === 'finish' && this.#answered.has(action.call)) this.#endings.push(action.error);
     if (action.type === 'finish') return this.#run.finish(action.call, action.error);
     if (action.type === 'request') return this.#send(action.request);
     const id = this.#ids.get(action.request) ?? '';
@@ -116,7 +158,9 @@ export class VirtualRun {
 
   #send(request: SentRequest): void {
     const { method, url, header, body } = request;
-    if (asksForStream(url.href, header('accept'), body)) return this.sandbox.fail(`your code ${noStreams}`);
+    const wantsStream = asksForStream(url.href, header('accept'), body);
+    if (wantsStream && !this.#options.chunks) return this.sandbox.fail(`your code ${noChunks}`);
+    const answer = new HttpAnswer(request.connection, this.#options, wantsStream);
     const key = idempotencyKeyOf(header);
     const call = this.#calls.assign(request.call ?? '');
     if (!call)
@@ -125,35 +169,51 @@ export class VirtualRun {
       );
     // Keys often come from a counter or a pool of random bytes that outlives the run. Only their equality matters.
     if (key && !this.#keys.has(key)) this.#keys.set(key, `#${this.#keys.size + 1}`);
-    const id = this.#run.request(call, { method, path: url.pathname, key: this.#keys.get(key) });
-    this.#requests.set(id, request);
+    const id = this.#run.request(call, {
+      method,
+      path: url.pathname,
+      key: this.#keys.get(key),
+      chunks: answer.chunks?.length,
+    });
+    this.#requests.set(id, { ...request, answer });
+    this.#answered.delete(call);
     this.#ids.set(request, id);
     this.#lastRequestMs = this.#run.nowMs;
   }
 
-  #close(id: string): SentRequest | undefined {
+  #close(id: string): PendingRequest | undefined {
     const request = this.#requests.get(id);
     if (this.#requests.delete(id)) this.#calls.release(callOfTry(id));
     return request;
   }
 
   #deliver(event: CallsEvent): void {
-    const { answer, lostAs } = this.#options;
     if (event.type === 'started') within({ sandbox: this.sandbox, call: event.call }, () => void this.#call(event));
-    else if (event.type === 'answered') this.#close(event.request)?.answer(httpAnswer(event.outcome, answer));
-    else if (lostAs === 'reset') {
-      this.#run.abort(event.request, true);
-      this.#close(event.request)?.reset(Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' }));
-    }
+    else if (event.type === 'answered') this.#answer(event.request, event.outcome);
+    else if (event.type === 'streamed') this.#requests.get(event.request)?.answer.streamUpTo(event.chunks);
+    else if (event.type === 'disconnected') this.#disconnect(event.request, event.error);
+    else if (this.#options.lostAs === 'reset') this.#disconnect(event.request, 'reset');
+  }
+
+  #answer(id: string, outcome: Outcome): void {
+    if (outcome.type === 'succeeded') this.#answered.add(callOfTry(id));
+    else this.#errorStatuses.add(httpStatusOf(outcome));
+    this.#close(id)?.answer.finish(outcome);
+  }
+
+  #disconnect(id: string, error: ConnectionError): void {
+    this.#run.abort(id, error);
+    this.#close(id)?.connection.destroy(socketError(error));
   }
 
   async #call({ call, caller }: { call: string; caller: string }): Promise<void> {
     const { sandbox } = this;
     this.#calls.start(call);
     try {
-      // Each HTTP library has its own class of response.
-      const { statusCode, status = statusCode } = Object(await this.#makeCall!({ caller })) as Record<string, unknown>;
-      const failure = (status === 429 || status === 503) && { error: `status ${status}` };
+      const status = statusOf(await this.#makeCall!({ caller })) ?? 0;
+      const failure = (status === 429 || (status >= 500 && status < 600) || this.#errorStatuses.has(status)) && {
+        error: `status ${status}`,
+      };
       sandbox.actions.push({ type: 'finish', call, ...failure });
     } catch (thrown) {
       const [error, bug] = [describeThrown(thrown), findBug(thrown)];

@@ -1,0 +1,145 @@
+/** Turns `fetch` into a request to the sandbox. */
+import { STATUS_CODES } from 'node:http';
+import { divert, type CodeSandbox, type Diverted, type FakeConnection } from './sandbox.ts';
+import type { GlobalPatch } from './scope.ts';
+import { unsupported, unsupportedGlobal, unsupportedInInit, unsupportedInRequest } from './supported-options.ts';
+
+/** How long Node's `fetch` waits for the head of an answer, and then for each piece of its body. */
+const idleTimeoutMs = 300_000;
+
+/** Real `fetch` acts on these itself, instead of returning them. */
+const interceptedStatuses = [407, 421];
+
+const encoder = new TextEncoder();
+
+/** Settles one call of `fetch`, and then feeds the body of its response. */
+class FetchConnection implements FakeConnection {
+  readonly response: Promise<Response>;
+  /** Signals follow each other through weak references, so a Request that was collected would miss its abort. */
+  readonly input: unknown;
+  readonly #sandbox: CodeSandbox;
+  readonly #request: Request;
+  #settle!: { resolve: (response: Response) => void; reject: (reason: unknown) => void };
+  #body: ReadableByteStreamController | undefined;
+  #timer: ReturnType<CodeSandbox['clock']['setTimeout']> | undefined;
+  #abort: (() => void) | undefined;
+  #isOver = false;
+
+  constructor(sandbox: CodeSandbox, request: Request, input: unknown) {
+    this.#sandbox = sandbox;
+    this.#request = request;
+    this.input = input;
+    this.response = new Promise((resolve, reject) => (this.#settle = { resolve, reject }));
+    request.signal.addEventListener('abort', () => this.#fail(request.signal.reason));
+  }
+
+  send(call: string | undefined, body: string | Buffer): void {
+    const { method, url, headers } = this.#request;
+    const problem = unsupportedInRequest(this.#request, Buffer.byteLength(body));
+    if (problem) this.#sandbox.fail(unsupported(problem));
+    if (this.#isOver) return;
+    const header = (name: string) => headers.get(name) ?? undefined;
+    this.#abort = this.#sandbox.send({ call, method, url: new URL(url), header, body: String(body), connection: this });
+    this.#waitFor('Headers');
+  }
+
+  writeHead(status: number, headers: Record<string, string>): void {
+    if (interceptedStatuses.includes(status)) this.#sandbox.fail(unsupported(`fetch with the status ${status}`));
+    const { method, url } = this.#request;
+    const body = new ReadableStream({
+      type: 'bytes',
+      start: (controller) => void (this.#body = controller),
+      cancel: () => this.#close(),
+    });
+    const head = { status, headers, statusText: STATUS_CODES[status] ?? 'unknown' };
+    this.#settle.resolve(withUrl(new Response(method === 'HEAD' ? null : body, head), url));
+  }
+
+  write(text: string): void {
+    if (this.#isOver) return;
+    this.#enqueue(text);
+    this.#waitFor('Body');
+  }
+
+  end(text: string): void {
+    if (this.#isOver) return;
+    this.#stopTimer();
+    this.#enqueue(text);
+    this.#body!.close();
+    this.#body!.byobRequest?.respond(0);
+  }
+
+  destroy(cause: Error): void {
+    this.#fail(new TypeError(this.#body ? 'terminated' : 'fetch failed', { cause }));
+  }
+
+  #enqueue(text: string): void {
+    if (text !== '') this.#body!.enqueue(encoder.encode(text));
+  }
+
+  /** A body that has arrived but is still unread fails too. */
+  #fail(reason: unknown): void {
+    this.#close();
+    this.#settle.reject(reason);
+    this.#body?.error(reason);
+  }
+
+  #close(): void {
+    this.#isOver = true;
+    this.#stopTimer();
+    this.#abort?.();
+  }
+
+  #waitFor(part: 'Headers' | 'Body'): void {
+    const timeOut = () => {
+      const fields = { name: `${part}TimeoutError`, code: `UND_ERR_${part.toUpperCase()}_TIMEOUT` };
+      this.destroy(Object.assign(new Error(`${part} Timeout Error`), fields));
+    };
+    this.#stopTimer();
+    this.#timer = this.#sandbox.clock.setTimeout(timeOut, idleTimeoutMs);
+  }
+
+  #stopTimer(): void {
+    if (this.#timer) this.#sandbox.clock.clearTimeout(this.#timer);
+  }
+}
+
+function withUrl(response: Response, url: string): Response {
+  const clone = () => withUrl(Response.prototype.clone.call(response), url);
+  return Object.defineProperties(response, { url: { value: url }, type: { value: 'basic' }, clone: { value: clone } });
+}
+
+export function fetchPatches(): GlobalPatch[] {
+  const { fetch: realFetch, Request: RealRequest } = globalThis;
+
+  async function fakeFetch(
+    { sandbox, call, real }: Diverted,
+    input: Request | string,
+    init?: RequestInit,
+  ): Promise<unknown> {
+    const request = new RealRequest(input, init);
+    if (request.url.startsWith('data:')) return real();
+    const problem = unsupportedInInit(init) ?? unsupportedGlobal(realFetch);
+    if (problem) sandbox.fail(unsupported(problem));
+    request.signal.throwIfAborted();
+    const connection = new FetchConnection(sandbox, request, input);
+    // Like the real one, this uses up the body. Nobody can tell with a string.
+    if (typeof init?.body === 'string') connection.send(call, init.body);
+    else if (request.body === null) connection.send(call, '');
+    else
+      request.arrayBuffer().then(
+        (bytes) => connection.send(call, Buffer.from(bytes)),
+        (error: unknown) => connection.destroy(error as Error),
+      );
+    return connection.response;
+  }
+
+  /** In newer versions of Node, a Request hides its dispatcher. */
+  function checkedRequest({ sandbox, real }: Diverted, _input: unknown, init?: RequestInit): unknown {
+    const problem = unsupportedInInit(init);
+    if (problem) sandbox.fail(unsupported(problem));
+    return real();
+  }
+
+  return [divert(globalThis, 'fetch', fakeFetch), divert(globalThis, 'Request', checkedRequest)];
+}
