@@ -280,14 +280,17 @@ test('tryCalls runs unmodified libraries, with the same traces under node:test a
     'calls.test.js': `import { test } from 'vitest'; ${cases} cases.testLibraries(test, 'vitest.txt');`,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  for (const command of ['--test node.js', 'node_modules/vitest/vitest.mjs run --testTimeout 120000']) {
+  for (const command of [
+    '--test node.js',
+    'node_modules/vitest/vitest.mjs run --testTimeout 120000 --sequence.shuffle.tests --sequence.seed 1',
+  ]) {
     const { status, stdout, stderr } = spawnSync(process.execPath, command.split(' '), {
       cwd: folder,
       encoding: 'utf8',
     });
     expect(status, stdout + stderr).toBe(0);
   }
-  expect(read('vitest.txt')).toBe(read('node.txt'));
+  expect(read('vitest.txt').split('\n').sort()).toEqual(read('node.txt').split('\n').sort());
   rmSync(folder, { recursive: true });
 });
 

@@ -14,7 +14,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     # The tests install Debian's browsers, fonts and ZooKeeper, which they do only as root.
     container:
       image: node:20.20.2-bookworm
@@ -34,3 +34,15 @@ jobs:
           path: test-results
           if-no-files-found: ignore
           retention-days: 7
+
+  # tryCalls stands in for parts of Node, so it is also compared with the newest.
+  newest-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    container: node:current-bookworm
+    steps:
+      - uses: actions/checkout@v5.0.0
+        with:
+          persist-credentials: false
+      - run: npm ci
+      - run: npx vitest run core/node/calls core/node/machines/http e2e/calls

@@ -17,7 +17,7 @@
  *   drag     pictures a second while a fault is dragged, and how long a heavy lesson works without saying so
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *
- * --against compares `frame` and `take` with another checkout, which must be built. --no-build uses dist/site as it is.
+ * --against compares `frame`, `take` and `calls` with another checkout, which must be built. --no-build uses dist/site as it is.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.

@@ -1,0 +1,10 @@
+import { execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { expect, test } from 'vitest';
+
+test('tryCalls and a plain server agree on requests, charges and errors', { timeout: 400_000 }, async ({ signal }) => {
+  const { stdout } = await promisify(execFile)(process.execPath, ['e2e/calls/real-server/compare.js'], { signal });
+  const results = JSON.parse(stdout);
+  expect(results).toHaveLength(179);
+  for (const { name, virtual, real } of results) expect.soft(virtual, name).toEqual(real);
+});
