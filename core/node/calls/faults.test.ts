@@ -5,7 +5,7 @@ import { reopenCalls } from '../../language/own-code/play-calls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { startService, tryCalls } from '../testing.ts';
 
-const run = (text, code, options?) =>
+const run = (text: string, code: (url: string) => unknown, options?: object) =>
   tryCalls(
     text,
     ({ url }) =>
@@ -13,14 +13,15 @@ const run = (text, code, options?) =>
         code(url),
     options,
   );
-const get = (url) => fetch(url);
+const get = (url: string) => fetch(url);
 const secondsNow = () => Math.round(performance.now() / 1000);
-const codeOf = (error) => error.cause?.code ?? error.name;
+const codeOf = (error: unknown) =>
+  ((error as Error).cause as { code: string } | undefined)?.code ?? (error as Error).name;
 
 /** What a client sees that retries after a second, and when. Its trace must replay and draw. */
-async function attempts(text) {
-  let seen;
-  const result = await run(text, async (url) => {
+async function attempts(text: string) {
+  let seen: string[] = [];
+  const result = await run(text, async (url: string) => {
     for (seen = []; seen.length < 6; await sleep(1000)) {
       const ending = await fetch(url).then(({ status }) => status, codeOf);
       seen.push(`${ending} at ${secondsNow()}`);
@@ -44,11 +45,16 @@ describe.each(['web calls api', 'web calls api\napi serves 2 calls at a time', '
     ['api fails 100 % of calls for 4 s\npause api for 3 s', '503 at 5, 200 at 8'],
     ['api fails the next 2 calls with 500', '500 at 2, 500 at 5, 200 at 8'],
     ['api fails the next call with 529\napi fails the next call', '529 at 2, 503 at 5, 200 at 8'],
+    ['api fails the next call\n1 s: pause api for 2 s', '503 at 3, 200 at 6'],
     ['api fails the next call with 401\npause api for 3 s', '401 at 5, 200 at 8'],
   ])('with calls of 2 s, %j gives %s', async (faults, expected) => {
     const charges = opening.includes('pays') ? '\nexpect at most 2 charges' : '';
     expect(await attempts(`${opening}\napi takes 2 s\n${faults}${charges}`)).toBe(expected);
   });
+});
+
+test('the figure tells a refused connection from a timeout', async () => {
+  expect((await run('shop pays the bank\nkill the bank', get)).figure()).toContain('connection is refused');
 });
 
 test('counted failures work in a simulated text, and over HTTP', async () => {
@@ -70,13 +76,13 @@ test('a status that is no error is refused', async () => {
 describe('a stream', () => {
   const chunks = ['a', 'b', 'c', 'd'];
 
-  async function arrivals(faults) {
-    let seen;
-    async function read(url) {
+  async function arrivals(faults: string) {
+    let seen: string[] = [];
+    async function read(url: string) {
       seen = [];
-      for await (const chunk of (await fetch(url)).body) seen.push(`${Buffer.from(chunk)}${secondsNow()}`);
+      for await (const chunk of (await fetch(url)).body) seen.push(`${Buffer.from(chunk).toString()}${secondsNow()}`);
     }
-    const hiding = (url) => read(url).catch((error) => seen.push(codeOf(error)));
+    const hiding = (url: string) => read(url).catch((error: unknown) => seen.push(codeOf(error)));
     const result = await run(`web calls api\napi takes 3 s\n${faults}`, hiding, { chunks });
     expect(reopenCalls(readTrace(result.trace))).toBeDefined();
     return { ...result, seen: seen.join(' ') };
@@ -138,13 +144,15 @@ describe('no empty all-clear', () => {
   test('a returned 502 is a failed call, and so is a 4xx from the service', async () => {
     const text = 'web calls api\napi fails the next call with 404';
     expect((await run(text, get)).status).toBe('broken');
-    expect((await run(text, (url) => get(url).then(() => ({ statusCode: 502 })))).status).toBe('broken');
+    expect((await run(text, (url: string) => get(url).then(() => ({ statusCode: 502 })))).status).toBe('broken');
   });
 
   test('the default body is blamed only if the code also rejects it without a fault', async () => {
     const reject = () => Promise.reject(new Error('unexpected shape'));
-    expect((await run('web calls api', (url) => get(url).then(reject))).why).toMatch(/^Not tested.*option answer/);
-    const botchesRetry = async (url) => (await get(url)).ok || get(url).then(reject);
+    expect((await run('web calls api', (url: string) => get(url).then(reject))).why).toMatch(
+      /^Not tested.*option answer/,
+    );
+    const botchesRetry = async (url: string) => (await get(url)).ok || get(url).then(reject);
     expect((await run('web calls api\napi fails the next call', botchesRetry)).status).toBe('broken');
   });
 
@@ -155,11 +163,11 @@ describe('no empty all-clear', () => {
 });
 
 describe.each(['web calls api', 'web pays api'])('the search in %j', { tags: 'long' }, (text) => {
-  const retryingAllBut = (fatal) => async (url) => {
+  const retryingAllBut = (fatal) => async (url: string) => {
     for (; ; await sleep(5000)) {
       const init = { headers: { 'Idempotency-Key': 'k' }, signal: AbortSignal.timeout(5000) };
       const ending = await fetch(url, init).then(({ status }) => status, codeOf);
-      if (ending === fatal) throw new Error(ending);
+      if (ending === fatal) throw new Error(String(ending));
       if (ending === 200) return;
     }
   };
@@ -175,6 +183,8 @@ describe.each(['web calls api', 'web pays api'])('the search in %j', { tags: 'lo
 
 test('the search leaves the recovery time that the text allows', { tags: 'long' }, async () => {
   const text = 'web calls api 2 times a second\n5 s: kill api for 10 s\nexpect no failed call after 25 s';
-  const { status, why } = await run(text, (url) => fetch(url, { signal: AbortSignal.timeout(1000) }), { search: true });
+  const { status, why } = await run(text, (url: string) => fetch(url, { signal: AbortSignal.timeout(1000) }), {
+    search: true,
+  });
   expect([status, why]).toEqual(['holds', expect.stringContaining('The search tried')]);
 });

@@ -46,7 +46,7 @@ test('an error’s message stays text in the figure', async () => {
   expect(page).not.toContain('<tries');
 });
 
-const search = async (client) => searchCalls({ ...(await client(pays)), text: pays }, '', client);
+const search = async (client: typeof withOneKey) => searchCalls({ ...(await client(pays)), text: pays }, '', client);
 
 test('the search names a fault that can be pasted', async () => {
   const { status, fault } = await search(withNewKeys);

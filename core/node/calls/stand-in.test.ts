@@ -7,48 +7,51 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { tryCalls } from '../testing.ts';
 
 const saved = { now: Date.now, uptimeMs: performance.now.bind(performance), hrtime: process.hrtime };
-const run = (code, text = 'web calls api') =>
+const run = (code: (url: string) => unknown, text = 'web calls api') =>
   tryCalls(
     text,
     ({ url }) =>
       () =>
         code(url),
   );
-const send = (url, options, body?) => once(http.request(url, options).end(body), 'response');
-const untested = (what) => ({ status: 'unknown', why: expect.stringContaining(what) });
+const send = (url: string, options: object, body?: string) => once(http.request(url, options).end(body), 'response');
+const untested = (what: string) => ({ status: 'unknown', why: expect.stringContaining(what) });
 
 describe('what the stand-in does not reproduce is not tested', () => {
   const dispatcher = { dispatch() {} };
   const tooShort = { method: 'POST', headers: { 'Content-Length': '1' }, body: 'abc' };
 
   test.each([
-    ['option dispatcher', (url) => fetch(url, { dispatcher })],
-    ['option dispatcher', (url) => fetch(new Request(url, { dispatcher }))],
-    ['option integrity', (url) => fetch(url, { integrity: 'sha256-x' })],
-    ['header expect', (url) => fetch(url, { headers: { Expect: '100-continue' } })],
-    ['Content-Length of 1 for 3 bytes', (url) => fetch(url, tooShort)],
-    ['Content-Length of 1 for 3 bytes', (url) => send(url, tooShort, 'abc')],
-    ['option socketPath', (url) => send(url, { socketPath: 'none' })],
-    ['a proxy', (url) => send('http://127.0.0.1:6', { path: url })],
-    ['Event.timeStamp', (url) => fetch(`${url}/${new Event('a').timeStamp}`)],
+    ['option dispatcher', (url: string) => fetch(url, { dispatcher })],
+    ['option dispatcher', (url: string) => fetch(new Request(url, { dispatcher }))],
+    ['option integrity', (url: string) => fetch(url, { integrity: 'sha256-x' })],
+    ['header expect', (url: string) => fetch(url, { headers: { Expect: '100-continue' } })],
+    ['Content-Length of 1 for 3 bytes', (url: string) => fetch(url, tooShort)],
+    ['Content-Length of 1 for 3 bytes', (url: string) => send(url, tooShort, 'abc')],
+    ['option socketPath', (url: string) => send(url, { socketPath: 'none' })],
+    ['a proxy', (url: string) => send('http://127.0.0.1:6', { path: url })],
+    ['Event.timeStamp', (url: string) => fetch(`${url}/${new Event('a').timeStamp}`)],
   ])('%s (%#)', async (what, code) => expect(await run(code)).toMatchObject(untested(what)));
 
   test('a replaced global fetch', async () => {
     const real = fetch;
-    vi.stubGlobal('fetch', (url) => real(url).catch(() => real(url)));
+    vi.stubGlobal('fetch', (url: string) => real(url).catch(() => real(url)));
     onTestFinished(() => void vi.unstubAllGlobals());
-    expect(await run((url) => fetch(url))).toMatchObject(untested('a replacement for the global fetch'));
+    expect(await run((url: string) => fetch(url))).toMatchObject(untested('a replacement for the global fetch'));
   });
 });
 
-let configuration;
+let configuration: Promise<unknown> | undefined;
 test.each([
-  ['an option that Node ignores', (url) => fetch(url, { retry: 3, agent: {}, dispatcher: undefined })],
-  ['a timer that is disposed', (url) => fetch(url).then(setTimeout(expect.unreachable, 1)[Symbol.dispose]())],
-  ['a file that is read only once', (url) => (configuration ??= readFile(import.meta.filename)).then(() => fetch(url))],
+  ['an option that Node ignores', (url: string) => fetch(url, { retry: 3, agent: {}, dispatcher: undefined })],
+  ['a timer that is disposed', (url: string) => fetch(url).then(setTimeout(expect.unreachable, 1)[Symbol.dispose]())],
+  [
+    'a file that is read only once',
+    (url: string) => (configuration ??= readFile(import.meta.filename)).then(() => fetch(url)),
+  ],
   [
     'Expect: 100-continue',
-    async (url) => {
+    async (url: string) => {
       const request = http.request(url, { method: 'PUT', headers: { Expect: '100-continue' } });
       await once(request, 'continue');
       return once(request.end('a'), 'response');
@@ -57,7 +60,7 @@ test.each([
 ])('code with %s gets its verdict', async (_, code) => expect((await run(code)).why).toBe('Nothing goes wrong.'));
 
 test('an abort fails a body that is still unread', async () => {
-  const { status, story } = await run(async (url) => {
+  const { status, story } = await run(async (url: string) => {
     const controller = new AbortController();
     return (await fetch(url, { signal: controller.signal }).finally(() => controller.abort())).json();
   });
@@ -66,7 +69,7 @@ test('an abort fails a body that is still unread', async () => {
 
 test('a shared agent keeps nothing from a run that ends with open requests', async () => {
   const agent = new http.Agent({ maxSockets: 1 });
-  await run((url) => send(url, { agent }), 'ana and bo call api\nlose a reply to ana');
+  await run((url: string) => send(url, { agent }), 'ana and bo call api\nlose a reply to ana');
   expect(Object.keys({ ...agent.sockets, ...agent.requests })).toEqual([]);
 });
 
@@ -76,7 +79,7 @@ test.each([
   ['a saved performance.now', saved.uptimeMs],
   ['a saved hrtime', () => 1000 * saved.hrtime()[0]],
   ['Date()', () => Date.parse(Date())],
-  ['a date’s constructor', () => new new Date(0).constructor().getTime()],
+  ['a date’s constructor', () => Number(Reflect.construct(new Date(0).constructor, []))],
   ['Intl’s format', () => 1000 * timeOfDay.format().slice(-2)],
   ['Intl’s formatToParts', () => 1000 * timeOfDay.formatToParts().at(-1).value],
   ['performance.mark', () => performance.mark('a').startTime],
@@ -96,7 +99,7 @@ test.each([
 test.each([() => Date.now(), () => performance.now()])(
   'a time from before the run spoils it only if it matters (%#)',
   async (now) => {
-    const before = (deadlineMs) => (url) => sleep(10_000).then(() => now() < deadlineMs && fetch(url));
+    const before = (deadlineMs) => (url: string) => sleep(10_000).then(() => now() < deadlineMs && fetch(url));
     expect(await run(before(now() + 5000))).toMatchObject(untested('a time from before the run'));
     expect((await run(before(now() + 3_600_000))).status).toBe('holds');
   },

@@ -110,8 +110,8 @@ test('the request’s own signal cancels the call', async () => {
 });
 
 test.for([
-  [new URLSearchParams({ amount: '10' }), (body) => body.set('amount', '99')],
-  [Buffer.from('amount=10'), (body) => body.fill(0)],
+  [new URLSearchParams({ amount: '10' }), (body: URLSearchParams) => body.set('amount', '99')],
+  [Buffer.from('amount=10'), (body: Buffer) => body.fill(0)],
   [new TextEncoder().encode('amount=10').buffer, (body) => new Uint8Array(body).fill(0)],
 ])('a retry sends the body as it was at the call (%#)', async ([body, change]) => {
   const { url, bodies } = await serve(503, 200);
@@ -124,7 +124,7 @@ test.for([
 test('a retry sends nested JSON as it was at the call', async () => {
   const { url, bodies } = await serve(503, 200);
   const json = { items: [{ amount: 10 }] };
-  const send = (to, init) => fetch(to, { ...init, body: JSON.stringify(init.json) });
+  const send = (to: string, init: { json: object }) => fetch(to, { ...init, body: JSON.stringify(init.json) });
   const sent = retry(http(send), atOnce)(url, { method: 'PUT', json });
   json.items[0].amount = 99;
   await sent;
@@ -133,7 +133,8 @@ test('a retry sends nested JSON as it was at the call', async () => {
 
 test.for(['ifIdempotent', 'always'])('a stream in `data` is sent once, with whenUnsure: %s', async (whenUnsure) => {
   const { url, bodies } = await serve(503, 200);
-  const send = async (to, { method, data }) => fetch(to, { method, body: await text(data) });
+  const send = async (to: string, { method, data }: { method: string; data: Readable }) =>
+    fetch(to, { method, body: await text(data) });
   const response = await retry(http(send), { ...atOnce, whenUnsure })(url, {
     method: 'PUT',
     data: Readable.from(['hello']),
@@ -151,7 +152,7 @@ test('the caller’s timeout counts against the service, and ends the retries', 
 
 test('the caller’s timeout ends a stalled body after a garbage collection', async () => {
   setFlagsFromString('--expose-gc');
-  const collecting = setInterval(runInNewContext('gc'), 200);
+  const collecting = setInterval(runInNewContext('gc') as () => void, 200);
   onTestFinished(() => clearInterval(collecting));
   const { url } = await serve((response) => response.write('x'));
   const body = request(url, { signal: AbortSignal.timeout(1500) }).then((response) => response.text());
@@ -173,12 +174,13 @@ test.for([
 ])('a hedge waits for the other copy after a %i', async ([status, init]) => {
   let first: ServerResponse;
   const { url } = await serve((response) => (first = response), status);
-  const send = (...args) => fetch(...args).finally(() => first.end());
+  const send = (...args: Parameters<typeof fetch>) => fetch(...args).finally(() => first.end());
   expect((await hedge(http(send), { hedgingDelayMs: 0 })(url, init)).status).toBe(200);
 });
 
 test('a 409 is the answer, unless an earlier attempt may have caused it', async () => {
-  const statusAfter = async (...replies) => (await request((await serve(...replies)).url, keyed)).status;
+  const statusAfter = async (...replies: Parameters<typeof serve>) =>
+    (await request((await serve(...replies)).url, keyed)).status;
   expect(await statusAfter(409, 200)).toBe(409);
   expect(await statusAfter(503, 409, 200)).toBe(409);
   expect(await statusAfter(reset, 409, 200)).toBe(200);
@@ -196,6 +198,6 @@ test('a response of node:http is read by its statusCode, and released if it is d
     },
     (response) => closed.then(() => response.end('ok')),
   );
-  const send = (to) => new Promise((resolve) => get(to, resolve));
+  const send = (to: string) => new Promise((resolve) => get(to, resolve));
   expect(await text(await retry(http(send), atOnce)(url))).toBe('ok');
 });

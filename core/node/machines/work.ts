@@ -141,12 +141,7 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     const caller = pending.get(call);
     if (!caller) return;
     pending.delete(call);
-    const answered = causeOf(outcome);
-    discardAnswers(caller, (attempt) => attempt !== answered);
-    const answer = caller.answers.get(answered ?? '');
-    if (!answer) caller.reject(policyErrorOf(outcome as Failure, caller));
-    else if (answer.isThrown) caller.reject(answer.value);
-    else caller.resolve(answer.value);
+    answerCaller(caller, outcome);
   }
 
   return {
@@ -176,6 +171,15 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
       }
     },
   };
+}
+
+function answerCaller(caller: PendingCall, outcome: Outcome): void {
+  const answered = causeOf(outcome);
+  discardAnswers(caller, (attempt) => attempt !== answered);
+  const answer = caller.answers.get(answered ?? '');
+  if (!answer) caller.reject(policyErrorOf(outcome as Failure, caller));
+  else if (answer.isThrown) caller.reject(answer.value);
+  else caller.resolve(answer.value);
 }
 
 function policyErrorOf(outcome: Failure, { limits }: PendingCall): PolicyError {

@@ -111,7 +111,11 @@ class CallTeller {
       return undefined;
     const { actor, event, atMs } = first;
     const [name, error, isStream] = [this.#cast.name(actor), textOf(event, 'error'), this.#isStream(event)];
-    if (event['isReset']) return telling(actor, `${name}’s connection is reset.`, 'is disconnected');
+    if (event['isRefused'])
+      return event.type === 'aborted' ? telling(actor, `${name}’s connection is refused.`, 'is refused') : untold;
+    const midway = 'chunks' in event ? ' in the middle of a stream' : '';
+    if (event['isReset']) return telling(actor, `${name}’s connection is reset${midway}.`, 'is disconnected');
+    if (midway && event.type === 'aborted') return telling(actor, `${name} stops reading${midway}.`, 'stops reading');
     if (event.type === 'aborted') {
       const text = `after ${formatDuration(atMs - this.#madeMsOf(event)!)} without an answer, ${name} stops waiting.`;
       const told = telling(actor, text, 'times out');

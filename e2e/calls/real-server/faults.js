@@ -25,11 +25,11 @@ export const faults = {
   silence: { text: lostReply, behave: (number, { charge, succeed }) => (number > 1 ? succeed() : charge()) },
   'slow errors': {
     text: `the bank takes ${slowMs} ms\nthe bank fails 100 % of calls`,
-    behave: (_, { fail }) => setTimeout(fail, slowMs, 503),
+    behave: (_, { fail }) => setTimeout(() => fail(503), slowMs),
   },
   'an error slower than the timeout': {
     text: `the bank takes ${2 * timeoutMs} ms for 1 s\nthe bank fails the next call with 400`,
-    behave: (number, { fail, succeed }) => (number > 1 ? succeed() : setTimeout(fail, 2 * timeoutMs, 400)),
+    behave: (number, { fail, succeed }) => (number > 1 ? succeed() : setTimeout(() => fail(400), 2 * timeoutMs)),
   },
   'two 500s': failing(2, 500),
   'a 429': failing(1, 429),
@@ -40,7 +40,7 @@ export const faults = {
     streams: true,
     behave(_, { beginStream, stop }) {
       beginStream();
-      setTimeout(stop, slowMs);
+      setTimeout(() => stop(), slowMs);
     },
   },
   'a stalled body': {

@@ -117,15 +117,20 @@ export function fetchPatches(): GlobalPatch[] {
     input: Request | string,
     init?: RequestInit,
   ): Promise<unknown> {
-    const request = new RealRequest(input, init);
+    // A Request would turn the text into a stream, which costs more than all the rest.
+    const text =
+      typeof init?.body === 'string' && /^(POST|PUT|PATCH)$/i.test(init.method ?? '') ? init.body : undefined;
+    const request = new RealRequest(
+      input,
+      text === undefined || input instanceof RealRequest ? init : { ...init, body: null },
+    );
     if (request.url.startsWith('data:')) return real();
     const problem = unsupportedInInit(init) ?? unsupportedGlobal(realFetch);
     if (problem) sandbox.fail(unsupported(problem));
     request.signal.throwIfAborted();
     const connection = new FetchConnection(sandbox, request, input);
-    // Like the real one, this uses up the body. Nobody can tell with a string.
-    if (typeof init?.body === 'string') connection.send(call, init.body);
-    else if (request.body === null) connection.send(call, '');
+    // Like the real one, this uses up the body.
+    if (request.body === null) connection.send(call, text ?? '');
     else
       request.arrayBuffer().then(
         (bytes) => connection.send(call, Buffer.from(bytes)),

@@ -4,7 +4,7 @@ import http, { type ClientRequest } from 'node:http';
 import https from 'node:https';
 import { Duplex } from 'node:stream';
 import { divert, serviceUrl, type Diverted, type FakeConnection } from './sandbox.ts';
-import type { GlobalPatch } from './scope.ts';
+import { within, type GlobalPatch } from './scope.ts';
 import { unsupported, unsupportedInHttp, wrongLength } from './supported-options.ts';
 
 const endOfHead = '\r\n\r\n';
@@ -62,9 +62,15 @@ class FakeSocket extends Duplex {
 
 /** Writes HTTP/1.1 to a socket. Each method runs as part of the code that made the request. */
 function connectionTo(socket: FakeSocket, hasBody: boolean): FakeConnection {
+  const context = new AsyncResource('zootrope');
+  // AsyncResource's own `bind` is slow.
+  const bind =
+    <Args extends unknown[]>(method: (...args: Args) => void) =>
+    (...args: Args) =>
+      context.runInAsyncScope(method, undefined, ...args);
   let isChunked = false;
   return {
-    writeHead: AsyncResource.bind((status: number, headers: Record<string, string>) => {
+    writeHead: bind((status: number, headers: Record<string, string>) => {
       isChunked = !('content-length' in headers);
       const fields = Object.entries({
         ...headers,
@@ -78,14 +84,14 @@ function connectionTo(socket: FakeSocket, hasBody: boolean): FakeConnection {
       socket.connect();
       socket.receive(lines.join('\r\n') + endOfHead);
     }),
-    write: AsyncResource.bind((text: string) => {
+    write: bind((text: string) => {
       if (hasBody && text !== '') socket.receive(`${Buffer.byteLength(text).toString(16)}\r\n${text}\r\n`);
     }),
-    end: AsyncResource.bind((text: string) => {
+    end: bind((text: string) => {
       if (hasBody) socket.receive(isChunked ? `0${endOfHead}` : text);
       socket.push(null);
     }),
-    destroy: AsyncResource.bind((error: Error) => void socket.destroy(error)),
+    destroy: bind((error: Error) => void socket.destroy(error)),
   };
 }
 
@@ -121,13 +127,11 @@ function addRequest(use: Diverted, request: ClientRequest, options: { port: numb
   const problem = isProxied ? 'a proxy' : unsupportedInHttp(request, { ...options, ...agent.options });
   if (problem) return sandbox.fail(unsupported(problem));
   if (!sandbox.allows(origin)) return;
-  request.once(
-    'socket',
-    AsyncResource.bind((socket: unknown) => {
-      if (socket instanceof FakeSocket) attach(use, request, url, socket);
-      else sandbox.fail(unsupported('an agent with its own sockets'));
-    }),
-  );
+  // A request that waits for a socket gets it from another call.
+  request.once('socket', (socket: unknown) => {
+    if (socket instanceof FakeSocket) within(use, () => attach(use, request, url, socket));
+    else sandbox.fail(unsupported('an agent with its own sockets'));
+  });
   real();
 }
 

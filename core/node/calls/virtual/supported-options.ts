@@ -21,7 +21,7 @@ function findOtherFetchOptions(): string[] {
 
 const otherFetchOptions = findOtherFetchOptions();
 
-export function unsupportedInInit(init: RequestInit | undefined): string | undefined {
+export function unsupportedInInit(init: object | undefined): string | undefined {
   const name = init && otherFetchOptions.find((option) => Reflect.get(init, option));
   return name && `the fetch option ${name}`;
 }
@@ -35,7 +35,7 @@ export function unsupportedInRequest(request: Request, bodyBytes: number): strin
   if (header) return `the header ${header}`;
   if (!/^(close|keep-alive)$/i.test(headers.get('connection') ?? 'close')) return 'the header connection';
   if (cache === 'only-if-cached') return 'the fetch option cache';
-  const dispatcher = hiddenField(request, 'dispatcher') as RequestInit['dispatcher'];
+  const dispatcher = hiddenField(request, 'dispatcher');
   return (
     unsupportedInInit({ integrity, dispatcher }) ?? wrongLength(headers.get('content-length') ?? undefined, bodyBytes)
   );
