@@ -201,3 +201,9 @@ test('a response of node:http is read by its statusCode, and released if it is d
   const send = (to: string) => new Promise((resolve) => get(to, resolve));
   expect(await text(await retry(http(send), atOnce)(url))).toBe('ok');
 });
+
+test('a Request can serve as the options of another', async () => {
+  const { url, bodies } = await serve(200);
+  await request(url, new Request(url, post));
+  expect(bodies).toEqual(['order']);
+});

@@ -4,7 +4,7 @@ import { validFunction } from '../client/valid-options.ts';
 import { responseOf, statusOf } from '../wire/http-response.ts';
 import { WriteAttempts } from './duplicates.ts';
 import { meaningOf, PolicyError, type ErrorMeaning } from './policy-error.ts';
-import { RequestCopier } from './request-copy.ts';
+import { isRequest, RequestCopier } from './request-copy.ts';
 import type { CallOptions, Prepare, PreparedCall } from './work.ts';
 
 type Send = (...args: unknown[]) => unknown;
@@ -32,11 +32,12 @@ export function http<Args extends unknown[], Result>(
 }
 
 function prepareRequest(send: Send, [input, given, ...rest]: unknown[], options: CallOptions): PreparedCall {
-  const request = input instanceof Request ? input : undefined;
+  const request = isRequest(input) ? input : undefined;
   const copier = new RequestCopier();
   const target = copier.input(input);
   const init = copier.options(given as RequestInit | undefined);
-  if (init.headers && Symbol.iterator in init.headers) init.headers = new Headers(init.headers);
+  if (init.headers && !Array.isArray(init.headers) && Symbol.iterator in init.headers)
+    init.headers = new Headers(init.headers);
   if (request) init.headers ??= new Headers(request.headers);
   // Any `init` would reset these.
   const referrer = request && { referrer: request.referrer, referrerPolicy: request.referrerPolicy };
@@ -83,7 +84,7 @@ export const responseRules = {
   isFailure: (result: unknown) => !!responseOf(result).headers && errorOf(statusOf(result)) !== 'invalid',
   discard(answer: unknown): void {
     const response = responseOf(answer instanceof PolicyError ? answer.cause : answer);
-    for (const body of [response.body, response.data, response]) {
+    for (const body of [response.body ?? response.data, response]) {
       // Rejects if the body has failed or is being read, and then there is nothing to free.
       if (body instanceof ReadableStream) body.cancel().catch(() => {});
       else if (response.headers && isNodeStream(body)) body.on('error', () => {}).destroy();
@@ -99,9 +100,17 @@ function methodOf(input: unknown, init: RequestInit): string {
 function isIdempotent(input: unknown, init: RequestInit): boolean {
   if (/^(GET|HEAD|PUT|DELETE|OPTIONS)$/i.test(methodOf(input, init))) return true;
   const { headers } = Object(input) as RequestInit;
-  const sent = new Headers(init.headers ?? headers);
+  const sent = new Headers(inPairs(init.headers ?? headers));
   // An unset variable becomes the text "undefined".
   return !['', 'undefined', 'null'].includes(sent.get('idempotency-key') ?? sent.get('x-idempotency-key') ?? '');
+}
+
+/** undici also takes names and values in turn. */
+function inPairs(headers: RequestInit['headers']): RequestInit['headers'] {
+  if (!Array.isArray(headers) || Array.isArray(headers[0])) return headers;
+  return headers.flatMap((name, at): [string, string][] =>
+    at % 2 === 0 ? [[String(name), String(headers[at + 1])]] : [],
+  );
 }
 
 /** No failure is `definite`, not even a refused connection: it may follow a redirect from a POST that took effect. */

@@ -11,15 +11,21 @@ export class RequestCopier {
   /** @param input a URL, a Request, or options that include the URL. */
   input(input: unknown): unknown {
     if (input instanceof URL) return new URL(input);
-    return isPlain(input) ? this.options(input) : input;
+    if (isPlain(input)) return this.options(input);
+    // A Request of node-fetch has a Node stream, which stalls if it is cloned and only one copy is read.
+    const { body } = Object(input) as { body?: object };
+    this.hasStream ||= !!body && isStream(body) && !isRequest(input);
+    return input;
   }
 
   options<Options extends object>(options: Options | undefined): Options {
-    const entries = Object.entries({ ...options }).map(([name, value]) => [
-      name,
-      contentOptions.includes(name) ? this.#content(value) : value,
-    ]);
-    return Object.fromEntries(entries) as Options;
+    const copy: Record<string, unknown> = { ...options };
+    // This includes inherited fields, since a Request can serve as the options of another.
+    for (const name in options)
+      copy[name] = contentOptions.includes(name)
+        ? this.#content(options[name as keyof Options])
+        : options[name as keyof Options];
+    return copy as Options;
   }
 
   /** Limitation: an instance of the caller's own class isn't copied. */
@@ -36,6 +42,12 @@ export class RequestCopier {
     for (const [name, field] of Object.entries(copy)) Reflect.set(copy, name, this.#content(field));
     return copy;
   }
+}
+
+/** Also true for a Request of the undici package. */
+export function isRequest(input: unknown): input is Request {
+  const { body, clone } = Object(input) as { body?: unknown; clone?: unknown };
+  return input instanceof Request || (typeof clone === 'function' && body instanceof ReadableStream);
 }
 
 function isPlain(value: unknown): value is object {
