@@ -124,6 +124,10 @@ function withError({ script, run }: TextRun | PlayedText, calm: PlayedText, late
   return last && [...added, `${Math.floor(last.atMs)} ms: ${serviceIn(calm)} fails 100 % of calls for 1 ms`];
 }
 
+export function firstReplyLost(calm: PlayedText): string {
+  return `0 s: drop the next message from ${serviceIn(calm)} to ${spellingOf(calm, calm.setup.names[0]!, 'first')}`;
+}
+
 /** @returns a kill that refuses the first request. A bank has no keys to forget yet. */
 function refusedConnection(calm: PlayedText, latestMs: number): string[] | undefined {
   const [first] = callsTo(calm.run.trace, calm.setup.served);

@@ -174,6 +174,7 @@ describe.each(['web calls api', 'web pays api'])('the search in %j', { tags: 'lo
 
   test.each([
     ['ECONNREFUSED', 'broken'],
+    ['ECONNRESET', 'broken'],
     [503, 'broken'],
     ['nothing', 'holds'],
   ])('finds that code which gives up on %s is %s', async (fatal, status) => {

@@ -67,6 +67,17 @@ test('an abort fails a body that is still unread', async () => {
   expect([status, story]).toEqual(['broken', expect.stringContaining('AbortError')]);
 });
 
+test('a response that nobody reads holds its socket', async () => {
+  const twice = (drains: boolean) => async (url: string) => {
+    const options = { agent: new http.Agent({ maxSockets: 1 }) };
+    const [response] = (await send(url, options)) as [http.IncomingMessage];
+    if (drains) response.resume();
+    return send(url, options);
+  };
+  const text = 'web calls api\nexpect nobody waits longer than 1 s';
+  expect([(await run(twice(true), text)).status, (await run(twice(false), text)).status]).toEqual(['holds', 'broken']);
+});
+
 test('a shared agent keeps nothing from a run that ends with open requests', async () => {
   const agent = new http.Agent({ maxSockets: 1 });
   await run((url: string) => send(url, { agent }), 'ana and bo call api\nlose a reply to ana');

@@ -118,19 +118,17 @@ export function fetchPatches(): GlobalPatch[] {
     init?: RequestInit,
   ): Promise<unknown> {
     // A Request would turn the text into a stream, which costs more than all the rest.
-    const text =
-      typeof init?.body === 'string' && /^(POST|PUT|PATCH)$/i.test(init.method ?? '') ? init.body : undefined;
-    const request = new RealRequest(
-      input,
-      text === undefined || input instanceof RealRequest ? init : { ...init, body: null },
-    );
+    const own = { ...init };
+    const isText =
+      typeof own.body === 'string' && /^(POST|PUT|PATCH)$/i.test(own.method ?? '') && !(input instanceof RealRequest);
+    const request = new RealRequest(input, isText ? { ...own, body: null } : init);
     if (request.url.startsWith('data:')) return real();
     const problem = unsupportedInInit(init) ?? unsupportedGlobal(realFetch);
     if (problem) sandbox.fail(unsupported(problem));
     request.signal.throwIfAborted();
     const connection = new FetchConnection(sandbox, request, input);
     // Like the real one, this uses up the body.
-    if (request.body === null) connection.send(call, text ?? '');
+    if (request.body === null) connection.send(call, isText ? (own.body as string) : '');
     else
       request.arrayBuffer().then(
         (bytes) => connection.send(call, Buffer.from(bytes)),

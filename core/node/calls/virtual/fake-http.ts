@@ -8,6 +8,8 @@ import { within, type GlobalPatch } from './scope.ts';
 import { unsupported, unsupportedInHttp, wrongLength } from './supported-options.ts';
 
 const endOfHead = '\r\n\r\n';
+/** As long as Node's own server keeps an idle connection. Until then, a response that nobody reads holds its socket. */
+const keepAliveMs = 5000;
 
 /** As much of a socket as HTTP clients use. As on a real one, no write completes until it has connected. */
 class FakeSocket extends Duplex {
@@ -41,6 +43,15 @@ class FakeSocket extends Duplex {
     setImmediate(() => this.emit('close', error !== null));
   }
 
+  /** The request line and the headers. */
+  get head(): string {
+    return this.written.split(endOfHead, 1)[0]!;
+  }
+
+  destroySoon(): void {
+    this.destroy();
+  }
+
   connect(): void {
     if (!this.connecting || this.destroyed) return;
     this.connecting = false;
@@ -61,7 +72,8 @@ class FakeSocket extends Duplex {
 }
 
 /** Writes HTTP/1.1 to a socket. Each method runs as part of the code that made the request. */
-function connectionTo(socket: FakeSocket, hasBody: boolean): FakeConnection {
+function connectionTo(socket: FakeSocket, request: ClientRequest): FakeConnection {
+  const hasBody = request.method !== 'HEAD';
   const context = new AsyncResource('zootrope');
   // AsyncResource's own `bind` is slow.
   const bind =
@@ -89,7 +101,8 @@ function connectionTo(socket: FakeSocket, hasBody: boolean): FakeConnection {
     }),
     end: bind((text: string) => {
       if (hasBody) socket.receive(isChunked ? `0${endOfHead}` : text);
-      socket.push(null);
+      if (/^connection: close/im.test(socket.head)) socket.push(null);
+      else setTimeout(() => socket.push(null), keepAliveMs).unref();
     }),
     destroy: bind((error: Error) => void socket.destroy(error)),
   };
@@ -97,12 +110,11 @@ function connectionTo(socket: FakeSocket, hasBody: boolean): FakeConnection {
 
 /** Sends the request once it is complete. One that is going to be refused never connects, so its head has to do. */
 function attach({ sandbox, call }: Diverted, request: ClientRequest, url: URL, socket: FakeSocket): void {
-  const head = () => socket.written.split(endOfHead, 1)[0]!;
-  const header = (name: string) => new RegExp(`^${name}: (.*)`, 'im').exec(head())?.[1];
-  const connection = connectionTo(socket, request.method !== 'HEAD');
+  const header = (name: string) => new RegExp(`^${name}: (.*)`, 'im').exec(socket.head)?.[1];
+  const connection = connectionTo(socket, request);
   function send(): void {
     if (socket.destroyed) return;
-    const body = socket.written.slice(head().length + endOfHead.length);
+    const body = socket.written.slice(socket.head.length + endOfHead.length);
     const problem = socket.connecting ? undefined : wrongLength(header('content-length'), body.length);
     if (problem) sandbox.fail(unsupported(problem));
     socket.once('close', sandbox.send({ call, url, method: request.method, header, body, connection }));

@@ -1,5 +1,8 @@
 /** Runs code as often as a verdict needs. */
 import { verdictOfCalls, whySpoiled } from '../../../language/own-code/calls-verdict.ts';
+import type { PlayedText } from '../../../language/offer-faults.ts';
+import { CallsTextError } from '../../../language/own-code/parse-calls.ts';
+import { firstReplyLost } from '../../../language/own-code/search-calls.ts';
 import type { TextRun } from '../../../language/run.ts';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { notTested, resultOf, type CallsResult } from '../result.ts';
@@ -25,11 +28,27 @@ export async function judgeCode(text: string, create: CreateCaller, options: Try
     );
     // A fault may have left state behind, and so misled the rest of the search.
     await runner.run(text, seed);
-    return result;
+    if (!result.holds || options.lostAs !== undefined) return result;
+    const resetting = new CodeRunner(text, create, { ...options, lostAs: 'reset' });
+    return (await tryReset(played, resetting)) ?? result;
   } catch (error) {
     if (error instanceof SpoiledRun) return notTested(error.message);
     throw error;
   }
+}
+
+/** The search loses messages silently, but many clients retry only after a reset. @returns a result if that breaks the code. */
+async function tryReset(calm: TextRun, runner: CodeRunner): Promise<CallsResult | undefined> {
+  const { text } = runner;
+  const fault = firstReplyLost({ ...calm, text } as PlayedText);
+  const played = await runner
+    .run(`${text.trimEnd()}\n${fault}`, calm.run!.trace.header.seed)
+    .catch((error: unknown) => {
+      // The text may lose that reply already, or be at a limit.
+      if (!(error instanceof CallsTextError)) throw error;
+    });
+  const result = played && resultOf(played, { fault, remark: "To repeat that, also set the option lostAs: 'reset'." });
+  return result?.status === 'broken' ? result : undefined;
 }
 
 function hasRandomFault({ script }: TextRun): boolean {

@@ -7,7 +7,7 @@ import { withOwnCode } from '../../../language/own-code/play-calls.ts';
 import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import { statusOf } from '../../wire/http-response.ts';
+import { responseOf, statusOf } from '../../wire/http-response.ts';
 import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
 import { clockPatches } from './fake-clocks.ts';
 import { fetchPatches } from './fake-fetch.ts';
@@ -210,15 +210,20 @@ export class VirtualRun {
     const { sandbox } = this;
     this.#calls.start(call);
     try {
-      const status = statusOf(await this.#makeCall!({ caller })) ?? 0;
-      const failure = (status === 429 || (status >= 500 && status < 600) || this.#errorStatuses.has(status)) && {
+      const result = await this.#makeCall!({ caller });
+      const status = statusOf(result) ?? 0;
+      // Code may handle a 404, and say so in a result of its own.
+      const isPassedOn = this.#errorStatuses.has(status) && responseOf(result).headers !== undefined;
+      const failure = (status === 429 || (status >= 500 && status < 600) || isPassedOn) && {
         error: `status ${status}`,
       };
       sandbox.actions.push({ type: 'finish', call, ...failure });
     } catch (thrown) {
       const [error, bug] = [describeThrown(thrown), findBug(thrown)];
       const hint =
-        bug instanceof TypeError && this.#ids.size > 0 ? '; if it needs a certain body, set the option answer' : '';
+        bug instanceof TypeError && this.#answered.has(call)
+          ? '; if it needs a certain body, set the option answer'
+          : '';
       if (bug) sandbox.fail(`your code throws ${describeThrown(bug)}${hint}`);
       this.#firstError ??= error;
       sandbox.actions.push({ type: 'finish', call, error });
