@@ -184,8 +184,21 @@ describe.each(['web calls api', 'web pays api'])('the search in %j', { tags: 'lo
 
 test('the search leaves the recovery time that the text allows', { tags: 'long' }, async () => {
   const text = 'web calls api 2 times a second\n5 s: kill api for 10 s\nexpect no failed call after 25 s';
-  const { status, why } = await run(text, (url: string) => fetch(url, { signal: AbortSignal.timeout(1000) }), {
-    search: true,
-  });
+  function withBreaker({ url }: { url: string }) {
+    let openUntilMs = 0;
+    return async () => {
+      if (Date.now() < openUntilMs) throw new Error('open');
+      if (
+        await fetch(url, { signal: AbortSignal.timeout(1000) }).then(
+          ({ ok }) => ok,
+          () => false,
+        )
+      )
+        return;
+      openUntilMs = Date.now() + 3000;
+      throw new Error('failed');
+    };
+  }
+  const { status, why } = await tryCalls(text, withBreaker, { search: true });
   expect([status, why]).toEqual(['holds', expect.stringContaining('The search tried')]);
 });
