@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { converse } from '../../../e2e/servers/converse.ts';
 import { fourLetterWord } from '../../../e2e/servers/four-letter-word.ts';
 import { connect } from '../client.ts';
@@ -120,22 +120,40 @@ test.each([
   expect(await callZootrope('serve', ...args)).toEqual({ exit: 2, stdout: '', stderr: `zootrope: ${why}\n` });
 });
 
-test('serves a text over HTTP, takes and heals faults, and exits with its verdict', async () => {
+/** Serves a text that expects one call, saved as Windows would. */
+async function serveApi(...args: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'zootrope-serve-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
   const [text, out] = [join(folder, 'api.txt'), join(folder, 'run.html')];
   writeFileSync(text, '\uFEFFapp calls api\r\napi takes 1 ms\r\nexpect 1 call\r\n');
-  const command = zootrope(text, '--json', '--control', '0', '--out', out, '--answer', '[1]');
+  const command = zootrope(text, '--json', '--control', '0', '--out', out, ...args);
   const exit = command.exit();
   const { url, control } = JSON.parse((await command.line())!) as { url: string; control: string };
   const post = (route: string, body?: string) => fetch(`${control}/${route}`, { method: 'POST', body });
+  const stop = async () => {
+    await post('stop');
+    return { verdict: JSON.parse((await command.line())!) as unknown, exit: (await exit)[0] };
+  };
+  return { url, out, post, stop };
+}
+
+test('serves a text over HTTP, takes and heals faults, and exits with its verdict', async () => {
+  const { url, out, post, stop } = await serveApi('--answer', '[1]');
   expect((await post('faults', 'kill bo')).status).toBe(400);
-  await post('faults', 'kill api');
+  await post('faults', 'api fails 100 % of calls');
   expect((await fetch(url)).status).toBe(503);
   expect(await (await post('heal')).json()).toMatchObject({ status: 'holds' });
   expect(await (await fetch(url)).json()).toEqual([1]);
-  await post('stop');
-  expect(JSON.parse((await command.line())!)).toMatchObject({ holds: false, status: 'broken' });
-  expect((await exit)[0]).toBe(1);
+  expect(await stop()).toMatchObject({ verdict: { holds: false, status: 'broken' }, exit: 1 });
   expect(readFileSync(out, 'utf8')).toContain('2 calls');
-  rmSync(folder, { recursive: true });
+});
+
+test('a killed service refuses another process, and doesn’t pass a count that missed those attempts', async () => {
+  const { url, post, stop } = await serveApi();
+  await post('faults', 'kill api');
+  await expect(fetch(url)).rejects.toMatchObject({ cause: { code: 'ECONNREFUSED' } });
+  await post('heal');
+  expect((await fetch(url)).status).toBe(200);
+  const why = expect.stringContaining('can’t see the attempts that it refuses') as string;
+  expect(await stop()).toMatchObject({ verdict: { holds: false, status: 'unknown', why }, exit: 1 });
 });
