@@ -1,6 +1,7 @@
 /** The fifty runs of every remedy, which the stories quote. To accept new scores: npm run update-lesson ID */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import type { Finding } from '../../../core/check/verdict.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { findLesson } from '../choose.ts';
 import { shipsOnce } from '../../idempotency/checks.ts';
@@ -23,10 +24,10 @@ interface Row {
 }
 
 /** What a lesson's remedies differ in, apart from its goal. */
-const costChecks = {
+const costChecks: Record<string, (trace: Trace) => Finding> = {
   idempotency: shipsOnce,
   'latency-aware-cache': noneTurnedAway('customers/calls'),
-  'timing-not-load': (trace: Trace) => allServedIn(trace.header.knobs.callers, [0, Infinity])(trace),
+  'timing-not-load': (trace) => allServedIn(trace.header.knobs.callers, [0, Infinity])(trace),
 };
 
 function rowOf(lesson: Lesson, remedy: string): Row {
