@@ -1,7 +1,7 @@
 /** The beats in which the reader acts: they time and drag a fault, pick a remedy, and answer a new case. */
 import { expect, type Page, test } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
-import { atRest, button, mainButton, openBeat, playBeat, reply, stageMs } from './story-page.ts';
+import { atRest, button, expectPlayer, mainButton, openBeat, playBeat, reply, stageMs } from './story-page.ts';
 import { violations } from './violations.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -96,3 +96,17 @@ test('a lesson says when its worker fails to load, and recovers on the next beat
   await playBeat(page);
   await expect(reply(page)).toContainText('The answer:');
 });
+
+for (const name of ['Play', 'Faster'])
+  test(`“${name}” doesn’t pause a run that was still being simulated`, async ({ page }) => {
+    let release = () => {};
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/*.worker-*.js', (route) => released.then(() => route.continue()));
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await page.goto('two-holders.html#13');
+    await page.getByRole('button', { name: 'Give each holder a token' }).click();
+    await expectPlayer(page, 'loading');
+    await button(page, name).click();
+    release();
+    await expect(reply(page)).toContainText('Bo’s work is safe');
+  });

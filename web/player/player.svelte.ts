@@ -50,24 +50,19 @@ export class Player<Source extends RunSource = RunSource> {
     else this.#deferred.push(() => this.act(action));
   }
 
-  /** Plays or pauses. From the end, it plays the same run again. */
   toggle(): void {
-    this.act((source) => {
-      if (this.state === 'ended') source.seek(-Infinity);
-      if (this.state === 'stepping') source.settle();
-      this.#actor.send({ type: 'toggled' });
-      return undefined;
-    });
+    if (this.isPlaying) this.pause();
+    else this.#play();
   }
 
   toggleFast(): void {
     if (prefersReducedMotion.current && !this.isPlaying) return this.skip();
-    if (!this.isPlaying) this.toggle();
+    this.#play();
     this.isFast = !this.isFast;
   }
 
   pause(): void {
-    if (this.isPlaying) this.toggle();
+    if (this.isPlaying) this.act(() => void this.#actor.send({ type: 'toggled' }));
   }
 
   step(by: 1 | -1): void {
@@ -109,6 +104,16 @@ export class Player<Source extends RunSource = RunSource> {
 
   get #rate(): number {
     return this.isFast ? fastRate : 1;
+  }
+
+  /** From the end, it plays the same run again. A run that was loading may have started by itself in the meantime. */
+  #play(): void {
+    this.act((source) => {
+      if (this.state === 'ended') source.seek(-Infinity);
+      if (this.state === 'stepping') source.settle();
+      if (!this.isPlaying) this.#actor.send({ type: 'toggled' });
+      return undefined;
+    });
   }
 
   #tick(elapsedMs: number): void {
