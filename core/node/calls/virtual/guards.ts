@@ -5,6 +5,8 @@ import dns from 'node:dns';
 import fs from 'node:fs';
 import http2 from 'node:http2';
 import net from 'node:net';
+import { isPromise } from 'node:util/types';
+import { runInThisContext } from 'node:vm';
 import threads from 'node:worker_threads';
 import { realWork } from './real-work.ts';
 import { divert, serviceUrl, type Diverted, type CodeSandbox } from './sandbox.ts';
@@ -66,11 +68,14 @@ const uncaughtEvents = new Map([
   ['unhandledRejection', 'leaves a rejection unhandled'],
 ]);
 
-const catchUncaught = wrap<(...args: unknown[]) => boolean>(process, 'emit', {
+/** Jest gives tests a copy of `process`, on which Node emits nothing. */
+const realProcess = runInThisContext('process') as NodeJS.Process;
+
+const catchUncaught = wrap<(...args: unknown[]) => boolean>(realProcess, 'emit', {
   apply(emit, self, args: [string, unknown, unknown]) {
     const [event, error, promise] = args;
     const what = uncaughtEvents.get(event);
-    const scope = what && scopeOf(promise instanceof Promise ? promise : undefined);
+    const scope = what && scopeOf(isPromise(promise) ? promise : undefined);
     if (!scope) return emit.apply(self, args);
     scope.sandbox.fail(`your code ${what}: ${describeThrown(error)}`);
     return true;
