@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import http from 'node:http';
 import { uptime } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { tryCalls } from '../testing.ts';
 
@@ -115,3 +116,29 @@ test.each([() => Date.now(), () => performance.now()])(
     expect((await run(before(now() + 3_600_000))).status).toBe('holds');
   },
 );
+
+test.each([
+  ['a copy of timers/promises’ setTimeout', sleep],
+  ['a promisified setTimeout', promisify(setTimeout)],
+])('%s that was saved before the run waits in virtual time', async (_, savedSleep) => {
+  const { why } = await run((url: string) => savedSleep(60_000).then(() => fetch(url)));
+  expect(why).toBe('Nothing goes wrong.');
+});
+
+describe('a Date constructor that was saved before the run', () => {
+  const SavedDate = Date;
+
+  test.each([() => new SavedDate().getTime(), () => Number(new SavedDate())])(
+    'is not tested if it reads the real time (%#)',
+    async (now) => {
+      const result = await run((url: string) => fetch(url).then(now));
+      expect(result).toMatchObject(untested('a Date constructor saved before the run'));
+    },
+  );
+
+  test('is harmless for other dates', async () => {
+    const createdAt = new SavedDate();
+    const dates = () => [createdAt, new SavedDate(Date.now()), new SavedDate(0)];
+    expect((await run((url: string) => fetch(url).then(() => dates().map(Number)))).status).toBe('holds');
+  });
+});

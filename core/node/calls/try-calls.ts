@@ -1,10 +1,12 @@
+import { syncBuiltinESMExports } from 'node:module';
 import type { CallsResult } from './result.ts';
 import { checkArguments, type CreateCaller, type TryCallsOptions } from './virtual/options.ts';
-import { savedClockPatches } from './virtual/saved-clocks.ts';
+import { savedClockPatches, savedSleepPatch } from './virtual/saved-clocks.ts';
 import { scopeOf } from './virtual/scope.ts';
 
 // These stay, so that a copy saved by a module that loads later shows the virtual time during a run.
-for (const patch of savedClockPatches()) patch();
+for (const patch of [...savedClockPatches(), savedSleepPatch]) patch();
+syncBuiltinESMExports();
 
 /** Runs patch the same globals, so they take turns. */
 let queue: Promise<unknown> = Promise.resolve();

@@ -1,7 +1,7 @@
 /** Makes every way of reading the time show the sandbox's clock. */
 import os from 'node:os';
 import { divert, type CodeSandbox, type Diverted } from './sandbox.ts';
-import { redefine, scopeOf, type GlobalPatch } from './scope.ts';
+import { redefine, scopeOf, within, type GlobalPatch } from './scope.ts';
 import { unsupported } from './supported-options.ts';
 
 /** Replaces what a getter gives the code under test. */
@@ -19,10 +19,28 @@ function divertGetter(
   return () => (descriptor?.get ? redefine(owner, name, { get }) : () => {});
 }
 
+/** The dates that the stand-in for `Date` has made. */
+const virtualDates = new WeakSet<object>();
+
 /** Called without `new`, it gives the current time as a string. */
 function fakeDate({ sandbox, self, real }: Diverted, ...args: unknown[]): unknown {
   if (typeof self !== 'function') return new Date().toString();
-  return real(args.length > 0 ? args : [sandbox.clock.now]);
+  const date = real(args.length > 0 ? args : [sandbox.clock.now]) as Date;
+  virtualDates.add(date);
+  return date;
+}
+
+/**
+ * `new` on a saved constructor can't be intercepted, but its date shows a real time that lies within the run.
+ * Limitation: this notices only a date that is read as a number.
+ */
+function readDate({ sandbox, self, real }: Diverted): number {
+  const dateMs = real() as number;
+  if (!virtualDates.has(self as Date) && dateMs >= sandbox.realStartMs && dateMs <= within(undefined, Date.now))
+    sandbox.fail(
+      'your code reads the real time, through a Date constructor saved before the run; look Date up when you call it',
+    );
+  return dateMs;
 }
 
 function mark({ real }: Diverted, name: string, options?: object): unknown {
@@ -52,6 +70,8 @@ const formats = Intl.DateTimeFormat.prototype;
 export const clockPatches = (): GlobalPatch[] => [
   divert(globalThis, 'Date', fakeDate),
   () => redefine(Date.prototype, 'constructor', { value: Date, writable: true }),
+  divert(Date.prototype, 'getTime', readDate),
+  divert(Date.prototype, 'valueOf', readDate),
   divert(formats, 'formatToParts', ({ real }, date: Date | undefined) => real([date ?? Date.now()])),
   divertGetter(
     formats,

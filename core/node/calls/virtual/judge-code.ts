@@ -1,4 +1,5 @@
 /** Runs code as often as a verdict needs. */
+import timers from 'node:timers/promises';
 import { verdictOfCalls, whySpoiled } from '../../../language/own-code/calls-verdict.ts';
 import type { PlayedText } from '../../../language/offer-faults.ts';
 import { CallsTextError } from '../../../language/own-code/parse-calls.ts';
@@ -14,6 +15,7 @@ import type { CreateCaller, TryCallsOptions } from './options.ts';
 const seedBudget = { least: 3, most: 20, records: 20_000 };
 
 export async function judgeCode(text: string, create: CreateCaller, options: TryCallsOptions): Promise<CallsResult> {
+  await nextMillisecond();
   const runner = new CodeRunner(text, create, options);
   try {
     const first = await runner.runTwice(text, options.seed ?? defaultSeed);
@@ -35,6 +37,13 @@ export async function judgeCode(text: string, create: CreateCaller, options: Try
     if (error instanceof SpoiledRun) return notTested(error.message);
     throw error;
   }
+}
+
+/** A date that the test made just now must not look like a reading of the real clock during a run. */
+async function nextMillisecond(): Promise<void> {
+  const nowMs = Date.now();
+  // Bounded, since the test may have stubbed `Date.now`.
+  for (let waits = 0; waits < 3 && Date.now() === nowMs; waits++) await timers.setTimeout(1);
 }
 
 /** The search loses messages silently, but many clients retry only after a reset. @returns a result if that breaks the code. */

@@ -43,6 +43,8 @@ export type CodeAction =
 export class CodeSandbox implements ScopeOwner {
   readonly clock: Clock;
   readonly origin: ClockReading;
+  /** The real time at which the run began. */
+  readonly realStartMs = Date.now();
   /** Whether the service would refuse a connection now. */
   readonly isRefusing: () => boolean;
   /** Called when the run ends. */

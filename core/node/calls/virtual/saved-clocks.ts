@@ -1,4 +1,5 @@
 /** The clock functions that code often saves as it loads, as in `const { now } = Date`. */
+import timers from 'node:timers/promises';
 import { scopeOf, wrap, type ClockReading, type GlobalPatch } from './scope.ts';
 
 function divertClock(owner: object, name: string, fake: (now: ClockReading, ...args: never[]) => unknown): GlobalPatch {
@@ -26,3 +27,8 @@ export const savedClockPatches = (): GlobalPatch[] => [
   divertClock(process.hrtime, 'bigint', ({ monotonicMs }) => BigInt(monotonicMs) * nanosecondsPerMs),
   divertClock(process, 'hrtime', hrtime),
 ];
+
+/** During a run, a saved copy calls the stand-in that has taken its place. `promisify(setTimeout)` gives this function too. */
+export const savedSleepPatch: GlobalPatch = wrap<typeof timers.setTimeout>(timers, 'setTimeout', {
+  apply: (real, _, args: Parameters<typeof timers.setTimeout>) => (scopeOf() ? timers.setTimeout : real)(...args),
+});
