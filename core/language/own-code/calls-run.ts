@@ -31,6 +31,8 @@ export type CallsEvent =
   /** The request or its reply. It stays open until it is aborted. */
   | { type: 'lost'; request: string };
 
+export type CodeState = 'idle' | 'busy' | 'hung';
+
 interface SentRequest {
   method: string;
   path: string;
@@ -165,11 +167,12 @@ export class CallsRun {
   /**
    * The trace so far. The run can go on afterwards.
    *
-   * @param isBusy whether the code may have more to do, even if its calls have finished.
+   * @param code is `busy` if it may have more to do, even if its calls have finished, and `hung` if its open calls can never finish.
    */
-  end(isBusy = false): Trace {
+  end(code: CodeState = 'idle'): Trace {
     const { header } = this.#plan;
-    const why = isBusy || this.isFull || this.#openCalls.size > 0 || this.nextMs < Infinity ? 'time' : 'quiet';
+    const isBusy = code === 'busy' || (code === 'idle' && this.#openCalls.size > 0);
+    const why = isBusy || this.isFull || this.nextMs < Infinity ? 'time' : 'quiet';
     // How long a driver has waited to be sure of the silence is no part of the run.
     const atMs = why === 'quiet' && !header.ownCode?.onDemand ? this.#records.at(-1)!.atMs : this.nowMs;
     const seq = this.#records.length;

@@ -1,6 +1,6 @@
 import { isSuccess } from '../../facts/calls.ts';
 import { chargesOf } from '../../facts/charges.ts';
-import { callOfTry, callOutcomes } from '../../facts/overload.ts';
+import { callOfTry, callOutcomes, type CallOutcome } from '../../facts/overload.ts';
 import { ownRequestsOf } from '../../facts/requests.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
@@ -30,8 +30,8 @@ export function verdictOfCalls(played: TextRun): CallsVerdict {
   if (spoiled) return untestedVerdict(spoiled);
   const { untested, undecided } = coverageOf(played);
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
-  const harm = script.expects.some(countsCharges) ? undefined : harmIn(played);
-  const failure = wrong ? `“${wrong.text.trim()}” is not true. ${wrong.says}` : harm;
+  const harm = script.expects.some(countsCharges) ? hiddenRepeatIn(played) : harmIn(played);
+  const failure = hangIn(played) ?? (wrong ? `“${wrong.text.trim()}” is not true. ${wrong.says}` : harm);
   const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}`;
   if (failure !== undefined)
     return { status: 'broken', why: failure + (played.cut ? `${unfinished}, so the run was stopped.` : '') };
@@ -84,11 +84,49 @@ function harmIn(played: TextRun): string | undefined {
   if (repeat) return `The same order is charged again at ${run.instant(repeat.step.atMs)}.`;
   const failed = tallyOf('failedCall', run, setup)!;
   const though = charges.length > 0 ? `, with ${counted(charges.length, 'charges')} made` : '';
-  if (failed.count > 0) return script.expects.length > 0 ? undefined : `${run.capitalize(failed.says)}${though}.`;
-  if (played.cut || runKindOf(participantsOf(script)) !== 'payments') return undefined;
-  if (charges.length === 0) return 'The call succeeds, but nothing is charged.';
+  if (failed.count > 0 && script.expects.length === 0) return `${run.capitalize(failed.says)}${though}.`;
+  return played.cut || runKindOf(participantsOf(script)) !== 'payments' ? undefined : unpaidOrdersIn(played);
+}
+
+/** An order may be charged although its call fails, but that charge pays for no other. */
+function unpaidOrdersIn({ run, setup }: TextRun): string | undefined {
+  const { trace } = run!;
+  const calls = callOutcomes(trace, setup!.sources!);
+  const failed = new Set(calls.filter(({ result }) => result === 'failed').map(({ id }) => id));
   // Over HTTP, two calls may be for one order.
-  const orders = run.trace.header.ownCode!.onDemand ? 1 : setup.sources!.length;
-  const unpaid = `${orders} orders succeed with only ${counted(charges.length, 'charges')}. Does each have its own key?`;
-  return charges.length < orders ? unpaid : undefined;
+  const orders = (trace.header.ownCode!.onDemand ? 1 : setup!.sources!.length) - failed.size;
+  const { length: charges } = chargesOf(trace).filter(({ order }) => !failed.has(order));
+  if (charges >= orders || (failed.size > 0 && hasSilentCall(trace, calls))) return undefined;
+  if (chargesOf(trace).length === 0) return 'The call succeeds, but nothing is charged.';
+  const succeed = orders === 1 ? '1 order succeeds' : `${orders} orders succeed`;
+  const paid = charges === 0 ? 'no charge' : `only ${counted(charges, 'charges')}`;
+  return `${succeed} with ${paid}. Does each have its own key?`;
+}
+
+/** A second charge and a missing one give the right total. A text permits a second one by naming more charges than orders. */
+function hiddenRepeatIn({ script, run, setup, cut }: TextRun): string | undefined {
+  const charges = chargesOf(run!.trace);
+  const repeat = charges.find(({ isRepeat }) => isRepeat);
+  const calls = callOutcomes(run!.trace, setup!.sources!);
+  const limits = script.expects
+    .filter(countsCharges)
+    .flatMap(({ claim }) => ('least' in claim ? [claim.least, claim.most] : []));
+  if (!repeat || cut || charges.length > calls.length || hasSilentCall(run!.trace, calls)) return undefined;
+  if (limits.some((limit) => limit > calls.length && limit < Infinity)) return undefined;
+  return `The same order is charged again at ${run!.instant(repeat.step.atMs)}, and another order is never charged.`;
+}
+
+/** If a call has no request of its own, a queue may have sent it as another's, so the charges can't be matched to orders. */
+function hasSilentCall(trace: Trace, calls: readonly CallOutcome[]): boolean {
+  const senders = new Set([...ownRequestsOf(trace).keys()].map(callOfTry));
+  return calls.some(({ id }) => !senders.has(id));
+}
+
+/** A text may permit failed calls, but never one that hangs. */
+function hangIn({ run, setup }: TextRun): string | undefined {
+  const hung = callOutcomes(run!.trace, setup!.sources!).find(({ toMs }) => toMs === Infinity);
+  return (
+    hung &&
+    `The call that begins at ${run!.instant(hung.fromMs)} never ends: a message is lost, and no timeout ends the wait.`
+  );
 }

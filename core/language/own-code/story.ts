@@ -57,7 +57,7 @@ function tellingCalls(all: readonly CallOutcome[], { script, run, judged = [] }:
 }
 
 function totals(calls: readonly CallOutcome[], { trace }: RunView): string {
-  const words = { answered: 'succeeded', failed: 'failed', pending: 'unfinished' };
+  const words = { answered: 'succeeded', failed: 'failed', unanswered: 'hung', pending: 'unfinished' };
   const results = Object.entries(words).flatMap(([result, word]) => {
     const { length } = calls.filter((call) => call.result === result);
     return length > 0 ? `${length} ${word}` : [];

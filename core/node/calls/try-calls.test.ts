@@ -13,6 +13,7 @@ import { promisify } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import { gzip, gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
+import { reopenCalls } from '../../language/own-code/play-calls.ts';
 import { readTrace } from '../../trace/ndjson.ts';
 import { tryCalls, type TryCallsOptions } from '../testing.ts';
 
@@ -144,6 +145,43 @@ describe('a verdict', () => {
     expect((await run('ana and bo pay the bank', unique)).why).toBe('Nothing goes wrong.');
   });
 
+  test('a count of charges can’t hide that one order is charged twice and another never', async () => {
+    const text = 'ana pays the bank\n1 s: bo pays the bank\ndrop the next message from the bank to ana';
+    const code: Code = (url) => {
+      const post = (key: string) => fetch(url, { method: 'POST', headers: { 'Idempotency-Key': key } });
+      return post('order').catch(() => post(crypto.randomUUID()));
+    };
+    const { status, why } = await run(`${text}\nexpect 2 charges`, code);
+    expect([status, why]).toEqual(['broken', expect.stringContaining('another order is never charged')]);
+    expect((await run(`${text}\nexpect at most 3 charges`, code)).status).toBe('holds');
+  });
+
+  test('a count of charges holds for a queue whose requests all seem to be one caller’s', async () => {
+    const text = 'ana and bo pay the bank\nthe bank fails the next call with 500\nexpect 2 charges';
+    const { status } = await tryCalls(text, ({ url }) => {
+      const jobs: (() => void)[] = [];
+      async function drain(): Promise<void> {
+        while (jobs.length > 0) {
+          const { ok } = await fetch(url, { method: 'POST' });
+          const job = jobs.shift()!;
+          if (ok) job();
+          else jobs.push(job);
+        }
+      }
+      return () => new Promise<void>((resolve) => jobs.push(resolve) === 1 && void drain());
+    });
+    expect(status).toBe('holds');
+  });
+
+  test.each([
+    ['one key for all', () => 'order', 'broken'],
+    ['a key each', () => crypto.randomUUID(), 'holds'],
+  ])('the charge of a failed order pays for no other, with %s', async (_, key, status) => {
+    const text = 'ana pays the bank\n1 s: bo pays the bank\ndrop the next message from the bank to ana\nexpect 2 calls';
+    const code: Code = (url) => fetch(url, { method: 'POST', headers: { 'Idempotency-Key': key() } });
+    expect((await run(text, code)).status).toBe(status);
+  });
+
   test.each([
     ['the bank fails 100 % of calls for 5 s', 'gets 503'],
     ['the bank allows 1 call a minute', 'gets 429 for request 1, with Retry-After 60 s'],
@@ -210,6 +248,32 @@ describe('a verdict', () => {
     ['writing to standard output', () => process.stdout.write('')],
   ])('is not spoiled by %s', async (_, work) => {
     expect(await beside(work)).toMatchObject({ status: 'holds' });
+  });
+});
+
+describe('a call that waits for a lost message', () => {
+  const wait = (url: string, options = {}) => once(http.get(url, options), 'response');
+
+  test.each([
+    'web calls api\ndrop the next message from web to api',
+    'web calls api 2 times a second\n3 s: drop the next message from api to web',
+    lostReply,
+  ])('hangs if it has no timeout: %s', async (text) => {
+    const result = await run(text, wait);
+    expect([result.status, result.why]).toEqual(['broken', expect.stringContaining('never ends')]);
+    expect(result.story).toContain('is lost');
+    expect(reopenCalls(readTrace(result.trace))).toBeDefined();
+  });
+
+  test('is found by the search', async () => {
+    expect(await run('shop pays the bank\nexpect 1 charge', wait, { search: true })).toMatchObject({
+      status: 'broken',
+      fault: expect.stringContaining('drop the next message'),
+    });
+  });
+
+  test('is not tested if its timeout outlasts the run', async () => {
+    expectUntested(await run(lostReply, (url) => wait(url, { signal: AbortSignal.timeout(900_000) })), 'cut short');
   });
 });
 

@@ -2,7 +2,7 @@
 import { constants } from 'node:os';
 import { callOfTry } from '../../../facts/overload.ts';
 import { httpStatusOf, type ConnectionError } from '../../../facts/requests.ts';
-import { CallsRun, type CallsEvent, type CallsPlan } from '../../../language/own-code/calls-run.ts';
+import { CallsRun, type CallsEvent, type CallsPlan, type CodeState } from '../../../language/own-code/calls-run.ts';
 import { withOwnCode } from '../../../language/own-code/play-calls.ts';
 import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';
@@ -30,6 +30,8 @@ const turnsPerMs = 20;
 
 interface PendingRequest extends SentRequest {
   answer: HttpAnswer;
+  /** It or its reply is lost, so no answer will come. */
+  isLost?: boolean;
 }
 
 /** With the fields that Node gives it. */
@@ -96,7 +98,7 @@ export class VirtualRun {
       restore();
     }
     const says = sandbox.failure ?? this.#whyUntested();
-    const trace = this.#run.end(this.#isBusy());
+    const trace = this.#run.end(this.#stateOfCode());
     return says === undefined ? trace : withOwnCode(trace, { untested: [{ says: `${says}.` }] });
   }
 
@@ -193,6 +195,7 @@ export class VirtualRun {
     else if (event.type === 'streamed') this.#requests.get(event.request)?.answer.streamUpTo(event.chunks);
     else if (event.type === 'disconnected') this.#disconnect(event.request, event.error);
     else if (this.#options.lostAs === 'reset') this.#disconnect(event.request, 'reset');
+    else if (this.#requests.has(event.request)) this.#requests.get(event.request)!.isLost = true;
   }
 
   #answer(id: string, outcome: Outcome): void {
@@ -232,6 +235,14 @@ export class VirtualRun {
 
   #isFull(): boolean {
     return this.#run.isFull || this.#calls.mostRequests >= maxRequestsPerCall;
+  }
+
+  /** Any timer, even an interval or an unreferenced one, could end a wait after the run. */
+  #stateOfCode(): CodeState {
+    const requests = [...this.#requests.values()];
+    const waitsInVain = this.#calls.size > 0 && requests.length > 0 && requests.every(({ isLost }) => isLost);
+    if (waitsInVain && !this.#isFull() && this.sandbox.clock.countTimers() === 0) return 'hung';
+    return this.#isBusy() ? 'busy' : 'idle';
   }
 
   /** Whether more requests may come. Chores such as a heartbeat go on for ever, so they count only while requests do. */
