@@ -89,12 +89,6 @@ export function textForKnobs(lesson: Lesson, changed: Knobs = {}): string | unde
   return write(isExpressed ? changed : {});
 }
 
-/** @returns the lesson as its story draws it. */
-export function withStoryLanes(lesson: Lesson): Lesson {
-  const { lanes } = lesson.story;
-  return lanes ? { ...lesson, figure: { ...lesson.figure, lanes, bands: [] } } : lesson;
-}
-
 /** False for playground sets and earlier editions, which have no story. */
 export function isLesson(model: Pick<Model, 'id'>): model is Lesson {
   return 'story' in model;

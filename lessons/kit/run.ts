@@ -1,9 +1,9 @@
 import { oncePerTrace } from '../../core/facts/steps.ts';
-import { memoizeByKey } from '../../core/collections/memoize-by-key.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import type { Finding } from '../../core/check/verdict.ts';
-import { figureOf } from '../../core/frame/figure/figure-of.ts';
+import { figureOf, type FigureSpec } from '../../core/frame/figure/figure-of.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
+import type { Words } from '../../core/frame/reading/words.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { applyDecisions, formatDecision, type Decision } from '../../core/scenario/decision.ts';
 import type { Scenario } from '../../core/scenario/scenario.ts';
@@ -11,6 +11,7 @@ import { simulate, simulateInParts } from '../../core/sim/simulate.ts';
 import type { Sink } from '../../core/trace/append.ts';
 import { traceVersion, type Knobs, type Trace, type TraceHeader, type TraceRecord } from '../../core/trace/record.ts';
 import { defaultKnobs } from './knobs.ts';
+import type { Lesson } from './lesson.ts';
 import { variantOf, type Claim, type FullSize, type Model, type Variant } from './model.ts';
 import { whatHappened } from './outcome/outcome.ts';
 
@@ -70,12 +71,21 @@ export function verdicts({ claims }: Pick<Variant, 'claims'>, trace: Trace): (Fi
 }
 
 /** A scenario can have thousands of actors, and every view of a run asks for them. */
-const castsOf = oncePerTrace(({ header: { variant, knobs, servers = 1 } }) =>
-  memoizeByKey((lesson: Model) => variantOf(lesson, variant).scenario(knobs, { servers }).actors),
-);
+const castsOf = oncePerTrace(() => new Map<Model, Actors>());
 
 export function actorsIn(lesson: Model, trace: Trace): Actors {
-  return castsOf(trace)(lesson);
+  const { variant, knobs, servers = 1 } = trace.header;
+  const casts = castsOf(trace);
+  if (!casts.has(lesson)) casts.set(lesson, variantOf(lesson, variant).scenario(knobs, { servers }).actors);
+  return casts.get(lesson)!;
+}
+
+/** Simulates a run of one of the lesson's own variants, and keeps its actors for `actorsIn`. */
+export function playForViews(lesson: Model, choices: Choices): Trace {
+  const scenario = scenarioOf(lesson, choices);
+  const trace = play(lesson, choices, scenario);
+  castsOf(trace).set(lesson, scenario.actors);
+  return trace;
 }
 
 /**
@@ -84,9 +94,20 @@ export function actorsIn(lesson: Model, trace: Trace): Actors {
  * @returns the lesson's figure for any of its runs.
  */
 export function draw(lesson: Model, trace: Trace, axisMs?: number, words = wordsOf(actorsIn(lesson, trace))): Figure {
+  return figureOf(trace, specOf(lesson, trace, axisMs, words));
+}
+
+/** @returns the figure as the lesson's story draws it. @param axisMs as in `draw`. */
+export function drawForStory(lesson: Lesson, trace: Trace, axisMs?: number): Figure {
+  const { lanes } = lesson.story;
+  const spec = specOf(lesson, trace, axisMs, wordsOf(actorsIn(lesson, trace)));
+  return figureOf(trace, lanes ? { ...spec, lanes, bands: [] } : spec);
+}
+
+function specOf(lesson: Model, trace: Trace, axisMs: number | undefined, words: Words): FigureSpec {
   const axis = axisMs ?? variantOf(lesson, trace.header.variant).axisMs;
   const range = typeof axis === 'object' ? { startMs: axis[0], endMs: axis[1] } : axis !== undefined && { endMs: axis };
-  return figureOf(trace, { ...lesson.figure, words, harms: whatHappened(lesson, trace).harms, ...range });
+  return { ...lesson.figure, words, harms: whatHappened(lesson, trace).harms, ...range };
 }
 
 const omittedEvent = { type: '' };

@@ -7,7 +7,7 @@ import { timeIn } from '../../../../core/trace/time-in.ts';
 import type { Lesson } from '../../lesson.ts';
 import { variantOf } from '../../model.ts';
 import { whatHappened } from '../../outcome/outcome.ts';
-import { choicesOf, play } from '../../run.ts';
+import { choicesOf, playForViews } from '../../run.ts';
 import { faultMoment, fillIn, firstRecordOf, untilIn } from '../../story/numbers.ts';
 import { isCalledFor } from '../../story/replies.ts';
 import type { BeatScript, FaultTiming, ReaderPick, StoryRun } from '../../story/story.ts';
@@ -35,7 +35,7 @@ export interface PickedRun {
 
 export function simulatorOf(lesson: Lesson): StorySimulator {
   return memoize((variant: string, knobs: Knobs, decisions: readonly Decision[] = []) =>
-    play(lesson, { ...choicesOf(lesson, variantOf(lesson, variant), knobs), decisions }),
+    playForViews(lesson, { ...choicesOf(lesson, variantOf(lesson, variant), knobs), decisions }),
   );
 }
 

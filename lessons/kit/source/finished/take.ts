@@ -3,9 +3,9 @@ import type { Figure } from '../../../../core/frame/figure/figure.ts';
 import { withLanes } from '../../../../core/frame/figure/with-lanes.ts';
 import type { Stage } from '../../../../core/frame/stage/stage.ts';
 import { capitalize } from '../../../../core/text/sentence.ts';
-import { type Lesson, textForKnobs, withStoryLanes } from '../../lesson.ts';
+import { type Lesson, textForKnobs } from '../../lesson.ts';
 import { whatHappened } from '../../outcome/outcome.ts';
-import { draw } from '../../run.ts';
+import { drawForStory } from '../../run.ts';
 import { storyStage } from '../../stage.ts';
 import type { RunGrade } from '../../story/fifty-runs.ts';
 import type { BeatScript, ReaderPick, ScriptCaption, ScriptStop } from '../../story/story.ts';
@@ -54,7 +54,7 @@ export function takeOf(lesson: Lesson, script: BeatScript, pick: ReaderPick, sim
   return {
     ...words,
     stage: storyStage(lesson, trace, { speed, ghost: ghost === variant ? undefined : { variant: ghost, knobs } }),
-    figure: withLanes(draw(withStoryLanes(lesson), trace, script.axisMs), script.lanes),
+    figure: withLanes(drawForStory(lesson, trace, script.axisMs), script.lanes),
     text: textForKnobs(lesson, knobs),
   };
 }
