@@ -1,4 +1,5 @@
 /** The messages of a run, each paired with its request or its answer. */
+import { memoizeByKey } from '../collections/memoize-by-key.ts';
 import { numberOf, textOf } from '../trace/fields.ts';
 import { messageNames } from '../trace/message-names.ts';
 import type { Trace, TraceRecord, Typed } from '../trace/record.ts';
@@ -30,6 +31,9 @@ interface Transfers {
   received: (Transfer | undefined)[];
 }
 
+/** An address's unanswered requests, by id. */
+type OpenRequests = (address: string) => Map<string | number, Transfer>;
+
 const localMessages = new Set(['call', 'consult', 'consulted']);
 /** The messages that can end a call. */
 export const callAnswers: ReadonlySet<string> = new Set(['answered', 'throttled', 'refused', 'settled']);
@@ -41,7 +45,7 @@ export function transfersOf(trace: Trace, includesLocal?: (from: string, to: str
   const transfers: Transfer[] = [];
   const received: Transfers['received'] = [];
   const bySend: Transfer[] = [];
-  const open = new Map<string, Transfer>();
+  const openAt: OpenRequests = memoizeByKey(() => new Map<string | number, Transfer>());
   const nameOf = messageNames();
 
   function add(from: string, to: string, body: Typed, sent: TraceRecord, ended?: Step): Transfer {
@@ -49,20 +53,22 @@ export function transfersOf(trace: Trace, includesLocal?: (from: string, to: str
     const isLocal = sent.kind === 'step';
     const transfer: Transfer = { from, to, body, sent, ended, isLocal, name, request: undefined, answer: undefined };
     transfers.push(transfer);
-    const request = requestOf(transfer, received[sent.seq], open);
-    if (request) [transfer.request, request.answer] = [request, transfer];
+    const request = requestOf(transfer, received[sent.seq], openAt);
+    transfer.request = request;
+    if (request) request.answer = transfer;
     return transfer;
   }
 
+  function addLocal(sent: Step, to: string, body: Typed, ended: Step): void {
+    if (includesLocal?.(sent.actor, to)) add(sent.actor, to, body, sent, ended);
+  }
+
   function readStep(step: Step): void {
-    const addLocal = (sent: Step, to: string, body: Typed): void => {
-      if (includesLocal?.(sent.actor, to)) add(sent.actor, to, body, sent, step);
-    };
     const cause = localMessages.has(step.event.type) ? records[step.cause ?? -1] : undefined;
-    if (cause?.kind === 'step') addLocal(cause, step.actor, step.event);
+    if (cause?.kind === 'step') addLocal(cause, step.actor, step.event, step);
     // A caller that doesn't care about outcomes has no step for them.
     for (const effect of step.effects)
-      if (effect.type === 'settled') addLocal(step, textOf(effect, 'to') ?? '', effect);
+      if (effect.type === 'settled') addLocal(step, textOf(effect, 'to') ?? '', effect, step);
   }
 
   for (const record of records) {
@@ -93,13 +99,8 @@ export function followsAtOnce({ header, records }: Trace, record: TraceRecord): 
  * Pairs messages by their id if they have one, and otherwise by cause.
  *
  * @param received the message that the sender is reacting to.
- * @param open the requests so far, by id.
  */
-function requestOf(
-  transfer: Transfer,
-  received: Transfer | undefined,
-  open: Map<string, Transfer>,
-): Transfer | undefined {
+function requestOf(transfer: Transfer, received: Transfer | undefined, openAt: OpenRequests): Transfer | undefined {
   const { from, to, body, isLocal } = transfer;
   const isHandshake = body.type === 'connect' || body.type === 'connected';
   const ownId =
@@ -111,9 +112,9 @@ function requestOf(
     const isAnswer = body.type !== 'notification' && received?.from === to && received.to === from && !received.request;
     return isAnswer ? received : undefined;
   }
-  if (!answers.has(body.type)) return void open.set(`${from} ${id}`, transfer);
-  const key = `${to} ${id}`;
-  const request = open.get(key);
-  open.delete(key);
+  if (!answers.has(body.type)) return void openAt(from).set(id, transfer);
+  const open = openAt(to);
+  const request = open.get(id);
+  open.delete(id);
   return request;
 }

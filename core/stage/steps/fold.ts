@@ -1,9 +1,10 @@
 /** Decides which candidates are steps of their own, which are counted together, and which are passed over. */
 import { isAct } from '../../check/harm.ts';
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
 import type { StepCandidate } from './tell.ts';
-import { ranks, type TellingRank } from './telling.ts';
+import type { TellingRank } from './telling.ts';
 
 /** What becomes one step. */
 export interface Passage {
@@ -63,12 +64,12 @@ const isHarm = ({ harms }: StepCandidate): boolean => harms.length > 0;
 const [burstGapMs, longestBurstMs, smallestBurst] = [100, 1000, 4];
 
 function inBursts(cast: StageCast, candidates: readonly StepCandidate[]): Keyed[] {
-  const crowdMemberOf = ({ told }: StepCandidate) => {
-    const who = told.deeds[0]?.who;
-    return who !== undefined && cast.boxOf(who)?.kind === 'crowd' ? participantOf(who) : undefined;
-  };
+  const crowdMemberAt = memoizeByKey((who: string | undefined) =>
+    who !== undefined && cast.boxOf(who)?.kind === 'crowd' ? participantOf(who) : undefined,
+  );
+  const crowdMemberOf = ({ told }: StepCandidate) => crowdMemberAt(told.deeds[0]?.who);
   const keyOf = ({ told: { deeds, text }, harms }: StepCandidate) => {
-    const [deed] = deeds;
+    const deed = deeds[0];
     return deed
       ? `${deed.who === undefined ? '' : cast.boxOf(deed.who)?.id} ${deed.does}${harms.some(isAct) ? '!' : ''}`
       : (harms[0]?.kind ?? text);
@@ -88,8 +89,8 @@ function inBursts(cast: StageCast, candidates: readonly StepCandidate[]): Keyed[
   if (!cast.boxes.some(({ kind }) => kind === 'crowd')) return candidates.map(single);
   const standsAlone = (candidate: StepCandidate) =>
     candidate.episode.first.kind === 'fault' ||
-    (crowdMemberOf(candidate) === undefined &&
-      ranks.indexOf(candidate.told.rank) >= ranks.indexOf('change') &&
+    ((candidate.told.rank === 'change' || candidate.told.rank === 'always') &&
+      crowdMemberOf(candidate) === undefined &&
       !isHarm(candidate));
   return runsOf(candidates, standsAlone).flatMap((run): Keyed[] => {
     if (new Set(run.map(crowdMemberOf).filter((who) => who !== undefined)).size < smallestBurst) return run.map(single);

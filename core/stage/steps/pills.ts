@@ -3,7 +3,7 @@ import { isAct } from '../../check/harm.ts';
 import { errorIn } from '../../facts/calls.ts';
 import type { Transfer } from '../../facts/messages.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
-import type { StageMessage } from '../../frame/stage/stage.ts';
+import type { StageBox, StageMessage } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
 import { numberOf, operationOf } from '../../trace/fields.ts';
@@ -17,7 +17,7 @@ const mostPills = 3;
 
 /**
  * @param waiting the messages that earlier steps have left on their way.
- * @param drawn those that any step has shown so far. This step's are added.
+ * @param drawn the calls that any step has shown so far. This step's are added.
  */
 export function pillsOf(
   cast: StageCast,
@@ -32,11 +32,10 @@ export function pillsOf(
   const harmful = new Set(is === 'single' ? acts.flatMap(({ told }) => harmfulIn(told.transfers, seq)) : []);
   if (is !== 'single' && acts.length > 0)
     for (const transfer of transfers) if (errorIn(transfer.body) !== undefined) harmful.add(transfer);
-  const unwanted = new Set(candidates.map(({ told }) => told.unwanted));
   const toneOf = (transfer: Transfer): Tone => {
     if (harmful.has(transfer)) return 'harm';
     if (transfer.body.type === 'throttled') return toneOfKind(cast.run, 'failed-call');
-    return unwanted.has(transfer) ? 'done' : 'calls';
+    return candidates.some(({ told }) => told.unwanted === transfer) ? 'done' : 'calls';
   };
   const groups = groupsOf(cast, [...transfers], seq, is !== 'single' || transfers.size > mostPills);
   const own = is === 'single' ? groups.slice(-mostPills) : largest(withoutGateReads(groups));
@@ -47,7 +46,7 @@ export function pillsOf(
     true,
   );
   const shown = [...left.slice(0, mostPills - own.length), ...own];
-  for (const group of shown) for (const transfer of group) drawn.add(transfer);
+  for (const group of shown) for (const transfer of group) if (transfer.body.type === 'call') drawn.add(transfer);
   return shown.map((group) => {
     const pill = pillOf(cast, group, seq, toneOf(group.find((transfer) => harmful.has(transfer)) ?? group[0]!));
     const calls = group
@@ -70,17 +69,42 @@ function harmfulIn(transfers: readonly Transfer[], seq: number): Transfer[] {
   return transfers.filter((transfer) => !isOnItsWay(transfer, seq)).slice(-1);
 }
 
+/** Messages that share a pill, and what they have in common. */
+interface Group {
+  from: StageBox;
+  to: StageBox;
+  kind: string;
+  isOnItsWay: boolean;
+  /** The kind of record that ends them. */
+  end: string | undefined;
+  transfers: Transfer[];
+}
+
 /** Leaves out what has no wire. @param merges whether messages of a kind between the same boxes share a pill. */
 function groupsOf(cast: StageCast, transfers: readonly Transfer[], seq: number, merges: boolean): Transfer[][] {
-  const groups = new Map<unknown, Transfer[]>();
+  const groups: Group[] = [];
   for (const transfer of transfers) {
-    const [from, to] = [cast.boxOf(transfer.from), cast.boxOf(transfer.to)];
+    const from = cast.boxOf(transfer.from);
+    const to = cast.boxOf(transfer.to);
     if (!from || !to || from === to) continue;
-    const [label, kind = label] = labelOf(cast, transfer);
-    const key = merges ? `${from.id} ${to.id} ${kind} ${isOnItsWay(transfer, seq)} ${transfer.ended?.kind}` : transfer;
-    (groups.get(key) ?? groups.set(key, []).get(key)!).push(transfer);
+    const label = labelOf(cast, transfer);
+    const own: Group = {
+      from,
+      to,
+      kind: label[1] ?? label[0],
+      isOnItsWay: isOnItsWay(transfer, seq),
+      end: transfer.ended?.kind,
+      transfers: [transfer],
+    };
+    const group = merges ? groups.find((other) => isAlike(other, own)) : undefined;
+    if (group) group.transfers.push(transfer);
+    else groups.push(own);
   }
-  return [...groups.values()];
+  return groups.map((group) => group.transfers);
+}
+
+function isAlike(a: Group, b: Group): boolean {
+  return a.from === b.from && a.to === b.to && a.kind === b.kind && a.isOnItsWay === b.isOnItsWay && a.end === b.end;
 }
 
 /** Where ZooKeeper is the gate to a service, its reads and replies outnumber the calls that the step is about. */
@@ -124,7 +148,7 @@ function pillOf(cast: StageCast, group: readonly Transfer[], seq: number, tone: 
       short: short.length > longestShort ? `${short.slice(0, longestShort - 1)}…` : short,
     }),
     tone,
-    sent: instantOf(group.map(({ sent }) => sent).reduce((a, b) => (b.seq < a.seq ? b : a))),
+    sent: instantOf(group.reduce((a, b) => (b.sent.seq < a.sent.seq ? b : a)).sent),
     ...(ended && { ended: instantOf(ended) }),
     ...(errorIn(last.body) !== undefined && { isError: true }),
     ...(ended?.kind === 'lost' && { isLost: true }),

@@ -3,8 +3,8 @@ import { errorIn, isRefusal, isSkip } from '../../facts/calls.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
 import { ownRequestsOf } from '../../facts/requests.ts';
-import { type Step, stepsOn } from '../../facts/steps.ts';
-import { spaced, wordsFor } from '../../frame/reading/words.ts';
+import { type Step, stepsOn, topStateOf } from '../../facts/steps.ts';
+import { firstRegionOf, spaced, wordsFor } from '../../frame/reading/words.ts';
 import { valueAt } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { excerpt } from '../../text/excerpt.ts';
@@ -69,7 +69,8 @@ class CallTeller {
 
   /** Whether a call is one of a steady stream, in which no single call matters. Its id begins with who made it. */
   #isStream(body: Typed): boolean {
-    const [id, { trace }] = [idOf(body), this.#cast.run];
+    const id = idOf(body);
+    const { trace } = this.#cast.run;
     if (trace.header.ownCode?.onDemand) return Number(/#(\d+)/.exec(id)?.[1]) > mostSingleCalls;
     return this.#cast.machineAt(id.slice(0, id.indexOf('#'))) === 'arrivals';
   }
@@ -107,8 +108,8 @@ class CallTeller {
   /** A request is told when it arrives, and a success with its answer. */
   #tellOwnCode(episode: Episode): Telling | undefined {
     const { first, steps, received } = episode;
-    if (received || first.kind !== 'step' || !steps.some(({ actor }) => this.#cast.machineAt(actor) === 'relay'))
-      return undefined;
+    if (received || first.kind !== 'step' || this.#cast.addressesOf('relay').length === 0) return undefined;
+    if (!steps.some(({ actor }) => this.#cast.machineAt(actor) === 'relay')) return undefined;
     const { actor, event, atMs } = first;
     const [name, error, isStream] = [this.#cast.name(actor), textOf(event, 'error'), this.#isStream(event)];
     if (event['isRefused'])
@@ -168,7 +169,7 @@ class CallTeller {
   #tellCall(episode: Episode, call: Transfer, transfers: Transfer[]): Telling {
     const { name, machineAt, boxOf } = this.#cast;
     const { from, to, body } = call;
-    const charge = episode.steps.find(({ actor, event }) => machineAt(actor) === 'charge' && event.type === 'call');
+    const charge = episode.steps.find(({ actor, event }) => event.type === 'call' && machineAt(actor) === 'charge');
     const starts = effectIn(episode, 'work');
     const isAnswered = call.answer !== undefined && episode.sent.includes(call.answer);
     const passesOn = episode.sent.some((next) => !next.isLocal && !isAnswer(next));
@@ -238,11 +239,11 @@ class CallTeller {
         unwanted: answer,
       };
     }
-    const [outcome, fate] = [outcomeOf(name(from), error), fateOf(name(from), error)];
+    const fate = fateOf(name(from), error);
     if (isStream) {
       const focus = error === undefined || this.#cast.boxOf(from)?.tier === 'code' ? from : to;
       const told = { text: `a call ${fate}.`, focus, transfers };
-      return this.#inStream(episode, told, outcome, error === undefined ? 'routine' : 'plain');
+      return this.#inStream(episode, told, outcomeOf(name(from), error), error === undefined ? 'routine' : 'plain');
     }
     const does = error === undefined ? 'gets an answer' : failureOf(this.#cast, answer, error);
     const asks = paymentRoleOf(this.#cast, from) === 'ask' ? `asks ${name(from)} whether the order is paid` : undefined;
@@ -280,18 +281,20 @@ class CallTeller {
     does: string,
     rank: Telling['rank'],
   ): Telling {
-    const step = episode.steps.find(
-      ({ actor, event }) => event.type === 'settled' && this.#cast.machineAt(actor) === 'breaker',
-    );
-    const box = step && rank === 'plain' ? this.#cast.boxOf(step.actor) : undefined;
-    const part = box?.kind === 'card' ? box.parts.find((shown) => shown.is === 'breaker') : undefined;
-    const [before = 0, now = 0] = part
-      ? [episode.first, episode.last].map((at, isLast) =>
-          valueAt(part.failures, { atMs: at.atMs, seq: at.seq - 1 + isLast }),
-        )
-      : [];
-    const counts = part?.limit && now > before ? ` The breaker counts ${now} of ${part.limit}.` : '';
+    const counts = rank === 'plain' ? this.#breakerCount(episode) : '';
     return { text: text + counts, focus, rank, deeds: [{ who: undefined, does }], transfers, detail: counts };
+  }
+
+  /** @returns a sentence about a failure that a breaker counts, with a space before it; or nothing. */
+  #breakerCount({ first, last, steps }: Episode): string {
+    const { machineAt, boxOf } = this.#cast;
+    const step = steps.find(({ actor, event }) => event.type === 'settled' && machineAt(actor) === 'breaker');
+    const box = step && boxOf(step.actor);
+    const part = box?.kind === 'card' ? box.parts.find((shown) => shown.is === 'breaker') : undefined;
+    if (!part?.limit) return '';
+    const before = valueAt(part.failures, { atMs: first.atMs, seq: first.seq - 1 }) ?? 0;
+    const now = valueAt(part.failures, last) ?? 0;
+    return now > before ? ` The breaker counts ${now} of ${part.limit}.` : '';
   }
 
   #withBreaker({ actor, to }: Step, told: Telling | undefined): Telling {
@@ -311,7 +314,7 @@ class CallTeller {
 const breakerMoves: Readonly<Record<string, string>> = { open: 'opens', halfOpen: 'turns half-open', closed: 'closes' };
 
 function topOf(state: string): string {
-  return state.split(/[. ]/, 1)[0]!;
+  return topStateOf(firstRegionOf(state));
 }
 
 /** A hedged call has a second attempt too, and so has one that is only passed on. */

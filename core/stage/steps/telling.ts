@@ -78,20 +78,21 @@ export function effectIn({ steps }: Episode, type: string): { step: Step; effect
 const toldApart = new Set<string | undefined>(['session', 'program']);
 
 /** @returns the states that a participant's own code enters, if they read differently from those that it leaves. */
-export function newStates({ run, machineAt }: StageCast, { steps }: Episode, who: string) {
+export function newStates({ run, machineAt }: StageCast, { steps }: Episode, who: string): StateWords[] {
+  if (steps.every(({ from, to }) => from === to)) return [];
   const participant = participantOf(who);
   // A reader's code that crashes takes its locks with it, and the crash has been told.
   const crash =
     machineAt(`${participant}/caller`) === 'program' ? actsOf(run.trace, 'threw', participant)[0] : undefined;
   if (crash && steps.some(({ seq, to }) => seq > crash.seq && to === 'lost')) return [];
-  const states = new Map<string, StateWords & { before: string }>();
+  const moves = new Map<string, { before: StateWords; after: StateWords }>();
   for (const { actor, from, to } of steps) {
     if (from === null || from === to || participantOf(actor) !== participant || toldApart.has(machineAt(actor)))
       continue;
-    const before = states.get(actor)?.before ?? wordsFor(run.words, actor, from).word;
-    states.set(actor, { before, ...wordsFor(run.words, actor, to) });
+    const before = moves.get(actor)?.before ?? wordsFor(run.words, actor, from);
+    moves.set(actor, { before, after: wordsFor(run.words, actor, to) });
   }
-  return [...states.values()].filter(({ before, word }) => before !== word);
+  return [...moves.values()].filter(({ before, after }) => before.word !== after.word).map(({ after }) => after);
 }
 
 interface Reaction {
@@ -102,12 +103,10 @@ interface Reaction {
 
 /** @returns what a participant does about an episode, if it matters. */
 export function reactionOf(cast: StageCast, episode: Episode, who: string): Reaction | undefined {
-  const participant = participantOf(who);
-  const own = episode.steps.filter(({ actor, effects }) => effects.length > 0 && participantOf(actor) === participant);
-  const emitter = (type: string) => own.findLast(({ effects }) => effects.some((effect) => effect.type === type));
-  if (emitter('lead')) return { kind: 'leads', does: 'takes the lead' };
-  if (emitter('stepDown')) return { kind: 'loses', does: 'steps down' };
-  const holder = emitter('held');
+  const emitters = emittersIn(episode, who);
+  if (emitters.lead) return { kind: 'leads', does: 'takes the lead' };
+  if (emitters.stepDown) return { kind: 'loses', does: 'steps down' };
+  const holder = emitters.held;
   // A semaphore takes a lock only to count the permits.
   const next = holder && episode.steps.find(({ cause, event }) => cause === holder.seq && event.type === 'held');
   if (holder && cast.machineAt(next?.actor ?? '') !== 'semaphore')
@@ -115,8 +114,21 @@ export function reactionOf(cast: StageCast, episode: Episode, who: string): Reac
       ? { kind: 'resumes', does: 'carries on' }
       : { kind: 'acquires', does: `takes ${cast.heldBy(who)}` };
   const state = newStates(cast, episode, who).findLast(({ mark }) => mark === 'lost' || mark === 'doubtful');
-  if (emitter('failed') || state?.givesUp) return { kind: 'loses', does: 'gives up' };
+  if (emitters.failed || state?.givesUp) return { kind: 'loses', does: 'gives up' };
   return state && { kind: 'loses', does: state.word };
+}
+
+type Emitters = Partial<Record<'lead' | 'stepDown' | 'held' | 'failed', Step>>;
+
+/** @returns for each effect that is a reaction, the participant's last step that emits it. */
+function emittersIn({ steps }: Episode, who: string): Emitters {
+  const emitters: Emitters = {};
+  for (const step of steps)
+    for (const { type } of step.effects) {
+      const isReaction = type === 'lead' || type === 'stepDown' || type === 'held' || type === 'failed';
+      if (isReaction && participantOf(step.actor) === participantOf(who)) emitters[type] = step;
+    }
+  return emitters;
 }
 
 /** Ends a sentence about a participant with its reaction, which makes the telling a change. */
