@@ -4,6 +4,7 @@
  * before its cause, such as an outage or a breaker that closes, the clock waits for it.
  */
 import { bisect } from '../../collections/bisect.ts';
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { errorIn } from '../../facts/calls.ts';
 import type { Transfer } from '../../facts/messages.ts';
 import { type ScreenClock, screenMsOf } from '../../frame/stage/screen-clock.ts';
@@ -53,19 +54,22 @@ export function streamOf(
 }
 
 function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly Transfer[]): Exchange[] {
-  const bySeq = new Map(flights.map((flight) => [flight.from.seq, flight]));
+  const bySeq: StageFlight[] = [];
+  for (const flight of flights) bySeq[flight.from.seq] = flight;
   const boxOf = boxFinder(boxes);
   const jobs = boxes
     .flatMap((box) => (box.kind === 'panel' ? box.parts : []))
     .flatMap((part) => (part.is === 'slots' ? part.jobs : []));
   const abandonedMs = new Map(jobs.map(({ call, abandoned }) => [call, abandoned?.atMs]));
   function flightOf({ from, to, sent, isLocal }: Transfer): StageFlight | undefined {
-    if (!isLocal) return bySeq.get(sent.seq);
-    const ends = [boxOf(from)?.id, boxOf(to)?.id];
-    const wire = wires.findIndex(({ between }) => between.every((id) => ends.includes(id)));
+    if (!isLocal) return bySeq[sent.seq];
+    const sender = boxOf(from)?.id;
+    const receiver = boxOf(to)?.id;
+    const wire = wires.findIndex(({ between }) => between.every((id) => id === sender || id === receiver));
     if (wire < 0) return undefined;
-    const isReply = wires[wire]!.between[1] === ends[0];
-    const [kind, at] = [isReply ? 'answer' : 'call', instantOf(sent)] as const;
+    const isReply = wires[wire]!.between[1] === sender;
+    const kind = isReply ? 'answer' : 'call';
+    const at = instantOf(sent);
     return { from: at, to: at, forMs: 0, wire, isReply, kind, label: kind, caller: participantOf(isReply ? to : from) };
   }
   const exchanges: Exchange[] = [];
@@ -76,8 +80,10 @@ function exchangesOf({ boxes, wires, flights = [] }: Stage, transfers: readonly 
     const reply = answer && flightOf(answer);
     if (reply && isLocal) reply.abandonedMs = abandonedMs.get(textOf(body, 'call') ?? '');
     const error = answer && (answer.body.type === 'reply' ? textOf(answer.body, 'error') : errorIn(answer.body));
-    if (reply?.kind === 'answer' && error !== undefined)
-      Object.assign(reply, { kind: error === 'rejected' ? 'refusal' : 'error', label: error });
+    if (reply?.kind === 'answer' && error !== undefined) {
+      reply.kind = error === 'rejected' ? 'refusal' : 'error';
+      reply.label = error;
+    }
     if (reply && textOf(answer.body['outcome'], 'value') === 'cached') reply.kind = 'cached';
     const isRoutine = body.type === 'request' ? !changes.has(operationOf(body)) : body.type === 'connect';
     exchanges.push({ first, reply, isLocal, matters: !isRoutine && !isLocal && first.kind !== 'heartbeat' });
@@ -103,13 +109,16 @@ function wakeUpsOf(flights: readonly StageFlight[]): Slowdown[] {
 
 /** Leaves out calls that would be drawn on top of the one before, unless they fail. */
 function thinned(exchanges: readonly Exchange[], speed: number): Exchange[] {
-  const latest = new Map<string, StageFlight>();
+  /** A caller's latest flight of each kind on each wire. */
+  const latestOf = memoizeByKey((_caller: string): StageFlight[] => []);
   return exchanges.filter(({ first, reply }) => {
-    const lane = `${first.wire} ${first.caller} ${first.kind}`;
-    const before = latest.get(lane);
+    const latest = latestOf(first.caller);
+    const lane = latest.findIndex(({ wire, kind }) => wire === first.wire && kind === first.kind);
+    const before = lane < 0 ? undefined : latest[lane];
     const isClose = before !== undefined && first.from.atMs - before.from.atMs < closestMs * speed;
     if (isClose && first.kind !== 'error' && reply?.kind !== 'error') return false;
-    latest.set(lane, first);
+    if (before) latest[lane] = first;
+    else latest.push(first);
     return true;
   });
 }
@@ -193,27 +202,32 @@ function burstsOf(flights: readonly StageFlight[], speed: number): Slowdown[] {
   return bursts.map((burst, index) => (index < 2 ? burst : { ...burst, lastsMs: burst.lastsMs / 2 }));
 }
 
+const departureOf = ({ from }: StageFlight, clock: ScreenClock): number => screenMsOf(clock, from.atMs);
+const arrivalOf = ({ to }: StageFlight, clock: ScreenClock): number => screenMsOf(clock, to?.atMs ?? Infinity);
+
 function schedule({ first, reply, isLocal }: Exchange, clock: ScreenClock, isBusy: boolean): void {
-  const departureOf = ({ from }: StageFlight) => screenMsOf(clock, from.atMs);
-  const arrivalOf = ({ to }: StageFlight) => screenMsOf(clock, to?.atMs ?? Infinity);
-  const show = (flight: StageFlight, leavesMs: number): void => {
-    const realMs = arrivalOf(flight) - departureOf(flight);
-    flight.forMs = flightMs * clock.speed;
-    // One that is held up on its way is drawn by its real times.
-    if (!flight.to || flight.to.atMs - flight.from.atMs > 3 * flight.forMs) return;
-    const [sentMs, endedMs] = [flight.from.atMs, flight.to.atMs];
-    const isSlowed = isBusy
-      ? clock.stretches.some(({ fromMs, toMs }) => fromMs <= sentMs && endedMs <= toMs)
-      : flight.isNamed;
-    const isVisible = isSlowed ? realMs > 0 : endedMs - sentMs > flight.forMs;
-    const [fromMs, forMs] = isVisible ? [departureOf(flight), realMs] : [leavesMs, flightMs];
-    flight.onScreenMs = [Math.ceil(fromMs), Math.ceil(fromMs + forMs)];
-  };
-  const answeredMs = reply ? departureOf(reply) : Infinity;
+  const arrivesMs = arrivalOf(first, clock);
+  const answeredMs = reply ? departureOf(reply, clock) : Infinity;
   // An answer doesn't leave before work that can be seen is done, or before the answer that it passes on has come.
-  const isPrompt = reply && isBusy && !isLocal && answeredMs - arrivalOf(first) < flightMs;
-  const returnsMs = isPrompt ? Math.min(answeredMs, arrivalOf(reply) - flightMs) : answeredMs;
-  const leavesMs = isBusy ? Math.max(0, Math.min(arrivalOf(first), returnsMs) - flightMs) : departureOf(first);
-  show(first, leavesMs);
-  if (reply) show(reply, Math.max(returnsMs, first.onScreenMs?.[1] ?? 0));
+  const isPrompt = reply && isBusy && !isLocal && answeredMs - arrivesMs < flightMs;
+  const returnsMs = isPrompt ? Math.min(answeredMs, arrivalOf(reply, clock) - flightMs) : answeredMs;
+  const leavesMs = isBusy ? Math.max(0, Math.min(arrivesMs, returnsMs) - flightMs) : departureOf(first, clock);
+  show(first, leavesMs, clock, isBusy);
+  if (reply) show(reply, Math.max(returnsMs, first.onScreenMs?.[1] ?? 0), clock, isBusy);
+}
+
+/** @param leavesMs when it sets out on screen, if its real flight is too short to see. */
+function show(flight: StageFlight, leavesMs: number, clock: ScreenClock, isBusy: boolean): void {
+  flight.forMs = flightMs * clock.speed;
+  // One that is held up on its way is drawn by its real times.
+  if (!flight.to || flight.to.atMs - flight.from.atMs > 3 * flight.forMs) return;
+  const sentMs = flight.from.atMs;
+  const endedMs = flight.to.atMs;
+  const realMs = arrivalOf(flight, clock) - departureOf(flight, clock);
+  const isSlowed = isBusy
+    ? clock.stretches.some(({ fromMs, toMs }) => fromMs <= sentMs && endedMs <= toMs)
+    : flight.isNamed;
+  const isVisible = isSlowed ? realMs > 0 : endedMs - sentMs > flight.forMs;
+  const fromMs = isVisible ? departureOf(flight, clock) : leavesMs;
+  flight.onScreenMs = [Math.ceil(fromMs), Math.ceil(fromMs + (isVisible ? realMs : flightMs))];
 }
