@@ -1,3 +1,4 @@
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { ownedBy } from '../code/program.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { Stream } from '../../trace/feed.ts';
@@ -29,16 +30,21 @@ export const turnsOf = oncePerFeed((feed, cast: Cast): Stream<Instant & { life: 
     if (!isInLine || life.to) turns.send({ atMs, seq, life });
     if (!isInLine) return;
     const others = (lines.get(parentOf(path)) ?? []).filter((other) => other !== life);
-    const line = life.to ? others : [...others, life].sort((a, b) => sequenceOf(a) - sequenceOf(b));
+    const line = life.to ? others : joined(others, life);
     lines.set(parentOf(path), line);
-    for (const [place, own] of line.entries()) {
+    line.forEach((own, place) => {
       const before = own.turn;
       own.turn = turnAt(line, place, ruleOf(own));
       if (own.turn !== before) turns.send({ atMs, seq, life: own });
-    }
+    });
   });
   return turns;
 });
+
+function joined(line: readonly ZnodeLife[], life: ZnodeLife): ZnodeLife[] {
+  const lastAhead = line.findLastIndex((other) => sequenceOf(other) <= sequenceOf(life));
+  return line.toSpliced(lastAhead + 1, 0, life);
+}
 
 function turnAt(line: readonly ZnodeLife[], place: number, { permits, waitsFor }: Rule): ZnodeLife['turn'] {
   if (place === 0) return 'first';
@@ -58,19 +64,15 @@ interface Rule {
 /** A znode's rule comes from the input of the lock that its owner has at that path. */
 function ruleFinder({ actors }: Cast): (life: ZnodeLife) => Rule {
   const locks = Object.entries(actors).filter(([, { input }]) => numberOf(input, 'permits') !== undefined);
-  const rules = new WeakMap<ZnodeLife, Rule>();
-  return (life) => {
-    if (rules.has(life)) return rules.get(life)!;
+  return memoizeByKey((life: ZnodeLife): Rule => {
     const [, lock] =
       locks.find(([address, { input }]) => {
         return participantOf(address) === life.owner && textOf(input, 'path') === parentOf(life.path);
       }) ?? [];
     const waitsFor = fieldOf(lock?.input, 'waitsFor');
-    const rule = {
+    return {
       permits: numberOf(lock?.input, 'permits') ?? 1,
       waitsFor: Array.isArray(waitsFor) ? waitsFor.map(String) : [],
     };
-    rules.set(life, rule);
-    return rule;
-  };
+  }, new WeakMap());
 }
