@@ -1,17 +1,41 @@
-let isDone = false;
+/** The fonts that haven't been checked yet. */
+let pending: Set<CSSFontFaceRule> | undefined;
 
 /**
  * A font that misses the first paint is never used (`font-display: optional`), so that the text doesn't jump. When the
  * reader moves to another beat, a jump is harmless, and declaring the font again gives it a second chance.
+ *
+ * That lays out all the page's text again, so a font that no text has needed yet is only fetched, and checked on the next move.
+ * Call it once the new beat is in the page.
  */
 export function admitLateFonts(): void {
-  if (isDone || !performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2'))) return;
-  isDone = true;
+  if (!pending && !performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2'))) return;
+  pending ??= new Set(optionalFonts());
+  for (const rule of pending) {
+    const face = faceOf(rule);
+    if (face?.status === 'unloaded') {
+      face.load().catch(() => undefined);
+      continue;
+    }
+    pending.delete(rule);
+    const sheet = rule.parentStyleSheet!;
+    if (isUnused(rule)) sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
+  }
+}
+
+function optionalFonts(): CSSFontFaceRule[] {
   // The rules of a style sheet that an extension added can't be read.
   const sheets = [...document.styleSheets].filter(({ href }) => href?.startsWith(location.origin) ?? true);
-  for (const sheet of sheets)
-    for (const rule of [...sheet.cssRules].filter((rule) => rule instanceof CSSFontFaceRule))
-      if (isUnused(rule)) sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
+  return sheets
+    .flatMap(({ cssRules }) => [...cssRules].filter((rule) => rule instanceof CSSFontFaceRule))
+    .filter(({ style }) => style.getPropertyValue('font-display') === 'optional');
+}
+
+function faceOf({ style }: CSSFontFaceRule): FontFace | undefined {
+  // Browsers differ in whether they quote the name.
+  const family = style.getPropertyValue('font-family');
+  const slant = style.getPropertyValue('font-style') || 'normal';
+  return [...document.fonts].find((face) => family.includes(face.family) && face.style === slant);
 }
 
 /** Timings don't tell: a browser may give up on a font before the first paint. */
