@@ -46,9 +46,24 @@ function isSame(a: Shape, b: Shape): boolean {
 
 const attributesOf = (shape: Shape) => elementOf(shape, (_is, look) => ({ 'data-look': look })).properties;
 
+const createElement = (name: string): Element => document.createElementNS('http://www.w3.org/2000/svg', name);
+
+/** A browser restyles a path whenever its `d` changes. That takes half as long if it only inherits its look from a group. */
+function createPathGroup(look: string): Element {
+  const group = createElement('g');
+  group.setAttribute('data-look', look);
+  group.append(createElement('path'));
+  return group;
+}
+
 /** Writes only what differs from the old shape, if there is one. */
 function paint(shape: Shape, old: Painted | undefined): Painted {
-  const element = old?.element ?? document.createElementNS('http://www.w3.org/2000/svg', shape.is);
+  if (shape.is === 'path') {
+    const group = old?.element ?? createPathGroup(shape.look);
+    group.firstElementChild!.setAttribute('d', shape.d);
+    return { shape, element: group };
+  }
+  const element = old?.element ?? createElement(shape.is);
   const before = old ? attributesOf(old.shape) : {};
   const after = attributesOf(shape);
   for (const name in before) if (!(name in after)) element.removeAttribute(name);
