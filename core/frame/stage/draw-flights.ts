@@ -76,8 +76,9 @@ function coursesOn(
   const strandAt = fanOf(scene, wire).length > 0 && strandsOf(scene, wire);
   const lane = isReply ? [route[2], route[0]] : [route[0], route[2]];
   return (seat, slot, scatter = 0) => {
-    const own = lane.map(([x, y]): Point => [x, y + scatter * scene.plan.lane * 0.6]);
-    const stops = [seat, ...(seat && strandAt ? strandAt(seat) : own), slot].filter((stop) => stop !== undefined);
+    const onWire =
+      seat && strandAt ? strandAt(seat) : lane.map(([x, y]): Point => [x, y + scatter * scene.plan.lane * 0.6]);
+    const stops = [seat, ...onWire, slot].filter((stop) => stop !== undefined);
     return courseThrough(isReply ? stops.reverse() : stops);
   };
 }
@@ -88,15 +89,14 @@ function scatterOf({ from, kind, isNamed }: StageFlight): number {
 }
 
 export function courseThrough(stops: readonly Point[]): Course {
-  const [first, last] = [stops[0]!, stops.at(-1)!];
+  const startX = stops[0]![0];
+  const width = stops.at(-1)![0] - startX;
   return (part) => {
-    const [x] = mix(first, last, part);
-    const leg = clamp(
-      stops.findLastIndex(([own]) => (x - own) * (last[0] - first[0]) >= 0),
-      0,
-      stops.length - 2,
-    );
-    const [from, to] = [stops[leg]!, stops[leg + 1]!];
+    const x = startX + width * part;
+    const passed = stops.findLastIndex((stop) => (x - stop[0]) * width >= 0);
+    const leg = clamp(passed, 0, stops.length - 2);
+    const from = stops[leg]!;
+    const to = stops[leg + 1]!;
     return [x, mix(from, to, ease((x - from[0]) / (to[0] - from[0] || 1)))[1]];
   };
 }
@@ -108,7 +108,8 @@ function progressOf(
   { from, forMs, isReply, isLost, onScreenMs }: StageFlight,
   stop: number,
 ): { part: number; isHeld: boolean } {
-  const [{ now }, { state }] = [scene, wire];
+  const { now } = scene;
+  const { state } = wire;
   if (onScreenMs) {
     const [leavesMs, arrivesMs] = onScreenMs;
     const share = (screenMsOf(scene.stage.clock!, now.atMs) - leavesMs) / (arrivesMs - leavesMs);
@@ -150,10 +151,12 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
     const radius = isPill
       ? textWidth(flight.label, 13) / 2 + 6
       : Math.min(flight.isNamed ? Infinity : largest, radiusOf(scene, flight));
-    const [startX, endX] = [course(0)[0], course(1)[0]];
+    const startX = course(0)[0];
+    const endX = course(1)[0];
     const stop = plan.isAcross ? Math.max(0, Math.abs(cutX - startX) - 13 - radius) / Math.abs(endX - startX) : 0.3;
     const { part, isHeld } = progressOf(scene, wire, flight, stop);
-    const [[x, y], side] = [course(part), isReply ? 1 : -1];
+    const [x, y] = course(part);
+    const side = isReply ? 1 : -1;
     if (flight.isLost && flight.isNamed && hasHappened(flight.to, now)) {
       const [atX, atY] = course(0.5);
       cross(scene, 'line thick round ink', [atX, atY], 6);
@@ -175,15 +178,15 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       else drawDot(scene, kind, course, part, radius, caller);
       const label = kind === 'late' ? (isReply ? 'too late' : '') : flight.label;
       const isNamed = flight.isNamed === true || kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
+      if (!isNamed) continue;
       const half = textWidth(label, 13) / 2;
-      if (isNamed && !plan.isAcross && Math.abs(x - labelX) > 60) {
+      if (!plan.isAcross && Math.abs(x - labelX) > 60) {
         labelX = x;
         const beside = side * (radius + half + 4);
         const fits = x + beside > half && x + beside < plan.width - half;
         scene.pen.text(`strong halo ${tones[kind]}`, [x + (fits ? beside : -beside), pointOn(route, 0.5)[1]], label);
       }
       if (
-        !isNamed ||
         Math.abs(x - labelX) < 60 ||
         x < left - 1 ||
         x > right + 1 ||
@@ -216,9 +219,12 @@ export function drawDot(
   radius: number,
   caller = '',
 ): void {
-  const [[x, y], tone] = [course(part), tones[kind]];
+  const [x, y] = course(part);
+  const tone = tones[kind];
   if (kind === 'late' || kind === 'cached') return pen.dot(`hollow ${tone}`, [x, y], radius);
-  const [dx, dy] = [Math.abs(x - course(0)[0]), Math.abs(y - course(0)[1])];
+  const start = course(0);
+  const dx = Math.abs(x - start[0]);
+  const dy = Math.abs(y - start[1]);
   if (dx + dy > radius) {
     const [across, down] = dx > dy ? [0, radius * 0.85] : [radius * 0.85, 0];
     const end = course(part * Math.max(0, 1 - (radius * 7) / Math.max(dx, dy)));

@@ -27,8 +27,8 @@ export function shareLeft({ dueMs, forMs }: Timed, { atMs }: Instant): number {
 }
 
 export function tryAt(tries: Track<StageTry>, now: Instant): StageTry & { ageMs: number } {
-  const [atMs = 0, , value] = tries[indexAt(tries, now)] ?? [];
-  return { phase: 'idle', ...value, ageMs: now.atMs - atMs };
+  const entry = tries[indexAt(tries, now)];
+  return entry ? { ageMs: now.atMs - entry[0], ...entry[2] } : { ageMs: now.atMs, phase: 'idle' };
 }
 
 export function drawTries(scene: Scene, part: PartOf<'tries'>, room: Box): void {

@@ -1,3 +1,4 @@
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { type Box, px, type Shape, textWidth } from '../figure/shape.ts';
 import { placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
 import type { Stage } from './stage.ts';
@@ -80,6 +81,9 @@ export function seconds(ms: number): string {
 
 const spelled = ([x, y]: Point): string => `${px(x)} ${px(y)}`;
 
+/** A circle from its leftmost point. A picture has hundreds of dots, but few radii. */
+const circleOf = memoizeByKey((r: number) => `a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`);
+
 /** Adds shapes to a list. Marks of one look share a path, so fifty dots cost a browser one element. */
 export class Pen {
   readonly shapes: Shape[];
@@ -138,7 +142,7 @@ export class Pen {
 
   dot(look: string, [x, y]: Point, radius: number): void {
     const r = px(radius);
-    this.path(look, `M${px(x - r)} ${px(y)}a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`);
+    this.path(look, `M${px(x - r)} ${px(y)}${circleOf(r)}`);
   }
 
   /** It has the area of a dot with this radius. */

@@ -21,12 +21,15 @@ export function hasHappened(event: Instant | undefined, now: Instant): boolean {
 
 /** @returns the index of the entry that holds at `now`, or -1 before the first. */
 export function indexAt(track: Track<unknown>, now: Instant): number {
-  return bisect(track, (entry) => !hasHappened({ atMs: entry[0], seq: entry[1] }, now)) - 1;
+  const { atMs, seq } = now;
+  return bisect(track, (entry) => entry[0] > atMs || (entry[0] === atMs && entry[1] > seq)) - 1;
 }
 
 /** @returns the value at `now`; undefined before the first entry. */
 export function valueAt<T>(track: Track<T>, now: Instant): T | undefined {
-  return track[indexAt(track, now)]?.[2];
+  const index = indexAt(track, now);
+  // Reading index -1 is a slow lookup by name.
+  return index < 0 ? undefined : track[index]![2];
 }
 
 /** Sets the value from a record on. Call it in the order of the trace. A value equal to the last adds no entry. */
