@@ -1,5 +1,5 @@
 /** The fonts that haven't been checked yet. */
-let pending: Set<CSSFontFaceRule> | undefined;
+let pending: CSSFontFaceRule[] | undefined;
 
 /**
  * A font that misses the first paint is never used (`font-display: optional`), so that the text doesn't jump. When the
@@ -10,16 +10,13 @@ let pending: Set<CSSFontFaceRule> | undefined;
  */
 export function admitLateFonts(): void {
   if (!pending && !performance.getEntriesByType('resource').some(({ name }) => name.endsWith('.woff2'))) return;
-  pending ??= new Set(optionalFonts());
-  for (const rule of pending) {
-    const face = faceOf(rule);
-    if (face?.status === 'unloaded') {
-      face.load().catch(() => undefined);
-      continue;
-    }
-    pending.delete(rule);
+  // Read before any is declared again, which resets the others' status.
+  const fonts = (pending ?? optionalFonts()).map((rule) => ({ rule, unloaded: unloadedFaceOf(rule) }));
+  pending = fonts.filter(({ unloaded }) => unloaded).map(({ rule }) => rule);
+  for (const { rule, unloaded } of fonts) {
     const sheet = rule.parentStyleSheet!;
-    if (isUnused(rule)) sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
+    if (unloaded) unloaded.load().catch(() => undefined);
+    else if (isUnused(rule)) sheet.insertRule(rule.cssText.replace('optional', 'swap'), sheet.cssRules.length);
   }
 }
 
@@ -31,11 +28,12 @@ function optionalFonts(): CSSFontFaceRule[] {
     .filter(({ style }) => style.getPropertyValue('font-display') === 'optional');
 }
 
-function faceOf({ style }: CSSFontFaceRule): FontFace | undefined {
+function unloadedFaceOf({ style }: CSSFontFaceRule): FontFace | undefined {
   // Browsers differ in whether they quote the name.
   const family = style.getPropertyValue('font-family');
   const slant = style.getPropertyValue('font-style') || 'normal';
-  return [...document.fonts].find((face) => family.includes(face.family) && face.style === slant);
+  const face = [...document.fonts].find((own) => family.includes(own.family) && own.style === slant);
+  return face?.status === 'unloaded' ? face : undefined;
 }
 
 /** Timings don't tell: a browser may give up on a font before the first paint. */
