@@ -98,7 +98,7 @@ test('a lesson says when its worker fails to load, and recovers on the next beat
 });
 
 for (const name of ['Play', 'Faster'])
-  test(`“${name}” doesn’t pause a run that was still being simulated`, async ({ page }) => {
+  test(`“${name}” takes effect on a run that was still being simulated`, async ({ page }) => {
     let release = () => {};
     const released = new Promise<void>((resolve) => (release = resolve));
     await page.route('**/*.worker-*.js', (route) => released.then(() => route.continue()));
@@ -107,6 +107,12 @@ for (const name of ['Play', 'Faster'])
     await page.getByRole('button', { name: 'Give each holder a token' }).click();
     await expectPlayer(page, 'loading');
     await button(page, name).click();
+    // Checked in every frame, because a fast run is soon over.
+    const playing = page.waitForFunction((isFast) => {
+      const faster = document.querySelector(`.transport.running [aria-pressed=${isFast}]`);
+      return faster?.textContent.includes('Faster');
+    }, name === 'Faster');
     release();
+    await playing;
     await expect(reply(page)).toContainText('Bo’s work is safe');
   });

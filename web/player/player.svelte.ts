@@ -56,6 +56,7 @@ export class Player<Source extends RunSource = RunSource> {
   }
 
   toggleFast(): void {
+    if (this.state === 'loading') return void this.#deferred.push(() => this.toggleFast());
     if (prefersReducedMotion.current && !this.isPlaying) return this.skip();
     this.#play();
     this.isFast = !this.isFast;
