@@ -40,7 +40,7 @@ function tell(log: NamedFile, session?: string) {
   const found = classifyFiles([...servers, log], () => true);
   if (session !== undefined) found.clients[0]!.session = session;
   const read = readSources(found, { path: () => true });
-  const { incidents } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  const { incidents } = explainSources(found, read, { sessionHint: 'say which one' });
   return { says: incidents[0]!.headline.text, notes: read.notes.join(' '), asides: read.asides };
 }
 
@@ -99,8 +99,8 @@ function saysOf(texts: Record<string, string>): string {
     [...servers, ...Object.entries(texts).map(([name, text]) => textFile(name, text))],
     () => true,
   );
-  return explainSources(found, readSources(found, { path: () => true }), { sessionHint: () => '' }).incidents[0]!
-    .headline.text;
+  return explainSources(found, readSources(found, { path: () => true }), { sessionHint: '' }).incidents[0]!.headline
+    .text;
 }
 
 test.each<[string, Record<string, string>]>([
@@ -159,7 +159,7 @@ test('many unrelated logs share one note', () => {
   const logs = Array.from({ length: 50 }, (_, i) => textFile(`pods/p${i}/app.log`, '2026-12-17 02:00:00 INFO started'));
   const found = classifyFiles([...servers, ...logs], () => false);
   const history = readSources(found, { path: () => true });
-  explainSources(found, history, { sessionHint: () => '' });
+  explainSources(found, history, { sessionHint: '' });
   expect(fewNotes(history.notes)).toEqual([
     'p0/app.log names none of the sessions involved, and was left out (and 49 more like it)',
   ]);

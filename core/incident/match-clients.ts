@@ -126,8 +126,8 @@ export interface Matched {
 export interface Hints {
   /** Names from the znodes' data, by session. */
   fromData: ReadonlyMap<string, string>;
-  /** Words the advice on how to name a log's session, which differs between the command line and the page. */
-  sessionHint: (session: string) => string;
+  /** How to name a log's session, on the command line or the page. It offers no example: a wrong one would blame the wrong client. */
+  sessionHint: string;
 }
 
 /**
@@ -154,7 +154,7 @@ export function readClients(
     const sessions = sessionsOf(log);
     if (sessions.length === 0) {
       const offered = candidatesFor(log, ephemerals);
-      notes.push(offered ? `${offered.message}: ${sessionHint(offered.sessions[0]!)}` : whyUnknown(log));
+      notes.push(offered ? `${offered.message}: ${sessionHint}` : whyUnknown(log));
       if (offered) unmatched.push({ name: log.name, sessions: offered.sessions });
     } else {
       notes.push(...doubtsAbout(log));

@@ -16,7 +16,7 @@ function textFile(name: string, text: string): NamedFile {
 function report(files: readonly NamedFile[], { from, to }: { from?: string; to?: string } = {}): string {
   const sources = classifyFiles(files, () => true);
   const history = readSources(sources, { path: () => true, data: true, ...(to && { toMs: ms(to) }) });
-  const options = { data: true, sessionHint: () => '', sinceMs: from ? ms(from) : undefined };
+  const options = { data: true, sessionHint: '', sinceMs: from ? ms(from) : undefined };
   const [first] = explainSources(sources, history, options).incidents;
   return first ? reportLines(reportOf(first, history), '').join('\n') : whyNoIncidents(history);
 }

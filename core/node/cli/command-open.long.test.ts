@@ -48,6 +48,12 @@ test('the servers’ log says who lost the lock; a client’s own log, that it k
   expect(page).not.toMatch(/ (src|href)=|url\(|@import/);
 });
 
+test('a log that names no session gets candidates, but no ready-made guess to copy', async () => {
+  writeFileSync(join(folder, 'app.log'), readFileSync(join(fixture, 'ben.log')));
+  const { log } = await read(serverLog, folder);
+  expect(log.notes).toEqual([expect.stringMatching(/may be 0x\w+ or 0x\w+: .*--client SESSION=FILE/)]);
+});
+
 test('what znodes hold is shown only when asked for', async () => {
   const names = async (...args: string[]) =>
     (await read(serverLog, ...args)).incidents[0]!.holdings.map(({ name, end, token }) => [name, end, token]);

@@ -57,7 +57,7 @@ function report(sources: IncidentSources, paths: string[], options: Options): nu
   const { incidents, onlyLogsAnswer } = explainSources(sources, history, {
     sinceMs: query.fromMs,
     data: options.data,
-    sessionHint: (session) => `pass the right session in place of the name, as in --client ${session}=FILE`,
+    sessionHint: 'if you know which, pass --client SESSION=FILE',
   });
   const [first] = incidents;
   if (!first) {

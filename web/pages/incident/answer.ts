@@ -78,7 +78,7 @@ export function openIncident(
     if (session !== undefined) client.session = session;
     if (client.name === pasted) delete client.file;
   }
-  const { incidents, unmatched, onlyLogsAnswer } = explainSources(found, read, { sessionHint: () => 'say which one' });
+  const { incidents, unmatched, onlyLogsAnswer } = explainSources(found, read, { sessionHint: 'say which one' });
   if (onlyLogsAnswer) return fromLogs();
   if (incidents.length === 0) throw new Unreadable(whyNoIncidents(read));
   return {
