@@ -63,7 +63,11 @@ export class Player<Source extends RunSource = RunSource> {
   }
 
   pause(): void {
-    if (this.isPlaying) this.act(() => void this.#actor.send({ type: 'toggled' }));
+    if (!this.isPlaying) return;
+    this.act(() => {
+      this.#actor.send({ type: 'toggled' });
+      return undefined;
+    });
   }
 
   step(by: 1 | -1): void {
