@@ -1,3 +1,4 @@
+import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
@@ -14,16 +15,22 @@ export async function freePort(): Promise<number> {
 /** Below the ports that the kernel hands out by itself. Every process begins somewhere else. */
 let nextLasting = 15_000 + Math.floor(Math.random() * 15_000);
 
-/** A free port for a server that may be restarted: no connection and no `freePort` takes it meanwhile. */
+/**
+ * A free port for a server that may be restarted: no connection, `freePort` or `lastingPort` takes it meanwhile.
+ * It is reserved among our processes by the UDP port of the same number, which stays bound until this one ends.
+ */
 export async function lastingPort(): Promise<number> {
   const port = nextLasting++;
-  const server = createServer().listen(port, '127.0.0.1');
+  const reservation = createSocket('udp4').bind(port, '127.0.0.1').unref();
   try {
+    await once(reservation, 'listening');
+    const server = createServer().listen(port, '127.0.0.1');
     await once(server, 'listening');
+    await once(server.close(), 'close');
+    return port;
   } catch (error) {
+    reservation.close();
     if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return lastingPort();
     throw error;
   }
-  await once(server.close(), 'close');
-  return port;
 }
