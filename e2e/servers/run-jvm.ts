@@ -63,7 +63,10 @@ export function runJvm(
   return {
     pid: jvm.pid,
     kill: (signal) => void jvm.kill(signal),
-    failure: () => (hasEnded() ? `it ended: ${readFileSync(logFile, 'utf8').slice(-2_000)}` : undefined),
+    failure: () =>
+      hasEnded()
+        ? `it ended with ${jvm.signalCode ?? jvm.exitCode}: ${readFileSync(logFile, 'utf8').slice(-2_000)}`
+        : undefined,
     gone,
     async stop() {
       if (!hasEnded()) {

@@ -70,6 +70,6 @@ describe('a server of our own', needs(javaZooKeeper), () => {
 test('a server that ends instead of serving says why', async () => {
   const server = { kind: 'java', java: process.execPath, classPath: '', from: 'a test' } as const;
   await expect(startZooKeeper({ server })).rejects.toThrow(
-    /^ZooKeeper \(from a test\) does not serve at 127.0.0.1:\d+: it ended: .*bad option/s,
+    /^ZooKeeper \(from a test\) does not serve at 127.0.0.1:\d+: it ended with \d+: .*bad option/s,
   );
 });
