@@ -1,10 +1,9 @@
 import { Readable } from 'node:stream';
-import axios from 'axios';
 import nodeFetch, { Request as NodeFetchRequest } from 'node-fetch';
 import undici from 'undici';
 import { expect, onTestFinished, test } from 'vitest';
 import { http, retry } from '../../core/node/machines/index.ts';
-import { startService, tryCalls } from '../../core/node/testing.ts';
+import { startService } from '../../core/node/testing.ts';
 
 test.each([
   [
@@ -25,12 +24,4 @@ test.each([
   onTestFinished(() => service.close());
   await retry(http(send), { backoff: { kind: 'none' } })(...argumentsFor(service.url));
   expect(await service.verdict()).toMatchObject({ status: 'holds' });
-});
-
-test('axios, called with one object, aborts the attempt that times out', async () => {
-  const { status, story } = await tryCalls('web calls api. drop the next message from api to web', ({ url }) => {
-    const request = retry(http(axios), { tryTimeoutMs: 1000 });
-    return () => request({ url, method: 'GET' });
-  });
-  expect([status, story]).toEqual(['holds', expect.stringContaining('stops waiting for request 1')]);
 });

@@ -208,30 +208,10 @@ test('a Request can serve as the options of another', async () => {
   expect(bodies).toEqual(['order']);
 });
 
-test('a client that takes only options gets the signals of its wrappers and its caller', async () => {
-  const caller = new AbortController();
-  const { url, bodies } = await serve(503, () => caller.abort());
-  const signals: (AbortSignal | undefined)[] = [];
-  function send(options: RequestInit & { url: string }): Promise<Response> {
-    signals.push(options.signal ?? undefined);
-    return fetch(options.url, options);
-  }
-  const call = retry(http(send), { ...atOnce, totalCalls: 5 });
-  await expect(call({ url, ...keyed, signal: caller.signal })).rejects.toBeDefined();
-  expect([bodies, signals.length]).toEqual([['order', 'order'], 2]);
-
-  const deadline = new AbortController();
-  const silent = await serve(() => deadline.abort());
-  await expect(call.with({ signal: deadline.signal })({ url: silent.url, method: 'GET' })).rejects.toBeDefined();
-  expect(signals.at(-1)?.aborted).toBe(true);
-});
-
-test('the caller’s own data gets no signal, even if it has a url', async () => {
+test('the caller’s own data gets no signal, even if it has a url and a method', async () => {
   const { url, bodies } = await serve(200);
-  const send = (hook: { url: string }, init?: RequestInit) =>
-    fetch(hook.url, { ...init, method: 'POST', body: JSON.stringify(hook) });
+  const send = (hook: { url: string }) => fetch(hook.url, { method: 'POST', body: JSON.stringify(hook) });
   const hook = { url, method: 'card' };
   await retry(http(send))(hook);
-  await retry(http((data: { url: string }) => send(data)))({ url });
-  expect(bodies).toEqual([JSON.stringify(hook), JSON.stringify({ url })]);
+  expect(bodies).toEqual([JSON.stringify(hook)]);
 });

@@ -4,7 +4,7 @@ import { validFunction } from '../client/valid-options.ts';
 import { responseOf, statusOf } from '../wire/http-response.ts';
 import { WriteAttempts } from './duplicates.ts';
 import { meaningOf, PolicyError, type ErrorMeaning } from './policy-error.ts';
-import { isOptionsWithUrl, isRequest, RequestCopier } from './request-copy.ts';
+import { isRequest, RequestCopier } from './request-copy.ts';
 import type { CallOptions, Prepare, PreparedCall } from './work.ts';
 
 type Send = (...args: unknown[]) => unknown;
@@ -35,15 +35,13 @@ function prepareRequest(send: Send, [input, given, ...rest]: unknown[], options:
   const request = isRequest(input) ? input : undefined;
   const copier = new RequestCopier();
   const target = copier.input(input);
-  // A client that is called as `send({ url, method })` looks for its signal there. To a function of two parameters, that object may be data.
-  const soleOptions = given === undefined && send.length < 2 && isOptionsWithUrl(target) ? target : undefined;
   const init = copier.options(given as RequestInit | undefined);
   if (init.headers && !Array.isArray(init.headers) && Symbol.iterator in init.headers)
     init.headers = new Headers(init.headers);
   if (request) init.headers ??= new Headers(request.headers);
   // Any `init` would reset these.
   const referrer = request && { referrer: request.referrer, referrerPolicy: request.referrerPolicy };
-  const signals = [options.signal, init.signal === undefined ? (request ?? soleOptions)?.signal : init.signal].filter(
+  const signals = [options.signal, init.signal === undefined ? request?.signal : init.signal].filter(
     (signal) => !!signal,
   );
   const { key, idempotent = key !== undefined || isIdempotent(input, init), ...others } = options;
@@ -57,9 +55,8 @@ function prepareRequest(send: Send, [input, given, ...rest]: unknown[], options:
       connected();
       // A wrapper can be told to repeat every call, but a second request would have no body.
       if (copier.hasStream && latest) return latest;
-      const ending = { signal: anySignal([signal, ...signals], input) };
       const copy = request && request.body !== null ? request.clone() : target;
-      latest = send(soleOptions ? { ...soleOptions, ...ending } : copy, { ...referrer, ...init, ...ending }, ...rest);
+      latest = send(copy, { ...referrer, ...init, signal: anySignal([signal, ...signals], input) }, ...rest);
       return writes && !copier.hasStream ? writes.follow(latest, signal) : latest;
     },
     ...(copier.hasStream ? { isFailure: responseRules.isFailure } : responseRules),

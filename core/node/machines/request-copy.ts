@@ -50,11 +50,6 @@ export function isRequest(input: unknown): input is Request {
   return input instanceof Request || (typeof clone === 'function' && body instanceof ReadableStream);
 }
 
-/** Without a method, it could be the caller's own data, such as a webhook's. */
-export function isOptionsWithUrl(input: unknown): input is RequestInit {
-  return isPlain(input) && 'url' in input && 'method' in input;
-}
-
 function isPlain(value: unknown): value is object {
   return (
     typeof value === 'object' &&
