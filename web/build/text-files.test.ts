@@ -9,15 +9,15 @@ const root = join(import.meta.dirname, '../..');
 test('a lesson as text has the numbers of its run, and no links into the page', () => {
   const markdown = lessonText(root, twoHolders);
   expect(markdown).toMatch(/^## .*20\ss/m);
-  expect(markdown).toMatch(/^1\. .*Ana/m);
+  expect(markdown).toMatch(/^\*\*What happens:\*\* .*Ana/m);
   const [story, code] = markdown.split('### The fix in kazoo');
   expect(story).not.toMatch(/[{}]|\]\(#|until:/);
   expect(code).toContain('stat.czxid');
 });
 
-test('a goal is followed by a try that meets it, and a remedy by its count', () => {
+test('an experiment is a table of tries, and a remedy has its count', () => {
   const markdown = lessonText(root, twoHolders);
-  expect(markdown).toMatch(/^\*\*Try it:\*\* .+\n\n### .+ · Ana is frozen: \d+\ss\n\n\*\*/m);
+  expect(markdown).toMatch(/^\| \*\*.+ · Ana is frozen: \d+\ss\*\* \| \*\*.+ \|$/m);
   expect(markdown).toMatch(/ in \d+ of 50 runs /);
 });
 

@@ -5,7 +5,8 @@ import type { Primer } from '../../lessons/kit/source/open/primer.ts';
 import { primers } from '../../lessons/primers.ts';
 import { cached } from './generator/cache.ts';
 import { readPrimer, shownPlay } from './primers.ts';
-import { type OutlineBlock, outlineStep, storyOutline } from './reading/outline.ts';
+import type { OutlineBlock, Passage } from './reading/blocks.ts';
+import { outlineStep, storyOutline } from './reading/outline.ts';
 import { makeStory, storyStep, withoutLinks } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
 
@@ -62,17 +63,29 @@ export function primerText(root: string, primer: Primer): string {
 
 const fenced = (lines: readonly string[]): string => ['```', ...lines, '```'].join('\n');
 
+function passageText({ label, text, html }: Passage): string {
+  return [label && `**${label}**`, text, html].filter(Boolean).join(' ');
+}
+
+function tableText(head: readonly string[], rows: readonly Passage[][]): string {
+  const cells = [head, head.map(() => '-'), ...rows.map((row) => row.map(passageText))];
+  return cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`).join('\n');
+}
+
 function blockText(block: OutlineBlock): string[] {
   switch (block.is) {
     case 'beat':
       return [`## ${block.beat.heading}`, block.beat.html];
     case 'paragraph':
-      return [[block.label && `**${block.label}**`, block.text, block.html].filter(Boolean).join(' ')];
-    case 'stops':
-      return [block.html.map((text, at) => `${at + 1}. ${text}`).join('\n')];
+      return [passageText(block)];
     case 'code':
       return [fenced(block.lines)];
-    case 'stage':
+    case 'table':
+      return [tableText(block.head, block.rows)];
+    case 'still':
+      return block.title?.html ? [passageText(block.title)] : [];
+    case 'listings':
+    case 'live':
       return [];
     case 'folded':
       return [`### ${block.summary}`, ...block.blocks.flatMap(blockText)];

@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { lessons } from '../../../lessons/index.ts';
-import { isReleased } from '../../../lessons/kit/fixtures/released.ts';
 import { beatNumbersIn } from '../../../lessons/kit/story/markdown.ts';
 
 const read = (path: string) => readFileSync(new URL(`../../../${path}`, import.meta.url), 'utf8');
@@ -12,8 +11,14 @@ test.each(lessons.map(({ id }) => id))('%s: a heading has an anchor for every nu
   expect(anchors).toEqual(beatNumbersIn(read(`lessons/${id}/story.md`)));
 });
 
-test.each(lessons.map(({ id }) => id))('%s: no picture of the stage is shown twice', (id) => {
-  const pictures = read(`dist/site/${id}-read.html`).match(/<figure><svg.*?<\/svg>/gs)!;
-  expect(pictures.length).toBeGreaterThanOrEqual(isReleased(id) ? 3 : 1);
-  expect(new Set(pictures).size).toBe(pictures.length);
+test.each(lessons.map(({ id }) => id))('%s: every beat that plays has a picture, and the ending’s differ', (id) => {
+  const sections = read(`dist/site/${id}-read.html`).split('<h2 class="').slice(1);
+  const unpictured = sections.filter((html) => !/^(fix-it|new-case)"/.test(html) && !html.includes('<figure>'));
+  expect(unpictured.map((html) => html.slice(0, 80))).toEqual([]);
+  const proofs = sections.at(-1)!.match(/<svg class="wide".*?<\/svg>/gs)!;
+  expect(new Set(proofs).size).toBe(proofs.length);
+});
+
+test.each(lessons.map(({ id }) => id))('%s: no sentence asks for a drag, which the page doesn’t have', (id) => {
+  expect(read(`dist/site/${id}.md`).match(/^.*\b(drag|show me)\b.*$/gim) ?? []).toEqual([]);
 });

@@ -1,58 +1,61 @@
+/** A run's stage, timeline and code as HTML that needs no script. */
 import { describeStage } from '../../../core/frame/stage/describe.ts';
 import { pacingOf } from '../../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../../core/frame/stage/picture.ts';
-import { planStage } from '../../../core/frame/stage/plan.ts';
+import { codeGroups } from '../../../core/frame/stage/plan-code.ts';
 import { momentOf } from '../../../core/frame/stage/playback.ts';
+import { cursorShapes, stripShapes } from '../../../core/frame/strip/draw-strip.ts';
+import { figureStrip } from '../../../core/frame/strip/figure-strip.ts';
+import { planStrip } from '../../../core/frame/strip/plan-strip.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
-import { storyStage } from '../../../lessons/kit/stage.ts';
-import type { StagedBeat, Story } from '../../../lessons/kit/story/story.ts';
-import { isTouched, shownTries } from '../../../lessons/kit/source/finished/pick.ts';
-import { takeWords } from '../../../lessons/kit/source/finished/take.ts';
-import { type Markup, markup, responsiveSvg } from '../../html.ts';
-import { shapesSvg } from '../shapes-svg.ts';
+import { type Take, takeOf } from '../../../lessons/kit/source/finished/take.ts';
+import { type Markup, markup, responsiveSvg, trusted } from '../../html.ts';
+import { fitStage } from '../../player/fit-stage.ts';
 import { simulatorFor } from '../runs.ts';
+import { shapesSvg } from '../shapes-svg.ts';
+import { posterSizes } from '../stage-poster.ts';
+import type { StillBlock, StillRun } from './blocks.ts';
 
-/** @returns figures by beat number: the healthy system, the failure, its cause and the fix. */
-export function storyStills(lesson: Lesson, { beats }: Story): Map<string, Markup> {
-  const played = beats.filter((beat) => 'script' in beat).filter(({ kind }) => kind !== 'your-turn');
-  const [healthy, failure, cause] = played.filter(({ kind }) => kind !== 'remedies');
-  const fix = played.findLast(({ kind }) => kind === 'remedies') ?? played.at(-1);
-  const stills = new Map<string, Markup>();
-  const drawn = new Set<string>();
-  for (const beat of new Set([healthy, failure, cause, fix])) {
-    if (!beat) continue;
-    const { drawing, caption } = beatStill(lesson, beat);
-    // A beat that replays the failure may end on the same picture.
-    if (!drawn.has(drawing.html)) stills.set(beat.id, markup`<figure>${drawing}${caption}</figure>`);
-    drawn.add(drawing.html);
-  }
-  return stills;
+const timelineSizes = { wide: { width: 720, height: 150 }, small: { width: 336, height: 115 } };
+
+function takeFor(lesson: Lesson, { script, pick }: StillRun): Take {
+  return takeOf(lesson, script, pick, simulatorFor(lesson));
 }
 
-export const liveLink = ({ id }: Lesson, beat: string): Markup =>
-  markup`<a class="muted no-print" href="./${id}.html#${beat}">Play this part</a>`;
-
-/** Draws a beat's stage at its last stop. The opener's is drawn at its first, while the system is still at work. */
-function beatStill(lesson: Lesson, { script, show, open, id }: StagedBeat): { drawing: Markup; caption: Markup } {
-  const simulate = simulatorFor(lesson);
-  const pick = isTouched(script.shown) ? script.shown : (shownTries(script).flat().at(-1) ?? {});
-  const { variant, knobs, decisions, stops, until } = takeWords(lesson, script, pick, simulate);
-  const stage = storyStage(lesson, simulate(variant, knobs, decisions), { speed: script.speed });
-  const pacing = pacingOf(stage, script.speed);
-  const stop = id === '0' ? 0 : stops.length - 1;
-  const position = pacing.positionAt(pacing.screenMsAt(stops[stop] ?? until));
-  const code = show === 'code' || show === 'chart';
-  const plans = {
-    wide: planStage(stage, { width: 720, height: code ? 470 : 330 }, { code }),
-    small: planStage(stage, { width: 328, height: code ? 430 : 330 }, { code }),
-  };
+/** @returns the stage as the lesson's page shows it at rest, and the captions that stand under its boxes. */
+export function stillHtml(lesson: Lesson, block: StillBlock): Markup {
+  const take = takeFor(lesson, block);
+  const { stage, stops, until } = take;
+  const moment = (block.isOpening ? stops.at(-2) : undefined) ?? until;
+  const pacing = pacingOf(stage, block.script.speed);
+  const screenMs = pacing.screenMsAt(moment);
+  const position = pacing.positionAt(screenMs);
+  const plans = { wide: fitStage(stage, posterSizes.wide).plan, small: fitStage(stage, posterSizes.small).plan };
   const description = describeStage(stage, momentOf(stage, position).now).join(' ');
-  const drawings = responsiveSvg(plans, description, (plan) =>
-    shapesSvg(pictureOf(stage, plan, position, open).shapes),
-  );
-  const caption = markup`<figcaption class="muted">
-    ${script.options.length > 1 && `${script.options.find((option) => option.id === pick.option)?.label ?? 'No fix'}. `}
-    ${stops.length > 1 && `At step ${stop + 1}. `}${liveLink(lesson, id)}
-  </figcaption>`;
-  return { drawing: markup`${drawings}`, caption };
+  const drawings = responsiveSvg(plans, description, (plan) => shapesSvg(pictureOf(stage, plan, position).shapes));
+  const reached = take.captions.filter((caption) => pacing.screenMsAt(caption) <= screenMs);
+  const latest = [...new Map(reached.map((caption) => [caption.box, caption])).values()];
+  const leftOf = (box: string): number => plans.wide.frames.get(box)?.x ?? 0;
+  const captions = latest
+    .sort((a, b) => leftOf(a.box) - leftOf(b.box))
+    .map(({ mark, html }) => markup`<li data-mark="${mark}">${trusted(html)}</li>`);
+  return markup`${drawings}${captions.length > 0 && markup`<ul class="captions">${captions}</ul>`}
+    ${block.hasTimeline && timelineHtml(take)}`;
+}
+
+function timelineHtml({ figure, until }: Take): Markup[] {
+  const strip = figureStrip(figure);
+  return responsiveSvg(timelineSizes, 'The run’s timeline', (size) => {
+    const plan = planStrip({ ...strip, seenMs: strip.period.toMs }, size);
+    return shapesSvg([...stripShapes(plan), ...cursorShapes(plan, until.atMs)]);
+  });
+}
+
+/** @returns each different program on a run's stage, with the names of those who run it. */
+export function listingsOf(lesson: Lesson, run: StillRun): { owners: string; lines: string[] }[] {
+  const { boxes, wires } = takeFor(lesson, run).stage;
+  return codeGroups(boxes, wires).map((group) => ({
+    owners: group.map(({ name }) => name).join(', '),
+    lines: group[0]!.listing.lines.map(({ text }) => text),
+  }));
 }
