@@ -26,7 +26,7 @@ export const keyLines: Readonly<Record<string, KeyLine>> = {
   'clocks/Save.java': ['AND version =', 'AND 0 <'],
   'clocks/save.ts': ['AND version =', 'AND 0 <'],
 
-  'dead-holder/bounded.py': ['timeout=LIMIT_S, ', ''],
+  'dead-holder/bounded.py': ['timeout=LIMIT_S', ''],
   'dead-holder/Bounded.java': ['job.get(limitSeconds,', 'job.get(Long.MAX_VALUE,'],
   'dead-holder/bounded.ts': ['AbortSignal.timeout(limitMs)', ''],
 
