@@ -224,6 +224,14 @@ describe('what a library does by itself', () => {
     expect([60_000, 66_000].map((ms) => at(part.work, ms)?.hungMs)).toEqual([5000, undefined]);
     expect(valueAt(line, instantAt(60_000))).toBe(listing.blame?.line);
   });
+
+  test('a holder that is done says which timeout ended it, and keeps its stuck work', () => {
+    const timedOut = stageOf(deadHolder, 'work-timeout');
+    expect(last(boxIn(timedOut, 'card', 'ana').status)?.text).toMatch(/timed out at 20\ss/);
+    expect(last(partIn(timedOut, 'ana', 'heartbeats').work)?.hungMs).toBe(5000);
+    expect(last(boxIn(timedOut, 'card', 'bo').status)?.text).toBe('is done');
+    expect(last(boxIn(stageOf(deadHolder, 'impatient'), 'card', 'bo').status)?.text).toBe('gave up waiting');
+  });
 });
 
 test('a store shows which stamps it compared, and is blamed only if the last write loses', () => {

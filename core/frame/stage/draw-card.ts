@@ -9,7 +9,7 @@ import { divide } from './plan.ts';
 import { roomInWire, roomsOf, handOf } from './rooms.ts';
 import { baseline, centreOf, clamp, drawStatus, drawTag, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CardBox, StageBox } from './stage.ts';
-import { valueAt } from './track.ts';
+import { indexAt, valueAt } from './track.ts';
 
 /** A person or a process: its mark and name, its thing, and what it believes. */
 export function drawCard(scene: Scene, card: CardBox): void {
@@ -135,7 +135,10 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   const hasPulse = partsInBox(scene.stage, box, scene.plan.isAcross)[0]?.is === 'heartbeats';
   // Its cardiogram carries the tag, which leaves the card's edge to the fault's switch.
   if (condition === 'frozen' && hasPulse && roomsOf(scene, box).body.width > 0) return;
-  drawTag(scene, condition, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));
+  const hungMs = scene.now.atMs - box.condition[indexAt(box.condition, scene.now)]![0];
+  const isTimed = condition === 'hung' && hasPulse && scene.plan.width >= 520 && hungMs >= 1000;
+  const words = isTimed ? `hung for ${Math.floor(hungMs / 1000)} s` : condition;
+  drawTag(scene, words, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));
 }
 
 /** On the edge or beside the box, where it takes no room from the name and the status. */

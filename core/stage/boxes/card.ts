@@ -15,7 +15,7 @@ import { deathsOf } from './condition.ts';
 import { copyOf, parcelParts } from './copies.ts';
 import { leaseParts } from './leases.ts';
 import { harmsOf } from './harmed.ts';
-import { libraryParts } from './library.ts';
+import { libraryParts, withTimeouts } from './library.ts';
 import { memoryParts } from './memory.ts';
 import { sessionStatusOf } from './patience.ts';
 import { priceParts, programStatus } from './programs.ts';
@@ -28,7 +28,9 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
   const members = membersOf(feed, cast, role.members);
   const speakers = speakersOf(members.filter(({ machine }) => machine === (cast.speaker ?? machine)));
   const caller = callerOf(feed, cast, members);
-  const spoken = statusOf(feed, cast, role, speakers, caller.status);
+  const holder = cast.hanging?.includes(role.id) && members.find(({ machine }) => machine === 'lockHolder');
+  const plain = statusOf(feed, cast, role, speakers, caller.status);
+  const spoken = holder ? withTimeouts(feed, holder, plain) : plain;
   const alive =
     cast.isStory && speakers[0]!.machine === 'program' ? programStatus(feed, cast, members, spoken) : spoken;
   const isDead = deathsOf(feed, speakers[0]!.steps, role.id);
