@@ -85,7 +85,7 @@ function drawDiamonds({ pen }: Scene, tape: Tape, times: readonly number[]): voi
 
 /** Each open period is one block, with the number of calls that it cost. */
 function drawRefusals({ pen }: Scene, tape: Tape, times: readonly number[], hasFallback: boolean): void {
-  const { word, tone } = hasFallback ? { word: 'cached', tone: 'doubtful' } : { word: 'refused', tone: 'waits' };
+  const { word, tone } = hasFallback ? { word: 'cached', tone: 'doubtful' } : { word: 'refused', tone: 'done' };
   const height = Math.max(18, tape.height * 0.4);
   const y = tape.y + tape.height * 0.85 - height;
   for (const streak of streaksOf(times, tape, 12 * tape.tickWidth)) {
