@@ -1,34 +1,60 @@
 import { harmAt } from '../../core/check/harm.ts';
-import type { Check } from '../../core/check/verdict.ts';
+import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { errorIn } from '../../core/facts/calls.ts';
-import { type Step, stepsOf } from '../../core/facts/steps.ts';
+import { type Step, stepsOf, stepsWith } from '../../core/facts/steps.ts';
+import { textOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { topic } from '../kit/outcome/note.ts';
+import { at, recordOf, topic } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
-import { matchesAnswer, servers, toldOfChange } from '../kit/quorum/checks.ts';
+import { matchesAnswer } from '../kit/quorum/checks.ts';
 
-/** @returns the step at which Ana hears “failed” while a majority has her write, if a rollback later hides that. */
-function failedTooSoon(trace: Trace): Step | undefined {
-  const told = stepsOf(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
-  if (!told || (errorIn(told.event) ?? 'unknown') === 'unknown' || matchesAnswer(trace).verdict !== 'holds')
-    return undefined;
-  const holders = servers.filter((server) => {
-    const effects = stepsOf(trace, server).flatMap((step) => (step.seq < told.seq ? step.effects : []));
-    return Number(effects.findLast(({ type }) => type === 'has')?.['value']) > 0;
-  });
-  return 2 * holders.length > servers.length ? told : undefined;
+export const reader = 'bo/reader';
+export const currency = '$';
+
+/** @returns what Ana hears, and the step at which she does. */
+export function answerIn(trace: Trace): { step: Step; word: 'saved' | 'failed' | 'unknown' } | undefined {
+  const step = stepsOf(trace, 'ana/asker').find(({ event }) => event.type === 'settled');
+  if (!step) return undefined;
+  const error = errorIn(step.event);
+  if (error === undefined) return { step, word: 'saved' };
+  return { step, word: error === 'unknown' ? 'unknown' : 'failed' };
 }
 
-const why = 'a majority still serves the change';
+/** @returns the balance that Bo sees, and the step at which he does. */
+export function readingIn(trace: Trace): { step: Step; balance: number } | undefined {
+  const [step] = stepsWith(trace, 'sees', reader);
+  return step && { step, balance: Number(textOf(step.effects[0], 'value')) };
+}
 
-export const toldTheTruth: Check = (trace) => {
-  const told = failedTooSoon(trace);
-  return told ? { verdict: 'broken', why, records: [told.seq] } : matchesAnswer(trace);
+/** How many servers have the payment in the end. */
+export const keptBy = (trace: Trace): number => matchesAnswer(trace).measured ?? 0;
+
+/** Bo never sees a payment of which Ana hears that it failed, before or after his read. Measures how many servers keep it. */
+export const failedIsUnseen: Check = (trace) => {
+  const answer = answerIn(trace);
+  const reading = readingIn(trace);
+  const measure = { measured: keptBy(trace), unit: 'servers' };
+  if (answer?.word !== 'failed' || !reading?.balance) return { ...holdsSoFar(trace), ...measure };
+  const records = [Math.max(answer.step.seq, reading.step.seq)];
+  return { verdict: 'broken', why: 'Bo sees a payment that “failed”', records, ...measure };
 };
 
-export const toldOfWrite: OutcomeReader = (trace, ...rest) => {
-  const told = failedTooSoon(trace);
-  if (!told) return toldOfChange(trace, ...rest);
-  const harm = harmAt(told, 'misled', `${why}.`);
-  return [topic('told', 'Ana is told').harm([harm], 'it failed', ['Ana is told it failed', `but ${why}.`])];
+export const paymentSeen: OutcomeReader = (trace, { goal }) => {
+  const answer = answerIn(trace);
+  const reading = readingIn(trace);
+  const note = topic('seen', 'Bo sees');
+  const told = topic('told', 'Ana is told');
+  const heard = answer ? `Ana hears “${answer.word}”` : 'Ana hears nothing';
+  const facts = [
+    answer
+      ? told('plain', `“${answer.word}”, ${at(answer.step.atMs)}`, undefined, answer.step.atMs)
+      : told('plain', 'nothing'),
+    topic('servers', 'Servers with the payment')('plain', String(keptBy(trace))),
+  ];
+  if (!reading) return [note('open', 'nothing', [heard, 'and Bo gets no answer.']), ...facts];
+  const seen = `${currency}${reading.balance}`;
+  const record = goal.verdict === 'broken' && recordOf(trace, goal);
+  if (!record) return [note('well', seen, [heard, `and Bo sees ${seen}.`], reading.step.atMs), ...facts];
+  const harm = harmAt(record, 'misled', 'Bo has seen a payment that “failed”.', { victim: 'bo', culprit: 'ana' });
+  return [note.harm([harm], seen, [heard, `but Bo sees ${seen}.`]), ...facts];
 };

@@ -1,16 +1,20 @@
 import { expect, test } from 'vitest';
+import { stageSizes } from '../../core/frame/fixtures/picture-problems.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
+import { pictureOf } from '../../core/frame/stage/picture.ts';
+import { planStage } from '../../core/frame/stage/plan.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
 
 test.each([
-  ['as-written', { second: 0, third: 2 }, /it worked,? and two servers have/],
-  ['as-written', { second: 2, third: 2 }, /it failed,? and no server has/],
-  ['as-written', {}, /it failed,? but two servers have/],
-  ['saga', {}, /it failed,? but a majority still serves/],
-  ['corrected', {}, /unknown,? and all three have/],
+  ['as-written', { second: 0, third: 2 }, /“saved”,? and Bo sees \$20/],
+  ['as-written', { second: 2, third: 2 }, /“failed”,? and Bo sees \$0/],
+  ['as-written', { readsAtMs: 2100 }, /“failed”,? but Bo sees \$20/],
+  ['saga', { readsAtMs: 700 }, /“failed”,? but Bo sees \$20/],
+  ['saga', { readsAtMs: 2100 }, /“failed”,? and Bo sees \$0/],
+  ['corrected', { readsAtMs: 700 }, /“unknown”,? and Bo sees \$20/],
 ])('%s with %j ends as %s', (variant, knobs, says) => {
   expect(whatHappened(lesson, runOf(lesson, variant, 7, knobs)).says).toMatch(says);
 });
@@ -27,9 +31,22 @@ test.each([
   }
 });
 
-test('the stage shows the answers that Ana has, and what each server really holds', () => {
-  const stage = stageFor(lesson, runOf(lesson, 'as-written'));
-  const [ana, ...servers] = describeStage(stage, stage.steps.at(-1)!);
-  expect(ana).toMatch(/answers: OK, none, none.*Line 3 is at fault/);
-  expect(servers).toEqual(['Server 1: 0.', 'Server 2: 20.', 'Server 3: 20.']);
+test('the stage shows what Ana and Bo were told, and what each server really holds', () => {
+  const stage = stageFor(lesson, runOf(lesson, 'as-written', 7, { readsAtMs: 2100 }));
+  const [ana, first, second, third, bo] = describeStage(stage, stage.steps.at(-1)!);
+  expect(ana).toMatch(/answers: OK, lost, lost; heard “failed”.*Line 3 is at fault/);
+  expect([first, second, third]).toEqual(['Server 1: $0.', 'Server 2: $20.', 'Server 3: $20.']);
+  expect(bo).toContain('answers: $0, $20, $20; saw $20');
+});
+
+test.each([
+  ['as-written', ['roll back']],
+  ['saga', ['roll back', 'roll back', 'roll back']],
+  ['corrected', ['resend', 'resend']],
+])('the last picture of %s still shows both lost OKs, and what was done about them', (variant, followUps) => {
+  const stage = stageFor(lesson, runOf(lesson, variant));
+  const { shapes } = pictureOf(stage, planStage(stage, stageSizes.desktop), { step: stage.steps.length - 1 });
+  const texts = shapes.flatMap((shape) => (shape.is === 'text' ? [shape.text] : []));
+  expect(texts.filter((text) => text === 'OK lost')).toHaveLength(2);
+  expect(texts.filter((text) => ['roll back', 'resend'].includes(text))).toEqual(followUps);
 });

@@ -12,11 +12,14 @@ export const things = {
   key: { draw: drawKey, width: 190, least: 20, height: 124 },
 };
 
-export function drawThing(scene: Scene, on: StageThing, value: Status & { note?: string }, room: Box): void {
+type Inscription = Status & { note?: string; was?: string };
+
+export function drawThing(scene: Scene, on: StageThing, value: Inscription, room: Box): void {
   const thing = things[on];
   const box = inset(room, Math.max(1, (room.width - thing.width) / 2), Math.max(1, (room.height - thing.height) / 2));
   scene.pen.layer();
   const front = thing.draw(scene.pen, value.tone === 'done' ? 'paper' : `ground ${value.tone}`, box);
+  if (value.was !== undefined) return drawReplaced(scene, value.was, value.text, front);
   const [[x, y], width] = [centreOf(front), front.width - 6];
   const noteHeight = value.note === undefined || front.height < 28 ? 0 : front.height < 50 ? 14 : 19;
   const free = front.height - noteHeight;
@@ -34,6 +37,15 @@ export function drawThing(scene: Scene, on: StageThing, value: Status & { note?:
   const noteY = top + lines.length * (size + 2) + noteHeight - 2;
   if (noteHeight > 0)
     writeFitting(scene, [value.note], [x, noteY, 'middle'], { look: 'ink', size: scene.plan.sizes.text, width });
+}
+
+function drawReplaced(scene: Scene, was: string, text: string, front: Box): void {
+  const [x, y] = centreOf(front);
+  const size = front.height < 42 ? 17 : 28;
+  const width = front.width / 2 - 4;
+  const level = baseline(y, size);
+  writeFitting(scene, [was], [x + 2, level, 'end'], { look: 'struck', size, width });
+  writeFitting(scene, [text], [x + size / 2.5, level], { look: 'strong ink', size, width });
 }
 
 function drawDisk(pen: Pen, look: string, { x, y, width, height }: Box): Box {

@@ -2,7 +2,7 @@
  * One replica of a register. It keeps the newest version that it has received.
  *
  * Statechart:
- *   ● serving  ╌╌query, store╌╌
+ *   ● serving  ╌╌query, read, store╌╌
  *
  * Duplicates and late older versions change nothing, so nothing ever needs undoing.
  *
@@ -12,7 +12,7 @@
 
 import { setup } from 'xstate';
 import { planAction, emits, types, post, type Plan, type Post } from '../plan.ts';
-import type { Reaction } from './replica.ts';
+import type { Found, Reaction, Read } from './replica.ts';
 
 /** Writers break ties: no two write the same version. */
 export interface Version {
@@ -46,6 +46,7 @@ interface Replica extends RegisterReplicaInput {
 
 /** `to`: the operation that asks. */
 type RegisterReplicaEvent =
+  | Read
   | { type: 'query'; to: string; from: string }
   | { type: 'store'; to: string; copy: RegisterValue; from: string };
 
@@ -56,7 +57,7 @@ type Message =
   | { type: 'failed'; to: string; definite: boolean };
 
 type RegisterReplicaEffect =
-  | Post<Message>
+  | Post<Message | Found>
   /** Its current value, for the trace. */
   | ({ type: 'has' } & RegisterValue);
 
@@ -76,6 +77,7 @@ export const registerReplicaMachine = setup({
     answer: act(({ copy }, { from, to }: Asked) => emits(post(from, { type: 'answered', to, copy }))),
     refuse: act((_, { from, to }: Asked) => emits(post(from, { type: 'failed', to, definite: true }))),
     store: act(store),
+    show: act(({ copy: { value } }, { from }: Read) => emits(post(from, { type: 'found', value }))),
   },
 }).createMachine({
   id: 'registerReplica',
@@ -87,6 +89,7 @@ export const registerReplicaMachine = setup({
       description: 'is ready',
       on: {
         query: [{ guard: 'refuses', actions: 'refuse' }, { actions: 'answer' }],
+        read: { actions: 'show' },
         store: [{ guard: 'refusesToStore', actions: 'refuse' }, { actions: 'store' }],
       },
     },

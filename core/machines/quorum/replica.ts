@@ -2,7 +2,7 @@
  * A node that applies and rolls back operations, as the published quorum code assumes.
  *
  * Statechart:
- *   ● serving  ╌╌apply, rollback, worked╌╌
+ *   ● serving  ╌╌apply, rollback, read, worked╌╌
  *
  * It executes messages in the order of arrival: it rolls back an operation that it never applied, and keeps one that
  * arrives after its rollback. An operation either sets a value (`Y`), whose rollback restores the previous one, or adds
@@ -16,6 +16,10 @@ import { planAction, emits, types, post, type Plan, type Post, type Work, type W
 
 /** How a node responds: normally, by refusing, or by applying the operation and losing the connection. */
 export type Reaction = 'answers' | 'refuses' | 'resets';
+
+/** Every kind of replica answers a plain read, even one that refuses writes. */
+export type Read = { type: 'read'; from: string };
+export type Found = { type: 'found'; value: string };
 
 export interface QuorumReplicaInput {
   reaction: Reaction;
@@ -31,10 +35,10 @@ interface Replica extends Required<QuorumReplicaInput> {
 }
 
 /** `what`: `+1` to add one, anything else to set it. */
-type QuorumReplicaEvent = { type: 'apply' | 'rollback'; op: string; what: string; from: string } | Worked;
+type QuorumReplicaEvent = { type: 'apply' | 'rollback'; op: string; what: string; from: string } | Read | Worked;
 
 type QuorumReplicaEffect =
-  | Post<{ type: 'applied' | 'refused'; op: string }>
+  | Post<{ type: 'applied' | 'refused'; op: string } | Found>
   | Work
   /** Its current value, for the trace. */
   | { type: 'has'; value: string };
@@ -51,6 +55,7 @@ export const quorumReplicaMachine = setup({
     apply: act(apply),
     refuse: act((_, { op, from }: Operation) => emits(post(from, { type: 'refused', op }))),
     rollBack: act(rollBack),
+    show: act(({ value }, { from }: Read) => emits(post(from, { type: 'found', value }))),
     answer: act((context, { id }: Worked) => emits(answer(context, context.askedBy[id]!, id))),
   },
 }).createMachine({
@@ -64,6 +69,7 @@ export const quorumReplicaMachine = setup({
       on: {
         apply: [{ guard: 'refuses', actions: 'refuse' }, { actions: 'apply' }],
         rollback: { actions: 'rollBack' },
+        read: { actions: 'show' },
         worked: { actions: 'answer' },
       },
     },

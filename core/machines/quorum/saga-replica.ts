@@ -2,7 +2,7 @@
  * A node that applies and undoes each operation at most once, even if messages are duplicated, lost or reordered.
  *
  * Statechart:
- *   ● serving  ╌╌perform, undo, worked╌╌
+ *   ● serving  ╌╌perform, undo, read, worked╌╌
  *
  * It remembers operations by id. A repeated `perform` is answered without being applied again. An `undo` that arrives
  * first leaves a tombstone, which rejects the late `perform`. Operations are additions, so undoing one preserves the
@@ -14,7 +14,7 @@
 
 import { setup } from 'xstate';
 import { planAction, emits, types, post, type Plan, type Post, type Work, type Worked } from '../plan.ts';
-import { changed, type QuorumReplicaInput } from './replica.ts';
+import { changed, type Found, type QuorumReplicaInput, type Read } from './replica.ts';
 
 interface Replica extends Required<QuorumReplicaInput> {
   value: string;
@@ -23,7 +23,7 @@ interface Replica extends Required<QuorumReplicaInput> {
 }
 
 /** `what`: `+1`. */
-type SagaReplicaEvent = { type: 'perform' | 'undo'; op: string; what: string; from: string } | Worked;
+type SagaReplicaEvent = { type: 'perform' | 'undo'; op: string; what: string; from: string } | Read | Worked;
 
 type Message =
   | { type: 'performed' | 'undone'; op: string }
@@ -31,7 +31,7 @@ type Message =
   | { type: 'failed'; op: string; definite: boolean };
 
 type SagaReplicaEffect =
-  | Post<Message>
+  | Post<Message | Found>
   | Work
   /** Its current value, for the trace. */
   | { type: 'has'; value: string };
@@ -55,6 +55,7 @@ export const sagaReplicaMachine = setup({
     answerAtLast: act((replica, { id }: { id: string }) => emits(post(replica.askedBy[id]!, answerTo(replica, id)))),
     refuse: act((_, { op, from }: Operation) => emits(post(from, { type: 'failed', op, definite: true }))),
     undo: act(undo),
+    show: act(({ value }, { from }: Read) => emits(post(from, { type: 'found', value }))),
     bury: act(({ ops }, { op, from }: Operation) => ({
       change: { ops: { ...ops, [op]: 'undone' } },
       effects: [post(from, { type: 'undone', op })],
@@ -77,6 +78,7 @@ export const sagaReplicaMachine = setup({
           { actions: 'perform' },
         ],
         undo: [{ guard: 'isDone', actions: 'undo' }, { guard: 'isUndone', actions: 'confirm' }, { actions: 'bury' }],
+        read: { actions: 'show' },
         worked: { actions: 'answerAtLast' },
       },
     },

@@ -1,41 +1,136 @@
-/** What a quorum's replicas hold, and what its coordinator knows of that. */
+/** What a quorum's replicas hold, and what those who write and read them know of that. */
 
-import type { PartOf, StagePart, Status } from '../../frame/stage/stage.ts';
+import { errorIn, isSuccess } from '../../facts/calls.ts';
+import type { Step } from '../../facts/steps.ts';
+import { seconds } from '../../frame/stage/pen.ts';
+import type { PollResult, StagePart, StageVote, Status } from '../../frame/stage/stage.ts';
+import type { Track } from '../../frame/stage/track.ts';
 import type { QuorumConfig } from '../../machines/quorum/votes.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
 import { type Cast, type Member, spansOf } from '../cast.ts';
+import { inputOf } from '../code/listing.ts';
 import { derived, latest, openTrack, put, trackOf } from '../fold.ts';
+import { harmsOf } from './harmed.ts';
+
+const confirmed: Status = { text: 'OK', tone: 'holds' };
+const refused: Status = { text: 'no', tone: 'done' };
+const silent: Status = { text: '?', tone: 'doubtful' };
 
 /** By the type of a replica's answer to a write. */
-export const votesByAnswer: Readonly<Record<string, 'OK' | 'no'>> = {
-  applied: 'OK',
-  performed: 'OK',
-  stored: 'OK',
-  refused: 'no',
-  failed: 'no',
+export const votesByAnswer: Readonly<Record<string, Status>> = {
+  applied: confirmed,
+  performed: confirmed,
+  stored: confirmed,
+  refused,
+  failed: refused,
 };
 
-export function voteParts(feed: Feed, _cast: Cast, { input, steps }: Member): StagePart[] {
-  const votes = (input as QuorumConfig).nodes.map((node) => {
-    const vote: PartOf<'votes'>['votes'][number] = openTrack(feed, 'waiting');
-    steps.forEach((step) => {
-      const { type, from } = step.event;
-      const answer = from === node ? votesByAnswer[type] : undefined;
-      if (answer ?? type === 'call') put(vote, step, answer ?? 'waiting');
-      else if (type.startsWith('xstate.after.') && latest(vote) === 'waiting') put(vote, step, 'none');
-    });
-    return vote;
-  });
-  return [{ is: 'votes', votes }];
+const writes = new Set(['apply', 'perform', 'store']);
+const rollbacks = new Set(['rollback', 'undo']);
+
+const readerOf = ({ actors }: Cast) => inputOf(actors, 'quorumReader');
+
+function amountOf(cast: Cast, value: string): string {
+  return `${textOf(readerOf(cast), 'currency') ?? ''}${value.replace('-', '−')}`;
 }
 
-export function replicaParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
-  const held = trackOf(feed, member.steps, ({ effects }) => textOf(effects[0], 'value')?.replace('-', '−'), '0');
-  const spans = spansOf(cast, member.address, member);
-  const value = derived(feed, [held, spans], (): Status => ({
-    text: latest(held)!,
-    tone: latest(spans)?.tone ?? 'done',
+export function voteParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  const votes = (member.input as QuorumConfig).nodes.map((node): StageVote => ({
+    node,
+    answer: answerOf(feed, member, node),
+    followUp: followUpOf(feed, member, node),
+    isLost: lossOf(feed, member, node),
   }));
+  const result = readerOf(cast) && untilHarm(feed, cast, trackOf(feed, member.steps, outcomeOf));
+  return [{ is: 'votes', owner: participantOf(member.address), votes, result }];
+}
+
+function answerOf(feed: Feed, { steps }: Member, node: string): StageVote['answer'] {
+  const vote: StageVote['answer'] = openTrack(feed, null);
+  steps.forEach((step) => {
+    const { type, from } = step.event;
+    const answer = from === node ? votesByAnswer[type] : undefined;
+    if (answer ?? type === 'call') put(vote, step, answer ?? null);
+    else if (type.startsWith('xstate.after.') && latest(vote) === null) put(vote, step, silent);
+  });
+  return vote;
+}
+
+function followUpOf(feed: Feed, { address }: Member, node: string): StageVote['followUp'] {
+  let received = 0;
+  return trackOf(feed, feed.steps(node), ({ event }) => {
+    if (event['from'] !== address) return undefined;
+    if (rollbacks.has(event.type)) return 'roll back';
+    return writes.has(event.type) && ++received > 1 ? 'resend' : undefined;
+  });
+}
+
+function lossOf(feed: Feed, { address }: Member, node: string): Track<boolean> {
+  const oks = new Set<number | null>();
+  feed.records('send').forEach(({ actor, to, message, seq }) => {
+    if (actor === node && to === address && votesByAnswer[message.type] === confirmed) oks.add(seq);
+  });
+  return trackOf(feed, feed.records('lost'), ({ cause }) => oks.has(cause) || undefined);
+}
+
+function outcomeOf({ effects }: Step): PollResult | undefined {
+  const settled = effects.find(({ type }) => type === 'settled');
+  if (!settled) return undefined;
+  if (isSuccess(settled)) return { verb: 'heard', text: '“saved”', tone: 'holds' };
+  if (errorIn(settled) === 'unknown') return { verb: 'heard', text: '“unknown”', tone: 'doubtful' };
+  return { verb: 'heard', text: '“failed”', tone: 'done' };
+}
+
+/** A result takes the harm tone once the judge has found harm. */
+function untilHarm(feed: Feed, cast: Cast, results: Track<PollResult>): Track<PollResult> {
+  const isHarmed = trackOf(feed, harmsOf(feed, cast), () => true);
+  return derived(feed, [results, isHarmed], () => {
+    const result = latest(results);
+    return result && latest(isHarmed) ? { ...result, tone: 'harm' } : result;
+  });
+}
+
+/** What each replica has told a reader, and the value that it has taken from that. */
+export function readingParts(feed: Feed, cast: Cast, { address, input, steps }: Member): StagePart[] {
+  const votes = (input as QuorumConfig).nodes.map((node): StageVote => {
+    const answer = trackOf(feed, steps, ({ event }): Status | undefined =>
+      event['from'] === node ? { text: amountOf(cast, textOf(event, 'value') ?? ''), tone: 'done' } : undefined,
+    );
+    return { node, answer, followUp: [], isLost: [] };
+  });
+  const seen = trackOf(feed, steps, ({ effects }): PollResult | undefined => {
+    const value = textOf(effects[0], 'value');
+    return value === undefined ? undefined : { verb: 'saw', text: amountOf(cast, value), tone: 'holds' };
+  });
+  return [{ is: 'votes', owner: participantOf(address), votes, result: untilHarm(feed, cast, seen) }];
+}
+
+/** A card that shows its result has only its request as a status. @returns undefined for any other card. */
+export function requestOf(feed: Feed, cast: Cast, { machine, input, steps }: Member): Track<Status> | undefined {
+  if (!readerOf(cast)) return undefined;
+  const written = amountOf(cast, textOf(input, 'payload')?.replace('+', '') ?? '');
+  const statusAfter = ({ event, atMs }: Step): Status | undefined => {
+    if (event.type !== 'start') return undefined;
+    if (machine !== 'quorumReader') return { text: `pays ${written}`, tone: 'done' };
+    return { text: `read at ${seconds(atMs)}`, short: `at ${seconds(atMs)}`, tone: 'done' };
+  };
+  return trackOf(feed, steps, statusAfter, { text: '', tone: 'done' });
+}
+
+/** A value that has been rolled back stays beside the one that is stored. */
+export function replicaParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  let stored = amountOf(cast, '0');
+  const contentAfter = ({ event, effects }: Step): { text: string; was?: string } | undefined => {
+    const value = textOf(effects[0], 'value');
+    if (value === undefined) return undefined;
+    const was = stored;
+    stored = amountOf(cast, value);
+    return rollbacks.has(event.type) && was !== stored ? { text: stored, was } : { text: stored };
+  };
+  const held = trackOf(feed, member.steps, contentAfter, { text: stored });
+  const spans = spansOf(cast, member.address, member);
+  const value = derived(feed, [held, spans], () => ({ ...latest(held)!, tone: latest(spans)?.tone ?? 'done' }));
   return [{ is: 'value', on: 'disk', value }];
 }

@@ -1,11 +1,11 @@
-/** The code that writes to a quorum of replicas. */
+/** The code that writes to a quorum of replicas, or reads from one. */
 
 import { isSuccess } from '../../facts/calls.ts';
 import type { Step } from '../../facts/steps.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { blameAt, emits, inputOf, type Line, type Lines, ownSteps, type Program } from './listing.ts';
 
-const write = 'oks = write(servers, price)';
+const write = 'oks = write(servers, value)';
 const succeeds = ({ effects }: Step) => effects.some((effect) => effect.type === 'settled' && isSuccess(effect));
 const fails = (step: Step) => emits(step, 'settled') && !succeeds(step);
 
@@ -37,9 +37,16 @@ export function sagaCode(program: Program): Lines {
 export function registerCode(program: Program): Lines {
   return [
     { text: 'v = newest_version(servers) + 1', at: ['register:working'] },
-    { text: 'oks = write(servers, price, v)', at: ['register:storing'] },
+    { text: 'oks = write(servers, value, v)', at: ['register:storing'] },
     { ...countLine(program, 'register', 'repairing'), when: succeeds },
     { text: 'keep_writing(servers - oks)', at: ['register:repairing'] },
     { text: 'return "unknown"' },
+  ];
+}
+
+export function quorumReadCode(): Lines {
+  return [
+    { text: 'answers = read(servers)', at: ['quorumReader:asking'] },
+    { text: 'return majority(answers)', at: ['quorumReader:answered'] },
   ];
 }

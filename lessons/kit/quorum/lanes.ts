@@ -22,7 +22,11 @@ export const answer =
     return { id: 'ana', name: 'Ana', spans: inTurn(changes) };
   };
 
-export const serverLanes = servers.map((server, at) => counter(server, `Server ${at + 1}`));
+/** @param currency stands before each value. */
+export const serverLanesIn = (currency: string): LaneOf[] =>
+  servers.map((server, at) => counter(server, `Server ${at + 1}`, currency));
+
+export const serverLanes = serverLanesIn('');
 
 /**
  * What one server has: a number that a change raises from 0, with what it is asked and answers. It does harm below 0, and
@@ -30,13 +34,13 @@ export const serverLanes = servers.map((server, at) => counter(server, `Server $
  *
  * @param id the server's address, which is also the lane's id.
  */
-function counter(id: string, name: string): LaneOf {
+function counter(id: string, name: string, currency: string): LaneOf {
   return (run) => {
     const values = effectsIn(stepsOf(run.trace, id), 'has');
     const changes = values.map(({ atMs, effect }) => {
-      return { atMs, ...has(String(effect['value']).replace('-', '−')) };
+      return { atMs, ...has(String(effect['value']).replace('-', '−'), currency) };
     });
-    const spans = inTurn([{ atMs: 0, ...has('0') }, ...changes]);
+    const spans = inTurn([{ atMs: 0, ...has('0', currency) }, ...changes]);
     const failed = stepsOf(run.trace, 'ana/asker').find(({ event }) => isFailure(event['outcome']));
     const wrong = failed ? [{ fromMs: failed.atMs, toMs: Infinity }] : [];
     const isKept = ({ toMs }: Span) => toMs === Infinity && Number(values.at(-1)?.effect['value'] ?? 0) !== 0;
@@ -53,8 +57,8 @@ function counter(id: string, name: string): LaneOf {
   };
 }
 
-function has(value: string): Look {
-  return ground(value === '0' ? 'done' : value.startsWith('−') ? 'harm' : 'holds', value);
+function has(value: string, currency: string): Look {
+  return ground(value === '0' ? 'done' : value.startsWith('−') ? 'harm' : 'holds', currency + value);
 }
 
 /** A definite failure, as opposed to an unknown result. */
