@@ -159,6 +159,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'quorum write',
     triggers: { ...votes, '[hasAll]': 'too few say OK', 'after stragglers': pauseEnds },
   },
+  quorumReader: { title: 'quorum read', triggers: { '[isAgreed]': 'a quorum agrees' } },
   register: { title: 'quorum write', triggers: resentVotes },
   saga: {
     title: 'quorum write',

@@ -18,6 +18,7 @@ import { nameOf as plainName } from '../../text/names.ts';
 import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
+import { votesWords } from './draw-votes.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
@@ -135,7 +136,7 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
       return shelf ? `${text}, and ${shelf.real} on the shelf` : text;
     }
     case 'votes':
-      return `answers: ${part.votes.map((vote) => valueAt(vote, now)).join(', ')}`;
+      return votesWords(part, now);
     case 'clock':
       return clockReadings(part, now)
         .map(([value, label]) => `${value} (${label})`)

@@ -5,6 +5,7 @@ import { cross, type Point } from '../figure/sheet.ts';
 import { drawPage } from './draw-report.ts';
 import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
+import { pathOf } from './plan-path.ts';
 import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { boxesOfKind, clamp, frameOf, isAlive, type Scene } from './scene.ts';
 import { screenMsOf } from './screen-clock.ts';
@@ -38,10 +39,11 @@ export function drawFlights(scene: Scene): void {
   if (!stage.flights) return drawTraffic(scene);
   const screenMs = stage.clock ? screenMsOf(stage.clock, now.atMs) : 0;
   const isOver = now.atMs >= (stage.steps.at(-1)?.atMs ?? Infinity);
+  const hasOwnLossMarks = pathOf(stage) !== undefined;
   const underWay = stage.flights.filter((flight) => {
     const { onScreenMs: shown, isReply, isLost, isNamed } = flight;
     if (!shown) return isAlive(flight, now);
-    if (isLost && isNamed) return shown[0] - 1 <= screenMs && screenMs <= shown[1] + lingersMs.lost;
+    if (isLost && isNamed && !hasOwnLossMarks) return shown[0] - 1 <= screenMs && screenMs <= shown[1] + lingersMs.lost;
     return !isOver && shown[0] < screenMs && screenMs <= shown[1] + lingersMs[isReply ? 'reply' : 'call'];
   });
   for (const [index, wire] of stage.wires.entries()) {

@@ -1,6 +1,7 @@
 import type { Box } from '../figure/shape.ts';
 import { columnsOf, framesAcross, partsInBox, suitsAcross } from './plan-across.ts';
 import { codeGroups, codeWidth, planCode, type PlannedListing, type CodeOwner, reservedForCode } from './plan-code.ts';
+import { pathFrames, pathOf } from './plan-path.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
 import { shownLineCount } from './window.ts';
 
@@ -69,7 +70,9 @@ export function planStage(
   const { width, height } = size;
   const isPhone = width < 520;
   const isWide = width >= acrossFrom || fitsNarrowColumns(stage);
-  const isAcross = stage.steps.length > 0 || code ? isWide && suitsAcross(stage) : stage.wires.length > 0;
+  const path = pathOf(stage);
+  const hasColumns = path !== undefined || (isWide && suitsAcross(stage));
+  const isAcross = stage.steps.length > 0 || code ? hasColumns : stage.wires.length > 0;
   const groups = code ? listedGroups(stage, isAcross) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(320, widest + 70)) : width;
@@ -106,7 +109,9 @@ export function planStage(
     width,
     height: free + gap + lower,
     frames: isAcross
-      ? framesAcross(stage, system, sizes.head)
+      ? path
+        ? pathFrames(path, system)
+        : framesAcross(stage, system, sizes.head)
       : framesInTiers(stage, system, grownRows(stage, system, sizes)),
     isAcross,
     isTight,

@@ -19,7 +19,7 @@ import { libraryParts, withTimeouts } from './library.ts';
 import { memoryParts } from './memory.ts';
 import { sessionStatusOf } from './patience.ts';
 import { priceParts, programStatus } from './programs.ts';
-import { voteParts } from './quorum.ts';
+import { readingParts, requestOf, voteParts } from './quorum.ts';
 import { draftParts } from './report.ts';
 import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
 import { bookOf } from './stores.ts';
@@ -52,6 +52,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   editor: clockParts,
   reader: parcelParts,
   quorumAsWritten: voteParts,
+  quorumReader: readingParts,
   register: voteParts,
   saga: voteParts,
   lease: leaseParts,
@@ -87,6 +88,8 @@ function statusOf(
 ): Track<Status> {
   const speaker = speakers[0]!;
   const kind = speaker.machine;
+  const request = requestOf(feed, cast, speaker);
+  if (request) return request;
   if (kind in beliefWords) return beliefOf(feed, cast, speakers);
   if (kind === 'session') return sessionStatusOf(feed, cast, speaker);
   if (kind === 'follower') return copyOf(feed, cast, speaker).belief;

@@ -15,7 +15,7 @@ import { addressOf, type Line, type Lines, type Program } from './listing.ts';
 import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { relayCode } from './own-code.ts';
 import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
-import { registerCode, rollbackCode, sagaCode } from './quorums.ts';
+import { quorumReadCode, registerCode, rollbackCode, sagaCode } from './quorums.ts';
 import { appenderCode, clockCode, editorCode, orderCode } from './stores.ts';
 import { followerCode, lookupCode, readerCode, registrarCode, taskSeekerCode, writerCode } from './znodes.ts';
 
@@ -49,6 +49,7 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   quorumAsWritten: rollbackCode,
   saga: sagaCode,
   register: registerCode,
+  quorumReader: quorumReadCode,
   asker: askerCode,
   arrivals: arrivalsCode,
 };

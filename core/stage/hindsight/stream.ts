@@ -124,11 +124,12 @@ function thinned(exchanges: readonly Exchange[], speed: number): Exchange[] {
 }
 
 /** Gives the flights that matter their steps' labels. A plain acknowledgement isn't one of them. */
-function nameFlights({ steps, wires }: Stage, exchanges: readonly Exchange[]): StageFlight[] {
+function nameFlights({ steps, wires, boxes }: Stage, exchanges: readonly Exchange[]): StageFlight[] {
+  const countsAnswers = boxes.some((box) => box.kind === 'card' && box.parts[0]?.is === 'votes');
   const told = new Map(steps.flatMap(({ messages }) => messages.map((message) => [message.sent.seq, message])));
   const named = exchanges.flatMap(({ first, reply, matters }) => [
     ...(matters ? [first] : []),
-    ...(reply && (reply.kind === 'error' || reply.isLost || reply.call !== undefined) ? [reply] : []),
+    ...(reply && (countsAnswers || reply.kind === 'error' || reply.isLost || reply.call !== undefined) ? [reply] : []),
   ]);
   for (const flight of named) {
     const message = wires[flight.wire]!.between[1] === 'zookeeper' ? undefined : told.get(flight.from.seq);
