@@ -228,7 +228,7 @@ describe('what a library does by itself', () => {
   test('a holder that is done says which timeout ended it, and keeps its stuck work', () => {
     const timedOut = stageOf(deadHolder, 'work-timeout');
     expect(last(boxIn(timedOut, 'card', 'ana').status)?.text).toMatch(/timed out at 20\ss/);
-    expect(last(partIn(timedOut, 'ana', 'heartbeats').work)?.hungMs).toBe(5000);
+    expect(last(boxIn(timedOut, 'card', 'ana').parts[0].work)?.hungMs).toBe(5000);
     expect(last(boxIn(timedOut, 'card', 'bo').status)?.text).toBe('is done');
     expect(last(boxIn(stageOf(deadHolder, 'impatient'), 'card', 'bo').status)?.text).toBe('gave up waiting');
   });
