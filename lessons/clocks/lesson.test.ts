@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { meansFor, runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
-import { stageFor } from '../kit/stage.ts';
+import { stageFor, storyStage } from '../kit/stage.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
@@ -143,7 +143,23 @@ test('the stage shows both clocks, and blames Bo’s stamp only if his write is 
       stage.steps.find(({ text }) => text.includes('“correction”'))!,
     ).join(' ');
   };
-  expect(atBosWrite('as-written')).toMatch(/7\.0 s \(on time\).*3\.0 s \(4 s slow\).*Line 2 is at fault/);
+  expect(atBosWrite('as-written')).toMatch(/on time, 7\.0 s.*4 s slow, 3\.0 s.*Line 2 is at fault/);
   expect(atBosWrite('close')).not.toContain('at fault');
-  expect(atBosWrite('hybrid')).toMatch(/5 s \(seen\), 0 \(count\).*5 s \(seen\), 2 \(count\)/);
+  expect(atBosWrite('hybrid')).toMatch(/seen 5 s, count 0.*seen 5 s, count 2/);
+});
+
+test.each([
+  ['as-written', '21 Elm St, stamp 5 s, kept; 12 Elm St, stamp 3 s, dropped; 3 s < 5 s', '21 Elm St, typo'],
+  [
+    'hybrid',
+    '21 Elm St, stamp 5 s #0, replaced; 12 Elm St, stamp 5 s #2, kept; 5 s #2 > 5 s #0',
+    '12 Elm St, correction',
+  ],
+  ['vector-phone', '21 Elm St, stamp A1 B0, kept; 12 Elm St, stamp A0 B1, kept; conflict', 'held: two addresses'],
+  ['corrected', '21 Elm St, version v1, replaced; 12 Elm St, version v2, kept; still v1? yes', '12 Elm St, correction'],
+])('in %s the database shows both writes and what decided, and the parcel its address', (variant, writes, label) => {
+  const stage = storyStage(lesson, runOf(lesson, variant));
+  const [database, parcel] = describeStage(stage, stage.steps.at(-1)!).slice(2);
+  expect(database).toContain(writes);
+  expect(parcel).toContain(label);
 });

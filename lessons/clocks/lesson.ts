@@ -26,7 +26,10 @@ interface Clocks {
 
 const shipping: Actors = { [warehouse]: { machine: warehouseMachine, input: { name: warehouse, store } } };
 
-type Edits = Record<'writesAtMs' | 'hears', number>;
+type Edits = Record<'writesAtMs' | 'stampedMs' | 'hears', number>;
+
+/** How far ahead Bo's clock is. */
+const skewMs = ({ stampedMs, writesAtMs }: Edits) => stampedMs - writesAtMs;
 
 /** When Bo learns of the typo. */
 const learnsAtMs = ({ writesAtMs }: Edits) => (anaWritesAtMs + writesAtMs) / 2;
@@ -38,7 +41,7 @@ const phoneCall = (knobs: Edits) =>
 /** Ana and Bo each use their own server. @param decides which clock in a timestamp orders the writes. */
 const servers =
   (decides: DecidingClock, { accuracy = 1, maxOffsetMs = Infinity }: Clocks = {}) =>
-  (knobs: Edits & { stampedMs: number }): Actors => {
+  (knobs: Edits): Actors => {
     const rules = { ...hybridCorrected, maxOffsetMs };
     const server = (name: string, offsetMs: number, more = {}) => {
       const input = { name, wall: { ...trueClock, offsetMs }, rules, keepAheadMs: 0, ...more };
@@ -46,7 +49,7 @@ const servers =
     };
     return {
       ana: server('ana', 0),
-      bo: server('bo', (knobs.stampedMs - knobs.writesAtMs) / accuracy, phoneCall(knobs)),
+      bo: server('bo', skewMs(knobs) / accuracy, phoneCall(knobs)),
       [store]: { machine: stampedStoreMachine, input: { clock: decides }, wires: { kept: [], dropped: [] } },
       ...shipping,
     };
@@ -66,11 +69,14 @@ function edits(knobs: Edits & { shipsAfterMs: number }): Cue[] {
   ];
 }
 
-/** No clock decides: each write names the version that it replaces. */
+/** No clock decides: each write names the version that it replaces. The clocks are there only for the stage. */
 const versioned = {
   cast: (knobs: Edits): Actors => ({
-    ana: { machine: editorMachine, input: { corrects: null, looksMs: 800 } },
-    bo: { machine: editorMachine, input: { corrects: 'typo', looksMs: 800, ...phoneCall(knobs) } },
+    ana: { machine: editorMachine, input: { corrects: null, looksMs: 800, wall: trueClock } },
+    bo: {
+      machine: editorMachine,
+      input: { corrects: 'typo', looksMs: 800, wall: { ...trueClock, offsetMs: skewMs(knobs) }, ...phoneCall(knobs) },
+    },
     [store]: { machine: versionedStoreMachine, input: {}, wires: { kept: [], refused: [] }, disk: ['id', 'version'] },
     ...shipping,
   }),
@@ -100,6 +106,7 @@ const today = lesson({
   cast: servers('wall'),
   script: (knobs) => [...earlier('ana', knobs.anasWrites), ...earlier('bo', knobs.bosWrites), ...edits(knobs)],
   axisMs: 12_000,
+  scene: { writes: { ana: '21 Elm St', bo: '12 Elm St' } },
   events: {
     'ana-writes': hears('ana', 'say'),
     'typo-arrives': emits(store, 'kept'),
@@ -111,6 +118,12 @@ const today = lesson({
     'parcel-waits': enters(warehouse, 'undecided'),
     'parcel-leaves': enters(warehouse, 'shipped'),
     'bo-is-ahead': withKnobs((record, knobs) => hears('bo', 'say')(record) && knobs['stampedMs']! > record.atMs),
+  },
+  conditions: {
+    tie: ({ header }) => header.knobs['stampedMs'] === anaWritesAtMs,
+    'far-behind': ({ header }) => header.knobs['stampedMs']! < anaWritesAtMs,
+    phoned: ({ header }) => header.knobs['hears'] === onThePhone,
+    slow: ({ header }) => header.knobs['stampedMs']! < header.knobs['writesAtMs']!,
   },
   lanes: [saved('ana'), saved('bo'), stampedValue, parcel],
   remedies: {

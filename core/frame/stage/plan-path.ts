@@ -8,16 +8,26 @@ interface Path {
   shares: { wide: number[]; narrow: number[] };
 }
 
+const quorumShares = { wide: [24, 20, 22, 15, 19], narrow: [28, 17, 23, 11, 21] };
+const rivalShares = { wide: [27, 15, 35, 4, 19], narrow: [37, 7, 33, 2, 21] };
+const unreadShares = { wide: [34, 26, 40], narrow: [40, 20, 40] };
+
+const parcelHeight = { wide: 164, narrow: 116 };
+
+const isParcel = (box: StageBox): boolean =>
+  box.kind === 'panel' && box.parts.some((part) => part.is === 'value' && part.on === 'parcel');
+
 /** @returns undefined for any other stage. */
 export function pathOf({ boxes }: Pick<Stage, 'boxes'>): Path | undefined {
   const cards = boxes.filter((box) => box.kind === 'card');
   const panels = boxes.filter((box) => box.kind === 'panel');
   const polling = cards.filter(({ parts }) => parts[0]?.is === 'votes' && parts[0].result);
-  if (polling.length !== 2) return undefined;
-  return {
-    columns: [polling.slice(0, 1), panels, polling.slice(1)],
-    shares: { wide: [24, 20, 22, 15, 19], narrow: [28, 17, 23, 11, 21] },
-  };
+  if (polling.length === 2) return { columns: [polling.slice(0, 1), panels, polling.slice(1)], shares: quorumShares };
+  const stores = panels.filter(({ parts }) => parts[0]?.is === 'rivals');
+  if (stores.length === 0) return undefined;
+  const readers = panels.filter((panel) => !stores.includes(panel));
+  if (readers.length === 0) return { columns: [cards, stores], shares: unreadShares };
+  return { columns: [cards, stores, readers], shares: rivalShares };
 }
 
 export function pathFrames({ columns, shares }: Path, room: Box): Map<string, Box> {
@@ -27,10 +37,11 @@ export function pathFrames({ columns, shares }: Path, room: Box): Map<string, Bo
   const frames = columns.flatMap((boxes, index) => {
     const x = widths.slice(0, 2 * index).reduce((sum, width) => sum + width, room.x);
     const pitch = (room.height + gap) / boxes.length;
-    return boxes.map(({ id }, row): [string, Box] => [
-      id,
-      { x, y: room.y + row * pitch, width: widths[2 * index]!, height: pitch - gap },
-    ]);
+    return boxes.map((box, row): [string, Box] => {
+      const height = Math.min(pitch - gap, isParcel(box) ? parcelHeight[isNarrow ? 'narrow' : 'wide'] : Infinity);
+      const y = room.y + row * pitch + (pitch - gap - height) / 2;
+      return [box.id, { x, y, width: widths[2 * index]!, height }];
+    });
   });
   return new Map(frames);
 }

@@ -1,9 +1,10 @@
-import type { PartOf, StagePart } from '../../frame/stage/stage.ts';
+import type { StagePart } from '../../frame/stage/stage.ts';
 import type { WallClock } from '../../machines/clock/clocks.ts';
 import type { Stamp } from '../../machines/clock/node.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
 import type { Cast, Member } from '../cast.ts';
 import { inputOf } from '../code/listing.ts';
 import { changesOf, latest, trackOf } from '../fold.ts';
@@ -24,11 +25,17 @@ function countersOf(
 }
 
 /** Limitation: shows the offset that the clock starts with, and neither its drift nor later adjustments. */
-export function clockParts(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] {
-  const { wall, phoned } = input as { wall?: WallClock } & Pick<PartOf<'clock'>, 'phoned'>;
-  if (!wall) {
-    const value = trackOf(feed, steps, ({ event }) => numberOf(event, 'version')?.toString(), '0');
-    return [{ is: 'clock', counters: [{ label: 'last version seen', value }], phoned }];
+export function clockParts(feed: Feed, cast: Cast, { address, machine, input, steps }: Member): StagePart[] {
+  const { wall, phoned: call } = input as { wall?: WallClock; phoned?: { by: string; atMs: number } };
+  const phoned = call && { ...call, to: participantOf(address) };
+  if (machine === 'editor') {
+    const value = trackOf(
+      feed,
+      steps,
+      ({ event }) => (event['version'] ? `v${numberOf(event, 'version')}` : undefined),
+      'v0',
+    );
+    return [{ is: 'clock', offsetMs: wall?.offsetMs, counters: [{ label: 'saw', value }], phoned }];
   }
   const stamps = trackOf(feed, steps, ({ effects }) => effects[0]?.['stamp'] as Stamp | undefined);
   const clock = textOf(inputOf(cast.actors, 'stamped-store'), 'clock') ?? 'wall';
@@ -36,5 +43,5 @@ export function clockParts(feed: Feed, cast: Cast, { input, steps }: Member): St
     label,
     value: trackOf(feed, changesOf(stamps), () => String(read(latest(stamps)!)), '0'),
   }));
-  return [{ is: 'clock', ...(['wall', 'hybrid'].includes(clock) && { offsetMs: wall.offsetMs }), counters, phoned }];
+  return [{ is: 'clock', ...(['wall', 'hybrid'].includes(clock) && { offsetMs: wall?.offsetMs }), counters, phoned }];
 }

@@ -6,7 +6,6 @@ import { type ResourceWrite, writeAt } from '../../facts/writes.ts';
 import type { CardBox, StagePage, StagePart, Status } from '../../frame/stage/stage.ts';
 import { type Instant, instantOf, type Track, valueAt } from '../../frame/stage/track.ts';
 import type { OrderInput } from '../../machines/stock/order.ts';
-import { stampText } from '../../text/stamp.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { machineOf, participantOf } from '../../trace/participant-of.ts';
@@ -146,35 +145,12 @@ export function bookOf(feed: Feed, { actors }: Cast, { machine, input }: Member)
   return { book };
 }
 
-/** The stored value, with its stamp or version, or with the comparison that decided the latest write. */
-export function stampedParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
-  const clock = textOf(member.input, 'clock');
-  let stored = '0';
-  const notes = trackOf(feed, member.steps, ({ event, effects: [outcome] }) => {
-    const replaces = numberOf(event, 'replaces');
-    const stamp = clock === undefined ? String(replaces) : stampText(clock, event['stamp']);
-    if (outcome?.type === 'refused') return `${stamp} ≠ ${stored}: refused`;
-    if (outcome?.type === 'dropped') return `${stamp} ${stamp === stored ? '=' : '<'} ${stored}`;
-    if (outcome?.type !== 'kept') return undefined;
-    const beaten = stored;
-    stored = replaces === undefined ? stamp : String(replaces + 1);
-    if (clock !== undefined && clock !== 'vector' && beaten !== '0') return `${stored} > ${beaten}`;
-    return `${clock === undefined ? 'version' : 'stamp'} ${stored}`;
-  });
-  const content = contentOf(feed, cast, member);
-  const value = derived(feed, [content, notes], () => {
-    const [shown, note] = [latest(content), latest(notes)];
-    return shown && note !== undefined ? { ...shown, note } : shown;
-  });
-  return [{ is: 'value', on: 'disk', value }];
-}
-
 function reportedContent({ effects }: Step): Content | undefined {
-  const report = effects.findLast(({ type }) => type === 'has' || type === 'kept');
-  if (!report) return undefined;
-  const { count, stored } = report;
-  if (typeof count === 'number') return { text: `${count} left`, tone: 'done' };
-  return Array.isArray(stored) ? { text: stored.join(', '), tone: 'done' } : undefined;
+  const count = numberOf(
+    effects.findLast(({ type }) => type === 'has'),
+    'count',
+  );
+  return count === undefined ? undefined : { text: `${count} left`, tone: 'done' };
 }
 
 const mostKeys = 3;
