@@ -18,6 +18,7 @@ import { nameOf as plainName } from '../../text/names.ts';
 import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
+import { rivalsWords } from './draw-rivals.ts';
 import { votesWords } from './draw-votes.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
@@ -135,12 +136,12 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
       const text = value?.note ? `${value.text}, ${value.note}` : value?.text;
       return shelf ? `${text}, and ${shelf.real} on the shelf` : text;
     }
+    case 'rivals':
+      return rivalsWords(part, now);
     case 'votes':
       return votesWords(part, now);
     case 'clock':
-      return clockReadings(part, now)
-        .map(([value, label]) => `${value} (${label})`)
-        .join(', ');
+      return clockReadings(part, now).join(', ');
     case 'entries': {
       const latest = part.entries.filter(({ from }) => hasHappened(from, now)).slice(-4);
       return latest.map(({ label, status }) => `${label} ${valueAt(status, now)?.text ?? ''}`.trim()).join(', ');

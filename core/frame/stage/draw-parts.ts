@@ -13,6 +13,7 @@ import { drawBills } from './draw-bills.ts';
 import { drawInstance } from './draw-instance.ts';
 import { drawOutcomes } from './draw-pool.ts';
 import { drawClock } from './draw-clock.ts';
+import { drawRivals } from './draw-rivals.ts';
 import { drawShelf } from './draw-shelf.ts';
 import { drawThing, things } from './draw-thing.ts';
 import { drawVotes } from './draw-votes.ts';
@@ -29,6 +30,7 @@ import { hasHappened, valueAt } from './track.ts';
 export function drawPart(scene: Scene, part: StagePart, room: Box, columns: readonly Box[] = []): void {
   if (part.is === 'value') drawValue(scene, part, room);
   else if (part.is === 'clock') drawClock(scene, part, room);
+  else if (part.is === 'rivals') drawRivals(scene, part, room);
   else if (part.is === 'votes') drawVotes(scene, part, room);
   else if (part.is === 'entries') drawEntries(scene, part, room, columns);
   else if (part.is === 'slots') drawSlots(scene, part, room);

@@ -244,6 +244,7 @@ function sideBySide(boxes: readonly StageBox[], row: Box, gap: number): [string,
 const partWeights: Record<StagePart['is'], number> = {
   value: 3,
   clock: 4,
+  rivals: 8,
   votes: 4,
   countdown: 4,
   entries: 5,

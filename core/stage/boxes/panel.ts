@@ -6,14 +6,15 @@ import { type BoxRole, type PartBuilder, semaphoresId } from '../roles.ts';
 import { bankOf } from './bank.ts';
 import { balancedPanel } from './instances.ts';
 import { leaseParts, lockServiceParts, roundParts } from './leases.ts';
-import { arrivalParts, askerParts, outputParts, pollerParts, stateParts } from './people.ts';
+import { arrivalParts, askerParts, outputParts, pollerParts } from './people.ts';
 import { billParts } from './programs.ts';
 import { replicaParts } from './quorum.ts';
 import { reportParts } from './report.ts';
+import { rivalParts, shipmentParts } from './rival-writes.ts';
 import { salesParts } from './sales.ts';
 import { flakyServiceParts, healthOf, limiterParts, semaphoreParts, serverParts } from './services.ts';
 import { machineStatusOf } from './states.ts';
-import { keyParts, resourceParts, stampedParts, stockParts } from './stores.ts';
+import { keyParts, resourceParts, stockParts } from './stores.ts';
 
 /** By machine. A machine without a row shows nothing. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
@@ -32,12 +33,12 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   guardedStore: resourceParts,
   idempotencyStore: keyParts,
   stock: stockParts,
-  'stamped-store': stampedParts,
-  'versioned-store': stampedParts,
+  'stamped-store': rivalParts,
+  'versioned-store': rivalParts,
   quorumReplica: replicaParts,
   registerReplica: replicaParts,
   sagaReplica: replicaParts,
-  warehouse: (...all) => stateParts(...all).map((part) => ({ ...part, on: 'parcel' })),
+  warehouse: shipmentParts,
   log: (feed, cast, member, { members }) =>
     members.length > 1 ? [] : [{ is: 'value', value: machineStatusOf(feed, cast, member) }],
   asker: askerParts,

@@ -19,7 +19,7 @@ import { shownParts } from './programs.ts';
 import { laneStatusOf, machineStatusOf } from './states.ts';
 
 /** A person's state, or a parcel's. */
-export function stateParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
+function stateParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
   return [{ is: 'value', value: laneStatusOf(feed, cast, role, member, machineStatusOf(feed, cast, member)) }];
 }
 
