@@ -59,6 +59,8 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   hides?: readonly string[];
   /** Puts ZooKeeper at the left, so that the cause is read before the harm. For scenes that omit the `recipe`. */
   isMirrored?: boolean;
+  /** In continuous time, draws a lease as its two countdowns on one axis, and lock services as a row each. */
+  hasLockBoard?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];
   /** How a client's own side of its session is drawn. */

@@ -3,6 +3,7 @@ import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
 import { finishedStage } from './hindsight.ts';
 import { withDoorway } from './hindsight/doorway.ts';
+import { withLockBoard } from './hindsight/lock-board.ts';
 import { recordedFlights } from './hindsight/recorded-flights.ts';
 import { streamOf } from './hindsight/stream.ts';
 import { thinBoxes } from './hindsight/thin.ts';
@@ -28,7 +29,7 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
 
 /** @returns the stage for playing in continuous time, at `speed` seconds of the run a second. */
 export function streamingStage(run: Run, speed: number): Stage {
-  const stage = finishedStage(run);
+  const stage = withLockBoard(finishedStage(run), run);
   const narration = narrationOf(run, stage.boxes);
   stage.steps = stageSteps(narration, stage.wires);
   for (const wire of stage.wires) delete wire.attempts;

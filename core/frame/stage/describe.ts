@@ -208,7 +208,7 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
       return [holder && `held by ${nameOf(holder)}`, term].filter(Boolean).join(', ');
     }
     case 'rounds':
-      return `${counted(Math.max(...part.logs.map((log) => valueAt(log, now)?.length ?? 0)), 'rounds')} of consensus`;
+      return `${counted(part.rounds.filter(({ decided }) => hasHappened(decided, now)).length, 'rounds')} of consensus`;
     case 'gauge':
       return `${formatCount(valueAt(part.used, now) ?? 0)} of ${formatCount(part.limit)} ${part.label}`;
     case 'queue':

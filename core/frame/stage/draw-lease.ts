@@ -1,12 +1,10 @@
-/** How long a lock or a lease has left, and the rounds of consensus that it costs. */
-import { counted } from '../../text/count.ts';
+/** How long a lock or a lease has left. */
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { markOf, seconds } from './pen.ts';
-import { divide } from './plan.ts';
 import { baseline, centreOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf } from './stage.ts';
-import { type Instant, valueAt } from './track.ts';
+import { indexAt, type Instant, valueAt } from './track.ts';
 
 /** @returns undefined while no term runs. */
 export function timeLeftMs({ endsMs, termMs = 0 }: PartOf<'countdown'>, now: Instant): number | undefined {
@@ -25,7 +23,9 @@ export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box
   const [middleX, y] = centreOf(room);
   if (room.height >= (part.holder ? 150 : 56)) {
     const radius = Math.min(72, room.width / 2 - 4, room.height / 2 - (part.holder ? 42 : 2));
-    pen.dial(tone, [middleX, y], radius, share, reading || (holder ? 'open' : ''), reading && 'left');
+    const isOver = part.owner !== undefined && indexAt(part.endsMs, now) > 0;
+    const untimed = holder ? 'open' : isOver ? 'ended' : '';
+    pen.dial(tone, [middleX, y], radius, share, reading || untimed, reading && 'left');
     if (holder) pen.mark(markOf(stage, holder), [middleX, y - radius - 24], 15, 'holds');
     const lettering = { look: '', size: 13, width: room.width };
     if (part.holder) writeFitting(scene, [part.label, part.short, ''], [middleX, y + radius + 24, 'middle'], lettering);
@@ -41,26 +41,4 @@ export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box
   const texts = [reading || (holder ? 'open' : part.holder ? 'free' : ''), ''];
   writeFitting(scene, texts, [x, baseline(y - (hasLabel ? 8 : 0), size)], { look: `strong ${tone}`, size, width });
   if (hasLabel) writeFitting(scene, [part.label, part.short, ''], [x, y + 14], { look: '', size: 13, width });
-}
-
-/** Each replica's log is a stack that grows by one entry a round. */
-export function drawRounds(scene: Scene, { logs }: PartOf<'rounds'>, room: Box): void {
-  const { pen, now } = scene;
-  const entries = logs.map((log) => valueAt(log, now) ?? []);
-  const rounds = Math.max(...entries.map(({ length }) => length));
-  pen.text('strong ink', [centreOf(room)[0], room.y + 12], counted(rounds, 'rounds'), room.width > 120 ? 24 : 15);
-  const pitch = (room.height - 32) / Math.max(16, rounds);
-  const columns = divide(
-    { ...room, y: room.y + 30, height: room.height - 30 },
-    logs.map(() => 1),
-    4,
-  );
-  for (const [index, column] of columns.entries()) {
-    pen.rect('plate', column, 4);
-    for (const [place, request] of entries[index]!.entries()) {
-      const cell = { ...column, y: column.y + column.height - (place + 1) * pitch, height: pitch - 2 };
-      pen.rect(`ground ${request === 'renew' ? 'holds' : 'calls'}`, cell, 3);
-      if (pitch >= 16 && cell.width >= 50) pen.text('ink', centreOf(cell), request);
-    }
-  }
 }

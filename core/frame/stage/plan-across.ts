@@ -1,6 +1,7 @@
 /** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
 import type { Box } from '../figure/shape.ts';
 import { doorwayFrames } from './doorway.ts';
+import { lockBoardFrames } from './lock-board.ts';
 import type { Stage, StageBox, StagePart } from './stage.ts';
 
 /** Divides a column among things by their weights. */
@@ -75,6 +76,7 @@ const tallestBareCard = 92;
 export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
   if (stage.doorway) return doorwayFrames(stage.boxes, stage.doorway, room);
   const columns = columnsOf(stage);
+  if (stage.lockBoard) return lockBoardFrames(stage.lockBoard, room);
   const isNarrow = room.width < 520;
   const widths = columns.map(([first]) => room.width * shareOf(stage, first!, columns.length, isNarrow));
   const wire = (room.width - widths.reduce((sum, width) => sum + width, 0)) / Math.max(1, columns.length - 1);
@@ -111,11 +113,13 @@ function heightWeight(box: StageBox): number {
 }
 
 const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
+const hasRounds = (box: StageBox): boolean => box.kind === 'panel' && box.parts[0]?.is === 'rounds';
 const hasNamedPages = (box: StageBox): boolean =>
   box.kind === 'panel' && box.parts.some((part) => part.is === 'page' && part.name !== undefined);
 
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
+  if (columns === 3 && stage.boxes.some(hasRounds)) return { below: 0.21, code: 0.23, above: 0.42 }[box.tier];
   if (columns > 4 && stage.clock) return { below: 0.55, code: 0.6, above: 1.5 }[box.tier] / columns;
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
   if (columns === 3 && stage.isMirrored)

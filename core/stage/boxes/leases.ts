@@ -1,8 +1,8 @@
 /** The terms of leases and of services' locks, as each side counts them. */
 
 import type { Step } from '../../facts/steps.ts';
-import type { StagePart } from '../../frame/stage/stage.ts';
-import type { Track } from '../../frame/stage/track.ts';
+import type { StagePart, StageRound } from '../../frame/stage/stage.ts';
+import { instantOf, type Track } from '../../frame/stage/track.ts';
 import type { LockServiceInput } from '../../machines/lock-service/lock-service.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
@@ -50,16 +50,40 @@ function timerOf(feed: Feed, { steps }: Member, delay: string): Track<number | n
   });
 }
 
-/** The requests that each replica in a box has committed. The first replica builds the part for all. */
+/** The votes on each request, among the replicas in a box. The first replica builds the part for all. */
 export function roundParts(feed: Feed, cast: Cast, { address, machine }: Member, role: BoxRole): StagePart[] {
-  const replicas = membersOf(feed, cast, role.members).filter((member) => member.machine === machine);
-  if (replicas.length < 2 || replicas[0]!.address !== address) return [];
-  const logs = replicas.map(({ steps }) => {
-    const log: Track<string[]> = trackOf(feed, steps, ({ event }) => {
+  const members = membersOf(feed, cast, role.members);
+  const logs = members.filter((member) => member.machine === 'log');
+  if (logs.length < 2 || members.find((member) => member.machine === machine)!.address !== address) return [];
+  const rounds: StageRound[] = [];
+  const byId = new Map<unknown, StageRound>();
+  /** In the log. An acknowledgement covers all entries up to a place. */
+  const places = new Map<StageRound, number>();
+  for (const [replica, { steps }] of logs.entries())
+    steps.forEach((step) => {
+      const { event, effects, to } = step;
+      const now = instantOf(step);
       const request = textOf(fieldOf(event['command'], 'request'), 'type');
-      return request === undefined ? undefined : [...(latest(log) ?? []), request];
+      if (request !== undefined && to.startsWith('up.leader')) {
+        const votes = logs.map((_, voter) => (voter === replica ? { stored: now, counted: now } : {}));
+        rounds.push({ request, leader: replica, proposed: now, votes });
+        byId.set(event['id'], rounds.at(-1)!);
+      }
+      if (event.type === 'append' && effects.some(({ message }) => fieldOf(message, 'accepted') === true))
+        for (const [offset, entry] of (event['entries'] as unknown[]).entries()) {
+          const round = byId.get(textOf(entry, 'id'));
+          if (!round) continue;
+          round.votes[replica]!.stored ??= now;
+          places.set(round, numberOf(event, 'prevIndex')! + offset + 1);
+        }
+      if (event.type === 'acked' && event['accepted'] === true) {
+        const voter = logs.findIndex((log) => log.address === event['from']);
+        for (const [round, place] of places) if (place <= numberOf(event, 'upTo')!) round.votes[voter]!.counted ??= now;
+      }
+      for (const { type, id } of effects) {
+        const round = type === 'committed' ? byId.get(id) : undefined;
+        if (round) round.decided ??= now;
+      }
     });
-    return log;
-  });
-  return [{ is: 'rounds', logs }];
+  return [{ is: 'rounds', replicas: logs.length, rounds }];
 }

@@ -1,0 +1,19 @@
+/** What every lock board reads from a run. */
+import { writesOf } from '../../facts/writes.ts';
+import type { BoardWrite } from '../../frame/stage/lock-board.ts';
+import type { PartOf, Stage } from '../../frame/stage/stage.ts';
+import type { Run } from '../run.ts';
+
+/** @param id of a box that grants or holds a lock with a term. */
+export function countdownIn({ boxes }: Stage, id: string): PartOf<'countdown'> {
+  const parts = boxes.flatMap((box) => (box.id === id && 'parts' in box ? box.parts : []));
+  return parts.find((part) => part.is === 'countdown')!;
+}
+
+/** @param store its address. */
+export function boardWritesOf({ trace, harms }: Run, store: string): BoardWrite[] {
+  return writesOf(trace, store).map(({ step: { atMs, seq }, who, isAccepted }) => {
+    const taken = harms.some((harm) => harm.seq === seq) ? 'harmful' : 'taken';
+    return { atMs, seq, who, fate: isAccepted ? taken : 'refused' };
+  });
+}
