@@ -1,12 +1,11 @@
-import { stepsOf, stepsWith } from '../../core/facts/steps.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import type { Mark } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
+import { decisionsOf } from './readings.ts';
 
 /** A dot for each request that the replicas have to agree on. A run with a single server has no such lane. */
 export const rounds: LaneOf = ({ trace }) => {
   if (stepsOf(trace, 'table').length === 0) return undefined;
-  const decided = stepsWith(trace, 'committed', 'log').filter(({ to }) => to.startsWith('up.leader'));
-  const requests = decided.filter(({ effects }) => effects.some(({ command }) => command));
-  const marks = requests.map(({ atMs }): Mark => ({ atMs, look: 'dot', tone: 'calls' }));
+  const marks = decisionsOf(trace).map(({ atMs }): Mark => ({ atMs, look: 'dot', tone: 'calls' }));
   return { id: 'replicas', name: 'Three replicas', marks, counts: 'rounds' };
 };

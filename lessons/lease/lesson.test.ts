@@ -5,6 +5,8 @@ import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { stageFor, storyStage } from '../kit/stage.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
+import { hasHappened } from '../../core/frame/stage/track.ts';
+import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import lesson from './lesson.ts';
 
 test('claims that can fail do', () => {
@@ -73,12 +75,19 @@ test('even a short time with two holders is drawn', () => {
   expect([bandsAt(0), bandsAt(100)]).toEqual([0, 1]);
 });
 
-test('a renewal is one entry in every replica’s log, where giving the lease up and taking it again is two', () => {
-  const logsIn = (id: string) => {
-    const { boxes } = storyStage(lesson, runOf(lesson, id, 7, { workMs: 1000 }));
-    const parts = boxes.flatMap((box) => (box.kind === 'panel' ? box.parts : []));
-    return parts.find((part) => part.is === 'rounds')!.logs.map((log) => log.at(-1)![2].join(' '));
-  };
-  expect(logsIn('replicated')).toEqual(Array(3).fill('acquire renew renew renew release'));
-  expect(logsIn('every-write')).toEqual(Array(3).fill(Array(8).fill('acquire release').join(' ')));
+test('each request is a round, which the second of three votes decides', () => {
+  const { boxes } = stageFor(lesson, runOf(lesson, 'replicated', 7, { workMs: 1000 }));
+  const parts = boxes.flatMap((box) => (box.kind === 'panel' ? box.parts : []));
+  const { rounds } = parts.find((part) => part.is === 'rounds')!;
+  expect(rounds.map(({ request }) => request).join(' ')).toBe('acquire renew renew renew release');
+  for (const { votes, decided } of rounds)
+    expect(votes.filter(({ counted }) => hasHappened(counted, decided!))).toHaveLength(2);
+});
+
+test.each([
+  ['as-written', ['grant takes 2 s', 'renewal lost', '10 s from the answer', 'stops 2 s late', 'erased']],
+  ['corrected', ['grant takes 2 s', 'spent', '9.8 s from asking', 'stops 0.2 s early']],
+])('%s: the story’s picture keeps the delay, and what it does to Ana’s count', (id, labels) => {
+  const stage = storyStage(lesson, runOf(lesson, id), { speed: 2 });
+  expect(storyTexts(stage, 12_000)).toEqual(expect.arrayContaining(labels));
 });

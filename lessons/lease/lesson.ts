@@ -16,6 +16,7 @@ import { lesson } from '../kit/lesson.ts';
 import { emits, hears, last, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { rounds } from './lanes.ts';
+import { decisionsOf, handedOver, overstayMs, proposalsOf, usableMs, waitedMs, writeWithoutLease } from './readings.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),
@@ -93,7 +94,7 @@ export default lesson({
     ...(frozenMs > 0 ? [{ type: 'pause' as const, process: 'ana', fromMs: 7500, toMs: 7500 + frozenMs }] : []),
   ],
   endMs: 30_000,
-  scene: { code: ['ana'], cluster: 'node', wires: [['bo', 'resource']] },
+  scene: { code: ['ana'], cluster: 'node', wires: [['bo', 'resource']], isMirrored: true, hasLockBoard: true },
   events: {
     'ana-asks': emits('ana/caller', 'acquire'),
     'ana-has-the-lease': emits('ana/lock', 'held'),
@@ -110,7 +111,19 @@ export default lesson({
     'ana-renews': hears('ana/lock', 'renewed'),
     'last-write': last(hears('resource', 'write')),
     'ana-stops': emits('ana/lock', 'lost'),
+    'handed-over': { find: handedOver },
+    'write-without-lease': { find: writeWithoutLease },
+    'round-begins': { find: (trace) => proposalsOf(trace)[0] },
+    'round-ends': { find: (trace) => decisionsOf(trace)[0] },
   },
+  timedFaults: {
+    delay: { label: 'The grant is on its way', apply: ({ forMs }) => ({ knobs: { lateMs: forMs } }) },
+  },
+  conditions: {
+    overstays: (trace) => overstayMs(trace) > 0,
+    'long-delay': ({ header }) => header.knobs['lateMs']! > 3500,
+  },
+  numbers: { overstayMs, usableMs, waitedMs, rounds: (trace) => decisionsOf(trace).length },
   axisMs: 14_000,
   lanes: [
     lease('grantor', 'The lease'),

@@ -1,0 +1,52 @@
+/** What the story quotes from a run. */
+import { leasesOf } from '../../core/facts/holdings.ts';
+import { beliefsOf } from '../../core/facts/overlaps.ts';
+import { type Step, stepsOf, stepsOn, stepsWith } from '../../core/facts/steps.ts';
+import { writesOf } from '../../core/facts/writes.ts';
+import type { Trace } from '../../core/trace/record.ts';
+
+const expiryMs = (trace: Trace): number => leasesOf(trace)[0]?.toMs ?? Infinity;
+const toTenths = (ms: number): number => Math.round(ms / 100) * 100;
+const isOfLeader = ({ to }: Step): boolean => to.startsWith('up.leader');
+
+/** How long Ana believes in her lease after the server has ended it. */
+export function overstayMs(trace: Trace): number {
+  const [belief] = beliefsOf(trace, 'ana/lock');
+  return belief && belief.toMs > expiryMs(trace) ? toTenths(belief.toMs - expiryMs(trace)) : 0;
+}
+
+/** How long Ana can work under her first lease. */
+export function usableMs(trace: Trace): number {
+  const [belief] = beliefsOf(trace, 'ana/lock');
+  return belief ? toTenths(belief.toMs - belief.fromMs) : 0;
+}
+
+export function writeWithoutLease(trace: Trace): Step | undefined {
+  return writesOf(trace).find(({ who, atMs }) => who === 'ana' && atMs > expiryMs(trace))?.step;
+}
+
+/** @returns the step by which Ana has stopped and Bo has written. */
+export function handedOver(trace: Trace): Step | undefined {
+  const [stop] = stepsWith(trace, 'lost', 'ana/lock');
+  const write = writesOf(trace).find(({ who }) => who === 'bo')?.step;
+  return stop && write && (stop.seq > write.seq ? stop : write);
+}
+
+export function proposalsOf(trace: Trace): Step[] {
+  return stepsOn(trace, 'propose').filter(isOfLeader);
+}
+
+/** @returns a step for each request that the replicas agree on. */
+export function decisionsOf(trace: Trace): Step[] {
+  const decided = stepsWith(trace, 'committed', 'log').filter(isOfLeader);
+  return decided.filter(({ effects }) => effects.some(({ command }) => command));
+}
+
+/** How long Ana waits for the replicas in all. */
+export function waitedMs(trace: Trace): number {
+  const steps = stepsOf(trace, 'ana/caller');
+  const waits = steps.map(({ atMs, to }, index) =>
+    to === 'waiting' || to === 'leaving' ? (steps[index + 1]?.atMs ?? atMs) - atMs : 0,
+  );
+  return toTenths(waits.reduce((sum, ms) => sum + ms, 0));
+}
