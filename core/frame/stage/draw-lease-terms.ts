@@ -4,7 +4,7 @@ import { cross, hatch, type Point } from '../figure/sheet.ts';
 import { drawCard } from './draw-card.ts';
 import { drawLock } from './draw-lock.ts';
 import { drawPanel } from './draw-panel.ts';
-import type { LeaseMessage, LeaseTerm, LeaseTerms } from './lock-board.ts';
+import { type LeaseMessage, type LeaseTerm, type LeaseTerms, nameOf } from './lock-board.ts';
 import { markOf, mix } from './pen.ts';
 import {
   arrowhead,
@@ -101,10 +101,6 @@ function writeIn(scene: Scene, texts: readonly string[], { x, y, width, height }
   const size = scene.plan.sizes.text;
   const lettering = { look, size, width: width - 8 };
   writeFitting(scene, [...texts, ''], [x + width / 2, baseline(y + height / 2, size), 'middle'], lettering);
-}
-
-function nameOf({ stage }: Scene, id: string): string {
-  return stage.boxes.find((box) => box.id === id)?.name ?? id;
 }
 
 /** @returns `10 s`, or `renewed` once it is longer than that. */

@@ -1,7 +1,9 @@
 import { drawLeaseTerms } from './draw-lease-terms.ts';
+import { drawLockRows } from './draw-lock-rows.ts';
 import type { LockBoard } from './lock-board.ts';
 import type { Scene } from './scene.ts';
 
 export function drawLockBoard(scene: Scene, board: LockBoard): void {
-  drawLeaseTerms(scene, board);
+  if (board.is === 'terms') drawLeaseTerms(scene, board);
+  else drawLockRows(scene, board);
 }

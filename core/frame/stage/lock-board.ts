@@ -1,9 +1,12 @@
 /** Pictures of locks that take the place of a story's wires and messages. */
 import type { Interval } from '../../facts/steps.ts';
+import type { ReleaseReason } from '../../machines/lock-service/ledger.ts';
+import type { ServerRules } from '../../machines/lock-service/rules.ts';
 import type { Box } from '../figure/shape.ts';
+import type { PartOf, Stage } from './stage.ts';
 import type { Instant, Track } from './track.ts';
 
-export type LockBoard = LeaseTerms;
+export type LockBoard = LeaseTerms | LockRows;
 
 /** One lease as its server and its first holder count it, side by side on one axis. */
 export interface LeaseTerms {
@@ -42,12 +45,88 @@ export interface LeaseMessage {
   arrivedMs?: number | undefined;
 }
 
+/** Two workers do the same job under several locks, each of which guards a store of its own. */
+export interface LockRows {
+  is: 'rows';
+  /** Boxes. */
+  holder: string;
+  successor: string;
+  store: string;
+  /** The holder's. */
+  absences: (Interval & { how: 'frozen' | 'dead' | 'cut off' })[];
+  rows: LockRow[];
+}
+
+export interface LockRow {
+  /** The box of its service. */
+  server: string;
+  watches: ServerRules['watches'];
+  dial: PartOf<'countdown'>;
+  outages: Interval[];
+  /** When the holder took the lock, and renewed it. */
+  renewalsMs: number[];
+  /** How the holder's turn ends, according to the server. */
+  end?: (Instant & { why: ReleaseReason }) | undefined;
+  holder: RowWorker;
+  successor: RowWorker;
+  /** What the store checks before a write. */
+  guard?: 'lock' | 'token' | undefined;
+  writes: BoardWrite[];
+}
+
+export interface RowWorker {
+  askedMs: number;
+  /** When it believes that it holds the lock. */
+  belief?: Interval | undefined;
+  workMs: number;
+  /** When its work hangs, and when it gives that work up. */
+  hungMs?: number | undefined;
+  timedOutMs?: number | undefined;
+}
+
 export interface BoardWrite extends Instant {
   who: string;
   fate: 'taken' | 'harmful' | 'refused';
 }
 
-export function lockBoardFrames({ server, holder, successor, store }: LockBoard, room: Box): Map<string, Box> {
+export function nameOf({ stage }: { stage: Stage }, id: string): string {
+  return stage.boxes.find((box) => box.id === id)?.name ?? id;
+}
+
+const tallestRow = 100;
+/** Where each column begins and ends, as shares of the width. */
+const wideColumns = { server: [0, 0.27], holder: [0.425, 0.6], successor: [0.61, 0.77], store: [0.78, 1] } as const;
+const narrowColumns = { server: [0, 0.32], holder: [0.41, 0.59], successor: [0.6, 0.76], store: [0.77, 1] } as const;
+
+export function lockBoardFrames(board: LockBoard, room: Box): Map<string, Box> {
+  return board.is === 'terms' ? termFrames(board, room) : rowFrames(board, room);
+}
+
+/** The workers and the stores are columns, which cross the rows of the locks. */
+function rowFrames({ holder, successor, store, rows }: LockRows, room: Box): Map<string, Box> {
+  const isNarrow = room.width < 520;
+  const head = isNarrow || room.height < 300 ? 24 : 36;
+  const pitch = Math.min(tallestRow, (room.height - head) / rows.length);
+  const shares = isNarrow ? narrowColumns : wideColumns;
+  const columnOf = ([from, to]: readonly [number, number]): Box => ({
+    x: room.x + room.width * from,
+    y: room.y,
+    width: room.width * (to - from),
+    height: head + pitch * rows.length,
+  });
+  const servers = rows.map(({ server }, index): [string, Box] => [
+    server,
+    { ...columnOf(shares.server), y: room.y + head + index * pitch, height: pitch - (isNarrow ? 3 : 6) },
+  ]);
+  return new Map([
+    ...servers,
+    [holder, columnOf(shares.holder)],
+    [successor, columnOf(shares.successor)],
+    [store, columnOf(shares.store)],
+  ]);
+}
+
+function termFrames({ server, holder, successor, store }: LeaseTerms, room: Box): Map<string, Box> {
   const isNarrow = room.width < 520;
   const width = isNarrow ? 84 : room.width * 0.19;
   const gap = isNarrow ? 4 : 8;

@@ -135,7 +135,7 @@ export function lockHolderCode(program: Program): Lines {
   ];
 }
 
-/** A process with a client for each of several services runs the same code with each, so its line names none. */
+/** A process with a client for each of several services runs the same code with each, so its line says whose term it shows. */
 function serviceLockText(program: Program, lock: string): string[] | undefined {
   const { machine, input } = program.actors[lock] ?? {};
   if (machine?.id !== 'lockClient') return undefined;
@@ -143,7 +143,7 @@ function serviceLockText(program: Program, lock: string): string[] | undefined {
   if (acquireWithinMs !== undefined) return undefined;
   const ttl = rules.termMs === undefined ? '' : `ttl=${seconds(rules.termMs)}`;
   const plain = `lock = acquire(${ttl})`;
-  if (hasSeveralServices(program.actors)) return [`${plain}  # if supported`, plain];
+  if (hasSeveralServices(program.actors)) return [`${plain}  # for ${lockName(program, lock)}`, plain];
   const named = `lock = ${lockName(program, lock)}.lock(${ttl})`;
   return [rules.watches === 'thread' ? `${named}  # renewed` : named, plain];
 }

@@ -1,10 +1,13 @@
 import type { Stage } from '../../frame/stage/stage.ts';
 import type { Run } from '../run.ts';
+import { addressesOf } from './board-parts.ts';
 import { withLeaseTerms } from './lease-terms.ts';
+import { withLockRows } from './lock-rows.ts';
 
 /** @returns the stage with the board that suits its locks, if its scene asks for one. */
 export function withLockBoard(stage: Stage, run: Run): Stage {
   if (!run.scene?.hasLockBoard) return stage;
-  const grantor = Object.keys(run.actors).find((address) => run.actors[address]!.machine.id === 'leaseGrantor');
-  return grantor === undefined ? stage : withLeaseTerms(stage, run, grantor);
+  const [grantor] = addressesOf(run, 'leaseGrantor');
+  if (grantor !== undefined) return withLeaseTerms(stage, run, grantor);
+  return addressesOf(run, 'lockService').length > 0 ? withLockRows(stage, run) : stage;
 }
