@@ -32,6 +32,8 @@ const faultChoices = [
   'clocks jump',
   'nothing',
   'Ana is slow',
+  'her work takes longer',
+  'servers go down',
 ] as const;
 
 /** @returns the value of the knob `trouble`. */
@@ -45,7 +47,7 @@ const usualTermMs = 10_000;
 export const knobs = {
   trouble: choice('What happens', faultChoices),
   troubleFromMs: ms('It happens at', 2300, { min: 1000, max: 8000, step: 100 }),
-  troubleMs: ms('A freeze or cut lasts', 30_000, { min: 0, max: 60_000, step: 500 }),
+  troubleMs: ms('A freeze, cut, delay or outage lasts', 30_000, { min: 0, max: 60_000, step: 500 }),
   lock: choice('Lock', ['all four', ...services]),
   termMs: ms('Lock timeout (× 1.5 in Kubernetes)', usualTermMs, { min: 4000, max: 30_000, step: 1000 }),
   workMs: ms('Ana’s work takes', 9000, { min: 1000, max: 30_000, step: 500 }),
@@ -80,13 +82,18 @@ function under({ id, service, rules: usual }: ServiceLock, knobs: Knobs, { check
   const worker = (name: string, workMs: number) =>
     serviceHolder({ name, workMs, ...job }, { service: id, rules }, `${name}/${id}`);
   return {
-    ...worker('ana', knobs.workMs * (knobs.trouble === faultChoice('Ana is slow') ? 2 : 1)),
+    ...worker('ana', anasWorkMs(knobs)),
     ...worker('bo', boWorkMs),
     ...lockService(id, rules, isInside ? [resource] : []),
     [resource]: isInside
       ? { machine: guardedStoreMachine, input: {}, disk: ['holder'] }
       : { machine: resourceMachine, input: { checks } },
   };
+}
+
+function anasWorkMs({ trouble, workMs, troubleMs }: Knobs): number {
+  if (trouble === faultChoice('Ana is slow')) return 2 * workMs;
+  return trouble === faultChoice('her work takes longer') ? workMs + troubleMs : workMs;
 }
 
 /** A lesson starts only the first machine of each process. */
@@ -116,6 +123,8 @@ export function chosenFault(knobs: Knobs): ServiceFault {
       return everywhere((id) => ({ faults: [{ type: 'partition', between: ['ana', id], fromMs, toMs }] }));
     case 'servers crash':
       return everywhere((id) => outageOf(id, 'crash', fromMs, fromMs + downMs));
+    case 'servers go down':
+      return everywhere((id) => (troubleMs > 0 ? outageOf(id, 'crash', fromMs, toMs) : {}));
     case 'clocks jump':
       return everywhere((process) => ({ faults: [{ type: 'skew', process, offsetMs: 60_000, fromMs }] }));
     default:

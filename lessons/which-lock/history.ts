@@ -1,7 +1,9 @@
-import { oncePerTrace, type Interval } from '../../core/facts/steps.ts';
+import { oncePerTrace, type Interval, type Step } from '../../core/facts/steps.ts';
 import { type Holding, leasesOf } from '../../core/facts/holdings.ts';
 import { beliefsOf } from '../../core/facts/overlaps.ts';
 import { type ResourceWrite, writesOf } from '../../core/facts/writes.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { inWords } from '../kit/outcome/note.ts';
 import type { Match } from '../kit/story/events.ts';
 import { locks, type ServiceLock } from './cast.ts';
 
@@ -29,6 +31,26 @@ export const historiesOf = oncePerTrace((trace): History[] =>
 /** @returns when Bo first had the lock; Infinity if he never did. */
 export function boGotMs({ turns }: History): number {
   return turns.find(({ participant }) => participant === 'bo')?.fromMs ?? Infinity;
+}
+
+/** The server has ended Ana's turn, and she hadn't let go. */
+export function isTakenAway({ turns: [turn], beliefs: [belief], writes }: History): boolean {
+  const doneMs = writes.find(({ who }) => who === 'ana')?.atMs ?? belief?.toMs ?? 0;
+  return turn !== undefined && turn.toMs < doneMs;
+}
+
+/** @returns `Redis and etcd`. */
+export function servicesWhere(trace: Trace, happens: (history: History) => boolean): string {
+  return inWords(
+    historiesOf(trace)
+      .filter(happens)
+      .map(({ service }) => service),
+  );
+}
+
+/** She writes all her reports within a few milliseconds. */
+export function anasLastWrite(trace: Trace): Step | undefined {
+  return writesOf(trace, ({ who }) => who === 'ana').at(-1)?.step;
 }
 
 export const workTimesOut: Match = (record) => record.kind === 'step' && record.event.type.includes('.holdDeadline.');

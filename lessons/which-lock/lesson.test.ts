@@ -4,10 +4,11 @@ import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { usualPreset } from '../../core/machines/lock-service/presets.ts';
 import measured from '../extras/services/measured.json' with { type: 'json' };
 import { runOf } from '../kit/fixtures/means.ts';
+import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { variantOf } from '../kit/model.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { draw, verdicts } from '../kit/run.ts';
-import { stageFor } from '../kit/stage.ts';
+import { stageFor, storyStage } from '../kit/stage.ts';
 import { momentOf } from '../kit/story/numbers.ts';
 import { faultChoice, knobs, locks } from './cast.ts';
 import { isWrittenLate } from './checks.ts';
@@ -90,4 +91,15 @@ test('on the stage, a clock runs out on a holder that hangs, and a thread keeps 
   };
   expect(secondsUsed('redis')).toEqual([2, 5, 8]);
   expect(secondsUsed('etcd')).toEqual([2, 2, 2]);
+});
+
+test.each([
+  ['as-written', 'Ana freezes', 30_000, ['Ana frozen 30 s', 'renewals stop', 'still open', 'Bo’s erased']],
+  ['corrected', 'Ana freezes', 30_000, ['no lock: refused', 'old token: refused']],
+  ['as-written', 'her work takes longer', 10_000, ['Ana needs 19 s', 'expired at 10 s', 'Bo’s erased']],
+  ['as-written', 'servers go down', 1000, ['crashed: down 1 s', 'wiped at 3 s', 'broken', 'Bo’s erased']],
+] as const)('%s, %s: the rows keep the fault, and what it did to each lock', (id, name, troubleMs, labels) => {
+  const trace = run(id, { trouble: faultChoice(name), troubleMs });
+  const texts = storyTexts(storyStage(lesson, trace, { speed: 9 }), momentOf('ana-writes', lesson, trace));
+  expect(texts).toEqual(expect.arrayContaining([...labels]));
 });

@@ -1,9 +1,10 @@
 import { isLate, writesOf } from '../../core/facts/writes.ts';
+import { counted } from '../../core/text/count.ts';
 import { lesson } from '../kit/lesson.ts';
 import { citedBy, emits } from '../kit/story/events.ts';
 import { knobs, locks, only, otherStarts, starts, faultChoice, chosenFault, workers } from './cast.ts';
 import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite, eachLock } from './checks.ts';
-import { historiesOf } from './history.ts';
+import { anasLastWrite, historiesOf, isTakenAway, servicesWhere } from './history.ts';
 import { ana, bo, lockLane } from './lanes.ts';
 
 const holdWithinMs = 10_000;
@@ -24,7 +25,7 @@ export default lesson({
   faults: (knobs) => chosenFault(knobs).faults,
   endMs: 75_000,
   names: { resource: 'the report' },
-  scene: { hanging: ['ana'], hides: ['bo'] },
+  scene: { hasLockBoard: true, code: ['ana'] },
   events: {
     ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, emits(`bo/${id}/lock`, 'held')])),
     'redis-expires': emits('redis', 'ended'),
@@ -40,6 +41,19 @@ export default lesson({
     'ana-leaves-etcd': emits('ana/etcd/lock', 'lost'),
     'ana-stops-leading': emits('ana/kubernetes/lock', 'lost'),
     'late-write': citedBy(noLateWrite),
+    'ana-writes': { find: anasLastWrite },
+  },
+  timedFaults: {
+    trouble: {
+      label: 'The fault lasts',
+      apply: ({ fromMs, forMs }) => ({ knobs: { troubleFromMs: fromMs, troubleMs: forMs } }),
+    },
+  },
+  conditions: { 'loses-a-lock': (trace) => historiesOf(trace).some(isTakenAway) },
+  numbers: {
+    overwritten: (trace) => counted(historiesOf(trace).filter(isWrittenLate).length, 'reports'),
+    'late-with': (trace) => servicesWhere(trace, isWrittenLate),
+    'lost-with': (trace) => servicesWhere(trace, isTakenAway),
   },
   axisMs: 44_000,
   lanes: [ana, ...locks.map(lockLane), bo],
@@ -63,6 +77,12 @@ export default lesson({
     corrected: {
       title: 'Check the lock inside the write',
       summary: 'The report has to live where the lock does, or check fencing tokens.',
+      cast: workers({ checks: true }),
+    },
+    'short-term': {
+      title: 'Check inside, and shorten the lock timeout to 4 s',
+      summary: 'Redis now takes the lock from healthy work.',
+      knobs: { termMs: 4000 },
       cast: workers({ checks: true }),
     },
     both: {
@@ -133,7 +153,7 @@ export default lesson({
     'no-late-write': {
       statement: 'No report takes a write from an earlier holder after one from a later.',
       check: noLateWrite,
-      of: ['long-term', 'postgres', 'postgres-timeout', 'corrected', 'etcd-checked', 'hung', 'both'],
+      of: ['long-term', 'postgres', 'postgres-timeout', 'corrected', 'etcd-checked', 'hung', 'short-term', 'both'],
     },
     'nobody-stuck': {
       statement: 'With no lock does Bo wait for good for a holder that does nothing.',
