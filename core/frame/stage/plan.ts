@@ -58,7 +58,7 @@ const chartRoom = { width: 370, height: 214, leastHeight: 176 };
 const acrossFrom = 620;
 const [tallestAcross, tallestInStory] = [350, 470];
 /** Under a story's boxes, for their captions. */
-const captionRoom = 24;
+export const captionRoom = 24;
 
 /** Puts the system on top, and the code and the chart side by side under it. */
 export function planStage(
