@@ -60,8 +60,8 @@ test('somebody puts a course together, and somebody else follows its link', asyn
   await page.goto(link);
   await expect(page.getByRole('heading', { name: 'On call' })).toBeVisible();
   await expect(page.getByRole('heading', { level: 2 })).toHaveText([
-    /^1\. Ana holds the lock/,
-    /^2\. You’re disconnected/,
+    /^1\. Two holders/,
+    /^2\. Disconnected/,
     /^3\. .*run to explore/,
   ]);
   await page.getByRole('link', { name: 'Begin' }).click();

@@ -6,8 +6,8 @@ test('the home page is complete before any script is there', async ({ page }) =>
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('See why it broke.');
   await expect(page.getByRole('img', { name: 'Your app' })).toBeVisible();
   await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeVisible();
-  await page.getByRole('link', { name: 'See how it works' }).click();
-  await expect(page).toHaveURL(/how-breakers-work\.html$/);
+  await page.getByRole('link', { name: 'Start here' }).click();
+  await expect(page).toHaveURL(/how-sessions-work\.html$/);
 });
 
 test('a lesson shows its system before any script is there', async ({ page }) => {

@@ -1,6 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { join } from 'node:path';
 import { expect, test, type Page } from 'playwright/test';
+import { pathSteps, stepOf } from '../lessons/extras/path.ts';
 import { isMoving } from './is-moving.ts';
 import { watchForTrouble } from './page.ts';
 import { violations } from './violations.ts';
@@ -8,6 +9,7 @@ import { violations } from './violations.ts';
 const field = (page: Page) => page.getByRole('textbox', { name: 'What happened to you?' });
 const found = (page: Page) => page.getByRole('list', { name: 'Found' }).getByRole('link');
 
+const titleOf = (id: string) => stepOf(id).story.title;
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const system = (page: Page) => page.getByRole('figure').getByRole('img');
 
@@ -45,12 +47,6 @@ test(
     const before = await system(page).innerHTML();
     await button(page, 'Step').click();
     expect(await system(page).innerHTML()).not.toBe(before);
-    await expect(page.locator('.primers').getByRole('link')).toContainText([
-      'retries',
-      'breakers',
-      'sessions',
-      'locks',
-    ]);
     expect(trouble).toEqual([]);
   },
 );
@@ -58,8 +54,8 @@ test(
 test('on a small phone, every reader’s way in is on the first screen', { tag: '@engines' }, async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 660 });
   await page.goto('');
-  for (const name of ['See how it works', 'Look up a problem', 'For docs', 'For teams', 'For incidents'])
-    await expect(page.getByRole('link', { name, exact: true }), name).toBeInViewport({ ratio: 1 });
+  for (const name of ['Start here', 'Look up a problem', 'For docs', 'For teams', 'For incidents'])
+    await expect(page.getByRole('link', { name }).first(), name).toBeInViewport({ ratio: 1 });
   await expect(button(page, 'Break the service')).toBeInViewport({ ratio: 1 });
   await page.getByRole('link', { name: 'Look up a problem' }).click();
   await expect(field(page)).toBeInViewport();
@@ -75,18 +71,34 @@ test('every link of the home page leads somewhere', async ({ page, request }) =>
 });
 
 test(
-  'the lessons begin with building a lock, and the comparison of locks is above the footer',
-  { tag: '@long' },
+  'the path is numbered, and a card’s stage loads only when it comes near',
+  { tag: '@engines' },
   async ({ page }) => {
     await page.goto('');
-    await expect(page.locator('.lessons a').first()).toHaveAttribute('href', './build-a-lock.html');
-    await expect(page.getByRole('link', { name: /^Fencing tokens Ana holds the lock/ })).toBeVisible();
-    await expect(page.getByRole('main').getByRole('link', { name: 'Look up your client' })).toHaveAttribute(
-      'href',
-      './locks.html',
-    );
+    const cards = page.locator('.chapter').getByRole('link');
+    await expect(cards).toContainText(pathSteps.map(({ number, story }) => `${number} ${story.title}`));
+    const last = cards.last();
+    await expect(cards.first().locator('svg')).toBeAttached();
+    await expect(last.locator('svg')).toHaveCount(0);
+    await last.scrollIntoViewIfNeeded();
+    await expect(last.locator('svg text').first()).toBeVisible();
+    await expect(page.locator('.fallacies li').getByRole('link')).toHaveCount(8);
   },
 );
+
+test('“Continue” returns to the beat that the reader left, and goes on after an ending', async ({ page }) => {
+  const link = page.getByRole('link', { name: 'Continue' });
+  await page.goto('two-holders.html#5');
+  await page.getByRole('link', { name: 'Zootrope' }).click();
+  await expect(link).toContainText(titleOf('two-holders'));
+  await link.click();
+  await expect(page).toHaveURL(/two-holders\.html#5$/);
+  await page.goto('how-locks-work.html#end');
+  await expect(page.getByRole('link', { name: 'Go on' })).toHaveAttribute('href', './build-a-lock.html');
+  await page.goto('');
+  await expect(link).toHaveAttribute('href', './build-a-lock.html');
+  await expect(page.getByText(`1 of ${pathSteps.length} finished`)).toBeVisible();
+});
 
 test('a few words find lessons, by keyboard', async ({ page }) => {
   const trouble = watchForTrouble(page);
@@ -99,7 +111,7 @@ test('a few words find lessons, by keyboard', async ({ page }) => {
   await page.keyboard.press('Escape');
   await expect(field(page)).toHaveValue('');
   await page.keyboard.type('cron ran twice');
-  await expect(found(page)).toContainText(['How often does it run?', 'Who held the lock?']);
+  await expect(found(page)).toContainText([titleOf('runs-twice'), 'Who held the lock?']);
   await expect(page.getByRole('link', { name: 'Two jobs ran at once' })).toBeHidden();
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press('Enter');
@@ -113,7 +125,7 @@ test('a log line is explained first, and the lessons follow', { tag: '@long' }, 
     '2026-12-17 21:27:54,806 WARN Client session timed out, have not heard from server in 26680ms for session id 0x100',
   );
   await expect(page.getByRole('status')).toContainText('26.7 s is two thirds of 40 s');
-  await expect(found(page).first()).toContainText('Is your session gone?');
+  await expect(found(page).first()).toContainText(titleOf('session'));
   await expect(found(page).last()).toContainText('Who held the lock?');
 });
 
@@ -161,7 +173,7 @@ for (const path of ['two-holders.html', 'explore.html#/two-holders/as-written', 
     await page.keyboard.press('/');
     await expect(field(page)).toBeFocused();
     await page.keyboard.type('429 from 1 of 2 servers');
-    await expect(found(page).first()).toContainText('Why did the model throttle?');
+    await expect(found(page).first()).toContainText(titleOf('timing-not-load'));
     expect(await violations(page)).toEqual([]);
     await page.keyboard.press('Enter');
     await expect(page).toHaveURL(/timing-not-load\.html/);

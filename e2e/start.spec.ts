@@ -43,7 +43,7 @@ test.afterAll(async () => {
 test('the home page’s search leads to a lesson, which runs in a worker', async () => {
   await page.goto('');
   await page.getByRole('textbox', { name: 'What happened to you?' }).fill('fencing token');
-  await page.getByRole('list', { name: 'Found' }).getByRole('link', { name: 'Who writes the report?' }).click();
+  await page.getByRole('list', { name: 'Found' }).getByRole('link', { name: 'Two holders' }).click();
   await expect(page).toHaveURL(/two-holders\.html/);
   await page.goto('two-holders.html#5');
   await page.getByRole('button', { name: 'Freeze Ana' }).click();
@@ -101,6 +101,6 @@ test('the waiting page says what it waits for, and opens the beat that was asked
   await expect(page.getByRole('heading')).toContainText('Running the lessons');
   expect(await violations(page)).toEqual([]);
   finish();
-  await expect(page).toHaveTitle(/Where does the parcel go/);
+  await expect(page).toHaveTitle('Clocks · Zootrope');
   await expect(page).toHaveURL(/clocks\.html#2$/);
 });

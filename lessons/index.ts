@@ -24,30 +24,30 @@ import timingNotLoad from './timing-not-load/lesson.ts';
 import twoHolders from './two-holders/lesson.ts';
 import whichLock from './which-lock/lesson.ts';
 
-/** All lessons, in the order in which the site lists them: each builds on those before it. */
+/** All lessons, in the order of the site's path: each builds on those before it. `extras/path.ts` divides them into chapters. */
 export const lessons: readonly Lesson[] = [
+  session,
+  registration,
+  lostWatch,
+  staleRead,
   buildALock,
   lockRecipe,
-  session,
   orphanLock,
   deadHolder,
   twoHolders,
   whichLock,
   runsTwice,
-  leaderElection,
-  registration,
-  lostWatch,
-  staleRead,
   thunderingHerd,
   timingNotLoad,
   kazooRetry,
   retryStorm,
-  circuitBreaker,
-  latencyAwareCache,
   didItHappen,
   idempotency,
+  circuitBreaker,
+  latencyAwareCache,
   partialFailure,
   quorumWrite,
+  leaderElection,
   lease,
   clocks,
 ];

@@ -4,5 +4,5 @@ import retries from './how-retries-work/primer.ts';
 import sessions from './how-sessions-work/primer.ts';
 import type { Primer } from './kit/source/open/primer.ts';
 
-/** All primers, in the order in which the site lists them. */
-export const primers: readonly Primer[] = [retries, breakers, sessions, locks];
+/** All primers, in the order of the site's path. */
+export const primers: readonly Primer[] = [sessions, locks, retries, breakers];

@@ -14,7 +14,7 @@ declare module 'zootrope:primers' {
   export const cards: readonly { id: string; title: string; question: string }[];
 }
 
-/** The search index's entries; made by web/build/search-index.ts. */
+/** The search index's entries; made by web/build/search-entry.ts. */
 declare module 'zootrope:search' {
   export const entries: readonly import('./build/search-index.ts').SearchEntry[];
 }

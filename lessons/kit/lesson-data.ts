@@ -82,19 +82,17 @@ export function cardOf({ id, title, question, path, minutes, explains }: Lesson)
   return { id, title, question, path, minutes, explains };
 }
 
-export interface CourseCard extends Pick<Model, 'question'> {
+export interface CourseCard extends Pick<Model, 'title' | 'question'> {
   /** A lesson's id, or the address of another page: `gateway.html`. */
   id: string;
-  /** Only lessons and primers have one. */
-  topic?: string;
   /** The heading it's listed under. */
   path: string;
   /** 0 for a page without a fixed length. */
   minutes: number;
   /** For each beat of its story: its number (a primer's has an id), then those of the beats that it has replaced. */
   beats: (number | string)[][];
-  /** The picture of its run, as HTML. */
-  poster: string;
+  /** The name of its picture. */
+  thumbnail: string;
 }
 
 /**

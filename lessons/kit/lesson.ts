@@ -16,7 +16,7 @@ import type { FaultTiming, Outcomes } from './story/story.ts';
 
 /** A model with a story. `lesson()` builds one; the story's words are in the lesson's `story.md`. */
 export interface Lesson extends Model {
-  /** The standard term for what it teaches, shown on its card: `Fencing tokens`. */
+  /** The standard term for what it teaches, by which search finds it: `Fencing tokens`. Readers see only its `title`. */
   topic: string;
   /** Reading time. */
   minutes: number;

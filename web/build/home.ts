@@ -1,78 +1,78 @@
-import type { Figure } from '../../core/frame/figure/figure.ts';
-import type { Room } from '../../core/frame/figure/plan.ts';
+/** The home page's parts. It runs no lesson, so that the dev server can show it at once. */
 import { stageLooks } from '../../core/frame/stage/looks.ts';
-import { elections } from '../../lessons/extras/playground/elections.ts';
-import { lessons } from '../../lessons/index.ts';
-import type { Lesson } from '../../lessons/kit/lesson.ts';
-import { primers } from '../../lessons/primers.ts';
-import { type HtmlContent, type Markup, markup, type PageParts, trusted } from '../html.ts';
-import { beatsOf, cardSvg, type PageCard } from './cards.ts';
-import { heroParts, primerCard } from './home-stages.ts';
-import { lessonPoster, posterOf } from './runs.ts';
-import { untilAnswer } from './until-answer.ts';
+import { withUnbrokenTimes } from '../../core/text/count.ts';
+import { fallacies } from '../../lessons/extras/fallacies.ts';
+import { type Chapter, chapters, type PathStep, pathSteps } from '../../lessons/extras/path.ts';
+import { stillOf } from '../../lessons/kit/source/open/still.ts';
+import { type Markup, markup, type PageParts, responsiveSvg, trusted } from '../html.ts';
+import { openHero, replyTo } from '../pages/home/hero-play.ts';
+import { type PageCard, storyCard } from './cards.ts';
+import { shapesSvg } from './shapes-svg.ts';
 
-/** @param root the repository. @param pages shown after the lessons. */
+/** In a window of 1280 × 800, and on a phone. */
+const heroRooms = { wide: { width: 720, height: 330 }, small: { width: 328, height: 210 } };
+
+/** @param root the repository. @param pages shown after the path. */
 export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
+  const [{ story: first }] = pathSteps as [PathStep];
   return {
     ...heroParts(),
     looks: markup`<style>${trusted(stageLooks)}</style>`,
-    primers: primers.map((primer) => primerCard(root, primer)),
-    gallery: gallery(root, pages),
-    doors: doors(),
+    firstPage: `./${first.id}.html`,
+    firstTitle: first.title,
+    stepCount: pathSteps.length,
+    route: chapters.map(routeHtml),
+    chapters: chapters.map((chapter) => chapterHtml(root, chapter)),
+    fallacies: fallacies.map(
+      ({ believed, fault }, at) =>
+        markup`<li><a href="./fallacies-${at + 1}.html"><q>${believed}</q> <span>${fault}</span></a></li>`,
+    ),
+    pages: pages.map(pageHtml),
   };
 }
 
-/** A row of cards for each path of lessons, and one for the other pages. */
-function gallery(root: string, pages: readonly PageCard[]): Markup[] {
-  const row = (name: string, cards: Markup[]) => markup`<section><h2>${name}</h2><ol>${cards}</ol></section>`;
-  const cardsOf = (path: string) =>
-    lessons.filter((lesson) => lesson.path === path).map((lesson) => lessonCard(root, lesson));
-  const others = [
-    ...pages.map(({ file, question, figure }) => card(file, question.replace(/\w$/, '$&.'), cardSvg(figure))),
-    card('explore.html#/playground', 'The playground: machines that no lesson covers.', cardSvg(posterOf(elections))),
-  ];
-  const paths = [...new Set(lessons.map(({ path }) => path))];
-  return [...paths.map((path) => row(path, cardsOf(path))), row('After the lessons', others)];
+/** The running system before any script has loaded. */
+function heroParts(): PageParts {
+  const play = openHero();
+  const { description } = stillOf(play, heroRooms.wide);
+  const hero = responsiveSvg(heroRooms, description, (room) => shapesSvg(stillOf(play, room).shapes));
+  return { hero, reply: trusted(replyTo(play)) };
 }
 
-function lessonCard(root: string, lesson: Lesson): Markup {
-  const { id, topic, question } = lesson;
-  const figure = posterOf(lesson);
-  const progress = markup` data-lesson="${id}" data-beats="${beatsOf(root, id).join(' ')}"`;
-  return card(`${id}.html`, markup`<b>${topic}</b> ${question}`, cardSvg(figure, teaserOf(figure)), progress);
+const stepsIn = (chapter: Chapter): PathStep[] => pathSteps.filter((step) => step.chapter === chapter);
+
+/** A chapter in the overview: its name, and a stop for each step. */
+function routeHtml(chapter: Chapter): Markup {
+  const steps = stepsIn(chapter);
+  const stops = steps.map(({ number, story }) => markup`<i data-step="${story.id}">${number}</i>`);
+  return markup`<li style="--steps:${steps.length}">
+    <a href="#${chapter.id}">${chapter.name}<span class="stops" aria-hidden="true">${stops}</span></a>
+  </li>`;
 }
 
-/** @param progress the attributes from which the page's script shows how far the reader got. */
-function card(file: string, heading: HtmlContent, poster: Markup, progress?: Markup): Markup {
-  return markup`<li><a href="./${file}" data-card>
-    <span class="poster">${poster}</span><span class="seen"${progress}></span><h3>${heading}</h3>
+function chapterHtml(root: string, chapter: Chapter): Markup {
+  const { id, name, summary } = chapter;
+  const steps = stepsIn(chapter);
+  return markup`<section class="chapter" id="${id}" style="--steps:${steps.length}">
+    <div class="about"><h3>${name}</h3><p>${summary}</p></div>
+    <ol start="${steps[0]!.number}">${steps.map((step) => stepHtml(root, step))}</ol>
+  </section>`;
+}
+
+/** The page's script fills in the thumbnail and the reader's progress. */
+function stepHtml(root: string, step: PathStep): Markup {
+  const { id, title, question, minutes, beats } = storyCard(root, step);
+  const kind = step.story === step.chapter.primer && markup`<b>Primer</b> · `;
+  return markup`<li><a class="card" href="./${id}.html" data-step="${id}">
+    ${posterHtml(id)}
+    <i>${step.number}</i> <h4>${title}</h4> <p>${withUnbrokenTimes(question)}</p> <small>${kind}${minutes} min</small>
+    <span class="seen" data-lesson="${id}" data-beats="${beats.join(' ')}"></span>
   </a></li>`;
 }
 
-/** A lesson's card stops short of the answer, unless that would leave it nearly empty. */
-function teaserOf(figure: Figure): Pick<Room, 'nowMs' | 'asks'> | undefined {
-  const { startMs = 0, endMs } = figure;
-  const until = untilAnswer(figure);
-  return until.nowMs - startMs >= 0.7 * (endMs - startMs) ? until : undefined;
+function pageHtml({ name, file, title, question }: PageCard): Markup {
+  return markup`<li><a href="./${file}">${posterHtml(name)}<h3>${title}</h3> <p>${question}</p></a></li>`;
 }
 
-/** The entry points for docs authors, teachers and people with an incident. */
-function doors(): Markup[] {
-  const picture = (id: string, variant = 'as-written') => cardSvg(lessonPoster(id, variant));
-  const door = (href: string, name: string, summary: string, ...poster: HtmlContent[]) =>
-    markup`<a href="${href}" data-card><span class="poster" aria-hidden="true">${poster}</span><h2>${name}</h2><p>${summary}</p></a>`;
-  const tag = markup`<code>&lt;zootrope-figure lesson="lease"&gt;</code>`;
-  const course = ['session', 'did-it-happen', 'circuit-breaker', 'clocks'].map((id) => picture(id));
-  const incident = picture('two-holders', 'partitioned');
-  return [
-    door(
-      './manual-embedding.html',
-      'For docs',
-      'Two lines of HTML put a live figure on your page.',
-      tag,
-      picture('lease'),
-    ),
-    door('./course.html', 'For teams', 'Three ready courses, each with a plan for a workshop.', course),
-    door('./incident.html', 'For incidents', 'Your ZooKeeper’s files know who held the lock last night.', incident),
-  ];
-}
+const posterHtml = (name: string): Markup =>
+  markup`<span class="poster" data-thumbnail="${name}" aria-hidden="true"></span>`;

@@ -3,6 +3,7 @@ import { streams } from '../../core/sim/server/streams.ts';
 import type { ChartGraph } from '../../core/frame/chart/chart.ts';
 import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
+import { stepOf, storyAfter } from '../../lessons/extras/path.ts';
 import { lessons } from '../../lessons/index.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
@@ -10,6 +11,7 @@ import { playAtRandom, playGoals } from '../../lessons/kit/source/open/show-me.t
 import { statusOf } from '../../lessons/kit/source/open/status.ts';
 import { type LiveBeat, type LiveStory, liveStoryOf } from '../../lessons/kit/story/live-beats.ts';
 import { primers } from '../../lessons/primers.ts';
+import { markup, trusted } from '../html.ts';
 import { areaOf } from '../player/areas.ts';
 import type { NamedControl, PosterBeat, PrimerData } from '../../lessons/kit/source/open/poster-beat.ts';
 import { foreseenChart, withSharedLayouts } from './charts/foreseen-chart.ts';
@@ -42,12 +44,10 @@ export function primerData(root: string, primer: Primer): PrimerData {
   return { id, title, question, beats: withSharedLayouts(beats) };
 }
 
-/** @returns the first primer that leads to this lesson. */
-export function primerBefore(root: string, lesson: string): Pick<Primer, 'id' | 'title'> | undefined {
-  const found = primers.find((primer) =>
-    readPrimer(root, primer, String).ending.lessons.some(({ id }) => id === lesson),
-  );
-  return found && { id: found.id, title: found.title };
+/** @returns the primer that opens this lesson's chapter. */
+export function primerBefore(lesson: string): Pick<Primer, 'id' | 'title'> | undefined {
+  const { primer } = stepOf(lesson).chapter;
+  return primer && { id: primer.id, title: primer.title };
 }
 
 /** @returns a beat at the end of its “Show me”. */
@@ -60,15 +60,21 @@ export function shownPlay(primer: Primer, beat: LiveBeat): BeatPlay {
 export function primerStory(root: string, primer: Primer): Story<Beat | PosterBeat> {
   const data = primerData(root, primer);
   const { ending, code } = readPrimer(root, primer);
-  const next = primers[primers.indexOf(primer) + 1];
   return {
     ...data,
     description: `${primer.question} Find out on a running system that you can break.`,
-    path: primer.path,
-    beats: [...data.beats, ending],
+    path: stepOf(primer.id).chapter.name,
+    beats: [...data.beats, { ...ending, lessons: namedInOrder(ending.lessons) }],
     snippets: code ? [{ library: 'Python', title: 'The code', ranWith: '', html: '', code }] : [],
-    next: next ? { id: next.id, question: next.title } : { id: 'index', question: 'All lessons' },
+    next: storyAfter(primer.id),
   };
+}
+
+/** Puts the lessons that a primer's ending recommends in the order of the path, each under its own name. */
+function namedInOrder(links: LiveStory['ending']['lessons']): LiveStory['ending']['lessons'] {
+  return links
+    .toSorted((a, b) => stepOf(a.id).number - stepOf(b.id).number)
+    .map(({ id, html }) => ({ id, html: markup`<b>${stepOf(id).story.title}</b> ${trusted(html)}`.html }));
 }
 
 function posterBeat(primer: Primer, beat: LiveBeat): PosterBeat {

@@ -1,27 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { glossary, type GlossaryTerm } from '../../lessons/kit/story/glossary.ts';
-import { lessons } from '../../lessons/index.ts';
+import { examples } from '../../lessons/extras/glossary-runs.ts';
+import { type PathStep, pathSteps } from '../../lessons/extras/path.ts';
 import { sets } from '../../lessons/extras/playground/sets.ts';
-import { primers } from '../../lessons/primers.ts';
-import { manualEntries } from './manual/manual-pages.ts';
+import { lessons } from '../../lessons/index.ts';
+import { isLesson } from '../../lessons/kit/lesson.ts';
+import { glossary, type GlossaryTerm, type TermId } from '../../lessons/kit/story/glossary.ts';
+import { guideEntries } from './manual/manual-search.ts';
 import { pages } from './pages.ts';
 import { outlineStep } from './reading/outline.ts';
+import type { SearchEntry } from './search-entry.ts';
 import { dataModule, type Targets } from './target.ts';
 import { lessonText, primerText } from './text-files.ts';
-
-/** Something that can be found: a lesson, a page, a glossary term, a playground set. */
-export interface SearchEntry {
-  kind: 'lesson' | 'page' | 'term' | 'set';
-  title: string;
-  /** Where it is on the site. */
-  place: string;
-  href: string;
-  /** What people type to find it: symptoms, log lines, exceptions. */
-  keywords: string;
-  text: string;
-  /** Products that it has the answer for. A query that names one always finds it. */
-  names?: readonly string[];
-}
 
 /** Makes `import { entries } from 'zootrope:search'` give the search index's entries. @param root the repository. */
 export function searchTargets(root: string): Targets {
@@ -30,38 +19,46 @@ export function searchTargets(root: string): Targets {
 }
 
 function entriesOf(root: string): SearchEntry[] {
-  const stories = lessons.map((lesson): SearchEntry => {
-    const { id, title, question, path } = lesson;
-    const file = `${root}/lessons/${id}/keywords.txt`;
-    const keywords = `${title}\n${existsSync(file) ? readFileSync(file, 'utf8') : ''}`;
-    const text = lessonText(root, lesson);
-    return { kind: 'lesson', title: question, place: path, href: `./${id}.html`, keywords, text };
-  });
-  const introductions = primers.map((primer): SearchEntry => {
-    const { id, title, question } = primer;
-    const keywords = `${question} primer, introduction, basics, tutorial`;
-    return { kind: 'page', title, place: 'Primer', href: `./${id}.html`, keywords, text: primerText(root, primer) };
-  });
+  const stories = pathSteps.map((step) => storyEntry(root, step));
+  const others = pages.flatMap(({ name, heading, search }): SearchEntry[] =>
+    search ? [{ kind: 'page', title: heading, href: `./${name}.html`, text: '', ...search }] : [],
+  );
   const terms = Object.entries<GlossaryTerm>(glossary).map(([id, { term, definition, also = '' }]): SearchEntry => {
     const href = `./explore.html#/glossary/${id}`;
     return { kind: 'term', title: term, place: 'Glossary', href, keywords: also, text: definition };
   });
   const playground = sets.map(({ id, title, summary, question, variants }): SearchEntry => {
-    const keywords = variants.map((variant) => variant.title).join(', ');
+    const keywords = [...variants.map((variant) => variant.title), setKeywords[id] ?? ''].join(', ');
     const text = [summary, question, ...variants.map((variant) => variant.summary)].join(' ');
-    return { kind: 'set', title, place: 'Playground', href: `./explore.html#/${id}`, keywords, text };
+    const href = `./explore.html#/${id}`;
+    return { kind: 'set', title, place: 'Playground', href, keywords, subjects: synonymsFor(id), text };
   });
-  const manual = manualEntries(root).map(({ title, href, text }): SearchEntry => {
-    return { kind: 'page', title, place: 'Manual', href, keywords: manualKeywords[href] ?? '', text };
-  });
-  const others = pages.flatMap(({ name, heading, search }): SearchEntry[] =>
-    search ? [{ kind: 'page', title: heading, href: `./${name}.html`, text: '', ...search }] : [],
-  );
-  return [...stories, ...introductions, ...others, ...manual, ...terms, ...playground];
+  return [...stories, ...others, ...guideEntries(root), ...terms, ...playground];
 }
 
-const manualKeywords: Readonly<Record<string, string>> = {
-  './manual.html': 'installation, npm, npx, CLI, README, source code, licence, license, getting started',
-  './manual-embedding.html':
-    'embed, docs, documentation, blog, slides, wiki, iframe, web component, VitePress, Docusaurus, MkDocs, Markdown',
+function storyEntry(root: string, { story, chapter }: PathStep): SearchEntry {
+  const { id, title, question } = story;
+  const file = `${root}/lessons/${id}/keywords.txt`;
+  const keywords = `${title}\n${existsSync(file) ? readFileSync(file, 'utf8') : ''}`;
+  const entry = { title, question, href: `./${id}.html`, thumbnail: id, keywords };
+  if (isLesson(story)) {
+    const subjects = `${story.topic}, ${synonymsFor(id)}`;
+    return { ...entry, kind: 'lesson', place: chapter.name, subjects, text: lessonText(root, story) };
+  }
+  const text = primerText(root, story);
+  const headings = text.match(/(?<=^## ).*/gm) ?? [];
+  const subjects = ['primer, introduction, basics, tutorial, explained', ...headings].join('\n');
+  return { ...entry, kind: 'primer', place: 'Primer', subjects, text };
+}
+
+/** @returns the synonyms of the glossary's terms whose example is a run of this lesson or playground set. */
+function synonymsFor(model: string): string {
+  return Object.entries<GlossaryTerm>(glossary)
+    .filter(([id]) => examples[id as TermId].lesson === model)
+    .flatMap(([, { also }]) => also ?? [])
+    .join(', ');
+}
+
+const setKeywords: Readonly<Record<string, string>> = {
+  'playground/logs': 'consensus, Raft, Paxos, state machine replication',
 };

@@ -10,6 +10,7 @@ import { searchTargets } from './search-index.ts';
 import { storySteps } from './stories.ts';
 import type { Targets } from './target.ts';
 import { textTargets } from './text-files.ts';
+import { thumbnailTargets } from './thumbnails.ts';
 
 /**
  * Everything that is generated for the site, in the order in which a build starts it: the longest step first, then what
@@ -24,6 +25,7 @@ export function siteTargets(root: string): Targets {
     ...exerciseTargets(),
     ...posterSteps,
     ...storySteps(root),
+    ...thumbnailTargets(root),
     ...figureTargets(root),
     ...chartTargets(root),
     ...glossaryTargets(),

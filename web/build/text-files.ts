@@ -25,7 +25,8 @@ export function textTargets(root: string): Targets {
 
 function contentsText(root: string): string {
   const list = lessons.map(
-    (lesson) => `- [${lesson.question}](${lesson.id}.md): ${makeStory(root, lesson, 'markdown').description}`,
+    (lesson) =>
+      `- [${lesson.title}](${lesson.id}.md): ${lesson.question} ${makeStory(root, lesson, 'markdown').description}`,
   );
   const terms = Object.values(glossary).map(({ term, definition }) => `- **${term}**: ${definition}`);
   const first = primers.map(({ id, title, question }) => `- [${title}](${id}.md): ${question}`).join('\n');

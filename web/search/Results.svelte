@@ -1,12 +1,13 @@
 <!-- Search results: keywords find lessons, a log line is explained, and sentences are run. -->
 <script lang="ts">
   import { entries } from 'zootrope:search';
+  import Thumbnail from '../site/Thumbnail.svelte';
   import type { LogAnswer } from './answer-log.ts';
   import { queryKind } from './query-kind.ts';
   import QuotedErrors from './QuotedErrors.svelte';
   import { createSearch } from './search.ts';
 
-  const { text }: { text: string } = $props();
+  const { text, hasPictures }: { text: string; hasPictures: boolean } = $props();
   const search = createSearch(entries);
   const kind = $derived(queryKind(text));
   let answer = $state.raw<LogAnswer>();
@@ -27,12 +28,6 @@
         if (log === text) answer = answerLog(log, entries);
       });
   });
-
-  /** Copies the picture from the lesson's card, if the page has one. */
-  const posterOf = (href: string) => (poster: HTMLElement) => {
-    const svg = document.querySelector(`a[data-card][href="${href}"] svg`);
-    poster.replaceChildren(...(svg ? [svg.cloneNode(true)] : []));
-  };
 </script>
 
 <div role="status">
@@ -50,10 +45,13 @@
   {#await import('./TextRun.svelte') then { default: TextRun }}<div class="found"><TextRun {text} /></div>{/await}
 {:else if found.length > 0}
   <ol class="found" aria-label="Found">
-    {#each found as { title, place, href } (href)}
+    {#each found as { title, question, place, href, thumbnail } (href)}
       <li>
         <a class="row" {href}>
-          <span class="picture" {@attach posterOf(href)}></span><b>{title}</b> <small>{place}</small>
+          {#if hasPictures}<span class="picture">
+              {#if thumbnail}<Thumbnail name={thumbnail} />{/if}
+            </span>{/if}
+          <span class="words"><b>{title}</b> {question}</span> <small>{place}</small>
         </a>
       </li>
     {/each}
@@ -76,11 +74,17 @@
     padding: 4px 0;
     text-decoration: none;
   }
-  b {
+  .words {
     flex: 1;
+    color: var(--soft);
+    font-size: 15px;
+    line-height: 1.3;
+  }
+  b {
+    display: block;
+    color: var(--ink);
     font-size: 17px;
     font-weight: 560;
-    line-height: 1.3;
   }
   a:hover b {
     text-decoration: underline var(--line);
@@ -91,18 +95,12 @@
     font: 14px/1.3 var(--sans);
   }
   .picture {
-    display: var(--pictures, none);
     flex: none;
-    width: 104px;
-    padding: 6px 8px;
+    width: 80px;
+  }
+  .picture :global(.poster) {
+    padding: 3px;
     border-radius: 8px;
-  }
-  .picture:not(:empty) {
-    background: var(--panel);
-    box-shadow: 0 0 0 1px var(--hair);
-  }
-  .picture :global(svg) {
-    display: block;
   }
   @media (max-width: 700px) {
     a {
@@ -113,14 +111,14 @@
       font-size: 16px;
     }
     .picture {
-      width: 88px;
+      width: 64px;
     }
     small {
       max-width: 76px;
       font-size: 13px;
       text-align: right;
     }
-    .picture:not(:empty) ~ small {
+    .picture:has(:global(.poster)) ~ small {
       display: none;
     }
   }

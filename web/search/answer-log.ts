@@ -1,7 +1,7 @@
 import { diagnoseLogs } from '../../core/incident/client-log/diagnose.ts';
 import { type ErrorQuotes, quoteUnknownErrors, whyNoDiagnosis } from '../../core/incident/client-log/summary.ts';
 import { matchLessons } from '../../lessons/extras/match-lessons.ts';
-import type { SearchEntry } from '../build/search-index.ts';
+import type { SearchEntry } from '../build/search-entry.ts';
 import { isPastedLog } from './query-kind.ts';
 
 export interface LogAnswer {

@@ -2,11 +2,13 @@ import { queryKind } from './query-kind.ts';
 
 /**
  * Shows results as the reader types. Enter opens the first one, or starts a new line in a run; Escape clears the field.
+ *
+ * @param hasPictures for a page that has the styles of thumbnails.
  */
-export function attachSearch(target: HTMLElement, field: HTMLTextAreaElement): void {
+export function attachSearch(target: HTMLElement, field: HTMLTextAreaElement, { hasPictures = false } = {}): void {
   let loading: Promise<(text: string) => void> | undefined;
   async function answer(): Promise<void> {
-    loading ??= import('./mount-results.svelte.ts').then(({ mountResults }) => mountResults(target));
+    loading ??= import('./mount-results.svelte.ts').then(({ mountResults }) => mountResults(target, hasPictures));
     (await loading)(field.value);
   }
 

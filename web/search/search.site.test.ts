@@ -1,8 +1,9 @@
 import { globSync } from 'tinyglobby';
 import { describe, expect, test } from 'vitest';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
+import { pathSteps } from '../../lessons/extras/path.ts';
 import { lessonsForLog } from '../../core/node/cli/lessons-for-log.ts';
-import type { SearchEntry } from '../build/search-index.ts';
+import type { SearchEntry } from '../build/search-entry.ts';
 import { answerLog } from './answer-log.ts';
 import queries from './fixtures/queries.json' with { type: 'json' };
 import { queryKind } from './query-kind.ts';
@@ -44,9 +45,34 @@ test.each([
   ['org.apache.zookeeper.KeeperException$NodeExistsException', 'registration'],
   ['embed', 'manual-embedding'],
   ['install', 'manual'],
+  ['jitter', 'how-retries-work'],
+  ['how does a distributed lock work', 'how-locks-work'],
+  ['test my retry code', 'manual-testing-calls'],
+  ['tryCalls', 'manual-testing-calls'],
+  ['withRetry', 'manual-machines'],
+  ['mock zookeeper', 'manual-testing'],
+  ['lock never released', 'orphan-lock'],
+  ['Concurrency limits', 'timing-not-load'],
   ['czxid', 'explore.html#/glossary/czxid'],
 ])('“%s” leads to %s', (query, first) => {
   expect(found(query)[0]).toBe(first);
+});
+
+test.each([
+  ['exponential backoff', 'how-retries-work'],
+  ['half-open', 'how-breakers-work'],
+  ['heartbeat', 'how-sessions-work'],
+  ['partial failure', 'quorum-write'],
+  ['raft', 'leader-election'],
+  ['raft', 'explore.html#/playground/logs'],
+  ['test my circuit breaker', 'manual-testing-calls'],
+  ['exit code', 'manual-command-line'],
+])('“%s” also leads to %s', (query, page) => {
+  expect(found(query)).toContain(page);
+});
+
+test('every lesson and primer is the first result for its name', () => {
+  for (const { story } of pathSteps) expect.soft(found(story.title)[0], story.title).toBe(story.id);
 });
 
 test('a job that ran twice also leads to the page that reads last night’s files', () => {

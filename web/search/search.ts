@@ -1,9 +1,18 @@
 import MiniSearch, { type SearchResult } from 'minisearch';
 import { stemmer } from 'stemmer';
-import type { SearchEntry } from '../build/search-index.ts';
+import type { SearchEntry } from '../build/search-entry.ts';
 
-/** A lesson answers a problem better than a definition does. */
-const weights: Readonly<Record<SearchEntry['kind'], number>> = { lesson: 1, page: 0.6, term: 0.3, set: 0.3 };
+/** A story answers a problem better than a definition does. */
+const weights: Readonly<Record<SearchEntry['kind'], number>> = {
+  lesson: 1,
+  primer: 1,
+  guide: 0.8,
+  page: 0.6,
+  term: 0.3,
+  set: 0.3,
+};
+/** For an entry that has the query's words in a row, and not just here and there. */
+const phraseBoost = 2;
 const most = 5;
 /** Results that score less than this share of the best are noise. */
 const share = 0.15;
@@ -28,28 +37,35 @@ export interface SearchResults {
 export function createSearch(entries: readonly SearchEntry[]): (query: string) => SearchResults {
   const index = new MiniSearch<SearchEntry>({
     idField: 'href',
-    fields: ['title', 'keywords', 'text'],
+    fields: ['title', 'keywords', 'subjects', 'text'],
+    extractField: (entry, field) => (field === 'title' ? titleOf(entry) : (entry[field as 'text'] ?? '')),
     tokenize: termsIn,
     processTerm: (term) => term,
   });
   index.addAll(entries);
   const byHref = new Map(entries.map((entry) => [entry.href, entry]));
-  const known = new Set(entries.flatMap(({ title, keywords, text }) => termsIn(`${title} ${keywords} ${text}`)));
+  const known = new Set(entries.flatMap((entry) => termsIn(`${labelsOf(entry)} ${entry.text}`)));
   const entryOf = ({ id }: Pick<SearchResult, 'id'>) => byHref.get(id as string)!;
+  const phrases = new Map(entries.map((entry) => [entry.href, phrasesOf(entry)]));
   const shareOf = coverage(entries);
 
   return (query) => {
-    const results = index.search(query.slice(0, longest), {
-      tokenize: (text) => [...new Set(termsIn(text))],
-      boost: { title: 1.5, keywords: 2, text: 0.4 },
-      boostDocument: (id: string) => weights[entryOf({ id }).kind],
+    const words = termsIn(query.slice(0, longest));
+    // `tryCalls` alone means that function, and not every page about tries and calls.
+    const isOneName = /^\w+(\(\))?$/.test(query) && known.has(words[0] ?? '');
+    const terms = isOneName ? words.slice(0, 1) : [...new Set(words)];
+    const hasPhrase = (id: string): boolean => terms.length > 1 && phrases.get(id)!.includes(` ${words.join(' ')} `);
+    const results = index.search(query, {
+      tokenize: () => terms,
+      boost: { title: 1.5, keywords: 2, subjects: 1, text: 0.4 },
+      boostDocument: (id: string) => weights[entryOf({ id }).kind] * (hasPhrase(id) ? phraseBoost : 1),
       // An HTTP status says more than the words around it.
       boostTerm: (term) => (/^(4[01]\d|429|50[2-4])$/.test(term) ? 3 : 1),
       fuzzy: (term) => !known.has(term) && /^\p{L}{4,}$/u.test(term) && (term.length < 7 ? 1 : 2),
       prefix: (term, at, terms) => at === terms.length - 1 && !known.has(term),
     });
-    const terms = [...new Set(termsIn(query.slice(0, longest)))];
-    const ranked = results.filter(({ score }) => score >= share * results[0]!.score);
+    const plainScores = results.map(({ id, score }) => score / (hasPhrase(id as string) ? phraseBoost : 1));
+    const ranked = results.filter(({ score }) => score >= share * Math.max(...plainScores));
     const fits = ranked.some((result) => shareOf(terms, result) >= fittingShare);
     const best = ranked.slice(0, most).map(entryOf);
     const isNamed = (name: string): boolean => termsIn(name).every((term) => terms.includes(term));
@@ -59,14 +75,25 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
   };
 }
 
+const titleOf = ({ title, question = '' }: SearchEntry): string => `${title}\n${question}`;
+
+/** Everything that says what an entry is about. */
+const labelsOf = (entry: SearchEntry): string => [titleOf(entry), entry.keywords, entry.subjects].join('\n');
+
+/** @returns the stems of its labels, with a space around each, and a comma between two labels. */
+function phrasesOf(entry: SearchEntry): string {
+  const labels = labelsOf(entry).split(/[,\n]/);
+  return labels.map((label) => ` ${termsIn(label).join(' ')} `).join(',');
+}
+
 /** A word that only occurs somewhere in an entry's text says little about its subject. */
 const textWeight = 0.4;
 
 /** @returns a function that says how much of a query an entry covers, from 0 to 1. */
 function coverage(entries: readonly SearchEntry[]): (terms: string[], result: SearchResult) => number {
   const counts = new Map<string, number>();
-  for (const { title, keywords } of entries)
-    for (const term of new Set(termsIn(`${title} ${keywords}`))) counts.set(term, (counts.get(term) ?? 0) + 1);
+  for (const entry of entries)
+    for (const term of new Set(termsIn(labelsOf(entry)))) counts.set(term, (counts.get(term) ?? 0) + 1);
   const rarity = (term: string): number => Math.log(entries.length / (1 + (counts.get(term) ?? 0)));
   const total = (terms: readonly string[], weight: (term: string) => number): number =>
     terms.reduce((sum, term) => sum + rarity(term) * weight(term), 0);

@@ -38,3 +38,20 @@ export function seenOf(lesson: string, beats: BeatNumbers<number | string>): num
 export function markSeen(lesson: string, beats: BeatNumbers<number | string>, at: number): void {
   if (at + 1 > seenOf(lesson, beats)) writeStored(`seen:${lesson}/story`, String(beats[at]?.[0]));
 }
+
+export interface StoryPlace {
+  /** A lesson's or a primer's id. */
+  story: string;
+  /** Undefined for its beginning. */
+  beat: string | undefined;
+}
+
+/** Records where the reader is, for the home page's “Continue”. */
+export function writeLastPlace(story: string, beat: string): void {
+  writeStored('last-place', `${story}#${beat}`);
+}
+
+export function readLastPlace(): StoryPlace | undefined {
+  const [story, beat] = readStored('last-place')?.split('#') ?? [];
+  return story ? { story, beat } : undefined;
+}

@@ -147,7 +147,7 @@ export function roundEndMs(incident: GameIncident): number {
 }
 
 /** The game's card, which follows the last lesson. Its page is `gateway.html`. */
-export const game = { id: 'gateway', title: 'A game', question: 'Black Friday. How many can you serve?' };
+export const game = { id: 'gateway', title: 'Black Friday', question: 'Black Friday. How many can you serve?' };
 
 /** Starts every link, so that a day without moves has a link too. */
 const linkPrefix = 'played';

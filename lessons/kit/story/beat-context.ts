@@ -19,7 +19,7 @@ export interface BuildServices {
   /** A call and every call it triggers, as HTML. @throws {RangeError} when the run doesn't have it. */
   tree: (call: string, trace: Trace, lanes: Figure['lanes']) => string;
   exercises: readonly ExerciseTask[];
-  next: Pick<Model, 'id' | 'question'>;
+  next: Pick<Model, 'id' | 'title' | 'question'>;
   /** The text of `lesson.ts`. */
   code: string;
   /** The text of `scores.txt`, if the lesson has one. */

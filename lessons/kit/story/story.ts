@@ -21,8 +21,8 @@ export interface Story<AnyBeat = Beat> {
   earlier?: EarlierQuestion[];
   /** The primer that leads to it; the build adds it. */
   primer?: { id: string; title: string } | undefined;
-  /** The lesson that follows in the site's order. */
-  next: { id: string; question: string };
+  /** What follows on the site's path: a lesson, a primer or the game. */
+  next: { id: string; title: string; question: string };
 }
 
 export interface Snippet {

@@ -15,12 +15,12 @@ function markdownTable([head = [], ...rows]: readonly string[][]): string {
   return [head, widths.map((width) => '-'.repeat(width)), ...rows].map(line).join('');
 }
 
-test('the manual lists every lesson with its question, in order (else: npm run update-lesson ID)', async () => {
+test('the manual lists every lesson with its name and question, in order (else: npm run update-lesson ID)', async () => {
   const table = /^\| lesson +\|.*\n(\|.*\n)+/m;
-  const rows = lessons.map(({ id, question }) => [`\`${id}\``, question.replaceAll('|', '\\|')]);
+  const rows = lessons.map(({ id, title, question }) => [`\`${id}\``, title, question.replaceAll('|', '\\|')]);
   const page = read('docs/lessons.md');
   expect(page).toMatch(table);
-  const updated = page.replace(table, () => markdownTable([['lesson', 'its question'], ...rows]));
+  const updated = page.replace(table, () => markdownTable([['lesson', 'name', 'its question'], ...rows]));
   await expect(updated).toMatchFileSnapshot(pathOf('docs/lessons.md'));
 });
 

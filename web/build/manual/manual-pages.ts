@@ -10,7 +10,7 @@ import type { Knob } from '../../../lessons/kit/knobs.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { lessonFigures } from '../figures.ts';
 
-interface Page {
+export interface ManualPage {
   /** The Markdown file, from the root of the repository. */
   file: string;
   /** The HTML file's name, without `.html`. */
@@ -35,7 +35,7 @@ const aliases: Readonly<Record<string, string[]>> = {
 
 /** Puts the README on the site as `manual.html`, and every `docs/NAME.md` as `manual-NAME.html`. @param root the repository. */
 export function manualTargets(root: string): Targets {
-  const pages = targetsFor(pagesIn(root), ({ name, markdown, href, title }) => ({
+  const pages = targetsFor(manualPages(root), ({ name, markdown, href, title }) => ({
     [`${name}.html`]: {
       kind: 'page',
       needs: markdown.includes(`on the site: ${listOfBeats}`) ? lessons.map(({ id }) => `embed/${id}.js`) : [],
@@ -60,17 +60,8 @@ function redirectTo(href: string, title: string): string {
 
 const listOfBeats = 'beats and knobs';
 
-/** @returns the search entries of the manual. `text` has a page's headings and first paragraph. @param root the repository. */
-export function manualEntries(root: string): { title: string; href: string; text: string }[] {
-  return pagesIn(root).map(({ title, href, headings, lead }) => ({
-    title,
-    href,
-    text: [...headings, lead].join('. '),
-  }));
-}
-
-/** In the order in which the README's table lists them. */
-function pagesIn(root: string): Page[] {
+/** In the order in which the README's table lists them. @param root the repository. */
+export function manualPages(root: string): ManualPage[] {
   const read = (file: string) => readFileSync(join(root, file), 'utf8');
   const rows = read('README.md').matchAll(/^\| (\w+)? *\| \[.*?\]\(([\w/-]+\.md)\)/gm);
   const parts = new Map(Array.from(rows, ([, part, file]) => [file!, part]));
@@ -95,7 +86,7 @@ function plain(token: Token): string {
 
 /** Reads the files again: an author may have changed them since the dev server started. */
 function manualPage(root: string, name: string): PageParts {
-  const pages = pagesIn(root);
+  const pages = manualPages(root);
   const page = pages.find((page) => page.name === name)!;
   const { file, title, lead, markdown } = page;
   const { article, sections } = manualHtml(markdown, {
@@ -115,7 +106,7 @@ const liveFigure =
   '<zootrope-figure lesson="two-holders" beat="4" href="./two-holders.html">' +
   '<a href="./two-holders.html#4">The figure of “Two holders”</a></zootrope-figure>\n';
 
-function contentsHtml(pages: readonly Page[], current: Page, sections: readonly Section[]): Markup {
+function contentsHtml(pages: readonly ManualPage[], current: ManualPage, sections: readonly Section[]): Markup {
   const within = sections.map(({ id, html }) => markup`<li><a href="#${id}"><span>${trusted(html)}</span></a></li>`);
   const items = pages.map(({ href, title, part }) => [
     part && markup`<li class="part">${part}</li>`,

@@ -15,11 +15,11 @@
   {#each paths as path (path)}
     <h2>{path}</h2>
     <ul>
-      {#each cards.filter((card) => card.path === path) as { id, question, minutes } (id)}
+      {#each cards.filter((card) => card.path === path) as { id, title, question, minutes } (id)}
         <li>
           <label class="row">
             <input type="checkbox" checked={picked.includes(id)} onchange={() => ontoggle(id)} />
-            {question}
+            <span><b>{title}</b> {question}</span>
             {#if minutes > 0}<small>{minutes} min</small>{/if}
           </label>
         </li>
@@ -43,6 +43,16 @@
     font-size: 18px;
     line-height: 1.3;
     cursor: pointer;
+  }
+  span {
+    color: var(--soft);
+    font-size: 16px;
+  }
+  b {
+    display: block;
+    color: var(--ink);
+    font-size: 18px;
+    font-weight: 560;
   }
   input {
     flex: none;

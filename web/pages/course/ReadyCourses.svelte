@@ -2,8 +2,9 @@
 <script lang="ts">
   import { readyCourses, workshopMinutes } from '../../../lessons/extras/courses.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
+  import Thumbnail from '../../site/Thumbnail.svelte';
   import { formatCourse } from './course.ts';
-  import { cardForStep, describeLength, titleOf } from './entries.ts';
+  import { describeLength, titleOf } from './entries.ts';
   import Handouts from './Handouts.svelte';
   import { courseOf } from './ready.ts';
 
@@ -19,8 +20,7 @@
   {#each readyCourses as ready (ready.id)}
     {@const course = courseOf(ready)}
     <section>
-      <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn when the site was built -->
-      <span class="poster">{@html cardForStep(ready.lessons[1]!.id, cards)?.poster}</span>
+      <Thumbnail name={ready.lessons[1]!.id} />
       <h2>{ready.name}</h2>
       <p class="muted">{ready.audience}<br />{describeLength(course.steps, cards)}</p>
       <ol>
@@ -52,7 +52,7 @@
     grid-template-rows: subgrid;
     padding-bottom: 28px;
   }
-  .poster,
+  section > :global(.poster),
   h2 {
     grid-area: auto;
   }

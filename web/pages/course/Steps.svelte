@@ -2,6 +2,7 @@
 <script lang="ts">
   import { writeStored, readStored, seenOf } from '../../storage/storage.ts';
   import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
+  import Thumbnail from '../../site/Thumbnail.svelte';
   import { formatCourse, stepLink, type Course } from './course.ts';
   import { cardForStep, hostOf, describeLength, titleOf } from './entries.ts';
   import Handouts from './Handouts.svelte';
@@ -23,7 +24,7 @@
       const seen = card && beats > 0 ? seenOf(card.id, card.beats) : 0;
       // A page or a link has no beats: it counts as done once it has been opened from here.
       const isDone = beats > 0 ? seen >= beats : readStored(`opened:${step.to}`) !== null;
-      return { step, poster: card?.poster, topic: card?.topic, beats, seen, isDone, href: stepLink(step, course) };
+      return { step, card, beats, seen, isDone, href: stepLink(step, course) };
     });
   }
 
@@ -56,14 +57,13 @@
   </div>
   <ol>
     {#each steps as entry, at (at)}
-      {@const { step, href, poster, topic, seen, beats, isDone } = entry}
+      {@const { step, href, card, seen, beats, isDone } = entry}
       <li>
         <a {href} rel="noreferrer" onclick={() => open(entry)}>
-          {#if poster === undefined}
+          {#if card === undefined}
             <span class="poster host"><span>{hostOf(step.to)} <span aria-hidden="true">↗</span></span></span>
           {:else}
-            <!-- eslint-disable-next-line svelte/no-at-html-tags -- drawn when the site was built -->
-            <span class="poster">{@html poster}</span>
+            <Thumbnail name={card.thumbnail} />
           {/if}
           <span class="seen no-print">
             {#if seen > 0}
@@ -75,7 +75,7 @@
           </span>
           <h2>
             {at + 1}. {titleOf(step, cards)}
-            {#if topic}<small>{topic}</small>{/if}
+            {#if card}<small>{card.question}</small>{/if}
           </h2>
         </a>
         {#if step.note}<p class="note">{step.note}</p>{/if}
@@ -101,14 +101,14 @@
     grid-auto-flow: column;
     place-content: center;
     gap: 6px;
-    aspect-ratio: 264 / 104;
+    height: 100%;
     font: 16px/1.2 var(--sans);
   }
   small {
     display: block;
     padding-top: 2px;
     color: var(--soft);
-    font: 600 15px/1.3 var(--sans);
+    font: 15px/1.3 var(--sans);
   }
   .note {
     padding-top: 6px;

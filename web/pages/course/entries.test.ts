@@ -3,9 +3,9 @@ import { describeLength, stepFrom, titleOf } from './entries.ts';
 
 const site = 'https://example.org/zootrope/';
 const cards = [
-  { id: 'session', question: 'Gone?', minutes: 6 },
-  { id: 'gateway.html', question: 'How many?', minutes: 5 },
-  { id: 'explore.html#/glossary', question: 'The glossary', minutes: 0 },
+  { id: 'session', title: 'Gone?', minutes: 6 },
+  { id: 'gateway.html', title: 'How many?', minutes: 5 },
+  { id: 'explore.html#/glossary', title: 'The glossary', minutes: 0 },
 ];
 
 test.each([

@@ -2,7 +2,7 @@
 import type { CourseCard } from '../../../lessons/kit/lesson-data.ts';
 import { stepKind, lessonOfStep, type CourseStep } from './course.ts';
 
-type Card = Pick<CourseCard, 'id' | 'question' | 'minutes'>;
+type Card = Pick<CourseCard, 'id' | 'title' | 'minutes'>;
 
 /** @returns the lesson or page that a step opens; undefined for an external link or an unknown target. */
 export function cardForStep<C extends Card>(to: string, cards: readonly C[]): C | undefined {
@@ -22,9 +22,9 @@ export function isKnown(to: string, cards: readonly Card[]): boolean {
 export function titleOf({ to, title }: CourseStep, cards: readonly Card[]): string {
   const card = cardForStep(to, cards);
   if (!card) return title?.trim() || to.replace(/^https?:\/\/|\/$/g, '');
-  if (to === card.id) return card.question;
-  if (stepKind(to) === 'page') return `${card.question} (as it was shared)`;
-  return `${card.question} (${to.includes('/') ? 'a run to explore' : `from step ${to.split('.')[1]}`})`;
+  if (to === card.id) return card.title;
+  if (stepKind(to) === 'page') return `${card.title} (as it was shared)`;
+  return `${card.title} (${to.includes('/') ? 'a run to explore' : `from step ${to.split('.')[1]}`})`;
 }
 
 /** @returns `3 lessons, about 18 minutes.` An external link has no known length, so with one it's “at least”. */

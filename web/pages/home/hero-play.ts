@@ -50,5 +50,5 @@ export function replyTo(play: BeatPlay): string {
   const refused = Number(play.number('refused'));
   return refused > 0
     ? `<b>One good trial closed it.</b> It refused ${refused} more ${refused === 1 ? 'call' : 'calls'} before it found out.`
-    : '<b>So far, so good.</b> Your app calls a service through a circuit breaker.';
+    : '<b>So far, so good.</b> Your app calls a service through a <a href="./how-breakers-work.html">circuit breaker</a>.';
 }

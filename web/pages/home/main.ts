@@ -1,10 +1,11 @@
-// The page is complete without this script, which adds the first figure's motion, the field's answers, dropped files, and the reader's progress.
-import { seenOf } from '../../storage/storage.ts';
+// The page is complete without this script, which adds the first figure's motion, the field's answers, dropped files, the thumbnails and the reader's progress.
 import { attachSearch } from '../../search/field.ts';
+import { showThumbnail } from '../../site/thumbnail.ts';
 import { droppedIn } from '../incident/file-selection.ts';
+import { showProgress } from './progress.ts';
 
 const field = document.querySelector<HTMLTextAreaElement>('#ask')!;
-attachSearch(document.getElementById('answers')!, field);
+attachSearch(document.getElementById('answers')!, field, { hasPictures: true });
 // On a phone the keyboard takes half of the screen, and the answers need the other half.
 field.addEventListener('focus', () => innerWidth <= 700 && field.closest('section')!.scrollIntoView());
 document.getElementById('example')!.addEventListener('click', () => void typeExample());
@@ -19,6 +20,10 @@ new PerformanceObserver((_, observer) => {
 }).observe({ type: 'paint', buffered: true });
 acceptFiles();
 showProgress();
+// Back from a lesson, the browser may show the page as it was left.
+addEventListener('pageshow', ({ persisted }) => persisted && showProgress());
+for (const frame of document.querySelectorAll<HTMLElement>('[data-thumbnail]'))
+  showThumbnail(frame, frame.dataset['thumbnail']!);
 
 async function typeExample(): Promise<void> {
   const { exampleTexts } = await import('../../../lessons/extras/example-texts.ts');
@@ -42,21 +47,4 @@ function acceptFiles(): void {
       ([{ becomeIncident }, dropped]) => becomeIncident(dropped),
     );
   });
-}
-
-/** Shows under each started lesson how many of its beats the reader has seen. */
-function showProgress(): void {
-  for (const line of document.querySelectorAll<HTMLElement>('[data-lesson]')) {
-    const ids = (line.dataset['beats'] ?? '').split(' ').map((own) => own.split(','));
-    const beats = ids.length;
-    const seen = seenOf(line.dataset['lesson'] ?? '', ids);
-    if (!(seen > 0)) continue;
-    line.role = 'img';
-    line.ariaLabel = `${seen} of ${beats} seen.`;
-    line.replaceChildren(
-      ...Array.from({ length: beats }, (_, i) =>
-        Object.assign(document.createElement('i'), { className: i < seen ? 'was' : '' }),
-      ),
-    );
-  }
 }

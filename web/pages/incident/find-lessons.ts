@@ -1,4 +1,4 @@
-import type { SearchEntry } from '../../build/search-index.ts';
+import type { SearchEntry } from '../../build/search-entry.ts';
 
 /** The lessons that match a log, as the search finds them. Passed to the page, since prerendering has no search index. */
 export async function findLessons(log: string): Promise<SearchEntry[]> {

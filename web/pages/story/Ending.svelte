@@ -121,7 +121,7 @@
   {#if part !== 'recording'}
     <div class="onward">
       <EndLinks {story} ownText={props.ownText} />
-      {#if !inCourse}<p class="next"><b>Next:</b> {story.next.question}</p>{/if}
+      {#if !inCourse}<p class="next"><b>Next:</b> {story.next.title}</p>{/if}
     </div>
   {/if}
 </div>

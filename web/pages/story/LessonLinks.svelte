@@ -23,13 +23,20 @@
     gap: 12px;
     min-height: max(40px, 2.8em);
     border-top: 1px solid var(--hair);
-    font: 600 1.04em/1.2 var(--sans);
+    color: var(--soft);
+    font: max(14px, 0.9em) / 1.2 var(--sans);
+  }
+  a :global(b) {
+    display: block;
+    color: var(--ink);
+    font-size: 1.1em;
+    font-weight: 600;
   }
   a::after {
     content: '→' / '';
     color: var(--soft);
   }
-  a:hover {
+  a:hover :global(b) {
     color: var(--calls-ink);
   }
 </style>

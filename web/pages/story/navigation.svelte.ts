@@ -1,6 +1,6 @@
 import { type BeatIds, idsOfBeat } from '../../../lessons/kit/story/beat-ids.ts';
 import type { BeatBookmark } from '../../player/beat-source.ts';
-import { markSeen } from '../../storage/storage.ts';
+import { markSeen, writeLastPlace } from '../../storage/storage.ts';
 import type { BeatVisit, PageStory } from './beat-players.ts';
 
 /** A history entry's state. It outlives a release, whose story may differ, so it names the beat that it was made from. */
@@ -64,6 +64,7 @@ export class Navigation {
     // A primer counts as read at its last run.
     const counted = beats.filter((beat) => beat.id !== 'end');
     markSeen(id, counted.map(idsOfBeat), Math.min(at, counted.length - 1));
+    writeLastPlace(id, beats[at]!.id);
     const saved = typeof history === 'undefined' ? null : (history.state as SavedVisit | null);
     const memory =
       this.#bookmarks[at]?.memory ?? (saved?.beat === JSON.stringify(beats[at]) ? saved.memory : undefined);

@@ -1,0 +1,20 @@
+/** Something that search can find. */
+export interface SearchEntry {
+  /** A `guide` is a page of the manual, a `term` is in the glossary, and a `set` in the playground. */
+  kind: 'lesson' | 'primer' | 'guide' | 'page' | 'term' | 'set';
+  title: string;
+  /** Shown under a story's title. */
+  question?: string;
+  /** Where it is on the site. */
+  place: string;
+  href: string;
+  /** The name of its picture. */
+  thumbnail?: string;
+  /** What people type to find it: symptoms, log lines, exceptions. */
+  keywords: string;
+  /** What it covers, collected from its headings, its code or the glossary. */
+  subjects?: string;
+  text: string;
+  /** Products that it has the answer for. A query that names one always finds it. */
+  names?: readonly string[];
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { placeToContinue } from './place-to-continue.ts';
+
+const beats = [['0'], ['5', '1'], ['2'], ['9']];
+const path = (...seen: number[]) => seen.map((count, at) => ({ id: 'abc'[at]!, beats, seen: count }));
+
+test.each([
+  ['the beat that the reader left, even if they have been further', path(3, 2, 0), 'a#5', 'a#5'],
+  ['the beat that has replaced the one they left', path(3, 2, 0), 'a#1', 'a#5'],
+  ['the furthest beat, if the one they left is gone', path(3, 2, 0), 'a#77', 'a#2'],
+  ['the start of the next story after a finished one', path(4, 4, 0), 'a#9', 'c'],
+  ['a story that they skipped, after the last one', path(4, 2, 4), 'c#9', 'b#5'],
+  ['the start of a story that they only opened', path(0, 1, 0), 'b#0', 'b'],
+  ['the furthest started story, if no place is stored', path(2, 3, 0), '', 'b#2'],
+  ['the furthest started story, if the stored one is gone', path(2, 3, 0), 'z#1', 'b#2'],
+])('“Continue” opens %s', (_, steps, last, expected) => {
+  const placeIn = (link: string) => ({ story: link.split('#')[0]!, beat: link.split('#')[1] });
+  expect(placeToContinue(steps, last ? placeIn(last) : undefined)).toEqual(placeIn(expected));
+});
+
+test('there is nothing to continue once every story is finished', () => {
+  expect(placeToContinue(path(4, 4, 4), { story: 'c', beat: '9' })).toBeUndefined();
+});
