@@ -211,7 +211,7 @@ describe('what a library does by itself', () => {
     const [part] = boxIn(stageOf(kazooRetry), 'card', 'ana').parts;
     if (part?.is !== 'stopwatch') throw new Error('no deadline is shown');
     expect(part).toMatchObject({ deadlineMs: 500, tone: 'harm' });
-    expect(at(part.call, 4010)).toEqual({ fromMs: 1010 });
+    expect(at(part.call, 4010)).toEqual({ fromMs: 1010, hangUpMs: expect.closeTo(7677, 0) });
     expect(at(part.call, 20_000)?.toMs).toBeCloseTo(7677, 0);
   });
 

@@ -96,8 +96,3 @@ export function stopwatchWords(part: PartOf<'stopwatch'>, now: Instant): string[
     ? ['deadline missed', 'overdue']
     : [`deadline: ${seconds(part.deadlineMs)}`, `of ${seconds(part.deadlineMs)}`];
 }
-
-export function memoryWords({ keys }: PartOf<'memory'>, now: Instant): string[] {
-  const known = keys.filter((key) => (valueAt(key, now)?.untilMs ?? 0) > now.atMs).length;
-  return [`${formatCount(known)} of ${formatCount(keys.length)} known`, `${formatCount(known)} known`];
-}

@@ -7,7 +7,6 @@ import {
   poolWords,
   elapsedMs,
   jarWords,
-  memoryWords,
   stopwatchWords,
   queueWords,
   retriesWords,
@@ -15,11 +14,13 @@ import {
   windowWords,
 } from './call-words.ts';
 import { nameOf as plainName } from '../../text/names.ts';
+import { describeCache } from './cache.ts';
 import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
 import { rivalsWords } from './draw-rivals.ts';
 import { votesWords } from './draw-votes.ts';
+import { herdTally } from './herd.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
@@ -76,6 +77,12 @@ function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant)
         .join(', '),
     ),
     ...(pool ? poolWords(pool, now) : []),
+    pool?.herd &&
+      `of the workers, ${
+        herdTally(pool.herd, now)
+          .map(({ text }) => text)
+          .join(', ') || 'none has started'
+      }`,
     ...(isFew ? alive.map(({ name, status }) => `${name} (${valueAt(status, now)?.text})`) : [summary]),
     ...watches
       .filter((watch) => isFew && isAlive(watch, now))
@@ -167,8 +174,8 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
         : `tries ${counted(part.limit, 'times')}`;
     case 'stopwatch':
       return `the call has taken ${formatDuration(elapsedMs(part, now))}, ${stopwatchWords(part, now)[0]}`;
-    case 'memory':
-      return memoryWords(part, now)[0];
+    case 'cache':
+      return describeCache(part, now);
     case 'breaker':
       return [
         `the switch is ${valueAt(part.state, now)?.position}`,

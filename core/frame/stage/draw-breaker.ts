@@ -59,7 +59,7 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
 }
 
 /** In a story without code, it leaves the room under the boxes to their captions. */
-function windowRoom({ stage, plan }: Scene, card: Box): Box {
+export function windowRoom({ stage, plan }: Scene, card: Box): Box {
   const gap = plan.isTight ? 5 : 14;
   const y = card.y + card.height + gap;
   const height = windowHeight(stage, plan.width) - gap;

@@ -18,7 +18,7 @@ import { drawRivals } from './draw-rivals.ts';
 import { drawShelf } from './draw-shelf.ts';
 import { drawThing, things } from './draw-thing.ts';
 import { drawVotes } from './draw-votes.ts';
-import { drawMemory } from './draw-memory.ts';
+import { drawCache } from './draw-cache.ts';
 import { drawStopwatch } from './draw-stopwatch.ts';
 import { drawMultiplier, drawRetries, drawTries } from './draw-tries.ts';
 import { drawQueue, drawSlots, drawThreads } from './draw-work.ts';
@@ -40,7 +40,7 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'retries') drawRetries(scene, part, room);
   else if (part.is === 'multiplier') drawMultiplier(scene, part, room);
   else if (part.is === 'stopwatch') drawStopwatch(scene, part, room);
-  else if (part.is === 'memory') drawMemory(scene, part, room);
+  else if (part.is === 'cache') drawCache(scene, part, room);
   else if (part.is === 'breaker') drawBreaker(scene, part, room);
   else if (part.is === 'bills') drawBills(scene, part, room);
   else if (part.is === 'instance') drawInstance(scene, part, room);

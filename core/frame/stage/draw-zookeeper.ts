@@ -65,10 +65,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   const room = isAcross
     ? besideSessions(scene, zookeeper)
     : { ...inset(frame, sizes.padding, 0), y: top, height: rows.znodes };
-  if (zookeeper.pool) {
-    drawCounts(scene, zookeeper, []);
-    return drawPool(scene, zookeeper.pool, roomsOf(scene, zookeeper).body);
-  }
+  if (zookeeper.pool) return drawPool(scene, zookeeper, zookeeper.pool);
   // A story's rows grow with the room.
   const used = rows.znodes + (zookeeper.sessions.length > 0 ? rows.sessions : 0) + 4;
   const spare = scene.stage.isStory ? Math.max(0, frame.y + frame.height - top - used) : 0;

@@ -62,8 +62,15 @@ export function partsInBox(stage: Stage, box: StageBox, isAcross = true): StageP
     : [];
 }
 
-/** A breaker's window runs under all the columns. */
-export function windowHeight({ boxes }: Stage, width: number): number {
+/** Whether a story draws the timers of a call. Beside a crowd there is room only for its stopwatch. */
+export function hasTimers({ boxes, isStory }: Pick<Stage, 'boxes' | 'isStory'>): boolean {
+  const isTimed = boxes.some((box) => box.kind === 'card' && box.parts[0]?.is === 'stopwatch');
+  return isStory === true && isTimed && boxes.every(({ kind }) => kind !== 'crowd');
+}
+
+/** A breaker's window runs under all the columns, and so do the timers of a call. */
+export function windowHeight({ boxes, isStory }: Stage, width: number): number {
+  if (hasTimers({ boxes, isStory })) return width < 520 ? 112 : 186;
   const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
   return hasWindow ? (width < 520 ? 56 : 98) : 0;
 }
@@ -122,14 +129,19 @@ function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean
   if (columns === 3 && stage.boxes.some(hasRounds)) return { below: 0.21, code: 0.23, above: 0.42 }[box.tier];
   if (columns > 4 && stage.clock) return { below: 0.55, code: 0.6, above: 1.5 }[box.tier] / columns;
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
+  if (hasTimers(stage))
+    return (isNarrow ? { below: 0.24, code: 0.34, above: 0.24 } : { below: 0.2, code: 0.3, above: 0.16 })[box.tier];
   if (columns === 3 && stage.isMirrored)
     return (isNarrow ? { below: 0.31, code: 0.3, above: 0.27 } : { below: 0.25, code: 0.26, above: 0.28 })[box.tier];
+  if (columns === 3 && stage.boxes.some((own) => own.kind === 'card' && own.parts[0]?.is === 'cache'))
+    return (isNarrow ? { below: 0.22, code: 0.3, above: 0.28 } : { below: 0.17, code: 0.33, above: 0.3 })[box.tier];
   if (columns === 3 && stage.clock && stage.boxes.some(hasQueue))
     return (isNarrow ? { below: 0.24, code: 0.22, above: 0.38 } : { below: 0.17, code: 0.21, above: 0.36 })[box.tier];
   if (columns === 3 && isNarrow && stage.boxes.some(hasNamedPages))
     return { below: 0.27, code: 0.3, above: 0.27 }[box.tier];
   if (columns === 3)
     return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.19, code: 0.22, above: 0.26 })[box.tier];
+  if (stage.boxes.some((own) => own.kind === 'zookeeper' && own.pool?.herd)) return box.tier === 'above' ? 0.4 : 0.48;
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;
   return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
 }

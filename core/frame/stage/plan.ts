@@ -254,7 +254,7 @@ const partWeights: Record<StagePart['is'], number> = {
   retries: 4,
   multiplier: 4,
   stopwatch: 4,
-  memory: 4,
+  cache: 4,
   breaker: 4,
   meters: 5,
   queue: 3.6,

@@ -9,6 +9,7 @@ import { type Cast, type Member, membersOf } from '../cast.ts';
 import { derived, latest, merged, trackOf } from '../fold.ts';
 import type { BoxRole, PartBuilder } from '../roles.ts';
 import { beliefOf, beliefWords } from './belief.ts';
+import { cacheParts } from './cache.ts';
 import { callerOf } from './callers.ts';
 import { clockParts } from './clocks.ts';
 import { deathsOf } from './condition.ts';
@@ -16,7 +17,6 @@ import { copyOf, parcelParts } from './copies.ts';
 import { leaseParts } from './leases.ts';
 import { harmsOf } from './harmed.ts';
 import { libraryParts, withTimeouts } from './library.ts';
-import { memoryParts } from './memory.ts';
 import { sessionStatusOf } from './patience.ts';
 import { priceParts, programStatus } from './programs.ts';
 import { readingParts, requestOf, voteParts } from './quorum.ts';
@@ -47,7 +47,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   appender: draftParts,
   follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
   program: priceParts,
-  cache: memoryParts,
+  cache: cacheParts,
   clock: clockParts,
   editor: clockParts,
   reader: parcelParts,

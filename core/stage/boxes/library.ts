@@ -11,35 +11,20 @@ import { pingXid } from '../../zk/messages.ts';
 import type { Cast, Member } from '../cast.ts';
 import { derived, latest, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { killsOf } from './condition.ts';
-import { harmsOf } from './harmed.ts';
 import { patienceParts } from './patience.ts';
+import { stopwatchParts } from './stopwatch.ts';
 
 export function libraryParts(feed: Feed, cast: Cast, who: string, members: readonly Member[]): StagePart[] {
   const session = members.find(({ machine }) => machine === 'session');
   if (cast.hanging?.includes(who)) return [pulse(feed, cast, who, members)];
   if (!session) return [];
   const retry = members.find(({ machine }) => machine === 'kazooRetry');
-  if (retry) return deadline(feed, cast, retry);
+  if (retry) return stopwatchParts(feed, cast, retry, members);
   return members.length === 1 ||
     cast.scene?.client === 'heart' ||
     members.some(({ machine }) => machine === 'registrar')
     ? patienceParts(feed, cast, session)
     : [];
-}
-
-function deadline(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] {
-  const deadlineMs = numberOf(input, 'deadlineMs') ?? Infinity;
-  if (deadlineMs === Infinity) return [];
-  const part: StagePart = { is: 'stopwatch', deadlineMs, tone: 'waits', call: openTrack(feed) };
-  steps.forEach((step) => {
-    const call = latest(part.call);
-    if (step.from === 'idle' && step.to !== 'idle') put(part.call, step, { fromMs: step.atMs });
-    if (step.to === 'idle' && call) put(part.call, step, { toMs: step.atMs, ...call });
-  });
-  harmsOf(feed, cast).forEach(({ kind }) => {
-    if (kind === 'too-late') part.tone = 'harm';
-  });
-  return [part];
 }
 
 const isTimeout = ({ event }: Step): boolean => event.type.includes('.holdDeadline.');
