@@ -33,9 +33,9 @@ export function starts({ poolSize }: Knobs): Record<string, number> {
   return { shop: allBusyMs - 200, ...Object.fromEntries(workers) };
 }
 
-/** One task per worker, and optionally a late one. */
-export function tasks({ poolSize, newTaskAtMs }: Knobs): Cue[] {
-  const first = ['', '/open', '/claims', ...numbers(poolSize).map((at) => `/open/${taskOf(at)}`)];
+/** The first tasks, by default one per worker, and optionally a late one. */
+export function tasks({ poolSize, newTaskAtMs }: Knobs, count = poolSize): Cue[] {
+  const first = ['', '/open', '/claims', ...numbers(count).map((at) => `/open/${taskOf(at)}`)];
   const late = newTaskAtMs > 0 ? [createCue(newTaskAtMs, `${path}/open/${newTask}`)] : [];
   return [...first.map((below) => createCue(1, path + below)), ...late];
 }
@@ -74,3 +74,16 @@ export const pool =
     const all = actorsFor(named('worker', knobs.poolSize), (name, offset) => worker(name, { ...how, offset }, servers));
     return { ...poolFiller(servers), ...shopOf(knobs, servers), ...all };
   };
+
+/** A shorter run, in which most workers are idle from the start, and one task comes once they have settled. */
+export function quietPool(idling: Idling, more: Partial<Record<'capacity' | 'sleepMs', number>> = {}) {
+  return {
+    knobs: { longTasks: 4, newTaskAtMs: 8000, ...more },
+    // No task ends.
+    cast: (knobs: Knobs, place: { servers: number }) => pool(idling)({ ...knobs, longTasks: knobs.poolSize }, place),
+    starts: (knobs: Knobs) => ({ ...starts(knobs), shop: 5500 }),
+    script: (knobs: Knobs) => tasks(knobs, knobs.longTasks),
+    endMs: 12_000,
+    axisMs: [5500, 12_000] as const,
+  };
+}

@@ -1,6 +1,6 @@
 import { type Harm, harmAt } from '../../core/check/harm.ts';
 import { callsOf, isSuccess } from '../../core/facts/calls.ts';
-import { stepsWith } from '../../core/facts/steps.ts';
+import { type Step, stepsWith } from '../../core/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import { formatDuration } from '../../core/text/duration.ts';
@@ -38,14 +38,23 @@ export const fewClaimsFail: Check = (trace) => {
   return { verdict: 'broken', why, records: [tooMany.seq], ...found };
 };
 
+export function newTaskClaim(trace: Trace): Step | undefined {
+  return stepsWith(trace, 'claimed').find(({ effects }) =>
+    effects.some(({ type, task }) => type === 'claimed' && task === newTask),
+  );
+}
+
+/** @returns how the first read ends that the shop makes after the new task has come. */
+export function pageAfterNewTask(trace: Trace): Step | undefined {
+  return callsOf(trace, shop).find(({ sent }) => sent.atMs > trace.header.knobs['newTaskAtMs']!)?.answer;
+}
+
 /** The new task, if there is one, is claimed within this time. Measures how long it waits. */
 export function newTaskTaken(withinMs: number): Check {
   return (trace) => {
     const addedMs = trace.header.knobs['newTaskAtMs'];
     if (!addedMs) return { verdict: 'holds' };
-    const claimed = stepsWith(trace, 'claimed').find(({ effects }) =>
-      effects.some(({ type, task }) => type === 'claimed' && task === newTask),
-    );
+    const claimed = newTaskClaim(trace);
     const end = claimed ?? trace.records.at(-1)!;
     const found = { measured: Math.round(end.atMs - addedMs), unit: 'ms' };
     if (found.measured <= withinMs) return { verdict: claimed ? 'holds' : 'unknown', ...found };

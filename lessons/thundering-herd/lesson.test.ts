@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
 import { callsOf } from '../../core/facts/calls.ts';
+import { describeStage } from '../../core/frame/stage/describe.ts';
+import { boxesOfKind } from '../../core/frame/stage/scene.ts';
+import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
+import { storyStage } from '../kit/stage.ts';
 import { fewClaimsFail, newTaskTaken, shop, shopIsServed } from './checks.ts';
 import lesson from './lesson.ts';
 
@@ -60,4 +64,20 @@ test('skipping claimed tasks is what spares the shop, and watching in place of s
   const [polling, watching] = [run('unclaimed'), run('watch')];
   expect(fewClaimsFail(polling).verdict).toBe('holds');
   expect([polling, watching].map((trace) => shopIsServed(trace).verdict)).toEqual(['holds', 'broken']);
+});
+
+test('the stage shows a task waking every watcher, with the shop’s read timed out among their requests', () => {
+  const trace = run('all-watch', { poolSize: 14 });
+  const stage = storyStage(lesson, trace);
+  const timesOut = trace.records[shopIsServed(trace).records![0]!]!;
+  expect(describeStage(stage, instantAt(7900)).join()).toContain('4 busy, 10 watching');
+  expect(describeStage(stage, timesOut).join()).toContain('4 busy, 10 woken');
+  expect(valueAt(boxesOfKind(stage, 'zookeeper')[0]!.pool!.queue!, timesOut)).toMatch(/^w+xw+$/);
+});
+
+test('in line, each worker stands behind a different one, and a task wakes two', () => {
+  const stage = storyStage(lesson, run('one-watches', { poolSize: 14 }));
+  const { workers } = boxesOfKind(stage, 'zookeeper')[0]!.pool!.herd!;
+  expect(new Set(workers.flatMap(({ ahead }) => valueAt(ahead, instantAt(7900)) ?? [])).size).toBe(9);
+  expect(describeStage(stage, instantAt(9000)).join()).toContain('4 busy, 8 in line, 2 woken');
 });

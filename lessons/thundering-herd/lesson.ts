@@ -2,13 +2,23 @@ import { entered, stepsWith } from '../../core/facts/steps.ts';
 import { reached } from '../../core/check/verdict.ts';
 import { count, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { citedBy, withKnobs } from '../kit/story/events.ts';
-import { allBusyMs, endMs, type Idling, pool, starts, tasks } from './cast.ts';
-import { fewClaimsFail, newTaskTaken, shopIsServed, neighbours, taskClaims } from './checks.ts';
+import { citedBy, hears, last, withKnobs } from '../kit/story/events.ts';
+import { allBusyMs, endMs, type Idling, pool, quietPool, starts, tasks } from './cast.ts';
+import {
+  fewClaimsFail,
+  newTaskClaim,
+  newTaskTaken,
+  pageAfterNewTask,
+  shop,
+  shopIsServed,
+  neighbours,
+  taskClaims,
+} from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { load, shopFront, workers } from './lanes.ts';
 
 const asWritten: Idling = { whenIdle: 'sleeps', jitters: false };
+const inTime = newTaskTaken(3000);
 
 export default lesson({
   id: 'thundering-herd',
@@ -34,11 +44,20 @@ export default lesson({
   endMs,
   events: {
     'a-task-ends': (record) => entered(record, 'worker', 'working.finishing'),
-    'a-worker-wakes': withKnobs(
-      (record, { newTaskAtMs }) => record.atMs > newTaskAtMs! && entered(record, 'worker', 'seeking'),
-    ),
     'a-claim-fails': { find: (trace) => stepsWith(trace, 'missed')[0] },
     'the-shop-fails': citedBy(shopIsServed),
+    'last-failed-page': last((record) => hears(shop, 'settled')(record) && record.atMs < 19_000),
+    'the-task-comes': withKnobs((record, { newTaskAtMs }) => newTaskAtMs! > 0 && record.atMs >= newTaskAtMs!),
+    'next-in-line-wakes': withKnobs(
+      (record, { newTaskAtMs }) => record.atMs > newTaskAtMs! && entered(record, 'lock', 'held'),
+    ),
+    'next-page': { find: pageAfterNewTask },
+    'task-taken': { find: newTaskClaim },
+  },
+  conditions: { 'large-pool': ({ header }) => header.knobs['poolSize']! >= 24 },
+  numbers: {
+    idle: ({ header: { knobs } }) => knobs['poolSize']! - knobs['longTasks']!,
+    taskWaitMs: (trace) => inTime(trace).measured!,
   },
   axisMs: [allBusyMs, endMs],
   lanes: [workers, load, shopFront],
@@ -73,6 +92,26 @@ export default lesson({
     },
     faster: { title: 'A ZooKeeper twice as fast', summary: 'Bigger machines.', knobs: { capacity: 100 } },
     rarely: { title: 'Sleep for 30 s', summary: 'Idle workers are slow to react.', knobs: { sleepMs: 30_000 } },
+    'all-watch': {
+      title: 'One new task, and all idle workers watch',
+      summary: 'The task wakes every one of them.',
+      ...quietPool({ ...asWritten, whenIdle: 'watches' }),
+    },
+    'all-watch-faster': {
+      title: 'One new task, and a ZooKeeper twice as fast',
+      summary: 'It takes about twice the herd to hold up the shop.',
+      ...quietPool({ ...asWritten, whenIdle: 'watches' }, { capacity: 100 }),
+    },
+    'one-watches': {
+      title: 'One new task, and idle workers in line',
+      summary: 'New tasks are taken one at a time.',
+      ...quietPool({ ...asWritten, whenIdle: 'linesUp' }),
+    },
+    'slow-polling': {
+      title: 'One new task, and a poll every 30 s',
+      summary: 'The task waits for the next poll.',
+      ...quietPool({ ...asWritten, skipsClaimed: true }, { sleepMs: 30_000 }),
+    },
     six: {
       title: 'Six workers',
       summary: 'The same code with few workers, as it was recorded on a real ZooKeeper.',
@@ -83,7 +122,7 @@ export default lesson({
   calm: { poolSize: 4, longTasks: 3 },
   outcome: [neighbours, taskClaims],
   goal: 'shop-is-served',
-  inTime: newTaskTaken(3000),
+  inTime,
   claims: {
     'many-fail': {
       statement: 'Idle workers keep trying to claim tasks that are taken.',
@@ -98,12 +137,12 @@ export default lesson({
     'shop-times-out': {
       statement: 'The shop’s reads time out behind the requests of idle workers.',
       check: reached(shopIsServed),
-      of: ['as-written', 'jitter', 'watch'],
+      of: ['as-written', 'jitter', 'watch', 'all-watch', 'all-watch-faster'],
     },
     'shop-is-served': {
       statement: 'Every read of the shop is answered in time.',
       check: shopIsServed,
-      of: ['corrected', 'six'],
+      of: ['corrected', 'six', 'one-watches', 'slow-polling'],
     },
   },
   earlier,

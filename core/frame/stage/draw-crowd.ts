@@ -3,11 +3,12 @@ import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { countRetrying } from './call-words.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
+import { drawHerd, drawHerdTally, seatsInLine } from './draw-herd.ts';
 import { shareLeft, tryAt } from './draw-tries.ts';
 import { drawCaption, winding } from './draw-work.ts';
 import { polar } from './pen.ts';
 import { roomsOf } from './rooms.ts';
-import { frameOf, middleOf, type Scene } from './scene.ts';
+import { boxesOfKind, frameOf, middleOf, type Scene } from './scene.ts';
 import type { CrowdBox } from './stage.ts';
 import { valueAt } from './track.ts';
 
@@ -21,12 +22,16 @@ export function drawCrowd(scene: Scene, crowd: CrowdBox): void {
   const { body, foot } = roomsOf(scene, crowd);
   drawPlate(scene, crowd, frameOf(scene, crowd.id), true);
   drawHeading(scene, crowd);
-  const { radius, seats } = seatingOf({ room: body, count: crowd.members.length });
-  for (const [index, member] of crowd.members.entries()) {
-    const seat = seats[index]!;
-    scene.seats.set(member, seat);
-    drawMember(scene, crowd, index, seat, radius);
+  const herd = boxesOfKind(scene.stage, 'zookeeper')[0]?.pool?.herd;
+  const count = crowd.members.length;
+  const { radius, seats } = herd?.linesUp ? seatsInLine(herd, body) : seatingOf({ room: body, count });
+  for (const [index, member] of crowd.members.entries()) scene.seats.set(member, seats[index]!);
+  if (herd) {
+    drawHerd(scene, crowd, herd, seats, radius);
+    if (foot.height > 0) drawHerdTally(scene, herd, foot);
+    return;
   }
+  for (const [index, seat] of seats.entries()) drawMember(scene, crowd, index, seat, radius);
   if (foot.height > 0) drawCaption(scene, foot, tallyOf(scene, crowd), 'strong ink', true);
 }
 
