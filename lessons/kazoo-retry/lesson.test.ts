@@ -2,6 +2,11 @@ import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
+import { storyStage } from '../kit/stage.ts';
+import { boxesOfKind } from '../../core/frame/stage/scene.ts';
+import type { PartOf } from '../../core/frame/stage/stage.ts';
+import { timerRows } from '../../core/frame/stage/timer-rows.ts';
+import { instantAt } from '../../core/frame/stage/track.ts';
 import { callsInTime } from './checks.ts';
 import lesson from './lesson.ts';
 import type { Trace } from '../../core/trace/record.ts';
@@ -41,6 +46,21 @@ test('the figure shows who is harmed', () => {
       spans.flatMap(({ tone, label }) => (tone === 'harm' ? [label] : [])),
     );
   expect([labels('as-written'), labels('each')]).toEqual([['past the deadline', 'has left'], []]);
+});
+
+test.each([
+  ['as-written', {}, ['failed after 6.7 s', '0.5 s, first checked at 6.7 s', 'none', 'fires at 6.7 s']],
+  [
+    'as-written',
+    { outageMs: 2000 },
+    ['answered after 2.0 s', '0.5 s, not checked', 'none', expect.stringMatching(/^\d/)],
+  ],
+  ['each', {}, ['timed out after 0.5 s', '0.5 s', 'fires at 0.5 s', '6.7 s']],
+  ['later', {}, [expect.any(String), expect.any(String), 'none', 'fired before the call began']],
+])('the stage names the timer that ends the call: %s %j', (variant, knobs, notes) => {
+  const [ana] = boxesOfKind(storyStage(lesson, runOf(lesson, variant, lesson.seed, knobs)), 'card');
+  const rows = timerRows(ana!.parts[0] as PartOf<'stopwatch'>, instantAt(50_000));
+  expect(rows.map((row) => row.notes[0])).toEqual(notes);
 });
 
 test('claims that can fail do', () => {

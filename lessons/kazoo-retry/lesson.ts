@@ -1,4 +1,5 @@
 import { reached } from '../../core/check/verdict.ts';
+import { isSuccess } from '../../core/facts/calls.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { fallbackLayer } from '../../core/machines/stack/layers.ts';
 import { type Layer, stack } from '../../core/machines/stack/stack.ts';
@@ -82,10 +83,17 @@ export default lesson({
     'ana-asks': emits(shop, 'call'),
     'the-call-returns': returns,
     'returns-as-before': returnsAsBefore,
+    'the-list-arrives': (record) => returns(record) && record.kind === 'step' && isSuccess(record.event),
     'second-try': secondTry,
     'bo-has-his-page': enters('bo/asker', 'answered'),
     'bo-leaves': enters('bo/asker', 'gone'),
   },
+  timedFaults: {
+    cut: { label: 'The network is silent', apply: ({ forMs }) => ({ knobs: { outageMs: forMs } }) },
+  },
+  conditions: { 'comes-late': ({ header }) => header.knobs['downMs']! >= 4000 },
+  numbers: { tookMs: (trace) => inTime(trace).measured! },
+  scene: { sessions: [] },
   lanes: [network('ana'), kazoo, call, customer],
   remedies: {
     'no-retries': {

@@ -1,12 +1,23 @@
 import type { Box } from '../figure/shape.ts';
 import { elapsedMs, stopwatchWords } from './call-words.ts';
+import { windowRoom } from './draw-breaker.ts';
+import { drawTimers } from './draw-timers.ts';
 import { drawCaption, isTall } from './draw-work.ts';
 import { polar, seconds } from './pen.ts';
-import { centreOf, type Scene } from './scene.ts';
+import { hasTimers } from './plan-across.ts';
+import { boxesOfKind, centreOf, frameOf, type Scene } from './scene.ts';
 import type { PartOf } from './stage.ts';
 
-/** A call's time is blue up to its deadline, and then takes the part's tone. */
 export function drawStopwatch(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
+  const { stage, plan } = scene;
+  drawFace(scene, part, room);
+  if (!plan.isAcross || !hasTimers(stage)) return;
+  const card = boxesOfKind(stage, 'card').find(({ parts }) => parts.includes(part))!;
+  drawTimers(scene, part, windowRoom(scene, frameOf(scene, card.id)));
+}
+
+/** A call's time is blue up to its deadline, and then takes the part's tone. */
+function drawFace(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
   const { pen, now, plan } = scene;
   const [ms, turnMs] = [elapsedMs(part, now), Math.max(10_000, part.deadlineMs * 1.25)];
   const [isLate, isLarge] = [Math.round(ms) > part.deadlineMs, isTall(room)];

@@ -332,20 +332,25 @@ function repeatedCharge(program: Program): Instant | undefined {
 export function kazooRetryCode(program: Program): Lines {
   const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
   const { start, wait } = kazooCall(program, 'kazooRetry');
-  // kazoo's own retry lets a timeout through.
-  const retried = retryOn.includes('timeout') ? 'Exception' : 'ConnectionLoss';
+  const retriesTimeouts = retryOn.includes('timeout');
   const loop = isLimit(totalCalls) ? `for _ in range(${totalCalls}):` : 'while True:';
   const onError = addressOf(program.own, 'fallback') === undefined ? 'fail()' : 'show(old_list)';
   return [
-    { text: `${loop}  # KazooRetry` },
+    { text: '# KazooRetry, in pseudocode' },
+    { text: loop },
     start,
     { text: wait.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
-    { text: `  except ${retried}: back_off()`, at: states('kazooRetry', 'drawing sleeping') },
+    // kazoo's own retry lets a timeout through to its caller.
+    start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
+    {
+      text: `  except ${retriesTimeouts ? 'Exception' : 'ConnectionLoss'}: back_off()`,
+      at: states('kazooRetry', 'drawing sleeping'),
+    },
     isLimit(deadlineMs) && {
       text: `  if elapsed() >= ${seconds(deadlineMs)}: break`,
       flaw: () => blameAt(missedDeadline(program, deadlineMs), 'only between tries'),
     },
-    { text: `${onError}  # ${start ? 'also on a timeout' : 'on any failure'}`, at: ['kazooRetry:idle'], when: givesUp },
+    { text: onError, at: ['kazooRetry:idle'], when: givesUp },
   ];
 }
 
@@ -383,7 +388,7 @@ export function pollerCode(program: Program): Lines {
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
     start,
     { text: wait.map((call) => `  try: ${call}`), at: ['poller:asking'] },
-    { text: `  except Error: sleep(${seconds(backOffMs)})`, at: ['poller:backingOff'] },
+    { text: `  except Exception: sleep(${seconds(backOffMs)})`, at: ['poller:backingOff'] },
     { text: `  else: work(${seconds(workMs)})`, at: ['poller:working'] },
   ];
 }

@@ -1,0 +1,89 @@
+/** A call and its timers at an instant. All times count from the start of the call. */
+
+import type { Tone } from '../figure/figure.ts';
+import { elapsedMs } from './call-words.ts';
+import { seconds } from './pen.ts';
+import type { PartOf } from './stage.ts';
+import { type Instant, valueAt } from './track.ts';
+
+export interface TimedCall {
+  fromMs: number;
+  toMs?: number;
+  end?: 'answered' | 'timed out' | 'failed';
+  /** When kazoo will hang up, or has hung up, on a server that stays silent. */
+  hangUpMs?: number;
+  /** When a try first failed in a way that makes the retry look at its deadline. */
+  checkedMs?: number;
+}
+
+export interface TimerRow {
+  /** The longest wording comes first, as in `notes`. */
+  names: string[];
+  notes: string[];
+  lengthMs: number;
+  /** How much of its length has passed. */
+  runMs: number;
+  tone: Tone | 'ink';
+  hasFired?: boolean;
+  /** The part of a call after its deadline. */
+  late?: { fromMs: number; tone: Tone };
+  /** How long a deadline that has passed goes unnoticed. */
+  ignoredUntilMs?: number;
+  isChecked?: boolean;
+}
+
+type Stopwatch = PartOf<'stopwatch'>;
+
+/** kazoo's own timer is left out until a call has taken this long, since a healthy one never gets near it. */
+const slowCallMs = 300;
+
+export function timerRows(part: Stopwatch, now: Instant): TimerRow[] {
+  const call = valueAt(part.call, now);
+  const tookMs = elapsedMs(part, now);
+  return [
+    callRow(part, call, tookMs),
+    deadlineRow(part, call, tookMs),
+    timeoutRow(part, call, tookMs),
+    ...(call?.hangUpMs !== undefined && tookMs > slowCallMs ? [hangUpRow(call.hangUpMs - call.fromMs, tookMs)] : []),
+  ];
+}
+
+function callRow({ deadlineMs, tone }: Stopwatch, call: TimedCall | undefined, tookMs: number): TimerRow {
+  const took = seconds(tookMs);
+  return {
+    names: ['The call', 'Call'],
+    notes: call ? [call.end ? `${call.end} after ${took}` : `waiting for ${took}`, took] : [],
+    lengthMs: tookMs,
+    runMs: tookMs,
+    tone: 'calls',
+    ...(Math.round(tookMs) > deadlineMs && { late: { fromMs: deadlineMs, tone } }),
+  };
+}
+
+function timer(names: string[], lengthMs: number, tookMs: number, hasFired = false): TimerRow {
+  const length = seconds(lengthMs);
+  const notes = hasFired ? [`fires at ${length}`, length] : [length];
+  return { names, notes, lengthMs, runMs: Math.min(lengthMs, tookMs), tone: hasFired ? 'ink' : 'done', hasFired };
+}
+
+function deadlineRow({ deadlineMs }: Stopwatch, call: TimedCall | undefined, tookMs: number): TimerRow {
+  const row = timer(['Retry deadline', 'Deadline'], deadlineMs, tookMs);
+  if (!call || Math.round(tookMs) <= deadlineMs) return row;
+  const due = seconds(deadlineMs);
+  const checkedMs = (call.checkedMs ?? -Infinity) - call.fromMs;
+  if (checkedMs < deadlineMs) return { ...row, notes: [`${due}, not checked`, due], ignoredUntilMs: tookMs };
+  const notes = [`${due}, first checked at ${seconds(checkedMs)}`, `${due}, checked at ${seconds(checkedMs)}`, due];
+  return { ...row, notes, ignoredUntilMs: checkedMs, isChecked: true };
+}
+
+function timeoutRow({ timeoutMs }: Stopwatch, call: TimedCall | undefined, tookMs: number): TimerRow {
+  const names = ['Call timeout', 'Timeout'];
+  if (timeoutMs === undefined) return { ...timer(names, 0, 0), notes: ['none'] };
+  return timer(names, timeoutMs, tookMs, call?.end === 'timed out');
+}
+
+function hangUpRow(dueMs: number, tookMs: number): TimerRow {
+  const names = ['kazoo’s silence timer', 'Silence'];
+  if (dueMs <= 0) return { ...timer(names, 0, 0), notes: ['fired before the call began', 'fired earlier'] };
+  return timer(names, dueMs, tookMs, Math.round(tookMs) >= Math.round(dueMs));
+}

@@ -1,0 +1,64 @@
+/** A call through kazoo's retry, and the timers that may end it. */
+
+import { errorIn, isSuccess } from '../../facts/calls.ts';
+import { isInState, type Step } from '../../facts/steps.ts';
+import type { PartOf, StagePart } from '../../frame/stage/stage.ts';
+import type { TimedCall } from '../../frame/stage/timer-rows.ts';
+import { type Track, valueAt } from '../../frame/stage/track.ts';
+import type { Feed } from '../../trace/feed.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
+import type { Cast, Member } from '../cast.ts';
+import { changesOf, latest, openTrack, put, trackOf } from '../fold.ts';
+import { harmsOf } from './harmed.ts';
+
+export function stopwatchParts(feed: Feed, cast: Cast, retry: Member, members: readonly Member[]): StagePart[] {
+  const deadlineMs = numberOf(retry.input, 'deadlineMs') ?? Infinity;
+  if (deadlineMs === Infinity) return [];
+  const running = (id: string) => members.find(({ machine }) => machine === id);
+  const timeoutMs = numberOf(running('callTimeout')?.input, 'totalMs');
+  const calls = openTrack<TimedCall>(feed);
+  const part: PartOf<'stopwatch'> = { is: 'stopwatch', deadlineMs, timeoutMs, tone: 'waits', call: calls };
+  const hangUps = hangUpsOf(feed, running('session')!);
+  retry.steps.forEach((step) => {
+    const call = latest(calls);
+    if (step.from === 'idle' && step.to !== 'idle') put(calls, step, { fromMs: step.atMs, hangUpMs: latest(hangUps) });
+    else if (call && call.toMs === undefined) {
+      const next = { ...progressIn(step), ...call };
+      // The answer itself restarts kazoo's timer, which no longer concerns this call.
+      if (next.end === 'answered') next.hangUpMs = valueAt(calls, { atMs: step.atMs, seq: -1 })?.hangUpMs;
+      put(calls, step, next);
+    }
+  });
+  changesOf(hangUps).forEach((now) => {
+    const call = latest(calls);
+    const isRunning = call && call.toMs === undefined && (call.hangUpMs ?? Infinity) > now.atMs;
+    if (isRunning) put(calls, now, { ...call, hangUpMs: latest(hangUps) });
+  });
+  harmsOf(feed, cast).forEach(({ kind }) => {
+    if (kind === 'too-late') part.tone = 'harm';
+  });
+  return [part];
+}
+
+function progressIn({ atMs, event, to }: Step): Partial<TimedCall> {
+  const isFailure = event.type === 'settled' && !isSuccess(event);
+  const isTimeout = isFailure && errorIn(event) === 'timeout';
+  const checked = isFailure && !isTimeout ? { checkedMs: atMs } : {};
+  if (to !== 'idle') return checked;
+  if (isTimeout) return { toMs: atMs, end: 'timed out' };
+  return { ...checked, toMs: atMs, end: event.type === 'settled' && !isFailure ? 'answered' : 'failed' };
+}
+
+/** kazoo pings after one interval of silence, and hangs up after a second. Empty for a client that does it differently. */
+function hangUpsOf(feed: Feed, { input, steps }: Member): Track<number> {
+  if (textOf(fieldOf(input, 'behaviour'), 'hangsUp') !== 'onUnansweredPing') return [];
+  let hasPinged = false;
+  return trackOf(feed, steps, ({ atMs, event, from, to, set = {} }) => {
+    if (!isInState(to, 'connected')) return from !== null && isInState(from, 'connected') ? atMs : undefined;
+    if (event.type === 'received') hasPinged = false;
+    if (event.type.includes('pingInterval')) hasPinged = true;
+    const dueMs = Object.entries(set).find(([timer]) => timer.startsWith('pingInterval'))?.[1];
+    if (dueMs === undefined) return undefined;
+    return hasPinged ? dueMs : dueMs + (dueMs - atMs);
+  });
+}
