@@ -23,7 +23,7 @@ function callsBy(trace: Trace, asker: string): Call[] {
 
 /** The errors that mean that a call was turned away. */
 const refusals = ['full', 'rejected', 'refused', 'throttled', 'shed', 'overBudget'];
-const isRefused = ({ error }: Call) => error !== undefined && refusals.includes(error);
+export const isRefused = ({ error }: Call) => error !== undefined && refusals.includes(error);
 
 /** No caller waits longer than this, for an answer or for an error. Measures the longest wait. */
 export function answeredWithin(asker: string, withinMs: number): Check {
@@ -49,12 +49,24 @@ export function noneTurnedAway(asker: string): Check {
   };
 }
 
+/** @returns the calls that are made while the store hangs. */
+export function duringHang(trace: Trace, asker: string, store: string): Call[] {
+  const timeOf = (type: string) => stepsOf(trace, store).find(({ event }) => event.type === type)?.atMs ?? Infinity;
+  const fromMs = timeOf('hung');
+  const toMs = timeOf('recovered');
+  return callsBy(trace, asker).filter(({ sentMs }) => sentMs >= fromMs && sentMs < toMs);
+}
+
+/** Whether the cache sends its last caller straight to the database. */
+export function isSkippedAtTheEnd(trace: Trace): boolean {
+  const last = stepsOf(trace, 'cache').findLast(({ event }) => event.type === 'call');
+  return last?.effects.some(({ type, to }) => type === 'call' && to === 'database') ?? false;
+}
+
 /** While the store hangs, at most half of the calls are turned away. */
 export function mostServed(asker: string, store: string): Check {
   return (trace) => {
-    const timeOf = (type: string) => stepsOf(trace, store).find(({ event }) => event.type === type)?.atMs ?? Infinity;
-    const [fromMs, toMs] = [timeOf('hung'), timeOf('recovered')];
-    const calls = callsBy(trace, asker).filter(({ sentMs }) => sentMs >= fromMs && sentMs < toMs);
+    const calls = duringHang(trace, asker, store);
     const refused = calls.filter(isRefused);
     if (2 * refused.length <= calls.length) return holdsSoFar(trace, {});
     const why = `${refused.length} of ${calls.length} calls are refused during the hang`;

@@ -5,6 +5,10 @@ import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { stageFor } from '../kit/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import { latencyWindow } from '../../core/frame/stage/cache.ts';
+import { boxesOfKind } from '../../core/frame/stage/scene.ts';
+import type { PartOf } from '../../core/frame/stage/stage.ts';
+import { stepsOf } from '../../core/facts/steps.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { claimed } from '../../core/check/fixtures/played.ts';
@@ -117,4 +121,14 @@ test('on the stage, the shop is not idle while its queries wait at the database'
   const { status } = boxes.filter((box) => box.kind === 'card').find(({ id }) => id === 'cache')!;
   expect(valueAt(status, instantAt(17_000))?.text).toBe('waits for answers');
   expect(status.at(-1)?.[2].text).toBe('is idle');
+});
+
+test('the average on the stage is above the line exactly when the shop skips Redis', () => {
+  const trace = runOf(lesson, 'bypass', lesson.seed, { perSecond: 2, hangMs: 20_000, hangFromMs: 2000 });
+  const cache = boxesOfKind(stageFor(lesson, trace), 'card')[0]!.parts[0] as PartOf<'cache'>;
+  const calls = stepsOf(trace, 'cache').filter(({ event }) => event.type === 'call');
+  const skips = calls.map(({ effects }) => effects[0]!['to'] === 'database');
+  expect(new Set(skips).size).toBe(2);
+  expect(calls.map((call) => valueAt(cache.bypass!.isOn, call))).toEqual(skips);
+  expect(latencyWindow(cache, calls.at(-1)!).averageMs).toBeGreaterThan(cache.bypass!.aboveMs);
 });
