@@ -47,7 +47,7 @@ export interface Cast extends Naming {
 
 /** Keeps a story's picture the same in every run. Without it, a stage shows what matters in that one run. */
 export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | 'wires'> {
-  /** What each participant's writes stand for: `$10`. */
+  /** What writes stand for, by their name (`ana#3`) or else by their participant: `$10`. */
   writes?: Readonly<Record<string, string>>;
   /** What the holders' work is called, in about five letters: `query`. */
   job?: string;
@@ -59,7 +59,7 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   hides?: readonly string[];
   /** Puts ZooKeeper at the left, so that the cause is read before the harm. For scenes that omit the `recipe`. */
   isMirrored?: boolean;
-  /** In continuous time, draws a lease as its two countdowns on one axis, and lock services as a row each. */
+  /** In continuous time, draws a lease's two counts on one axis, a row for each lock service, or leaders' lasting orders. */
   hasLockBoard?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];

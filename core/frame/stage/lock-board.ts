@@ -6,7 +6,7 @@ import type { Box } from '../figure/shape.ts';
 import type { PartOf, Stage } from './stage.ts';
 import type { Instant, Track } from './track.ts';
 
-export type LockBoard = LeaseTerms | LockRows;
+export type LockBoard = LeaseTerms | LockRows | LeaderOrders;
 
 /** One lease as its server and its first holder count it, side by side on one axis. */
 export interface LeaseTerms {
@@ -84,6 +84,24 @@ export interface RowWorker {
   timedOutMs?: number | undefined;
 }
 
+/** What each leader has last told each receiver, and what the receivers have made of it. */
+export interface LeaderOrders {
+  is: 'orders';
+  /** Boxes. */
+  elector: string;
+  leaders: string[];
+  receivers: string[];
+  orders: LeaderOrder[];
+}
+
+export interface LeaderOrder extends BoardWrite {
+  receiver: string;
+  /** `$10`. An announcement has none. */
+  value?: string | undefined;
+  /** Only if the receiver checks it. */
+  token?: number | undefined;
+}
+
 export interface BoardWrite extends Instant {
   who: string;
   fate: 'taken' | 'harmful' | 'refused';
@@ -95,11 +113,41 @@ export function nameOf({ stage }: { stage: Stage }, id: string): string {
 
 const tallestRow = 100;
 /** Where each column begins and ends, as shares of the width. */
-const wideColumns = { server: [0, 0.27], holder: [0.425, 0.6], successor: [0.61, 0.77], store: [0.78, 1] } as const;
-const narrowColumns = { server: [0, 0.32], holder: [0.41, 0.59], successor: [0.6, 0.76], store: [0.77, 1] } as const;
+const rowColumns = {
+  wide: { server: [0, 0.27], holder: [0.425, 0.6], successor: [0.61, 0.77], store: [0.78, 1] },
+  narrow: { server: [0, 0.32], holder: [0.41, 0.59], successor: [0.6, 0.76], store: [0.77, 1] },
+} as const;
+const orderColumns = {
+  wide: { elector: [0, 0.25], leader: [0.345, 0.545], receiver: [0.8, 1] },
+  narrow: { elector: [0, 0.26], leader: [0.345, 0.605], receiver: [0.785, 1] },
+} as const;
 
 export function lockBoardFrames(board: LockBoard, room: Box): Map<string, Box> {
-  return board.is === 'terms' ? termFrames(board, room) : rowFrames(board, room);
+  if (board.is === 'terms') return termFrames(board, room);
+  return board.is === 'rows' ? rowFrames(board, room) : orderFrames(board, room);
+}
+
+/** The wires to the receivers are long, since their labels stay. */
+function orderFrames({ elector, leaders, receivers }: LeaderOrders, room: Box): Map<string, Box> {
+  const isNarrow = room.width < 520;
+  const head = isNarrow ? 20 : 34;
+  const rowsOf = (ids: readonly string[], column: Box, tallest: number) =>
+    ids.map((id, index): [string, Box] => {
+      const pitch = (column.height + 8) / ids.length;
+      const height = Math.min(tallest, pitch - 8);
+      return [id, { ...column, y: column.y + index * pitch + (pitch - 8 - height) / 2, height }];
+    });
+  const columns = orderColumns[isNarrow ? 'narrow' : 'wide'];
+  const cards = { ...columnIn(room, columns.leader), y: room.y + head, height: room.height - head };
+  return new Map([
+    [elector, columnIn(room, columns.elector)],
+    ...rowsOf(leaders, cards, isNarrow ? 60 : 84),
+    ...rowsOf(receivers, columnIn(room, columns.receiver), Infinity),
+  ]);
+}
+
+function columnIn(room: Box, [from, to]: readonly [number, number]): Box {
+  return { ...room, x: room.x + room.width * from, width: room.width * (to - from) };
 }
 
 /** The workers and the stores are columns, which cross the rows of the locks. */
@@ -107,13 +155,9 @@ function rowFrames({ holder, successor, store, rows }: LockRows, room: Box): Map
   const isNarrow = room.width < 520;
   const head = isNarrow || room.height < 300 ? 24 : 36;
   const pitch = Math.min(tallestRow, (room.height - head) / rows.length);
-  const shares = isNarrow ? narrowColumns : wideColumns;
-  const columnOf = ([from, to]: readonly [number, number]): Box => ({
-    x: room.x + room.width * from,
-    y: room.y,
-    width: room.width * (to - from),
-    height: head + pitch * rows.length,
-  });
+  const shares = rowColumns[isNarrow ? 'narrow' : 'wide'];
+  const columnOf = (share: readonly [number, number]) =>
+    columnIn({ ...room, height: head + pitch * rows.length }, share);
   const servers = rows.map(({ server }, index): [string, Box] => [
     server,
     { ...columnOf(shares.server), y: room.y + head + index * pitch, height: pitch - (isNarrow ? 3 : 6) },

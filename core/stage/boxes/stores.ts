@@ -66,6 +66,11 @@ function writesTo({ steps }: Pick<Member, 'steps'>): Stream<Instant & Omit<Resou
   return picked(steps, (step) => (step.event.type === 'write' ? { ...writeAt(step), seq: step.seq } : undefined));
 }
 
+/** @returns what a write stands for in a story. */
+export function writtenValue({ scene }: Pick<Cast, 'scene'>, { event }: Step, who: string): string | undefined {
+  return scene?.writes?.[textOf(event, 'write') ?? who] ?? scene?.writes?.[who];
+}
+
 function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<StagePage> {
   const wordsAfter = cast.hindsight?.storedIn(member.address);
   const value = openTrack<StagePage>(feed, { ...empty, text: wordsAfter?.() ?? empty.text });
@@ -78,7 +83,8 @@ function lastWriteOf(feed: Feed, cast: Cast, member: Member): Track<StagePage> {
   judged(feed, writesTo(member)).forEach(({ step, who, isAccepted, isAnnouncement }) => {
     if (!isAccepted || isAnnouncement) return;
     const [tone, short] = [toneAt(cast, step, 'done'), `${cast.nameOf(who)}’s`];
-    const text = cast.scene?.writes?.[who] ?? wordsAfter?.(step) ?? `${short} ${tone === 'harm' ? 'old ' : ''}write`;
+    const text =
+      writtenValue(cast, step, who) ?? wordsAfter?.(step) ?? `${short} ${tone === 'harm' ? 'old ' : ''}write`;
     put(value, step, { text, short, tone, by: who, note: notes.get(step.event['from']) });
   });
   return value;

@@ -1,5 +1,5 @@
 /** What every lock board reads from a run. */
-import { writesOf } from '../../facts/writes.ts';
+import { type ResourceWrite, writesOf } from '../../facts/writes.ts';
 import type { BoardWrite } from '../../frame/stage/lock-board.ts';
 import type { PartOf, Stage } from '../../frame/stage/stage.ts';
 import type { Run } from '../run.ts';
@@ -14,10 +14,12 @@ export function countdownIn({ boxes }: Stage, id: string): PartOf<'countdown'> {
   return parts.find((part) => part.is === 'countdown')!;
 }
 
+export function boardWriteOf({ harms }: Run, { step: { atMs, seq }, who, isAccepted }: ResourceWrite): BoardWrite {
+  const taken = harms.some((harm) => harm.seq === seq) ? 'harmful' : 'taken';
+  return { atMs, seq, who, fate: isAccepted ? taken : 'refused' };
+}
+
 /** @param store its address. */
-export function boardWritesOf({ trace, harms }: Run, store: string): BoardWrite[] {
-  return writesOf(trace, store).map(({ step: { atMs, seq }, who, isAccepted }) => {
-    const taken = harms.some((harm) => harm.seq === seq) ? 'harmful' : 'taken';
-    return { atMs, seq, who, fate: isAccepted ? taken : 'refused' };
-  });
+export function boardWritesOf(run: Run, store: string): BoardWrite[] {
+  return writesOf(run.trace, store).map((write) => boardWriteOf(run, write));
 }

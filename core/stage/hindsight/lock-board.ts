@@ -1,6 +1,7 @@
 import type { Stage } from '../../frame/stage/stage.ts';
 import type { Run } from '../run.ts';
 import { addressesOf } from './board-parts.ts';
+import { withLeaderOrders } from './leader-orders.ts';
 import { withLeaseTerms } from './lease-terms.ts';
 import { withLockRows } from './lock-rows.ts';
 
@@ -9,5 +10,6 @@ export function withLockBoard(stage: Stage, run: Run): Stage {
   if (!run.scene?.hasLockBoard) return stage;
   const [grantor] = addressesOf(run, 'leaseGrantor');
   if (grantor !== undefined) return withLeaseTerms(stage, run, grantor);
+  if (addressesOf(run, 'orders').length > 0) return withLeaderOrders(stage, run);
   return addressesOf(run, 'lockService').length > 0 ? withLockRows(stage, run) : stage;
 }
