@@ -8,7 +8,8 @@ import type { Model, Variant } from '../../kit/model.ts';
 
 export function earlierOf({ story: _, ...current }: Lesson): Model {
   const { afterMs: _afterMs, ...knobs } = current.knobs;
-  return { ...current, knobs, variants: current.variants.map(withTwelveOrders) };
+  const released = current.variants.filter(({ id }) => id !== 'careful');
+  return { ...current, knobs, variants: released.map(withTwelveOrders) };
 }
 
 function withTwelveOrders(variant: Variant): Variant {

@@ -1,0 +1,16 @@
+import { expect, test } from 'vitest';
+import { runOf } from '../kit/fixtures/means.ts';
+import { storyTexts } from '../kit/fixtures/story-texts.ts';
+import { storyStage } from '../kit/stage.ts';
+import { momentOf } from '../kit/story/numbers.ts';
+import lesson from './lesson.ts';
+
+test.each([
+  ['numbered', ['$8, token 1', '$8', 'was $9', 'still on token 1'], 'announces token 2'],
+  ['announced', ['$8, token 1', '$9', 'announces token 2', '1 < 2: refused'], '$8'],
+])('%s: the picture shows what the shop has heard, and what becomes of Ana’s lower price', (id, labels, absent) => {
+  const trace = runOf(lesson, id, lesson.seed, { silentFromMs: 3000 });
+  const texts = storyTexts(storyStage(lesson, trace, { speed: 3 }), momentOf('ana-goes-on', lesson, trace) + 300);
+  expect(texts).toEqual(expect.arrayContaining(labels));
+  expect(texts).not.toContain(absent);
+});
