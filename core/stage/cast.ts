@@ -63,6 +63,8 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   hasLockBoard?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];
+  /** The only card, if the story is about its session: the picture then has room for what each session owns. */
+  closeUp?: string;
   /** How a client's own side of its session is drawn. */
   client?: 'countdown' | 'heart';
   /** The cards whose code is listed. */

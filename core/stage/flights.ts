@@ -46,7 +46,12 @@ export function flightsOf(
 
   feed.records('send').forEach((record) => {
     const [sender, receiver] = [boxOf(record.actor)?.id ?? '', boxOf(record.to)?.id ?? ''];
-    const wire = wires.findIndex(({ between }) => between.includes(sender) && between.includes(receiver));
+    const wire = wires.findIndex(
+      ({ between, server }) =>
+        between.includes(sender) &&
+        between.includes(receiver) &&
+        (server === undefined || [record.actor, record.to].includes(`server-${server}`)),
+    );
     if (wire < 0 || sender === receiver) return;
     const flight = flightOf(record, wire, wires[wire]!.between[1] === sender, cast.latencyMs?.[1] ?? 0);
     if ('lines' in record.message) flight.isPage = true;

@@ -2,6 +2,7 @@ import type { CardBox, CrowdBox, Stage, StageBox, StageListing } from '../frame/
 import type { Feed } from '../trace/feed.ts';
 import { crowdTries } from './boxes/callers.ts';
 import { cardStatusOf, speakersOf } from './boxes/card.ts';
+import { closeUpIn } from './boxes/close-up.ts';
 import { boxConditionOf } from './boxes/condition.ts';
 import { lockIn } from './boxes/lock.ts';
 import { panelOf } from './boxes/panel.ts';
@@ -63,7 +64,8 @@ function boxOf(feed: Feed, cast: Cast, role: BoxRole, roles: readonly BoxRole[],
     ...(cast.omits?.includes('recipe') && { hidesRecipe: true }),
     sessions: cast.omits?.includes('sessions') ? [] : sessionsIn(feed, roles),
     ...watchesIn(feed, cast, roles),
-    servers: serversIn(feed, cast, role),
+    ...closeUpIn(feed, cast),
+    servers: cast.scene?.closeUp ? [] : serversIn(feed, cast, role),
     ...poolIn(feed, cast, roles),
   };
 }

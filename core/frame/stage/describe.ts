@@ -188,6 +188,8 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
       return undefined;
     case 'stock':
       return valueAt(part.value, now)?.text;
+    case 'lookups':
+      return valueAt(part.result, now)?.text;
     case 'patience': {
       const state = valueAt(part.state, now);
       if (typeof state !== 'number') return state === 'suspended' ? 'tries to reconnect' : undefined;

@@ -64,7 +64,7 @@ function coursesOn(
   isReply: boolean,
 ): (seat?: Point, slot?: Point, scatter?: number) => Course {
   const [caller, called] = wire.between;
-  const route = isReply ? routeOf(scene, called, caller) : routeOf(scene, caller, called);
+  const route = isReply ? routeOf(scene, called, caller, wire.server) : routeOf(scene, caller, called, wire.server);
   if (!scene.plan.isAcross)
     return (seat, _slot, scatter) => (part) => {
       const [x, y] = pointOn(route, part);
@@ -112,7 +112,7 @@ function progressOf(
 ): { part: number; isHeld: boolean } {
   const { now } = scene;
   const { state } = wire;
-  if (onScreenMs) {
+  if (onScreenMs && !(wire.server && valueAt(state, from) === 'cut')) {
     const [leavesMs, arrivesMs] = onScreenMs;
     const share = (screenMsOf(scene.stage.clock!, now.atMs) - leavesMs) / (arrivesMs - leavesMs);
     return { part: clamp(share, 0, 1) * (valueAt(state, from) === 'cut' ? stop : isLost ? 0.5 : 1), isHeld: false };
@@ -148,7 +148,11 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       call === undefined
         ? stage.clock && seats.get(caller)
         : (seats.get(call) ?? seats.get(call.split('.')[0]!) ?? seats.get(caller));
-    const course = courseOf(seat, isReply ? slots.get(call ?? '') : undefined, stage.clock && scatterOf(flight));
+    const course = courseOf(
+      seat,
+      isReply ? slots.get(call ?? '') : undefined,
+      stage.clock && (wire.server ? 0 : scatterOf(flight)),
+    );
     const isPill = !stage.clock && call === undefined && isOnlyWire && wire.between[1] === 'zookeeper';
     const radius = isPill
       ? textWidth(flight.label, 13) / 2 + 6
@@ -174,7 +178,8 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
         x - Math.sign(endX - startX) * pitch * Math.floor(piled / rows),
         y + side * pitch * (piled % rows),
       ];
-      if (piled++ < 3 * rows) drawDot(scene, kind, () => at, 0, radius, caller);
+      if (wire.server ? at[0] > left + radius : piled < 3 * rows) drawDot(scene, kind, () => at, 0, radius, caller);
+      piled++;
     } else {
       if (flight.isPage) drawPage(scene, [x, y], radius, tones[kind], isReply ? undefined : caller);
       else drawDot(scene, kind, course, part, radius, caller);

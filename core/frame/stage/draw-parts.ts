@@ -7,6 +7,7 @@ import { drawCountdown } from './draw-lease.ts';
 import { drawRounds } from './draw-rounds.ts';
 import { drawStoredPage } from './draw-page.ts';
 import { drawPulse } from './draw-pulse.ts';
+import { drawLookups } from './draw-lookups.ts';
 import { drawPatience } from './draw-session.ts';
 import { stack } from './plan-across.ts';
 import { drawBreaker } from './draw-breaker.ts';
@@ -51,6 +52,7 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'price') drawPrice(scene, part, room);
   else if (part.is === 'stock') drawStock(scene, part, room);
   else if (part.is === 'patience') drawPatience(scene, part, room);
+  else if (part.is === 'lookups') drawLookups(scene, part, room);
   else if (part.is === 'report') drawReport(scene, part, room);
   else if (part.is === 'draft') drawDraft(scene, part, room);
   else if (part.is === 'heartbeats') drawPulse(scene, part, room);

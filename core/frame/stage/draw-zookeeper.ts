@@ -4,6 +4,7 @@ import { type Box, textWidth } from '../figure/shape.ts';
 import { line, type Point, rect } from '../figure/sheet.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawLine } from './draw-lock.ts';
+import { drawOwnSessions } from './draw-own-sessions.ts';
 import { gridOf } from './draw-parts.ts';
 import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
@@ -48,6 +49,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   const { sizes, isTight, isAcross } = scene.plan;
   drawPlate(scene, zookeeper, frame, false);
   drawHeading(scene, zookeeper);
+  if (zookeeper.closeUp && isAcross) return drawOwnSessions(scene, zookeeper, zookeeper.closeUp);
   drawServers(scene, zookeeper);
   if (!zookeeper.pool) for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
   if (zookeeper.hidesRecipe) return drawLine(scene, zookeeper);

@@ -79,6 +79,12 @@ export function seconds(ms: number): string {
   return `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
 }
 
+/** As `seconds`, or `14:32` for a long time. */
+export function timeLeft(ms: number): string {
+  const whole = Math.ceil(ms / 1000);
+  return whole < 100 ? seconds(ms) : `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`;
+}
+
 const spelled = ([x, y]: Point): string => `${px(x)} ${px(y)}`;
 
 /** A circle from its leftmost point. A picture has hundreds of dots, but few radii. */

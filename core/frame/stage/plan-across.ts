@@ -1,5 +1,6 @@
 /** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
 import type { Box } from '../figure/shape.ts';
+import { closeUpFrames, closeUpOf } from './close-up.ts';
 import { doorwayFrames } from './doorway.ts';
 import { lockBoardFrames } from './lock-board.ts';
 import type { Stage, StageBox, StagePart } from './stage.ts';
@@ -82,6 +83,7 @@ const tallestBareCard = 92;
 /** @param head the height of ZooKeeper's heading, which has to stay clear of the rows of its clients. */
 export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
   if (stage.doorway) return doorwayFrames(stage.boxes, stage.doorway, room);
+  if (closeUpOf(stage)) return closeUpFrames(stage, room);
   const columns = columnsOf(stage);
   if (stage.lockBoard) return lockBoardFrames(stage.lockBoard, room);
   const isNarrow = room.width < 520;

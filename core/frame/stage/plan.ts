@@ -260,6 +260,7 @@ const partWeights: Record<StagePart['is'], number> = {
   queue: 3.6,
   gauge: 4,
   patience: 4,
+  lookups: 4,
   price: 4,
   stock: 5,
   report: 5,

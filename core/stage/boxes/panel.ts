@@ -4,6 +4,7 @@ import { type Cast, membersOf } from '../cast.ts';
 import { inputOf } from '../code/listing.ts';
 import { type BoxRole, type PartBuilder, semaphoresId } from '../roles.ts';
 import { bankOf } from './bank.ts';
+import { lookupParts } from './close-up.ts';
 import { balancedPanel } from './instances.ts';
 import { leaseParts, lockServiceParts, roundParts } from './leases.ts';
 import { arrivalParts, askerParts, outputParts, pollerParts } from './people.ts';
@@ -42,6 +43,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   log: (feed, cast, member, { members }) =>
     members.length > 1 ? [] : [{ is: 'value', value: machineStatusOf(feed, cast, member) }],
   asker: askerParts,
+  lookup: lookupParts,
   poller: pollerParts,
   arrivals: arrivalParts,
 };

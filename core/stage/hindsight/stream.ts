@@ -7,6 +7,7 @@ import { bisect } from '../../collections/bisect.ts';
 import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { errorIn } from '../../facts/calls.ts';
 import type { Transfer } from '../../facts/messages.ts';
+import { closeUpOf } from '../../frame/stage/close-up.ts';
 import { type ScreenClock, screenMsOf } from '../../frame/stage/screen-clock.ts';
 import type { Stage, StageFlight } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
@@ -41,7 +42,11 @@ export function streamOf(
   const paired = exchangesOf(stage, transfers);
   const all = hasPool(stage) ? paired.map(upToQueue) : paired;
   const requests = all.map(({ first }) => first).filter(({ kind }) => kind !== 'heartbeat');
-  const isBusy = stage.wires.some((_, index) => requests.filter(({ wire }) => wire === index).length > mostOnQuietWire);
+  const hasBusyWire = stage.wires.some(
+    (_, index) => requests.filter(({ wire }) => wire === index).length > mostOnQuietWire,
+  );
+  // In a close-up, a request that set out early would be seen on a connection that doesn't exist yet.
+  const isBusy = hasBusyWire && !closeUpOf(stage);
   const clock = clockOf(isBusy ? waitsOf(stage, all, speed) : nameFlights(stage, all).flatMap(slowdownFor), speed);
   const exchanges = isBusy ? thinned(all, speed) : all;
   for (const exchange of exchanges) schedule(exchange, clock, isBusy);
