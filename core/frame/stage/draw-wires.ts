@@ -1,17 +1,20 @@
 import type { StagePlan } from './plan.ts';
 import { memoizeByKey } from '../../collections/memoize-by-key.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { px } from '../figure/shape.ts';
 import { line, type Point } from '../figure/sheet.ts';
+import { closeUpOf } from './close-up.ts';
 import { mix } from './pen.ts';
 import { partInWire } from './plan-across.ts';
 import { roomInWire, switchIn } from './rooms.ts';
 import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { arrowhead, baseline, curve, dot, type Scene, writeFitting } from './scene.ts';
 import type { StageWire } from './stage.ts';
-import { hasHappened, valueAt } from './track.ts';
+import { hasHappened, indexAt, valueAt } from './track.ts';
 
 export function drawWire(scene: Scene, wire: StageWire): void {
   const state = valueAt(wire.state, scene.now) ?? 'up';
+  if (scene.plan.isAcross && closeUpOf(scene.stage)) return drawInCloseUp(scene, wire, state);
   if (!wire.attempts) return drawLanes(scene, wire, state);
   for (const [index, { from, to }] of wire.attempts.entries()) {
     if (!hasHappened(from, scene.now)) continue;
@@ -23,6 +26,28 @@ export function drawWire(scene: Scene, wire: StageWire): void {
     if (!isBusy || !scene.plan.isTight)
       scene.pen.text(isOver ? '' : 'ink', [x + 8, y], `try ${index + 1}`, 13, 'start');
   }
+}
+
+/** A wire names its server, and says how long its last cut has lasted, even once it is mended. */
+function drawInCloseUp(scene: Scene, wire: StageWire, state: 'up' | 'down' | 'cut'): void {
+  const { plan, now } = scene;
+  const [[left, top], [x], [right]] = routeOf(scene, ...wire.between, wire.server);
+  const write = (look: string, texts: string[], y: number) =>
+    writeFitting(scene, texts, [x, baseline(y, 13), 'middle'], {
+      look,
+      size: 13,
+      width: Math.abs(right - left) - (plan.isTight ? 1 : 12),
+    });
+  drawLanes(scene, wire, state, wire.server);
+  if (wire.server)
+    write(state === 'down' ? '' : 'ink', [`server ${wire.server}`], top + 2 * plan.lane + (plan.isTight ? 13 : 18));
+  const cut = wire.state.slice(0, indexAt(wire.state, now) + 1).findLastIndex(([, , own]) => own === 'cut');
+  if (cut < 0) return;
+  const endMs = state === 'cut' ? Math.round(now.atMs / 500) * 500 : wire.state[cut + 1]![0];
+  const length = formatDuration(Math.max(0, endMs - wire.state[cut]![0]));
+  const verb = state === 'cut' ? 'cut' : 'was cut';
+  const y = top - (plan.isTight ? 14 : 19);
+  write('strong doubtful', [`${verb} for ${length}`, `${verb} ${length}`, verb], y);
 }
 
 /** @returns how far from its caller a wire is cut, from 0 to 1. What is sent into the cut needs room to wait. */
@@ -96,5 +121,8 @@ function drawCut(scene: Scene, upper: Point, lower: Point): void {
   for (const [, level] of [upper, lower])
     for (const end of [x - 8, x + 8])
       pen.line('line thick round doubtful', [end + 3, level - reach], [end - 3, level + reach]);
-  if (!isBusy || plan.lane > 18) pen.text('strong doubtful', [x, y], 'cut');
+  // A close-up names the cut itself. Between close lanes, the word would touch the slashes.
+  if (closeUpOf(scene.stage)) return;
+  if (plan.lane > 18) pen.text('strong doubtful', [x, y], 'cut');
+  else if (!isBusy) pen.text('strong doubtful', [x, upper[1] - reach - 9], 'cut');
 }

@@ -13,7 +13,23 @@ import { conditionOf, deathsOf } from './condition.ts';
 type Ends = [caller: BoxRole, called: BoxRole];
 
 export function wiresOf(feed: Feed, cast: Cast, roles: readonly BoxRole[]): StageWire[] {
-  return endsOf(cast, roles).map((ends) => ({ between: [ends[0].id, ends[1].id], state: stateOf(feed, cast, ends) }));
+  return endsOf(cast, roles).flatMap(([caller, called]): StageWire[] => {
+    const between: StageWire['between'] = [caller.id, called.id];
+    const hasChoice = caller.id === cast.scene?.closeUp && called.kind === 'zookeeper' && called.members.length > 1;
+    if (!hasChoice) return [{ between, state: stateOf(feed, cast, [caller, called]) }];
+    return called.members.map((member, index) => {
+      const state = stateOf(feed, cast, [caller, { ...called, members: [member] }], dials(feed, caller, index));
+      return { between, state, server: index + 1 };
+    });
+  });
+}
+
+/** Whether this server, counted from 0, is the one that a client has last dialled. */
+function dials(feed: Feed, { id }: BoxRole, server: number): Track<boolean> {
+  return trackOf(feed, feed.steps(`${id}/session`), ({ effects }) => {
+    const dial = effects.findLast(({ type }) => type === 'connect');
+    return dial && dial['server'] === server;
+  });
 }
 
 /** @returns the pairs of boxes that exchange messages, or call each other without the network. */
@@ -58,15 +74,15 @@ function namedPairs(actors: Actors): [string, string][] {
   ];
 }
 
-function stateOf(feed: Feed, cast: Cast, [caller, called]: Ends): StageWire['state'] {
+function stateOf(feed: Feed, cast: Cast, [caller, called]: Ends, isDialled: Track<boolean> = []): StageWire['state'] {
   const isSession = called.kind === 'zookeeper' && caller.kind === 'card';
   const isCut = cutsOf(feed, [caller, called]);
   const isConnected = isSession ? connectionOf(feed, cast, caller) : [];
   const conditions = [caller, called].map((role) => conditionOf(feed, processesOf(role)));
-  const state: StageWire['state'] = derived(feed, [isCut, isConnected, ...conditions], () => {
+  const state: StageWire['state'] = derived(feed, [isCut, isConnected, isDialled, ...conditions], () => {
     if (latest(isCut)) return 'cut';
     const isDead = conditions.some((condition) => latest(condition) === 'dead');
-    if (isDead || latest(isConnected) === false) return 'down';
+    if (isDead || latest(isConnected) === false || latest(isDialled) === false) return 'down';
     return state.length > 0 ? 'up' : undefined;
   });
   return state;

@@ -1,0 +1,132 @@
+/** A client's patience since the run began: what refills it, and where it runs out. */
+import { type Box, textWidth } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
+import { timeLeft } from './pen.ts';
+import { baseline, boxesOfKind, clamp, drawStatus, middleOf, type Scene, stoppedMsOf, writeFitting } from './scene.ts';
+import type { PartOf, Patience, SessionRequest, Status } from './stage.ts';
+import { hasHappened, indexAt, valueAt } from './track.ts';
+
+/** The chart is this long at first, and is squeezed once the run is longer. */
+const leastSpanMs = 24_000;
+/** An answer that takes less than this isn't missed. */
+const overdueMs = 500;
+
+/** In the words of kazoo and Curator. */
+const states: Record<Exclude<Patience, number>, Status> = {
+  connecting: { text: 'connects', tone: 'waits' },
+  connected: { text: 'CONNECTED', tone: 'holds' },
+  suspended: { text: 'SUSPENDED', tone: 'doubtful' },
+  expired: { text: 'LOST', tone: 'done' },
+  closed: { text: 'closed', tone: 'done' },
+};
+
+/** A stretch in which the patience drains without a refill. */
+interface Tooth {
+  fromMs: number;
+  toMs: number;
+  dueMs: number;
+}
+
+/** The chart's area, the height of a row of words above or below it, and where an instant lies. */
+interface Plot extends Box {
+  row: number;
+  xOf: (atMs: number) => number;
+}
+
+export function drawPatienceChart(scene: Scene, part: PartOf<'patience'>, requests: SessionRequest[], room: Box): void {
+  const { plan, now } = scene;
+  const row = plan.isTight ? 18 : 26;
+  const area = { x: room.x + 4, y: room.y + 3.3 * row, width: room.width - 8, height: room.height - 5.4 * row };
+  const plot = { ...area, row, xOf: (atMs: number) => area.x + (area.width * atMs) / Math.max(leastSpanMs, now.atMs) };
+  const teeth = teethOf(scene, part);
+  const sent = requests.filter(({ from }) => hasHappened(from, now));
+  const spot = [middleOf(room), room.y + row * 0.55, 'middle'] as const;
+  drawStatus(scene, statusOf(scene, part), spot, room.width + 6, plan.isTight ? 13 : 19);
+  drawTeeth(scene, teeth, plot);
+  drawRequests(scene, sent, plot);
+  // kazoo's two waits are a little shorter than their sum, by its jitter.
+  const spent = teeth.findLast(({ toMs, dueMs }) => toMs < now.atMs && dueMs - toMs < overdueMs);
+  drawZero(scene, spent, plot);
+  if (!spent && sent.filter((request) => isOverdue(scene, request)).length > 2) {
+    const end = plot.xOf(now.atMs);
+    const band = { ...plot, width: Math.max(end - plot.x, Math.min(plot.width, 90)) };
+    write(scene, 'strong calls', ['refilled by'], band, plot.y + plot.height * 0.62 - 8);
+    write(scene, 'strong calls', ['each request', 'each send'], band, plot.y + plot.height * 0.62 + 8);
+  }
+  const dueMs = valueAt(part.state, now);
+  const left = typeof dueMs === 'number' ? timeLeft(dueMs - teeth.at(-1)!.toMs) : undefined;
+  write(scene, 'strong calls', [left && `patience: ${left}`, 'patience'], room, plot.y + plot.height + row * 1.55);
+}
+
+/** Writes the first text that fits across a box. */
+function write(scene: Scene, look: string, texts: (string | undefined)[], across: Box, y: number): void {
+  const { text: size } = scene.plan.sizes;
+  writeFitting(scene, texts, [middleOf(across), baseline(y, size), 'middle'], { look, size, width: across.width });
+}
+
+function drawTeeth({ pen }: Scene, teeth: readonly Tooth[], { y, height, xOf }: Plot): void {
+  const fullMs = Math.max(1, ...teeth.map(({ fromMs, dueMs }) => dueMs - fromMs));
+  const floor = y + height;
+  const pointOf = (atMs: number, dueMs: number): Point => [
+    xOf(atMs),
+    floor - height * clamp((dueMs - atMs) / fullMs, 0, 1),
+  ];
+  const edge = teeth.flatMap(({ fromMs, toMs, dueMs }) => [pointOf(fromMs, dueMs), pointOf(toMs, dueMs)]);
+  if (edge.length > 0) pen.polygon('band calls', [edge[0]![0], floor], ...edge, [edge.at(-1)![0], floor]);
+  pen.line('line round calls', ...edge);
+}
+
+/** @param spent the tooth that has last reached it. */
+function drawZero(scene: Scene, spent: Tooth | undefined, plot: Plot): void {
+  const { pen, plan } = scene;
+  const floor = plot.y + plot.height;
+  pen.line('dashed doubtful', [plot.x, floor], [plot.x + plot.width, floor]);
+  if (!spent) return write(scene, 'doubtful', ['hangs up at zero', 'hangs up at 0'], plot, floor + plot.row * 0.6);
+  const x = plot.xOf(spent.toMs);
+  const half = textWidth('hung up', plan.sizes.text, true) / 2;
+  const at: Point = [clamp(x, plot.x + half, plot.x + plot.width - half), floor + plot.row * 0.7];
+  pen.dot('fill doubtful', [x, floor], plan.isTight ? 4 : 6);
+  pen.text('strong doubtful', at, 'hung up', plan.sizes.text);
+}
+
+/** The last one ends now, or where its client stopped running. */
+function teethOf(scene: Scene, { owner, state }: PartOf<'patience'>): Tooth[] {
+  const past = state.slice(0, indexAt(state, scene.now) + 1);
+  const endMs = stoppedMsOf(scene, owner) ?? scene.now.atMs;
+  return past.flatMap(([fromMs, , dueMs], index) =>
+    typeof dueMs === 'number' ? { fromMs, toMs: past[index + 1]?.[0] ?? endMs, dueMs } : [],
+  );
+}
+
+/** “Connected” is a false belief once the session has expired. */
+function statusOf(scene: Scene, { owner, state }: PartOf<'patience'>): Status {
+  const { stage, now } = scene;
+  const current = valueAt(state, now) ?? 'connecting';
+  const card = boxesOfKind(stage, 'card').find(({ id }) => id === owner)!;
+  if (typeof current !== 'number') return states[current];
+  const session = boxesOfKind(stage, 'zookeeper')[0]!.sessions.findLast(({ from }) => hasHappened(from, now));
+  if (!hasHappened(session?.to, now)) return states.connected;
+  return { ...states.connected, tone: valueAt(card.status, now)?.tone === 'harm' ? 'harm' : 'waits', isFalse: true };
+}
+
+function isOverdue({ now }: Scene, { from, to }: SessionRequest): boolean {
+  return !hasHappened(to, now) && now.atMs - from.atMs > overdueMs;
+}
+
+/** A dot for each request, which is hollow while its answer is missing. A ping has half the size. */
+function drawRequests(scene: Scene, sent: readonly SessionRequest[], plot: Plot): void {
+  const radius = clamp((plot.xOf(1000) - plot.x) * 0.42, 1.5, 4);
+  for (const request of sent) {
+    const at: Point = [plot.xOf(request.from.atMs), plot.y - plot.row * 0.45];
+    scene.pen.dot(isOverdue(scene, request) ? 'hollow calls' : 'fill calls', at, request.op === 'ping' ? 2 : radius);
+  }
+  write(scene, 'ink', requestWords(scene, sent), plot, plot.y - plot.row * 1.25);
+}
+
+function requestWords(scene: Scene, sent: readonly SessionRequest[]): string[] {
+  const overdue = sent.filter((request) => isOverdue(scene, request));
+  const count = overdue.filter(({ op }) => op !== 'ping').length;
+  if (count === 0) return [sent.at(-1)?.op === 'ping' ? 'only pings' : 'requests'];
+  const hasPaused = overdue.some(({ op }) => op === 'ping');
+  return [hasPaused ? `paused after ${count} unanswered` : `requests: ${count} unanswered`, `${count} unanswered`];
+}

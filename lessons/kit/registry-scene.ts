@@ -1,0 +1,8 @@
+import type { StoryScene } from '../../core/stage/cast.ts';
+
+/** Ana's service, her sessions in ZooKeeper, and the clients who look her up there. */
+export const registryScene: StoryScene = {
+  closeUp: 'ana',
+  sessions: ['ana'],
+  boxes: [{ id: 'ana' }, { id: 'a-client', name: 'Clients', tier: 'below' }],
+};
