@@ -17,7 +17,15 @@ import { relayCode } from './own-code.ts';
 import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
 import { quorumReadCode, registerCode, rollbackCode, sagaCode } from './quorums.ts';
 import { appenderCode, clockCode, editorCode, orderCode } from './stores.ts';
-import { followerCode, lookupCode, readerCode, registrarCode, taskSeekerCode, writerCode } from './znodes.ts';
+import {
+  followerCode,
+  listerCode,
+  lookupCode,
+  readerCode,
+  registrarCode,
+  taskSeekerCode,
+  writerCode,
+} from './znodes.ts';
 
 /** By machine. The first that a program runs is its main one. */
 const listings: Readonly<Record<string, (program: Program) => Lines>> = {
@@ -30,6 +38,7 @@ const listings: Readonly<Record<string, (program: Program) => Lines>> = {
   follower: followerCode,
   writer: writerCode,
   reader: readerCode,
+  lister: listerCode,
   registrar: registrarCode,
   lookup: lookupCode,
   poller: pollerCode,

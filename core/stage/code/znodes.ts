@@ -8,6 +8,7 @@ import { oncePerTrace, type Step, stepsOf, stepsWith } from '../../facts/steps.t
 import { znodeChanges } from '../../facts/znodes.ts';
 import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
+import type { ListerInput } from '../../machines/registry/lister.ts';
 import type { LookupInput } from '../../machines/registry/lookup.ts';
 import type { RegistrarInput } from '../../machines/registry/registrar.ts';
 import type { SessionInput } from '../../machines/session/events.ts';
@@ -36,7 +37,10 @@ import {
   valuesIn,
 } from './listing.ts';
 
-/** Always in JavaScript. kazoo would behave differently: it also calls a watcher when the connection drops. */
+/**
+ * Always in JavaScript, on our client. kazoo and the Java clients would behave differently: they also call a watcher when the
+ * connection drops. `retrying` stands for the machine's wait and new read after an error.
+ */
 export function followerCode(program: Program): Lines {
   const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower') as FollowerInput;
   const name = identifier(path);
@@ -44,14 +48,14 @@ export function followerCode(program: Program): Lines {
   const missed = () => missedChange(program, path, inNewSession === 'watches');
   const watching = ['follower:watching'];
   return [
-    { text: 'const refresh = async () =>' },
+    { text: 'const refresh = retrying(async () =>' },
     {
-      text: `  ${name} = await zk.getData(${setsWatch ? '' : 'path);'}`,
+      text: `  ${name} = await zk.getData(${setsWatch ? '' : 'path));'}`,
       at: states('follower', 'reading waiting'),
       values: knownValues(program, 'follower', path),
     },
     setsWatch && {
-      text: `    '${path}', refresh); // watch`,
+      text: `    '${path}', refresh)); // watch`,
       ...(inNewSession === undefined && { flaw: () => blameAt(missed(), flawNotes.lostWatch) }),
     },
     isPersistent === true && {
@@ -267,6 +271,20 @@ function losesOwnZnode(program: Program): Instant | undefined {
   const who = participantOf(registered.actor);
   if (faultIntervals(program.trace, 'kill', who).length > 0) return undefined;
   return expiriesOf(program.trace).find((expiry) => expiry.who === who && expiry.record.seq > registered.seq)?.record;
+}
+
+/** In kazoo. `e2e/snippets/zookeeper/busy_client.py` runs all three forms. */
+export function listerCode({ own }: Program): Lines {
+  const { sleepMs, waitMs } = inputOf(own, 'lister') as ListerInput;
+  return [
+    { text: 'while True:', at: ['lister:idle'] },
+    {
+      text: ['  reply = zk.get_children_async(path)', '  reply = list_async(path)'],
+      at: waitMs === 0 ? ['lister:asking'] : [],
+    },
+    waitMs !== 0 && { text: `  reply.wait(${waitMs ? `timeout=${seconds(waitMs)}` : ''})`, at: ['lister:asking'] },
+    { text: `  sleep(${seconds(sleepMs)})`, at: ['lister:sleeping'] },
+  ];
 }
 
 export function lookupCode({ own, language }: Program): Lines {
