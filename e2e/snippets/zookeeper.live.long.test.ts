@@ -16,7 +16,14 @@ import { findLibraries } from './zookeeper/libraries.ts';
 import { deadHolder, leaderElection, lockRecipe, orphanLock, runsTwice, twoHolders } from './zookeeper/lock-trials.ts';
 import { startProgram } from './zookeeper/program.ts';
 import { kazooRetry, staleRead, thunderingHerd, timingNotLoad } from './zookeeper/request-trials.ts';
-import { lostWatch, plainKazooWatch, registration, session } from './zookeeper/session-trials.ts';
+import {
+  busyKazoo,
+  lostWatch,
+  patientKazoo,
+  plainKazooWatch,
+  registration,
+  session,
+} from './zookeeper/session-trials.ts';
 import type { Stage, Trial } from './zookeeper/trial.ts';
 
 /** The longest come first, so that the others run while those wait. */
@@ -97,6 +104,15 @@ describe.concurrent('on a real ZooKeeper', needs(anyZooKeeper), () => {
       );
     },
   );
+
+  for (const [claim, trial] of [
+    ['that never waits stays CONNECTED after its znode has gone', busyKazoo('never')],
+    ['with a timeout on each request stays CONNECTED, too', busyKazoo('briefly')],
+    ['that waits for each answer hangs up, and keeps its session', patientKazoo],
+  ] as const)
+    test(`on a silent connection, a busy kazoo client ${claim}`, needs(libraries['kazoo']!), async (context) => {
+      await trial(await stageFor('kazoo', join(import.meta.dirname, 'zookeeper/busy_client.py'), [], context));
+    });
 
   for (const [lesson, claim, trial] of trials)
     for (const [name, library] of Object.entries(libraries))

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { sessionRecordsOf } from '../../core/facts/sessions.ts';
+import { stepsInto } from '../../core/facts/steps.ts';
+import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { storyStage } from '../kit/stage.ts';
 import lesson from './lesson.ts';
@@ -13,9 +15,17 @@ test.each([
   expect(Math.floor((expiresMs! - atMs) / 2000) * 2000).toBe(grantedMs);
 });
 
-test('the story shows both of Ana’s countdowns, and nobody else, even while all is well', () => {
+test('the story shows both of Ana’s countdowns, and her clients, even while all is well', () => {
   expect(storyStage(lesson, runOf(lesson, 'as-written', lesson.seed, { silenceMs: 0 })).boxes).toMatchObject([
     { id: 'zookeeper', sessions: [{ owner: 'ana' }] },
     { id: 'ana', parts: [{ is: 'patience' }] },
+    { id: 'a-client', parts: [{ is: 'lookups' }] },
   ]);
+});
+
+test('kazoo’s patience, as it is drawn, runs out when it hangs up', () => {
+  const trace = runOf(lesson, 'one-at-a-time');
+  const [hangUp] = stepsInto(trace, 'ana/session', 'suspended');
+  const { state } = storyStage(lesson, trace).boxes[1].parts[0];
+  expect(valueAt(state, instantAt(5000))).toBeCloseTo(hangUp.atMs, 1);
 });

@@ -9,13 +9,22 @@ import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { enters, withKnobs } from '../kit/story/events.ts';
 import { lesson } from '../kit/lesson.ts';
+import { registryScene } from '../kit/registry-scene.ts';
+import {
+  connectedInVain,
+  cutDecided,
+  kazooClient,
+  neverFooled,
+  path,
+  silentServer,
+  unansweredRequests,
+} from './kazoo.ts';
 import { ana, anasSession, listing } from './lanes.ts';
 import { readLog } from './read-log.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { expiredSessions, lostConnections, stillListed } from '../kit/outcome/sessions.ts';
 import { aside } from '../kit/outcome/note.ts';
 
-const path = '/services/ana';
 const { zooKeeper38, zooKeeper393 } = clientPresets;
 const reopening = { ...zooKeeper38, afterExpiry: 'opensAnother' } as const;
 
@@ -43,7 +52,7 @@ export default lesson({
   question: 'You’re disconnected. Is your session gone?',
   path: 'Locks and sessions',
   minutes: 5,
-  scene: { hides: ['a-client'], sessions: ['ana'], client: 'countdown' },
+  scene: { ...registryScene, client: 'countdown' },
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,
     trouble: choice('Ana', ['is cut off', 'freezes']),
@@ -64,11 +73,27 @@ export default lesson({
         record.kind === 'send' && record.actor === 'ana/session' && record.atMs > silentFromMs!,
     ),
     registers: enters('ana/registrar', 'registered'),
+    'ana-reconnects': withKnobs(
+      (record, { silentFromMs }) => enters('ana/session', 'connected')(record) && record.atMs > silentFromMs!,
+    ),
+    'cut-decided': { find: cutDecided },
   },
+  timedFaults: {
+    cut: {
+      label: 'Her connection is cut',
+      apply: ({ fromMs, forMs }) => ({ knobs: { silentFromMs: fromMs, silenceMs: forMs } }),
+    },
+  },
+  conditions: {
+    'over-seven-seconds': ({ header }) => header.knobs['silenceMs']! > 7000,
+    'long-cut': ({ header }) => header.knobs['silenceMs']! >= 30_000,
+  },
+  numbers: { unanswered: unansweredRequests },
   endMs: 75_000,
   readLog,
   axisMs: 30_000,
   lanes: [listing, anasSession, network('ana'), ana],
+  storyLanes: [ana, listing],
   remedies: {
     'new-session': {
       title: 'Let the library open a new session',
@@ -113,6 +138,38 @@ export default lesson({
       ...raisedLimit,
       faults: ({ silentFromMs }) => [{ type: 'kill', process: 'ana', fromMs: silentFromMs }],
     },
+    'idle-kazoo': {
+      title: 'An idle kazoo client',
+      summary: 'One of three servers goes silent. Her ping gets no answer, so she moves to another.',
+      ...silentServer,
+      cast: kazooClient(),
+    },
+    'busy-kazoo': {
+      title: 'A busy kazoo client',
+      summary:
+        'One of three servers goes silent. She sends a request every second, so she never pings, and never notices.',
+      ...silentServer,
+      cast: kazooClient({ waitMs: 0 }),
+    },
+    'request-timeout': {
+      title: 'Busy, with a timeout on each request',
+      summary: 'Her code stops waiting, but kazoo isn’t told.',
+      ...silentServer,
+      cast: kazooClient({ waitMs: 1000 }),
+    },
+    'busy-for-longer': {
+      title: 'Busy, with a 30 s session',
+      summary: 'When she dies, she stays on the list for 30 s.',
+      ...silentServer,
+      cast: kazooClient({ waitMs: 0 }),
+      knobs: { sessionTimeoutMs: 30_000 },
+    },
+    'one-at-a-time': {
+      title: 'Busy, but one request at a time',
+      summary: 'A missing answer holds up all her requests, until kazoo hangs up.',
+      ...silentServer,
+      cast: kazooClient({}),
+    },
   },
   danger: { silenceMs: [1000, 60_000], trouble: [0, 1], silentFromMs: [2000, 8000] },
   map: {
@@ -135,7 +192,7 @@ expect ana is missing before 15 s
 show 25 s`,
     lanes: ['session=entry'],
   },
-  outcome: [stillListed, aside(expiredSessions), lostConnections],
+  outcome: [connectedInVain, stillListed, aside(expiredSessions), lostConnections],
   goal: 'back-on-the-list',
   claims: {
     'gone-for-good': {
@@ -144,7 +201,7 @@ show 25 s`,
       of: ['as-written', 'gives-up'],
     },
     'log-line': {
-      statement: 'When the network is silent, the client logs two thirds of its session timeout.',
+      statement: 'When the network is silent, the Java client logs two thirds of its session timeout.',
       check: logsSilence,
     },
     'late-log-line': {
@@ -162,11 +219,22 @@ show 25 s`,
       check: foundInTheEnd,
       of: ['long-session', 'quarter-hour', 'frozen', 'corrected', 'raised-limit', 'dead-and-listed'],
     },
+    'still-connected': {
+      statement: 'Clients lose Ana while she keeps sending requests, and her library says that she is connected.',
+      check: reached(neverFooled),
+      of: ['busy-kazoo', 'request-timeout'],
+    },
+    'never-fooled': {
+      statement: 'Clients never lose Ana while she sends into a silent connection.',
+      check: neverFooled,
+      of: ['idle-kazoo', 'busy-for-longer', 'one-at-a-time'],
+    },
   },
   sources: [
     'ZooKeeper Programmer’s Guide, “ZooKeeper Sessions”',
     'Apache Curator issue #812: a log with “6667ms” in it',
     'ClientCnxn.SendThread of Apache ZooKeeper 3.8.0',
+    'ConnectionHandler._connect_attempt of kazoo 2.8.0',
   ],
 });
 

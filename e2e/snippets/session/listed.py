@@ -1,4 +1,6 @@
-from app import ask, log, zk
+from time import sleep
+
+from app import log, zk
 from kazoo.client import KazooState
 
 # region
@@ -11,6 +13,7 @@ def on_state(state):
 
 zk.add_listener(on_state)
 zk.start()
+while True:  # wait for each answer before the next request
+    zk.retry(zk.exists, "/services/web")
+    sleep(1)
 # endregion
-
-ask("serves")

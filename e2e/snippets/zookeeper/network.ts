@@ -27,6 +27,8 @@ export interface Network {
   /** While it is down, nothing gets through and nobody is told. */
   goesDown: () => void;
   comesBack: () => void;
+  /** The open connections go silent for good, and nobody is told. New ones work, as they would to another server. */
+  goesSilent: () => void;
   /** Breaks off what is under way. */
   cut: () => void;
   close: () => void;
@@ -37,6 +39,7 @@ export async function network(server: string): Promise<Network> {
   const [host, port] = server.split(':');
   const [sent, sessions, sockets] = [[] as Sent[], new Set<string>(), [] as Socket[]];
   const traps = new Map<string, (upstream: Socket) => void>();
+  const silenced = new Set<Socket>();
   let isDown = false;
 
   const listener = createServer((client) => {
@@ -58,13 +61,14 @@ export async function network(server: string): Promise<Network> {
 
   function handOn(source: Socket, sink: Socket, see: (frame: Buffer, isGreeting: boolean) => void): void {
     let [carry, frames]: [Uint8Array, number] = [noCarry, 0];
+    const isOpen = () => !isDown && !silenced.has(source);
     source.on('data', (chunk) => {
       const split = splitFrames(carry, chunk);
       carry = split.carry;
       for (const frame of split.frames) see(Buffer.from(frame), frames++ === 0);
-      if (!isDown && sink.writable) sink.write(chunk);
+      if (isOpen() && sink.writable) sink.write(chunk);
     });
-    source.on('error', () => undefined).on('close', () => isDown || sink.end());
+    source.on('error', () => undefined).on('close', () => isOpen() && sink.end());
   }
   const next = (op: string, strike: (upstream: Socket) => void) =>
     new Promise<void>((resolve) =>
@@ -83,6 +87,7 @@ export async function network(server: string): Promise<Network> {
     loses: (op) => next(op, cut),
     stalls: (op) => next(op, (upstream) => upstream.cork()),
     goesDown: () => void (isDown = true),
+    goesSilent: () => sockets.forEach((socket) => silenced.add(socket)),
     comesBack() {
       cut();
       isDown = false;

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { ZooKeeper } from '../../../core/node/client.ts';
 import { rulesOut } from '../harm.ts';
 import { until, type Program } from './program.ts';
-import { briefMs, expires, lineOf, type Trial } from './trial.ts';
+import { briefMs, expires, lineOf, type Stage, type Trial } from './trial.ts';
 
 const list = '/services/web';
 
@@ -44,6 +44,41 @@ export const session: Trial = async ({ library, zk, start }) => {
   ana.network.comesBack();
   await ana.says('logs LOST');
   await rulesOut('the server is back, but not listed', () => isListed(zk, ana));
+};
+
+/** kazoo pings after 1.6 to 2 s with nothing to send, so a client that waits for its answer is back with 1.5 s to spare. */
+const busySessionMs = 6000;
+
+/** Starts busy_client.py, and silences its connection. @param waits how it waits for each answer. */
+async function silencedClient({ zk, start }: Stage, waits: string): Promise<Program> {
+  const ana = await start(busySessionMs);
+  await ana.says('waits');
+  ana.answer(waits);
+  await isListed(zk, ana);
+  await until(() => listings(ana) > 1);
+  ana.network.goesSilent();
+  return ana;
+}
+
+const listings = ({ network }: Program): number => network.sent.filter(({ op }) => op === 'getChildren').length;
+
+export const busyKazoo =
+  (waits: 'never' | 'briefly'): Trial =>
+  async (stage) => {
+    const ana = await silencedClient(stage, waits);
+    await lineOf(stage.zk, list, 0);
+    // For longer than an idle client takes to hang up.
+    const more = listings(ana) + (waits === 'never' ? 16 : 8);
+    await until(() => listings(ana) >= more);
+    expect(ana.said).toEqual(['waits', 'logs CONNECTED']);
+  };
+
+export const patientKazoo: Trial = async (stage) => {
+  const ana = await silencedClient(stage, 'always');
+  await until(() => ana.said.length === 4);
+  expect(ana.said).toEqual(['waits', 'logs CONNECTED', 'logs SUSPENDED', 'logs CONNECTED']);
+  expect(ana.network.sessions.size).toBe(1);
+  await isListed(stage.zk, ana);
 };
 
 export const lostWatch: Trial = async ({ zk, start }) => {
