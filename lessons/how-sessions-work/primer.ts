@@ -132,7 +132,7 @@ export default definePrimer({
       showMe: { expired: ['kill'] },
     },
     reconnect: {
-      ...withChart,
+      ...withNote,
       title: 'A short outage',
       controls: ['cut'],
       waitsAfter: ['disconnected'],
