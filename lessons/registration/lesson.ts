@@ -8,6 +8,7 @@ import type { Fault } from '../../core/scenario/faults.ts';
 import { lookup, registered } from '../../core/cast/registries.ts';
 import { choice, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
+import { registryScene } from '../kit/registry-scene.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { entry } from '../../core/lanes/session.ts';
 import { expiredSessions, stillListed } from '../kit/outcome/sessions.ts';
@@ -35,7 +36,7 @@ export default lesson({
   question: 'I restarted. Am I still on the list?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { hides: ['a-client'], sessions: ['ana'], client: 'heart' },
+  scene: { ...registryScene, client: 'heart' },
   explains: 'membership',
   knobs: {
     sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 20_000, step: 1000 }),
@@ -54,6 +55,13 @@ export default lesson({
     'already-exists': (record) => isReply(record, 'NodeExists'),
     'registers-again': (record) => isReply(record, null) && record.atMs > 1000,
   },
+  timedFaults: {
+    crash: {
+      label: 'Ana is down',
+      apply: ({ fromMs, forMs }) => ({ knobs: { goneFromMs: fromMs, goneMs: forMs } }),
+    },
+  },
+  conditions: { 'slow-restart': ({ header }) => header.knobs['goneMs']! > 5000 },
   endMs: 45_000,
   axisMs: 25_000,
   lanes: [entry('ana', 'Ana’s znode'), ana],
