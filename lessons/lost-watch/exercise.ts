@@ -20,9 +20,9 @@ await refresh();`;
 
 /** The price, from when. */
 const prices = [
-  { atMs: 0, price: '$20' },
-  { atMs: 2000, price: '$10' },
-  { atMs: 4000, price: '$15' },
+  { atMs: 0, price: '$25' },
+  { atMs: 2000, price: '$15' },
+  { atMs: 4000, price: '$10' },
 ];
 const quietFromMs = 6000;
 const usual = { starts: { ana: 200 }, dueMs: 70_000 };
@@ -33,7 +33,7 @@ export const lostWatchExercise: Exercise = {
   staging: {
     speed: 2.5,
     names: { admin: 'Bo' },
-    scene: { boxes: [{ id: 'ana' }, { id: 'admin' }, { id: 'shown', name: 'Her page' }] },
+    scene: { boxes: [{ id: 'ana' }, { id: 'shown', name: 'Her page' }] },
   },
   titles: { code: 'What Ana runs' },
   start: { code },
@@ -139,7 +139,7 @@ function failedRead(trace: Trace): string {
 /** Each fault comes with a change of price, during it or after it. */
 function attacksOn({ trace }: SceneRun): Attack[] {
   const outage = (fromMs: number, forMs: number) => strikeWith(cutOff('ana', 1, fromMs, fromMs + forMs)[0]!);
-  const change = (atMs: number) => cueStrike('price', 30, Math.max(Math.round(atMs), 4100));
+  const change = (atMs: number) => cueStrike('price', 20, Math.max(Math.round(atMs), 4100));
   const outages = [outage(quietFromMs, 20_000), outage(quietFromMs, 8000)];
   const hiccups = [...messageStrikesOf(trace, 'ana', 16), ...freezesOf(trace, 'ana', [1000])];
   return [

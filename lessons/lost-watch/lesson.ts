@@ -67,7 +67,7 @@ export default lesson({
   question: 'You follow a setting. You reconnect. Will you hear of a change?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { sessions: ['ana'], code: ['ana'] },
+  scene: { closeUp: 'ana', hides: ['bo'], sessions: ['ana'], code: ['ana'] },
   knobs: {
     sessionTimeoutMs: sessionTimeoutKnob,
     outageMs: ms('Ana is cut off for', 13_000, { min: 0, max: 50_000, step: 500 }),
@@ -85,6 +85,12 @@ export default lesson({
     'ana-reconnects': last(isConnected),
     'hears-new-price': newPriceHeard,
     'next-order': nextOrder,
+  },
+  timedFaults: {
+    cut: { label: 'Ana is offline', apply: ({ forMs }) => ({ knobs: { outageMs: forMs } }) },
+  },
+  conditions: {
+    'missed-the-change': ({ records }) => records.findLastIndex(isPriceSet) < records.findLastIndex(isConnected),
   },
   endMs,
   axisMs: 36_000,
