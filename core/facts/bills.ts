@@ -8,6 +8,8 @@ export interface Bill {
   customer: number;
   /** The replica that sent it. */
   who: string;
+  /** Its idempotency key. */
+  key?: string;
   /** The customer already has one. */
   isSecond: boolean;
   /** Its idempotency key has been used, so it doesn't reach the customer. */
@@ -27,6 +29,7 @@ export function billReader(): (step: Step) => Bill[] {
         const [isSecond, isDropped] = [billed.has(item), key !== undefined && keys.has(key)];
         billed.add(item);
         keys.add(key);
-        return { seq, atMs, customer: Number(item), who: participantOf(actor), isSecond, isDropped };
+        const bill = { seq, atMs, customer: Number(item), who: participantOf(actor), isSecond, isDropped };
+        return typeof key === 'string' ? { ...bill, key } : bill;
       });
 }

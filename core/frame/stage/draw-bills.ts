@@ -4,28 +4,31 @@ import type { Point } from '../figure/sheet.ts';
 import { markOf, mix } from './pen.ts';
 import { stack } from './plan-across.ts';
 import { divide } from './plan.ts';
-import { centreOf, frameOf, type Scene } from './scene.ts';
+import { baseline, centreOf, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { PartOf } from './stage.ts';
 import { hasHappened } from './track.ts';
 
-/** A letterbox for each customer. Each bill flies in from its sender, and bears the sender's letter. */
+/** Beside the bills in a wide letterbox, for the customer and their count. */
+const portraitRoom = 54;
+
+/** A letterbox for each customer. Each bill flies in from its sender, and bears the sender's mark and its key. */
 export function drawBills(scene: Scene, { customers, bills, closed }: PartOf<'bills'>, room: Box): void {
   const cells = (room.height > room.width ? stack : divide)(room, Array<number>(customers).fill(1), 5);
   for (const [index, cell] of cells.entries()) {
     const own = bills.filter((bill) => bill.customer === index + 1 && hasHappened(bill, scene.now));
     const count = own.filter(({ isDropped }) => !isDropped).length;
     const tone = count === 1 ? 'holds' : count > 1 || hasHappened(closed, scene.now) ? 'harm' : undefined;
-    const hasPortrait = cell.width > 110;
-    const [middle, y] = centreOf(cell);
-    const x = middle + (hasPortrait ? 16 : 0);
-    const half = Math.min(19, cell.width / 4 - 3, cell.height / 2.4);
-    const hasWord = tone && (count === 0 || cell.height >= 46);
-    scene.pen.rect(tone ? `ground ${tone}` : 'paper', cell, 7);
-    if (hasPortrait || !tone) drawCustomer(scene, [hasPortrait ? cell.x + 20 : x, y], tone ?? 'done');
     const word = ['no bill', '1 bill'][count] ?? `${count} bills`;
-    if (hasWord) scene.pen.text(`strong ${tone}`, [x, count ? y + half * 0.66 + 1 : y], word);
-    for (const [nth, bill] of own.entries())
-      drawBill(scene, bill, [x + (2 * nth + 1 - own.length) * (half + 2), y - (hasWord ? 8 : 0)], half);
+    const isWide = cell.width > 2 * portraitRoom + 10 && cell.height > 40;
+    const [middle, y] = centreOf(cell);
+    const x = isWide ? cell.x + portraitRoom / 2 : middle;
+    scene.pen.rect(tone ? `ground ${tone}` : 'paper', cell, 7);
+    if (isWide || !tone) drawCustomer(scene, [x, y - (tone ? 9 : 0)], tone ?? 'done');
+    if (tone && (isWide || count === 0)) scene.pen.text(`strong ${tone}`, [x, y + (isWide ? 12 : 0)], word);
+    const beside = isWide ? portraitRoom : 0;
+    const tray = inset({ ...cell, x: cell.x + beside, width: cell.width - beside }, isWide ? 5 : 3);
+    const slots = (tray.height < 34 ? divide : stack)(tray, Array<number>(Math.max(2, own.length)).fill(1), 3);
+    for (const [nth, bill] of own.entries()) drawBill(scene, bill, slots[nth]!);
   }
 }
 
@@ -34,10 +37,24 @@ function drawCustomer({ pen }: Scene, [x, y]: Point, tone: string): void {
   pen.path(`pale ${tone}`, `M${px(x - 9)} ${px(y + 10)}a9 9 0 0 1 18 0z`);
 }
 
-function drawBill(scene: Scene, { who, atMs, isSecond, isDropped }: Bill, place: Point, half: number): void {
+/** @returns from the longest to the shortest. */
+function billWords({ stage }: Scene, { who, key, customer, isDropped }: Bill): string[] {
+  const { letter } = markOf(stage, who);
+  const name = stage.boxes.find(({ id }) => id === who)?.name ?? letter;
+  if (key === undefined) return [`bill from ${name}`, name, letter];
+  if (isDropped) return [`${name}: same key`, `${letter} key ${customer}`, letter];
+  return [`${name}: key ${key}`, `${letter}: key ${key}`, `${letter} key ${customer}`, letter];
+}
+
+function drawBill(scene: Scene, bill: Bill, slot: Box): void {
   const { pen } = scene;
-  const [x, y] = mix(centreOf(frameOf(scene, who)), place, pen.tween(scene.now.atMs - atMs, 450));
-  const box = { x: x - half, y: y - half * 0.66, width: 2 * half, height: half * 1.32 };
+  const { who, atMs, isSecond, isDropped } = bill;
+  const [x, y] = mix(centreOf(frameOf(scene, who)), centreOf(slot), pen.tween(scene.now.atMs - atMs, 450));
+  const box = { ...slot, x: x - slot.width / 2, y: y - slot.height / 2 };
+  const lettering = { look: isDropped ? 'struck ink' : 'strong onpill', size: 13, width: slot.width - 6 };
   pen.rect(isDropped ? 'dashed done' : `solid ${isSecond ? 'harm' : 'holds'}`, box, 3);
-  pen.text(isDropped ? 'struck' : 'strong onpill', [x, y], markOf(scene.stage, who).letter);
+  if (isDropped && slot.height >= 27 && slot.width > 90) {
+    writeFitting(scene, billWords(scene, bill), [x, baseline(y - 7, 13), 'middle'], { ...lettering, look: 'ink' });
+    pen.text('strong holds', [x, y + 6], 'dropped');
+  } else writeFitting(scene, billWords(scene, bill), [x, baseline(y, 13), 'middle'], lettering);
 }

@@ -9,6 +9,7 @@ import { gridOf } from './draw-parts.ts';
 import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
 import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
+import { drawTickets } from './draw-tickets.ts';
 import { winding } from './draw-work.ts';
 import { mix, polar } from './pen.ts';
 import { zookeeperRows } from './plan.ts';
@@ -50,6 +51,7 @@ export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   drawPlate(scene, zookeeper, frame, false);
   drawHeading(scene, zookeeper);
   if (zookeeper.closeUp && isAcross) return drawOwnSessions(scene, zookeeper, zookeeper.closeUp);
+  if (scene.stage.line) return drawTickets(scene, zookeeper, scene.stage.line);
   drawServers(scene, zookeeper);
   if (!zookeeper.pool) for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
   if (zookeeper.hidesRecipe) return drawLine(scene, zookeeper);
