@@ -61,6 +61,8 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   isMirrored?: boolean;
   /** In continuous time, draws a lease's two counts on one axis, a row for each lock service, or leaders' lasting orders. */
   hasLockBoard?: boolean;
+  /** Draws a lock's znodes as large tickets, and leaves the messages that explain them on their wires. */
+  hasTickets?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];
   /** The only card, if the story is about its session: the picture then has room for what each session owns. */

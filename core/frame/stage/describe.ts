@@ -21,9 +21,11 @@ import { timeLeftMs } from './draw-lease.ts';
 import { rivalsWords } from './draw-rivals.ts';
 import { votesWords } from './draw-votes.ts';
 import { herdTally } from './herd.ts';
+import { timerWords } from './draw-schedule.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
+import { ticketFacts } from './tickets.ts';
 import { hasHappened, type Instant, valueAt } from './track.ts';
 
 /** @returns what the stage shows at an instant, in a sentence or two for each box. This is what a screen reader reads. */
@@ -41,7 +43,7 @@ type Facts = (string | undefined)[];
 function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
   const nameOf: NameOf = (who) => stage.boxes.find(({ id }) => id === who)?.name ?? plainName(who);
   if (stage.doorway && box.id !== stage.doorway.service) return doorwayFacts(stage.doorway, box.id, now);
-  if (box.kind === 'zookeeper') return zookeeperFacts(stage, box, now);
+  if (box.kind === 'zookeeper') return [...zookeeperFacts(stage, box, now), ...ticketFacts(stage, now, nameOf)];
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now, nameOf);
   // For the living, their belief and whether it is false say as much as the padlock.
@@ -155,6 +157,8 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
     }
     case 'bills':
       return `${counted(part.bills.filter((bill) => !bill.isDropped && hasHappened(bill, now)).length, 'bills')} for ${part.customers} customers`;
+    case 'schedule':
+      return timerWords(part, now)[0];
     case 'instance':
       return `${part.name}: ${valueAt(part.isStalled, now) ? 'stalled, ' : ''}${queueWords(part.queue, now)[0]}`;
     case 'outcomes':

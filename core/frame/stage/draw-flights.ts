@@ -39,7 +39,7 @@ export function drawFlights(scene: Scene): void {
   if (!stage.flights) return drawTraffic(scene);
   const screenMs = stage.clock ? screenMsOf(stage.clock, now.atMs) : 0;
   const isOver = now.atMs >= (stage.steps.at(-1)?.atMs ?? Infinity);
-  const hasOwnLossMarks = pathOf(stage) !== undefined;
+  const hasOwnLossMarks = stage.line !== undefined || pathOf(stage) !== undefined;
   const underWay = stage.flights.filter((flight) => {
     const { onScreenMs: shown, isReply, isLost, isNamed } = flight;
     if (!shown) return isAlive(flight, now);

@@ -12,6 +12,7 @@ import { drawPatience } from './draw-session.ts';
 import { stack } from './plan-across.ts';
 import { drawBreaker } from './draw-breaker.ts';
 import { drawBills } from './draw-bills.ts';
+import { drawSchedule } from './draw-schedule.ts';
 import { drawInstance } from './draw-instance.ts';
 import { drawOutcomes } from './draw-pool.ts';
 import { drawClock } from './draw-clock.ts';
@@ -44,6 +45,7 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'cache') drawCache(scene, part, room);
   else if (part.is === 'breaker') drawBreaker(scene, part, room);
   else if (part.is === 'bills') drawBills(scene, part, room);
+  else if (part.is === 'schedule') drawSchedule(scene, part, room);
   else if (part.is === 'instance') drawInstance(scene, part, room);
   else if (part.is === 'outcomes') drawOutcomes(scene, part, room);
   else if (part.is === 'meters') drawMeters(scene, part, room);

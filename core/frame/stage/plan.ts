@@ -3,6 +3,7 @@ import { columnsOf, framesAcross, partsInBox, suitsAcross } from './plan-across.
 import { codeGroups, codeWidth, planCode, type PlannedListing, type CodeOwner, reservedForCode } from './plan-code.ts';
 import { pathFrames, pathOf } from './plan-path.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
+import { ticketFrames } from './tickets.ts';
 import { shownLineCount } from './window.ts';
 
 export interface StageSize {
@@ -108,11 +109,7 @@ export function planStage(
   return {
     width,
     height: free + gap + lower,
-    frames: isAcross
-      ? path
-        ? pathFrames(path, system)
-        : framesAcross(stage, system, sizes.head)
-      : framesInTiers(stage, system, grownRows(stage, system, sizes)),
+    frames: framesOf(stage, system, sizes, isAcross, path),
     isAcross,
     isTight,
     sizes,
@@ -123,6 +120,18 @@ export function planStage(
     ...(chart && { chart: { ...under, x: listingWidth + 8, width: width - listingWidth - 8 } }),
     hidesCards: false,
   };
+}
+
+function framesOf(
+  stage: Stage,
+  room: Box,
+  sizes: Sizes,
+  isAcross: boolean,
+  path: ReturnType<typeof pathOf>,
+): Map<string, Box> {
+  if (stage.line) return ticketFrames(stage, room, sizes.head, isAcross);
+  if (isAcross && path) return pathFrames(path, room);
+  return isAcross ? framesAcross(stage, room, sizes.head) : framesInTiers(stage, room, grownRows(stage, room, sizes));
 }
 
 /** A remedy that gives a store a check must not resize it, unless that check is drawn. */
@@ -270,6 +279,7 @@ const partWeights: Record<StagePart['is'], number> = {
   rounds: 5,
   count: 1.5,
   bills: 5,
+  schedule: 4,
   outcomes: 2,
   instance: 3,
 };

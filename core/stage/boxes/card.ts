@@ -21,6 +21,7 @@ import { sessionStatusOf } from './patience.ts';
 import { priceParts, programStatus } from './programs.ts';
 import { readingParts, requestOf, voteParts } from './quorum.ts';
 import { draftParts } from './report.ts';
+import { scheduleParts } from './schedule.ts';
 import { laneStatusOf, machineStatusOf, stateOf } from './states.ts';
 import { bookOf } from './stores.ts';
 
@@ -45,6 +46,7 @@ export function cardStatusOf(feed: Feed, cast: Cast, role: BoxRole): Pick<CardBo
 /** A card shows the first part that its machines have. */
 const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   appender: draftParts,
+  scheduledJob: scheduleParts,
   follower: (feed, cast, member) => (cast.isStory ? [{ is: 'price', value: copyOf(feed, cast, member).belief }] : []),
   program: priceParts,
   cache: cacheParts,
