@@ -133,26 +133,26 @@ export const buildALockExercises: Exercise<LockScene>[] = [
     calls: [calls.ahead, calls.first, calls.children, calls.gone, ...commonCalls],
     edits: [
       {
-        label: 'Watch the holder, look again',
+        label: 'Watch the holder',
         source: queue("await gone(await first('/locks'));"),
         why: 'There’s a line, but everyone still watches the same znode, so everyone still wakes up.',
       },
       {
-        label: 'Watch the one ahead, then work',
-        source: queue(`await gone(prev);\n${assumeTurn}`),
-        why: 'Only one wakes up. But the one ahead may have left the line without ever holding the lock.',
+        label: 'Poll less often',
+        source: queue('await sleep(5000);'),
+        why: 'That is fewer requests, but it’s still polling, and the lock sits free until somebody looks.',
       },
       {
-        label: 'Watch the one ahead, look again',
+        label: 'Watch the one ahead',
         source: queue('await gone(prev);'),
-        why: 'Each znode has one watcher. And you work only when you’re first in line, whatever woke you up.',
+        why: 'Each znode has one watcher, so a release wakes one worker.',
         holds: true,
       },
     ],
     hints: [
       'Replace the sleep with a watch, as before. But if everyone watches the same znode, everyone wakes up.',
-      'You can’t be first while the znode just ahead of yours is there. Does it only go when its owner has worked?',
-      'Use await gone(prev), and keep the loop, so that you look again.',
+      'You can’t be first while the znode just ahead of yours is there.',
+      'Use await gone(prev) in place of the sleep.',
     ],
   },
 ];

@@ -6,6 +6,7 @@ import { sessionActor } from '../../core/cast/session.ts';
 import { getsTheLock } from '../../core/check/handed-on.ts';
 import { mutualExclusion } from '../../core/check/mutual-exclusion.ts';
 import { all, type Check, reached } from '../../core/check/verdict.ts';
+import { stepsInto } from '../../core/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { singleZnodeLockMachine, type SingleZnodeLockInput } from '../../core/machines/lock/single-znode-lock.ts';
 import { stepListMachine, type ListedStep } from '../../core/machines/lock/step-list.ts';
@@ -62,6 +63,8 @@ const workersWith =
 const lastIn = ({ header }: Trace): string => names[header.knobs['workers']! - 1]!;
 const lastGetsTheLock: Check = (trace) => getsTheLock(lastIn(trace))(trace);
 
+const secondTurn = (trace: Trace) => stepsInto(trace, 'lock', 'held')[1];
+
 const turns: OutcomeReader = (trace, { goal }) => {
   const note = topic('goal', 'They take turns');
   const intrusion = recordOf(trace, mutualExclusion()(trace));
@@ -86,7 +89,7 @@ export default lesson({
   question: 'Can you build a lock that we can’t break?',
   path: 'Locks and sessions',
   minutes: 10,
-  scene: { sessions: ['ana'] },
+  scene: { sessions: named, hasTickets: true },
   knobs,
   cast: workersWith(race({ mode: 'persistent', pollMs })),
   starts: Object.fromEntries(names.map((name, at) => [name, 200 + 600 * Math.min(at, 3)])),
@@ -96,7 +99,14 @@ export default lesson({
     'cleo-waits': enters('cleo/lock', 'queued.waiting'),
     'cleo-waits-again': last(enters('cleo/lock', 'queued.waiting')),
     'bo-is-notified': hears('bo/lock', 'notified'),
+    'second-turn': { find: secondTurn },
     'znode-deleted': (record) => record.kind === 'znode' && record.change === 'deleted',
+  },
+  timedFaults: {
+    crash: { label: 'Ana crashes', apply: ({ fromMs }) => ({ knobs: { diesAtMs: fromMs } }) },
+  },
+  conditions: {
+    'freed-quickly': (trace) => (secondTurn(trace)?.atMs ?? Infinity) <= trace.header.knobs['diesAtMs']! + 5000,
   },
   endMs: ({ sessionTimeoutMs, workers }) => sessionTimeoutMs + Math.max(20_000, 4000 * workers),
   axisMs: 13_000,

@@ -2,7 +2,7 @@ import { harmAt } from '../../core/check/harm.ts';
 import { wokenAtOnce } from '../../core/check/herd.ts';
 import { openPlaces } from '../../core/facts/lock-queue.ts';
 import { writesOf } from '../../core/facts/writes.ts';
-import { isComplete, stepsInto, stepsOf, effectsIn } from '../../core/facts/steps.ts';
+import { isComplete, type Step, stepsInto, stepsOf, effectsIn } from '../../core/facts/steps.ts';
 import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted, formatCount } from '../../core/text/count.ts';
 import type { Trace } from '../../core/trace/record.ts';
@@ -14,6 +14,13 @@ export function lostUpdatesIn(trace: Trace): { seq: number; atMs: number; who: s
   return writesOf(trace).flatMap(({ step: { seq, atMs }, who, overwrites }) =>
     overwrites ? [{ seq, atMs, who, over: overwrites.who }] : [],
   );
+}
+
+/** @returns where the second of two clients has read the count that both will write over. */
+export function secondReadOfLostUpdate(trace: Trace): Step | undefined {
+  const [lost] = lostUpdatesIn(trace);
+  const readers = lost ? [`${lost.who}/errand`, `${lost.over}/errand`] : [];
+  return stepsOf(trace, 'errand').findLast(({ actor, event }) => event.type === 'found' && readers.includes(actor));
 }
 
 /** No client overwrites an update that it hasn't read. Measures the lost updates. */

@@ -12,11 +12,11 @@ import type { Cue } from '../../core/scenario/scenario.ts';
 import { resource } from '../../core/cast/zookeeper.ts';
 import { choice, count, ms, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { waitingLine } from '../../core/lanes/line.ts';
-import { lesson } from '../kit/lesson.ts';
+import { lesson, type StoryFault } from '../kit/lesson.ts';
 import { citedBy, enters, hears, last, type Match } from '../kit/story/events.ts';
 import { twoHolders, handover } from '../kit/outcome/locks.ts';
 import { crowding, inStock, namesOf } from './cast.ts';
-import { noLostUpdate, requestsATurn, requestsPerTurn, lostUpdate } from './checks.ts';
+import { noLostUpdate, requestsATurn, requestsPerTurn, lostUpdate, secondReadOfLostUpdate } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
 import { bothWork, contender, stock } from './lanes.ts';
 
@@ -24,7 +24,7 @@ const knobs = {
   contenders: count('Workers', 3, { min: 2, max: 60 }, 'workers'),
   leaver: choice('Who leaves the line', ['Bo', 'Cleo', 'Dan', 'Ana', 'nobody']),
   leaves: choice('How', ['gives up', 'is killed']),
-  leavesAtMs: ms('They leave at', 4000, { min: 2500, max: 9000, step: 100 }),
+  leavesAtMs: ms('They leave at', 4000, { min: 2500, max: 10_000, step: 100 }),
   anaWorksMs: ms('Ana works for', 10_000, { min: 100, max: 20_000, step: 100 }),
   othersWorkMs: ms('The others work for', 3000, { min: 100, max: 5000, step: 100 }),
   sessionTimeoutMs: { ...sessionTimeoutKnob, value: 4000 },
@@ -96,7 +96,7 @@ export default lesson({
   explains: 'orderly-queue',
   replaysSince: '1.2',
   knobs,
-  scene: { wires: ['ana', 'bo', 'cleo'].map((who) => [who, 'resource']) },
+  scene: { wires: ['ana', 'bo', 'cleo'].map((who) => [who, 'resource']), hasTickets: true },
   cast: sellers(asWritten),
   starts: ({ contenders }) =>
     isCrowd(contenders) ? crowding(contenders, namesOf(contenders, few)) : { bo: 800, cleo: 1400, dan: 2000 },
@@ -110,7 +110,17 @@ export default lesson({
     'cleo-writes': isWrittenBy('cleo'),
     'dan-writes': isWrittenBy('dan'),
     'ana-writes': isWrittenBy('ana'),
+    'both-read': { find: secondReadOfLostUpdate },
     'lost-update': citedBy(noLostUpdate),
+  },
+  timedFaults: {
+    exit: {
+      label: 'Bo runs out of patience',
+      // Once Ana is done he has the lock, and nothing to give up.
+      apply: ({ fromMs }): ReturnType<StoryFault['apply']> =>
+        fromMs > knobs.anaWorksMs.value ? { knobs: { leaver: nobody } } : { knobs: { leavesAtMs: fromMs } },
+    },
+    crash: { label: 'The crash', apply: ({ fromMs }) => ({ knobs: { leavesAtMs: fromMs } }) },
   },
   axisMs: 15_000,
   lanes: [

@@ -2,6 +2,7 @@ import { handedOn, passedOn } from '../../core/check/handed-on.ts';
 import { reached } from '../../core/check/verdict.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { kazooLockHolder, lockHolder, resource, stayingConnected } from '../../core/cast/zookeeper.ts';
 import { choice, ms, seconds, sessionTimeoutKnob } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
@@ -66,6 +67,15 @@ const deletes =
   (record) =>
     record.kind === 'znode' && record.change === 'deleted' && Number(record.path.slice(-10)) === sequence;
 
+const isLoss: Match = ({ kind }) => kind === 'lost';
+
+const firstMs = ({ records }: Trace, matches: Match): number => records.find(matches)?.atMs ?? Infinity;
+
+/** How long nobody uses the lock between Ana and Cleo. */
+function idleMs(trace: Trace): number {
+  return firstMs(trace, enters('cleo/lock', 'held')) - firstMs(trace, deletes(0));
+}
+
 export default lesson({
   id: 'orphan-lock',
   title: 'An empty place in line',
@@ -73,7 +83,7 @@ export default lesson({
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { hides: ['resource', 'dan'], sessions: ['bo'] },
+  scene: { hides: ['resource', 'dan'], sessions: ['bo'], hasTickets: true },
   explains: 'blocked-queue',
   knobs,
   cast: line(),
@@ -82,11 +92,25 @@ export default lesson({
   endMs: 60_000,
   names: { resource: 'the report' },
   events: {
-    'delete-is-lost': ({ kind }) => kind === 'lost',
+    'delete-is-lost': isLoss,
+    'reply-is-lost': isLoss,
     'bo-is-connected': last(enters('bo/session', 'connected')),
     'ana-releases': deletes(0),
     'bo-deletes': deletes(1),
   },
+  timedFaults: {
+    loss: {
+      label: 'Bo’s next message is lost',
+      // He sends at least a heartbeat in that time.
+      apply: ({ fromMs }) => ({ knobs: { cutFromMs: fromMs, cutForMs: 5000 } }),
+    },
+    reply: {
+      label: 'The reply to create is lost',
+      apply: () => ({ decisions: [{ type: 'drop', message: 'server-1>bo:create:1' }] }),
+    },
+  },
+  conditions: { 'lost-while-waiting': (trace) => firstMs(trace, isLoss) < firstMs(trace, deletes(1)) },
+  numbers: { idleMs },
   axisMs: 30_000,
   lanes: [beliefs('ana'), waiter, place, beliefs('cleo'), beliefs('dan')].map(withRestart),
   bands: [stuck],

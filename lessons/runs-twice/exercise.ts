@@ -7,7 +7,7 @@ import { singly, type Exercise, type ExerciseScene } from '../kit/exercise/exerc
 import { failure, unfinished } from '../kit/exercise/failures.ts';
 import { keyedBank, lastChargeCall, timesCharged, chargesFor } from '../kit/exercise/surroundings.ts';
 
-const customers = ['cust-1', 'cust-2', 'cust-3'];
+const customers = ['cust-1', 'cust-2', 'cust-3', 'cust-4'];
 const nights = ['2026-03-01', '2026-03-02'] as const;
 const nightNames = ['tonight', 'tomorrow'];
 const bills = nights.flatMap((date, night) =>

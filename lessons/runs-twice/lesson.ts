@@ -6,12 +6,13 @@ import { latch } from '../../core/machines/lock/election.ts';
 import { lockMachine } from '../../core/machines/lock/lock.ts';
 import { scheduledJobMachine, type ScheduledJobInput } from '../../core/machines/lock/scheduled-job.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
+import type { Cue } from '../../core/scenario/scenario.ts';
 import { elector } from '../../core/cast/elections.ts';
 import { sessionActor } from '../../core/cast/session.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { lesson } from '../kit/lesson.ts';
-import { emits, enters } from '../kit/story/events.ts';
+import { emits, enters, last } from '../kit/story/events.ts';
 import { customers, nobodyLeftOut, nobodyTwice, billedTwice, leftOut } from './checks.ts';
 import { billed, note, replica } from './lanes.ts';
 
@@ -53,6 +54,8 @@ const replicas =
     return { ...actorsOf('ana', input, servers), ...actorsOf('bo', input, servers) };
   };
 
+const due = (name: string, atMs: number): Cue => ({ atMs, to: `${name}/job`, event: { type: 'due' } });
+
 const noting = (when: 'before' | 'after') => replicas({ note: { path: notePath, when } });
 const keyed = replicas({ keyPrefix: '03-01/' });
 /** Ana has billed half of the customers. The job is longer, so that each bill shows on a longer axis. */
@@ -66,7 +69,7 @@ export default lesson({
   path: 'Locks and sessions',
   language: 'javascript',
   minutes: 6,
-  scene: { sessions: ['ana'] },
+  scene: { sessions: [], hasTickets: true },
   knobs: {
     lateMs: ms('Bo starts later by', 300, { min: 0, max: 60_000, step: 100 }),
     jobMs: ms('The job takes', 1000, { min: 200, max: 5000, step: 200 }),
@@ -76,18 +79,20 @@ export default lesson({
   },
   cast: replicas(),
   starts: { bo: 1000 },
-  script: ({ lateMs }) => [
-    { atMs: midnightMs, to: 'ana/job', event: { type: 'due' } },
-    { atMs: midnightMs + lateMs, to: 'bo/job', event: { type: 'due' } },
-  ],
+  script: ({ lateMs }) => [due('ana', midnightMs), due('bo', midnightMs + lateMs)],
   faults: ({ fate, crashMs }): Fault[] =>
     fate === 0 ? [] : [{ type: 'kill', process: 'ana', fromMs: midnightMs + crashMs }],
   events: {
     'bo-skips': enters('bo/job', 'skipped'),
     'first-bill': emits('ana/job', 'did'),
-    'bo-bills': emits('bo/job', 'did'),
+    'bo-last-bill': last(emits('bo/job', 'did')),
     'last-bill': { find: (trace) => stepsWith(trace, 'did').at(-1) },
   },
+  timedFaults: {
+    lateness: { label: 'Bo’s timer is late', apply: ({ forMs }) => ({ knobs: { lateMs: forMs } }) },
+    crash: { label: 'Ana crashes', apply: ({ fromMs }) => ({ knobs: { crashMs: fromMs - midnightMs } }) },
+  },
+  conditions: { 'just-too-late': ({ header: { knobs } }) => knobs['lateMs']! <= knobs['jobMs']! + 500 },
   endMs: 100_000,
   axisMs: [1500, 6000],
   // Where there is a note, it takes the lock's lane: five lanes don't fit on a phone.
@@ -116,6 +121,11 @@ export default lesson({
     },
   },
   variants: {
+    alone: {
+      title: 'Only Ana has a timer',
+      summary: 'The job runs once, unless Ana is down at midnight.',
+      script: () => [due('ana', midnightMs)],
+    },
     'crash-before-note': {
       title: 'A crash before the note',
       summary: 'Ana crashes halfway through the job. Bo finds no note, and starts from the top.',
@@ -159,7 +169,7 @@ export default lesson({
     'billed-once': {
       statement: 'Every customer gets exactly one bill.',
       check: all(nobodyTwice, nobodyLeftOut),
-      of: ['skip', 'hold-longer', 'corrected', 'leader', 'keyed', 'keyed-crash'],
+      of: ['skip', 'hold-longer', 'corrected', 'leader', 'alone', 'keyed', 'keyed-crash'],
     },
   },
   sources: ['ZooKeeper recipes, “Locks”', 'ShedLock issues #6 and #8: a short task runs on one node after the other'],

@@ -22,7 +22,7 @@ test.each(['build-a-lock-1', 'two-holders'])('the transcript of %s', async (id) 
 
 test.each([
   ['did-it-happen', 'bank', 2, /makes 2 charges/],
-  ['runs-twice', 'bank', 6, /6 bills for 3 customers/],
+  ['runs-twice', 'bank', 8, /8 bills for 4 customers/],
 ])('the figure of %s counts what the verdict counts, with and without the fix', async (id, lane, count, text) => {
   const exercise = exerciseOf(id);
   const countIn = (run: ExerciseRun) =>
@@ -41,7 +41,7 @@ test('the stage of code that sends bills speaks of bills', async () => {
   const stage = exerciseStage(exercise, await firstAttack(exercise, exercise.start));
   const picture = pictureOf(stage, planStage(stage, phone), { step: stage.steps.length - 1 });
   expect(JSON.stringify([transcriptOf(stage.steps), picture])).not.toMatch(/charg/);
-  expect(JSON.stringify(stage.boxes)).toContain('6 bills, 3 repeated');
+  expect(JSON.stringify(stage.boxes)).toContain('8 bills, 4 repeated');
 });
 
 test('a znode whose owner has returned is drawn as left behind', async () => {

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import { pacingOf } from '../../core/frame/stage/pacing.ts';
+import { pictureOf } from '../../core/frame/stage/picture.ts';
+import { planStage } from '../../core/frame/stage/plan.ts';
+import type { Knobs } from '../../core/trace/record.ts';
+import buildALock from '../build-a-lock/lesson.ts';
+import lockRecipe from '../lock-recipe/lesson.ts';
+import orphanLock from '../orphan-lock/lesson.ts';
+import runsTwice from '../runs-twice/lesson.ts';
+import type { Lesson } from './lesson.ts';
+import { simulatorOf } from './source/finished/picked-run.ts';
+import { storyStage } from './stage.ts';
+
+const size = { width: 680, height: 384 };
+
+function stageOf(lesson: Lesson, variant: string, knobs: Knobs = {}) {
+  return storyStage(lesson, simulatorOf(lesson)(variant, knobs), { speed: 2 });
+}
+
+function textsAt(atMs: number, lesson: Lesson, variant: string): string[] {
+  const stage = stageOf(lesson, variant);
+  const pacing = pacingOf(stage, 2);
+  const plan = planStage(stage, size, { code: false });
+  const { shapes } = pictureOf(stage, plan, pacing.positionAt(pacing.screenMsAt({ atMs })));
+  return shapes.flatMap((shape) => (shape.is === 'text' ? [shape.text] : []));
+}
+
+test.each([
+  [orphanLock, 'as-written', 24_000, ['delete lost', 'gave up waiting', 'left behind, and first', 'waiting 15 s']],
+  [orphanLock, 'corrected', 15_000, ['delete lost', 'delete, sent again', 'first in line']],
+  [lockRecipe, 'as-written', 11_000, ['#1 is gone', 'went in out of turn', 'read 10', 'wrote 9', '9, not 8']],
+  [lockRecipe, 'corrected', 9000, ['#1 is gone', 'checks: #0 ahead', 'watches #0']],
+  [runsTwice, 'crash-before-note', 17_000, ['no note', 'session expired', '2 bills']],
+  [runsTwice, 'keyed', 6000, ['timer fired', 'Ana: key 03-01/1', 'Bo: same key']],
+  [buildALock, 'as-written', 11_000, ['persistent', 'outlives its owner']],
+])('the cause is still on the stage long after it happened (%#)', (lesson, variant, atMs, texts) => {
+  expect(textsAt(atMs, lesson, variant)).toEqual(expect.arrayContaining(texts));
+});
+
+test('an orphan is never green', () => {
+  const orphan = stageOf(orphanLock, 'as-written').line!.tickets.find(({ owner }) => owner === 'bo')!;
+  expect(orphan.status.map(([, , { tone }]) => tone)).toEqual(['waits', 'waits', 'harm']);
+});
+
+test('a race for one znode and a line have the same frames, and a crowd has no tickets', () => {
+  const framesOf = (variant: string) =>
+    planStage(stageOf(buildALock, variant, { workers: 3 }), size, { code: false }).frames;
+  expect(framesOf('next-in-line')).toEqual(framesOf('as-written'));
+  expect(stageOf(buildALock, 'herd', { workers: 5 }).line).toBeUndefined();
+});
