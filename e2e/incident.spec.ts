@@ -43,7 +43,10 @@ test('a folder says who lost the lock; the clients’ logs, who wrote too late',
       'ZooKeeper had not heard from ana for 4 s and ended its session.',
   );
   await expect(page.getByText('version-2, ana.log, ben.log')).toBeVisible();
-  await expect(page.getByRole('link', { name: /Who writes the report/ })).toHaveAttribute('href', './two-holders.html');
+  await expect(page.getByRole('link', { name: 'Two holders', exact: true })).toHaveAttribute(
+    'href',
+    './two-holders.html',
+  );
 
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save the picture' }).click();
@@ -134,7 +137,7 @@ test('a link opens the example, which gives way to one’s own files', async ({ 
 test('Back leads from the lesson to the answer, and from there to the question', async ({ page }) => {
   await page.goto('incident.html');
   await choose(page, 'Choose files', [join(fixture, 'log.1'), ...logs]);
-  await page.getByRole('link', { name: /Who writes the report/ }).click();
+  await page.getByRole('link', { name: 'Two holders', exact: true }).click();
   await expect(page).toHaveURL(/two-holders\.html/);
   await page.goBack();
   await expect(answer(page)).toContainText('ana wrote 25 times');

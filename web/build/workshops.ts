@@ -96,7 +96,7 @@ function planPage(root: string, ready: ReadyCourse): PageParts {
     const lesson = findLesson(lessons, part.id);
     const slot = { title: link(part.id, lesson.title), minutes: part.minutes, rows: lessonRows(root, lesson, part) };
     if (!part.gameMinutes) return [slot];
-    return [slot, { title: link(gamePage, game.question), minutes: part.gameMinutes, rows: gameRows }];
+    return [slot, { title: link(gamePage, game.title), minutes: part.gameMinutes, rows: gameRows }];
   });
   slots.push({
     title: 'Where do we have this?',
@@ -153,7 +153,7 @@ function summaryPage(root: string, ready: ReadyCourse): PageParts {
     const story = makeStory(root, lesson, 'markdown');
     const { heading, html: closing } = story.beats.at(-1)!;
     return markup`<section>
-      <p class="muted"><a href="${stepLink({ to: id }, courseOf(ready))}">${story.question}</a></p>
+      <p class="muted"><a href="${stepLink({ to: id }, courseOf(ready))}">${story.title}</a></p>
       <h2>${heading}</h2>
       ${trusted(marked.parse(closing, { async: false }))}
       <div class="fix">${fixHtml(fixOf(root, lesson), story)}</div>

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../core/collections/group-by.ts';
 import type { SearchEntry } from '../search-entry.ts';
 import { type ManualPage, manualPages } from './manual-pages.ts';
 
@@ -34,8 +33,8 @@ export function guideEntries(root: string): SearchEntry[] {
 
 /** The whole manual would triple the index. What a page is about, it says more than once. */
 function repeatedWords(markdown: string): string[] {
-  const words = markdown.toLowerCase().match(/\p{L}{3,}/gu) ?? [];
-  return [...groupBy(words, (word) => word)].flatMap(([word, uses]) => (uses.length > 1 ? [word] : []));
+  const words = (markdown.toLowerCase().match(/\p{L}{3,}/gu) ?? []).toSorted();
+  return [...new Set(words.filter((word, at) => word === words[at + 1]))];
 }
 
 /** @returns for each name of the API, the page that uses it most. */

@@ -100,7 +100,9 @@
         {/each}
       {/if}
       <h2>{why}</h2>
-      <p><a class="link" href="./{lesson.id}.html">{lesson.question}</a> A lesson of {lesson.minutes} minutes.</p>
+      <p>
+        <a class="link" href="./{lesson.id}.html">{lesson.title}</a>, a lesson of {lesson.minutes} minutes: {lesson.question}
+      </p>
       {#if files.isOpen && places.length > 1}<PathList {places} {place} {onpick} />{/if}
     </section>
   </div>
