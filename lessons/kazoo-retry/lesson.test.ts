@@ -63,6 +63,18 @@ test.each([
   expect(rows.map((row) => row.notes[0])).toEqual(notes);
 });
 
+test('the listing of the fix catches the timeout, which kazoo’s retry lets through', () => {
+  const [ana] = boxesOfKind(storyStage(lesson, runOf(lesson, 'each')), 'card');
+  expect(ana!.listing.lines.map(({ text }) => text.trim())).toEqual([
+    'for _ in range(2):  # pseudocode',
+    'try: return start().get(timeout=0.5)',
+    'except KazooTimeoutError: break',
+    'except ConnectionLoss: back_off()',
+    'if elapsed() >= 0.5: break',
+    'show(old_list)',
+  ]);
+});
+
 test('claims that can fail do', () => {
   const found = verdicts(variantOf(lesson, 'as-written'), runOf(lesson, 'as-written', 7, { outageMs: 0 }));
   expect(found.map(({ verdict }) => verdict)).toEqual(['broken', 'broken']);

@@ -19,7 +19,7 @@ import { workers, workerStarts } from './workers.ts';
 const knobs = {
   deadlineMs: ms('The deadline', 500, { min: 100, max: 20_000, step: 100 }),
   sessionTimeoutMs: sessionTimeoutKnob,
-  downMs: ms('When Bo comes, the network has been down for', 0, { min: 0, max: 20_000, step: 500 }),
+  downMs: ms('Silence before Bo comes', 0, { min: 0, max: 20_000, step: 500 }),
   outageMs: ms('The network stays down for', 30_000, { min: 0, max: 30_000, step: 500 }),
   patienceMs: ms('Bo leaves after', 3000, { min: 1000, max: 30_000, step: 500 }),
 };

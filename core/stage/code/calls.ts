@@ -332,14 +332,14 @@ function repeatedCharge(program: Program): Instant | undefined {
 export function kazooRetryCode(program: Program): Lines {
   const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
   const { start, wait } = kazooCall(program, 'kazooRetry');
+  // A listing has no line to spare for starting the call.
+  const tries = start ? wait.map((call) => call.replace('call.', 'start().')) : wait;
   const retriesTimeouts = retryOn.includes('timeout');
   const loop = isLimit(totalCalls) ? `for _ in range(${totalCalls}):` : 'while True:';
   const onError = addressOf(program.own, 'fallback') === undefined ? 'fail()' : 'show(old_list)';
   return [
-    { text: '# KazooRetry, in pseudocode' },
-    { text: loop },
-    start,
-    { text: wait.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
+    { text: `${loop}  # pseudocode` },
+    { text: tries.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
     // kazoo's own retry lets a timeout through to its caller.
     start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
     {
