@@ -3,7 +3,7 @@ import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { countRetrying } from './call-words.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
-import { drawHerd, drawHerdTally, seatsInLine } from './draw-herd.ts';
+import { drawHerd, drawHerdTally, goldenAngle, seatsOfHerd } from './draw-herd.ts';
 import { shareLeft, tryAt } from './draw-tries.ts';
 import { drawCaption, winding } from './draw-work.ts';
 import { polar } from './pen.ts';
@@ -12,8 +12,6 @@ import { boxesOfKind, frameOf, middleOf, type Scene } from './scene.ts';
 import type { CrowdBox } from './stage.ts';
 import { valueAt } from './track.ts';
 
-/** In turns. */
-const goldenAngle = 0.381966;
 /** An outcome stands out for this long. */
 const freshMs = 1500;
 
@@ -24,7 +22,7 @@ export function drawCrowd(scene: Scene, crowd: CrowdBox): void {
   drawHeading(scene, crowd);
   const herd = boxesOfKind(scene.stage, 'zookeeper')[0]?.pool?.herd;
   const count = crowd.members.length;
-  const { radius, seats } = herd?.linesUp ? seatsInLine(herd, body) : seatingOf({ room: body, count });
+  const { radius, seats } = herd ? seatsOfHerd(herd, body) : seatingOf({ room: body, count });
   for (const [index, member] of crowd.members.entries()) scene.seats.set(member, seats[index]!);
   if (herd) {
     drawHerd(scene, crowd, herd, seats, radius);

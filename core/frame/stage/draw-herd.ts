@@ -20,8 +20,35 @@ export function snake(room: Box, count: number, widest: number): { pitch: number
   return { pitch, spot: (index) => [x - spot(index)[1], y - spot(index)[0]] };
 }
 
+interface Seating {
+  radius: number;
+  seats: Point[];
+}
+
+/** In turns. */
+export const goldenAngle = 0.381966;
+/** The most that a huddle is wider than it is high. */
+const widestHuddle = 2.4;
+
+export function seatsOfHerd(herd: StageHerd, room: Box): Seating {
+  return herd.linesUp ? seatsInLine(herd, room) : seatsInHuddle(herd, room);
+}
+
+/** Like the seeds of a sunflower, stretched to the room. In rows, the workers' watches would lie on top of each other. */
+function seatsInHuddle({ workers: { length } }: StageHerd, room: Box): Seating {
+  const [x, y] = centreOf(room);
+  const down = room.height / 2;
+  const across = Math.min(room.width / 2, down * widestHuddle);
+  const radius = Math.min(15, down / 3, 0.5 * Math.sqrt((across * down) / length));
+  const seats = Array.from({ length }, (_, index): Point => {
+    const [dx, dy] = polar([0, 0], Math.sqrt((index + 0.5) / length), index * goldenAngle);
+    return [x + dx * (across - radius), y + dy * (down - radius)];
+  });
+  return { radius, seats };
+}
+
 /** In the order in which the workers first join the line, so that nobody changes seats. */
-export function seatsInLine({ workers }: StageHerd, room: Box): { radius: number; seats: Point[] } {
+function seatsInLine({ workers }: StageHerd, room: Box): Seating {
   const joinsAt = ({ phase }: HerdWorker) => phase.find(([, , own]) => own === 'queued')?.[1] ?? Number.MAX_VALUE;
   const order = workers.toSorted((a, b) => joinsAt(a) - joinsAt(b));
   const { pitch, spot } = snake(room, workers.length, 56);
