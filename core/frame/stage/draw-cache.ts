@@ -123,7 +123,7 @@ function drawBacklog(scene: Scene, cache: StageCache, source: PanelBox, room: Bo
   const open = Math.min(openQueries(cache, scene.now), limit ?? Infinity);
   const capacity = source.parts.find((part) => part.is === 'slots')?.capacity;
   const rest = drawLabel(scene, room, rule, 'strong ink');
-  if (!capacity) return;
+  if (!capacity || open === 0) return;
   const work = formatDuration((1000 * open) / capacity);
   if (scene.plan.isTight) {
     drawLabel(scene, rest, [`${work} backlog`, work]);
