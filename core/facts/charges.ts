@@ -1,7 +1,8 @@
 /** A bank's charges, by order. The bank can't tell which are for one order, since a retry may have a new key or none. */
 
 import { textOf } from '../trace/fields.ts';
-import type { Typed } from '../trace/record.ts';
+import type { Trace, Typed } from '../trace/record.ts';
+import { isSuccess } from './calls.ts';
 import { callOfTry } from './overload.ts';
 import { oncePerTrace, type Step, stepsOf, stepsWith } from './steps.ts';
 
@@ -46,4 +47,9 @@ export function chargeReader(bank: string, isProgram: boolean): (step: Step) => 
     paid.add(order);
     return { step, order, request: id, isRepeat };
   };
+}
+
+/** A shop ships whenever one of its servers gets a confirmation from the bank. */
+export function shipmentsIn(trace: Trace): Step[] {
+  return stepsOf(trace, 'timeout').filter(({ effects }) => effects.some(isSuccess));
 }

@@ -2,7 +2,7 @@ import { numberOf } from '../trace/fields.ts';
 import type { Step } from './steps.ts';
 
 /** What an order's `take` or `undo` did to a stock. */
-interface StockChange {
+export interface StockChange {
   step: Step;
   /** What it added to the count. */
   by: number;

@@ -1,7 +1,6 @@
 import { harmAt } from '../../core/check/harm.ts';
 import type { Trace } from '../../core/trace/record.ts';
-import { isSuccess } from '../../core/facts/calls.ts';
-import { type Step, stepsOf } from '../../core/facts/steps.ts';
+import { shipmentsIn } from '../../core/facts/charges.ts';
 import { type Check, holdsSoFar } from '../../core/check/verdict.ts';
 import { counted } from '../../core/text/count.ts';
 import { times, topic } from '../kit/outcome/note.ts';
@@ -13,11 +12,6 @@ export function ordersIn({ records }: Trace): number {
     (record) => record.kind === 'step' && record.event['from'] === 'phone' && record.event['key'],
   );
   return new Set(keys.filter(Boolean)).size;
-}
-
-/** The shop ships whenever one of its servers gets a confirmation from the bank. */
-export function shipmentsIn(trace: Trace): Step[] {
-  return stepsOf(trace, 'timeout').filter(({ effects }) => effects.some(isSuccess));
 }
 
 /** The shop ships no more parcels than there are orders. Measures how many it does. */

@@ -1,4 +1,4 @@
-import { chargesOf } from '../../core/facts/charges.ts';
+import { chargesOf, shipmentsIn } from '../../core/facts/charges.ts';
 import { chargeDot } from '../../core/lanes/payments.ts';
 import { fieldOf, numberOf, textOf } from '../../core/trace/fields.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
@@ -10,7 +10,6 @@ import { type Step, stepsOf } from '../../core/facts/steps.ts';
 import type { BandOf, LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { during, ground, inTurn, isIn, type Look } from '../../core/frame/figure/spans.ts';
 import { crossAt } from '../../core/lanes/states.ts';
-import { shipmentsIn } from './checks.ts';
 
 /**
  * One of several requests for the same payment: it asks whether its key is known, then it charges, or it is told what is on record.

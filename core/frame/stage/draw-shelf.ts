@@ -1,9 +1,15 @@
 import type { Box } from '../figure/shape.ts';
 import type { Pen } from './pen.ts';
-import { centreOf, type Scene } from './scene.ts';
+import { divide } from './plan.ts';
+import { centreOf, middleOf, type Scene } from './scene.ts';
+
+interface Shelf {
+  counted: number;
+  real: number;
+}
 
 /** The count, and the books that it stands for. One that is there but isn't counted is amber. */
-export function drawShelf({ pen }: Scene, { counted, real }: { counted: number; real: number }, room: Box): void {
+export function drawShelf({ pen }: Scene, { counted, real }: Shelf, room: Box): void {
   const [x, y] = centreOf(room);
   const isTall = room.height >= 90;
   const size = isTall ? 26 : room.width > 200 ? 19 : 13;
@@ -16,11 +22,39 @@ export function drawShelf({ pen }: Scene, { counted, real }: { counted: number; 
     `count = ${counted}`,
     size,
   );
+  drawBooks(pen, { counted, real }, { x: left, y: top, width: span, height });
+}
+
+/** Divides a row of a ledger into its words, the count and the shelf. */
+function shelfColumns(row: Box): [words: Box, count: Box, shelf: Box] {
+  return divide(row, row.width > 200 ? [56, 17, 27] : [51, 22, 27], 0) as [Box, Box, Box];
+}
+
+/** @returns the room that is left for the stock's name. */
+export function drawShelfHeading({ pen }: Scene, head: Box): Box {
+  const [words, count, shelf] = shelfColumns(head);
+  const y = head.y + head.height / 2 + 2;
+  pen.text('', [middleOf(count) - 3, y], 'count');
+  pen.text('', [middleOf(shelf), y], 'shelf');
+  return { ...words, width: words.width - 6 };
+}
+
+/** The count after an entry of a ledger, and the books that it stands for. @returns the room that is left for the words. */
+export function drawShelfEntry({ pen, plan }: Scene, { counted, real }: Shelf, row: Box): Box {
+  const [words, count, shelf] = shelfColumns(row);
+  pen.text(`strong ${counted === real ? 'ink' : 'waits'}`, centreOf(count), String(counted), plan.isTight ? 17 : 24);
+  const books = Math.max(counted, real);
+  const height = Math.min(shelf.height - 7, shelf.width / Math.max(2, books) / 0.85);
+  drawBooks(pen, { counted, real }, { ...shelf, y: centreOf(shelf)[1] - height / 2, height });
+  return words;
+}
+
+function drawBooks(pen: Pen, { counted, real }: Shelf, { x, y, width, height }: Box): void {
   for (let index = 0; index < Math.max(counted, real); index++) {
-    const book = { x: left + height * (0.1 + 0.8 * index), y: top - 1, width: height * 0.7, height };
+    const book = { x: x + height * (0.1 + 0.8 * index), y: y - 1, width: height * 0.7, height };
     drawBook(pen, book, index < Math.min(counted, real) ? 'holds' : 'waits', index >= real);
   }
-  pen.line('line round medium done', [left, top + height], [left + span, top + height]);
+  pen.line('line round medium done', [x, y + height], [x + width, y + height]);
 }
 
 /** A phantom is counted but isn't there, and is only an outline. */

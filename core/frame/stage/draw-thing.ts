@@ -1,5 +1,6 @@
 /** A value that is written on a thing. */
 import { type Box, px, textWidth, wrapLines } from '../figure/shape.ts';
+import type { Point } from '../figure/sheet.ts';
 import type { Pen } from './pen.ts';
 import { baseline, centreOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { StageThing, Status } from './stage.ts';
@@ -78,13 +79,15 @@ function drawKey(pen: Pen, look: string, box: Box): Box {
   const isTall = box.height >= 100;
   const unit = isTall ? Math.min(6, (box.width - 8) / 20) : Math.min(3.5, box.height / 9, box.width / 60);
   const [x, y] = isTall ? [box.x + box.width / 2 - 10 * unit, box.y + box.height / 4] : [box.x, box.y + box.height / 2];
-  const scaled = (...lengths: number[]) => lengths.map((length) => px(length * unit)).join(' ');
-  const blade = scaled(11, 0, 1, 1, -1, 1, 0, 3, -2, 0, 0, -3, -1.5, 0, 0, 2, -2, 0, 0, -2, -5.5, 0);
-  pen.path(
-    look === 'paper' ? 'dashed' : `${look} medium round`,
-    `M${px(x + 8 * unit)} ${px(y - unit)}l${blade}a${scaled(4, 4)} 0 1 1 ${scaled(0, -2)}z`,
-  );
-  pen.dot('paper', [x + 3 * unit, y], unit);
+  drawKeyShape(pen, look === 'paper' ? 'dashed' : `${look} medium round`, [x, y], unit);
   if (!isTall) return { ...box, x: x + 20 * unit, width: box.width - 20 * unit };
   return { ...box, y: box.y + box.height / 2, height: box.height / 2 };
+}
+
+/** It is 20 units long from the point, and 8 high. */
+export function drawKeyShape(pen: Pen, look: string, [x, y]: Point, unit: number): void {
+  const scaled = (...lengths: number[]) => lengths.map((length) => px(length * unit)).join(' ');
+  const blade = scaled(11, 0, 1, 1, -1, 1, 0, 3, -2, 0, 0, -3, -1.5, 0, 0, 2, -2, 0, 0, -2, -5.5, 0);
+  pen.path(look, `M${px(x + 8 * unit)} ${px(y - unit)}l${blade}a${scaled(4, 4)} 0 1 1 ${scaled(0, -2)}z`);
+  pen.dot('paper', [x + 3 * unit, y], unit);
 }
