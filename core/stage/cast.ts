@@ -2,6 +2,7 @@ import type { Harm } from '../check/harm.ts';
 import type { Step } from '../facts/steps.ts';
 import type { Span } from '../frame/figure/figure.ts';
 import type { Words } from '../frame/reading/words.ts';
+import type { StageLedger } from '../frame/stage/ledger.ts';
 import type { Tier } from '../frame/stage/stage.ts';
 import type { Instant, Track } from '../frame/stage/track.ts';
 import type { Actors } from '../kernel/actor.ts';
@@ -55,6 +56,8 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   cluster?: string;
   /** The service that a crowd calls. In continuous time, whatever limits those calls is drawn as a doorway before it. */
   doorway?: string;
+  /** In continuous time, keeps every request on the stage. `price` is in dollars, and `names` are for columns that have no actor. */
+  ledger?: { layout: StageLedger['layout']; price: number; names?: Readonly<Record<string, string>> };
   /** Participants that get no box. */
   hides?: readonly string[];
   /** Puts ZooKeeper at the left, so that the cause is read before the harm. For scenes that omit the `recipe`. */

@@ -4,6 +4,7 @@ import { causesOf } from './causes.ts';
 import { finishedStage } from './hindsight.ts';
 import { withDoorway } from './hindsight/doorway.ts';
 import { withLockBoard } from './hindsight/lock-board.ts';
+import { withLedger } from './hindsight/ledger.ts';
 import { recordedFlights } from './hindsight/recorded-flights.ts';
 import { streamOf } from './hindsight/stream.ts';
 import { thinBoxes } from './hindsight/thin.ts';
@@ -36,7 +37,7 @@ export function streamingStage(run: Run, speed: number): Stage {
   if (run.trace.header.vantage === 'client')
     stage.flights = recordedFlights(stage.flights ?? [], narration.episodes.transfers);
   const shown = withDoorway(stage, run);
-  return { ...shown, ...streamOf(shown, narration.episodes.transfers, speed) };
+  return withLedger({ ...shown, ...streamOf(shown, narration.episodes.transfers, speed) }, run);
 }
 
 function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {

@@ -60,8 +60,14 @@ test.each([
 });
 
 test.each([
-  ['as-written', /2 left, and 1 on the shelf; take\(ana\) −1, undo\(ana\) \+1, undo\(ana\) \+1.*Line 2 is at fault/],
-  ['corrected', /1 left, and 1 on the shelf; take\(ana\) −1, undo\(ana\) \+1, undo\(ana\) no change(?!.*at fault)/],
+  [
+    'as-written',
+    /count is 2, with 1 on the shelf; take\(ana\) −1, undo\(ana\) \+1, undo\(ana\) \+1.*Line 2 is at fault/,
+  ],
+  [
+    'corrected',
+    /count is 1, with 1 on the shelf; take\(ana\) −1, undo\(ana\) \+1, undo\(ana\) no change(?!.*at fault)/,
+  ],
 ])('in %s, the stage shows the count and the shelf after the second undo', (variant, says) => {
   const stage = stageFor(lesson, runOf(lesson, variant));
   const second = stage.steps.findLast(({ text }) => text.includes('“undo”'))!;

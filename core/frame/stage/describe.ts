@@ -22,6 +22,7 @@ import { rivalsWords } from './draw-rivals.ts';
 import { votesWords } from './draw-votes.ts';
 import { herdTally } from './herd.ts';
 import { timerWords } from './draw-schedule.ts';
+import { ledgerFacts } from './ledger-words.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
@@ -44,6 +45,7 @@ function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
   const nameOf: NameOf = (who) => stage.boxes.find(({ id }) => id === who)?.name ?? plainName(who);
   if (stage.doorway && box.id !== stage.doorway.service) return doorwayFacts(stage.doorway, box.id, now);
   if (box.kind === 'zookeeper') return [...zookeeperFacts(stage, box, now), ...ticketFacts(stage, now, nameOf)];
+  if (stage.ledger) return ledgerFacts(stage.ledger, box.id, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now, nameOf);
   // For the living, their belief and whether it is false say as much as the padlock.
@@ -143,7 +145,7 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
     case 'value': {
       const [value, shelf] = [valueAt(part.value, now), valueAt(part.shelf ?? [], now)];
       const text = value?.note ? `${value.text}, ${value.note}` : value?.text;
-      return shelf ? `${text}, and ${shelf.real} on the shelf` : text;
+      return shelf ? `the count is ${shelf.counted}, with ${shelf.real} on the shelf` : text;
     }
     case 'rivals':
       return rivalsWords(part, now);

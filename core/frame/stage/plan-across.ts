@@ -3,6 +3,7 @@ import type { Box } from '../figure/shape.ts';
 import { closeUpFrames, closeUpOf } from './close-up.ts';
 import { doorwayFrames } from './doorway.ts';
 import { lockBoardFrames } from './lock-board.ts';
+import { ledgerFrames } from './ledger.ts';
 import type { Stage, StageBox, StagePart } from './stage.ts';
 
 /** Divides a column among things by their weights. */
@@ -34,6 +35,7 @@ export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
 /** Whether every wire would join neighbouring columns, and no column would be overfull. */
 export function suitsAcross(stage: Stage): boolean {
   if (stage.doorway) return true;
+  if (stage.ledger) return true;
   const columns = columnsOf(stage);
   const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
   const mostBeside = (box: StageBox) => {
@@ -84,6 +86,7 @@ const tallestBareCard = 92;
 export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
   if (stage.doorway) return doorwayFrames(stage.boxes, stage.doorway, room);
   if (closeUpOf(stage)) return closeUpFrames(stage, room);
+  if (stage.ledger) return ledgerFrames(stage.ledger, room, head);
   const columns = columnsOf(stage);
   if (stage.lockBoard) return lockBoardFrames(stage.lockBoard, room);
   const isNarrow = room.width < 520;

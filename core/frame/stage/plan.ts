@@ -141,6 +141,7 @@ function withoutPanelCode(stage: Stage): Stage {
 
 /** Dots need less room between columns than labels do. Three cards, or two with znodes, still need a row. */
 function fitsNarrowColumns(stage: Stage): boolean {
+  if (stage.ledger) return true;
   const hasZnodes = stage.boxes.some((box) => box.kind === 'zookeeper' && !box.hidesRecipe);
   const cards = stage.boxes.filter(({ kind }) => kind === 'card');
   return stage.clock !== undefined && columnsOf(stage).length <= 3 && cards.length <= (hasZnodes ? 1 : 2);
