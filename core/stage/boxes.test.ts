@@ -164,7 +164,7 @@ describe('calls', () => {
       [3, 'paid again'],
     ]);
     expect(stage.wires.find(({ between }) => between.join() === 'shop,bank')!.attempts).toHaveLength(3);
-    expect(last(partIn(stage, 'ana', 'value').value)).toMatchObject({ tone: 'harm', note: 'but has paid' });
+    expect(last(partIn(stage, 'ana', 'value').value)).toMatchObject({ tone: 'harm', note: 'Bank: charged' });
   });
 
   test('a crowd fills the slots and is refused, far below the rate limit', () => {

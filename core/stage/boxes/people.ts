@@ -35,7 +35,7 @@ function pageParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): Stage
   return [{ is: 'value', value: derived(feed, [state, note], noted) }];
 }
 
-/** A customer who pays is told whether it worked, and that may be untrue. */
+/** A customer's phone says whether the payment worked. Where that is untrue, it also shows what her bank says. */
 export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): StagePart[] {
   const bank = membersOf(feed, cast).find(({ machine }) => machine === 'charge');
   if (!bank) return (inputOf(cast.actors, 'fallback') ? pageParts : stateParts)(feed, cast, member, role);
@@ -50,12 +50,11 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
   });
   const value = derived(feed, [states, hasPaid, isToldPaid], (): (Status & { note?: string }) | undefined => {
     const [told, truth] = [latest(isToldPaid), latest(hasPaid) ?? false];
-    if (told === undefined) return latest(states);
-    const words = told
-      ? { text: 'is told it worked', short: 'told: worked' }
-      : { text: 'is told it failed', short: 'told: failed' };
+    if (told === undefined)
+      return latest(states)?.tone === 'waits' ? { text: 'Paying…', tone: 'calls' } : latest(states);
+    const words = told ? { text: 'Thank you!' } : { text: 'Payment failed', short: 'Failed' };
     if (told === truth) return { ...words, tone: told ? 'holds' : 'done' };
-    return { ...words, tone: 'waits', isFalse: true, note: truth ? 'but has paid' : 'but hasn’t paid' };
+    return { ...words, tone: 'waits', isFalse: true, note: truth ? 'Bank: charged' : 'Bank: no charge' };
   });
   return [{ is: 'value', on: 'phone', value: withHarms(feed, cast, role.id, value) }];
 }
