@@ -1,5 +1,9 @@
 import { chargedAgain, chargedOnce, oneChargeFor } from '../../core/check/charged-once.ts';
 import { all, reached } from '../../core/check/verdict.ts';
+import { chargesOf, shipmentsIn } from '../../core/facts/charges.ts';
+import { errorIn } from '../../core/facts/calls.ts';
+import { stepsOn } from '../../core/facts/steps.ts';
+import { counted } from '../../core/text/count.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { idempotencyAsWrittenMachine, keptAsWritten } from '../../core/machines/idempotency/as-written.ts';
 import { keyLockMachine } from '../../core/machines/idempotency/key-lock.ts';
@@ -10,7 +14,7 @@ import type { Cue } from '../../core/scenario/scenario.ts';
 import { bank } from '../../core/cast/calls.ts';
 import { choice, ms } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
-import { hears, last, emits } from '../kit/story/events.ts';
+import { hears, last, emits, type Match } from '../kit/story/events.ts';
 import { chargeCount } from '../kit/outcome/calls.ts';
 import { extraShipments, ordersIn, shipsOnce } from './checks.ts';
 import { gap, oneRequest, storedKey } from './lanes.ts';
@@ -25,6 +29,8 @@ const knobs = {
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 const firstMs = 20;
+/** In dollars. */
+const price = 20;
 const sameOrder = ['order-17', 'order-17', 'order-17'];
 const coffees = { 'anas-coffee': 'Ana’s coffee', 'bos-coffee': 'Bo’s coffee' };
 const servers = ['shop-1', 'shop-2', 'shop-3'];
@@ -67,6 +73,9 @@ const requests =
       return { atMs: firstMs + at * apartMs, to: `${servers[at]}/${layer}`, event };
     });
 
+const tellsAna: Match = (record) =>
+  record.kind === 'step' && record.effects.some(({ type, to }) => type === 'settled' && to === 'phone');
+
 /** The first server dies after claiming the key, and Ana retries once the claim has expired. */
 const dies = { knobs: { trouble: 2, apartMs: 6000, chargeMs: 1000 }, axisMs: 14_000 };
 
@@ -78,7 +87,10 @@ export default lesson({
   path: 'Agreement and time',
   language: 'javascript',
   minutes: 7,
-  scene: { wires: servers.map((server) => [server, 'bank']) },
+  scene: {
+    wires: servers.map((server) => [server, 'bank']),
+    ledger: { layout: 'keys', price, names: { customer: 'Ana', store: 'The key store' } },
+  },
   vantage: 'omniscient',
   knobs,
   cast: selling(lookFirst()),
@@ -92,8 +104,19 @@ export default lesson({
     'first-reply': emits('shop-1/idempotency', 'settled'),
     'second-reply': emits('shop-2/idempotency', 'settled'),
     'third-lookup': hears('shop-3/idempotency', 'consulted'),
+    'last-reply': last(tellsAna),
     'third-call': last(emits('bank/charges', 'work')),
     'last-charge': last(emits('bank/charges', 'charged')),
+  },
+  conditions: {
+    'last-tap-stopped': (trace) => chargesOf(trace).length < servers.length,
+    'error-saved': (trace) =>
+      stepsOn(trace, 'consulted').some(({ effects }) => effects.map(errorIn).includes('keyError')),
+  },
+  numbers: {
+    charges: (trace) => chargesOf(trace).length,
+    paid: (trace) => `$${price * chargesOf(trace).length}`,
+    parcels: (trace) => counted(shipmentsIn(trace).length, 'parcels'),
   },
   names: { store: 'the key store' },
   axisMs: 340,
