@@ -4,11 +4,12 @@ import { chargesOf } from '../../core/facts/charges.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 import { asker, bank, withStatement } from '../../core/cast/calls.ts';
 import { chargedAgain, chargedOnce, toldItFailed, toldOfCharge } from '../../core/check/charged-once.ts';
-import { stepsOf } from '../../core/facts/steps.ts';
+import { stepsOf, stepsWith } from '../../core/facts/steps.ts';
 import { all } from '../../core/check/verdict.ts';
 import type { Arrow } from '../../core/frame/figure/figure.ts';
 import { counted } from '../../core/text/count.ts';
 import { textOf } from '../../core/trace/fields.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Message } from '../../core/lanes/messages.ts';
 import { attemptsLane, charges } from '../../core/lanes/payments.ts';
@@ -31,6 +32,8 @@ const knobs = {
 };
 type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
+/** In dollars. */
+const price = 20;
 const [ana, account, statement] = ['ana/asker', 'bank/charges', 'bank/statement'];
 
 /** Ana buys a book, and the shop charges her. @param key an idempotency key, which the bank recognizes on a retry. */
@@ -94,6 +97,8 @@ const theBank = amendLane(charges('The bank', account, asked), ({ id, spans, arr
 /** Three causes of the same timeout. One try is enough to show them. */
 const silence = (knobs: Partial<Knobs>) => ({ knobs: { tries: 1, serviceMs: 1000, ...knobs }, axisMs: 5000 });
 
+const triesIn = (trace: Trace) => stepsWith(trace, 'call', 'retry');
+
 /** What Ana hears, and whether it's true. */
 const toldOfPayment: OutcomeReader = (trace) => {
   const note = topic('told', 'Ana is told');
@@ -124,6 +129,7 @@ export default lesson({
   path: 'Agreement and time',
   language: 'javascript',
   minutes: 7,
+  scene: { ledger: { layout: 'tries', price } },
   vantage: 'omniscient',
   knobs,
   cast: (knobs) => buying(knobs, endpointLayer('bank/api')),
@@ -136,12 +142,19 @@ export default lesson({
     'shop-asks': enters('shop/retry', 'trying'),
     'bank-begins': emits(account, 'work'),
     'first-timeout': enters('shop/retry', 'waiting'),
-    'second-charge': { find: (trace) => chargesOf(trace)[1]?.step },
-    'message-lost': ({ kind }) => kind === 'lost',
+    'second-try': { find: (trace) => triesIn(trace)[1] },
+    'third-try': { find: (trace) => triesIn(trace)[2] },
     'late-answer': hears('shop/call', 'answered'),
     'last-charge': last(emits('bank/charges', 'charged')),
+    'all-quiet': last(({ kind }) => kind === 'step'),
     'ana-is-told': enters('ana/asker', 'failed'),
     'ana-is-thanked': (record) => record.kind === 'step' && record.actor === ana && isSuccess(record.event),
+  },
+  conditions: { 'near-miss': ({ header: { knobs } }) => knobs['serviceMs']! >= knobs['tryMs']! - 100 },
+  numbers: {
+    charges: (trace) => chargesOf(trace).length,
+    paid: (trace) => `$${price * chargesOf(trace).length}`,
+    'tries-made': (trace) => counted(triesIn(trace).length, 'tries'),
   },
   axisMs: 14_000,
   lanes: [theBank, attemptsLane('shop', 'The shop', 'shop/retry')],
