@@ -1,3 +1,4 @@
+import { stepsOn } from '../../core/facts/steps.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import { orderMachine, type OrderInput } from '../../core/machines/stock/order.ts';
 import { stockMachine, type StockInput } from '../../core/machines/stock/stock.ts';
@@ -61,6 +62,7 @@ export default lesson({
   question: 'Her card is declined, so the last book goes back. How many can buy it?',
   path: 'Agreement and time',
   minutes: 5,
+  scene: { ledger: { layout: 'stock', price: 20, names: { bank: 'The bank' } } },
   vantage: 'omniscient',
   knobs,
   latencyMs: 200,
@@ -71,12 +73,11 @@ export default lesson({
   events: {
     'answer-lost': loses('undo’s answer'),
     'first-undo': hears('stock', 'undo'),
-    'undo-lost': loses('undo'),
-    'bo-pays': enters('bo/order', 'paid'),
-    'cleo-is-refused': enters('cleo/order', 'refused'),
     'last-undo': last(hears('stock', 'undo')),
+    'last-order-ends': last(({ kind, actor }) => kind === 'step' && actor.endsWith('/order')),
     'cleo-pays': enters('cleo/order', 'paid'),
   },
+  conditions: { 'bo-is-early': (trace) => stepsOn(trace, 'take')[0]!.seq < stepsOn(trace, 'undo')[0]!.seq },
   axisMs: 10_000,
   lanes: [order('ana'), stock, order('bo'), order('cleo')],
   remedies: {
