@@ -119,10 +119,10 @@ function drawServer(scene: Scene, row: LockRow, frame: Box): void {
   const loss = lossOf(scene, row);
   const term = formatRoughDuration(dial.termMs ?? 0);
   const rule = {
-    clock: [`a clock: ${term}`, 'a clock'],
-    thread: [`a thread: ${term}`, 'a thread'],
-    connection: ['a connection', 'connection'],
-  }[watches].slice(Number(plan.isTight));
+    clock: [`clock: ${term}`, 'clock'],
+    thread: [`thread: ${term}`, 'thread'],
+    connection: ['connection'],
+  }[watches];
   const texts = loss ? [`${loss.words[0]} ${wholeSeconds(loss.atMs)}`, loss.words[1]] : rule;
   label(scene, texts, [x, lower], width, loss && 'waits');
 }
@@ -183,9 +183,8 @@ function drawWork(scene: Scene, { belief, workMs, hungMs }: RowWorker, cell: Box
   const { at, width } = lowerLine(scene, cell);
   const isHung = hasBegun(scene, hungMs);
   const doneMs = (isHung ? hungMs : scene.now.atMs) - (belief?.fromMs ?? Infinity);
-  const text = isHung ? 'hung' : `${wholeSeconds(workMs)}${width > 80 ? ' job' : ''}`;
-  const indent = width > 45 ? textWidth(text, 13) + 2 : 0;
-  if (indent > 0) scene.pen.text(isHung ? 'strong doubtful' : '', at, text, 13, 'start');
+  const indent = isHung && width > 45 ? textWidth('hung', 13) + 4 : 0;
+  if (indent > 0) scene.pen.text('strong doubtful', at, 'hung', 13, 'start');
   const bar = { x: at[0] + indent, y: at[1] - 4, width: width - indent, height: 8 };
   drawMeter(scene, isHung ? 'doubtful' : 'holds', bar, doneMs / workMs);
 }
@@ -218,11 +217,12 @@ function drawSuccessor(scene: Scene, board: LockRows, row: LockRow, cell: Box): 
   const { successor: worker, writes } = row;
   const { at, width } = lowerLine(scene, cell);
   scene.pen.rect('paper', cell, 7);
+  if (!hasBegun(scene, worker.askedMs)) return;
   drawWorker(scene, board.successor, worker, row, cell);
   if (writes.some((write) => write.who === board.successor && hasHappened(write, scene.now)))
     label(scene, ['wrote'], at, width);
   else if (hasBegun(scene, worker.belief?.fromMs)) drawWork(scene, worker, cell);
-  else if (hasBegun(scene, worker.askedMs)) {
+  else {
     const waited = wholeSeconds(scene.now.atMs - worker.askedMs);
     writeFitting(scene, [`waits ${waited}`, 'waits'], [at[0], baseline(at[1], 13)], {
       look: 'strong waits',
@@ -251,7 +251,7 @@ function drawStore(scene: Scene, { writes, guard }: LockRow, cell: Box): void {
     pen.mark(markOf(stage, page.who), [at[0] + radius, upper], radius, tone);
     const texts = [`${whose} ${tone === 'harm' ? 'old one' : 'report'}`, whose];
     writeFitting(scene, texts, [at[0] + 2 * radius + 4, baseline(upper, lettering.size)], lettering);
-  } else label(scene, ['empty'], [at[0], upper], width);
+  }
   if (tone === 'harm') label(scene, [`${nameOf(scene, taken.at(-2)!.who)}’s erased`, 'too late'], at, width, 'harm');
   else if (refused) {
     const why = guard === 'lock' ? 'no lock' : 'old token';
