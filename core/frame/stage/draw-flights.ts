@@ -185,7 +185,8 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       else drawDot(scene, kind, course, part, radius, caller);
       const label = kind === 'late' ? (isReply ? 'too late' : '') : flight.label;
       const isNamed = flight.isNamed === true || kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
-      if (!isNamed) continue;
+      // A line's receipt says what was written.
+      if (!isNamed || (stage.line && kind === 'write')) continue;
       const half = textWidth(label, 13) / 2;
       if (!plan.isAcross && Math.abs(x - labelX) > 60) {
         labelX = x;
