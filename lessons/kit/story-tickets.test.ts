@@ -30,7 +30,7 @@ test.each([
   [orphanLock, 'corrected', 15_000, ['delete lost', 'delete, sent again', 'first in line']],
   [lockRecipe, 'as-written', 11_000, ['#1 is gone', 'went in out of turn', 'read 10', 'wrote 9', '9, not 8']],
   [lockRecipe, 'corrected', 9000, ['#1 is gone', 'checks: #0 ahead', 'watches #0']],
-  [runsTwice, 'crash-before-note', 17_000, ['no note', 'session expired', '2 bills']],
+  [runsTwice, 'crash-before-note', 17_000, ['no note', 'gone with its session', '2 bills']],
   [runsTwice, 'keyed', 6000, ['timer fired', 'Ana: key 03-01/1', 'Bo: same key']],
   [buildALock, 'as-written', 11_000, ['persistent', 'outlives its owner']],
 ])('the cause is still on the stage long after it happened (%#)', (lesson, variant, atMs, texts) => {

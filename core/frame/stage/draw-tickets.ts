@@ -71,10 +71,10 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   const { pen, now } = scene;
   const { text, short, tone, isWaiting, isBlocking } = valueAt(ticket.status, now)!;
   const isGone = !isAlive(ticket, now);
-  const isBlocked = isWaiting && tickets.some(({ status }) => valueAt(status, now)?.tone === 'harm');
+  const blocker = tickets.map(({ status }) => valueAt(status, now)).find((status) => status?.isBlocking);
   const waitedMs = Math.floor((now.atMs - ticket.from.atMs) / 1000) * 1000;
   const texts = isWaiting && waitedMs > 0 ? [`${text} ${formatRoughDuration(waitedMs)}`, text] : [text, short];
-  const look = isGone && tone === 'done' ? '' : `strong ${isBlocked ? 'harm' : tone}`;
+  const look = isGone && tone === 'done' ? '' : `strong ${isWaiting && blocker ? blocker.tone : tone}`;
   const isTall = box.height >= 60;
   const size = isTall ? 26 : 17;
   const room = inset(box, box.width < 120 ? 5 : 10, 0);

@@ -164,7 +164,7 @@ function statusAt(now: Instant, znode: StageZnode, fate: Fate, run: Run): Ticket
 }
 
 function whyDeleted({ path, from, to, status }: StageZnode, { expired }: Fate, { trace }: Run): TicketStatus {
-  if (expired) return { text: 'session expired', short: 'expired', tone: 'done' };
+  if (expired) return { text: 'gone with its session', short: 'expired', tone: 'done' };
   const place = placesOf(trace).find((own) => own.path === path);
   const hadTheLock = place ? place.acquired !== undefined : valueAt(status, to!)?.tone !== 'waits';
   if (!hadTheLock) return { text: `deleted at ${seconds(to!.atMs)}`, short: 'deleted', tone: 'done' };
