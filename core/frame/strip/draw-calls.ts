@@ -1,6 +1,6 @@
 /** The calls of each second as a column. To the right of the run's head are the retries that are already due. */
 import { range } from 'd3-array';
-import { type Box, px, textWidth } from '../figure/shape.ts';
+import { type Box, px } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import type { Pen } from '../stage/pen.ts';
 import { clamp, inset } from '../stage/scene.ts';
@@ -49,9 +49,8 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
     const fromMs = second * 1000;
     const toMs = fromMs + 1000;
     let base = 0;
-    for (const outcome of ['answered', 'failed', 'pending'] as const) {
-      const count = calls.seconds[second]?.[outcome] ?? 0;
-      bar(callLooks[outcome], fromMs, Math.min(toMs, headMs), base, count);
+    for (const [look, count] of segmentsOf(calls, second)) {
+      bar(look, fromMs, Math.min(toMs, headMs), base, count);
       base += count;
     }
     bar(callLooks.refused, fromMs, Math.min(toMs, headMs), base, refused[i]!);
@@ -61,9 +60,35 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
   if (calls.capacity) {
     const y = floor - calls.capacity * unit;
     pen.line('ink dashed o3', [axis.left, y], [axis.right, y]);
-    pen.text('halo', [axis.right, y - 8], isNarrow ? 'capacity' : `capacity: ${Math.floor(calls.capacity)}`, 13, 'end');
+    pen.text(
+      'halo',
+      [axis.right, y - 11],
+      isNarrow ? 'capacity' : `capacity: ${Math.floor(calls.capacity)}`,
+      13,
+      'end',
+    );
+    const queued = shown.find((second) => answeredLater(calls, second) > 1);
+    if (queued !== undefined && !isNarrow)
+      pen.text('halo holds', [Math.max(x(queued * 1000) - 3, axis.left + 88), y - 11], 'answered later', 13, 'end');
   }
   if (due.some(Boolean)) pen.text('waits strong', [x(headMs) + 6, 7], isNarrow ? 'due' : 'retries due', 13, 'start');
+}
+
+/** A column counts the calls that were sent in its second. The service can answer more than its capacity only from its queue. */
+function answeredLater({ seconds, capacity = Infinity }: StripCalls, second: number): number {
+  return Math.max(0, (seconds[second]?.answered ?? 0) - capacity);
+}
+
+/** @returns the looks and counts of a column, from the bottom. */
+function segmentsOf(calls: StripCalls, second: number): [look: string, count: number][] {
+  const { answered = 0, failed = 0, pending = 0 } = calls.seconds[second] ?? {};
+  const later = answeredLater(calls, second);
+  return [
+    [callLooks.answered, answered - later],
+    ['holds pale', later],
+    [callLooks.failed, failed],
+    [callLooks.pending, pending],
+  ];
 }
 
 function sentIn(calls: StripCalls | undefined, second: number): number {
@@ -71,28 +96,28 @@ function sentIn(calls: StripCalls | undefined, second: number): number {
   return counts ? counts.answered + counts.failed + counts.pending : 0;
 }
 
-/** Keys stand under the graph's name, and at its far end if there is no room. A phone names only ghosts and current refusals. */
+/** Keys stand under the graph's name. Where they don't all fit, the most familiar are left out. A phone names only ghosts and current refusals. */
 export function drawCallKeys(sheet: StripSheet, row: StripRow & CallsRow, { y: top, height }: Box): void {
   const { pen, axis, isNarrow } = sheet;
   const { ghost } = row;
-  const { refused, capacity } = row.calls;
+  const { refused } = row.calls;
   const headMs = sheet.strip.seenMs;
   const floor = top + height;
   const key = (look: string, [x, y]: Point, text: string): void => {
     drawBar(pen, look, { x, y: y - 4, width: 9, height: 9 });
     pen.text('halo', [x + 13, y], text, 13, 'start');
   };
-  const keys = isNarrow ? [] : Object.entries(callLooks).filter(([name]) => name !== 'refused' || refused.length > 0);
+  const keys: [name: string, look: string][] = [
+    ['failed', callLooks.failed],
+    ['answered', callLooks.answered],
+    ['pending', callLooks.pending],
+  ];
+  if (refused.length > 0) keys.unshift(['refused', callLooks.refused]);
   if (ghost) keys.unshift([ghost.label, 'trough']);
-  const fitting = isNarrow ? 0 : clamp(Math.floor((floor - top - 14) / 15), 0, keys.length);
+  const fitting = isNarrow ? 0 : clamp(Math.floor((height - 14) / 15), 0, keys.length);
   pen.text('', [0, floor - 7 - fitting * 15], isNarrow ? row.short : row.name, 13, 'start');
-  // Only one fits above the capacity's label.
-  if (capacity) keys.splice(fitting + 1);
-  const widest = Math.max(...keys.slice(fitting).map(([name]) => textWidth(name, 13)));
-  const farTop = Math.min(top + 5, floor - 7 - (keys.length - fitting - 1) * 15);
-  for (const [i, [name, look]] of keys.entries())
-    if (i < fitting) key(look, [2, floor - 6 - i * 15], name);
-    else key(look, [isNarrow ? 2 : axis.right - widest - 14, farTop + (i - fitting) * 15], name);
+  for (const [i, [name, look]] of keys.slice(0, fitting).entries()) key(look, [2, floor - 6 - i * 15], name);
+  if (ghost && fitting === 0) key('trough', [2, Math.min(top + 5, floor - 7)], ghost.label);
   if (isNarrow && refused.length > 0 && refused.length * 1000 > headMs - 1000 && headMs < axis.toMs)
     pen.text('halo', [sheet.x(headMs) + 4, floor - 7], 'refused', 13, 'start');
 }

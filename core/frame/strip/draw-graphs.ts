@@ -28,7 +28,7 @@ export function drawCount(sheet: StripSheet, { stairs, limit, marks }: CountRow,
   drawMarks(sheet, marks, box);
   pen.text('strong halo', [box.x + 4, box.y + 8], formatCount(most), 13, 'start');
   if (limit && !isNarrow)
-    pen.text('halo', [axis.right - 4, Math.max(box.y + 9, y(limit.count) - 8)], limit.label, 13, 'end');
+    pen.text('halo', [axis.right - 4, Math.max(box.y + 9, y(limit.count) - 11)], limit.label, 13, 'end');
 }
 
 /** A sawtooth: each heartbeat refills the session. A dashed line shows where it will end without another. */
