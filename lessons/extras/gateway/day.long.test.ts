@@ -58,6 +58,13 @@ describe('claims', () => {
     expect(scored(movesOf('remedy')) / orders.length).toBeGreaterThan(0.85);
   });
 
+  test('touching nothing beats our settings in no round', () => {
+    for (const incident of incidents)
+      expect(roundOf(played([]), incident).score, incident.title).toBeLessThanOrEqual(
+        roundOf(played(movesOf('remedy')), incident).score,
+      );
+  });
+
   test('no-one-setting: the best that never changes is beaten by one change at the right time', () => {
     const forTheFlashSale = move(380_000, 'line', 80);
     expect(scored([...best, forTheFlashSale])).toBeGreaterThan(most);

@@ -13,7 +13,7 @@ import { stack, type StackActors } from '../../../core/machines/stack/stack.ts';
 import { Replay } from '../../../core/play/replay.ts';
 import type { Cue, Scenario } from '../../../core/scenario/scenario.ts';
 import { modelSlots } from './load.ts';
-import { incidents, patienceMs, settings, type GameSetting, endMs } from './rules.ts';
+import { incidents, openingGapMs, patienceMs, settings, type GameSetting, endMs } from './rules.ts';
 import { model, people, type Tally, tallyOf } from './tally.ts';
 
 /** An upper bound on the people waiting at once, since they leave after ten seconds. */
@@ -40,7 +40,7 @@ function shop(): StackActors {
   const limits = { maxConcurrent: atOnce.value, queueLength: line.value };
   const gated = bulkheadLayer(timeoutLayer(bottom, { totalMs: hangUpMs.value }), limits);
   const policy: RetryPolicy = { ...corrected, totalCalls: 1, retryOn: 'anything', whenUnsure: 'always' };
-  const arrivals = { name: people, gapMs: 1000 / 6, spread: exponential, leftMs: patienceMs, keyed: true };
+  const arrivals = { name: people, gapMs: openingGapMs, spread: exponential, leftMs: patienceMs, keyed: true };
   return {
     [people]: { machine: arrivalsMachine, input: arrivals, wires: { call: ['shop/retry'], settled: [] } },
     ...stack('shop', retryLayer(gated, policy), { callsAtOnce, callers: [people] }),

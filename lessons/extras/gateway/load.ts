@@ -1,6 +1,6 @@
 /** Who waits and what the model works on, in the stage's terms. */
-import type { PanelBox, StageJob } from '../../../core/frame/stage/stage.ts';
-import { instantAt, instantOf, type Instant, setValue, type Track, valueAt } from '../../../core/frame/stage/track.ts';
+import type { StageJob } from '../../../core/frame/stage/stage.ts';
+import { instantOf, type Instant, setValue, type Track } from '../../../core/frame/stage/track.ts';
 import type { Stream } from '../../../core/trace/feed.ts';
 import { numberOf, textOf } from '../../../core/trace/fields.ts';
 import type { StepRecord } from '../../../core/trace/record.ts';
@@ -10,14 +10,13 @@ export interface ShopLoad {
   line: Track<number>;
   /** Calls that wait at the model. It keeps those that the shop has hung up on. */
   backlog: Track<number>;
-  slots: Track<number>;
   jobs: StageJob[];
 }
 
 export const modelSlots = 10;
 
 export function emptyLoad(): ShopLoad {
-  return { line: [[0, 0, 0]], backlog: [[0, 0, 0]], slots: [[0, 0, modelSlots]], jobs: [] };
+  return { line: [[0, 0, 0]], backlog: [[0, 0, 0]], jobs: [] };
 }
 
 /** Follows the steps of the shop's bulkhead and of the model's queue. */
@@ -57,7 +56,6 @@ export function loadOf(bulkhead: Stream<StepRecord>, queue: Stream<StepRecord>):
     const { event, effects } = step;
     if (event.type === 'call') calls++;
     if (event.type === 'cancel') cancel(textOf(event, 'call')!, step);
-    if (event.type === 'scale') setValue(load.slots, step, numberOf(event, 'servers')!);
     if (event.type === 'worked') finish(textOf(event, 'id')!, step);
     for (const effect of effects)
       if (effect.type === 'work') begin(textOf(effect, 'id')!, numberOf(effect, 'forMs')!, step);
@@ -67,18 +65,4 @@ export function loadOf(bulkhead: Stream<StepRecord>, queue: Stream<StepRecord>):
   bulkhead.forEach(atBulkhead);
   queue.forEach(atQueue);
   return load;
-}
-
-/** @returns the shop and the model as boxes of a stage. A stage has a fixed number of slots, so they hold for one instant. */
-export function shopBoxes({ line, backlog, slots, jobs }: ShopLoad, nowMs: number): PanelBox[] {
-  const panel = (id: string, name: string, parts: PanelBox['parts']): PanelBox => {
-    return { kind: 'panel', id, name, tier: 'above', members: [], condition: [], status: [], parts };
-  };
-  return [
-    panel('shop', 'Your shop', [{ is: 'queue', label: 'in line', length: line }]),
-    panel('model', 'The model', [
-      { is: 'slots', count: valueAt(slots, instantAt(nowMs))!, jobs },
-      { is: 'queue', label: 'queued', length: backlog },
-    ]),
-  ];
 }

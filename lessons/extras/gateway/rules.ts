@@ -12,6 +12,9 @@ export type GameSetting = keyof typeof settings;
 /** How long people wait for their order before they leave. */
 export const patienceMs = 10_000;
 
+/** The average time between two orders, until the first incident. */
+export const openingGapMs = 1000 / 6;
+
 /** The defaults are those of most shops: a long line and no retries. */
 export const settings = {
   line: { label: 'People in line, at most', unit: '', value: 200, min: 0, max: 200, step: 10 },
@@ -107,8 +110,8 @@ export const incidents: readonly GameIncident[] = [
     what: 'Every 15 s, 90 people order at once. In between, it’s quiet.',
     advice: { text: 'Fail fast.', settings: { line: 0 } },
     remedy: {
-      text: 'Between two rushes the model has time for 80 people in line.',
-      settings: { line: 80 },
+      text: 'The model clears a rush in 9 s, so everybody can wait. Here, a short line only turns people away.',
+      settings: { line: 100 },
     },
     lesson: { id: 'timing-not-load', question: 'Volume was within quota. Why did the model throttle?' },
     cues: [

@@ -36,6 +36,8 @@
   /** A verdict is shown just before the next incident begins. */
   const restMs = $derived(game.nowMs - (game.ended ? 1 : 0));
   const nowMs = $derived(game.isGoing ? Math.floor(game.nowMs / stepMs) * stepMs : restMs);
+  /** The shop's dots need every frame. */
+  const shopMs = $derived(game.isGoing && !prefersReducedMotion.current ? game.nowMs : nowMs);
   const whole = $derived(dayFigure(game.tally, game.moves, nowMs));
   /** A phone has room for only the orders beside the shop, and for the waits too once the day is over. */
   const figure = $derived(isNarrow.current ? { ...whole, lanes: whole.lanes.slice(0, game.isOver ? 2 : 1) } : whole);
@@ -93,7 +95,7 @@
     aria-busy={game.isLoading}
   >
     <Counts tally={game.tally} {nowMs} />
-    {#if !game.isOver}<Shop load={game.tally.load} {nowMs} />{/if}
+    {#if !game.isOver}<Shop tally={game.tally} settings={settingsAfter(game.moves)} nowMs={shopMs} />{/if}
     <div class="timeline"><Figure title="Black Friday" {figure} {nowMs} showsNow={!isNarrow.current} /></div>
   </section>
   <section class="words" class:over={game.isOver || game.ended} aria-live="polite">

@@ -1,49 +1,49 @@
-<!-- The shop's line and the model's slots at this instant, drawn as on the stage. -->
+<!-- The shop at this instant, drawn as on a lesson's stage. -->
 <script lang="ts">
   import { describeStage } from '../../../core/frame/stage/describe.ts';
   import { stageLooks } from '../../../core/frame/stage/looks.ts';
   import { pictureOf } from '../../../core/frame/stage/picture.ts';
-  import { planStage } from '../../../core/frame/stage/plan.ts';
-  import type { Stage } from '../../../core/frame/stage/stage.ts';
   import { instantAt } from '../../../core/frame/stage/track.ts';
-  import { shopBoxes, type ShopLoad } from '../../../lessons/extras/gateway/load.ts';
-  import Shapes from '../../figure/Shapes.svelte';
+  import type { GameSettings } from '../../../lessons/extras/gateway/rules.ts';
+  import { planShop, shopStage } from '../../../lessons/extras/gateway/shop-stage.ts';
+  import type { Tally } from '../../../lessons/extras/gateway/tally.ts';
+  import { createPainter } from '../../stage/painter.ts';
 
-  const { load, nowMs }: { load: ShopLoad; nowMs: number } = $props();
-  const steps = [{ atMs: 0, seq: 0, text: '', focus: 'model', messages: [] }];
+  const { tally, settings, nowMs }: { tally: Tally; settings: GameSettings; nowMs: number } = $props();
+  const paint = createPainter();
   let width = $state(0);
-  const stage: Stage = $derived({ boxes: shopBoxes(load, nowMs), wires: [], steps });
-  const plan = $derived(planStage(stage, { width, height: width < 520 ? 0 : 200 }));
-  /** The one row of boxes, without the room that a stage leaves for cards and wires. */
-  const { y, height } = $derived(plan.frames.get('model')!);
+  let height = $state(0);
+  const stage = $derived(shopStage(tally, settings, nowMs));
+  const shapes = $derived(pictureOf(stage, planShop(stage, { width, height }), { atMs: nowMs }).shapes);
 </script>
 
-<div bind:clientWidth={width}>
-  {#if width > 0}
+<svelte:head><svelte:element this={'style'}>{stageLooks}</svelte:element></svelte:head>
+
+<div bind:clientWidth={width} bind:clientHeight={height}>
+  {#if width > 0 && height > 0}
     <svg
       {width}
       {height}
-      viewBox="0 {y} {width} {height}"
       role="img"
       aria-label={describeStage(stage, instantAt(nowMs)).join(' ')}
-    >
-      <svelte:element this={'style'}>{stageLooks}</svelte:element>
-      <Shapes shapes={pictureOf(stage, plan, { step: 0, atMs: nowMs }).shapes} />
-    </svg>
+      {@attach paint(shapes)}
+    ></svg>
   {/if}
 </div>
 
 <style>
   div {
+    flex: 0 0 clamp(150px, 42%, 340px);
     min-width: 0;
-    margin-bottom: 10px;
-    overflow: hidden;
+    margin-bottom: 14px;
+    contain: size;
   }
   svg {
     display: block;
   }
   @media (max-width: 700px) {
     div {
+      flex-basis: clamp(96px, 48%, 190px);
       margin-bottom: 2px;
     }
   }
