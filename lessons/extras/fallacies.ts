@@ -10,6 +10,9 @@ export interface Fallacy {
   fault: string;
   /** What its figure shows. */
   captions: readonly [whileTrue: string, whileFalse: string];
+  remedy: string;
+  /** The id of the lesson that teaches the remedy, or comes nearest to it. */
+  lesson: string;
   terms: readonly TermId[];
 }
 
@@ -24,6 +27,8 @@ export const fallacies: readonly Fallacy[] = [
     rebuttal: 'Any message can be lost, delayed or delivered twice.',
     fault: 'Cut the wire',
     captions: ['Every call gets an answer.', 'No answer, and no error either. The threads wait for their timeouts.'],
+    remedy: 'Give every call a timeout, and make it safe to repeat before you retry it.',
+    lesson: 'did-it-happen',
     terms: ['partition', 'timeout', 'idempotent'],
   },
   {
@@ -35,6 +40,8 @@ export const fallacies: readonly Fallacy[] = [
       'The service is next door, so a few threads are enough.',
       'The service is as fast as before, but the threads are all waiting for the wire.',
     ],
+    remedy: 'Make fewer round trips: batch calls, or keep a copy nearby. Give each request a deadline.',
+    lesson: 'latency-aware-cache',
     terms: ['deadline', 'stale'],
   },
   {
@@ -44,8 +51,10 @@ export const fallacies: readonly Fallacy[] = [
     fault: 'Send ten times the bytes',
     captions: [
       'Each message is through the link before the next one comes.',
-      'The same number of messages, and they queue for the link.',
+      'The same number of messages, each ten times as large. They queue for the link.',
     ],
+    remedy: 'Send less: page, compress, or send only what changed. Limit how much is under way at once.',
+    lesson: 'timing-not-load',
     terms: ['throttle', 'bulkhead'],
   },
   {
@@ -54,6 +63,8 @@ export const fallacies: readonly Fallacy[] = [
     rebuttal: 'Others can reach your servers, too. Without ACLs, any ZooKeeper client may delete your znodes.',
     fault: 'Let a stranger in',
     captions: ['Ana lists herself in ZooKeeper, and stays listed.', 'A stranger deletes her entry. Nobody tells her.'],
+    remedy: 'Authenticate clients, set ACLs and use TLS. Watch your own entry, so that you notice when it goes.',
+    lesson: 'registration',
     terms: ['znode'],
   },
   {
@@ -65,6 +76,8 @@ export const fallacies: readonly Fallacy[] = [
       'The app looked up its server once, at startup.',
       'The new server is up. The app still calls the old address.',
     ],
+    remedy: 'Look servers up by name or in a registry, and again whenever that changes or a call fails.',
+    lesson: 'lost-watch',
     terms: ['ensemble', 'leader'],
   },
   {
@@ -76,6 +89,8 @@ export const fallacies: readonly Fallacy[] = [
       'Ana asked for a 12 s session, so it survives her 5 s pause.',
       'The server granted only 4 s. The same pause ends her session.',
     ],
+    remedy: 'Read the timeout that the server granted, and be ready for your session to expire.',
+    lesson: 'session',
     terms: ['session'],
   },
   {
@@ -87,6 +102,8 @@ export const fallacies: readonly Fallacy[] = [
       'The work itself keeps about half of the workers busy.',
       'Decoding a call takes longer than the work. Now the workers can’t keep up.',
     ],
+    remedy: 'Make fewer calls: watch instead of polling, and put retries on a budget.',
+    lesson: 'retry-storm',
     terms: ['watch', 'retry-budget'],
   },
   {
@@ -98,6 +115,8 @@ export const fallacies: readonly Fallacy[] = [
       'Both sessions expire. The library opens new ones, and both are listed again.',
       'Same code, but Bo’s library opens no new session. Only Ana comes back.',
     ],
+    remedy: 'Don’t rely on a library’s defaults. Handle an expired session yourself, and test each client.',
+    lesson: 'registration',
     terms: ['client-library'],
   },
 ];

@@ -14,7 +14,14 @@ import type { Fallacy } from './fallacies.ts';
 
 /** A figure plays from a system that has settled, through the fault, to its result. */
 export const [startMs, endMs] = [5000, 16_000];
-const faultMs = 5500;
+export const faultMs = 5500;
+
+/** One way, next door and far away. */
+export const latenciesMs = [100, 2100];
+/** How long the link takes for a small message. */
+export const packetMs = 80;
+/** How long a call keeps a worker. */
+export const workMs = { alone: 600, withDecoding: 2000 };
 
 type FallacyRun = Scenario & Pick<Primer, 'names' | 'cast'>;
 
@@ -49,8 +56,14 @@ export const fallacyRuns: Record<Fallacy['id'], (isFalse: boolean) => FallacyRun
     ...app,
     faults: isFalse ? [{ type: 'partition', between: ['app', 'service'], fromMs: faultMs }] : [],
   }),
-  latency: (isFalse) => ({ ...app, network: { latencyMs: isFalse ? [2100, 2100] : [100, 100], loss: 0 } }),
-  bandwidth: (isFalse) => ({ ...queueing(1, [80, isFalse ? 800 : 80]), names: { service: 'The link' } }),
+  latency: (isFalse) => {
+    const latencyMs = latenciesMs[Number(isFalse)]!;
+    return { ...app, network: { latencyMs: [latencyMs, latencyMs], loss: 0 } };
+  },
+  bandwidth: (isFalse) => ({
+    ...queueing(1, [packetMs, packetMs * (isFalse ? 10 : 1)]),
+    names: { service: 'The link' },
+  }),
   secure: (isFalse) => ({
     ...listed,
     actors: { ...listed.actors, ...(isFalse && sessionActor('stranger', client, [])) },
@@ -70,7 +83,7 @@ export const fallacyRuns: Record<Fallacy['id'], (isFalse: boolean) => FallacyRun
     faults: [{ type: 'pause', process: 'ana', fromMs: faultMs, toMs: faultMs + 5000 }],
     cast: { speaker: 'session' },
   }),
-  cost: (isFalse) => queueing(4, [600, isFalse ? 2000 : 600]),
+  cost: (isFalse) => queueing(4, [workMs.alone, isFalse ? workMs.withDecoding : workMs.alone]),
   homogeneous: (isFalse) => ({
     ...listed,
     actors: { ...member('ana', 'kazoo28'), ...member('bo', isFalse ? 'zooKeeper38' : 'kazoo28') },

@@ -1,5 +1,6 @@
 <!-- The eight fallacies, each with a figure and a switch that makes it false. The switches are kept in the browser. -->
 <script lang="ts">
+  import { lessonTitles } from 'zootrope:lesson-titles';
   import { stageLooks } from '../../../core/frame/stage/looks.ts';
   import { fallacies } from '../../../lessons/extras/fallacies.ts';
   import { glossary } from '../../../lessons/kit/story/glossary.ts';
@@ -31,7 +32,7 @@
   From L. Peter Deutsch and others at Sun Microsystems; James Gosling added the eighth. Flip a switch to make one false.
 </p>
 <ol>
-  {#each fallacies as { id, believed, rebuttal, fault, captions, terms }, at (id)}
+  {#each fallacies as { id, believed, rebuttal, fault, captions, remedy, lesson, terms }, at (id)}
     {@const isFalse = crossed.includes(at)}
     <li>
       <h3 class:crossed={isFalse}>{believed}</h3>
@@ -47,7 +48,9 @@
       </div>
       <button type="button" class="row" role="switch" aria-checked={isFalse} onclick={() => toggle(at)}>{fault}</button>
       <p aria-live="polite">{captions[Number(isFalse)]}</p>
+      <p class="remedy"><b>What to do:</b> {remedy}</p>
       <p class="wrap muted">
+        <a class="row" href="./{lesson}.html">Lesson: {lessonTitles[lesson]}</a>
         {#each terms as id (id)}<a class="row" href="./explore.html#/glossary/{id}">{glossary[id].term}</a>{/each}
       </p>
     </li>
@@ -104,6 +107,9 @@
   [aria-checked='true']::before {
     background-color: var(--ink);
     background-position: right;
+  }
+  .remedy {
+    margin-top: 10px;
   }
   .wrap {
     column-gap: 18px;

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import type { Fallacy } from '../../../lessons/extras/fallacies.ts';
+  import { fallacyPicture } from '../../../lessons/extras/fallacy-pictures.ts';
   import { handlePlayerKey } from '../../player/keys.ts';
   import { Player } from '../../player/player.svelte.ts';
   import RunStage from '../../player/RunStage.svelte';
@@ -14,7 +15,14 @@
 </script>
 
 <div class="picture" {@attach player.clock}>
-  {#if player.frame}<RunStage frame={player.frame} isPlaying={player.isPlaying} />{/if}
+  {#if player.frame}
+    {@const { stage, position } = player.frame}
+    <RunStage
+      frame={player.frame}
+      isPlaying={player.isPlaying}
+      draw={(plan) => fallacyPicture(id, { stage, plan, position, isFalse })}
+    />
+  {/if}
 </div>
 <div class="clock no-print" role="presentation" onkeydown={(event) => handlePlayerKey(event, player)}>
   <Transport {player} isBare />
