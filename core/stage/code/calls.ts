@@ -263,7 +263,7 @@ export function retryCode(program: Program): Lines {
   const waits = (above ?? below) ? '' : waitsComment(backoff, totalCalls);
   const pause =
     totalCalls > 1 && isRandom(backoff)
-      ? [`  except ${error}: jittered_backoff()`, '  except: jittered_backoff()']
+      ? [`  except ${error}: jittered_backoff()`, `  except ${error}: jitter()`]
       : `  except ${error}: pause()${waits}`;
   // A layer of the stack is a function, and only a service has `call`.
   const calls = callText(program, 'retry', hasKey ? ['key=order.id'] : []).map((call) =>
