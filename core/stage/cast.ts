@@ -58,6 +58,8 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   doorway?: string;
   /** In continuous time, keeps every request on the stage. `price` is in dollars, and `names` are for columns that have no actor. */
   ledger?: { layout: StageLedger['layout']; price: number; names?: Readonly<Record<string, string>> };
+  /** Its cards are layers that each retry the next. In continuous time, they are drawn as a tree of tries. */
+  isCascade?: boolean;
   /** Participants that get no box. */
   hides?: readonly string[];
   /** Puts ZooKeeper at the left, so that the cause is read before the harm. For scenes that omit the `recipe`. */

@@ -2,6 +2,7 @@ import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
 import { finishedStage } from './hindsight.ts';
+import { cascadeOf } from './hindsight/cascade.ts';
 import { withDoorway } from './hindsight/doorway.ts';
 import { withLockBoard } from './hindsight/lock-board.ts';
 import { withLedger } from './hindsight/ledger.ts';
@@ -34,6 +35,8 @@ export function streamingStage(run: Run, speed: number): Stage {
   const narration = narrationOf(run, stage.boxes);
   stage.steps = stageSteps(narration, stage.wires);
   for (const wire of stage.wires) delete wire.attempts;
+  if (run.scene?.isCascade)
+    return { ...stage, cascade: cascadeOf(stage, run), flights: [], clock: { speed, stretches: [] } };
   if (run.trace.header.vantage === 'client')
     stage.flights = recordedFlights(stage.flights ?? [], narration.episodes.transfers);
   const shown = withDoorway(stage, run);

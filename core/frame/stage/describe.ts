@@ -6,7 +6,6 @@ import {
   countRetrying,
   poolWords,
   elapsedMs,
-  jarWords,
   stopwatchWords,
   queueWords,
   retriesWords,
@@ -15,6 +14,7 @@ import {
 } from './call-words.ts';
 import { nameOf as plainName } from '../../text/names.ts';
 import { describeCache } from './cache.ts';
+import { layerFacts } from './cascade.ts';
 import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
@@ -46,6 +46,7 @@ function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
   if (stage.doorway && box.id !== stage.doorway.service) return doorwayFacts(stage.doorway, box.id, now);
   if (box.kind === 'zookeeper') return [...zookeeperFacts(stage, box, now), ...ticketFacts(stage, now, nameOf)];
   if (stage.ledger) return ledgerFacts(stage.ledger, box.id, now);
+  if (stage.cascade && box.kind === 'card') return layerFacts(stage.cascade, box.id, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now, nameOf);
   // For the living, their belief and whether it is false say as much as the padlock.
@@ -174,10 +175,6 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
       return tryWords(part, now)[0];
     case 'retries':
       return retriesWords(part, now)[0];
-    case 'multiplier':
-      return part.tokens
-        ? `${jarWords(valueAt(part.tokens, now) ?? 0)} for retries`
-        : `tries ${counted(part.limit, 'times')}`;
     case 'stopwatch':
       return `the call has taken ${formatDuration(elapsedMs(part, now))}, ${stopwatchWords(part, now)[0]}`;
     case 'cache':

@@ -22,7 +22,7 @@ import { drawThing, things } from './draw-thing.ts';
 import { drawVotes } from './draw-votes.ts';
 import { drawCache } from './draw-cache.ts';
 import { drawStopwatch } from './draw-stopwatch.ts';
-import { drawMultiplier, drawRetries, drawTries } from './draw-tries.ts';
+import { drawRetries, drawTries } from './draw-tries.ts';
 import { drawQueue, drawSlots, drawThreads } from './draw-work.ts';
 import { divide } from './plan.ts';
 import { baseline, clamp, drawMeter, drawTag, middleOf, type Scene, tagWidth, writeFitting } from './scene.ts';
@@ -40,7 +40,6 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'threads') drawThreads(scene, part, room);
   else if (part.is === 'tries') drawTries(scene, part, room);
   else if (part.is === 'retries') drawRetries(scene, part, room);
-  else if (part.is === 'multiplier') drawMultiplier(scene, part, room);
   else if (part.is === 'stopwatch') drawStopwatch(scene, part, room);
   else if (part.is === 'cache') drawCache(scene, part, room);
   else if (part.is === 'breaker') drawBreaker(scene, part, room);

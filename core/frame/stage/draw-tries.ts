@@ -5,10 +5,9 @@ import type { Tone } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { retriesWords, tryWords } from './call-words.ts';
-import { drawJar } from './draw-jar.ts';
 import { drawCaption, isTall, winding } from './draw-work.ts';
 import { seconds } from './pen.ts';
-import { baseline, centreOf, clamp, inset, middleOf, type Scene, writeFitting } from './scene.ts';
+import { baseline, clamp, inset, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, StageTry, Timed } from './stage.ts';
 import { indexAt, type Instant, type Track, valueAt } from './track.ts';
 
@@ -70,10 +69,4 @@ export function drawRetries(scene: Scene, part: PartOf<'retries'>, room: Box): v
       pitch * (tone ? 0.38 : 0.15),
     );
   }
-}
-
-export function drawMultiplier(scene: Scene, { limit, tokens }: PartOf<'multiplier'>, room: Box): void {
-  const height = Math.min(room.height, 170);
-  if (tokens) return drawJar(scene, tokens, inset(room, 0, (room.height - height) / 2));
-  scene.pen.text(limit > 1 ? 'strong ink' : '', centreOf(room), `×${limit}`, isTall(room) ? 40 : 22);
 }

@@ -1,6 +1,7 @@
 /** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
 import type { Box } from '../figure/shape.ts';
 import { closeUpFrames, closeUpOf } from './close-up.ts';
+import { cascadeFrames } from './cascade.ts';
 import { doorwayFrames } from './doorway.ts';
 import { lockBoardFrames } from './lock-board.ts';
 import { ledgerFrames } from './ledger.ts';
@@ -87,6 +88,7 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   if (stage.doorway) return doorwayFrames(stage.boxes, stage.doorway, room);
   if (closeUpOf(stage)) return closeUpFrames(stage, room);
   if (stage.ledger) return ledgerFrames(stage.ledger, room, head);
+  if (stage.cascade) return cascadeFrames(stage.cascade, room);
   const columns = columnsOf(stage);
   if (stage.lockBoard) return lockBoardFrames(stage.lockBoard, room);
   const isNarrow = room.width < 520;
@@ -132,7 +134,6 @@ const hasNamedPages = (box: StageBox): boolean =>
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
   if (columns === 3 && stage.boxes.some(hasRounds)) return { below: 0.21, code: 0.23, above: 0.42 }[box.tier];
-  if (columns > 4 && stage.clock) return { below: 0.55, code: 0.6, above: 1.5 }[box.tier] / columns;
   if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
   if (hasTimers(stage))
     return (isNarrow ? { below: 0.24, code: 0.34, above: 0.24 } : { below: 0.2, code: 0.3, above: 0.16 })[box.tier];

@@ -70,7 +70,7 @@ export function planStage(
   const stage = code ? whole : withoutPanelCode(whole);
   const { width, height } = size;
   const isPhone = width < 520;
-  const isWide = width >= acrossFrom || fitsNarrowColumns(stage);
+  const isWide = width >= acrossFrom || stage.cascade !== undefined || fitsNarrowColumns(stage);
   const path = pathOf(stage);
   const hasColumns = path !== undefined || (isWide && suitsAcross(stage));
   const isAcross = stage.steps.length > 0 || code ? hasColumns : stage.wires.length > 0;
@@ -204,7 +204,7 @@ function growthOf(stage: Stage): number[] {
   const ofPart = (part: StagePart) =>
     part.is === 'clock' || 'shelf' in part
       ? 110
-      : ['votes', 'price', 'multiplier', 'bills'].includes(part.is) || 'on' in part
+      : ['votes', 'price', 'bills'].includes(part.is) || 'on' in part
         ? 40
         : 0;
   const ofBox = (box: StageBox) => ('parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' ? 50 : 0);
@@ -262,7 +262,6 @@ const partWeights: Record<StagePart['is'], number> = {
   threads: 5,
   tries: 4,
   retries: 4,
-  multiplier: 4,
   stopwatch: 4,
   cache: 4,
   breaker: 4,

@@ -5,18 +5,16 @@ import type { Step } from '../../facts/steps.ts';
 import { wordsFor } from '../../frame/reading/words.ts';
 import type { CrowdBox, StagePart, StageTry, Status, SwitchState, Timed } from '../../frame/stage/stage.ts';
 import type { Track } from '../../frame/stage/track.ts';
-import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Typed } from '../../trace/record.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
-import { emits, inputOf } from '../code/listing.ts';
+import { inputOf } from '../code/listing.ts';
 import { add, derived, inHindsight, keptIf, latest, merged, openTrack, put, totalOf, trackOf } from '../fold.ts';
 import { windowOf } from './breaker-window.ts';
 import { deathsOf } from './condition.ts';
-import { tokensOf } from './budget.ts';
 import { mostJobs, mostSlots } from './services.ts';
 import { Workload } from './workload.ts';
 
@@ -130,7 +128,6 @@ function retriesOf(feed: Feed, cast: Cast, copies: readonly Member[]): Caller {
     const status = derived(feed, [tries], () => statuses[latest(tries)!.phase]);
     return { status, parts: [{ is: 'tries', tries, ...(limit < Infinity && { limit }) }] };
   }
-  if (cast.isStory) return multiplierOf(feed, cast, copies, limit);
   const counts = { calling: openTrack(feed, 0), sleeping: openTrack(feed, 0) };
   const phases = new Map<string, string>();
   merged(...copies.map(({ steps }) => steps)).forEach((step) => {
@@ -140,17 +137,6 @@ function retriesOf(feed: Feed, cast: Cast, copies: readonly Member[]): Caller {
       add(count, step, Number(after === phase) - Number(before === phase));
   });
   return { parts: [{ is: 'retries', ...counts }] };
-}
-
-function multiplierOf(feed: Feed, cast: Cast, copies: readonly Member[], limit: number): Caller {
-  const tokens = tokensOf(feed, cast, copies[0]!);
-  const calls = totalOf(feed, merged(...copies.map(({ steps }) => steps)), (step) => {
-    // A retry that the budget refuses is never sent.
-    const isRefused = tokens !== undefined && textOf(step.event['outcome'], 'error') === 'overBudget';
-    return Number(emits(step, 'call')) - Number(isRefused);
-  });
-  const status = derived(feed, [calls], (): Status => ({ text: counted(latest(calls)!, 'calls'), tone: 'calls' }));
-  return { status, parts: [{ is: 'multiplier', limit, ...(tokens && { tokens }) }] };
 }
 
 /** A `caller` also takes locks and permits, which its place shows, so only its sleeps are followed. */

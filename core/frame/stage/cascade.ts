@@ -1,0 +1,85 @@
+import { bisect } from '../../collections/bisect.ts';
+import { counted } from '../../text/count.ts';
+import type { Box } from '../figure/shape.ts';
+import { jarWords } from './call-words.ts';
+import { type Instant, type Track, valueAt } from './track.ts';
+
+/**
+ * Layers that each retry the next, drawn as a tree with a branch for each try. It replaces their cards and wires.
+ *
+ *                        ╭─ try 2 ─<
+ *   callers ──question──▶┼─ try 1 ─<   one leaf for each call that a question can cause ──▶ service
+ *                        ╰─ try 3 ─<
+ */
+export interface StageCascade {
+  /** Boxes. */
+  callers: string;
+  service: string;
+  /** The outermost first. */
+  layers: CascadeLayer[];
+  questions: CascadeCall[];
+  /** The service's calls, by the tries that led to them: 1.1.1 first, then 1.1.2. */
+  leaves: CascadeCall[][];
+  /** The most calls that any one question has caused. */
+  mostCalls: Track<number>;
+  /** How many calls may wait at the service, if it has a limit. */
+  waitingRoom?: number | undefined;
+}
+
+export interface CascadeLayer {
+  box: string;
+  /** How often it tries a call. */
+  limit: number;
+  /** The retries that it can afford, and those that it has been denied. */
+  budget?: { tokens: Track<number>; denied: Track<number> } | undefined;
+}
+
+export interface CascadeCall {
+  fromMs: number;
+  /** Infinity if it never ends. */
+  toMs: number;
+  outcome: 'answered' | 'failed' | 'timedOut';
+}
+
+/** The columns' shares of the stage's width. The layers divide what is left. */
+const wideShares = { callers: 0.17, service: 0.28, gap: 0.008 };
+const narrowShares = { callers: 0.185, service: 0.28, gap: 0.005 };
+
+export function cascadeFrames({ callers, service, layers }: StageCascade, room: Box): Map<string, Box> {
+  const shares = room.width < 520 ? narrowShares : wideShares;
+  const pitch = (1 - shares.callers - shares.service - shares.gap) / layers.length;
+  const column = (from: number, share: number): Box => ({ ...room, x: from * room.width, width: share * room.width });
+  return new Map(layers.map(({ box }, i) => [box, column(shares.callers + shares.gap + i * pitch, pitch - shares.gap)]))
+    .set(callers, column(0, shares.callers))
+    .set(service, column(1 - shares.service, shares.service));
+}
+
+/** @returns how many leaves there are on each branch of a layer. */
+export function leavesPerBranch({ layers }: Pick<StageCascade, 'layers'>, depth: number): number {
+  return layers.slice(depth + 1).reduce((product, { limit }) => product * limit, 1);
+}
+
+/** @returns how many of these calls have been made by then. */
+export function madeBy(calls: readonly CascadeCall[], atMs: number): number {
+  return bisect(calls, ({ fromMs }) => fromMs > atMs);
+}
+
+export function outcomeAt({ toMs, outcome }: CascadeCall, { atMs }: Instant): CascadeCall['outcome'] | 'waiting' {
+  return atMs < toMs ? 'waiting' : outcome;
+}
+
+/** Each try of a layer goes straight on to the service, by the first try of every layer below it. */
+export function callsMade(cascade: StageCascade, depth: number, { atMs }: Instant): number {
+  const span = leavesPerBranch(cascade, depth);
+  return cascade.leaves.reduce((sum, calls, leaf) => sum + (leaf % span === 0 ? madeBy(calls, atMs) : 0), 0);
+}
+
+/** @returns what a screen reader says about a layer. */
+export function layerFacts(cascade: StageCascade, box: string, now: Instant): string[] {
+  const depth = cascade.layers.findIndex((layer) => layer.box === box);
+  const { limit, budget } = cascade.layers[depth]!;
+  const facts = [`tries ${counted(limit, 'times')}`, `has made ${counted(callsMade(cascade, depth, now), 'calls')}`];
+  if (!budget) return facts;
+  const tokens = jarWords(valueAt(budget.tokens, now) ?? 0);
+  return [...facts, `${tokens} for retries`, `${valueAt(budget.denied, now) ?? 0} denied`];
+}

@@ -1,0 +1,86 @@
+/** Reads a cascade from a run. A call's id tells its tries: `ana/asker#1.3.2` is the second try of the third. */
+import { errorIn, isAnswered, isSuccess, requestsIn } from '../../facts/calls.ts';
+import { stepsOf } from '../../facts/steps.ts';
+import type { CascadeCall, CascadeLayer, StageCascade } from '../../frame/stage/cascade.ts';
+import { columnsOf } from '../../frame/stage/plan-across.ts';
+import type { Stage } from '../../frame/stage/stage.ts';
+import { setValue, type Track } from '../../frame/stage/track.ts';
+import { applyToBudget, openingBalance, type RetryBudget, tokensLeft } from '../../machines/retry/budget.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
+import { ownedBy } from '../code/program.ts';
+import { emits } from '../code/listing.ts';
+import { latest } from '../fold.ts';
+import type { Run } from '../run.ts';
+
+/** @param stage a chain of boxes: the callers, a card for each layer, and a service with a queue. */
+export function cascadeOf(stage: Stage, run: Run): StageCascade {
+  const chain = columnsOf(stage).flat();
+  const callers = chain[0]!;
+  const service = chain.at(-1)!;
+  const layers = chain.slice(1, -1).map(({ id, members }) => layerOf(run, id, members));
+  const questions = Object.keys(ownedBy(callers.members, run.actors))
+    .flatMap((address) => requestsIn(stepsOf(run.trace, address)))
+    .map((call): CascadeCall => {
+      return { fromMs: call.fromMs, toMs: call.toMs, outcome: isAnswered(call) ? 'answered' : 'failed' };
+    });
+  return {
+    callers: callers.id,
+    service: service.id,
+    layers,
+    questions,
+    ...callsAt(run, service.id, layers),
+    waitingRoom: numberOf(run.actors[service.id]?.input, 'waitingRoom'),
+  };
+}
+
+function layerOf(run: Run, box: string, members: readonly string[]): CascadeLayer {
+  const retry = Object.values(ownedBy(members, run.actors)).find(({ machine }) => machine.id === 'retry')!;
+  const below = retry.wires?.['call']?.[0] ?? '';
+  const budget = run.actors[below]?.machine.id === 'retryBudget' ? budgetAt(run, below) : undefined;
+  return { box, limit: numberOf(retry.input, 'totalCalls')!, budget };
+}
+
+/** Limitation: it follows only a budget that calls earn, not one that answers do. */
+function budgetAt({ trace, actors }: Run, address: string): CascadeLayer['budget'] {
+  const { budget } = actors[address]!.input as { budget: RetryBudget };
+  const tokens: Track<number> = [];
+  const denied: Track<number> = [];
+  let balance = openingBalance(budget);
+  for (const step of stepsOf(trace, address)) {
+    const entry = (numberOf(step.event, 'attempt') ?? 1) > 1 ? 'retry' : 'request';
+    if (emits(step, 'call')) balance = applyToBudget(budget, balance, entry, step.atMs);
+    setValue(tokens, step, tokensLeft(budget, balance, step.atMs) / budget.perRetry);
+    if (step.effects.some((effect) => errorIn(effect) === 'overBudget'))
+      setValue(denied, step, (latest(denied) ?? 0) + 1);
+  }
+  return { tokens, denied };
+}
+
+function callsAt(run: Run, service: string, layers: CascadeLayer[]): Pick<StageCascade, 'leaves' | 'mostCalls'> {
+  const count = layers.reduce((product, { limit }) => product * limit, 1);
+  const leaves = Array.from({ length: count }, (): CascadeCall[] => []);
+  const mostCalls: Track<number> = [];
+  const callsByQuestion = new Map<string, number>();
+  const open = new Map<string | undefined, CascadeCall>();
+  function end(id: string | undefined, toMs: number, outcome: CascadeCall['outcome']): void {
+    const call = open.get(id);
+    if (call) Object.assign(call, { toMs, outcome });
+    open.delete(id);
+  }
+  for (const step of stepsOf(run.trace, service)) {
+    const { atMs, event, effects } = step;
+    const id = textOf(event, 'call') ?? '';
+    if (event.type === 'cancel') end(id, atMs, 'timedOut');
+    if (event.type === 'call') {
+      const [question = '', ...tries] = id.split('.');
+      const call: CascadeCall = { fromMs: atMs, toMs: Infinity, outcome: 'timedOut' };
+      leaves[layers.reduce((leaf, { limit }, depth) => leaf * limit + Number(tries[depth]) - 1, 0)]!.push(call);
+      open.set(id, call);
+      callsByQuestion.set(question, (callsByQuestion.get(question) ?? 0) + 1);
+      setValue(mostCalls, step, Math.max(latest(mostCalls) ?? 0, callsByQuestion.get(question)!));
+    }
+    for (const settled of effects.filter(({ type }) => type === 'settled'))
+      end(textOf(settled, 'call'), atMs, isSuccess(settled) ? 'answered' : 'failed');
+  }
+  return { leaves, mostCalls };
+}
