@@ -10,6 +10,8 @@ export class RetryFacts {
   readonly retrying = new Set<string>();
   /** Calls that are on the wire or at the service, wanted or not. */
   underway = 0;
+  /** Requests that have ended in an error. */
+  gaveUp = 0;
   /** When each of these last happened. */
   readonly lastMs = { answer: -Infinity, error: -Infinity, lateAnswer: -Infinity, givingUp: -Infinity };
   /** Since the reader last sent something: when, the calls made, and the number of the latest try. */
@@ -28,6 +30,7 @@ export class RetryFacts {
     if (to !== 'idle') return void (to === 'trying' ? this.busy : this.retrying).add(actor);
     this.busy.delete(actor);
     this.retrying.delete(actor);
+    if (!isSuccess(event)) this.gaveUp++;
     this.lastMs[isSuccess(event) ? 'answer' : 'givingUp'] = atMs;
   }
 

@@ -57,6 +57,14 @@ test('backoff and jitter don’t recover while new users keep arriving, until th
   }
 });
 
+test('a budget recovers at full traffic from an outage that leaves the same clients stuck without one', () => {
+  for (const seed of seeds.slice(0, 10)) {
+    const play = playBeat(primer, 'budget', seed);
+    expect(play.number('healedMs'), `seed ${seed}`).toBeLessThan(25_000);
+    expect(Number(/(\d+) would/.exec(play.progress.reply!.html)![1]), `seed ${seed}`).toBeGreaterThanOrEqual(20);
+  }
+});
+
 test('after three waves, twenty clients sleep beside an idle service', () => {
   for (const seed of seeds) expect(playBeat(primer, 'waves', seed).number('retrying')).toBe(20);
 });

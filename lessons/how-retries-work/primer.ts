@@ -1,12 +1,14 @@
 import { callTurns, healths } from '../../core/cast/visible-calls.ts';
 import { callKnobs, healthControls, trafficControl } from '../kit/source/open/call-controls.ts';
 import { type BeatSetup, definePrimer } from '../kit/source/open/primer.ts';
-import { doubling, fixed, jittered, retrying, type Retrying } from './cast.ts';
+import { doubling, fixed, jittered, retrying, type Retrying, tenthOfCalls } from './cast.ts';
 import { RetryFacts } from './facts.ts';
 
 const traffic = 4;
 const ana = { clients: 1, backoff: fixed, timeoutMs: 3000, workers: 1, queue: Infinity };
 const crowd = { ...ana, clients: 50, tries: 100, workers: 5, queue: 20 };
+/** So many clients that at 4 requests a second, each finds one that is free: nothing holds new users back. */
+const openCrowd = { clients: 100, tries: 4, backoff: jittered };
 
 function outage(title: string, changes: Partial<Retrying>): BeatSetup {
   return {
@@ -20,6 +22,16 @@ function outage(title: string, changes: Partial<Retrying>): BeatSetup {
     foldsChart: true,
     holdsAtReply: true,
     stepMs: 1000,
+  };
+}
+
+/** The reader arrives when every client has had a request fail, and so has spent what it had saved. */
+function longOutage(title: string, changes: Partial<Retrying>): BeatSetup {
+  return {
+    ...outage(title, { ...openCrowd, ...changes }),
+    knobs: { traffic, service: healths.indexOf('down') },
+    startMs: 30_000,
+    showMe: { recovered: ['healthy'] },
   };
 }
 
@@ -84,6 +96,7 @@ export default definePrimer({
   },
   numbers: {
     retrying: ({ retrying }) => retrying.size,
+    gaveUp: ({ gaveUp }) => gaveUp,
     attempt: ({ burst }) => burst.attempt,
     calls: ({ burst }) => burst.calls,
     tookMs: ({ burst, lastMs }) => lastMs.answer - burst.atMs,
@@ -125,9 +138,8 @@ export default definePrimer({
       foldsChart: true,
       restsWhen: 'long-quiet',
     },
-    // So many clients that at 4 requests a second, each finds one that is free: nothing holds new users back.
     limits: {
-      ...outage('New users keep arriving', { clients: 100, tries: 4, backoff: jittered }),
+      ...outage('New users keep arriving', openCrowd),
       controls: ['traffic', 'healthy', 'slow', 'down'],
       showMe: {
         'forty-retry': ['down', { slide: 'traffic', to: traffic }],
@@ -135,5 +147,7 @@ export default definePrimer({
         recovered: ['healthy', { slide: 'traffic', to: 1 }],
       },
     },
+    budget: { ...longOutage('With a budget', { budget: tenthOfCalls }), ghost: 'no-budget' },
+    'no-budget': longOutage('No budget', {}),
   },
 });
