@@ -47,7 +47,7 @@ export function answersAgain(asker: string, model: string, withinMs: number): Ch
  * @returns the record at which the model recovered: its slowdown or the last fault of its process ended, whichever is
  * later. Undefined if it never does.
  */
-function wellAgain(trace: Trace, model: string): TraceRecord | undefined {
+export function wellAgain(trace: Trace, model: string): TraceRecord | undefined {
   const [, quick] = stepsOf(trace, model).filter(({ event }) => event.type === 'slow');
   const stops = outagesOf(trace, model).filter(({ how }) => how !== 'cut');
   if (!quick || stops.some(({ over }) => !over)) return undefined;

@@ -8,6 +8,7 @@ import { count, ms, seconds } from '../kit/knobs.ts';
 import { lesson } from '../kit/lesson.ts';
 import { hears, last, emits, type Match } from '../kit/story/events.ts';
 import { load, slowness } from './lanes.ts';
+import { numbers } from './numbers.ts';
 import { answersAgain, callsForOne, noneForNobody, fewRepeats, storm, recoveryMs } from './checks.ts';
 
 const knobs = {
@@ -22,10 +23,15 @@ type Knobs = Readonly<Record<keyof typeof knobs, number>>;
 
 /** The model's response time, normally and while it's slow. */
 const [serviceMs, slowMs] = [150, 2000];
+/** How many calls may wait, if the model limits its queue. */
+const waitingRoom = 5;
 /** How long users keep asking. */
 const forMs = 70_000;
 
+/** Full jitter halves the average wait, so retries also come sooner. */
 const random: Backoff = { kind: 'exponential', baseMs: 1000, factor: 2, windowCapMs: 8000, jitter: 'full' };
+/** The primer's jitter. It waits as long on average as the layers do without it. */
+const spread: Backoff = { ...random, jitter: { times: [0, 2] } };
 const quick: Backoff = { kind: 'exponential', baseMs: 100, factor: 2 };
 
 /** @param triesOf how often each layer tries; the knob's value by default. */
@@ -67,6 +73,7 @@ export default lesson({
   ],
   endMs: forMs,
   latencyMs: null,
+  scene: { isCascade: true },
   timedFaults: {
     slowdown: {
       label: 'The model is slow',
@@ -80,6 +87,11 @@ export default lesson({
     'queue-drains': queueDrains,
     'app-gives-up': emits('app', 'settled'),
   },
+  conditions: {
+    /** A call at the end of a full queue can't be answered in time. */
+    'short-timeout': ({ header }) => header.knobs['tryMs']! < (waitingRoom + 1) * serviceMs,
+  },
+  numbers,
   axisMs: forMs,
   lanes: [
     askerLane('ana', 'Ana', 'ana/asker'),
@@ -91,17 +103,17 @@ export default lesson({
     calls('questions', 'The questions', 'users/client'),
   ],
   remedies: {
-    random: {
-      title: 'Back off, with jitter',
+    spread: {
+      title: 'Jitter, with the same average wait',
       summary: 'Some users wait longer.',
       knobs: crowd,
-      cast: asking({ backoff: random }),
+      cast: asking({ backoff: spread }),
     },
     bounded: {
       title: 'A short queue at the model',
       summary: 'The server has to be yours, and it refuses bursts.',
       knobs: crowd,
-      cast: asking({ waitingRoom: 5 }),
+      cast: asking({ waitingRoom }),
     },
     budget: {
       title: 'A retry budget in the library',
@@ -124,6 +136,12 @@ export default lesson({
   },
   variants: {
     crowd: { title: 'Three layers retry', summary: 'Everybody asks, and the model is slow for a while.', knobs: crowd },
+    random: {
+      title: 'Back off, with jitter',
+      summary: 'Full jitter halves the average wait, so the queue grows faster.',
+      knobs: crowd,
+      cast: asking({ backoff: random }),
+    },
     cancel: {
       title: 'Cancel when Ana leaves',
       summary: 'Every layer has to pass the cancellation on.',
@@ -211,7 +229,7 @@ expect the model never recovers`,
     'stays-down': {
       statement: 'Half a minute after the model is well, most questions still get no answer.',
       check: reached(getsUp),
-      of: ['crowd', 'random', 'cancel'],
+      of: ['crowd', 'random', 'spread', 'cancel'],
     },
     'gets-up': {
       statement: 'Half a minute after the model is well, at least half of the questions are answered again.',

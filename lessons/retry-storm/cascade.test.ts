@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { callsMade } from '../../core/frame/stage/cascade.ts';
+import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import { runOf } from '../kit/fixtures/means.ts';
+import { storyStage } from '../kit/stage.ts';
+import lesson from './lesson.ts';
+
+const end = instantAt(70_000);
+const cascadeIn = (variant: string, knobs = {}) =>
+  storyStage(lesson, runOf(lesson, variant, lesson.seed, knobs), { speed: 3 }).cascade!;
+
+test('one question takes each of the 27 ways once, and every call times out', () => {
+  const cascade = cascadeIn('as-written');
+  expect(cascade.leaves.map((calls) => calls.map(({ outcome }) => outcome))).toEqual(Array(27).fill(['timedOut']));
+  expect([0, 1, 2].map((depth) => callsMade(cascade, depth, end))).toEqual([3, 9, 27]);
+  expect(valueAt(cascade.mostCalls, end)).toBe(27);
+});
+
+test('a retry that the budget denies takes no branch, and its question fails', () => {
+  const { leaves, layers, questions } = cascadeIn('both', { perSecond: 1 });
+  const [first = [], ...retries] = leaves;
+  expect(first).toHaveLength(questions.length);
+  expect(retries.flat().length).toBeLessThanOrEqual(questions.length / 10);
+  expect(questions.filter(({ outcome }) => outcome === 'failed')).toHaveLength(
+    valueAt(layers[2]!.budget!.denied, end)!,
+  );
+});
