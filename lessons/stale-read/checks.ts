@@ -7,6 +7,9 @@ import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { at, no, topic, recordOf } from '../kit/outcome/note.ts';
 import type { OutcomeReader } from '../kit/outcome/outcome.ts';
 
+/** The order's first address, and those that Ana changes it to. */
+export const streets = ['Elm St', 'Oak Ave', 'Pine Rd'] as const;
+
 /**
  * A read that begins after a change gives the changed value, or a newer one. Where the reader asked its server to catch up first, the
  * read begins with that. Measures how long ago the change was when the first such read began.
@@ -112,7 +115,9 @@ function judgeUses(trace: Trace, does: string, useIn: (step: Step) => Use | unde
   return { verdict: isComplete(trace) && uses > 0 ? 'holds' : 'unknown' };
 }
 
-export const parcelAddress: OutcomeReader = (trace, { goal }) => {
+export const parcelAddress: OutcomeReader = (trace) => {
+  // The earlier edition has no story, and so no goal is passed in.
+  const goal = actsOnLatest(trace);
   const [note, read] = [topic('parcel', 'The parcel goes to'), topic('stale-read', 'Stale read')];
   const staleMs = recordOf(trace, readsLatest(trace))?.atMs;
   const stale = staleMs === undefined ? no(trace, read) : read('open', `yes, ${at(staleMs)}`, undefined, staleMs);

@@ -2,8 +2,10 @@ import { expect, test } from 'vitest';
 import { meansFor, runOf } from '../kit/fixtures/means.ts';
 import { choose } from '../kit/choose.ts';
 import { draw, play } from '../kit/run.ts';
+import { describeStage } from '../../core/frame/stage/describe.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
+import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { claimed, played } from '../../core/check/fixtures/played.ts';
@@ -13,7 +15,7 @@ const { simulate } = meansFor(lesson);
 const asWritten = draw(lesson, simulate('as-written'));
 const corrected = draw(lesson, simulate('corrected'));
 
-/** A lane as lines of text: `2.1–5.5 ground old address`, in seconds, without what is too short to be seen. */
+/** A lane as lines of text: `2.1–5.5 ground Elm St`, in seconds, without what is too short to be seen. */
 function lane({ lanes }: Figure, id: string): string[] {
   const s = (ms: number) => (ms / 1000).toFixed(1);
   return lanes
@@ -25,7 +27,7 @@ function lane({ lanes }: Figure, id: string): string[] {
 }
 
 test('a server that is cut off has the old value until it catches up, and the two disagree', () => {
-  expect(lane(asWritten, 'server-1')).toEqual(['0.2–5.5 ground done old address', '5.5–10.0 ground holds new address']);
+  expect(lane(asWritten, 'server-1')).toEqual(['0.2–5.5 ground done Elm St', '5.5–10.0 ground holds Oak Ave']);
   const [band, ...more] = asWritten.bands;
   expect(more).toEqual([]);
   expect(band).toMatchObject({ between: ['server-3', 'server-1'], toMs: asWritten.lanes[2]!.spans[1]!.fromMs });
@@ -50,7 +52,7 @@ test('what somebody knows is wrong once a newer value is confirmed, and to act o
     [
       "0.0–3.0 none done",
       "3.0–4.5 bar holds wrong packs",
-      "4.5–10.0 bar harm shipped to the old address",
+      "4.5–10.0 bar harm shipped to Elm St",
     ]
   `);
   expect(asWritten.arrows.filter(({ tone }) => tone === 'harm')).toMatchObject([{ from: 'server-1', to: 'bo' }]);
@@ -58,7 +60,7 @@ test('what somebody knows is wrong once a newer value is confirmed, and to act o
 
 test('servers have the number of a version, which travels with what is read and marked', () => {
   const numbers = ({ spans }: Figure['lanes'][number]) => spans.map(({ label, number }) => `${number} ${label}`);
-  expect(numbers(corrected.lanes[1]!)).toEqual(['0 old address', '1 new address', '2 new address, shipped']);
+  expect(numbers(corrected.lanes[1]!)).toEqual(['0 Elm St', '1 Oak Ave', '2 Oak Ave, shipped']);
   const ofBo = corrected.arrows.filter(({ from, to }) => to === 'bo' || from === 'bo');
   expect(ofBo.filter(({ from }) => from !== 'ana').map(({ label, refused = false }) => [label, refused])).toEqual([
     ['version 0', false],
@@ -75,26 +77,26 @@ test('a write that names an old version is refused', () => {
       "3.0–4.5 bar holds wrong packs",
       "4.5–5.6 thin calls",
       "5.6–7.1 bar holds packs again",
-      "7.1–10.0 ground holds shipped to the new address",
+      "7.1–10.0 ground holds shipped to Oak Ave",
     ]
   `);
   expect(corrected.arrows.filter(({ refused }) => refused)).toMatchObject([{ from: 'bo', to: 'server-3' }]);
 });
 
-test('after a second change, the new address is called outdated', () => {
+test('after a second change, shipping to the first is harm', () => {
   const choices = choose(lesson, { variant: 'sync', knobs: [['trouble', 'second change']] });
-  expect(lane(draw(lesson, play(lesson, choices)), 'bo').at(-1)).toMatch(/harm shipped to the outdated address$/);
+  expect(lane(draw(lesson, play(lesson, choices)), 'bo').at(-1)).toMatch(/harm shipped to Oak Ave$/);
 });
 
 test('a reader who cannot see the figure is told who read what, and what came of it', () => {
   const texts = asWritten.told.map(({ text }) => text);
   expect(texts.slice(-6)).toEqual([
-    'Ana: wrote the new address.',
+    'Ana: wrote Oak Ave.',
     'Bo: reads.',
-    'Bo’s server: version 0. Bo: packs for the old address.',
-    'Bo: shipped to the old address.',
+    'Bo’s server: version 0. Bo: packs for Elm St.',
+    'Bo: shipped to Elm St.',
     'Bo’s server: back.',
-    'Bo’s server: new address.',
+    'Bo’s server: Oak Ave.',
   ]);
 });
 
@@ -164,5 +166,14 @@ test('nobody who ships nothing ships to the latest address', () => {
 
 test('a change after the parcel has left is not drawn as harm', () => {
   const figure = draw(lesson, runOf(lesson, 'version', lesson.seed, { trouble: 1, againAtMs: 8000 }));
-  expect(lane(figure, 'bo').at(-1)).toContain('holds shipped to the new address');
+  expect(lane(figure, 'bo').at(-1)).toContain('holds shipped to Oak Ave');
+});
+
+test.each([
+  ['as-written', 'a parcel for Elm St (read v0 at 3.0 s)'],
+  ['sync', 'a parcel for Oak Ave (synced, read v1 at 5.6 s)'],
+  ['corrected', 'a parcel for Elm St (still v0? refused), a parcel for Oak Ave (still v1? yes)'],
+])('in %s, Bo ends with %s', (variant, parcels) => {
+  const stage = stageFor(lesson, runOf(lesson, variant));
+  expect(describeStage(stage, stage.steps.at(-1)!).at(-1)).toContain(parcels);
 });

@@ -60,8 +60,8 @@ export function disagree(between: [string, string]): BandOf {
   };
 }
 
-/** What Ana first changes the order to. */
-export const newAddress = 'new address';
+/** The earlier edition's values aren't street names, and need an article. */
+const named = (value: string): string => (value.endsWith('address') ? `the ${value}` : value);
 
 /** Adds the number of its version to each value of a copy. */
 export function numbered(laneOf: LaneOf): LaneOf {
@@ -81,9 +81,9 @@ export function knowledgeLane(actor: string): LaneOf {
       if (mark === 'waits' || mark === 'calls') return { atMs, look: 'thin', tone: mark, says: word };
       if (!last) return { atMs, ...blank };
       if (mark === 'done') return { atMs, ...shipped(last.value, last.outdatedMs <= shippedMs) };
-      if (machineOf(actor) === 'writer') return { atMs, ...blank, says: `wrote the ${last.value}` };
+      if (machineOf(actor) === 'writer') return { atMs, ...blank, says: `wrote ${named(last.value)}` };
       const label = steps.some((step) => step.to === 'marking' && step.atMs < atMs) ? 'packs again' : 'packs';
-      return { atMs, look: 'bar', tone: 'holds', label, says: `${label} for the ${last.value}` };
+      return { atMs, look: 'bar', tone: 'holds', label, says: `${label} for ${named(last.value)}` };
     });
     const outdated = known.map(({ atMs, outdatedMs }, i) => {
       return { fromMs: Math.max(atMs, outdatedMs), toMs: known[i + 1]?.atMs ?? Infinity };
@@ -100,7 +100,7 @@ export function knowledgeLane(actor: string): LaneOf {
 /** Shipping to an address that has been replaced is harm. */
 function shipped(value: string, isOutdated: boolean): Look {
   // After a second change, what was the new value is out of date, too.
-  const says = `shipped to the ${isOutdated && value === newAddress ? 'outdated address' : value}`;
+  const says = `shipped to ${named(isOutdated && value === 'new address' ? 'outdated address' : value)}`;
   return isOutdated ? { ...ground('harm', says, 'shipped'), look: 'bar' } : ground('holds', says, 'shipped');
 }
 

@@ -1,20 +1,23 @@
 import type { Box } from '../figure/shape.ts';
 import { type Point, rect } from '../figure/sheet.ts';
-import { drawThing } from './draw-thing.ts';
+import { drawThing, thingBox } from './draw-thing.ts';
 import { drawBreak } from './draw-wires.ts';
+import { seconds } from './pen.ts';
 import { serverCells } from './routes.ts';
 import { arrowhead, baseline, centreOf, drawStatus, middleOf, type Scene, writeFitting } from './scene.ts';
-import type { StageServer, Status, ZooKeeperBox } from './stage.ts';
+import type { StageServer, ZooKeeperBox } from './stage.ts';
 import { valueAt } from './track.ts';
 
 const nameHeight = 18;
+
+const diskRoom = (cell: Box): Box => ({ ...cell, height: cell.height - nameHeight });
 
 export function drawServers(scene: Scene, zookeeper: ZooKeeperBox): void {
   const cells = serverCells(scene, zookeeper);
   const leader = zookeeper.servers.findIndex(({ link }) => !link);
   for (const [index, server] of zookeeper.servers.entries()) {
     (server.copy ? drawCopy : drawServer)(scene, server, cells[index]!);
-    if (server.link) drawLink(scene, valueAt(server.link, scene.now), cells[leader]!, cells[index]!);
+    if (server.link) drawLink(scene, server, cells[leader]!, cells[index]!);
   }
 }
 
@@ -29,12 +32,11 @@ function drawServer(scene: Scene, { name, status }: StageServer, cell: Box): voi
 function drawCopy(scene: Scene, { name, status, copy = [] }: StageServer, cell: Box): void {
   const [now, held] = [valueAt(status, scene.now), valueAt(copy, scene.now)];
   const tone = now?.tone === 'waits' ? 'waits' : held?.version ? 'holds' : 'done';
-  const value = {
-    text: held?.data ?? '',
-    short: held?.data.split(', ').at(-1)!.split(' ')[0],
-    note: held && `version ${held.version}`,
-  };
-  drawThing(scene, 'disk', { ...value, tone }, { ...cell, height: cell.height - nameHeight });
+  // What a reader has added after a comma goes beside the version: `Oak Ave, shipped`.
+  const [text = '', mark] = held?.data.split(', ') ?? [];
+  const note = held && (mark === undefined ? `version ${held.version}` : `v${held.version}, ${mark}`);
+  const value = { text, short: text.split(' ')[0], note };
+  drawThing(scene, 'disk', { ...value, tone }, diskRoom(cell));
   const lettering = { look: 'ink', size: scene.plan.sizes.text, width: cell.width + 6 };
   writeFitting(
     scene,
@@ -45,23 +47,26 @@ function drawCopy(scene: Scene, { name, status, copy = [] }: StageServer, cell: 
 }
 
 /** An arrow from the leader to a follower. It passes over a server that stands between them, and then has room for words. */
-function drawLink(scene: Scene, status: Status | null | undefined, leader: Box, follower: Box): void {
-  const [from, to, { y, width, height }] = [middleOf(leader), middleOf(follower), leader];
-  const isFar = Math.abs(to - from) > 2 * width;
-  const level = isFar ? y - (scene.plan.isTight ? 11 : 18) : y + (height - nameHeight) / 2;
+function drawLink(scene: Scene, { link = [], mendedMs = [] }: StageServer, leader: Box, follower: Box): void {
+  const { pen, plan, now } = scene;
+  const status = valueAt(link, now);
+  const { y, width, height } = thingBox('disk', diskRoom(leader));
+  const [from, to] = [middleOf(leader), middleOf(follower)];
+  const isFar = Math.abs(to - from) > 2 * leader.width;
+  const level = isFar ? y - (plan.isTight ? 11 : 18) : y + height / 2;
   const side = isFar ? 0 : (Math.sign(to - from) * width) / 2;
   const across = [from + side, to - side].map((x): Point => [x, level]);
   const points: Point[] = isFar ? [[from, y], ...across, [to, y]] : across;
   const isCut = status?.tone === 'doubtful';
-  scene.pen.line(isCut ? 'dashed doubtful' : status ? `line round ${status.tone}` : 'wire round', ...points);
+  pen.line(isCut ? 'dashed doubtful' : status ? `line round ${status.tone}` : 'wire round', ...points);
   if (isCut) drawBreak(scene, [(from + to) / 2, level]);
   else arrowhead(scene, status ? `fill ${status.tone}` : 'tip', points.at(-2)!, points.at(-1)!, 8);
-  if (isFar && status && status.tone !== 'calls')
-    scene.pen.text(
-      `strong ${status.tone}`,
-      [(from + to) / 2 + 18, level - 11],
-      status.text,
-      scene.plan.sizes.text,
-      'start',
-    );
+  const untilMs = valueAt(mendedMs, now);
+  const past = untilMs === undefined ? undefined : { text: `was cut until ${seconds(untilMs)}`, tone: 'doubtful' };
+  const label = status && status.tone !== 'calls' ? status : past;
+  if (!isFar || !label) return;
+  const look = `strong ${label.tone}`;
+  // In a tight row, the words share the heading's line, and keep clear of the break.
+  if (plan.isTight) pen.text(look, [plan.width - plan.sizes.padding, level - 12], label.text, 13, 'end');
+  else pen.text(look, [(from + to) / 2, level - 17], label.text, 17);
 }

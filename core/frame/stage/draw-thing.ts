@@ -13,13 +13,18 @@ export const things = {
   key: { draw: drawKey, width: 190, least: 20, height: 124 },
 };
 
-type Inscription = Status & { note?: string; was?: string };
+type Inscription = Status & { note?: string; was?: string; isStruck?: boolean | undefined };
+
+/** @returns the place that a thing takes in a room. */
+export function thingBox(on: StageThing, room: Box): Box {
+  const { width, height } = things[on];
+  return inset(room, Math.max(1, (room.width - width) / 2), Math.max(1, (room.height - height) / 2));
+}
 
 export function drawThing(scene: Scene, on: StageThing, value: Inscription, room: Box): void {
-  const thing = things[on];
-  const box = inset(room, Math.max(1, (room.width - thing.width) / 2), Math.max(1, (room.height - thing.height) / 2));
+  const look = value.tone === 'done' ? 'paper' : `ground ${value.tone}`;
   scene.pen.layer();
-  const front = thing.draw(scene.pen, value.tone === 'done' ? 'paper' : `ground ${value.tone}`, box);
+  const front = things[on].draw(scene.pen, look, thingBox(on, room));
   if (value.was !== undefined) return drawReplaced(scene, value.was, value.text, front);
   const [[x, y], width] = [centreOf(front), front.width - 6];
   const noteHeight = value.note === undefined || front.height < 28 ? 0 : front.height < 50 ? 14 : 19;
@@ -32,7 +37,8 @@ export function drawThing(scene: Scene, on: StageThing, value: Inscription, room
   const size = sizes.find(fits) ?? 13;
   const lines = fits(size) ? wrapped(size) : [value.short ?? value.text];
   const top = y - (lines.length * (size + 2) + noteHeight) / 2;
-  const lettering = { look: `strong ${value.tone === 'harm' ? 'harm' : 'ink'}`, size, width };
+  const ink = value.tone === 'harm' ? 'harm' : 'ink';
+  const lettering = { look: `strong ${value.isStruck ? 'struck' : ink}`, size, width };
   for (const [row, text] of lines.entries())
     writeFitting(scene, [text], [x, baseline(top + (row + 0.5) * (size + 2), size), 'middle'], lettering);
   const noteY = top + lines.length * (size + 2) + noteHeight - 2;

@@ -1,13 +1,14 @@
 /** A follower's copy of a znode, and the orders that are filled from it. */
 
 import type { Step } from '../../facts/steps.ts';
-import type { StageEntry, StagePart, Status } from '../../frame/stage/stage.ts';
+import { seconds } from '../../frame/stage/pen.ts';
+import type { StageEntry, StageParcel, StagePart, Status } from '../../frame/stage/stage.ts';
 import { instantOf, type Track } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { Cast, Member } from '../cast.ts';
-import { derived, latest, openEntries, trackOf } from '../fold.ts';
+import { derived, latest, openEntries, put, trackOf } from '../fold.ts';
 import { judged, toneAt, withHarms } from './harmed.ts';
 import { believing } from './states.ts';
 import { zxidOf } from './tree.ts';
@@ -47,19 +48,49 @@ export function copyOf(feed: Feed, cast: Cast, { address, input, steps }: Member
   return { path, belief: withHarms(feed, cast, participantOf(address), belief), uses };
 }
 
-/** A reader's parcel, addressed with what it has read. */
-export function parcelParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {
-  const labelAfter = (step: Step): Status | undefined => {
-    const effect = step.effects.findLast(({ type }) => type === 'knows' || type === 'acts');
+/** A reader's parcels, each addressed with what it has read. */
+export function parcelParts(feed: Feed, cast: Cast, { address, steps }: Member): StagePart[] {
+  const parcels: Track<StageParcel>[] = [];
+  let version = '';
+  /** The states that it has entered since its last parcel. */
+  let states: string[] = [];
+  judged(feed, steps).forEach((step) => {
+    if (step.from !== step.to) states.push(step.to);
+    const read = step.effects.find(({ type }) => type === 'knows');
+    if (read) {
+      version = `v${numberOf(read, 'version')}`;
+      const tags = { tag: `${howRead(states, version)} at ${seconds(step.atMs)}`, shortTag: `read ${version}` };
+      parcels.push([[step.atMs, step.seq, { text: textOf(read, 'value') ?? '', tone: 'done', ...tags }]]);
+      states = [];
+    }
+    const parcel = parcels.at(-1);
+    if (parcel) put(parcel, step, { ...latest(parcel)!, ...changeTo(cast, step, version) });
+  });
+  return [{ is: 'parcels', owner: participantOf(address), parcels }];
+}
+
+function howRead(states: readonly string[], version: string): string {
+  if (states.includes('syncing')) return `synced, read ${version}`;
+  const reads = states.filter((state) => state === 'reading').length;
+  return reads > 1 ? `${reads} reads, got ${version}` : `read ${version}`;
+}
+
+function changeTo(cast: Cast, step: Step, version: string): Partial<StageParcel> {
+  const asking = (answer: string) => ({ tag: `still ${version}?${answer}`, shortTag: `${version}?${answer}` });
+  if (step.from === step.to) return {};
+  if (step.to === 'marking') return asking('');
+  if (step.event['error'] === 'BadVersion') return { ...asking(' refused'), isRefused: true };
+  if (step.to !== 'acted') return {};
+  return { tone: toneAt(cast, step, 'holds'), ...(step.from === 'marking' && asking(' yes')) };
+}
+
+/** When ZooKeeper last confirmed a change to a writer. */
+export function writtenParts(feed: Feed, _cast: Cast, { steps }: Member): StagePart[] {
+  const value = trackOf(feed, steps, ({ effects, atMs }) => {
+    const written = effects.find(({ type }) => type === 'knows');
     return (
-      effect && { text: String(effect['value']), tone: effect.type === 'acts' ? toneAt(cast, step, 'holds') : 'done' }
+      written && { text: `OK at ${seconds(atMs)}`, tone: 'done' as const, note: `v${numberOf(written, 'version')}` }
     );
-  };
-  return [
-    {
-      is: 'value',
-      on: 'parcel',
-      value: trackOf(feed, judged(feed, steps), labelAfter, { text: 'no label', tone: 'done' }),
-    },
-  ];
+  });
+  return [{ is: 'value', value }];
 }

@@ -1,4 +1,4 @@
-import { affectedBy } from '../../facts/faults.ts';
+import { affectedBy, isEmptyFault } from '../../facts/faults.ts';
 import type { StageServer, Status } from '../../frame/stage/stage.ts';
 import type { Feed, Stream } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
@@ -46,7 +46,7 @@ export function serversIn(feed: Feed, cast: Cast, { members }: BoxRole): StageSe
   const leader = servers.find(({ id }) => id === cast.leader);
   if (!leader?.copy || servers.length !== 3) return servers;
   return servers.map((server) =>
-    server === leader ? server : { ...server, link: linkOf(feed, server.id, leader.id, changes) },
+    server === leader ? server : { ...server, ...linkOf(feed, server.id, leader.id, changes) },
   );
 }
 
@@ -54,8 +54,10 @@ export function serversIn(feed: Feed, cast: Cast, { members }: BoxRole): StageSe
 function linkOf(feed: Feed, follower: string, leader: string, changes: Stream<RecordOf<'znode'>>) {
   const isCut = trackOf(feed, feed.records('fault'), (record) => {
     const cutsLink = [follower, leader].every((server) => affectedBy(record).includes(server));
-    return record.fault.type === 'partition' && cutsLink ? record.change === 'begins' : undefined;
+    const isCutting = record.fault.type === 'partition' && cutsLink && !isEmptyFault(record);
+    return isCutting ? record.change === 'begins' : undefined;
   });
+  const mendedMs = derived(feed, [isCut], ({ atMs }) => (isCut.length > 1 && !latest(isCut) ? atMs : undefined));
   const versionAt = (server: string) =>
     trackOf(feed, changes, (own) => (own.actor === server ? own.version : undefined));
   const [own, leaders] = [versionAt(follower), versionAt(leader)];
@@ -67,12 +69,13 @@ function linkOf(feed: Feed, follower: string, leader: string, changes: Stream<Re
   const isRefused = trackOf(feed, feed.records('send'), ({ actor, message }) =>
     actor === follower && message.type === 'reply' ? message['error'] === 'BadVersion' : undefined,
   );
-  return derived(feed, [isCut, own, leaders, syncs, isRefused], (): Status | null => {
+  const link = derived(feed, [isCut, own, leaders, syncs, isRefused], (): Status | null => {
     if (latest(isRefused)) return { text: 'the leader refuses', tone: 'waits' };
     const [has, wanted] = [latest(own) ?? 0, latest(leaders) ?? 0];
     if (!latest(isCut)) return has > 0 ? { text: `version ${has} copied`, short: 'copied', tone: 'calls' } : null;
-    if (latest(syncs)) return { text: 'sync is stuck', tone: 'doubtful' };
-    const words = has < wanted ? { text: `version ${wanted} is stuck`, short: 'stuck' } : { text: 'network down' };
+    if (latest(syncs)) return { text: 'cut: sync is stuck', tone: 'doubtful' };
+    const words = has < wanted ? { text: `cut: version ${wanted} is stuck`, short: 'stuck' } : { text: 'cut' };
     return { ...words, tone: 'doubtful' };
   });
+  return { link, mendedMs };
 }
