@@ -118,9 +118,9 @@ describe('a znode with data', () => {
       ...clients,
     ]);
     expect(shown).toEqual([
-      ['is behind', 'old address', 'version 1 is stuck', 'bo'],
-      ['follows', 'new address', 'version 1 copied'],
-      ['leads', 'new address', undefined, 'ana'],
+      ['is behind', 'Elm St', 'cut: version 1 is stuck', 'bo'],
+      ['follows', 'Oak Ave', 'version 1 copied'],
+      ['leads', 'Oak Ave', undefined, 'ana'],
     ]);
   });
 
@@ -133,8 +133,8 @@ describe('a znode with data', () => {
   test('a sync waits on the cut link between its server and the leader', () => {
     const link = boxIn(stageOf(staleRead, 'sync'), 'zookeeper').servers[0]!.link!;
     expect([1600, 4000, 6000].map((atMs) => at(link, atMs)?.text)).toEqual([
-      'network down',
-      'sync is stuck',
+      'cut',
+      'cut: sync is stuck',
       'version 1 copied',
     ]);
   });

@@ -18,6 +18,7 @@ import { layerFacts } from './cascade.ts';
 import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
+import { parcelsWords } from './draw-parcels.ts';
 import { rivalsWords } from './draw-rivals.ts';
 import { votesWords } from './draw-votes.ts';
 import { herdTally } from './herd.ts';
@@ -187,6 +188,8 @@ function describePart(part: StagePart, now: Instant, nameOf: NameOf): string | u
       ]
         .filter(Boolean)
         .join(', ');
+    case 'parcels':
+      return parcelsWords(part, now);
     case 'price':
       return undefined;
     case 'stock':

@@ -6,6 +6,7 @@ import { drawDraft, drawReport } from './draw-report.ts';
 import { drawCountdown } from './draw-lease.ts';
 import { drawRounds } from './draw-rounds.ts';
 import { drawStoredPage } from './draw-page.ts';
+import { drawParcels } from './draw-parcels.ts';
 import { drawPulse } from './draw-pulse.ts';
 import { drawLookups } from './draw-lookups.ts';
 import { drawPatience } from './draw-session.ts';
@@ -50,6 +51,7 @@ export function drawPart(scene: Scene, part: StagePart, room: Box, columns: read
   else if (part.is === 'meters') drawMeters(scene, part, room);
   else if (part.is === 'queue') drawQueue(scene, part, room);
   else if (part.is === 'gauge') drawGauge(scene, part, room);
+  else if (part.is === 'parcels') drawParcels(scene, part, room);
   else if (part.is === 'price') drawPrice(scene, part, room);
   else if (part.is === 'stock') drawStock(scene, part, room);
   else if (part.is === 'patience') drawPatience(scene, part, room);

@@ -204,7 +204,7 @@ function growthOf(stage: Stage): number[] {
   const ofPart = (part: StagePart) =>
     part.is === 'clock' || 'shelf' in part
       ? 110
-      : ['votes', 'price', 'bills'].includes(part.is) || 'on' in part
+      : ['votes', 'parcels', 'price', 'bills'].includes(part.is) || 'on' in part
         ? 40
         : 0;
   const ofBox = (box: StageBox) => ('parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' ? 50 : 0);
@@ -270,6 +270,7 @@ const partWeights: Record<StagePart['is'], number> = {
   gauge: 4,
   patience: 4,
   lookups: 4,
+  parcels: 4,
   price: 4,
   stock: 5,
   report: 5,
@@ -294,7 +295,7 @@ const isDisk = (part: StagePart): boolean => part.is === 'value' && part.on === 
 function weightOf(box: StageBox): number {
   if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.pool ? 8 : 5;
   if (box.kind === 'panel') return Math.max(box.listing ? 11 : 4, sum(box.parts.map(partWeight)));
-  return box.kind === 'crowd' ? 2 : 1;
+  return box.kind === 'crowd' || box.parts[0]?.is === 'parcels' ? 2 : 1;
 }
 
 function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: number): number {

@@ -6,6 +6,7 @@ import { counted } from '../../text/count.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
 import { type Cast, type Member, membersOf } from '../cast.ts';
+import { inputOf } from '../code/listing.ts';
 import { derived, latest, merged, trackOf } from '../fold.ts';
 import type { BoxRole, PartBuilder } from '../roles.ts';
 import { beliefOf, beliefWords } from './belief.ts';
@@ -13,7 +14,7 @@ import { cacheParts } from './cache.ts';
 import { callerOf } from './callers.ts';
 import { clockParts } from './clocks.ts';
 import { deathsOf } from './condition.ts';
-import { copyOf, parcelParts } from './copies.ts';
+import { copyOf, parcelParts, writtenParts } from './copies.ts';
 import { leaseParts } from './leases.ts';
 import { harmsOf } from './harmed.ts';
 import { libraryParts, withTimeouts } from './library.ts';
@@ -53,6 +54,7 @@ const partsByMachine: Readonly<Record<string, PartBuilder>> = {
   clock: clockParts,
   editor: clockParts,
   reader: parcelParts,
+  writer: (feed, cast, member) => (inputOf(cast.actors, 'reader') ? writtenParts(feed, cast, member) : []),
   quorumAsWritten: voteParts,
   quorumReader: readingParts,
   register: voteParts,

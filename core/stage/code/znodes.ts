@@ -168,6 +168,7 @@ export function writerCode(program: Program): Lines {
   ];
 }
 
+/** Pseudocode. Real clients return the version beside the value, and throw if a write is refused. */
 export function readerCode(program: Program): Lines {
   const { path, care, waitMs, mark } = inputOf(program.own, 'reader') as ReaderInput;
   const name = identifier(path);
@@ -175,9 +176,9 @@ export function readerCode(program: Program): Lines {
   const blame = (wasStale: boolean, note: string) => () => blameAt(outdatedAct(program, path, wasStale), note);
   return [
     care === 'waits' && { text: `sleep(${seconds(waitMs)})`, at: ['reader:waiting'] },
-    care === 'syncs' && { text: [`zk.sync("${path}")`, 'zk.sync(path)'], at: states('reader', 'syncing refused') },
+    care === 'syncs' && { text: [`sync("${path}")`, 'sync(path)'], at: states('reader', 'syncing refused') },
     {
-      text: [`${name} = zk.get("${path}")`, `${name} = zk.get(path)`],
+      text: [`${name} = read("${path}")`, `${name} = read(path)`],
       at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
       // Its own mark would make what it has read look stale.
       ...(care !== 'marks' && { values: knownValues(program, 'reader', path) }),
@@ -186,10 +187,10 @@ export function readerCode(program: Program): Lines {
     care === 'readsUntilTold' && { text: `if ${name}.version < told: retry()`, at: ['reader:waiting'] },
     { text: `pack(${name})`, at: ['reader:working'] },
     care === 'marks' && {
-      text: [`if not zk.set("${path}", "${mark}",`, 'if not zk.set(path, mark,'],
+      text: [`if not write("${path}", "${mark}",`, 'if not write(path, mark,'],
       at: ['reader:marking'],
     },
-    care === 'marks' && { text: `  version=${name}.version): retry()` },
+    care === 'marks' && { text: `  if_version=${name}.version): retry()` },
     { text: `ship(${name})`, at: ['reader:acted'], flaw: blame(false, 'assumes no change') },
   ];
 }

@@ -11,7 +11,6 @@ import { machineOf, participantOf } from '../../trace/participant-of.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
 import { recordedChanges } from '../boxes/tree.ts';
 import type { Cast, Hindsight, TreeEvent } from '../cast.ts';
-import { inputOf } from '../code/listing.ts';
 import { Channel, picked, trackOf } from '../fold.ts';
 import { boxFinder, type BoxRole, outputs, rolesOf } from '../roles.ts';
 import type { Run } from '../run.ts';
@@ -50,12 +49,8 @@ export function finishedCast(feed: Feed, run: Run): Cast {
   const roles = rolesOf(cast);
   const elected = recordsOfKind(trace, 'ensemble').filter(({ change }) => change === 'leading');
   const clients = clientsOf(trace);
-  const serverOf = (id: string) => [...clients].find(([, own]) => own.includes(id))?.[0] ?? '';
-  const hasCopies = cast.servers === 3 && inputOf(run.actors, 'reader') !== undefined;
   return {
     ...cast,
-    // Each client stands under the copy that it reads.
-    ...(hasCopies && { boxes: cast.boxes?.toSorted((a, b) => byName(serverOf(a.id), serverOf(b.id))) }),
     wires: [...(run.scene?.wires ?? []), ...usedWires(trace, roles)],
     leader: elected.every(({ actor }) => actor === elected[0]!.actor) ? elected[0]?.actor : undefined,
     clients,

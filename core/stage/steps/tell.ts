@@ -123,7 +123,7 @@ function alertText(cast: StageCast, episode: Episode, { box, status: { text, bel
   if (belief !== undefined) return `${name} believes “${belief}”${isFalse ? ', which isn’t true' : ''}.`;
   const state = isFalse ? undefined : newStates(cast, episode, box.id).at(-1);
   if (state) return `${name} ${state.word}.`;
-  // Any other status says what the card does: `packs for the old address`.
+  // Any other status says what the card does: `packs for Elm St`.
   const saves = episode.sent.some(({ body, from }) => body.type === 'heard' && cast.boxOf(from) === box);
   return `${name} ${saves ? 'sends a write, and ' : ''}${text}.`;
 }
