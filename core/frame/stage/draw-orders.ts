@@ -103,7 +103,7 @@ function toneOf({ order, isOld }: Link): 'done' | 'harm' | 'calls' | 'waits' {
 function drawArrow(scene: Scene, link: Link): void {
   const { pen, now } = scene;
   const { from, to, order, isCut, isOld } = link;
-  pen.line('wire dotted', from, to);
+  if (!order) pen.line('wire dotted', from, to);
   if (isCut) drawBreak(scene, mix(from, to, 0.5));
   if (!order) return;
   const isRefused = order.fate === 'refused';
@@ -169,5 +169,5 @@ function drawPrice(scene: Scene, prices: readonly LeaderOrder[], paper: Box): vo
   pen.mark(markOf(stage, price.who), [paper.x + radius * 1.6, y], radius, tone);
   const lettering = { look: `strong ${tone}`, size, width: paper.width - 3 * radius };
   writeFitting(scene, [price.value], [x + radius * 1.15, baseline(y, size), 'middle'], lettering);
-  if (before) pen.text('ink', [x + radius * 1.15, y + size / 2 + 7], `was ${before.value}`);
+  if (before) pen.text('ink', [scene.plan.isTight ? x : x + radius * 1.15, y + size / 2 + 7], `was ${before.value}`);
 }

@@ -141,7 +141,7 @@ function orderFrames({ elector, leaders, receivers }: LeaderOrders, room: Box): 
   const cards = { ...columnIn(room, columns.leader), y: room.y + head, height: room.height - head };
   return new Map([
     [elector, columnIn(room, columns.elector)],
-    ...rowsOf(leaders, cards, isNarrow ? 60 : 84),
+    ...rowsOf(leaders, cards, isNarrow ? 60 : 72),
     ...rowsOf(receivers, columnIn(room, columns.receiver), Infinity),
   ]);
 }
