@@ -10,8 +10,8 @@ export function closeUpOf({ boxes }: Stage): StageCloseUp | undefined {
 const wide = { panel: 0.17, panelWire: 0.05, card: 0.22, wire: 0.15, chartCard: 0.33, chartWire: 0.19 };
 const narrow = { panel: 0.19, panelWire: 0.035, card: 0.255, wire: 0.135, chartCard: 0.33, chartWire: 0.17 };
 
-/** A card with only a price tag needs this share of the height. */
-const priceHeight = 0.62;
+/** A card with only a price tag is no taller than this. */
+const priceHeight = 224;
 
 const hasPrice = (box: StageBox): boolean => box.kind === 'card' && box.parts.some(({ is }) => is === 'price');
 const looksUp = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some(({ is }) => is === 'lookups');
@@ -36,7 +36,7 @@ export function closeUpFrames({ boxes }: Stage, room: Box): Map<string, Box> {
   let x = room.x;
   for (const box of row) {
     const width = room.width * (box.kind === 'zookeeper' ? rest : widthOf(box));
-    const height = room.height * (hasPrice(box) ? priceHeight : 1);
+    const height = Math.min(room.height, hasPrice(box) ? priceHeight : Infinity);
     frames.set(box.id, { x, y: room.y + (room.height - height) / 2, width, height });
     x += width + room.width * wireAfter(box);
   }

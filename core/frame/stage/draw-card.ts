@@ -58,7 +58,7 @@ export function drawCard(scene: Scene, card: CardBox): void {
 function drawLastRead(scene: Scene, body: Box): void {
   const { requests = [] } = closeUpOf(scene.stage) ?? {};
   const read = requests.findLast(({ op, to, error }) => op === 'getData' && !error && hasHappened(to, scene.now));
-  if (!read) return;
+  if (!read || body.height < 100) return;
   const when = formatDuration(read.to!.atMs);
   const spot = [centreOf(body)[0], baseline(body.y + body.height - 14, 13), 'middle'] as const;
   const lettering = { look: 'ink', size: scene.plan.sizes.text, width: body.width };

@@ -21,13 +21,16 @@ interface Column {
   requests: SessionRequest[];
 }
 
+/** Whether the box is too narrow or too low for the longer labels, as on a phone or in an ending. */
+const isCramped = (scene: Scene): boolean => scene.plan.isTight || frameOf(scene, 'zookeeper').height < 300;
+
 export function drawOwnSessions(scene: Scene, zookeeper: ZooKeeperBox, closeUp: StageCloseUp): void {
   const frame = frameOf(scene, zookeeper.id);
   const { isTight, sizes } = scene.plan;
   const body = inset({ ...frame, y: frame.y + sizes.head, height: frame.height - sizes.head }, isTight ? 4 : 10, 0);
   const setting = zookeeper.znodes.findLast(({ hasData, from }) => hasData && hasHappened(from, scene.now));
-  const height = (isTight ? 38 : 54) + (setting ? (isTight ? 8 : 26) : 0);
-  const shelf = { ...body, y: body.y + body.height - height - (isTight ? 5 : 10), height };
+  const height = isCramped(scene) ? 38 : setting ? 80 : 54;
+  const shelf = { ...body, y: body.y + body.height - height - (isCramped(scene) ? 5 : 10), height };
   const columns = columnsOf(scene, zookeeper, closeUp, body, shelf);
   for (const [index, column] of columns.entries()) {
     const age = columns.length === 1 ? '' : index === 0 ? 'old' : 'new';
@@ -47,10 +50,10 @@ function columnsOf(scene: Scene, zookeeper: ZooKeeperBox, closeUp: StageCloseUp,
     const session = sessions[index]!;
     const isIn = (at: Instant | undefined) =>
       hasHappened(at, now) && hasHappened(session.from, at!) && !hasHappened(sessions[index + 1]?.from, at!);
-    const radius = Math.min(cell.width / 2 - 4, body.height / 6.2);
+    const radius = Math.min(cell.width / 2 - 4, body.height / (isCramped(scene) ? 7 : 6.2));
     return {
       session,
-      dial: { at: [middleOf(cell), body.y + (plan.isTight ? 22 : 27) + radius], radius },
+      dial: { at: [middleOf(cell), body.y + (isCramped(scene) ? 22 : 27) + radius], radius },
       slot: inset(cell, Math.max(0, cell.width / 2 - 80), 0),
       znode: zookeeper.znodes.findLast(({ owner, from }) => owner === closeUp.client && isIn(from)),
       watch: zookeeper.watches.findLast(({ from }) => isIn(from)),
@@ -109,8 +112,8 @@ function drawClash(scene: Scene, old: Column, { dial, requests, watch }: Column)
   drawLabels(scene, [(dial.at[0] + old.dial.at[0]) / 2, mix(from, to, 0.48)[1]], labels);
 }
 
-function refusalLabels({ plan }: Scene, { from }: SessionRequest): Label[] {
-  if (plan.isTight) return [['exists', 'ink']];
+function refusalLabels(scene: Scene, { from }: SessionRequest): Label[] {
+  if (isCramped(scene)) return [[scene.plan.isTight ? 'exists' : 'NodeExists', 'ink']];
   return [
     [`create at ${formatDuration(from.atMs)}`, 'calls'],
     ['NodeExists', 'ink'],
@@ -131,7 +134,12 @@ function drawLabels({ pen, plan }: Scene, [x, y]: Point, labels: readonly Label[
 }
 
 /** A lost watch stays, crossed out, under the session that it went with. */
-function drawWatchOn(scene: Scene, { dial, slot, watch, requests }: Column, setting: StageZnode, age: string): void {
+function drawWatchOn(
+  scene: Scene,
+  { session, dial, slot, watch, requests }: Column,
+  setting: StageZnode,
+  age: string,
+): void {
   const { pen, now, plan } = scene;
   const from = footOf(dial);
   const to: Point = [from[0], slot.y - 1];
@@ -142,27 +150,38 @@ function drawWatchOn(scene: Scene, { dial, slot, watch, requests }: Column, sett
     return;
   }
   const end = hasHappened(watch.to, now) ? watch.end : undefined;
-  if (end === 'lost') {
+  if (hasHappened(session.to, now)) {
     const stump = mix(from, to, 0.82);
     pen.line('dashed', from, stump);
-    cross(scene, 'line thick round ink', stump, plan.isTight ? 4 : 7);
-    return drawLabels(scene, mix(from, to, 0.36), plan.isTight ? [['watch', 'done']] : [['watch lost', 'ink']]);
+    cross(scene, 'line thick round ink', stump, isCramped(scene) ? 4 : 7);
+    return drawLabels(scene, mix(from, to, 0.36), endedWatchLabels(scene, watch));
   }
   const tone = end === 'fired' ? 'calls' : 'waits';
   pen.line(`line thick ${tone}`, from, [to[0], to[1] - 8]);
   arrowhead(scene, `fill ${tone}`, from, to, 11);
-  const hasReread = age === 'new' && requests.some(({ op }) => op === 'getData');
+  const hasReread = age === 'new' && requests.find(({ op }) => op !== 'ping')?.op === 'getData';
   const read: Label[] = hasReread ? [[plan.isTight ? 'reread' : 'read again', 'calls']] : [];
-  drawLabels(scene, middle, [...read, [end === 'fired' ? 'fires' : 'watch', tone]]);
+  drawLabels(scene, middle, [...read, [end === 'fired' ? 'fired' : 'watch', tone]]);
 }
 
-function drawSetting({ pen, now, plan }: Scene, { name, status }: StageZnode, box: Box): void {
+function endedWatchLabels(scene: Scene, { end, to }: StageWatch): Label[] {
+  if (scene.plan.isTight) return [['watch', 'done']];
+  if (end !== 'fired') return [['watch lost', 'ink']];
+  if (isCramped(scene)) return [['watch fired', 'ink']];
+  return [
+    [`fired at ${formatDuration(to!.atMs)}`, 'ink'],
+    ['not set again', 'ink'],
+  ];
+}
+
+function drawSetting(scene: Scene, { name, status }: StageZnode, box: Box): void {
+  const { pen, now, plan } = scene;
   const past = status.slice(0, indexAt(status, now) + 1);
   const value = past.at(-1)?.[2].text ?? '';
   const before = past.findLastIndex(([, , { text }]) => text !== value);
   const [x, y] = centreOf(box);
   pen.rect('paper', box, 7);
-  if (plan.isTight) {
+  if (isCramped(scene)) {
     pen.text('', [box.x + 8, y], name, 13, 'start');
     return pen.text('strong ink', [box.x + box.width - 8, y], value, 26, 'end');
   }

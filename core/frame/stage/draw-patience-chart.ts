@@ -35,13 +35,13 @@ interface Plot extends Box {
 
 export function drawPatienceChart(scene: Scene, part: PartOf<'patience'>, requests: SessionRequest[], room: Box): void {
   const { plan, now } = scene;
-  const row = plan.isTight ? 18 : 26;
+  const row = clamp(room.height / 10.5, 17, 26);
   const area = { x: room.x + 4, y: room.y + 3.3 * row, width: room.width - 8, height: room.height - 5.4 * row };
   const plot = { ...area, row, xOf: (atMs: number) => area.x + (area.width * atMs) / Math.max(leastSpanMs, now.atMs) };
   const teeth = teethOf(scene, part);
   const sent = requests.filter(({ from }) => hasHappened(from, now));
   const spot = [middleOf(room), room.y + row * 0.55, 'middle'] as const;
-  drawStatus(scene, statusOf(scene, part), spot, room.width + 6, plan.isTight ? 13 : 19);
+  drawStatus(scene, statusOf(scene, part), spot, room.width + 6, plan.isTight ? 13 : row < 22 ? 15 : 19);
   drawTeeth(scene, teeth, plot);
   drawRequests(scene, sent, plot);
   // kazoo's two waits are a little shorter than their sum, by its jitter.

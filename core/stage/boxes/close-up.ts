@@ -5,9 +5,10 @@ import { instantOf } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf, operationOf, textOf } from '../../trace/fields.ts';
 import type { Cast, Member } from '../cast.ts';
-import { derived, latest, openList, trackOf } from '../fold.ts';
+import { derived, latest, openList, openTrack, put, trackOf } from '../fold.ts';
 import { conditionOf } from './condition.ts';
 import { harmsOf } from './harmed.ts';
+import { treeOf } from './tree.ts';
 
 export function closeUpIn(feed: Feed, { scene }: Cast): Pick<ZooKeeperBox, 'closeUp'> {
   const client = scene?.closeUp;
@@ -30,13 +31,20 @@ export function closeUpIn(feed: Feed, { scene }: Cast): Pick<ZooKeeperBox, 'clos
 }
 
 /** What clients get when they look the service up. An entry that has outlived its process sends them nowhere. */
-export function lookupParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {
+export function lookupParts(feed: Feed, cast: Cast, { input, steps }: Member): StagePart[] {
   const service = cast.scene?.closeUp;
   if (service === undefined) return [];
   const name = cast.nameOf(service);
-  const isFound = trackOf(feed, steps, ({ to }) => (to === 'found' || to === 'missing' ? to === 'found' : undefined));
+  const isFound = openTrack<boolean>(feed);
+  steps.forEach((step) => {
+    if (step.to === 'found' || step.to === 'missing') put(isFound, step, step.to === 'found');
+  });
+  // A lookup would fail from the deletion on, although its watch takes a moment to say so.
+  treeOf(feed, cast).forEach((event) => {
+    if (event.change === 'deleted' && event.path === textOf(input, 'path')) put(isFound, event, false);
+  });
   const condition = conditionOf(feed, [service]);
-  const isHarmed = trackOf(feed, harmsOf(feed, cast), ({ kind }) => kind === 'unlisted' || undefined);
+  const isHarmed = trackOf(feed, harmsOf(feed, cast), () => true);
   const result = derived(feed, [isFound, condition, isHarmed], (): Status | undefined => {
     if (latest(isFound) === undefined) return undefined;
     if (!latest(isFound)) return { text: `can’t find ${name}`, tone: latest(isHarmed) ? 'harm' : 'waits' };
