@@ -50,13 +50,16 @@ export const silentServer = {
 
 /** Longer than any of her loops takes for a turn. */
 const turnMs = 3000;
+/** The most that the news of an expiry takes to reach the clients. */
+const newsMs = 300;
 
 /** @returns where clients lose Ana while her library says that she is connected, and she sends requests that get no answer. */
-function lossesWhileSending(trace: Trace): Step[] {
+export function lossesWhileSending(trace: Trace): Step[] {
   const loop = stepsOf(trace, lister);
-  return stepsInto(trace, 'lookup', 'missing').filter(({ atMs, seq }) => {
-    const lately = loop.filter((step) => step.seq < seq && step.atMs > atMs - turnMs);
-    const state = stepsOf(trace, 'ana/session').findLast((step) => step.seq < seq)?.to ?? '';
+  return stepsInto(trace, 'lookup', 'missing').filter(({ atMs }) => {
+    const expiredMs = atMs - newsMs;
+    const lately = loop.filter((step) => step.atMs < expiredMs && step.atMs > expiredMs - turnMs);
+    const state = stepsOf(trace, 'ana/session').findLast((step) => step.atMs < expiredMs)?.to ?? '';
     const isUnanswered =
       effectsIn(lately, 'submit').length > 0 && lately.every(({ event }) => event.type !== 'replied');
     return isInState(state, 'connected') && isUnanswered && atMs > turnMs;

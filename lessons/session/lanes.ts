@@ -8,6 +8,7 @@ import { connection, session } from '../../core/lanes/session.ts';
 import { statesOf } from '../../core/lanes/states.ts';
 import { owned } from '../../core/lanes/lock.ts';
 import { listingsOf } from '../../core/facts/holdings.ts';
+import { lossesWhileSending } from './kazoo.ts';
 
 const aNewOne = { look: 'ground', tone: 'holds', label: 'a new one', says: 'alive' } as const;
 const isDisconnected = ({ tone }: Span) => tone === 'doubtful';
@@ -58,11 +59,13 @@ export const ana = amendLane(connection('ana'), (lane, run) => {
 const listed = { label: 'clients find her', short: 'found', says: 'on the list' };
 const missing = { look: 'ground', label: 'clients can’t find her', short: 'not found' } as const;
 
-/** Whether clients find Ana on the list. Being off it is harm if it lasts to the end of the run. */
+/** Whether clients find Ana on the list. Being off it is harm if it lasts to the end of the run, or if kazoo hides it. */
 export const listing: LaneOf = (run) => {
   const listings = listingsOf(run.trace).filter(({ participant }) => participant === 'ana');
+  const hidden = lossesWhileSending(run.trace);
   const spans = owned(run, listings, () => listed, 'off the list').map((span): Span => {
-    return span.look === 'gap' ? { ...span, ...missing, tone: span.toMs === Infinity ? 'harm' : 'waits' } : span;
+    const isHarm = span.toMs === Infinity || hidden.some(({ atMs }) => isIn([span], atMs));
+    return span.look === 'gap' ? { ...span, ...missing, tone: isHarm ? 'harm' : 'waits' } : span;
   });
   return { id: 'entry', name: 'Ana’s znode', spans };
 };

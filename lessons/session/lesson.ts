@@ -47,9 +47,9 @@ const raisedLimit = { cast: listed({ asksMs: 900_000 }), ensemble: { timeoutsMs:
 
 export default lesson({
   id: 'session',
-  title: 'Disconnected',
+  title: 'A silent server',
   topic: 'Session expiry',
-  question: 'You’re disconnected. Is your session gone?',
+  question: 'Your server goes silent. Is your session gone?',
   path: 'Locks and sessions',
   minutes: 5,
   scene: { ...registryScene, client: 'countdown' },
@@ -86,7 +86,7 @@ export default lesson({
   },
   conditions: {
     'over-seven-seconds': ({ header }) => header.knobs['silenceMs']! > 7000,
-    'long-cut': ({ header }) => header.knobs['silenceMs']! >= 30_000,
+    'long-cut': ({ header }) => header.knobs['silenceMs']! > 30_000,
   },
   numbers: { unanswered: unansweredRequests },
   endMs: 75_000,

@@ -32,7 +32,7 @@
     </p>
     <p>
       What a lost connection means for a client:
-      <a class="link" href="./session.html">You’re disconnected. Is your session gone?</a>
+      <a class="link" href="./session.html">Your server goes silent. Is your session gone?</a>
     </p>
   {:else}
     {#await findLessons?.(judged.map(({ excerpt }) => excerpt).join('\n')) then lessons}
