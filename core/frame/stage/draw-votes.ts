@@ -6,7 +6,7 @@ import { arrowhead, baseline, centreOf, frameOf, type Scene, writeFitting } from
 import type { PartOf, StageVote } from './stage.ts';
 import { type Instant, valueAt } from './track.ts';
 
-const resultSizes = { word: { roomy: 24, tight: 14 }, amount: { roomy: 44, tight: 24 } };
+const resultSizes = { word: { roomy: 22, tight: 14 }, amount: { roomy: 44, tight: 24 } };
 
 export function votesWords({ votes, result = [] }: PartOf<'votes'>, now: Instant): string {
   const answers = votes.map(({ answer, isLost }) => {
