@@ -44,7 +44,7 @@ test.each([
   ['two-holders', ['ana: await report.write(text); assumes I hold it']],
   ['two-holders/long-session', []],
   ['two-holders/corrected', []],
-  ['lost-watch', ["ana: '/price', refresh)); // watch assumes it will fire"]],
+  ['lost-watch', ["ana: '/price', refresh); // watch assumes it will fire"]],
   ['lost-watch/only-watches', ['ana: onNewSession(setWatch); doesn’t read again']],
   // She uses an old price only while she is cut off.
   ['lost-watch/also-reads', []],

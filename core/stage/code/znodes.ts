@@ -39,7 +39,7 @@ import {
 
 /**
  * Always in JavaScript, on our client. kazoo and the Java clients would behave differently: they also call a watcher when the
- * connection drops. `retrying` stands for the machine's wait and new read after an error.
+ * connection drops. `readWithRetry` is `getData`, repeated after an error as the machine does.
  */
 export function followerCode(program: Program): Lines {
   const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower') as FollowerInput;
@@ -48,14 +48,14 @@ export function followerCode(program: Program): Lines {
   const missed = () => missedChange(program, path, inNewSession === 'watches');
   const watching = ['follower:watching'];
   return [
-    { text: 'const refresh = retrying(async () =>' },
+    { text: 'const refresh = async () =>' },
     {
-      text: `  ${name} = await zk.getData(${setsWatch ? '' : 'path));'}`,
+      text: `  ${name} = await readWithRetry(${setsWatch ? '' : 'path);'}`,
       at: states('follower', 'reading waiting'),
       values: knownValues(program, 'follower', path),
     },
     setsWatch && {
-      text: `    '${path}', refresh)); // watch`,
+      text: `    '${path}', refresh); // watch`,
       ...(inNewSession === undefined && { flaw: () => blameAt(missed(), flawNotes.lostWatch) }),
     },
     isPersistent === true && {
