@@ -10,6 +10,7 @@ import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { boxesOfKind, clamp, frameOf, isAlive, type Scene } from './scene.ts';
 import { screenMsOf } from './screen-clock.ts';
 import type { FlightKind, StageFlight, StageWire } from './stage.ts';
+import { receiptsOn } from './tickets.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 
 /** Where a message is when it has come a part of its way, from 0 to 1. */
@@ -185,8 +186,7 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       else drawDot(scene, kind, course, part, radius, caller);
       const label = kind === 'late' ? (isReply ? 'too late' : '') : flight.label;
       const isNamed = flight.isNamed === true || kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
-      // A line's receipt says what was written.
-      if (!isNamed || (stage.line && kind === 'write')) continue;
+      if (!isNamed || isLeftToReceipts(scene, wire)) continue;
       const half = textWidth(label, 13) / 2;
       if (!plan.isAcross && Math.abs(x - labelX) > 60) {
         labelX = x;
@@ -206,6 +206,11 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       scene.pen.text(`strong halo ${tones[kind]}`, at, label, isOnlyWire && !plan.isTight ? 15 : 13);
     }
   }
+}
+
+/** A wire has no room for both receipts and the labels of flights. */
+function isLeftToReceipts({ stage: { line }, plan, now }: Scene, { between }: StageWire): boolean {
+  return line !== undefined && (!plan.isAcross || receiptsOn(line.receipts, between, now).length > 0);
 }
 
 function radiusOf({ plan }: Scene, { kind, call, isPage }: Pick<StageFlight, 'kind' | 'call' | 'isPage'>): number {

@@ -72,7 +72,7 @@ export function planStage(
   const isPhone = width < 520;
   const isWide = width >= acrossFrom || stage.cascade !== undefined || fitsNarrowColumns(stage);
   const path = pathOf(stage);
-  const hasColumns = path !== undefined || (isWide && suitsAcross(stage));
+  const hasColumns = path !== undefined || (isWide && (stage.line !== undefined || suitsAcross(stage)));
   const isAcross = stage.steps.length > 0 || code ? hasColumns : stage.wires.length > 0;
   const groups = code ? listedGroups(stage, isAcross) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
