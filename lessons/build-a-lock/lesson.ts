@@ -89,7 +89,8 @@ export default lesson({
   question: 'Can you build a lock that we can’t break?',
   path: 'Locks and sessions',
   minutes: 10,
-  scene: { sessions: named, hasTickets: true },
+  // Eva and Finn take part in the exercises.
+  scene: { sessions: [...named, 'eva', 'finn'], hasTickets: true },
   knobs,
   cast: workersWith(race({ mode: 'persistent', pollMs })),
   starts: Object.fromEntries(names.map((name, at) => [name, 200 + 600 * Math.min(at, 3)])),

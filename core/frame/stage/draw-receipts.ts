@@ -2,7 +2,7 @@ import { textWidth } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
 import { routeOf } from './routes.ts';
 import { arrowhead, baseline, centreOf, fitting, frameOf, type Scene, writeFitting } from './scene.ts';
-import { receiptsOn, type StageReceipt } from './tickets.ts';
+import { type CountedReceipt, receiptsOn, type StageReceipt } from './tickets.ts';
 
 /** The latest receipts that fit on each wire, the oldest on top. */
 export function drawReceipts(scene: Scene, all: readonly StageReceipt[]): void {
@@ -23,12 +23,14 @@ export function drawReceipts(scene: Scene, all: readonly StageReceipt[]): void {
 }
 
 /** Like a message that has arrived, it is a hollow pill. @param side across, where it was going: -1 is left. */
-function drawReceipt(scene: Scene, receipt: StageReceipt, [x, y]: Point, room: number, side: number): void {
+function drawReceipt(scene: Scene, receipt: CountedReceipt, [x, y]: Point, room: number, side: number): void {
   const { pen, plan } = scene;
-  const { isLost } = receipt;
+  const { isLost, count, short } = receipt;
+  const times = count > 1 ? ` ×${count}` : '';
   const margins = isLost ? 30 : 12;
   const size = isLost && plan.isAcross && room > 150 ? 16 : 13;
-  const text = fitting([receipt.text, receipt.short], (room - margins) * 1.12, size, true);
+  const text = fitting([receipt.text + times, short + times, short, ''], (room - margins) * 1.12, size, true);
+  if (text === '') return;
   const width = Math.min(room, textWidth(text, size, true) + margins);
   const height = plan.isAcross ? size + 9 : 18;
   const tone = isLost ? 'ink' : 'calls';

@@ -75,8 +75,8 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   const waitedMs = Math.floor((now.atMs - ticket.from.atMs) / 1000) * 1000;
   const texts = isWaiting && waitedMs > 0 ? [`${text} ${formatRoughDuration(waitedMs)}`, text] : [text, short];
   const look = isGone && tone === 'done' ? '' : `strong ${isWaiting && blocker ? blocker.tone : tone}`;
-  const isTall = box.height >= 60;
-  const size = isTall ? 26 : 17;
+  const isTall = box.height >= 70;
+  const size = isTall && box.width > 90 ? 26 : 17;
   const room = inset(box, box.width < 120 ? 5 : 10, 0);
   pen.rect(isGone ? `dashed ${tone}` : isWaiting ? 'paper' : `ground ${tone}`, box, 8);
   const title = { look: isGone ? 'strong struck' : 'strong ink', size, width: room.width };
@@ -90,11 +90,13 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   const hasDetail = isTall && textWidth(ticket.detail, 13) <= room.width * 1.1;
   const levelAt = (share: number) => box.y + box.height * share;
   const titleY = levelAt(hasDetail ? 0.27 : 0.32);
-  const statusSize = isTall && room.width > 140 ? 16 : 13;
+  const statusSize = box.height >= 52 && room.width > 140 ? 16 : 13;
   const radius = isTall ? 10 : 7.5;
-  pen.mark(markOf(scene.stage, ticket.owner), [room.x + radius, titleY], radius, isGone ? 'done' : 'ink');
-  writeFitting(scene, [ticket.title], [room.x + radius * 2.7, baseline(titleY, size)], title);
-  writeFitting(scene, texts, [room.x, baseline(levelAt(hasDetail ? 0.58 : 0.74), statusSize)], {
+  const markRoom = room.width > 60 ? radius * 2.7 : 0;
+  if (markRoom > 0)
+    pen.mark(markOf(scene.stage, ticket.owner), [room.x + radius, titleY], radius, isGone ? 'done' : 'ink');
+  writeFitting(scene, [ticket.title], [room.x + markRoom, baseline(titleY, size)], title);
+  writeFitting(scene, [...texts, ''], [room.x, baseline(levelAt(hasDetail ? 0.58 : 0.74), statusSize)], {
     look,
     size: statusSize,
     width: room.width,
@@ -130,7 +132,7 @@ function drawWatch(
   const hasTicket = line.tickets.some((ticket) => ticket.owner === watch.owner && hasHappened(ticket.from, now));
   const text = isSet ? `${word} ${target.title}` : word;
   if (!hasTicket && plan.isAcross) pen.text(look, [from[0] - 9, from[1]], text, 15, 'end');
-  else if (!hasTicket) pen.text(look, [middleOf(own), own.y + 14], text);
+  else if (!hasTicket) pen.text(look, [middleOf(own), own.y + 14], own.width > 90 ? text : '');
   else if (plan.isAcross && own.height >= 60) pen.text(look, [own.x + own.width, own.y - 10], text, 13, 'end');
 }
 

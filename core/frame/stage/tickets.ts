@@ -47,19 +47,17 @@ export interface StageReceipt {
   isLost: boolean;
 }
 
+export type CountedReceipt = StageReceipt & { count: number };
+
 /** @returns a wire's receipts so far. A run of equal ones becomes one, with a count. */
 export function receiptsOn(
   all: readonly StageReceipt[],
   [card, peer]: readonly string[],
   now: Instant,
-): StageReceipt[] {
+): CountedReceipt[] {
   const own = all.filter((one) => one.card === card && one.peer === peer && hasHappened(one.from, now));
   const starts = own.flatMap(({ text }, index) => (text === own[index - 1]?.text ? [] : [index]));
-  return starts.map((start, nth) => {
-    const receipt = own[start]!;
-    const count = (starts[nth + 1] ?? own.length) - start;
-    return count > 1 ? { ...receipt, text: `${receipt.text} ×${count}`, short: `${receipt.short} ×${count}` } : receipt;
-  });
+  return starts.map((start, nth) => ({ ...own[start]!, count: (starts[nth + 1] ?? own.length) - start }));
 }
 
 /** @returns for a screen reader, what the tickets add to the znodes that exist: those that are gone, and the receipts. */

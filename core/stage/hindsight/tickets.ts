@@ -15,7 +15,7 @@ import { baseName } from '../../zk/paths.ts';
 import type { Run } from '../run.ts';
 import { operationIn, pathIn, receiptsOf } from './receipts.ts';
 
-const mostCards = 4;
+const mostCards = 6;
 const sequence = /\d{10}$/;
 
 export function addTickets(stage: Stage, run: Run): void {
