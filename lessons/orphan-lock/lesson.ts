@@ -100,12 +100,12 @@ export default lesson({
   },
   timedFaults: {
     loss: {
-      label: 'Bo’s next message is lost',
+      label: 'Lost message',
       // He sends at least a heartbeat in that time.
       apply: ({ fromMs }) => ({ knobs: { cutFromMs: fromMs, cutForMs: 5000 } }),
     },
     reply: {
-      label: 'The reply to create is lost',
+      label: 'Lost reply',
       apply: () => ({ decisions: [{ type: 'drop', message: 'server-1>bo:create:1' }] }),
     },
   },

@@ -4,7 +4,7 @@ import { routeOf } from './routes.ts';
 import { arrowhead, baseline, centreOf, fitting, frameOf, type Scene, writeFitting } from './scene.ts';
 import { type CountedReceipt, receiptsOn, type StageReceipt } from './tickets.ts';
 
-/** The latest receipts that fit on each wire, the oldest on top. */
+/** The receipts that fit on each wire, the oldest on top. */
 export function drawReceipts(scene: Scene, all: readonly StageReceipt[]): void {
   const { isAcross } = scene.plan;
   const pitch = isAcross ? 27 : 20;
@@ -13,13 +13,21 @@ export function drawReceipts(scene: Scene, all: readonly StageReceipt[]): void {
     const card = frameOf(scene, between[0]);
     const width = isAcross ? Math.abs(to[0] - from[0]) - 10 : card.width;
     const height = isAcross ? card.height : Math.abs(to[1] - from[1]);
-    const shown = receiptsOn(all, between, scene.now).slice(-Math.max(1, Math.floor(height / pitch)));
+    const shown = mostTelling(receiptsOn(all, between, scene.now), Math.max(1, Math.floor(height / pitch)));
     const middle: Point = isAcross ? [x, centreOf(card)[1]] : [centreOf(card)[0], y];
     for (const [index, receipt] of shown.entries()) {
       const at: Point = [middle[0], middle[1] + (index - (shown.length - 1) / 2) * pitch];
       drawReceipt(scene, receipt, at, width, Math.sign(to[0] - from[0]) * (receipt.isReply ? -1 : 1));
     }
   }
+}
+
+/** The latest ones, unless that would push out the last loss. */
+function mostTelling(receipts: readonly CountedReceipt[], count: number): CountedReceipt[] {
+  const lastLoss = receipts.findLastIndex(({ isLost }) => isLost);
+  return lastLoss < 0 || lastLoss >= receipts.length - count
+    ? receipts.slice(-count)
+    : receipts.slice(lastLoss, lastLoss + count);
 }
 
 /** Like a message that has arrived, it is a hollow pill. @param side across, where it was going: -1 is left. */

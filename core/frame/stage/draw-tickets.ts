@@ -95,7 +95,7 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   const markRoom = room.width > 60 ? radius * 2.7 : 0;
   if (markRoom > 0)
     pen.mark(markOf(scene.stage, ticket.owner), [room.x + radius, titleY], radius, isGone ? 'done' : 'ink');
-  writeFitting(scene, [ticket.title], [room.x + markRoom, baseline(titleY, size)], title);
+  const titleEnd = markRoom + writeFitting(scene, [ticket.title], [room.x + markRoom, baseline(titleY, size)], title);
   writeFitting(scene, [...texts, ''], [room.x, baseline(levelAt(hasDetail ? 0.58 : 0.74), statusSize)], {
     look,
     size: statusSize,
@@ -103,6 +103,11 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   });
   const detail = { look: '', size: 13, width: room.width };
   if (hasDetail) writeFitting(scene, [ticket.detail], [room.x, baseline(levelAt(0.84), 13)], detail);
+  else if (!isBlocking)
+    writeFitting(scene, [ticket.detail, ''], [room.x + room.width, baseline(titleY, 13), 'end'], {
+      ...detail,
+      width: room.width - titleEnd - 8,
+    });
   const corner: Point = [room.x + room.width - size / 2, titleY];
   if (isBlocking) drawPadlock(scene, corner, size / 2, tone, 'held');
   else if (!isGone && valueAt(scene.stage.lock?.holder ?? [], now) === ticket.owner) scene.lockSeat = corner;
