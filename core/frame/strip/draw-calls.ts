@@ -1,6 +1,6 @@
 /** The calls of each second as a column. To the right of the run's head are the retries that are already due. */
 import { range } from 'd3-array';
-import { type Box, px } from '../figure/shape.ts';
+import { type Box, px, textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import type { Pen } from '../stage/pen.ts';
 import { clamp, inset } from '../stage/scene.ts';
@@ -68,8 +68,12 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
       'end',
     );
     const queued = shown.find((second) => answeredLater(calls, second) > 1);
-    if (queued !== undefined && !isNarrow)
-      pen.text('halo holds', [Math.max(x(queued * 1000) - 3, axis.left + 88), y - 11], 'answered later', 13, 'end');
+    if (queued !== undefined && !isNarrow) {
+      const width = textWidth('answered later', 13);
+      const left = Math.max(axis.left, x(queued * 1000) - width - 2);
+      pen.rect('backdrop', { x: left, y: y - 20, width, height: 17 }, 3);
+      pen.text('holds', [left + width / 2, y - 12], 'answered later');
+    }
   }
   if (due.some(Boolean)) pen.text('waits strong', [x(headMs) + 6, 7], isNarrow ? 'due' : 'retries due', 13, 'start');
 }
@@ -108,8 +112,8 @@ export function drawCallKeys(sheet: StripSheet, row: StripRow & CallsRow, { y: t
     pen.text('halo', [x + 13, y], text, 13, 'start');
   };
   const keys: [name: string, look: string][] = [
-    ['failed', callLooks.failed],
     ['answered', callLooks.answered],
+    ['failed', callLooks.failed],
     ['pending', callLooks.pending],
   ];
   if (refused.length > 0) keys.unshift(['refused', callLooks.refused]);
