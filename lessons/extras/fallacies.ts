@@ -27,7 +27,7 @@ export const fallacies: readonly Fallacy[] = [
     rebuttal: 'Any message can be lost, delayed or delivered twice.',
     fault: 'Cut the wire',
     captions: ['Every call gets an answer.', 'No answer, and no error either. The threads wait for their timeouts.'],
-    remedy: 'Give every call a timeout, and make it safe to repeat before you retry it.',
+    remedy: 'Keep timeouts short, and make a call safe to repeat before you retry it.',
     lesson: 'did-it-happen',
     terms: ['partition', 'timeout', 'idempotent'],
   },
