@@ -88,8 +88,8 @@ export default lesson({
     'app-gives-up': emits('app', 'settled'),
   },
   conditions: {
-    /** A call at the end of a full queue can't be answered in time. */
-    'short-timeout': ({ header }) => header.knobs['tryMs']! < (waitingRoom + 1) * serviceMs,
+    /** It is shorter than a full queue takes to drain. */
+    'short-timeout': ({ header }) => header.knobs['tryMs']! < waitingRoom * serviceMs,
   },
   numbers,
   axisMs: forMs,
