@@ -14,7 +14,7 @@ import { answersAgain, callsForOne, noneForNobody, fewRepeats, storm, recoveryMs
 const knobs = {
   tries: count('Tries of each layer', 3, { min: 1, max: 4 }, 'tries'),
   patienceMs: ms('Ana waits for', 10_000, { min: 1000, max: 60_000, step: 1000 }),
-  tryMs: ms('The library waits for an answer', 1000, { min: 200, max: 5000, step: 100 }),
+  tryMs: ms('Library timeout', 1000, { min: 200, max: 5000, step: 100 }),
   perSecond: count('Everybody asks (0: only Ana)', 0, { min: 0, max: 3 }, 'questions a second'),
   stumbleFromMs: ms('The model gets slow after', 0, { min: 0, max: 30_000, step: 500 }),
   stumbleMs: ms('The model is slow for', 70_000, { min: 0, max: 70_000, step: 500 }),
