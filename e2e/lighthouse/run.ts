@@ -3,7 +3,7 @@
  *
  *   npm run lighthouse [-- PAGE …] [--runs N] [--site FOLDER] [--json]
  *
- * PAGE is `home` or a lesson's id; all of them unless said. Each is loaded three times unless said, and the median of each
+ * PAGE is `home` or the id of a lesson or a primer; all of them unless said. Each is loaded three times unless said, and the median of each
  * measure has to come up to its bar; exit code 1 where one does not. Progress goes to standard error; --json prints one value on
  * standard output. A slow line and a slow phone are computed from what a load did here: a machine that is busy with other things
  * looks like a slower phone.
@@ -12,6 +12,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { lessons } from '../../lessons/index.ts';
+import { primers } from '../../lessons/primers.ts';
 import { audit, type Audit } from './audit.ts';
 import { bars, median, missed, type Measure } from './bars.ts';
 import { launchChromium } from './launch-chromium.ts';
@@ -20,7 +21,7 @@ import { serveFolder } from '../servers/serve-folder.ts';
 const built = join(import.meta.dirname, '../../dist/site');
 const pages: ReadonlyMap<string, string> = new Map([
   ['home', '/'],
-  ...lessons.map(({ id }): [string, string] => [id, `/${id}.html`]),
+  ...[...primers, ...lessons].map(({ id }): [string, string] => [id, `/${id}.html`]),
 ]);
 const columns = Object.keys(bars) as Measure[];
 

@@ -9,6 +9,7 @@ import { Experiment, type ExperimentMemory } from '../../player/experiment.ts';
 import { experimentStatus } from '../../player/experiment-status.ts';
 import { openStatus } from '../../player/open-status.ts';
 import type { TakeSource } from '../../run/takes.ts';
+import { nextTask } from '../../worker.ts';
 
 export type PageStory = Story<Beat | PosterBeat>;
 export type PlayedBeat = StagedBeat | PosterBeat;
@@ -46,9 +47,18 @@ export function sourceFor(
   const { isAtRest, memory } = visit;
   if (beat.kind !== 'live')
     return new Experiment(beat, { lesson, takes, isAtRest, memory: memory as ExperimentMemory | undefined });
-  return Promise.all([import('../../player/open-beat.ts'), primers[`../../../lessons/${lesson}/primer.ts`]!()]).then(
-    ([{ openBeat }, primer]) => openBeat(primer, beat, visit),
-  );
+  return openPrimerBeat(lesson, beat, visit);
+}
+
+/** Requesting the simulator, loading it, starting the run and drawing it are each enough for one task on a phone. */
+async function openPrimerBeat(id: string, beat: PosterBeat, visit: BeatVisit): Promise<BeatSource> {
+  await nextTask();
+  const loading = [import('../../player/open-beat.ts'), primers[`../../../lessons/${id}/primer.ts`]!()] as const;
+  const [{ openBeat }, primer] = await Promise.all(loading);
+  await nextTask();
+  const source = await openBeat(primer, beat, visit);
+  await nextTask();
+  return source;
 }
 
 /** Simulates what the reader is likely to ask for next. A failure is reported if they do. */

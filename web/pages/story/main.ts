@@ -1,16 +1,28 @@
-import { flushSync, mount } from 'svelte';
+import { flushSync, hydrate, mount } from 'svelte';
 import '../../player/legend.css';
+import { nextTask } from '../../worker.ts';
 import type { PageStory } from './beat-players.ts';
+import { beatIn } from './navigation.svelte.ts';
 import StoryPage from './StoryPage.svelte';
 
 const story = JSON.parse(document.getElementById('story')!.textContent) as PageStory;
 const first = document.getElementById('first') as HTMLElement & { pressed: Element[] };
-const poster = first.hidden ? undefined : first.querySelector('.poster')?.innerHTML;
-const buttonsIn = (root: ParentNode): HTMLElement[] => [...root.querySelectorAll<HTMLElement>('main button')];
-const early = first.pressed.map((target) => buttonsIn(first).findIndex((button) => button.contains(target)));
-// Replaces the prerendered HTML within one task, so nothing flickers.
-first.remove();
-mount(StoryPage, { target: document.body, props: { story, poster, hash: location.hash } });
-flushSync();
-const buttons = buttonsIn(document);
-for (const at of early) buttons[at]?.click();
+// Loading the modules and starting the page are each enough for one task on a phone.
+void nextTask().then(start);
+
+/** Takes over the prerendered first beat, so that the browser doesn't build it and lay it out again. */
+function start(): void {
+  const poster = first.hidden ? undefined : first.querySelector('.poster')?.innerHTML;
+  const props = { story, poster, hash: location.hash };
+  first.onclick = null;
+  if (poster === undefined || beatIn(location.hash, story.beats) !== 0) {
+    // The dev server prerenders nothing, and a link may lead to a later beat.
+    first.remove();
+    mount(StoryPage, { target: document.body, props });
+  } else {
+    first.removeAttribute('id');
+    hydrate(StoryPage, { target: first, props });
+  }
+  flushSync();
+  for (const target of first.pressed) target.closest<HTMLElement>('main button')?.click();
+}
