@@ -5,7 +5,7 @@ import { fallacies } from '../../lessons/extras/fallacies.ts';
 import { type Chapter, chapters, type PathStep, pathSteps } from '../../lessons/extras/path.ts';
 import { stillOf } from '../../lessons/kit/source/open/still.ts';
 import { type Markup, markup, type PageParts, responsiveSvg, trusted } from '../html.ts';
-import { openHero, replyTo } from '../pages/home/hero-play.ts';
+import { heroStartMs, openHero, replyTo } from '../pages/home/hero-play.ts';
 import { type PageCard, storyCard } from './cards.ts';
 import { shapesSvg } from './shapes-svg.ts';
 
@@ -34,6 +34,7 @@ export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
 /** The running system before any script has loaded. */
 function heroParts(): PageParts {
   const play = openHero();
+  play.seek(heroStartMs);
   const { description } = stillOf(play, heroRooms.wide);
   const hero = responsiveSvg(heroRooms, description, (room) => shapesSvg(stillOf(play, room).shapes));
   return { hero, reply: trusted(replyTo(play)) };

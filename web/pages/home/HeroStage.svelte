@@ -2,12 +2,12 @@
 <script lang="ts">
   import type { Player } from '../../player/player.svelte.ts';
   import RunStage from '../../player/RunStage.svelte';
-  import { type HeroRun, replyTo } from './hero-play.ts';
+  import type { HeroRun } from './hero-play.ts';
 
   const { player, reply, toggle }: { player: Player<HeroRun>; reply: HTMLElement; toggle: HTMLElement } = $props();
   const { html, isBroken } = $derived.by(() => {
-    const { play } = player.source!;
-    return { html: replyTo(play), isBroken: play.valueOf('down', player.frame!.atMs) > 0 };
+    const run = player.source!;
+    return { html: run.reply, isBroken: run.play.valueOf('down', player.frame!.atMs) > 0 };
   });
 
   $effect(() => {

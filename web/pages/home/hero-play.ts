@@ -3,14 +3,32 @@ import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
 import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
 import { OpenRunSource } from '../../player/open-run.ts';
 import type { RunEvent } from '../../player/run-source.ts';
+import { nextTask } from '../../worker.ts';
 
-/** Steady traffic through a circuit breaker. */
+const { startMs = 0, ...setup } = breakers.beats['recover']!;
+/** By then, the traffic is under way. */
+export const heroStartMs = startMs;
+
+/** Steady traffic through a circuit breaker, from its very beginning. */
 export function openHero(): BeatPlay {
-  return new BeatPlay(breakers, withoutStory('recover'));
+  return new BeatPlay({ ...breakers, beats: { recover: setup } }, withoutStory('recover'));
+}
+
+/** Goes to `heroStartMs` in slices, between which the page can respond. */
+export async function startRun(): Promise<HeroRun> {
+  await nextTask();
+  const play = openHero();
+  do await nextTask();
+  while (!play.approach(heroStartMs));
+  return new HeroRun(play);
 }
 
 /** An open run that never waits or ends. */
 export class HeroRun extends OpenRunSource {
+  get reply(): string {
+    return replyTo(this.play);
+  }
+
   /** A play that has reached its limit starts again, since the home page may stay open all day. */
   setBroken(isBroken: boolean): RunEvent {
     if (this.play.run.limit) this.play.restart();

@@ -3,17 +3,22 @@ import { flushSync, mount } from 'svelte';
 import { handlePlayerKey } from '../../player/keys.ts';
 import { Player } from '../../player/player.svelte.ts';
 import Transport from '../../player/Transport.svelte';
-import { HeroRun, openHero } from './hero-play.ts';
+import { nextTask } from '../../worker.ts';
+import type { HeroRun } from './hero-play.ts';
 import HeroStage from './HeroStage.svelte';
 
 /** The page's button toggles `data-on` by itself, so a press counts even if it comes before this script. */
 export async function startHero(hero: HTMLElement): Promise<void> {
   const part = (id: string) => hero.querySelector<HTMLElement>(`#${id}`)!;
   const toggle = part('break');
+  // Loading the simulator, starting the run and drawing it are each enough for one task on a phone.
+  await nextTask();
+  const { startRun } = await import('./hero-play.ts');
+  const source = await startRun();
+  await nextTask();
   const player = new Player<HeroRun>();
-  await yieldToInput();
-  await player.load(new HeroRun(openHero()));
-  await yieldToInput();
+  await player.load(source);
+  await nextTask();
   if (!hero.isConnected) return;
 
   function press(): void {
@@ -29,9 +34,4 @@ export async function startHero(hero: HTMLElement): Promise<void> {
   part('clock').addEventListener('keydown', (event) => handlePlayerKey(event, player));
   // No frame may pass between the two pictures.
   flushSync();
-}
-
-/** Starting in one task would block a slow phone for a third of a second. */
-async function yieldToInput(): Promise<void> {
-  if ('scheduler' in window && 'yield' in scheduler) await scheduler.yield();
 }

@@ -13,10 +13,9 @@ const hero = document.querySelector<HTMLElement>('.hero')!;
 // The simulator is most of the page's weight, and would delay the first paint on a slow connection.
 new PerformanceObserver((_, observer) => {
   observer.disconnect();
-  import('./hero.ts').then(
-    ({ startHero }) => startHero(hero),
-    () => (hero.querySelector('#reply')!.textContent = 'The simulator didn’t load. Try reloading the page.'),
-  );
+  import('./hero.ts')
+    .then(({ startHero }) => startHero(hero))
+    .catch(() => (hero.querySelector('#reply')!.textContent = 'The simulator didn’t load. Try reloading the page.'));
 }).observe({ type: 'paint', buffered: true });
 acceptFiles();
 showProgress();
