@@ -3,7 +3,7 @@ import { BeatPlay } from '../../../lessons/kit/source/open/beat-play.ts';
 import { withoutStory } from '../../../lessons/kit/source/open/bare-beat.ts';
 import { OpenRunSource } from '../../player/open-run.ts';
 import type { RunEvent } from '../../player/run-source.ts';
-import { nextTask } from '../../worker.ts';
+import { yieldToInput } from '../../site/yield-to-input.ts';
 
 const { startMs = 0, ...setup } = breakers.beats['recover']!;
 /** By then, the traffic is under way. */
@@ -16,9 +16,9 @@ export function openHero(): BeatPlay {
 
 /** Goes to `heroStartMs` in slices, between which the page can respond. */
 export async function startRun(): Promise<HeroRun> {
-  await nextTask();
+  await yieldToInput();
   const play = openHero();
-  do await nextTask();
+  do await yieldToInput();
   while (!play.approach(heroStartMs));
   return new HeroRun(play);
 }

@@ -3,7 +3,7 @@ import { flushSync, mount } from 'svelte';
 import { handlePlayerKey } from '../../player/keys.ts';
 import { Player } from '../../player/player.svelte.ts';
 import Transport from '../../player/Transport.svelte';
-import { nextTask } from '../../worker.ts';
+import { yieldToInput } from '../../site/yield-to-input.ts';
 import type { HeroRun } from './hero-play.ts';
 import HeroStage from './HeroStage.svelte';
 
@@ -12,13 +12,13 @@ export async function startHero(hero: HTMLElement): Promise<void> {
   const part = (id: string) => hero.querySelector<HTMLElement>(`#${id}`)!;
   const toggle = part('break');
   // Loading the simulator, starting the run and drawing it are each enough for one task on a phone.
-  await nextTask();
+  await yieldToInput();
   const { startRun } = await import('./hero-play.ts');
   const source = await startRun();
-  await nextTask();
+  await yieldToInput();
   const player = new Player<HeroRun>();
   await player.load(source);
-  await nextTask();
+  await yieldToInput();
   if (!hero.isConnected) return;
 
   function press(): void {

@@ -9,7 +9,7 @@ import { Experiment, type ExperimentMemory } from '../../player/experiment.ts';
 import { experimentStatus } from '../../player/experiment-status.ts';
 import { openStatus } from '../../player/open-status.ts';
 import type { TakeSource } from '../../run/takes.ts';
-import { nextTask } from '../../worker.ts';
+import { yieldToInput } from '../../site/yield-to-input.ts';
 
 export type PageStory = Story<Beat | PosterBeat>;
 export type PlayedBeat = StagedBeat | PosterBeat;
@@ -52,12 +52,12 @@ export function sourceFor(
 
 /** Requesting the simulator, loading it, starting the run and drawing it are each enough for one task on a phone. */
 async function openPrimerBeat(id: string, beat: PosterBeat, visit: BeatVisit): Promise<BeatSource> {
-  await nextTask();
+  await yieldToInput();
   const loading = [import('../../player/open-beat.ts'), primers[`../../../lessons/${id}/primer.ts`]!()] as const;
   const [{ openBeat }, primer] = await Promise.all(loading);
-  await nextTask();
+  await yieldToInput();
   const source = await openBeat(primer, beat, visit);
-  await nextTask();
+  await yieldToInput();
   return source;
 }
 

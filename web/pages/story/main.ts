@@ -1,6 +1,6 @@
 import { flushSync, hydrate, mount } from 'svelte';
 import '../../player/legend.css';
-import { nextTask } from '../../worker.ts';
+import { yieldToInput } from '../../site/yield-to-input.ts';
 import type { PageStory } from './beat-players.ts';
 import { beatIn } from './navigation.svelte.ts';
 import StoryPage from './StoryPage.svelte';
@@ -8,7 +8,7 @@ import StoryPage from './StoryPage.svelte';
 const story = JSON.parse(document.getElementById('story')!.textContent) as PageStory;
 const first = document.getElementById('first') as HTMLElement & { pressed: Element[] };
 // Loading the modules and starting the page are each enough for one task on a phone.
-void nextTask().then(start);
+void yieldToInput().then(start);
 
 /** Takes over the prerendered first beat, so that the browser doesn't build it and lay it out again. */
 function start(): void {
