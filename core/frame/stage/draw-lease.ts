@@ -7,7 +7,10 @@ import type { PartOf } from './stage.ts';
 import { indexAt, type Instant, valueAt } from './track.ts';
 
 /** @returns undefined while no term runs. */
-export function timeLeftMs({ endsMs, termMs = 0 }: PartOf<'countdown'>, now: Instant): number | undefined {
+export function timeLeftMs(
+  { endsMs, termMs = 0 }: Pick<PartOf<'countdown'>, 'endsMs' | 'termMs'>,
+  now: Instant,
+): number | undefined {
   const dueMs = valueAt(endsMs, now) ?? undefined;
   return dueMs === undefined ? undefined : Math.max(0, Math.min(termMs, dueMs - now.atMs));
 }

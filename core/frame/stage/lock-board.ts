@@ -1,9 +1,6 @@
 /** Pictures of locks that take the place of a story's wires and messages. */
 import type { Interval } from '../../facts/steps.ts';
-import type { ReleaseReason } from '../../machines/lock-service/ledger.ts';
-import type { ServerRules } from '../../machines/lock-service/rules.ts';
 import type { Box } from '../figure/shape.ts';
-import type { PartOf, Stage } from './stage.ts';
 import type { Instant, Track } from './track.ts';
 
 export type LockBoard = LeaseTerms | LockRows | LeaderOrders;
@@ -60,13 +57,14 @@ export interface LockRows {
 export interface LockRow {
   /** The box of its service. */
   server: string;
-  watches: ServerRules['watches'];
-  dial: PartOf<'countdown'>;
+  watches: 'clock' | 'thread' | 'connection';
+  /** Without `termMs`, the lock lasts as long as a connection. */
+  dial: { termMs?: number; endsMs: Track<number | null>; holder?: Track<string | null> };
   outages: Interval[];
   /** When the holder took the lock, and renewed it. */
   renewalsMs: number[];
   /** How the holder's turn ends, according to the server. */
-  end?: (Instant & { why: ReleaseReason }) | undefined;
+  end?: (Instant & { why: 'released' | 'expired' | 'closed' | 'takenOver' | 'forgotten' }) | undefined;
   holder: RowWorker;
   successor: RowWorker;
   /** What the store checks before a write. */
@@ -107,7 +105,7 @@ export interface BoardWrite extends Instant {
   fate: 'taken' | 'harmful' | 'refused';
 }
 
-export function nameOf({ stage }: { stage: Stage }, id: string): string {
+export function nameOf({ stage }: { stage: { boxes: readonly { id: string; name: string }[] } }, id: string): string {
   return stage.boxes.find((box) => box.id === id)?.name ?? id;
 }
 
