@@ -26,9 +26,6 @@ import {
 import type { CardBox, PanelBox } from './stage.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 
-/** How long a new order's arrow takes to cross. */
-const crossingMs = 200;
-
 export function drawOrders(scene: Scene, board: LeaderOrders): void {
   const { stage, now } = scene;
   const given = board.orders.filter((order) => hasHappened(order, now));
@@ -107,12 +104,12 @@ function drawArrow(scene: Scene, link: Link): void {
   if (isCut) drawBreak(scene, mix(from, to, 0.5));
   if (!order) return;
   const isRefused = order.fate === 'refused';
-  const end: Point = [to[0] - (isRefused ? 6 : 0), to[1]];
-  const tip = mix(from, end, pen.tween(now.atMs - order.atMs, crossingMs));
+  const tip: Point = [to[0] - (isRefused ? 6 : 0), to[1]];
+  pen.ripple(toneOf(link), tip, 10, now.atMs - order.atMs);
   pen.line(isOld ? 'wire' : `line thick ${toneOf(link)}`, from, mix(from, tip, 0.96));
   arrowhead(scene, isOld ? 'tip' : `fill ${toneOf(link)}`, from, tip, isOld ? 7 : 11);
   const reach = scene.plan.isTight ? 12 : 20;
-  if (isRefused) pen.rect('fill holds', { x: end[0], y: end[1] - reach, width: 7, height: 2 * reach }, 2);
+  if (isRefused) pen.rect('fill holds', { x: tip[0], y: tip[1] - reach, width: 7, height: 2 * reach }, 2);
 }
 
 /** Wires that slant cross in the middle, so their labels keep to the leader's end. */
