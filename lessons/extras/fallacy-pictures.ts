@@ -1,6 +1,6 @@
 /** The stage draws neither distance, nor size, nor what a worker spends its time on. Three fallacies are about those. */
 
-import { range } from 'd3-array';
+import { range } from '../../core/collections/range.ts';
 import type { Box, Shape } from '../../core/frame/figure/shape.ts';
 import { queueWords } from '../../core/frame/stage/call-words.ts';
 import { pictureOf } from '../../core/frame/stage/picture.ts';

@@ -5,7 +5,7 @@ import type { Primer } from '../../lessons/kit/source/open/primer.ts';
 import { primers } from '../../lessons/primers.ts';
 import { cached } from './generator/cache.ts';
 import { readPrimer, shownPlay } from './primers.ts';
-import type { OutlineBlock, Passage } from './reading/blocks.ts';
+import type { OutlineBlock, OutlineText } from './reading/blocks.ts';
 import { outlineStep, storyOutline } from './reading/outline.ts';
 import { makeStory, storyStep, withoutLinks } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';
@@ -64,12 +64,12 @@ export function primerText(root: string, primer: Primer): string {
 
 const fenced = (lines: readonly string[]): string => ['```', ...lines, '```'].join('\n');
 
-function passageText({ label, text, html }: Passage): string {
+function markdownOf({ label, text, html }: OutlineText): string {
   return [label && `**${label}**`, text, html].filter(Boolean).join(' ');
 }
 
-function tableText(head: readonly string[], rows: readonly Passage[][]): string {
-  const cells = [head, head.map(() => '-'), ...rows.map((row) => row.map(passageText))];
+function tableText(head: readonly string[], rows: readonly OutlineText[][]): string {
+  const cells = [head, head.map(() => '-'), ...rows.map((row) => row.map(markdownOf))];
   return cells.map((row) => `| ${row.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`).join('\n');
 }
 
@@ -78,13 +78,13 @@ function blockText(block: OutlineBlock): string[] {
     case 'beat':
       return [`## ${block.beat.heading}`, block.beat.html];
     case 'paragraph':
-      return [passageText(block)];
+      return [markdownOf(block)];
     case 'code':
       return [fenced(block.lines)];
     case 'table':
       return [tableText(block.head, block.rows)];
     case 'still':
-      return block.title?.html ? [passageText(block.title)] : [];
+      return block.title?.html ? [markdownOf(block.title)] : [];
     case 'listings':
     case 'live':
       return [];

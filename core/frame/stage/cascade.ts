@@ -1,8 +1,6 @@
 import { bisect } from '../../collections/bisect.ts';
-import { counted } from '../../text/count.ts';
 import type { Box } from '../figure/shape.ts';
-import { jarWords } from './call-words.ts';
-import { type Instant, type Track, valueAt } from './track.ts';
+import type { Instant, Track } from './track.ts';
 
 /**
  * Layers that each retry the next, drawn as a tree with a branch for each try. It replaces their cards and wires.
@@ -72,14 +70,4 @@ export function outcomeAt({ toMs, outcome }: CascadeCall, { atMs }: Instant): Ca
 export function callsMade(cascade: StageCascade, depth: number, { atMs }: Instant): number {
   const span = leavesPerBranch(cascade, depth);
   return cascade.leaves.reduce((sum, calls, leaf) => sum + (leaf % span === 0 ? madeBy(calls, atMs) : 0), 0);
-}
-
-/** @returns what a screen reader says about a layer. */
-export function layerFacts(cascade: StageCascade, box: string, now: Instant): string[] {
-  const depth = cascade.layers.findIndex((layer) => layer.box === box);
-  const { limit, budget } = cascade.layers[depth]!;
-  const facts = [`tries ${counted(limit, 'times')}`, `has made ${counted(callsMade(cascade, depth, now), 'calls')}`];
-  if (!budget) return facts;
-  const tokens = jarWords(valueAt(budget.tokens, now) ?? 0);
-  return [...facts, `${tokens} for retries`, `${valueAt(budget.denied, now) ?? 0} denied`];
 }

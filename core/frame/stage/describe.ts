@@ -14,7 +14,7 @@ import {
 } from './call-words.ts';
 import { nameOf as plainName } from '../../text/names.ts';
 import { describeCache } from './cache.ts';
-import { layerFacts } from './cascade.ts';
+import { layerFacts } from './cascade-words.ts';
 import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';

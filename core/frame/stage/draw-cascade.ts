@@ -1,5 +1,5 @@
 /** The layers of a cascade: a column each, through which the tries fan out. A branch is dotted until a call takes it. */
-import { range } from 'd3-array';
+import { range } from '../../collections/range.ts';
 import { counted, formatCount } from '../../text/count.ts';
 import { capitalize } from '../../text/sentence.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
@@ -23,6 +23,7 @@ import { wasteTone } from './draw-work.ts';
 import { roomsOf } from './rooms.ts';
 import {
   baseline,
+  type DrawBoxes,
   boxesOfKind,
   centreOf,
   clamp,
@@ -32,7 +33,7 @@ import {
   writeFitting,
   writeStretched,
 } from './scene.ts';
-import type { CardBox, StageBox } from './stage.ts';
+import type { CardBox } from './stage.ts';
 import { valueAt } from './track.ts';
 
 /** A branch is lit for this long after a call, in the run's time. */
@@ -54,8 +55,6 @@ interface Tree {
 }
 
 /** Draws each box, and dims it unless the story points at it. */
-type DrawBoxes = <Own extends StageBox>(boxes: Own[], draw: (scene: Scene, box: Own) => void) => void;
-
 export function drawCascade(scene: Scene, cascade: StageCascade, drawBoxes: DrawBoxes): void {
   const tree = treeOf(scene, cascade);
   drawBoxes(boxesOfKind(scene.stage, 'panel'), (_, panel) =>
@@ -129,7 +128,7 @@ function drawBranches(scene: Scene, cascade: StageCascade, { ways }: Tree, depth
   const { now, pen, plan } = scene;
   const span = leavesPerBranch(cascade, depth);
   const weight = plan.isTight ? (span > 1 ? '' : 'thinly') : span > 3 ? 'heavy' : span > 1 ? 'medium' : '';
-  const branches = range(0, ways.length, span).map((leaf) => {
+  const branches = range(ways.length, span).map((leaf) => {
     const below = cascade.leaves.slice(leaf, leaf + span);
     const lastMs = Math.max(...below.map((calls) => latestOf(calls, now.atMs)?.fromMs ?? -1));
     return { way: ways[leaf]!, lastMs };
@@ -203,7 +202,7 @@ function drawTolls({ pen, now }: Scene, cascade: StageCascade, { ways, pitch }: 
   const span = leavesPerBranch(cascade, depth);
   const tone = (valueAt(budget!.tokens, now) ?? 0) < 1 ? 'waits' : 'holds';
   const reach = Math.min(8, pitch * 0.25);
-  const levels = range(0, ways.length, span)
+  const levels = range(ways.length, span)
     .filter((leaf) => (leaf / span) % limit > 0)
     .map((leaf) => courseThrough(ways[leaf]!.slice(depth, depth + 2))(0.55)[1]);
   pen.layer();

@@ -23,7 +23,7 @@ const tones: Record<FlightKind, string> = {
   trial: 'doubtful',
   answer: 'holds',
   error: 'harm',
-  refusal: 'waits',
+  refusal: 'done',
   cached: 'doubtful',
   late: 'harm',
 };
@@ -244,7 +244,7 @@ export function drawDot(
     pen.polygon(`fill o1 ${tone}`, [x - across, y - down], end, [x + across, y + down]);
   }
   if (kind === 'write') pen.mark(markOf(stage, caller), [x, y], radius);
-  else pen[kind === 'error' ? 'diamond' : 'dot'](`fill ${tone}`, [x, y], radius);
+  else pen[kind === 'error' || kind === 'refusal' ? 'diamond' : 'dot'](`fill ${tone}`, [x, y], radius);
 }
 
 function drawWords(

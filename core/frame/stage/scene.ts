@@ -27,6 +27,9 @@ export interface Scene extends Canvas, StageMoment {
   pills: { message: StageMessage; box: Box }[];
 }
 
+/** Draws each box, and dims those that the reader isn't meant to look at. */
+export type DrawBoxes = <Own extends { id: string }>(boxes: Own[], draw: (scene: Scene, box: Own) => void) => void;
+
 export function frameOf({ plan }: Pick<Scene, 'plan'>, id: string): Box {
   return plan.frames.get(id)!;
 }

@@ -3,18 +3,8 @@
 import type { Tone } from '../figure/figure.ts';
 import { elapsedMs } from './call-words.ts';
 import { seconds } from './pen.ts';
-import type { PartOf } from './stage.ts';
+import type { PartOf, TimedCall } from './stage.ts';
 import { type Instant, valueAt } from './track.ts';
-
-export interface TimedCall {
-  fromMs: number;
-  toMs?: number;
-  end?: 'answered' | 'timed out' | 'failed';
-  /** When kazoo will hang up, or has hung up, on a server that stays silent. */
-  hangUpMs?: number;
-  /** When a try first failed in a way that makes the retry look at its deadline. */
-  checkedMs?: number;
-}
 
 export interface TimerRow {
   /** The longest wording comes first, as in `notes`. */

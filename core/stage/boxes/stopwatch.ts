@@ -2,8 +2,7 @@
 
 import { errorIn, isSuccess } from '../../facts/calls.ts';
 import { isInState, type Step } from '../../facts/steps.ts';
-import type { PartOf, StagePart } from '../../frame/stage/stage.ts';
-import type { TimedCall } from '../../frame/stage/timer-rows.ts';
+import type { PartOf, StagePart, TimedCall } from '../../frame/stage/stage.ts';
 import { type Track, valueAt } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';

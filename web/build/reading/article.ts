@@ -3,7 +3,7 @@ import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Beat } from '../../../lessons/kit/story/story.ts';
 import { type HtmlContent, type Markup, markup, toHtml, trusted } from '../../html.ts';
 import { gradeMarks } from '../../player/grade-marks.ts';
-import type { OutlineBlock, Passage, StillBlock, StillRun } from './blocks.ts';
+import type { OutlineBlock, OutlineText, StillBlock, StillRun } from './blocks.ts';
 import { listingsOf, stillHtml } from './still.ts';
 
 interface Article {
@@ -26,7 +26,7 @@ function blockHtml(block: OutlineBlock, article: Article): HtmlContent {
     case 'beat':
       return beatHtml(block.beat);
     case 'paragraph':
-      return markup`<p>${passageHtml(block)}</p>`;
+      return markup`<p>${textHtml(block)}</p>`;
     case 'code':
       return codeHtml(block.lines, block.isDiff);
     case 'still':
@@ -51,11 +51,11 @@ function beatHtml({ kind, id, was = [], heading, html }: Beat): HtmlContent {
   return markup`<h2 class="${kind}" id="${id}">${anchors}${heading}</h2>${trusted(html)}${prompt}`;
 }
 
-function passageHtml({ label, text, html = '' }: Passage): Markup {
+function textHtml({ label, text, html = '' }: OutlineText): Markup {
   return markup`${label && markup`<b>${label}</b> `}${text && `${text} `}${trusted(html)}`;
 }
 
-const gradeAttribute = ({ grade }: Passage): HtmlContent => grade && markup` data-mark="${gradeMarks[grade]}"`;
+const gradeAttribute = ({ grade }: OutlineText): HtmlContent => grade && markup` data-mark="${gradeMarks[grade]}"`;
 
 function codeHtml(lines: readonly string[], isDiff = false): Markup {
   const diffLine = (line: string) => (line.startsWith('+') ? markup`<ins>${line}</ins>` : markup`<del>${line}</del>`);
@@ -64,7 +64,7 @@ function codeHtml(lines: readonly string[], isDiff = false): Markup {
 
 function figureHtml(block: StillBlock, { lesson }: Article): Markup {
   const { title } = block;
-  const caption = title && markup`<figcaption${gradeAttribute(title)}>${passageHtml(title)}</figcaption>`;
+  const caption = title && markup`<figcaption${gradeAttribute(title)}>${textHtml(title)}</figcaption>`;
   return markup`<figure>${caption}${stillHtml(lesson, block)}</figure>`;
 }
 
@@ -78,11 +78,11 @@ function listingsHtml(run: StillRun, { lesson, listed }: Article): Markup[] {
 }
 
 /** On a phone the cells stand below each other, and each names its column. */
-function tableHtml(head: readonly string[], rows: readonly Passage[][]): Markup {
-  const cellHtml = (cell: Passage, column: number): Markup =>
+function tableHtml(head: readonly string[], rows: readonly OutlineText[][]): Markup {
+  const cellHtml = (cell: OutlineText, column: number): Markup =>
     column === 0
-      ? markup`<th scope="row"${gradeAttribute(cell)}>${passageHtml(cell)}</th>`
-      : markup`<td data-column="${head[column]}"${gradeAttribute(cell)}>${passageHtml(cell)}</td>`;
+      ? markup`<th scope="row"${gradeAttribute(cell)}>${textHtml(cell)}</th>`
+      : markup`<td data-column="${head[column]}"${gradeAttribute(cell)}>${textHtml(cell)}</td>`;
   return markup`<table>
     <thead><tr>${head.map((name) => markup`<th scope="col">${name}</th>`)}</tr></thead>
     <tbody>${rows.map((row) => markup`<tr>${row.map(cellHtml)}</tr>`)}</tbody>

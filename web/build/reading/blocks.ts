@@ -3,7 +3,7 @@ import type { RunGrade } from '../../../lessons/kit/story/fifty-runs.ts';
 import type { Beat, BeatScript, ReaderPick } from '../../../lessons/kit/story/story.ts';
 
 /** A paragraph or a table's cell. Its parts are written in this order. */
-export interface Passage {
+export interface OutlineText {
   label?: string | undefined;
   text?: string | undefined;
   html?: string | undefined;
@@ -20,7 +20,7 @@ export interface StillRun {
 
 export interface StillBlock extends StillRun {
   is: 'still';
-  title?: Passage | undefined;
+  title?: OutlineText | undefined;
   hasTimeline?: boolean;
   /** It is drawn while the system is still at work, one sentence before its last. */
   isOpening?: boolean;
@@ -28,12 +28,12 @@ export interface StillBlock extends StillRun {
 
 export type OutlineBlock =
   | { is: 'beat'; beat: Beat }
-  | ({ is: 'paragraph' } & Passage)
+  | ({ is: 'paragraph' } & OutlineText)
   | { is: 'code'; lines: string[]; isDiff?: boolean }
   | StillBlock
   /** The code that the boxes of a run's stage execute. */
   | ({ is: 'listings' } & StillRun)
-  | { is: 'table'; head: string[]; rows: Passage[][] }
+  | { is: 'table'; head: string[]; rows: OutlineText[][] }
   /** A link to the beat on the lesson's own page. */
   | { is: 'live'; beatId: string; text: string }
   | { is: 'folded'; summary: string; blocks: OutlineBlock[]; isAnswer?: boolean };

@@ -6,7 +6,7 @@ import { type TakeWords, takeWords } from '../../../lessons/kit/source/finished/
 import { amountOf } from '../../../lessons/kit/story/amount-of.ts';
 import type { BeatScript, Choice, ReaderPick, RemediesBeat, StagedBeat } from '../../../lessons/kit/story/story.ts';
 import { simulatorFor } from '../runs.ts';
-import { folded, type OutlineBlock, paragraph, type Passage, type StillBlock } from './blocks.ts';
+import { folded, type OutlineBlock, paragraph, type OutlineText, type StillBlock } from './blocks.ts';
 
 interface MadeTry extends TakeWords {
   pick: ReaderPick;
@@ -65,7 +65,7 @@ function nameOfTry(script: BeatScript, pick: ReaderPick): string {
   return parts.filter(Boolean).join(' · ');
 }
 
-function stillOf({ id, script, show }: StagedBeat, pick: ReaderPick, title?: Passage): StillBlock {
+function stillOf({ id, script, show }: StagedBeat, pick: ReaderPick, title?: OutlineText): StillBlock {
   return { is: 'still', beatId: id, script, pick, title, hasTimeline: show === 'timeline', isOpening: id === '0' };
 }
 
@@ -79,7 +79,7 @@ function toldRun(beat: StagedBeat, made: MadeTry): OutlineBlock[] {
   return [...(html ? [{ is: 'paragraph', label, html } as const] : []), stillOf(beat, made.pick)];
 }
 
-function outcomeOf(made: MadeTry): Passage {
+function outcomeOf(made: MadeTry): OutlineText {
   const { grade, reply, result } = made.verdict ?? {};
   const html = reply ?? sentencesOf(made);
   return html ? { grade, html } : { grade, text: result };
@@ -113,7 +113,7 @@ function remedyBlocks(beat: RemediesBeat, tries: readonly MadeTry[]): OutlineBlo
 /** Without a winner there are none, because a later beat finds the drawbacks. */
 function scoreBlocks({ script, remedies }: RemediesBeat): OutlineBlock[] {
   if (!remedies.some(({ wins }) => wins)) return [];
-  const rows = remedies.map(({ wins, count, note, cost }, at): Passage[] => [
+  const rows = remedies.map(({ wins, count, note, cost }, at): OutlineText[] => [
     { label: script.options[at]!.label, text: wins ? '(our choice)' : undefined, grade: wins ? 'well' : undefined },
     { text: count, html: note },
     { text: cost },
