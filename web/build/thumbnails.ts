@@ -57,10 +57,10 @@ function lessonThumbnail(lesson: Lesson, { beats }: Story): string {
     const position = pacing.positionAt(pacing.screenMsAt(shortOfAnswer(take, harm?.atMs)));
     // A thumbnail has no captions, so their room is added and then cut off.
     const { plan } = fitStage(take.stage, { ...stageRoom, height: stageRoom.height + captionRoom });
-    return svg(
-      { width: plan.width, height: plan.height - captionRoom },
-      shapesSvg(pictureOf(take.stage, plan, position).shapes),
-    );
+    const { shapes } = pictureOf(take.stage, plan, position);
+    // Some stages draw more below the captions.
+    const bottoms = shapes.map((shape) => (shape.is === 'rect' ? shape.y + shape.height : 0));
+    return svg({ width: plan.width, height: Math.max(plan.height - captionRoom, ...bottoms) }, shapesSvg(shapes));
   });
 }
 

@@ -38,7 +38,8 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
   const index = new MiniSearch<SearchEntry>({
     idField: 'href',
     fields: ['title', 'keywords', 'subjects', 'text'],
-    extractField: (entry, field) => (field === 'title' ? titleOf(entry) : (entry[field as 'text'] ?? '')),
+    extractField: (entry, field) =>
+      field === 'title' ? titleOf(entry) : (entry[field as 'href' | 'keywords' | 'subjects' | 'text'] ?? ''),
     tokenize: termsIn,
     processTerm: (term) => term,
   });
