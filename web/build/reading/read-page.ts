@@ -27,7 +27,7 @@ export function readTargets(root: string): Targets {
 }
 
 function readPage(lesson: Lesson, story: Story): PageParts {
-  const { id, title, question, description, path, next } = story;
+  const { id, title, question, description, next } = story;
   const tags = headTags({
     name: `${id}-read`,
     title: `${title} · Zootrope`,
@@ -39,9 +39,9 @@ function readPage(lesson: Lesson, story: Story): PageParts {
   return {
     head: [tags, markup`<link rel="stylesheet" href="./stage.css">`],
     id,
-    path,
+    title,
     question,
     article: trusted(cached(['article', story], id, () => articleHtml(lesson, storyOutline(lesson, story)))),
-    next: markup`<a href="./${nextPage}.html">${next.question}</a>`,
+    next: markup`<a href="./${nextPage}.html">${next.title}</a> · ${next.question}`,
   };
 }
