@@ -4,10 +4,11 @@ import clocks from '../../lessons/clocks/lesson.ts';
 import deadHolder from '../../lessons/dead-holder/lesson.ts';
 import didItHappen from '../../lessons/did-it-happen/lesson.ts';
 import kazooRetry from '../../lessons/kazoo-retry/lesson.ts';
+import { runOf } from '../../lessons/kit/fixtures/means.ts';
 import type { Model } from '../../lessons/kit/model.ts';
 import { variantOf } from '../../lessons/kit/model.ts';
 import { choicesOf, play } from '../../lessons/kit/run.ts';
-import { stageFor } from '../../lessons/kit/stage.ts';
+import { stageFor, storyStage } from '../../lessons/kit/stage.ts';
 import lockRecipe from '../../lessons/lock-recipe/lesson.ts';
 import lostWatch from '../../lessons/lost-watch/lesson.ts';
 import registration from '../../lessons/registration/lesson.ts';
@@ -228,9 +229,12 @@ describe('what a library does by itself', () => {
   test('a holder that is done says which timeout ended it, and keeps its stuck work', () => {
     const timedOut = stageOf(deadHolder, 'work-timeout');
     expect(last(boxIn(timedOut, 'card', 'ana').status)?.text).toMatch(/timed out at 20\ss/);
-    expect(last(boxIn(timedOut, 'card', 'ana').parts[0].work)?.hungMs).toBe(5000);
+    expect(boxIn(timedOut, 'card', 'ana').parts[0].work.at(-1)).toContainEqual(
+      expect.objectContaining({ hungMs: 5000 }),
+    );
     expect(last(boxIn(timedOut, 'card', 'bo').status)?.text).toBe('is done');
-    expect(last(boxIn(stageOf(deadHolder, 'impatient'), 'card', 'bo').status)?.text).toBe('gave up waiting');
+    const impatient = storyStage(deadHolder, runOf(deadHolder, 'impatient'));
+    expect(last(boxIn(impatient, 'card', 'bo').status)?.text).toBe('gave up waiting');
   });
 });
 

@@ -17,9 +17,9 @@ test(
       return [id, why ?? verdict];
     });
     expect(endings.filter(([, ending]) => ending !== 'holds')).toEqual([
+      ['stale-read/changed-after-sync', 'bo acts on version 0 after version 1 was confirmed'],
       ['build-a-lock/looks-once', 'ana still believes it holds the lock when cleo takes it'],
       ['which-lock/redis-slow', 'a report takes a write by an earlier holder after one by a later, with Redis'],
-      ['stale-read/changed-after-sync', 'bo acts on version 0 after version 1 was confirmed'],
       ['retry-storm/agent', '0 of the last 44 questions are answered'],
       ['retry-storm/agent-mended', '0 of the last 44 questions are answered'],
       ['idempotency/bank-only', 'the order is shipped 3 times'],

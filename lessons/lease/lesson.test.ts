@@ -76,7 +76,7 @@ test('even a short time with two holders is drawn', () => {
 });
 
 test('each request is a round, which the second of three votes decides', () => {
-  const { boxes } = stageFor(lesson, runOf(lesson, 'replicated', 7, { workMs: 1000 }));
+  const { boxes } = storyStage(lesson, runOf(lesson, 'replicated', 7, { workMs: 1000 }));
   const parts = boxes.flatMap((box) => (box.kind === 'panel' ? box.parts : []));
   const { rounds } = parts.find((part) => part.is === 'rounds')!;
   expect(rounds.map(({ request }) => request).join(' ')).toBe('acquire renew renew renew release');

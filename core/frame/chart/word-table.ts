@@ -539,6 +539,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'after sleep': pauseEnds,
     },
   },
+  lister: { title: 'request loop', triggers: { 'after timeout': 'no answer comes', 'after sleep': pauseEnds } },
   poller: { title: 'worker', triggers: { 'after backOff': pauseEnds } },
   workerQueue: {
     title: 'workers',

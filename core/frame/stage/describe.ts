@@ -27,7 +27,7 @@ import { ledgerFacts } from './ledger-words.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
-import { ticketFacts } from './tickets.ts';
+import { ticketFacts } from './ticket-words.ts';
 import { hasHappened, type Instant, valueAt } from './track.ts';
 
 /** @returns what the stage shows at an instant, in a sentence or two for each box. This is what a screen reader reads. */

@@ -7,7 +7,7 @@
  */
 import type { Tone } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
-import type { Status } from './stage.ts';
+import type { Status } from './status.ts';
 import type { Instant, Track } from './track.ts';
 
 export interface StageLedger {

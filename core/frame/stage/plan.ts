@@ -3,7 +3,7 @@ import { columnsOf, framesAcross, partsInBox, suitsAcross } from './plan-across.
 import { codeGroups, codeWidth, planCode, type PlannedListing, type CodeOwner, reservedForCode } from './plan-code.ts';
 import { pathFrames, pathOf } from './plan-path.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
-import { ticketFrames } from './tickets.ts';
+import { ticketFrames } from './plan-tickets.ts';
 import { shownLineCount } from './window.ts';
 
 export interface StageSize {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { manualHtml } from './manual-html.ts';
-import { manualEntries } from './manual-pages.ts';
+import { guideEntries } from './manual-search.ts';
 
 const pages = new Map([
   ['README.md', './manual.html'],
@@ -40,9 +40,10 @@ test('an insert that does not exist stops the build', () => {
 });
 
 test('a search gets the headings and the first paragraph of every page', () => {
-  const entries = manualEntries(`${import.meta.dirname}/../../..`);
+  const entries = guideEntries(`${import.meta.dirname}/../../..`);
   expect(entries[0]?.href).toBe('./manual.html');
-  const { title, text } = entries.find(({ href }) => href === './manual-embedding.html')!;
+  const { title, subjects, text } = entries.find(({ href }) => href === './manual-embedding.html')!;
   expect(title).toBe('Figures in your docs');
-  expect(text).toMatch(/In a frame.*A fence named/);
+  expect(subjects).toContain('In a frame');
+  expect(text).toContain('A fence named');
 });
