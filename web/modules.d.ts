@@ -14,9 +14,9 @@ declare module 'zootrope:primers' {
   export const cards: readonly { id: string; title: string; question: string }[];
 }
 
-/** The search index's entries; made by web/build/search-entry.ts. */
+/** The search index's entries; made by web/build/search-index.ts. */
 declare module 'zootrope:search' {
-  export const entries: readonly import('./build/search-index.ts').SearchEntry[];
+  export const entries: readonly import('./build/search-entry.ts').SearchEntry[];
 }
 
 /** The figure and the link beside each word of the glossary; made by web/build/glossary.ts. */

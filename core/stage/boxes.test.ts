@@ -229,9 +229,8 @@ describe('what a library does by itself', () => {
   test('a holder that is done says which timeout ended it, and keeps its stuck work', () => {
     const timedOut = stageOf(deadHolder, 'work-timeout');
     expect(last(boxIn(timedOut, 'card', 'ana').status)?.text).toMatch(/timed out at 20\ss/);
-    expect(boxIn(timedOut, 'card', 'ana').parts[0].work.at(-1)).toContainEqual(
-      expect.objectContaining({ hungMs: 5000 }),
-    );
+    const { work } = boxIn(timedOut, 'card', 'ana').parts.find((part) => part.is === 'heartbeats')!;
+    expect(last(work)?.hungMs).toBe(5000);
     expect(last(boxIn(timedOut, 'card', 'bo').status)?.text).toBe('is done');
     const impatient = storyStage(deadHolder, runOf(deadHolder, 'impatient'));
     expect(last(boxIn(impatient, 'card', 'bo').status)?.text).toBe('gave up waiting');

@@ -26,6 +26,7 @@ test('the story shows both of Ana’s countdowns, and her clients, even while al
 test('kazoo’s patience, as it is drawn, runs out when it hangs up', () => {
   const trace = runOf(lesson, 'one-at-a-time');
   const [hangUp] = stepsInto(trace, 'ana/session', 'suspended');
-  const { state } = storyStage(lesson, trace).boxes[1].parts[0];
+  const parts = storyStage(lesson, trace).boxes.flatMap((box) => (box.kind === 'card' ? box.parts : []));
+  const { state } = parts.find((part) => part.is === 'patience')!;
   expect(valueAt(state, instantAt(5000))).toBeCloseTo(hangUp.atMs, 1);
 });
