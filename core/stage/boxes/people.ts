@@ -110,7 +110,7 @@ function longestWait(feed: Feed, { harms }: Cast, steps: Member['steps']): Stage
     longestMs = Math.max(longestMs, atMs - oldestMs);
     sentMs.delete(event['call']);
     const tone = seq >= (harms[0]?.seq ?? Infinity) ? 'harm' : 'done';
-    return { text: formatDuration(longestMs), tone, note: 'longest wait' };
+    return { text: formatDuration(longestMs), tone, note: 'longest wait yet' };
   });
   return { is: 'value', value };
 }

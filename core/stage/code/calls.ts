@@ -242,7 +242,7 @@ function javascriptPaymentCode(program: Program): Lines {
     },
     { text: "    return 'paid';" },
     { text: '  } catch { await backOff(); }', at: states('retry', 'drawing waiting') },
-    { text: "return 'failed';", at: ['retry:idle'], when: givesUp },
+    { text: `return 'failed';${hasKey ? " // better: 'pending'" : ''}`, at: ['retry:idle'], when: givesUp },
   ];
 }
 
@@ -333,7 +333,7 @@ export function kazooRetryCode(program: Program): Lines {
   const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
   const { start, wait } = kazooCall(program, 'kazooRetry');
   // A listing has no line to spare for starting the call.
-  const tries = start ? wait.map((call) => call.replace('call.', 'start().')) : wait;
+  const tries = start ? wait.map((call) => call.replace('call.', 'send().')) : wait;
   const retriesTimeouts = retryOn.includes('timeout');
   const loop = isLimit(totalCalls) ? `for _ in range(${totalCalls}):` : 'while True:';
   const onError = addressOf(program.own, 'fallback') === undefined ? 'fail()' : 'show(old_list)';
