@@ -61,7 +61,7 @@ test('somebody puts a course together, and somebody else follows its link', asyn
   await expect(page.getByRole('heading', { name: 'On call' })).toBeVisible();
   await expect(page.getByRole('heading', { level: 2 })).toHaveText([
     /^1\. Two holders/,
-    /^2\. Disconnected/,
+    /^2\. A silent server/,
     /^3\. .*run to explore/,
   ]);
   await page.getByRole('link', { name: 'Begin' }).click();

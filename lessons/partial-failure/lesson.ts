@@ -93,7 +93,7 @@ export default lesson({
     },
     corrected: {
       title: 'Put back only what that order took',
-      summary: 'The stock has to remember what each order took, and every undo.',
+      summary: 'The stock keeps a record of every order.',
       cast: shop('order'),
     },
     capped: {
