@@ -6,7 +6,7 @@ import { shareLeft, tryAt } from './draw-tries.ts';
 import { drawStrand } from './draw-wires.ts';
 import { winding } from './draw-work.ts';
 import { type HerdLook, herdLookOf, herdTally, type HerdWorker, recentWakeUp, type StageHerd } from './herd.ts';
-import { mix, type Pen, polar } from './pen.ts';
+import { distanceBetween, mix, type Pen, polar } from './pen.ts';
 import { strandsOf } from './routes.ts';
 import { arrowhead, centreOf, type Scene } from './scene.ts';
 import type { CrowdBox } from './stage.ts';
@@ -95,8 +95,7 @@ function drawPlaceInLine(scene: Scene, worker: HerdWorker, seats: Point[], radiu
   if (!ahead || (!hasFired && valueAt(worker.phase, now) !== 'queued')) return;
   const seat = seats[worker.member]!;
   const [from, to] = hasFired ? [ahead, seat] : [seat, ahead];
-  const distance = Math.sqrt((to[0] - from[0]) ** 2 + (to[1] - from[1]) ** 2);
-  const tip = mix(to, from, (radius * 1.2) / distance);
+  const tip = mix(to, from, (radius * 1.2) / distanceBetween(from, to));
   pen.line(hasFired ? 'line calls' : waitingLook, from, tip);
   arrowhead(scene, `fill ${hasFired ? 'calls' : 'waits'}`, from, tip, Math.max(4, radius * 0.6));
 }

@@ -2,7 +2,7 @@
 import { counted } from '../../text/count.ts';
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
-import { mix } from './pen.ts';
+import { distanceBetween, mix } from './pen.ts';
 import { arrowhead, baseline, centreOf, drawTag, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, StageRound } from './stage.ts';
 import { hasHappened, type Instant } from './track.ts';
@@ -58,7 +58,7 @@ function drawExchange(
 ): void {
   const { pen, now } = scene;
   const [head, foot] = ends;
-  const clear = (radius + 5) / Math.sqrt((foot[0] - head[0]) ** 2 + (foot[1] - head[1]) ** 2);
+  const clear = (radius + 5) / distanceBetween(head, foot);
   const side = Math.sign(foot[0] - head[0]) * radius * 0.3;
   const spotAt = (share: number, shift: number): Point => {
     const [x, y] = mix(head, foot, share);

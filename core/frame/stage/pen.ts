@@ -69,6 +69,12 @@ export function polar([x, y]: Point, radius: number, turns: number): Point {
   return [x + radius * sine(turns), y - radius * sine(turns + 0.25)];
 }
 
+export function distanceBetween(from: Point, to: Point): number {
+  const across = to[0] - from[0];
+  const down = to[1] - from[1];
+  return Math.sqrt(across * across + down * down);
+}
+
 /** @returns the look for an opacity, in fifths. */
 export function faded(opacity: number): string {
   return `o${Math.ceil(unit(opacity) * 5)}`;
