@@ -76,7 +76,7 @@ test.each([
   ['two-holders/corrected', ['lock.token', 'if (token < highest) return false;', 'highest = token;']],
   ['lost-watch/corrected', ['onNewSession(refresh);']],
   ['lost-watch/also-reads', ['onNewSession(refresh);']],
-  ['did-it-happen/corrected', ['{ key }', 'if (!claim(key)) return result(key);']],
+  ['did-it-happen/corrected', ['{ key }', "// better: 'pending'", 'if (!claim(key)) return result(key);']],
   ['did-it-happen/patient', ['10']],
   ['idempotency/claim', ['if (!(await store.claim(key))) return;']],
 ])('%s changes %j', (name, expected) => {
