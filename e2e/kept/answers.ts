@@ -14,8 +14,16 @@ export function answers(release: Release, tab: Tab, { product }: Project): Probe
     const beat = beatsIn(storyText(product, lesson), () => undefined).find((beat) => beat.kind === kind)!;
     await tab.open(`${lesson}.html#${beat.id}`, { [`zootrope:said:${lesson}/${question}`]: id });
     const pressed = tab.page.locator('main li [aria-pressed=true]');
-    await pressed.waitFor({ state: 'attached' });
+    const recalled = tab.page.locator('main p', { hasText: 'This lesson used to ask' });
+    await pressed.or(recalled).waitFor({ state: 'attached' });
     return tab.watch(async () => {
+      const [answer] = await recalled.locator('b').allTextContents();
+      if (answer !== undefined) {
+        const words = await recalled.innerText();
+        const asked = beatsIn(storyText(product, lesson, 'earlier/question.md'), () => undefined);
+        const former = asked.find(({ heading }) => isWorded(/“(.*)” You said/.exec(words)![1]!, heading))!;
+        return { choice: choiceWorded(former, answer) };
+      }
       const [line] = await pressed.locator('code').allTextContents();
       if (line !== undefined) return { line };
       return { choice: choiceWorded(beat, await pressed.evaluate(spokenText)) };

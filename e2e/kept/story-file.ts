@@ -5,8 +5,8 @@ import { join } from 'node:path';
 /** A lesson's beat has a number, and a primer's has a name. */
 export type BeatId = number | string;
 
-export function storyText(product: string, lesson: string): string {
-  return readFileSync(join(product, 'lessons', lesson, 'story.md'), 'utf8');
+export function storyText(product: string, lesson: string, file = 'story.md'): string {
+  return readFileSync(join(product, 'lessons', lesson, file), 'utf8');
 }
 
 /** @returns the beat that has this id or has replaced it, with its place from 1. */
