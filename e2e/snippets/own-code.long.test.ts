@@ -40,7 +40,7 @@ const bugs = [
 const lessons = [...new Set(bugs.map(([lesson]) => lesson))];
 
 test('every test that a lesson shows is run here', () => {
-  expect(lessonsWithSnippets.filter(testOf)).toEqual(lessons);
+  expect(lessonsWithSnippets.filter(testOf).sort()).toEqual(lessons.toSorted());
 });
 
 test.each(lessons)('the test at the end of %s passes as pasted', (lesson) => {

@@ -8,8 +8,8 @@ import { zootrope } from '../fixtures/zootrope.ts';
 test('names the smallest fault, and the command that brings it back', async () => {
   const { exit, stdout, stderr } = await zootrope('break', 'two-holders');
   expect(exit).toBe(1);
-  const answer = stdout.split('\n').slice(0, 3).join('\n');
-  expect(stderr).toBe(`${answer}\nzootrope: still looking for a smaller fault; Ctrl-C stops\n`);
+  // The early answer is the best after three seconds, so its length depends on the machine.
+  expect(stderr).toMatch(/^Freeze Ana for (.*\n){3}zootrope: still looking for a smaller fault; Ctrl-C stops\n$/);
   expect(stdout).toMatch(/^Freeze Ana for 11.8 s at 290 ms \(asks for the lock\): Ana writes over Bo/);
   const [, command = ''] = /^ {2}zootrope (run .*)$/m.exec(stdout) ?? [];
   const again = await zootrope(...command.split(' '), '--json');

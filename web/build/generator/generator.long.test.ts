@@ -43,9 +43,9 @@ test('an edited story is made again, and no other', async () => {
 });
 
 test('an edited module of one lesson is run again, and no other lesson is', async () => {
-  edit('lessons/clocks/lesson.ts', /^ {2}title: '/m, "  title: 'Edited ");
+  edit('lessons/clocks/lesson.ts', /summary: '/g, "summary: 'Edited ");
   const { clocks, made } = await build();
-  expect(clocks).toContain('"title":"Edited ');
+  expect(clocks).toContain('"cost":"Edited ');
   expect(made).toBe(2);
 });
 
@@ -57,6 +57,6 @@ test('after an edit to what all lessons share, all are run again', async () => {
 });
 
 test('a mistake in a story is reported with its file and line', async () => {
-  edit('lessons/lease/story.md', /^- until [^:]*/m, '- until pigs-fly');
+  edit('lessons/lease/story.md', /^- at [^:]*/m, '- at pigs-fly');
   await expect(build()).rejects.toThrow(/^lessons\/lease\/story\.md:\d+: .*pigs-fly/);
 });
