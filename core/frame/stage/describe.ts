@@ -14,16 +14,14 @@ import {
 } from './call-words.ts';
 import { nameOf as plainName } from '../../text/names.ts';
 import { describeCache } from './cache.ts';
-import { layerFacts } from './cascade-words.ts';
-import { doorwayFacts } from './doorway-words.ts';
 import { clockReadings } from './draw-clock.ts';
 import { timeLeftMs } from './draw-lease.ts';
 import { parcelsWords } from './draw-parcels.ts';
 import { rivalsWords } from './draw-rivals.ts';
 import { votesWords } from './draw-votes.ts';
+import { drawingOf } from './drawings.ts';
 import { herdTally } from './herd.ts';
 import { timerWords } from './draw-schedule.ts';
-import { ledgerFacts } from './ledger-words.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';
@@ -32,8 +30,10 @@ import { hasHappened, type Instant, valueAt } from './track.ts';
 
 /** @returns what the stage shows at an instant, in a sentence or two for each box. This is what a screen reader reads. */
 export function describeStage(stage: Stage, now: Instant): string[] {
+  const drawing = drawingOf(stage);
   return stage.boxes.map((box) => {
-    const facts = [valueAt(box.condition, now), ...factsOf(stage, box, now)].filter(Boolean);
+    const own = drawing?.facts?.(box, now) ?? factsOf(stage, box, now);
+    const facts = [valueAt(box.condition, now), ...own].filter(Boolean);
     const code = 'listing' in box && box.listing ? describeCode(box.listing, now) : '';
     return `${box.name}: ${facts.join('; ') || 'nothing yet'}.${code}`;
   });
@@ -44,10 +44,7 @@ type Facts = (string | undefined)[];
 
 function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
   const nameOf: NameOf = (who) => stage.boxes.find(({ id }) => id === who)?.name ?? plainName(who);
-  if (stage.doorway && box.id !== stage.doorway.service) return doorwayFacts(stage.doorway, box.id, now);
   if (box.kind === 'zookeeper') return [...zookeeperFacts(stage, box, now), ...ticketFacts(stage, now, nameOf)];
-  if (stage.ledger) return ledgerFacts(stage.ledger, box.id, now);
-  if (stage.cascade && box.kind === 'card') return layerFacts(stage.cascade, box.id, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now, nameOf);
   // For the living, their belief and whether it is false say as much as the padlock.

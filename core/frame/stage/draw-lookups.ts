@@ -2,7 +2,7 @@
 import { formatDuration } from '../../text/duration.ts';
 import { type Box, px, wrapLines } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
-import { stack } from './plan-across.ts';
+import { stack } from './divide.ts';
 import { centreOf, middleOf, type Scene } from './scene.ts';
 import type { PartOf, Status } from './stage.ts';
 import { indexAt } from './track.ts';

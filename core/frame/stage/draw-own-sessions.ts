@@ -2,9 +2,9 @@
 import { formatDuration } from '../../text/duration.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
+import { divide } from './divide.ts';
 import { type Dial, drawSessionDial } from './draw-session.ts';
 import { mix, polar } from './pen.ts';
-import { divide } from './plan.ts';
 import { arrowhead, baseline, centreOf, frameOf, inset, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { SessionRequest, StageCloseUp, StageSession, StageWatch, StageZnode, ZooKeeperBox } from './stage.ts';
 import { hasHappened, indexAt, type Instant, valueAt } from './track.ts';

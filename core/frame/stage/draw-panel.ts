@@ -1,13 +1,13 @@
 import { formatCount } from '../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
 import { rect } from '../figure/sheet.ts';
+import { divide, stack } from './divide.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { blameNow, codeWidthOf, drawCode, drawHighlight } from './draw-listing.ts';
 import { drawPart } from './draw-parts.ts';
+import { isInline, isStanding, partWeight } from './plan-rows.ts';
 import { attemptColumns } from './routes.ts';
-import { stack } from './plan-across.ts';
 import { roomsOf } from './rooms.ts';
-import { divide, isInline, isStanding, partWeight } from './plan.ts';
 import { baseline, centreOf, drawStatus, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CodeLine, PanelBox, StageListing, StagePart, Status } from './stage.ts';
 import { type Instant, valueAt } from './track.ts';

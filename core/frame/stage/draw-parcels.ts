@@ -1,7 +1,7 @@
 /** A reader's parcels. One that it had to repack stays beside the next. */
 import { type Box, textWidth } from '../figure/shape.ts';
+import { divide } from './divide.ts';
 import { drawThing, thingBox } from './draw-thing.ts';
-import { divide } from './plan.ts';
 import { drawTag, frameOf, middleOf, type Scene, tagWidth } from './scene.ts';
 import type { PartOf, StageParcel } from './stage.ts';
 import { type Instant, valueAt } from './track.ts';

@@ -3,10 +3,10 @@
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { poolWords } from './call-words.ts';
+import { divide } from './divide.ts';
 import { snake } from './draw-herd.ts';
 import { drawCaption, wasteTone } from './draw-work.ts';
 import { markOf } from './pen.ts';
-import { divide } from './plan.ts';
 import { roomsOf } from './rooms.ts';
 import { baseline, boxesOfKind, centreOf, frameOf, inset, isAlive, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, StageBox, StagePool, Status, ZooKeeperBox } from './stage.ts';

@@ -1,7 +1,7 @@
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
+import { divide } from './divide.ts';
 import { polar, seconds } from './pen.ts';
-import { divide } from './plan.ts';
 import { baseline, type Scene, writeFitting } from './scene.ts';
 import type { PartOf } from './stage.ts';
 import { hasHappened, type Instant, valueAt } from './track.ts';

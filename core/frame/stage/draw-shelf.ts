@@ -1,6 +1,6 @@
 import type { Box } from '../figure/shape.ts';
+import { divide } from './divide.ts';
 import type { Pen } from './pen.ts';
-import { divide } from './plan.ts';
 import { centreOf, middleOf, type Scene } from './scene.ts';
 
 interface Shelf {

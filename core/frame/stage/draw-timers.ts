@@ -1,8 +1,8 @@
 /** One call, above the three timers that might end it. They share an axis, and the one that fires points at the call's end. */
 
 import { type Box, textWidth } from '../figure/shape.ts';
+import { stack } from './divide.ts';
 import { type TimerRow, timerRows } from './timer-rows.ts';
-import { stack } from './plan-across.ts';
 import { arrowhead, baseline, centreOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { PartOf } from './stage.ts';
 

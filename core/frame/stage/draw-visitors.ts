@@ -2,14 +2,13 @@
 import { formatDuration } from '../../text/duration.ts';
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
+import { divide, stack } from './divide.ts';
 import type { StageDoorway, VisitPhase } from './doorway.ts';
 import { phasesAt, type TallyEntry, tallyOf } from './doorway-words.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { seatsIn } from './draw-crowd.ts';
 import { shareLeft, tryAt } from './draw-tries.ts';
 import { drawCaption } from './draw-work.ts';
-import { stack } from './plan-across.ts';
-import { divide } from './plan.ts';
 import { roomsOf } from './rooms.ts';
 import { centreOf, frameOf, inset, type Scene } from './scene.ts';
 import type { CrowdBox } from './stage.ts';

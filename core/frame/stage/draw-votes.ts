@@ -1,6 +1,6 @@
 import type { Box } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
-import { divide } from './plan.ts';
+import { divide } from './divide.ts';
 import { routeOf } from './routes.ts';
 import { arrowhead, baseline, centreOf, frameOf, type Scene, writeFitting } from './scene.ts';
 import type { PartOf, StageVote } from './stage.ts';

@@ -1,4 +1,3 @@
-import type { StagePlan } from './plan.ts';
 import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { px } from '../figure/shape.ts';
@@ -9,6 +8,7 @@ import { partInWire } from './plan-across.ts';
 import { roomInWire, switchIn } from './rooms.ts';
 import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { arrowhead, baseline, curve, dot, type Scene, writeFitting } from './scene.ts';
+import type { StagePlan } from './stage-plan.ts';
 import type { StageWire } from './stage.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 

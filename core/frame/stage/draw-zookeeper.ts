@@ -12,7 +12,7 @@ import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
 import { drawTickets } from './draw-tickets.ts';
 import { winding } from './draw-work.ts';
 import { mix, polar } from './pen.ts';
-import { zookeeperRows } from './plan.ts';
+import { zookeeperRows } from './plan-rows.ts';
 import { roomsOf } from './rooms.ts';
 import { columnOf, type WireRoute } from './routes.ts';
 import {

@@ -1,22 +1,8 @@
 /** The plan that runs from left to right: what is at stake, those who run the code, and what they call. */
+import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
-import { closeUpFrames, closeUpOf } from './close-up.ts';
-import { cascadeFrames } from './cascade.ts';
-import { doorwayFrames } from './doorway.ts';
-import { lockBoardFrames } from './lock-board.ts';
-import { ledgerFrames } from './ledger.ts';
+import { stack } from './divide.ts';
 import type { Stage, StageBox, StagePart } from './stage.ts';
-
-/** Divides a column among things by their weights. */
-export function stack(column: Box, weights: readonly number[], gap: number): Box[] {
-  const unit = (column.height - gap * (weights.length - 1)) / weights.reduce((sum, weight) => sum + weight, 0);
-  let y = column.y;
-  return weights.map((weight) => {
-    const box = { ...column, y, height: unit * weight };
-    y += box.height + gap;
-    return box;
-  });
-}
 
 /** Cards that each call the next get a column each. A panel that calls ZooKeeper stands under its other clients. */
 export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
@@ -35,8 +21,6 @@ export function columnsOf({ boxes, wires }: Stage): StageBox[][] {
 
 /** Whether every wire would join neighbouring columns, and no column would be overfull. */
 export function suitsAcross(stage: Stage): boolean {
-  if (stage.doorway) return true;
-  if (stage.ledger) return true;
   const columns = columnsOf(stage);
   const placeOf = (id: string) => columns.findIndex((column) => column.some((box) => box.id === id));
   const mostBeside = (box: StageBox) => {
@@ -85,15 +69,10 @@ const tallestBareCard = 92;
 
 /** @param head the height of ZooKeeper's heading, which has to stay clear of the rows of its clients. */
 export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
-  if (stage.doorway) return doorwayFrames(stage.boxes, stage.doorway, room);
-  if (closeUpOf(stage)) return closeUpFrames(stage, room);
-  if (stage.ledger) return ledgerFrames(stage.ledger, room, head);
-  if (stage.cascade) return cascadeFrames(stage.cascade, room);
   const columns = columnsOf(stage);
-  if (stage.lockBoard) return lockBoardFrames(stage.lockBoard, room);
   const isNarrow = room.width < 520;
   const widths = columns.map(([first]) => room.width * shareOf(stage, first!, columns.length, isNarrow));
-  const wire = (room.width - widths.reduce((sum, width) => sum + width, 0)) / Math.max(1, columns.length - 1);
+  const wire = (room.width - sum(widths)) / Math.max(1, columns.length - 1);
   const band = columns.length > 3 && !stage.clock ? labelBand : 0;
   const hasZooKeeper = stage.boxes.some(({ kind }) => kind === 'zookeeper');
   const frames = new Map<string, Box>();
@@ -126,28 +105,68 @@ function heightWeight(box: StageBox): number {
   return box.kind === 'panel' && box.parts.some(({ is }) => is === 'slots') ? 1.9 : 1;
 }
 
-const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
+/** A column's share of the width, by its tier. The wires get the rest. */
+type TierShares = Record<StageBox['tier'], number>;
+
+interface ColumnShares {
+  wide: TierShares;
+  /** On a phone, if they differ. */
+  narrow?: TierShares;
+}
+
 const hasRounds = (box: StageBox): boolean => box.kind === 'panel' && box.parts[0]?.is === 'rounds';
+const hasCache = (box: StageBox): boolean => box.kind === 'card' && box.parts[0]?.is === 'cache';
+const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
+const hasHerd = (box: StageBox): boolean => box.kind === 'zookeeper' && box.pool?.herd !== undefined;
 const hasNamedPages = (box: StageBox): boolean =>
   box.kind === 'panel' && box.parts.some((part) => part.is === 'page' && part.name !== undefined);
 
+const timerShares: ColumnShares = {
+  wide: { below: 0.2, code: 0.3, above: 0.16 },
+  narrow: { below: 0.24, code: 0.34, above: 0.24 },
+};
+
+const plainShares: ColumnShares = {
+  wide: { below: 0.19, code: 0.22, above: 0.26 },
+  narrow: { below: 0.21, code: 0.3, above: 0.26 },
+};
+
+/** Stages of three columns in which something needs more room than `plainShares` gives it. The first that suits counts. */
+const specialShares: (ColumnShares & { suits: (stage: Stage) => boolean })[] = [
+  { suits: ({ boxes }) => boxes.some(hasRounds), wide: { below: 0.21, code: 0.23, above: 0.42 } },
+  { suits: hasTimers, ...timerShares },
+  {
+    suits: ({ isMirrored }) => isMirrored === true,
+    wide: { below: 0.25, code: 0.26, above: 0.28 },
+    narrow: { below: 0.31, code: 0.3, above: 0.27 },
+  },
+  {
+    suits: ({ boxes }) => boxes.some(hasCache),
+    wide: { below: 0.17, code: 0.33, above: 0.3 },
+    narrow: { below: 0.22, code: 0.3, above: 0.28 },
+  },
+  {
+    suits: ({ boxes, clock }) => clock !== undefined && boxes.some(hasQueue),
+    wide: { below: 0.17, code: 0.21, above: 0.36 },
+    narrow: { below: 0.24, code: 0.22, above: 0.38 },
+  },
+  {
+    suits: ({ boxes }) => boxes.some(hasNamedPages),
+    wide: plainShares.wide,
+    narrow: { below: 0.27, code: 0.3, above: 0.27 },
+  },
+];
+
+/** With more than three columns, each gets an equal part of the width, and fills this much of it. */
+const chainFill: TierShares = { below: 0.55, code: 0.88, above: 0.75 };
+
 /** @returns a column's share of the width. */
 function shareOf(stage: Stage, box: StageBox, columns: number, isNarrow: boolean): number {
-  if (columns === 3 && stage.boxes.some(hasRounds)) return { below: 0.21, code: 0.23, above: 0.42 }[box.tier];
-  if (columns > 3) return { below: 0.55, code: 0.88, above: 0.75 }[box.tier] / columns;
-  if (hasTimers(stage))
-    return (isNarrow ? { below: 0.24, code: 0.34, above: 0.24 } : { below: 0.2, code: 0.3, above: 0.16 })[box.tier];
-  if (columns === 3 && stage.isMirrored)
-    return (isNarrow ? { below: 0.31, code: 0.3, above: 0.27 } : { below: 0.25, code: 0.26, above: 0.28 })[box.tier];
-  if (columns === 3 && stage.boxes.some((own) => own.kind === 'card' && own.parts[0]?.is === 'cache'))
-    return (isNarrow ? { below: 0.22, code: 0.3, above: 0.28 } : { below: 0.17, code: 0.33, above: 0.3 })[box.tier];
-  if (columns === 3 && stage.clock && stage.boxes.some(hasQueue))
-    return (isNarrow ? { below: 0.24, code: 0.22, above: 0.38 } : { below: 0.17, code: 0.21, above: 0.36 })[box.tier];
-  if (columns === 3 && isNarrow && stage.boxes.some(hasNamedPages))
-    return { below: 0.27, code: 0.3, above: 0.27 }[box.tier];
-  if (columns === 3)
-    return (isNarrow ? { below: 0.21, code: 0.3, above: 0.26 } : { below: 0.19, code: 0.22, above: 0.26 })[box.tier];
-  if (stage.boxes.some((own) => own.kind === 'zookeeper' && own.pool?.herd)) return box.tier === 'above' ? 0.4 : 0.48;
+  const shareIn = ({ wide, narrow = wide }: ColumnShares) => (isNarrow ? narrow : wide)[box.tier];
+  if (columns > 3) return chainFill[box.tier] / columns;
+  if (columns === 3) return shareIn(specialShares.find(({ suits }) => suits(stage)) ?? plainShares);
+  if (hasTimers(stage)) return shareIn(timerShares);
+  if (stage.boxes.some(hasHerd)) return box.tier === 'above' ? 0.4 : 0.48;
   const isWide = box.kind === 'crowd' || stage.steps.length > 0;
   return (isWide ? 0.33 : box.tier === 'code' ? 0.29 : 0.27) + (isNarrow ? 0.045 : 0);
 }

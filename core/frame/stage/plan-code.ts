@@ -1,5 +1,5 @@
 import { type Box, textWidth } from '../figure/shape.ts';
-import { stack } from './plan-across.ts';
+import { stack } from './divide.ts';
 import type { StageBox, StageListing, StageWire } from './stage.ts';
 import { shownLineCount } from './window.ts';
 

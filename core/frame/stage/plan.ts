@@ -1,36 +1,13 @@
+import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
-import { columnsOf, framesAcross, partsInBox, suitsAcross } from './plan-across.ts';
-import { codeGroups, codeWidth, planCode, type PlannedListing, type CodeOwner, reservedForCode } from './plan-code.ts';
-import { pathFrames, pathOf } from './plan-path.ts';
-import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
-import { ticketFrames } from './plan-tickets.ts';
-import { shownLineCount } from './window.ts';
+import { drawingOf } from './drawings.ts';
+import { columnsOf, framesAcross, suitsAcross } from './plan-across.ts';
+import { codeGroups, codeWidth, planCode, type CodeOwner, reservedForCode } from './plan-code.ts';
+import { framesInTiers, grownRows, growthOf, rowHeights, tiersHeight, wireLengths } from './plan-rows.ts';
+import { roomy, type Sizes, type StagePlan, type StageSize, tight } from './stage-plan.ts';
+import type { Stage } from './stage.ts';
 
-export interface StageSize {
-  width: number;
-  height: number;
-}
-
-/** Where the boxes go. It depends on the run and the size, never on the position, so no box moves while stepping. */
-export interface StagePlan extends StageSize {
-  frames: ReadonlyMap<string, Box>;
-  /** The tiers are columns, not rows. */
-  isAcross: boolean;
-  /** Smaller type and less padding. */
-  isTight: boolean;
-  sizes: Sizes;
-  /** From the middle of a wire to each of its two lanes. In rows, a wire has one lane, and this is 0. */
-  lane: number;
-  /** The size of a travelling call. */
-  dotRadius: number;
-  listings: PlannedListing[];
-  /** Whether a store that stands in a row lists its code in its box. */
-  showsCode: boolean;
-  /** The room that is left free for the statechart. */
-  chart?: Box;
-  /** Where the chart doesn't fit beside the code, it takes the place of both cards and code. */
-  hidesCards: boolean;
-}
+export type { StagePlan, StageSize };
 
 export interface PlanOptions {
   /** By default, a stage shows code if it has steps. */
@@ -39,21 +16,6 @@ export interface PlanOptions {
   chart?: boolean | 'auto';
 }
 
-export interface Sizes {
-  /** Font sizes. Nothing is set smaller than 13. */
-  name: number;
-  text: number;
-  code: number;
-  /** The heights of a box's heading and of a line of code. */
-  head: number;
-  line: number;
-  padding: number;
-}
-
-const roomy: Sizes = { name: 17, text: 14, code: 14, head: 38, line: 24, padding: 14 };
-const tight: Sizes = { name: 14, text: 13, code: 13, head: 24, line: 17, padding: 8 };
-/** The length of a wire between two rows. A `fair` one has room for a message and its answer. */
-const wireLengths = { shortest: 22, fair: 44, longest: 104 };
 const chartRoom = { width: 370, height: 214, leastHeight: 176 };
 /** The labels of a step's messages need this width to fit between columns. */
 const acrossFrom = 620;
@@ -70,10 +32,7 @@ export function planStage(
   const stage = code ? whole : withoutPanelCode(whole);
   const { width, height } = size;
   const isPhone = width < 520;
-  const isWide = width >= acrossFrom || stage.cascade !== undefined || fitsNarrowColumns(stage);
-  const path = pathOf(stage);
-  const hasColumns = path !== undefined || (isWide && (stage.line !== undefined || suitsAcross(stage)));
-  const isAcross = stage.steps.length > 0 || code ? hasColumns : stage.wires.length > 0;
+  const isAcross = stage.steps.length > 0 || code ? hasColumns(stage, width) : stage.wires.length > 0;
   const groups = code ? listedGroups(stage, isAcross) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(320, widest + 70)) : width;
@@ -109,7 +68,7 @@ export function planStage(
   return {
     width,
     height: free + gap + lower,
-    frames: framesOf(stage, system, sizes, isAcross, path),
+    frames: framesOf(stage, system, sizes, isAcross),
     isAcross,
     isTight,
     sizes,
@@ -122,16 +81,16 @@ export function planStage(
   };
 }
 
-function framesOf(
-  stage: Stage,
-  room: Box,
-  sizes: Sizes,
-  isAcross: boolean,
-  path: ReturnType<typeof pathOf>,
-): Map<string, Box> {
-  if (stage.line) return ticketFrames(stage, room, sizes.head, isAcross);
-  if (isAcross && path) return pathFrames(path, room);
-  return isAcross ? framesAcross(stage, room, sizes.head) : framesInTiers(stage, room, grownRows(stage, room, sizes));
+function hasColumns(stage: Stage, width: number): boolean {
+  const columns = drawingOf(stage)?.columns;
+  if (columns === 'always') return true;
+  return (width >= acrossFrom || fitsNarrowColumns(stage)) && (columns === 'ifWide' || suitsAcross(stage));
+}
+
+function framesOf(stage: Stage, room: Box, sizes: Sizes, isAcross: boolean): Map<string, Box> {
+  const drawing = drawingOf(stage);
+  if (isAcross) return drawing?.frames(room, sizes.head) ?? framesAcross(stage, room, sizes.head);
+  return drawing?.framesInRows?.(room, sizes.head) ?? framesInTiers(stage, room, grownRows(stage, room, sizes));
 }
 
 /** A remedy that gives a store a check must not resize it, unless that check is drawn. */
@@ -141,7 +100,6 @@ function withoutPanelCode(stage: Stage): Stage {
 
 /** Dots need less room between columns than labels do. Three cards, or two with znodes, still need a row. */
 function fitsNarrowColumns(stage: Stage): boolean {
-  if (stage.ledger) return true;
   const hasZnodes = stage.boxes.some((box) => box.kind === 'zookeeper' && !box.hidesRecipe);
   const cards = stage.boxes.filter(({ kind }) => kind === 'card');
   return stage.clock !== undefined && columnsOf(stage).length <= 3 && cards.length <= (hasZnodes ? 1 : 2);
@@ -189,149 +147,4 @@ function dotRadiusOf({ boxes, steps, clock }: Stage): number {
   if (clock || boxes.some(({ kind }) => kind === 'crowd')) return 5.5;
   const hasThreads = boxes.some((box) => box.kind === 'card' && box.parts.some(({ is }) => is === 'threads'));
   return hasThreads || steps.length > 0 ? 7 : 12;
-}
-
-function rowsOf({ boxes }: Stage): StageBox[][] {
-  return ['above', 'code', 'below'].map((tier) => boxes.filter((box) => box.tier === tier));
-}
-
-function rowHeights(stage: Stage, sizes: Sizes, width: number): number[] {
-  return rowsOf(stage).map((row) => rowHeight(stage, row, sizes, width));
-}
-
-/** @returns by row, how much spare height its things can use in a story. */
-function growthOf(stage: Stage): number[] {
-  const ofPart = (part: StagePart) =>
-    part.is === 'clock' || 'shelf' in part
-      ? 110
-      : ['votes', 'parcels', 'price', 'bills'].includes(part.is) || 'on' in part
-        ? 40
-        : 0;
-  const ofBox = (box: StageBox) => ('parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' ? 50 : 0);
-  return rowsOf(stage).map((row) => (stage.isStory ? Math.max(0, ...row.flatMap(ofBox)) : 0));
-}
-
-function grownRows(stage: Stage, { width, height }: Box, sizes: Sizes): number[] {
-  const growth = growthOf(stage);
-  const spare = Math.max(0, height - tiersHeight(stage, sizes, width, wireLengths.fair));
-  // The wires get a quarter of what is spare.
-  const share = Math.min(1, (0.75 * spare) / Math.max(1, sum(growth)));
-  return rowHeights(stage, sizes, width).map((least, row) => least + share * growth[row]!);
-}
-
-function tiersHeight(stage: Stage, sizes: Sizes, width: number, wire: number): number {
-  const heights = rowHeights(stage, sizes, width).filter((height) => height > 0);
-  return sum(heights) + (heights.length - 1) * wire;
-}
-
-function framesInTiers(stage: Stage, room: Box, heights: readonly number[]): Map<string, Box> {
-  const wire = (room.height - sum(heights)) / Math.max(1, heights.filter((height) => height > 0).length - 1);
-  const frames = rowsOf(stage).flatMap((row, index) => {
-    const y = room.y + sum(heights.slice(0, index).map((height) => height && height + wire));
-    return sideBySide(row, { ...room, y, height: heights[index]! }, room.width < 520 ? 6 : 12);
-  });
-  return new Map(frames);
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
-}
-
-/** Divides a row among things by their weights. */
-export function divide(row: Box, weights: readonly number[], gap: number): Box[] {
-  const unit = (row.width - gap * (weights.length - 1)) / sum(weights);
-  return weights.map((weight, i) => ({
-    ...row,
-    x: row.x + unit * sum(weights.slice(0, i)) + gap * i,
-    width: unit * weight,
-  }));
-}
-
-function sideBySide(boxes: readonly StageBox[], row: Box, gap: number): [string, Box][] {
-  return divide(row, boxes.map(weightOf), gap).map((frame, i) => [boxes[i]!.id, frame]);
-}
-
-const partWeights: Record<StagePart['is'], number> = {
-  value: 3,
-  clock: 4,
-  rivals: 8,
-  votes: 4,
-  countdown: 4,
-  entries: 5,
-  slots: 5,
-  threads: 5,
-  tries: 4,
-  retries: 4,
-  stopwatch: 4,
-  cache: 4,
-  breaker: 4,
-  meters: 5,
-  queue: 3.6,
-  gauge: 4,
-  patience: 4,
-  lookups: 4,
-  parcels: 4,
-  price: 4,
-  stock: 5,
-  report: 5,
-  draft: 4,
-  heartbeats: 4,
-  page: 3,
-  rounds: 5,
-  count: 1.5,
-  bills: 5,
-  schedule: 4,
-  outcomes: 2,
-  instance: 3,
-};
-
-export function partWeight(part: StagePart): number {
-  return part.is === 'slots' && part.queue ? partWeights.slots + partWeights.queue : partWeights[part.is];
-}
-
-/** It needs room for a value and the comparison that decided it. */
-const isDisk = (part: StagePart): boolean => part.is === 'value' && part.on === 'disk';
-
-function weightOf(box: StageBox): number {
-  if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.pool ? 8 : 5;
-  if (box.kind === 'panel') return Math.max(box.listing ? 11 : 4, sum(box.parts.map(partWeight)));
-  return box.kind === 'crowd' || box.parts[0]?.is === 'parcels' ? 2 : 1;
-}
-
-function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: number): number {
-  const heights = row.map((box) => {
-    if (box.kind === 'panel') return panelHeight(box, sizes, isInline(box, row.length, width));
-    if (box.kind === 'crowd') return sizes.head + 3 * sizes.line;
-    if (box.kind === 'card' && row.length === 1 && box.parts[0]?.is !== 'votes') return sizes === tight ? 48 : 66;
-    if (box.kind === 'card')
-      return (sizes === tight ? 40 : 62) + (partsInBox(stage, box, false).length > 0 ? 2 * sizes.line : 0);
-    const { znodes, sessions, servers } = zookeeperRows(sizes);
-    const has = (list: readonly unknown[]) => Number(list.length > 0);
-    const content = box.pool ? 4 * sizes.line : znodes * has(box.znodes);
-    return sizes.head + content + sessions * has(box.sessions) + servers * has(box.servers) + 4;
-  });
-  return Math.max(0, ...heights);
-}
-
-/** The heights of the rows in ZooKeeper's box, under its heading. */
-export function zookeeperRows(sizes: Sizes): { servers: number; znodes: number; sessions: number } {
-  return sizes === tight ? { servers: 38, znodes: 30, sessions: 24 } : { servers: 50, znodes: 72, sessions: 36 };
-}
-
-/** A thing that is drawn in rows, too. */
-export function isStanding(part: StagePart): boolean {
-  return part.is === 'value' && (part.on === 'disk' || part.on === 'parcel');
-}
-
-/** Whether a panel has its name and its parts in one row. */
-export function isInline({ tier, parts }: PanelBox, count: number, width: number): boolean {
-  return tier === 'below' && width / count >= 300 && !parts.some((part) => 'shelf' in part || isStanding(part));
-}
-
-function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {
-  const isTall = parts.some(({ is }) => is === 'slots' || is === 'entries') || (!listing && parts.some(isDisk));
-  const body = sizes === tight ? (isTall ? 44 : 34) : isTall ? 84 : 52;
-  const lines = shownLineCount(listing) * sizes.line;
-  const label = parts.some(({ is }) => is === 'slots') ? 12 : 0;
-  return sizes.head + (hasOneRow ? sizes.padding - 4 : body + label) + (lines > 0 ? lines + 4 : 0);
 }

@@ -2,8 +2,8 @@
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { partsInBox } from './plan-across.ts';
-import type { StagePlan } from './plan.ts';
 import { frameOf, inset, middleOf, type Scene } from './scene.ts';
+import type { StagePlan } from './stage-plan.ts';
 import type { StageBox } from './stage.ts';
 
 interface Rooms {

@@ -3,8 +3,8 @@ import type { Tone } from '../figure/figure.ts';
 import { type Box, px, textWidth } from '../figure/shape.ts';
 import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
 import type { Pen } from './pen.ts';
-import type { StagePlan } from './plan.ts';
 import type { StageMoment } from './playback.ts';
+import type { StagePlan } from './stage-plan.ts';
 import type { Lifetime, Stage, StageBox, StageMessage, Status, ZooKeeperBox } from './stage.ts';
 import { hasHappened, indexAt, type Instant } from './track.ts';
 
