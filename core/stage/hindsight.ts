@@ -6,6 +6,7 @@ import type { Lifetime, Stage, StagePart, StageWire } from '../frame/stage/stage
 import { instantOf } from '../frame/stage/track.ts';
 import { Feed } from '../trace/feed.ts';
 import { stageCode } from './code-box.ts';
+import { addressesOf } from './code/listing.ts';
 import { ownedBy } from './code/program.ts';
 import { runsSource, withoutUnvisited } from './code/source.ts';
 import { dropForecasts, revised } from './fold.ts';
@@ -69,7 +70,7 @@ function requestsOf({ trace }: Run): Lifetime[] {
 
 function retriesOf(run: Run, card: BoxRole): Lifetime[] {
   const own = ownedBy(card.members, run.actors);
-  const [retry, another] = Object.keys(own).filter((address) => own[address]!.machine.id === 'retry');
+  const [retry, another] = addressesOf(own, 'retry');
   const steps = retry && !another ? stepsOf(run.trace, retry) : [];
   if (steps.filter(({ event }) => event.type === 'call').length !== 1) return [];
   const attempts: Lifetime[] = [];

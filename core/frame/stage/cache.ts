@@ -1,5 +1,6 @@
 /** A cache in front of a fast store and a slow source: what it knows, and where it sends its calls. */
 
+import { sum } from '../../collections/sum.ts';
 import { formatCount } from '../../text/count.ts';
 import { indexAt, type Instant, instantAt, type Track, valueAt } from './track.ts';
 
@@ -46,7 +47,7 @@ export function latencyWindow(
 ): { samples: number[]; averageMs: number } {
   const end = indexAt(latencies, now) + 1;
   const samples = latencies.slice(Math.max(0, end - windowSize), end).map(([, , ms]) => ms);
-  return { samples, averageMs: samples.reduce((sum, ms) => sum + ms, 0) / Math.max(1, samples.length) };
+  return { samples, averageMs: sum(samples) / Math.max(1, samples.length) };
 }
 
 export function openQueries({ source, refused }: StageCache, now: Instant): number {

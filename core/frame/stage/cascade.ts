@@ -1,5 +1,6 @@
 import { bisect } from '../../collections/bisect.ts';
 import type { Box } from '../figure/shape.ts';
+import { phoneWidth } from './phone.ts';
 import type { Instant, Track } from './track.ts';
 
 /**
@@ -44,7 +45,7 @@ const wideShares = { callers: 0.17, service: 0.28, gap: 0.008 };
 const narrowShares = { callers: 0.185, service: 0.28, gap: 0.005 };
 
 export function cascadeFrames({ callers, service, layers }: StageCascade, room: Box): Map<string, Box> {
-  const shares = room.width < 520 ? narrowShares : wideShares;
+  const shares = room.width < phoneWidth ? narrowShares : wideShares;
   const pitch = (1 - shares.callers - shares.service - shares.gap) / layers.length;
   const column = (from: number, share: number): Box => ({ ...room, x: from * room.width, width: share * room.width });
   return new Map(layers.map(({ box }, i) => [box, column(shares.callers + shares.gap + i * pitch, pitch - shares.gap)]))

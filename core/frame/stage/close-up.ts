@@ -1,5 +1,6 @@
 /** A close-up is the stage of a story about one client's session. It has room for what each session owns and has asked for. */
 import type { Box } from '../figure/shape.ts';
+import { phoneWidth } from './phone.ts';
 import type { Stage, StageBox, StageCloseUp, ZooKeeperBox } from './stage.ts';
 
 export function closeUpOf({ boxes }: Stage): StageCloseUp | undefined {
@@ -20,7 +21,7 @@ const hasChart = (box: StageBox): boolean =>
 
 /** From left to right: what the client serves, the client, ZooKeeper, and those who look the client up there. */
 export function closeUpFrames({ boxes }: Stage, room: Box): Map<string, Box> {
-  const shares = room.width < 520 ? narrow : wide;
+  const shares = room.width < phoneWidth ? narrow : wide;
   const placeOf = (box: StageBox) => (looksUp(box) ? 3 : ['below', 'code', 'above'].indexOf(box.tier));
   const widthOf = (box: StageBox) => {
     if (box.kind === 'zookeeper') return 0;

@@ -21,3 +21,8 @@ export function stack(column: Box, weights: readonly number[], gap: number): Box
     return box;
   });
 }
+
+/** @returns the column between two shares of a room's width. */
+export function columnIn(room: Box, [from, to]: readonly [number, number]): Box {
+  return { ...room, x: room.x + room.width * from, width: room.width * (to - from) };
+}

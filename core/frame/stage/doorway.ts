@@ -1,5 +1,6 @@
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
+import { phoneWidth } from './phone.ts';
 import type { Track } from './track.ts';
 
 /**
@@ -57,7 +58,7 @@ export function doorwayFrames(
   { crowd, service }: StageDoorway,
   room: Box,
 ): Map<string, Box> {
-  const shares = room.width < 520 ? narrowShares : wideShares;
+  const shares = room.width < phoneWidth ? narrowShares : wideShares;
   const gap = (1 - shares.crowd - shares.wall - shares.service) / 2;
   const column = (from: number, share: number): Box => ({ ...room, x: from * room.width, width: share * room.width });
   const wall = column(shares.crowd + gap, shares.wall);

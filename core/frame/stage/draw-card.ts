@@ -7,6 +7,7 @@ import { drawPart } from './draw-parts.ts';
 import { drawLowPulse } from './draw-pulse.ts';
 import { drawBook } from './draw-shelf.ts';
 import { markOf } from './pen.ts';
+import { phoneWidth } from './phone.ts';
 import { partInWire, partsInBox } from './plan-across.ts';
 import { roomInWire, roomsOf, handOf } from './rooms.ts';
 import { baseline, centreOf, clamp, drawStatus, drawTag, frameOf, inset, type Scene, writeFitting } from './scene.ts';
@@ -150,7 +151,7 @@ export function drawPlate(scene: Scene, box: StageBox, frame: Box, isLit: boolea
   // Its cardiogram carries the tag, which leaves the card's edge to the fault's switch.
   if (condition === 'frozen' && hasPulse && roomsOf(scene, box).body.width > 0) return;
   const hungMs = scene.now.atMs - box.condition[indexAt(box.condition, scene.now)]![0];
-  const isTimed = condition === 'hung' && hasPulse && scene.plan.width >= 520 && hungMs >= 1000;
+  const isTimed = condition === 'hung' && hasPulse && scene.plan.width >= phoneWidth && hungMs >= 1000;
   const words = isTimed ? `hung for ${Math.floor(hungMs / 1000)} s` : condition;
   drawTag(scene, words, condition === 'hung' ? 'doubtful' : 'ink', tagSpot(scene, frame));
 }
@@ -161,8 +162,8 @@ function tagSpot({ plan, stage }: Scene, { x, y, width, height }: Box): TextAnch
   if (!plan.isAcross) return [x + 6, isAtTop ? y + height + 5 : y - 5];
   if (x + width > plan.width - 60) return [x - 4, y + 12, 'end'];
   // Beside a narrow middle column, it would read as part of the next box's name.
-  if (plan.width < 520 && x > 0 && !isAtTop) return [x + width / 2, y - 6, 'middle'];
-  if (plan.width < 520 && x > 0 && stage.isStory) {
+  if (plan.width < phoneWidth && x > 0 && !isAtTop) return [x + width / 2, y - 6, 'middle'];
+  if (plan.width < phoneWidth && x > 0 && stage.isStory) {
     const isStacked = [...plan.frames.values()].some((other) => other.x === x && other.y > y);
     return isStacked ? [x + width - 4, y + height - 10] : [x + width / 2, y + height + 4, 'middle'];
   }

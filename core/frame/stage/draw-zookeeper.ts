@@ -12,6 +12,7 @@ import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
 import { drawTickets } from './draw-tickets.ts';
 import { winding } from './draw-work.ts';
 import { mix, polar } from './pen.ts';
+import { phoneWidth } from './phone.ts';
 import { zookeeperRows } from './plan-rows.ts';
 import { roomsOf } from './rooms.ts';
 import { columnOf, type WireRoute } from './routes.ts';
@@ -183,7 +184,7 @@ function placeZnodes(scene: Scene, { id }: ZooKeeperBox, znodes: readonly StageZ
     0,
     ...znodes.flatMap(({ hasData, status }) => (hasData ? status.map(([, , { text }]) => text.length) : [])),
   );
-  const widest = (scene.plan.isTight && scene.plan.width < 520 ? 104 : 156) + (longest > 5 ? 56 : 0);
+  const widest = (scene.plan.isTight && scene.plan.width < phoneWidth ? 104 : 156) + (longest > 5 ? 56 : 0);
   const cards = scene.stage.isStory ? boxesOfKind(scene.stage, 'card').length : 0;
   const pitch = Math.min(widest + 8, row.width / Math.max(cards, znodes.length));
   const columnFor = ({ owner, from }: StageZnode) =>

@@ -5,8 +5,10 @@
  *   keys    store ═ servers ═ bank   customer   a row for each server that gets the same order
  *   stock   stock ═ orders ─ bank               a row for each take and undo
  */
+import { sum } from '../../collections/sum.ts';
 import type { Tone } from '../figure/figure.ts';
 import type { Box } from '../figure/shape.ts';
+import { phoneWidth } from './phone.ts';
 import type { Status } from './status.ts';
 import type { Instant, Track } from './track.ts';
 
@@ -90,8 +92,8 @@ const layouts = {
 };
 
 export function ledgerFrames(ledger: StageLedger, room: Box, head: number): Map<string, Box> {
-  const shares = layouts[ledger.layout][room.width < 520 ? 'narrow' : 'wide'];
-  const edge = (count: number) => (room.width * shares.slice(0, count).reduce((sum, share) => sum + share, 0)) / 100;
+  const shares = layouts[ledger.layout][room.width < phoneWidth ? 'narrow' : 'wide'];
+  const edge = (count: number) => (room.width * sum(shares.slice(0, count))) / 100;
   const frames = ledger.columns.flatMap((ids, index) => {
     const column = { ...room, x: room.x + edge(2 * index), width: edge(2 * index + 1) - edge(2 * index) };
     return ids.map((id): [string, Box] => {

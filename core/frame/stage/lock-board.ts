@@ -1,6 +1,8 @@
 /** Pictures of locks that take the place of a story's wires and messages. */
 import type { Interval } from '../../facts/steps.ts';
 import type { Box } from '../figure/shape.ts';
+import { columnIn } from './divide.ts';
+import { phoneWidth } from './phone.ts';
 import type { Instant, Track } from './track.ts';
 
 export type LockBoard = LeaseTerms | LockRows | LeaderOrders;
@@ -127,7 +129,7 @@ export function lockBoardFrames(board: LockBoard, room: Box): Map<string, Box> {
 
 /** The wires to the receivers are long, since their labels stay. */
 function orderFrames({ elector, leaders, receivers }: LeaderOrders, room: Box): Map<string, Box> {
-  const isNarrow = room.width < 520;
+  const isNarrow = room.width < phoneWidth;
   const head = isNarrow ? 20 : 34;
   const rowsOf = (ids: readonly string[], column: Box, tallest: number) =>
     ids.map((id, index): [string, Box] => {
@@ -144,13 +146,9 @@ function orderFrames({ elector, leaders, receivers }: LeaderOrders, room: Box): 
   ]);
 }
 
-function columnIn(room: Box, [from, to]: readonly [number, number]): Box {
-  return { ...room, x: room.x + room.width * from, width: room.width * (to - from) };
-}
-
 /** The workers and the stores are columns, which cross the rows of the locks. */
 function rowFrames({ holder, successor, store, rows }: LockRows, room: Box): Map<string, Box> {
-  const isNarrow = room.width < 520;
+  const isNarrow = room.width < phoneWidth;
   const head = isNarrow || room.height < 300 ? 24 : 36;
   const pitch = Math.min(tallestRow, (room.height - head) / rows.length);
   const shares = rowColumns[isNarrow ? 'narrow' : 'wide'];
@@ -169,7 +167,7 @@ function rowFrames({ holder, successor, store, rows }: LockRows, room: Box): Map
 }
 
 function termFrames({ server, holder, successor, store }: LeaseTerms, room: Box): Map<string, Box> {
-  const isNarrow = room.width < 520;
+  const isNarrow = room.width < phoneWidth;
   const width = isNarrow ? 84 : room.width * 0.19;
   const gap = isNarrow ? 4 : 8;
   const low = isNarrow ? 42 : 62;

@@ -2,6 +2,7 @@
 import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
 import { stack } from './divide.ts';
+import { phoneWidth } from './phone.ts';
 import type { Stage, StageBox, StagePart } from './stage.ts';
 
 /** Cards that each call the next get a column each. A panel that calls ZooKeeper stands under its other clients. */
@@ -58,9 +59,9 @@ export function hasTimers({ boxes, isStory }: Pick<Stage, 'boxes' | 'isStory'>):
 
 /** A breaker's window runs under all the columns, and so do the timers of a call. */
 export function windowHeight({ boxes, isStory }: Stage, width: number): number {
-  if (hasTimers({ boxes, isStory })) return width < 520 ? 112 : 186;
+  if (hasTimers({ boxes, isStory })) return width < phoneWidth ? 112 : 186;
   const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
-  return hasWindow ? (width < 520 ? 56 : 98) : 0;
+  return hasWindow ? (width < phoneWidth ? 56 : 98) : 0;
 }
 
 /** In a chain the wires are too short for long labels of messages, which go above and under the boxes. */
@@ -70,7 +71,7 @@ const tallestBareCard = 92;
 /** @param head the height of ZooKeeper's heading, which has to stay clear of the rows of its clients. */
 export function framesAcross(stage: Stage, room: Box, head: number): Map<string, Box> {
   const columns = columnsOf(stage);
-  const isNarrow = room.width < 520;
+  const isNarrow = room.width < phoneWidth;
   const widths = columns.map(([first]) => room.width * shareOf(stage, first!, columns.length, isNarrow));
   const wire = (room.width - sum(widths)) / Math.max(1, columns.length - 1);
   const band = columns.length > 3 && !stage.clock ? labelBand : 0;

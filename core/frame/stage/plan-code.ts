@@ -1,5 +1,6 @@
 import { type Box, textWidth } from '../figure/shape.ts';
 import { stack } from './divide.ts';
+import { phoneWidth } from './phone.ts';
 import type { StageBox, StageListing, StageWire } from './stage.ts';
 import { shownLineCount } from './window.ts';
 
@@ -70,7 +71,7 @@ export function rowCount(owners: readonly CodeOwner[], width: number): number {
 /** A story's boxes must not move when the line at fault gets its note, or a fix adds a line. */
 export function reservedForCode(groups: readonly CodeOwner[][], width: number): number {
   const lines = Math.max(0, ...groups.map(([first]) => shownLineCount(first!.listing)));
-  return width < 520 ? (lines + 1) * 17 + 4 : Math.max(144, (lines + 1) * 18 + titleHeight + 8);
+  return width < phoneWidth ? (lines + 1) * 17 + 4 : Math.max(144, (lines + 1) * 18 + titleHeight + 8);
 }
 
 /** Puts the listings side by side if they fit, or else under each other. Failing that, those of the cards take turns. */

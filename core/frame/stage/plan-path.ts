@@ -1,5 +1,7 @@
 /** Plans for stages whose store stands in the middle: the writers at the left, and whoever reads it at the right. */
+import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
+import { phoneWidth } from './phone.ts';
 import type { Stage, StageBox } from './stage.ts';
 
 interface Path {
@@ -31,11 +33,11 @@ export function pathOf({ boxes }: Pick<Stage, 'boxes'>): Path | undefined {
 }
 
 export function pathFrames({ columns, shares }: Path, room: Box): Map<string, Box> {
-  const isNarrow = room.width < 520;
+  const isNarrow = room.width < phoneWidth;
   const widths = shares[isNarrow ? 'narrow' : 'wide'].map((share) => (room.width * share) / 100);
   const gap = isNarrow ? 4 : 8;
   const frames = columns.flatMap((boxes, index) => {
-    const x = widths.slice(0, 2 * index).reduce((sum, width) => sum + width, room.x);
+    const x = room.x + sum(widths.slice(0, 2 * index));
     const pitch = (room.height + gap) / boxes.length;
     return boxes.map((box, row): [string, Box] => {
       const height = Math.min(pitch - gap, isParcel(box) ? parcelHeight[isNarrow ? 'narrow' : 'wide'] : Infinity);

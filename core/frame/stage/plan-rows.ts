@@ -2,6 +2,7 @@
 import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
 import { divide } from './divide.ts';
+import { phoneWidth } from './phone.ts';
 import { partsInBox } from './plan-across.ts';
 import { type Sizes, tight } from './stage-plan.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
@@ -47,7 +48,7 @@ export function framesInTiers(stage: Stage, room: Box, heights: readonly number[
   const wire = (room.height - sum(heights)) / Math.max(1, heights.filter((height) => height > 0).length - 1);
   const frames = rowsOf(stage).flatMap((row, index) => {
     const y = room.y + sum(heights.slice(0, index).map((height) => height && height + wire));
-    return sideBySide(row, { ...room, y, height: heights[index]! }, room.width < 520 ? 6 : 12);
+    return sideBySide(row, { ...room, y, height: heights[index]! }, room.width < phoneWidth ? 6 : 12);
   });
   return new Map(frames);
 }

@@ -1,5 +1,6 @@
 /** The frames of a stage whose znodes are tickets. */
 import type { Box } from '../figure/shape.ts';
+import { columnIn } from './divide.ts';
 import type { Stage } from './stage.ts';
 
 /** Where a tier begins and ends, as shares of the stage's width or height. */
@@ -32,7 +33,7 @@ export function ticketFrames(stage: Stage, room: Box, head: number, isAcross: bo
     const [from, to] = extents[box.tier];
     const place = cards.indexOf(box);
     if (isAcross) {
-      const column = { ...room, x: room.x + room.width * from, width: room.width * (to - from) };
+      const column = columnIn(room, [from, to]);
       const pitch = (room.height - head + 4) / cards.length;
       const height = Math.min(tallest, pitch - 6);
       const y = room.y + head - 4 + (place + 0.5) * pitch - height / 2;

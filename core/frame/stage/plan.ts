@@ -1,6 +1,7 @@
 import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
 import { drawingOf } from './drawings.ts';
+import { phoneWidth } from './phone.ts';
 import { columnsOf, framesAcross, suitsAcross } from './plan-across.ts';
 import { codeGroups, codeWidth, planCode, type CodeOwner, reservedForCode } from './plan-code.ts';
 import { framesInTiers, grownRows, growthOf, rowHeights, tiersHeight, wireLengths } from './plan-rows.ts';
@@ -31,7 +32,7 @@ export function planStage(
 ): StagePlan {
   const stage = code ? whole : withoutPanelCode(whole);
   const { width, height } = size;
-  const isPhone = width < 520;
+  const isPhone = width < phoneWidth;
   const isAcross = stage.steps.length > 0 || code ? hasColumns(stage, width) : stage.wires.length > 0;
   const groups = code ? listedGroups(stage, isAcross) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));

@@ -1,6 +1,7 @@
 /** The places inside a box, and on its wire, that parts and overlays draw into. */
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
+import { phoneWidth } from './phone.ts';
 import { partsInBox } from './plan-across.ts';
 import { frameOf, inset, middleOf, type Scene } from './scene.ts';
 import type { StagePlan } from './stage-plan.ts';
@@ -51,7 +52,7 @@ export function handOf(scene: Scene, card: string): { at: Point; radius: number 
 /** @returns the room of the part that sits in a card's wire. Its middle is between the two lanes. */
 export function roomInWire(scene: Scene, card: string): Box {
   const frame = frameOf(scene, card);
-  const [gap, width] = scene.plan.width < 520 ? [6, 66] : [scene.plan.width / 22, 138];
+  const [gap, width] = scene.plan.width < phoneWidth ? [6, 66] : [scene.plan.width / 22, 138];
   const height = Math.min(frame.height, 200);
   return { x: frame.x + frame.width + gap, y: frame.y + (frame.height - height) / 2, width, height };
 }

@@ -175,9 +175,13 @@ export function hasNewSession({ sessions }: ZooKeeperBox, card: string, since: I
   return sessions.some(({ owner, from }) => owner === card && hasHappened(from, now) && !hasHappened(from, since));
 }
 
+export function conditionOf({ stage }: Scene, id: string): StageBox['condition'] {
+  return stage.boxes.find((box) => box.id === id)?.condition ?? [];
+}
+
 /** @returns since when a box has been frozen, hung or dead; undefined while it runs. */
-export function stoppedMsOf({ stage, now }: Scene, id: string): number | undefined {
-  const { condition = [] } = stage.boxes.find((box) => box.id === id) ?? {};
-  const [sinceMs, , value] = condition[indexAt(condition, now)] ?? [];
+export function stoppedMsOf(scene: Scene, id: string): number | undefined {
+  const condition = conditionOf(scene, id);
+  const [sinceMs, , value] = condition[indexAt(condition, scene.now)] ?? [];
   return value ? sinceMs : undefined;
 }

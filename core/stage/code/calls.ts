@@ -18,6 +18,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import type { Typed } from '../../trace/record.ts';
 import {
+  addressesOf,
   addressOf,
   blameAt,
   emits,
@@ -185,7 +186,7 @@ function loopLine(program: Program, machine: string, totalCalls: number): Line {
       effects.find(({ type }) => type === 'call'),
       'attempt',
     );
-  const isShared = addressOf(program.own, 'lanes') !== undefined || copiesOf(program, machine).length > 1;
+  const isShared = addressOf(program.own, 'lanes') !== undefined || addressesOf(program.own, machine).length > 1;
   return {
     text: isLimit(totalCalls)
       ? [`for attempt in range(${totalCalls}):`, `for _ in range(${totalCalls}):`]
@@ -194,10 +195,6 @@ function loopLine(program: Program, machine: string, totalCalls: number): Line {
       values: valuesIn(program, machine, (step) => attemptIn(step)?.toString().replace(/^/, 'try ')),
     }),
   };
-}
-
-function copiesOf({ own }: Program, machine: string): string[] {
-  return Object.keys(own).filter((address) => own[address]!.machine.id === machine);
 }
 
 /** @returns the policy of the retry at one of these addresses. */
@@ -209,7 +206,7 @@ function retryAmong({ actors }: Program, addresses: readonly string[] = []): Ret
 
 /** @returns where a retry first makes its last attempt. */
 function lastAttempt(program: Program, totalCalls: number): Instant | undefined {
-  const copies = new Set(copiesOf(program, 'retry'));
+  const copies = new Set(addressesOf(program.own, 'retry'));
   const isLast = ({ type, attempt }: Typed) => type === 'call' && attempt === totalCalls;
   return stepsOf(program.trace).find(({ actor, effects }) => copies.has(actor) && effects.some(isLast));
 }

@@ -64,6 +64,10 @@ export interface Blame {
 export type Lines = readonly (Line | false)[];
 
 /** @returns the address of the first actor that runs this machine. */
+export function addressesOf(actors: Actors, machine: string): string[] {
+  return Object.keys(actors).filter((address) => actors[address]!.machine.id === machine);
+}
+
 export function addressOf(actors: Actors, machine: string): string | undefined {
   return Object.keys(actors).find((address) => actors[address]!.machine.id === machine);
 }

@@ -4,10 +4,6 @@ import type { BoardWrite } from '../../frame/stage/lock-board.ts';
 import type { PartOf, Stage } from '../../frame/stage/stage.ts';
 import type { Run } from '../run.ts';
 
-export function addressesOf({ actors }: Run, machine: string): string[] {
-  return Object.keys(actors).filter((address) => actors[address]!.machine.id === machine);
-}
-
 /** @param id of a box that grants or holds a lock with a term. */
 export function countdownIn({ boxes }: Stage, id: string): PartOf<'countdown'> {
   const parts = boxes.flatMap((box) => (box.id === id && 'parts' in box ? box.parts : []));

@@ -1,4 +1,5 @@
 /** Reads a doorway from a run. It goes by messages and znodes, so it also works for a reader's own code. */
+import { sum } from '../../collections/sum.ts';
 import { deathOf, killed } from '../../facts/faults.ts';
 import { holdingsOf } from '../../facts/holdings.ts';
 import { inRows } from '../../facts/rows.ts';
@@ -117,7 +118,7 @@ function sharedLimitOf({ trace, actors }: Run): DoorwayLimit {
   });
   return {
     is: 'shared',
-    count: [...permitsByPath.values()].reduce((sum, count) => sum + count),
+    count: sum([...permitsByPath.values()]),
     permits,
   };
 }

@@ -11,8 +11,9 @@ import type { LockServiceInput } from '../../machines/lock-service/lock-service.
 import type { LockHolderInput } from '../../machines/lock/holder.ts';
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import { addressesOf } from '../code/listing.ts';
 import type { Run } from '../run.ts';
-import { addressesOf, boardWritesOf, countdownIn } from './board-parts.ts';
+import { boardWritesOf, countdownIn } from './board-parts.ts';
 
 const absences = [
   ['pause', 'frozen'],
@@ -28,7 +29,7 @@ interface Client {
 
 /** @returns the stage as it is, unless two workers contend for each lock. */
 export function withLockRows(stage: Stage, run: Run): Stage {
-  const servers = addressesOf(run, 'lockService');
+  const servers = addressesOf(run.actors, 'lockService');
   const pairs = servers.map((server) => clientsOf(run, server));
   if (pairs.some(({ length }) => length !== 2)) return stage;
   const [holder = '', successor = ''] = pairs[0]!.map(({ caller }) => participantOf(caller));
@@ -49,7 +50,7 @@ export function withLockRows(stage: Stage, run: Run): Stage {
 }
 
 function clientsOf(run: Run, server: string): Client[] {
-  return addressesOf(run, 'lockHolder')
+  return addressesOf(run.actors, 'lockHolder')
     .map((caller) => ({ caller, lock: run.actors[caller]!.wires!['acquire']![0]! }))
     .filter(({ lock }) => textOf(run.actors[lock]?.input, 'service') === server);
 }
