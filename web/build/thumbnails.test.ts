@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { shortOfAnswer } from './thumbnails.ts';
 
-const take = { stops: [{ atMs: 4000 }, { atMs: 6000 }, { atMs: 9000 }], until: { atMs: 9000 } };
+const take = { from: { atMs: 1000 }, stops: [{ atMs: 4000 }, { atMs: 6000 }, { atMs: 9000 }], until: { atMs: 10_000 } };
+const atDoubleSpeed = ({ atMs }: { atMs: number }) => atMs / 2;
 
 test.each([
-  ['without harm, at the last sentence but one', undefined, 6000],
-  ['at the last sentence before the harm', 6000, 4000],
-  ['just before a harm that comes before any sentence', 3000, 2999],
-  ['short of the proof frame, if the harm comes later', 20_000, 6000],
-])('a thumbnail stops %s', (_, harmMs, atMs) => {
-  expect(shortOfAnswer(take, harmMs)).toEqual({ atMs });
+  ['the first sentence, without harm', take, undefined, 1000],
+  ['the first sentence, even if the harm comes much later', take, { atMs: 20_000 }, 1000],
+  ['a harm that comes before any sentence', take, { atMs: 2200 }, 700],
+  ['the proof frame, without sentences', { ...take, stops: [] }, undefined, 2000],
+])('a thumbnail stops a third of the way from the question to %s', (_, shown, harm, screenMs) => {
+  expect(shortOfAnswer(shown, harm, atDoubleSpeed)).toBeCloseTo(screenMs);
 });

@@ -1,5 +1,6 @@
 /** `NAME-card.svg`: the picture on a card. Pages fetch it when the card comes into view: see `web/site/thumbnail.ts`. */
 import type { Figure } from '../../core/frame/figure/figure.ts';
+import type { Shape } from '../../core/frame/figure/shape.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { pacingOf } from '../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../core/frame/stage/picture.ts';
@@ -26,6 +27,8 @@ import { type Targets, targetsFor } from './target.ts';
 
 /** Every stage is designed to fit a phone, which is also the size of a card. */
 const stageRoom = posterSizes.small;
+/** How far a thumbnail's run has come, from the question to the answer. By then, the fault is usually on the stage. */
+const wayToAnswer = 1 / 3;
 const timelineRoom = { width: 264, height: 104, isCard: true };
 
 /** @param root the repository. */
@@ -54,27 +57,29 @@ function lessonThumbnail(lesson: Lesson, { beats }: Story): string {
     const take = takeOf(lesson, script, script.shown, simulate);
     const [harm] = whatHappened(lesson, simulate(take.variant, take.knobs, take.decisions)).harms;
     const pacing = pacingOf(take.stage, script.speed);
-    const position = pacing.positionAt(pacing.screenMsAt(shortOfAnswer(take, harm?.atMs)));
-    // A thumbnail has no captions, so their room is added and then cut off.
-    const { plan } = fitStage(take.stage, { ...stageRoom, height: stageRoom.height + captionRoom });
-    const { shapes } = pictureOf(take.stage, plan, position);
-    // Some stages draw more below the captions.
-    const bottoms = shapes.map((shape) => (shape.is === 'rect' ? shape.y + shape.height : 0));
-    return svg({ width: plan.width, height: Math.max(plan.height - captionRoom, ...bottoms) }, shapesSvg(shapes));
+    const position = pacing.positionAt(shortOfAnswer(take, harm, pacing.screenMsAt));
+    const shapesIn = (height: number): Shape[] =>
+      pictureOf(take.stage, fitStage(take.stage, { ...stageRoom, height }).plan, position).shapes;
+    // A thumbnail has no captions, so their room is added and then cut off, unless the stage draws below them.
+    const shapes = shapesIn(stageRoom.height + captionRoom);
+    const isCut = shapes.some((shape) => shape.is === 'rect' && shape.y + shape.height > stageRoom.height + 1);
+    return svg(stageRoom, shapesSvg(isCut ? shapesIn(stageRoom.height) : shapes));
   });
 }
 
 /**
- * The answer is the first harm, or else the frame on which the run rests.
+ * The answer begins with the story's first sentence about the run, or with an earlier harm. The events that it describes
+ * are on the stage somewhat before that.
  *
- * @returns the last moment before it that the story has a sentence for, or else the very last one.
+ * @returns a time on screen, between the question and the answer.
  */
 export function shortOfAnswer(
-  { stops, until }: { stops: readonly RunMoment[]; until: RunMoment },
-  harmMs = Infinity,
-): RunMoment {
-  const answerMs = Math.min(harmMs, until.atMs);
-  return stops.findLast(({ atMs }) => atMs < answerMs) ?? { atMs: answerMs - 1 };
+  { from, stops, until }: { from: RunMoment; stops: readonly RunMoment[]; until: RunMoment },
+  harm: RunMoment | undefined,
+  screenMsAt: (moment: RunMoment) => number,
+): number {
+  const answerMs = Math.min(screenMsAt(stops[0] ?? until), screenMsAt(harm ?? until));
+  return screenMsAt(from) + wayToAnswer * (answerMs - screenMsAt(from));
 }
 
 function primerThumbnail(root: string, primer: Primer): string {
