@@ -44,11 +44,11 @@ export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs =
       { ...emptyLane, id: 'orders', name: 'Orders', rows: highest, spans },
       { ...emptyLane, id: 'wait', name: 'Longest wait', stairs, limit, counts: 's' },
       { ...emptyLane, id: 'model', name: 'The model', spans: modelSpans },
-      { ...emptyLane, id: 'you', name: 'You', spans: moveSpans(moves) },
+      { ...emptyLane, id: 'you', name: 'Settings', spans: moveSpans(moves) },
     ],
     told: [
       ...incidents.map(({ from, title, what }) => ({ atMs: 1000 * from, text: `${title} ${what}` })),
-      ...moves.map((move) => ({ atMs: move.atMs, text: `You: ${textOf(move)}.` })),
+      ...moves.map((move) => ({ atMs: move.atMs, text: `Settings: ${textOf(move)}.` })),
     ].sort((a, b) => a.atMs - b.atMs),
   };
 }

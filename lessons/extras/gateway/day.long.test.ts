@@ -11,10 +11,11 @@ import {
   movesOf,
   parseMoves,
   roundEndMs,
+  withOpeningMove,
   type GameSetting,
   type GameSettings,
 } from './rules.ts';
-import { scoreOf, type Tally, roundOf, worstOf } from './tally.ts';
+import { scoreOf, type Tally, roundOf, winsRound, worstOf } from './tally.ts';
 
 const tallies = new Map<string, Tally>();
 
@@ -58,12 +59,16 @@ describe('claims', () => {
     expect(scored(movesOf('remedy')) / orders.length).toBeGreaterThan(0.85);
   });
 
-  test('touching nothing beats our settings in no round', () => {
-    for (const incident of incidents)
-      expect(roundOf(played([]), incident).score, incident.title).toBeLessThanOrEqual(
-        roundOf(played(movesOf('remedy')), incident).score,
-      );
-  });
+  test.each(incidents)(
+    '“$title” is lost by a player who never touches anything, or stops just before it',
+    (incident) => {
+      const ours = movesOf('remedy');
+      for (const earlier of [[], ours.filter(({ atMs }) => atMs < 1000 * incident.from)]) {
+        const moves = incidents.reduce((made, { from }) => withOpeningMove(made, 1000 * from), earlier);
+        expect(winsRound(roundOf(played(moves), incident), roundOf(played(ours), incident))).toBe(false);
+      }
+    },
+  );
 
   test('no-one-setting: the best that never changes is beaten by one change at the right time', () => {
     const forTheFlashSale = move(380_000, 'line', 80);

@@ -32,6 +32,8 @@ export interface GameIncident {
   what: string;
   /** How the figure shows the model meanwhile; absent if the model behaves normally. */
   model?: { tone: 'waits' | 'doubtful' | 'holds'; says: string; label: string };
+  /** A longer line is shortened to this as the incident begins. */
+  longestLine?: number;
   advice: Remedy;
   /** Shown after a round in which the player falls behind it. */
   remedy: Remedy;
@@ -107,7 +109,9 @@ export const incidents: readonly GameIncident[] = [
     from: 380,
     to: 440,
     title: 'Flash sale.',
-    what: 'Every 15 s, 90 people order at once. In between, it’s quiet.',
+    what: 'Every 15 s, 90 people order at once. In between, it’s quiet. You start with a short line.',
+    // The default line would serve everybody, and the player would have nothing to decide.
+    longestLine: 30,
     advice: { text: 'Fail fast.', settings: { line: 0 } },
     remedy: {
       text: 'The model clears a rush in 9 s, so everybody can wait. Here, a short line only turns people away.',
@@ -192,6 +196,13 @@ export function movesOf(which: 'advice' | 'remedy'): readonly KnobTurn[] {
 export function movesAt({ from, ...incident }: GameIncident, which: 'advice' | 'remedy'): KnobTurn[] {
   const changed = Object.entries(incident[which].settings);
   return changed.map(([knob, value]) => ({ type: 'turn', knob, value, atMs: 1000 * from }));
+}
+
+/** @returns the moves, and the one that an incident beginning now makes for the player. It is an ordinary move, so a link includes it. */
+export function withOpeningMove(moves: readonly KnobTurn[], nowMs: number): readonly KnobTurn[] {
+  const { longestLine = Infinity } = incidents.find(({ from }) => 1000 * from === nowMs) ?? {};
+  if (settingsAfter(moves).line <= longestLine) return moves;
+  return [...moves, { type: 'turn', knob: 'line', value: longestLine, atMs: nowMs }];
 }
 
 /** @returns the settings that are unlocked by now: the line, and any that an incident has mentioned. */

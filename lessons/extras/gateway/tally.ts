@@ -93,6 +93,13 @@ export function roundOf(day: Tally, incident: GameIncident): RoundTally {
   };
 }
 
+/** A round counts as won from this share of our score. */
+const closeEnough = 0.97;
+
+export function winsRound(round: RoundTally, ours: RoundTally): boolean {
+  return round.score >= closeEnough * ours.score;
+}
+
 /**
  * @returns the incident in which a day fell furthest behind a better one, and by how many orders; undefined if none.
  */

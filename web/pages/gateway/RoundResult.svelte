@@ -2,7 +2,7 @@
 <script lang="ts">
   import { counted, formatCount } from '../../../core/text/count.ts';
   import { type GameIncident, type GameSetting, movesAt } from '../../../lessons/extras/gateway/rules.ts';
-  import { roundOf, type Tally } from '../../../lessons/extras/gateway/tally.ts';
+  import { roundOf, type Tally, winsRound } from '../../../lessons/extras/gateway/tally.ts';
   import { ourDay } from './days.ts';
 
   const { tally, incident }: { tally: Tally; incident: GameIncident } = $props();
@@ -18,8 +18,6 @@
       movesAt(incident, 'remedy').map(({ knob, value }) => phrases[knob as GameSetting](value)),
     ),
   );
-  /** A round counts as won from this share of our score. */
-  const closeEnough = 0.97;
 </script>
 
 <h1>You served {formatCount(round.served)} this round.</h1>
@@ -30,7 +28,7 @@
 </p>
 {#await ourDay() then day}
   {@const ours = roundOf(day, incident)}
-  {@const isWon = round.score >= closeEnough * ours.score}
+  {@const isWon = winsRound(round, ours)}
   <p class="reply" data-mark={isWon ? 'holds' : 'waits'}>
     <strong>
       {isWon ? 'Well done.' : 'It can be done better.'} We served {formatCount(ours.served)} with {ourMoves}.

@@ -1,5 +1,5 @@
 import { emptyLoad } from '../../../lessons/extras/gateway/load.ts';
-import { incidents, parseMoves, roundEndMs, endMs } from '../../../lessons/extras/gateway/rules.ts';
+import { incidents, parseMoves, roundEndMs, endMs, withOpeningMove } from '../../../lessons/extras/gateway/rules.ts';
 import type { GameIncident, GameSetting } from '../../../lessons/extras/gateway/rules.ts';
 import type { Tally } from '../../../lessons/extras/gateway/tally.ts';
 import type { Replay } from '../../../core/play/replay.ts';
@@ -93,7 +93,8 @@ export function createGame(link: string) {
     /** Goes back to the start of the round that has ended, without the moves made in it. */
     retry(): void {
       [nowMs, ended] = [1000 * ended!.from, undefined];
-      moves = moves.filter(({ atMs }) => atMs < nowMs);
+      const earlier = moves.filter(({ atMs }) => atMs < nowMs);
+      moves = withOpeningMove(earlier, nowMs);
       void run();
     },
     /** The clock stops at the start of each incident. */
@@ -104,6 +105,7 @@ export function createGame(link: string) {
       isGoing = nextMs < stopMs;
       nowMs = Math.min(nextMs, stopMs);
       day!.advanceTo(behindMs(), moves);
+      moves = withOpeningMove(moves, nowMs);
       ended = incidents.find((incident) => roundEndMs(incident) === nowMs);
     },
     again(): void {
