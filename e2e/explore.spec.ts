@@ -256,8 +256,9 @@ test.describe('a link to what is not there says so in one sentence and offers th
 
 test('a pasted log line is explained, and leads to a run that looks like it', async ({ page }) => {
   await openRun(page, 'session/as-written', 0);
-  await detail(page, 'Your own log').click();
-  await page.getByRole('textbox').fill('Connection dropped: socket connection broken');
+  await detail(page, 'Change').click();
+  await page.getByText('Your own log').click();
+  await page.getByRole('textbox', { name: 'Paste what' }).fill('Connection dropped: socket connection broken');
   await page.getByRole('button', { name: 'See a run that looks like it' }).click();
   await expect(runs(page)).toBeVisible();
 });

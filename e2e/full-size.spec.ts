@@ -7,8 +7,9 @@ test(
   { tag: '@engines' },
   async ({ page }) => {
     await page.goto('explore.html#/thundering-herd/as-written');
-    await detail(page, 'At full size').click();
-    const said = page.getByRole('region', { name: 'At full size' });
+    await detail(page, 'Claims').click();
+    const said = page.getByRole('group', { name: 'At full size' });
+    await said.getByText('At full size', { exact: true }).click();
     const progress = said.getByRole('progressbar', { name: 'Running' });
     await said.getByRole('button', { name: 'Run it' }).click();
     await expect(said.locator('svg text').first()).toBeVisible();

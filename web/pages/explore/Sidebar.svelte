@@ -1,4 +1,4 @@
-<!-- What stands beside the stage, one part at a time: the steps, the settings, other runs, and details. -->
+<!-- What stands beside the stage, one part at a time: the steps, the settings, other runs, and the claims with their evidence. -->
 <script lang="ts">
   import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
   import { variantOf, type LogReading } from '../../../lessons/kit/model.ts';
@@ -22,15 +22,7 @@
   const { run, found, debugging } = $derived(visit);
   const { lesson } = $derived(run);
 
-  const titles: Record<SidebarPart, string | undefined> = $derived({
-    steps: 'Steps',
-    change: 'Change',
-    if: 'What if',
-    claims: 'Claims',
-    'full-size': lesson.fullSize ? 'At full size' : undefined,
-    log: lesson.readLog ? 'Your own log' : undefined,
-    sources: lesson.sources.length > 0 ? 'Sources' : undefined,
-  });
+  const titles: Record<SidebarPart, string> = { steps: 'Steps', change: 'Change', if: 'What if', claims: 'Claims' };
   let hasAllKnobs = $state(false);
 
   function openLike({ variant: id, knobs }: LogReading): void {
@@ -40,7 +32,7 @@
 </script>
 
 <Tabs label="Details" {titles} bind:chosen={part} />
-<section aria-label={titles[part] ?? titles.steps}>
+<section aria-label={titles[part]}>
   {#if part === 'change'}
     <Knobs
       {run}
@@ -51,20 +43,30 @@
     <button type="button" class="quiet" aria-expanded={hasAllKnobs} onclick={() => (hasAllKnobs = !hasAllKnobs)}>
       {hasAllKnobs ? 'Fewer settings' : 'More settings'}
     </button>
+    {#if lesson.readLog}
+      <details>
+        <summary>Your own log</summary>
+        <LogField read={lesson.readLog} onopen={openLike} />
+      </details>
+    {/if}
   {:else if part === 'if'}
     <Variants {visit} {onwhatif} />
-  {:else if part === 'claims' && found}
-    {#key runKey(run)}<Claims {run} {found} />{/key}
-  {:else if part === 'full-size' && lesson.fullSize}
-    <FullSize {run} />
-  {:else if part === 'log' && lesson.readLog}
-    <LogField read={lesson.readLog} onopen={openLike} />
-  {:else if part === 'sources' && titles.sources}
-    <!-- The list may scroll, and has no control that a keyboard could reach it by. -->
-    <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-    <ul tabindex="0">
-      {#each lesson.sources as source (source)}<li>{source}</li>{/each}
-    </ul>
+  {:else if part === 'claims'}
+    {#if found}{#key runKey(run)}<Claims {run} {found} />{/key}{/if}
+    {#if lesson.fullSize}
+      <details aria-label="At full size">
+        <summary>At full size</summary>
+        <FullSize {run} />
+      </details>
+    {/if}
+    {#if lesson.sources.length > 0}
+      <details>
+        <summary>Sources</summary>
+        <ul>
+          {#each lesson.sources as source (source)}<li>{source}</li>{/each}
+        </ul>
+      </details>
+    {/if}
   {:else if found}
     <Steps {debugging} />
   {/if}
@@ -76,6 +78,13 @@
     padding-top: 8px;
     border-top: 1px solid var(--hair);
     font: 15px/1.4 var(--sans);
+  }
+  details {
+    border-top: 1px solid var(--hair);
+  }
+  summary {
+    padding: 10px 0;
+    cursor: pointer;
   }
   li {
     padding: 4px 0;

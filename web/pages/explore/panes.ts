@@ -1,8 +1,18 @@
 import { readStored, writeStored } from '../../storage/storage.ts';
 import type { Debugging } from '../../debugger/debugging.svelte.ts';
 
-const parts = ['steps', 'change', 'if', 'claims', 'full-size', 'log', 'sources'] as const;
-export type SidebarPart = (typeof parts)[number];
+export type SidebarPart = 'steps' | 'change' | 'if' | 'claims';
+
+/** The part that now holds each stored detail. */
+const storedParts = new Map<string | null, SidebarPart>([
+  ['steps', 'steps'],
+  ['change', 'change'],
+  ['log', 'change'],
+  ['if', 'if'],
+  ['claims', 'claims'],
+  ['full-size', 'claims'],
+  ['sources', 'claims'],
+]);
 
 /**
  * Earlier releases stored the detail that was last open. Its nearest view opens once; after that it is the stage.
@@ -14,5 +24,5 @@ export function openStoredView(debugging: Debugging): SidebarPart | undefined {
   if (stored) writeStored('view', '');
   if (stored === 'messages') debugging.view = stored;
   if (stored === 'machine') debugging.flipped = debugging.stage.boxes.find(({ tier }) => tier === 'code')?.id;
-  return parts.find((part) => part === stored);
+  return storedParts.get(stored);
 }
