@@ -31,12 +31,15 @@ export function fallacyPicture(id: Fallacy['id'], view: View): Shape[] {
   return pictures[id]?.(view) ?? pictureOf(view.stage, view.plan, view.position).shapes;
 }
 
+/** It has room for its label. */
+const shortestDistance = 50;
+
 /** The service stands next door, or moves off to the far end of the figure. */
 function distancePicture({ stage, plan, position, isFalse }: View): Shape[] {
   const app = plan.frames.get('app')!;
   const far = plan.frames.get('service')!;
   const left = app.x + app.width;
-  const nextDoor = left + (far.x - left) / 5;
+  const nextDoor = left + Math.max(shortestDistance, (far.x - left) / 5);
   const moved = isFalse ? ease((momentOf(stage, position).now.atMs - startMs) / (faultMs - startMs)) : 0;
   const service = { ...far, x: nextDoor + (far.x - nextDoor) * moved };
   const { shapes } = pictureOf(stage, { ...plan, frames: new Map(plan.frames).set('service', service) }, position);

@@ -80,8 +80,9 @@ const exhausted: Status = { text: 'is out of threads', short: 'no threads', tone
 
 function lastCall(settled: Typed, tookMs: number): Status {
   const failure = textOf(settled['outcome'], 'error') === 'rejected' ? 'refused' : 'failed';
-  const short = `${isSuccess(settled) ? 'answered' : failure} ${tookMs > 0 ? `in ${formatDuration(tookMs)}` : 'at once'}`;
-  return { text: `last call: ${short}`, short, tone: isSuccess(settled) ? 'holds' : 'done' };
+  const took = tookMs > 0 ? `in ${formatDuration(tookMs)}` : 'at once';
+  if (isSuccess(settled)) return { text: `last call: answered ${took}`, short: `OK ${took}`, tone: 'holds' };
+  return { text: `last call: ${failure} ${took}`, short: `${failure} ${took}`, tone: 'done' };
 }
 
 const statuses: Record<StageTry['phase'], Status> = {
