@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
+import { boxesOfKind } from '../../core/frame/stage/scene.ts';
 import { replay } from '../../core/kernel/replay.ts';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { choicesOf, draw, play, scenarioOf } from '../kit/run.ts';
+import { storyStage } from '../kit/stage.ts';
 import { shipsOnce } from './checks.ts';
 import lesson from './lesson.ts';
 
@@ -69,4 +71,12 @@ test.each([
   const trace = play(lesson, choices);
   expect(trace.records.find(({ actor, atMs }) => actor.startsWith('shop-1/') && atMs > 30)?.atMs).toBe(resumesMs);
   expect(replay(trace, scenarioOf(lesson, choices, trace.header).actors)).toEqual(trace);
+});
+
+test('after a timeout, the fix returns before the line that saves the result', () => {
+  const trace = runOf(lesson, 'corrected', lesson.seed, { trouble: 1, apartMs: 6000 });
+  const [{ listing, line }] = boxesOfKind(storyStage(lesson, trace), 'card');
+  const furthest = Math.max(...line.map(([, , index]) => index));
+  expect(listing.lines[furthest]!.text).toBe('if (result.noAnswer) return;');
+  expect(listing.lines.at(-1)!.text).toContain('store.set');
 });

@@ -67,7 +67,7 @@ test('the listing of the fix catches the timeout, which kazoo’s retry lets thr
   const [ana] = boxesOfKind(storyStage(lesson, runOf(lesson, 'each')), 'card');
   expect(ana!.listing.lines.map(({ text }) => text.trim())).toEqual([
     'for _ in range(2):  # pseudocode',
-    'try: return send().get(timeout=0.5)',
+    'try: return within(0.5, get_children)',
     'except KazooTimeoutError: break',
     'except ConnectionLoss: back_off()',
     'if elapsed() >= 0.5: break',

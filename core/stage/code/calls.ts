@@ -328,9 +328,12 @@ function repeatedCharge(program: Program): Instant | undefined {
 /** The loop inside `KazooRetry`, simplified to show where it checks its deadline. */
 export function kazooRetryCode(program: Program): Lines {
   const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
-  const { start, wait } = kazooCall(program, 'kazooRetry');
-  // A listing has no line to spare for starting the call.
-  const tries = start ? wait.map((call) => call.replace('call.', 'send().')) : wait;
+  const { op, timeoutMs } = requestOf(pathFrom(program, addressOf(program.own, 'kazooRetry')!).layers);
+  const hasTimeout = op !== undefined && isLimit(timeoutMs);
+  // kazoo's own way to limit a call takes two lines, so this is worded unlike any of its functions.
+  const tries = hasTimeout
+    ? [op, 'call'].map((call) => `within(${seconds(timeoutMs)}, ${call})`)
+    : kazooCall(program, 'kazooRetry').wait;
   const retriesTimeouts = retryOn.includes('timeout');
   const loop = isLimit(totalCalls) ? `for _ in range(${totalCalls}):` : 'while True:';
   const onError = addressOf(program.own, 'fallback') === undefined ? 'fail()' : 'show(old_list)';
@@ -338,7 +341,7 @@ export function kazooRetryCode(program: Program): Lines {
     { text: `${loop}  # pseudocode` },
     { text: tries.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
     // kazoo's own retry lets a timeout through to its caller.
-    start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
+    hasTimeout && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
     {
       text: `  except ${retriesTimeouts ? 'Exception' : 'ConnectionLoss'}: back_off()`,
       at: states('kazooRetry', 'drawing sleeping'),

@@ -13,11 +13,11 @@ import type { Actor } from '../../kernel/actor.ts';
 import type { Program } from './listing.ts';
 import { lostWrites } from './stores.ts';
 
-const undoLines: Record<StockInput['checks'], string> = {
-  nothing: '  count += 1',
-  count: '  count = min(count + 1, delivered)',
-  repeats: '  if is_first_undo(order): count += 1',
-  order: '  count += taken.pop(order, 0)',
+const undoLines: Record<StockInput['checks'], string[]> = {
+  nothing: ['  count += 1'],
+  count: ['  count = min(count + 1, delivered)'],
+  repeats: ['  if is_first_undo(order): count += 1'],
+  order: ['  count += taken.pop(order, 0)', '  undone.add(order)  # bars a late take'],
 };
 
 /** @returns no lines for an actor that checks nothing. */
@@ -42,7 +42,7 @@ export function checksOf({ machine, input }: Actor, language?: Program['language
       return knowsKeys ? [...expiry, claim] : [];
     }
     case 'stock':
-      return ['def undo(order):', undoLines[(input as StockInput).checks]];
+      return ['def undo(order):', ...undoLines[(input as StockInput).checks]];
     case 'versioned-store':
       return ['if version != latest: refuse()'];
     case 'stamped-store':

@@ -1,6 +1,6 @@
 from app import show, show_last_list, zk
 from kazoo.handlers.threading import KazooTimeoutError
-from kazoo.retry import KazooRetry
+from kazoo.retry import KazooRetry, RetryFailedError
 
 zk.start()
 
@@ -11,7 +11,7 @@ while True:
 
     try:
         products = KazooRetry(max_tries=3)(list_products)
-    except KazooTimeoutError:  # not retried
+    except (KazooTimeoutError, RetryFailedError):
         show_last_list()
     else:
         show(products)
