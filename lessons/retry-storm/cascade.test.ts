@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { callsMade } from '../../core/frame/stage/cascade.ts';
+import { callsMade, loadAt } from '../../core/frame/stage/cascade.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { storyStage } from '../kit/stage.ts';
@@ -24,4 +24,15 @@ test('a retry that the budget denies takes no branch, and its question fails', (
   expect(questions.filter(({ outcome }) => outcome === 'failed')).toHaveLength(
     valueAt(layers[2]!.budget!.denied, end)!,
   );
+});
+
+test('after the slowdown, retries alone exceed what the model can serve, unless they are on a budget', () => {
+  const [storm, fixed] = ['crowd', 'both'].map((variant) => cascadeIn(variant));
+  const later = instantAt(48_000);
+  expect(loadAt(storm, instantAt(12_000)).capacity).toBe(0.5);
+  const { calls, retries, capacity } = loadAt(storm, later);
+  expect(capacity).toBeCloseTo(6.7, 1);
+  expect(retries).toBeGreaterThan(capacity);
+  // The users ask just as often in both runs.
+  expect(loadAt(fixed, later)).toEqual({ calls: calls - retries, retries: 0, capacity });
 });

@@ -4,6 +4,7 @@ import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { callsTo } from '../../core/facts/calls.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
 import { ground, inTurn } from '../../core/frame/figure/spans.ts';
+import { loadSeconds } from '../../core/frame/stage/cascade.ts';
 
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;
 const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as const;
@@ -27,8 +28,6 @@ export const slowness: LaneOf = (run) => {
 };
 
 const [few, tooMany] = [ground('holds', 'few'), ground('harm', 'too many')];
-/** Calls are averaged over this many seconds, so that a chance cluster doesn't look like overload. */
-const seconds = 3;
 
 /** The model's calls a second against its capacity, in runs with many users. @param serviceMs its normal response time. */
 export function load(serviceMs: number): LaneOf {
@@ -38,8 +37,8 @@ export function load(serviceMs: number): LaneOf {
     const callsBy = (atMs: number) => bisect(calls, (call) => call.atMs > atMs);
     const stairs = Array.from({ length: Math.ceil(run.endMs / 1000) }, (_, second) => {
       const atMs = 1000 * second;
-      const recent = callsBy(atMs) - callsBy(atMs - 1000 * seconds);
-      return { atMs, count: Math.round(recent / seconds) };
+      const recent = callsBy(atMs) - callsBy(atMs - 1000 * loadSeconds);
+      return { atMs, count: Math.round(recent / loadSeconds) };
     });
     const changes = changesOf(run);
     const capacityAt = (atMs: number) =>

@@ -1,7 +1,7 @@
 import { bisect } from '../../collections/bisect.ts';
 import type { Box } from '../figure/shape.ts';
 import { phoneWidth } from './phone.ts';
-import type { Instant, Track } from './track.ts';
+import { type Instant, type Track, valueAt } from './track.ts';
 
 /**
  * Layers that each retry the next, drawn as a tree with a branch for each try. It replaces their cards and wires.
@@ -21,6 +21,8 @@ export interface StageCascade {
   leaves: CascadeCall[][];
   /** The most calls that any one question has caused. */
   mostCalls: Track<number>;
+  /** How many calls the service can serve in a second. */
+  capacity: Track<number>;
   /** How many calls may wait at the service, if it has a limit. */
   waitingRoom?: number | undefined;
 }
@@ -71,4 +73,18 @@ export function outcomeAt({ toMs, outcome }: CascadeCall, { atMs }: Instant): Ca
 export function callsMade(cascade: StageCascade, depth: number, { atMs }: Instant): number {
   const span = leavesPerBranch(cascade, depth);
   return cascade.leaves.reduce((sum, calls, leaf) => sum + (leaf % span === 0 ? madeBy(calls, atMs) : 0), 0);
+}
+
+/** Calls are averaged over this many seconds, so that a chance cluster doesn't look like overload. */
+export const loadSeconds = 3;
+
+/** @returns the service's calls a second, of which some are retries. They change once a second, so that they can be read. */
+export function loadAt(
+  { leaves, capacity }: StageCascade,
+  now: Instant,
+): { calls: number; retries: number; capacity: number } {
+  const toMs = Math.floor(now.atMs / 1000) * 1000;
+  const recent = leaves.map((calls) => madeBy(calls, toMs) - madeBy(calls, toMs - 1000 * loadSeconds));
+  const calls = Math.round(recent.reduce((sum, count) => sum + count, 0) / loadSeconds);
+  return { calls, retries: calls - Math.round(recent[0]! / loadSeconds), capacity: valueAt(capacity, now) ?? 0 };
 }

@@ -1,22 +1,24 @@
-/** The two ends of a cascade: a mark for each question, and the pile of calls in front of the service's worker. */
-import { formatCount } from '../../text/count.ts';
+/** The two ends of a cascade: a mark for each question, and the service's load and pile of calls. */
+import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { queueWords } from './call-words.ts';
-import { madeBy, outcomeAt, type StageCascade } from './cascade.ts';
+import { loadAt, madeBy, outcomeAt, type StageCascade } from './cascade.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawPanel } from './draw-panel.ts';
 import { gridOf } from './draw-parts.ts';
 import { wasteTone } from './draw-work.ts';
 import { roomsOf } from './rooms.ts';
-import { baseline, frameOf, inset, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
+import { baseline, clamp, frameOf, inset, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { PanelBox, PartOf, StageQueue } from './stage.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 
 /** The pile has room for this many calls in every run, so that its height compares. Beyond that, they shrink. */
 const pilePlaces = 600;
 const lineHeight = 16;
+/** The load that fills its bar in every run, in calls a second. */
+const fullLoad = 40;
 const tallyTones = { answered: 'holds', waiting: 'waits', failed: 'harm' } as const;
 
 function writeLine(scene: Scene, texts: readonly string[], look: string, { x, y, width }: Box, line = 0): void {
@@ -59,21 +61,41 @@ export function drawBacklog(scene: Scene, cascade: StageCascade, panel: PanelBox
   const workerHeight = scene.plan.isTight ? 32 : 52;
   const worker = { ...body, y: frame.y + frame.height - workerHeight - 3, height: workerHeight };
   const top = { ...body, y: body.y - 4 };
-  const pileY = top.y + (scene.plan.isTight ? 3 : 2.4) * lineHeight + 2;
+  const load = { ...top, y: top.y + (scene.plan.isTight ? 2 : 1.3) * lineHeight };
+  const hasLoad = cascade.questions.length > 1;
+  const countY = load.y + (hasLoad ? 2 * loadRowHeight(frame) + 2 : 0);
+  const pileY = countY + lineHeight + 2;
   const pile = { ...body, y: pileY, height: worker.y - pileY };
   drawPlate(scene, panel, frame, false);
   drawHeading(scene, panel);
   drawHealth(scene, panel, top);
-  writeLine(
-    scene,
-    queueWords({ length: slots.queue!.length }, scene.now),
-    'strong ink',
-    top,
-    scene.plan.isTight ? 2 : 1.3,
-  );
+  if (hasLoad) drawLoad(scene, cascade, load);
+  writeLine(scene, queueWords({ length: slots.queue!.length }, scene.now), 'strong ink', { ...top, y: countY });
   if (cascade.waitingRoom === undefined) drawPile(scene, slots.queue!, pile);
   else drawShortQueue(scene, cascade, slots.queue!, pile);
   drawWorker(scene, slots, worker);
+}
+
+function loadRowHeight(frame: Box): number {
+  return clamp(frame.height / 11, lineHeight + 5, lineHeight + 19);
+}
+
+/** The calls that the service gets, above those that it can serve, on one scale. Retries are pale. */
+function drawLoad(scene: Scene, cascade: StageCascade, room: Box): void {
+  const { pen, now } = scene;
+  const { calls, retries, capacity } = loadAt(cascade, now);
+  const rowHeight = loadRowHeight(frameOf(scene, cascade.service));
+  const widthOf = (rate: number) => room.width * Math.min(1, rate / fullLoad);
+  const bar = (look: string, row: number, rate: number) =>
+    pen.bar(look, room.x, room.y + row * rowHeight + lineHeight + 1, widthOf(rate), (rowHeight - lineHeight) * 0.7);
+  const gets = `gets ${calls}/s`;
+  const share = retries > 0 ? [`${gets}, ${retries} of them retries`, `${gets} (${counted(retries, 'retries')})`] : [];
+  const most = `${Number(capacity.toFixed(1))}/s`;
+  writeLine(scene, [...share, gets], `strong ${calls > capacity ? wasteTone(scene) : 'calls'}`, room);
+  writeLine(scene, [`can serve ${most}`, `serves ${most}`], 'strong holds', { ...room, y: room.y + rowHeight });
+  bar('pale calls', 0, calls);
+  bar('fill calls', 0, calls - retries);
+  bar('fill holds', 1, capacity);
 }
 
 /** A slowdown is still named once it is over, since it is what set everything off. */
@@ -126,12 +148,15 @@ function drawShortQueue(scene: Scene, { waitingRoom = 0, leaves }: StageCascade,
     const taken = place < abandoned ? `hollow ${wasteTone(scene)}` : 'fill calls';
     pen.dot(place < count ? taken : 'trough', spot(place), pitch * 0.3);
   }
-  writeLine(scene, [`${waitingRoom} places`], 'ink', { ...room, y: y - pitch / 2 - lineHeight - 3 });
-  if (refused === 0) return;
-  const middle = (room.y + y - pitch / 2 - lineHeight) / 2;
+  const label = { ...room, y: y - pitch / 2 - lineHeight - 3 };
+  const isCramped = label.y - room.y < 2.75 * lineHeight;
+  const words = isCramped && refused > 0 ? `${formatCount(refused)} refused` : `${waitingRoom} places`;
+  writeLine(scene, [words], 'ink', label);
+  if (isCramped || refused === 0) return;
+  const middle = (room.y + label.y) / 2;
   pen.diamond('fill harm', [room.x + 6, middle - 8], 4.5);
   pen.text('strong ink', [room.x + 17, middle - 8], formatCount(refused), scene.plan.isTight ? 17 : 26, 'start');
-  writeLine(scene, ['calls refused at once', 'calls refused', 'refused'], '', { ...room, y: middle + 4 });
+  writeLine(scene, ['calls refused right away', 'calls refused', 'refused'], '', { ...room, y: middle + 4 });
 }
 
 function drawWorker(scene: Scene, { jobs }: PartOf<'slots'>, room: Box): void {

@@ -29,8 +29,19 @@ export function cascadeOf(stage: Stage, run: Run): StageCascade {
     layers,
     questions,
     ...callsAt(run, service.id, layers),
+    capacity: capacityOf(run, service.id),
     waitingRoom: numberOf(run.actors[service.id]?.input, 'waitingRoom'),
   };
+}
+
+/** Limitation: the service has one worker. */
+function capacityOf({ trace, actors }: Run, service: string): Track<number> {
+  const capacity: Track<number> = [];
+  for (const step of stepsOf(trace, service)) {
+    const serviceMs = numberOf(step.from === null ? actors[service]?.input : step.event, 'serviceMs');
+    if (serviceMs !== undefined) setValue(capacity, step, 1000 / serviceMs);
+  }
+  return capacity;
 }
 
 function layerOf(run: Run, box: string, members: readonly string[]): CascadeLayer {
