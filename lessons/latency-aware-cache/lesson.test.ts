@@ -3,7 +3,8 @@ import { callsOf } from '../../core/facts/calls.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
-import { stageFor } from '../kit/stage.ts';
+import { storyTexts } from '../kit/fixtures/story-texts.ts';
+import { stageFor, storyStage } from '../kit/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { latencyWindow } from '../../core/frame/stage/cache.ts';
 import { boxesOfKind } from '../../core/frame/stage/scene.ts';
@@ -131,4 +132,12 @@ test('the average on the stage is above the line exactly when the shop skips Red
   expect(new Set(skips).size).toBe(2);
   expect(calls.map((call) => valueAt(cache.bypass!.isOn, call))).toEqual(skips);
   expect(latencyWindow(cache, calls.at(-1)!).averageMs).toBeGreaterThan(cache.bypass!.aboveMs);
+});
+
+test.each([
+  ['as-written', ['timeout', '50 ms']],
+  ['bypass', ['skip above', '40 ms']],
+])('the chart of %s names the limit that decides', (variant, labels) => {
+  const stage = storyStage(lesson, runOf(lesson, variant, lesson.seed, { perSecond: 2 }), { speed: 2 });
+  expect(storyTexts(stage, 4000)).toEqual(expect.arrayContaining(labels));
 });

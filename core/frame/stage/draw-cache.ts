@@ -15,6 +15,8 @@ const litMs = 700;
 const labelHeight = 18;
 /** With less, there is room for only one of its three sections. */
 const leastHeight = 130;
+/** Beside the chart of latencies. */
+const limitMargin = { roomy: 72, tight: 42 };
 /** The rate at which a stream is drawn at its widest, in calls a second. */
 const fullRate = 25;
 
@@ -46,36 +48,49 @@ function drawLabel(scene: Scene, room: Box, texts: readonly string[], look = 'in
   return { ...room, y: room.y + labelHeight, height: room.height - labelHeight };
 }
 
-/** A bar for each latency in the window, and a line at their average. One that reaches the top has timed out. */
+/** The average above the chart, and the count of timeouts below it. */
 function drawLatencies(scene: Scene, cache: StageCache, store: PanelBox | undefined, room: Box): void {
-  const { pen, now } = scene;
-  const { samples, averageMs } = latencyWindow(cache, now);
+  const { samples, averageMs } = latencyWindow(cache, scene.now);
   const average = `${averageMs.toFixed(cache.bypass ? 1 : 0)} ms`;
   const name = store?.name ?? 'Store';
-  const chart = drawLabel(scene, room, [`${name}: average ${average}`, `${name}: ${average}`, average], 'strong ink');
-  if (chart.height < 10) return;
+  const look = valueAt(cache.bypass?.isOn ?? [], scene.now) ? 'strong waits' : 'strong ink';
+  const rest = drawLabel(scene, room, [`${name}: average ${average}`, `${name}: ${average}`, average], look);
+  if (rest.height < 10) return;
+  if (rest.height < 2.5 * labelHeight) return drawLatencyChart(scene, cache, rest);
+  const chart = { ...rest, height: rest.height - labelHeight };
+  drawLatencyChart(scene, cache, chart);
+  const timeouts = samples.filter((ms) => ms >= cache.timeoutMs).length;
+  if (timeouts === 0) return;
+  const counts = [`${timeouts} of the last ${samples.length} timed out`, counted(timeouts, 'timeouts')];
+  drawLabel(scene, { ...chart, y: chart.y + chart.height + 2 }, counts, 'doubtful');
+}
+
+/**
+ * A bar for each latency in the window, and a line at their average. One that reaches the top has timed out.
+ * The limit's line runs on into a margin, where the average can't hide it.
+ */
+function drawLatencyChart(scene: Scene, cache: StageCache, room: Box): void {
+  const { pen, now, plan } = scene;
+  const { samples, averageMs } = latencyWindow(cache, now);
+  const chart = { ...room, width: room.width - (plan.isTight ? limitMargin.tight : limitMargin.roomy) };
+  const right = chart.x + chart.width;
   const foot = chart.y + chart.height;
   const yOf = (ms: number) => foot - ((chart.height - 2) * ms) / cache.timeoutMs;
   const pitch = chart.width / cache.windowSize;
   pen.rect('box', chart, 3);
   for (const [index, ms] of samples.entries()) {
-    const x = chart.x + chart.width - (samples.length - index) * pitch;
+    const x = right - (samples.length - index) * pitch;
     pen.bar(`pale ${ms >= cache.timeoutMs ? 'doubtful' : 'holds'}`, x, yOf(ms), pitch * 0.75, foot - yOf(ms));
   }
-  const rule = (look: string, ms: number) => pen.line(look, [chart.x, yOf(ms)], [chart.x + chart.width, yOf(ms)]);
-  const note = (look: string, y: number, texts: string[]) =>
-    writeFitting(scene, texts, [chart.x + 4, baseline(y, 13)], { look, size: 13, width: chart.width - 8 });
-  if (samples.length > 0) rule('line thick ink', averageMs);
-  const timeouts = samples.filter((ms) => ms >= cache.timeoutMs).length;
-  if (timeouts > 0)
-    note('strong halo doubtful', foot - 10, [
-      `${timeouts} of the last ${samples.length} timed out`,
-      `${timeouts} timeouts`,
-    ]);
-  if (!cache.bypass) return;
-  const { aboveMs } = cache.bypass;
-  rule('dashed ink', aboveMs);
-  note('halo ink', yOf(aboveMs) + 11, [`skip it above ${aboveMs} ms`, `skip: ${aboveMs} ms`]);
+  const limitMs = cache.bypass?.aboveMs ?? cache.timeoutMs;
+  const tone = cache.bypass ? 'waits' : 'doubtful';
+  const level = yOf(limitMs);
+  pen.line(`dashed ${tone}`, [chart.x, level], [room.x + room.width, level]);
+  if (samples.length > 0) pen.line('line thick ink', [chart.x, yOf(averageMs)], [right, yOf(averageMs)]);
+  const lines = [cache.bypass ? ['skip above', 'skip >'] : ['timeout', 'max'], [`${limitMs} ms`]];
+  const lettering = { look: tone, size: 13, width: room.width - chart.width - 4 };
+  for (const [row, texts] of (foot - level < 26 ? lines.slice(1) : lines).entries())
+    writeFitting(scene, texts, [right + 4, baseline(level + 9 + 14 * row, 13)], lettering);
 }
 
 /** A tag for each key whose last answer it still has. It lights up when that answer is served. */
