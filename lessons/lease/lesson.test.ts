@@ -85,7 +85,10 @@ test('each request is a round, which the second of three votes decides', () => {
 });
 
 test.each([
-  ['as-written', ['grant takes 2 s', 'renewal lost', '10 s from the answer', 'stops 2 s late', 'erased']],
+  [
+    'as-written',
+    ['grant takes 2 s', 'renewal lost', '10 s from the answer', 'stops 2 s late', 'erased', 'left for Ana'],
+  ],
   ['corrected', ['grant takes 2 s', 'spent', '9.8 s from asking', 'stops 0.2 s early']],
 ])('%s: the story’s picture keeps the delay, and what it does to Ana’s count', (id, labels) => {
   const stage = storyStage(lesson, runOf(lesson, id), { speed: 2 });

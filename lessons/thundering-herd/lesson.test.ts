@@ -71,7 +71,7 @@ test('the stage shows a task waking every watcher, with the shop’s read timed 
   const stage = storyStage(lesson, trace);
   const timesOut = trace.records[shopIsServed(trace).records![0]!]!;
   expect(describeStage(stage, instantAt(7900)).join()).toContain('4 busy, 10 watching');
-  expect(describeStage(stage, timesOut).join()).toContain('4 busy, 10 woken');
+  expect(describeStage(stage, timesOut).join()).toContain('4 already busy, 10 woken');
   expect(valueAt(boxesOfKind(stage, 'zookeeper')[0]!.pool!.queue!, timesOut)).toMatch(/^w+xw+$/);
 });
 
@@ -79,5 +79,5 @@ test('in line, each worker stands behind a different one, and a task wakes two',
   const stage = storyStage(lesson, run('one-watches', { poolSize: 14 }));
   const { workers } = boxesOfKind(stage, 'zookeeper')[0]!.pool!.herd!;
   expect(new Set(workers.flatMap(({ ahead }) => valueAt(ahead, instantAt(7900)) ?? [])).size).toBe(9);
-  expect(describeStage(stage, instantAt(9000)).join()).toContain('4 busy, 8 in line, 2 woken');
+  expect(describeStage(stage, instantAt(9000)).join()).toContain('4 already busy, 8 in line, 2 woken');
 });

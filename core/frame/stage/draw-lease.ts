@@ -28,7 +28,7 @@ export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box
     const radius = Math.min(72, room.width / 2 - 4, room.height / 2 - (part.holder ? 42 : 2));
     const isOver = part.owner !== undefined && indexAt(part.endsMs, now) > 0;
     const untimed = holder ? 'open' : isOver ? 'ended' : '';
-    pen.dial(tone, [middleX, y], radius, share, reading || untimed, reading && 'left');
+    pen.dial(tone, [middleX, y], radius, share, reading || untimed, reading && (part.dialLabel ?? 'left'));
     if (holder) pen.mark(markOf(stage, holder), [middleX, y - radius - 24], 15, 'holds');
     const lettering = { look: '', size: 13, width: room.width };
     if (part.holder) writeFitting(scene, [part.label, part.short, ''], [middleX, y + radius + 24, 'middle'], lettering);
@@ -37,7 +37,8 @@ export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box
   const radius = Math.max(11, Math.min(20, room.height / 2 - 1, room.width / 6));
   const centre: Point = [room.x + radius + 2, y];
   const [x, width] = [centre[0] + radius * 1.4, room.width - 2.4 * radius - 2];
-  const hasLabel = width >= 70 && room.height >= 26 && (reading !== '' || Boolean(holder));
+  const hasLabel =
+    (width >= 70 || part.dialLabel !== undefined) && room.height >= 26 && (reading !== '' || Boolean(holder));
   const size = width >= 44 ? scene.plan.sizes.name : 13;
   pen.dial(tone, centre, radius, share);
   if (holder) pen.mark(markOf(stage, holder), centre, Math.max(7.5, radius * 0.55));

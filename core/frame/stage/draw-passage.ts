@@ -56,7 +56,9 @@ export function drawWays(scene: Scene, doorway: StageDoorway): void {
   arrowhead(scene, tone ? `fill ${tone}` : 'tip', points[1]!, [middleOf(wall) + 4, points[1]![1]], 8);
   const foot = baseline(wall.y + wall.height - 9, 13);
   const lettering = { look: tone, size: 13, width: wall.width + 30 };
-  writeFitting(scene, ['sleep, then retry', 'retries'], [middleOf(wall), foot, 'middle'], lettering);
+  const hasLimiter = doorway.limit.is === 'quota' || doorway.limit.is === 'pace';
+  const words = hasLimiter ? ['retries skip the limiter', 'retries skip it'] : ['sleep, then retry'];
+  writeFitting(scene, [...words, 'retries'], [middleOf(wall), foot, 'middle'], lettering);
 }
 
 export function drawPassingFlights(scene: Scene, doorway: StageDoorway): void {

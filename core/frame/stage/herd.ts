@@ -50,6 +50,8 @@ export function herdTally({ workers }: StageHerd, now: Instant): { look: HerdLoo
   const looks = workers.map((worker) => herdLookOf(worker, now));
   return (Object.keys(words) as HerdLook[]).flatMap((look) => {
     const count = looks.filter((own) => own === look).length;
-    return count > 0 ? [{ look, text: `${count} ${words[look]}` }] : [];
+    // The one that gets the new task counts as woken.
+    const word = look === 'busy' && looks.includes('woken') ? 'already busy' : words[look];
+    return count > 0 ? [{ look, text: `${count} ${word}` }] : [];
   });
 }

@@ -7,7 +7,7 @@ import type { PollResult, StagePart, StageVote, Status } from '../../frame/stage
 import type { Track } from '../../frame/stage/track.ts';
 import type { QuorumConfig } from '../../machines/quorum/votes.ts';
 import type { Feed } from '../../trace/feed.ts';
-import { textOf } from '../../trace/fields.ts';
+import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { type Cast, type Member, spansOf } from '../cast.ts';
 import { inputOf } from '../code/listing.ts';
@@ -36,6 +36,11 @@ function amountOf(cast: Cast, value: string): string {
   return `${textOf(readerOf(cast), 'currency') ?? ''}${value.replace('-', '−')}`;
 }
 
+/** @returns the version that a register's write carries. */
+function versionIn(event: Step['event']): number | undefined {
+  return numberOf(fieldOf(event['copy'], 'version'), 'counter');
+}
+
 export function voteParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   const votes = (member.input as QuorumConfig).nodes.map((node): StageVote => ({
     node,
@@ -62,8 +67,9 @@ function followUpOf(feed: Feed, { address }: Member, node: string): StageVote['f
   let received = 0;
   return trackOf(feed, feed.steps(node), ({ event }) => {
     if (event['from'] !== address) return undefined;
-    if (rollbacks.has(event.type)) return 'roll back';
-    return writes.has(event.type) && ++received > 1 ? 'resend' : undefined;
+    if (rollbacks.has(event.type)) return { verb: 'roll back' as const };
+    const isResend = writes.has(event.type) && ++received > 1;
+    return isResend ? { verb: 'resend' as const, version: versionIn(event) } : undefined;
   });
 }
 
@@ -119,14 +125,19 @@ export function requestOf(feed: Feed, cast: Cast, { machine, input, steps }: Mem
   return trackOf(feed, steps, statusAfter, { text: '', tone: 'done' });
 }
 
-/** A value that has been rolled back stays beside the one that is stored. */
+/** A value that has been rolled back stays beside the one that is stored. A register's value has its version. */
 export function replicaParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
   let stored = amountOf(cast, '0');
-  const contentAfter = ({ event, effects }: Step): { text: string; was?: string } | undefined => {
+  let storedVersion: number | undefined;
+  const contentAfter = ({ event, effects }: Step): { text: string; was?: string; note?: string } | undefined => {
     const value = textOf(effects[0], 'value');
-    if (value === undefined) return undefined;
+    const version = versionIn(event);
+    const isRepeat = version !== undefined && version === storedVersion;
+    if (value === undefined) return isRepeat ? { text: stored, note: `already has v${version}` } : undefined;
     const was = stored;
     stored = amountOf(cast, value);
+    storedVersion = version;
+    if (version !== undefined) return { text: stored, note: `version ${version}` };
     return rollbacks.has(event.type) && was !== stored ? { text: stored, was } : { text: stored };
   };
   const held = trackOf(feed, member.steps, contentAfter, { text: stored });

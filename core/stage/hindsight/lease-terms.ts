@@ -42,8 +42,9 @@ export function withLeaseTerms(stage: Stage, run: Run, server: string): Stage {
     if (box.kind === 'card' && box.id === successor) return { ...box, parts: [] };
     if (box.kind !== 'panel' || box.id !== server) return box;
     const endsMs = granted.filter(({ who }) => who === holder).flatMap(({ dueMs }) => dueMs);
-    const label = `of ${run.nameOf(holder!)}’s lease`;
-    return { ...box, parts: [{ is: 'countdown', label, short: 'left', termMs: serverDial.termMs, endsMs }] };
+    const name = run.nameOf(holder!);
+    const words = { label: `of ${name}’s lease`, short: `for ${name}`, dialLabel: `left for ${name}` };
+    return { ...box, parts: [{ is: 'countdown', ...words, termMs: serverDial.termMs, endsMs }] };
   }
 
   return {
