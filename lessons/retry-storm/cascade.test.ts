@@ -27,12 +27,12 @@ test('a retry that the budget denies takes no branch, and its question fails', (
 });
 
 test('after the slowdown, retries alone exceed what the model can serve, unless they are on a budget', () => {
-  const [storm, fixed] = ['crowd', 'both'].map((variant) => cascadeIn(variant));
+  const storm = cascadeIn('crowd');
   const later = instantAt(48_000);
   expect(loadAt(storm, instantAt(12_000)).capacity).toBe(0.5);
   const { calls, retries, capacity } = loadAt(storm, later);
   expect(capacity).toBeCloseTo(6.7, 1);
   expect(retries).toBeGreaterThan(capacity);
   // The users ask just as often in both runs.
-  expect(loadAt(fixed, later)).toEqual({ calls: calls - retries, retries: 0, capacity });
+  expect(loadAt(cascadeIn('both'), later)).toEqual({ calls: calls - retries, retries: 0, capacity });
 });

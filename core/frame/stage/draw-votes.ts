@@ -65,7 +65,8 @@ function drawWireMarks(scene: Scene, owner: string, { node, followUp, isLost }: 
     pen.line('line calls', [from[0] + clear, y], [to[0] - 6, y]);
     arrowhead(scene, 'fill calls', from, to, 9);
     const width = to[0] - from[0] - 4;
-    const texts = [sent.version === undefined ? undefined : `${sent.verb} v${sent.version}`, sent.verb];
+    const { verb, version } = sent;
+    const texts = version === undefined ? [verb] : [`${verb} v${version}`, `v${version} again`, verb];
     writeFitting(scene, texts, [x + clear / 4, y - 9, 'middle'], { look: 'strong calls', size, width });
   }
   if (!valueAt(isLost, now)) return;

@@ -128,8 +128,7 @@ function findingOf(run: Run, lookups: readonly Lookup[], lookup: Lookup): SlipCo
     const isFirst = !before.some((other) => other.key === key);
     return { text: 'no key', notes, tone: isFirst ? 'done' : 'waits', icon: 'no-key' };
   }
-  if (result === 'failed')
-    return { text: 'timeout', notes: ['found on record', 'on record'], tone: 'waits', icon: 'key' };
+  if (result === 'failed') return { text: 'timeout', notes: ['on record'], tone: 'waits', icon: 'key' };
   if (result === 'inProgress') {
     const holder = run.whoIs(before.findLast((other) => other.key === key && other.result === 'claimed')!.server);
     return { text: isLock ? 'locked' : 'taken', notes: [`by ${holder}`], tone: 'done', icon: 'key' };
@@ -138,7 +137,7 @@ function findingOf(run: Run, lookups: readonly Lookup[], lookup: Lookup): SlipCo
   if (result !== 'claimed')
     return { text: 'found', notes: hasWaited ? ['after waiting', 'waited'] : notes, tone: 'holds', icon: 'key' };
   const text = isLock ? 'locked' : 'claimed';
-  return { text, notes: isTakeover ? ['old one expired', 'took over'] : notes, tone: 'holds', icon: 'key' };
+  return { text, notes: isTakeover ? ['after expiry', 'took over'] : notes, tone: 'holds', icon: 'key' };
 }
 
 /** The store's row for the order. */

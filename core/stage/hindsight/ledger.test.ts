@@ -33,7 +33,7 @@ test.each([
   ['as-written', 'no key, at 40 ms; no key, at 45 ms; no key, at 50 ms; order-17, saved at 175 ms', '$60; gets 3'],
   ['claim', 'claimed, at 40 ms; taken, by shop 1; taken, by shop 1', '$20; gets 1'],
   ['bank-only', 'order-17, never stored', '$20; gets 3'],
-  ['claim-dies', 'claimed, at 40 ms; claimed, old one expired', '$40; gets 1'],
+  ['claim-dies', 'claimed, at 40 ms; claimed, after expiry', '$40; gets 1'],
 ])('in %s, the store keeps what each server has found', (variant, found, outcome) => {
   expect(shownIn('store', idempotency, variant)).toContain(found);
   expect(shownIn('customer', idempotency, variant)).toContain(outcome);
