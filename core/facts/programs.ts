@@ -82,3 +82,13 @@ export function jobsOf(trace: Trace): ProgramJob[] {
     };
   });
 }
+
+/** @returns the first job that begins while somebody else's is running, and that other one. */
+export function firstOverlap(trace: Trace): { job: ProgramJob; other: ProgramJob } | undefined {
+  const jobs = jobsOf(trace);
+  for (const [index, job] of jobs.entries()) {
+    const other = jobs.slice(0, index).find(({ who, toMs }) => who !== job.who && toMs > job.fromMs);
+    if (other) return { job, other };
+  }
+  return undefined;
+}

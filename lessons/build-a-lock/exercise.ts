@@ -1,4 +1,5 @@
-import type { Exercise } from '../kit/exercise/exercise.ts';
+import { firstOverlap } from '../../core/facts/programs.ts';
+import type { Exercise, SceneRun } from '../kit/exercise/exercise.ts';
 import { lockRules, type LockScene } from './rules.ts';
 
 const indented = (lines: string) => lines.replace(/^/gm, '  ');
@@ -55,8 +56,16 @@ const commonCalls = [
   ['await sleep(ms)', 'waits'],
 ] as const;
 
+/** When a second job begins, the messages that led to it are still on their way. It is clearer a little later. */
+function midOverlapMs({ trace }: SceneRun): number | undefined {
+  const overlap = firstOverlap(trace);
+  if (!overlap) return undefined;
+  const { job, other } = overlap;
+  return Math.min(job.fromMs + 500, (job.fromMs + Math.min(job.toMs, other.toMs)) / 2);
+}
+
 const shared = {
-  staging: { speed: 1.5 },
+  staging: { speed: 1.5, proofMs: midOverlapMs },
   titles: { code: 'What every worker runs' },
   notTried: 'lost connections, or a freeze that outlasts a session',
 };
@@ -67,6 +76,7 @@ export const buildALockExercises: Exercise<LockScene>[] = [
     ...shared,
     ...lockRules(1),
     goal: 'Everyone does the job, one at a time, even if a worker dies or is slow. The lock may sit idle for 45 s in total.',
+    brief: 'Everyone gets a turn, one at a time, even if a worker dies or is slow.',
     start: race('persistent', poll),
     calls: [calls.tryCreate, calls.persistent, calls.ephemeral, calls.exists, ...commonCalls],
     edits: [
@@ -98,6 +108,7 @@ export const buildALockExercises: Exercise<LockScene>[] = [
     ...shared,
     ...lockRules(2),
     goal: 'Everyone works, one at a time, without polling. The next starts within 1 s of a release, or 30 s of a death.',
+    brief: 'Take turns without polling. Nobody may miss a release.',
     start: race('ephemeral', poll),
     calls: [calls.nextChange, calls.gone, calls.watch, calls.tryCreate, ...commonCalls],
     edits: [
@@ -129,6 +140,7 @@ export const buildALockExercises: Exercise<LockScene>[] = [
     ...shared,
     ...lockRules(3),
     goal: 'Take turns without polling, within 1 s of a release or 30 s of a death. A release wakes two waiters at most. Any waiter may give up.',
+    brief: 'Take turns without polling, and without waking the whole line.',
     start: queue(poll),
     calls: [calls.ahead, calls.first, calls.children, calls.gone, ...commonCalls],
     edits: [

@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import { stepsInto } from '../../core/facts/steps.ts';
 import { pacingOf } from '../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
+import { boxesOfKind } from '../../core/frame/stage/scene.ts';
+import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import buildALock from '../build-a-lock/lesson.ts';
 import lockRecipe from '../lock-recipe/lesson.ts';
@@ -32,7 +35,8 @@ test.each([
   [lockRecipe, 'corrected', 9000, ['#1 is gone', 'checks: #0 ahead', 'watches #0']],
   [runsTwice, 'crash-before-note', 17_000, ['no note', 'gone with its session', '2 bills']],
   [runsTwice, 'keyed', 6000, ['timer fired', 'Ana: key 03-01/1', 'Bo: same key']],
-  [buildALock, 'as-written', 11_000, ['persistent', 'outlives its owner']],
+  [buildALock, 'as-written', 11_000, ['persistent', 'outlives its owner', '/job is taken ×20']],
+  [buildALock, 'watching', 7000, ['/job is gone', 'created /job']],
 ])('the cause is still on the stage long after it happened (%#)', (lesson, variant, atMs, texts) => {
   expect(textsAt(atMs, lesson, variant)).toEqual(expect.arrayContaining(texts));
 });
@@ -47,4 +51,21 @@ test('a race for one znode and a line have the same frames, and a crowd has no t
     planStage(stageOf(buildALock, variant, { workers: 3 }), size, { code: false }).frames;
   expect(framesOf('next-in-line')).toEqual(framesOf('as-written'));
   expect(stageOf(buildALock, 'herd', { workers: 5 }).line).toBeUndefined();
+});
+
+test.each([
+  ['herd', 7],
+  ['next-in-line', 1],
+])('%s: a crowd shows that a release wakes %i of its seven waiters', (variant, woken) => {
+  const [release] = stepsInto(simulatorOf(buildALock)(variant, { workers: 8 }), 'lock', 'releasing');
+  const [crowd] = boxesOfKind(stageOf(buildALock, variant, { workers: 8 }), 'crowd');
+  const instants = Array.from({ length: 100 }, (_, afterMs) => instantAt(release!.atMs + afterMs));
+  const waiters = crowd!.places.filter((place) => valueAt(place, release!)!.tone === 'waits');
+  expect(waiters.filter((place) => instants.some((now) => valueAt(place, now)!.tone === 'calls'))).toHaveLength(woken);
+});
+
+test('a znode beside the code has its ticket’s number, and says what it is to its card', () => {
+  const cleo = boxesOfKind(stageOf(lockRecipe, 'as-written'), 'card').find(({ id }) => id === 'cleo')!;
+  const values = cleo.values.flatMap((value) => valueAt(value, instantAt(3500))?.text ?? []);
+  expect(values).toEqual(['is #2', 'watches #1']);
 });

@@ -27,6 +27,7 @@ const maxChecks = 10;
 export const orphanLockExercise: Exercise = {
   id: 'orphan-lock',
   goal: 'Bo gives up after 5 s. Ana and Cleo work, one at a time. Even if messages get lost or Bo dies, it’s all done within a minute, and nobody closes a session.',
+  brief: 'Cleo gets the lock, whichever messages get lost. Bo must finish, and keep his session.',
   staging: { speed: 2 },
   titles: { code: 'What Ana, Bo and Cleo run' },
   start: leaving('try {\n  await zk.delete(myZnode);\n} catch {} // it’s ephemeral anyway'),

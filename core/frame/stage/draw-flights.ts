@@ -167,7 +167,9 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
     if (flight.isLost && flight.isNamed && hasHappened(flight.to, now)) {
       const [atX, atY] = course(0.5);
       cross(scene, 'line thick round ink', [atX, atY], 6);
-      scene.pen.text('strong halo ink', plan.isAcross ? [atX, atY + side * 17] : [atX + side * 24, atY], 'lost');
+      // Beside tickets, the wire's receipt says what was lost.
+      const word = stage.line && stage.clock ? '' : 'lost';
+      scene.pen.text('strong halo ink', plan.isAcross ? [atX, atY + side * 17] : [atX + side * 24, atY], word);
     } else if (isPill) {
       piled = Math.abs(x - labelX) < 80 ? piled + 1 : 0;
       labelX = x;

@@ -95,18 +95,19 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   const markRoom = room.width > 60 ? radius * 2.7 : 0;
   if (markRoom > 0)
     pen.mark(markOf(scene.stage, ticket.owner), [room.x + radius, titleY], radius, isGone ? 'done' : 'ink');
-  const titleEnd = markRoom + writeFitting(scene, [ticket.title], [room.x + markRoom, baseline(titleY, size)], title);
-  writeFitting(scene, [...texts, ''], [room.x, baseline(levelAt(hasDetail ? 0.58 : 0.74), statusSize)], {
+  writeFitting(scene, [ticket.title], [room.x + markRoom, baseline(titleY, size)], title);
+  const statusY = baseline(levelAt(hasDetail ? 0.58 : 0.74), statusSize);
+  const statusWidth = writeFitting(scene, [...texts, ''], [room.x, statusY], {
     look,
     size: statusSize,
     width: room.width,
   });
   const detail = { look: '', size: 13, width: room.width };
   if (hasDetail) writeFitting(scene, [ticket.detail], [room.x, baseline(levelAt(0.84), 13)], detail);
-  else if (!isBlocking)
-    writeFitting(scene, [ticket.detail, ''], [room.x + room.width, baseline(titleY, 13), 'end'], {
+  else
+    writeFitting(scene, [ticket.detail, ''], [room.x + room.width, statusY, 'end'], {
       ...detail,
-      width: room.width - titleEnd - 8,
+      width: room.width - statusWidth - 8,
     });
   const corner: Point = [room.x + room.width - size / 2, titleY];
   if (isBlocking) drawPadlock(scene, corner, size / 2, tone, 'held');
@@ -135,7 +136,8 @@ function drawWatch(
   if (!isLast) return;
   const [look, word] = isSet ? ['strong waits', 'watches'] : ['', 'watch fired'];
   const hasTicket = line.tickets.some((ticket) => ticket.owner === watch.owner && hasHappened(ticket.from, now));
-  const text = isSet ? `${word} ${target.title}` : word;
+  const isLate = hasHappened(target.to, watch.from);
+  const text = !isSet ? word : isLate ? 'watch set too late' : `${word} ${target.title}`;
   if (!hasTicket && plan.isAcross) pen.text(look, [from[0] - 9, from[1]], text, 15, 'end');
   else if (!hasTicket) pen.text(look, [middleOf(own), own.y + 14], own.width > 90 ? text : '');
   else if (plan.isAcross && own.height >= 60) pen.text(look, [own.x + own.width, own.y - 10], text, 13, 'end');

@@ -35,7 +35,7 @@ import {
   writeFitting,
 } from './scene.ts';
 import type { StageWatch, StageZnode, ZooKeeperBox } from './stage.ts';
-import { hasHappened, valueAt } from './track.ts';
+import { hasHappened, indexAt, valueAt } from './track.ts';
 
 interface PlacedZnode {
   znode: StageZnode;
@@ -105,14 +105,18 @@ function besideSessions(scene: Scene, { id, sessions }: ZooKeeperBox): Box {
   return { x: x + left, y: y + top, width: width - left - (sessions.length > 0 ? 8 : 20), height: height - top };
 }
 
-/** The one znode that a crowd races for, with a ray for each watch on it. */
+/** The one znode that a crowd races for, with a ray for each watch on it. One that has fired stays, dotted. */
 function drawContested(scene: Scene, zookeeper: ZooKeeperBox): void {
   const { body } = roomsOf(scene, zookeeper);
   const [[x, y], reach] = [centreOf(body), Math.min(body.width, body.height) / 2 - 4];
   const most = Math.max(...scene.stage.boxes.map(({ members }) => members.length)) - 1;
-  for (let nth = 0; nth < (valueAt(zookeeper.crowdWatches ?? [], scene.now) ?? 0); nth++) {
-    scene.pen.line('line waits', [x, y], polar([x, y], reach, nth / most));
-    scene.pen.dot('fill waits', polar([x, y], reach, nth / most), 4);
+  const { crowdWatches = [] } = zookeeper;
+  const counts = crowdWatches.slice(0, indexAt(crowdWatches, scene.now) + 1).map(([, , count]) => count);
+  const peak = counts.reduce((highest, count) => Math.max(highest, count), 0);
+  for (let nth = 0; nth < peak; nth++) {
+    const isSet = nth < counts.at(-1)!;
+    scene.pen.line(isSet ? 'line waits' : 'line dotted done', [x, y], polar([x, y], reach, nth / most));
+    scene.pen.dot(isSet ? 'fill waits' : 'fill done', polar([x, y], reach, nth / most), 4);
   }
   const znode = zookeeper.znodes.find((own) => isAlive(own, scene.now));
   scene.pen.layer();

@@ -28,22 +28,22 @@ function whoRuns({ own }: Program): string {
   return participantOf(Object.keys(own)[0]!);
 }
 
-/** `/lock/bo-lock-0000000001` → `0001`. */
-function shortName(path: string | undefined): string | undefined {
-  return path?.slice(-4);
+/** `is`, `/lock/bo-lock-0000000001` → `is #1`. It follows a card's name. */
+function withNumber(verb: string, path: string | undefined): string | undefined {
+  return path && `${verb} #${Number(path.slice(-10))}`;
 }
 
 export function ownZnodes(program: Program): LineValues {
   return valuesIn(program, 'homemadeLock', ({ event, to }) => {
     if (to === 'idle' || to === 'failed') return null;
-    return event['id'] === 'enter' ? shortName(textOf(event['body'], 'path')) : undefined;
+    return event['id'] === 'enter' ? withNumber('is', textOf(event['body'], 'path')) : undefined;
   });
 }
 
 export function watchedZnodes(program: Program): LineValues {
   return valuesIn(program, 'homemadeLock', ({ event, effects, to }) => {
     if (to === 'idle' || to === 'failed' || (to === 'held' && event.type === 'replied')) return null;
-    return shortName(textOf(effects.find(({ id }) => id === 'watch')?.['request'], 'path'));
+    return withNumber('watches', textOf(effects.find(({ id }) => id === 'watch')?.['request'], 'path'));
   });
 }
 

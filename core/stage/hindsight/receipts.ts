@@ -73,8 +73,16 @@ function zookeeperWording(transfer: Transfer, conversation: Conversation): Wordi
   }
   if (operation === 'getChildren') return listing(transfer, conversation);
   if (operation === 'exists' && pathIn(transfer) === notePath) return body['error'] ? ['no note'] : ['“done”'];
-  const isTaken = body['error'] === 'NodeExists' && tickets.some(({ path }) => path === pathIn(transfer));
-  return isTaken ? ['create: taken', 'taken'] : undefined;
+  return operation === 'create' ? attempt(transfer, conversation) : undefined;
+}
+
+/** A try to create the lock's one znode. Its success is routine, unless an earlier try has failed. */
+function attempt(transfer: Transfer, { earlier, tickets }: Conversation): Wording | undefined {
+  const ticket = tickets.find(({ path }) => path === pathIn(transfer));
+  const isTaken = ({ body }: Transfer) => body['error'] === 'NodeExists';
+  if (!ticket) return undefined;
+  if (isTaken(transfer)) return [`${ticket.title} is taken`, 'taken'];
+  return !transfer.body['error'] && earlier.some(isTaken) ? [`created ${ticket.title}`, 'created'] : undefined;
 }
 
 /** A card's first look at the line is routine, unless it doesn't know whether it is in it. */

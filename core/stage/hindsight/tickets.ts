@@ -3,6 +3,8 @@
 import { faultRecordsOf, killed } from '../../facts/faults.ts';
 import { placesOf } from '../../facts/lock-queue.ts';
 import { type Transfer, transfersOf } from '../../facts/messages.ts';
+import { noticeableMs } from '../../facts/overlaps.ts';
+import { actsOf } from '../../facts/programs.ts';
 import { expiriesOf } from '../../facts/sessions.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import { seconds } from '../../frame/stage/pen.ts';
@@ -10,15 +12,20 @@ import { boxesOfKind } from '../../frame/stage/scene.ts';
 import type { CardBox, Stage, StageWatch, StageZnode } from '../../frame/stage/stage.ts';
 import type { StageTicket, StageTickets, TicketStatus } from '../../frame/stage/tickets.ts';
 import { hasHappened, type Instant, instantOf, setValue, type Track, valueAt } from '../../frame/stage/track.ts';
+import { operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import type { TraceRecord } from '../../trace/record.ts';
 import { baseName } from '../../zk/paths.ts';
 import type { Run } from '../run.ts';
 import { operationIn, pathIn, receiptsOf } from './receipts.ts';
+import { markIntruder, markWoken } from './waiters.ts';
 
 const mostCards = 6;
 const sequence = /\d{10}$/;
 
 export function addTickets(stage: Stage, run: Run): void {
+  for (const card of boxesOfKind(stage, 'card')) markIntruder(card, run);
+  for (const crowd of boxesOfKind(stage, 'crowd')) markWoken(crowd, run);
   const line = ticketsOf(stage, run);
   if (!line) return;
   stage.line = line;
@@ -90,8 +97,9 @@ function hasTwin(ticket: StageTicket, all: readonly StageTicket[]): boolean {
   );
 }
 
+/** A reader's code that makes its own znodes has no lock machine, and leaves the line when it returns. */
 function leftAt({ trace }: Run, who: string): Instant | undefined {
-  return placesOf(trace).findLast((place) => place.who === who)?.left;
+  return placesOf(trace).findLast((place) => place.who === who)?.left ?? actsOf(trace, 'returned', who).at(-1);
 }
 
 function whileWanted(watch: StageWatch, left: Instant | undefined): StageWatch {
@@ -114,8 +122,11 @@ function ticketOf(znode: StageZnode, card: CardBox, run: Run): StageTicket {
 
 /** What has happened to a znode's owner during its life. */
 interface Fate {
+  owner: string;
   died: Instant | undefined;
   expired: Instant | undefined;
+  /** The owner runs a reader's code, which has returned without deleting the znode. */
+  returned: Instant | undefined;
   /** The owner believes that it holds the lock, while another znode is ahead. */
   intruded: Instant | undefined;
 }
@@ -129,16 +140,22 @@ function statusOf(znode: StageZnode, card: CardBox, run: Run): Track<TicketStatu
   const isIntruding = (now: Instant) =>
     valueAt(card.status, now)?.isFalse && valueAt(znode.status, now)?.tone === 'waits';
   const fate: Fate = {
+    owner: card.id,
     died: faultRecordsOf(run.trace).find((record) => killed(record) === card.id && isDuring(record)),
     expired: expiriesOf(run.trace).find(({ who, record }) => who === card.id && isExpiryOf(znode, record))?.record,
+    returned: actsOf(run.trace, 'returned', card.id).find((act) => isDuring(act) && outlasts(znode, act, run)),
     intruded: instantsOf(card.status).find((now) => isDuring(now) && isIntruding(now)),
   };
-  const { died, expired, intruded } = fate;
-  const changes = [znode.from, ...instantsOf(znode.status), died, expired, intruded, run.harms[0], znode.to];
+  const { died, expired, returned, intruded } = fate;
+  const changes = [znode.from, ...instantsOf(znode.status), died, expired, returned, intruded, run.harms[0], znode.to];
   const status: Track<TicketStatus> = [];
   for (const now of changes.filter((own) => own !== undefined).sort((a, b) => a.atMs - b.atMs || a.seq - b.seq))
     if (hasHappened(znode.from, now)) setValue(status, now, statusAt(now, znode, fate, run));
   return status;
+}
+
+function outlasts({ to }: StageZnode, { atMs }: Instant, { endMs }: Run): boolean {
+  return (to?.atMs ?? endMs) - atMs >= noticeableMs;
 }
 
 /** A session's znodes are deleted in the instant in which it expires. */
@@ -153,18 +170,33 @@ function statusAt(now: Instant, znode: StageZnode, fate: Fate, run: Run): Ticket
     return { text: 'went in out of turn', short: 'out of turn', tone };
   }
   if (hasHappened(znode.to, now)) return whyDeleted(znode, fate, run);
-  if (own?.isBlocking)
-    return { text: 'left behind, and first', short: 'left behind', tone: own.tone, isBlocking: true };
+  const stuck = { tone: run.harms.length > 0 ? 'harm' : 'waits', isBlocking: true } as const;
+  const orphan = { text: sequence.test(znode.path) ? 'left behind, and first' : 'left behind', short: 'left behind' };
+  if (own?.isBlocking) return { ...orphan, ...stuck, tone: own.tone };
+  if (hasHappened(fate.returned, now))
+    return own?.tone === 'waits' ? { text: 'left behind', tone: 'waits' } : { ...orphan, ...stuck };
   if (znode.owner === undefined && hasHappened(fate.expired, now))
-    return { text: 'outlives its owner', short: 'never deleted', tone: run.harms.length > 0 ? 'harm' : 'waits' };
+    return { text: 'outlives its owner', short: 'never deleted', ...stuck };
   if (hasHappened(fate.died, now)) return { text: 'its owner is dead', short: 'owner dead', tone: 'waits' };
   if (own?.short === 'left behind') return { text: 'left behind', tone: 'waits' };
   if (own?.tone === 'waits') return { text: 'waiting', tone: 'waits', isWaiting: true };
   return { text: sequence.test(znode.path) ? 'first in line' : 'holds the lock', short: 'first', tone: 'holds' };
 }
 
-function whyDeleted({ path, from, to, status }: StageZnode, { expired }: Fate, { trace }: Run): TicketStatus {
-  if (expired) return { text: 'gone with its session', short: 'expired', tone: 'done' };
+/** @returns the participant whose `delete` request removed a znode, if any did. */
+function deleterOf({ to }: StageZnode, { trace: { records } }: Run): string | undefined {
+  let record: TraceRecord | undefined = records[to!.seq];
+  while (record && !(record.kind === 'send' && record.actor.endsWith('/session'))) record = records[record.cause ?? -1];
+  return record?.kind === 'send' && operationOf(record.message) === 'delete' ? participantOf(record.actor) : undefined;
+}
+
+function whyDeleted(znode: StageZnode, { owner, expired }: Fate, run: Run): TicketStatus {
+  const { path, from, to, status } = znode;
+  const { trace, harms } = run;
+  if (expired && znode.owner !== undefined) return { text: 'gone with its session', short: 'expired', tone: 'done' };
+  const deleter = deleterOf(znode, run) ?? owner;
+  if (deleter !== owner)
+    return { text: `deleted by ${run.nameOf(deleter)}`, short: 'evicted', tone: harms.length > 0 ? 'waits' : 'done' };
   const place = placesOf(trace).find((own) => own.path === path);
   const hadTheLock = place ? place.acquired !== undefined : valueAt(status, to!)?.tone !== 'waits';
   if (!hadTheLock) return { text: `deleted at ${seconds(to!.atMs)}`, short: 'deleted', tone: 'done' };

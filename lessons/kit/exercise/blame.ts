@@ -3,7 +3,7 @@
 import type { Harm } from '../../../core/check/harm.ts';
 import { intersect } from '../../../core/facts/intervals.ts';
 import { noticeableMs } from '../../../core/facts/overlaps.ts';
-import { actsOf, jobsOf } from '../../../core/facts/programs.ts';
+import { actsOf, firstOverlap } from '../../../core/facts/programs.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
 import type { Lane, Tone } from '../../../core/frame/figure/figure.ts';
 import type { BandOf, LaneOf, LaneRead } from '../../../core/frame/figure/run.ts';
@@ -15,19 +15,33 @@ import type { ExerciseRun } from './play.ts';
 
 const isHarm = ({ tone }: { tone: Tone }): boolean => tone === 'harm';
 
+/** @returns the two jobs that run at once, if that is the run's failure. */
+function blamedOverlap({ trace, failure }: ExerciseRun): ReturnType<typeof firstOverlap> {
+  const overlap = failure?.verdict === 'broken' ? firstOverlap(trace) : undefined;
+  return overlap?.job.seq === failure?.blame?.seq ? overlap : undefined;
+}
+
 /** A band between the job that is blamed and one that is still running. */
-export function bothWork({ trace, failure }: ExerciseRun): BandOf {
+export function bothWork(run: ExerciseRun): BandOf {
   return () => {
-    const jobs = failure?.verdict === 'broken' ? jobsOf(trace) : [];
-    const late = jobs.find(({ seq }) => seq === failure?.blame?.seq);
-    const other = late && jobs.find(({ who, seq, toMs }) => who !== late.who && seq < late.seq && toMs > late.fromMs);
-    if (!other) return [];
+    const { job, other } = blamedOverlap(run) ?? {};
+    if (!job || !other) return [];
     return bandsAt(
-      intersect([other], [late]),
-      { between: [other.who, late.who], label: 'both work', short: 'two at once' },
-      [late.fromMs],
+      intersect([other], [job]),
+      { between: [other.who, job.who], label: 'both work', short: 'two at once' },
+      [job.fromMs],
     );
   };
+}
+
+/** The strip under a stage has no bands, so it shows the same in the two workers' lanes. */
+export function withOverlap(laneOf: LaneOf, run: ExerciseRun): LaneOf {
+  const { job, other } = blamedOverlap(run) ?? {};
+  if (!job || !other) return laneOf;
+  const look = ground('harm', 'two at once');
+  return amendLane(laneOf, ({ id, spans }) =>
+    id === job.who || id === other.who ? { spans: during(spans, intersect([other], [job]), look) } : {},
+  );
 }
 
 /** Marks the failure in the culprit's lane or, if there is none, in a lane of its own. */

@@ -73,19 +73,20 @@ function faultAccount(trace: Trace, fault: Fault, duration: string): Account {
   if (fault.type === 'partition') return { subject, predicate: `is cut off ${when}, for ${duration}` };
   if (fault.type !== 'pause' && fault.type !== 'kill')
     return { subject: simulatedFaults.get(fault.type)!.caption(subject, whoIs(other))[0], predicate: when };
-  const verb = fault.type === 'pause' ? `freezes for ${duration}` : fault.toMs === undefined ? 'dies' : 'restarts';
+  const verb = fault.type === 'pause' ? `freezes for ${duration}` : fault.toMs === undefined ? 'dies' : 'crashes';
+  const restart = verb === 'crashes' ? `, and restarts ${duration} later` : '';
   const text = `${subject} ${verb} here`;
   const inTurn = actsOf(trace, 'interrupted', who).find(({ atMs }) => Math.abs(fault.fromMs - atMs) < 0.002);
   if (inTurn)
     return {
       subject,
-      predicate: `${verb} ${placeInTurn(inTurn)}`,
+      predicate: `${verb} ${placeInTurn(inTurn)}${restart}`,
       mark: { line: inTurn.line, isAbove: 'afterLine' in inTurn, text },
     };
   const place = placeAt(trace, who, fault.fromMs);
   const hasEnded = actsOf(trace, 'returned', who).some(({ atMs }) => atMs <= fault.fromMs);
-  if (!place || hasEnded) return { subject, predicate: `${verb} ${when}` };
-  return { subject, predicate: `${verb} during line ${place.line}`, mark: { line: place.line, text } };
+  if (!place || hasEnded) return { subject, predicate: `${verb} ${when}${restart}` };
+  return { subject, predicate: `${verb} during line ${place.line}${restart}`, mark: { line: place.line, text } };
 }
 
 function placeInTurn({ line, afterLine, call }: ProgramAct<'interrupted'>): string {

@@ -1,6 +1,6 @@
 /** The failures that the judges of several exercises report. */
 
-import { actsOf, jobsOf, placeAt, type CodePlace } from '../../../core/facts/programs.ts';
+import { actsOf, firstOverlap, placeAt, type CodePlace } from '../../../core/facts/programs.ts';
 import type { GoalFailure } from '../../../core/search/opponent.ts';
 import { formatCount, withUnit } from '../../../core/text/count.ts';
 import { nameOf } from '../../../core/text/names.ts';
@@ -44,18 +44,11 @@ export function unfinished(trace: Trace, who: string, consequence: string): Goal
 }
 
 export function overlappingJobs(trace: Trace): GoalFailure | undefined {
-  const jobs = jobsOf(trace);
-  for (const [index, job] of jobs.entries()) {
-    const other = jobs.slice(0, index).find(({ who, toMs }) => who !== job.who && toMs > job.fromMs);
-    if (other)
-      return failure(
-        'broken',
-        `${nameOf(job.who)} starts work while ${nameOf(other.who)} is still working.`,
-        job,
-        'two at once',
-      );
-  }
-  return undefined;
+  const overlap = firstOverlap(trace);
+  if (!overlap) return undefined;
+  const { job, other } = overlap;
+  const text = `${nameOf(job.who)} starts work while ${nameOf(other.who)} is still working.`;
+  return failure('broken', text, job, 'two at once');
 }
 
 export function repeatedCharge(trace: Trace, orderId: string): GoalFailure | undefined {

@@ -11,6 +11,7 @@ import { storyScene, storyStage } from '../stage.ts';
 import { attackOn, draggedPlan } from './attack.ts';
 import { type JudgedProgram, judgeProgram } from './judge.ts';
 import { calmPlan, loadProgram, playExercise } from './play.ts';
+import { lessonIdOf } from './setting.ts';
 import { exerciseStage } from './stage.ts';
 import { type ExerciseTake, exerciseTake } from './take.ts';
 
@@ -24,7 +25,7 @@ function proofFrame({ stage, until }: ExerciseTake): string {
 /** @param label of an edit; by default, the starting code. */
 async function attacked(id: string, label?: string) {
   const exercise = exercises.find((one) => one.id === id)!;
-  const lesson = lessons.find((one) => one.id === id)!;
+  const lesson = lessons.find((one) => one.id === lessonIdOf(id))!;
   const source = exercise.edits.find((edit) => edit.label === label)?.source ?? exercise.start;
   const { run, program } = judgeProgram(await openNodeSandbox(), exercise, source) as Required<JudgedProgram>;
   const attack = attackOn(program, run);
@@ -65,6 +66,28 @@ test('the proof frame shows every refusal that the verdict counts, beside the fu
   const frame = proofFrame(takeOf());
   expect(frame).toContain(`"${refused}"`);
   expect(frame).toContain('5 of 5 slots busy');
+});
+
+test.each([
+  ['orphan-lock', undefined, ['delete lost', 'left behind, and first'], '"first in line"'],
+  ['build-a-lock-1', 'Delete it after 10 s', ['deleted by Bo', 'works, no lock'], 'locked 0.2'],
+  ['build-a-lock-2', 'Wait until it’s gone, then work', ['/job is gone', 'works, no lock'], '"waits"'],
+  ['build-a-lock-2', 'Wait for its next change', ['watch set too late'], 'watches /job'],
+])('the proof frame of %s shows why the code fails: %s', async (id, label, shown, absent) => {
+  const frame = proofFrame((await attacked(id, label)).takeOf());
+  for (const text of shown) expect(frame).toContain(text);
+  expect(frame).not.toContain(absent);
+});
+
+test('the strip marks both workers while they work at once', async () => {
+  const { figure } = (await attacked('build-a-lock-2', 'Wait until it’s gone, then work')).takeOf();
+  const harmed = figure.lanes.filter(({ spans }) => spans.some(({ tone }) => tone === 'harm'));
+  expect(harmed.map(({ id }) => id)).toEqual(['bo', 'cleo']);
+});
+
+test('a crash and its restart each have their own time', async () => {
+  const { takeOf } = await attacked('registration');
+  expect(takeOf().stops[0]!.text).toBe('Ana crashes at 6 s, and restarts 1 s later.');
 });
 
 test('the other shop stays off the stage while the verdict is about the first', async () => {

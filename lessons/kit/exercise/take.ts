@@ -8,6 +8,7 @@ import type { StoryScene } from '../../../core/stage/cast.ts';
 import type { RunPlan } from '../../../core/search/opponent.ts';
 import type { RunMoment } from '../source/finished/picked-run.ts';
 import { type DraggedAttack, startOf } from './attack.ts';
+import { withOverlap } from './blame.ts';
 import { describeFaults, type LineMark } from './describe.ts';
 import type { Exercise, ExerciseCaption } from './exercise.ts';
 import { exerciseHarms } from './harm.ts';
@@ -73,7 +74,8 @@ export function exerciseTake(
 
 function stripOf(exercise: Exercise, run: ExerciseRun, axisMs: number): Figure {
   const lanes = lanesOf(exercise, run);
-  return exerciseFigure({ ...exercise, lanes: () => exercise.staging?.stripLanes?.(lanes) ?? lanes }, run, axisMs);
+  const shown = (exercise.staging?.stripLanes?.(lanes) ?? lanes).map((lane) => withOverlap(lane, run));
+  return exerciseFigure({ ...exercise, lanes: () => shown }, run, axisMs);
 }
 
 function proofOf(run: ExerciseRun, { steps }: Stage, axisMs = Infinity): RunMoment {
