@@ -89,7 +89,7 @@ function drawEphemeral(scene: Scene, { dial, slot, znode }: Column, age: string)
   pen.line(isGone ? 'dashed' : 'line done', footOf(dial), [x, slot.y]);
   pen.rect(isGone ? 'dashed' : `ground ${tone}`, slot, 7);
   write(isGone ? 'struck' : 'ink', [znode.name, znode.name.replace(/^.*\//, '/')], y - slot.height * 0.19);
-  const states = isGone ? ['deleted'] : age === 'new' ? ['created anew', 'created'] : [text, short ?? text, 'left'];
+  const states = isGone ? ['deleted'] : age === 'new' ? ['recreated', 'created'] : [text, short ?? text, 'left'];
   write(`strong ${isGone ? 'ink' : tone}`, states, y + slot.height * 0.2);
 }
 

@@ -1,4 +1,5 @@
 /** A client's patience since the run began: what refills it, and where it runs out. */
+import { counted } from '../../text/count.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { timeLeft } from './pen.ts';
@@ -10,6 +11,8 @@ import { hasHappened, indexAt, valueAt } from './track.ts';
 const leastSpanMs = 24_000;
 /** An answer that takes less than this isn't missed. */
 const overdueMs = 500;
+/** A smaller room leaves no space for axes. */
+const leastWithAxes = { width: 150, height: 170 };
 
 /** In the words of kazoo and Curator. */
 const states: Record<Exclude<Patience, number>, Status> = {
@@ -30,32 +33,57 @@ interface Tooth {
 /** The chart's area, the height of a row of words above or below it, and where an instant lies. */
 interface Plot extends Box {
   row: number;
+  /** The patience at its top, and the time across it. */
+  fullMs: number;
+  spanMs: number;
   xOf: (atMs: number) => number;
 }
 
 export function drawPatienceChart(scene: Scene, part: PartOf<'patience'>, requests: SessionRequest[], room: Box): void {
   const { plan, now } = scene;
   const row = clamp(room.height / 10.5, 17, 26);
-  const area = { x: room.x + 4, y: room.y + 3.3 * row, width: room.width - 8, height: room.height - 5.4 * row };
-  const plot = { ...area, row, xOf: (atMs: number) => area.x + (area.width * atMs) / Math.max(leastSpanMs, now.atMs) };
   const teeth = teethOf(scene, part);
+  const fullMs = Math.max(1, ...teeth.map(({ fromMs, dueMs }) => dueMs - fromMs));
+  const spanMs = Math.max(leastSpanMs, now.atMs);
+  const hasAxes = room.width >= leastWithAxes.width && room.height >= leastWithAxes.height;
+  const left = hasAxes ? 38 : 4;
+  const area = {
+    x: room.x + left,
+    y: room.y + 3.1 * row,
+    width: room.width - left - 4,
+    height: room.height - 5.2 * row,
+  };
+  const plot = { ...area, row, fullMs, spanMs, xOf: (atMs: number) => area.x + (area.width * atMs) / spanMs };
   const sent = requests.filter(({ from }) => hasHappened(from, now));
   const spot = [middleOf(room), room.y + row * 0.55, 'middle'] as const;
   drawStatus(scene, statusOf(scene, part), spot, room.width + 6, plan.isTight ? 13 : row < 22 ? 15 : 19);
   drawTeeth(scene, teeth, plot);
+  if (hasAxes && teeth.length > 0) drawAxes(scene, plot);
   drawRequests(scene, sent, plot);
+  write(scene, 'ink', requestWords(scene, sent), room, plot.y + plot.height + row * 1.55);
   // kazoo's two waits are a little shorter than their sum, by its jitter.
   const spent = teeth.findLast(({ toMs, dueMs }) => toMs < now.atMs && dueMs - toMs < overdueMs);
-  drawZero(scene, spent, plot);
+  drawZero(scene, spent, plot, plot.y + plot.height + (hasAxes ? -12 : row * 0.6));
   if (!spent && sent.filter((request) => isOverdue(scene, request)).length > 2) {
     const end = plot.xOf(now.atMs);
     const band = { ...plot, width: Math.max(end - plot.x, Math.min(plot.width, 90)) };
-    write(scene, 'strong calls', ['refilled by'], band, plot.y + plot.height * 0.62 - 8);
-    write(scene, 'strong calls', ['each request', 'each send'], band, plot.y + plot.height * 0.62 + 8);
+    write(scene, 'strong calls', ['refilled by'], band, plot.y + plot.height * 0.56 - 8);
+    write(scene, 'strong calls', ['each request', 'each send'], band, plot.y + plot.height * 0.56 + 8);
   }
   const dueMs = valueAt(part.state, now);
-  const left = typeof dueMs === 'number' ? timeLeft(dueMs - teeth.at(-1)!.toMs) : undefined;
-  write(scene, 'strong calls', [left && `patience: ${left}`, 'patience'], room, plot.y + plot.height + row * 1.55);
+  const rest = typeof dueMs === 'number' ? timeLeft(dueMs - teeth.at(-1)!.toMs) : undefined;
+  const titles = rest ? [`patience: ${rest} left`, `patience: ${rest}`] : [];
+  write(scene, 'strong calls', [...titles, 'patience'], room, plot.y - row * 1.25);
+}
+
+function drawAxes({ pen }: Scene, { x, y, width, height, row, fullMs, spanMs }: Plot): void {
+  const floor = y + height;
+  const under = floor + row * 0.6;
+  pen.line('wire', [x, y], [x, floor]);
+  pen.text('', [x - 4, y + 3], timeLeft(fullMs), 13, 'end');
+  pen.text('', [x - 4, floor - 3], '0', 13, 'end');
+  pen.text('', [x + width / 2, under], 'time');
+  pen.text('', [x + width, under], `${Math.round(spanMs / 1000)} s`, 13, 'end');
 }
 
 /** Writes the first text that fits across a box. */
@@ -64,8 +92,7 @@ function write(scene: Scene, look: string, texts: (string | undefined)[], across
   writeFitting(scene, texts, [middleOf(across), baseline(y, size), 'middle'], { look, size, width: across.width });
 }
 
-function drawTeeth({ pen }: Scene, teeth: readonly Tooth[], { y, height, xOf }: Plot): void {
-  const fullMs = Math.max(1, ...teeth.map(({ fromMs, dueMs }) => dueMs - fromMs));
+function drawTeeth({ pen }: Scene, teeth: readonly Tooth[], { y, height, fullMs, xOf }: Plot): void {
   const floor = y + height;
   const pointOf = (atMs: number, dueMs: number): Point => [
     xOf(atMs),
@@ -77,16 +104,16 @@ function drawTeeth({ pen }: Scene, teeth: readonly Tooth[], { y, height, xOf }: 
 }
 
 /** @param spent the tooth that has last reached it. */
-function drawZero(scene: Scene, spent: Tooth | undefined, plot: Plot): void {
+function drawZero(scene: Scene, spent: Tooth | undefined, plot: Plot, wordsY: number): void {
   const { pen, plan } = scene;
   const floor = plot.y + plot.height;
   pen.line('dashed doubtful', [plot.x, floor], [plot.x + plot.width, floor]);
-  if (!spent) return write(scene, 'doubtful', ['hangs up at zero', 'hangs up at 0'], plot, floor + plot.row * 0.6);
+  if (!spent) return write(scene, 'doubtful', ['hangs up at zero', 'hangs up at 0'], plot, wordsY);
   const x = plot.xOf(spent.toMs);
-  const half = textWidth('hung up', plan.sizes.text, true) / 2;
-  const at: Point = [clamp(x, plot.x + half, plot.x + plot.width - half), floor + plot.row * 0.7];
+  const lastStart = plot.x + plot.width - textWidth('hung up', plan.sizes.text, true);
+  const at: Point = [Math.min(x + 7, lastStart), wordsY];
   pen.dot('fill doubtful', [x, floor], plan.isTight ? 4 : 6);
-  pen.text('strong doubtful', at, 'hung up', plan.sizes.text);
+  pen.text('strong doubtful', at, 'hung up', plan.sizes.text, 'start');
 }
 
 /** The last one ends now, or where its client stopped running. */
@@ -120,13 +147,15 @@ function drawRequests(scene: Scene, sent: readonly SessionRequest[], plot: Plot)
     const at: Point = [plot.xOf(request.from.atMs), plot.y - plot.row * 0.45];
     scene.pen.dot(isOverdue(scene, request) ? 'hollow calls' : 'fill calls', at, request.op === 'ping' ? 2 : radius);
   }
-  write(scene, 'ink', requestWords(scene, sent), plot, plot.y - plot.row * 1.25);
 }
 
 function requestWords(scene: Scene, sent: readonly SessionRequest[]): string[] {
   const overdue = sent.filter((request) => isOverdue(scene, request));
   const count = overdue.filter(({ op }) => op !== 'ping').length;
-  if (count === 0) return [sent.at(-1)?.op === 'ping' ? 'only pings' : 'requests'];
+  if (count === 0) return sent.at(-1)?.op === 'ping' ? ['only pings'] : ['dots are requests', 'requests'];
   const hasPaused = overdue.some(({ op }) => op === 'ping');
-  return [hasPaused ? `paused after ${count} unanswered` : `requests: ${count} unanswered`, `${count} unanswered`];
+  return [
+    hasPaused ? `paused after ${count} unanswered` : `${counted(count, 'requests')} unanswered`,
+    `${count} unanswered`,
+  ];
 }
