@@ -14,3 +14,10 @@ test.each([
   expect(texts).toEqual(expect.arrayContaining(labels));
   expect(texts).not.toContain(absent);
 });
+
+test('the fixed run rests where both receivers have Bo’s price, and still shows why Ana’s was refused', () => {
+  const trace = runOf(lesson, 'announced', lesson.seed, { silentFromMs: 3000 });
+  const texts = storyTexts(storyStage(lesson, trace, { speed: 3 }), momentOf('decided', lesson, trace) + 300);
+  expect(texts.filter((text) => /^\$\d+$/.test(text))).toEqual(['$12', '$12']);
+  expect(texts).toEqual(expect.arrayContaining(['$8, token 1', 'announces token 2', '1 < 2: refused']));
+});

@@ -29,14 +29,19 @@ import { hasHappened, indexAt, valueAt } from './track.ts';
 export function drawOrders(scene: Scene, board: LeaderOrders): void {
   const { stage, now } = scene;
   const given = board.orders.filter((order) => hasHappened(order, now));
-  for (const wire of stage.wires.filter(({ between }) => between[1] === board.elector)) drawWire(scene, wire);
   for (const box of boxesOfKind(stage, 'zookeeper')) drawZooKeeper(scene, box);
+  for (const wire of stage.wires.filter(({ between }) => between[1] === board.elector)) drawWire(scene, wire);
   for (const box of boxesOfKind(stage, 'panel')) drawReceiver(scene, box, given);
   const links = board.leaders.flatMap((leader) =>
     board.receivers.map((receiver) => linkOf(scene, board, leader, receiver, given)),
   );
   for (const link of links) drawArrow(scene, link);
-  for (const link of links) drawLabel(scene, link);
+  for (const link of links) {
+    // An announcement stands over the order that followed it, and both keep clear of the leader's other wire.
+    const row = link.announcement && link.isLevel && !scene.plan.isTight ? 1 : 0;
+    drawLabel(scene, link, link.announcement, row - 1);
+    drawLabel(scene, link, link.order, row);
+  }
   for (const card of boxesOfKind(stage, 'card')) {
     drawCard(scene, card);
     drawPastFreeze(scene, card);
@@ -63,6 +68,8 @@ interface Link {
   /** It runs to the receiver across from its leader. */
   isLevel: boolean;
   order: LeaderOrder | undefined;
+  /** An earlier announcement on this wire, which stays because it has made the receiver refuse an order. */
+  announcement: LeaderOrder | undefined;
   /** The order is history: its leader has been replaced since. */
   isOld: boolean;
 }
@@ -80,7 +87,10 @@ function linkOf(
   const place = board.leaders.indexOf(leader);
   const slope = board.receivers.indexOf(receiver) - place;
   const wire = stage.wires.find(({ between }) => between.includes(leader) && between.includes(receiver));
-  const order = given.findLast((own) => own.who === leader && own.receiver === receiver);
+  const received = given.filter((own) => own.receiver === receiver);
+  const order = received.findLast(({ who }) => who === leader);
+  const beforeRefusal = received[received.findIndex(({ fate }) => fate === 'refused') - 1];
+  const isDecisive = beforeRefusal?.who === leader && beforeRefusal.value === undefined && beforeRefusal !== order;
   const [sinceMs = 0, , holder] = stage.lock?.holder.findLast(([atMs]) => atMs <= now.atMs) ?? [];
   return {
     from: [card.x + card.width, centreOf(card)[1] + (slope === 0 ? 2 * place - 1 : slope) * card.height * 0.2],
@@ -88,6 +98,7 @@ function linkOf(
     isCut: valueAt(wire?.state ?? [], now) === 'cut',
     isLevel: slope === 0,
     order,
+    announcement: isDecisive ? beforeRefusal : undefined,
     isOld: order !== undefined && holder !== leader && order.atMs < sinceMs,
   };
 }
@@ -112,9 +123,12 @@ function drawArrow(scene: Scene, link: Link): void {
   if (isRefused) pen.rect('fill holds', { x: tip[0], y: tip[1] - reach, width: 7, height: 2 * reach }, 2);
 }
 
-/** Wires that slant cross in the middle, so their labels keep to the leader's end. */
-function drawLabel(scene: Scene, link: Link): void {
-  const { from, to, order, isLevel, isOld } = link;
+/**
+ * Wires that slant cross in the middle, so their labels keep to the leader's end.
+ * @param row how many rows below the wire it goes.
+ */
+function drawLabel(scene: Scene, link: Link, order: LeaderOrder | undefined, row: number): void {
+  const { from, to, isLevel, isOld } = link;
   if (!order || isOld) return;
   const { isTight, sizes } = scene.plan;
   const token = order.token === undefined ? undefined : `token ${order.token}`;
@@ -124,17 +138,17 @@ function drawLabel(scene: Scene, link: Link): void {
   const left = Math.max(x - tagWidth(text, sizes.text) / 2, from[0] + 1);
   // A narrow stage has no room for both a label and an arrowhead on a level wire.
   const shift = isTight && isLevel ? 13 * Math.sign(to[1] - from[1]) : 0;
-  drawTag(scene, text, toneOf(link), [left, y + shift], sizes.text);
+  drawTag(scene, text, toneOf(link), [left, y + shift + row * (sizes.text + 7)], sizes.text);
 }
 
-/** Its price, over the highest token that it has seen. */
+/** Its price, over the highest token that it has seen or the last one that it has refused. */
 function drawReceiver(scene: Scene, box: PanelBox, given: readonly LeaderOrder[]): void {
   const own = given.filter(({ receiver }) => receiver === box.id);
   const taken = own.filter(({ fate }) => fate !== 'refused');
   const { body, foot } = roomsOf(scene, box);
   const highest = taken.at(-1)?.token;
   const isBehind = given.some(({ token = 0 }) => token > (highest ?? Infinity));
-  const refused = own.at(-1)?.fate === 'refused' ? own.at(-1) : undefined;
+  const refused = own.findLast(({ fate }) => fate === 'refused');
   drawPlate(scene, box, frameOf(scene, box.id), false);
   drawHeading(scene, box);
   drawPrice(
