@@ -7,6 +7,7 @@ import { lockMachine } from '../../core/machines/lock/lock.ts';
 import { scheduledJobMachine, type ScheduledJobInput } from '../../core/machines/lock/scheduled-job.ts';
 import type { Fault } from '../../core/scenario/faults.ts';
 import type { Cue } from '../../core/scenario/scenario.ts';
+import type { Trace } from '../../core/trace/record.ts';
 import { elector } from '../../core/cast/elections.ts';
 import { sessionActor } from '../../core/cast/session.ts';
 import { choice, ms } from '../kit/knobs.ts';
@@ -56,6 +57,8 @@ const replicas =
 
 const due = (name: string, atMs: number): Cue => ({ atMs, to: `${name}/job`, event: { type: 'due' } });
 
+const sentByAna = (trace: Trace): number => stepsWith(trace, 'did', 'ana/job').length;
+
 const noting = (when: 'before' | 'after') => replicas({ note: { path: notePath, when } });
 const keyed = replicas({ keyPrefix: '03-01/' });
 /** Ana has billed half of the customers. The job is longer, so that each bill shows on a longer axis. */
@@ -92,7 +95,11 @@ export default lesson({
     lateness: { label: 'Bo’s timer is late', apply: ({ forMs }) => ({ knobs: { lateMs: forMs } }) },
     crash: { label: 'Ana crashes', apply: ({ fromMs }) => ({ knobs: { crashMs: fromMs - midnightMs } }) },
   },
-  conditions: { 'just-too-late': ({ header: { knobs } }) => knobs['lateMs']! <= knobs['jobMs']! + 500 },
+  conditions: {
+    'just-too-late': ({ header: { knobs } }) => knobs['lateMs']! <= knobs['jobMs']! + 500,
+    'ana-finishes': (trace) => sentByAna(trace) === customers,
+  },
+  numbers: { 'sent-by-ana': sentByAna },
   endMs: 100_000,
   axisMs: [1500, 6000],
   // Where there is a note, it takes the lock's lane: five lanes don't fit on a phone.
