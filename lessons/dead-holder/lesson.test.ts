@@ -1,8 +1,10 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
+import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
+import { storyStage } from '../kit/stage.ts';
 import { keptWhileAlive } from './checks.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
@@ -95,4 +97,10 @@ test('one who has the lock and never hears of it loses it, too', () => {
   const how = unheard('two-holders/corrected', 'ana', 'bo', 500, { silenceMs: 0 });
   const why = 'ana is alive and loses the lock';
   expect(keptWhileAlive(played('two-holders/corrected', how))).toMatchObject({ verdict: 'broken', why });
+});
+
+test('a worker that has closed its session doesn’t look dead', () => {
+  const textsOf = (variant: string) => storyTexts(storyStage(lesson, runOf(lesson, variant), { speed: 6 }), 25_000);
+  expect(textsOf('work-timeout')).toEqual(expect.arrayContaining(['work timed out at 20 s', 'session closed']));
+  expect(textsOf('hung')).not.toContain('session closed');
 });

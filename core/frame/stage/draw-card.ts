@@ -167,5 +167,5 @@ function tagSpot({ plan, stage }: Scene, { x, y, width, height }: Box): TextAnch
     const isStacked = [...plan.frames.values()].some((other) => other.x === x && other.y > y);
     return isStacked ? [x + width - 4, y + height - 10] : [x + width / 2, y + height + 4, 'middle'];
   }
-  return isAtTop || plan.isTight ? [x + width + 4, Math.max(12, y + 2)] : [x + width - 34, y - 1, 'end'];
+  return isAtTop || plan.isTight ? [x + width + 4, Math.max(12, y + 2)] : [x + width - 42, y - 1, 'end'];
 }

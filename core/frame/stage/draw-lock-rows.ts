@@ -200,7 +200,7 @@ function drawHolder(scene: Scene, board: LockRows, row: LockRow, cell: Box): voi
   if (write) {
     const isLate = (lossOf(scene, row)?.atMs ?? Infinity) <= write.atMs;
     const look = `strong ${write.fate === 'harmful' ? 'harm' : isLate ? 'waits' : 'ink'}`;
-    const texts = [isLate ? 'wrote anyway' : 'wrote', 'wrote'];
+    const texts = write.fate === 'refused' ? ['tried to write', 'tried'] : [isLate ? 'wrote anyway' : 'wrote', 'wrote'];
     writeFitting(scene, texts, [at[0], baseline(at[1], 13)], { look, size: 13, width });
   } else if (hasBegun(scene, worker.timedOutMs)) label(scene, ['timed out', 'quit'], at, width, 'holds');
   else if (hasBegun(scene, worker.belief?.toMs) && absence?.how !== 'frozen' && !isAboutToWrite(scene, row))

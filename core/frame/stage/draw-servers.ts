@@ -68,5 +68,5 @@ function drawLink(scene: Scene, { link = [], mendedMs = [] }: StageServer, leade
   const look = `strong ${label.tone}`;
   // In a tight row, the words share the heading's line, and keep clear of the break.
   if (plan.isTight) pen.text(look, [plan.width - plan.sizes.padding, level - 12], label.text, 13, 'end');
-  else pen.text(look, [(from + to) / 2, level - 17], label.text, 17);
+  else pen.text(look, [(from + to) / 2, level - 20], label.text, 17);
 }
