@@ -32,6 +32,9 @@ export function offline(): Plugin {
  * Pages come from the network if there is one. Everything else comes from the cache, since those file names contain a hash. `Vary` is
  * ignored, because the responses are static files.
  *
+ * It downloads one file at a time. There are hundreds, and all at once they would take the connection and the processor from the
+ * page that the reader is waiting for.
+ *
  * Some hosts, such as Cloudflare Pages, redirect `two-holders.html` to `two-holders`. Browsers reject a redirected response for a
  * navigation, so a copy is cached, and is found by either name.
  */
@@ -39,13 +42,16 @@ function serviceWorkerCode(files: readonly string[], version: string): string {
   return `const cacheName = 'zootrope-${version}';
 const files = ${JSON.stringify(files)};
 const store = async (cache, file) => {
-  const response = await fetch(file);
+  const response = await fetch(file, { priority: 'low' });
   if (!response.ok) throw new Error(file + ': ' + response.status);
   await cache.put(file, response.redirected ? new Response(response.body, response) : response);
 };
+const storeAll = async (cache) => {
+  for (const file of files) await store(cache, file);
+};
 addEventListener('install', (event) => {
   skipWaiting();
-  event.waitUntil(caches.open(cacheName).then((cache) => Promise.all(files.map((file) => store(cache, file)))));
+  event.waitUntil(caches.open(cacheName).then(storeAll));
 });
 addEventListener('activate', (event) => {
   const old = (name) => name.startsWith('zootrope-') && name !== cacheName;
