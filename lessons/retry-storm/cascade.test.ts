@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { layerFacts } from '../../core/frame/stage/cascade-words.ts';
 import { callsMade, loadAt } from '../../core/frame/stage/cascade.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
@@ -35,4 +36,11 @@ test('after the slowdown, retries alone exceed what the model can serve, unless 
   expect(retries).toBeGreaterThan(capacity);
   // The users ask just as often in both runs.
   expect(loadAt(cascadeIn('both'), later)).toEqual({ calls: calls - retries, retries: 0, capacity });
+});
+
+test('a screen reader hears the load and the capacity', () => {
+  const storm = cascadeIn('crowd');
+  expect(layerFacts(storm, storm.layers.at(-1)!.box, instantAt(48_000))).toContainEqual(
+    expect.stringMatching(/^sends \d+ calls a second \(\d+ retries\) to a service that can serve 6\.7$/),
+  );
 });

@@ -1,6 +1,6 @@
 import { counted } from '../../text/count.ts';
 import { jarWords } from './call-words.ts';
-import { callsMade, type StageCascade } from './cascade.ts';
+import { callsMade, loadAt, type StageCascade } from './cascade.ts';
 import { type Instant, valueAt } from './track.ts';
 
 /** @returns what a screen reader says about a layer. */
@@ -8,7 +8,13 @@ export function layerFacts(cascade: StageCascade, box: string, now: Instant): st
   const depth = cascade.layers.findIndex((layer) => layer.box === box);
   const { limit, budget } = cascade.layers[depth]!;
   const facts = [`tries ${counted(limit, 'times')}`, `has made ${counted(callsMade(cascade, depth, now), 'calls')}`];
+  if (depth === cascade.layers.length - 1 && cascade.questions.length > 1) facts.push(loadWords(cascade, now));
   if (!budget) return facts;
   const tokens = jarWords(valueAt(budget.tokens, now) ?? 0);
   return [...facts, `${tokens} for retries`, `${valueAt(budget.denied, now) ?? 0} denied`];
+}
+
+function loadWords(cascade: StageCascade, now: Instant): string {
+  const { calls, retries, capacity } = loadAt(cascade, now);
+  return `sends ${counted(calls, 'calls')} a second (${counted(retries, 'retries')}) to a service that can serve ${capacity}`;
 }

@@ -1,4 +1,5 @@
 import { bisect } from '../../collections/bisect.ts';
+import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
 import { phoneWidth } from './phone.ts';
 import { type Instant, type Track, valueAt } from './track.ts';
@@ -72,7 +73,7 @@ export function outcomeAt({ toMs, outcome }: CascadeCall, { atMs }: Instant): Ca
 /** Each try of a layer goes straight on to the service, by the first try of every layer below it. */
 export function callsMade(cascade: StageCascade, depth: number, { atMs }: Instant): number {
   const span = leavesPerBranch(cascade, depth);
-  return cascade.leaves.reduce((sum, calls, leaf) => sum + (leaf % span === 0 ? madeBy(calls, atMs) : 0), 0);
+  return sum(cascade.leaves.map((calls, leaf) => (leaf % span === 0 ? madeBy(calls, atMs) : 0)));
 }
 
 /** Calls are averaged over this many seconds, so that a chance cluster doesn't look like overload. */
@@ -85,6 +86,7 @@ export function loadAt(
 ): { calls: number; retries: number; capacity: number } {
   const toMs = Math.floor(now.atMs / 1000) * 1000;
   const recent = leaves.map((calls) => madeBy(calls, toMs) - madeBy(calls, toMs - 1000 * loadSeconds));
-  const calls = Math.round(recent.reduce((sum, count) => sum + count, 0) / loadSeconds);
-  return { calls, retries: calls - Math.round(recent[0]! / loadSeconds), capacity: valueAt(capacity, now) ?? 0 };
+  const calls = Math.round(sum(recent) / loadSeconds);
+  const retries = calls - Math.round(recent[0]! / loadSeconds);
+  return { calls, retries, capacity: Number((valueAt(capacity, now) ?? 0).toFixed(1)) };
 }

@@ -86,8 +86,9 @@ function drawDiamonds({ pen }: Scene, tape: Tape, times: readonly number[]): voi
 /** Each open period is one block, with the number of calls that it cost. */
 function drawRefusals({ pen }: Scene, tape: Tape, times: readonly number[], hasFallback: boolean): void {
   const { word, tone } = hasFallback ? { word: 'cached', tone: 'doubtful' } : { word: 'refused', tone: 'done' };
-  const height = Math.max(18, tape.height * 0.4);
-  const y = tape.y + tape.height * 0.85 - height;
+  const height = Math.max(16, tape.height * 0.4);
+  // Below the diamonds, since a trial may fail in the middle of it.
+  const y = tape.y + tape.height * 0.45;
   for (const streak of streaksOf(times, tape, 12 * tape.tickWidth)) {
     const x = tape.xOf(streak[0]!);
     const width = tape.xOf(streak.at(-1)!) - x + tape.tickWidth;
