@@ -37,7 +37,7 @@ function timerSetIn({ set = {} }: Step, name: string): number | undefined {
 const readDeadline = (step: Step): number | undefined => timerSetIn(step, 'readTimeout');
 
 /** kazoo hangs up when one idle wait has ended in a ping, and a second one ends without the answer. */
-function pingDeadlines(): typeof readDeadline {
+export function pingDeadlines(): (step: Step) => number | undefined {
   let hasPinged = false;
   return (step) => {
     const { atMs, event, effects } = step;

@@ -9,6 +9,7 @@ import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import type { Cast, Member } from '../cast.ts';
 import { changesOf, latest, openTrack, put, trackOf } from '../fold.ts';
 import { harmsOf } from './harmed.ts';
+import { pingDeadlines } from './patience.ts';
 
 export function stopwatchParts(feed: Feed, cast: Cast, retry: Member, members: readonly Member[]): StagePart[] {
   const deadlineMs = numberOf(retry.input, 'deadlineMs') ?? Infinity;
@@ -48,16 +49,12 @@ function progressIn({ atMs, event, to }: Step): Partial<TimedCall> {
   return { ...checked, toMs: atMs, end: event.type === 'settled' && !isFailure ? 'answered' : 'failed' };
 }
 
-/** kazoo pings after one interval of silence, and hangs up after a second. Empty for a client that does it differently. */
+/** When kazoo will hang up, or has. Empty for any other client. */
 function hangUpsOf(feed: Feed, { input, steps }: Member): Track<number> {
   if (textOf(fieldOf(input, 'behaviour'), 'hangsUp') !== 'onUnansweredPing') return [];
-  let hasPinged = false;
-  return trackOf(feed, steps, ({ atMs, event, from, to, set = {} }) => {
-    if (!isInState(to, 'connected')) return from !== null && isInState(from, 'connected') ? atMs : undefined;
-    if (event.type === 'received') hasPinged = false;
-    if (event.type.includes('pingInterval')) hasPinged = true;
-    const dueMs = Object.entries(set).find(([timer]) => timer.startsWith('pingInterval'))?.[1];
-    if (dueMs === undefined) return undefined;
-    return hasPinged ? dueMs : dueMs + (dueMs - atMs);
+  const deadlineAfter = pingDeadlines();
+  return trackOf(feed, steps, (step) => {
+    if (isInState(step.to, 'connected')) return deadlineAfter(step);
+    return step.from !== null && isInState(step.from, 'connected') ? step.atMs : undefined;
   });
 }
