@@ -16,7 +16,7 @@ export function devServer(root: string, generator: Generator): Plugin {
     apply: 'serve',
     configureServer(server) {
       // A page reports its own failure when it is opened.
-      makeAhead(generator).catch(() => undefined);
+      makeAhead(server, generator).catch(() => undefined);
       server.watcher.add(
         ['core', 'lessons', 'docs', 'e2e/snippets', 'README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'].map(
           (path) => `${root}/${path}`,
@@ -35,10 +35,16 @@ export function devServer(root: string, generator: Generator): Plugin {
   };
 }
 
-/** The stories go one at a time, which leaves a worker free for whatever the reader opens. */
-async function makeAhead(generator: Generator): Promise<void> {
+/**
+ * The home page goes first, then the first story and the script that plays it. The other stories go one at a time, which leaves a
+ * worker free for whatever the reader opens.
+ */
+async function makeAhead(server: ViteDevServer, generator: Generator): Promise<void> {
   await generator.make('index.html');
-  for (const name of (await generator.list()).keys()) if (name.startsWith('story/')) await generator.make(name);
+  const stories = [...(await generator.list()).keys()].filter((name) => name.startsWith('story/'));
+  await generator.make(stories[0]!);
+  await server.warmupRequest('/pages/story/main.ts');
+  for (const name of stories) await generator.make(name);
 }
 
 function reload({ environments: { client } }: ViteDevServer, generator: Generator): void {
