@@ -91,7 +91,10 @@ function drawLoad(scene: Scene, cascade: StageCascade, room: Box): void {
   const gets = `gets ${calls}/s`;
   const share = retries > 0 ? [`${gets}, ${retries} of them retries`, `${gets} (${counted(retries, 'retries')})`] : [];
   writeLine(scene, [...share, gets], `strong ${calls > capacity ? wasteTone(scene) : 'calls'}`, room);
-  writeLine(scene, [`can serve ${capacity}/s`, `max ${capacity}/s`], 'strong holds', { ...room, y: room.y + rowHeight });
+  writeLine(scene, [`can serve ${capacity}/s`, `max ${capacity}/s`], 'strong holds', {
+    ...room,
+    y: room.y + rowHeight,
+  });
   bar('pale calls', 0, calls);
   bar('fill calls', 0, calls - retries);
   bar('fill holds', 1, capacity);
