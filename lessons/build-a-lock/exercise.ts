@@ -157,7 +157,7 @@ export const buildALockExercises: Exercise<LockScene>[] = [
       {
         label: 'Watch the one ahead',
         source: queue('await gone(prev);'),
-        why: 'Each znode has one watcher, so a release wakes one worker.',
+        why: 'Each znode has one watcher, so a release wakes one worker. It then checks the line again.',
         holds: true,
       },
     ],

@@ -79,7 +79,7 @@ test.each([
   ['did-it-happen/corrected', ['{ key }', "// better: 'pending'", 'if (!claim(key)) return result(key);']],
   ['did-it-happen/patient', ['10']],
   ['idempotency/claim', ['if (!(await store.claim(key))) return;', 'if (result.noAnswer) return;']],
-  ['partial-failure/corrected', ['taken.pop(order, 0)', 'undone.add(order)  # bars a late take']],
+  ['partial-failure/corrected', ['taken.pop(order, 0)', 'undone.add(order)  # block late takes']],
 ])('%s changes %j', (name, expected) => {
   const lines = listingsOf(stageNamed(name)).flatMap(([, listing]) => listing.lines);
   const changes = lines.flatMap(({ text, changed }) => (changed ? [text.slice(...changed)] : []));

@@ -47,7 +47,7 @@ export const stock: LaneOf = (run) => {
   for (const { step, by, count, real } of stockChangesOf(stepsOf(run.trace, 'stock'), delivered))
     if (by !== 0) changes.push({ atMs: step.atMs, ...counted(count, count > real) });
   const lostMs = recordOf(run.trace, bookLost(run.trace))?.atMs;
-  if (lostMs !== undefined) changes.push({ atMs: lostMs, ...ground('harm', '0, and it’s on the shelf', '0') });
+  if (lostMs !== undefined) changes.push({ atMs: lostMs, ...ground('harm', '0, held by a cancelled order', '0') });
   const firstUndoMs = run.trace.records.find(
     (record) => record.kind === 'send' && record.message.type === 'undo',
   )?.atMs;

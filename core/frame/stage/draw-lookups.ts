@@ -21,7 +21,7 @@ export function drawLookups(scene: Scene, { result }: PartOf<'lookups'>, room: B
     for (const seat of stack(crowd, Array<number>(people).fill(1), 4))
       drawPerson(scene, centreOf(seat), Math.min(seat.height * 0.42, seat.width * 0.27), status);
   if (!status) return;
-  const seconds = Math.floor((now.atMs - sinceMs) / 1000);
+  const seconds = Math.round((now.atMs - sinceMs) / 1000);
   const lines = wrapLines(status.text, room.width * 1.15, size);
   for (const [index, text] of lines.entries())
     pen.text(`strong ${status.tone}`, [middleOf(room), words.y + (index + 0.5) * lineHeight], text, size);

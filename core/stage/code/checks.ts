@@ -17,7 +17,7 @@ const undoLines: Record<StockInput['checks'], string[]> = {
   nothing: ['  count += 1'],
   count: ['  count = min(count + 1, delivered)'],
   repeats: ['  if is_first_undo(order): count += 1'],
-  order: ['  count += taken.pop(order, 0)', '  undone.add(order)  # bars a late take'],
+  order: ['  count += taken.pop(order, 0)', '  undone.add(order)  # block late takes'],
 };
 
 /** @returns no lines for an actor that checks nothing. */

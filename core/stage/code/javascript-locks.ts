@@ -25,7 +25,7 @@ function raceLines(program: Program, { znode, mode, pollMs }: SingleZnodeLockInp
       text: `const mode = '${mode}';`,
       ...(mode === 'persistent' && { flaw: () => blameAt(expiryAsHolder(program), flawNotes.persistentLock) }),
     },
-    { text: ['while (!await tryCreate(lock, mode))', 'while (!await tryCreate(lock))'], at: ['errand:waiting'] },
+    { text: ['while (!await tryCreate(lock, mode))', 'while (!await create(lock, mode))'], at: ['errand:waiting'] },
     { text: waitText('lock', pollMs), at: states('singleZnodeLock', 'trying.watching trying.waiting') },
   ];
 }

@@ -190,16 +190,22 @@ function deleterOf({ to }: StageZnode, { trace: { records } }: Run): string | un
   return record?.kind === 'send' && operationOf(record.message) === 'delete' ? participantOf(record.actor) : undefined;
 }
 
+/** @returns when a deleted znode stopped waiting, unless it waited to the end. */
+function firstInLineSince({ from, to, status }: StageZnode): Instant | undefined {
+  const instants = [from, ...instantsOf(status).filter((now) => hasHappened(now, to!))];
+  return instants[instants.findLastIndex((now) => valueAt(status, now)?.tone === 'waits') + 1];
+}
+
 function whyDeleted(znode: StageZnode, { owner, expired }: Fate, run: Run): TicketStatus {
-  const { path, from, to, status } = znode;
+  const { path, to } = znode;
   const { trace, harms } = run;
   if (expired && znode.owner !== undefined) return { text: 'gone with its session', short: 'expired', tone: 'done' };
   const deleter = deleterOf(znode, run) ?? owner;
   if (deleter !== owner)
     return { text: `deleted by ${run.nameOf(deleter)}`, short: 'evicted', tone: harms.length > 0 ? 'waits' : 'done' };
   const place = placesOf(trace).find((own) => own.path === path);
-  const hadTheLock = place ? place.acquired !== undefined : valueAt(status, to!)?.tone !== 'waits';
-  if (!hadTheLock) return { text: `deleted at ${seconds(to!.atMs)}`, short: 'deleted', tone: 'done' };
-  const since = seconds((place?.acquired ?? from).atMs).replace(' s', '');
+  const acquired = place ? place.acquired : firstInLineSince(znode);
+  if (!acquired) return { text: `deleted at ${seconds(to!.atMs)}`, short: 'deleted', tone: 'done' };
+  const since = seconds(acquired.atMs).replace(' s', '');
   return { text: `locked ${since}–${seconds(to!.atMs)}`, short: 'released', tone: 'done' };
 }

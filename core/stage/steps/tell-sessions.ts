@@ -17,7 +17,7 @@ export function firedWatches({ name, run, boxOf }: StageCast, episode: Episode):
   const watchers = [...new Set(notificationsIn(episode).flatMap(({ to }) => (boxOf(to) ? [name(to)] : [])))];
   if (watchers.length === 0) return '';
   if (watchers.length > 3) return ` ${watchers.length} watches fire.`;
-  const owners = formatList(watchers.map((watcher) => `${watcher}’s`));
+  const owners = formatList(watchers.map((watcher) => (watcher.endsWith('s') ? `${watcher}’` : `${watcher}’s`)));
   return ` ${run.capitalize(owners)} ${watchers.length === 1 ? 'watch fires' : 'watches fire'}.`;
 }
 

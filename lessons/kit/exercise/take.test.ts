@@ -79,6 +79,12 @@ test.each([
   expect(frame).not.toContain(absent);
 });
 
+test('a released znode counts as locked only from its turn, not from its creation', async () => {
+  const { takeOf } = await attacked('build-a-lock-3', 'Watch the one ahead');
+  const texts = takeOf().stage.line!.tickets.map(({ status }) => status.at(-1)![2].text);
+  expect(texts).toEqual(['locked 0.2–2.3 s', 'locked 2.3–4.3 s', 'locked 4.3–6.3 s']);
+});
+
 test('the strip marks both workers while they work at once', async () => {
   const { figure } = (await attacked('build-a-lock-2', 'Wait until it’s gone, then work')).takeOf();
   const harmed = figure.lanes.filter(({ spans }) => spans.some(({ tone }) => tone === 'harm'));
