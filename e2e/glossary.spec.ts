@@ -41,6 +41,12 @@ test(
   },
 );
 
+test('a fallacy on the home page leads to that fallacy', async ({ page }) => {
+  await page.goto('');
+  await page.getByRole('link', { name: /Topology doesn.t change/ }).click();
+  await expect(page.getByRole('heading', { name: /Topology doesn.t change/ })).toBeInViewport();
+});
+
 test('each fallacy’s switch breaks its system', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('fallacies.html');

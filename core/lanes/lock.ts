@@ -23,7 +23,11 @@ export function lockSpans(run: RunView, holdings: Holding[], tokenOf?: (of: Hold
     const whose = `${run.nameOf(holding.participant)}’s`;
     return { label: whose, says: whose, number: tokenOf?.(holding) };
   };
-  const left = (owner: string) => ({ label: `still ${owner}’s, after the crash`, short: `${owner}’s`, says: `still ${owner}’s` });
+  const left = (owner: string) => ({
+    label: `still ${owner}’s, after the crash`,
+    short: `${owner}’s`,
+    says: `still ${owner}’s`,
+  });
   return owned(run, holdings, held, 'nobody’s', left);
 }
 

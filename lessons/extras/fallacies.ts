@@ -50,7 +50,7 @@ export const fallacies: readonly Fallacy[] = [
     rebuttal: 'Every link and every server has a limit, and you share it with others.',
     fault: 'Send ten times the bytes',
     captions: [
-      'Each message is through the link before the next one comes.',
+      'The link has room to spare, so no message waits.',
       'The same number of messages, each ten times as large. They queue for the link.',
     ],
     remedy: 'Send less: page, compress, or send only what changed. Limit how much is under way at once.',

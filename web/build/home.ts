@@ -24,8 +24,8 @@ export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
     route: chapters.map(routeHtml),
     chapters: chapters.map((chapter) => chapterHtml(root, chapter)),
     fallacies: fallacies.map(
-      ({ believed, fault }, at) =>
-        markup`<li><a href="./fallacies-${at + 1}.html"><q>${believed}</q> <span>${fault}</span></a></li>`,
+      ({ id, believed, fault }) =>
+        markup`<li><a href="./fallacies.html#${id}"><q>${believed}</q> <span>${fault}</span></a></li>`,
     ),
     pages: pages.map(pageHtml),
   };

@@ -109,7 +109,7 @@ export const incidents: readonly GameIncident[] = [
     from: 380,
     to: 440,
     title: 'Flash sale.',
-    what: 'Every 15 s, 90 people order at once. In between, it’s quiet. You start with a short line.',
+    what: 'Every 15 s, 90 people order at once. In between, it’s quiet. We’ve cut your line to 30 at most.',
     // The default line would serve everybody, and the player would have nothing to decide.
     longestLine: 30,
     advice: { text: 'Fail fast.', settings: { line: 0 } },

@@ -34,7 +34,7 @@
 <ol>
   {#each fallacies as { id, believed, rebuttal, fault, captions, remedy, lesson, terms }, at (id)}
     {@const isFalse = crossed.includes(at)}
-    <li>
+    <li {id}>
       <h3 class:crossed={isFalse}>{believed}</h3>
       <p>{rebuttal}</p>
       <div {@attach noticing(at)}>

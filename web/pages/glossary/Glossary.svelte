@@ -16,6 +16,9 @@
     asked = element;
     element.scrollIntoView({ block });
   };
+  /** The home page links to single fallacies, as in `fallacies.html#latency`. */
+  const scrollToFallacy = (section: HTMLElement) =>
+    scrollTo('start')(document.getElementById(location.hash.slice(1)) ?? section);
 </script>
 
 <svelte:head><svelte:element this={'style'}>{looks}</svelte:element></svelte:head>
@@ -53,7 +56,7 @@
       </div>
     {/each}
   </dl>
-  <section {@attach term === 'fallacies' && scrollTo('start')}><Fallacies /></section>
+  <section {@attach term === 'fallacies' && scrollToFallacy}><Fallacies /></section>
 </main>
 
 <style>
