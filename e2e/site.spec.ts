@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'playwright/test';
+import { expect, type Route, test } from 'playwright/test';
 import { caption, watchForTrouble } from './page.ts';
 import { serveFolder } from './servers/serve-folder.ts';
 import { violations } from './violations.ts';
@@ -96,7 +96,21 @@ test.describe('with its service worker', () => {
     await expect(page.getByRole('heading', { name: 'Who writes?' })).toBeVisible();
   });
 
-  test('it does so too where the host drops .html from addresses', async ({ page, context }) => {
+  test('it starts only when the page has its simulator', async ({ page }) => {
+    const calls = () => page.evaluate(() => performance.getEntriesByName('register').length);
+    await page.addInitScript(() => {
+      const register = navigator.serviceWorker.register.bind(navigator.serviceWorker);
+      navigator.serviceWorker.register = (...args) => (performance.mark('register'), register(...args));
+    });
+    const simulator = new Promise<Route>((resolve) => void page.route('**/assets/hero-play-*.js', resolve));
+    await page.goto('');
+    const route = await simulator;
+    expect(await calls()).toBe(0);
+    await route.continue();
+    await expect.poll(calls).toBe(1);
+  });
+
+  test('it also opens without a network where the host drops .html from addresses', async ({ page, context }) => {
     const site = await serveFolder(join(import.meta.dirname, '../dist/site'), { dropsHtml: true });
     await page.goto(site.origin);
     await page.evaluate(() => navigator.serviceWorker.ready);

@@ -141,6 +141,10 @@
     .pointed::before {
       animation: point 1.5s 3;
     }
+    /* On a slow connection, it would be over before the simulator has loaded. */
+    :global([aria-busy='true']) .pointed::before {
+      animation: none;
+    }
     .pressed::after {
       animation: press 0.4s ease-out;
     }

@@ -16,9 +16,21 @@ addEventListener('keydown', (event) => {
   search();
 });
 
-// Caches the whole site for offline visits. Some browsers refuse that in private windows; the page works without it.
-if (import.meta.env.PROD && 'serviceWorker' in navigator)
-  addEventListener('load', () => void navigator.serviceWorker.register('./offline.js').catch(() => undefined));
+if (import.meta.env.PROD && 'serviceWorker' in navigator) addEventListener('load', cacheSiteWhenReady);
+
+/** Caches the whole site for offline visits. A page's simulator is still loading after `load`, and goes first. */
+function cacheSiteWhenReady(): void {
+  const observer = new MutationObserver(registerIfReady);
+  observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
+  registerIfReady();
+
+  function registerIfReady(): void {
+    if (document.querySelector('[aria-busy=true]')) return;
+    observer.disconnect();
+    // Some browsers refuse in private windows; the page works without it.
+    navigator.serviceWorker.register('./offline.js').catch(() => undefined);
+  }
+}
 
 /** The home page has the field; other pages open it in a dialog. */
 function search(): void {

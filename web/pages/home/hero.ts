@@ -29,6 +29,7 @@ export async function startHero(hero: HTMLElement): Promise<void> {
   press();
   toggle.addEventListener('click', press);
   part('system').replaceChildren();
+  part('system').removeAttribute('aria-busy');
   mount(HeroStage, { target: part('system'), props: { player, toggle, reply: part('reply') } });
   mount(Transport, { target: part('clock'), props: { player, isBare: true } });
   part('clock').addEventListener('keydown', (event) => handlePlayerKey(event, player));
