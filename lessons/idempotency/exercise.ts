@@ -20,7 +20,7 @@ const code = `if (await store.get(order.id)) return;
 await bank.charge(order);
 ship(order);
 await store.set(order.id, 'done');`;
-const claiming = code.replace('await store.get(order.id)', '!(await store.claim(order.id, 5000))');
+const claiming = code.replace('await store.get(order.id)) ', '!(await store.claim(order.id, 5000)))\n  ');
 const withKey = (lines: string) => lines.replace('charge(order', '$&, { key: order.id }');
 
 /** Each request reaches a server of its own. */

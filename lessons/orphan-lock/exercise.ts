@@ -11,8 +11,10 @@ import { createRequest, preparedZnodes } from '../kit/exercise/surroundings.ts';
 
 const leaving = (leave: string) => ({
   code: `const mode = 'ephemeralSequential';
-const myZnode = await zk.create('/lock/n-', '', { mode });
-if (await waitForTurn(myZnode, patienceMs)) await work();
+const myZnode = await zk.create(
+  '/lock/n-', '', { mode });
+if (await waitForTurn(myZnode, patienceMs))
+  await work();
 ${leave}`,
 });
 const retrying = (loop: string, onError: string) =>
@@ -46,7 +48,7 @@ export const orphanLockExercise: Exercise = {
     },
     {
       label: 'Retry until it’s answered',
-      source: retrying('while (true)', "(error) {\n    if (error.name !== 'ConnectionLoss') break;\n  }"),
+      source: retrying('while (true)', "(error) {\n    if (error.name !== 'ConnectionLoss')\n      break;\n  }"),
       why: 'Only ConnectionLoss leaves the question open. NoNode means that an earlier try got through.',
       holds: true,
     },

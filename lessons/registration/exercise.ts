@@ -23,7 +23,8 @@ import { entryLanes } from './exercise-lanes.ts';
 const path = '/services/ana';
 const code = `async function register() {
   try {
-    await zk.create(path, '', { mode: 'ephemeral' });
+    await zk.create(path, '',
+      { mode: 'ephemeral' });
   } catch {} // probably already there
 }
 await register();`;
@@ -59,8 +60,8 @@ export const registrationExercise: Exercise = {
       label: 'Keep watching the znode',
       source: {
         code: onConnection
-          .replace('await zk.create', 'if (await zk.exists(path, register)) return;\n    $&')
-          .replace('probably already there', 'the next connection tries again'),
+          .replace('await zk.create', 'if (await zk.exists(path, register))\n      return;\n    $&')
+          .replace('probably already there', 'tried again on reconnect'),
       },
       why: 'Whoever owns the znode, she hears when it goes and makes her own. Each new session sets the watch again.',
       holds: true,

@@ -46,7 +46,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   edits: [
     {
       label: 'Give each bill a key',
-      source: { code: underLock(billAll.replace('(customer)', '(customer, { key: today + customer })')) },
+      source: { code: underLock(billAll.replace('(customer)', '(customer,\n    { key: today + customer })')) },
       why: 'The job may still run twice, but it is idempotent: a repeated bill has no effect.',
       holds: true,
     },
