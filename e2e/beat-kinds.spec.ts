@@ -39,9 +39,11 @@ const finger: Input = {
   async stretch(handle) {
     const { from, to } = await dragPathOf(handle);
     const screen = await handle.page().context().newCDPSession(handle.page());
-    await screen.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from] });
-    await screen.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [to] });
-    await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    // The finger rests before it lifts. Otherwise Chromium sees a fling, and uses the next tap to stop it.
+    const now = Date.now() / 1000;
+    await screen.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [from], timestamp: now - 0.6 });
+    await screen.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [to], timestamp: now - 0.3 });
+    await screen.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [], timestamp: now });
   },
 };
 
