@@ -5,6 +5,7 @@ import type { Plugin } from 'vite';
 const forOthers = /\.(png|md|txt)$|statecharts\.json\.gz$/;
 /** Large files that many readers never need: for running their own code, and for links with a step's number. They are cached when they are first used. */
 const onDemand = /assets\/(engine|released-steps)[.-]|\.wasm-/;
+const parallelDownloads = 4;
 
 /** Adds a service worker that caches the files of the site, so that it opens without a network after the first visit. */
 export function offline(): Plugin {
@@ -32,8 +33,8 @@ export function offline(): Plugin {
  * Pages come from the network if there is one. Everything else comes from the cache, since those file names contain a hash. `Vary` is
  * ignored, because the responses are static files.
  *
- * It downloads one file at a time. There are hundreds, and all at once they would take the connection and the processor from the
- * page that the reader is waiting for.
+ * It downloads a few files at a time. There are hundreds: all at once, they would take the connection and the processor from the
+ * page that the reader is waiting for, and one by one, they could outlast the browser's time limit for installing a worker.
  *
  * Some hosts, such as Cloudflare Pages, redirect `two-holders.html` to `two-holders`. Browsers reject a redirected response for a
  * navigation, so a copy is cached, and is found by either name.
@@ -46,8 +47,12 @@ const store = async (cache, file) => {
   if (!response.ok) throw new Error(file + ': ' + response.status);
   await cache.put(file, response.redirected ? new Response(response.body, response) : response);
 };
-const storeAll = async (cache) => {
-  for (const file of files) await store(cache, file);
+const storeAll = (cache) => {
+  const queue = files.values();
+  const drain = async () => {
+    for (const file of queue) await store(cache, file);
+  };
+  return Promise.all(Array.from({ length: ${parallelDownloads} }, drain));
 };
 addEventListener('install', (event) => {
   skipWaiting();
