@@ -6,7 +6,7 @@ import { expect, type Page, test } from 'playwright/test';
 import { createMachine } from 'xstate';
 import type { Chart } from '../core/frame/chart/chart.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
-import { mermaidSequence } from '../core/frame/views/mermaid.ts';
+import { mermaidSequence } from '../core/frame/views/mermaid-sequence.ts';
 import { excerptOf } from '../core/frame/views/sequence.ts';
 import { steppablePage } from '../core/node/docs/steppable-page.ts';
 import { diagramOf } from '../core/node/own-machine/diagram.ts';

@@ -8,7 +8,7 @@ import { formatDuration } from '../text/duration.ts';
 import { svgOf } from '../frame/figure/svg.ts';
 import { describeStage } from '../frame/stage/describe.ts';
 import { transcriptOf } from '../frame/stage/transcript.ts';
-import { mermaidSequence } from '../frame/views/mermaid.ts';
+import { mermaidSequence } from '../frame/views/mermaid-sequence.ts';
 import { excerptOf } from '../frame/views/sequence.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { additions, stepNumber } from './edit/index.ts';

@@ -3,7 +3,7 @@ import { paintOf } from '../frame/figure/paint.ts';
 import { shortLabelProblems } from '../frame/fixtures/short-label-problems.ts';
 import { drawSequence } from '../frame/views/draw-sequence.ts';
 import { sequenceDrawing } from '../frame/views/drawings.ts';
-import { mermaidSequence } from '../frame/views/mermaid.ts';
+import { mermaidSequence } from '../frame/views/mermaid-sequence.ts';
 import { excerptOf } from '../frame/views/sequence.ts';
 import { run } from './index.ts';
 import { stageOfText } from './stage.ts';

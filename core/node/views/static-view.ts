@@ -13,15 +13,10 @@ import type { Theme } from '../../frame/figure/paint.ts';
 import type { Element } from '../../frame/figure/svg.ts';
 import { momentOf, positionAt, type StagePosition } from '../../frame/stage/playback.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
-import {
-  chartDrawing,
-  machineDrawing,
-  reducedChart,
-  sequenceDrawing,
-  stageDrawing,
-  withFootnote,
-} from '../../frame/views/drawings.ts';
-import { mermaidOutline, mermaidSequence, mermaidStates } from '../../frame/views/mermaid.ts';
+import { chartDrawing, machineDrawing, reducedChart } from '../../frame/views/chart-drawings.ts';
+import { sequenceDrawing, stageDrawing, withFootnote } from '../../frame/views/drawings.ts';
+import { mermaidSequence } from '../../frame/views/mermaid-sequence.ts';
+import { mermaidOutline, mermaidStates } from '../../frame/views/mermaid-states.ts';
 import { excerptOf, type SequenceExcerpt } from '../../frame/views/sequence.ts';
 import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
