@@ -35,6 +35,7 @@ export async function buildCore(root = repository) {
   const libraries = Object.values(exports).filter((target) => typeof target === 'object');
   await compile(root);
   writeFileSync(join(root, 'dist/core/guest.js'), await bundleGuest(root));
+  writeFileSync(join(root, 'dist/core/stepper.js'), await bundleStepper(root));
   await bundle(
     root,
     bin.zootrope,
@@ -104,6 +105,7 @@ async function bundle(root, command, libraries) {
       // Runs as a process of its own.
       ['chunks/read-machine', join(root, 'dist/core/node/own-machine/read-machine.js')],
     ]),
+    plugins: [inlineStepper(root)],
     // For 'node', Rolldown's runtime imports node:module, and browsers load that runtime with zootrope/machines.
     platform: 'neutral',
     resolve: { conditionNames: ['node', 'import', 'default'], mainFields: ['main', 'module'] },
@@ -142,6 +144,30 @@ export async function bundleGuest(root) {
     output: { minify: true, codeSplitting: false },
   });
   return output[0].code;
+}
+
+/**
+ * Makes the script that steps through fences. The semicolon lets VitePress append it to a page's own script.
+ * @type {(root: string) => Promise<string>}
+ */
+async function bundleStepper(root) {
+  const { build } = await import('rolldown');
+  const { output } = await build({
+    cwd: root,
+    input: 'core/stepper/main.ts',
+    write: false,
+    output: { format: 'iife', minify: true },
+  });
+  return `;${output[0].code.trim()}`;
+}
+
+/**
+ * Puts that script into a bundle as a string, so that the bundle needs no file beside it.
+ * @type {(root: string) => import('rolldown').Plugin}
+ */
+export function inlineStepper(root) {
+  const handler = async () => `export const stepperScript = ${JSON.stringify(await bundleStepper(root))};`;
+  return { name: 'zootrope:stepper', load: { filter: { id: /[\\/]docs[\\/]stepper-script\.[jt]s$/ }, handler } };
 }
 
 /**

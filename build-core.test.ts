@@ -27,6 +27,7 @@ beforeAll(async () => {
   write('core/node/client.ts', `export { Refused } from './refused.ts';`);
   write('core/node/own-machine/read-machine.ts', 'process.exit();');
   write('core/guest/main.ts', 'export const load = () => {};');
+  write('core/stepper/main.ts', 'document.title = "stepper";');
   write('core/node/refused.ts', 'export class Refused extends Error {}');
   write('lessons/title.ts', `export const title = 'first';`);
   await buildCore(root);

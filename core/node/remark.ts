@@ -1,5 +1,5 @@
 import { fenceFigure, type FenceOptions } from './docs/fence-figure.ts';
-import { stepperUrl } from './docs/stepper-script.ts';
+import { stepperUrl } from './docs/steps.ts';
 
 export type { FenceOptions };
 

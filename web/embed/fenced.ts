@@ -1,5 +1,6 @@
 import { captionOf, checkFigure } from '../../core/node/docs/check-figure.ts';
 import { readElement } from '../../core/node/docs/figure-spec.ts';
+import { stepperStyles } from '../../core/stepper/stepper.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import { lessonLink } from './attributes.ts';
 import { prepareCharts, prepareLesson } from './package-data.ts';
@@ -9,7 +10,7 @@ import { showView } from './view.ts';
 import { reportProblems } from './written.ts';
 
 const sheet = new CSSStyleSheet();
-sheet.replaceSync(css);
+sheet.replaceSync(stepperStyles + css);
 
 /**
  * Makes the figure that a fence with these settings would have. The export of `embed/views.js`.

@@ -1,5 +1,6 @@
 import { notesHeight } from '../../core/frame/figure/plan-notes.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
+import { make } from '../../core/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Stop, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
@@ -119,16 +120,6 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
     stopPlaying?.();
     box.remove();
   };
-}
-
-export function make<Name extends keyof HTMLElementTagNameMap>(
-  name: Name,
-  properties: Partial<HTMLElementTagNameMap[Name]>,
-  ...children: (Node | string)[]
-): HTMLElementTagNameMap[Name] {
-  const element = Object.assign(document.createElement(name), properties);
-  if (children.length > 0) element.append(...children);
-  return element;
 }
 
 const lastsMs = 2200;

@@ -7,8 +7,7 @@ import { fencesIn } from './fences.ts';
 import { captionOf, checkFigure } from './check-figure.ts';
 import { readFence } from './figure-spec.ts';
 import { syntaxOf } from './markdown.ts';
-import { stepperUrl } from './stepper-script.ts';
-import { steppable } from './steps.ts';
+import { steppable, stepperUrl } from './steps.ts';
 import { findingLines, diagnosticLines, printWarnings, type TextLocation } from './report.ts';
 
 /** What `zootrope/markdown-it` and `zootrope/remark` take. */

@@ -1,13 +1,25 @@
 import { deflateSync } from 'node:zlib';
 import { element, type Element } from '../../frame/figure/svg.ts';
 import type { StaticView } from '../views/index.ts';
+import { stepperScript } from './stepper-script.ts';
+
+/** A page may mix figures and scripts of several releases, so this format must not change. Numbers are indexes of `nodes`. */
+export interface PackedSteps {
+  nodes: (string | [tagName: string, properties: Element['properties'], children: number[]])[];
+  /** The initial step has no drawings, since they are in the page. */
+  steps: { text: string; position: string; drawings: number[] }[];
+  initial: number;
+}
+
+/** In this form the script needs no file and no base path, and no dialect of Markdown can misread it. */
+export const stepperUrl = `data:text/javascript;base64,${btoa(stepperScript)}`;
 
 /** A figure with more stops, or heavier ones, skips some. */
 const fenceLimits = { maxStops: 80, maxPackedLength: 64_000 };
 
 /**
  * @param withSteps false for the first drawing alone.
- * @returns the first drawing, with the other steps compressed in an attribute for stepper-script.ts.
+ * @returns the first drawing, with the other steps compressed in an attribute for core/stepper/main.ts.
  */
 export function steppable(
   view: StaticView,
@@ -46,7 +58,7 @@ function pack(view: StaticView, count: number): string {
     return nodes.get(json)!;
   };
   const kept = keptStops(view, count);
-  const steps = kept.map((stop) => ({
+  const steps: PackedSteps['steps'] = kept.map((stop) => ({
     text: stops[stop]!.text,
     position: `${stops[stop]!.time} · ${stop + 1} of ${stops.length}`,
     drawings: stop === initial ? [] : drawingsAt(view, stop).map(indexOf),

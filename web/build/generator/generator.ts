@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { inlineStepper } from '../../../build-core.js';
 import { guestScript } from '../plugins/guest.ts';
 import type { Listing } from '../target.ts';
 import { bundleForNode, codeHashes } from './bundle.ts';
@@ -52,7 +53,8 @@ export function createGenerator(
 }
 
 async function start(root: string, cacheFolder: string): Promise<Pool> {
-  const { code, graph } = await bundleForNode(root, 'web/build/generator/worker.ts', [guestScript(root)]);
+  const plugins = [guestScript(root), inlineStepper(root)];
+  const { code, graph } = await bundleForNode(root, 'web/build/generator/worker.ts', plugins);
   const { shared, lessons } = codeHashes(graph);
   // Node's version decides the format of the cache's files.
   const folder = join(cacheFolder, hashOf(shared + process.version));
