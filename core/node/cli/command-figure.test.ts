@@ -97,9 +97,8 @@ test.each([
   ['two-holders --view stage --machine ana', 'only for the view "statechart"'],
   ['two-holders --machine cleo', 'no statechart for "cleo"; it has ana/kazooLock, bo/kazooLock'],
   ['--machine session --seed 1', '--seed does not apply to a machine without a run'],
-  ['README.md --out a.svg', '--line N picks one of its fences'],
   ['README.md --line 1', 'no zootrope fence at line 1'],
-  ['README.md --view stage', '--view does not apply to a page'],
+  ['README.md --seed 1', '--seed does not apply to a page'],
 ])('figure %s is refused', async (args, problem) => {
   const { exit, stderr } = await callZootrope('figure', ...args.split(' '));
   expect(exit).toBe(2);
@@ -112,6 +111,43 @@ test('--line draws one fence of a page, with its settings', async () => {
   const drawn = await callZootrope('figure', page, '--line', '3');
   expect(drawn.stdout).toMatch(/^<svg/);
   expect(drawn).toEqual(await callZootrope('figure', 'two-holders', '--view', 'stage', '--at', '12s'));
+});
+
+const lockFence = '```zootrope\nview: messages\nana takes /lock, works 1 s\n```\n';
+
+test.each(['--view stage', '--format html', '--format mermaid', '--narrow', '--at 500ms', '--machine ana/session'])(
+  '%s draws a page’s only fence without --line',
+  async (option) => {
+    const page = join(folder, 'only.md');
+    writeFileSync(page, `# Page\n\n${lockFence}`);
+    const drawn = await callZootrope('figure', page, ...option.split(' '));
+    expect(drawn.exit).toBe(0);
+    expect(drawn).toEqual(await callZootrope('figure', page, '--line', '4', ...option.split(' ')));
+  },
+);
+
+test.each([
+  ['svg', /^<svg/],
+  ['mmd', /^sequenceDiagram/],
+  ['md', /^# Page\n\n<figure/],
+  ['html', /^# Page\n\n<figure/],
+])('a page with one fence, written to a .%s file, begins with %s', async (extension, start) => {
+  const page = join(folder, 'only.md');
+  const out = join(folder, `only-drawn.${extension}`);
+  writeFileSync(page, `# Page\n\n${lockFence}`);
+  await callZootrope('figure', page, '--out', out);
+  expect(readFileSync(out, 'utf8')).toMatch(start);
+});
+
+test.each([
+  [0, 'has no fence named zootrope'],
+  [2, 'has 2 zootrope fences; pick one with --line (4, 8)'],
+])('a page with %i fences is not one picture', async (count, problem) => {
+  const page = join(folder, 'several.md');
+  writeFileSync(page, `# Page\n\n${lockFence.repeat(count)}`);
+  const { exit, stderr } = await callZootrope('figure', page, '--out', join(folder, 'several.svg'));
+  expect(exit).toBe(2);
+  expect(stderr).toContain(problem);
 });
 
 test('a text may have a fence’s settings', async () => {

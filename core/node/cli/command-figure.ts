@@ -29,20 +29,14 @@ const formatByExtension = new Map<string, Format>([
 
 /** `zootrope figure LESSON[/VARIANT]`, a text, a trace, a machine, or a page with texts in it */
 export async function figure([what, ...more]: string[], options: Options): Promise<number> {
-  const { page, line, machine } = options;
+  const { line, machine } = options;
   if ((what ?? machine) === undefined || more.length > 0)
     throw new UsageError('"figure" takes one lesson: zootrope figure LESSON[/VARIANT]');
   if (what === undefined) refuse(options, ['seed', 'set', 'decide', 'at', 'line', 'page'], 'a machine without a run');
-  else if (line !== undefined)
+  else if (line !== undefined || (isPage(what, options) && asksForPicture(options)))
     return figureOfFence(await (await import('./fence-at-line.ts')).fenceAtLine(what, line), options);
-  else if (page !== undefined || /\.(md|mdx|markdown)$/i.test(what)) {
-    refuse(
-      options,
-      ['view', 'machine', 'format', 'full-size', 'narrow', 'seed', 'set', 'decide'],
-      'a page; --line N picks one of its fences',
-    );
-    if (/\.(svg|mmd)$/.test(options.out ?? ''))
-      throw new UsageError(`a page is written as Markdown, not to ${options.out}; --line N picks one of its fences`);
+  else if (isPage(what, options)) {
+    refuse(options, ['seed', 'set', 'decide'], 'a page; write it in the fence');
     return (await import('./pages.ts')).figuresInPage(what, options);
   }
   const format = readFormat(options);
@@ -59,6 +53,16 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   if (what !== undefined && !run) return 2;
   if (run && 'options' in run) return figureOfFence(run, options);
   return output(render(run, format, { ...options, view }), options);
+}
+
+function isPage(file: string, { page }: Options): boolean {
+  return page !== undefined || /\.(md|mdx|markdown)$/i.test(file);
+}
+
+/** `--out FILE.html` alone doesn't count: it writes the whole page, with its figures as HTML. */
+function asksForPicture(options: Options): boolean {
+  const pictureOptions = ['view', 'machine', 'format', 'full-size', 'narrow', 'at'] as const;
+  return /\.(svg|mmd)$/.test(options.out ?? '') || pictureOptions.some((name) => options[name] !== undefined);
 }
 
 /** The command's options override the fence's settings. */

@@ -4,7 +4,7 @@ import { readFence } from '../docs/figure-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
 import { withPrimerSettings } from '../docs/named-lesson.ts';
 import { diagnosticLines, printWarnings, type TextLocation } from '../docs/report.ts';
-import { readContent } from '../docs/text-file.ts';
+import { locationOf, readContent } from '../docs/text-file.ts';
 import type { ResolvedRun } from '../views/index.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
@@ -16,15 +16,19 @@ export interface PlayedFence {
   options: Options;
 }
 
-/** @param line any line of the fence. @throws {UsageError} */
-export async function fenceAtLine(file: string, line: string): Promise<PlayedFence> {
+/** @param line any line of the fence. A page with only one fence needs none. @throws {UsageError} */
+export async function fenceAtLine(file: string, line: string | undefined): Promise<PlayedFence> {
   const fences = fencesIn(await readContent(file), syntaxOf(file));
-  const fence = fences.find((fence) => Number(line) >= fence.line - 1 && Number(line) <= fence.lastLine);
-  if (!fence) {
-    const others = fences.length > 0 ? `try ${fences.map((fence) => fence.line).join(', ')}` : 'it has none';
-    throw new UsageError(`${file} has no zootrope fence at line ${line}; ${others}`);
-  }
-  return playFence(fence.text, { file, firstLine: fence.line });
+  const name = locationOf(file).file;
+  const lines = fences.map((fence) => fence.line).join(', ');
+  if (fences.length === 0) throw new UsageError(`${name} has no fence named zootrope, so there is nothing to draw`);
+  if (line === undefined && fences.length > 1)
+    throw new UsageError(`${name} has ${fences.length} zootrope fences; pick one with --line (${lines})`);
+  const fence = fences.find(
+    (fence) => line === undefined || (Number(line) >= fence.line - 1 && Number(line) <= fence.lastLine),
+  );
+  if (!fence) throw new UsageError(`${name} has no zootrope fence at line ${line}; try ${lines}`);
+  return playFence(fence.text, { file: name, firstLine: fence.line });
 }
 
 /** @throws {UsageError} */

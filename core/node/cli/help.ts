@@ -95,12 +95,14 @@ Examples:
   figure: `zootrope figure LESSON[/VARIANT] [options]
 zootrope figure FILE.txt|FILE.ndjson [options]
 zootrope figure --machine ID|FILE[#EXPORT] [options]
+zootrope figure PAGE.md [--line N] --out FILE.svg [options]
 zootrope figure PAGE.md [--out FILE.md]
 
 Draws a run of a lesson as an SVG that follows the reader's light or dark theme. VARIANT defaults to the lesson's first.
 Given a file of sentences, as for "zootrope run", or a trace, draws that. "-" reads the sentences from standard input.
 Given a Markdown page, prints the page with a figure in place of each fence named zootrope. If a fence expects something
-that is not true, it says where and exits with 1.
+that is not true, it says where and exits with 1. With --line, an --out file that ends in .svg or .mmd, or an option such as
+--view or --format, it draws one fence instead, with that fence's settings.
 
   --view VIEW              timeline (default), stage, messages or statechart
   --machine NAME           the statechart of a participant or a machine: ana, session or ana/session
@@ -115,7 +117,7 @@ that is not true, it says where and exits with 1.
                            number (default: the whole run; for a stage or a statechart, what is expected
                            or the first harm)
   --out FILE               writes a .svg, .html or .mmd file (default: standard output). The HTML page can be stepped through
-  --line N                 draws only the fence at that line of a page, with its settings
+  --line N                 draws the fence at that line of a page. A page with only one fence doesn't need it
   --page PAGE.md           with "-": the name of the page on standard input, for example after another tool has processed it
 
 Examples:

@@ -135,8 +135,7 @@ function report(
 }
 
 /** `zootrope figure PAGE.md`, for site generators that we have no plugin for. */
-export async function figuresInPage(file: string, { at, out, page = file }: Options): Promise<number> {
-  if (at !== undefined) throw new UsageError('--at applies only to a lesson or a text, not to a page');
+export async function figuresInPage(file: string, { out, page = file }: Options): Promise<number> {
   try {
     const text = await readContent(file);
     const html = withProgress(
