@@ -54,6 +54,13 @@ test('a changed source reaches the command, which needs none of the single modul
   expect(command()).toBe('second\n');
 });
 
+test('an entry point has the stepper as a string, and reads no file for it', { tags: 'long' }, async () => {
+  write('core/node/docs/stepper-script.ts', `export const stepperScript = 'read from a file';`);
+  write('core/node/cli.ts', `console.log((await import('./docs/stepper-script.ts')).stepperScript);`);
+  await buildCore(root);
+  expect(command()).toMatch(/^;.*document\.title=/);
+});
+
 test('a missing output is built again, and a stray one is removed', { tags: 'long' }, async () => {
   rmSync(join(root, 'dist/core/node/client.js'));
   write('dist/lessons/deleted.js', '');
