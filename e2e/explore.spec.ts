@@ -169,7 +169,7 @@ test('a stored view of an earlier release opens once, as the messages with their
   const messages = page.getByRole('list', { name: 'Messages' });
   await expect(messages).toBeVisible();
   expect(await nowMs(page)).toBe(1003);
-  const write = messages.getByRole('button', { name: /Ana to The report: write/ });
+  const write = messages.getByRole('button', { name: /Ana to Report: write/ });
   await write.click();
   await expect(write).toHaveAttribute('aria-current', 'step');
   expect(await nowMs(page)).toBeGreaterThan(22_000);

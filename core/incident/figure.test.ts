@@ -39,7 +39,7 @@ const gaps = [{ fromMs: 4000, toMs: 8000 }];
 test('what happened in a gap is not drawn', () => {
   const { spans } = draw([one('1', 0, 0, 4000, 'unseen'), one('2', undefined, 2000, 10_000, 'released')], { gaps });
   expect(spans).toEqual([
-    ['The lock', '0-4 1’s', '4-8 unknown'],
+    ['Lock', '0-4 1’s', '4-8 unknown'],
     ['1', '0-4 holds the lock'],
     ['2', '2-4 waits'],
   ]);
@@ -47,7 +47,7 @@ test('what happened in a gap is not drawn', () => {
 
 test('a session that held before and after a gap held throughout', () => {
   const { spans } = draw([one('1', 0, 0, 10_000, 'released')], { gaps });
-  expect(spans[0]).toEqual(['The lock', '0-10 1’s']);
+  expect(spans[0]).toEqual(['Lock', '0-10 1’s']);
 });
 
 test('two holders are drawn only if the loser’s log shows that it kept working', () => {

@@ -64,7 +64,7 @@ function lockLane({ holdings, purpose, lost }: Incident, view: FigureWindow): La
     .flatMap((holding) => cutAt(heldSpan(holding, view), edges))
     .filter((part) => !gaps.some((gap) => part.fromMs >= gap.fromMs && part.toMs <= gap.toMs));
   const spans = [...held, ...gaps].sort((a, b) => a.fromMs - b.fromMs);
-  const name = purpose === 'election' ? 'The leader' : 'The lock';
+  const name = purpose === 'election' ? 'Leader' : 'Lock';
   return { ...emptyLane, id: 'lock', name, spans, wedges: lost ? countdownOf(lost) : [] };
 }
 

@@ -19,7 +19,7 @@ test('a sequence diagram shows a change of state that comes with messages', () =
 });
 
 test('the caller is on the left, and calls before it is answered', () => {
-  expect(breaker.columns.map(({ name }) => name)).toEqual(['Web', 'The breaker', 'Payments']);
+  expect(breaker.columns.map(({ name }) => name)).toEqual(['Web', 'Breaker', 'Payments']);
   expect(breaker.rows[1]!.arrows.map(({ from, to }) => `${from}>${to}`)).toEqual(['0>1', '1>2', '2>1', '1>0']);
 });
 
@@ -59,4 +59,12 @@ test('every line of a diagram is painted', () => {
   const { shapes, rules } = sequenceDrawing(breaker, undefined, 'wide');
   const looks = new Set(shapes.flatMap((shape) => (shape.is === 'path' ? shape.look : [])));
   expect([...looks].filter((look) => Object.keys(paintOf('path', look, 'light', rules)).length === 0)).toEqual([]);
+});
+
+test('boxes and rows have no article, unless it is part of a quoted name, and sentences keep it', () => {
+  const played = run('browser calls the gateway\ngateway calls "The Hague"');
+  const stage = stageOfText(played)!;
+  expect(stage.boxes.map(({ name }) => name).sort()).toEqual(['Browser', 'Gateway', 'The Hague']);
+  expect(played.figure!.lanes.map(({ name }) => name)).toEqual(['Browser', 'Gateway', 'The Hague']);
+  expect(stage.steps.map(({ text }) => text).join(' ')).toMatch(/calls the gateway. The gateway gets an answer/);
 });

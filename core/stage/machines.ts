@@ -50,7 +50,8 @@ export function machinesOf(feed: Feed, cast: Cast, roles: readonly BoxRole[]): S
     const indexOf = moveIndexer(moves);
     const actors = own.map(({ address, steps }) => {
       const box = boxOf(address)!;
-      const name = box.members.length === 1 ? box.name : cast.capitalize(cast.nameOf(participantOf(address)));
+      const name =
+        box.members.length === 1 ? (box.fullName ?? box.name) : cast.capitalize(cast.nameOf(participantOf(address)));
       return {
         box: box.id,
         name,

@@ -102,7 +102,7 @@ test.each([
 
 test('a cast names, orders and leaves out boxes, which are wired before the first record', () => {
   const { stage } = open(runOf(twoHolders), { boxes: [{ id: 'bo', name: 'The other' }], hidden: ['resource'] });
-  expect(stage.boxes.map(({ name }) => name)).toEqual(['ZooKeeper', 'The other', 'Ana']);
+  expect(stage.boxes.map(({ name }) => name)).toEqual(['ZooKeeper', 'Other', 'Ana']);
   expect(stage.wires.map(({ between }) => between.join())).toEqual(['ana,zookeeper', 'bo,zookeeper']);
 });
 

@@ -94,7 +94,7 @@ function cardRow(feed: Feed, box: StageBox, members: readonly Member[]): LiveRow
     const isMistaken = band?.tone === 'holds' && valueAt(box.status, now)?.isFalse;
     return isMistaken ? { text: 'believes', tone: 'waits', pattern: 'dashed' } : band;
   });
-  return [{ id: box.id, name: main.machine === 'breaker' ? 'The breaker' : box.name, bands }];
+  return [{ id: box.id, name: main.machine === 'breaker' ? 'Breaker' : box.name, bands }];
 }
 
 /** Who really has the lock: the owner of the oldest ephemeral znode. */
@@ -104,7 +104,7 @@ function holderRow(feed: Feed, { id, znodes }: ZooKeeperBox, { boxes }: Stage): 
     const box = boxes.find((other) => other.id === first?.owner);
     return box ? { text: box.name, tone: 'holds' } : null;
   };
-  return { id, name: 'The lock', bands: trackOf(feed, feed.records('znode'), holder, null) };
+  return { id, name: 'Lock', bands: trackOf(feed, feed.records('znode'), holder, null) };
 }
 
 /** It has no bands until a wire is cut. */
@@ -117,11 +117,13 @@ function wireRow(feed: Feed, { wires, boxes }: Stage): LiveRow {
       const cut = wires.filter(({ state }) => valueAt(state, now) === 'cut');
       if (cut.length === 0) return wasCut ? null : undefined;
       wasCut = true;
-      const names = boxes.filter(({ id }) => cut.some(({ between }) => between[0] === id)).map(({ name }) => name);
+      const names = boxes
+        .filter(({ id }) => cut.some(({ between }) => between[0] === id))
+        .map(({ name, fullName }) => fullName ?? name);
       return fault(wires.length === 1 ? 'cut' : `cut: ${names.join(', ')}`);
     },
   );
-  return { id: '', name: 'The wire', bands };
+  return { id: '', name: 'Wire', bands };
 }
 
 /** A call that its caller stops waiting for has failed, even if its answer comes later. */

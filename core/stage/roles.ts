@@ -1,12 +1,12 @@
 import { memoizeByKey } from '../collections/memoize-by-key.ts';
 import type { StageBox, StagePart, Tier } from '../frame/stage/stage.ts';
-import { byName } from '../text/names.ts';
+import { byName, headingOf } from '../text/names.ts';
 import type { Feed } from '../trace/feed.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Cast, Member } from './cast.ts';
 
 /** Which box stands for which participants. */
-export type BoxRole = Pick<StageBox, 'id' | 'name' | 'kind' | 'tier' | 'members'>;
+export type BoxRole = Pick<StageBox, 'id' | 'name' | 'fullName' | 'kind' | 'tier' | 'members'>;
 
 /** Folds what one machine shows in its box. */
 export type PartBuilder = (feed: Feed, cast: Cast, member: Member, role: BoxRole) => StagePart[];
@@ -84,7 +84,7 @@ export function rolesOf(cast: Cast): BoxRole[] {
     ...semaphoresOf(players),
     ...withCrowds(roles, byId, cast),
     ...outputsOf(cast, players),
-  ];
+  ].map((role) => ({ ...role, ...headingOf(role.name, cast) }));
 }
 
 export const semaphoresId = 'local-semaphores';

@@ -54,6 +54,21 @@ export interface Naming {
   instant: (atMs: number) => string;
 }
 
+/** What a row, a box or a column is called. */
+export interface Heading {
+  /** Without an article: `Ana`, `Stock`, `50 callers`. */
+  name: string;
+  /** For the start of a sentence, if it has an article there: `The stock`. */
+  fullName?: string;
+}
+
+/** An article stays only if the author made it part of the name, as in `"The Hague"`. */
+export function headingOf(fullName: string, naming: Naming): Heading {
+  const bare = fullName.replace(/^The |^An? (?=\p{Ll})/u, '');
+  if (bare === fullName || naming.startsWithName(fullName)) return { name: fullName };
+  return { name: naming.capitalize(bare), fullName };
+}
+
 export const plainNaming: Naming = {
   nameOf,
   whoIs,

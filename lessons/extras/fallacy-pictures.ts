@@ -84,10 +84,10 @@ function pipePicture({ stage, plan, position, isFalse }: View): Shape[] {
   const packets = isFalse && now.atMs >= faultMs ? 10 : 1;
   const waiting = valueAt(queue.length, now) ?? 0;
   drawBox(pen, 'lit', app, 'Your app', plan);
-  drawBox(pen, 'box', service, plan.isTight ? 'Service' : 'The service', plan);
+  drawBox(pen, 'box', service, 'Service', plan);
   pen.rect('trough', pipe);
   for (const edge of [pipe.y, pipe.y + pipe.height]) pen.line('line ink', [pipe.x, edge], [service.x, edge]);
-  pen.text('strong ink', [middleOf(pipe), pipe.y - 30], 'The link', plan.sizes.text);
+  pen.text('strong ink', [middleOf(pipe), pipe.y - 30], 'Link', plan.sizes.text);
   pen.text('', [middleOf(pipe), pipe.y - 13], `${(packetKilobytes * 1000) / packetMs} kB/s`);
   pen.text('strong harm', [middleOf(pipe), pipe.y + pipe.height + 14], waiting > 1 ? 'full' : '', plan.sizes.text);
   for (const job of jobs)
@@ -134,7 +134,7 @@ function workersPicture({ stage, plan, position }: View): Shape[] {
   const left = line.x + line.width + 12;
   const bench = { ...line, x: left, width: plan.width - left - sizes.padding };
   const busy = jobs.filter((job) => isAlive(job, now));
-  drawBox(pen, 'box', frame, 'The service', plan);
+  drawBox(pen, 'box', frame, 'Service', plan);
   drawLine(pen, line, valueAt(queue.length, now) ?? 0, queue.places ?? 0);
   for (const slot of range(count)) {
     const row = { ...bench, y: bench.y + (slot * bench.height) / count, height: bench.height / count };

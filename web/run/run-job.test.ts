@@ -59,7 +59,7 @@ test('the run of a lesson comes with its figure, past the end of the run, and it
   const [answer] = repliesTo({ lesson: 'two-holders', variant: 'as-written', knobs, decisions: [], task });
   if (answer?.kind !== 'run') throw new Error(JSON.stringify(answer));
   const { figure, index } = answer.run;
-  expect(figure.lanes.map(({ name }) => name)).toEqual(['The lock', 'Ana', 'Bo', 'The report']);
+  expect(figure.lanes.map(({ name }) => name)).toEqual(['Lock', 'Ana', 'Bo', 'Report']);
   expect(figure.endMs).toBe(Math.round(index.endMs));
   // The late write is the last event: there has to be room to see what it wrote.
   expect(figure.endMs - figure.lanes.at(-1)!.spans.at(-1)!.fromMs).toBeGreaterThan(5000);

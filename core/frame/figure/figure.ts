@@ -1,3 +1,5 @@
+import type { Heading } from '../../text/names.ts';
+
 /**
  * What a figure draws of a run: a few kB of plain data, computed once from the trace. One axis of time, one lane for each
  * participant or stored thing, and what connects them. `layout.ts` turns it, an instant and a size into shapes.
@@ -26,10 +28,9 @@ export interface Figure {
 /** Each colour has one meaning everywhere, and is never the only cue. `harm` is reserved for harm. */
 export type Tone = 'holds' | 'waits' | 'doubtful' | 'calls' | 'done' | 'harm';
 
-export interface Lane {
+export interface Lane extends Heading {
   /** `lock`, `ana`, `report`. */
   id: string;
-  name: string;
   /** With more than one, the lane is a stack with a thin row per member. */
   rows: number;
   spans: Span[];

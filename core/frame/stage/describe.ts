@@ -35,7 +35,7 @@ export function describeStage(stage: Stage, now: Instant): string[] {
     const own = drawing?.facts?.(box, now) ?? factsOf(stage, box, now);
     const facts = [valueAt(box.condition, now), ...own].filter(Boolean);
     const code = 'listing' in box && box.listing ? describeCode(box.listing, now) : '';
-    return `${box.name}: ${facts.join('; ') || 'nothing yet'}.${code}`;
+    return `${box.fullName ?? box.name}: ${facts.join('; ') || 'nothing yet'}.${code}`;
   });
 }
 
@@ -43,7 +43,10 @@ type NameOf = (participant: string) => string;
 type Facts = (string | undefined)[];
 
 function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
-  const nameOf: NameOf = (who) => stage.boxes.find(({ id }) => id === who)?.name ?? plainName(who);
+  const nameOf: NameOf = (who) => {
+    const named = stage.boxes.find(({ id }) => id === who);
+    return named?.fullName ?? named?.name ?? plainName(who);
+  };
   if (box.kind === 'zookeeper') return [...zookeeperFacts(stage, box, now), ...ticketFacts(stage, now, nameOf)];
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now, nameOf);

@@ -41,7 +41,7 @@ export function tallyOf({ visitors }: StageDoorway, phases: readonly VisitPhase[
 export function limitNames(limit: DoorwayLimit): string[] {
   if (limit.is === 'none') return [limit.usesZooKeeper ? 'ZooKeeper' : 'No limit'];
   if (limit.is === 'local') return [`${limit.used.length} local limits`, 'Local limits'];
-  return limit.is === 'shared' ? ['ZooKeeper'] : ['The limiter', 'Limiter'];
+  return limit.is === 'shared' ? ['ZooKeeper'] : ['Limiter'];
 }
 
 export function holderAt(holders: readonly PermitHolder[], { atMs }: Instant): PermitHolder | undefined {

@@ -92,12 +92,7 @@ export function drawHeading(scene: Scene, box: StageBox, mayHaveMark = true): vo
   if (stage.keepsNames && textWidth(box.name, 13) > width * 1.08)
     return drawLongName(scene, box.name, { ...head, x, width });
   const size = textWidth(box.name, plan.sizes.name) <= width ? plan.sizes.name : 13;
-  writeFitting(
-    scene,
-    [box.name, box.name.replace(/^The (.)/, (_, first: string) => first.toUpperCase())],
-    [x, baseline(y, size)],
-    { look: 'strong ink', size, width },
-  );
+  writeFitting(scene, [box.name], [x, baseline(y, size)], { look: 'strong ink', size, width });
 }
 
 /** On two lines if there is room, broken at the boundary of words that is nearest to the middle. */

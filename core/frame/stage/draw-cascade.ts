@@ -104,7 +104,7 @@ function drawLayer(scene: Scene, cascade: StageCascade, tree: Tree, card: CardBo
   const headY = centreOf(roomsOf(scene, card).head)[1] + 1;
   const footY = (column.y + column.height + frame.y + frame.height) / 2;
   const size = plan.isTight ? 13 : 17;
-  const name = capitalize(card.name.replace(/^The /, ''));
+  const name = capitalize(card.name);
   const calls = callsMade(cascade, depth, now);
   drawPlate(scene, card, frame, false);
   writeStretched(scene, name, [x, baseline(headY, size), 'middle'], {

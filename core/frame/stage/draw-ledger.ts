@@ -47,13 +47,12 @@ export function drawLedgerBox(scene: Scene, ledger: StageLedger, box: StageBox):
   }
 }
 
-/** On a phone, `The bank` is `Bank`, and `Ana’s order` is `Ana`. */
+/** On a phone, `Ana’s order` is `Ana`. */
 function drawName(scene: Scene, { name }: StageBox, room: Box, size: number, anchor: TextAnchor[2] = 'start'): void {
-  const plain = name.replace(/^The (.)/, (_, first: string) => first.toUpperCase());
   const [x, y] = centreOf(room);
   const spot: TextAnchor = [anchor === 'start' ? room.x + 3 : x, baseline(y + 1, size), anchor];
-  const names = scene.plan.isTight ? [plain.replace(/’s .*/, '')] : [name, plain];
-  writeFitting(scene, names, spot, { look: 'strong ink', size, width: room.width - 4 });
+  const shown = scene.plan.isTight ? name.replace(/’s .*/, '') : name;
+  writeFitting(scene, [shown], spot, { look: 'strong ink', size, width: room.width - 4 });
 }
 
 /** One of several cards in a column is its own slip. */

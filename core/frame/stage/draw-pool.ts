@@ -35,7 +35,7 @@ function drawRead(scene: Scene, { text, short, tone }: Status, room: Box): void 
   const radius = isTight ? 8 : 10;
   const indent = 2 * radius + 7;
   const [, y] = centreOf(room);
-  const name = neighbourOf(scene).name.replace(/^The /, '');
+  const { name } = neighbourOf(scene);
   drawNeighbour(scene, [room.x + radius + 2, y], radius, tone === 'harm');
   writeFitting(scene, [`${name}: ${text}`, `${name}: ${short}`, short], [room.x + indent, baseline(y, sizes.text)], {
     look: `strong ${tone}`,

@@ -41,7 +41,7 @@ export function timerRows(part: Stopwatch, now: Instant): TimerRow[] {
 function callRow({ deadlineMs, tone }: Stopwatch, call: TimedCall | undefined, tookMs: number): TimerRow {
   const took = seconds(tookMs);
   return {
-    names: ['The call', 'Call'],
+    names: ['Call'],
     notes: call ? [call.end ? `${call.end} after ${took}` : `waiting for ${took}`, took] : [],
     lengthMs: tookMs,
     runMs: tookMs,

@@ -30,6 +30,7 @@ export function boxCastOf(run: Run): Cast {
       run.scene?.boxes ??
       figure.lanes
         .filter(({ id }) => ids.has(id))
+        .map(({ id, name, fullName }) => ({ id, name: fullName ?? name }))
         .map(({ id, name }) => ({ id, name: run.startsWithName(name) ? name : name.replace(/ \(.*\)$/, '') })),
     hidden: [...Object.keys(actors).filter((address) => isUnused(run, address)), ...(run.scene?.hides ?? [])],
     servers: Math.max(servers.size, trace.header.servers ?? 1),

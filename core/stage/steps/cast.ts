@@ -57,7 +57,7 @@ export function stageCast(run: Run, boxes: readonly StageBox[]): StageCast {
   const byMachine = groupBy(Object.keys(run.actors), machineAt);
   const addressesOf = (machine: string) => byMachine.get(machine) ?? [];
   // A name such as `etcd` stays in lower case at the start of a sentence.
-  const lowerCase = new Set(boxes.filter((box) => box.name === box.id).map(({ id }) => id));
+  const lowerCase = new Set(boxes.filter((box) => (box.fullName ?? box.name) === box.id).map(({ id }) => id));
   const capitalize = (text: string) => (lowerCase.has(/^[\w-]*/.exec(text)![0]) ? text : run.capitalize(text));
   return {
     run: { ...run, capitalize },
@@ -87,7 +87,8 @@ function heldBy(run: Run, who: string): ReturnType<StageCast['heldBy']> {
 }
 
 /** `The stock` → `the stock`. */
-export function nameOfBox({ whoIs, capitalize, startsWithName }: Naming, { id, name }: StageBox): string {
+export function nameOfBox({ whoIs, capitalize, startsWithName }: Naming, box: StageBox): string {
+  const { id, fullName: name = box.name } = box;
   if (startsWithName(name)) return name;
   if (name === capitalize(whoIs(id))) return whoIs(id);
   return name

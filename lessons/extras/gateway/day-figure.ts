@@ -43,7 +43,7 @@ export function dayFigure({ orders }: Tally, moves: readonly KnobTurn[], nowMs =
     lanes: [
       { ...emptyLane, id: 'orders', name: 'Orders', rows: highest, spans },
       { ...emptyLane, id: 'wait', name: 'Longest wait', stairs, limit, counts: 's' },
-      { ...emptyLane, id: 'model', name: 'The model', spans: modelSpans },
+      { ...emptyLane, id: 'model', name: 'Model', spans: modelSpans },
       { ...emptyLane, id: 'you', name: 'Settings', spans: moveSpans(moves) },
     ],
     told: [

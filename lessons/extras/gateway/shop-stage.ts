@@ -76,7 +76,7 @@ export function shopStage(tally: Tally, { atOnce }: GameSettings, nowMs: number)
     {
       ...panel,
       id: 'model',
-      name: 'The model',
+      name: 'Model',
       tier: 'above',
       status: always(healthAt(nowMs)),
       parts: [{ is: 'slots', count: slots, jobs, queue: { length: backlog, places: 40 } }],

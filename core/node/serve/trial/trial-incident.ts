@@ -61,7 +61,7 @@ function dataLanes({ harmful: [harm], overwritten }: TrialStory, { startedAtMs =
     {
       ...emptyLane,
       id: 'data',
-      name: 'The data',
+      name: 'Data',
       spans,
       marks: [{ atMs, look: 'dot', tone: 'harm' }],
       notes: [{ atMs, text }],

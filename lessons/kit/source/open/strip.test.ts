@@ -16,12 +16,12 @@ test('calls that a breaker refuses are no load on the service', () => {
   const play = openBeat(breakers, 'trip');
   play.press({ control: 'hung' });
   play.seek(30_000);
-  expect([wordsOf(play, 'The service'), wordsOf(play, 'The breaker')]).toEqual([
+  expect([wordsOf(play, 'Service'), wordsOf(play, 'Breaker')]).toEqual([
     ['healthy', 'hung'],
     ['closed', 'open'],
   ]);
   const { seconds, refused } = play.strip.calls!;
-  expect(seconds.length).toBeLessThanOrEqual(Math.ceil(bandsOf(play, 'The breaker').at(-1)![0] / 1000));
+  expect(seconds.length).toBeLessThanOrEqual(Math.ceil(bandsOf(play, 'Breaker').at(-1)![0] / 1000));
   expect(seconds.at(-1)).toMatchObject({ answered: 0, pending: 0 });
   expect(refused.reduce((sum = 0, count = 0) => sum + count)).toBe(play.number('refused'));
 });
@@ -40,7 +40,7 @@ test('each failed call of a burst has a retry that is due, and is then sent', ()
 
 test('the lock moves on while its frozen holder still believes', () => {
   const play = playBeat(locks, 'frozen-holder', 1, { isDrawn: true });
-  expect(wordsOf(play, 'The lock').slice(0, 2)).toEqual(['Ana', 'Bo']);
+  expect(wordsOf(play, 'Lock').slice(0, 2)).toEqual(['Ana', 'Bo']);
   expect(wordsOf(play, 'Ana').slice(0, 4)).toEqual(['waits', 'holds', 'frozen', 'believes']);
 });
 
