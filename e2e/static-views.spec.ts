@@ -4,13 +4,14 @@ import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { expect, type Page, test } from 'playwright/test';
 import { createMachine } from 'xstate';
-import type { Chart } from '../core/frame/chart/chart.ts';
+import type { StaticChart } from '../core/frame/chart/chart.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
 import { mermaidSequence } from '../core/frame/views/mermaid-sequence.ts';
 import { excerptOf } from '../core/frame/views/sequence.ts';
+import { renderDiagram } from '../core/node/cli/render-diagram.ts';
 import { steppablePage } from '../core/node/docs/steppable-page.ts';
 import { diagramOf } from '../core/node/own-machine/diagram.ts';
-import { renderDiagram } from '../core/node/own-machine/render-diagram.ts';
+import { sourceLabels } from '../core/node/own-machine/source-labels.ts';
 import { mermaidOf, resolveRun, type StaticView, staticView } from '../core/node/views/index.ts';
 import { lessons } from '../lessons/index.ts';
 
@@ -61,7 +62,7 @@ test('every machine has a chart that fits, and a state diagram that Mermaid pars
   await loadMermaid(page);
   const charts = JSON.parse(
     String(gunzipSync(readFileSync(join(import.meta.dirname, '../dist/site/statecharts.json.gz')))),
-  ) as Chart[];
+  ) as StaticChart[];
   expect(charts.length).toBeGreaterThan(50);
   for (const { id: machine } of charts) {
     expect.soft(await clippedTexts(page, [staticView(undefined, { machine })]), machine).toEqual([]);
@@ -90,7 +91,7 @@ test('Mermaid shows the labels of a statechart as they are', async ({ page }) =>
   await loadMermaid(page);
   for (const word of ['set direction LR', '*a* **b**', '- a']) {
     const { root } = createMachine({ initial: 'a', states: { a: { on: { [word]: word } }, [word]: {} } });
-    const source = await renderDiagram(diagramOf(root, 'door'), 'mermaid');
+    const source = await renderDiagram(diagramOf(root, 'door', sourceLabels), 'mermaid');
     const { svg } = await page.evaluate((text) => mermaid.render('diagram', text), source);
     await page.setContent(svg);
     expect.soft((await page.locator('text').allTextContents()).filter((text) => text === word)).toEqual([word, word]);
@@ -130,6 +131,6 @@ test('a wide chart of your own machine opens on its initial state', async ({ pag
     states: { ...Object.fromEntries(ends.map((end) => [end, {}])), draft },
   });
   await page.setViewportSize({ width: 360, height: 660 });
-  await page.setContent(await renderDiagram(diagramOf(root, 'order'), 'html'));
+  await page.setContent(await renderDiagram(diagramOf(root, 'order', sourceLabels), 'html'));
   await expect(page.getByText('draft', { exact: true })).toBeInViewport({ ratio: 0.9 });
 });

@@ -56,7 +56,7 @@ declare module 'zootrope:view-data' {
   /** By the id of a primer, and of a lesson. */
   export const beats: Record<string, import('../lessons/kit/story/live-beats.ts').LiveBeat[]>;
   export const figureTexts: Record<string, import('../lessons/kit/element/figure-text.ts').FigureText>;
-  export const loadCharts: () => Promise<{ default: import('../core/frame/chart/chart.ts').Chart[] }>;
+  export const loadCharts: () => Promise<{ default: import('../core/frame/chart/chart.ts').StaticChart[] }>;
 }
 
 declare module 'virtual:embedded-styles' {

@@ -1,12 +1,10 @@
-import { type Step, stepsOf } from '../facts/steps.ts';
+import type { Step } from '../facts/steps.ts';
 import { mostNamed } from '../frame/stage/has-chart.ts';
 import type { MachineMove, Stage, StageMachine } from '../frame/stage/stage.ts';
 import { firedTimer } from '../frame/views/timers.ts';
-import type { Actors } from '../kernel/actor.ts';
 import type { Feed, Stream } from '../trace/feed.ts';
 import { numberOf } from '../trace/fields.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import type { Trace } from '../trace/record.ts';
 import { type Cast, membersOf } from './cast.ts';
 import { openTrack, put, trackOf } from './fold.ts';
 import { boxFinder, type BoxRole } from './roles.ts';
@@ -91,16 +89,6 @@ function moveIndexer(moves: MachineMove[]): (step: Step) => number | undefined {
     );
     return index >= 0 ? index : moves.push({ from, to, event, ...(guard !== undefined && { guard }) }) - 1;
   };
-}
-
-/** @returns by machine, each different change of state in a run. */
-export function movesByMachine(trace: Trace, actors: Actors): Record<string, MachineMove[]> {
-  const moves: Record<string, MachineMove[]> = {};
-  for (const step of stepsOf(trace)) {
-    const id = actors[step.actor]?.machine.id;
-    if (id !== undefined) moveIndexer((moves[id] ??= []))(step);
-  }
-  return moves;
 }
 
 /** @returns the machines of a finished run that have a chart worth showing, main ones first. */

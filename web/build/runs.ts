@@ -1,9 +1,7 @@
 /** The runs and figures that several pages show. Each is simulated once and cached. */
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import { withLanes } from '../../core/frame/figure/with-lanes.ts';
-import type { MachineMove } from '../../core/frame/stage/stage.ts';
 import { run } from '../../core/language/index.ts';
-import { movesByMachine } from '../../core/stage/machines.ts';
 import type { Knobs, Trace } from '../../core/trace/record.ts';
 import { exampleTexts } from '../../lessons/extras/example-texts.ts';
 import { chosenBy, type Excerpt } from '../../lessons/extras/excerpt.ts';
@@ -13,7 +11,7 @@ import { endMs } from '../../lessons/extras/gateway/rules.ts';
 import { lessons } from '../../lessons/index.ts';
 import { findLesson } from '../../lessons/kit/choose.ts';
 import { type Model, type Variant, variantOf } from '../../lessons/kit/model.ts';
-import { actorsIn, choicesOf, play, draw } from '../../lessons/kit/run.ts';
+import { choicesOf, play, draw } from '../../lessons/kit/run.ts';
 import type { StorySimulator } from '../../lessons/kit/source/finished/picked-run.ts';
 import { drawOnce } from '../../lessons/kit/story/draw-once.ts';
 import { cached } from './generator/cache.ts';
@@ -44,20 +42,7 @@ export function simulatorFor(lesson: Model): StorySimulator {
 /** @returns the whole figure of a variant. The first variant represents the lesson. */
 export function posterOf(lesson: Model, variant: Variant | undefined = lesson.variants[0]): Figure {
   if (!variant) throw new Error(`"${lesson.id}" has nothing to draw`);
-  return summaryOf(lesson, variant).figure;
-}
-
-/** @returns the changes of state in a variant's run, by machine. */
-export function movesIn(lesson: Model, variant: Variant): Record<string, MachineMove[]> {
-  return summaryOf(lesson, variant).moves;
-}
-
-/** What the site needs of every variant, from one simulation. */
-function summaryOf(lesson: Model, variant: Variant): { figure: Figure; moves: Record<string, MachineMove[]> } {
-  return cached(['summary', lesson.id, variant.id], lesson.id, () => {
-    const trace = runOf(lesson, variant);
-    return { figure: drawOnce(lesson, trace), moves: movesByMachine(trace, actorsIn(lesson, trace)) };
-  });
+  return cached(['poster', lesson.id, variant.id], lesson.id, () => drawOnce(lesson, runOf(lesson, variant)));
 }
 
 /** `posterOf` by ids. */

@@ -1,8 +1,8 @@
 <!-- A dialog with every state and transition of a machine. -->
 <script lang="ts">
   import type { Chart } from '../../core/frame/chart/chart.ts';
-  import { describeWhole } from '../../core/frame/chart/scene.ts';
-  import { drawWhole } from '../../core/frame/chart/draw-whole.ts';
+  import { describeDiagram } from '../../core/frame/chart/diagram.ts';
+  import { drawDiagram } from '../../core/frame/chart/draw-diagram.ts';
   import ChartView from './ChartView.svelte';
 
   interface Props {
@@ -15,7 +15,7 @@
   }
 
   const { chart, active, name, onclose }: Props = $props();
-  const drawing = $derived(drawWhole(chart.whole, active));
+  const drawing = $derived(drawDiagram(chart.whole, active));
   let dialog = $state<HTMLDialogElement>();
 
   $effect(() => dialog?.showModal());
@@ -31,11 +31,15 @@
   <header>
     <div>
       <h2>The whole <code>{chart.id}</code> machine</h2>
-      <p>Blue: {name}, now. ● marks where a machine or a group of states starts.</p>
+      <p>Thick outline: {name}, now. ● marks where a machine or a group of states starts.</p>
     </div>
     <button type="button" onclick={() => dialog?.close()}>Close</button>
   </header>
-  <ChartView draw={() => drawing} title="All states and transitions" description={describeWhole(chart.whole)} />
+  <ChartView
+    draw={() => drawing}
+    title="All states and transitions"
+    description={describeDiagram(chart.whole.diagram)}
+  />
 </dialog>
 
 <style>

@@ -1,6 +1,6 @@
 import type { Tone } from '../figure/figure.ts';
-import type { Box } from '../figure/shape.ts';
 import type { MachineMove } from '../stage/stage.ts';
+import type { Diagram, PlacedDiagram } from './diagram.ts';
 import { type ChartTrigger, triggerWords } from './words.ts';
 
 /**
@@ -18,10 +18,18 @@ export interface ChartGraph {
   reserved?: MachineMove[];
 }
 
+/** For the site. */
 export interface Chart extends ChartGraph {
-  whole: WholeChart;
-  /** For a figure without a run: how many of its first arrows lessons take. */
-  usualArrows?: number;
+  /** Every state as it is nested in the definition, and every transition between two of them. */
+  whole: PlacedDiagram;
+}
+
+/** For fences, the element and the command line. */
+export interface StaticChart extends ChartGraph {
+  /** Only Mermaid shows it, so it has no layout, and the element doesn't load it. */
+  whole?: Diagram;
+  /** What a figure without a run shows. */
+  overview: PlacedDiagram;
 }
 
 export interface ChartState {
@@ -45,27 +53,10 @@ export interface ChartArrow {
   triggers: (ChartTrigger & { source: string })[];
 }
 
-export interface ChartLayout {
-  /** By path, outer states first. */
-  states: Record<string, Box>;
-  /** By `arrowKey`. */
-  arrows: Record<string, ArrowRoute>;
+/** @returns a state's name in the machine's API, as `snapshot.matches` takes it. */
+export function apiName({ path }: Pick<ChartState, 'path'>): string {
+  return path.split(':')[0]!;
 }
-
-export interface ArrowRoute {
-  points: [x: number, y: number][];
-  label: Box;
-}
-
-/** Every state as it is nested in the definition, and every transition between two of them. */
-export interface WholeChart {
-  layout: ChartLayout;
-  /** The lines of text for each state and arrow of the layout. A state's first line is its name in the source. */
-  texts: Record<string, string[]>;
-}
-
-/** Precedes the name of an initial state in a whole chart. */
-export const initialMark = '● ';
 
 export function arrowKey({ from, to, isSuccess }: Omit<ChartArrow, 'triggers'>): string {
   return `${from}>${to}${isSuccess ? '>success' : ''}`;

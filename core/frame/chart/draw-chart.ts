@@ -120,7 +120,7 @@ function along(route: readonly Point[], part: number): Point {
   return mix(route[Math.floor(place)]!, route[Math.ceil(place)]!, place % 1);
 }
 
-export function drawArrow(pen: Pen, look: string, route: readonly Point[]): void {
+function drawArrow(pen: Pen, look: string, route: readonly Point[]): void {
   const [from, to] = [route.at(-2)!, route.at(-1)!];
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
   const scale = 5.5 / (Math.sqrt(dx * dx + dy * dy) || 1);
@@ -129,12 +129,12 @@ export function drawArrow(pen: Pen, look: string, route: readonly Point[]): void
   pen.line(`line round ${look}`, barb(0.55), to, barb(-0.55));
 }
 
-export function drawLabel(pen: Pen, look: string, label: ArrowLabel): void {
+function drawLabel(pen: Pen, look: string, label: ArrowLabel): void {
   if (label.isOnLine) pen.rect('backdrop', label);
   writeLines(pen, look, label.lines, label);
 }
 
-export function writeLines(pen: Pen, look: string, lines: readonly string[], box: Box, size = chartText.size): void {
+function writeLines(pen: Pen, look: string, lines: readonly string[], box: Box, size = chartText.size): void {
   const top = box.y + (box.height - (lines.length - 1) * chartText.line) / 2;
   for (const [i, text] of lines.entries())
     pen.text(look, [box.x + box.width / 2, top + i * chartText.line], text, size);

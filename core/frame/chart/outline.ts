@@ -44,15 +44,6 @@ export function outlineOf(chart: ChartGraph, moves: readonly ShownMove[], isCoun
   };
 }
 
-/** @returns these arrows, each with its first trigger, and their states. */
-export function outlineWith({ id, states }: ChartGraph, arrows: readonly ChartArrow[]): ChartOutline {
-  return {
-    states: states.filter(({ path }, i) => i === 0 || arrows.some(({ from, to }) => from === path || to === path)),
-    arrows: arrows.map((arrow) => worded(arrow, triggerWords(id, arrow.triggers[0]!, arrow.to).text)),
-    isCounted: false,
-  };
-}
-
 function worded({ from, to, isSuccess }: ChartArrow, words: string): OutlineArrow {
   return { from, to, isSuccess, words };
 }

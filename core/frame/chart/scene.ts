@@ -4,15 +4,7 @@ import { mostNamed } from '../stage/has-chart.ts';
 import type { Stage, StageBox, StageMachine, Status } from '../stage/stage.ts';
 import { hasHappened, indexAt, type Instant, valueAt } from '../stage/track.ts';
 import { firedTimer } from '../views/timers.ts';
-import {
-  arrowKey,
-  type Chart,
-  type ChartGraph,
-  type ChartState,
-  type ShownMove,
-  shownMoves,
-  type WholeChart,
-} from './chart.ts';
+import { arrowKey, type ChartGraph, type ChartState, type ShownMove, shownMoves } from './chart.ts';
 import { type ChartRemark, remarkOf } from './code.ts';
 import { type ChartOutline, type OutlineArrow, outlineOf } from './outline.ts';
 import { triggerWords } from './words.ts';
@@ -109,7 +101,7 @@ export function machinesOf({ machines = [] }: Stage, box: string): StageMachine[
 }
 
 /** @returns the chart in this machine's terms: a semaphore runs the lock's chart, but hands out permits. */
-export function wordedFor(chart: Chart, { isSemaphore }: StageMachine): Chart {
+export function wordedFor<Graph extends ChartGraph>(chart: Graph, { isSemaphore }: StageMachine): Graph {
   if (!isSemaphore) return chart;
   const states = chart.states.map((state) => ({ ...state, words: permitStates[state.path] ?? state.words }));
   return { ...chart, states };
@@ -165,20 +157,6 @@ export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
     ...(still && { still: still.sentence }),
     next: [...ways.slice(0, 1), ...frozenNote(place)].join(' '),
     active: own.flatMap((actor) => machine.moves[valueAt(actor.moves, now) ?? -1]?.to ?? []),
-  };
-}
-
-/** @returns these states and arrows, with nobody in them. */
-export function sceneWithoutRun(outline: ChartOutline): ChartScene {
-  return {
-    outline,
-    states: outline.states.map((state) => ({ ...state, names: [], boxes: [], share: 0, wrongNames: [] })),
-    arrows: arrowsOf(outline),
-    flashes: [],
-    wrongArrows: [],
-    remark: undefined,
-    next: '',
-    active: [],
   };
 }
 
@@ -403,13 +381,5 @@ export function describeScene({ states, arrows }: ChartScene): string[] {
     );
     const wrong = wrongNames.length > 0 ? ` Something is wrong for ${formatList(wrongNames, 'and')}.` : '';
     return `“${words}”: ${who}.${wrong}${exits.join('')}`;
-  });
-}
-
-/** @returns a sentence for each transition of the whole machine. */
-export function describeWhole({ layout, texts }: WholeChart): string[] {
-  return Object.keys(layout.arrows).map((key) => {
-    const [from, to] = key.replace('*', 'any state').replaceAll('.', ', ').split('>');
-    return `From ${from} to ${to}: ${texts[key]!.join(' ')}.`;
   });
 }

@@ -1,70 +1,70 @@
 /** Statecharts as drawings of a fixed width, for static pages. */
-import { type Chart, initialMark } from '../chart/chart.ts';
-import {
-  type ChartPlace,
-  type ChartScene,
-  describeScene,
-  describeWhole,
-  sceneOf,
-  sceneWithoutRun,
-} from '../chart/scene.ts';
-import { type ChartDrawing, drawChart, layoutOf } from '../chart/draw-chart.ts';
-import { drawWhole } from '../chart/draw-whole.ts';
-import { outlineWith } from '../chart/outline.ts';
+import type { ChartGraph } from '../chart/chart.ts';
+import { columnLayout } from '../chart/column-layout.ts';
+import { describeDiagram, type PlacedDiagram } from '../chart/diagram.ts';
+import { diagramText, padding } from '../chart/diagram-text.ts';
+import { drawChart } from '../chart/draw-chart.ts';
+import { drawDiagram, pinnedWithCode, viewOf } from '../chart/draw-diagram.ts';
+import { type ChartPlace, type ChartScene, describeScene, sceneOf } from '../chart/scene.ts';
 import { machineTitle } from '../chart/words.ts';
 import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page.ts';
-import type { Box } from '../figure/shape.ts';
-import { markOf } from '../stage/pen.ts';
+import { type Box, fillLines, pinned } from '../figure/shape.ts';
+import { markOf, Pen } from '../stage/pen.ts';
 import { rules, withFootnote } from './drawings.ts';
 
 /** How far a chart may shrink before it is hard to read. */
 const minScale = 0.82;
 const phoneColumn = 343;
 const chartWidths = { wide: 680, narrow: 380 };
-/** A chart without a run shows at most this many arrows. */
-const mostArrows = 12;
+/** With its margins, it fills a phone's column. */
+const narrowColumn = 319;
 
 /** Draws the states that a run uses, and who is in them. */
-export function chartDrawing(chart: Chart, place: ChartPlace, size: DrawingSize): PageDrawing {
+export function chartDrawing(chart: ChartGraph, place: ChartPlace, size: DrawingSize): PageDrawing {
   const scene = sceneOf(chart, place);
   const [used, all] = [scene.states.length, chart.states.length];
   const marks = new Set(place.machine.actors.map(({ box, name }) => `${markOf(place.stage, box).letter}: ${name}`));
   const key = scene.isSolo || scene.outline.isCounted ? '' : ` ${[...marks].join(', ')}.`;
   const note = `The ${machineTitle(place.machine)} machine${used < all ? `: ${used} of its ${all} states` : ''}.${key}`;
-  return withFootnote(fitted(drawChart(scene, roomFor(scene, size), place.stage), size, describeScene(scene)), note);
+  const { view, shapes } = drawChart(scene, roomFor(scene, size), place.stage);
+  const description = describeScene(scene).join(' ');
+  const minWideColumn = Math.round(chartWidths.wide * minScale);
+  return withFootnote(centred({ view, shapes, rules, description, minWideColumn }, pageRooms[size].width), note);
 }
 
-/** Draws a machine without a run: all of it if that can be read on a phone, or else its main states and most usual arrows. */
-export function machineDrawing(chart: Chart, size: DrawingSize): PageDrawing {
-  const whole = drawWhole(chart.whole, []);
-  const description = describeWhole(chart.whole);
-  const reduced = reducedChart(chart);
-  if (!reduced)
-    return withFootnote(fitted(whole, size, description, whole.view.width), `${initialMark}marks where it starts.`);
-  const { scene, note } = reduced;
-  return withFootnote(fitted(drawChart(scene, roomFor(scene, size)), size, description), note);
+/** Draws one of our machines without a run. Where its layout would shrink too much on a phone, its states form one column. */
+export function machineDrawing(overview: PlacedDiagram, size: DrawingSize): PageDrawing {
+  const { diagram, layout } = overview;
+  const isColumn = size === 'narrow' && !fits(overview, size);
+  const drawing = diagramDrawing(isColumn ? columnLayout(diagram, narrowColumn) : overview);
+  const minWideColumn = Math.round(Math.min(viewOf(layout).width, chartWidths.wide) * minScale);
+  return withNote(centred({ ...drawing, minWideColumn }, pageRooms[size].width), diagram.note);
 }
 
-/** @returns the part of a machine to show, and a note that says how much that is; undefined if all of it fits. */
-export function reducedChart(chart: Chart): { scene: ChartScene; note: string } | undefined {
-  if (fitsPhone(drawWhole(chart.whole, []))) return undefined;
-  const wanted = chart.arrows.length > mostArrows ? chart.usualArrows || mostArrows : mostArrows;
-  const scenes = chart.arrows
-    .slice(0, Math.min(wanted, mostArrows))
-    .map((_, last) => sceneWithoutRun(outlineWith(chart, chart.arrows.slice(0, last + 1))));
-  const isLegible = (larger: ChartScene) =>
-    (['narrow', 'wide'] as const).every((form) => layoutOf(larger, roomFor(larger, form)).unlabelled === 0);
-  const scene = scenes.findLast(isLegible) ?? sceneWithoutRun(outlineWith(chart, []));
-  const { states, arrows } = scene.outline;
-  const share = (shown: unknown[], all: unknown[]) =>
-    `${shown.length < all.length ? `${shown.length} of` : 'all'} ${all.length}`;
-  const counts = `${share(states, chart.states)} main states and ${share(arrows, chart.arrows)} transitions`;
-  const note = `Starts in “${chart.states[0]!.words}”. Shows ${counts}, with one event for each.`;
-  return { scene, note };
+/** Whether a diagram can still be read once it has shrunk to a page's column. */
+export function fits({ layout }: PlacedDiagram, size: DrawingSize): boolean {
+  return viewOf(layout).width * minScale <= (size === 'wide' ? chartWidths.wide : phoneColumn);
 }
 
-function fitsPhone({ view }: ChartDrawing): boolean {
-  return view.width * minScale <= phoneColumn;
+export function diagramDrawing(placed: PlacedDiagram): PageDrawing {
+  const { view, shapes } = drawDiagram(placed);
+  return { view, shapes: pinnedWithCode(shapes), rules, description: describeDiagram(placed.diagram).join(' ') };
+}
+
+function withNote(drawing: PageDrawing, note: string | undefined): PageDrawing {
+  if (note === undefined) return drawing;
+  const { x, y, width, height } = drawing.view;
+  const { size, line } = diagramText;
+  const lines = fillLines(note, width - 2 * padding.x, size);
+  const pen = new Pen();
+  for (const [row, text] of lines.entries())
+    pen.text('', [x + padding.x, y + height + (row + 1.3) * line], text, size, 'start');
+  return {
+    ...drawing,
+    view: { x, y, width, height: height + (lines.length + 1) * line },
+    shapes: [...drawing.shapes, ...pinned(pen.shapes)],
+    description: `${drawing.description} ${note}`,
+  };
 }
 
 /** A page has no limit on height, so a chart gets as much as its labels need. */
@@ -72,19 +72,9 @@ function roomFor(scene: ChartScene, size: DrawingSize): Box {
   return { x: 0, y: 0, width: chartWidths[size], height: 130 * Math.ceil(scene.states.length / 2 + 1) };
 }
 
-/** Centres a chart. A page shows the narrow one wherever the wide one would shrink too much. */
-function fitted(
-  { view, shapes }: ChartDrawing,
-  size: DrawingSize,
-  sentences: string[],
-  wideWidth = chartWidths.wide,
-): PageDrawing {
-  const width = Math.max(view.width, pageRooms[size].width);
-  return {
-    view: { ...view, x: view.x - (width - view.width) / 2, width },
-    shapes,
-    rules,
-    description: sentences.join(' '),
-    minWideColumn: Math.round(wideWidth * minScale),
-  };
+/** Widens a small drawing, which a page would otherwise enlarge. */
+function centred(drawing: PageDrawing, leastWidth: number): PageDrawing {
+  const { view } = drawing;
+  const width = Math.max(view.width, leastWidth);
+  return { ...drawing, view: { ...view, x: view.x - (width - view.width) / 2, width } };
 }

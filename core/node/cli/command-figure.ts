@@ -11,7 +11,7 @@ import { writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import type { PlayedFence } from './fence-at-line.ts';
 import { isText } from './is-text.ts';
-import { machineFile } from './machine-file.ts';
+import { machineFile } from '../own-machine/machine-file.ts';
 import { type Options, readSetting } from './options.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
@@ -46,7 +46,7 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   if (own) {
     refuse(options, ['narrow'], 'your own machine');
     const diagram = await (await import('../own-machine/load-diagram.ts')).loadDiagram(own.file, own.exportName);
-    const { renderDiagram } = await import('../own-machine/render-diagram.ts');
+    const { renderDiagram } = await import('./render-diagram.ts');
     return output(await renderDiagram(diagram, format), options);
   }
   const run = what === undefined ? undefined : await runOf(what, options);

@@ -1,35 +1,37 @@
 import { expect, test } from 'vitest';
 import { createMachine } from 'xstate';
 import { arrowKey } from '../../frame/chart/chart.ts';
+import { statesIn } from '../../frame/chart/diagram.ts';
+import { padding, sizeOfState } from '../../frame/chart/diagram-text.ts';
 import { grown, passesThrough } from '../../frame/chart/labels.ts';
-import { sizeOfLines } from '../../frame/chart/text.ts';
 import { isInside, touch } from '../../frame/figure/shape.ts';
+import { renderDiagram } from '../cli/render-diagram.ts';
 import { withBreaker, withRetry } from '../machines/index.ts';
 import { withLock } from '../machines/zookeeper.ts';
-import { diagramOf, statesIn } from './diagram.ts';
+import { diagramOf } from './diagram.ts';
 import { order } from './fixtures/order.ts';
-import { layOutDiagram, padding } from './lay-out-diagram.ts';
-import { renderDiagram } from './render-diagram.ts';
+import { placeDiagram } from './place-diagram.ts';
+import { sourceLabels } from './source-labels.ts';
 
-const diagram = diagramOf(order.root, order.id);
+const diagram = diagramOf(order.root, order.id, sourceLabels);
 
 test('Mermaid gets every state and transition, in the names of the source', async () => {
   await expect(await renderDiagram(diagram, 'mermaid')).toMatchFileSnapshot('fixtures/order.mmd');
 });
 
 test('arrows point at their targets, and nothing covers the text of a state', async () => {
-  const { layout, texts } = await layOutDiagram(diagram);
+  const { layout, texts } = await placeDiagram(diagram);
   for (const arrow of diagram.arrows) {
     const [x, y] = layout.arrows[arrowKey(arrow)]!.points.at(-1)!;
     expect(isInside({ x, y, width: 0, height: 0 }, grown(layout.states[arrow.to]!, 2))).toBe(true);
   }
-  for (const { id, name } of statesIn(diagram.root).filter(({ kind }) => kind !== 'start')) {
-    const box = layout.states[id]!;
-    const text = { x: box.x + padding.x, y: box.y + padding.y, ...sizeOfLines(texts[id]!) };
+  for (const state of statesIn(diagram.root).filter(({ kind }) => kind !== 'start')) {
+    const box = layout.states[state.id]!;
+    const text = grown({ ...box, ...sizeOfState(state, texts[state.id]!) }, -padding.x, -padding.y);
     const over = Object.values(layout.arrows).filter(
       ({ points, label }) => passesThrough(points, text) || touch(label, text),
     );
-    expect([isInside(text, box), over], name).toEqual([true, []]);
+    expect([isInside(text, box), over], state.name).toEqual([true, []]);
   }
 });
 
@@ -37,7 +39,7 @@ test('an invoked actor shows its wrappers, outermost first', () => {
   const send = withBreaker(() => 1);
   const pay = withLock('zk', '/a', withRetry(send));
   const { root } = createMachine({ invoke: [{ src: 'pay' }, { src: send }] }, { actors: { pay } });
-  expect(diagramOf(root, 'job').root.details).toEqual([
+  expect(diagramOf(root, 'job', sourceLabels).root.details).toEqual([
     'invoke pay',
     'with lock, retry, breaker',
     'invoke (inline)',
@@ -55,11 +57,11 @@ test.each([
   [604_800_000, '7 days'],
 ])('a delay of %i ms is exactly %s', (delayMs, text) => {
   const { root } = createMachine({ after: { [delayMs]: {} } });
-  expect(diagramOf(root, 'job').root.details).toEqual([`after ${text}`]);
+  expect(diagramOf(root, 'job', sourceLabels).root.details).toEqual([`after ${text}`]);
 });
 
 test('a machine that is too large to read is refused', async () => {
   const states = Object.fromEntries(Array.from({ length: 600 }, (_, at) => [`s${at}`, {}]));
   const { root } = createMachine({ initial: 's0', states });
-  await expect(renderDiagram(diagramOf(root, 'large'), 'svg')).rejects.toThrow('at most 500');
+  await expect(renderDiagram(diagramOf(root, 'large', sourceLabels), 'svg')).rejects.toThrow('at most 500');
 });

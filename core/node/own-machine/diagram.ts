@@ -1,46 +1,20 @@
-/** Reads a user's machine into boxes and arrows, in the user's own names. The machine may come from another copy of XState. */
-import { inspect } from 'node:util';
+/** Reads a machine into boxes and arrows. It may come from another copy of XState. */
 import type { AnyStateNode, AnyTransitionDefinition } from 'xstate';
+import type { Diagram, DiagramArrow, DiagramState } from '../../frame/chart/diagram.ts';
 import { nodesOf } from '../../kernel/xstate.ts';
 
-export interface DiagramState {
-  /** Generated, so that any name is safe. */
-  id: string;
-  /** `start` is the dot before an initial state, and `any` the source of its parent's transitions to its own children. */
-  kind: AnyStateNode['type'] | 'start' | 'any';
-  name: string;
-  /** Its description, what it does and invokes, and transitions without a target. */
-  details: string[];
-  children: DiagramState[];
+export interface DiagramLabels {
+  state: (node: AnyStateNode) => Pick<DiagramState, 'details' | 'tone'>;
+  /** @param rivals the state's transitions for the same event. @returns undefined to leave the transition out. */
+  transition: (transition: AnyTransitionDefinition, rivals: readonly AnyTransitionDefinition[]) => string | undefined;
 }
 
-/** All transitions from one state to another. */
-export interface DiagramArrow {
-  from: string;
-  to: string;
-  labels: string[];
-}
-
-export interface Diagram {
-  root: DiagramState;
-  /** The id of the innermost initial state, in the first region if there are several. */
-  initial: string;
-  arrows: DiagramArrow[];
-}
-
-const longestGuard = 80;
-const unitsMs = { day: 86_400_000, h: 3_600_000, min: 60_000, s: 1000 };
-
-export function statesIn(state: DiagramState): DiagramState[] {
-  return [state, ...state.children.flatMap(statesIn)];
-}
-
-export function diagramOf(root: AnyStateNode, name: string): Diagram {
+export function diagramOf(root: AnyStateNode, name: string, words: DiagramLabels): Diagram {
   const ids = new Map(nodesOf(root).map((node, index) => [node, `s${index}`]));
   const arrows = new Map<string, DiagramArrow>();
   const connect = (from: string, target: AnyStateNode, ...labels: string[]) => {
     const to = ids.get(target)!;
-    arrows.set(from + to, { from, to, labels: [...(arrows.get(from + to)?.labels ?? []), ...labels] });
+    arrows.set(from + to, { from, to, labels: [...new Set([...(arrows.get(from + to)?.labels ?? []), ...labels])] });
   };
 
   function stateOf(node: AnyStateNode): DiagramState {
@@ -51,11 +25,12 @@ export function diagramOf(root: AnyStateNode, name: string): Diagram {
     const children = Object.values(node.states).map(stateOf);
     if (node.type === 'compound') children.unshift(extra('start', 'the start'));
 
-    const details = detailsOf(node);
+    const { details, tone } = words.state(node);
     const inner = nodesOf(node).slice(1);
     for (const rivals of [...node.transitions.values(), node.always ?? []])
       for (const transition of rivals) {
-        const label = labelOf(transition, rivals);
+        const label = words.transition(transition, rivals);
+        if (label === undefined) continue;
         if (!transition.target?.length) details.push(label);
         for (const target of transition.target ?? []) {
           const isInward = inner.includes(target);
@@ -63,7 +38,15 @@ export function diagramOf(root: AnyStateNode, name: string): Diagram {
           connect(isInward ? `${id}any` : id, target, label);
         }
       }
-    return { id, kind: node.type, name: node.parent ? node.key : name, details, children };
+    return {
+      id,
+      kind: node.type,
+      name: node.parent ? node.key : name,
+      path: node.path.join('.'),
+      tone,
+      details,
+      children,
+    };
   }
   return { root: stateOf(root), initial: ids.get(initialLeaf(root))!, arrows: [...arrows.values()] };
 }
@@ -77,91 +60,4 @@ function historyDefault({ config: { target }, parent, machine }: AnyStateNode): 
   if (typeof target !== 'string' || !parent) return undefined;
   if (target.startsWith('#')) return machine.getStateNodeById(target);
   return nodesOf(parent).find(({ path }) => path.slice(parent.path.length).join('.') === target);
-}
-
-function detailsOf(node: AnyStateNode): string[] {
-  const [entry, exit] = [actionsOf(node.entry), actionsOf(node.exit)];
-  return [
-    node.type === 'parallel' && 'parallel',
-    node.type === 'history' && (node.history === 'deep' ? 'deep history' : 'history'),
-    node.description,
-    entry && `entry${entry}`,
-    ...node.invoke.flatMap((invoked, at) => [`invoke ${actorName(invoked)}`, wrappersOf(node, at)]),
-    exit && `exit${exit}`,
-  ].flatMap((line) => line || []);
-}
-
-/** @returns `with lock, retry` for `withLock(…, withRetry(…))`. */
-function wrappersOf({ config, machine }: AnyStateNode, at: number): string | undefined {
-  const { src } = [config.invoke].flat()[at] as { src: unknown };
-  const logic: unknown = typeof src === 'string' ? machine.implementations.actors[src] : src;
-  const names = (logic as { zootropeWrappers?: string[] } | undefined)?.zootropeWrappers;
-  return names && `with ${names.join(', ')}`;
-}
-
-/** XState makes up a `src` for inline logic, and an id such as `0.order.paying` if there is none. */
-function actorName({ src, id }: AnyStateNode['invoke'][number]): string {
-  const ownId = /^\d+\./.test(id) ? undefined : id;
-  if (typeof src !== 'string' || src.startsWith('xstate.invoke.')) return ownId ?? '(inline)';
-  return ownId === undefined || ownId === src ? src : `${src} as ${ownId}`;
-}
-
-/** @param rivals the state's transitions for the same event, which are tried in order. */
-function labelOf(transition: AnyTransitionDefinition, rivals: readonly AnyTransitionDefinition[]): string {
-  const place = rivals.indexOf(transition);
-  const order = rivals.filter(({ guard }) => guard).length > 1 ? `${place + 1}. ` : '';
-  const otherwise = place > 0 ? ' [else]' : '';
-  const condition = transition.guard ? ` [${guardOf(transition.guard)}]` : otherwise;
-  return order + eventOf(transition) + condition + actionsOf(transition.actions);
-}
-
-function eventOf({ eventType, source }: AnyTransitionDefinition): string {
-  const delay = source.after.find((timer) => timer.eventType === eventType)?.delay;
-  if (typeof delay === 'number') return `after ${exactDelay(delay)}`;
-  if (typeof delay === 'string') return `after ${delay}`;
-  if (eventType === `xstate.done.state.${source.id}`) return 'onDone';
-  const isAmbiguous = source.invoke.length > 1 || source.config.onDone !== undefined;
-  for (const invoked of source.invoke)
-    for (const [key, type] of Object.entries({ onDone: 'done.actor', onError: 'error.actor', onSnapshot: 'snapshot' }))
-      if (eventType === `xstate.${type}.${invoked.id}`) return isAmbiguous ? `${key}: ${actorName(invoked)}` : key;
-  return String(eventType) || 'always';
-}
-
-function exactDelay(ms: number): string {
-  const [unit, each] = Object.entries(unitsMs).find(([, each]) => ms >= each && ms % each === 0) ?? ['ms', 1];
-  return `${ms / each} ${unit === 'day' && ms > each ? 'days' : unit}`;
-}
-
-interface GuardOrAction {
-  type?: string;
-  params?: unknown;
-  /** Of a function. An inline one is named after its property. */
-  name?: string;
-  /** Of `and`, `or`, `not` and `stateIn`. */
-  guards?: unknown[];
-  stateValue?: unknown;
-}
-
-function guardOf(guard: unknown): string {
-  if (typeof guard === 'string') return guard;
-  const { type, params, name, guards, stateValue } = guard as GuardOrAction;
-  if (guards) return `${name}(${guards.map(guardOf).join(', ')})`;
-  if (stateValue) return `stateIn(${inspect(stateValue)})`;
-  if (type) return params === undefined || typeof params === 'function' ? type : `${type}(${inspect(params)})`;
-  if (name && name !== 'guard' && name !== 'cond') return name;
-  const body = String(guard)
-    .replace(/\s+/g, ' ')
-    .replace(/^(\w+ ?=>|.*?\) ?(=>)?) ?/, '')
-    .replace(/^\{ ?return (.*?);? ?\}$/, '$1');
-  return body.length > longestGuard ? `${body.slice(0, longestGuard)}…` : body;
-}
-
-/** @returns ` / notify, log`. Actions without a name, such as an inline `assign`, are left out. */
-function actionsOf(actions: readonly unknown[]): string {
-  const names = actions
-    .map((action) =>
-      typeof action === 'string' ? action : ((action as GuardOrAction).type ?? (action as GuardOrAction).name),
-    )
-    .filter((name) => name && !/^(xstate\..*|actions|entry|exit|onEntry|onExit)$/.test(name));
-  return names.length > 0 ? ` / ${names.join(', ')}` : '';
 }

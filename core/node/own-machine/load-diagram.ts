@@ -1,10 +1,10 @@
 import { fork } from 'node:child_process';
 import { statSync } from 'node:fs';
+import type { Diagram } from '../../frame/chart/diagram.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { writeErr } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
-import type { Diagram } from './diagram.ts';
 import type { LoadResult } from './read-machine.ts';
 
 const loadWithinMs = 20_000;

@@ -2,10 +2,12 @@
 import { parse } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
+import type { Diagram } from '../../frame/chart/diagram.ts';
 import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { diagramOf, type Diagram } from './diagram.ts';
+import { diagramOf } from './diagram.ts';
+import { sourceLabels } from './source-labels.ts';
 import { upgradeConfig } from './upgrade-config.ts';
 
 export type LoadResult = { diagram: Diagram; warning: string | undefined } | { error: string };
@@ -44,7 +46,10 @@ async function read(): Promise<LoadResult> {
   if (has(value, 'transitions')) throw new UsageError(`${file} has a serialized machine; save machine.config instead`);
   const { machine, warning } = machineOf(value as object);
   const { root } = machine;
-  return { diagram: diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name)), warning };
+  return {
+    diagram: diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name), sourceLabels),
+    warning,
+  };
 }
 
 /** A config is drawn as its author meant it. A machine that XState 5 has already created is drawn as it runs. */

@@ -2,10 +2,11 @@ import { expect, test } from 'vitest';
 import { and, createMachine, stateIn } from 'xstate';
 import { diagramOf } from './diagram.ts';
 import { order } from './fixtures/order.ts';
+import { sourceLabels } from './source-labels.ts';
 import { upgradeConfig } from './upgrade-config.ts';
 
 const around = (state: object) => ({ initial: 'shut', states: { shut: state, ajar: {} } });
-const drawn = (config: object) => diagramOf(createMachine(config).root, 'door');
+const drawn = (config: object) => diagramOf(createMachine(config).root, 'door', sourceLabels);
 const cond = { target: 'ajar', cond: 'hasBadge' };
 const guard = { target: 'ajar', guard: 'hasBadge' };
 

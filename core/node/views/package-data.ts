@@ -11,17 +11,17 @@ import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
 import { type LiveBeat, liveStoryOf } from '../../../lessons/kit/story/live-beats.ts';
 import { primerModels } from '../../../lessons/primer-models.ts';
 import { primers } from '../../../lessons/primers.ts';
-import type { Chart } from '../../frame/chart/chart.ts';
+import type { StaticChart } from '../../frame/chart/chart.ts';
 import { packageFile } from '../wire/version.ts';
 
 export const catalog = { lessons, primers, primerModels, allSets };
 
-let charts: Chart[] | undefined;
+let charts: StaticChart[] | undefined;
 
 /** The site's build lays our own charts out. @returns undefined before that build. */
-export function builtCharts(): Chart[] | undefined {
+export function builtCharts(): StaticChart[] | undefined {
   const file = packageFile('dist/site/statecharts.json.gz') as URL | undefined;
-  return (charts ??= file && (JSON.parse(String(gunzipSync(readFileSync(file)))) as Chart[]));
+  return (charts ??= file && (JSON.parse(String(gunzipSync(readFileSync(file)))) as StaticChart[]));
 }
 
 export function storyBeats(

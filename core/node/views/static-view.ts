@@ -1,5 +1,4 @@
-import type { Chart } from '../../frame/chart/chart.ts';
-import { sceneOf, wordedFor } from '../../frame/chart/scene.ts';
+import { wordedFor } from '../../frame/chart/scene.ts';
 import { machineTitle } from '../../frame/chart/words.ts';
 import {
   type DrawingSize,
@@ -13,15 +12,15 @@ import type { Theme } from '../../frame/figure/paint.ts';
 import type { Element } from '../../frame/figure/svg.ts';
 import { momentOf, positionAt, type StagePosition } from '../../frame/stage/playback.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
-import { chartDrawing, machineDrawing, reducedChart } from '../../frame/views/chart-drawings.ts';
+import { chartDrawing, machineDrawing } from '../../frame/views/chart-drawings.ts';
 import { sequenceDrawing, stageDrawing, withFootnote } from '../../frame/views/drawings.ts';
 import { mermaidSequence } from '../../frame/views/mermaid-sequence.ts';
-import { mermaidOutline, mermaidStates } from '../../frame/views/mermaid-states.ts';
+import { mermaidDiagram } from '../../frame/views/mermaid-diagram.ts';
 import { excerptOf, type SequenceExcerpt } from '../../frame/views/sequence.ts';
 import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { UsageError } from '../wire/usage-error.ts';
-import { chooseMachine, findChart } from './charts.ts';
+import { chooseMachine, findChart, usedPart } from './charts.ts';
 import { readAt } from './read-at.ts';
 import type { ResolvedRun } from './resolve-run.ts';
 
@@ -113,19 +112,8 @@ export function mermaidOf(run: ResolvedRun | undefined, request: ViewRequest = {
     throw new UsageError("--at does not apply to Mermaid's state diagram, which shows no run");
   const id = run ? chooseMachine(run.stage(), request.machine).machine.id : request.machine;
   const chart = findChart(id ?? '');
-  const part = request['full-size'] ? undefined : run ? usedPart(chart, run.stage(), request) : reducedChart(chart);
-  return part ? mermaidOutline(part.scene.outline, chart.states[0]!.path, part.note) : mermaidStates(chart.whole);
-}
-
-/** The states that the run's own statechart shows. */
-function usedPart(chart: Chart, stage: Stage, request: ViewRequest): ReturnType<typeof reducedChart> {
-  const { machine, box } = chooseMachine(stage, request.machine);
-  const now = stage.steps[0]!;
-  const scene = sceneOf(wordedFor(chart, machine), { stage, machine, box, now, since: now });
-  return {
-    scene,
-    note: `The ${machineTitle(machine)} machine: ${scene.states.length} of its ${chart.states.length} states.`,
-  };
+  if (request['full-size']) return mermaidDiagram(chart.whole!);
+  return mermaidDiagram(run ? usedPart(chart, run.stage(), request.machine) : chart.overview.diagram);
 }
 
 function askedPosition(run: ResolvedRun, view: string, { at }: ViewRequest): StagePosition | undefined {
@@ -140,7 +128,7 @@ function machineAlone(request: ViewRequest): StaticView {
   const chart = findChart(request.machine);
   const title = `The ${machineTitle(chart)} machine`;
   const draw: StaticView['draw'] = (_stop, size) =>
-    paint((fitting) => machineDrawing(chart, fitting), size, { ...request, title });
+    paint((fitting) => machineDrawing(chart.overview, fitting), size, { ...request, title });
   return { title, stops: [{ atMs: 0, time: '', text: `${title}.` }], initial: 0, draw };
 }
 

@@ -1,34 +1,57 @@
 import type { AnyStateMachine } from 'xstate';
-import { type Chart, type ChartArrow, shownMoves } from '../../../core/frame/chart/chart.ts';
-import { type ChartTrigger, triggerWords } from '../../../core/frame/chart/words.ts';
-import type { MachineMove } from '../../../core/frame/stage/stage.ts';
-import type { LayOut } from './elk.ts';
-import { graphOf } from './graph.ts';
-import { wholeChart } from './whole-layout.ts';
+import { apiName, type Chart, type ChartGraph, type StaticChart } from '../../../core/frame/chart/chart.ts';
+import { columnLayout } from '../../../core/frame/chart/column-layout.ts';
+import type { Diagram, PlacedDiagram } from '../../../core/frame/chart/diagram.ts';
+import { overviewOf } from '../../../core/frame/chart/flat-overview.ts';
+import { type Elk, layOutDiagram } from '../../../core/frame/chart/lay-out-diagram.ts';
+import { machineTitle, triggerWords } from '../../../core/frame/chart/words.ts';
+import { fits } from '../../../core/frame/views/chart-drawings.ts';
+import { diagramOf } from '../../../core/node/own-machine/diagram.ts';
+import { formatList } from '../../../core/text/sentence.ts';
+import { childrenOf, descendantsOf, graphOf, pathOf } from './graph.ts';
+import { guidedDiagram } from './guides/guide.ts';
+import { guides } from './guides/guides.ts';
+import { rowLayout } from './guides/row-layout.ts';
+import { plainLabels } from './plain-labels.ts';
 
-export async function chartOf(machine: AnyStateMachine, layOut: LayOut): Promise<Chart> {
-  return { ...graphOf(machine), whole: await wholeChart(machine.root, layOut) };
+const wideColumn = 560;
+
+export async function chartOf(machine: AnyStateMachine, elk: Elk): Promise<Chart> {
+  return { ...graphOf(machine), whole: await layOutDiagram(wholeDiagram(machine), elk) };
 }
 
-/**
- * A chart without a run shows its first arrows, each with its first trigger. Those should be the ones that lessons use most, and
- * every arrow should leave a state that an earlier one has reached.
- */
-export function withUsualFirst(chart: Chart, lessonMoves: readonly MachineMove[]): Chart {
-  const moves = shownMoves(chart, lessonMoves);
-  const usesOf = (arrow: ChartArrow) => moves.filter((move) => move.arrow === arrow);
-  const left = chart.arrows.toSorted((a, b) => usesOf(b).length - usesOf(a).length);
-  const reached = new Set([chart.states[0]!.path]);
-  const arrows = chart.arrows.map(() => {
-    const onward = left.filter(({ from }) => reached.has(from));
-    const arrow = onward.find((one) => usesOf(one).length > 0 || !reached.has(one.to)) ?? onward[0] ?? left[0]!;
-    left.splice(left.indexOf(arrow), 1);
-    reached.add(arrow.to);
-    const countOf = (trigger: ChartTrigger) => {
-      const { text } = triggerWords(chart.id, trigger, arrow.to);
-      return usesOf(arrow).filter(({ words }) => words === text).length;
-    };
-    return { ...arrow, triggers: arrow.triggers.toSorted((a, b) => countOf(b) - countOf(a)) };
+export async function staticChartOf(machine: AnyStateMachine, elk: Elk): Promise<StaticChart> {
+  return { ...graphOf(machine), whole: wholeDiagram(machine), overview: await placedOverview(machine, elk) };
+}
+
+function wholeDiagram({ root, id }: AnyStateMachine): Diagram {
+  return { ...diagramOf(root, `The ${machineTitle({ id })} machine`, plainLabels), isProse: true };
+}
+
+/** @returns a machine's guide if it has one, or else all of it if that can be read on a phone, or else its main states. */
+async function placedOverview(machine: AnyStateMachine, elk: Elk): Promise<PlacedDiagram> {
+  const guide = guides[machine.id];
+  if (guide) return rowLayout(guidedDiagram(machine, guide), guide);
+  const whole = await layOutDiagram(wholeDiagram(machine), elk);
+  if (fits(whole, 'narrow')) return whole;
+  const main = await layOutDiagram(mainStates(machine, graphOf(machine)), elk);
+  return fits(main, 'wide') ? main : columnLayout(main.diagram, wideColumn);
+}
+
+/** @returns the states that have words of their own, and every transition between them. */
+function mainStates({ root }: AnyStateMachine, graph: ChartGraph): Diagram {
+  const arrows = graph.arrows.map(({ from, to, triggers }) => {
+    const labels = triggers.map((trigger) => triggerWords(graph.id, trigger, to).text);
+    return { from, to, labels };
   });
-  return { ...chart, arrows, usualArrows: chart.arrows.filter((arrow) => usesOf(arrow).length > 0).length };
+  const shown = graph.states.map(apiName);
+  const hidden = descendantsOf(root).filter((node) => childrenOf(node).length === 0 && !shown.includes(pathOf(node)));
+  const groups = [...new Set(hidden.flatMap(({ path }) => (path.length > 1 ? path[0]! : [])))];
+  const transient = hidden.flatMap(({ path }) => (path.length === 1 ? path : []));
+  const omitted = [
+    ...(groups.length > 0 ? [`the steps within ${formatList(groups, 'and')}`] : []),
+    ...(transient.length > 0 ? [`${formatList(transient, 'and')}, which it leaves at once`] : []),
+  ];
+  const note = omitted.length > 0 ? `Not shown: ${omitted.join('; ')}.` : undefined;
+  return { ...overviewOf(graph, graph.states, arrows), note };
 }

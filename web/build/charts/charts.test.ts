@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { arrowKey, eventName, shownMoves } from '../../../core/frame/chart/chart.ts';
 import { remarkOf } from '../../../core/frame/chart/code.ts';
+import { statesIn } from '../../../core/frame/chart/diagram.ts';
 import { drawChart, layoutOf } from '../../../core/frame/chart/draw-chart.ts';
-import { drawWhole } from '../../../core/frame/chart/draw-whole.ts';
+import { drawDiagram } from '../../../core/frame/chart/draw-diagram.ts';
 import { passesThrough, placeLabels } from '../../../core/frame/chart/labels.ts';
-import { outlineOf, outlineWith } from '../../../core/frame/chart/outline.ts';
-import { describeScene, machinesOf, newsOf, sceneOf, sceneWithoutRun } from '../../../core/frame/chart/scene.ts';
+import { layOut } from '../../../core/frame/chart/layout.ts';
+import { outlineOf } from '../../../core/frame/chart/outline.ts';
+import { describeScene, machinesOf, newsOf, sceneOf } from '../../../core/frame/chart/scene.ts';
 import { commonTriggers, machineWords } from '../../../core/frame/chart/word-table.ts';
 import { triggerKeys, triggerWords, headlineOf } from '../../../core/frame/chart/words.ts';
 import { touch, isInside } from '../../../core/frame/figure/shape.ts';
@@ -100,7 +102,9 @@ test.each([
 
 test('a chart that is too large for its room grows downwards, and leads its arrows around the states', () => {
   const graph = graphOf(machineOf('lock'));
-  const layout = layoutOf(sceneWithoutRun(outlineWith(graph, graph.arrows)), { ...room, width: 328, height: 80 });
+  const arrows = graph.arrows.map(({ from, to }) => ({ from, to, words: 'it moves on' }));
+  const outline = { states: graph.states, arrows, isCounted: false };
+  const layout = layOut({ outline, room: { ...room, width: 328, height: 80 } });
   const states = Object.values(layout.states);
   expect([layout.room.width <= 328, layout.room.height > 80]).toEqual([true, true]);
   expect(Object.values(layout.routes).filter((route) => states.some((box) => passesThrough(route, box)))).toEqual([]);
@@ -272,8 +276,10 @@ describe('the chart of a lock that takes any deletion for its turn', async () =>
   });
 
   test('has its nested states in the whole machine', () => {
-    const { focus } = drawWhole(chart.whole, ['queued.watching']);
-    expect(focus).toBe(chart.whole.layout.states['queued.watching']);
-    expect(touch(focus!, chart.whole.layout.states['queued']!)).toBe(true);
+    const { focus } = drawDiagram(chart.whole, ['queued.watching']);
+    const boxOf = (path: string) =>
+      chart.whole.layout.states[statesIn(chart.whole.diagram.root).find((state) => state.path === path)!.id]!;
+    expect(focus).toBe(boxOf('queued.watching'));
+    expect(isInside(focus!, boxOf('queued'))).toBe(true);
   });
 });

@@ -1,12 +1,10 @@
 import { gzipSync } from 'node:zlib';
 import { type AnyStateMachine, StateMachine } from 'xstate';
-import type { MachineMove } from '../../../core/frame/stage/stage.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
-import { movesIn } from '../runs.ts';
 import { dataModule, lazyImports, type Targets, targetsFor } from '../target.ts';
-import { chartOf, withUsualFirst } from './chart-of.ts';
+import { chartOf, staticChartOf } from './chart-of.ts';
 import { elkIn } from './elk.ts';
 import { descendantsOf } from './graph.ts';
 
@@ -39,8 +37,6 @@ function machinesIn(lesson: Model): AnyStateMachine[] {
   return [...new Set(casts.flatMap(({ actors }) => Object.values(actors).map(({ machine }) => machine)))];
 }
 
-const movesStep = ({ id }: Model): string => `moves/${id}`;
-
 /**
  * `zootrope:statecharts` exports a lazy import for each machine's chart. Charts are plain data, so a page loads only those that it
  * shows, and neither XState nor ELK. `statecharts.json.gz` has all of them, for the figures that Node draws, and
@@ -52,29 +48,19 @@ export function chartTargets(root: string): Targets {
   const machines = allMachines();
   const loaders = lazyImports([...machines.keys()], (id) => `zootrope:statechart/${id}`);
   const chartFor = (id: string) => chartOf(machines.get(id)!.machine, elkIn(root));
-  const needs = [...lessons.map(movesStep), ...[...machines.keys()].map((id) => `zootrope:statechart/${id}`)];
-  const allCharts = () =>
-    Promise.all([...machines].map(async ([id, { users }]) => withUsualFirst(await chartFor(id), movesOf(id, users))));
+  const allCharts = () => Promise.all([...machines.values()].map(({ machine }) => staticChartOf(machine, elkIn(root))));
   return {
     'zootrope:statecharts': { kind: 'module', make: () => `export const charts = ${loaders};` },
-    ...targetsFor(lessons, (lesson) => ({
-      [movesStep(lesson)]: {
-        kind: 'step',
-        lesson: lesson.id,
-        make: () => lesson.variants.map((variant) => movesIn(lesson, variant)),
-      },
-    })),
     ...targetsFor([...machines.keys()], (id) => ({
       [`zootrope:statechart/${id}`]: {
         kind: 'module',
         make: async () => dataModule(await chartFor(id)),
       },
     })),
-    'statecharts.json.gz': { kind: 'file', needs, make: async () => gzipSync(JSON.stringify(await allCharts())) },
-    'zootrope:all-statecharts': { kind: 'module', needs, make: async () => dataModule(await allCharts()) },
+    'statecharts.json.gz': { kind: 'file', make: async () => gzipSync(JSON.stringify(await allCharts())) },
+    'zootrope:all-statecharts': {
+      kind: 'module',
+      make: async () => dataModule((await allCharts()).map(({ whole: _, ...chart }) => chart)),
+    },
   };
-}
-
-function movesOf(machine: string, users: readonly Model[]): MachineMove[] {
-  return users.flatMap((lesson) => lesson.variants.flatMap((variant) => movesIn(lesson, variant)[machine] ?? []));
 }

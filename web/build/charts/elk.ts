@@ -2,12 +2,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import type { ELK, ElkNode } from 'elkjs';
-import type { ChartLayout } from '../../../core/frame/chart/chart.ts';
-import { commonOptions, layoutFrom } from '../../../core/frame/chart/elk-layout.ts';
+import type { Elk } from '../../../core/frame/chart/lay-out-diagram.ts';
 import { hashOf, writeWhole } from '../generator/cache.ts';
-
-/** Lays out a graph whose nodes are named by their paths, and its edges by `arrowKey`. */
-export type LayOut = (graph: ElkNode) => Promise<ChartLayout>;
 
 let elk: ELK | undefined;
 
@@ -17,16 +13,16 @@ let elk: ELK | undefined;
  *
  * @param root the repository.
  */
-export function elkIn(root: string): LayOut {
+export function elkIn(root: string): Elk {
   const require = createRequire(join(root, 'package.json'));
   return async (graph) => {
     const { version } = require('elkjs/package.json') as { version: string };
-    const input = JSON.stringify({ ...graph, layoutOptions: { ...commonOptions, ...graph.layoutOptions } });
+    const input = JSON.stringify(graph);
     const file = join(root, 'node_modules/.cache/zootrope/layouts', hashOf(version + input));
     if (!existsSync(file)) {
       elk ??= new (require('elkjs') as new () => ELK)();
       writeWhole(file, JSON.stringify(await elk.layout(JSON.parse(input) as ElkNode)));
     }
-    return layoutFrom(JSON.parse(readFileSync(file, 'utf8')) as ElkNode);
+    return JSON.parse(readFileSync(file, 'utf8')) as ElkNode;
   };
 }

@@ -106,13 +106,17 @@ export function ownWords(node: AnyStateNode): string | undefined {
 }
 
 function stateOf(node: AnyStateNode): ChartState {
-  const [mark] = withAncestors(node).flatMap(({ tags }) => tags as StateMark[]);
   return {
     path: pathOf(node),
     words: ownWords(node) ?? spaced(node.key),
     short: shortWords(node.machine.id, pathOf(node)),
-    tone: tones[mark ?? 'other'] ?? 'done',
+    tone: toneOf(node),
   };
+}
+
+export function toneOf(node: AnyStateNode): Tone {
+  const [mark] = withAncestors(node).flatMap(({ tags }) => tags as StateMark[]);
+  return tones[mark ?? 'other'] ?? 'done';
 }
 
 export function triggerOf({ eventType, guard }: AnyTransitionDefinition): ChartTrigger {
@@ -135,6 +139,6 @@ export function descendantsOf(node: AnyStateNode): AnyStateNode[] {
   return childrenOf(node).flatMap((child) => [child, ...descendantsOf(child)]);
 }
 
-function withAncestors(node: AnyStateNode): AnyStateNode[] {
+export function withAncestors(node: AnyStateNode): AnyStateNode[] {
   return node.parent ? [node, ...withAncestors(node.parent)] : [node];
 }

@@ -1,9 +1,10 @@
+import type { Diagram } from '../../frame/chart/diagram.ts';
 import { svgFile } from '../../frame/figure/in-page.ts';
 import { markupOf } from '../../frame/figure/svg.ts';
+import { diagramDrawing } from '../../frame/views/chart-drawings.ts';
+import { mermaidDiagram } from '../../frame/views/mermaid-diagram.ts';
 import { pageOf } from '../docs/html-page.ts';
-import type { Diagram } from './diagram.ts';
-import { drawDiagram } from './draw-diagram.ts';
-import { mermaidDiagram } from './mermaid-diagram.ts';
+import { placeDiagram } from '../own-machine/place-diagram.ts';
 
 /** A large chart scrolls, since shrinking would make it unreadable. */
 const fullSize = '<style>body { max-width: max-content } svg { width: revert-layer } main { overflow-x: auto }</style>';
@@ -11,8 +12,9 @@ const fullSize = '<style>body { max-width: max-content } svg { width: revert-lay
 export async function renderDiagram(diagram: Diagram, format: 'svg' | 'html' | 'mermaid'): Promise<string> {
   if (format === 'mermaid') return `${mermaidDiagram(diagram)}\n`;
   const title = diagram.root.name;
-  const { initial, ...drawing } = await drawDiagram(diagram);
-  const svg = markupOf(svgFile(drawing, { title }));
+  const placed = await placeDiagram(diagram);
+  const initial = placed.layout.states[diagram.initial]!;
+  const svg = markupOf(svgFile(diagramDrawing(placed), { title }));
   if (format === 'svg') return `${svg}\n`;
   const centreInitial = `<script>const main = document.querySelector('main');
 main.scrollLeft = ${initial.x + initial.width / 2} - main.firstChild.viewBox.baseVal.x - main.clientWidth / 2</script>`;

@@ -1,0 +1,138 @@
+import type { Guide } from './guide.ts';
+
+export const lockGuide: Guide = {
+  title: 'ZooKeeper lock',
+  subtitle: 'The states of one client. Clients queue as numbered znodes, and the lowest number holds the lock.',
+  states: [
+    { path: 'idle', words: 'Has no znode.', place: { row: 0, x: 36, width: 220 } },
+    {
+      path: 'joining',
+      words: 'Creates an ephemeral, sequential znode.',
+      place: { row: 1, x: 36, width: 220 },
+    },
+    {
+      path: 'queued.listing',
+      words: 'Lists the queue, to see who is ahead.',
+      place: { row: 2, x: 36, width: 220 },
+    },
+    {
+      path: 'queued.waiting',
+      includes: ['queued.settling', 'queued.watching'],
+      words: 'Watches only its predecessor, so each release wakes one client.',
+      place: { row: 2, x: 430, width: 234 },
+    },
+    {
+      path: 'held',
+      words: 'Do the work, and send the fencing token with each write.',
+      place: { row: 3, x: 36, width: 220 },
+    },
+    {
+      path: 'doubtful',
+      words: 'Pause the work: another client may hold the lock by now.',
+      place: { row: 3, x: 430, width: 234 },
+    },
+    {
+      path: 'releasing',
+      words: 'Deletes its znode, which wakes the next in line.',
+      place: { row: 4, x: 36, width: 172 },
+    },
+    {
+      path: 'lost',
+      words: 'Stop the work. To go on, acquire the lock again.',
+      isFailure: true,
+      place: { row: 4, x: 430, width: 234 },
+    },
+    { path: 'cleaning', words: 'Deletes its znode, so that it blocks nobody.', place: { row: 1, x: 330, width: 168 } },
+    { path: 'failed', words: 'Didn’t get the lock.', isFailure: true, place: { row: 1, x: 516, width: 148 } },
+  ],
+  arrows: [
+    { from: 'idle', to: 'joining', on: ['acquire'], heading: 'you acquire', route: { x: 146, width: 150 } },
+    {
+      from: 'joining',
+      to: 'queued.listing',
+      on: ['replied [done(enter)]'],
+      heading: 'created',
+      route: { x: 146, width: 150 },
+    },
+    { from: 'queued.listing', to: 'queued.waiting', on: ['replied [done(list)]'], heading: 'others are ahead' },
+    {
+      from: 'queued.waiting',
+      to: 'queued.listing',
+      on: ['notified [wakes]', 'suspended'],
+      heading: 'the predecessor goes',
+      words: 'or the connection drops',
+    },
+    {
+      from: 'queued.listing',
+      to: 'held',
+      on: ['replied [admitted]'],
+      heading: 'its znode is the lowest',
+      route: { x: 146, width: 200 },
+    },
+    { from: 'held', to: 'doubtful', on: ['suspended'], heading: 'the connection drops' },
+    {
+      from: 'doubtful',
+      to: 'held',
+      on: ['replied [stillOwn]'],
+      heading: 'it reconnects',
+      words: 'and its znode is still there',
+    },
+    { from: 'held', to: 'releasing', on: ['release'], heading: 'you release', route: { x: 118, width: 90 } },
+    {
+      from: 'held',
+      to: 'lost',
+      on: ['notified [ownGone]', 'expired'],
+      heading: 'the session ends',
+      words: 'or it finds its znode gone',
+      route: { x: 232, width: 160, label: 'above' },
+    },
+    {
+      from: 'doubtful',
+      to: 'lost',
+      on: ['expired', 'replied [answered(verify)]'],
+      heading: 'the session has expired',
+      words: 'or its znode is gone',
+      route: { x: 490, width: 170 },
+    },
+    {
+      from: 'releasing',
+      to: 'idle',
+      on: ['replied [answered(leave)]'],
+      heading: 'deleted',
+      route: { x: 12, width: 90 },
+    },
+    {
+      from: 'queued.waiting',
+      to: 'cleaning',
+      on: ['cancel', 'after acquireDeadline'],
+      heading: 'you cancel, or time is up',
+      code: ['acquireWithinMs'],
+      route: { x: 460, width: 160, label: 'left' },
+    },
+    {
+      from: 'queued.waiting',
+      to: 'failed',
+      on: ['expired', 'closed'],
+      heading: 'the session ends',
+      route: { x: 546, width: 110 },
+    },
+    { from: 'cleaning', to: 'idle', on: ['always'], heading: 'deleted', route: { x: 414, width: 140, label: 'above' } },
+  ],
+  omissions: [
+    {
+      words: 'giving up or failing while joining or listing',
+      arrows: [
+        ['joining', 'cleaning'],
+        ['joining', 'failed'],
+        ['queued.listing', 'cleaning'],
+        ['queued.listing', 'failed'],
+      ],
+    },
+    { words: 'rejoining if the znode is missing', arrows: [['queued.listing', 'joining']] },
+    {
+      words: 'acquire and release from other states',
+      events: ['acquire', 'release'],
+      arrows: [['cleaning', 'joining']],
+    },
+  ],
+};
