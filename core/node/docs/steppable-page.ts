@@ -8,14 +8,14 @@ import { keptStops, steppable } from './steps.ts';
 const limits = { maxStops: 200, maxPackedLength: 500_000 };
 
 /**
- * @param lead the paragraph above the figure.
+ * @param lead the paragraph above the figure, unless it only repeats the title.
  * @returns an HTML page that needs no other file: the figure with Back and Next, and its steps in words.
  */
 export function steppablePage(view: StaticView, lead?: string): string {
   const { title, stops } = view;
   const listed = keptStops(view, limits.maxStops).map((stop) => stops[stop]!);
   const body = [
-    ...(lead === undefined ? [] : [`<p>${escaped(lead)}</p>`]),
+    ...(lead === undefined || lead === title ? [] : [`<p>${escaped(lead)}</p>`]),
     `<main data-zootrope-page>${steppable(view, true, limits).map(markupOf).join('')}</main>`,
   ];
   if (stops.length > 1)
