@@ -1,4 +1,4 @@
-/** Back and Next for a figure in somebody else's page. Fences (main.ts) and the element (web/embed/view.ts) both use it. */
+/** Back and Next for a figure in somebody else's page. Fences (main.ts) and the element (web/embed/fenced.ts) both use it. */
 import type { Element as Drawing } from '../frame/figure/svg.ts';
 import { make } from './make.ts';
 
