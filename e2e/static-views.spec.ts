@@ -6,9 +6,10 @@ import { expect, type Page, test } from 'playwright/test';
 import { createMachine } from 'xstate';
 import type { StaticChart } from '../core/frame/chart/chart.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
-import { mermaidSequence } from '../core/frame/views/mermaid-sequence.ts';
-import { excerptOf } from '../core/frame/views/sequence.ts';
+import { mermaidSequence } from '../core/frame/sequence/mermaid-sequence.ts';
 import { renderDiagram } from '../core/node/cli/render-diagram.ts';
+import { fencesIn } from '../core/node/docs/fences.ts';
+import { readFence } from '../core/node/docs/figure-spec.ts';
 import { steppablePage } from '../core/node/docs/steppable-page.ts';
 import { diagramOf } from '../core/node/own-machine/diagram.ts';
 import { sourceLabels } from '../core/node/own-machine/source-labels.ts';
@@ -71,19 +72,42 @@ test('every machine has a chart that fits, and a state diagram that Mermaid pars
   }
 });
 
+test('Mermaid draws the sequence diagram of every fence in the manual', async ({ page }) => {
+  await loadMermaid(page);
+  const pages = ['sentences', 'gallery'].map((name) =>
+    readFileSync(join(import.meta.dirname, `../docs/${name}.md`), 'utf8'),
+  );
+  const specs = pages.flatMap((text) => fencesIn(text)).map(({ text }) => readFence(text));
+  const texts = specs.filter(({ settings }) => !settings.machine).map(({ text }) => text);
+  expect(texts.length).toBeGreaterThan(15);
+  for (const text of texts) {
+    const source = mermaidOf(resolveRun({ text }));
+    const { svg } = await page.evaluate((own) => mermaid.render('diagram', own), source);
+    expect.soft(svg, text).toContain('messageText');
+  }
+});
+
 test('Mermaid shows awkward names and paths as they are', async ({ page }) => {
   await loadMermaid(page);
-  const excerpt = excerptOf(resolveRun({ lesson: 'two-holders' }).stage(), 0);
-  const row = excerpt.rows.find(({ arrows }) => arrows.length > 0)!;
   for (const word of ['end', '/a;b', '/#1;', '<b>x', '%%{a}%%', 'wrap:a', '$$a$$', '"a"&lt;', 'a->>b']) {
-    const arrow = { from: 0, to: 1, message: { ...row.arrows[0]!.message, label: word } };
-    const columns = ['a', 'b'].map((id) => ({ id, name: word }));
-    const text = mermaidSequence({ columns, rows: [{ ...row, arrows: [arrow] }], first: 0, omitted: word });
+    const row = { atMs: 0, seqs: [0, 0], text: word };
+    const text = mermaidSequence({
+      columns: ['a', 'b'].map((id) => ({ id, name: word })),
+      rows: [
+        { ...row, is: 'note', column: 'a', look: 'remark', text: 'start' },
+        { ...row, is: 'message', from: 'a', to: 'b', isReply: false, look: 'request' },
+        { ...row, is: 'note', column: 'a', look: 'remark' },
+      ],
+      periods: [],
+      loops: [],
+      outcome: { text: word, isHarm: false },
+      omitted: word,
+    });
     const shown = await page.evaluate(async (source) => {
       document.body.innerHTML = (await mermaid.render('diagram', source)).svg;
       return [...document.querySelectorAll('text')].map(({ textContent }) => textContent);
     }, text);
-    expect.soft([...new Set(shown)]).toEqual([word]);
+    expect.soft([...new Set(shown)]).toEqual([word, '0.00 s · start']);
   }
 });
 

@@ -8,14 +8,13 @@ import { formatDuration } from '../text/duration.ts';
 import { svgOf } from '../frame/figure/svg.ts';
 import { describeStage } from '../frame/stage/describe.ts';
 import { transcriptOf } from '../frame/stage/transcript.ts';
-import { mermaidSequence } from '../frame/views/mermaid-sequence.ts';
-import { excerptOf } from '../frame/views/sequence.ts';
+import { mermaidSequence } from '../frame/sequence/mermaid-sequence.ts';
 import { assumptionsOf } from './assumptions.ts';
 import { additions, stepNumber } from './edit/index.ts';
 import { parse, run } from './index.ts';
 import { verdictOf } from './judge/verdict.ts';
 import { textWithDecision, type PlayedText } from './offer-faults.ts';
-import { stageOfText } from './stage.ts';
+import { sequenceOfText, stageOfText } from './stage.ts';
 
 const cast = 'starts at 23:59:58\n"Billing A" and iOS take /invoices, work 8 s, write S3';
 const text = `${cast}
@@ -32,7 +31,7 @@ test('every view has the names, the times of day and the note', () => {
   const svg = svgOf(played.figure!, { width: 600, height: 400, title: '' });
   expect(svg).toContain('>00:00:10<');
   expect(svg).toContain('>00:00:01 · Full GC. &lt;b&gt;');
-  const mermaid = mermaidSequence(excerptOf(stage, 0));
+  const mermaid = mermaidSequence(sequenceOfText(played));
   expect(mermaid).toContain('#60;b#62;');
   for (const view of [steps, svg, mermaid, describeStage(stage, stage.steps.at(-1)!).join()])
     expect(new Set(view.match(/billing.a|\bios|(the )?s3(?!\.write)/gi))).toEqual(new Set(['Billing A', 'iOS', 'S3']));

@@ -1,8 +1,10 @@
 /** No other file of the language imports this one, so a page loads the stage's code only when it shows one. */
 import { noteSentence, hasLongNames } from './unjudged-run.ts';
 import { figureOf } from '../frame/figure/figure-of.ts';
+import type { Sequence } from '../frame/sequence/sequence.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import type { Run } from '../stage/run.ts';
+import { sequenceOf } from '../stage/sequence/sequence-of.ts';
 import { stageOf } from '../stage/stage-of.ts';
 import { formatTimeOfDay } from '../text/duration.ts';
 import { harmsOf } from './judge/harms.ts';
@@ -15,6 +17,13 @@ export function stageOfText(played: TextRun): Stage | undefined {
   const stage = run && setup && stageOf(stagedRunOfText({ run, setup }));
   if (stage) annotateSteps(stage, played);
   return stage;
+}
+
+/** @param played a valid text's run. */
+export function sequenceOfText({ run, setup, script, judged = [] }: TextRun): Sequence {
+  const verdict = judged.map(({ says }) => says).join(' ') || undefined;
+  const { notes, settings } = script;
+  return sequenceOf(stagedRunOfText({ run: run!, setup: setup! }), { notes, verdict, clockMs: settings.clockMs });
 }
 
 export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | 'setup'>>): Run {

@@ -1,10 +1,12 @@
 import { memoizeByKey } from '../../core/collections/memoize-by-key.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { viewOf } from '../../core/frame/figure/run.ts';
+import type { Sequence } from '../../core/frame/sequence/sequence.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { StoryScene } from '../../core/stage/cast.ts';
 import type { Run } from '../../core/stage/run.ts';
+import { sequenceOf } from '../../core/stage/sequence/sequence-of.ts';
 import { stageOf, streamingStage } from '../../core/stage/stage-of.ts';
 import { participantOf } from '../../core/trace/participant-of.ts';
 import type { Trace } from '../../core/trace/record.ts';
@@ -18,6 +20,10 @@ import type { StoryRun } from './story/story.ts';
 /** @returns the stage for any run of a lesson. */
 export function stageFor(lesson: Model, trace: Trace): Stage {
   return stageOf(stagedRun(lesson, trace));
+}
+
+export function sequenceFor(lesson: Model, trace: Trace): Sequence {
+  return sequenceOf(stagedRun(lesson, trace));
 }
 
 /** @returns a stage with the same boxes and parts as the lesson's other runs. With a `speed`, it plays in continuous time. */

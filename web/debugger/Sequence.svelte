@@ -1,9 +1,9 @@
 <!-- The steps as a message sequence chart, with time running downwards. -->
 <script lang="ts">
   import type { Stage } from '../../core/frame/stage/stage.ts';
-  import { hasNote, type SequenceArrow, sequenceOf } from '../../core/frame/views/sequence.ts';
   import { stepTime } from '../../core/text/duration.ts';
   import { keepInView } from './keep-in-view.ts';
+  import { hasNote, type StepArrow, stepArrowsOf } from './step-arrows.ts';
 
   interface Props {
     stage: Stage;
@@ -11,13 +11,15 @@
     onpress: (step: number) => void;
   }
   const { stage, current, onpress }: Props = $props();
-  const { columns, rows } = $derived(sequenceOf(stage));
+  const { columns, rows } = $derived(stepArrowsOf(stage));
 </script>
 
-{#snippet arrow({ message: { label, tone, isLost, ended }, from, to }: SequenceArrow)}
+{#snippet arrow({ message: { label, tone, isLost, isError, isRefused, ended }, from, to, isReply }: StepArrow)}
   <span
     class="arrow {tone}"
     class:leftwards={to < from}
+    class:reply={isReply}
+    class:failed={isError || isRefused}
     class:lost={isLost}
     class:unfinished={!ended}
     class:at-right={from + to >= columns.length}
@@ -140,15 +142,27 @@
     background: var(--paper);
     font-weight: 600;
   }
-  .arrow.harm {
+  .arrow.harm,
+  .failed {
     color: var(--violated-ink);
   }
   .done {
     color: var(--soft);
   }
-  .lost,
-  .unfinished {
+  .failed .said::before {
+    content: '';
+    display: inline-block;
+    width: 0.5em;
+    height: 0.5em;
+    margin: 0 0.4em 0.1em 0.1em;
+    background: currentColor;
+    rotate: 45deg;
+  }
+  .reply {
     border-bottom-style: dashed;
+  }
+  .unfinished {
+    border-bottom-style: dotted;
   }
   .arrow::after {
     content: '';
@@ -164,6 +178,23 @@
     scale: -1 1;
   }
   .lost::after {
-    content: none;
+    bottom: -8px;
+    width: 14px;
+    height: 14px;
+    background: var(--violated);
+    clip-path: polygon(
+      15% 0,
+      50% 35%,
+      85% 0,
+      100% 15%,
+      65% 50%,
+      100% 85%,
+      85% 100%,
+      50% 65%,
+      15% 100%,
+      0 85%,
+      35% 50%,
+      0 15%
+    );
   }
 </style>

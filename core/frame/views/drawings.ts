@@ -3,14 +3,14 @@ import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page
 import { styleRules } from '../figure/looks.ts';
 import { wrapLines, pinned, breakLine } from '../figure/shape.ts';
 import { placeText } from '../figure/sheet.ts';
+import { drawSequence, sequenceRules } from '../sequence/draw-sequence.ts';
+import { describeSequence, type Sequence } from '../sequence/sequence.ts';
 import { describeStage } from '../stage/describe.ts';
 import { stageRules } from '../stage/looks.ts';
 import { pictureOf } from '../stage/picture.ts';
 import { planStage } from '../stage/plan.ts';
 import { momentOf, type StagePosition } from '../stage/playback.ts';
 import type { Stage } from '../stage/stage.ts';
-import { drawSequence } from './draw-sequence.ts';
-import type { DrawnRow, SequenceExcerpt } from './sequence.ts';
 
 export const rules = [...styleRules, ...stageRules];
 
@@ -29,16 +29,22 @@ export function stageDrawing(stage: Stage, position: StagePosition, size: Drawin
   };
 }
 
-/** @param step the one to mark, if any. */
+/** @param marked the first and the last row to highlight. */
 export function sequenceDrawing(
-  excerpt: SequenceExcerpt<DrawnRow>,
-  step: number | undefined,
+  sequence: Sequence,
   size: DrawingSize,
+  marked?: readonly [number, number],
 ): PageDrawing {
   const { width } = pageRooms[size];
-  const { height, ...drawn } = drawSequence(excerpt, width, step === undefined ? undefined : step - excerpt.first);
-  const description = excerpt.rows.flatMap((row) => [row.step.text, row.step.expected ?? []].flat()).join(' ');
-  return withFootnote({ view: { x: 0, y: 0, width, height }, ...drawn, rules, description }, excerpt.omitted);
+  const { height, highlight, shapes } = drawSequence(sequence, width, marked);
+  const drawing: PageDrawing = {
+    view: { x: 0, y: 0, width, height },
+    shapes: pinned(shapes),
+    highlight,
+    rules: [...rules, ...sequenceRules],
+    description: describeSequence(sequence),
+  };
+  return sequence.omitted === undefined ? drawing : withFootnote(drawing, sequence.omitted);
 }
 
 export function withFootnote(drawing: PageDrawing, note: string): PageDrawing {

@@ -85,7 +85,7 @@ test('a text and its trace give the same Mermaid', async () => {
   writeFileSync(text, 'ana takes /lock, works 1 s');
   await callZootrope('run', text, '--seed', '3', '--out', trace);
   const drawn = await callZootrope('figure', text, '--seed', '3', '--format', 'mermaid');
-  expect(drawn.stdout).toMatch(/^sequenceDiagram\n.*p0->>p\d: join the line\n/s);
+  expect(drawn.stdout).toMatch(/^sequenceDiagram\n.*p0->>p\d: .*acquire \/lock\n/s);
   expect(await callZootrope('figure', trace, '--format', 'mermaid')).toEqual(drawn);
 });
 
@@ -153,5 +153,5 @@ test.each([
 test('a text may have a fence’s settings', async () => {
   const text = join(folder, 'run.txt');
   writeFileSync(text, 'view: messages\r\nana takes /lock, works 1 s');
-  expect((await callZootrope('figure', text)).stdout).toContain('>join the line<');
+  expect((await callZootrope('figure', text)).stdout).toContain('>acquire /lock<');
 });

@@ -2,7 +2,8 @@ import { isSet, namedBy } from '../../../lessons/extras/playground/set.ts';
 import { ChoiceError, choose, editionOf, findLesson, readSeed, type RunRequest } from '../../../lessons/kit/choose.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
 import { type Choices, draw, headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
-import { stageFor } from '../../../lessons/kit/stage.ts';
+import { sequenceFor, stageFor } from '../../../lessons/kit/stage.ts';
+import type { Sequence } from '../../frame/sequence/sequence.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { run, type Simulate, type TextRun } from '../../language/index.ts';
 import { alteredTrace, reopenCalls } from '../../language/own-code/play-calls.ts';
@@ -62,6 +63,7 @@ export function findModel(id: string, { variant, knobs }: RunRequest): Model {
 /** @param rename is applied to all that the run shows. */
 export function lessonRun(model: Model, choices: Choices, trace: Trace, rename = <T>(data: T): T => data): ResolvedRun {
   let stage: Stage | undefined;
+  let sequence: Sequence | undefined;
   return {
     title: rename(`${model.title}: ${choices.variant.title}`),
     lead: rename(model.question),
@@ -69,6 +71,7 @@ export function lessonRun(model: Model, choices: Choices, trace: Trace, rename =
     lesson: { model, choices },
     figure: rename(draw(model, trace)),
     stage: () => (stage ??= rename(stageFor(model, trace))),
+    sequence: () => (sequence ??= rename(sequenceFor(model, trace))),
   };
 }
 

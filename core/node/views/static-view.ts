@@ -10,13 +10,14 @@ import {
 } from '../../frame/figure/in-page.ts';
 import type { Theme } from '../../frame/figure/paint.ts';
 import type { Element } from '../../frame/figure/svg.ts';
+import { excerptOf } from '../../frame/sequence/excerpt.ts';
+import { mermaidSequence } from '../../frame/sequence/mermaid-sequence.ts';
+import { rowsShowing, type Sequence } from '../../frame/sequence/sequence.ts';
 import { momentOf, positionAt, type StagePosition } from '../../frame/stage/playback.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { chartDrawing, machineDrawing } from '../../frame/views/chart-drawings.ts';
 import { sequenceDrawing, stageDrawing, withFootnote } from '../../frame/views/drawings.ts';
-import { mermaidSequence } from '../../frame/views/mermaid-sequence.ts';
 import { mermaidDiagram } from '../../frame/views/mermaid-diagram.ts';
-import { excerptOf, type SequenceExcerpt } from '../../frame/views/sequence.ts';
 import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { UsageError } from '../wire/usage-error.ts';
@@ -105,7 +106,7 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
 /** @returns the run's sequence diagram, or the machine's state diagram. @throws {UsageError} */
 export function mermaidOf(run: ResolvedRun | undefined, request: ViewRequest = {}): string {
   const view = readView(request, 'messages');
-  if (run && view === 'messages') return mermaidSequence(excerptAround(run.stage(), askedPosition(run, view, request)));
+  if (run && view === 'messages') return mermaidSequence(excerptAround(run, askedPosition(run, view, request)));
   if (view !== 'statechart')
     throw new UsageError(`Mermaid can show the views "messages" and "statechart", not "${view}"`);
   if (request.at !== undefined)
@@ -165,16 +166,23 @@ function showStage(run: ResolvedRun): Shown {
   };
 }
 
-/** Every stop has the whole diagram. All but the last mark their row. */
+/** Every stop has the whole diagram. All but the last mark their rows, and a step without any is passed over. */
 function showMessages(run: ResolvedRun, asked?: StagePosition): Shown {
-  const excerpt = excerptAround(run.stage(), asked);
-  const steps = excerpt.rows.map((_, row) => excerpt.first + row);
-  const usual = steps.at(-1)!;
-  return { steps, usual, draw: ({ step }, size) => sequenceDrawing(excerpt, step === usual ? undefined : step, size) };
+  const excerpt = excerptAround(run, asked);
+  const all = run.stage().steps;
+  const usual = all.length - 1;
+  const marks = all.map(({ seq }, step) => rowsShowing(excerpt, (all[step - 1]?.seq ?? -1) + 1, seq));
+  const steps = [...all.keys()].filter((step) => marks[step] || [0, asked?.step, usual].includes(step));
+  return {
+    steps,
+    usual,
+    draw: ({ step }, size) => sequenceDrawing(excerpt, size, step === usual ? undefined : marks[step]),
+  };
 }
 
-function excerptAround(stage: Stage, asked: StagePosition | undefined): SequenceExcerpt {
-  return excerptOf(stage, asked?.step ?? keyStep(stage) ?? 0);
+function excerptAround(run: ResolvedRun, asked: StagePosition | undefined): Sequence {
+  const stage = run.stage();
+  return excerptOf(run.sequence(), stage.steps[asked?.step ?? keyStep(stage) ?? 0]!.seq);
 }
 
 function showChart(run: ResolvedRun, _asked: StagePosition | undefined, request: ViewRequest): Shown {

@@ -1,9 +1,10 @@
 /** A trial as a sequence diagram that can be stepped through. */
 import { svgInPage } from '../../../frame/figure/in-page.ts';
+import type { Sequence, SequenceRow } from '../../../frame/sequence/sequence.ts';
 import { sequenceDrawing } from '../../../frame/views/drawings.ts';
-import type { DrawnRow } from '../../../frame/views/sequence.ts';
 import { queuePosition } from '../../../incident/znode-paths.ts';
 import { formatClock } from '../../../text/duration.ts';
+import { capitalize } from '../../../text/sentence.ts';
 import { steppablePage } from '../../docs/steppable-page.ts';
 import type { Cluster } from '../serve.ts';
 import type { TrialEvent } from './journal.ts';
@@ -22,23 +23,30 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
   const shown = excerptOf(story, nameOf);
   const clients = [...new Set(shown.map(nameOf))].filter((name) => name !== server);
   const names = clients.toSpliced(Math.ceil(clients.length / 2), 0, server);
-  const rows = shown.map((event) => rowOf(event, story, nameOf, names));
+  const steps = shown.map((event) => stepOf(event, story, nameOf));
+  const rows = steps.map(({ row }) => row);
   const count = shown.length < events.length ? `${shown.length} of ${events.length} events. ` : '';
   const omitted = `${count}Reads${lock === undefined ? '' : ', other paths'} and heartbeats are left out.`;
-  const sequence = { columns: names.map((name) => ({ id: name, name })), rows, first: 0, omitted };
+  const sequence: Sequence = {
+    columns: names.map((name) => ({ id: name, name })),
+    rows,
+    periods: [],
+    loops: [],
+    omitted,
+  };
   const title = lock === undefined ? 'Clients and faults' : `A write without ${lock}`;
-  const endMs = rows.at(-1)!.step.atMs;
+  const endMs = rows.at(-1)!.atMs;
   return steppablePage(
     {
       title,
-      stops: rows.map(({ step: { atMs, text } }) => ({ atMs, time: formatClock(atMs, endMs), text })),
+      stops: steps.map(({ row: { atMs }, text }) => ({ atMs, time: formatClock(atMs, endMs), text })),
       initial: Math.max(
         0,
         shown.findIndex((event) => event.type === 'fault' || event === harmful[0]),
       ),
       draw(stop, size) {
         const form = size === 'narrow' ? size : 'wide';
-        return svgInPage(sequenceDrawing(sequence, stop, form), form, { title });
+        return svgInPage(sequenceDrawing(sequence, form, [stop, stop]), form, { title });
       },
     },
     why === '' ? undefined : `${why.replaceAll('\n', '. ')}.`,
@@ -60,24 +68,27 @@ function excerptOf({ events, harmful: [harm], overwritten }: TrialStory, nameOf:
   return events.filter((event) => byImportance.includes(event) && names.includes(nameOf(event)));
 }
 
-function rowOf(event: TrialEvent, story: TrialStory, nameOf: NameOf, names: readonly string[]): DrawnRow {
+/** @returns an event's sentence, and its row in the diagram. */
+function stepOf(event: TrialEvent, story: TrialStory, nameOf: NameOf): { text: string; row: SequenceRow } {
   const { events, lock, harmful, overwritten } = story;
   const who = nameOf(event);
-  const step = { atMs: event.atMs - events[0]!.atMs, focus: who };
+  const seq = events.indexOf(event);
+  const place = { atMs: event.atMs - events[0]!.atMs, seqs: [seq, seq] satisfies SequenceRow['seqs'] };
   if ('fault' in event) {
-    const text = `${event.type === 'fault' ? 'Fault' : 'The fault ends'}: ${event.fault}.`;
-    return { step: { ...step, text, isFault: true }, arrows: [] };
+    const begins = event.type === 'fault';
+    const text = `${begins ? 'Fault' : 'The fault ends'}: ${event.fault}`;
+    return { text: `${text}.`, row: { is: 'note', ...place, column: who, look: begins ? 'fault' : 'plain', text } };
   }
   const action = describe(event);
   const isHarm = harmful.some((write) => write === event);
   const over = event === harmful[0] && overwritten ? `, over the write of ${nameOf(overwritten)}` : '';
   const fate = event === overwritten ? ` ${nameOf(harmful[0]!)} will overwrite this.` : '';
-  const text = isHarm ? `Harm: ${who} ${action} without ${lock}${over}.` : `${who} ${action}.${fate}`;
-  const message = { label: action, tone: isHarm ? 'harm' : 'calls', ended: step } as const;
-  return {
-    step: { ...step, text, isHarm: isHarm || event === overwritten },
-    arrows: event.type in requests ? [{ message, from: names.indexOf(who), to: names.indexOf(server) }] : [],
-  };
+  const label = isHarm ? `${action} without ${lock}${over}` : action;
+  const text = isHarm ? `Harm: ${who} ${label}.` : `${who} ${label}.${fate}`;
+  if (!(event.type in requests))
+    return { text, row: { is: 'note', ...place, column: who, look: 'plain', text: capitalize(label) } };
+  const look = isHarm ? 'harm' : 'request';
+  return { text, row: { is: 'message', ...place, from: who, to: server, isReply: false, look, text: label } };
 }
 
 const requests = {

@@ -1,0 +1,118 @@
+import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
+
+/** A sequence diagram as plain data: a lifeline for each column, and time running down through the rows. */
+export interface Sequence {
+  columns: { id: string; name: string }[];
+  rows: SequenceRow[];
+  periods: SequencePeriod[];
+  /** An outer loop comes before those inside it. */
+  loops: SequenceLoop[];
+  /** How the run ends, in a sentence or two. */
+  outcome?: { text: string; isHarm: boolean };
+  /** Says what is left out. Absent if nothing is. */
+  omitted?: string;
+  /** The time of day at which the run starts, since midnight. */
+  clockMs?: number | undefined;
+}
+
+export type SequenceRow = MessageRow | NoteRow;
+
+interface RowBase {
+  atMs: number;
+  /** The first and the last record that it stands for. They differ inside a loop. */
+  seqs: [first: number, last: number];
+  text: string;
+}
+
+export interface MessageRow extends RowBase {
+  is: 'message';
+  /** Ids of columns. */
+  from: string;
+  to: string;
+  isReply: boolean;
+  /** A `risk` might have done harm. A `neutral` reply is neither a success nor an error, or nobody waits for it. */
+  look: 'request' | 'success' | 'neutral' | 'error' | 'risk' | 'harm';
+  /** It is drawn as this many arrows, to show how calls multiply. */
+  copies?: number;
+  /** A delayed message has two rows: where it `departs`, and where it `arrives`. */
+  course?: 'lost' | 'departs' | 'arrives';
+}
+
+export interface NoteRow extends RowBase {
+  is: 'note';
+  column: string;
+  /** A `guard` is a check that prevents harm. A `remark` is the author's. */
+  look: 'plain' | 'wait' | 'fault' | 'risk' | 'guard' | 'harm' | 'remark';
+}
+
+/** Something that lasts, drawn along a lifeline. An `outage` and a `partition` are wide bands, and the others are bars. A false belief is `mistaken`, or `harms` if it does. */
+export interface SequencePeriod {
+  column: string;
+  look: 'outage' | 'partition' | 'works' | 'holds' | 'waits' | 'doubts' | 'mistaken' | 'harms';
+  /** Indexes of rows. 2.5 is between the rows 2 and 3. */
+  from: number;
+  to: number;
+  /** Its entry in the legend, unless a note or a convention explains it. */
+  legend?: string | undefined;
+}
+
+export interface SequenceLoop {
+  /** Indexes of its first and last row. */
+  first: number;
+  last: number;
+  /** `3 tries, waiting 1 s, then 2 s`. */
+  text: string;
+}
+
+export function isBand({ look }: SequencePeriod): boolean {
+  return look === 'outage' || look === 'partition';
+}
+
+export function isFailure({ look, isReply }: MessageRow): boolean {
+  return look === 'error' || (look === 'harm' && isReply);
+}
+
+export function columnsOf(row: SequenceRow): string[] {
+  return row.is === 'note' ? [row.column] : [row.from, row.to];
+}
+
+/** @returns each row's time, no more exact than the run's length calls for. It is undefined where it would repeat the one above. */
+export function rowTimes({ rows, clockMs }: Sequence): (string | undefined)[] {
+  const lengthMs = (rows.at(-1)?.atMs ?? 0) - (rows[0]?.atMs ?? 0);
+  const times = rows.map(({ atMs }) => {
+    if (clockMs === undefined) return lengthMs < 1000 ? formatClock(atMs) : `${(atMs / 1000).toFixed(1)} s`;
+    // A clock shows a second until it is over.
+    return lengthMs < 10_000 ? formatTimeOfDay(clockMs + atMs, 1) : formatTimeOfDay(clockMs + atMs, 3).slice(0, -4);
+  });
+  return times.map((time, index) => (time === times[index - 1] ? undefined : time));
+}
+
+/** @returns the first and the last row that show any of these records; undefined if none does. */
+export function rowsShowing({ rows }: Sequence, firstSeq: number, lastSeq: number): [number, number] | undefined {
+  const shows = ({ seqs: [first, last] }: SequenceRow): boolean => first <= lastSeq && last >= firstSeq;
+  const first = rows.findIndex(shows);
+  return first < 0 ? undefined : [first, rows.findLastIndex(shows)];
+}
+
+export function rowText({ is, look, text }: SequenceRow): string {
+  return is === 'note' && look === 'harm' ? `Harm: ${text}` : text;
+}
+
+/** @returns the diagram in sentences, for a screen reader. */
+export function describeSequence(sequence: Sequence): string {
+  const { columns, rows, loops, outcome } = sequence;
+  const names = new Map(columns.map(({ id, name }) => [id, name]));
+  const times = rowTimes(sequence);
+  const sentences = rows.flatMap((row, index) => {
+    const time = times[index] === undefined ? '' : `At ${times[index]}, `;
+    const who = columnsOf(row)
+      .map((id) => names.get(id))
+      .join(' to ');
+    return [
+      ...loops.filter(({ first }) => first === index).map(({ text }) => `Loop: ${text}.`),
+      `${time}${who}: ${rowText(row)}.`,
+      ...loops.filter(({ last }) => last === index).map(() => 'End of loop.'),
+    ];
+  });
+  return [...sentences, outcome?.text ?? ''].join(' ').trim();
+}

@@ -1,0 +1,33 @@
+import { breakLine, fillLines, textWidth, wrapLines } from '../figure/shape.ts';
+import { type Canvas, placeText, type TextAnchor } from '../figure/sheet.ts';
+import { withUnbrokenTimes } from '../../text/count.ts';
+
+export const fontSize = 13;
+const lineHeight = 16;
+
+/** Wrapped text, and the room that it takes. */
+export interface TextBlock {
+  lines: string[];
+  width: number;
+  height: number;
+  isBold: boolean;
+}
+
+export function blockOf(text: string, room: number, isBold = false): TextBlock {
+  const unbroken = withUnbrokenTimes(text);
+  const filled = fillLines(unbroken, room, fontSize, isBold);
+  const balanced = wrapLines(unbroken, room, fontSize);
+  const wrapped = balanced.length > filled.length ? filled : balanced;
+  const lines = wrapped
+    .flatMap((line) => breakLine(line, isBold ? room / 1.06 : room, fontSize))
+    .map((line) => line.replaceAll('\u00a0', ' '));
+  const width = Math.max(...lines.map((line) => textWidth(line, fontSize, isBold)));
+  return { lines, width, height: lines.length * lineHeight, isBold };
+}
+
+/** @param spot its `y` is the top of the block. */
+export function drawBlock(canvas: Canvas, look: string, { lines, isBold }: TextBlock, spot: TextAnchor): void {
+  const [x, top, anchor = 'middle'] = spot;
+  for (const [index, line] of lines.entries())
+    placeText(canvas, isBold ? `${look} strong` : look, line, fontSize, [x, top + index * lineHeight + 12.5, anchor]);
+}

@@ -1,0 +1,54 @@
+import type { Transfer } from '../../facts/messages.ts';
+import type { NoteRow, SequencePeriod, SequenceRow } from '../../frame/sequence/sequence.ts';
+import type { Stage } from '../../frame/stage/stage.ts';
+import type { Instant } from '../../frame/stage/track.ts';
+import type { RunNarration } from '../steps.ts';
+import type { CallTry } from './tries.ts';
+
+/** What the readers of this folder share. */
+export interface SequenceSource extends RunNarration {
+  /** Without its steps. */
+  stage: Stage;
+  tries: ReadonlyMap<Transfer, CallTry>;
+}
+
+/** A row, before repeats are folded. */
+export interface SequenceEntry {
+  /** Its text has no number of a try yet. */
+  row: SequenceRow;
+  /** Its place among the records of the trace. */
+  seq: number;
+  /** Entries with the same key repeat each other. */
+  key: string;
+  /** A turning point, such as a fault. No loop includes it, unless the run has too many like it. */
+  isLandmark?: boolean;
+  /** Many processes share its column, so it is counted. */
+  isOfCrowd?: boolean;
+  /** What several of its kind are called, if their texts differ. */
+  kind?: string;
+  /** For a call that may be retried. */
+  attempt?: CallTry | undefined;
+}
+
+/** A period, before it is placed among the rows. Without `to`, it lasts until the end. */
+export interface TimedPeriod extends Pick<SequencePeriod, 'column' | 'look' | 'legend'> {
+  from: Instant;
+  to: Instant | undefined;
+}
+
+/** Everything that one reader has found. */
+export interface SequenceFindings {
+  entries: SequenceEntry[];
+  periods: TimedPeriod[];
+}
+
+export function noteEntry(
+  { atMs, seq }: Instant,
+  column: string,
+  look: NoteRow['look'],
+  text: string,
+  more?: Partial<SequenceEntry>,
+): SequenceEntry {
+  const row: NoteRow = { is: 'note', atMs, seqs: [seq, seq], column, look, text };
+  return { row, seq, key: `${column} ${look} ${more?.kind ?? text}`, ...more };
+}

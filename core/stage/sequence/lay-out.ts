@@ -1,0 +1,159 @@
+/** Turns folded entries into numbered rows, and places loops and periods among them. */
+import { bisect } from '../../collections/bisect.ts';
+import { columnsOf, type Sequence, type SequencePeriod, type SequenceRow } from '../../frame/sequence/sequence.ts';
+import type { Instant } from '../../frame/stage/track.ts';
+import { formatCount } from '../../text/count.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { noteEntry, type SequenceEntry, type TimedPeriod } from './entry.ts';
+import { type Folded, type FoldedLoop, type FoldedRow, rowsIn } from './fold.ts';
+import { loopText } from './loop-text.ts';
+
+interface PlacedRow {
+  row: SequenceRow;
+  seq: number;
+  /** From the outermost inwards. */
+  loops: readonly FoldedLoop[];
+}
+
+export function layOut(
+  folded: readonly Folded[],
+  periods: readonly TimedPeriod[],
+): Pick<Sequence, 'rows' | 'loops' | 'periods'> {
+  const all = rowsIn(folded).flatMap(({ entries }) => entries);
+  const placed = folded.flatMap((node) => placedRows(node, [], all));
+  const waits = waitsBefore(folded);
+  for (const { entry, loops } of waits)
+    placed.splice(
+      bisect(placed, ({ seq }) => seq > entry.seq),
+      0,
+      { ...entry, loops },
+    );
+  const loops = [...new Set(placed.flatMap((row) => row.loops))].map((loop) => ({
+    first: placed.findIndex((row) => row.loops.includes(loop)),
+    last: placed.findLastIndex((row) => row.loops.includes(loop)),
+    text: loopText(loop),
+  }));
+  const unordered = placed.map((row) => row.loops.some(({ times }) => times === undefined));
+  const isReadable = ({ look, from, to }: SequencePeriod): boolean =>
+    look !== 'works' || !(unordered[from] || unordered[to]);
+  return {
+    rows: placed.map(({ row }) => row),
+    loops,
+    periods: [...periods, ...waits.map(({ period }) => period)]
+      .flatMap((period) => (period.look === 'works' ? placeWork : placePeriod)(period, placed))
+      .filter(isReadable),
+  };
+}
+
+/** @param all the entries of the run. */
+function placedRows(node: Folded, loops: readonly FoldedLoop[], all: readonly SequenceEntry[]): PlacedRow[] {
+  if (node.is === 'loop') {
+    const rows = node.body.flatMap((inner) => placedRows(inner, [...loops, node], all));
+    return node.times === undefined ? sharingOneTime(rows) : rows;
+  }
+  const first = node.entries[0]!;
+  const seqs: SequenceRow['seqs'] = [Math.floor(first.row.seqs[0]), Math.floor(node.entries.at(-1)!.row.seqs[1])];
+  const text = textOfRow(node, loops.at(-1));
+  const multiplied = loops.at(-1)?.times === undefined ? undefined : runningCount(node, all);
+  return [{ row: { ...first.row, seqs, text, ...multiplied }, seq: first.seq, loops }];
+}
+
+/** Counted rows have no order in time, so all are dated from the first of them. */
+function sharingOneTime(rows: readonly PlacedRow[]): PlacedRow[] {
+  const inTime = rows.toSorted((a, b) => a.seq - b.seq);
+  return rows.map((placed, index) => ({
+    ...placed,
+    seq: inTime[index]!.seq,
+    row: { ...placed.row, atMs: inTime[0]!.row.atMs },
+  }));
+}
+
+const mostCopies = 5;
+
+/** Where retries multiply, a service gets more calls than its caller has tries. */
+function runningCount(
+  { entries }: FoldedRow,
+  all: readonly SequenceEntry[],
+): { text: string; copies: number } | undefined {
+  const { key, attempt } = entries[0]!;
+  const same = all.filter((entry) => entry.key === key);
+  const { length } = entries;
+  if (
+    attempt?.limit === undefined ||
+    same.length <= attempt.limit ||
+    entries.every((entry) => entry.attempt?.number === 1)
+  )
+    return undefined;
+  const first = same.indexOf(entries[0]!) + 1;
+  const text =
+    length === same.length ? `call (${length} in all)` : `calls ${first} to ${first + length - 1} of ${same.length}`;
+  return { text, copies: length <= mostCopies ? length : 1 };
+}
+
+function textOfRow({ entries }: FoldedRow, loop: FoldedLoop | undefined): string {
+  const { row, kind = row.text, attempt } = entries[0]!;
+  const text = entries.every((entry) => entry.row.text === row.text) ? row.text : kind;
+  const { number, limit } = attempt ?? {};
+  if (loop && loop.times === undefined && entries.length > 1) {
+    const count = formatCount(entries.length);
+    return row.is === 'note'
+      ? `${text} (${entries.length === 2 ? 'twice' : `${count} times`})`
+      : `${count} × ${(number ?? 1) > 1 ? 'retry' : text}`;
+  }
+  if (number === undefined || entries.some((entry) => entry.attempt?.number !== number)) return text;
+  const which = `try ${number}${limit === undefined ? '' : ` of ${limit}`}`;
+  return text === 'call' ? which : `${which}: ${text}`;
+}
+
+/** A loop's heading tells the waits between its own rounds. */
+function waitsBefore(
+  nodes: readonly Folded[],
+  loops: readonly FoldedLoop[] = [],
+): { entry: SequenceEntry; loops: readonly FoldedLoop[]; period: TimedPeriod }[] {
+  return nodes.flatMap((node, place) => {
+    if (node.is === 'loop') return node.times === undefined ? [] : waitsBefore(node.body, [...loops, node]);
+    const { row, attempt } = node.entries[0]!;
+    if (!attempt?.wait) return [];
+    const { from, to } = attempt.wait;
+    const column = columnsOf(row)[0]!;
+    // After the timeout or the error that it follows.
+    const start = { atMs: from.atMs, seq: from.seq + 0.9 };
+    const entry = noteEntry(start, column, 'wait', `Backs off for ${formatDuration(to.atMs - from.atMs)}`);
+    entry.row.seqs = [from.seq, from.seq];
+    return {
+      entry,
+      loops: place === 0 ? loops.slice(0, -1) : loops,
+      period: { column, look: 'waits', from: start, to },
+    };
+  });
+}
+
+/** Work is drawn only if both its request and its reply are. */
+function placeWork({ from, to, ...period }: TimedPeriod, placed: readonly PlacedRow[]): SequencePeriod[] {
+  const rowAt = (instant: Instant | undefined, end: 'from' | 'to'): number =>
+    placed.findIndex(({ row, seq }) => seq === instant?.seq && row.is === 'message' && row[end] === period.column);
+  const request = rowAt(from, 'to');
+  const reply = request < 0 ? -1 : rowAt(to, 'from');
+  return reply > request ? [{ ...period, from: request, to: reply }] : [];
+}
+
+/** A message and what it starts or ends are this close in time. */
+const promptMs = 100;
+
+/** @returns nothing for a period that lies between two rows, as it does in the later rounds of a loop. */
+function placePeriod({ from, to, ...period }: TimedPeriod, placed: readonly PlacedRow[]): SequencePeriod[] {
+  const placeOf = (instant: Instant, isEnd: boolean): number => {
+    const next = bisect(placed, ({ seq }) => seq >= instant.seq);
+    const touches = (index: number, end: 'from' | 'to'): boolean => {
+      const row = placed[index]?.row;
+      const isOwn = row?.is === 'note' ? row.column === period.column : row?.[end] === period.column;
+      return isOwn && Math.abs(row!.atMs - instant.atMs) < promptMs;
+    };
+    if (placed[next]?.seq === instant.seq && (touches(next, 'to') || touches(next, 'from'))) return next;
+    if (isEnd && period.look !== 'waits' && placed[next]?.row.is === 'message' && touches(next, 'from')) return next;
+    if (placed[next - 1]?.row.is === 'message' && touches(next - 1, 'to')) return next - 1;
+    return isEnd && touches(next, 'from') ? next : next - 0.5;
+  };
+  const place = { from: placeOf(from, false), to: to ? placeOf(to, true) : placed.length - 0.5 };
+  return place.from < place.to ? [{ ...period, ...place }] : [];
+}

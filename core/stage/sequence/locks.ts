@@ -1,0 +1,207 @@
+/** Who holds, waits and is mistaken, how a lock is lost, and what a store does with a write. */
+import { shownToken } from '../../facts/fencing-numbers.ts';
+import { grantsOf } from '../../facts/holdings.ts';
+import { noticeableMs } from '../../facts/overlaps.ts';
+import { expiriesOf, sessionRecordsOf, sessionsOf } from '../../facts/sessions.ts';
+import { endMsOf, type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
+import { writesOf } from '../../facts/writes.ts';
+import type { CardBox, Status } from '../../frame/stage/stage.ts';
+import { type Instant, valueAt } from '../../frame/stage/track.ts';
+import { formatDuration } from '../../text/duration.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
+import type { RecordOf } from '../../trace/record.ts';
+import { checkedToken } from '../steps/labels.ts';
+import {
+  noteEntry,
+  type SequenceEntry,
+  type SequenceFindings,
+  type SequenceSource,
+  type TimedPeriod,
+} from './entry.ts';
+
+export function readLocks(source: SequenceSource): SequenceFindings {
+  const contenders = contendersOf(source);
+  const periods = contenders.flatMap((card) => standingsOf(source, card));
+  const entries = [
+    ...periods.flatMap((period, index) => standingNote(source, period, periods[index - 1])),
+    ...workNotes(source),
+    ...expiriesOf(source.run.trace).flatMap((expiry, index, all) =>
+      // Every server of an ensemble records it.
+      all.findIndex(({ record }) => record.session === expiry.record.session) === index
+        ? expiryNote(source, expiry)
+        : [],
+    ),
+    ...stepsWith(source.run.trace, 'ended').flatMap((step) => takenAwayNote(source, step)),
+    ...storeNotes(source),
+  ];
+  return { entries, periods };
+}
+
+const holdingMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', 'lease', 'registrar'];
+
+/** @returns the cards whose bars show what they hold. */
+export function contendersOf({ cast }: SequenceSource): CardBox[] {
+  const boxes = new Set(holdingMachines.flatMap((machine) => [...cast.boxesWith(machine)]));
+  return cast.boxes.filter((box): box is CardBox => box.kind === 'card' && boxes.has(box));
+}
+
+type Standing = 'holds' | 'waits' | 'doubts' | 'mistaken';
+
+function legendOf({ cast }: SequenceSource, card: CardBox): Record<Standing, string> {
+  if (cast.boxesWith('election').has(card))
+    return {
+      holds: 'leads',
+      waits: 'waits to be elected',
+      doubts: 'may no longer lead',
+      mistaken: 'wrongly thinks it leads',
+    };
+  if (cast.boxesWith('registrar').has(card))
+    return { holds: 'is listed', waits: 'waits', doubts: 'may not be listed', mistaken: 'wrongly thinks it is listed' };
+  const held = cast.heldBy(card.id);
+  return {
+    holds: `holds ${held}`,
+    waits: `waits for ${held}`,
+    doubts: `may have lost ${held}`,
+    mistaken: `wrongly thinks it holds ${held}`,
+  };
+}
+
+function standingOf(
+  { belief, isFalse, tone }: Status,
+  before: Standing | undefined,
+  isHung: boolean,
+): Standing | undefined {
+  if (belief !== undefined) return isFalse ? 'mistaken' : 'holds';
+  // A waiter that checks the queue again is still waiting, and a holder whose work hangs still holds.
+  if (isHung || (tone === 'calls' && before === 'waits')) return before;
+  return tone === 'waits' ? 'waits' : tone === 'doubtful' ? 'doubts' : undefined;
+}
+
+function standingsOf(source: SequenceSource, card: CardBox): TimedPeriod[] {
+  const legend = legendOf(source, card);
+  const periods: TimedPeriod[] = [];
+  let current: Standing | undefined;
+  for (const [atMs, seq, status] of card.status) {
+    const now = { atMs, seq };
+    const look = standingOf(status, current, valueAt(card.condition, now) === 'hung');
+    if (look === current) continue;
+    if (current) periods.at(-1)!.to = now;
+    if (look) periods.push({ column: card.id, look, legend: legend[look], from: now, to: undefined });
+    current = look;
+  }
+  const endMs = endMsOf(source.run.trace);
+  const doesHarm = card.status.some(([, , { isFalse, tone }]) => isFalse && tone === 'harm');
+  return periods
+    .filter(({ look, from, to }) => look === 'holds' || (to?.atMs ?? endMs) - from.atMs >= noticeableMs)
+    .map((period) => (doesHarm && period.look === 'mistaken' ? { ...period, look: 'harms' } : period));
+}
+
+/** A frozen process gets its note when it wakes up. */
+function standingNote({ cast }: SequenceSource, period: TimedPeriod, before: TimedPeriod | undefined): SequenceEntry[] {
+  const { column, look, from, legend = '' } = period;
+  if ((look !== 'mistaken' && look !== 'harms') || valueAt(cast.boxOf(column)!.condition, from) === 'frozen') return [];
+  const hasHeld = before?.column === column && before.look === 'holds';
+  // It follows the note on why the belief has become false.
+  const after = { ...from, seq: from.seq + 0.5 };
+  return [
+    noteEntry(after, column, 'risk', legend.replace('wrongly', hasHeld ? 'Still' : 'Wrongly'), { isLandmark: true }),
+  ];
+}
+
+function workNotes({ run, cast }: SequenceSource): SequenceEntry[] {
+  const workers = ['errand', 'lockHolder'].flatMap((machine) => cast.addressesOf(machine));
+  return workers.flatMap((address) =>
+    stepsOf(run.trace, address).flatMap((step) => {
+      const box = cast.boxOf(address);
+      const dueMs = Object.entries(step.set ?? {}).find(([timer]) => timer.startsWith('work@'))?.[1];
+      if (dueMs === undefined || dueMs === step.atMs || box?.kind !== 'card') return [];
+      return noteEntry(step, box.id, 'plain', `Starts ${formatDuration(dueMs - step.atMs)} of work`);
+    }),
+  );
+}
+
+function expiryNote(
+  { run, cast, episodes }: SequenceSource,
+  { who, record }: { who: string; record: RecordOf<'session'> },
+): SequenceEntry[] {
+  const box = cast.boxOf(who);
+  const server = cast.boxOf(record.actor);
+  if (!box || !server) return [];
+  const { first, changes } = episodes.bySeq[record.seq]!;
+  const paths = changes.flatMap((change) =>
+    change.kind === 'znode' && change.owner === record.session ? change.path : [],
+  );
+  const wasHeld = grantsOf(run.trace).some(({ step }) =>
+    step.effects.some(({ path }) => paths.includes(path as string)),
+  );
+  const held = cast.boxesWith('election').has(box) ? 'the lead' : cast.heldBy(who);
+  const gone = paths.length === 0 ? '' : `, which deletes ${cast.znodeName(paths[0]!)}`;
+  const timeout = formatDuration(sessionsOf(run.trace).leaseMs.get(who) ?? 0);
+  const cause = first.kind === 'fault' ? 'By force' : `No heartbeat within the ${timeout} timeout`;
+  const opened = sessionRecordsOf(run.trace, who).findLast(
+    ({ change, seq }) => change === 'opened' && seq < record.seq,
+  );
+  const session = `${cast.name(who)}’s ${opened && opened.session !== record.session ? 'old ' : ''}session`;
+  const text = `${cause}: ${session} expires${wasHeld ? `, and it loses ${held}` : gone}`;
+  return [noteEntry(record, server.id, 'wait', text, { isLandmark: true, kind: 'A session expires' })];
+}
+
+/** A lock service or a grantor ends a holder's term. */
+function takenAwayNote({ run, cast }: SequenceSource, step: Step): SequenceEntry[] {
+  const { actor, atMs, seq, effects, event } = step;
+  const ended = effects.find(({ type }) => type === 'ended');
+  const holder = textOf(ended, 'holder');
+  const box = cast.boxOf(actor);
+  if (holder === undefined || !box || event.type === 'release' || textOf(ended, 'why') === 'released') return [];
+  const loses = `${cast.name(holder)} loses ${cast.heldBy(holder)}`;
+  const start = stepsOf(run.trace, actor).findLast((own) => own.seq < seq && beginsTerm(own));
+  const since = formatDuration(atMs - (start?.atMs ?? 0));
+  const causes: Record<string, string> = {
+    expired: `The TTL runs out after ${since}`,
+    takenOver: `Not renewed for ${since}`,
+    closed: 'The connection is closed',
+    forgotten: 'Forgets who holds it',
+  };
+  const cause = causes[textOf(ended, 'why') ?? (event.type.startsWith('xstate.after') ? 'expired' : '')];
+  const text = cause === undefined ? run.capitalize(loses) : `${cause}: ${loses}`;
+  return [noteEntry(step, box.id, 'wait', text, { isLandmark: true })];
+}
+
+function beginsTerm({ effects }: Step): boolean {
+  return effects.some(({ type, message }) => type === 'leased' || textOf(message, 'type') === 'renewed');
+}
+
+function storeNotes(source: SequenceSource): SequenceEntry[] {
+  const { run, cast } = source;
+  const stores = ['resource', 'guardedStore', 'report'].flatMap((machine) => cast.addressesOf(machine));
+  const harmed = new Set(run.harms.map(({ seq }) => seq));
+  return stores.flatMap((store) => {
+    const column = cast.boxOf(store)?.id;
+    let highest: number | undefined;
+    return writesOf(run.trace, store).flatMap(({ step, who, isAccepted, lateAfter, overwrites, ...write }) => {
+      const token = checkedToken(cast, store, write.token);
+      const note = (at: Instant, look: 'plain' | 'guard' | 'harm', text: string): SequenceEntry[] =>
+        column === undefined ? [] : [noteEntry(at, column, look, text)];
+      if (!isAccepted) return note(step, 'guard', refusalText(source, step, token));
+      if (overwrites && harmed.has(step.seq))
+        return note(
+          step,
+          'harm',
+          `overwrites ${cast.name(overwrites.who)}’s update, which ${cast.name(who)} never read`,
+        );
+      if (lateAfter !== undefined && harmed.has(step.seq))
+        return note(step, 'harm', `accepts the late write, and overwrites ${cast.name(lateAfter)}’s data`);
+      if (token === highest) return [];
+      highest = token;
+      return token === undefined ? [] : note(step, 'plain', `Remembers token ${token} as the highest`);
+    });
+  });
+}
+
+function refusalText({ run }: SequenceSource, { effects }: Step, token: number | undefined): string {
+  const latest = shownToken(run.trace, effects.map(({ message }) => numberOf(message, 'latest')).find(Boolean));
+  const isOlder = token !== undefined && latest !== undefined && token < latest;
+  return isOlder
+    ? `Token ${token} is older than ${latest}: refuses the write, and keeps the newer data`
+    : 'Refuses the write';
+}

@@ -1,0 +1,49 @@
+import { counted } from '../../text/count.ts';
+import { formatDuration } from '../../text/duration.ts';
+import type { SequenceEntry } from './entry.ts';
+import { type FoldedLoop, rowsIn } from './fold.ts';
+
+/** @returns a loop's heading: `3 tries, waiting 1 s, then 2 s`, `12 times, every 2.5 s`. */
+export function loopText({ times, body }: FoldedLoop): string {
+  const rows = rowsIn(body);
+  if (times === undefined) {
+    const moments = rows.flatMap(({ entries }) => [entries[0]!.row.atMs, entries.at(-1)!.row.atMs]);
+    return `for ${formatDuration(Math.max(...moments) - Math.min(...moments))}`;
+  }
+  const lead = body.find((node) => node.is === 'row');
+  const entries = lead?.entries ?? [];
+  const numbers = entries.slice(0, times).map(({ attempt }) => attempt?.number ?? NaN);
+  if (numbers.length > 0 && numbers.every((number, index) => number === numbers[0]! + index))
+    return triesText(entries, times);
+  const gaps = entries.slice(1, times).map(({ row }, index) => row.atMs - entries[index]!.row.atMs);
+  const meanMs = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
+  const count = times === 2 ? 'twice' : counted(times, 'times');
+  if (!(meanMs >= 1)) return count;
+  const isRegular = gaps.every((gap) => Math.abs(gap - meanMs) <= 0.05 * meanMs + 15);
+  return isRegular ? `${count}, every ${roughly(meanMs)}` : `${count} in ${formatDuration(meanMs * gaps.length)}`;
+}
+
+/** Message delays blur a period by a few milliseconds. */
+function roughly(ms: number): string {
+  return formatDuration(Number(ms.toPrecision(2)));
+}
+
+/** @param entries the tries of every round of the loops around this one. */
+function triesText(entries: readonly SequenceEntry[], times: number): string {
+  const { number = 1, limit } = entries[0]!.attempt!;
+  const range = `tries ${number} to ${number + times - 1}${limit === undefined ? '' : ` of ${limit}`}`;
+  const tries = number === 1 && times === limit ? `${times} tries` : range;
+  const waits = entries.flatMap(({ attempt: own }, index) =>
+    own?.wait && index % times > 0 ? own.wait.to.atMs - own.wait.from.atMs : [],
+  );
+  return [tries, waitsText(waits, times - 1)].filter(Boolean).join(', ');
+}
+
+function waitsText(waitsMs: readonly number[], perRound: number): string {
+  const waits = waitsMs.map(formatDuration);
+  if (waits.length === 0) return '';
+  if (new Set(waits).size === 1) return `${waits[0]} apart`;
+  const isSameEachRound = waits.every((wait, index) => wait === waits[index % perRound]);
+  if (perRound <= 3 && isSameEachRound) return `backing off ${waits.slice(0, perRound).join(', then ')}`;
+  return `backing off ${formatDuration(Math.min(...waitsMs))} to ${formatDuration(Math.max(...waitsMs))}`;
+}

@@ -1,0 +1,111 @@
+/** Notes in the stage's words, for the changes and harms that no other reader of this folder shows. */
+import type { Harm } from '../../check/harm.ts';
+import type { Transfer } from '../../facts/messages.ts';
+import { type Instant, valueAt } from '../../frame/stage/track.ts';
+import { capitalize } from '../../text/sentence.ts';
+import { operationOf } from '../../trace/fields.ts';
+import type { Episode } from '../steps/episodes.ts';
+import { tellCue } from '../steps/tell-faults.ts';
+import type { StepCandidate } from '../steps/tell.ts';
+import { reactionOf } from '../steps/telling.ts';
+import { noteEntry, type SequenceEntry, type SequenceSource } from './entry.ts';
+import { contendersOf } from './locks.ts';
+import { messageOfHarm } from './messages.ts';
+
+type Shown = ReadonlySet<Transfer | undefined>;
+
+/** @param notes those of the other readers. @param shown the messages that have an arrow. */
+export function narratedNotes(source: SequenceSource, notes: readonly SequenceEntry[], shown: Shown): SequenceEntry[] {
+  const { run, episodes, candidates } = source;
+  const episodesOf = (entries: readonly SequenceEntry[]): Set<Episode | undefined> =>
+    new Set(entries.map(({ row }) => episodes.bySeq[Math.floor(row.seqs[0])]));
+  const noted = episodesOf(notes);
+  const harmNoted = episodesOf(notes.filter(({ row }) => row.look === 'harm'));
+  // Where many calls fail, their errors are the marks.
+  const manyFail = run.harms.filter(({ kind }) => kind === 'failed-call').length > 1;
+  const needsNote = (harm: Harm): boolean =>
+    !harmNoted.has(episodes.bySeq[harm.seq]) &&
+    !(manyFail && harm.kind === 'failed-call' && shown.has(messageOfHarm(source, harm)));
+  const contenders = new Set<unknown>(contendersOf(source));
+  const changes = candidates
+    .filter(({ told }) => told.rank === 'change' || told.rank === 'always')
+    .flatMap((candidate) => {
+      const { episode, box } = candidate;
+      const isFault = episode.first.kind === 'fault' || tellCue(source.cast, episode) !== undefined;
+      if (contenders.has(box) && !isFault) return contenderNote(source, candidate);
+      if (noted.has(episode)) return [];
+      return isFault ? faultNote(source, candidate) : changeNote(source, candidate, shown);
+    });
+  const values = valueNotes(source, shown).filter(({ seq }) => !noted.has(episodes.bySeq[seq]));
+  return [...changes, ...values, ...run.harms.filter(needsNote).flatMap((harm) => harmNote(source, harm))];
+}
+
+/** It stands after the message that causes it, and before those that it causes. */
+function noteOn({ episode: { first, received }, box }: StepCandidate, text: string): SequenceEntry {
+  const place = { atMs: first.atMs, seq: first.seq + (received ? 0.5 : 0) };
+  return noteEntry(place, box.id, 'plain', text, { isLandmark: true });
+}
+
+function sentenceOf({ run }: SequenceSource, { told }: StepCandidate): string {
+  return run.capitalize(told.text).replace(/\.$/, '');
+}
+
+function isHeartbeat({ told }: StepCandidate): boolean {
+  return told.transfers.some(({ body }) => operationOf(body) === 'ping');
+}
+
+function changeNote(source: SequenceSource, candidate: StepCandidate, shown: Shown): SequenceEntry[] {
+  const { episode, told, box, harms } = candidate;
+  const isLoss = episode.first.kind === 'lost' && shown.has(episode.received);
+  const isOnlyHarm = harms.some(({ kind, text }) => kind === 'failed-call' || text === told.text);
+  if (isHeartbeat(candidate) || isLoss || isOnlyHarm || box.kind === 'crowd') return [];
+  if (told.transfers.length === 0 || !told.transfers.every((transfer) => shown.has(transfer)))
+    return [noteOn(candidate, sentenceOf(source, candidate))];
+  // Arrows need no sentence that repeats them, but they don't say what a process makes of them.
+  const statuses = box.kind === 'card' ? box.status : [];
+  const status = statuses.findLast(([, seq]) => source.episodes.bySeq[seq] === episode);
+  if (status) return [noteOn(candidate, capitalize(status[2].text))];
+  return harms.length > 0 ? [] : [noteOn(candidate, sentenceOf(source, candidate))];
+}
+
+function faultNote(source: SequenceSource, candidate: StepCandidate): SequenceEntry[] {
+  const { first } = candidate.episode;
+  // The message that such a fault loses has its own cross.
+  if (first.kind === 'fault' && first.fault.type === 'cut') return [];
+  const look = first.kind === 'fault' && first.change === 'ends' ? 'plain' : 'fault';
+  return [noteEntry(first, candidate.box.id, look, sentenceOf(source, candidate), { isLandmark: true })];
+}
+
+/** A contender's bars show what it believes. They don't show that it gives up, or why it keeps its lock while it hangs. */
+function contenderNote(source: SequenceSource, candidate: StepCandidate): SequenceEntry[] {
+  const { episode, box } = candidate;
+  if (isHeartbeat(candidate) && valueAt(box.condition, episode.last) === 'hung')
+    return [noteOn(candidate, sentenceOf(source, candidate))];
+  const reaction = reactionOf(source.cast, episode, box.id);
+  const isDoubt = episode.steps.some(({ effects }) => effects.some(({ type }) => type === 'doubted'));
+  const stops = reaction?.does === 'gives up' || reaction?.does === 'steps down';
+  return reaction?.kind !== 'loses' || (isDoubt && !stops) ? [] : [noteOn(candidate, capitalize(reaction.does))];
+}
+
+/** What a store holds after a message has changed it. */
+function valueNotes({ cast, episodes }: SequenceSource, shown: Shown): SequenceEntry[] {
+  return cast.boxes.flatMap((box) => {
+    const part = box.kind === 'panel' ? box.parts.find((own) => own.is === 'value' || own.is === 'stock') : undefined;
+    return (part?.value ?? []).flatMap(([atMs, seq, { text }], index) => {
+      const { received } = episodes.bySeq[seq] ?? {};
+      const isChanged = index > 0 && text !== part!.value[index - 1]![2].text;
+      const isByMessage = shown.has(received) && cast.boxOf(received!.to) === box && received!.body.type !== 'call';
+      return isChanged && isByMessage
+        ? noteEntry({ atMs, seq }, box.id, 'plain', `Now: ${text}`, { kind: 'Changes' })
+        : [];
+    });
+  });
+}
+
+function harmNote({ run, cast, episodes }: SequenceSource, harm: Harm): SequenceEntry[] {
+  const { seq, kind, victim, text } = harm;
+  const box = cast.boxOf(victim) ?? cast.boxOf(run.trace.records[seq]?.actor ?? '') ?? cast.boxes[0];
+  // It follows the messages of its own step, and a deadlock the request that closes the circle.
+  const cause: Instant = (kind === 'deadlock' && episodes.bySeq[seq]?.sent.at(-1)?.ended) || harm;
+  return box ? [noteEntry({ atMs: cause.atMs, seq: cause.seq + 0.75 }, box.id, 'harm', text.replace(/\.$/, ''))] : [];
+}

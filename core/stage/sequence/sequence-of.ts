@@ -1,0 +1,106 @@
+/**
+ * The sequence diagram of a run.
+ *
+ *   records ──messages, faults, locks, calls, narrated──▶ entries and periods ──fold.ts──▶ loops ──lay-out.ts──▶ rows
+ */
+import { columnsOf, type Sequence } from '../../frame/sequence/sequence.ts';
+import type { Stage } from '../../frame/stage/stage.ts';
+import { finishedStage } from '../hindsight.ts';
+import type { Run } from '../run.ts';
+import { narrationOf } from '../steps.ts';
+import { lastSentence } from '../steps/bookends.ts';
+import { tellHarms } from '../steps/tell-harms.ts';
+import { readCalls } from './calls.ts';
+import { noteEntry, type SequenceEntry, type SequenceSource } from './entry.ts';
+import { readFaults } from './faults.ts';
+import { fold } from './fold.ts';
+import { layOut } from './lay-out.ts';
+import { readLocks } from './locks.ts';
+import { readMessages } from './messages.ts';
+import { narratedNotes } from './narrated.ts';
+import { outcomeOfCall } from './outcome.ts';
+import { triesOf } from './tries.ts';
+
+/** What only a text's author knows. */
+export interface AuthorsWords {
+  notes?: readonly { atMs: number; text: string }[] | undefined;
+  /** The verdicts on what the author expects. */
+  verdict?: string | undefined;
+  clockMs?: number | undefined;
+}
+
+export function sequenceOf(run: Run, { notes = [], verdict, clockMs }: AuthorsWords = {}): Sequence {
+  const stage = finishedStage(run);
+  const narration = narrationOf(run, stage.boxes);
+  const { cast, episodes, candidates } = narration;
+  const source: SequenceSource = { ...narration, run: cast.run, stage, tries: triesOf(cast, episodes.transfers) };
+  const messages = readMessages(source);
+  const found = [readFaults(source), readLocks(source), readCalls(source)];
+  const own = found.flatMap(({ entries }) => entries);
+  // Of two entries at one record, the note is the cause of the message.
+  const entries = [...own, ...narratedNotes(source, own, messages.shown), ...messages.entries].sort(
+    (a, b) => a.seq - b.seq,
+  );
+  markFirstHarms(entries);
+  for (const note of notes) addRemark(entries, note, stage);
+  const laidOut = layOut(
+    fold(entries),
+    [messages, ...found].flatMap(({ periods }) => periods),
+  );
+  const used = new Set(laidOut.rows.flatMap(columnsOf));
+  const ending =
+    run.verdict ??
+    outcomeOfCall(source) ??
+    verdict ??
+    (tellHarms(cast, run.harms).join(' ') || cast.run.capitalize(lastSentence(cast, candidates)));
+  return {
+    ...laidOut,
+    columns: inColumnOrder(source).flatMap(({ id, name }) => (used.has(id) ? { id, name } : [])),
+    periods: laidOut.periods.filter(({ column }) => used.has(column)),
+    outcome: { text: ending, isHarm: run.harms.length > 0 },
+    ...(messages.omitted && { omitted: messages.omitted }),
+    clockMs,
+  };
+}
+
+/** Harm is marked where it first happens, even if it then repeats. */
+function markFirstHarms(entries: readonly SequenceEntry[]): void {
+  const seen = new Set<string>();
+  for (const entry of entries) {
+    if (entry.row.is !== 'note' || entry.row.look !== 'harm' || seen.has(entry.key)) continue;
+    seen.add(entry.key);
+    entry.isLandmark = true;
+  }
+}
+
+/** A remark at the time of a fault says what the fault was, and stands in its column. */
+function addRemark(entries: SequenceEntry[], { atMs, text }: { atMs: number; text: string }, { boxes }: Stage): void {
+  const fault = entries.findIndex(({ row }) => row.look === 'fault' && Math.abs(row.atMs - atMs) <= 0.5);
+  const before = fault >= 0 ? fault : entries.findLastIndex(({ row }) => row.atMs <= atMs);
+  const neighbour = entries[Math.max(0, before)];
+  const column = neighbour ? columnsOf(neighbour.row)[0]! : boxes[0]!.id;
+  const place = { atMs: entries[fault]?.row.atMs ?? atMs, seq: entries[before]?.seq ?? 0 };
+  entries.splice(before + 1, 0, noteEntry(place, column, 'remark', text, { isLandmark: true, key: `${atMs} ${text}` }));
+}
+
+/** Calls go from left to right. A lock service stands among its clients, so that few arrows cross another lifeline. */
+function inColumnOrder({ stage: { boxes, wires }, cast }: SequenceSource): Stage['boxes'] {
+  const depths = new Map(boxes.map(({ id }) => [id, 0]));
+  // No chain of calls is longer than the number of boxes.
+  for (let round = 0; round < boxes.length; round++)
+    for (const {
+      between: [caller, callee],
+    } of wires)
+      depths.set(callee, Math.max(depths.get(callee)!, depths.get(caller)! + 1));
+  const ordered = boxes.toSorted((a, b) => depths.get(a.id)! - depths.get(b.id)!);
+  const callersOf = (id: string) =>
+    ordered.filter((box) => wires.some(({ between }) => between[0] === box.id && between[1] === id));
+  const grantors = [...cast.boxesWith('lockService'), ...cast.boxesWith('leaseGrantor')];
+  const [shared, another] = ordered.filter(
+    (box) => (box.kind === 'zookeeper' || grantors.includes(box)) && callersOf(box.id).length > 1,
+  );
+  if (!shared || another) return ordered;
+  const callers = callersOf(shared.id);
+  const others = ordered.filter((box) => box !== shared);
+  return others.toSpliced(others.indexOf(callers[Math.floor(callers.length / 2)]!), 0, shared);
+}
