@@ -1,10 +1,9 @@
 /**
- * Redraws the pictures in docs/. It needs the built site.
+ * Redraws the pictures in docs/ that aren't a fence's. It needs the built site.
  *
  *   npm run readme-picture
  */
-import { execFileSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { svgFile } from '../core/frame/figure/in-page.ts';
 import { markupOf } from '../core/frame/figure/svg.ts';
 import { storyBeats } from '../core/node/views/package-data.ts';
@@ -18,10 +17,6 @@ await withSite(async (browser, origin) => {
   await playBeat(page);
   await page.screenshot({ path: 'docs/lesson.png' });
 });
-
-const fenceLine = readFileSync('README.md', 'utf8').split('\n').indexOf('```zootrope') + 1;
-const figureArguments = ['figure', 'README.md', '--line', String(fenceLine), '--out', 'docs/figure.svg'];
-execFileSync(process.execPath, ['dist/core/node/cli.js', ...figureArguments], { stdio: 'inherit' });
 
 const drawing = stillOf(posterPlay(retries, storyBeats(retries)), { width: 752, height: 310 });
 writeFileSync('docs/stage.svg', `${markupOf(svgFile(drawing, { title: retries.title }))}\n`);

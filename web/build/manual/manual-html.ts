@@ -24,8 +24,8 @@ export interface Section {
   html: string;
 }
 
-/** A picture under a fence and its verdict is for GitHub. The site draws the fence itself. */
-const fenceWithPicture = /(```zootrope\n[^`]*```\n\n> .*\n\n)!\[.*/g;
+/** A picture under a fence, or under its verdict, is for GitHub. The site draws the fence itself. */
+const fenceWithPicture = /(```zootrope\n[^`]*```\n\n(?:> .*\n\n)?)!\[.*/g;
 
 /**
  * @returns a page of the manual as HTML, and its sections.
