@@ -1,4 +1,3 @@
-import { wrapLines } from '../figure/shape.ts';
 import { escape, indent } from '../views/mermaid.ts';
 import {
   isBand,
@@ -9,6 +8,7 @@ import {
   type SequencePeriod,
   type SequenceRow,
 } from './sequence.ts';
+import { blockOf } from './text-block.ts';
 
 /** A frame around some rows. */
 interface MermaidBlock {
@@ -66,7 +66,7 @@ function lineOf(row: SequenceRow, time: string | undefined, idOf: (column: strin
 }
 
 function wrapped(text: string, width: number): string {
-  return wrapLines(text, width, 13).map(escape).join('<br/>');
+  return blockOf(text, width).lines.map(escape).join('<br/>');
 }
 
 /** Mermaid's frames must nest, so a band that would cross another frame is told only by its notes. @returns the outer ones first. */

@@ -1,5 +1,6 @@
 /** Freezes, crashes, outages and partitions: a band on the lifeline, with a note at each end. */
 import { recordFrom } from '../../check/harm.ts';
+import { groupBy } from '../../collections/group-by.ts';
 import { affectedBy, faultEndMs, faultRecordsOf, isEmptyFault, outagesOf } from '../../facts/faults.ts';
 import { grantsOf } from '../../facts/holdings.ts';
 import { stepsOn } from '../../facts/steps.ts';
@@ -105,7 +106,10 @@ function serviceOutagesOf({ run: { trace, actors }, cast }: SequenceSource): Dis
 
 /** A service's speed at the start of a run is a setting, and no fault. */
 function slowdownNotes({ run, cast }: SequenceSource): SequenceEntry[] {
-  return stepsOn(run.trace, 'slow').flatMap((step) => {
+  // Each of a service's machines is told.
+  const changes = groupBy(stepsOn(run.trace, 'slow'), ({ actor, atMs }) => `${participantOf(actor)} ${atMs}`);
+  return [...changes.values()].flatMap((steps) => {
+    const step = steps[0]!;
     const column = cast.boxOf(step.actor)?.id;
     const takes = `takes ${formatDuration(numberOf(step.event, 'serviceMs') ?? 0)}`;
     if (column === undefined) return [];

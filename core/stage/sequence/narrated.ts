@@ -33,11 +33,18 @@ export function narratedNotes(source: SequenceSource, notes: readonly SequenceEn
       const { episode, box } = candidate;
       const isFault = episode.first.kind === 'fault' || tellCue(source.cast, episode) !== undefined;
       if (contenders.has(box) && !isFault) return contenderNote(source, candidate);
-      if (noted.has(episode)) return [];
+      if (noted.has(episode) || isOwnCodesEnd(source, candidate)) return [];
       return isFault ? faultNote(source, candidate) : changeNote(source, candidate, shown);
     });
   const values = valueNotes(source, shown).filter(({ seq }) => !noted.has(episodes.bySeq[seq]));
-  return [...changes, ...values, ...run.harms.filter(needsNote).flatMap((harm) => harmNote(source, harm))];
+  const ownEnds = candidates.filter((candidate) => isOwnCodesEnd(source, candidate) && !noted.has(candidate.episode));
+  const ends = ownEnds.map((candidate) => ({ ...noteOn(candidate, sentenceOf(source, candidate)), isLandmark: false }));
+  return [...changes, ...ends, ...values, ...run.harms.filter(needsNote).flatMap((harm) => harmNote(source, harm))];
+}
+
+/** Somebody's own code meets a closed port, loses a stream or throws. No message shows any of that. */
+function isOwnCodesEnd({ cast }: SequenceSource, { episode: { first }, told }: StepCandidate): boolean {
+  return first.kind === 'step' && cast.machineAt(first.actor) === 'relay' && told.transfers.length === 0;
 }
 
 /** It stands after the message that causes it, and before those that it causes. */
