@@ -34,7 +34,13 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s has code th
   // Without the steps and the charts, which take longer.
   const stage = finishedStage(stagedRun(lesson, trace));
   expect(codeProblems(stage, trace, actors)).toEqual([]);
-  for (const [, { lines }] of listingsOf(stage)) expect(lines.every(({ text }) => text.startsWith('#'))).toBe(false);
+  const withoutCode = listingsOf(stage).filter(([, { lines }]) => lines.every(({ text }) => text.startsWith('#')));
+  const advice =
+    'these boxes have no code; give each a retry, breaker or timeout layer, or a listing in core/stage/code';
+  expect(
+    withoutCode.map(([id]) => id),
+    advice,
+  ).toEqual([]);
 });
 
 test.each([
