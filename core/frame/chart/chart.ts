@@ -53,9 +53,16 @@ export interface ChartArrow {
   triggers: (ChartTrigger & { source: string })[];
 }
 
-/** @returns a state's name in the machine's API, as `snapshot.matches` takes it. */
+/** @returns a state's name as `snapshot.matches` takes it, or an outcome's as the `settled` event has it. */
 export function apiName({ path }: Pick<ChartState, 'path'>): string {
-  return path.split(':')[0]!;
+  return path.split(':').at(-1)!;
+}
+
+/** @returns what a state's words add to its name: nothing for `is idle`, and `calls pass` for `is closed (calls pass)`. */
+export function wordsBeneathName(state: Pick<ChartState, 'path' | 'words'>): string[] {
+  const [, said = '', remark] = /^is ([\w -]+?)(?: \((.*)\))?$/.exec(state.words) ?? [];
+  if (said.replace(/[ -]/g, '') !== apiName(state).toLowerCase()) return [state.words];
+  return remark === undefined ? [] : [remark];
 }
 
 export function arrowKey({ from, to, isSuccess }: Omit<ChartArrow, 'triggers'>): string {

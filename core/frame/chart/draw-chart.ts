@@ -147,13 +147,20 @@ function drawState(pen: Pen, state: SceneState, { states, wording }: FlatLayout,
   pen.rect(isOccupied ? `${tone} hollow${state.wrongNames.length > 0 ? ' dashed' : ''}` : 'plate', box, 8);
   if (isOccupied) pen.rect(`${tone} under`, { ...grown(box, -2), width: (box.width - 4) * state.share }, 6);
   const [right, middle] = [box.x + box.width, box.y + box.height / 2];
+  const write = (look: string, width: number): void => {
+    if (!wording.hasNames) return writeLines(pen, look, lines, { ...box, width }, wording.fontSize);
+    const [name = '', ...words] = lines;
+    const nameBox = { ...box, width, height: box.height - words.length * chartText.line };
+    writeLines(pen, 'ink strong', [name], nameBox, wording.fontSize);
+    const wordsBox = { ...box, width, height: box.height + chartText.line };
+    writeLines(pen, isOccupied ? 'ink' : '', words, wordsBox, wording.fontSize);
+  };
   if (state.count !== undefined) {
-    writeLines(pen, isOccupied ? 'ink' : '', lines, { ...box, width: box.width - countWidth }, wording.fontSize);
+    write(isOccupied ? 'ink' : '', box.width - countWidth);
     if (isOccupied) pen.text('ink strong', [right - 7, middle], String(state.names.length), wording.fontSize, 'end');
     return;
   }
-  const text = { ...box, width: box.width - marks.filter((mark) => isInside(mark, box)).length * markPitch };
-  writeLines(pen, isOccupied ? 'ink strong' : '', lines, text, wording.fontSize);
+  write(isOccupied ? 'ink strong' : '', box.width - marks.filter((mark) => isInside(mark, box)).length * markPitch);
 }
 
 function toneOf({ doesHarm, wrongNames, tone }: SceneState): string {

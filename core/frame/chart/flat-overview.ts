@@ -1,4 +1,4 @@
-import { apiName, type ChartGraph, type ChartState } from './chart.ts';
+import { apiName, type ChartGraph, type ChartState, wordsBeneathName } from './chart.ts';
 import { type Diagram, type DiagramArrow, flatDiagram } from './diagram.ts';
 import { machineTitle } from './words.ts';
 
@@ -8,7 +8,7 @@ export function overviewOf(chart: ChartGraph, states: readonly ChartState[], arr
     path: state.path,
     tone: state.tone,
     name: apiName(state),
-    details: [state.words],
+    details: wordsBeneathName(state),
     isFinal: !chart.arrows.some(({ from }) => from === state.path),
   }));
   // A chart gives a success an arrow of its own, but a diagram has one for each pair of states.

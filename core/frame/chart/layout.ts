@@ -2,7 +2,7 @@
 import { memoizeRecent } from '../../collections/memoize-recent.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
-import { arrowKey } from './chart.ts';
+import { apiName, arrowKey, wordsBeneathName } from './chart.ts';
 import { type Grid, isBetween, placementsOn } from './grid.ts';
 import { type ChartGeometry, grown, placeLabels } from './labels.ts';
 import type { ChartOutline } from './outline.ts';
@@ -19,6 +19,8 @@ export interface FlatLayout extends ChartGeometry {
 interface Wording {
   /** By path. */
   texts: Record<string, { lines: string[]; width: number }>;
+  /** The first line of each text is the state's name in the API. */
+  hasNames: boolean;
   fontSize: number;
   width: number;
   height: number;
@@ -29,6 +31,9 @@ export const countWidth = 20;
 const gaps = { least: { x: 18, y: 17 }, most: { x: 190, y: 72 } };
 const costs = { unlabelled: 3, labelLine: 0.3, overflowPx: 2 };
 const wordings = [
+  { of: 'words', hasNames: true, fontSize: 14, wrapAt: Infinity, padding: [40, 14], cost: -2 },
+  { of: 'words', hasNames: true, fontSize: 13, wrapAt: Infinity, padding: [12, 8], cost: -1 },
+  { of: 'words', hasNames: true, fontSize: 13, wrapAt: 96, padding: [12, 8], cost: 0 },
   { of: 'words', fontSize: 15, wrapAt: Infinity, padding: [40, 17], cost: 0 },
   { of: 'words', fontSize: 14, wrapAt: Infinity, padding: [22, 15], cost: 0.7 },
   { of: 'words', fontSize: 13, wrapAt: Infinity, padding: [6, 10], cost: 1.5 },
@@ -76,12 +81,15 @@ function inFlowOrder(chart: ChartOutline): string[] {
 
 function wordingOf({ states, isCounted }: ChartOutline, style: (typeof wordings)[number]): Wording {
   const { of, fontSize, wrapAt, padding, cost } = style;
+  const hasNames = 'hasNames' in style;
   const texts = states.map((state) => {
-    const lines = wrapAt === Infinity ? [state[of]] : wrapLines(state[of], wrapAt, fontSize);
+    const wrap = (text: string): string[] => (wrapAt === Infinity ? [text] : wrapLines(text, wrapAt, fontSize));
+    const lines = hasNames ? [apiName(state), ...wordsBeneathName(state).flatMap(wrap)] : wrap(state[of]);
     return { lines, width: Math.max(...lines.map((line) => textWidth(line, fontSize, true))) };
   });
   return {
     texts: Object.fromEntries(states.map(({ path }, i) => [path, texts[i]!])),
+    hasNames,
     fontSize,
     width:
       Math.ceil(Math.max(0, ...texts.map(({ width }) => width))) + Math.max(padding[0], isCounted ? countWidth + 6 : 0),

@@ -3,8 +3,8 @@ import { wrapLabels, wrapTexts } from '../chart/diagram-text.ts';
 import { paintOf } from '../figure/paint.ts';
 import { escape, indent } from './mermaid.ts';
 
-/** Mermaid gives a label as much width as it asks for, so sentences are wrapped. */
-const wrapWidths = { state: 180, arrow: 130, note: 190 };
+/** Mermaid wraps the text of a state, but lets these grow wide. */
+const wrapWidths = { arrow: 72, note: 150 };
 
 export function mermaidDiagram(diagram: Diagram): string {
   const { root, arrows, isProse, note } = diagram;
@@ -13,7 +13,10 @@ export function mermaidDiagram(diagram: Diagram): string {
     .filter(({ from }) => !starts.has(from))
     .map(({ from, to, heading, labels, code = [] }) => {
       const words = isProse ? wrapLabels({ labels }, wrapWidths.arrow) : labels;
-      const lines = [...(heading === undefined ? [] : [bold(heading)]), ...[...words, ...code].map(escape)];
+      const lines = [
+        ...(heading === undefined ? [] : wrapTexts([heading], wrapWidths.arrow).map(bold)),
+        ...[...words, ...code].map(escape),
+      ];
       return `${from} --> ${to}${lines.length > 0 ? ': ' : ''}${lines.join('<br/>')}`;
     });
   // Mermaid ignores the colours of nested states.
@@ -39,8 +42,7 @@ function stateLines({ id, kind, name, details, code = [], children }: DiagramSta
     return [`state "${[name, ...details].map(escape).join(' · ')}" as ${id} {`, ...indent(inner), '}'];
   }
   const title = diagram.isProse && kind !== 'any' ? bold(name) : escape(name);
-  const lines = [...(diagram.isProse ? wrapTexts(details, wrapWidths.state) : details), ...code];
-  const state = `state "${[title, ...lines.map(escape)].join('<br/>')}" as ${id}`;
+  const state = `state "${[title, ...[...details, ...code].map(escape)].join('<br/>')}" as ${id}`;
   return kind === 'final' ? [state, `${id} --> [*]`] : [state];
 }
 

@@ -24,6 +24,11 @@ export function builtCharts(): StaticChart[] | undefined {
   return (charts ??= file && (JSON.parse(String(gunzipSync(readFileSync(file)))) as StaticChart[]));
 }
 
+/** For the site's build, which draws the manual's figures before it has written that file. */
+export function useCharts(built: StaticChart[]): void {
+  charts = built;
+}
+
 export function storyBeats(
   primer: Primer,
   story: string | URL = packageFile(`lessons/${primer.id}/story.md`),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { arrowKey, eventName, shownMoves } from '../../../core/frame/chart/chart.ts';
+import { arrowKey, eventName, shownMoves, wordsBeneathName } from '../../../core/frame/chart/chart.ts';
 import { remarkOf } from '../../../core/frame/chart/code.ts';
 import { statesIn } from '../../../core/frame/chart/diagram.ts';
 import { drawChart, layoutOf } from '../../../core/frame/chart/draw-chart.ts';
@@ -72,6 +72,12 @@ describe('plain words', () => {
       ['the call ends', 'is idle'],
     ]);
   });
+});
+
+test('the words beneath a name don’t repeat it', () => {
+  const beneath = (id: string) => graphOf(machineOf(id)).states.slice(0, 3).map(wordsBeneathName);
+  expect(beneath('breaker')).toEqual([['calls pass'], ['refuses calls'], ['on trial']]);
+  expect(beneath('retry').slice(0, 2)).toEqual([[], ['is calling']]);
 });
 
 test('a run that only fails still shows the way to success', () => {
@@ -222,6 +228,13 @@ describe('the chart of a lock that takes any deletion for its turn', async () =>
     const markLook = (letter: string) =>
       shapes[shapes.findIndex((shape) => shape.is === 'text' && shape.text === letter) - 1];
     expect(['A', 'C'].map(markLook)).toMatchObject([{ look: 'solid ink' }, { look: 'solid waits' }]);
+  });
+
+  test('has the states’ names from the API in bold, where there is room', () => {
+    const namesIn = (given: typeof room) =>
+      drawChart(scene, given, stage).shapes.filter((shape) => shape.is === 'text' && shape.text === 'queued.waiting');
+    expect(namesIn({ ...room, height: 400 })).toMatchObject([{ look: 'ink strong' }]);
+    expect(namesIn({ ...room, width: 328, height: 120 })).toEqual([]);
   });
 
   test('tags the arrow at fault, so that it doesn’t depend on colour', () => {

@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { type AnyStateMachine, StateMachine } from 'xstate';
+import type { StaticChart } from '../../../core/frame/chart/chart.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
@@ -37,6 +38,11 @@ function machinesIn(lesson: Model): AnyStateMachine[] {
   return [...new Set(casts.flatMap(({ actors }) => Object.values(actors).map(({ machine }) => machine)))];
 }
 
+/** @param root the repository. */
+export function staticCharts(root: string): Promise<StaticChart[]> {
+  return Promise.all([...allMachines().values()].map(({ machine }) => staticChartOf(machine, elkIn(root))));
+}
+
 /**
  * `zootrope:statecharts` exports a lazy import for each machine's chart. Charts are plain data, so a page loads only those that it
  * shows, and neither XState nor ELK. `statecharts.json.gz` has all of them, for the figures that Node draws, and
@@ -48,7 +54,6 @@ export function chartTargets(root: string): Targets {
   const machines = allMachines();
   const loaders = lazyImports([...machines.keys()], (id) => `zootrope:statechart/${id}`);
   const chartFor = (id: string) => chartOf(machines.get(id)!.machine, elkIn(root));
-  const allCharts = () => Promise.all([...machines.values()].map(({ machine }) => staticChartOf(machine, elkIn(root))));
   return {
     'zootrope:statecharts': { kind: 'module', make: () => `export const charts = ${loaders};` },
     ...targetsFor([...machines.keys()], (id) => ({
@@ -57,10 +62,10 @@ export function chartTargets(root: string): Targets {
         make: async () => dataModule(await chartFor(id)),
       },
     })),
-    'statecharts.json.gz': { kind: 'file', make: async () => gzipSync(JSON.stringify(await allCharts())) },
+    'statecharts.json.gz': { kind: 'file', make: async () => gzipSync(JSON.stringify(await staticCharts(root))) },
     'zootrope:all-statecharts': {
       kind: 'module',
-      make: async () => dataModule((await allCharts()).map(({ whole: _, ...chart }) => chart)),
+      make: async () => dataModule((await staticCharts(root)).map(({ whole: _, ...chart }) => chart)),
     },
   };
 }

@@ -38,7 +38,7 @@ test('a chart has the foreseen arrows before any is taken, and gains those that 
 
 test('states stay in place from beat to beat', () => {
   const [first, second] = withSharedLayouts([{ chart: small }, { chart: full }]).map(({ chart }) =>
-    textsIn(draw(chart, tripped, 0)).filter(({ text }) => text.startsWith('is ')),
+    textsIn(draw(chart, tripped, 0)).filter(({ text }) => ['closed', 'open', 'halfOpen'].includes(text)),
   );
   expect([first, second.length]).toEqual([second.slice(0, 2), 3]);
 });

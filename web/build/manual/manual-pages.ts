@@ -1,8 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { Lexer, type MarkedToken, type Token } from 'marked';
+import { useCharts } from '../../../core/node/views/package-data.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { type HtmlContent, type Markup, markup, type PageParts, toHtml, trusted } from '../../html.ts';
+import { staticCharts } from '../charts/charts.ts';
 import { headTags } from '../previews/link-previews.ts';
 import { type Targets, targetsFor } from '../target.ts';
 import { manualHtml, type Section, scrolling } from './manual-html.ts';
@@ -85,10 +87,11 @@ function plain(token: Token): string {
 }
 
 /** Reads the files again: an author may have changed them since the dev server started. */
-function manualPage(root: string, name: string): PageParts {
+async function manualPage(root: string, name: string): Promise<PageParts> {
   const pages = manualPages(root);
   const page = pages.find((page) => page.name === name)!;
   const { file, title, lead, markdown } = page;
+  if (/^(machine:|view: statechart)/m.test(markdown)) useCharts(await staticCharts(root));
   const { article, sections } = manualHtml(markdown, {
     file,
     pages: new Map(pages.map((page) => [page.file, page.href])),

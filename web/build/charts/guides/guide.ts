@@ -3,6 +3,7 @@
  * events. It invents nothing: `guides.test.ts` checks that it draws only the machine's transitions, and names all that it leaves out.
  */
 import type { AnyStateMachine, AnyStateNode } from 'xstate';
+import { apiName } from '../../../../core/frame/chart/chart.ts';
 import { type Diagram, flatDiagram } from '../../../../core/frame/chart/diagram.ts';
 import { meansSuccess } from '../../../../core/frame/chart/words.ts';
 import { childrenOf, descendantsOf, pathOf, toneOf, transitionsOf, triggerOf, withAncestors } from '../graph.ts';
@@ -71,8 +72,7 @@ export function guidedDiagram(machine: AnyStateMachine, guide: Guide): Diagram {
     const [own, outcome] = path.split(':');
     const node = descendantsOf(machine.root).find((other) => pathOf(other) === own)!;
     const tone = outcome === 'succeeded' ? 'holds' : toneOf(node);
-    // An outcome is named as the `settled` event names it.
-    const name = outcome ?? path;
+    const name = apiName({ path });
     return { path, name, tone, isFailure, details: [words], code, isFinal: !moves.some(({ from }) => from === path) };
   });
   const arrows = guide.arrows.map(({ from, to, heading, words, code }) => ({
