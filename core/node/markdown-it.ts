@@ -22,6 +22,8 @@ interface Env {
   realPath?: string;
   path?: string;
   page?: { inputPath?: string };
+  /** The files that VitePress watches for a page. */
+  includes?: string[];
   /** The blocks of the Vue component that VitePress makes of a page. */
   sfcBlocks?: { scripts?: { content: string }[] };
 }
@@ -34,7 +36,8 @@ export default function zootrope(md: MarkdownIt, options?: FenceOptions): void {
     const { info, content, map } = tokens[at]!;
     if (!/^\s*zootrope(\s|$)/.test(info)) return others!(tokens as never, at, settings, env as never, renderer);
     const file = env?.realPath ?? env?.path ?? env?.page?.inputPath ?? 'page';
-    return fenceMarkup(content.trimEnd(), { file, firstLine: (map?.[0] ?? 0) + 2 }, options, !env?.sfcBlocks);
+    const onFile = (read: string) => Array.isArray(env?.includes) && env.includes.push(read);
+    return fenceMarkup(content.trimEnd(), { file, firstLine: (map?.[0] ?? 0) + 2, onFile }, options, !env?.sfcBlocks);
   };
   const render = md.renderer.render?.bind(md.renderer);
   if (!render) return;

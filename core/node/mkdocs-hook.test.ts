@@ -24,23 +24,23 @@ const page = (claim: string) => `# Locks
 `;
 
 /** Does with the hook what MkDocs does. */
-const mkdocs = `import importlib.util, sys
+const mkdocs = `import importlib.util, json, sys
 from types import SimpleNamespace
-_, command, path = sys.argv
+_, command, path, extra = sys.argv
 spec = importlib.util.spec_from_file_location('hook', 'core/node/mkdocs_hook.py')
 hook = importlib.util.module_from_spec(spec)
 spec.loader.exec_module(hook)
 hook.on_startup(command=command, dirty=False)
 page = SimpleNamespace(file=SimpleNamespace(abs_src_path=path))
-sys.stdout.buffer.write(hook.on_page_markdown(sys.stdin.buffer.read().decode(), page=page).encode())
+sys.stdout.buffer.write(hook.on_page_markdown(sys.stdin.buffer.read().decode(), page=page, config={'extra': json.loads(extra)}).encode())
 `;
 
-function built(command: 'build' | 'serve', claim: string) {
+function built(command: 'build' | 'serve', claim: string, text = page(claim), extra = {}) {
   const path = join(folder, 'locks.md');
   // MkDocs takes the front matter off.
-  writeFileSync(path, `---\ntitle: Locks\n---\n${page(claim)}`);
-  const { status, stdout, stderr } = spawnSync('python3', ['-c', mkdocs, command, path], {
-    input: page(claim),
+  writeFileSync(path, `---\ntitle: Locks\n---\n${text}`);
+  const { status, stdout, stderr } = spawnSync('python3', ['-c', mkdocs, command, path, JSON.stringify(extra)], {
+    input: text,
     encoding: 'utf8',
     env: { ...process.env, NODE_ENV: '' },
   });
@@ -69,3 +69,10 @@ test(
     expect(writing.stdout).toContain(problem);
   },
 );
+
+test('a fence runs a module only if mkdocs.yml allows it', { ...needs(python), tags: 'long' }, () => {
+  writeFileSync(join(folder, 'door.mjs'), `export default { initial: 'shut', states: { shut: {} } };`);
+  const text = '```zootrope\nmachine: ./door.mjs\n```\n';
+  expect(built('build', '', text).stderr).toContain('zootrope_run_modules: true');
+  expect(built('build', '', text, { zootrope_run_modules: true }).stdout).toContain('>shut</text>');
+});

@@ -1,6 +1,10 @@
 """Draws the fences named `zootrope`, for MkDocs 1.4 or newer. In mkdocs.yml:
 
 hooks: [node_modules/zootrope/core/node/mkdocs_hook.py]
+
+To let fences draw machines from modules, which runs them, add:
+
+extra: { zootrope_run_modules: true }
 """
 import os
 import subprocess
@@ -28,12 +32,14 @@ def on_config(config, **_):
     config["markdown_extensions"].insert(0, FigureIsBlock())
 
 
-def on_page_markdown(markdown, page, **_):
+def on_page_markdown(markdown, page, config=None, **_):
     if "zootrope" not in markdown:
         return markdown
     path = page.file.abs_src_path or page.file.src_uri
+    extra = config["extra"] if config else {}
+    flags = ["--run-modules"] if extra.get("zootrope_run_modules") is True else []
     drawn = subprocess.run(
-        ["node", str(ZOOTROPE), "figure", "-", "--page", path],
+        ["node", str(ZOOTROPE), "figure", "-", "--page", path, *flags],
         input=markdown.encode(),
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,

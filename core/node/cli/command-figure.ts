@@ -1,6 +1,7 @@
 import { notesHeight } from '../../frame/figure/plan-notes.ts';
 import { statSync } from 'node:fs';
 import { settingIn } from '../../../lessons/kit/element/settings.ts';
+import type { Diagram } from '../../frame/chart/diagram.ts';
 import { markupOf, svgOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
@@ -32,9 +33,10 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   const { line, machine } = options;
   if ((what ?? machine) === undefined || more.length > 0)
     throw new UsageError('"figure" takes one lesson: zootrope figure LESSON[/VARIANT]');
-  if (what === undefined) refuse(options, ['seed', 'set', 'decide', 'at', 'line', 'page'], 'a machine without a run');
+  if (what === undefined)
+    refuse(options, ['seed', 'set', 'decide', 'at', 'line', 'page', 'run-modules'], 'a machine without a run');
   else if (line !== undefined || (isPage(what, options) && asksForPicture(options)))
-    return figureOfFence(await (await import('./fence-at-line.ts')).fenceAtLine(what, line), options);
+    return figureOfFence(await (await import('./fence-at-line.ts')).fenceAtLine(what, options), options);
   else if (isPage(what, options)) {
     refuse(options, ['seed', 'set', 'decide'], 'a page; write it in the fence');
     return (await import('./pages.ts')).figuresInPage(what, options);
@@ -44,10 +46,8 @@ export async function figure([what, ...more]: string[], options: Options): Promi
   const view = readView(options, format === 'mermaid' ? 'messages' : usual);
   const own = what === undefined && machineFile(machine);
   if (own) {
-    refuse(options, ['narrow'], 'your own machine');
-    const diagram = await (await import('../own-machine/load-diagram.ts')).loadDiagram(own.file, own.exportName);
-    const { renderDiagram } = await import('./render-diagram.ts');
-    return output(await renderDiagram(diagram, format), options);
+    const { loadDiagram } = await import('../own-machine/load-diagram.ts');
+    return figureOfOwn(loadDiagram({ ...own, name: own.file }), options);
   }
   const run = what === undefined ? undefined : await runOf(what, options);
   if (what !== undefined && !run) return 2;
@@ -65,9 +65,19 @@ function asksForPicture(options: Options): boolean {
   return /\.(svg|mmd)$/.test(options.out ?? '') || pictureOptions.some((name) => options[name] !== undefined);
 }
 
+async function figureOfOwn(diagram: Diagram, options: Options): Promise<number> {
+  refuse(options, ['narrow', 'at'], 'your own machine');
+  const { renderDiagram } = await import('./render-diagram.ts');
+  return output(await renderDiagram(diagram, readFormat(options)), options);
+}
+
 /** The command's options override the fence's settings. */
-function figureOfFence({ run, options: own }: PlayedFence, given: Options): number {
+async function figureOfFence({ run, diagram, options: own }: PlayedFence, given: Options): Promise<number> {
   refuse(given, ['seed', 'set', 'decide'], 'a fence; write it there');
+  if (diagram) {
+    refuse(given, ['view', 'machine'], 'a fence with your own machine');
+    return figureOfOwn(diagram, given);
+  }
   const format = readFormat(given);
   const options = { ...((given.view ?? given.machine) === undefined ? own : { at: own.at }), ...given };
   const view = readView(options, format === 'mermaid' ? 'messages' : 'timeline');
@@ -103,10 +113,8 @@ function readFormat({ format, out = '' }: Options): Format {
 }
 
 /** A text may have a fence's settings. @returns undefined for a text with errors, after printing them. */
-async function runOf(
-  what: string,
-  { seed, set = [], decide }: Options,
-): Promise<ResolvedRun | PlayedFence | undefined> {
+async function runOf(what: string, options: Options): Promise<ResolvedRun | PlayedFence | undefined> {
+  const { seed, set = [], decide } = options;
   const changes = { seed, set: set.map(readSetting), decide };
   if (!(await isText(what)))
     return withProgress((bar) => resolveRun({ lesson: what, ...changes, simulate: simulateShowing(bar) }));
@@ -117,7 +125,7 @@ async function runOf(
   const { locationOf, readText } = await import('../docs/text-file.ts');
   const source = await readText(what);
   if (source.split('\n').some(settingIn))
-    return (await import('./fence-at-line.ts')).playFence(source, locationOf(what));
+    return (await import('./fence-at-line.ts')).playFence(source, locationOf(what), options);
   const text = (await import('./texts.ts')).playTextFile(what, source, seed);
   return text && resolveRun({ text, ...changes });
 }

@@ -1,4 +1,6 @@
+import type { Diagram } from '../../frame/chart/diagram.ts';
 import { checkFigure } from '../docs/check-figure.ts';
+import { machineReader } from '../docs/fence-machine.ts';
 import { fencesIn } from '../docs/fences.ts';
 import { readFence } from '../docs/figure-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
@@ -12,12 +14,15 @@ import type { Options } from './options.ts';
 export interface PlayedFence {
   /** Absent for a machine alone. */
   run?: ResolvedRun;
+  /** For a machine from a file. */
+  diagram?: Diagram | undefined;
   /** Its settings as options of `figure`. */
   options: Options;
 }
 
-/** @param line any line of the fence. A page with only one fence needs none. @throws {UsageError} */
-export async function fenceAtLine(file: string, line: string | undefined): Promise<PlayedFence> {
+/** `--line` may be any line of the fence. A page with only one fence needs none. @throws {UsageError} */
+export async function fenceAtLine(file: string, options: Options): Promise<PlayedFence> {
+  const { line } = options;
   const fences = fencesIn(await readContent(file), syntaxOf(file));
   const name = locationOf(file).file;
   const lines = fences.map((fence) => fence.line).join(', ');
@@ -28,16 +33,21 @@ export async function fenceAtLine(file: string, line: string | undefined): Promi
     (fence) => line === undefined || (Number(line) >= fence.line - 1 && Number(line) <= fence.lastLine),
   );
   if (!fence) throw new UsageError(`${name} has no zootrope fence at line ${line}; try ${lines}`);
-  return playFence(fence.text, { file: name, firstLine: fence.line });
+  return playFence(fence.text, { file: name, firstLine: fence.line }, options);
 }
 
 /** @throws {UsageError} */
-export function playFence(text: string, place: TextLocation): PlayedFence {
+export function playFence(text: string, place: TextLocation, options: Options): PlayedFence {
   const spec = readFence(text);
-  const checked = checkFigure(spec);
+  const readMachine = machineReader(options.page ?? place.file, { runModules: options['run-modules'] });
+  const checked = checkFigure(spec, { readMachine });
   const [problem] = diagnosticLines(checked, place);
   if (problem !== undefined) throw new UsageError(problem);
   printWarnings(checked.played.script, place);
   const { view, machine, beat, at = beat } = withPrimerSettings(spec).settings;
-  return { run: checked.run, options: { view: view?.value, machine: machine?.value, at: at?.value } };
+  return {
+    run: checked.run,
+    diagram: checked.ownMachine?.diagram,
+    options: { view: view?.value, machine: machine?.value, at: at?.value },
+  };
 }

@@ -118,6 +118,7 @@ that is not true, it says where and exits with 1. With --line, an --out file tha
                            or the first harm)
   --out FILE               writes a .svg, .html or .mmd file (default: standard output). The HTML page can be stepped through
   --line N                 draws the fence at that line of a page. A page with only one fence doesn't need it
+  --run-modules            lets a fence draw a machine from a module, as in "machine: ./order.ts", which runs that module
   --page PAGE.md           with "-": the name of the page on standard input, for example after another tool has processed it
 
 Examples:
@@ -164,7 +165,7 @@ Examples:
   zootrope who 127.0.0.1:2181 /jobs/report
   zootrope who zk1:2181,zk2:2181,zk3:2181/app /jobs/report --watch`,
   check: `zootrope check FILE.ndjson [--json]
-zootrope check PAGE|FOLDER|'PATTERN'… [--seeds N] [--strict] [--json]
+zootrope check PAGE|FOLDER|'PATTERN'… [--seeds N] [--strict] [--run-modules] [--json]
 
 Says what happened in a trace from "zootrope run --out", simulated or real, and checks the lesson's claims. It also replays
 the trace: given the same input, the machines must do the same again.
@@ -179,6 +180,8 @@ if a fault hits nothing, or a run is cut short before it decides an "expect".
   --write     writes the verdict under each fence, for readers who see the page without figures. From then on,
               "check" also exits with 1 if one no longer holds, and warns if only its details differ
   --site URL  with --write: the address of the Zootrope site. The verdicts become links that open the run there
+  --run-modules
+              lets a fence draw a machine from a module, as in "machine: ./order.ts", which runs that module
   --json      one JSON value on standard output
 
 Examples:

@@ -29,6 +29,7 @@ const options = {
   format: { type: 'string' },
   out: { type: 'string' },
   line: { type: 'string' },
+  'run-modules': { type: 'boolean' },
   page: { type: 'string' },
   path: { type: 'string' },
   from: { type: 'string' },

@@ -5,6 +5,7 @@ import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-
 import { checkFigure } from '../docs/check-figure.ts';
 import { scanPage, type PageElement } from '../docs/elements.ts';
 import { fencesIn, type Fence, fenceWarnings } from '../docs/fences.ts';
+import { machineReader } from '../docs/fence-machine.ts';
 import { withJsxStyles } from '../docs/jsx-styles.ts';
 import { readFence } from '../docs/figure-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
@@ -61,7 +62,7 @@ function figuresIn(file: string, page: string): (Fence | PageElement | Pick<Fenc
 
 function checkPage(
   file: string,
-  { seeds = '20', write, site }: Options,
+  { seeds = '20', write, site, 'run-modules': runModules }: Options,
   show: (label: string, part: number) => void,
 ): Checked[] {
   const bytes = fileBytes(file, largestPageMb);
@@ -81,7 +82,11 @@ function checkPage(
     if ('attributes' in figure) return { file, line, ...checkElement(figure, runs) };
     const { text } = figure;
     if (!('before' in figure)) return { file, line, text, proof: prove(text, { ...runs, draws: false }) };
-    const proof = checkFigure(readFence(text), { ...runs, draws: false });
+    const proof = checkFigure(readFence(text), {
+      ...runs,
+      draws: false,
+      readMachine: machineReader(file, { runModules }),
+    });
     return { file, line, text, proof, verdict: verdictLine(lines, figure, proof, site) };
   });
   if (write) {
@@ -135,11 +140,14 @@ function report(
 }
 
 /** `zootrope figure PAGE.md`, for site generators that we have no plugin for. */
-export async function figuresInPage(file: string, { out, page = file }: Options): Promise<number> {
+export async function figuresInPage(
+  file: string,
+  { out, page = file, 'run-modules': runModules }: Options,
+): Promise<number> {
   try {
     const text = await readContent(file);
     const html = withProgress(
-      (bar) => `${drawnPage(text, page, (line, part) => bar.update(`${page}:${line}`, part))}\n`,
+      (bar) => `${drawnPage(text, page, { runModules }, (line, part) => bar.update(`${page}:${line}`, part))}\n`,
     );
     const drawn = syntaxOf(page) === 'mdx' ? asMdx(html, text) : html;
     if (out !== undefined) saveText(out, drawn);

@@ -3,9 +3,12 @@ import { coverageOf } from '../../language/judge/untested.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import { diagnosticAt, type Diagnostic } from '../../language/parse/diagnostic.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
+import type { PlacedDiagram } from '../../frame/chart/diagram.ts';
 import type { Theme } from '../../frame/figure/paint.ts';
+import { type MachineFile, machineFile } from '../own-machine/machine-file.ts';
 import { type ResolvedRun, resolveRun, type StaticView } from '../views/index.ts';
-import { figureView } from './figure-view.ts';
+import { readView } from '../views/static-view.ts';
+import { figureView, onLine } from './figure-view.ts';
 import { misspeltSetting, SettingError, withSetting, type FenceSpec } from './figure-spec.ts';
 import { playLesson, withPrimerSettings, type NamedLesson } from './named-lesson.ts';
 import { prove, type Proof, type ProveOptions } from './prove.ts';
@@ -15,10 +18,14 @@ export interface CheckedFigure extends Proof {
   /** Absent after a mistake, and possibly with `draws: false`. */
   view?: StaticView;
   run?: ResolvedRun;
+  /** In place of a view, for a machine from a file. */
+  ownMachine?: PlacedDiagram;
 }
 
 interface FigureCheckOptions extends Pick<ProveOptions, 'seeds' | 'draws' | 'onSeed'> {
   theme?: Theme | undefined;
+  /** Absent for the element, which can't read files. */
+  readMachine?: (named: MachineFile) => PlacedDiagram;
 }
 
 /**
@@ -27,7 +34,10 @@ interface FigureCheckOptions extends Pick<ProveOptions, 'seeds' | 'draws' | 'onS
  *
  * @returns what `prove` returns, so all of report.ts applies: wrong settings are diagnostics, and a lesson's claims are in `expected`.
  */
-export function checkFigure(spec: FenceSpec, { theme, ...options }: FigureCheckOptions = {}): CheckedFigure {
+export function checkFigure(
+  spec: FenceSpec,
+  { theme, readMachine, ...options }: FigureCheckOptions = {},
+): CheckedFigure {
   if (spec.mistakes?.length) return withoutRun(spec, spec.mistakes);
   try {
     spec = withPrimerSettings(spec);
@@ -40,6 +50,8 @@ export function checkFigure(spec: FenceSpec, { theme, ...options }: FigureCheckO
       : checkText(spec, { ...options, draws });
     const { played } = checked;
     if (!draws || played.diagnostics.length > 0) return checked;
+    const ownMachine = ownMachineOf(spec, !lesson && !played.figure, readMachine);
+    if (ownMachine) return { ...checked, ownMachine };
     const run = lesson?.run ?? (played.figure && resolveRun({ text: played }));
     if (run && !lesson) run.title = played.script.title ?? run.lead;
     return { ...checked, run, view: figureView(spec, run, theme) };
@@ -58,6 +70,27 @@ export function captionOf(spec: FenceSpec, proof: CheckedFigure): string {
   const expectation = claims.length > 0 && `Expected: ${claims.join('; ')}.`;
   const words = [title?.replace(/[^.?!…]$/, '$&.'), expectation, lesson?.says ?? verdictOf(played, proof)?.says];
   return words.filter(Boolean).join(' ');
+}
+
+/** @param isAlone the fence has no run. @returns undefined unless the fence names a file. @throws {SettingError} */
+function ownMachineOf(
+  { settings }: FenceSpec,
+  isAlone: boolean,
+  readMachine: FigureCheckOptions['readMachine'],
+): PlacedDiagram | undefined {
+  const { machine, view, at } = settings;
+  const named = machineFile(machine?.value);
+  // In a run, a name such as `api.v2` is a participant's.
+  if (!machine || !named || (!isAlone && !named.file.startsWith('.'))) return undefined;
+  if (!readMachine)
+    throw new SettingError(
+      machine.line,
+      `the element can't read ${named.file}, since it runs in a browser; use a fence, or "zootrope figure --machine FILE"`,
+    );
+  if (!isAlone) throw new SettingError(machine.line, 'a machine from a file has no run; give it a fence of its own');
+  if (at) throw new SettingError(at.line, '"at" does not apply to a machine without a run');
+  onLine(view?.line, () => readView({ view: view?.value, machine: machine.value }));
+  return onLine(machine.line, () => readMachine(named));
 }
 
 function checkText(spec: FenceSpec, options: ProveOptions): Proof {

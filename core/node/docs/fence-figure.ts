@@ -1,10 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { decodeText } from '../../text/decode.ts';
+import type { PlacedDiagram } from '../../frame/chart/diagram.ts';
+import { svgInPage } from '../../frame/figure/in-page.ts';
 import { element, markupOf, type Element } from '../../frame/figure/svg.ts';
+import { diagramDrawing } from '../../frame/views/chart-drawings.ts';
 import { printable } from '../../text/printable.ts';
 import { fencesIn } from './fences.ts';
 import { captionOf, checkFigure } from './check-figure.ts';
+import { machineReader } from './fence-machine.ts';
 import { readFence } from './figure-spec.ts';
 import { syntaxOf } from './markdown.ts';
 import { steppable, stepperUrl } from './steps.ts';
@@ -20,7 +24,12 @@ export interface FenceOptions {
   theme?: 'light' | 'dark';
   /** False for static figures, with no steps and no script. */
   steps?: boolean;
+  /** Lets a fence draw a machine from a module, as in `machine: ./order.ts`, which runs that module. JSON needs no permission. */
+  runModules?: boolean;
 }
+
+/** Where a fence is, and who wants to know which files it reads. */
+type FenceLocation = TextLocation & { onFile?: (file: string) => void };
 
 /** A fence has a diagnostic or a false expectation, and the build must fail. */
 export class FenceError extends Error {}
@@ -34,7 +43,7 @@ const built = new Map<string, Element>();
  * @returns the element that replaces the fence.
  * @throws {FenceError} with file and line, if `strict`.
  */
-export function fenceFigure(text: string, at: TextLocation, options: FenceOptions = {}, withScript = true): Element {
+export function fenceFigure(text: string, at: FenceLocation, options: FenceOptions = {}, withScript = true): Element {
   // Later plugins may change the tree.
   const figure = structuredClone(checkedFigure(text, at, options));
   const hasSteps = figure.children.some((child) => child.type === 'element' && 'data-zootrope' in child.properties);
@@ -42,14 +51,15 @@ export function fenceFigure(text: string, at: TextLocation, options: FenceOption
   return figure;
 }
 
-function checkedFigure(text: string, at: TextLocation, options: FenceOptions): Element {
-  const { strict = !isDevServer(), theme, steps = true } = options;
+function checkedFigure(text: string, at: FenceLocation, options: FenceOptions): Element {
+  const { strict = !isDevServer(), theme, steps = true, runModules } = options;
   const seeds = strict ? (options.seeds ?? 20) : 1;
   const key = JSON.stringify([seeds, theme, steps, text]);
   if (built.has(key)) return built.get(key)!;
   const spec = readFence(text);
-  const proof = checkFigure(spec, { seeds, theme });
-  const { played, expected, view } = proof;
+  const readMachine = machineReader(at.file, { runModules, onFile: at.onFile });
+  const proof = checkFigure(spec, { seeds, theme, readMachine });
+  const { played, expected, view, ownMachine } = proof;
   const relativePath = relative('', at.file);
   const place = { file: relativePath.startsWith('..') ? at.file : relativePath, firstLine: lineOf(text, at) };
   printWarnings(played.script, place);
@@ -64,6 +74,11 @@ function checkedFigure(text: string, at: TextLocation, options: FenceOptions): E
   );
   const layout = { style: 'display:block;margin:1.5em 0;width:auto' };
   const alert = problems.length > 0 ? [preformatted(problems.join('\n'), { role: 'alert' })] : [];
+  // It isn't cached, because its file or one that it imports may have changed.
+  if (ownMachine) {
+    const title = spec.settings.caption ? [element('figcaption', {}, captionOf(spec, proof))] : [];
+    return element('figure', layout, scrolling(ownMachine, theme), ...title);
+  }
   if (!view) return element('figure', layout, ...alert, inWords);
   const caption = element('figcaption', {}, captionOf(spec, proof));
   const drawings = steppable(view, steps);
@@ -76,11 +91,22 @@ function checkedFigure(text: string, at: TextLocation, options: FenceOptions): E
  * @returns the same as HTML. Braces would begin an expression in Vue and MDX, an empty line would end the markup in a Markdown page, and
  * some dialects read emphasis, code and links inside it: all these are written as references.
  */
-export function fenceMarkup(text: string, at: TextLocation, options?: FenceOptions, withScript = true): string {
+export function fenceMarkup(text: string, at: FenceLocation, options?: FenceOptions, withScript = true): string {
   return markupOf(fenceFigure(text, at, options, withScript)).replace(
     /[{}\n\\*_`[\]~$]/g,
     (sign) => `&#${sign.charCodeAt(0)};`,
   );
+}
+
+/** A user's machine may have any size, so it shrinks only a little, and then scrolls. */
+function scrolling(machine: PlacedDiagram, theme: FenceOptions['theme']): Element {
+  const drawing = diagramDrawing(machine);
+  const title = machine.diagram.root.name;
+  const svg = svgInPage(drawing, 'wide', { title, theme });
+  const { width } = drawing.view;
+  const style = `display:block;width:100%;min-width:${Math.round(0.8 * width)}px;max-width:${Math.round(1.15 * width)}px;height:auto`;
+  const scroller = { style: 'overflow-x:auto', tabindex: 0, role: 'group', 'aria-label': printable(title) };
+  return element('div', scroller, { ...svg, properties: { ...svg.properties, style } });
 }
 
 function preformatted(text: string, properties: Element['properties'] = {}): Element {
@@ -106,12 +132,17 @@ function lineOf(text: string, { file, firstLine }: TextLocation): number {
  * @returns a Markdown page with a figure in place of each fence, for tools that have no plugin.
  * @throws {FenceError} for the first fence that has a diagnostic or a false expectation.
  */
-export function drawnPage(page: string, file: string, onFence?: (line: number, part: number) => void): string {
+export function drawnPage(
+  page: string,
+  file: string,
+  options?: FenceOptions,
+  onFence?: (line: number, part: number) => void,
+): string {
   const lines: (string | undefined)[] = page.split('\n');
   const fences = fencesIn(page, syntaxOf(file));
   for (const [at, { line, lastLine, before, text }] of fences.entries()) {
     onFence?.(line, at / fences.length);
-    const figure = fenceMarkup(text, { file, firstLine: line });
+    const figure = fenceMarkup(text, { file, firstLine: line }, options);
     lines.fill(undefined, line - 2, lastLine);
     // The markup ends with an empty line, also in a quotation.
     lines[line - 2] = `${before}${figure}\n${before.replace(/[^>\s]/g, ' ').trimEnd()}`;

@@ -22,7 +22,7 @@ export function figureView({ settings }: FenceSpec, run: ResolvedRun | undefined
 }
 
 /** @param name replaces the command line's option at the start of a message. */
-function onLine<T>(line: number | undefined, read: () => T, name = 'at'): T {
+export function onLine<T>(line: number | undefined, read: () => T, name = 'at'): T {
   try {
     return read();
   } catch (error) {

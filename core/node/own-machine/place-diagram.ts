@@ -9,7 +9,9 @@ const mostParts = 500;
 /** Loads ELK, which the package has as a chunk of its own. @throws {UsageError} for a diagram that is too large. */
 export async function placeDiagram(diagram: Diagram): Promise<PlacedDiagram> {
   if (statesIn(diagram.root).length + diagram.arrows.length > mostParts)
-    throw new UsageError(`a figure can have at most ${mostParts} states and arrows; try --format mermaid`);
+    throw new UsageError(
+      `a figure can have at most ${mostParts} states and arrows; try "zootrope figure --machine FILE --format mermaid"`,
+    );
   // Its types describe an ES module, but it is CommonJS.
   const module: { default: unknown } = await import('elkjs/lib/elk.bundled.js');
   const elk = new (module.default as new () => ELK)();

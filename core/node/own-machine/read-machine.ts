@@ -1,25 +1,36 @@
-/** The process that imports a user's module: `read-machine.js FILE [EXPORT]`. It sends its parent one `LoadResult`. */
+/** The process that imports a user's module: `read-machine.js REQUEST`. It writes one `LoadResult` to file descriptor 3. */
+import { writeFileSync } from 'node:fs';
 import { parse } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
-import type { Diagram } from '../../frame/chart/diagram.ts';
+import type { Diagram, PlacedDiagram } from '../../frame/chart/diagram.ts';
 import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { diagramOf } from './diagram.ts';
+import type { MachineFile } from './machine-file.ts';
+import { placeDiagram } from './place-diagram.ts';
 import { sourceLabels } from './source-labels.ts';
 import { upgradeConfig } from './upgrade-config.ts';
 
-export type LoadResult = { diagram: Diagram; warning: string | undefined } | { error: string };
+export interface LoadRequest extends MachineFile {
+  /** The file as its user wrote it, for messages. */
+  name: string;
+  withLayout: boolean;
+}
 
-const [file = '', wanted] = process.argv.splice(2);
+export type LoadResult =
+  | { drawn: { diagram: Diagram } | PlacedDiagram; warning: string | undefined }
+  | { error: string };
+
+const { file, name: fileName, exportName: wanted, withLayout } = JSON.parse(process.argv.splice(2)[0]!) as LoadRequest;
 const largestJsonMb = 2;
 
 const has = (value: unknown, field: string) => typeof value === 'object' && value !== null && field in value;
 const isMachine = (value: unknown): value is AnyStateMachine => has(value, 'root') && has(value, 'states');
 
 async function exportsOfFile(): Promise<Record<string, unknown>> {
-  if (/\.json$/i.test(file)) return { default: JSON.parse(fileText(file, fileBytes(file, largestJsonMb))) };
+  if (/\.json$/i.test(file)) return { default: JSON.parse(fileText(fileName, fileBytes(file, largestJsonMb))) };
   const all = (await import(pathToFileURL(file).href)) as { default?: object };
   // CommonJS has its exports in `default`.
   return has(all.default, 'states') ? all : { ...all, ...all.default };
@@ -28,13 +39,17 @@ async function exportsOfFile(): Promise<Record<string, unknown>> {
 function chooseExport(all: Record<string, unknown>): string {
   const drawable = Object.keys(all).filter((name) => has(all[name], 'states'));
   if (drawable.length === 0)
-    throw new UsageError(`${file} has no machine; export the result of createMachine(…), or a config with "states"`);
+    throw new UsageError(
+      `${fileName} has no machine; export the result of createMachine(…), or a config with "states"`,
+    );
   const machines = drawable.filter((name) => isMachine(all[name]));
   const names = machines.length > 0 ? machines : drawable;
   const chosen = wanted ?? (new Set(names.map((name) => all[name])).size === 1 ? names[0]! : 'default');
   if (drawable.includes(chosen)) return chosen;
   const problem = wanted === undefined ? 'several machines' : `no machine "${wanted}"`;
-  throw new UsageError(`${file} exports ${problem}; choose from ${names.join(', ')}, as in ${file}#${names[0]}`);
+  throw new UsageError(
+    `${fileName} exports ${problem}; choose from ${names.join(', ')}, as in ${fileName}#${names[0]}`,
+  );
 }
 
 async function read(): Promise<LoadResult> {
@@ -42,14 +57,13 @@ async function read(): Promise<LoadResult> {
   const name = chooseExport(all);
   const value = all[name];
   if (isVersion4Machine(value))
-    throw new UsageError(`${file} has a machine of XState 4; export its config (machine.config) instead`);
-  if (has(value, 'transitions')) throw new UsageError(`${file} has a serialized machine; save machine.config instead`);
+    throw new UsageError(`${fileName} has a machine of XState 4; export its config (machine.config) instead`);
+  if (has(value, 'transitions'))
+    throw new UsageError(`${fileName} has a serialized machine; save machine.config instead`);
   const { machine, warning } = machineOf(value as object);
   const { root } = machine;
-  return {
-    diagram: diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name), sourceLabels),
-    warning,
-  };
+  const diagram = diagramOf(root, root.config.id ?? (name === 'default' ? parse(file).name : name), sourceLabels);
+  return { drawn: withLayout ? await placeDiagram(diagram) : { diagram }, warning };
 }
 
 /** A config is drawn as its author meant it. A machine that XState 5 has already created is drawn as it runs. */
@@ -70,12 +84,15 @@ function explain(thrown: unknown): LoadResult {
   const isUnknown = needsLoader && code === 'ERR_UNKNOWN_FILE_EXTENSION';
   const reason = isUnknown ? `Node ${process.versions.node} can't import it` : message.replace(/\s+/g, ' ');
   const hint = needsLoader ? '; for TypeScript, install tsx and set NODE_OPTIONS=--import=tsx' : '';
-  return { error: `cannot load ${file}: ${reason.slice(0, 300)}${hint}` };
+  return { error: `cannot load ${fileName}: ${reason.slice(0, 300)}${hint}` };
 }
 
-// The module must not take our parent for its own process manager.
-const send = process.send!.bind(process);
-delete process.send;
+/** Ends at once, whatever the module has left running or would do on exit. */
+function send(result: LoadResult): void {
+  writeFileSync(3, JSON.stringify(result));
+  process.kill(process.pid, 'SIGKILL');
+}
+
 // What the module starts may fail without making its machine any less drawable.
 process.on('uncaughtException', () => {});
 void read().catch(explain).then(send);

@@ -15,8 +15,6 @@ export function findChart(id: string): StaticChart {
   if (!charts) throw new UsageError('the statecharts are not built yet; run "npm run build" in Zootrope\'s folder');
   const found = charts.find((chart) => chart.id === id);
   if (found) return found;
-  if (/\.(json|[cm]?[jt]s)\b/.test(id))
-    throw new UsageError(`"${id}" is a file, not one of our machines; draw it with "zootrope figure --machine ${id}"`);
   const ids = charts.map((chart) => chart.id).sort();
   throw new UsageError(`there is no machine "${id}"; ${suggestOrList(id, ids, 'the machines are:')}`);
 }
