@@ -16,7 +16,7 @@ export interface SequenceSource extends RunNarration {
 export interface SequenceEntry {
   /** Its text has no number of a try yet. */
   row: SequenceRow;
-  /** Its place among the records of the trace. */
+  /** Its place among the records of the trace. With a fraction, it stands between two. */
   seq: number;
   /** Entries with the same key repeat each other. */
   key: string;
@@ -42,6 +42,13 @@ export interface SequenceFindings {
   periods: TimedPeriod[];
 }
 
+/** Notes that follow from one record come after its own rows, in this order. */
+const fractions = { change: 0.25, harm: 0.5, wait: 0.75 };
+
+export function justAfter({ atMs, seq }: Instant, note: keyof typeof fractions): Instant {
+  return { atMs, seq: seq + fractions[note] };
+}
+
 export function noteEntry(
   { atMs, seq }: Instant,
   column: string,
@@ -49,6 +56,6 @@ export function noteEntry(
   text: string,
   more?: Partial<SequenceEntry>,
 ): SequenceEntry {
-  const row: NoteRow = { is: 'note', atMs, seqs: [seq, seq], column, look, text };
+  const row: NoteRow = { is: 'note', atMs, seqs: [Math.floor(seq), Math.floor(seq)], column, look, text };
   return { row, seq, key: `${column} ${look} ${more?.kind ?? text}`, ...more };
 }

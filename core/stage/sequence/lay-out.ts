@@ -3,10 +3,9 @@ import { bisect } from '../../collections/bisect.ts';
 import { columnsOf, type Sequence, type SequencePeriod, type SequenceRow } from '../../frame/sequence/sequence.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
-import { formatDuration } from '../../text/duration.ts';
-import { noteEntry, type SequenceEntry, type TimedPeriod } from './entry.ts';
+import { justAfter, noteEntry, type SequenceEntry, type TimedPeriod } from './entry.ts';
 import { type Folded, type FoldedLoop, type FoldedRow, rowsIn } from './fold.ts';
-import { loopText } from './loop-text.ts';
+import { loopText, rangeText, waitsOf } from './loop-text.ts';
 
 interface PlacedRow {
   row: SequenceRow;
@@ -52,7 +51,7 @@ function placedRows(node: Folded, loops: readonly FoldedLoop[], all: readonly Se
     return node.times === undefined ? sharingOneTime(rows) : rows;
   }
   const first = node.entries[0]!;
-  const seqs: SequenceRow['seqs'] = [Math.floor(first.row.seqs[0]), Math.floor(node.entries.at(-1)!.row.seqs[1])];
+  const seqs: SequenceRow['seqs'] = [first.row.seqs[0], node.entries.at(-1)!.row.seqs[1]];
   const text = textOfRow(node, loops.at(-1));
   const multiplied = loops.at(-1)?.times === undefined ? undefined : runningCount(node, all);
   return [{ row: { ...first.row, seqs, text, ...multiplied }, seq: first.seq, loops }];
@@ -78,13 +77,9 @@ function runningCount(
   const { key, attempt } = entries[0]!;
   const same = all.filter((entry) => entry.key === key);
   const { length } = entries;
-  if (
-    attempt?.limit === undefined ||
-    same.length <= attempt.limit ||
-    entries.every((entry) => entry.attempt?.number === 1)
-  )
-    return undefined;
   const first = same.indexOf(entries[0]!) + 1;
+  const multiplies = same.length > (attempt?.limit ?? Infinity) && entries.some((entry) => entry.attempt?.number !== 1);
+  if (!multiplies || same[first + length - 2] !== entries.at(-1)) return undefined;
   const text =
     length === same.length ? `call (${length} in all)` : `calls ${first} to ${first + length - 1} of ${same.length}`;
   return { text, copies: length <= mostCopies ? length : 1 };
@@ -116,10 +111,13 @@ function waitsBefore(
     if (!attempt?.wait) return [];
     const { from, to } = attempt.wait;
     const column = columnsOf(row)[0]!;
-    // After the timeout or the error that it follows.
-    const start = { atMs: from.atMs, seq: from.seq + 0.9 };
-    const entry = noteEntry(start, column, 'wait', `Backs off for ${formatDuration(to.atMs - from.atMs)}`);
-    entry.row.seqs = [from.seq, from.seq];
+    const start = justAfter(from, 'wait');
+    const entry = noteEntry(
+      start,
+      column,
+      'wait',
+      `Backs off for ${rangeText(waitsOf(place === 0 ? node.entries.slice(0, 1) : node.entries))}`,
+    );
     return {
       entry,
       loops: place === 0 ? loops.slice(0, -1) : loops,

@@ -12,6 +12,7 @@ import { numberOf, textOf } from '../../trace/fields.ts';
 import type { RecordOf } from '../../trace/record.ts';
 import { checkedToken } from '../steps/labels.ts';
 import {
+  justAfter,
   noteEntry,
   type SequenceEntry,
   type SequenceFindings,
@@ -102,7 +103,7 @@ function standingNote({ cast }: SequenceSource, period: TimedPeriod, before: Tim
   if ((look !== 'mistaken' && look !== 'harms') || valueAt(cast.boxOf(column)!.condition, from) === 'frozen') return [];
   const hasHeld = before?.column === column && before.look === 'holds';
   // It follows the note on why the belief has become false.
-  const after = { ...from, seq: from.seq + 0.5 };
+  const after = justAfter(from, 'change');
   return [
     noteEntry(after, column, 'risk', legend.replace('wrongly', hasHeld ? 'Still' : 'Wrongly'), { isLandmark: true }),
   ];

@@ -33,9 +33,7 @@ function triesText(entries: readonly SequenceEntry[], times: number): string {
   const { number = 1, limit } = entries[0]!.attempt!;
   const range = `tries ${number} to ${number + times - 1}${limit === undefined ? '' : ` of ${limit}`}`;
   const tries = number === 1 && times === limit ? `${times} tries` : range;
-  const waits = entries.flatMap(({ attempt: own }, index) =>
-    own?.wait && index % times > 0 ? own.wait.to.atMs - own.wait.from.atMs : [],
-  );
+  const waits = waitsOf(entries.filter((_, index) => index % times > 0));
   return [tries, waitsText(waits, times - 1)].filter(Boolean).join(', ');
 }
 
@@ -45,5 +43,16 @@ function waitsText(waitsMs: readonly number[], perRound: number): string {
   if (new Set(waits).size === 1) return `${waits[0]} apart`;
   const isSameEachRound = waits.every((wait, index) => wait === waits[index % perRound]);
   if (perRound <= 3 && isSameEachRound) return `backing off ${waits.slice(0, perRound).join(', then ')}`;
-  return `backing off ${formatDuration(Math.min(...waitsMs))} to ${formatDuration(Math.max(...waitsMs))}`;
+  return `backing off ${rangeText(waitsMs)}`;
+}
+
+/** @returns how long the caller has waited before each of these tries, in milliseconds. */
+export function waitsOf(entries: readonly SequenceEntry[]): number[] {
+  return entries.flatMap(({ attempt }) => (attempt?.wait ? attempt.wait.to.atMs - attempt.wait.from.atMs : []));
+}
+
+/** @returns `1 s`, or `1 s to 4 s`. */
+export function rangeText(durationsMs: readonly number[]): string {
+  const ends = [Math.min(...durationsMs), Math.max(...durationsMs)].map(formatDuration);
+  return [...new Set(ends)].join(' to ');
 }

@@ -1,18 +1,16 @@
 /** The arrows of a sequence diagram, and the bars for the work between a request and its reply. */
 import { type Harm, isAct } from '../../check/harm.ts';
-import { errorIn } from '../../facts/calls.ts';
-import { faultRecordsOf, affectedBy } from '../../facts/faults.ts';
+import { affectedBy, faultRecordsOf } from '../../facts/faults.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { endMsOf } from '../../facts/steps.ts';
 import type { MessageRow } from '../../frame/sequence/sequence.ts';
 import { type Instant, valueAt } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
-import { isHandshake, numberOf, operationOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import { checkedToken, labelOf, replyError } from '../steps/labels.ts';
 import { heldTransfers } from '../steps/tell-network.ts';
 import type { SequenceEntry, SequenceFindings, SequenceSource, TimedPeriod } from './entry.ts';
+import { isError, kindOf, plainLabel } from './message-labels.ts';
 import { omissions, type TrafficChoice, zookeeperTraffic } from './zookeeper-traffic.ts';
 
 export interface MessageFindings extends SequenceFindings {
@@ -20,6 +18,8 @@ export interface MessageFindings extends SequenceFindings {
   /** Says which messages have no arrow; undefined if all have one. */
   omitted: string | undefined;
 }
+
+type MessageEntry = SequenceEntry & { row: MessageRow };
 
 export function readMessages(source: SequenceSource): MessageFindings {
   const { run, cast, episodes } = source;
@@ -39,16 +39,15 @@ export function readMessages(source: SequenceSource): MessageFindings {
       continue;
     }
     const entry = entryOf(source, transfer, choice.label, harmful.has(transfer));
-    shown.set(transfer, delayed.has(transfer) && !entry.isOfCrowd ? inTwoLegs(entry, transfer) : [entry]);
+    const arrivesLate = delayed.has(transfer) && transfer.ended?.kind === 'arrive' && !entry.isOfCrowd;
+    shown.set(transfer, arrivesLate ? inTwoLegs(entry, choice.label, transfer) : [entry]);
   }
+  const kinds = Object.values(omissions).filter((kind) => omitted.has(kind));
   return {
     entries: [...shown.values()].flat(),
     periods: [...shown].flatMap(([transfer, own]) => workOf(source, transfer, own.at(-1)!)),
     shown: new Set(shown.keys()),
-    omitted:
-      omitted.size > 0
-        ? `Not shown: ${formatList(Object.values(omissions).filter((kind) => omitted.has(kind)))}.`
-        : undefined,
+    omitted: kinds.length > 0 ? `Not shown: ${formatList(kinds)}.` : undefined,
   };
 }
 
@@ -59,84 +58,50 @@ export function messageOfHarm({ episodes }: SequenceSource, harm: Harm): Transfe
   return isAct(harm) && !received?.request ? received : undefined;
 }
 
-/** Where the stage's word for a message is too terse without its sentence. */
-const labels: Readonly<Record<string, string>> = {
-  written: 'OK',
-  vacant: 'the lock is free',
-  notOwned: 'not the holder',
-  lapsed: 'the lock has expired',
-  throttled: 'throttled',
-};
-
-function plainLabel({ cast, tries }: SequenceSource, transfer: Transfer): string {
-  const { to, body } = transfer;
-  if (isHandshake(body)) return body.type;
-  const [label, kind] = labelOf(cast, transfer);
-  if (body.type === 'write' && label.endsWith('refused')) {
-    const token = checkedToken(cast, to, numberOf(body, 'token'));
-    return token === undefined ? 'write' : `write, token ${token}`;
-  }
-  if (tries.get(transfer)?.repeatsKey) return label.replace(', key', ', same key');
-  if (errorIn(body) === 'rejected') return 'refused at once';
-  if (body.type !== 'found' && kind === 'answer') return label.replace('answer', 'OK');
-  return labels[body.type] ?? (label === 'failed' ? 'error' : label);
-}
-
-const refusals = new Set(['refused', 'notOwned', 'lapsed', 'conflict', 'soldOut']);
 const laterReplies = new Set([...callAnswers, 'reply', 'granted', 'admitted']);
 
-function entryOf(source: SequenceSource, transfer: Transfer, label: string, isHarm: boolean): SequenceEntry {
+function entryOf(source: SequenceSource, transfer: Transfer, label: string, isHarm: boolean): MessageEntry {
   const { cast, tries } = source;
   const { body, sent, ended, request } = transfer;
-  const from = cast.boxOf(transfer.from)!.id;
-  const to = cast.boxOf(transfer.to)!.id;
+  const from = cast.boxOf(transfer.from)!;
+  const to = cast.boxOf(transfer.to)!;
   const isReply = request !== undefined || laterReplies.has(body.type);
-  const isLost = neverArrives(source, transfer);
-  const isLate =
-    !isLost && request !== undefined && (tries.get(request)?.timeout?.seq ?? Infinity) < (ended ?? sent).seq;
-  const risk = body.type === 'write' ? riskOf(source, transfer) : undefined;
-  const remark = isLost ? 'lost' : isLate ? 'too late' : risk;
+  const { look, remark, course } = fateOf(source, transfer, isReply);
   const suffix = remark === undefined ? '' : ` (${remark})`;
-  const plain = !isReply
-    ? 'request'
-    : isLost || isLate || body.type === 'busy' || body['error']
-      ? 'neutral'
-      : 'success';
-  const look = isHarm ? 'harm' : isError(transfer) && !isLate ? 'error' : risk ? 'risk' : plain;
-  const place = isReply || isLost ? sent : placeOfRequest(source, transfer);
+  const place = isReply || course === 'lost' ? sent : placeOfRequest(source, transfer);
   const { seq } = ended?.kind === 'arrive' ? ended : sent;
   const row: MessageRow = {
     is: 'message',
     atMs: place.atMs,
     seqs: [seq, seq],
-    from,
-    to,
+    from: from.id,
+    to: to.id,
     text: label + suffix,
     isReply,
-    look,
+    look: isHarm ? 'harm' : look,
+    ...(course && { course }),
   };
-  const isOfCrowd = [transfer.from, transfer.to].some((end) => cast.boxOf(end)!.kind === 'crowd');
-  if (isLost) row.course = 'lost';
+  const isOfCrowd = from.kind === 'crowd' || to.kind === 'crowd';
   const kind = kindOf(source, transfer, label, isOfCrowd) + suffix;
-  return { row, seq: place.seq, key: `${from} ${to} ${look} ${kind}`, kind, isOfCrowd, attempt: tries.get(transfer) };
+  const key = `${from.id} ${to.id} ${row.look} ${kind}`;
+  return { row, seq: place.seq, key, kind, isOfCrowd, attempt: tries.get(transfer) };
 }
 
-/** Calls repeat each other whatever their keys and receipts, and a crowd's requests whatever their paths. */
-function kindOf({ cast }: SequenceSource, transfer: Transfer, label: string, isOfCrowd: boolean): string {
-  const { type } = transfer.body;
-  const [own, short = own] = labelOf(cast, transfer);
-  if (isError(transfer)) return label;
-  if (type === 'call' || callAnswers.has(type)) return short === 'answer' ? 'OK' : short;
-  return isOfCrowd && label === own ? short : label;
-}
-
-function isError({ body, request }: Transfer): boolean {
-  // That a znode doesn't exist is an answer to `exists`.
-  if (body.type === 'reply')
-    return replyError(body) !== undefined && (!request || operationOf(request.body) !== 'exists');
-  return (
-    errorIn(body) !== undefined || refusals.has(body.type) || (body.type === 'connected' && body['timeoutMs'] === 0)
-  );
+/** @returns how a message looks, and a few words for after its label if something is wrong with it. */
+function fateOf(
+  source: SequenceSource,
+  transfer: Transfer,
+  isReply: boolean,
+): Pick<MessageRow, 'look' | 'course'> & { remark?: string } {
+  const { body, sent, ended, request } = transfer;
+  if (neverArrives(source, transfer))
+    return { look: isReply ? 'neutral' : 'request', course: 'lost', remark: ended ? 'lost' : 'never arrives' };
+  const timeout = request && source.tries.get(request)?.timeout;
+  if (timeout && timeout.seq < (ended ?? sent).seq) return { look: 'neutral', remark: 'too late' };
+  if (isError(transfer)) return { look: 'error' };
+  if (isReply) return { look: body.type === 'busy' || body['error'] ? 'neutral' : 'success' };
+  const risk = body.type === 'write' ? riskOf(source, transfer) : undefined;
+  return risk === undefined ? { look: 'request' } : { look: 'risk', remark: risk };
 }
 
 /** A run may end while a message is on its way. A recording doesn't see what reaches ZooKeeper. */
@@ -163,19 +128,22 @@ function riskOf({ cast, stage }: SequenceSource, { from, sent, ended = sent }: T
   return lock?.isLead ? 'no longer the leader' : `without ${cast.heldBy(from)}`;
 }
 
-function inTwoLegs(entry: SequenceEntry, { sent, ended }: Transfer): SequenceEntry[] {
-  if (ended?.kind !== 'arrive') return [entry];
-  const leg = ({ atMs, seq }: Instant, course: 'departs' | 'arrives', text: string): SequenceEntry => ({
-    row: { ...(entry.row as MessageRow), atMs, seqs: [seq, seq], course, text },
+/** What is wrong with a delayed request shows only when it arrives. */
+function inTwoLegs(
+  { row, key, kind, attempt }: MessageEntry,
+  label: string,
+  { sent, ended }: Transfer,
+): MessageEntry[] {
+  const leg = ({ atMs, seq }: Instant, changes: Partial<MessageRow>, remark: string): MessageEntry => ({
+    row: { ...row, atMs, seqs: [seq, seq], ...changes },
     seq,
-    key: `${entry.key} ${course}`,
-    kind: `${entry.kind} (${course === 'departs' ? 'delayed' : 'arrives late'})`,
+    key: `${key} ${remark}`,
+    kind: `${kind} (${remark})`,
   });
-  const [label] = entry.row.text.split(' (');
-  const departure = leg(sent, 'departs', `${label} (delayed)`);
-  if (!(entry.row as MessageRow).isReply) departure.row.look = 'request';
-  const arrival = leg(ended, 'arrives', `${entry.row.text}, ${formatDuration(ended.atMs - sent.atMs)} later`);
-  return [{ ...departure, attempt: entry.attempt }, arrival];
+  const look = row.isReply ? row.look : 'request';
+  const departure = leg(sent, { course: 'departs', text: `${label} (delayed)`, look }, 'delayed');
+  const text = `${row.text}, ${formatDuration(ended!.atMs - sent.atMs)} later`;
+  return [{ ...departure, attempt }, leg(ended!, { course: 'arrives', text }, 'arrives late')];
 }
 
 /** A service works on a call from its arrival until it answers. */

@@ -8,7 +8,7 @@ import type { Episode } from '../steps/episodes.ts';
 import { tellCue } from '../steps/tell-faults.ts';
 import type { StepCandidate } from '../steps/tell.ts';
 import { reactionOf } from '../steps/telling.ts';
-import { noteEntry, type SequenceEntry, type SequenceSource } from './entry.ts';
+import { justAfter, noteEntry, type SequenceEntry, type SequenceSource } from './entry.ts';
 import { contendersOf } from './locks.ts';
 import { messageOfHarm } from './messages.ts';
 
@@ -18,7 +18,7 @@ type Shown = ReadonlySet<Transfer | undefined>;
 export function narratedNotes(source: SequenceSource, notes: readonly SequenceEntry[], shown: Shown): SequenceEntry[] {
   const { run, episodes, candidates } = source;
   const episodesOf = (entries: readonly SequenceEntry[]): Set<Episode | undefined> =>
-    new Set(entries.map(({ row }) => episodes.bySeq[Math.floor(row.seqs[0])]));
+    new Set(entries.map(({ row }) => episodes.bySeq[row.seqs[0]]));
   const noted = episodesOf(notes);
   const harmNoted = episodesOf(notes.filter(({ row }) => row.look === 'harm'));
   // Where many calls fail, their errors are the marks.
@@ -49,8 +49,7 @@ function isOwnCodesEnd({ cast }: SequenceSource, { episode: { first }, told }: S
 
 /** It stands after the message that causes it, and before those that it causes. */
 function noteOn({ episode: { first, received }, box }: StepCandidate, text: string): SequenceEntry {
-  const place = { atMs: first.atMs, seq: first.seq + (received ? 0.5 : 0) };
-  return noteEntry(place, box.id, 'plain', text, { isLandmark: true });
+  return noteEntry(received ? justAfter(first, 'change') : first, box.id, 'plain', text, { isLandmark: true });
 }
 
 function sentenceOf({ run }: SequenceSource, { told }: StepCandidate): string {
@@ -114,5 +113,5 @@ function harmNote({ run, cast, episodes }: SequenceSource, harm: Harm): Sequence
   const box = cast.boxOf(victim) ?? cast.boxOf(run.trace.records[seq]?.actor ?? '') ?? cast.boxes[0];
   // It follows the messages of its own step, and a deadlock the request that closes the circle.
   const cause: Instant = (kind === 'deadlock' && episodes.bySeq[seq]?.sent.at(-1)?.ended) || harm;
-  return box ? [noteEntry({ atMs: cause.atMs, seq: cause.seq + 0.75 }, box.id, 'harm', text.replace(/\.$/, ''))] : [];
+  return box ? [noteEntry(justAfter(cause, 'harm'), box.id, 'harm', text.replace(/\.$/, ''))] : [];
 }
