@@ -394,7 +394,7 @@ test('an element takes a fence’s views, as attributes or lines, under the stri
   await expect(stage!).toHaveAttribute('data-at', /^120\d\d/);
   await page.keyboard.press('Home');
   await expect(stage!.getByRole('button', { name: 'Back' })).toBeDisabled();
-  await expect(text!.getByRole('img')).toContainText('join the line');
+  await expect(text!.getByRole('img')).toContainText('acquire /lock');
   await expect(primer!.getByRole('img')).toContainText('breaker machine');
   await text!.evaluate((element) => element.setAttribute('view', 'stag'));
   await expect(text!).toContainText('there is no view "stag"; did you mean "stage"?');
