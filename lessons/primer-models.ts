@@ -30,7 +30,12 @@ const calls = [true, false].map((isAnswered): LaneOf => ({ trace }) => ({
   name: isAnswered ? 'Answered' : 'Failed',
   marks: resultsIn(trace)
     .filter((result) => result.isAnswered === isAnswered)
-    .map(({ atMs }) => ({ atMs, look: 'tick', tone: isAnswered ? 'holds' : 'waits' })),
+    .map(({ atMs }) => ({
+      atMs,
+      look: 'tick',
+      tone: isAnswered ? 'holds' : 'waits',
+      says: isAnswered ? 'an answered call' : 'a failed call',
+    })),
 }));
 
 const saves: LaneOf = ({ trace }) => ({
@@ -38,7 +43,15 @@ const saves: LaneOf = ({ trace }) => ({
   name: 'The report',
   marks: stepsOf(trace, 'report')
     .filter(savedBy)
-    .map((step) => ({ atMs: step.atMs, look: 'dot', tone: savedBy(step)!.dropped.length > 0 ? 'harm' : 'holds' })),
+    .map((step) => {
+      const erases = savedBy(step)!.dropped.length > 0;
+      return {
+        atMs: step.atMs,
+        look: 'dot',
+        tone: erases ? 'harm' : 'holds',
+        says: erases ? 'a save that erases a line' : 'a save',
+      };
+    }),
 });
 
 const answers: OutcomeReader = (trace) => {

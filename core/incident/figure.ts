@@ -108,7 +108,7 @@ function clientLane(incident: Incident, view: FigureWindow, session: string, isE
     id: session,
     name: capitalizeName(view.nameOf(session)),
     spans: [...waits, ...has].sort((a, b) => a.fromMs - b.fromMs),
-    marks: writes.map((atMs): Mark => ({ atMs, look: 'dot', tone: 'harm' })),
+    marks: writes.map((atMs): Mark => ({ atMs, look: 'dot', tone: 'harm', says: 'a write without the lock' })),
     notes: writes.slice(0, 1).map((atMs) => ({ atMs, text: `${aftermath!.name} writes`, short: 'writes' })),
     wedges: isExclusive ? [] : held.filter(({ ephemeral }) => ephemeral.end === 'expired').flatMap(countdownOf),
   };

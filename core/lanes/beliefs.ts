@@ -1,10 +1,10 @@
-import type { Span, Wedge } from '../frame/figure/figure.ts';
+import type { Wedge } from '../frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { faultIntervals } from '../facts/faults.ts';
 import { holdingsOf, type Holding } from '../facts/holdings.ts';
-import { noticeableMs, lapsesOf } from '../facts/overlaps.ts';
+import { lapsesOf } from '../facts/overlaps.ts';
 import { stepsOf } from '../facts/steps.ts';
-import { cutAt, during } from '../frame/figure/spans.ts';
+import { during } from '../frame/figure/spans.ts';
 import { silencesOf } from './lock.ts';
 import { crossAt, statesOf } from './states.ts';
 
@@ -16,29 +16,24 @@ export interface BeliefSubject {
   holdings: (run: RunView) => readonly Holding[];
   /** The lane's caption during a false belief. */
   says: string;
-  /** What is true instead. @param next the name of the participant that holds it then, or is about to. */
-  truth?: (next?: string) => string;
-  /** The label of a false belief, in place of `wrong:` and the truth. */
-  lapse?: (next?: string) => string;
+  /** The label of a false belief; by default, that it still holds the lock. */
+  lapse?: string;
+  /** The label of a true one, in place of its state's words. */
+  role?: string;
   /** Countdowns to draw under the lane; none by default. */
   wedges?: (run: RunView, who: string) => Wedge[];
 }
 
 const lockHoldings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs);
 
-const theLock: BeliefSubject = { machine: 'lock', holdings: lockHoldings, says: 'still acts as holder' };
-
-/** The lock, for a reader who meets a false belief for the first time. */
-export const lostLock: BeliefSubject = {
-  ...theLock,
-  lapse: (next) => (next ? `lost it to ${next}` : 'lost it, unaware'),
-};
+export const theLock: BeliefSubject = { machine: 'lock', holdings: lockHoldings, says: 'still acts as holder' };
 
 /** The holder of the lock leads. */
 export const leading: BeliefSubject = {
   machine: 'election',
   holdings: lockHoldings,
-  truth: (next = 'nobody') => `${next} leads`,
+  role: 'leader',
+  lapse: 'thinks it still leads',
   says: 'still acts as leader',
   // The lock has no lane of its own to show the countdown.
   wedges(run, who) {
@@ -47,8 +42,6 @@ export const leading: BeliefSubject = {
   },
 };
 
-const describeOwner = (next?: string) => `it’s ${next ?? 'nobody'}’s`;
-
 /**
  * What a participant believes. A frozen process notices neither the time passing nor its session ending.
  *
@@ -56,56 +49,33 @@ const describeOwner = (next?: string) => `it’s ${next ?? 'nobody'}’s`;
  * @param subject what the belief is about; by default, holding the lock.
  */
 export function beliefs(who: string, subject = theLock): LaneOf {
-  const { machine, holdings, says, truth = describeOwner, wedges } = subject;
-  const { lapse = (next?: string) => `wrong: ${truth(next)}` } = subject;
+  const { machine, holdings, says, role, lapse = 'thinks it still holds the lock', wedges } = subject;
   return (run) => {
     let spans = statesOf(run, `${who}/${machine}`);
     if (spans.length === 0) return undefined;
     const killed = faultIntervals(run.trace, 'kill', who);
     const programs = ['caller', 'errand'].flatMap((program) => stepsOf(run.trace, `${who}/${program}`));
     const hangs = programs.filter(({ event }) => event.type === 'hang');
-    const all = holdings(run);
 
-    spans = during(spans, faultIntervals(run.trace, 'pause', who), ({ look }) => {
-      return look === 'none' ? { says: 'frozen' } : { look: 'hatched', label: 'frozen', says: 'frozen' };
+    if (role) spans = spans.map((span) => (span.look === 'bar' ? { ...span, label: role } : span));
+    spans = during(spans, faultIntervals(run.trace, 'pause', who), ({ look, label, says: state }) => {
+      return look === 'none' ? { says: 'frozen' } : { look: 'hatched', label: label ?? state, says: 'frozen' };
     });
     const hanging = hangs.slice(0, 1).map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
     spans = during(spans, hanging, ({ look }) => look === 'bar' && { look: 'hatched', label: 'hangs', says: 'hangs' });
     spans = during(spans, killed, { look: 'none', tone: 'done', says: 'killed', label: undefined });
-    spans = during(spans, lapsesOf(run.trace, who, all), ({ look, tone, says: now }) => {
+    spans = during(spans, lapsesOf(run.trace, who, holdings(run)), ({ look, tone, says: now }) => {
       if (tone !== 'holds') return false;
-      return { wrong: true, label: undefined, says: look === 'bar' ? says : now };
+      return { wrong: true, label: lapse, says: look === 'bar' ? says : now };
     });
-    const others = all.filter(({ participant }) => participant !== who);
-    spans = labelTruth(spans, others, run, lapse);
+    // A process that is asked to stop is killed once it has cleaned up.
+    const isStopped = stepsOf(run.trace, `${who}/lock`).some(({ event }) => event.type === 'terminate');
     return {
       id: who,
       name: run.nameOf(who),
       spans,
-      marks: killed.map(({ fromMs }) => crossAt({ atMs: fromMs })),
+      marks: killed.map(({ fromMs }) => ({ ...crossAt({ atMs: fromMs }), ...(isStopped && { says: 'shuts down' }) })),
       wedges: wedges?.(run, who) ?? [],
     };
   };
-}
-
-/** Labels a false belief with what is true instead, and again whenever that changes. */
-function labelTruth(spans: Span[], others: Holding[], run: RunView, lapse: (next?: string) => string): Span[] {
-  const { endMs, nameOf } = run;
-  const ownerAt = (atMs: number) =>
-    others.find(({ fromMs, toMs }) => fromMs < atMs + noticeableMs && toMs > atMs)?.participant;
-  const changes = others.flatMap(({ fromMs, toMs }) => [fromMs, toMs]).filter((atMs) => atMs < endMs);
-  let lastLabel: string | undefined;
-  return spans.flatMap((span) => {
-    if (!span.wrong) return [span];
-    const parts: Span[] = [];
-    for (const part of cutAt(span, changes)) {
-      const owner = ownerAt(part.fromMs);
-      const label = lapse(owner && nameOf(owner));
-      const isChange = lastLabel === undefined || (label !== lastLabel && span.toMs - part.fromMs >= noticeableMs);
-      if (isChange) parts.push({ ...part, label, ...(lastLabel === undefined && { short: 'wrong' }) });
-      else parts.push({ ...(parts.pop() ?? part), toMs: part.toMs });
-      if (isChange) lastLabel = label;
-    }
-    return parts;
-  });
 }

@@ -8,12 +8,12 @@ import type { BreakerRules } from '../machines/breaker/rules.ts';
 import { counted } from '../text/count.ts';
 import { type BreakerPosition, type Breaker, breakerOf } from '../facts/breaker.ts';
 
-type LaneCount = Pick<Lane, 'stairs' | 'counts' | 'limit'>;
+type LaneCount = Pick<Lane, 'stairs' | 'stairsAre' | 'counts' | 'limit'>;
 
 const looks: Readonly<Record<BreakerPosition, Look>> = {
-  closed: { look: 'bar', tone: 'holds', says: 'closed' },
-  open: { look: 'bar', tone: 'harm', says: 'open' },
-  'half-open': { look: 'thin', tone: 'calls', says: 'half-open' },
+  closed: { look: 'bar', tone: 'holds', says: 'closed', remark: 'lets calls through' },
+  open: { look: 'bar', tone: 'harm', says: 'open', isTimed: true, remark: 'refuses every call' },
+  'half-open': { look: 'thin', tone: 'calls', says: 'half-open', isTimed: true, remark: 'trial calls' },
   'by-hand': { look: 'thin', tone: 'calls', says: 'set by hand' },
 };
 
@@ -73,7 +73,12 @@ export function countsOfBreaker({ calls, moves }: Breaker, { window: kind, trips
     if (count !== stairs.at(-1)!.count) stairs.push({ atMs, count });
   }
   const [counts, limit] = 'calls' in trip ? ['failures', trip.calls] : ['% failures', (100 * trip.share) / trip.per];
-  return { stairs, counts, limit: { count: limit, label: `opens at ${counted(limit, counts)}` } };
+  return {
+    stairs,
+    stairsAre: 'calls' in trip ? 'failures counted' : 'share of calls that fail',
+    counts,
+    limit: { count: limit, label: `opens at ${counted(limit, counts)}` },
+  };
 }
 
 /** Failures, or in percent their share, once there are enough calls to judge by. */

@@ -66,7 +66,13 @@ export function queueLength(id: string, name: string, address: string): LaneOf {
   return (run) => {
     const stairs = lengthsOf(run, address);
     const most = Math.max(0, ...stairs.map(({ count }) => count));
-    return { id, name, stairs, limit: { count: most, label: `at most ${counted(most, 'calls')}` } };
+    return {
+      id,
+      name,
+      stairs,
+      stairsAre: 'calls in progress or queued',
+      limit: { count: most, label: `at most ${counted(most, 'calls')}` },
+    };
   };
 }
 

@@ -1,15 +1,22 @@
-import type { Span } from '../frame/figure/figure.ts';
-import { requestsIn, isAnswered } from '../facts/calls.ts';
+import type { Mark, Span } from '../frame/figure/figure.ts';
+import { requestsIn, isAnswered, isSuccess } from '../facts/calls.ts';
 import { stepsOf, type Step } from '../facts/steps.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { during, ground, inTurn, type Look, type LookChange, blank } from '../frame/figure/spans.ts';
-import { stopAt, markOf, statesOf } from './states.ts';
+import { stopAt, stopsAt, markOf, statesOf } from './states.ts';
+import { formatCount } from '../text/count.ts';
 import { formatDuration } from '../text/duration.ts';
 import { numberOf, textOf } from '../trace/fields.ts';
 import { type StateMark, wordsFor } from '../frame/reading/words.ts';
 
 const late = { look: 'bar', tone: 'harm', label: 'waiting too long', says: 'waits too long' } as const;
-const unanswered = { look: 'thin', tone: 'harm', label: 'no answer', says: 'gets no answer' } as const;
+const unanswered = {
+  look: 'thin',
+  tone: 'harm',
+  label: 'no answer',
+  means: 'fails or gets no answer',
+  says: 'gets no answer',
+} as const;
 /** The minimum length of a row, as a fraction of the run: most answers come too soon to be visible. */
 const leastShare = 1 / 80;
 const answered = { look: 'thin', tone: 'holds', says: 'is answered' } as const;
@@ -17,6 +24,12 @@ const turnedAway = { look: 'thin', tone: 'done', label: 'turned away', says: 'is
 
 /** More rows would be too thin to see. With more calls, only every second or third is drawn. */
 const mostRows = 150;
+
+export function callRowsAre(shown: readonly unknown[], made: readonly unknown[]): string {
+  return shown.length < made.length
+    ? `Each row is a call (${shown.length} of ${formatCount(made.length)}).`
+    : 'Each row is a call.';
+}
 
 export function sampledRows<Row>(rows: readonly Row[]): Row[] {
   const every = Math.ceil(rows.length / mostRows);
@@ -53,7 +66,7 @@ export function calls(id: string, name: string, address: string, patienceMs?: nu
         { row, fromMs: toMs, toMs: toMs + seenMs, ...(isAnswered(call) ? answered : turnedAway) },
       ];
     });
-    return { id, name, rows: shown.length, spans };
+    return { id, name, rows: shown.length, rowsAre: callRowsAre(shown, made), spans };
   };
 }
 
@@ -64,7 +77,7 @@ export function askerLane(id: string, name: string, address: string): LaneOf {
     if (steps.length === 0) return undefined;
     const answered = steps.filter((step) => markOf(run, step) === 'done');
     const left = steps.filter((step) => markOf(run, step) === 'lost');
-    const dots = answered.map(({ atMs }) => ({ atMs, look: 'dot', tone: 'holds' }) as const);
+    const dots = answered.map(({ atMs }) => ({ atMs, look: 'dot', tone: 'holds', says: 'gets its answer' }) as const);
     return { id, name, spans: statesOf(run, address), marks: [...dots, ...left.map(stopAt)] };
   };
 }
@@ -95,7 +108,7 @@ export function service(name: string, address = 'service', limitMs = 0): LaneOf 
       if (looks.at(-1)!.tone === well.tone && effects.some(({ message }) => textOf(message, 'type') === 'refused'))
         failures.push(step);
     }
-    return { id: address, name, spans: inTurn(looks), marks: failures.map(stopAt) };
+    return { id: address, name, spans: inTurn(looks), marks: stopsAt(failures, 'a call fails') };
   };
 }
 
@@ -105,15 +118,15 @@ function answering(serviceMs: number, failing: number, limitMs: number): Look {
   const takes = `takes ${formatDuration(serviceMs)}`;
   const fails = `fails ${Math.round(1000 * failing) / 10}% of calls`;
   if (limitMs > 0 && serviceMs >= limitMs) return { ...ground('done', takes), look: 'silent' };
-  if (failing >= 0.5) return { ...ground('done', fails), look: 'ghost' };
+  if (failing >= 0.5) return { ...ground('done', fails), look: 'ghost', isTimed: true };
   const says = [...(serviceMs > 0 ? [takes] : []), ...(failing > 0 ? [fails] : [])].join(', ');
   return says === '' ? well : ground('holds', says);
 }
 
 const unwell: Partial<Record<StateMark, Look>> = {
-  still: { ...ground('done', 'hangs'), look: 'silent' },
-  doubtful: { ...ground('done', 'half down'), look: 'ghost' },
-  lost: { ...ground('done', 'down'), look: 'gap' },
+  still: { ...ground('done', 'hangs'), look: 'silent', isTimed: true },
+  doubtful: { ...ground('done', 'half down'), look: 'ghost', isTimed: true },
+  lost: { ...ground('done', 'down'), look: 'gap', isTimed: true },
 };
 
 /**
@@ -133,21 +146,39 @@ export function tries(id: string, name: string, asker: string, address = id): La
       const shown = states.filter(({ look }) => look !== 'none');
       return calls.length === 1 ? shown : shown.map((span) => ({ ...span, row, look: 'thin' }));
     });
-    const starts = calls.flat().filter((step) => markOf(run, step) === 'calls');
     return {
       id,
       name,
-      ...(calls.length > 1 && { rows: calls.length }),
-      spans: during(spans, [{ fromMs: leftMs, toMs: Infinity }], { tone: 'harm' }),
-      marks: starts.map(({ atMs }) => ({ atMs, look: 'tick', tone: atMs > leftMs ? 'harm' : 'calls' })),
+      ...(calls.length > 1 && { rows: calls.length, rowsAre: 'Each row is a call.' }),
+      spans: during(spans, [{ fromMs: leftMs, toMs: Infinity }], {
+        tone: 'harm',
+        means: 'nobody waits for it any more',
+      }),
+      marks: calls.flatMap((steps) => tryTicks(run, steps, leftMs)),
       counts: 'tries',
     };
   };
 }
 
+/** A try that is over this soon has no visible bar, so its tick says how it ends. */
+const instantMs = 100;
+
+/** @param steps of one call. @param leftMs when its asker leaves. */
+function tryTicks(run: RunView, steps: readonly Step[], leftMs: number): Mark[] {
+  const starts = steps.filter((step) => markOf(run, step) === 'calls');
+  return starts.map((start, index): Mark => {
+    const { atMs } = start;
+    const end = steps[steps.indexOf(start) + 1];
+    const outcome = !end || end.atMs - atMs > instantMs ? '' : end.effects.some(isSuccess) ? ' succeeds' : ' fails';
+    const says = `try ${index + 1}${outcome}`;
+    if (atMs > leftMs) return { atMs, look: 'tick', tone: 'harm', says, means: 'a try that nobody waits for' };
+    return { atMs, look: 'tick', tone: 'calls', says, means: 'a try' };
+  });
+}
+
 const attemptLooks: Partial<Record<StateMark, Look>> = {
-  calls: { look: 'bar', tone: 'calls', says: 'tries' },
-  'backs-off': { look: 'thin', tone: 'calls', says: 'waits to try again' },
+  calls: { look: 'bar', tone: 'calls', label: 'waits for an answer', short: 'calls', says: 'tries' },
+  'backs-off': { look: 'thin', tone: 'waits', says: 'waits to try again' },
 };
 
 /** The state changes of a retry layer, grouped by the call that they handle. */

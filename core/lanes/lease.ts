@@ -6,7 +6,7 @@ import { fencingNumbersOf } from '../facts/fencing-numbers.ts';
 import type { Arrow, Span, Wedge } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
-import { ground } from '../frame/figure/spans.ts';
+import { heldBy } from './lock.ts';
 import type { BeliefSubject } from './beliefs.ts';
 
 /** Only messages that take at least this long, or are lost, get an arrow. */
@@ -22,15 +22,14 @@ export function lease(grantor: string, name: string): LaneOf {
     if (stepsOf(run.trace, grantor).length === 0) return undefined;
     const { during } = fencingNumbersOf(run.trace);
     const spans = leasesOf(run.trace).map((holding): Span => {
-      const whose = `${run.nameOf(holding.participant)}’s`;
       const { fromMs, toMs } = holding;
-      return { ...ground('holds', whose), fromMs, toMs, number: during(holding) };
+      return { ...heldBy(run, holding.participant), fromMs, toMs, number: during(holding) };
     });
     const arrows = arrowsOf(run, grantor, ({ sent, arrivedMs }) => {
       if (arrivedMs !== null && arrivedMs - sent.atMs < slowMs) return undefined;
       return { [sent.to === grantor ? 'to' : 'from']: 'lease', ...labelOf(sent.message.type, arrivedMs === null) };
     });
-    const wedges = countdownsOf(run, grantor, 'restOfTerm', 'by the server’s clock');
+    const wedges = countdownsOf(run, grantor, 'restOfTerm', 'time left by the server’s clock');
     return { id: 'lease', name, spans, wedges, arrows };
   };
 }
@@ -46,7 +45,7 @@ export const leased: BeliefSubject = {
   machine: 'lock',
   holdings: ({ trace }) => leasesOf(trace),
   says: 'still acts as holder',
-  wedges: (run, who) => countdownsOf(run, `${who}/lock`, 'restOfLease', `by ${run.nameOf(who)}’s clock`),
+  wedges: (run, who) => countdownsOf(run, `${who}/lock`, 'restOfLease', `time left by ${run.nameOf(who)}’s clock`),
 };
 
 /** A countdown that is reset before this fraction of it has passed isn't drawn. */

@@ -4,7 +4,7 @@ import { fencingNumbersOf } from '../facts/fencing-numbers.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import type { Span, Wedge } from '../frame/figure/figure.ts';
-import { during, type Look } from '../frame/figure/spans.ts';
+import { during, ground, type Look } from '../frame/figure/spans.ts';
 import { fieldOf, textOf } from '../trace/fields.ts';
 import { sessionRecordsOf, sessionsOf } from '../facts/sessions.ts';
 
@@ -17,18 +17,41 @@ export function lock(name: string): LaneOf {
   };
 }
 
+/** Who leads according to ZooKeeper. */
+export const elected: LaneOf = (run) => {
+  const holdings = holdingsOf(run.trace, run.endMs);
+  const leads = ({ participant }: Holding) =>
+    ground('holds', `has ${run.nameOf(participant)} as leader`, run.nameOf(participant));
+  const left = (name: string) => ({
+    ...ground('holds', `still has ${name} as leader`, `still ${name}`),
+    look: 'ghost' as const,
+    isTimed: true,
+  });
+  const spans = owned(run, holdings, leads, 'has no leader', left);
+  return { id: 'zookeeper/leader', name: 'ZooKeeper', spans, wedges: silencesOf(run, holdings) };
+};
+
+/** The words for a lock or a lease while somebody has it. */
+export function heldBy({ nameOf }: RunView, who: string): Look {
+  const name = nameOf(who);
+  return { ...ground('holds', `${name}’s`), label: `held by ${name}`, short: name, means: 'held' };
+}
+
 /** @param tokenOf the fencing number to show on a holding. */
 export function lockSpans(run: RunView, holdings: Holding[], tokenOf?: (of: Holding) => number | undefined): Span[] {
   const held = (holding: Holding) => {
-    const whose = `${run.nameOf(holding.participant)}’s`;
-    return { label: whose, says: whose, number: tokenOf?.(holding) };
+    return { ...heldBy(run, holding.participant), number: tokenOf?.(holding) };
   };
   const left = (owner: string) => ({
-    label: `still ${owner}’s, after the crash`,
-    short: `${owner}’s`,
+    label: `still held by ${owner}`,
+    short: 'still held',
+    isTimed: true,
+    means: 'still held after the crash',
     says: `still ${owner}’s`,
   });
-  return owned(run, holdings, held, 'nobody’s', left);
+  return owned(run, holdings, held, 'nobody’s', left).map((span) =>
+    span.look === 'gap' ? { ...span, label: 'free' } : span,
+  );
 }
 
 /**
@@ -76,7 +99,7 @@ export function silencesOf(run: RunView, holdings: readonly Holding[]): Wedge[] 
     return counts
       .filter(({ fromMs: beginsMs, endsMs }) => endsMs > fromMs && beginsMs < toMs)
       .map(({ fromMs: beginsMs, endsMs, dueMs }): Wedge => {
-        const words = { label: 'time left without a heartbeat', short: 'time left' };
+        const words = { label: 'session timeout runs down', short: 'session timeout', ending: 'session expires' };
         return { fromMs: beginsMs, toMs: dueMs, ...words, ...(endsMs < dueMs && { stoppedMs: endsMs }) };
       });
   });

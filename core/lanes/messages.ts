@@ -12,6 +12,13 @@ export interface Message {
   heard?: Step;
 }
 
+const wordsByType: Readonly<Record<string, string>> = {
+  call: 'request',
+  settled: 'reply',
+  answered: 'reply',
+  refused: 'error',
+};
+
 /** By `seq`: the last arrival or step that a record causes. */
 const consequencesOf = oncePerTrace(({ records }) => {
   const caused = records.filter(({ kind }) => kind === 'arrive' || kind === 'step');
@@ -36,11 +43,12 @@ export function arrowsOf(
     const heard = arrival && ends.get(arrival.seq);
     const message: Message = { sent, arrivedMs: arrival?.atMs ?? null, ...(heard?.kind === 'step' && { heard }) };
     const look = lookOf(message);
-    return look ? [{ from, to, sentMs: sent.atMs, arrivedMs: message.arrivedMs, tone: 'calls', ...look }] : [];
+    const says = wordsByType[sent.message.type];
+    return look ? [{ from, to, sentMs: sent.atMs, arrivedMs: message.arrivedMs, tone: 'calls', says, ...look }] : [];
   });
 }
 
 /** Draws a request as one arrow, which ends when the answer arrives. */
 export function arrowOf({ fromMs, toMs, answer }: RequestInterval, from: string, to: string): Arrow {
-  return { from, to, sentMs: fromMs, arrivedMs: answer ? toMs : null, tone: 'calls' };
+  return { from, to, sentMs: fromMs, arrivedMs: answer ? toMs : null, tone: 'calls', says: 'request' };
 }

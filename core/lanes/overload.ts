@@ -6,7 +6,9 @@ import type { Mark, Span } from '../frame/figure/figure.ts';
 import type { LaneOf } from '../frame/figure/run.ts';
 import { during, ground, inTurn } from '../frame/figure/spans.ts';
 import { counted } from '../text/count.ts';
-import { sampledRows } from './calls.ts';
+import { textOf } from '../trace/fields.ts';
+import type { Trace } from '../trace/record.ts';
+import { callRowsAre, sampledRows } from './calls.ts';
 
 /** The least length of a bar, as a share of the time that the calls take. */
 const leastShare = 1 / 70;
@@ -25,7 +27,7 @@ export function callRows(id: string, name: string, sources: readonly string[]): 
     const works = requestsIn([...stepsOf(trace, 'service'), ...stepsOf(trace, 'service/queue')], 'work', 'worked');
     const lastWork = new Map(works.map((work) => [callOfTry(String(work.request['id'])), work]));
     const marks = throttlesOf(trace).flatMap(({ atMs, call }): Mark[] =>
-      rows.has(call) ? [{ row: rows.get(call)!, atMs, look: 'tick', tone: 'harm' }] : [],
+      rows.has(call) ? [{ row: rows.get(call)!, atMs, look: 'tick', tone: 'harm', says: 'a try is throttled' }] : [],
     );
     const lastMs = Math.max(1000, ...calls.map(({ fromMs, toMs }) => (toMs < Infinity ? toMs : fromMs)));
     const leastMs = leastShare * Math.min(endMs, lastMs);
@@ -50,8 +52,28 @@ export function callRows(id: string, name: string, sources: readonly string[]): 
     });
     // A count of the ticks would be too low if rows are left out.
     const isCounted = marks.length > 0 && calls.length === made.length;
-    return { id, name, rows: Math.max(1, calls.length), spans, marks, ...(isCounted && { counts: 'throttled calls' }) };
+    return {
+      id,
+      name,
+      rows: Math.max(1, calls.length),
+      rowsAre: callRowsAre(calls, made),
+      spans,
+      marks: marks.length > 0 ? marks : failedTries(trace, rows),
+      ...(isCounted && { counts: 'throttled calls' }),
+    };
   };
+}
+
+/** @param rows by call. @returns a tick for each try that the service answers with an error. */
+function failedTries(trace: Trace, rows: ReadonlyMap<string, number>): Mark[] {
+  const sent = stepsOf(trace, 'service').flatMap(({ atMs, effects }) =>
+    effects.map(({ message }) => ({ atMs, message })),
+  );
+  return sent.flatMap(({ atMs, message }): Mark[] => {
+    const row = textOf(message, 'type') === 'refused' ? rows.get(callOfTry(textOf(message, 'call') ?? '')) : undefined;
+    if (row === undefined) return [];
+    return [{ row, atMs, look: 'tick', tone: 'calls', says: 'a try fails' }];
+  });
 }
 
 /** Throttling or queueing that stops for less than this is drawn as continuous. */
@@ -80,7 +102,12 @@ export function serviceLoad(address: string, capacity = Infinity): LaneOf {
     const limit = { count: capacity, label: `serves ${counted(capacity, 'calls')} at a time` };
     const [most] = stairs.filter(({ atMs }) => atMs <= run.endMs).sort((a, b) => b.count - a.count);
     const peak = most && most.count > capacity && { atMs: most.atMs, label: `peak: ${counted(most.count, 'calls')}` };
-    const scale = capacity < Infinity && { stairs, limit, ...(peak && { peak }) };
+    const scale = capacity < Infinity && {
+      stairs,
+      stairsAre: 'calls in progress or queued',
+      limit,
+      ...(peak && { peak }),
+    };
     return { id: address, name: 'Its load', spans, ...scale };
   };
 }

@@ -4,7 +4,7 @@ import type { LaneOf } from '../frame/figure/run.ts';
 import { requestsIn } from '../facts/calls.ts';
 import { stepsOf } from '../facts/steps.ts';
 import { type LookChange, ground, inTurn, blank } from '../frame/figure/spans.ts';
-import { stopAt, markOf } from './states.ts';
+import { stopsAt, markOf } from './states.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import type { Arrow, Mark, Span } from '../frame/figure/figure.ts';
 import { arrowsOf, type Message } from './messages.ts';
@@ -23,13 +23,15 @@ export function attemptsLane(id: string, name: string, address: string): LaneOf 
     const spans = steps.map((step): LookChange => {
       const { atMs, effects } = step;
       const outcome = textOf(effects.find(({ type }) => type === 'settled')?.['outcome'], 'type');
-      if (outcome === 'succeeded') return { atMs, ...ground('holds', '“Thank you”', '“Thanks”') };
-      if (outcome === 'failed') return { atMs, ...ground('done', '“Payment failed”', '“failed”') };
+      if (outcome === 'succeeded')
+        return { atMs, ...ground('holds', '“Thank you”', '“Thanks”'), label: 'says “Thank you”' };
+      if (outcome === 'failed')
+        return { atMs, ...ground('done', '“Payment failed”', '“failed”'), label: 'says “Payment failed”' };
       const mark = markOf(run, step);
       if (mark === 'calls') return { atMs, look: 'thin', tone: 'waits', says: 'waits for an answer' };
       return { ...blank, atMs, says: mark === 'backs-off' ? 'will try again' : '' };
     });
-    return { id, name, spans: inTurn(spans), marks: gaveUp.map(stopAt) };
+    return { id, name, spans: inTurn(spans), marks: stopsAt(gaveUp, 'times out') };
   };
 }
 
@@ -45,7 +47,15 @@ export function charges(name: string, address: string, lookOf?: (message: Messag
     const id = participantOf(address);
     const steps = stepsOf(run.trace, address);
     const works = requestsIn(steps, 'work', 'worked').map(({ fromMs, toMs }, i, all): Span => {
-      const span: Span = { fromMs, toMs, look: 'bar', tone: 'calls', says: 'charges' };
+      const span: Span = {
+        fromMs,
+        toMs,
+        look: 'bar',
+        tone: 'calls',
+        label: 'processes the payment',
+        short: 'processes',
+        says: 'charges',
+      };
       const next = all[i + 1];
       // Overlapping bars would merge, so a charge is torn off where the next one covers the rest of it.
       return next && next.fromMs < toMs && toMs <= next.toMs
@@ -59,12 +69,14 @@ export function charges(name: string, address: string, lookOf?: (message: Messag
       marks: chargesOf(run.trace).map(chargeDot),
       counts: 'charges',
       arrows: arrowsOf(run, id, (message) =>
-        message.heard?.effects.length === 0 ? { tone: 'done', label: 'too late' } : (lookOf?.(message) ?? {}),
+        message.heard?.effects.length === 0
+          ? { tone: 'done', label: 'reply comes too late', short: 'too late' }
+          : (lookOf?.(message) ?? {}),
       ),
     };
   };
 }
 
 export function chargeDot({ step: { atMs }, isRepeat }: Charge): Mark {
-  return { atMs, look: 'dot', tone: isRepeat ? 'harm' : 'holds' };
+  return { atMs, look: 'dot', tone: isRepeat ? 'harm' : 'holds', says: isRepeat ? 'charged again' : 'charged' };
 }

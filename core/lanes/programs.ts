@@ -12,11 +12,11 @@ import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { blank, during, ground } from '../frame/figure/spans.ts';
 import { excerpt } from '../text/excerpt.ts';
 import { participantOf } from '../trace/participant-of.ts';
-import { beliefs, lostLock } from './beliefs.ts';
+import { beliefs, theLock } from './beliefs.ts';
 import { lockSpans, silencesOf } from './lock.ts';
 import { arrowsOf } from './messages.ts';
 import { chargeDot } from './payments.ts';
-import { crossAt, statesOf, stopAt } from './states.ts';
+import { crossAt, statesOf, stopAt, stopsAt } from './states.ts';
 
 /** More ticks than this across a figure would merge. */
 const mostTicks = 150;
@@ -26,10 +26,10 @@ export function programLane(who: string, spansOf = programSpans): LaneOf {
   return (run) => {
     const { trace, endMs } = run;
     const killed = faultIntervals(trace, 'kill', who);
-    const spans = during(spansOf(run, who), faultIntervals(trace, 'pause', who), ({ wrong }) => ({
+    const spans = during(spansOf(run, who), faultIntervals(trace, 'pause', who), ({ label, says }) => ({
       look: 'hatched',
       says: 'frozen',
-      ...(!wrong && { label: 'frozen', short: undefined }),
+      label: label ?? says,
     }));
     const ticks = new Map(
       actsOf(trace, 'submit', who).map(({ atMs }) => [Math.floor((atMs * mostTicks) / endMs), atMs]),
@@ -40,7 +40,8 @@ export function programLane(who: string, spansOf = programSpans): LaneOf {
       spans: during(spans, killed, { ...blank, says: 'killed', label: undefined, short: undefined, wrong: undefined }),
       marks: [
         ...[...ticks.values()].map((atMs): Mark => ({ atMs, look: 'tick', tone: 'calls' })),
-        ...[...actsOf(trace, 'threw', who), ...actsOf(trace, 'gaveUp', who)].map(stopAt),
+        ...stopsAt(actsOf(trace, 'threw', who), 'throws'),
+        ...actsOf(trace, 'gaveUp', who).map(stopAt),
         ...killed.map(({ fromMs }) => crossAt({ atMs: fromMs })),
       ],
     };
@@ -54,7 +55,7 @@ function programSpans(run: RunView, who: string): Span[] {
     if (!returned) return span;
     return { ...span, ...(returned.value ? ground('done', `“${excerpt(returned.value)}”`) : { says: 'is done' }) };
   });
-  const believed = beliefs(who, { ...lostLock, holdings: holdingsOfEveryLock })(run)?.spans ?? [];
+  const believed = beliefs(who, { ...theLock, holdings: holdingsOfEveryLock })(run)?.spans ?? [];
   return believed
     .filter(({ tone }) => tone === 'holds')
     .reduce((spans, held) => {
@@ -68,7 +69,14 @@ function programSpans(run: RunView, who: string): Span[] {
 export function watchArrows({ trace }: RunView, from: string): Arrow[] {
   return stepsOf(trace, 'caller')
     .filter(({ event }) => event.type === 'notified')
-    .map(({ actor, atMs }) => ({ from, to: participantOf(actor), sentMs: atMs, arrivedMs: atMs, tone: 'calls' }));
+    .map(({ actor, atMs }) => ({
+      from,
+      to: participantOf(actor),
+      sentMs: atMs,
+      arrivedMs: atMs,
+      tone: 'calls',
+      says: 'watch fires',
+    }));
 }
 
 /** Whose znode is first, whether the client's lock made it or the code itself. Left out if the code makes none. */

@@ -5,7 +5,7 @@ import type { LaneOf } from '../frame/figure/run.ts';
 import { blank, ground, inTurn, type LookChange } from '../frame/figure/spans.ts';
 import { textOf } from '../trace/fields.ts';
 import { arrowsOf } from './messages.ts';
-import { stopAt } from './states.ts';
+import { stopsAt } from './states.ts';
 
 /** What a caller's own code waits for, how its call ends, and a mark for each request that fails. */
 export function requestsLane(id: string): LaneOf {
@@ -38,7 +38,7 @@ export function requestsLane(id: string): LaneOf {
       span.toMs - span.fromMs < endMs / 10 ? { ...span, label: undefined, short: undefined } : span,
     );
     const failures = [...requests.values()].flatMap(({ ended }) => (ended && !isSuccess(ended.event) ? ended : []));
-    return { id, name: capitalize(whoIs(id)), spans, marks: failures.map(stopAt) };
+    return { id, name: capitalize(whoIs(id)), spans, marks: stopsAt(failures, 'a request fails') };
   };
 }
 
@@ -46,7 +46,8 @@ export function requestsLane(id: string): LaneOf {
 export function withRequestArrows(lane: LaneOf, service: string): LaneOf {
   return (run) => {
     const arrows = arrowsOf(run, service, ({ sent: { message }, heard }) => {
-      if (message.type !== 'call') return heard?.effects.length === 0 ? { tone: 'done', label: 'too late' } : {};
+      if (message.type !== 'call')
+        return heard?.effects.length === 0 ? { tone: 'done', label: 'reply comes too late', short: 'too late' } : {};
       const request = ownRequestsOf(run.trace).get(textOf(message, 'call')!)!;
       return request.key === undefined
         ? {}

@@ -4,7 +4,7 @@ import { listingsOf } from '../facts/holdings.ts';
 import { effectsIn, stepsOf } from '../facts/steps.ts';
 import { owned, silencesOf } from './lock.ts';
 import { beliefs } from './beliefs.ts';
-import { stopAt } from './states.ts';
+import { stopsAt } from './states.ts';
 import { requestsIn } from '../facts/calls.ts';
 import { arrowOf } from './messages.ts';
 import { during } from '../frame/figure/spans.ts';
@@ -29,7 +29,13 @@ export function connection(who: string, lane?: Pick<Lane, 'id' | 'name'>): LaneO
   return (run) => {
     const expiries = effectsIn(stepsOf(run.trace, `${who}/session`), 'expired');
     const believed = states(run);
-    return believed && { ...believed, ...lane, marks: [...(believed.marks ?? []), ...expiries.map(stopAt)] };
+    return (
+      believed && {
+        ...believed,
+        ...lane,
+        marks: [...(believed.marks ?? []), ...stopsAt(expiries, 'learns that the session has expired')],
+      }
+    );
   };
 }
 
@@ -40,8 +46,8 @@ export function connection(who: string, lane?: Pick<Lane, 'id' | 'name'>): LaneO
 export function entry(who: string, name: string, id = 'entry'): LaneOf {
   return (run) => {
     const listings = listingsOf(run.trace).filter(({ participant }) => participant === who);
-    const listed = () => ({ label: run.nameOf(who), says: 'on the list' });
-    const left = () => ({ label: 'left by the dead process', short: 'old', says: 'left over' });
+    const listed = () => ({ label: 'on the list', short: 'listed', says: 'on the list' });
+    const left = () => ({ label: 'left by the dead process', short: 'left over', says: 'left over' });
     const spans = owned(run, listings, listed, 'missing', left);
     const believed = (registration(who)(run)?.spans ?? []).filter(({ look }) => look === 'bar');
     return {
@@ -60,7 +66,7 @@ export function registration(who: string): LaneOf {
     machine: 'registrar',
     holdings: ({ trace }) => listingsOf(trace),
     says: 'hasn’t noticed',
-    truth: () => 'it’s gone',
+    lapse: 'thinks it is still registered',
   });
 }
 
@@ -73,12 +79,14 @@ function attempts(run: RunView, who: string, entry: string): Arrow[] {
   return tries.slice(first + 1).map((interval): Arrow => {
     const arrow = arrowOf(interval, who, entry);
     const isThere = interval.answer?.event['error'] === 'NodeExists';
-    return isThere ? { ...arrow, refused: true, label: 'already exists', short: 'exists' } : arrow;
+    return isThere
+      ? { ...arrow, refused: true, label: 'refused: the entry exists', short: 'already exists' }
+      : { ...arrow, says: 'registers' };
   });
 }
 
 const up = { fromMs: 0, toMs: Infinity, look: 'ground', tone: 'holds', says: 'up' } as const;
-const down = { look: 'silent', tone: 'done', label: 'down', says: 'down' } as const;
+const down = { look: 'silent', tone: 'done', label: 'down', isTimed: true, says: 'down' } as const;
 
 /** Whether the network is up between a client and ZooKeeper. */
 export function network(who: string): LaneOf {

@@ -42,12 +42,17 @@ export function stopAt({ atMs }: { atMs: number }): Mark {
   return { atMs, look: 'stop', tone: 'done' };
 }
 
+/** The same marks, for something other than giving up. @param says `times out`. */
+export function stopsAt(instants: readonly { atMs: number }[], says: string): Mark[] {
+  return instants.map((instant) => ({ ...stopAt(instant), says }));
+}
+
 /** A machine's states, with a tick for each call that it receives. Left out if the run has no such actor. */
 export function activityLane(address: string, id = participantOf(address)): LaneOf {
   return (run) => {
     const spans = statesOf(run, address);
     const calls = callsTo(run.trace, address);
-    const marks = calls.map(({ atMs }) => ({ atMs, look: 'tick', tone: 'calls' }) as const);
+    const marks = calls.map(({ atMs }) => ({ atMs, look: 'tick', tone: 'calls', says: 'a call' }) as const);
     return spans.length === 0 ? undefined : { id, name: run.nameOf(id), spans, marks };
   };
 }

@@ -21,7 +21,11 @@ export function stored(id: string, name: string, what: string): LaneOf {
       .map(({ atMs, who, lateAfter, overwrites }): LookChange => {
         const whose = `${run.nameOf(who)}’s`;
         const isOld = lateAfter !== undefined || overwrites !== undefined;
-        return { atMs, ...ground(isOld ? 'harm' : 'done', `${whose} ${isOld ? 'old ' : ''}${what}`, whose) };
+        return {
+          atMs,
+          ...ground(isOld ? 'harm' : 'done', `${whose} ${isOld ? 'old ' : ''}${what}`, whose),
+          ...(isOld && { means: 'overwritten with old data' }),
+        };
       });
     const numbers = fencingNumbersOf(run.trace);
     let newest = 0;
@@ -29,11 +33,11 @@ export function stored(id: string, name: string, what: string): LaneOf {
       const number = numbers.of(write.token);
       const arrow = writeArrow(run, id, write, number, newest);
       if (write.isAccepted) newest = Math.max(newest, number ?? 0);
-      if (write.lateAfter !== undefined) return { ...arrow, tone: 'harm', label: 'late write', short: 'late' };
+      if (write.lateAfter !== undefined) return { ...arrow, tone: 'harm', label: 'late write' };
       return write.overwrites ? { ...arrow, tone: 'harm', label: 'lost update' } : arrow;
     });
     const lost = arrowsOf(run, 'resource', ({ sent, arrivedMs }) => {
-      return sent.to === 'resource' && arrivedMs === null ? { to: id } : undefined;
+      return sent.to === 'resource' && arrivedMs === null ? { to: id, says: 'write' } : undefined;
     });
     const spans = [...inTurn([{ atMs: 0, ...ground('done', 'empty') }, ...contents]), ...refusalsOf(arrows)];
     return { id, name, spans, arrows: [...arrows, ...lost] };
@@ -56,6 +60,7 @@ function writeArrow(run: RunView, to: string, write: ResourceWrite, number: numb
     sentMs: sentMs(run.trace, write.step),
     arrivedMs: write.atMs,
     tone: 'calls',
+    says: 'writes',
     number,
     ...(!write.isAccepted && { refused: true, label, short: 'refused' }),
   };
@@ -94,14 +99,18 @@ export function obeys(
       const arrow = writeArrow(run, id, write, number, latest);
       // Until there is a second leader, there is nothing to compare a number with.
       if (atMs < (terms[1]?.atMs ?? 0)) delete arrow.number;
-      if (isAccepted && tone === 'harm') arrow.tone = tone;
+      if (isAccepted && tone === 'harm') Object.assign(arrow, { tone, says: 'the old leader still writes' });
       if (isAccepted && isAnnouncement) arrow.label = `tells ${name[0]!.toLowerCase()}${name.slice(1)}`;
       arrows.push(arrow);
       if (!isAccepted || isAnnouncement || isRepeat) continue;
       obeyed = who;
       const whose = `${run.nameOf(who)}’s`;
       const [value, short] = typeof what === 'string' ? [what, whose] : [what[who], what[who]];
-      followed.push({ atMs, ...ground(tone, `${whose} ${value}`, short) });
+      followed.push({
+        atMs,
+        ...ground(tone, `${whose} ${value}`, short),
+        ...(tone === 'harm' && { means: `overwritten by ${run.nameOf(who)}` }),
+      });
     }
     return { id, name, spans: [...inTurn(followed), ...refusalsOf(arrows)], arrows };
   };

@@ -19,6 +19,6 @@ export function total(id: string, name: string, counts: string, effect: string):
       if (last && atMs - last.atMs < atMs * tooClose) last.count = i + 1;
       else stairs.push({ atMs, count: i + 1 });
     }
-    return { id, name, stairs, counts };
+    return { id, name, stairs, stairsAre: `${counts} so far`, counts };
   };
 }

@@ -12,10 +12,14 @@ export interface CallerTurn {
 }
 
 /** A thin row for each caller in the order of their turns, with its wait, its turn, and a tick for each wasted request. */
-export function turns(unsorted: readonly CallerTurn[], says: string): Pick<LaneRead, 'rows' | 'spans' | 'marks'> {
+export function turns(
+  unsorted: readonly CallerTurn[],
+  says: string,
+): Pick<LaneRead, 'rows' | 'rowsAre' | 'spans' | 'marks'> {
   const all = unsorted.toSorted((a, b) => (a.fromMs === b.fromMs ? 0 : a.fromMs - b.fromMs));
   return {
     rows: all.length,
+    rowsAre: 'Each row is a client.',
     spans: all.flatMap(({ askedMs, fromMs, toMs, waits }, row): Span[] => [
       { row, fromMs: askedMs, toMs: fromMs, look: 'thin', ...waits },
       { row, fromMs, toMs, look: 'bar', tone: 'holds', says },

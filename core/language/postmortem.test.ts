@@ -100,8 +100,10 @@ test.each(['starts at 14:02\n"Search and Rescue"', "'Search and Rescue'"])('%s i
 });
 
 test('a bar that is too short for its owner’s name has the part that tells it apart', () => {
-  const { figure } = run('settlement-worker-eu-1 and settlement-worker-eu-2 take /lock, work 5 s');
-  expect(timelineDrawing(figure!, 'narrow').shapes).toContainEqual(expect.objectContaining({ text: '…eu-2' }));
+  const { figure } = run(
+    'settlement-worker-eu-1, settlement-worker-eu-2 and settlement-worker-eu-3 take /lock, work 5 s',
+  );
+  expect(timelineDrawing(figure!, 'narrow').shapes).toContainEqual(expect.objectContaining({ text: '…eu-3' }));
 });
 
 test('a queue has a scale', () => {
@@ -219,7 +221,7 @@ test('the stage shortens a name to the part that tells it apart', () => {
 
 test('a long name leaves room for “frozen”, and its ending stays whole', () => {
   const labels = labelsIn(timelineDrawing(run(twins).figure!, 'wide')).map((label) => label.text);
-  expect(labels).toEqual(expect.arrayContaining(['frozen', '…1a']));
+  expect(labels).toEqual(expect.arrayContaining(['frozen for 32 s', 'invoice-worker-eu-west-1a’s old data']));
 });
 
 test.each(['1m10s', '2h30m'])('%s can be a name', (name) => {

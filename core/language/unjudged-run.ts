@@ -1,5 +1,6 @@
 /** Runs and draws a script. Judging is apart, so that a page can show the figure before it has loaded judge/. */
 import { groupBy } from '../collections/group-by.ts';
+import { forReaders } from './build/for-readers.ts';
 import { displayName } from './build/naming.ts';
 import { withShortNames } from './build/short-names.ts';
 import { typedInstant } from './parse/clock.ts';
@@ -88,7 +89,7 @@ export function runUnjudged(
       extended,
       injected,
       idle,
-      ...(drawn && { draw: (judge) => annotated(drawFigure(script, drawn, judge), script, setup) }),
+      ...(drawn && { draw: (judge) => annotated(forReaders(drawFigure(script, drawn, judge)), script, setup) }),
       ...(cut && { cut }),
     };
   };

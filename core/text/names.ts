@@ -66,7 +66,9 @@ export interface Heading {
 export function headingOf(fullName: string, naming: Naming): Heading {
   const bare = fullName.replace(/^The |^An? (?=\p{Ll})/u, '');
   if (bare === fullName || naming.startsWithName(fullName)) return { name: fullName };
-  return { name: naming.capitalize(bare), fullName };
+  // After an article it is a common noun, unless it has the author's spelling or that of a host.
+  const isKept = naming.startsWithName(bare) || /^\S*[-_\d]/.test(bare);
+  return { name: isKept ? naming.capitalize(bare) : capitalize(bare), fullName };
 }
 
 export const plainNaming: Naming = {

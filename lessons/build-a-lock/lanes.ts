@@ -46,7 +46,12 @@ export function workerLane(who: string): LaneOf {
     const wakeUps = steps.filter(({ event }) => event.type === 'notified');
     const exits = steps.filter(({ event }) => event.type === 'cancel');
     const tries = effectsIn(steps, 'submit').filter(({ effect }) => effect['id'] === 'create');
-    const ticks = tries.map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'calls' }));
+    const ticks = tries.map(({ atMs }): Mark => ({
+      atMs,
+      look: 'tick',
+      tone: 'calls',
+      says: 'tries to create the znode',
+    }));
     return {
       arrows: wakeUps.map(({ atMs }): Arrow => ({
         from: 'lock',

@@ -45,7 +45,7 @@ export const stampedValue: LaneOf = (run) => {
   // On a read, the reader's server learns what is stored.
   const reads = stampedReads(run).map(({ who, atMs }): Arrow => {
     const words = writes.some((write) => write.who === who) && { label: `${nameOf(who)} looks`, short: 'looks' };
-    return { from: store, to: who, sentMs: atMs, arrivedMs: atMs, tone: 'calls', ...words };
+    return { from: store, to: who, sentMs: atMs, arrivedMs: atMs, tone: 'calls', says: 'is read', ...words };
   });
   const spans = inTurn([{ atMs: 0, look: 'ground', tone: 'done', says: 'empty' }, ...changes]);
   return { id: store, name: 'The database', spans, arrows: [...writes.map(arrowOf), ...reads] };
@@ -64,11 +64,18 @@ export const parcel: LaneOf = (run) => {
   return { id: warehouse, name: 'The parcel', spans: inTurn([{ atMs: 0, ...blank }, ...changes]) };
 };
 
-const wrongAddress = ground('harm', 'to the wrong address', 'wrong');
+const wrongAddress = ground('harm', 'to the wrong address', 'wrong address');
 
 function arrowOf(write: StampedWrite): Arrow {
   const { who, madeMs, atMs, stampedMs, stamp, count, replaces, isLost, isRefused } = write;
-  const arrow: Arrow = { from: who, to: store, sentMs: madeMs, arrivedMs: atMs, tone: isLost ? 'harm' : 'calls' };
+  const arrow: Arrow = {
+    from: who,
+    to: store,
+    sentMs: madeMs,
+    arrivedMs: atMs,
+    tone: isLost ? 'harm' : 'calls',
+    says: 'writes',
+  };
   if (isRefused)
     return { ...arrow, number: replaces, refused: true, label: `${nameOf(who)} is refused`, short: 'refused' };
   if (replaces !== undefined) return { ...arrow, number: replaces };

@@ -15,7 +15,7 @@ export const heartbeats: LaneOf = (run) => {
   const steps = stepsOf(run.trace, 'ana/session');
   const marks = effectsIn(steps, 'send')
     .filter(({ effect }) => textOf(fieldOf(effect['message'], 'request'), 'op') === 'ping')
-    .map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'calls' }));
+    .map(({ atMs }): Mark => ({ atMs, look: 'tick', tone: 'calls', says: 'a heartbeat' }));
   const stops = [
     ...faultIntervals(run.trace, 'kill', 'ana').map(({ fromMs }) => fromMs),
     ...effectsIn(steps, 'closed').map(({ atMs }) => atMs),

@@ -91,7 +91,7 @@ function bankLane(orderId: string): LaneOf {
     const arrows = arrowsOf(run, 'bank', ({ sent, heard }) => {
       if (sent.to === 'bank/statement') return { tone: 'done', label: 'asks' };
       const isIgnored = sent.to.endsWith('/caller') && heard?.effects.length === 0;
-      return isIgnored ? { tone: 'done', label: 'too late' } : {};
+      return isIgnored ? { tone: 'done', label: 'reply comes too late', short: 'too late' } : {};
     });
     return { spans: [...spans, ...works], arrows };
   });

@@ -6,7 +6,7 @@ import lesson from './lesson.ts';
 test('the figure shows what the shop asks the bank, and what it hears', () => {
   const saidIn = (id: string) =>
     draw(lesson, runOf(lesson, id))
-      .arrows.flatMap(({ label }) => (label === undefined || label === 'too late' ? [] : [label]))
+      .arrows.flatMap(({ label }) => (label === undefined || label === 'reply comes too late' ? [] : [label]))
       .join(' ');
   expect(saidIn('ask-first')).toBe('paid? yes');
   expect(saidIn('asked-too-soon')).toBe('paid? not yet paid? yes');
@@ -18,7 +18,7 @@ test('the figure shows what the shop asks the bank, and what it hears', () => {
 
 test('answers that leave together are labelled once', () => {
   const { arrows } = draw(lesson, runOf(lesson, 'key-too-slow'));
-  expect(arrows.filter(({ label }) => label === 'too late')).toHaveLength(1);
+  expect(arrows.filter(({ label }) => label === 'reply comes too late')).toHaveLength(1);
 });
 
 test('charges that overlap are drawn apart', () => {

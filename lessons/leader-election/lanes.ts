@@ -42,7 +42,7 @@ export function candidate(who: string, pronoun: string): LaneOf {
         if (leads(span) && span.toMs > heldUpMs) return { ...span, ...heldUp };
         return span.wrong && span.label ? { ...span, ...mistaken } : span;
       }),
-      marks: [...marks, ...stops.map(({ fromMs }) => stopAt({ atMs: fromMs }))],
+      marks: [...marks, ...stops.map(({ fromMs }) => ({ ...stopAt({ atMs: fromMs }), says: 'stops leading' }))],
       wedges: wedges.filter(({ fromMs }) => !drawnAbove.some((wedge) => wedge.fromMs === fromMs)),
     };
   });
@@ -60,7 +60,7 @@ export const countdown: LaneOf = ({ trace }) => {
   return {
     id: 'zookeeper',
     name: 'ZooKeeper',
-    marks: heard.map(({ atMs }): Mark => ({ atMs, look: 'dot', tone: 'calls' })),
+    marks: heard.map(({ atMs }): Mark => ({ atMs, look: 'dot', tone: 'calls', says: 'a heartbeat' })),
     wedges: expiry ? [{ fromMs: last.atMs, toMs: expiry.atMs, ...words }] : [],
   };
 };

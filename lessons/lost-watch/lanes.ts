@@ -128,7 +128,7 @@ export const ana: LaneOf = (run) => {
   let spans = during(inTurn(known), staleIn(run), ({ short }) => ({
     look: 'bar',
     wrong: true,
-    label: `wrong: still ${short}`,
+    label: `still charges ${short}`,
     short: `still ${short}`,
     says: `still charges ${short}`,
   }));
@@ -143,7 +143,8 @@ export const orders: LaneOf = (run) => {
   const lasting = stale.filter(({ toMs }) => toMs === Infinity);
   const toneAt = (atMs: number) => (isIn(lasting, atMs) ? 'harm' : isIn(stale, atMs) ? 'waits' : 'holds');
   const marks = pricesOf(run.trace, follower, 'uses').map(({ step: { atMs } }): Mark => {
-    return { atMs, look: 'dot', tone: toneAt(atMs) };
+    const says = isIn(stale, atMs) ? 'an order at the old price' : 'an order at the right price';
+    return { atMs, look: 'dot', tone: toneAt(atMs), says };
   });
   const changes = marks.map(({ atMs, tone }): LookChange => {
     return { ...blank, atMs, tone, says: tone === 'holds' ? 'at the right price' : 'at the old price' };

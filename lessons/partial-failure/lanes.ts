@@ -14,7 +14,7 @@ export function order(who: string): LaneOf {
     const steps = stepsOf(run.trace, `${who}/order`).filter(({ from, to }) => from !== to);
     const changes = steps.map((step): LookChange => ({ atMs: step.atMs, ...lookOf(run, step) }));
     const failures = steps.filter(({ from, to }) => from === 'paying' && to === 'undoing');
-    const marks = failures.map(({ atMs }): Mark => ({ atMs, look: 'stop', tone: 'done' }));
+    const marks = failures.map(({ atMs }): Mark => ({ atMs, look: 'stop', tone: 'done', says: 'the payment fails' }));
     return { id: who, name: `${nameOf(who)}’s order`, spans: inTurn([{ atMs: 0, ...blank }, ...changes]), marks };
   };
 }

@@ -95,7 +95,7 @@ export const registrationExercise: Exercise = {
     return { actors: { ...actors, ...lookup('a-client', path, servers) }, script };
   },
   lanes: entryLanes,
-  bands: [harms(['entry', 'ana'], 'the list is wrong', 'wrong')],
+  bands: [harms(['entry', 'ana'], 'the list is wrong', 'wrong list')],
   attacks: ({ trace, scene }) =>
     scene === usual
       ? [

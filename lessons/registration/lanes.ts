@@ -17,8 +17,7 @@ export const ana = amendLane(registration('ana'), ({ spans }, run) => {
   });
   for (const { toMs } of faultIntervals(run.trace, 'kill', 'ana'))
     if (toMs < run.endMs) notes.push({ atMs: toMs, text: 'new session' });
-  const unlabelled = spans.map((span) => (span.wrong ? { ...span, label: '', short: '' } : span));
-  return { spans: unlabelled, ...(notes.length > 0 && { notes }) };
+  return { spans, ...(notes.length > 0 && { notes }) };
 });
 
 /** Ana has no entry. That does harm once she runs and counts on one. */

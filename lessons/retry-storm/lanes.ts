@@ -46,6 +46,6 @@ export function load(serviceMs: number): LaneOf {
     const spans = inTurn(stairs.map(({ atMs, count }) => ({ atMs, ...(count > capacityAt(atMs) ? tooMany : few) })));
     const capacities = changes.map(({ atMs }) => ({ atMs, count: capacityAt(atMs) }));
     const limit = { count: 1000 / serviceMs, label: 'its capacity', changes: capacities };
-    return { id: 'load', name: 'Calls a second', spans, stairs, limit };
+    return { id: 'load', name: 'Calls a second', spans, stairs, stairsAre: 'calls a second', limit };
   };
 }

@@ -5,7 +5,7 @@ import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf } from '../../core/frame/figure/run.ts';
 import { ground, inTurn, type LookChange } from '../../core/frame/figure/spans.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
-import { stopAt } from '../../core/lanes/states.ts';
+import { stopsAt } from '../../core/lanes/states.ts';
 import { billingRequestsIn, billsIn, customers } from './checks.ts';
 
 /** A replica and the lock: when its job is due, and why it skips it. */
@@ -19,7 +19,7 @@ export function replica(who: string): LaneOf {
     if (due) notes.unshift({ atMs: due.atMs, text: 'midnight', short: 'midnight' });
     const isLongWait = ({ tone, fromMs, toMs }: Span) => tone === 'waits' && toMs - fromMs > 100;
     const spans = lane.spans.map((span) => (isLongWait(span) ? { ...span, label: 'waits' } : span));
-    return { spans, notes, marks: [...lane.marks, ...skips.map(stopAt)] };
+    return { spans, notes, marks: [...lane.marks, ...stopsAt(skips, 'skips the job')] };
   });
 }
 
@@ -49,7 +49,13 @@ export const billed: LaneOf = (run) => {
   } else if (firsts.length === customers && byFirst < customers)
     changes.push({ atMs: firsts.at(-1)!.atMs, ...ground('holds', 'all billed once', 'all once') });
   const arrows = billingRequestsIn(run.trace).map(({ who, atMs, isSecond, isDropped }, at, all): Arrow => {
-    const arrow = { from: who, to: 'customers', sentMs: atMs, arrivedMs: atMs };
+    const arrow = {
+      from: who,
+      to: 'customers',
+      sentMs: atMs,
+      arrivedMs: atMs,
+      says: isSecond ? 'bills again' : 'bills',
+    };
     if (!isDropped) return { ...arrow, tone: isSecond ? 'harm' : 'calls' };
     const words = all[at - 1]?.isDropped ? {} : { label: 'same key: dropped', short: 'dropped' };
     return { ...arrow, tone: 'calls', refused: true, ...words };

@@ -43,8 +43,8 @@ test('a stale read comes without an error, in a session that stays connected', (
 });
 
 test('it is marked when the server is cut off, and when it is back', () => {
-  const notes = asWritten.lanes.map((lane) => lane.notes?.map(({ atMs, text }) => `${text} ${atMs}`));
-  expect(notes).toEqual([undefined, undefined, ['cut off 1500', 'back 5500'], undefined]);
+  const faults = asWritten.lanes.map((lane) => lane.faults?.map(({ label, fromMs, toMs }) => [label, fromMs, toMs]));
+  expect(faults).toEqual([undefined, undefined, [['cut off', 1500, 5500]], undefined]);
 });
 
 test('what somebody knows is wrong once a newer value is confirmed, and to act on it does harm', () => {

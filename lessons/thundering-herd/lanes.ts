@@ -16,11 +16,13 @@ export const workers: LaneOf = (run) => {
       .filter(({ look }) => look !== 'none')
       .map((span): Span => ({ ...span, row })),
   );
-  const lane = { id: 'workers', name: 'The workers', rows: all.length, spans };
+  const lane = { id: 'workers', name: 'The workers', rows: all.length, rowsAre: 'Each row is a worker.', spans };
   if (run.trace.header.variant !== 'watch') return lane;
   const changes = effectsIn(stepsOf(run.trace, 'worker'), 'submit').filter(({ effect }) => effect['id'] === 'finish');
   // A line across all rows for each task that ends.
-  const marks = changes.flatMap(({ atMs }) => all.map((_, row): Mark => ({ atMs, look: 'tick', tone: 'harm', row })));
+  const marks = changes.flatMap(({ atMs }) =>
+    all.map((_, row): Mark => ({ atMs, look: 'tick', tone: 'harm', says: 'all are woken', row })),
+  );
   // A label is drawn across neighbouring rows, which have to follow each other in the list.
   const labelled = spans.flatMap(named);
   const labels = new Set(labelled.map(({ label }) => label));
@@ -60,6 +62,7 @@ export const load: LaneOf = (run) => {
   return {
     id: 'zookeeper',
     name: 'ZooKeeper',
+    stairsAre: 'requests a second',
     stairs: requestsPerSecond(run).map((count, second) => ({ atMs: 1000 * second, count })),
     ...(hasLimit && { limit: { count: capacity, label: `limit: ${capacity}/s` } }),
   };

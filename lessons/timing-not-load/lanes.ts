@@ -61,5 +61,11 @@ export const modelLoad: LaneOf = ({ trace, endMs }) => {
   for (const { atMs } of callsTo(trace, 'model')) if (atMs <= endMs) counts[Math.floor(atMs / 1000)]!++;
   const stairs = counts.map((count, second) => ({ atMs: 1000 * second, count }));
   const count = Number(((limit! * 1000) / serviceMs!).toPrecision(2));
-  return { id: 'calls', name: 'The model', stairs, limit: { count, label: counted(limit!, 'slots') } };
+  return {
+    id: 'calls',
+    name: 'The model',
+    stairs,
+    stairsAre: 'calls a second, served or refused',
+    limit: { count, label: counted(limit!, 'slots') },
+  };
 };

@@ -2,7 +2,7 @@ import { beliefsApart } from '../../core/check/mutual-exclusion.ts';
 import { fencingTokensGrow, writesInOrder } from '../../core/check/writes-in-order.ts';
 import { reached } from '../../core/check/verdict.ts';
 import { bothHold } from '../../core/lanes/bands.ts';
-import { beliefs, lostLock } from '../../core/lanes/beliefs.ts';
+import { beliefs } from '../../core/lanes/beliefs.ts';
 import { lock } from '../../core/lanes/lock.ts';
 import { stored } from '../../core/lanes/stored.ts';
 import type { LockHolderInput } from '../../core/machines/lock/holder.ts';
@@ -93,7 +93,7 @@ export default lesson({
   },
   numbers: { sessionLeftMs },
   axisMs: 25_000,
-  lanes: [lock('The lock'), beliefs('ana', lostLock), beliefs('bo', lostLock), report],
+  lanes: [lock('The lock'), beliefs('ana'), beliefs('bo'), report],
   storyLanes: [turnOf('ana'), turnOf('bo'), writtenTo(report)],
   bands: [bothHold(['ana', 'bo'], 'both think they hold it', 'both claim it')],
   remedies: {

@@ -50,10 +50,11 @@ export const ana: LaneOf = (run) => {
     const lost = held.filter((history) => holderAt(history, atMs) !== 'ana');
     const label = leads ? 'done, but stays the Kubernetes leader' : state;
     if (lost.length === 0) return { ...look, label, says: label ?? 'works' };
-    if (leads) return { ...look, wrong: true, label: 'still wrong', says: 'thinks she holds a lock' };
+    if (leads) return { ...look, wrong: true, label: 'thinks she holds a lock', says: 'thinks she holds a lock' };
     const about = state === 'hangs' ? ` about ${inWords(lost.map(({ service }) => service))}` : '';
-    const belief = state === 'frozen' ? `: thinks ${histories.length > 1 ? 'they’re' : 'it’s'} still hers` : about;
-    return { ...look, wrong: true, label: `wrong${belief}`, short: 'wrong', says: `${state ?? 'works'}, and is wrong` };
+    const belief =
+      state === 'frozen' ? `thinks ${histories.length > 1 ? 'they’re' : 'it’s'} still hers` : `is wrong${about}`;
+    return { ...look, wrong: true, label: belief, says: `${state ?? 'works'}, and is wrong` };
   });
   const timeout = run.trace.records.find(workTimesOut);
   const notes = timeout && frozen.length === 0 && { notes: [{ atMs: timeout.atMs, text: 'times out' }] };
@@ -124,6 +125,6 @@ function arrowsOf({ id, writes }: History): Arrow[] {
       to: id,
       sentMs: atMs,
       arrivedMs: atMs,
-      ...(isAccepted ? { tone: 'harm' } : { tone: 'calls', refused: true }),
+      ...(isAccepted ? { tone: 'harm', says: 'writes' } : { tone: 'calls', refused: true, says: 'is refused' }),
     }));
 }

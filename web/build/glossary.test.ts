@@ -10,7 +10,7 @@ import { drawnOf } from './glossary.ts';
 const shows: Record<TermId, string> = {
   availability: 'no answer',
   backoff: '5 tries',
-  believes: 'lost it to Bo',
+  believes: 'thinks it still holds the lock',
   breaker: '"open"',
   bulkhead: 'Refused',
   'client-library': 'missing',

@@ -57,7 +57,7 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
     const { clientWidth: width, clientHeight: height } = picture;
     if (width === 0 || height === 0) return;
     svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-    svg.innerHTML = svgContent(figure, { width, height, nowMs });
+    svg.innerHTML = svgContent(figure, { width, height, nowMs, explains: true });
   }
 
   function rest(html = escaped(stops[at]?.text ?? '')): void {

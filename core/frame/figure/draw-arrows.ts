@@ -5,11 +5,14 @@ import {
   line,
   lanePosition,
   write,
+  mention,
   x,
+  type Canvas,
   type Point,
   type Sheet,
   type TextAnchor,
 } from './sheet.ts';
+import { groupBy } from '../../collections/group-by.ts';
 import type { Arrow } from './figure.ts';
 import { smallest, thinPart, type LanePosition } from './plan.ts';
 import type { Box } from './shape.ts';
@@ -21,13 +24,15 @@ interface Line {
   to: Point;
   hasArrived: boolean;
   boxes: Box[];
+  isLabelled?: boolean;
 }
 
 /** Messages and writes: from one lane down or up to another. @returns the lines, for `nameArrows`. */
 export function drawArrows(sheet: Sheet, arrows: readonly Arrow[]): Line[] {
   const lines = arrows.flatMap((arrow) => lineOf(sheet, arrow));
+  const isCrowded = sheet.room.explains && arrows.length > 12;
   for (const line of lines) {
-    drawArrow(sheet, line);
+    drawArrow(sheet, line, sheet.room.isCard || isCrowded ? 0.7 : 1);
     sheet.lines.push(...line.boxes);
   }
   return lines;
@@ -64,10 +69,14 @@ function boxesAlong([fromX, fromY]: Point, [toX, toY]: Point): Box[] {
   });
 }
 
-function drawArrow(sheet: Sheet, { arrow: { tone, refused, arrivedMs }, from, to, hasArrived }: Line): void {
+function drawArrow(
+  sheet: Canvas,
+  { arrow: { tone, refused, arrivedMs }, from, to, hasArrived }: Line,
+  scale: number,
+): void {
   const isHarm = tone === 'harm';
-  const tip = (isHarm ? 7 : 5) * (sheet.room.isCard ? 0.7 : 1);
-  const look = `line ${tone}${isHarm ? ' thick' : ''}`;
+  const tip = (isHarm ? 7 : 5) * scale;
+  const look = `line ${tone}${isHarm && scale === 1 ? ' thick' : ''}`;
   if (arrivedMs === null) cross(sheet, look, to, 4);
   if (!hasArrived || refused) {
     line(sheet, look, from, to);
@@ -85,8 +94,44 @@ function drawArrow(sheet: Sheet, { arrow: { tone, refused, arrivedMs }, from, to
 /** Fencing numbers get their room first, then the labels of harm and of refusals, then the others. */
 export function nameArrows(sheet: Sheet, lines: readonly Line[]): void {
   for (const line of lines) numberArrow(sheet, line, lines);
-  for (const line of lines) if (matters(line.arrow)) nameArrow(sheet, line);
-  for (const line of lines) if (!matters(line.arrow)) nameArrow(sheet, line);
+  const labelled = lines.filter(({ arrow }) => arrow.label !== undefined);
+  const kinds = [...groupBy(labelled, ({ arrow }) => arrow.label).values()];
+  for (const same of kinds.sort(([a], [b]) => Number(matters(b!.arrow)) - Number(matters(a!.arrow)))) {
+    // Labelling each of many would bury the arrows.
+    if (same.length > mostLabelled || sheet.room.explains)
+      same.some((line) => nameArrow(sheet, line, line.arrow.label));
+    else for (const line of same) nameArrow(sheet, line, line.arrow.label);
+    if (same.some((line) => line.isLabelled) || same.some((line) => nameArrow(sheet, line, line.arrow.short))) continue;
+    if (!sheet.room.explains && matters(same[0]!.arrow)) same.some((line) => writeAtTip(sheet, line));
+  }
+}
+
+const mostLabelled = 3;
+
+/** Says once what the plain arrows of each kind are, and leaves those without a label to the legend. */
+export function explainArrows(sheet: Sheet, lines: readonly Line[]): void {
+  const shown = lines.filter(({ arrow, hasArrived }) => hasArrived || arrow.arrivedMs === null);
+  for (const same of groupBy(shown, ({ arrow }) => `${lookOf(arrow)} ${wordsOf(arrow)}`).values()) {
+    const { arrow, hasArrived } = same[0]!;
+    const text = wordsOf(arrow);
+    const style = { size: smallest, look: `halo ${arrow.tone}` };
+    const isSaid = (line: Line) =>
+      write(sheet, [text], [...spotsBeside(line, 1, 6), ...spotsBeside(line, -1, 6)], style);
+    const isLabelled = same.some((line) => line.isLabelled) || same.some(isSaid);
+    const draw = (canvas: Canvas, { x: left, y, width, height }: Box) => {
+      const at = left + width - 7;
+      drawArrow(canvas, { arrow, hasArrived, boxes: [], from: [at, y - 2], to: [at, y + height] }, 0.75);
+    };
+    mention(sheet, { look: lookOf(arrow), text, atMs: arrow.arrivedMs ?? arrow.sentMs, isLabelled, draw });
+  }
+}
+
+function lookOf({ tone, refused = false, arrivedMs }: Arrow): string {
+  return `arrow ${tone} ${refused} ${arrivedMs === null}`;
+}
+
+function wordsOf({ label, says = 'message', arrivedMs }: Arrow): string {
+  return label || (arrivedMs === null ? `${says} is lost` : says);
 }
 
 function matters({ tone, refused = false }: Arrow): boolean {
@@ -107,30 +152,39 @@ function numberArrow(sheet: Sheet, own: Line, lines: readonly Line[]): void {
   drawNumber(sheet, arrow.number, spots, besides);
 }
 
-function nameArrow(sheet: Sheet, line: Line): void {
-  const { arrow, from, to, hasArrived } = line;
+function nameArrow(sheet: Sheet, line: Line, text: string | undefined): boolean {
+  const { arrow, to, hasArrived } = line;
   // A lost message goes no further.
-  if (!hasArrived && arrow.arrivedMs !== null) return;
-  const look = `strong halo ${arrow.refused ? 'ink' : arrow.tone}`;
-  const wording = { size: sheet.plan.isWide ? 16 : 14, look };
+  if (!hasArrived && arrow.arrivedMs !== null) return false;
+  const wording = { size: sheet.plan.isWide && !sheet.room.explains ? 16 : 14, look: labelLookOf(arrow) };
+  const writeOn = (side: 1 | -1) => write(sheet, [text], spotsBeside(line, side, 12), wording) !== undefined;
+  line.isLabelled = writeOn(1) || (arrow.refused === true && writeOnTarget(sheet, arrow, to[0])) || writeOn(-1);
+  return line.isLabelled;
+}
+
+function labelLookOf({ refused, tone }: Arrow): string {
+  return `strong halo ${refused ? 'ink' : tone}`;
+}
+
+function spotsBeside(line: Line, side: 1 | -1, gap: number): TextAnchor[] {
+  const { from, to } = line;
   // The flatter the arrow, the further away its label must be.
   const slant = Math.abs((to[0] - from[0]) / (to[1] - from[1] || 1));
-  const away = 12 + Math.min(3, slant) * wording.size;
-  const beside = (side: 1 | -1) =>
-    [0.75, 0.88, 0.3, 0.5, 0.65, 0.95].map((part): TextAnchor => {
-      const [at, y] = along(line, part);
-      return [at + side * away, y + 5, side === 1 ? 'start' : 'end'];
-    });
-  if (write(sheet, [arrow.label], beside(1), wording)) return;
-  if (arrow.refused && writeOnTarget(sheet, arrow, to[0])) return;
-  if (write(sheet, [arrow.short], beside(1), wording)) return;
-  if (write(sheet, [arrow.label, arrow.short], beside(-1), wording) || !matters(arrow)) return;
-  // Overlapping its neighbours is better than leaving the label out.
-  const tip: TextAnchor[] = [
+  const away = gap + Math.min(3, slant) * 15;
+  return [0.75, 0.88, 0.3, 0.5, 0.65, 0.95].map((part) => {
+    const [at, y] = along(line, part);
+    return [at + side * away, y + 5, side === 1 ? 'start' : 'end'];
+  });
+}
+
+/** Without a legend, overlapping its neighbours is better than leaving the label out. */
+function writeAtTip(sheet: Sheet, { arrow, to, hasArrived }: Line): boolean {
+  const spots: TextAnchor[] = [
     [to[0] + 13, to[1] + 3],
     [to[0], to[1] + 15, 'middle'],
   ];
-  write(sheet, [arrow.short ?? arrow.label], tip, { size: smallest, look, isName: true, isOnBar: true });
+  const style = { size: smallest, look: labelLookOf(arrow), isName: true, isOnBar: true };
+  return hasArrived && write(sheet, [arrow.short ?? arrow.label], spots, style) !== undefined;
 }
 
 /** A refusal's label may also go on the lane that refused, unless that is hatched. */

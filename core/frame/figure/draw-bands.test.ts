@@ -14,6 +14,8 @@ test.each(widths)('at %i px, a band says what it is, not only how long', (width)
 });
 
 test.each(widths)('at %i px, a label keeps clear of its lane’s name', (width) => {
-  const [name, label] = ['Ana', 'frozen'].map((word) => textsAt(width, 300).find(({ text }) => text === word)!);
+  const [name, label] = ['Ana', 'frozen for 20 s'].map((word) =>
+    textsAt(width, 300).find(({ text }) => text === word)!,
+  );
   expect(label!.x - name!.x - textWidth('Ana', name!.size, true)).toBeGreaterThan(7);
 });

@@ -2,7 +2,19 @@ import { formatRoughDuration } from '../../text/duration.ts';
 import type { Band, Figure } from './figure.ts';
 import { smallest } from './plan.ts';
 import { type Box, isInside, touch } from './shape.ts';
-import { line, lanePosition, rect, textBox, write, x, type Sheet, type TextAnchor, type TextStyle } from './sheet.ts';
+import {
+  type Canvas,
+  line,
+  lanePosition,
+  rect,
+  textBox,
+  write,
+  mention,
+  x,
+  type Sheet,
+  type TextAnchor,
+  type TextStyle,
+} from './sheet.ts';
 
 /** Bands between two lanes: amber by default, and vermilion once they do harm. One that lasts to the end stays open. */
 export function drawBands(sheet: Sheet, { bands, endMs }: Figure): void {
@@ -45,6 +57,12 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
     if (!isExplained && writeAcross(sheet, label)) named.push(label);
     else write(sheet, [label.duration], [centreOf(label)], { ...label.style, within: label.box });
   }
+  for (const label of labels) {
+    const look = `band ${label.isHarm ? 'harm' : (label.band.tone ?? 'waits')}`;
+    const { label: means, fromMs: atMs } = label.band;
+    const draw = (canvas: Canvas, box: Box) => rect(canvas, look, box);
+    mention(sheet, { look, text: label.texts[0]!, means, atMs, isLabelled: named.includes(label), draw });
+  }
 }
 
 function labelOf(sheet: Sheet, band: Band, endMs: number): BandLabel | undefined {
@@ -71,14 +89,34 @@ function centreOf({ box, style }: BandLabel): TextAnchor {
 /** Inside the band, or else beside it. */
 function writeInClear(sheet: Sheet, label: BandLabel, bands: readonly Band[]): Box | undefined {
   const { band, box, texts, style } = label;
-  const centre = centreOf(label);
-  const beside: TextAnchor[] = [
-    [box.x - 8, centre[1], 'end'],
-    [box.x + box.width + 8, centre[1]],
-  ];
+  const [middle, base] = centreOf(label);
+  const centred = [0, 0.36, -0.36, 0.25, -0.25].map((part): TextAnchor => [middle, base + part * box.height, 'middle']);
+  const inside = { ...style, within: box };
+  const smaller = { ...inside, size: 14 };
   // Drawn over the previous band, the label would seem to belong to that one.
-  if (bands.some(({ toMs }) => toMs === band.fromMs)) beside.shift();
-  return write(sheet, texts, [centre], { ...style, within: box }) ?? write(sheet, texts, beside, style);
+  const before: TextAnchor[] = bands.some(({ toMs }) => toMs === band.fromMs) ? [] : [[box.x - 8, base, 'end']];
+  return (
+    write(sheet, texts.slice(0, 1), centred, inside) ??
+    write(sheet, texts.slice(0, 1), centred, smaller) ??
+    writeInTwoLines(sheet, label, band.label) ??
+    write(sheet, texts, centred, smaller) ??
+    // Across the arrows in it, the label is still more clearly its own than beside it.
+    write(sheet, texts, centred, { ...smaller, isName: true }) ??
+    writeInTwoLines(sheet, label, band.short) ??
+    write(sheet, texts, [[box.x + box.width + 8, base]], { ...style, size: 14 }) ??
+    write(sheet, texts, before, { ...style, size: 14 })
+  );
+}
+
+/** A narrow band may have room for its words above its length. */
+function writeInTwoLines(sheet: Sheet, { box, duration, style }: BandLabel, text?: string): Box | undefined {
+  if (!sheet.room.explains || duration === undefined || box.height < 2.6 * smallest) return undefined;
+  const middle = box.x + box.width / 2;
+  const centre = box.y + box.height / 2;
+  const wording = { ...style, size: smallest, within: box };
+  const words = write(sheet, [text], [[middle, centre - 4.6, 'middle']], wording);
+  if (words) write(sheet, [`for ${duration}`], [[middle, centre + 11.8, 'middle']], wording);
+  return words;
 }
 
 /** Anywhere on the band, where it covers the fewest lines. The duration is dropped before the words are. */

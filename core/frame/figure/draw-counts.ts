@@ -1,8 +1,21 @@
-import { counted, formatCount } from '../../text/count.ts';
+import { counted } from '../../text/count.ts';
 import type { Lane } from './figure.ts';
-import { smallest, type LanePosition } from './plan.ts';
-import { px } from './shape.ts';
-import { area, cross, line, type Point, rect, write, x, type Sheet, type TextAnchor } from './sheet.ts';
+import { labelSize, smallest, type LanePosition } from './plan.ts';
+import { type Box, px } from './shape.ts';
+import {
+  area,
+  keepClear,
+  line,
+  type Canvas,
+  type Point,
+  rect,
+  spotsAlong,
+  write,
+  mention,
+  x,
+  type Sheet,
+  type TextAnchor,
+} from './sheet.ts';
 
 /** A countdown under the lane that others wait for: a wedge that narrows to nothing. */
 export function drawWedges(sheet: Sheet, { lane, y, height }: LanePosition): void {
@@ -18,18 +31,45 @@ export function drawWedges(sheet: Sheet, { lane, y, height }: LanePosition): voi
   }
 }
 
-/** Labels the countdowns. Other labels between two lanes take priority. */
-export function nameWedges(sheet: Sheet, { lane, y, height }: LanePosition): void {
-  const size = height >= 24 && sheet.plan.isWide ? 14 : smallest;
-  const below = y + height + sheet.plan.wedge * 1.4 + 14;
-  for (const { fromMs, label, short } of lane.wedges) {
+/** Labels the countdowns, and what happens at the end of one that runs out. */
+export function nameWedges(sheet: Sheet, place: LanePosition): void {
+  const size = labelSize(sheet, place);
+  const foot = place.y + place.height;
+  const below = foot + sheet.plan.wedge * 1.4 + 13;
+  for (const { fromMs, toMs, stoppedMs = toMs, label, short, ending } of place.lane.wedges) {
     if (fromMs >= sheet.nowMs) continue;
     const left = x(sheet, fromMs);
-    // At its start, or else after an edge drawn there.
-    const edge = sheet.lines.find((line) => line.x > left - 4 && line.x < left + 24);
-    const spots = [left, ...(edge ? [edge.x + edge.width + 4] : [])].map((at) => [at, below] as const);
-    write(sheet, [label, short], spots, { size, look: 'halo done' });
+    const right = x(sheet, Math.min(stoppedMs, sheet.nowMs));
+    if (ending && stoppedMs === toMs && toMs <= sheet.nowMs)
+      nameEnding(sheet, ending, [right, foot], below, size, toMs);
+    const isLabelled = write(sheet, [label, short], spotsAlong(sheet, [left, below], left, right), {
+      size,
+      look: 'halo done',
+    });
+    mention(sheet, { look: 'wedge', text: label, atMs: fromMs, isLabelled: !!isLabelled, draw: drawWedgeSample });
   }
+}
+
+function drawWedgeSample(canvas: Canvas, { x: left, y, width, height }: Box): void {
+  area(canvas, 'wedge', [left, y + 2], [left, y + height], [left + width, y + 2]);
+}
+
+/** A flag that hangs from the tip of the wedge. */
+function nameEnding(sheet: Sheet, text: string, [at, foot]: Point, base: number, size: number, atMs: number): void {
+  const spots: TextAnchor[] = [
+    [at + 6, base],
+    [at - 6, base, 'end'],
+  ];
+  const box = write(sheet, [text], spots, { size, look: 'strong halo ink' });
+  if (box) keepClear(sheet, box);
+  if (box || sheet.room.explains) drawPin(sheet, at, foot, box ? base + 2 - foot : 10);
+  const draw = (canvas: Canvas, sample: Box) => drawPin(canvas, sample.x + sample.width - 7, sample.y, 10);
+  mention(sheet, { look: 'ending', text, atMs, isLabelled: !!box, draw });
+}
+
+function drawPin(canvas: Canvas, at: number, top: number, height: number): void {
+  line(canvas, 'line ink', [at, top], [at, top + height]);
+  rect(canvas, 'fill ink', { x: at - 3.5, y: top + 1, width: 7, height: 7 }, 3.5);
 }
 
 /** A count above its lane, and the threshold line at which something happens. */
@@ -49,6 +89,7 @@ export function drawStairs(sheet: Sheet, { lane, y }: LanePosition): void {
       ];
     });
     line(sheet, 'dashed ink', [left, foot - lane.limit.count * unit], ...corners, [right, height]);
+    if (corners.length === 0) sheet.lines.push({ x: left, y: height, width: right - left, height: 1 });
   }
   let d = '';
   lane.stairs.forEach(({ atMs, count }, i) => {
@@ -77,14 +118,17 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
       [right - 2, above, 'end'],
     ];
     const box = write(sheet, [limit.label], spots, wording);
-    // A count beside it must not read as part of it.
-    if (box) sheet.taken.push({ ...box, x: box.x - 8, width: box.width + 16 });
+    if (box) keepClear(sheet, box);
   }
   if (peak && peak.atMs <= sheet.nowMs) {
     const [at, above] = [x(sheet, peak.atMs), y + 16 - sheet.plan.stairs];
     const spots = (['middle', 'end', 'start'] as const).map((anchor): TextAnchor => [at, above, anchor]);
     write(sheet, [peak.label], spots, wording);
   }
+  const rising = stairs.find(({ atMs, count }) => count > 0 && atMs <= sheet.nowMs);
+  const draw = (canvas: Canvas, box: Box) => rect(canvas, 'wedge', box);
+  if (rising)
+    mention(sheet, { look: 'stairs', text: lane.stairsAre ?? '', atMs: rising.atMs, isLabelled: false, draw });
   if (counts === undefined) return;
   stairs.forEach(({ atMs, count }, i) => {
     const next = stairs[i + 1];
@@ -95,7 +139,8 @@ export function nameStairs(sheet: Sheet, { lane, y }: LanePosition): void {
     const spots: TextAnchor[] = [[x(sheet, atMs) - 5, above, 'end']];
     // The space above stairs without a threshold is free.
     if (!limit) spots.push([x(sheet, atMs) + 2, above]);
-    write(sheet, [counted(count, counts), formatCount(count)], spots, wording);
+    // The threshold's label already has that number.
+    if (count !== limit?.count) write(sheet, [counted(count, counts)], spots, wording);
   });
 }
 
@@ -104,27 +149,4 @@ function unitOf({ plan, room }: Sheet, { id, stairs, limit, counts }: Lane): num
   const height = Math.max(0, plan.stairs - (room.isCard ? 4 : 24));
   const beside = room.beside?.lanes.find((lane) => lane.id === id && lane.counts === counts)?.stairs ?? [];
   return height / Math.max(1, limit?.count ?? 0, ...[...stairs, ...beside].map(({ count }) => count));
-}
-
-export function drawMarks(sheet: Sheet, { lane, y, height }: LanePosition): void {
-  if (lane.rows > 1) return;
-  const middle = y + height / 2;
-  // Marks are small when a lane has many; a decisive one is not.
-  const reach = lane.marks.length > 3 ? Math.min(4, height * 0.28) : Math.min(8, height * 0.45);
-  let freeX = 0;
-  for (const { atMs, look, tone } of lane.marks) {
-    if (atMs > sheet.nowMs) continue;
-    const half = Math.max(reach, 1);
-    const at = Math.min(Math.max(x(sheet, atMs), half, freeX), sheet.room.width - half);
-    // The reader has to be able to count a few charges, however close together they are.
-    if (look === 'dot' && lane.counts !== undefined && lane.marks.length <= 5) freeX = at + 2 * reach + 1;
-    const ink = tone === 'done' ? 'ink' : tone;
-    const box = { x: at - reach, y: middle - reach, width: 2 * reach, height: 2 * reach };
-    if (look === 'dot') rect(sheet, `fill halo ${tone}`, box, reach);
-    else if (look === 'tick') rect(sheet, `fill ${tone}`, { x: at - 1, y, width: 2, height });
-    else if (look === 'stop')
-      rect(sheet, `fill ${ink}`, { x: at - reach / 4, y: middle - 1.5 * reach, width: reach / 2, height: 3 * reach });
-    else cross(sheet, `line ${ink}${reach > 5 ? ' thick' : ''}`, [at, middle], reach);
-    sheet.taken.push(box);
-  }
 }

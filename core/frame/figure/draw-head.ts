@@ -3,11 +3,11 @@ import { cellsAt } from './draw-cells.ts';
 import { counted } from '../../text/count.ts';
 import type { Lane } from './figure.ts';
 import type { LanePosition } from './plan.ts';
-import { write, x, type Sheet, type TextAnchor } from './sheet.ts';
+import { keepClear, write, x, type Sheet, type TextAnchor } from './sheet.ts';
 
 /** The lane’s name and current status. The status goes under the name if names have a column, otherwise after it. */
 export function drawHead(sheet: Sheet, place: LanePosition): void {
-  const { lane, y, height } = place;
+  const { lane, y, height, faultRoom = 0 } = place;
   const { isWide, nameSize, stairs, axis } = sheet.plan;
   const isCounted = lane.counts !== undefined && lane.stairs.length === 0;
   // A low bar has no room for its label.
@@ -15,13 +15,18 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
     !isWide && height < 20 && lane.spans.some(({ look, label }) => look === 'ground' && label !== undefined);
   // Next to a question, the current status would read as its answer.
   const isAsking = sheet.room.asks !== undefined;
-  const status = sheet.room.showsNow || isCounted || (isLow && !isAsking) ? statusAt(lane, sheet.nowMs) : undefined;
+  const status =
+    sheet.room.showsNow || isCounted || (isLow && !isAsking && !sheet.room.explains)
+      ? statusAt(lane, sheet.nowMs)
+      : undefined;
   // Stairs without a bar have their name beside them.
   const centre = (height === 0 ? y - stairs / 2 : y + height / 2) + nameSize * 0.36;
   const middle = lane.cells ? y + 26 : lane.rows > 1 ? y + 20 : centre;
-  const above = y - 6 - (lane.stairs.length > 0 ? stairs : 0);
+  const above = y - 6 - faultRoom - (lane.stairs.length > 0 ? stairs : 0);
   const base = !isWide ? above : status ? middle - 10 : middle;
-  const at: TextAnchor[] = [[isWide ? 0 : axis.left, base]];
+  // A stretched `j` or `A` begins a little before its place.
+  const left = sheet.room.explains ? 2 : 0;
+  const at: TextAnchor[] = [[isWide ? left : axis.left, base]];
   // Stairs start low, so if there is no room above them, the name goes over their first steps.
   if (!isWide && height === 0) at.push([axis.left, base + nameSize + 4]);
   const name = write(sheet, [lane.name, elided(lane.name, sheet.room.width * 0.8, nameSize)], at, {
@@ -29,11 +34,12 @@ export function drawHead(sheet: Sheet, place: LanePosition): void {
     look: 'strong halo ink',
     isName: true,
   });
+  if (name && !isWide && !status) keepClear(sheet, name);
   if (!status || !name) return;
   // The final status goes above the lane's end. Next to the name, it would read as the initial one.
   const after: TextAnchor =
     sheet.room.showsNow || isCounted ? [name.x + name.width + 8, base] : [axis.right, base, 'end'];
-  const spots: TextAnchor[] = [isWide ? [0, base + 21] : after];
+  const spots: TextAnchor[] = [isWide ? [left, base + 21] : after];
   // A total may be placed on its own: after the playhead, or at the other end.
   if (!isWide && isCounted) spots.push([x(sheet, sheet.nowMs) + 8, base], [axis.right, base, 'end']);
   const said = write(sheet, [status.says], spots, { size: 14, look: `halo ${status.tone}` });

@@ -42,21 +42,21 @@ const frozen = draw(holdersRun());
 
 test('the lock lane shows ZooKeeper’s holder, and a belief becomes wrong when that changes', () => {
   expect(lane(frozen, 'lock')).toEqual([
-    '0.3–12.0 ground holds Ana’s',
-    '12.0–21.1 ground holds Bo’s',
-    '21.1–25.0 gap done',
+    '0.3–12.0 ground holds held by Ana',
+    '12.0–21.1 ground holds held by Bo',
+    '21.1–25.0 gap done free',
   ]);
   expect(lane(frozen, 'ana')).toEqual([
     '0.0–0.2 none done',
     '0.2–0.3 thin calls',
     '0.3–2.0 bar holds',
-    '2.0–12.0 hatched holds frozen',
-    '12.0–21.1 hatched holds wrong wrong: it’s Bo’s',
-    '21.1–22.0 hatched holds wrong wrong: it’s nobody’s',
-    '22.0–22.0 bar holds wrong',
+    '2.0–12.0 hatched holds holds the lock',
+    '12.0–22.0 hatched holds wrong thinks it still holds the lock',
+    '22.0–22.0 bar holds wrong thinks it still holds the lock',
     '22.0–22.2 thin calls',
     '22.2–25.0 none done',
   ]);
+  expect(frozen.lanes[1]!.faults).toEqual([{ fromMs: 2000, toMs: 22_000, label: 'frozen' }]);
   expect(frozen.bands).toEqual([
     { between: ['ana', 'bo'], fromMs: 12_030, toMs: 21_063, label: 'both hold', short: 'two' },
   ]);
@@ -88,7 +88,10 @@ test('what is stored stays until the next write is taken, and a late one is harm
 
 test('fencing numbers appear on the lock and on each write, and explain a refusal', () => {
   const fenced = draw(holdersRun({ checks: true }));
-  expect(lane(fenced, 'lock').slice(0, 2)).toEqual(['0.3–12.0 ground holds Ana’s 1', '12.0–21.1 ground holds Bo’s 2']);
+  expect(lane(fenced, 'lock').slice(0, 2)).toEqual([
+    '0.3–12.0 ground holds held by Ana 1',
+    '12.0–21.1 ground holds held by Bo 2',
+  ]);
   expect(fenced.arrows.map(({ number, refused, label }) => [number, refused ?? false, label])).toEqual([
     [2, false, undefined],
     [2, false, undefined],
@@ -101,7 +104,7 @@ test('a killed holder keeps the lock as a ghost until its session ends', () => {
   const faults = [{ type: 'kill', process: 'ana', fromMs: 3000, toMs: 100_000 } as const];
   const killed = draw(holdersRun({ frozenMs: 0, faults }));
   expect(lane(killed, 'lock').slice(0, 2)).toEqual([
-    '0.3–3.0 ground holds Ana’s',
+    '0.3–3.0 ground holds held by Ana',
     expect.stringContaining('ghost holds'),
   ]);
   expect(killed.lanes[1]!.marks).toEqual([{ atMs: 3000, look: 'cross', tone: 'done' }]);
@@ -113,9 +116,9 @@ test('a recording of a real run, which knows only what clients heard, gives the 
   const file = join(import.meta.dirname, '../../../lessons/two-holders/recorded/as-written.ndjson');
   const real = draw([readTrace(readFileSync(file, 'utf8')), holdersRun()[1]]);
   expect(lane(real, 'lock').map((line) => line.replace(/^\S+ /, ''))).toEqual([
-    'ground holds Ana’s',
-    'ground holds Bo’s',
-    'gap done',
+    'ground holds held by Ana',
+    'ground holds held by Bo',
+    'gap done free',
   ]);
   expect(real.lanes[0]!.wedges).toMatchObject([{ toMs: real.lanes[0]!.spans[0]!.toMs }]);
   expect(real.arrows.at(-1)).toMatchObject({ from: 'ana', tone: 'harm' });

@@ -39,16 +39,29 @@ export interface Lane extends Heading {
   counts?: string;
   /** Countdowns, such as how much longer ZooKeeper will wait for a heartbeat. */
   wedges: Wedge[];
-  /** External events that its spans don't show: `cut off`. */
+  /** What the rows of a stack stand for, as a sentence for the legend. */
+  rowsAre?: string;
+  faults?: LaneFault[];
+  /** External events that its spans don't show: `clock jumps`. */
   notes?: { atMs: number; text: string; short?: string }[];
   /** A count, drawn as stairs; back to 0 where it starts again. */
   stairs: { atMs: number; count: number }[];
+  /** What the stairs count, for the legend: `calls in progress`. */
+  stairsAre?: string;
   /** Labels the highest of the stairs, which gives them a scale. */
   peak?: { atMs: number; label: string };
   /** One cell per member of a crowd, drawn above the time axis in the order of their answers. */
   cells?: Cells;
   /** The count at which something happens, drawn as a line across the stairs: `opens at 5 failures`. */
   limit?: { count: number; label: string; /** Where the line steps to another count. */ changes?: Lane['stairs'] };
+}
+
+/** A fault that hits a lane's participant. Its length is added to its label: `cut off for 20 s`. */
+export interface LaneFault {
+  fromMs: number;
+  toMs: number;
+  label: string;
+  short?: string;
 }
 
 export const emptyLane = { rows: 1, spans: [], marks: [], wedges: [], stairs: [] } satisfies Partial<Lane>;
@@ -73,10 +86,18 @@ export interface Span {
   tone: Tone;
   /** The belief has become false. */
   wrong?: boolean;
-  /** The text on it, or above a bar, if there is room: `Bo’s numbers`. */
+  /** The text on it, or else beside it: `Bo’s numbers`. A figure that explains itself falls back on `says`. */
   label?: string;
   /** A fallback for when the label is too long: `Bo’s`. */
   short?: string;
+  /** The last resort, with a name cut short: `…eu-2`. */
+  shortest?: string;
+  /** Its length is the point, and is added to the label once it is over: `down for 5 s`. */
+  isTimed?: boolean;
+  /** Follows the label if there is room: `refuses every call`. */
+  remark?: string;
+  /** For the legend, what it has in common with the spans that look like it: `the lock is held`. */
+  means?: string;
   /** The fencing number that goes with it. */
   number?: number;
   /** What the lane's head says meanwhile: `holds the lock`. */
@@ -96,6 +117,10 @@ export interface Mark {
    */
   look: 'dot' | 'cross' | 'stop' | 'tick';
   tone: Tone;
+  /** Its label or legend entry, if its look and what its lane counts don't tell: `times out`. */
+  says?: string;
+  /** For the legend, if marks of one kind have different labels: `a try`. */
+  means?: string;
   row?: number;
 }
 
@@ -108,6 +133,8 @@ export interface Wedge {
   label: string;
   /** A fallback for when the label is too long. */
   short?: string;
+  /** What happens when it runs out: `session expires`. */
+  ending?: string;
 }
 
 /** Two lanes disagree, or can’t reach each other, from here to here. */
@@ -136,6 +163,8 @@ export interface Arrow {
   tone: Tone;
   label?: string;
   short?: string;
+  /** What arrows of its kind are, which is said once, or in the legend: `writes`. */
+  says?: string;
   /** The fencing number that it carries. */
   number?: number;
 }

@@ -1,8 +1,8 @@
-import { notesHeight } from './plan-notes.ts';
 import type { Figure } from './figure.ts';
-import { shapesOf } from './layout.ts';
+import { explainedShapes, legendFor } from './layout.ts';
 import type { StyleRule } from './looks.ts';
 import { painted, paintOf, type Theme } from './paint.ts';
+import { naturalHeight } from './natural-height.ts';
 import type { Room } from './plan.ts';
 import { type Box, px, type Shape } from './shape.ts';
 import { element, elementOf, describeInWords, type Element } from './svg.ts';
@@ -43,10 +43,12 @@ const faces = "'Segoe UI','Helvetica Neue','Liberation Sans',Arial,sans-serif";
 
 export function timelineDrawing(figure: Figure, size: DrawingSize, nowMs = figure.endMs): PageDrawing {
   const { width } = pageRooms[size];
-  const height = pageRooms[size].height + notesHeight(figure, { width });
+  const lanesHeight = naturalHeight(figure, width);
+  const legend = legendFor(figure, { width, height: lanesHeight });
+  const height = lanesHeight + legend.height;
   return {
     view: { x: 0, y: 0, width, height },
-    shapes: shapesOf(figure, { width, height, nowMs, showsCursor: nowMs < figure.endMs }),
+    shapes: explainedShapes(figure, { width, height, nowMs, showsCursor: nowMs < figure.endMs }, legend),
     description: describeInWords(figure, nowMs),
   };
 }

@@ -41,6 +41,8 @@ export const styleRules: readonly StyleRule[] = [
   },
   { of: 'text', word: 'strong', sets: { 'font-weight': '700' } },
   when('halo', { 'paint-order': 'stroke', stroke: ground, 'stroke-width': '4px', 'stroke-linejoin': 'round' }),
+  // The colours of bars are light enough for dark letters in both themes.
+  { of: 'text', word: 'onbar', sets: { fill: '#0b0c0e' } },
   when('onhatch', { 'stroke-width': '9px' }),
   { of: 'text', word: 'onpill', sets: { fill: ground } },
   {
@@ -63,6 +65,7 @@ export const styleRules: readonly StyleRule[] = [
   when('hollow', { fill: ground, stroke: own, 'stroke-width': '1.5' }),
   when('under', { fill: ink('c', 28) }),
   when('hair', { fill: 'none', stroke: ink('hair'), 'stroke-width': '1' }),
+  when('pointer', { fill: 'none', stroke: ink('soft'), 'stroke-width': '1.5' }),
   when('grip', { fill: ink('panel'), stroke: ink('ink'), 'stroke-width': '2' }),
 ];
 

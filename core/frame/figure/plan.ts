@@ -17,6 +17,8 @@ export interface Room {
   showsNow?: boolean;
   /** Shows only that line, which needs no room. */
   showsCursor?: boolean;
+  /** For a reader who has nothing but the picture: every mark gets a label, or else an entry in a legend beneath. */
+  explains?: boolean;
   /** The lane whose future is drawn as a question mark. */
   asks?: string;
   grip?: Grip | undefined;
@@ -35,6 +37,8 @@ export interface LanePosition {
   lane: Lane;
   y: number;
   height: number;
+  /** The room above it for the brackets and labels of its faults. */
+  faultRoom?: number;
 }
 
 export interface FigureGeometry {
@@ -58,8 +62,12 @@ const wideFrom = 560;
 /** The thickness of a waiter's line, as a fraction of a bar. */
 export const thinPart = 0.36;
 
+export function labelSize({ plan, room }: { plan: FigureGeometry; room: Room }, { height }: LanePosition): number {
+  return height >= 24 && plan.isWide && !room.explains ? 14 : smallest;
+}
+
 export function planOf(figure: Figure, room: Room): FigureGeometry {
-  const { width, height, beside, isCard = false, showsNow = false } = room;
+  const { width, height, beside, isCard = false, showsNow = false, explains = false } = room;
   const lanes = [...figure.lanes, ...(beside?.lanes ?? [])];
   const hasLongName = figure.keepsNames && lanes.some(({ name }) => textWidth(name, 17, true) > width * 0.3);
   const isWide = !isCard && width >= wideFrom && !hasLongName;
@@ -79,7 +87,7 @@ export function planOf(figure: Figure, room: Room): FigureGeometry {
     nameSize,
     ...sizes,
     axis: axisOf(figure, left, width - 1, beside?.endMs),
-    places: [...grids, ...placesOf(timed, { top, bottom, nameRoom, isCard, ...sizes })],
+    places: [...grids, ...placesOf(timed, { top, bottom, nameRoom, isCard, explains, ...sizes })],
   };
 }
 
@@ -118,30 +126,40 @@ const wedgeRoom = 1.4;
 interface Sizes extends Pick<FigureGeometry, 'top' | 'bottom' | 'wedge' | 'stairs'> {
   nameRoom: number;
   isCard: boolean;
+  explains: boolean;
 }
 
 /** The tallest bars that leave some space between lanes; what is left over goes to stacks, or between the lanes. */
-function placesOf(lanes: readonly Lane[], { top, bottom, nameRoom, isCard, ...sizes }: Sizes): LanePosition[] {
+function placesOf(
+  lanes: readonly Lane[],
+  { top, bottom, nameRoom, isCard, explains, ...sizes }: Sizes,
+): LanePosition[] {
   const counts = lanes.map(({ wedges, stairs }) => {
     return { above: stairs.length > 0 ? sizes.stairs : 0, below: wedges.length > 0 ? sizes.wedge * wedgeRoom : 0 };
   });
   const counted = counts.reduce((sum, { above, below }) => sum + above + below, 0);
   // If not all names fit, lanes take priority.
   const named = (bottom - top - counted) / lanes.length >= nameRoom + 8 ? nameRoom : 0;
-  const around = counts.map(({ above, below }) => ({ above: above + named, below }));
-  const extra = counted + named * lanes.length;
+  const isRoomy = !isCard && (bottom - top - counted) / lanes.length >= nameRoom + 36;
+  const faultRooms = lanes.map(({ faults }) => (faults && isRoomy ? faultHeight : 0));
+  const around = counts.map(({ above, below }, i) => ({ above: above + named + faultRooms[i]!, below }));
+  const extra = around.reduce((sum, { above, below }) => sum + above + below, 0);
   const stacks = lanes.filter(({ rows }) => rows > 1).length;
   const counters = lanes.filter(isOnlyCount).length;
   const gaps = lanes.length - 1 + 0.5;
   const freeWith = (bar: number) => bottom - top - extra - (lanes.length - stacks - counters) * bar;
-  const air = nameRoom > 0 ? 0.35 : isCard ? 0.6 : 1.2;
-  const bars = [36, 30, 26, 22, 18, 15, 12, 9, 6].filter((size) => !isCard || size <= 18);
+  const air = nameRoom > 0 ? (explains ? 0.6 : 0.35) : isCard ? 0.6 : 1.2;
+  const bars = [36, 30, 26, 22, explains ? leastLabelledBar : 18, 15, 12, 9, 6].filter(
+    (size) => size <= (isCard ? 18 : explains ? 30 : 36),
+  );
   // A stack has many rows: it is worth several bars.
-  const bar = bars.find((size) => freeWith(size) >= (gaps * air + 4 * stacks) * size) ?? 3;
+  const fits = (size: number, gap: number) => freeWith(size) >= (gaps * gap + 4 * stacks) * size;
+  // A bar that can hold its label is worth narrower gaps.
+  const bar = bars.find((size) => fits(size, explains && size === leastLabelledBar ? 0 : air)) ?? 3;
   const free = Math.max(0, freeWith(bar));
   const hasBars = lanes.length > stacks + counters;
   // Name and status are stacked to the left of a bar; names above the bars already have their own room.
-  const most = isCard || !hasBars || named > 0 ? 8 : Math.max(18, 44 - bar);
+  const most = explains ? 28 : isCard || !hasBars || named > 0 ? 8 : Math.max(18, 44 - bar);
   const gap = stacks > 0 ? Math.min(free / (gaps + 1), most) : free / gaps;
   const stack = stacks > 0 ? (free - gap * gaps) / stacks : 0;
   // A label above the first bar needs more than a quarter of a gap, so the other gaps shrink.
@@ -151,19 +169,21 @@ function placesOf(lanes: readonly Lane[], { top, bottom, nameRoom, isCard, ...si
   let y = top + first;
   return lanes.map((lane, i) => {
     const height = lane.rows > 1 ? stack : isOnlyCount(lane) ? 0 : bar;
-    const place = { lane, y: y + around[i]!.above, height };
+    const place = { lane, y: y + around[i]!.above, height, faultRoom: faultRooms[i] };
     y = place.y + height + around[i]!.below + between;
     return place;
   });
 }
 
+const leastLabelledBar = 17;
 /** A line of text and the space under it. */
-const wordsRoom = 19;
+const wordsRoom = 23;
+export const faultHeight = 22;
 
 /** Labels of stored values go on the span, not above it. */
-function hasWordsAbove({ spans, notes = [], rows }: Lane): boolean {
+function hasWordsAbove({ spans, notes = [], faults, rows }: Lane): boolean {
   const isAbove = ({ look, label }: Span) => label !== undefined && look !== 'ground' && look !== 'ghost';
-  return notes.length > 0 || (rows === 1 && spans.some(isAbove));
+  return notes.length > 0 || faults !== undefined || (rows === 1 && spans.some(isAbove));
 }
 
 /** Stairs without a bar under them. */

@@ -18,8 +18,28 @@ export interface Sheet extends Canvas {
   lines: Box[];
   /** Marks and other texts: nothing may overlap these. */
   taken: Box[];
+  /** What a legend may have to explain. */
+  mentions: Mention[];
   /** Where the grip is drawn. */
   handle?: Box;
+}
+
+/** Something that is drawn, and its words. */
+export interface Mention {
+  /** The same for things that look alike. */
+  look: string;
+  text: string;
+  /** What it has in common with others of its look: `the lock is held`, for `held by Ana` and `held by Bo`. */
+  means?: string | undefined;
+  /** When it first appears. */
+  atMs: number;
+  isLabelled: boolean;
+  /** Draws a sample of it. A remark has none. */
+  draw?: (canvas: Canvas, box: Box) => void;
+}
+
+export function mention(sheet: Sheet, mentioned: Mention): void {
+  if (mentioned.text !== '') sheet.mentions.push(mentioned);
 }
 
 export function rect(sheet: Canvas, look: string, { x, y, width, height }: Box, radius = 0): void {
@@ -75,6 +95,8 @@ export interface TextStyle {
   isName?: boolean;
   /** It always gets that background. */
   isBacked?: boolean;
+  /** The look of that background, on a bar of another colour. */
+  backing?: string;
 }
 
 /** Writes the first text that fits at one of the spots. @returns its position, or undefined if none fits. */
@@ -82,18 +104,21 @@ export function write(
   sheet: Sheet,
   texts: readonly (string | undefined)[],
   spots: readonly TextAnchor[],
-  { size, look, within, isOnBar = false, isName = false, isBacked = false }: TextStyle,
+  { size, look, within, isOnBar = false, isName = false, isBacked = false, backing = 'backdrop' }: TextStyle,
 ): Box | undefined {
-  const { width, height } = sheet.room;
+  const { width, height, explains } = sheet.room;
   for (const text of texts) {
     if (!text) continue;
     for (const [x, y, anchor = 'start'] of spots) {
       const box = textBox(text, x, y, size, anchor, /strong/.test(look));
       const isFree = ![...sheet.taken, ...(isName ? [] : sheet.lines)].some((other) => touch(box, other));
-      const fits = hasRoom(box, anchor, { x: 0, y: 0, width, height }, within);
+      // A figure that explains itself pins the widths of its texts.
+      const pinnedTo = explains ? box : undefined;
+      const fits = hasRoom(box, anchor, { x: 0, y: 0, width, height }, within ?? pinnedTo);
       if (!fits || !isFree || (!isOnBar && sheet.bars.some((bar) => touch(box, bar)))) continue;
       // Down to the baseline only: the tip of an arrow may be just below it.
-      if (isBacked || sheet.lines.some((line) => touch(box, line))) rect(sheet, 'backdrop', { ...box, height: size });
+      if (isBacked || sheet.lines.some((line) => touch(box, line)))
+        rect(sheet, backing, isOnBar ? { ...box, x: box.x - 3, width: box.width + 6 } : { ...box, height: size }, 2);
       placeText(sheet, look, text, size, [x, y, anchor]);
       sheet.taken.push(box);
       return box;
@@ -102,12 +127,30 @@ export function write(
   return undefined;
 }
 
-/** Whether it stays clear even in DejaVu, which is a fifth wider: some readers have no other font, and no word may be clipped. */
+/** Whether it stays clear even in DejaVu, which is a fifth wider. A text with a box to fit in gets no such margin. */
 function hasRoom(box: Box, anchor: string, figure: Box, within?: Box): boolean {
   if (within) return isInside(box, within) && isInside(box, figure);
   const more = 0.2 * box.width;
   const toTheLeft = anchor === 'end' ? more : anchor === 'middle' ? more / 2 : 0;
   return isInside({ ...box, x: box.x - toTheLeft, width: box.width + more }, figure);
+}
+
+/** Leaves a gap on both sides of a label, so that the next one doesn't read as part of it. */
+export function keepClear(sheet: Sheet, label: Box): void {
+  sheet.taken.push({ ...label, x: label.x - 8, width: label.width + 16 });
+}
+
+/** @returns places for the label of a stretch: the preferred one, then after whatever is in its way, then at its end. */
+export function spotsAlong(sheet: Sheet, [preferred, base]: Point, left: number, right: number): TextAnchor[] {
+  const stretch = { x: left - 8, y: base - 8, width: right - left + 8, height: 8 };
+  const ends = [...sheet.taken, ...sheet.lines].filter((box) => touch(box, stretch)).map((box) => box.x + box.width);
+  const after = ends.filter((end) => end + 8 < right).sort((a, b) => a - b);
+  const isCrowded = ends.some((end) => end <= preferred && preferred - end < 6);
+  return [
+    ...(isCrowded ? [] : [[preferred, base] as const]),
+    ...after.map((end): TextAnchor => [end + 8, base]),
+    [right, base, 'end'],
+  ];
 }
 
 export function textBox(text: string, x: number, y: number, size: number, anchor: string, isBold: boolean): Box {

@@ -8,6 +8,7 @@ import { endpointLayer, retryLayer, timeoutLayer } from '../../machines/stack/ca
 import { stack, type Layer } from '../../machines/stack/stack.ts';
 import { behindBreaker } from '../../cast/breaker.ts';
 import { countsOfBreaker, breaker } from '../../lanes/breaker.ts';
+import { breakerOutcomes, callerOutcomes } from '../../lanes/outcomes.ts';
 import { harms, waitsOn } from '../../lanes/bands.ts';
 import { calls, service, askerLane, tries } from '../../lanes/calls.ts';
 import type { Action } from '../parse/actions.ts';
@@ -76,8 +77,15 @@ function setupUntil(participants: Participants, untilMs: number): BuiltSetup {
     lanes: [
       service(displayName(target, participants.naming), 'service', limitMs),
       ...clients.map(({ name }) => calls(name, displayName(name, participants.naming), `${name}/calls`)),
+      ...(clients.length === 1 && count > 1
+        ? [callerOutcomes('all/calls', callsTitle(participants), `${clients[0]!.name}/calls`)]
+        : []),
     ],
   };
+}
+
+function callsTitle({ clients, naming }: Participants): string {
+  return clients.length === 1 ? `${displayName(clients[0]!.name, naming)}’s calls` : 'Calls';
 }
 
 function breakerSetup(participants: Participants, rules: BreakerRules, forMs: number): BuiltSetup {
@@ -93,6 +101,7 @@ function breakerSetup(participants: Participants, rules: BreakerRules, forMs: nu
     lanes: [
       service(displayName(target, participants.naming), 'service', limitMs),
       breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs),
+      breakerOutcomes('all/calls', callsTitle(participants)),
     ],
     bands: [
       harms(['service', 'breaker'], 'refuses calls to a healthy service', 'needless refusals'),

@@ -6,6 +6,7 @@ import { resource } from '../../cast/zookeeper.ts';
 import { elector, kazooElector } from '../../cast/elections.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading } from '../../lanes/beliefs.ts';
+import { elected } from '../../lanes/lock.ts';
 import { obeys } from '../../lanes/stored.ts';
 import { limits } from '../parse/limits.ts';
 import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
@@ -41,7 +42,11 @@ export function electionSetup(participants: Participants): BuiltSetup {
       ...(written !== undefined && resource({ checks })),
     },
     starts: startTimes(clients, 1600),
-    lanes: [...names.map((name) => beliefs(name, leading)), ...storeLanes(participants, obeys)],
-    bands: [bothHold(names, 'both lead', 'two lead', 'election')],
+    lanes: [
+      elected,
+      ...names.map((name) => beliefs(name, { ...leading, wedges: undefined })),
+      ...storeLanes(participants, obeys),
+    ],
+    bands: [bothHold(names, 'both act as leader', 'both lead', 'election')],
   };
 }

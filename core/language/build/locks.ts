@@ -65,7 +65,7 @@ export function lockSetup(participants: Participants): BuiltSetup {
   const isShownByLock = hasOneLock && (permits > 1 || clients.every(staysInLock));
   return {
     ...programSetup(clients, timeoutMs),
-    ...(isShownByLock ? lockFigure(participants, permits) : stepFigure(participants, paths, holdingsAt)),
+    ...(isShownByLock ? lockFigure(participants, permits) : stepFigure(participants, locks, holdingsAt)),
     ...(mayGoOn && { restMs: totalWorkMs(clients) + timeoutMs }),
     paths,
     permits,
@@ -139,12 +139,13 @@ function lockFigure(participants: Participants, permits: number): Lanes {
     return { lanes: [...names.map((name) => permitLane(name, permits)), ...storeLanes(participants, stored)] };
   return {
     lanes: [lock('The lock'), ...names.map(inLine), ...storeLanes(participants, stored)],
-    bands: [bothHold(names, 'both think they hold it', 'both claim it')],
+    bands: [bothHold(names, 'both think they hold the lock', 'both claim it')],
   };
 }
 
 /** Who holds each lock, and which step each client is at. */
-function stepFigure(participants: Participants, paths: readonly string[], holdingsAt: HoldingsAt): Lanes {
+function stepFigure(participants: Participants, locks: Locks, holdingsAt: HoldingsAt): Lanes {
+  const { paths } = locks;
   const lockLane =
     (path: string): LaneOf =>
     (run) => ({ id: path, name: path, spans: lockSpans(run, holdingsAt(run, path)) });
@@ -160,9 +161,28 @@ function stepFigure(participants: Participants, paths: readonly string[], holdin
       machine: 'errand',
       holdings: (run) => holdingsOfAny(run, name),
       says: 'still thinks it has a lock',
+      lapse: 'thinks it still has a lock',
     });
   return {
-    lanes: [...paths.map(lockLane), ...participants.names.map(clientLane), ...storeLanes(participants, stored)],
+    lanes: [
+      ...paths.map(lockLane),
+      ...participants.names.map((name) => withAwaitedPaths(clientLane(name), name, locks)),
+      ...storeLanes(participants, stored),
+    ],
+  };
+}
+
+/** Says which lock a client waits for, which is what a deadlock turns on. */
+function withAwaitedPaths(lane: LaneOf, name: string, locks: Locks): LaneOf {
+  return (run) => {
+    const read = lane(run);
+    const asked = effectsIn(stepsOf(run.trace, programAddress(name)), 'acquire');
+    const spans = read?.spans?.map((span) => {
+      const request = asked.findLast(({ atMs }) => atMs <= span.fromMs);
+      const path = locks.paths.find((own) => lockAddress(name, own, locks) === request?.effect['to']);
+      return path && span.look === 'thin' && span.tone === 'waits' ? { ...span, label: `waits for ${path}` } : span;
+    });
+    return read && { ...read, spans };
   };
 }
 
@@ -170,7 +190,7 @@ function stepFigure(participants: Participants, paths: readonly string[], holdin
 function permitLane(who: string, permits: number): LaneOf {
   const holdings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs, { permits });
   const says = 'still thinks it has a permit';
-  const lane = beliefs(who, { machine: 'lock', holdings, says, truth: () => 'it’s gone' });
+  const lane = beliefs(who, { machine: 'lock', holdings, says, lapse: says, role: 'holds a permit' });
   return (run) => {
     const read = lane(run);
     const gaveUp = effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed').map(stopAt);

@@ -37,7 +37,7 @@ export function registrySetup({ clients, settings, names, naming }: Participants
     actors: mergeActors(actors),
     starts: Object.fromEntries(clients.flatMap(({ name, atMs }) => (atMs === undefined ? [] : [[name, atMs]]))),
     lanes: names.flatMap((name) => [entry(name, `${nameOf(name)}’s entry`, entryOf(name, names)), registration(name)]),
-    bands: names.map((name) => harms([entryOf(name, names), name], 'running, and nobody finds it', 'up, not found')),
+    bands: names.map((name) => harms([entryOf(name, names), name], 'running, and nobody finds it', 'nobody finds it')),
   };
 }
 

@@ -14,6 +14,7 @@ import {
 } from '../../cast/services.ts';
 import { bothHold } from '../../lanes/bands.ts';
 import { beliefs, leading, type BeliefSubject } from '../../lanes/beliefs.ts';
+import { heldBy } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
 import { programActor, programAddress, programSetup, resourceActor } from './steps.ts';
 import { limits } from '../parse/limits.ts';
@@ -22,9 +23,11 @@ import type { FaultSentence } from '../parse/faults.ts';
 import type { Span } from '../../frame/figure/figure.ts';
 import type { LaneOf } from '../../frame/figure/run.ts';
 import { faultIntervals, faultRecordsOf } from '../../facts/faults.ts';
+import { effectsIn, stepsOf } from '../../facts/steps.ts';
+import { stopsAt } from '../../lanes/states.ts';
 import { leasesOf } from '../../facts/holdings.ts';
 import { fencingNumbersOf } from '../../facts/fencing-numbers.ts';
-import { during, ground, blank } from '../../frame/figure/spans.ts';
+import { during, blank } from '../../frame/figure/spans.ts';
 import {
   findAction,
   lockPaths,
@@ -51,7 +54,9 @@ export function serviceSetup(participants: Participants): BuiltSetup {
   const subject: BeliefSubject = {
     machine: 'lock',
     holdings: ({ trace }) => leasesOf(trace),
-    ...(isElection ? { says: leading.says, truth: leading.truth } : { says: 'still acts as holder' }),
+    ...(isElection
+      ? { says: leading.says, role: leading.role, lapse: leading.lapse }
+      : { says: 'still acts as holder', role: 'holds the lock' }),
   };
   const lapseMs = 2 * (rules.termMs ?? 10_000);
   return {
@@ -73,8 +78,8 @@ export function serviceSetup(participants: Participants): BuiltSetup {
     lanes: [serviceLane(title), ...names.map((name) => beliefs(name, subject)), ...storeLanes(participants, stored)],
     bands: [
       isElection
-        ? bothHold(names, 'both lead', 'two lead')
-        : bothHold(names, 'both think they hold it', 'both claim it'),
+        ? bothHold(names, 'both act as leader', 'both lead')
+        : bothHold(names, 'both think they hold the lock', 'both claim it'),
     ],
   };
 }
@@ -173,6 +178,14 @@ function faultsFor(process: string, fault: FaultSentence, fromMs: number, names:
   }
 }
 
+/** Why a holder loses a lock that it hasn't released. */
+const lossWords: Readonly<Record<string, string>> = {
+  expired: 'the lock expires',
+  takenOver: 'the lock expires',
+  closed: 'freed with its connection',
+  forgotten: 'the lock is forgotten',
+};
+
 /** Who holds the lock, and when its server is down or frozen. */
 function serviceLane(name: string): LaneOf {
   return (run) => {
@@ -184,16 +197,20 @@ function serviceLane(name: string): LaneOf {
       ...free(0, grants[0]?.fromMs),
       ...grants.flatMap((grant, at): Span[] => {
         const { participant, fromMs, toMs } = grant;
-        const look = ground('holds', `${run.nameOf(participant)}’s`);
+        const look = heldBy(run, participant);
         return [{ ...look, fromMs, toMs, number: numbers.during(grant) }, ...free(toMs, grants[at + 1]?.fromMs)];
       }),
     ];
     const away = (says: string) =>
-      ({ look: 'hatched', tone: 'done', label: says, short: says, says, number: undefined }) as const;
+      ({ look: 'hatched', tone: 'done', label: '', short: says, says, number: undefined }) as const;
     spans = during(spans, faultIntervals(run.trace, 'pause', serviceAddress), away('frozen'));
     spans = during(spans, faultIntervals(run.trace, 'kill', serviceAddress), away('down'));
     const jumps = faultRecordsOf(run.trace).filter(({ fault }) => fault.type === 'skew');
     const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps' }));
-    return { id: serviceAddress, name, spans, notes };
+    const marks = effectsIn(stepsOf(run.trace, serviceAddress), 'ended').flatMap(({ atMs, effect }) => {
+      const says = lossWords[String(effect['why'])];
+      return says ? stopsAt([{ atMs }], says) : [];
+    });
+    return { id: serviceAddress, name, spans, notes, marks };
   };
 }

@@ -7,7 +7,7 @@ export function withShortNames(lanes: readonly Lane[], names: readonly string[])
   const shortened = (span: Span): Span => {
     const name =
       ['ground', 'ghost'].includes(span.look) && long.find((own) => (span.short ?? span.label)?.startsWith(own));
-    return name ? { ...span, short: shortName(name, names) } : span;
+    return name ? { ...span, shortest: shortName(name, names) } : span;
   };
   return lanes.map((lane) => ({ ...lane, spans: lane.spans.map(shortened) }));
 }

@@ -15,7 +15,7 @@ test('an SVG for light and dark goes to standard output, with a description', as
   expect(stdout).toMatch(/^<svg [^\n]*<title>Two holders: The code as it is<\/title>/);
   expect(stdout).toMatch(/<\/svg>\n$/);
   expect(stdout).toContain('@media(prefers-color-scheme:dark)');
-  expect(stdout).toContain('>late<');
+  expect(stdout).toContain('>late write<');
 });
 
 test.each(['3', '16s', '16000 ms'])('at %s there is no late write yet', async (at) => {

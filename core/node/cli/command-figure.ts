@@ -1,4 +1,4 @@
-import { notesHeight } from '../../frame/figure/plan-notes.ts';
+import { naturalRoom } from '../../frame/figure/natural-height.ts';
 import { statSync } from 'node:fs';
 import { settingIn } from '../../../lessons/kit/element/settings.ts';
 import type { Diagram } from '../../frame/chart/diagram.ts';
@@ -18,7 +18,7 @@ import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
 
-const size = { width: 800, height: 380 };
+const timelineWidth = 800;
 const largestTraceMb = 200;
 
 type Format = 'svg' | 'html' | 'mermaid';
@@ -146,7 +146,7 @@ function render(run: ResolvedRun | undefined, format: Format, options: Options):
   if (run && options.view === 'timeline' && !options.narrow) {
     const { title, figure } = run;
     const nowMs = options.at === undefined ? figure.endMs : readAt(options.at, run, figure.endMs);
-    return `${svgOf(figure, { ...size, height: size.height + notesHeight(figure, { width: size.width }), title, nowMs })}\n`;
+    return `${svgOf(figure, { ...naturalRoom(figure, timelineWidth), title, nowMs })}\n`;
   }
   const view = staticView(run, options);
   return `${markupOf(view.draw(view.initial, 'file'))}\n`;

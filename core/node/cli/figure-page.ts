@@ -17,7 +17,7 @@ interface Page {
 /** @returns a figure with its events as one HTML page that needs no other file. */
 export function figurePage({ title, lead, figure, height, notes }: Page): string {
   const events = toldEvents(figure);
-  const svg = (width: number) => svgOf(figure, { width, height, title, nowMs: figure.endMs });
+  const svg = (width: number) => svgOf(figure, { width, height, title, nowMs: figure.endMs, explains: true });
   const body = `<p>${escaped(lead)}</p>
 <div class="wide">${svg(800)}</div>
 <div class="narrow">${svg(340)}</div>

@@ -51,6 +51,6 @@ test('both drawings name the fault beside a long name, and the verdict follows t
     'caption: Our outage\nbilling-1 and bo take /a, work 4.5 s, write the report\n2 s: pause billing-1 for 20 s\nexpect a late write',
     { steps: false },
   );
-  for (const drawing of html.split('<svg').slice(1)) expect(drawing).toContain('>frozen<');
+  for (const drawing of html.split('<svg').slice(1)) expect(drawing).toContain('>frozen for 20 s<');
   expect(html).toContain('<figcaption>Our outage. Expected: a late write. True.');
 });

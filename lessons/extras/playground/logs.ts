@@ -47,7 +47,7 @@ const leading: BeliefSubject = {
       return { participant: who, fromMs: atMs, toMs: elected[at + 1]?.atMs ?? Infinity };
     });
   },
-  truth: (next = 'nobody') => `${next} leads`,
+  lapse: 'thinks it still leads',
   says: 'still thinks it leads',
 };
 

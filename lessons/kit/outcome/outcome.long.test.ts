@@ -87,10 +87,10 @@ describe('two holders', () => {
     expect([says, facts.map(({ is }) => is)]).toEqual(['No harm so far. The run was stopped early.', ['open', 'open']]);
   });
 
-  test('the figure says whose the lock really is, as that changes', () => {
+  test('the figure labels a false belief', () => {
     const { spans } = ran(twoHolders, 'as-written').lane('ana');
     const labels = spans.flatMap(({ wrong, label }) => (wrong && label ? [label] : []));
-    expect(labels).toEqual(['lost it to Bo', 'lost it, unaware']);
+    expect([...new Set(labels)]).toEqual(['thinks it still holds the lock']);
   });
 
   test('a frozen waiter is hatched, and never wrong', () => {
@@ -121,12 +121,12 @@ describe('the experiments that the playground suggests', () => {
     const { said, lane } = cutFrom('node-2', 'node-3');
     expect(said).toContain('Decided by node 1 while cut off from everyone: nothing');
     expect(said.at(-1)).toMatch(/^Two leaders: yes/);
-    expect(lane('node-1').notes?.[0]?.text).toBe('cut off');
+    expect(lane('node-1').faults?.[0]?.label).toBe('cut off');
   });
 
   test('one that is cut off from one node goes on, and the figure names that node', () => {
     const { said, lane } = cutFrom('node-2');
     expect(said.join()).toMatch(/cut off from node 2: \d+ commands?, as it still reaches a majority/);
-    expect(lane('node-1').notes?.[0]?.text).toBe('cut off from node 2');
+    expect(lane('node-1').faults?.[0]?.label).toBe('cut off from node 2');
   });
 });

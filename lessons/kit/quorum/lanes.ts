@@ -76,5 +76,5 @@ function lookOf({ sent, arrivedMs, heard }: Message): Partial<Arrow> | undefined
   if (arrivedMs === null) return answers.includes(type) ? { label: 'OK lost', short: 'lost' } : { label: 'lost' };
   const said = heard?.effects.map((effect) => textOf(fieldOf(effect, 'message'), 'type') ?? '') ?? [];
   if (said.includes('refused') || said.includes('failed')) return { refused: true, label: 'refused' };
-  return ['rollback', 'undo'].includes(type) ? { label: 'undo' } : {};
+  return ['rollback', 'undo'].includes(type) ? { label: 'undo' } : { says: answers.includes(type) ? 'OK' : 'write' };
 }

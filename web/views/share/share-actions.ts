@@ -41,7 +41,7 @@ async function embedCode(run: RunAddress, site: string): Promise<string> {
 /** @param theme follows the viewer's preference by default. */
 async function picture(run: RunAddress, theme?: 'light'): Promise<string> {
   const title = `${run.lesson.title}: ${run.variant.title}`;
-  return svgOf(await requestFigure(run), { width: 800, height: 380, title, ...(theme && { theme }) });
+  return svgOf(await requestFigure(run), { width: 800, height: 380, explains: true, title, ...(theme && { theme }) });
 }
 
 function nameOf({ lesson, variant, seed }: RunAddress): string {

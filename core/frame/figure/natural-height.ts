@@ -1,0 +1,30 @@
+import type { Figure, Lane } from './figure.ts';
+import { legendFor } from './layout.ts';
+import { notesHeight } from './plan-notes.ts';
+import { faultHeight, planOf, type Room } from './plan.ts';
+
+const axisHeight = 26;
+const bandLabelHeight = 18;
+/** Arrows between two lanes need some length. */
+const leastLanesHeight = 190;
+
+/** @returns the height at which all of a figure's lanes have room for their labels. A legend needs more. */
+export function naturalHeight(figure: Figure, width: number): number {
+  const { isWide } = planOf(figure, { width, height: 0 });
+  const nameHeight = isWide ? 0 : 20;
+  const lanes = figure.lanes.reduce((sum, lane) => sum + laneHeight(lane) + nameHeight, 0);
+  const bands = figure.bands.length > 0 ? bandLabelHeight : 0;
+  return notesHeight(figure, { width }) + Math.max(lanes + bands, leastLanesHeight) + axisHeight;
+}
+
+/** @returns the room for a figure that explains itself, with its legend. */
+export function naturalRoom(figure: Figure, width: number): Room {
+  const height = naturalHeight(figure, width);
+  return { width, height: height + legendFor(figure, { width, height }).height, explains: true };
+}
+
+function laneHeight({ rows, cells, stairs, wedges, faults }: Lane): number {
+  if (cells) return 260;
+  const own = rows > 1 ? 150 : 68;
+  return own + (stairs.length > 0 ? 70 : 0) + (wedges.length > 0 ? 20 : 0) + (faults ? faultHeight : 0);
+}

@@ -1,0 +1,48 @@
+/** Changes to a text's figure that only the picture needs. The stage is built from the lanes as they were. */
+import type { Arrow, Figure, Lane } from '../../frame/figure/figure.ts';
+import { isIn } from '../../frame/figure/spans.ts';
+
+export function forReaders(figure: Figure): Figure {
+  const lanes = withStoreBetweenRivals(figure).map((lane) => withoutSliver(lane, figure.endMs));
+  return { ...figure, lanes, arrows: withUnguardedWrites(figure) };
+}
+
+/** Labels the writes that a participant sends after losing its lock, and that have no label for worse. */
+function withUnguardedWrites({ lanes, arrows }: Figure): Arrow[] {
+  const lapses = new Map(lanes.map(({ id, spans }) => [id, spans.filter(({ wrong }) => wrong)]));
+  return arrows.map((arrow) => {
+    const isPlainWrite = arrow.to === 'resource' && arrow.tone === 'calls' && arrow.label === undefined;
+    // A write is often the last thing that a holder does, and times are rounded.
+    const isUnguarded = isPlainWrite && isIn(lapses.get(arrow.from) ?? [], arrow.sentMs - 1);
+    return isUnguarded ? { ...arrow, tone: 'waits', label: 'writes without the lock' } : arrow;
+  });
+}
+
+/** More arrows than this across a lane would hide it. */
+const mostCrossings = 3;
+
+/** Two that keep writing get a side of the store each, so that no arrow crosses a lane. */
+function withStoreBetweenRivals({ lanes, arrows }: Figure): Lane[] {
+  const [first, second, store] = lanes.slice(-3);
+  if (!first || !second || store?.id !== 'resource') return lanes;
+  const crossings = arrows.filter(({ from }) => from === first.id).length;
+  const areRivals = arrows.every(({ from }) => from === first.id || from === second.id);
+  return areRivals && crossings > mostCrossings ? [...lanes.slice(0, -3), first, store, second] : lanes;
+}
+
+/** Stairs that take less than this share of the time axis show nothing. */
+const sliverShare = 0.03;
+
+/** A breaker's count that shoots up to its limit is shown as a mark at each opening. */
+function withoutSliver(lane: Lane, endMs: number): Lane {
+  const { stairs, limit, counts: _, ...rest } = lane;
+  if (lane.id !== 'breaker' || !limit) return lane;
+  const countingMs = stairs.reduce(
+    (sum, { atMs, count }, at) => sum + (count > 0 ? (stairs[at + 1]?.atMs ?? endMs) - atMs : 0),
+    0,
+  );
+  const reached = stairs.filter(({ count }) => count >= limit.count);
+  if (reached.length === 0 || countingMs > sliverShare * endMs) return lane;
+  const marks = reached.map(({ atMs }) => ({ atMs, look: 'stop', tone: 'done', says: limit.label }) as const);
+  return { ...rest, stairs: [], marks };
+}
