@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { shortLabelProblems } from '../frame/fixtures/short-label-problems.ts';
+import { stageDrawing } from '../frame/views/drawings.ts';
 import { run } from './index.ts';
 import { stageOfText } from './stage.ts';
 
@@ -33,4 +34,27 @@ test('boxes and rows have no article, unless it is part of a quoted name, and se
   expect(stage.boxes.map(({ name }) => name).sort()).toEqual(['Browser', 'Gateway', 'The Hague']);
   expect(played.figure!.lanes.map(({ name }) => name)).toEqual(['Browser', 'Gateway', 'The Hague']);
   expect(stage.steps.map(({ text }) => text).join(' ')).toMatch(/calls the gateway. The gateway gets an answer/);
+});
+
+test.each([
+  ['web calls payments', []],
+  ['web calls payments 5 times a second', []],
+  ['shop pays the bank', []],
+  [
+    'browser calls the gateway\ngateway calls inventory, tries 3 times\ninventory serves 5 calls at a time',
+    ['Gateway'],
+  ],
+])('only a caller that does more than call has code: %s', (text, names) => {
+  const { boxes } = stageOfText(run(text))!;
+  const coded = boxes.filter((box) => box.kind === 'card' && box.listing.lines.length > 0);
+  expect(coded.map(({ name }) => name)).toEqual(names);
+});
+
+test('a still stage has a legend for the marks that it shows at that step', () => {
+  const stage = stageOfText(run('ana and bo take /a, work 5 s\n2 s: partition ana for 20 s'))!;
+  const hasCutKey = (step: number) =>
+    stageDrawing(stage, { step }, 'wide').shapes.some(
+      (shape) => shape.is === 'text' && shape.text === 'the network is cut',
+    );
+  expect([0, stage.steps.findIndex(({ isFault }) => isFault)].map(hasCutKey)).toEqual([false, true]);
 });

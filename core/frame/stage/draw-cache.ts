@@ -152,13 +152,15 @@ function drawBacklog(scene: Scene, cache: StageCache, source: PanelBox, room: Bo
 function drawStreams(scene: Scene, card: string, service: string, route: CacheRoute, refusedRate: number): void {
   const { pen, now } = scene;
   const lanes = [
-    { ends: routeOf(scene, card, service), rate: rateOf(route.asked, now) - refusedRate, tone: 'calls', side: -1 },
-    { ends: routeOf(scene, service, card), rate: rateOf(route.answered, now), tone: 'holds', side: 1 },
+    { sender: card, receiver: service, rate: rateOf(route.asked, now) - refusedRate, tone: 'calls', side: -1 },
+    { sender: service, receiver: card, rate: rateOf(route.answered, now), tone: 'holds', side: 1 },
   ];
-  for (const { ends, rate, tone, side } of lanes) {
-    const [[fromX], [x, y], [toX]] = ends;
+  for (const { sender, receiver, rate, tone, side } of lanes) {
+    const [[fromX], [x, y], [toX]] = routeOf(scene, sender, receiver);
     const width = streamWidth(scene, rate);
     pen.bar(`pale ${tone}`, Math.min(fromX, toX), y - width / 2, Math.abs(toX - fromX), width);
+    // The step's own message takes the place of the rate.
+    if (scene.step.messages.some(({ from, to }) => from === sender && to === receiver)) continue;
     pen.text(
       `strong halo ${tone}`,
       [x, y + side * (Math.max(scene.plan.lane * 0.8, width / 2) + 9)],

@@ -342,7 +342,8 @@ function drawWatch(
   const texts = [`${card.name}’s ${isOld ? 'old ' : ''}${look.word}`, look.word, look.short];
   if (isAcross) {
     const [side, right] = [Math.sign(from[1] - to[1]) || 1, target.box.x + target.box.width];
-    const y = own ? from[1] - side * 8 : from[1] + side * Math.min(46, column.height / 2 - 7);
+    // Clear of the padlock or crown on the corner of its own znode.
+    const y = own ? from[1] - side * 17 : from[1] + side * Math.min(46, column.height / 2 - 7);
     const isClear = placed.every(({ box }) => y + 7 < box.y || y - 7 > box.y + box.height);
     const [x, width] = own
       ? [from[0] - 5, target.box.width - 8]

@@ -29,7 +29,7 @@ export function markOf({ boxes, keepsNames }: Pick<Stage, 'boxes' | 'keepsNames'
   return { letter: distinctLetters(names)[place] ?? initialOf(name), place: place < 0 ? cards.length : place };
 }
 
-/** `Ana` is A, `The shop` S, and `Shop 2` 2. */
+/** `Ana` is A, `Shop` S, and `Shop 2` 2. */
 export const initialOf = (name: string): string =>
   (/\d$/.exec(name) ?? /./u.exec(name.replace(/^(the|an?) /i, '')))?.[0].toUpperCase() ?? '';
 
@@ -41,7 +41,12 @@ function distinctLetters(names: readonly string[]): string[] {
   for (const [i, own] of spelled.entries()) {
     const twins = spelled.filter((_, other) => initials[other] === initials[i]);
     const differing = own.filter((letter, at) => twins.some((twin) => twin[at] !== letter));
-    letters[i] ||= [...differing, initials[i], ...own].find((letter) => !letters.includes(letter!)) ?? initials[i]!;
+    // Of unrelated names, the first keeps its initial: `Checkout` is C, and `Client` L.
+    const keepsInitial = twins[0] === own && twins.every((twin) => twin === own || twin[1] !== own[1]);
+    letters[i] ||=
+      [...(keepsInitial ? [initials[i]] : []), ...differing, initials[i], ...own].find(
+        (letter) => !letters.includes(letter!),
+      ) ?? initials[i]!;
   }
   return letters;
 }

@@ -1,5 +1,6 @@
 /** The site's views as drawings of a fixed width, for static pages. A drawing has the same size at every step. */
 import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page.ts';
+import { drawLegend, legendOf } from '../figure/legend.ts';
 import { styleRules } from '../figure/looks.ts';
 import { wrapLines, pinned, breakLine } from '../figure/shape.ts';
 import { placeText } from '../figure/sheet.ts';
@@ -10,6 +11,7 @@ import { stageRules } from '../stage/looks.ts';
 import { pictureOf } from '../stage/picture.ts';
 import { planStage } from '../stage/plan.ts';
 import { momentOf, type StagePosition } from '../stage/playback.ts';
+import { stageMentions } from '../stage/stage-legend.ts';
 import type { Stage } from '../stage/stage.ts';
 
 export const rules = [...styleRules, ...stageRules];
@@ -21,9 +23,11 @@ export function stageDrawing(stage: Stage, position: StagePosition, size: Drawin
   const plan = planStage(stage, { width, height });
   const top = plan.isAcross ? 0 : Math.min(...[...plan.frames.values()].map(({ y }) => y));
   const { step, now } = momentOf(stage, position);
+  const canvas = { shapes: [...pictureOf(stage, plan, position).shapes] };
+  drawLegend(canvas, legendOf(stageMentions(stage, canvas.shapes), width), plan.height - top);
   return {
-    view: { x: 0, y: top, width, height: plan.height - 2 * top },
-    shapes: pinned(pictureOf(stage, plan, position).shapes),
+    view: { x: 0, y: top, width, height: plan.height - 2 * top + legendOf(stageMentions(stage), width).height },
+    shapes: pinned(canvas.shapes),
     rules,
     description: [step.text, ...describeStage(stage, now)].join(' '),
   };

@@ -1,5 +1,6 @@
 import { stepsOf } from '../../facts/steps.ts';
 import { type Words, wordsFor } from '../../frame/reading/words.ts';
+import { numberOf } from '../../trace/fields.ts';
 import {
   arrivalsCode,
   askerCode,
@@ -11,7 +12,7 @@ import {
   timeoutCode,
 } from './calls.ts';
 import type { ProgramCode } from './follow.ts';
-import { addressOf, type Line, type Lines, type Program } from './listing.ts';
+import { addressOf, inputOf, type Line, type Lines, type Program } from './listing.ts';
 import { electionCode, lockHolderCode, scheduledJobCode, stepListCode } from './locks.ts';
 import { relayCode } from './own-code.ts';
 import { breakerCode, cacheCode, idempotencyCode } from './policies.ts';
@@ -67,13 +68,22 @@ const maxLines = 6;
 
 /** @returns undefined if there is no code for these machines that fits a card. */
 export function programCode(program: Program): ProgramCode | undefined {
-  const main = Object.keys(listings).find((machine) => addressOf(program.own, machine) !== undefined);
-  if (main === undefined) return undefined;
+  const machines = Object.keys(listings).filter((machine) => addressOf(program.own, machine) !== undefined);
+  if (machines.length === 0) return undefined;
+  const main = machines.find((machine) => !isScaffolding(program, machine));
+  if (main === undefined) return { main: machines[0]!, lines: [] };
   const lines = listings[main]!(program).flatMap((line) => {
     const text = line && (program.language === 'javascript' ? (line.js ?? line.text) : line.text);
     return text === false ? [] : [{ ...line, text }];
   });
   return lines.length <= maxLines ? { main, lines } : undefined;
+}
+
+/** Whether a machine only serves to run a text, whose author wrote nothing that its code would stand for. */
+function isScaffolding({ own, trace }: Program, machine: string): boolean {
+  if (trace.header.lesson !== 'text') return false;
+  if (machine === 'retry') return numberOf(inputOf(own, machine), 'totalCalls') === 1;
+  return ['asker', 'arrivals', 'lookup'].includes(machine);
 }
 
 /** @returns a comment for each thing that the main machine does in this run, or can do in an open one, in the words of its states. */
