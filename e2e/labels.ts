@@ -79,3 +79,24 @@ function overlap(a: Edges, b: Edges): boolean {
   const width = Math.min(a.right, b.right) - Math.max(a.left, b.left);
   return width > 1 && Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 1;
 }
+
+/** @returns for each child of the body, the labels of the drawings that it shows. A drawing clips what sticks out of it. */
+export async function readDrawings(page: Page): Promise<Screen[]> {
+  // Playwright passes one string much faster than thousands of objects.
+  const json = await page.evaluate(() => {
+    const labelsOf = (drawing: SVGSVGElement): ScreenLabel[] => {
+      const edges = drawing.getBoundingClientRect();
+      if (edges.width === 0) return [];
+      return [...drawing.querySelectorAll('text')].map((label) => {
+        const { left, right, height, ...line } = label.getBoundingClientRect().toJSON() as DOMRect;
+        // A line's box has room above and below its letters.
+        const top = line.top + height / 5;
+        const bottom = line.bottom - height / 5;
+        const beyond = Math.max(edges.left - left, right - edges.right, edges.top - top, bottom - edges.bottom);
+        return { text: label.textContent, left, right, top, bottom, isClipped: beyond > 1 };
+      });
+    };
+    return JSON.stringify([...document.body.children].map((at) => [...at.querySelectorAll('svg')].flatMap(labelsOf)));
+  });
+  return (JSON.parse(json) as ScreenLabel[][]).map((labels) => ({ labels, words: [], scrolls: false }));
+}

@@ -46,13 +46,12 @@ function clippedTexts(page: Page, views: readonly StaticView[]): Promise<string[
   }, columns.join(''));
 }
 
-test('every lesson has views that fit, and a sequence diagram that Mermaid parses', async ({ page }) => {
+test('every lesson has views of a constant size, and a sequence diagram that Mermaid parses', async ({ page }) => {
   await loadMermaid(page);
   for (const { id } of lessons) {
     const run = resolveRun({ lesson: id });
     const names = ['stage', 'messages', ...(run.stage().machines?.length ? ['statechart'] : [])];
     const views = names.map((view) => staticView(run, { view }));
-    expect.soft(await clippedTexts(page, views), id).toEqual([]);
     for (const { draw, initial } of views)
       expect(draw(0, 'wide').properties, id).toEqual(draw(initial, 'wide').properties);
     expect(await diagramType(page, mermaidOf(run)), id).toBe('sequence');
