@@ -22,7 +22,7 @@ test('a day is played by keyboard, and its link shows somebody else the same day
   await expect(page.getByText('It can be done better. We served')).toBeVisible();
   await page.getByRole('button', { name: 'Try this round again' }).press('Enter');
   await expect(heading).toHaveText('The newsletter is out.');
-  await expect(day.getByRole('img', { name: /in line.*The model/ })).toBeVisible();
+  await expect(day.getByRole('img', { name: /in line.*Model/ })).toBeVisible();
   await page.getByRole('slider', { name: 'People in line' }).focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');

@@ -115,7 +115,7 @@ test('one call can overtake another', async ({ page }) => {
 
 test('a knob is turned while the run goes on, by asking an affected actor', async ({ page }) => {
   await openRun(page, 'timing-not-load/burst', 2500);
-  await page.getByRole('button', { name: /model: add a fault/ }).click();
+  await page.getByRole('button', { name: /Model: add a fault/ }).click();
   await page.getByRole('menuitem', { name: 'Something else' }).click();
   const value = menu(page).getByRole('spinbutton', { name: /One call takes/ });
   await value.press('ControlOrMeta+a');
