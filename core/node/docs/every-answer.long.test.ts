@@ -2,12 +2,17 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
 import { fencesIn } from './fences.ts';
+import { readFence } from './figure-spec.ts';
 import { prove } from './prove.ts';
 
 const docs = new URL('../../../docs/', import.meta.url);
 const inDocs = readdirSync(docs)
   .filter((name) => name.endsWith('.md'))
-  .flatMap((name) => fencesIn(readFileSync(new URL(name, docs), 'utf8')).map(({ text }) => ({ name, text })));
+  .flatMap((name) =>
+    fencesIn(readFileSync(new URL(name, docs), 'utf8')).map(({ text }) => ({ name, text: readFence(text).text })),
+  )
+  // A machine's statechart has no run.
+  .filter(({ text }) => text.trim() !== '');
 
 /** What is true in one run and not in another teaches nobody anything. */
 test.each([...exampleTexts, ...inDocs])('$name: $text', ({ text }) => {
