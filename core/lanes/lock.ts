@@ -99,7 +99,11 @@ export function silencesOf(run: RunView, holdings: readonly Holding[]): Wedge[] 
     return counts
       .filter(({ fromMs: beginsMs, endsMs }) => endsMs > fromMs && beginsMs < toMs)
       .map(({ fromMs: beginsMs, endsMs, dueMs }): Wedge => {
-        const words = { label: 'session timeout runs down', short: 'session timeout', ending: 'session expires' };
+        const words = {
+          label: 'no heartbeats: the session timeout runs down',
+          short: 'no heartbeats',
+          ending: 'session expires',
+        };
         return { fromMs: beginsMs, toMs: dueMs, ...words, ...(endsMs < dueMs && { stoppedMs: endsMs }) };
       });
   });

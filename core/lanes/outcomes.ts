@@ -10,7 +10,7 @@ import { formatCount } from '../text/count.ts';
 
 const succeed = ground('holds', 'succeed');
 const fail = ground('waits', 'fail');
-const areRefused = ground('harm', 'are refused at once', 'refused');
+const areRefused = ground('harm', 'are refused without a try', 'refused');
 const hang: Look = { ...ground('waits', 'get no answer'), look: 'silent' };
 
 /** The calls through a breaker. Their failures are only the cause of what it does. */

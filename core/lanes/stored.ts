@@ -109,7 +109,7 @@ export function obeys(
       followed.push({
         atMs,
         ...ground(tone, `${whose} ${value}`, short),
-        ...(tone === 'harm' && { means: `overwritten by ${run.nameOf(who)}` }),
+        means: tone === 'harm' ? `overwritten by ${run.nameOf(who)}` : 'written by the real leader',
       });
     }
     return { id, name, spans: [...inTurn(followed), ...refusalsOf(arrows)], arrows };

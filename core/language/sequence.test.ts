@@ -60,7 +60,7 @@ test('a retry has its outage, its numbered tries and the length of its waits', a
     'gateway waits: Backs off for 1 s … try 3 of 3',
   ]);
   expect(diagram.outcome).toEqual({
-    text: 'Browser gets its answer after 1.6 s, and never sees the 2 failed tries.',
+    text: 'Browser gets its answer at 1.8 s, and never sees the 2 failed tries.',
     isHarm: false,
   });
 });
@@ -77,15 +77,15 @@ test('a lost reply ends in a cross, and the second charge is marked at the bank'
   const rows = transcriptOf(await diagramOf(lostReply));
   expect(rows).toContain('Bank--xShop [neutral] charged, receipt ch_1 (lost)');
   expect(rows.filter((row) => row.includes('[harm]'))).toEqual([
-    'Bank [harm] Harm: takes the retry for a new order, and charges the card a second time',
+    'Bank [harm] Harm: Looks like a new payment: charges the card a second time',
   ]);
 });
 
 test('a key that the bank knows prevents the harm', async () => {
   const diagram = await diagramOf(lostReply.replace('3 times', '3 times, uses a key'));
-  expect(transcriptOf(diagram).slice(-4, -2)).toEqual([
+  expect(transcriptOf(diagram).slice(-3, -1)).toEqual([
     'Shop->Bank [request] try 2 of 3: charge, same key order-17',
-    'Bank [guard] Knows the key: no new charge, and returns the saved result',
+    'Bank [guard] The key is known: returns the saved result, with no new charge',
   ]);
   expect(diagram.outcome?.isHarm).toBe(false);
 });
@@ -95,12 +95,12 @@ test('a frozen holder’s bar turns false when its session expires, and its late
   expect(diagram.columns.map(({ name }) => name)).toEqual(['Ana', 'ZooKeeper', 'Bo', 'Report']);
   expect(periodsOf(diagram).filter((period) => period.startsWith('ana'))).toEqual([
     'ana outage: Frozen for 20 s … Wakes up, unaware that it has lost the lock',
-    expect.stringMatching(/^ana holds: granted … No heartbeat within the 10 s timeout/),
-    expect.stringMatching(/^ana harms: No heartbeat .* … OK$/),
+    expect.stringMatching(/^ana holds: granted … No heartbeats/),
+    expect.stringMatching(/^ana harms: No heartbeats.* … OK$/),
   ]);
   expect(transcriptOf(diagram).filter((row) => row.includes('[harm]'))).toEqual([
     'Ana->Report [harm] write (without the lock)',
-    'Report [harm] Harm: accepts the late write, and overwrites Bo’s data',
+    'Report [harm] Harm: Accepts the late write, and overwrites Bo’s data',
   ]);
 });
 
@@ -108,6 +108,22 @@ test('a write that a token stops is a risk, and no harm', async () => {
   const diagram = await diagramOf(`${pause}\nthe report checks tokens`);
   expect(transcriptOf(diagram)).toContain('Ana->Report [risk] write, token 1 (without the lock)');
   expect([...diagram.rows, ...diagram.periods].filter(({ look }) => look.startsWith('harm'))).toEqual([]);
+});
+
+test('a column has the settings that decide the run, and only who the text names has one', async () => {
+  const columnsIn = async (text: string) =>
+    (await diagramOf(text)).columns.map(({ name, settings }) => [name, settings]);
+  expect(await columnsIn('shop pays the bank, gives up after 2 s, tries 3 times\nthe bank takes 2.5 s')).toEqual([
+    ['Shop', '3 tries, 2 s timeout'],
+    ['Bank', 'takes 2.5 s'],
+  ]);
+  expect(await columnsIn(pause)).toContainEqual(['Report', 'checks no lock']);
+});
+
+test('a waiter’s polls after the first are left out', async () => {
+  const diagram = await diagramOf('ana and bo take /order on Redis, work 5 s');
+  expect(diagram.rows.filter(({ text }) => text === 'busy')).toHaveLength(1);
+  expect(diagram.omitted).toBe('Not shown: repeated requests for a lock that is taken.');
 });
 
 test('a TTL is counted from the grant, whoever has asked since', async () => {
@@ -153,9 +169,16 @@ describe('loops', () => {
 
   test('retries that multiply keep a running count', async () => {
     const diagram = await diagramOf('app calls api, tries 3 times\napi calls search, tries 3 times\nkill search');
-    const counts = diagram.rows.map(({ text }) => text).filter((text) => text.startsWith('calls'));
-    expect(counts).toEqual(['calls 1 to 3 of 9', 'calls 4 to 6 of 9', 'calls 7 to 9 of 9']);
+    const counts = diagram.rows.map(({ text }) => text).filter((text) => text.startsWith('call'));
+    expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `call ${number} of 9`));
     expect(diagram.outcome?.text).toContain('3 × 3 = 9 calls to Search');
+    expect(mermaidSequence(diagram)).not.toContain('loop');
+  });
+
+  test('too many of them to draw stay in their loops', async () => {
+    const { rows } = await diagramOf('app calls api, tries 3 times\napi calls search, tries 8 times\nkill search');
+    const counts = rows.map(({ text }) => text).filter((text) => text.startsWith('call'));
+    expect(counts).toEqual(['calls 1 to 8 of 24', 'calls 9 to 16 of 24', 'calls 17 to 24 of 24']);
   });
 
   test('a crowd’s messages are counted', async () => {
@@ -181,7 +204,7 @@ test('Mermaid has the same arrows, bars and band', async () => {
     'p1->>p2: try 1 of 3',
     'p2-->>p1: ⚠ error',
   ]);
-  expect(await lines(lostReply)).toContain('p2--xp1: charged, receipt ch#95;1 (lost)');
+  expect(await lines(lostReply)).toContain('p1--xp0: charged, receipt ch#95;1 (lost)');
 });
 
 test('every line of a diagram is painted', async () => {

@@ -7,6 +7,7 @@ import type { Run } from '../stage/run.ts';
 import { sequenceOf } from '../stage/sequence/sequence-of.ts';
 import { stageOf } from '../stage/stage-of.ts';
 import { formatTimeOfDay } from '../text/duration.ts';
+import { participantOf } from '../trace/participant-of.ts';
 import { harmsOf } from './judge/harms.ts';
 import { occurrences } from './judge/occurrences.ts';
 import type { TextRun } from './run.ts';
@@ -23,7 +24,17 @@ export function stageOfText(played: TextRun): Stage | undefined {
 export function sequenceOfText({ run, setup, script, judged = [] }: TextRun): Sequence {
   const verdict = judged.map(({ says }) => says).join(' ') || undefined;
   const { notes, settings } = script;
-  return sequenceOf(stagedRunOfText({ run: run!, setup: setup! }), { notes, verdict, clockMs: settings.clockMs });
+  // The customer of a shop that pays only starts the run.
+  const unnamed = Object.keys(setup!.actors)
+    .filter((address) => address.endsWith('/asker'))
+    .map(participantOf)
+    .filter((who) => !setup!.names.includes(who));
+  return sequenceOf(stagedRunOfText({ run: run!, setup: setup! }), {
+    notes,
+    verdict,
+    clockMs: settings.clockMs,
+    unnamed,
+  });
 }
 
 export function stagedRunOfText({ run, setup }: Required<Pick<TextRun, 'run' | 'setup'>>): Run {

@@ -64,7 +64,13 @@ function writeState(pen: Pen, state: DiagramState, lines: readonly string[], box
   // The states of a row are all as tall as the tallest.
   const top = box.y + padding.y + (isGroup ? 0 : (box.height - sizeOfState(state, lines).height) / 2);
   const { nameLine, nameSize } = diagramText;
-  pen.text(state.kind === 'any' ? '' : 'ink strong', [x, top + nameLine / 2], state.name, nameSize, anchor);
+  pen.text(
+    state.kind === 'any' ? '' : `${state.isFailure ? 'harm' : 'ink'} strong`,
+    [x, top + nameLine / 2],
+    state.name,
+    nameSize,
+    anchor,
+  );
   writeText(pen, [x, top + nameLine], anchor, lines, state);
   if (state.isFailure && !isGroup)
     pen.diamond('harm fill', [x - textWidth(state.name, nameSize, true) / 2 - 11, top + nameLine / 2], 4.5);
@@ -91,7 +97,7 @@ function writeText(
   for (const [row, text] of words.entries())
     pen.text(row === 0 && heading ? 'ink strong' : 'ink', [x, top + (row + 0.5) * line], text, size, anchor);
   for (const [row, text] of code.entries())
-    pen.text('mono', [x, top + codeGap + (words.length + row + 0.5) * line], text, size, anchor);
+    pen.text('ink mono', [x, top + codeGap + (words.length + row + 0.5) * line], text, size, anchor);
 }
 
 function drawArrow(pen: Pen, tone: string, points: readonly Point[]): void {

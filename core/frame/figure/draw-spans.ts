@@ -10,7 +10,8 @@ export function drawSpans(sheet: Sheet, place: LanePosition): void {
   for (const span of place.lane.spans) {
     if (span.fromMs >= sheet.nowMs || span.look === 'none') continue;
     const box = boxOf(sheet, place, span);
-    if (span.look !== 'thin' || !isSpeck(span, box)) drawSpan(sheet, span, box, sheet.room.isCard ? 1.5 : 3);
+    if (span.look !== 'thin' || !isSpeck(span, box))
+      drawSpan(sheet, span, box, sheet.room.explains, sheet.room.isCard ? 1.5 : 3);
     drawTears(sheet, span, box);
     sheet.bars.push(box);
   }
@@ -56,12 +57,15 @@ export function isSpeck({ look, isTimed }: Span, { width }: Box): boolean {
   return !isTimed && width <= (look === 'thin' ? 5 : 4);
 }
 
-export function drawSpan(sheet: Canvas, span: Span, box: Box, radius = 2): void {
+/** @param isLight for bars that carry their labels, which are hard to read on a full colour or on hatching. */
+export function drawSpan(sheet: Canvas, span: Span, box: Box, isLight = false, radius = 2): void {
   const { look, wrong } = span;
   const tone = toneOf(span);
   const inner = { x: box.x + 0.75, y: box.y + 0.75, width: box.width - 1.5, height: box.height - 1.5 };
   if (look === 'ground') return rect(sheet, tone === 'done' ? 'paper' : `ground ${tone}`, inner, radius);
   if (look === 'gap') return rect(sheet, `${span.isTimed ? 'hollow under ' : ''}dashed ${tone}`, inner, radius);
+  if (isLight && (look === 'bar' || look === 'ghost'))
+    return rect(sheet, `${wrong ? 'dashed' : 'line'} light ${tone}`, inner, radius);
   if (look === 'bar' && !wrong) return rect(sheet, `fill ${tone}`, box, radius);
   if (look === 'thin') return rect(sheet, `fill ${tone}`, box, radius);
   // A belief that has become false is hollow: there is nothing behind it any more.

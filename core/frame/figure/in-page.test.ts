@@ -28,14 +28,14 @@ const drawn = (size: DrawingSize, theme?: Theme) =>
 test('a drawing for another site needs no style sheet, class or id, and follows the page’s theme', () => {
   const [wide, narrow] = [drawn('wide'), drawn('narrow')];
   expect(wide).toContain('<title>Who?</title><desc>Ana takes the lock.</desc>');
-  expect(wide).toContain('fill="#009e73" style="fill:light-dark(#009e73,#2fbf95)"');
+  expect(wide).toMatch(/stroke="#009e73"[^>]*stroke:light-dark\(#009e73,#2fbf95\)/);
   expect(narrow).toContain('aria-hidden="true"');
   expect(wide + narrow).not.toMatch(/<style|data-look|var\(| (id|class)=|undefined|NaN/);
 });
 
 test('a fixed theme ignores the page’s', () => {
   const dark = drawn('wide', 'dark');
-  expect(dark).toContain('fill="#2fbf95"');
+  expect(dark).toContain('stroke="#2fbf95"');
   expect(dark).not.toContain('light-dark');
 });
 

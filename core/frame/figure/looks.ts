@@ -63,6 +63,7 @@ export const styleRules: readonly StyleRule[] = [
   when('paper', { fill: ink('panel'), stroke: ink('line'), 'stroke-width': '1.5' }),
   when('dashed', { fill: 'none', stroke: own, 'stroke-width': '1.5', 'stroke-dasharray': '4 4' }),
   when('hollow', { fill: ground, stroke: own, 'stroke-width': '1.5' }),
+  when('light', { fill: ink('c', 38) }),
   when('under', { fill: ink('c', 28) }),
   when('hair', { fill: 'none', stroke: ink('hair'), 'stroke-width': '1' }),
   when('pointer', { fill: 'none', stroke: ink('soft'), 'stroke-width': '1.5' }),

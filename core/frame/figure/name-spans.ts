@@ -109,10 +109,13 @@ function writeOnSpan(sheet: Sheet, { place, span, box }: SpanLabel, texts: reado
   const obstacles = [...sheet.taken, ...sheet.lines].filter((other) => touch(other, within));
   const lefts = [box.x + 8, box.x + 4, ...obstacles.map((other) => other.x + other.width + 4).sort((a, b) => a - b)];
   const spots = lefts.map((left): TextAnchor => [left, box.y + box.height / 2 + size * 0.36]);
+  const isLight = sheet.room.explains && (span.look === 'bar' || span.look === 'ghost');
   const isHatched = span.wrong || span.look === 'hatched' || span.look === 'ghost' || span.look === 'silent';
-  const style = { size, look: lookOnSpan(span), within, isOnBar: true, isBacked: isHatched };
+  const look = isLight && !span.wrong ? 'ink' : lookOnSpan(span);
+  const style = { size, look, within, isOnBar: true, isBacked: isHatched && !isLight };
   // Among many arrows, a bar's label covers some of them.
-  const backing = span.look === 'bar' && !span.wrong ? `fill ${toneOf(span)}` : 'backdrop';
+  const filled = span.look === 'bar' && !span.wrong ? `fill ${toneOf(span)}` : 'backdrop';
+  const backing = isLight ? `light ${toneOf(span)}` : filled;
   const text =
     write(sheet, texts, spots, style) ??
     (span.look === 'ground' ? undefined : write(sheet, texts, spots, { ...style, isName: true, backing }));
@@ -155,7 +158,8 @@ export function nameLeftOverSpans(sheet: Sheet, labels: readonly SpanLabel[]): v
         means: span.means ?? words,
         atMs: span.fromMs,
         isLabelled: isWritten,
-        draw: (canvas, box) => drawSpan(canvas, span, span.look === 'thin' ? { ...box, y: box.y + 3, height: 6 } : box),
+        draw: (canvas, box) =>
+          drawSpan(canvas, span, span.look === 'thin' ? { ...box, y: box.y + 3, height: 6 } : box, true),
       });
   }
 }

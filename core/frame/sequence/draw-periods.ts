@@ -17,8 +17,8 @@ const looks: Readonly<Record<SequencePeriod['look'], { box: string; hatch?: stri
   holds: { box: 'fill holds' },
   waits: { box: 'ground waits' },
   doubts: { box: 'ground doubtful' },
-  mistaken: { box: 'ground waits', hatch: 'hatch slender waits' },
-  harms: { box: 'ground harm', hatch: 'hatch slender harm' },
+  mistaken: { box: 'fill waits' },
+  harms: { box: 'fill harm' },
 };
 
 /** @returns how far the bar or the outage in a row extends to each side of a lifeline. An arrow ends there. */

@@ -1,8 +1,7 @@
 /** The arrows and notes of a sequence diagram. */
-import { range } from '../../collections/range.ts';
 import { area, type Canvas, cross, line, type Point, rect } from '../figure/sheet.ts';
 import { arrowhead, clamp } from '../stage/scene.ts';
-import { isFailure, type MessageRow, type NoteRow, rowText, type SequenceRow } from './sequence.ts';
+import { isFailure, type MessageRow, type NoteRow, type SequenceRow } from './sequence.ts';
 import { blockOf, drawBlock, type TextBlock } from './text-block.ts';
 
 /** A sequence diagram under construction, from the top down. */
@@ -51,33 +50,32 @@ export function stopOf({ lifelines, pitch }: SequenceSheet, { from, to }: Messag
 }
 
 function drawMessage(sheet: SequenceSheet, row: MessageRow, reachOf: (column: string) => number): RowPlace {
-  const { from, to, look, course, isReply, copies = 1 } = row;
+  const { from, to, look, course, isReply } = row;
   const top = sheet.y;
   const tone = messageTones[look];
   const sender = sheet.lifelines.get(from)!;
   const receiver = sheet.lifelines.get(to)!;
   const direction = Math.sign(receiver - sender);
-  const label = drawLabel(sheet, row, tone);
+  const label = row.isUnlabelled ? { left: sender, right: sender, bottom: top } : drawLabel(sheet, row, tone);
   const y = label.bottom + (course === 'lost' ? 9 : 4);
   const start = course === 'arrives' ? stopOf(sheet, row) : sender + direction * reachOf(from);
   const end = course === 'lost' || course === 'departs' ? stopOf(sheet, row) : receiver - direction * (reachOf(to) + 1);
-  const stroke = `${isReply ? 'dashed' : 'line'} ${look === 'harm' ? 'medium' : 'slender'} ${tone}`;
-  for (const height of range(copies).map((copy) => y + 10 * copy)) {
-    line(sheet, stroke, [start, height], [end - direction * 5, height]);
-    if (course === 'lost') cross(sheet, 'line thick harm', [end, height], 6);
-    else if (course === 'departs') rect(sheet, `hollow ${tone}`, { x: end - 4, y: height - 4, width: 8, height: 8 }, 4);
-    else arrowhead(sheet, `fill ${tone}`, [end - direction, height], [end, height], look === 'harm' ? 11 : 8);
-    sheet.y = height + (course === 'lost' ? 9 : 6);
-  }
+  const stroke = `${isReply ? 'dashed' : 'line'} ${isGrave(row) ? 'medium' : 'slender'} ${tone}`;
+  line(sheet, stroke, [start, y], [end - direction * 5, y]);
+  if (course === 'lost') cross(sheet, 'line thick harm', [end, y], 6);
+  else if (course === 'departs') rect(sheet, `hollow ${tone}`, { x: end - 4, y: y - 4, width: 8, height: 8 }, 4);
+  else arrowhead(sheet, `fill ${tone}`, [end - direction, y], [end, y], isGrave(row) ? 11 : 8);
+  if (row.isUnlabelled) diamond(sheet, [(start + end) / 2, y]);
+  sheet.y = y + (course === 'lost' ? 9 : 6);
   const edges = [sender, receiver, label.left, label.right];
   return { top, anchor: y, bottom: sheet.y, left: Math.min(...edges), right: Math.max(...edges) };
 }
 
 /** A label stays between two lifelines if it can, beside the sender. Otherwise it covers them. */
 function drawLabel(sheet: SequenceSheet, row: MessageRow, tone: string): Pick<RowPlace, 'left' | 'right' | 'bottom'> {
-  const { from, to, text, look, course, copies } = row;
+  const { from, to, text, course } = row;
   const mark = isFailure(row) ? diamondRoom : 0;
-  const isBold = look === 'harm' || look === 'risk' || copies !== undefined;
+  const isBold = isGrave(row);
   const sender = sheet.lifelines.get(from)!;
   const receiver = sheet.lifelines.get(to)!;
   const direction = Math.sign(receiver - sender);
@@ -94,6 +92,10 @@ function drawLabel(sheet: SequenceSheet, row: MessageRow, tone: string): Pick<Ro
   if (mark) diamond(sheet, [left + 4.5, top + 8]);
   drawBlock(sheet, course === 'lost' ? 'harm' : tone, block, [left + mark + block.width / 2, top]);
   return { left, right: left + width, bottom: top + block.height };
+}
+
+function isGrave({ look }: MessageRow): boolean {
+  return look === 'harm' || look === 'risk';
 }
 
 function diamond(canvas: Canvas, [x, y]: Point): void {
@@ -116,23 +118,32 @@ const noteLooks: Readonly<Record<NoteRow['look'], { box: string; text: string; i
 };
 
 const notePadding = 8;
+const signRoom = 20;
 
 function drawNote(sheet: SequenceSheet, row: NoteRow): RowPlace {
   const looks = noteLooks[row.look];
-  const block = noteBlock(sheet, rowText(row), looks.isBold);
+  const block = noteBlock(sheet, row.text, looks.isBold);
   const top = sheet.y;
-  const width = block.width + 2 * notePadding;
+  const sign = row.look === 'harm' ? signRoom : 0;
+  const width = sign + block.width + 2 * notePadding;
   const left = leftOf(sheet, sheet.lifelines.get(row.column)!, width);
   const box = { x: left, y: top + 5, width, height: block.height + 8 };
   rect(sheet, looks.box, box, 5);
-  drawBlock(sheet, looks.text, block, [left + width / 2, box.y + 4]);
+  if (sign) drawWarningSign(sheet, [left + notePadding + 7, box.y + box.height / 2]);
+  drawBlock(sheet, looks.text, block, [left + (width + sign) / 2, box.y + 4]);
   sheet.y = box.y + box.height + 4;
   return { top, anchor: box.y + box.height / 2, bottom: sheet.y, left, right: left + width };
 }
 
+function drawWarningSign(canvas: Canvas, [x, y]: Point): void {
+  area(canvas, 'backdrop', [x, y - 7], [x + 8, y + 7], [x - 8, y + 7]);
+  rect(canvas, 'solid harm', { x: x - 1, y: y - 2.5, width: 2, height: 5 });
+  rect(canvas, 'solid harm', { x: x - 1, y: y + 3.5, width: 2, height: 2 });
+}
+
 /** A note keeps clear of the neighbouring lifelines, unless that takes too many lines. */
 function noteBlock({ left, right, pitch }: SequenceSheet, text: string, isBold = false): TextBlock {
-  const whole = right - left - 2 * notePadding - 12;
+  const whole = right - left - 2 * notePadding - signRoom - 12;
   const block = blockOf(text, Math.min(whole, clamp(1.5 * pitch - 30, 150, 230)), isBold);
   return block.lines.length <= 3 ? block : blockOf(text, whole, isBold);
 }

@@ -26,7 +26,7 @@ export interface DrawnSequence {
 export function drawSequence(sequence: Sequence, width: number, marked?: readonly [number, number]): DrawnSequence {
   const sheet = sheetFor(sequence, width);
   const behind: Canvas = { shapes: [] };
-  const tops = drawHeads(sheet, sequence);
+  const tops = drawHeads(sheet, sequence, true);
   const { places, frames, headsY } = drawRows(sheet, sequence);
   if (marked) {
     const y = places[marked[0]]!.top + 1;
@@ -57,7 +57,7 @@ function sheetFor(sequence: Sequence, width: number): SequenceSheet {
 }
 
 /** Names that are too long for their columns take turns on several levels. @returns the middle of each. */
-function drawHeads(sheet: SequenceSheet, { columns }: Sequence): number[] {
+function drawHeads(sheet: SequenceSheet, { columns }: Sequence, withSettings = false): number[] {
   if (columns.length === 0) return [];
   const room = sheet.right - sheet.left;
   const share = room / columns.length;
@@ -66,15 +66,24 @@ function drawHeads(sheet: SequenceSheet, { columns }: Sequence): number[] {
   // The last name is pushed inwards by the edge, towards its neighbour on the same level.
   const isPushed = wanted.at(-1)! + (wanted.at(-1 - needed) ?? 0) / 2 > (needed + 0.5) * share;
   const levels = Math.min(5, columns.length, needed + Number(isPushed));
+  const settings = columns.map(({ settings: text }) => {
+    const block = text !== undefined && withSettings && levels === 1 ? blockOf(text, share - 14) : undefined;
+    return block && block.lines.length <= 2 && block.lines.join(' ') === text ? block : undefined;
+  });
+  const height = headHeight + Math.max(...settings.map((block) => block?.height ?? 0));
   const top = sheet.y;
-  sheet.y += levels * (headHeight + 4);
+  sheet.y += levels * (height + 4);
   return columns.map(({ id, name }, index) => {
-    const width = Math.min(Math.max(wanted[index]!, Math.min(share - 8, 104)), levels * share - 2, room);
+    const block = settings[index];
+    const least = Math.max(wanted[index]!, Math.min(share - 8, 104), (block?.width ?? 0) + 12);
+    const width = Math.min(least, levels * share - 2, room);
     const x = clamp(sheet.lifelines.get(id)! - width / 2, 0, sheet.right - width);
     const y = top + (index % levels) * (headHeight + 4);
-    rect(sheet, 'lit', { x, y, width, height: headHeight }, 6);
+    rect(sheet, 'lit', { x, y, width, height }, 6);
+    const base = y + (height - (block?.height ?? 0)) / 2 + 4.5;
+    if (block) drawBlock(sheet, 'done', block, [x + width / 2, base + 4]);
     const lettering = { look: 'ink strong', size: fontSize, width: width - 6 };
-    writeFitting(sheet, [name, elided(name, width - 6, fontSize)], [x + width / 2, y + 18.5, 'middle'], lettering);
+    writeFitting(sheet, [name, elided(name, width - 6, fontSize)], [x + width / 2, base, 'middle'], lettering);
     return y + headHeight / 2;
   });
 }
@@ -132,16 +141,17 @@ function openLoop(sheet: SequenceSheet, loop: SequenceLoop, { rows }: Sequence):
   return { ...loop, top, heading, left: Math.min(...xs) - loopPadding, right: Math.max(...xs) + loopPadding };
 }
 
-function closeLoop(sheet: SequenceSheet, frames: Canvas, { top, heading, ...inner }: OpenLoop): Sides {
+function closeLoop(sheet: SequenceSheet, frames: Canvas, { top, heading, isUnrolled, ...inner }: OpenLoop): Sides {
+  const tag = isUnrolled ? 3 : loopTagWidth;
   const right = Math.min(sheet.right + 4, inner.right + loopPadding);
-  const left = Math.max(sheet.left - 2, Math.min(inner.left - loopPadding, right - loopTagWidth - heading.width - 14));
-  const width = Math.max(right - left, loopTagWidth + heading.width + 14);
+  const left = Math.max(sheet.left - 2, Math.min(inner.left - loopPadding, right - tag - heading.width - 14));
+  const width = Math.max(right - left, tag + heading.width + 14);
   sheet.y += 4;
   const title = { x: left, y: top, width, height: heading.height + 5 };
   rect(frames, 'box', title, 4);
   rect(frames, 'line thinly done', { ...title, height: sheet.y - top }, 4);
-  drawBlock(frames, 'ink', blockOf('loop', loopTagWidth, true), [left + 7, top + 2, 'start']);
-  drawBlock(frames, 'ink', heading, [left + loopTagWidth + 4, top + 2, 'start']);
+  if (!isUnrolled) drawBlock(frames, 'ink', blockOf('loop', loopTagWidth, true), [left + 7, top + 2, 'start']);
+  drawBlock(frames, 'ink', heading, [left + tag + 4, top + 2, 'start']);
   sheet.y += 4;
   return { left: left + loopPadding / 2, right: left + width - loopPadding / 2 };
 }

@@ -28,7 +28,7 @@ const tints = {
 export function mermaidSequence(sequence: Sequence): string {
   const { columns, rows, periods, outcome, omitted } = sequence;
   // A note needs a participant to stand over.
-  const names = columns.length > 0 ? columns.map(({ name }) => name) : ['Run'];
+  const names = columns.length > 0 ? columns.map(({ name, settings }) => [name, settings ?? []].flat()) : [['Run']];
   const idOf = (column: string): string =>
     `p${Math.max(
       0,
@@ -51,7 +51,7 @@ export function mermaidSequence(sequence: Sequence): string {
   const footer = [outcome?.text, omitted]
     .filter((text) => text !== undefined)
     .map((text) => `Note over ${everyone}: ${wrapped(text, Math.max(220, 150 * (names.length - 1)))}`);
-  const participants = names.map((name, index) => `participant p${index} as ${escape(name)}`);
+  const participants = names.map((lines, index) => `participant p${index} as ${lines.map(escape).join('<br/>')}`);
   return ['sequenceDiagram', ...indent([...participants, ...nested(body), ...footer])].join('\n');
 }
 
@@ -71,7 +71,9 @@ function wrapped(text: string, width: number): string {
 
 /** Mermaid's frames must nest, so a band that would cross another frame is told only by its notes. @returns the outer ones first. */
 function blocksOf({ rows, periods, loops }: Sequence): MermaidBlock[] {
-  const blocks = loops.map(({ first, last, text }) => ({ first, last, opening: `loop ${escape(text)}` }));
+  const blocks = loops
+    .filter(({ isUnrolled }) => !isUnrolled)
+    .map(({ first, last, text }) => ({ first, last, opening: `loop ${escape(text)}` }));
   for (const { from, to, look } of periods.filter(isBand)) {
     const first = Math.ceil(from);
     const last = Math.floor(to);

@@ -2,7 +2,8 @@ import { formatClock, formatTimeOfDay } from '../../text/duration.ts';
 
 /** A sequence diagram as plain data: a lifeline for each column, and time running down through the rows. */
 export interface Sequence {
-  columns: { id: string; name: string }[];
+  /** `settings` stand under the name, if there is room: `3 tries, 2 s timeout`. */
+  columns: { id: string; name: string; settings?: string }[];
   rows: SequenceRow[];
   periods: SequencePeriod[];
   /** An outer loop comes before those inside it. */
@@ -32,8 +33,8 @@ export interface MessageRow extends RowBase {
   isReply: boolean;
   /** A `risk` might have done harm. A `neutral` reply is neither a success nor an error, or nobody waits for it. */
   look: 'request' | 'success' | 'neutral' | 'error' | 'risk' | 'harm';
-  /** It is drawn as this many arrows, to show how calls multiply. */
-  copies?: number;
+  /** One of several equal errors in a row, whose diamond says enough. */
+  isUnlabelled?: boolean;
   /** A delayed message has two rows: where it `departs`, and where it `arrives`. */
   course?: 'lost' | 'departs' | 'arrives';
 }
@@ -62,6 +63,8 @@ export interface SequenceLoop {
   last: number;
   /** `3 tries, waiting 1 s, then 2 s`. */
   text: string;
+  /** Its rows show every round, so it only groups them. */
+  isUnrolled?: boolean;
 }
 
 export function isBand({ look }: SequencePeriod): boolean {
@@ -100,7 +103,8 @@ export function rowText({ is, look, text }: SequenceRow): string {
 
 /** @returns the diagram in sentences, for a screen reader. */
 export function describeSequence(sequence: Sequence): string {
-  const { columns, rows, loops, outcome } = sequence;
+  const { columns, rows, outcome } = sequence;
+  const loops = sequence.loops.filter(({ isUnrolled }) => !isUnrolled);
   const names = new Map(columns.map(({ id, name }) => [id, name]));
   const times = rowTimes(sequence);
   const sentences = rows.flatMap((row, index) => {
@@ -114,5 +118,6 @@ export function describeSequence(sequence: Sequence): string {
       ...loops.filter(({ last }) => last === index).map(() => 'End of loop.'),
     ];
   });
-  return [...sentences, outcome?.text ?? ''].join(' ').trim();
+  const settings = columns.flatMap((column) => (column.settings ? `${column.name}: ${column.settings}.` : []));
+  return [...settings, ...sentences, outcome?.text ?? ''].join(' ').trim();
 }

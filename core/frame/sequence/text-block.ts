@@ -13,14 +13,20 @@ export interface TextBlock {
   isBold: boolean;
 }
 
-export function blockOf(text: string, room: number, isBold = false): TextBlock {
+function linesOf(text: string, room: number, isBold: boolean): string[] {
   const unbroken = withUnbrokenTimes(text);
   const filled = fillLines(unbroken, room, fontSize, isBold);
   const balanced = wrapLines(unbroken, room, fontSize);
-  const wrapped = balanced.length > filled.length ? filled : balanced;
-  const lines = wrapped
+  return (balanced.length > filled.length ? filled : balanced)
     .flatMap((line) => breakLine(line, isBold ? room / 1.06 : room, fontSize))
     .map((line) => line.replaceAll('\u00a0', ' '));
+}
+
+/** A new line begins after a colon or a full stop, unless that takes one more. */
+export function blockOf(text: string, room: number, isBold = false): TextBlock {
+  const plain = linesOf(text, room, isBold);
+  const byClause = text.split(/(?<=[:.]) /).flatMap((clause) => linesOf(clause, room, isBold));
+  const lines = byClause.length > plain.length ? plain : byClause;
   const width = Math.max(...lines.map((line) => textWidth(line, fontSize, isBold)));
   return { lines, width, height: lines.length * lineHeight, isBold };
 }

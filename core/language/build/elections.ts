@@ -12,6 +12,9 @@ import { limits } from '../parse/limits.ts';
 import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
 import { electionLength, mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 
+/** A leader's repeated writes are drawn, but no more than about this many of them. */
+const mostWrites = 20;
+
 /** Candidates in an election on ZooKeeper. The leader may write at intervals. */
 export function electionSetup(participants: Participants): BuiltSetup {
   const { clients, resources, settings, names, written, checks } = participants;
@@ -45,7 +48,7 @@ export function electionSetup(participants: Participants): BuiltSetup {
     lanes: [
       elected,
       ...names.map((name) => beliefs(name, { ...leading, wedges: undefined })),
-      ...storeLanes(participants, obeys),
+      ...storeLanes(participants, (id, name, what) => (run) => obeys(id, name, what, run.endMs / mostWrites)(run)),
     ],
     bands: [bothHold(names, 'both act as leader', 'both lead', 'election')],
   };

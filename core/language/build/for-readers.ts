@@ -3,7 +3,7 @@ import type { Arrow, Figure, Lane } from '../../frame/figure/figure.ts';
 import { isIn } from '../../frame/figure/spans.ts';
 
 export function forReaders(figure: Figure): Figure {
-  const lanes = withStoreBetweenRivals(figure).map((lane) => withoutSliver(lane, figure.endMs));
+  const lanes = withStoreBetweenRivals(figure).map((lane) => withoutSliver(inOneColour(lane, figure), figure.endMs));
   return { ...figure, lanes, arrows: withUnguardedWrites(figure) };
 }
 
@@ -28,6 +28,18 @@ function withStoreBetweenRivals({ lanes, arrows }: Figure): Lane[] {
   const crossings = arrows.filter(({ from }) => from === first.id).length;
   const areRivals = arrows.every(({ from }) => from === first.id || from === second.id);
   return areRivals && crossings > mostCrossings ? [...lanes.slice(0, -3), first, store, second] : lanes;
+}
+
+/** A breaker that is open has one state, so its bar keeps its colour where a band shows the harm. */
+function inOneColour(lane: Lane, { bands }: Figure): Lane {
+  if (lane.id !== 'breaker' || !bands.some(({ harmsFromMs }) => harmsFromMs !== undefined)) return lane;
+  const spans: Lane['spans'] = [];
+  for (const span of lane.spans) {
+    const last = spans.at(-1);
+    if (last?.toMs === span.fromMs && last.says === span.says && span.tone === 'harm') last.toMs = span.toMs;
+    else spans.push({ ...span });
+  }
+  return { ...lane, spans };
 }
 
 /** Stairs that take less than this share of the time axis show nothing. */

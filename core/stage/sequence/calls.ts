@@ -42,17 +42,11 @@ function chargeNotes({ run, cast }: SequenceSource): SequenceEntry[] {
     const column = cast.boxOf(step.actor)?.id;
     const count = counts.set(order, (counts.get(order) ?? 0) + 1).get(order)!;
     if (column === undefined) return [];
-    const hasKey = step.effects.some((effect) => effect.type === 'charged' && textOf(effect, 'key') !== undefined);
-    if (!isRepeat)
-      return noteEntry(
-        step,
-        column,
-        'plain',
-        `Charges the card${hasKey ? ', and saves the result under the key' : ''}`,
-      );
-    const does = `charges the card ${nth(count, 'time')}`;
-    const text = count === 2 ? `takes the retry for a new order, and ${does}` : does;
-    const kind = 'charges the card again';
+    const key = step.effects.map((effect) => textOf(effect, 'key')).find(Boolean);
+    const first = key === undefined ? 'Charges the card' : 'The key is new: charges the card, and saves the result';
+    if (!isRepeat) return noteEntry(step, column, 'plain', first);
+    const text = `Looks like a new payment: charges the card ${nth(count, 'time')}`;
+    const kind = 'Charges the card again';
     return noteEntry(step, column, harmed.has(step.seq) ? 'harm' : 'risk', text, { kind });
   });
 }
@@ -68,7 +62,7 @@ function keyNotes({ run, cast }: SequenceSource): SequenceEntry[] {
       .filter(isRecognised)
       .map((step) => {
         const isDone = step.effects.some((effect) => effect.type === 'settled' && errorIn(effect) === undefined);
-        const text = `Knows the key: no new charge, ${isDone ? 'and returns the saved result' : 'since the first is under way'}`;
+        const text = `The key is known: ${isDone ? 'returns the saved result' : 'the first charge is under way'}, with no new charge`;
         return noteEntry(step, cast.boxOf(bank)!.id, 'guard', text);
       }),
   );

@@ -104,7 +104,7 @@ function serviceOutagesOf({ run: { trace, actors }, cast }: SequenceSource): Dis
   );
 }
 
-/** A service's speed at the start of a run is a setting, and no fault. */
+/** A service's speed at the start of a run is a setting of its column, and no fault. */
 function slowdownNotes({ run, cast }: SequenceSource): SequenceEntry[] {
   // Each of a service's machines is told.
   const changes = groupBy(stepsOn(run.trace, 'slow'), ({ actor, atMs }) => `${participantOf(actor)} ${atMs}`);
@@ -112,10 +112,8 @@ function slowdownNotes({ run, cast }: SequenceSource): SequenceEntry[] {
     const step = steps[0]!;
     const column = cast.boxOf(step.actor)?.id;
     const takes = `takes ${formatDuration(numberOf(step.event, 'serviceMs') ?? 0)}`;
-    if (column === undefined) return [];
-    return step.atMs === 0
-      ? noteEntry(step, column, 'plain', `Each call ${takes}`, { isLandmark: true })
-      : noteEntry(step, column, 'fault', `Each call now ${takes}`, { isLandmark: true });
+    if (column === undefined || step.atMs === 0) return [];
+    return noteEntry(step, column, 'fault', `Each call now ${takes}`, { isLandmark: true });
   });
 }
 

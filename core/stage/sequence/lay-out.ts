@@ -6,6 +6,7 @@ import { formatCount } from '../../text/count.ts';
 import { justAfter, noteEntry, type SequenceEntry, type TimedPeriod } from './entry.ts';
 import { type Folded, type FoldedLoop, type FoldedRow, rowsIn } from './fold.ts';
 import { loopText, rangeText, waitsOf } from './loop-text.ts';
+import { runningCount, unrolled } from './multiplied-calls.ts';
 
 interface PlacedRow {
   row: SequenceRow;
@@ -21,16 +22,12 @@ export function layOut(
   const all = rowsIn(folded).flatMap(({ entries }) => entries);
   const placed = folded.flatMap((node) => placedRows(node, [], all));
   const waits = waitsBefore(folded);
-  for (const { entry, loops } of waits)
-    placed.splice(
-      bisect(placed, ({ seq }) => seq > entry.seq),
-      0,
-      { ...entry, loops },
-    );
+  for (const { entry, loops } of waits) addWait(placed, { ...entry, loops });
   const loops = [...new Set(placed.flatMap((row) => row.loops))].map((loop) => ({
     first: placed.findIndex((row) => row.loops.includes(loop)),
     last: placed.findLastIndex((row) => row.loops.includes(loop)),
     text: loopText(loop),
+    ...(folded.includes(loop) && unrolled(loop, all) && { isUnrolled: true }),
   }));
   const unordered = placed.map((row) => row.loops.some(({ times }) => times === undefined));
   const isReadable = ({ look, from, to }: SequencePeriod): boolean =>
@@ -44,17 +41,27 @@ export function layOut(
   };
 }
 
+/** A wait that begins with a timeout shares its note. */
+function addWait(placed: PlacedRow[], wait: PlacedRow): void {
+  const place = bisect(placed, ({ seq }) => seq > wait.seq);
+  const before = placed[place - 1];
+  if (before?.row.is === 'note' && before.seq === Math.floor(wait.seq) && before.loops.length === wait.loops.length)
+    before.row = { ...before.row, look: 'wait', text: `${before.row.text}. ${wait.row.text}` };
+  else placed.splice(place, 0, wait);
+}
+
 /** @param all the entries of the run. */
 function placedRows(node: Folded, loops: readonly FoldedLoop[], all: readonly SequenceEntry[]): PlacedRow[] {
   if (node.is === 'loop') {
+    const rounds = loops.length === 0 ? unrolled(node, all) : undefined;
+    if (rounds) return rounds.map(({ row, seq }) => ({ row, seq, loops: [node] }));
     const rows = node.body.flatMap((inner) => placedRows(inner, [...loops, node], all));
     return node.times === undefined ? sharingOneTime(rows) : rows;
   }
   const first = node.entries[0]!;
   const seqs: SequenceRow['seqs'] = [first.row.seqs[0], node.entries.at(-1)!.row.seqs[1]];
-  const text = textOfRow(node, loops.at(-1));
-  const multiplied = loops.at(-1)?.times === undefined ? undefined : runningCount(node, all);
-  return [{ row: { ...first.row, seqs, text, ...multiplied }, seq: first.seq, loops }];
+  const count = loops.at(-1)?.times === undefined ? undefined : runningCount(node, all);
+  return [{ row: { ...first.row, seqs, text: count ?? textOfRow(node, loops.at(-1)) }, seq: first.seq, loops }];
 }
 
 /** Counted rows have no order in time, so all are dated from the first of them. */
@@ -65,24 +72,6 @@ function sharingOneTime(rows: readonly PlacedRow[]): PlacedRow[] {
     seq: inTime[index]!.seq,
     row: { ...placed.row, atMs: inTime[0]!.row.atMs },
   }));
-}
-
-const mostCopies = 5;
-
-/** Where retries multiply, a service gets more calls than its caller has tries. */
-function runningCount(
-  { entries }: FoldedRow,
-  all: readonly SequenceEntry[],
-): { text: string; copies: number } | undefined {
-  const { key, attempt } = entries[0]!;
-  const same = all.filter((entry) => entry.key === key);
-  const { length } = entries;
-  const first = same.indexOf(entries[0]!) + 1;
-  const multiplies = same.length > (attempt?.limit ?? Infinity) && entries.some((entry) => entry.attempt?.number !== 1);
-  if (!multiplies || same[first + length - 2] !== entries.at(-1)) return undefined;
-  const text =
-    length === same.length ? `call (${length} in all)` : `calls ${first} to ${first + length - 1} of ${same.length}`;
-  return { text, copies: length <= mostCopies ? length : 1 };
 }
 
 function textOfRow({ entries }: FoldedRow, loop: FoldedLoop | undefined): string {

@@ -2,7 +2,7 @@
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import { grantsOf } from '../../facts/holdings.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
-import { expiriesOf, sessionRecordsOf, sessionsOf } from '../../facts/sessions.ts';
+import { expiriesOf, sessionRecordsOf } from '../../facts/sessions.ts';
 import { endMsOf, type Step, stepsOf, stepsWith } from '../../facts/steps.ts';
 import { writesOf } from '../../facts/writes.ts';
 import type { CardBox, Status } from '../../frame/stage/stage.ts';
@@ -25,6 +25,7 @@ export function readLocks(source: SequenceSource): SequenceFindings {
   const periods = contenders.flatMap((card) => standingsOf(source, card));
   const entries = [
     ...periods.flatMap((period, index) => standingNote(source, period, periods[index - 1])),
+    ...periods.flatMap((period) => overlapNote(source, period, periods)),
     ...workNotes(source),
     ...expiriesOf(source.run.trace).flatMap((expiry, index, all) =>
       // Every server of an ensemble records it.
@@ -109,6 +110,25 @@ function standingNote({ cast }: SequenceSource, period: TimedPeriod, before: Tim
   ];
 }
 
+/** A new holder starts while the one before it is still at work. */
+function overlapNote(
+  { run, cast }: SequenceSource,
+  { column, look, from }: TimedPeriod,
+  all: readonly TimedPeriod[],
+): SequenceEntry[] {
+  const rival = all.find(
+    (other) =>
+      (other.look === 'mistaken' || other.look === 'harms') &&
+      other.from.seq < from.seq &&
+      (other.to?.seq ?? Infinity) > from.seq &&
+      !valueAt(cast.boxOf(other.column)!.condition, from),
+  );
+  if (look !== 'holds' || !rival || !cast.run.figure.bands.some(({ between }) => between.includes(column))) return [];
+  const role = cast.boxesWith('election').has(cast.boxOf(column)) ? 'leader' : 'holder';
+  const text = run.capitalize(`${cast.name(rival.column)} and ${cast.name(column)} now both act as the ${role}`);
+  return [noteEntry(from, column, 'risk', text, { isLandmark: true })];
+}
+
 function workNotes({ run, cast }: SequenceSource): SequenceEntry[] {
   const workers = ['errand', 'lockHolder'].flatMap((machine) => cast.addressesOf(machine));
   return workers.flatMap((address) =>
@@ -137,8 +157,7 @@ function expiryNote(
   );
   const held = cast.boxesWith('election').has(box) ? 'the lead' : cast.heldBy(who);
   const gone = paths.length === 0 ? '' : `, which deletes ${cast.znodeName(paths[0]!)}`;
-  const timeout = formatDuration(sessionsOf(run.trace).leaseMs.get(who) ?? 0);
-  const cause = first.kind === 'fault' ? 'By force' : `No heartbeat within the ${timeout} timeout`;
+  const cause = first.kind === 'fault' ? 'By force' : 'No heartbeats';
   const opened = sessionRecordsOf(run.trace, who).findLast(
     ({ change, seq }) => change === 'opened' && seq < record.seq,
   );
@@ -188,10 +207,10 @@ function storeNotes(source: SequenceSource): SequenceEntry[] {
         return note(
           step,
           'harm',
-          `overwrites ${cast.name(overwrites.who)}’s update, which ${cast.name(who)} never read`,
+          `Overwrites ${cast.name(overwrites.who)}’s update, which ${cast.name(who)} never read`,
         );
       if (lateAfter !== undefined && harmed.has(step.seq))
-        return note(step, 'harm', `accepts the late write, and overwrites ${cast.name(lateAfter)}’s data`);
+        return note(step, 'harm', `Accepts the late write, and overwrites ${cast.name(lateAfter)}’s data`);
       if (token === highest) return [];
       highest = token;
       return token === undefined ? [] : note(step, 'plain', `Remembers token ${token} as the highest`);

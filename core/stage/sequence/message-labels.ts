@@ -27,7 +27,8 @@ export function plainLabel(source: SequenceSource, transfer: Transfer): string {
   }
   const [label] = labelOf(cast, transfer);
   if (isPlainAnswer(source, transfer)) return label.replace('answer', 'OK');
-  if (tries.get(transfer)?.repeatsKey) return label.replace(', key', ', same key');
+  const attempt = tries.get(transfer);
+  if (attempt) return label.replace(', key', attempt.repeatsKey ? ', same key' : ', idempotency key');
   return labels[errorIn(body) ?? body.type] ?? (label === 'failed' ? 'error' : label);
 }
 

@@ -26,6 +26,7 @@ export function readMessages(source: SequenceSource): MessageFindings {
   const ofZooKeeper = zookeeperTraffic(source);
   const delayed = heldTransfers(cast, episodes);
   const harmful = new Set(run.harms.map((harm) => messageOfHarm(source, harm)));
+  const polls = pollsIn(episodes.transfers);
   const omitted = new Set<string>();
   const shown = new Map<Transfer, SequenceEntry[]>();
   for (const transfer of episodes.transfers) {
@@ -34,8 +35,8 @@ export function readMessages(source: SequenceSource): MessageFindings {
     // What stays inside a process, or only prepares the run, is no part of the story.
     if (boxes.includes(undefined) || (boxes[0] === boxes[1] && !isZooKeeper)) continue;
     const choice: TrafficChoice = isZooKeeper ? ofZooKeeper(transfer) : { label: plainLabel(source, transfer) };
-    if ('omitted' in choice) {
-      omitted.add(omissions[choice.omitted]);
+    if ('omitted' in choice || (polls.has(transfer) && !delayed.has(transfer))) {
+      omitted.add(omissions['omitted' in choice ? choice.omitted : 'polls']);
       continue;
     }
     const entry = entryOf(source, transfer, choice.label, harmful.has(transfer));
@@ -49,6 +50,21 @@ export function readMessages(source: SequenceSource): MessageFindings {
     shown: new Set(shown.keys()),
     omitted: kinds.length > 0 ? `Not shown: ${formatList(kinds)}.` : undefined,
   };
+}
+
+/** A waiter at a lock service keeps asking, or is told when to. Only its first refusal and its grant are news. */
+function pollsIn(transfers: readonly Transfer[]): Set<Transfer> {
+  const polls = new Set<Transfer>();
+  const waiting = new Set<string>();
+  for (const transfer of transfers) {
+    const { to, body, request, ended } = transfer;
+    if (ended?.kind !== 'arrive') continue;
+    if (body.type === 'vacant') polls.add(transfer);
+    if (body.type === 'busy' && request && waiting.has(to)) polls.add(request).add(transfer);
+    if (body.type === 'busy') waiting.add(to);
+    if (body.type === 'granted') waiting.delete(to);
+  }
+  return polls;
 }
 
 /** @returns the write that does a harm, or the error that tells its victim. */

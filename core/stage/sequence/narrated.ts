@@ -21,11 +21,10 @@ export function narratedNotes(source: SequenceSource, notes: readonly SequenceEn
     new Set(entries.map(({ row }) => episodes.bySeq[row.seqs[0]]));
   const noted = episodesOf(notes);
   const harmNoted = episodesOf(notes.filter(({ row }) => row.look === 'harm'));
-  // Where many calls fail, their errors are the marks.
-  const manyFail = run.harms.filter(({ kind }) => kind === 'failed-call').length > 1;
+  // A failed call is marked on its error, if that has an arrow.
   const needsNote = (harm: Harm): boolean =>
     !harmNoted.has(episodes.bySeq[harm.seq]) &&
-    !(manyFail && harm.kind === 'failed-call' && shown.has(messageOfHarm(source, harm)));
+    !(harm.kind === 'failed-call' && shown.has(messageOfHarm(source, harm)));
   const contenders = new Set<unknown>(contendersOf(source));
   const changes = candidates
     .filter(({ told }) => told.rank === 'change' || told.rank === 'always')
@@ -76,8 +75,9 @@ function changeNote(source: SequenceSource, candidate: StepCandidate, shown: Sho
 
 function faultNote(source: SequenceSource, candidate: StepCandidate): SequenceEntry[] {
   const { first } = candidate.episode;
-  // The message that such a fault loses has its own cross.
+  // The message that such a fault loses has its own cross, and a service's first speed stands under its name.
   if (first.kind === 'fault' && first.fault.type === 'cut') return [];
+  if (first.kind === 'step' && first.event.type === 'slow') return [];
   const look = first.kind === 'fault' && first.change === 'ends' ? 'plain' : 'fault';
   return [noteEntry(first, candidate.box.id, look, sentenceOf(source, candidate), { isLandmark: true })];
 }
@@ -113,5 +113,7 @@ function harmNote({ run, cast, episodes }: SequenceSource, harm: Harm): Sequence
   const box = cast.boxOf(victim) ?? cast.boxOf(run.trace.records[seq]?.actor ?? '') ?? cast.boxes[0];
   // It follows the messages of its own step, and a deadlock the request that closes the circle.
   const cause: Instant = (kind === 'deadlock' && episodes.bySeq[seq]?.sent.at(-1)?.ended) || harm;
-  return box ? [noteEntry(justAfter(cause, 'harm'), box.id, 'harm', text.replace(/\.$/, ''))] : [];
+  const isLastTimeout = kind === 'failed-call' && episodes.bySeq[seq]?.steps[0]?.event.type.startsWith('xstate.after');
+  const words = isLastTimeout ? 'Gives up, and reports a failure' : run.capitalize(text).replace(/\.$/, '');
+  return box ? [noteEntry(justAfter(cause, 'harm'), box.id, 'harm', words)] : [];
 }

@@ -11,6 +11,7 @@ import { narrationOf } from '../steps.ts';
 import { lastSentence } from '../steps/bookends.ts';
 import { tellHarms } from '../steps/tell-harms.ts';
 import { readCalls } from './calls.ts';
+import { columnsFor } from './columns.ts';
 import { noteEntry, type SequenceEntry, type SequenceSource } from './entry.ts';
 import { readFaults } from './faults.ts';
 import { fold } from './fold.ts';
@@ -18,7 +19,7 @@ import { layOut } from './lay-out.ts';
 import { readLocks } from './locks.ts';
 import { readMessages } from './messages.ts';
 import { narratedNotes } from './narrated.ts';
-import { outcomeOfCall } from './outcome.ts';
+import { outcomeOfCall, outcomeOfFencing } from './outcome.ts';
 import { triesOf } from './tries.ts';
 
 /** What only a text's author knows. */
@@ -27,11 +28,16 @@ export interface AuthorsWords {
   /** The verdicts on what the author expects. */
   verdict?: string | undefined;
   clockMs?: number | undefined;
+  /** Participants that the run needs, and the text doesn't name. */
+  unnamed?: readonly string[];
 }
 
-export function sequenceOf(run: Run, { notes = [], verdict, clockMs }: AuthorsWords = {}): Sequence {
+export function sequenceOf(run: Run, { notes = [], verdict, clockMs, unnamed = [] }: AuthorsWords = {}): Sequence {
   const stage = finishedStage(run);
-  const narration = narrationOf(run, stage.boxes);
+  const narration = narrationOf(
+    run,
+    stage.boxes.filter(({ id }) => !unnamed.includes(id)),
+  );
   const { cast, episodes, candidates } = narration;
   const source: SequenceSource = { ...narration, run: cast.run, stage, tries: triesOf(cast, episodes.transfers) };
   const messages = readMessages(source);
@@ -51,11 +57,12 @@ export function sequenceOf(run: Run, { notes = [], verdict, clockMs }: AuthorsWo
   const ending =
     run.verdict ??
     outcomeOfCall(source) ??
+    outcomeOfFencing(source) ??
     verdict ??
     (tellHarms(cast, run.harms).join(' ') || cast.run.capitalize(lastSentence(cast, candidates)));
   return {
     ...laidOut,
-    columns: inColumnOrder(source).flatMap(({ id, name }) => (used.has(id) ? { id, name } : [])),
+    columns: columnsFor(source).filter(({ id }) => used.has(id)),
     periods: laidOut.periods.filter(({ column }) => used.has(column)),
     outcome: { text: ending, isHarm: run.harms.length > 0 },
     ...(messages.omitted && { omitted: messages.omitted }),
@@ -81,26 +88,4 @@ function addRemark(entries: SequenceEntry[], { atMs, text }: { atMs: number; tex
   const column = neighbour ? columnsOf(neighbour.row)[0]! : boxes[0]!.id;
   const place = { atMs: entries[fault]?.row.atMs ?? atMs, seq: entries[before]?.seq ?? 0 };
   entries.splice(before + 1, 0, noteEntry(place, column, 'remark', text, { isLandmark: true, key: `${atMs} ${text}` }));
-}
-
-/** Calls go from left to right. A lock service stands among its clients, so that few arrows cross another lifeline. */
-function inColumnOrder({ stage: { boxes, wires }, cast }: SequenceSource): Stage['boxes'] {
-  const depths = new Map(boxes.map(({ id }) => [id, 0]));
-  // No chain of calls is longer than the number of boxes.
-  for (let round = 0; round < boxes.length; round++)
-    for (const {
-      between: [caller, callee],
-    } of wires)
-      depths.set(callee, Math.max(depths.get(callee)!, depths.get(caller)! + 1));
-  const ordered = boxes.toSorted((a, b) => depths.get(a.id)! - depths.get(b.id)!);
-  const callersOf = (id: string) =>
-    ordered.filter((box) => wires.some(({ between }) => between[0] === box.id && between[1] === id));
-  const grantors = [...cast.boxesWith('lockService'), ...cast.boxesWith('leaseGrantor')];
-  const [shared, another] = ordered.filter(
-    (box) => (box.kind === 'zookeeper' || grantors.includes(box)) && callersOf(box.id).length > 1,
-  );
-  if (!shared || another) return ordered;
-  const callers = callersOf(shared.id);
-  const others = ordered.filter((box) => box !== shared);
-  return others.toSpliced(others.indexOf(callers[Math.floor(callers.length / 2)]!), 0, shared);
 }

@@ -3,8 +3,10 @@ import { faultIntervals } from '../../facts/faults.ts';
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import { grantsOf, queueOf } from '../../facts/holdings.ts';
 import type { Transfer } from '../../facts/messages.ts';
+import { isInState, stepsOf } from '../../facts/steps.ts';
 import { checksTokens } from '../../facts/writes.ts';
 import { znodesOf } from '../../facts/znodes.ts';
+import type { Instant } from '../../frame/stage/track.ts';
 import { isServer } from '../../scenario/faults.ts';
 import { operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
@@ -18,6 +20,7 @@ export const omissions = {
   heartbeats: 'heartbeats',
   session: 'session setup',
   recipe: 'the lock recipe’s smaller steps',
+  polls: 'repeated requests for a lock that is taken',
   parents: 'the creation of parent znodes',
   servers: 'messages between ZooKeeper’s servers',
 } as const;
@@ -95,9 +98,11 @@ function blockedHeartbeats({ run, cast, episodes }: SequenceSource): Set<Transfe
 }
 
 /** A client that comes back learns whether its session has survived. One that closes its session gives up its znodes. */
-function sessionChoice({ episodes }: SequenceSource, transfer: Transfer): TrafficChoice {
-  const { body, answer, ended } = transfer.request ?? transfer;
-  if (body.type === 'connect' && body['sessionId'] !== '0x0' && answer?.ended?.kind === 'arrive') {
+function sessionChoice(source: SequenceSource, transfer: Transfer): TrafficChoice {
+  const { episodes } = source;
+  const { from, body, sent, answer, ended } = transfer.request ?? transfer;
+  const reconnects = body.type === 'connect' && body['sessionId'] !== '0x0' && answer?.ended?.kind === 'arrive';
+  if (reconnects && !isDoneWithLock(source, from, sent)) {
     if (!transfer.request) return { label: 'reconnect' };
     return { label: answer.body['timeoutMs'] === 0 ? 'session expired' : 'session still alive' };
   }
@@ -105,6 +110,12 @@ function sessionChoice({ episodes }: SequenceSource, transfer: Transfer): Traffi
   const closes = operationOf(body) === 'closeSession' && !transfer.request && ended;
   const deletes = closes && episodes.bySeq[ended.seq]!.changes.some(({ kind }) => kind === 'znode');
   return deletes ? { label: 'close the session' } : { omitted: 'session' };
+}
+
+function isDoneWithLock({ run, cast }: SequenceSource, client: string, now: Instant): boolean {
+  const lock = `${participantOf(client)}/lock`;
+  const state = stepsOf(run.trace, lock).findLast(({ seq }) => seq < now.seq)?.to ?? '';
+  return cast.boxOf(client)?.kind === 'card' && isInState(state, 'releasing');
 }
 
 /** Every step of the recipe, except for making the parent znode, and for replies that say nothing. */

@@ -9,7 +9,7 @@ const firstWaits = [0, 1, 2].map((retry) => formatDuration(baseMs * factor ** re
 
 export const retryGuide: Guide = {
   title: 'Retry with backoff',
-  subtitle: 'The life of one call. Each option is shown where it acts, with its default.',
+  subtitle: 'The life of one call, with the options that control it.',
   states: [
     { path: 'idle', words: 'No call is in progress.', place: { row: 0, x: 140, width: 180 } },
     {
@@ -28,7 +28,7 @@ export const retryGuide: Guide = {
     },
     {
       path: 'waiting',
-      words: `Backs off for a random time (jitter), so that clients don’t retry together. The limit doubles: ${firstWaits}… up to ${formatDuration(windowCapMs!)}. Any Retry-After is added.`,
+      words: `Waits a random time (jitter), so that clients don’t retry together. The longest wait doubles with each attempt: ${firstWaits}… up to ${formatDuration(windowCapMs!)}. Any Retry-After is added.`,
       code: ['backoff'],
       place: { row: 3, x: 12, width: 300 },
     },
