@@ -93,9 +93,9 @@ test('Mermaid shows awkward names and paths as they are', async ({ page }) => {
     const text = mermaidSequence({
       columns: ['a', 'b'].map((id) => ({ id, name: word })),
       rows: [
-        { ...row, is: 'note', column: 'a', look: 'remark', text: 'start' },
+        { ...row, is: 'note', column: 'a', look: 'plain', text: 'start' },
         { ...row, is: 'message', from: 'a', to: 'b', isReply: false, look: 'request' },
-        { ...row, is: 'note', column: 'a', look: 'remark' },
+        { ...row, is: 'note', column: 'a', look: 'plain' },
       ],
       periods: [],
       loops: [],

@@ -100,8 +100,8 @@ export function silencesOf(run: RunView, holdings: readonly Holding[]): Wedge[] 
       .filter(({ fromMs: beginsMs, endsMs }) => endsMs > fromMs && beginsMs < toMs)
       .map(({ fromMs: beginsMs, endsMs, dueMs }): Wedge => {
         const words = {
-          label: 'no heartbeats: the session timeout runs down',
-          short: 'no heartbeats',
+          label: 'timeout, from the last heartbeat',
+          short: 'session timeout',
           ending: 'session expires',
         };
         return { fromMs: beginsMs, toMs: dueMs, ...words, ...(endsMs < dueMs && { stoppedMs: endsMs }) };

@@ -170,7 +170,7 @@ describe('loops', () => {
   test('retries that multiply keep a running count', async () => {
     const diagram = await diagramOf('app calls api, tries 3 times\napi calls search, tries 3 times\nkill search');
     const counts = diagram.rows.map(({ text }) => text).filter((text) => text.startsWith('call'));
-    expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `call ${number} of 9`));
+    expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `call ${number} of 9 fails`));
     expect(diagram.outcome?.text).toContain('3 × 3 = 9 calls to Search');
     expect(mermaidSequence(diagram)).not.toContain('loop');
   });
@@ -215,7 +215,15 @@ test('every line of a diagram is painted', async () => {
 
 test('an excerpt has the record that is asked for, and names the notes outside it', () => {
   const rows = Array.from({ length: 100 }, (_, seq) => {
-    return { is: 'note', atMs: seq, seqs: [seq, seq], column: 'a', look: seq ? 'plain' : 'remark', text: `row ${seq}` };
+    return {
+      is: 'note',
+      atMs: seq,
+      seqs: [seq, seq],
+      column: 'a',
+      look: 'plain',
+      hasRemark: seq === 0,
+      text: `row ${seq}`,
+    };
   });
   const periods = [{ column: 'a', look: 'outage', from: 2, to: 30 }];
   const excerpt = excerptOf({ columns: [], rows, periods, loops: [{ first: 3, last: 5, text: '' }] }, 60);

@@ -55,7 +55,7 @@ function lineOf(sheet: Sheet, arrow: Arrow): Line[] {
 
 /** An arrow meets a lane at its bar, or at the thin line of a waiter. */
 function edgeOf({ lane, y, height }: LanePosition, atMs: number, side: number): number {
-  const span = lane.spans.findLast(({ fromMs }) => fromMs < atMs);
+  const span = lane.spans.findLast(({ fromMs }) => fromMs < atMs) ?? lane.spans.find(({ fromMs }) => fromMs === atMs);
   const isThin = lane.rows === 1 && (!span || span.look === 'thin' || span.look === 'none' || span.toMs < atMs);
   return y + height / 2 + (side * height * (isThin ? thinPart : 1)) / 2;
 }

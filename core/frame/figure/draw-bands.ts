@@ -93,6 +93,7 @@ function writeInClear(sheet: Sheet, label: BandLabel, bands: readonly Band[]): B
   const centred = [0, 0.36, -0.36, 0.25, -0.25].map((part): TextAnchor => [middle, base + part * box.height, 'middle']);
   const inside = { ...style, within: box };
   const smaller = { ...inside, size: 14 };
+  const backing = sheet.room.explains ? `hollow ${label.isHarm ? 'harm' : (band.tone ?? 'waits')}` : 'backdrop';
   // Drawn over the previous band, the label would seem to belong to that one.
   const before: TextAnchor[] = bands.some(({ toMs }) => toMs === band.fromMs) ? [] : [[box.x - 8, base, 'end']];
   return (
@@ -101,7 +102,7 @@ function writeInClear(sheet: Sheet, label: BandLabel, bands: readonly Band[]): B
     writeInTwoLines(sheet, label, band.label) ??
     write(sheet, texts, centred, smaller) ??
     // Across the arrows in it, the label is still more clearly its own than beside it.
-    write(sheet, texts, centred, { ...smaller, isName: true }) ??
+    write(sheet, texts, centred, { ...smaller, isName: true, backing }) ??
     writeInTwoLines(sheet, label, band.short) ??
     write(sheet, texts, [[box.x + box.width + 8, base]], { ...style, size: 14 }) ??
     write(sheet, texts, before, { ...style, size: 14 })

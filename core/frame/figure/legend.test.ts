@@ -15,7 +15,10 @@ the breaker opens after 5 failures for 30 s
 
 test.each([
   [splitBrain, ['cut off from ZooKeeper for 20 s', 'session expires', 'thinks it still leads', 'overwritten by Ana']],
-  [outage, ['down for 5 s', 'opens at 5 failures', 'open for 30 s: refuses every call', '300 are refused without a try']],
+  [
+    outage,
+    ['down for 5 s', 'opens at 5 failures', 'open for 30 s: refuses every call', '300 are refused without a try'],
+  ],
   ['ana and bo take /a, work 5 s\n2 s: kill ana', ['crashes', 'still held by Ana for 10 s', 'waits 11 s for the lock']],
   ['ana and bo take /a with a TTL of 10 s, work 15 s, write it', ['the lock expires', 'writes without the lock']],
   ['ana takes /a, works 2 s, takes /b\nbo takes /b, works 2 s, takes /a\nshow 9 s', ['waits for /a', 'waits for /b']],

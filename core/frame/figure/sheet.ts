@@ -117,8 +117,9 @@ export function write(
       const fits = hasRoom(box, anchor, { x: 0, y: 0, width, height }, within ?? pinnedTo);
       if (!fits || !isFree || (!isOnBar && sheet.bars.some((bar) => touch(box, bar)))) continue;
       // Down to the baseline only: the tip of an arrow may be just below it.
+      const padded = { ...box, x: box.x - 3, width: box.width + 6 };
       if (isBacked || sheet.lines.some((line) => touch(box, line)))
-        rect(sheet, backing, isOnBar ? { ...box, x: box.x - 3, width: box.width + 6 } : { ...box, height: size }, 2);
+        rect(sheet, backing, isOnBar || backing !== 'backdrop' ? padded : { ...box, height: size }, 2);
       placeText(sheet, look, text, size, [x, y, anchor]);
       sheet.taken.push(box);
       return box;

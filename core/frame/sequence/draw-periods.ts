@@ -14,6 +14,7 @@ const looks: Readonly<Record<SequencePeriod['look'], { box: string; hatch?: stri
   outage: { box: 'under done', hatch: 'hatch thinly done' },
   partition: { box: 'under doubtful', hatch: 'hatch thinly doubtful' },
   works: { box: 'ground calls' },
+  awaits: { box: 'ground calls' },
   holds: { box: 'fill holds' },
   waits: { box: 'ground waits' },
   doubts: { box: 'ground doubtful' },
@@ -41,7 +42,8 @@ export function drawPeriods(
 ): void {
   const yOf = (row: number): number =>
     Number.isInteger(row) ? places[row]!.anchor : (places[Math.floor(row)]?.bottom ?? places[0]!.top);
-  const layerOf = (period: SequencePeriod): number => (isBand(period) ? 0 : period.look === 'works' ? 1 : 2);
+  const layerOf = (period: SequencePeriod): number =>
+    isBand(period) ? 0 : period.look === 'works' || period.look === 'awaits' ? 1 : 2;
   for (const period of periods.toSorted((a, b) => layerOf(a) - layerOf(b))) {
     const width = isBand(period) ? bandWidth : barWidth;
     const x = lifelines.get(period.column)! - width / 2 + indent * depthOf(period, periods);

@@ -56,7 +56,7 @@ function drawMessage(sheet: SequenceSheet, row: MessageRow, reachOf: (column: st
   const sender = sheet.lifelines.get(from)!;
   const receiver = sheet.lifelines.get(to)!;
   const direction = Math.sign(receiver - sender);
-  const label = row.isUnlabelled ? { left: sender, right: sender, bottom: top } : drawLabel(sheet, row, tone);
+  const label = drawLabel(sheet, row, tone);
   const y = label.bottom + (course === 'lost' ? 9 : 4);
   const start = course === 'arrives' ? stopOf(sheet, row) : sender + direction * reachOf(from);
   const end = course === 'lost' || course === 'departs' ? stopOf(sheet, row) : receiver - direction * (reachOf(to) + 1);
@@ -65,7 +65,6 @@ function drawMessage(sheet: SequenceSheet, row: MessageRow, reachOf: (column: st
   if (course === 'lost') cross(sheet, 'line thick harm', [end, y], 6);
   else if (course === 'departs') rect(sheet, `hollow ${tone}`, { x: end - 4, y: y - 4, width: 8, height: 8 }, 4);
   else arrowhead(sheet, `fill ${tone}`, [end - direction, y], [end, y], isGrave(row) ? 11 : 8);
-  if (row.isUnlabelled) diamond(sheet, [(start + end) / 2, y]);
   sheet.y = y + (course === 'lost' ? 9 : 6);
   const edges = [sender, receiver, label.left, label.right];
   return { top, anchor: y, bottom: sheet.y, left: Math.min(...edges), right: Math.max(...edges) };
@@ -109,7 +108,6 @@ function leftOf({ left, right }: SequenceSheet, x: number, width: number): numbe
 
 const noteLooks: Readonly<Record<NoteRow['look'], { box: string; text: string; isBold?: boolean }>> = {
   plain: { box: 'paper', text: 'ink' },
-  remark: { box: 'paper', text: 'ink' },
   wait: { box: 'ground waits', text: 'ink' },
   risk: { box: 'ground waits', text: 'ink', isBold: true },
   guard: { box: 'ground holds', text: 'ink', isBold: true },

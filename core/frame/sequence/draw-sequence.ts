@@ -148,7 +148,8 @@ function closeLoop(sheet: SequenceSheet, frames: Canvas, { top, heading, isUnrol
   const width = Math.max(right - left, tag + heading.width + 14);
   sheet.y += 4;
   const title = { x: left, y: top, width, height: heading.height + 5 };
-  rect(frames, 'box', title, 4);
+  // Only as wide as its words, so that it hides little of the bars.
+  rect(frames, 'box', { ...title, width: tag + heading.width + 12 }, 4);
   rect(frames, 'line thinly done', { ...title, height: sheet.y - top }, 4);
   if (!isUnrolled) drawBlock(frames, 'ink', blockOf('loop', loopTagWidth, true), [left + 7, top + 2, 'start']);
   drawBlock(frames, 'ink', heading, [left + tag + 4, top + 2, 'start']);

@@ -10,7 +10,7 @@ export function excerptOf(sequence: Sequence, seq: number): Sequence {
   const wanted = rows.findLastIndex(({ seqs: [first] }) => first <= seq);
   const start = Math.max(0, Math.min(wanted - mostRows * 0.75, rows.length - mostRows));
   const last = mostRows - 1;
-  const remarks = rows.toSpliced(start, mostRows).filter(({ look }) => look === 'remark');
+  const remarks = rows.toSpliced(start, mostRows).filter((row) => row.is === 'note' && row.hasRemark);
   const notes = remarks.map(({ text }) => `Not shown: “${text}”.`);
   return {
     ...rest,

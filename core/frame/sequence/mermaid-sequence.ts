@@ -36,7 +36,7 @@ export function mermaidSequence(sequence: Sequence): string {
     )}`;
   const times = rowTimes(sequence);
   const blocks = blocksOf(sequence);
-  const bars = periods.filter(({ look }) => ['works', 'holds', 'mistaken', 'harms'].includes(look));
+  const bars = periods.filter(({ look }) => ['works', 'awaits', 'holds', 'mistaken', 'harms'].includes(look));
   const activations = (verb: string, at: (bar: SequencePeriod) => boolean): string[] =>
     bars.filter(at).map(({ column }) => `${verb} ${idOf(column)}`);
   const body = rows.flatMap((row, index) => [

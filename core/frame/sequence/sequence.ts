@@ -33,8 +33,6 @@ export interface MessageRow extends RowBase {
   isReply: boolean;
   /** A `risk` might have done harm. A `neutral` reply is neither a success nor an error, or nobody waits for it. */
   look: 'request' | 'success' | 'neutral' | 'error' | 'risk' | 'harm';
-  /** One of several equal errors in a row, whose diamond says enough. */
-  isUnlabelled?: boolean;
   /** A delayed message has two rows: where it `departs`, and where it `arrives`. */
   course?: 'lost' | 'departs' | 'arrives';
 }
@@ -42,14 +40,16 @@ export interface MessageRow extends RowBase {
 export interface NoteRow extends RowBase {
   is: 'note';
   column: string;
-  /** A `guard` is a check that prevents harm. A `remark` is the author's. */
-  look: 'plain' | 'wait' | 'fault' | 'risk' | 'guard' | 'harm' | 'remark';
+  /** A `guard` is a check that prevents harm. */
+  look: 'plain' | 'wait' | 'fault' | 'risk' | 'guard' | 'harm';
+  /** It has the author's own words. */
+  hasRemark?: boolean;
 }
 
 /** Something that lasts, drawn along a lifeline. An `outage` and a `partition` are wide bands, and the others are bars. A false belief is `mistaken`, or `harms` if it does. */
 export interface SequencePeriod {
   column: string;
-  look: 'outage' | 'partition' | 'works' | 'holds' | 'waits' | 'doubts' | 'mistaken' | 'harms';
+  look: 'outage' | 'partition' | 'works' | 'awaits' | 'holds' | 'waits' | 'doubts' | 'mistaken' | 'harms';
   /** Indexes of rows. 2.5 is between the rows 2 and 3. */
   from: number;
   to: number;

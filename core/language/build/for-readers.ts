@@ -1,10 +1,15 @@
 /** Changes to a text's figure that only the picture needs. The stage is built from the lanes as they were. */
-import type { Arrow, Figure, Lane } from '../../frame/figure/figure.ts';
+import type { Arrow, Band, Figure, Lane } from '../../frame/figure/figure.ts';
 import { isIn } from '../../frame/figure/spans.ts';
 
 export function forReaders(figure: Figure): Figure {
   const lanes = withStoreBetweenRivals(figure).map((lane) => withoutSliver(inOneColour(lane, figure), figure.endMs));
-  return { ...figure, lanes, arrows: withUnguardedWrites(figure) };
+  return {
+    ...figure,
+    lanes,
+    bands: figure.bands.map((band) => withoutPrelude(band, figure.endMs)),
+    arrows: withUnguardedWrites(figure),
+  };
 }
 
 /** Labels the writes that a participant sends after losing its lock, and that have no label for worse. */
@@ -28,6 +33,14 @@ function withStoreBetweenRivals({ lanes, arrows }: Figure): Lane[] {
   const crossings = arrows.filter(({ from }) => from === first.id).length;
   const areRivals = arrows.every(({ from }) => from === first.id || from === second.id);
   return areRivals && crossings > mostCrossings ? [...lanes.slice(0, -3), first, store, second] : lanes;
+}
+
+/** A band that does harm within this share of the time axis has one colour. A sliver of amber would only puzzle. */
+const preludeShare = 0.06;
+
+function withoutPrelude(band: Band, endMs: number): Band {
+  const { fromMs, harmsFromMs = Infinity } = band;
+  return harmsFromMs - fromMs < preludeShare * endMs ? { ...band, harmsFromMs: fromMs } : band;
 }
 
 /** A breaker that is open has one state, so its bar keeps its colour where a band shows the harm. */

@@ -31,7 +31,8 @@ export function layOut(
   }));
   const unordered = placed.map((row) => row.loops.some(({ times }) => times === undefined));
   const isReadable = ({ look, from, to }: SequencePeriod): boolean =>
-    look !== 'works' || !(unordered[from] || unordered[to]);
+    (look !== 'works' && look !== 'awaits') ||
+    (Number.isInteger(from) && Number.isInteger(to) && !unordered[from] && !unordered[to]);
   return {
     rows: placed.map(({ row }) => row),
     loops,
@@ -139,7 +140,9 @@ function placePeriod({ from, to, ...period }: TimedPeriod, placed: readonly Plac
     if (placed[next]?.seq === instant.seq && (touches(next, 'to') || touches(next, 'from'))) return next;
     if (isEnd && period.look !== 'waits' && placed[next]?.row.is === 'message' && touches(next, 'from')) return next;
     if (placed[next - 1]?.row.is === 'message' && touches(next - 1, 'to')) return next - 1;
-    return isEnd && touches(next, 'from') ? next : next - 0.5;
+    return (isEnd || (period.look === 'waits' && placed[next]?.row.is === 'message')) && touches(next, 'from')
+      ? next
+      : next - 0.5;
   };
   const place = { from: placeOf(from, false), to: to ? placeOf(to, true) : placed.length - 0.5 };
   return place.from < place.to ? [{ ...period, ...place }] : [];

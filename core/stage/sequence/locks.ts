@@ -126,7 +126,7 @@ function overlapNote(
   if (look !== 'holds' || !rival || !cast.run.figure.bands.some(({ between }) => between.includes(column))) return [];
   const role = cast.boxesWith('election').has(cast.boxOf(column)) ? 'leader' : 'holder';
   const text = run.capitalize(`${cast.name(rival.column)} and ${cast.name(column)} now both act as the ${role}`);
-  return [noteEntry(from, column, 'risk', text, { isLandmark: true })];
+  return [noteEntry(justAfter(from, 'change'), column, 'risk', text, { isLandmark: true })];
 }
 
 function workNotes({ run, cast }: SequenceSource): SequenceEntry[] {

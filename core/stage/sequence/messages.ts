@@ -46,7 +46,10 @@ export function readMessages(source: SequenceSource): MessageFindings {
   const kinds = Object.values(omissions).filter((kind) => omitted.has(kind));
   return {
     entries: [...shown.values()].flat(),
-    periods: [...shown].flatMap(([transfer, own]) => workOf(source, transfer, own.at(-1)!)),
+    periods: [...shown].flatMap(([transfer, own]) => [
+      ...workOf(source, transfer, own.at(-1)!),
+      ...vainWaitOf(source, transfer, own[0]!),
+    ]),
     shown: new Set(shown.keys()),
     omitted: kinds.length > 0 ? `Not shown: ${formatList(kinds)}.` : undefined,
   };
@@ -115,7 +118,10 @@ function fateOf(
   const timeout = request && source.tries.get(request)?.timeout;
   if (timeout && timeout.seq < (ended ?? sent).seq) return { look: 'neutral', remark: 'too late' };
   if (isError(transfer)) return { look: 'error' };
-  if (isReply) return { look: body.type === 'busy' || body['error'] ? 'neutral' : 'success' };
+  // That a store has accepted a write without the lock is no good news.
+  const isMixedNews =
+    body.type === 'busy' || body['error'] || (body.type === 'written' && request && riskOf(source, request));
+  if (isReply) return { look: isMixedNews ? 'neutral' : 'success' };
   const risk = body.type === 'write' ? riskOf(source, transfer) : undefined;
   return risk === undefined ? { look: 'request' } : { look: 'risk', remark: risk };
 }
@@ -166,4 +172,13 @@ function inTwoLegs(
 function workOf({ cast }: SequenceSource, { to, body, answer }: Transfer, { row, seq }: SequenceEntry): TimedPeriod[] {
   if (body.type !== 'call' || !answer || answer.sent.atMs === row.atMs) return [];
   return [{ column: cast.boxOf(to)!.id, look: 'works', from: { atMs: row.atMs, seq }, to: answer.sent }];
+}
+
+/** A caller waits for an answer until its timeout. */
+function vainWaitOf({ cast, tries }: SequenceSource, transfer: Transfer, { row, seq }: SequenceEntry): TimedPeriod[] {
+  const caller = cast.boxOf(transfer.from)!;
+  const to = tries.get(transfer)?.timeout;
+  return to && caller.kind !== 'crowd'
+    ? [{ column: caller.id, look: 'awaits', from: { atMs: row.atMs, seq }, to }]
+    : [];
 }

@@ -1,4 +1,5 @@
 /** Where retries multiply, a service gets more calls than its caller has tries. Those calls are numbered through the whole run. */
+import type { MessageRow, SequenceRow } from '../../frame/sequence/sequence.ts';
 import type { SequenceEntry } from './entry.ts';
 import type { FoldedLoop, FoldedRow } from './fold.ts';
 
@@ -27,17 +28,16 @@ export function runningCount(row: FoldedRow, all: readonly SequenceEntry[]): str
 /** Up to this many are drawn one by one, because their number is the point. */
 const mostDrawn = 16;
 
-/** @returns every round of a loop of such calls and their errors; undefined for any other loop. */
+/** @returns a row for each round of a loop of such calls and their errors; undefined for any other loop. */
 export function unrolled({ times, body }: FoldedLoop, all: readonly SequenceEntry[]): SequenceEntry[] | undefined {
   const [calls, errors, more] = body;
   if (times === undefined || calls?.is !== 'row' || errors?.is !== 'row' || more) return undefined;
   const numbering = numberingOf(calls, all);
   if (!numbering || numbering.total > mostDrawn || errors.entries[0]!.row.look !== 'error') return undefined;
-  return calls.entries.flatMap((call, round) => {
-    const error = errors.entries[round]!;
-    return [
-      { ...call, row: { ...call.row, text: `call ${numbering.first + round} of ${numbering.total}` } },
-      { ...error, row: { ...error.row, isUnlabelled: true } },
-    ];
+  return calls.entries.map(({ row, ...call }, round) => {
+    const text = `call ${numbering.first + round} of ${numbering.total} fails`;
+    const seqs: SequenceRow['seqs'] = [row.seqs[0], errors.entries[round]!.row.seqs[1]];
+    // The heading tells how far apart they are.
+    return { ...call, row: { ...(row as MessageRow), atMs: calls.entries[0]!.row.atMs, seqs, text, look: 'error' } };
   });
 }

@@ -3,7 +3,7 @@
  *
  *   records ──messages, faults, locks, calls, narrated──▶ entries and periods ──fold.ts──▶ loops ──lay-out.ts──▶ rows
  */
-import { columnsOf, type Sequence } from '../../frame/sequence/sequence.ts';
+import { columnsOf, type NoteRow, type Sequence } from '../../frame/sequence/sequence.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import { finishedStage } from '../hindsight.ts';
 import type { Run } from '../run.ts';
@@ -80,12 +80,20 @@ function markFirstHarms(entries: readonly SequenceEntry[]): void {
   }
 }
 
-/** A remark at the time of a fault says what the fault was, and stands in its column. */
+const longestAppended = 40;
+
+/** A short remark at the time of a fault says what the fault was, and shares its note. */
 function addRemark(entries: SequenceEntry[], { atMs, text }: { atMs: number; text: string }, { boxes }: Stage): void {
-  const fault = entries.findIndex(({ row }) => row.look === 'fault' && Math.abs(row.atMs - atMs) <= 0.5);
-  const before = fault >= 0 ? fault : entries.findLastIndex(({ row }) => row.atMs <= atMs);
+  const fault = entries.find(({ row }) => row.look === 'fault' && Math.abs(row.atMs - atMs) <= 0.5);
+  const remark = { isLandmark: true, key: `${atMs} ${text}` };
+  if (fault?.row.is === 'note' && !fault.row.hasRemark && text.length <= longestAppended) {
+    Object.assign(fault, remark, { row: { ...fault.row, text: `${fault.row.text}: ${text}`, hasRemark: true } });
+    return;
+  }
+  const before = fault ? entries.indexOf(fault) : entries.findLastIndex(({ row }) => row.atMs <= atMs);
   const neighbour = entries[Math.max(0, before)];
   const column = neighbour ? columnsOf(neighbour.row)[0]! : boxes[0]!.id;
-  const place = { atMs: entries[fault]?.row.atMs ?? atMs, seq: entries[before]?.seq ?? 0 };
-  entries.splice(before + 1, 0, noteEntry(place, column, 'remark', text, { isLandmark: true, key: `${atMs} ${text}` }));
+  const place = { atMs: fault?.row.atMs ?? atMs, seq: entries[before]?.seq ?? 0 };
+  const entry = noteEntry(place, column, 'plain', text, remark);
+  entries.splice(before + 1, 0, { ...entry, row: { ...(entry.row as NoteRow), hasRemark: true } });
 }

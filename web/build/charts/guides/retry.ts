@@ -5,7 +5,7 @@ import type { Guide } from './guide.ts';
 
 const { totalCalls, tryTimeoutMs, deadlineMs } = corrected;
 const { baseMs, factor, windowCapMs } = corrected.backoff as Extract<Backoff, { kind: 'exponential' }>;
-const firstWaits = [0, 1, 2].map((retry) => formatDuration(baseMs * factor ** retry)).join(', ');
+const firstWaits = [0, 1].map((retry) => formatDuration(baseMs * factor ** retry)).join(', ');
 
 export const retryGuide: Guide = {
   title: 'Retry with backoff',
