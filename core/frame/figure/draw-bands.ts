@@ -91,6 +91,7 @@ function writeInClear(sheet: Sheet, label: BandLabel, bands: readonly Band[]): B
   const { band, box, texts, style } = label;
   const [middle, base] = centreOf(label);
   const centred = [0, 0.36, -0.36, 0.25, -0.25].map((part): TextAnchor => [middle, base + part * box.height, 'middle']);
+  const after = centred.map(([, y]): TextAnchor => [box.x + box.width + 8, y]);
   const inside = { ...style, within: box };
   const smaller = { ...inside, size: 14 };
   const backing = sheet.room.explains ? `hollow ${label.isHarm ? 'harm' : (band.tone ?? 'waits')}` : 'backdrop';
@@ -105,7 +106,9 @@ function writeInClear(sheet: Sheet, label: BandLabel, bands: readonly Band[]): B
     write(sheet, texts, centred, { ...smaller, isName: true, backing }) ??
     writeInTwoLines(sheet, label, band.short) ??
     write(sheet, texts, [[box.x + box.width + 8, base]], { ...style, size: 14 }) ??
-    write(sheet, texts, before, { ...style, size: 14 })
+    write(sheet, texts, before, { ...style, size: 14 }) ??
+    // A band may span a lane, which then takes its middle.
+    write(sheet, texts, sheet.room.explains ? after : [], { ...style, size: 14 })
   );
 }
 

@@ -32,7 +32,7 @@ export function outcomeOfCall(source: SequenceSource): string | undefined {
       .filter((factor) => factor !== 1);
     const product = factors.length > 1 && factors.every(Number.isInteger) ? `${factors.join(' × ')} = ` : '';
     const load = `becomes ${product}${deepest.length} calls to ${cast.name(deepest[0]!.to)}, and`;
-    return `One call from ${caller} ${deepest.length > 1 ? `${load} ` : ''}fails at ${when}.`;
+    return run.capitalize(`${caller}’s one request ${deepest.length > 1 ? `${load} ` : ''}fails at ${when}.`);
   }
   const failures = calls.filter(fails).length;
   const hidden = failures > 0 && own.length === 1 ? `, and never sees the ${counted(failures, 'failed tries')}` : '';
