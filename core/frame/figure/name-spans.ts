@@ -154,7 +154,7 @@ export function nameLeftOverSpans(sheet: Sheet, labels: readonly SpanLabel[]): v
     for (const { span, words, texts, isWritten } of same)
       mention(sheet, {
         look: lookOf(span),
-        text: (same.length === 1 && !isHarmfulContent(span) ? texts[0] : words && span.means) ?? words,
+        text: (same.length === 1 ? texts[0] : words && span.means) ?? words,
         means: span.means ?? words,
         atMs: span.fromMs,
         isLabelled: isWritten,
@@ -162,11 +162,6 @@ export function nameLeftOverSpans(sheet: Sheet, labels: readonly SpanLabel[]): v
           drawSpan(canvas, span, span.look === 'thin' ? { ...box, y: box.y + 3, height: 6 } : box, true),
       });
   }
-}
-
-/** Away from its row, its label wouldn't say what is wrong with it. */
-function isHarmfulContent({ look, tone, means }: Span): boolean {
-  return look === 'ground' && tone === 'harm' && means !== undefined;
 }
 
 function lookOf(span: Span): string {
