@@ -172,6 +172,8 @@ function showMessages(run: ResolvedRun, asked?: StagePosition): Shown {
   const all = run.stage().steps;
   const usual = all.length - 1;
   const marks = all.map(({ seq }, step) => rowsShowing(excerpt, (all[step - 1]?.seq ?? -1) + 1, seq));
+  // The first step comes before any message, and leads the reader to the top.
+  if (excerpt.rows.length > 0) marks[0] ??= [0, 0];
   const steps = [...all.keys()].filter((step) => marks[step] || [0, asked?.step, usual].includes(step));
   return {
     steps,
