@@ -207,6 +207,18 @@ test('Mermaid has the same arrows, bars and band', async () => {
   expect(await lines(lostReply)).toContain('p1--xp0: charged, receipt ch#95;1 (lost)');
 });
 
+const breaker =
+  'web calls payments once a second\nthe breaker opens after 3 failures for 5 s\n3 s: kill payments for 4 s';
+
+test('a diagram shows a change of state that comes with messages', async () => {
+  expect(transcriptOf(await diagramOf(breaker))).toContain('Breaker [plain] Closes, and lets all calls through');
+});
+
+test('a tall diagram repeats its names', async () => {
+  const { shapes } = sequenceDrawing(await diagramOf(breaker), 'wide');
+  expect(shapes.filter((shape) => shape.is === 'text' && shape.text === 'Web').length).toBeGreaterThan(1);
+});
+
 test('every line of a diagram is painted', async () => {
   const { shapes, rules } = sequenceDrawing(await diagramOf(pause), 'wide');
   const looks = new Set(shapes.flatMap((shape) => (shape.is === 'path' ? shape.look : [])));
