@@ -1,6 +1,6 @@
 import { typedName, typedStore } from '../parse/spellings.ts';
 import { capitalize } from '../../text/sentence.ts';
-import { objectOf, type Action } from '../parse/actions.ts';
+import { objectOf, phraseOf, type Action } from '../parse/actions.ts';
 import { diagnosticAt, type Diagnostic } from '../parse/diagnostic.ts';
 import type { Script } from '../parse/script.ts';
 import { hostOfClient, serviceOf } from '../parse/services.ts';
@@ -182,7 +182,8 @@ function checkClient(
       `This text is about ${noun}, and two topics can’t be simulated together. Write a text for each`,
     );
   }
-  if (stray) return stray.does === 'useKey' ? needsTopic(line, 'pay') : invalid(`That doesn’t go with ${noun}`);
+  if (stray)
+    return stray.does === 'useKey' ? needsTopic(line, 'pay') : invalid(`“${phraseOf(stray)}” doesn’t go with ${noun}`);
   if (topic !== 'take' && !isLockedCall && actions[0]!.does !== topic)
     return invalid(`${capitalize(noun)} must come first`);
   const options = topic === 'take' ? actions.filter(({ does }) => !lockSteps.includes(does)) : actions;
@@ -213,7 +214,7 @@ function findConflict(
   if (!service && leaseMs === undefined && findAction(actions, 'renew'))
     return 'A ZooKeeper lock lasts as long as its holder’s session; only a lock with a TTL is renewed';
   if (!service && leaseMs !== undefined && findAction(actions, 'stay'))
-    return 'That doesn’t go with a lock that has a TTL';
+    return '“stay connected” doesn’t go with a lock that has a TTL';
   if (things.some((what) => what !== things[0])) {
     const verbs = findInAny([...earlier, { actions }], 'read') ? 'read and write' : 'write';
     return `All clients must ${verbs} the same thing, here ${typedStore(things[0]!, script)}`;
@@ -304,9 +305,10 @@ function checkResource(
   const { noun, properties } = rules[topic];
   const invalid = (message: string) => diagnosticAt(line, 'invalid-action', message);
   const allowed = script.isOwnCode ? [...properties, 'fail', 'failNext', 'allow'] : properties;
-  if (actions.some(({ does }) => !allowed.includes(does))) {
+  const stray = actions.find(({ does }) => !allowed.includes(does));
+  if (stray) {
     const isClient = actions.some(({ does }) => ['work', 'write', 'giveUp', 'try'].includes(does));
-    const message = isClient ? `${typed(name)} needs ${noun} first` : `That doesn’t go with ${noun}`;
+    const message = isClient ? `${typed(name)} needs ${noun} first` : `“${phraseOf(stray)}” doesn’t go with ${noun}`;
     return invalid(message);
   }
   // Only properties with a value can contradict each other. Counted failures follow one another.

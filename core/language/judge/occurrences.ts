@@ -51,7 +51,7 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
       return writes(true).flatMap(({ atMs, who, overwrites, step }) => {
         if (!overwrites) return [];
         const read = `read${what} at ${run.instant(overwrites.readMs)}`;
-        const lost = `${nameOf(overwrites.who)}’s of ${run.instant(overwrites.atMs)}`;
+        const lost = `${nameOf(overwrites.who)}’s write of ${run.instant(overwrites.atMs)}`;
         return [{ atMs, step, culprit: who, says: `${nameOf(who)}, who ${read}, overwrites ${lost}` }];
       });
     case 'refusedWrite':

@@ -251,6 +251,13 @@ export const actionForms: readonly Form<Action>[] = [
   action('use slow call limit of {time}', 'uses a slow call limit of 2 s', (ms) => ({ does: 'slowCall', ms })),
 ];
 
+/** @returns how an action of this kind begins: `back off from …`. */
+export function phraseOf({ does }: Action): string {
+  const anyValues = Array<Value>(5).fill({ kind: 'word', text: '', value: 1, names: [] });
+  const { pattern, example } = actionForms.find(({ build }) => build(anyValues).does === does)!;
+  return pattern.includes('{') ? `${pattern.split('{')[0]!}…` : example;
+}
+
 const actionVerbs = [...new Set(actionForms.map(firstWord))];
 
 export const isActionVerb = (word = ''): boolean => actionVerbs.some((verb) => isVerb(word, verb));
