@@ -1,12 +1,12 @@
-import type { Wedge } from '../frame/figure/figure.ts';
+import type { Tone, Wedge } from '../frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { faultIntervals } from '../facts/faults.ts';
 import { holdingsOf, type Holding } from '../facts/holdings.ts';
 import { lapsesOf } from '../facts/overlaps.ts';
-import { stepsOf } from '../facts/steps.ts';
+import { effectsIn, stepsOf } from '../facts/steps.ts';
 import { during } from '../frame/figure/spans.ts';
 import { silencesOf } from './lock.ts';
-import { crossAt, statesOf } from './states.ts';
+import { crossAt, statesOf, stopAt } from './states.ts';
 
 /** What a belief is about. */
 export interface BeliefSubject {
@@ -20,6 +20,9 @@ export interface BeliefSubject {
   lapse?: string;
   /** The label of a true one, in place of its state's words. */
   role?: string;
+  /** The labels of a wait for it, and of a doubt about it, in place of their states' words. */
+  waiting?: string;
+  doubt?: string;
   /** Countdowns to draw under the lane; none by default. */
   wedges?: (run: RunView, who: string) => Wedge[];
 }
@@ -49,7 +52,7 @@ export const leading: BeliefSubject = {
  * @param subject what the belief is about; by default, holding the lock.
  */
 export function beliefs(who: string, subject = theLock): LaneOf {
-  const { machine, holdings, says, role, lapse = 'thinks it still holds the lock', wedges } = subject;
+  const { machine, holdings, says, role, waiting, doubt, lapse = 'thinks it still holds the lock', wedges } = subject;
   return (run) => {
     let spans = statesOf(run, `${who}/${machine}`);
     if (spans.length === 0) return undefined;
@@ -57,16 +60,27 @@ export function beliefs(who: string, subject = theLock): LaneOf {
     const programs = ['caller', 'errand'].flatMap((program) => stepsOf(run.trace, `${who}/${program}`));
     const hangs = programs.filter(({ event }) => event.type === 'hang');
 
-    if (role) spans = spans.map((span) => (span.look === 'bar' ? { ...span, label: role } : span));
+    const labels: Partial<Record<Tone, string>> = { holds: role, waits: waiting, doubtful: doubt };
+    spans = spans.map((span) => (labels[span.tone] ? { ...span, label: labels[span.tone] } : span));
     spans = during(spans, faultIntervals(run.trace, 'pause', who), ({ look, label, says: state }) => {
       return look === 'none' ? { says: 'frozen' } : { look: 'hatched', label: label ?? state, says: 'frozen' };
     });
     const hanging = hangs.slice(0, 1).map(({ atMs }) => ({ fromMs: atMs, toMs: Infinity }));
-    spans = during(spans, hanging, ({ look }) => look === 'bar' && { look: 'hatched', label: 'hangs', says: 'hangs' });
+    spans = during(
+      spans,
+      hanging,
+      ({ look }) =>
+        look === 'bar' && {
+          look: 'hatched',
+          label: 'hangs',
+          remark: 'it keeps the lock, and does no work',
+          says: 'hangs',
+        },
+    );
     spans = during(spans, killed, { look: 'none', tone: 'done', says: 'killed', label: undefined });
     spans = during(spans, lapsesOf(run.trace, who, holdings(run)), ({ look, tone, says: now }) => {
       if (tone !== 'holds') return false;
-      return { wrong: true, label: lapse, says: look === 'bar' ? says : now };
+      return { wrong: true, label: lapse, remark: undefined, says: look === 'bar' ? says : now };
     });
     // A process that is asked to stop is killed once it has cleaned up.
     const isStopped = stepsOf(run.trace, `${who}/lock`).some(({ event }) => event.type === 'terminate');
@@ -77,5 +91,14 @@ export function beliefs(who: string, subject = theLock): LaneOf {
       marks: killed.map(({ fromMs }) => ({ ...crossAt({ atMs: fromMs }), ...(isStopped && { says: 'shuts down' }) })),
       wedges: wedges?.(run, who) ?? [],
     };
+  };
+}
+
+/** The same, with a mark wherever it gives up waiting. */
+export function beliefsUntilGivingUp(who: string, subject: BeliefSubject): LaneOf {
+  return (run) => {
+    const lane = beliefs(who, subject)(run);
+    const gaveUp = effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed').map(stopAt);
+    return lane && { ...lane, marks: [...(lane.marks ?? []), ...gaveUp] };
   };
 }

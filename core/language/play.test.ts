@@ -21,6 +21,10 @@ const stories: Record<string, string[]> = {
     'web calls pay once a second | 20 s: kill pay for 5 s | show 10 s | expect a failed call',
     'web calls pay once a second | expect 60 calls | expect no failed call after 3 min',
   ],
+  'a leader stops on the news that its text names': [
+    'ana and bo stand for leader, stop when disconnected | 4 s: partition ana for 20 s | expect no false leader',
+    'ana and bo stand for leader, stop when expired | 4 s: partition ana for 20 s | expect a false leader',
+  ],
   'steps run in the written order, and no others': [
     'ana and bo take /lock, write the report, work 5 s | 2 s: pause ana for 20 s | expect no late write',
     'ana and bo take /lock on Redis, write the report, work 5 s | 2 s: pause ana for 20 s | expect no late write',

@@ -12,9 +12,6 @@ import { limits } from '../parse/limits.ts';
 import { exceedsKazoo, findAction, startTimes, type Participants } from './participants.ts';
 import { electionLength, mergeActors, sessionOptions, zooKeeperFaults, type BuiltSetup } from './setup.ts';
 
-/** A leader's repeated writes are drawn, but no more than about this many of them. */
-const mostWrites = 20;
-
 /** Candidates in an election on ZooKeeper. The leader may write at intervals. */
 export function electionSetup(participants: Participants): BuiltSetup {
   const { clients, resources, settings, names, written, checks } = participants;
@@ -26,7 +23,7 @@ export function electionSetup(participants: Participants): BuiltSetup {
     const termMs = findAction(actions, 'stepDown')?.ms;
     const led = write ? [`${name}/orders`] : [];
     const term = termMs === undefined ? {} : { termMs };
-    const whenInDoubt = stopWhen ? 'pauses' : 'goesOn';
+    const whenInDoubt = stopWhen?.news === 'disconnected' ? 'pauses' : 'goesOn';
     const standing = usesKazoo
       ? kazooElector(name, { ...lockAroundFunction, ...term }, gate, led)
       : elector(name, { ...latch, ...term, whenInDoubt }, { ...gate, ...behaviour }, led);
@@ -47,8 +44,10 @@ export function electionSetup(participants: Participants): BuiltSetup {
     starts: startTimes(clients, 1600),
     lanes: [
       elected,
-      ...names.map((name) => beliefs(name, { ...leading, wedges: undefined })),
-      ...storeLanes(participants, (id, name, what) => (run) => obeys(id, name, what, run.endMs / mostWrites)(run)),
+      ...names.map((name) =>
+        beliefs(name, { ...leading, doubt: 'has stopped leading, to be safe', wedges: undefined }),
+      ),
+      ...storeLanes(participants, obeys),
     ],
     bands: [bothHold(names, 'both act as leader', 'both lead', 'election')],
   };

@@ -99,8 +99,11 @@ function openTrace(trace: Trace, { seed, set = [], decide = [], simulate }: RunC
   }
   if (header.text !== undefined) {
     // A text's figure depends on more than its records, such as the faults that it planned.
-    const again = playText(header.text, { seed: String(header.seed), simulate });
-    if (again.trace.records.map(writeRecord).join('') === records.map(writeRecord).join('')) return again;
+    // Before 0.5.0, a leader that was to stop when expired stopped when disconnected.
+    for (const text of new Set([header.text, header.text.replace(/\bwhen\s+expired\b/gi, 'when disconnected')])) {
+      const again = playText(text, { seed: String(header.seed), simulate });
+      if (again.trace.records.map(writeRecord).join('') === records.map(writeRecord).join('')) return again;
+    }
     throw new UsageError('the text in this trace now gives a different run; draw the text itself');
   }
   const knobs = Object.entries(header.knobs).map(([id, value]) => [id, String(value)] as const);
