@@ -11,7 +11,7 @@ import { readFence } from '../docs/figure-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
 import { prove } from '../docs/prove.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, untestedLines } from '../docs/report.ts';
-import { largestPageMb, readContent } from '../docs/text-file.ts';
+import { largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
 import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
@@ -81,7 +81,8 @@ function checkPage(
     const runs = { seeds: Number(seeds), onSeed };
     if ('attributes' in figure) return { file, line, ...checkElement(figure, runs) };
     const { text } = figure;
-    if (!('before' in figure)) return { file, line, text, proof: prove(text, { ...runs, draws: false }) };
+    if (!('before' in figure))
+      return { file, line, text, proof: prove(withoutDrawingSettings(text), { ...runs, draws: false }) };
     const proof = checkFigure(readFence(text), {
       ...runs,
       draws: false,

@@ -1,4 +1,5 @@
 import { fstatSync } from 'node:fs';
+import { settingIn } from '../../../lessons/kit/element/settings.ts';
 import { prepareFor } from '../../language/index.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
 import { isHeader } from '../../trace/ndjson.ts';
@@ -13,8 +14,18 @@ export const largestPageMb = 16;
 /** How messages refer to a text that is a whole file, or standard input. */
 export const locationOf = (file: string): TextLocation => ({ file: file === '-' ? 'stdin' : file, firstLine: 1 });
 
-/** Reads one text from a file, or from standard input for `-`, and prints its warnings. @throws {UsageError} when it cannot be read, or is something else. */
+/** As `readFigureText`, for a command that draws nothing. */
 export async function readText(file: string): Promise<string> {
+  return withoutDrawingSettings(await readFigureText(file));
+}
+
+/** They say only how to draw a run, so a file that `figure` draws can also be run. The other lines keep their numbers. */
+export function withoutDrawingSettings(text: string): string {
+  return text.replace(/^.+$/gm, (line) => (['view', 'at', 'caption'].includes(settingIn(line) ?? '') ? '' : line));
+}
+
+/** Reads one text from a file, or from standard input for `-`, and prints its warnings. @throws {UsageError} when it cannot be read, or is something else. */
+export async function readFigureText(file: string): Promise<string> {
   const text = await readContent(file);
   const wrongKind = (kind: string) => new UsageError(`${locationOf(file).file} is ${kind}: use zootrope check ${file}`);
   if (isHeader(text.trimStart().split('\n', 1)[0]!)) throw wrongKind('a trace');
