@@ -298,6 +298,15 @@ test('a misspelt knob is refused in a line that takes no more room than it needs
   site.close();
 });
 
+test('a text’s figure grows for the row of a session that goes silent', async ({ page }) => {
+  const element = (fault: string) => `<zootrope-figure>ana and bo take /lock, work 5 s. ${fault}</zootrope-figure>`;
+  const site = await open(page, module + element('') + element('2 s: kill ana'));
+  await expect(page.getByRole('figure')).toHaveCount(2);
+  const heights = () => page.locator('zootrope-figure').evaluateAll((all) => all.map((each) => each.clientHeight));
+  await expect.poll(heights).toEqual([440, 496]);
+  site.close();
+});
+
 test('the words of the page stand above the figure where it begins', async ({ page }) => {
   const body = '<zootrope-figure lesson="two-holders" beat="4" words="Our <b> outage."></zootrope-figure>';
   const site = await open(page, module + body);

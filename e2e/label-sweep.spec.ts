@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
 import type { Figure } from '../core/frame/figure/figure.ts';
 import { looks } from '../core/frame/figure/looks.ts';
-import { notesHeight } from '../core/frame/figure/plan-notes.ts';
+import { extraHeight } from '../core/frame/figure/plan-notes.ts';
 import { markupOf, svgContent } from '../core/frame/figure/svg.ts';
 import { checkFigure } from '../core/node/docs/check-figure.ts';
 import { fencesIn } from '../core/node/docs/fences.ts';
@@ -35,7 +35,7 @@ function fenceSample(name: string, { draw, initial }: StaticView): Sample {
 /** Without a `view`, the element lays its timeline out for the exact width. */
 function elementSample(figure: Figure): Sample {
   const markupAt = (width: number): string => {
-    const height = elementPictureHeight + notesHeight(figure, { width });
+    const height = elementPictureHeight + extraHeight(figure, { width });
     return `<svg width="${width}" height="${height}">${svgContent(figure, { width, height, explains: true })}</svg>`;
   };
   return { name: 'element', markupAt };

@@ -1,5 +1,5 @@
 import type { Mark, Span } from '../frame/figure/figure.ts';
-import { requestsIn, isAnswered, isSuccess } from '../facts/calls.ts';
+import { errorIn, requestsIn, isAnswered, isSuccess } from '../facts/calls.ts';
 import { stepsOf, type Step } from '../facts/steps.ts';
 import type { LaneOf, RunView } from '../frame/figure/run.ts';
 import { during, ground, inTurn, type Look, type LookChange, blank } from '../frame/figure/spans.ts';
@@ -142,7 +142,7 @@ export function tries(id: string, name: string, asker: string, address = id): La
     const leftMs = asked.find((step) => markOf(run, step) === 'lost')?.atMs ?? Infinity;
     const calls = attemptsOf(run, address);
     const spans = calls.flatMap((steps, row): Span[] => {
-      const states = inTurn(steps.map((step) => ({ atMs: step.atMs, ...(attemptLooks[markOf(run, step)] ?? blank) })));
+      const states = inTurn(steps.map((step, at) => ({ atMs: step.atMs, ...attemptLookOf(run, step, steps[at + 1]) })));
       const shown = states.filter(({ look }) => look !== 'none');
       return calls.length === 1 ? shown : shown.map((span) => ({ ...span, row, look: 'thin' }));
     });
@@ -154,7 +154,9 @@ export function tries(id: string, name: string, asker: string, address = id): La
         tone: 'harm',
         means: 'nobody waits for it any more',
       }),
-      marks: calls.flatMap((steps) => tryTicks(run, steps, leftMs)),
+      marks: calls.flatMap((steps, row) =>
+        tryTicks(run, steps, leftMs).map((tick) => (calls.length > 1 ? { ...tick, row } : tick)),
+      ),
       counts: 'tries',
     };
   };
@@ -176,9 +178,17 @@ function tryTicks(run: RunView, steps: readonly Step[], leftMs: number): Mark[] 
   });
 }
 
+/** @param next the step that ends this one's state. */
+function attemptLookOf(run: RunView, step: Step, next: Step | undefined): Look {
+  const look = attemptLooks[markOf(run, step)] ?? blank;
+  const timesOut =
+    look.tone === 'calls' && next && (next.event.type.startsWith('xstate.after') || errorIn(next.event) === 'timeout');
+  return timesOut ? { ...look, label: 'waits until it times out', short: 'times out' } : look;
+}
+
 const attemptLooks: Partial<Record<StateMark, Look>> = {
   calls: { look: 'bar', tone: 'calls', label: 'waits for an answer', short: 'calls', says: 'tries' },
-  'backs-off': { look: 'thin', tone: 'waits', says: 'waits to try again' },
+  'backs-off': { look: 'thin', tone: 'waits', short: 'backs off', says: 'waits to try again' },
 };
 
 /** The state changes of a retry layer, grouped by the call that they handle. */

@@ -37,19 +37,23 @@ export function heldBy({ nameOf }: RunView, who: string): Look {
   return { ...ground('holds', `${name}’s`), label: `held by ${name}`, short: name, means: 'held' };
 }
 
+/** The same, once its holder is dead. */
+export function stillHeldBy(name: string): Partial<Look> {
+  return {
+    label: `still held by ${name}`,
+    short: 'still held',
+    isTimed: true,
+    means: 'still held after the crash',
+    says: `still ${name}’s`,
+  };
+}
+
 /** @param tokenOf the fencing number to show on a holding. */
 export function lockSpans(run: RunView, holdings: Holding[], tokenOf?: (of: Holding) => number | undefined): Span[] {
   const held = (holding: Holding) => {
     return { ...heldBy(run, holding.participant), number: tokenOf?.(holding) };
   };
-  const left = (owner: string) => ({
-    label: `still held by ${owner}`,
-    short: 'still held',
-    isTimed: true,
-    means: 'still held after the crash',
-    says: `still ${owner}’s`,
-  });
-  return owned(run, holdings, held, 'nobody’s', left).map((span) =>
+  return owned(run, holdings, held, 'nobody’s', stillHeldBy).map((span) =>
     span.look === 'gap' ? { ...span, label: 'free' } : span,
   );
 }
@@ -115,8 +119,9 @@ interface Countdown {
   endsMs: number;
 }
 
-function seenByServer({ trace, endMs }: RunView, participant: string): Countdown[] {
-  const counts: Countdown[] = [];
+/** @returns the long silences of a participant's sessions. */
+export function seenByServer({ trace, endMs }: RunView, participant: string): (Countdown & { session: string })[] {
+  const counts: (Countdown & { session: string })[] = [];
   /** By session, because a restarted process has a new one. */
   const lasts = new Map<string, Countdown>();
   for (const record of sessionRecordsOf(trace, participant)) {
@@ -125,7 +130,8 @@ function seenByServer({ trace, endMs }: RunView, participant: string): Countdown
     if (last && record.change === 'expired') last.dueMs = record.atMs;
     lasts.delete(record.session);
     if (record.expiresMs === undefined) continue;
-    const next = { fromMs: record.atMs, dueMs: record.expiresMs, endsMs: Math.min(endMs, trace.records.at(-1)!.atMs) };
+    const endsMs = Math.min(endMs, trace.records.at(-1)!.atMs);
+    const next = { fromMs: record.atMs, dueMs: record.expiresMs, endsMs, session: record.session };
     lasts.set(record.session, next);
     counts.push(next);
   }

@@ -2,15 +2,17 @@
 import { breakerOf } from '../facts/breaker.ts';
 import { isAnswered, requestsIn } from '../facts/calls.ts';
 import { joinIntervals } from '../facts/intervals.ts';
+import { type CallOutcome, callOutcomes, throttlesOf } from '../facts/overload.ts';
 import { type Interval, stepsOf } from '../facts/steps.ts';
 import type { Span } from '../frame/figure/figure.ts';
 import type { LaneOf } from '../frame/figure/run.ts';
 import { during, ground, inTurn, isIn, type Look, type LookChange } from '../frame/figure/spans.ts';
 import { formatCount } from '../text/count.ts';
 
-const succeed = ground('holds', 'succeed');
+const succeed = ground('holds', 'succeed', 'OK');
 const fail = ground('waits', 'fail');
 const areRefused = ground('harm', 'are refused without a try', 'refused');
+const areThrottled = ground('harm', 'are throttled', 'throttled');
 const hang: Look = { ...ground('waits', 'get no answer'), look: 'silent' };
 
 /** The calls through a breaker. Their failures are only the cause of what it does. */
@@ -39,6 +41,19 @@ export function callerOutcomes(id: string, name: string, address: string): LaneO
   };
 }
 
+/** The calls of steady callers to a service with a capacity or a rate limit. @param sources the machines that make them. */
+export function loadOutcomes(id: string, name: string, sources: readonly string[]): LaneOf {
+  return ({ trace, endMs }) => {
+    const throttled = new Set(throttlesOf(trace).map(({ call }) => call));
+    const lookOf = ({ id: call, result }: CallOutcome): Look => {
+      if (result !== 'failed') return result === 'answered' ? succeed : hang;
+      return throttled.has(call) ? areThrottled : { ...fail, tone: 'harm' };
+    };
+    const calls = callOutcomes(trace, sources).map((call) => ({ atMs: call.fromMs, ...lookOf(call) }));
+    return { id, name: sources.length === 1 ? `${name}’s calls` : `Calls of ${name}`, spans: spansOf(calls, endMs) };
+  };
+}
+
 /** A lane with more stretches of failures than this would be a barcode, so those close together are merged. */
 const mostStretches = 6;
 /** Calls that began this shortly before the last one may simply not have ended yet. */
@@ -50,12 +65,13 @@ function spansOf(unsorted: readonly LookChange[], endMs: number): Span[] {
   const isHanging = (all.at(-1)?.atMs ?? 0) - (all[ended]?.atMs ?? Infinity) > underWayMs;
   const calls = isHanging ? all : all.slice(0, ended);
   const spans = inTurn(calls);
-  const failing = spans.filter(({ says }) => says === fail.says);
+  const isFailure = ({ says }: Look): boolean => says === fail.says || says === areThrottled.says;
+  const failing = spans.filter(isFailure);
   if (failing.length <= mostStretches) return spans.map((span) => withCount(span, calls, endMs));
   const isMixed = (stretch: Interval) => calls.some(({ atMs, tone }) => tone === 'holds' && isIn([stretch], atMs));
   const mixed = joinIntervals(failing, endMs / mostStretches).filter(isMixed);
   const someFail = ground(failing[0]!.tone, 'some fail');
-  const merged = during(spans, mixed, ({ says }) => (says === fail.says || says === succeed.says) && someFail);
+  const merged = during(spans, mixed, (span) => (isFailure(span) || span.says === succeed.says) && someFail);
   return inTurn(merged.map((span) => ({ ...span, atMs: span.fromMs })));
 }
 
@@ -63,6 +79,7 @@ function spansOf(unsorted: readonly LookChange[], endMs: number): Span[] {
 function withCount(span: Span, calls: readonly LookChange[], endMs: number): Span {
   if (span.tone === 'holds' || span.toMs > endMs) return span;
   const { length } = calls.filter(({ atMs }) => isIn([span], atMs));
+  if (length === 1 && span.says === fail.says) return { ...span, label: '1 fails', means: span.says };
   if (length < 2) return span;
   const count = formatCount(length);
   return { ...span, label: `${count} ${span.says}`, short: span.short && `${count} ${span.short}`, means: span.says };

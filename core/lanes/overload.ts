@@ -97,7 +97,10 @@ export function serviceLoad(address: string, capacity = Infinity): LaneOf {
     );
     const throttled = throttlesOf(run.trace).map(({ atMs }) => ({ fromMs: atMs, toMs: atMs + 200 }));
     const keepsUp = inTurn([{ atMs: 0, ...ground('holds', 'within limits') }]);
-    const queues = during(keepsUp, joinIntervals(queued, blinkMs), ground('waits', 'queues'));
+    const queues = during(keepsUp, joinIntervals(queued, blinkMs), {
+      ...ground('waits', 'queues'),
+      remark: 'it has more calls than it can serve at once',
+    });
     const spans = during(queues, joinIntervals(throttled, blinkMs), ground('harm', 'throttles'));
     const limit = { count: capacity, label: `serves ${counted(capacity, 'calls')} at a time` };
     const [most] = stairs.filter(({ atMs }) => atMs <= run.endMs).sort((a, b) => b.count - a.count);

@@ -41,16 +41,32 @@ test('a lost update is harm', () => {
   ]);
 });
 
-test('a layer that is called again while it is still trying has a row for each call', () => {
+test('a session that survives a silence is alive again', () => {
+  const { lanes } = run('ana takes /a, works 20 s\n2 s: pause ana for 6 s').figure!;
+  expect(lanes.map(({ name }) => name)).toEqual(['Ana', 'Session', 'Lock']);
+  expect(lanes[1]!.spans.map(({ says, fromMs }) => `${Math.round(fromMs / 1000)} s: ${says}`).slice(0, 3)).toEqual([
+    '0 s: alive',
+    '2 s: no heartbeats',
+    '8 s: alive',
+  ]);
+});
+
+test('a layer that is called again while it is still trying has a lane for each call', () => {
   const text = `app calls api, gives up after 2 s, tries 3 times
 api calls the model, gives up after 1 s, tries 3 times
 pause the model for 60 s`;
   const { figure } = run(text);
-  expect(figure!.lanes.map(({ id, rows }) => `${id}: ${rows}`)).toEqual(['app: 1', 'api: 2', 'service: 1']);
+  const calls = figure!.lanes.filter(({ name }) => name === 'Api');
+  expect(calls.map(({ qualifier }) => qualifier)).toEqual(['(call 1)', '(call 2)', '(call 3)']);
+  // Each is abandoned once App's timeout is over.
+  for (const { spans } of calls)
+    expect(spans.find(({ short }) => short === 'abandoned')!.fromMs - spans[0]!.fromMs).toBe(2000);
 });
 
 test('a figure ends with its run, so a healthy leader has no countdown', () => {
   const played = run('ana and bo stand for leader, write the prices every 2 s\n5 s: pause ana for 20 s');
   expect(played.figure!.endMs).toBe(played.run!.endMs);
-  expect(played.figure!.lanes.flatMap(({ wedges }) => wedges)).toHaveLength(1);
+  expect(played.figure!.lanes.filter(({ name }) => name === 'Session').map(({ qualifier }) => qualifier)).toEqual([
+    'of Ana',
+  ]);
 });

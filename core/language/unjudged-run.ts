@@ -1,6 +1,6 @@
 /** Runs and draws a script. Judging is apart, so that a page can show the figure before it has loaded judge/. */
 import { groupBy } from '../collections/group-by.ts';
-import { forReaders } from './build/for-readers.ts';
+import { forReaders } from './build/picture/for-readers.ts';
 import { displayName } from './build/naming.ts';
 import { withShortNames } from './build/short-names.ts';
 import { typedInstant } from './parse/clock.ts';
@@ -89,7 +89,9 @@ export function runUnjudged(
       extended,
       injected,
       idle,
-      ...(drawn && { draw: (judge) => annotated(forReaders(drawFigure(script, drawn, judge)), script, setup) }),
+      ...(drawn && {
+        draw: (judge) => annotated(forReaders(drawFigure(script, drawn, judge), script, drawn), script, setup),
+      }),
       ...(cut && { cut }),
     };
   };
@@ -157,7 +159,13 @@ function drawFigure(
   judge?: typeof harmsOf,
 ): Figure {
   const harms = judge?.(run, setup) ?? [];
-  const spec = { lanes: setup.lanes, bands: setup.bands, words: run.words, harms, naming: setup.naming };
+  const spec = {
+    lanes: setup.pictureLanes ?? setup.lanes,
+    bands: setup.bands,
+    words: run.words,
+    harms,
+    naming: setup.naming,
+  };
   // Any queue drains once the callers stop, which would look like a recovery.
   const fixedMs = settings.showMs ?? (setup.sources && setup.calling ? coversMs : undefined);
   if (fixedMs !== undefined) return figureOf(run.trace, { ...spec, endMs: fixedMs });
@@ -178,7 +186,11 @@ function drawFigure(
     setup.lanes.some((lane) => lane(run)?.spans?.some(({ tone, toMs }) => tone === 'waits' && toMs >= run.endMs));
   // A much later note would squeeze the run into a corner.
   const notedMs = notes.findLast(({ atMs }) => atMs <= 2 * lastMs)?.atMs ?? 0;
-  const endMs = roundedUp(Math.max(lastMs * 1.08, notedMs, isStuck ? Math.max(0, ...faults) + stuckMs : 0));
+  // What goes wrong for good needs room for its label.
+  const lastingMs = Math.max(0, ...whole.bands.flatMap(({ fromMs, toMs }) => (toMs >= whole.endMs - 1 ? fromMs : [])));
+  const endMs = roundedUp(
+    Math.max(lastMs * 1.08, lastingMs * 1.4, notedMs, isStuck ? Math.max(0, ...faults) + stuckMs : 0),
+  );
   // Past the end of a run that was still busy, everybody would seem to stop.
   const knownMs = Math.min(endMs, Math.max(run.endMs, coversMs));
   return { ...figureOf(run.trace, { ...spec, endMs: knownMs }), roundedEndMs: endMs };

@@ -40,6 +40,11 @@ export function byName(a: string, b: string): number {
   return Number(numberA) - Number(numberB);
 }
 
+/** @returns a text in which no line can break inside a name such as `Worker 2` or `Billing A`. */
+export function withUnbrokenNames(text: string): string {
+  return text.replace(/(?<=\p{Lu}\p{L}*) (?=(?:\p{Lu}|\d+)(?:’s|[,:]|$| (?!m?s\b|min\b)))/gu, '\u00a0');
+}
+
 /** How one run refers to its participants and instants. */
 export interface Naming {
   nameOf: (participant: string) => string;

@@ -1,4 +1,4 @@
-import { notesHeight } from '../../core/frame/figure/plan-notes.ts';
+import { extraHeight } from '../../core/frame/figure/plan-notes.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { make } from '../../core/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
@@ -107,9 +107,10 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   });
   const sizes = new ResizeObserver(draw);
   container.replaceChildren(box);
-  if (figure.notes) {
+  const extra = extraHeight(figure, { width: picture.clientWidth || 320 });
+  if (extra > 0) {
     const sheet = new CSSStyleSheet();
-    sheet.replaceSync(`:host { --notes: ${notesHeight(figure, { width: picture.clientWidth || 320 })}px }`);
+    sheet.replaceSync(`:host { --extra: ${extra}px }`);
     // The element resets its sheets for each figure.
     (container.getRootNode() as ShadowRoot).adoptedStyleSheets.push(sheet);
   }

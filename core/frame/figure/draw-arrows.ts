@@ -13,6 +13,7 @@ import {
   type TextAnchor,
 } from './sheet.ts';
 import { groupBy } from '../../collections/group-by.ts';
+import { isLine } from './draw-spans.ts';
 import type { Arrow } from './figure.ts';
 import { smallest, thinPart, type LanePosition } from './plan.ts';
 import type { Box } from './shape.ts';
@@ -43,8 +44,8 @@ function lineOf(sheet: Sheet, arrow: Arrow): Line[] {
   const { sentMs, arrivedMs } = arrow;
   if (!sender || !target || sender === target || sentMs > sheet.nowMs) return [];
   const down = target.y > sender.y ? 1 : -1;
-  const start = edgeOf(sender, sentMs, down);
-  const end = edgeOf(target, arrivedMs ?? sentMs, -down) - down * (arrow.refused ? 7 : 1);
+  const start = edgeOf(sheet, sender, sentMs, down);
+  const end = edgeOf(sheet, target, arrivedMs ?? sentMs, -down) - down * (arrow.refused ? 7 : 1);
   const hasArrived = arrivedMs !== null && arrivedMs <= sheet.nowMs;
   // A lost message is drawn a third of the way.
   const progress = hasArrived ? 1 : arrivedMs === null ? 0.36 : (sheet.nowMs - sentMs) / (arrivedMs - sentMs);
@@ -54,9 +55,9 @@ function lineOf(sheet: Sheet, arrow: Arrow): Line[] {
 }
 
 /** An arrow meets a lane at its bar, or at the thin line of a waiter. */
-function edgeOf({ lane, y, height }: LanePosition, atMs: number, side: number): number {
+function edgeOf(sheet: Sheet, { lane, y, height }: LanePosition, atMs: number, side: number): number {
   const span = lane.spans.findLast(({ fromMs }) => fromMs < atMs) ?? lane.spans.find(({ fromMs }) => fromMs === atMs);
-  const isThin = lane.rows === 1 && (!span || span.look === 'thin' || span.look === 'none' || span.toMs < atMs);
+  const isThin = lane.rows === 1 && (!span || isLine(sheet, span) || span.look === 'none' || span.toMs < atMs);
   return y + height / 2 + (side * height * (isThin ? thinPart : 1)) / 2;
 }
 
@@ -156,8 +157,13 @@ function nameArrow(sheet: Sheet, line: Line, text: string | undefined): boolean 
   const { arrow, to, hasArrived } = line;
   // A lost message goes no further.
   if (!hasArrived && arrow.arrivedMs !== null) return false;
-  const wording = { size: sheet.plan.isWide && !sheet.room.explains ? 16 : 14, look: labelLookOf(arrow) };
-  const writeOn = (side: 1 | -1) => write(sheet, [text], spotsBeside(line, side, 12), wording) !== undefined;
+  const { explains } = sheet.room;
+  const { left, right } = sheet.plan.axis;
+  // Further left, it would stand among the names.
+  const within = explains ? { x: left, y: 0, width: right - left, height: sheet.room.height } : undefined;
+  const wording = { size: explains ? smallest : sheet.plan.isWide ? 16 : 14, look: labelLookOf(arrow), within };
+  const writeOn = (side: 1 | -1) =>
+    write(sheet, [text], spotsBeside(line, side, explains ? 7 : 12), wording) !== undefined;
   line.isLabelled = writeOn(1) || (arrow.refused === true && writeOnTarget(sheet, arrow, to[0])) || writeOn(-1);
   return line.isLabelled;
 }

@@ -50,7 +50,11 @@ interface BandLabel {
 /** A band is the point of its figure, so one of each kind is named even where that takes crossing lines. */
 export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
   const labels = bands.flatMap((band) => labelOf(sheet, band, endMs) ?? []);
-  const named = labels.filter((label) => writeInClear(sheet, label, bands));
+  const named = labels.filter((label) => {
+    const written = writeInClear(sheet, label, bands);
+    if (written && sheet.room.explains) pointAt(sheet, written, label);
+    return written;
+  });
   const crowded = labels.filter((label) => !named.includes(label));
   for (const label of crowded.sort((a, b) => Number(b.isHarm) - Number(a.isHarm) || b.box.width - a.box.width)) {
     const isExplained = named.some(({ band, isHarm }) => band.label === label.band.label && isHarm === label.isHarm);
@@ -63,6 +67,17 @@ export function nameBands(sheet: Sheet, { bands, endMs }: Figure): void {
     const draw = (canvas: Canvas, box: Box) => rect(canvas, look, box);
     mention(sheet, { look, text: label.texts[0]!, means, atMs, isLabelled: named.includes(label), draw });
   }
+}
+
+/** A label beside its band would seem to be about the time at which it stands. */
+function pointAt(sheet: Sheet, text: Box, { box, isHarm, band }: BandLabel): void {
+  if (touch(text, box)) return;
+  const y = text.y + text.height / 2;
+  const start = text.x > box.x ? text.x - 3 : text.x + text.width + 3;
+  const look = isHarm ? 'harm' : (band.tone ?? 'waits');
+  const middle = box.x + box.width / 2;
+  line(sheet, `line ${look}`, [start, y], [middle, y]);
+  rect(sheet, `fill ${look}`, { x: middle - 3, y: y - 3, width: 6, height: 6 }, 3);
 }
 
 function labelOf(sheet: Sheet, band: Band, endMs: number): BandLabel | undefined {

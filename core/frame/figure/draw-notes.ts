@@ -1,19 +1,45 @@
 import type { Figure } from './figure.ts';
-import { noteRows, noteSizes } from './plan-notes.ts';
-import { line, placeText, rect, x, type Sheet } from './sheet.ts';
+import { noteRows, noteSizes, type PlannedNote } from './plan-notes.ts';
+import { pinned } from './shape.ts';
+import { type Canvas, line, placeText, rect, x, type Sheet } from './sheet.ts';
 
-/** Each note is a flag on a pole at its time. One that is later than the axis has no pole. */
+const { size, lineHeight, padding, gap } = noteSizes;
+
+/** Each note has a line to its time. One that is later than the axis has none. */
 export function drawFigureNotes(sheet: Sheet, figure: Figure): void {
-  const { size, lineHeight, padding } = noteSizes;
-  for (const { atMs, lines, top, bottom, width } of noteRows(figure, sheet.room)) {
-    if (Math.min(atMs, figure.endMs) > sheet.nowMs) continue;
-    const at = x(sheet, atMs);
-    const box = { x: Math.min(at, sheet.room.width - width), y: top, width, height: bottom - top - padding };
-    if (atMs <= figure.endMs) line(sheet, 'dashed calls', [at, bottom - padding], [at, sheet.plan.bottom]);
-    rect(sheet, 'backdrop', box);
-    rect(sheet, 'band calls', box, 3);
-    for (const [i, words] of lines.entries())
-      placeText(sheet, 'ink', words, size, [box.x + 1.5 * padding, top + (i + 1) * lineHeight]);
-    sheet.taken.push(box);
+  const boxes: Canvas = { shapes: [] };
+  for (const { notes, foot, bottom } of noteRows(figure, sheet.room)) {
+    const lefts = leftsOf(sheet, notes);
+    for (const [index, { atMs, lines, width, height }] of notes.entries()) {
+      if (Math.min(atMs, figure.endMs) > sheet.nowMs) continue;
+      const box = { x: lefts[index]!, y: foot - height, width, height };
+      const at = x(sheet, atMs);
+      if (atMs <= figure.endMs) {
+        const start = Math.min(Math.max(at, box.x + padding), box.x + width - padding);
+        line(sheet, 'line thinly calls', [start, foot], [at, bottom - 4]);
+        line(sheet, 'dashed thinly calls', [at, bottom - 4], [at, sheet.plan.bottom]);
+      }
+      rect(boxes, 'hollow calls', box, 5);
+      for (const [row, words] of lines.entries())
+        placeText(boxes, 'ink', words, size, [box.x + padding, box.y + (row + 1) * lineHeight + 1.5]);
+      sheet.taken.push(box);
+    }
   }
+  sheet.shapes.push(...pinned(boxes.shapes));
+}
+
+/** @returns where the notes of a row begin: each as close to its time as its neighbours and the edges allow. */
+function leftsOf(sheet: Sheet, notes: readonly PlannedNote[]): number[] {
+  let free = 1;
+  const lefts = notes.map(({ atMs, width }) => {
+    const left = Math.max(free, x(sheet, atMs) - width / 2);
+    free = left + width + gap;
+    return left;
+  });
+  let end = sheet.room.width - 1;
+  for (let index = notes.length - 1; index >= 0; index--) {
+    lefts[index] = Math.max(0, Math.min(lefts[index]!, end - notes[index]!.width));
+    end = lefts[index]! - gap;
+  }
+  return lefts;
 }

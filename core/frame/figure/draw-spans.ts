@@ -17,10 +17,15 @@ export function drawSpans(sheet: Sheet, place: LanePosition): void {
   }
 }
 
+/** A figure that explains itself draws a thin span as a bar, which can carry its label. */
+export function isLine({ room }: Sheet, { look }: Span): boolean {
+  return look === 'thin' && !room.explains;
+}
+
 /** @returns a span's box in its lane, up to the current instant and without torn edges. */
 export function boxOf(sheet: Sheet, { y, height }: LanePosition, span: Span): Box {
   const [left, right] = [x(sheet, span.fromMs), x(sheet, Math.min(span.toMs, sheet.nowMs))];
-  const thin = span.look === 'thin' ? Math.max(3, height * thinPart) : height;
+  const thin = isLine(sheet, span) ? Math.max(3, height * thinPart) : height;
   const { from, to } = tearsOf(span, right - left);
   const width = Math.max(right - left - from - to, span.isTimed ? 3 : 0);
   return { x: left + from, y: y + (height - thin) / 2, width, height: thin };
@@ -63,6 +68,8 @@ export function drawSpan(sheet: Canvas, span: Span, box: Box, isLight = false, r
   const tone = toneOf(span);
   const inner = { x: box.x + 0.75, y: box.y + 0.75, width: box.width - 1.5, height: box.height - 1.5 };
   if (look === 'ground') return rect(sheet, tone === 'done' ? 'paper' : `ground ${tone}`, inner, radius);
+  // Among labelled bars, amber is kept for what may go wrong.
+  if (look === 'thin' && isLight) return rect(sheet, `ground ${tone === 'waits' ? 'done' : tone}`, inner, radius);
   if (look === 'gap') return rect(sheet, `${span.isTimed ? 'hollow under ' : ''}dashed ${tone}`, inner, radius);
   if (isLight && (look === 'bar' || look === 'ghost'))
     return rect(sheet, `${wrong ? 'dashed' : 'line'} light ${tone}`, inner, radius);

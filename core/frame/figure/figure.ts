@@ -31,6 +31,10 @@ export type Tone = 'holds' | 'waits' | 'doubtful' | 'calls' | 'done' | 'harm';
 export interface Lane extends Heading {
   /** `lock`, `ana`, `report`. */
   id: string;
+  /** Tells an extra lane from others of its name: `of Ana`, for a session. */
+  qualifier?: string;
+  /** They go with its name, if the figure explains itself and has room: `works 15 s`. */
+  settings?: string[];
   /** With more than one, the lane is a stack with a thin row per member. */
   rows: number;
   spans: Span[];

@@ -1,4 +1,5 @@
 import type { Figure } from './figure.ts';
+import { headingAbove } from './heading.ts';
 import { explainedShapes, legendFor } from './layout.ts';
 import type { StyleRule } from './looks.ts';
 import { painted, paintOf, type Theme } from './paint.ts';
@@ -26,6 +27,8 @@ export interface PageDrawing {
 
 export interface InPageOptions {
   title: string;
+  /** Drawn above a file. A page has a caption instead. */
+  heading?: string | undefined;
   /** Fixes the theme, for renderers without `light-dark()`, such as some programs that make a PDF. */
   theme?: Theme | undefined;
 }
@@ -68,7 +71,14 @@ export function svgInPage(drawing: PageDrawing, size: DrawingSize, { title, them
 }
 
 /** Draws the root of an SVG file. */
-export function svgFile(drawing: PageDrawing, { title, theme }: InPageOptions): Element {
+export function svgFile(untitled: PageDrawing, { title, heading, theme }: InPageOptions): Element {
+  const { view } = untitled;
+  const above = headingAbove(heading, view.x, view.y, view.width);
+  const drawing = {
+    ...untitled,
+    view: { ...view, y: view.y - above.height, height: view.height + above.height },
+    shapes: [...above.shapes, ...untitled.shapes],
+  };
   const { width, height } = withMargin(drawing.view);
   const properties = { xmlns: 'http://www.w3.org/2000/svg', role: 'img', width, height };
   return svgElement(drawing, theme, `color-scheme:${theme ?? 'light dark'}`, properties, labelsOf(drawing, title));

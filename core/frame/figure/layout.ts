@@ -5,9 +5,9 @@ import { drawBands, nameBands } from './draw-bands.ts';
 import { drawFaults, nameFaults, nameNotes } from './draw-faults.ts';
 import { drawMarks, nameMarks } from './draw-marks.ts';
 import { drawStairs, drawWedges, nameStairs, nameWedges } from './draw-counts.ts';
-import { drawHead } from './draw-head.ts';
+import { drawHead, drawSettings } from './draw-head.ts';
 import { drawAhead, drawGrip, drawNow } from './draw-now.ts';
-import { drawSpans } from './draw-spans.ts';
+import { drawSpans, isLine } from './draw-spans.ts';
 import type { Figure, Lane } from './figure.ts';
 import { drawLegend, type Legend, legendHeight, legendOf, withHeight } from './legend.ts';
 import { nameLeftOverSpans, nameSpans } from './name-spans.ts';
@@ -95,7 +95,7 @@ export function sheetOf(figure: Figure, room: Room): Sheet {
   if (room.isCard) return sheet;
   for (const place of places) drawFaults(sheet, place, figure);
   drawNow(sheet);
-  for (const place of places) drawHead(sheet, place);
+  const heads = places.map((place) => drawHead(sheet, place));
   drawGrip(sheet);
   // Each label takes room from those that follow it.
   for (const place of places) for (const name of [nameFaults, nameNotes]) name(sheet, place, figure);
@@ -107,6 +107,7 @@ export function sheetOf(figure: Figure, room: Room): Sheet {
   for (const place of places) nameWedges(sheet, place);
   nameLeftOverSpans(sheet, spanLabels);
   if (room.explains) explainArrows(sheet, arrows);
+  for (const head of heads) if (head) drawSettings(sheet, head);
   return sheet;
 }
 
@@ -119,7 +120,7 @@ function hideAnswer(lane: Lane, { asks }: Room): Lane {
 function drawAxis(sheet: Sheet, { startedAtMs, clockMs }: Figure): void {
   const { axis, places, top, bottom } = sheet.plan;
   for (const { lane, y, height } of places)
-    if (lane.rows === 1 && lane.spans.some(({ look }) => look === 'none' || look === 'thin'))
+    if (lane.rows === 1 && lane.spans.some((span) => span.look === 'none' || isLine(sheet, span)))
       line(sheet, 'hair', [axis.left, y + height / 2], [axis.right, y + height / 2]);
   if (sheet.room.isCard) return;
   const size = smallest;
@@ -127,7 +128,10 @@ function drawAxis(sheet: Sheet, { startedAtMs, clockMs }: Figure): void {
   const zone = startedAtMs === undefined ? '' : ' UTC';
   const widest = textWidth(`${tickText(axis.toMs, axis)}${zone}`, size);
   // A label at the edge moves inwards by half its width, which is more for a time of day.
-  const ticks = ticksOf(axis, widest + (sheet.plan.isWide ? 50 : clockMs === undefined ? 20 : widest * 0.65));
+  const ticks = ticksOf(
+    axis,
+    widest + (sheet.plan.isWide && !sheet.room.explains ? 50 : clockMs === undefined ? 20 : widest * 0.65),
+  );
   for (const atMs of ticks) {
     const at = x(sheet, atMs);
     line(sheet, 'hair', [at, top], [at, bottom]);

@@ -1,9 +1,10 @@
 /** Labels the spans of a lane: on the bar if there is room, else beside it, else in the legend. */
 import { groupBy } from '../../collections/group-by.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
-import { boxOf, drawSpan, isSpeck, rowLookOf, toneOf } from './draw-spans.ts';
+import { boxOf, drawSpan, isLine, isSpeck, rowLookOf, toneOf } from './draw-spans.ts';
 import type { Figure, Lane, Span } from './figure.ts';
 import { type LanePosition, labelSize, smallest } from './plan.ts';
+import { writeInOneOrTwoLines } from './two-lines.ts';
 import { type Box, textWidth, touch } from './shape.ts';
 import {
   drawNumber,
@@ -73,6 +74,7 @@ function stretchesOf(sheet: Sheet, { spans }: Lane): Span[] {
       (last.look === span.look || span.wrong) &&
       last.wrong === span.wrong &&
       last.number === span.number &&
+      last.shortest === span.shortest &&
       (last.tone === span.tone || (span.look === 'bar' && lookOnSpan(last) === lookOnSpan(span))) &&
       wordsOf(sheet, last) === wordsOf(sheet, span);
     if (isSame) last.toMs = span.toMs;
@@ -83,19 +85,17 @@ function stretchesOf(sheet: Sheet, { spans }: Lane): Span[] {
 
 function textsOf({ fromMs, toMs, look, tone, isTimed, remark, short }: Span, words: string, isOver: boolean): string[] {
   if (words === '') return [];
-  const isLongWait = look === 'thin' && tone === 'waits' && words.startsWith('waits') && toMs - fromMs >= timedFromMs;
   const length = formatRoughDuration(toMs - fromMs);
-  const withLength = (text: string): string => {
-    if (!isOver || !(look === 'thin' ? isLongWait : isTimed)) return text;
-    return text.startsWith('waits') ? text.replace('waits', `waits ${length}`) : `${text} for ${length}`;
-  };
-  const timed = [words, short ?? words].map(withLength);
+  const isLongWait = tone === 'waits' && toMs - fromMs >= timedFromMs;
+  // A wait's words often have a “for” of their own.
+  const ending = look === 'thin' ? isLongWait && ` (${length})` : isTimed && ` for ${length}`;
+  const timed = [words, short ?? words].map((text) => (isOver && ending ? text + ending : text));
   return [...new Set([...(remark ? [`${timed[0]}: ${remark}`] : []), ...timed, words, short || words])];
 }
 
 function writeOnSpan(sheet: Sheet, { place, span, box }: SpanLabel, texts: readonly string[]): boolean {
   const size = labelSize(sheet, place);
-  if (span.look === 'thin') {
+  if (isLine(sheet, span)) {
     const within = { ...box, y: place.y - 2 * size, height: box.y - place.y + 2 * size };
     // Just above the line, or else above the ticks on it.
     const spots = [box.y - 5, place.y - 5].flatMap((base) =>
@@ -111,13 +111,13 @@ function writeOnSpan(sheet: Sheet, { place, span, box }: SpanLabel, texts: reado
   const spots = lefts.map((left): TextAnchor => [left, box.y + box.height / 2 + size * 0.36]);
   const isLight = sheet.room.explains && (span.look === 'bar' || span.look === 'ghost');
   const isHatched = span.wrong || span.look === 'hatched' || span.look === 'ghost' || span.look === 'silent';
-  const look = isLight && !span.wrong ? 'ink' : lookOnSpan(span);
+  const look = (isLight && !span.wrong) || span.look === 'thin' ? 'ink' : lookOnSpan(span);
   const style = { size, look, within, isOnBar: true, isBacked: isHatched && !isLight };
   // Among many arrows, a bar's label covers some of them.
   const filled = span.look === 'bar' && !span.wrong ? `fill ${toneOf(span)}` : 'backdrop';
   const backing = isLight ? `light ${toneOf(span)}` : filled;
   const text =
-    write(sheet, texts, spots, style) ??
+    writeInOneOrTwoLines(sheet, texts, spots, style) ??
     (span.look === 'ground' ? undefined : write(sheet, texts, spots, { ...style, isName: true, backing }));
   const after = text ? text.x + text.width + 16 : box.x + 14;
   if (span.number !== undefined) drawNumber(sheet, span.number, [[after, box.y + box.height / 2]], [], box);
@@ -158,8 +158,7 @@ export function nameLeftOverSpans(sheet: Sheet, labels: readonly SpanLabel[]): v
         means: span.means ?? words,
         atMs: span.fromMs,
         isLabelled: isWritten,
-        draw: (canvas, box) =>
-          drawSpan(canvas, span, span.look === 'thin' ? { ...box, y: box.y + 3, height: 6 } : box, true),
+        draw: (canvas, box) => drawSpan(canvas, span, box, true),
       });
   }
 }

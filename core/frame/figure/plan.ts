@@ -72,7 +72,7 @@ export function planOf(figure: Figure, room: Room): FigureGeometry {
   const hasLongName = figure.keepsNames && lanes.some(({ name }) => textWidth(name, 17, true) > width * 0.3);
   const isWide = !isCard && width >= wideFrom && !hasLongName;
   const nameSize = width >= 700 ? 17 : isWide ? 15 : 14;
-  const left = isWide ? columnOf(lanes, nameSize, showsNow, width) : isCard ? 0 : 1;
+  const left = isWide ? columnOf(lanes, nameSize, room) : isCard ? 0 : 1;
   const hasPill = showsNow || room.grip !== undefined;
   const bottom = height - (isCard ? 1 : 22);
   const nameRoom = isWide || isCard ? 0 : nameSize + 6;
@@ -102,9 +102,10 @@ function gridPlaces(lanes: readonly Lane[], height: number, nameRoom: number, is
 }
 
 /** @returns the width of the names and of any text that may appear under them. */
-function columnOf(lanes: readonly Lane[], size: number, showsNow: boolean, width: number): number {
-  const widths = lanes.flatMap(({ name, spans, counts, rows }) => [
+function columnOf(lanes: readonly Lane[], size: number, { width, showsNow, explains }: Room): number {
+  const widths = lanes.flatMap(({ name, qualifier = '', settings = [], spans, counts, rows }) => [
     textWidth(name, size, true),
+    ...[qualifier, ...(explains ? settings : [])].map((text) => textWidth(text, smallest) - 6),
     ...(showsNow && rows === 1 ? spans.map(({ says }) => textWidth(says, 14)) : []),
     ...(counts ? [textWidth(`000 ${counts}`, 14)] : []),
   ]);
@@ -148,9 +149,9 @@ function placesOf(
   const counters = lanes.filter(isOnlyCount).length;
   const gaps = lanes.length - 1 + 0.5;
   const freeWith = (bar: number) => bottom - top - extra - (lanes.length - stacks - counters) * bar;
-  const air = nameRoom > 0 ? (explains ? 0.6 : 0.35) : isCard ? 0.6 : 1.2;
+  const air = explains ? (nameRoom > 0 ? 0.5 : 0.85) : nameRoom > 0 ? 0.35 : isCard ? 0.6 : 1.2;
   const bars = [36, 30, 26, 22, explains ? leastLabelledBar : 18, 15, 12, 9, 6].filter(
-    (size) => size <= (isCard ? 18 : explains ? 30 : 36),
+    (size) => size <= (isCard ? 18 : 36),
   );
   // A stack has many rows: it is worth several bars.
   const fits = (size: number, gap: number) => freeWith(size) >= (gaps * gap + 4 * stacks) * size;
@@ -178,7 +179,7 @@ function placesOf(
 const leastLabelledBar = 17;
 /** A line of text and the space under it. */
 const wordsRoom = 23;
-export const faultHeight = 22;
+export const faultHeight = 23;
 
 /** Labels of stored values go on the span, not above it. */
 function hasWordsAbove({ spans, notes = [], faults, rows }: Lane): boolean {

@@ -1,8 +1,10 @@
 /** Clients that take several locks, and may wait for each other. */
 import { faultIntervals } from '../../facts/faults.ts';
 import type { Holding } from '../../facts/holdings.ts';
-import { stepsOf } from '../../facts/steps.ts';
-import type { RunView } from '../../frame/figure/run.ts';
+import { intersect } from '../../facts/intervals.ts';
+import { type Interval, stepsOf } from '../../facts/steps.ts';
+import type { Band } from '../../frame/figure/figure.ts';
+import type { BandOf, RunView } from '../../frame/figure/run.ts';
 import { lockPaths, type Participant } from './participants.ts';
 import type { Setup } from './setup.ts';
 import { lockAddress, programAddress, type Locks } from './steps.ts';
@@ -46,6 +48,42 @@ export function deadlocksIn(
     return [{ atMs: Math.max(...ring.map(({ sinceMs }) => sinceMs)), says }];
   }
   return [];
+}
+
+/** @returns when a client waits for which lock, in order. */
+export function lockWaitsOf({ trace, endMs }: RunView, who: string, locks: Locks): (Interval & { path: string })[] {
+  const steps = stepsOf(trace, programAddress(who));
+  return steps.flatMap(({ atMs, seq, effects }) => {
+    const asked = effects.find(({ type }) => type === 'acquire')?.['to'];
+    const path = locks.paths.find((own) => lockAddress(who, own, locks) === asked);
+    if (path === undefined) return [];
+    const end = steps.find((step) => step.seq > seq && (step.from !== step.to || step.effects.length > 0));
+    const deathMs = faultIntervals(trace, 'kill', who).find(({ fromMs }) => fromMs > atMs)?.fromMs;
+    return { path, fromMs: atMs, toMs: Math.min(end?.atMs ?? endMs, deathMs ?? endMs) };
+  });
+}
+
+/** A band wherever two clients each wait for a lock that the other holds, even if one of them later gives up. */
+export function deadlockBands(names: readonly string[], locks: Locks, holdingsAt: HoldingsAt): BandOf {
+  return (_lanes, harms, run) => {
+    const waits = new Map(names.map((who) => [who, lockWaitsOf(run, who, locks)]));
+    const holdings = new Map(locks.paths.map((path) => [path, holdingsAt(run, path)]));
+    const blocked = (who: string, by: string): Interval[] =>
+      waits.get(who)!.flatMap((wait) =>
+        intersect(
+          [wait],
+          holdings.get(wait.path)!.filter(({ participant }) => participant === by),
+        ),
+      );
+    const isHarm = harms.some(({ kind }) => kind === 'deadlock');
+    const pairs = names.flatMap((who, at) => names.slice(at + 1).map((other): Band['between'] => [who, other]));
+    return pairs.flatMap((between) =>
+      intersect(blocked(...between), blocked(between[1], between[0])).map(({ fromMs, toMs }): Band => {
+        const harm = isHarm && toMs >= run.endMs && { harmsFromMs: fromMs };
+        return { between, fromMs, toMs, label: 'deadlock', ...harm };
+      }),
+    );
+  };
 }
 
 /**

@@ -1,5 +1,7 @@
 import { storeLanes } from './naming.ts';
 import type { LaneOf, RunView } from '../../frame/figure/run.ts';
+import { isIn } from '../../frame/figure/spans.ts';
+import { formatList } from '../../text/sentence.ts';
 import { holdingsOf, type Holding } from '../../facts/holdings.ts';
 import { joinIntervals } from '../../facts/intervals.ts';
 import { effectsIn, stepsOf } from '../../facts/steps.ts';
@@ -8,13 +10,14 @@ import { lockMachine } from '../../machines/lock/lock.ts';
 import { sessionActor } from '../../cast/session.ts';
 import { kazooLockOf } from '../../cast/kazoo.ts';
 import { bothHold } from '../../lanes/bands.ts';
-import { beliefs } from '../../lanes/beliefs.ts';
+import { beliefs, beliefsUntilGivingUp } from '../../lanes/beliefs.ts';
 import { inLine, waitingLine } from '../../lanes/line.ts';
 import { lock, lockSpans } from '../../lanes/lock.ts';
+import { semaphore } from '../../lanes/semaphore.ts';
 import { stopAt } from '../../lanes/states.ts';
 import { stored } from '../../lanes/stored.ts';
 import { total } from '../../lanes/total.ts';
-import { crossingMs, deadlocksIn, whyNoDeadlock, type HoldingsAt } from './deadlocks.ts';
+import { crossingMs, deadlockBands, deadlocksIn, lockWaitsOf, whyNoDeadlock, type HoldingsAt } from './deadlocks.ts';
 import {
   exceedsKazoo,
   findAction,
@@ -136,7 +139,13 @@ function lockFigure(participants: Participants, permits: number): Lanes {
   if (names.length > maxLanes)
     return { lanes: [total('zookeeper', 'ZooKeeper', 'requests', 'submit'), waitingLine('workers', 'The line')] };
   if (permits > 1)
-    return { lanes: [...names.map((name) => permitLane(name, permits)), ...storeLanes(participants, stored)] };
+    return {
+      lanes: [
+        semaphore(lockPaths(participants.clients)[0]!, permits),
+        ...names.map((name) => permitLane(name, permits)),
+        ...storeLanes(participants, stored),
+      ],
+    };
   return {
     lanes: [lock('The lock'), ...names.map(inLine), ...storeLanes(participants, stored)],
     bands: [bothHold(names, 'both think they hold the lock', 'both claim it')],
@@ -166,23 +175,35 @@ function stepFigure(participants: Participants, locks: Locks, holdingsAt: Holdin
   return {
     lanes: [
       ...paths.map(lockLane),
-      ...participants.names.map((name) => withAwaitedPaths(clientLane(name), name, locks)),
+      ...participants.names.map((name) => withPaths(clientLane(name), name, locks, holdingsAt)),
       ...storeLanes(participants, stored),
     ],
+    bands: paths.length > 1 ? [deadlockBands(participants.names, locks, holdingsAt)] : [],
   };
 }
 
-/** Says which lock a client waits for, which is what a deadlock turns on. */
-function withAwaitedPaths(lane: LaneOf, name: string, locks: Locks): LaneOf {
+/** Says which locks a client has and which it waits for, which is what a deadlock turns on. */
+function withPaths(lane: LaneOf, name: string, locks: Locks, holdingsAt: HoldingsAt): LaneOf {
   return (run) => {
     const read = lane(run);
-    const asked = effectsIn(stepsOf(run.trace, programAddress(name)), 'acquire');
+    const waits = lockWaitsOf(run, name, locks);
+    const holdings = locks.paths.flatMap((path) =>
+      holdingsAt(run, path)
+        .filter(({ participant }) => participant === name)
+        .map((holding) => ({ ...holding, path })),
+    );
     const spans = read?.spans?.map((span) => {
-      const request = asked.findLast(({ atMs }) => atMs <= span.fromMs);
-      const path = locks.paths.find((own) => lockAddress(name, own, locks) === request?.effect['to']);
-      return path && span.look === 'thin' && span.tone === 'waits' ? { ...span, label: `waits for ${path}` } : span;
+      const awaited =
+        span.look === 'thin' && span.tone === 'waits' && waits.findLast(({ fromMs }) => fromMs <= span.fromMs);
+      if (awaited) return { ...span, label: `waits for ${awaited.path}` };
+      const held = holdings.filter((holding) => isIn([holding], span.fromMs)).map(({ path }) => path);
+      const isPlain = span.look === 'bar' && !span.wrong && held.length > 0;
+      return isPlain ? { ...span, label: `works with ${formatList(held)}`, short: 'works' } : span;
     });
-    return read && { ...read, spans };
+    const gaveUp = locks.paths.flatMap((path) =>
+      effectsIn(stepsOf(run.trace, lockAddress(name, path, locks)), 'failed'),
+    );
+    return read && { ...read, spans, marks: [...(read.marks ?? []), ...gaveUp.map(stopAt)] };
   };
 }
 
@@ -190,10 +211,6 @@ function withAwaitedPaths(lane: LaneOf, name: string, locks: Locks): LaneOf {
 function permitLane(who: string, permits: number): LaneOf {
   const holdings = ({ trace, endMs }: RunView) => holdingsOf(trace, endMs, { permits });
   const says = 'still thinks it has a permit';
-  const lane = beliefs(who, { machine: 'lock', holdings, says, lapse: says, role: 'holds a permit' });
-  return (run) => {
-    const read = lane(run);
-    const gaveUp = effectsIn(stepsOf(run.trace, `${who}/lock`), 'failed').map(stopAt);
-    return read && { ...read, marks: [...(read.marks ?? []), ...gaveUp] };
-  };
+  const words = { says, lapse: says, role: 'holds a permit', waiting: 'waits for a permit' };
+  return beliefsUntilGivingUp(who, { machine: 'lock', holdings, ...words });
 }

@@ -3,6 +3,7 @@ import type { LaneOf } from '../../frame/figure/run.ts';
 import type { Actors } from '../../kernel/actor.ts';
 import { breaker, countsOfBreaker } from '../../lanes/breaker.ts';
 import { service } from '../../lanes/calls.ts';
+import { loadOutcomes } from '../../lanes/outcomes.ts';
 import { callRows, serviceLoad } from '../../lanes/overload.ts';
 import { rateLimitLayer, workerQueue } from '../../machines/stack/layers.ts';
 import { stack, type Layer } from '../../machines/stack/stack.ts';
@@ -42,7 +43,7 @@ export function overloadSetup(participants: Participants): BuiltSetup {
     roles: new Map(participants.names.map((name, at) => [name, at === 0 ? 'users' : `caller-${at + 1}`])),
     sources: firstCallers(clients).map((caller) => sourceOf(caller, participants)),
     actors: { ...callStacks(participants, starts, untilMs), ...actors },
-    lanes: lanesOf(participants, target),
+    ...lanesOf(participants, target),
     ...(findInAny(clients, 'take') && { restMs: sessionOptions(settings).timeoutMs }),
   }));
 }
@@ -111,23 +112,41 @@ export function withQuota(layer: Layer, resources: readonly Participant[]): Laye
   });
 }
 
-function lanesOf(participants: Participants, target: string): LaneOf[] {
+function lanesOf(participants: Participants, target: string): Pick<BuiltSetup, 'lanes' | 'pictureLanes'> {
   const { clients, resources } = participants;
   const callers = firstCallers(clients);
   const rules = breakerRules(allActions(resources));
   const limitMs = findAction(callChain(clients).at(-1)!.actions, 'giveUp')?.ms ?? 0;
-  const [noun, another] = new Set(callers.map(({ name }) => name.replace(/-\d+$/, 's')));
-  const crowd = !another && callers[0]!.isCrowd ? (participants.naming.spellingOf(noun!) ?? noun) : 'callers';
-  const only = callers.length === 1 ? callers[0]!.name : undefined;
-  const sources = callers.map((caller) => sourceOf(caller, participants));
-  return [
-    callRows(
-      only ?? 'all/callers',
-      only ? displayName(only, participants.naming) : `${callers.length} ${crowd}`,
-      sources,
-    ),
+  const called = [
     ...(rules ? [breaker('The breaker', (found) => countsOfBreaker(found, rules), limitMs)] : []),
     service(displayName(target, participants.naming), 'service', limitMs),
     serviceLoad(queueAddress, findInAny(resources, 'serve')?.count),
   ];
+  // A row for each call of a steady stream would only draw a slope.
+  const steady = callers.filter((caller) => callGapMs(caller, resources) !== undefined);
+  const burst = callers.filter((caller) => !steady.includes(caller));
+  const groups = [
+    ...(burst.length > 0 ? [groupLane(callRows, burst, participants, 'all/callers')] : []),
+    ...(steady.length > 0 ? [groupLane(loadOutcomes, steady, participants, 'all/steady')] : []),
+  ];
+  return {
+    lanes: [groupLane(callRows, callers, participants, 'all/callers'), ...called],
+    pictureLanes: [...groups, ...called],
+  };
+}
+
+/** @param id of the lane, unless there is only one caller. */
+function groupLane(
+  lane: typeof callRows,
+  callers: readonly Participant[],
+  participants: Participants,
+  id: string,
+): LaneOf {
+  const { naming } = participants;
+  const sources = callers.map((caller) => sourceOf(caller, participants));
+  const { name, isCrowd } = callers[0]!;
+  if (callers.length === 1) return lane(name, displayName(name, naming), sources);
+  const [noun, another] = new Set(callers.map((caller) => caller.name.replace(/-\d+$/, 's')));
+  const crowd = !another && isCrowd ? (naming.spellingOf(noun!) ?? noun) : 'callers';
+  return lane(id, `${callers.length} ${crowd}`, sources);
 }

@@ -13,8 +13,8 @@ import {
   type ServiceFault,
 } from '../../cast/services.ts';
 import { bothHold } from '../../lanes/bands.ts';
-import { beliefs, leading, type BeliefSubject } from '../../lanes/beliefs.ts';
-import { heldBy } from '../../lanes/lock.ts';
+import { beliefsUntilGivingUp, leading, type BeliefSubject } from '../../lanes/beliefs.ts';
+import { heldBy, stillHeldBy } from '../../lanes/lock.ts';
 import { stored } from '../../lanes/stored.ts';
 import { programActor, programAddress, programSetup, resourceActor } from './steps.ts';
 import { limits } from '../parse/limits.ts';
@@ -24,10 +24,10 @@ import type { Span } from '../../frame/figure/figure.ts';
 import type { LaneOf } from '../../frame/figure/run.ts';
 import { faultIntervals, faultRecordsOf } from '../../facts/faults.ts';
 import { effectsIn, stepsOf } from '../../facts/steps.ts';
-import { stopsAt } from '../../lanes/states.ts';
+import { stopAt } from '../../lanes/states.ts';
 import { leasesOf } from '../../facts/holdings.ts';
 import { fencingNumbersOf } from '../../facts/fencing-numbers.ts';
-import { during, blank } from '../../frame/figure/spans.ts';
+import { during, blank, isIn } from '../../frame/figure/spans.ts';
 import {
   findAction,
   lockPaths,
@@ -55,7 +55,7 @@ export function serviceSetup(participants: Participants): BuiltSetup {
     machine: 'lock',
     holdings: ({ trace }) => leasesOf(trace),
     ...(isElection
-      ? { says: leading.says, role: leading.role, lapse: leading.lapse }
+      ? { says: leading.says, role: leading.role, lapse: leading.lapse, waiting: 'waits to be elected' }
       : { says: 'still acts as holder', role: 'holds the lock' }),
   };
   const lapseMs = 2 * (rules.termMs ?? 10_000);
@@ -75,7 +75,11 @@ export function serviceSetup(participants: Participants): BuiltSetup {
     ...(id && { check: (script) => checkServiceSupport(script, id) }),
     actors: { ...lockService(serviceAddress, rules), ...mergeActors(holders), ...resourceActor(participants) },
     starts: startTimes(clients, isElection ? 1600 : undefined),
-    lanes: [serviceLane(title), ...names.map((name) => beliefs(name, subject)), ...storeLanes(participants, stored)],
+    lanes: [
+      serviceLane(title),
+      ...names.map((name) => beliefsUntilGivingUp(name, subject)),
+      ...storeLanes(participants, stored),
+    ],
     bands: [
       isElection
         ? bothHold(names, 'both act as leader', 'both lead')
@@ -180,10 +184,10 @@ function faultsFor(process: string, fault: FaultSentence, fromMs: number, names:
 
 /** Why a holder loses a lock that it hasn't released. */
 const lossWords: Readonly<Record<string, string>> = {
-  expired: 'the lock expires',
-  takenOver: 'the lock expires',
+  expired: 'expires',
+  takenOver: 'expires',
   closed: 'freed with its connection',
-  forgotten: 'the lock is forgotten',
+  forgotten: 'forgotten',
 };
 
 /** Who holds the lock, and when its server is down or frozen. */
@@ -198,7 +202,11 @@ function serviceLane(name: string): LaneOf {
       ...grants.flatMap((grant, at): Span[] => {
         const { participant, fromMs, toMs } = grant;
         const look = heldBy(run, participant);
-        return [{ ...look, fromMs, toMs, number: numbers.during(grant) }, ...free(toMs, grants[at + 1]?.fromMs)];
+        const held = { ...look, fromMs, toMs, number: numbers.during(grant) };
+        const deaths = faultIntervals(run.trace, 'kill', participant).filter((death) => isIn([grant], death.fromMs));
+        const orphaned = deaths.slice(0, 1).map((death) => ({ fromMs: death.fromMs, toMs }));
+        const left = { look: 'ghost', ...stillHeldBy(run.nameOf(participant)) } as const;
+        return [...during([held], orphaned, left), ...free(toMs, grants[at + 1]?.fromMs)];
       }),
     ];
     const away = (says: string) =>
@@ -209,7 +217,9 @@ function serviceLane(name: string): LaneOf {
     const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps' }));
     const marks = effectsIn(stepsOf(run.trace, serviceAddress), 'ended').flatMap(({ atMs, effect }) => {
       const says = lossWords[String(effect['why'])];
-      return says ? stopsAt([{ atMs }], says) : [];
+      return says
+        ? { ...stopAt({ atMs }), says: `${says} at ${run.instant(atMs)}`, means: `${says}, without a release` }
+        : [];
     });
     return { id: serviceAddress, name, spans, notes, marks };
   };

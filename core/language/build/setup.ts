@@ -34,6 +34,8 @@ export interface Setup extends Pick<Script, 'spellings'>, Pick<Settings, 'clockM
   /** The names that random numbers are drawn under, so that the text's own names decide nothing. */
   roles: ReadonlyMap<string, string>;
   lanes: readonly LaneOf[];
+  /** For the timeline, if it needs others than the stage does. */
+  pictureLanes?: readonly LaneOf[];
   bands: readonly BandOf[];
   /** The possible targets of a fault, besides servers. */
   names: readonly string[];

@@ -14,7 +14,7 @@ test('an SVG for light and dark goes to standard output, with a description', as
   expect({ exit, stderr }).toEqual({ exit: 0, stderr: '' });
   expect(stdout).toMatch(/^<svg [^\n]*<title>Two holders: The code as it is<\/title>/);
   expect(stdout).toMatch(/<\/svg>\n$/);
-  expect(stdout).toContain('@media(prefers-color-scheme:dark)');
+  expect(stdout).toContain('color-scheme:light dark');
   expect(stdout).toContain('>late write<');
 });
 
@@ -150,8 +150,31 @@ test.each([
   expect(stderr).toContain(problem);
 });
 
+test('a trace of 0.4.0 opens, although its leader stopped too early', async () => {
+  const text = join(folder, 'run.txt');
+  const trace = join(folder, 'run.ndjson');
+  writeFileSync(text, 'ana and bo stand for leader, stop when disconnected\n4 s: partition ana for 20 s');
+  await callZootrope('run', text, '--out', trace);
+  writeFileSync(trace, readFileSync(trace, 'utf8').replace('stop when disconnected', 'stop when expired'));
+  expect(await callZootrope('figure', trace)).toMatchObject({ exit: 0, stderr: '' });
+});
+
 test('a text may have a fence’s settings', async () => {
   const text = join(folder, 'run.txt');
   writeFileSync(text, 'view: messages\r\nana takes /lock, works 1 s');
   expect((await callZootrope('figure', text)).stdout).toContain('>acquire /lock<');
+  for (const command of ['run', 'check'])
+    expect(await callZootrope(command, text)).toMatchObject({ exit: 0, stderr: '' });
+});
+
+test.each([
+  ['# Our outage', '>Our outage<'],
+  ['# Our outage\nview: messages', '>Our outage<'],
+  ['# Our outage\ncaption: In <March>', '>In &lt;March&gt;<'],
+  ['', undefined],
+])('an SVG has its author’s title above it: %j', async (lines, heading) => {
+  const text = join(folder, 'run.txt');
+  writeFileSync(text, `${lines}\nana takes /lock, works 1 s`);
+  const { stdout } = await callZootrope('figure', text);
+  expect(/<text [^>]* y="-[^>]*(>[^<]*<)/.exec(stdout)?.[1]).toBe(heading);
 });

@@ -1,8 +1,8 @@
-import { naturalRoom } from '../../frame/figure/natural-height.ts';
 import { statSync } from 'node:fs';
 import { settingIn } from '../../../lessons/kit/element/settings.ts';
 import type { Diagram } from '../../frame/chart/diagram.ts';
-import { markupOf, svgOf } from '../../frame/figure/svg.ts';
+import { svgFile, timelineDrawing } from '../../frame/figure/in-page.ts';
+import { markupOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
 import { mermaidOf, readAt, readView, type ResolvedRun, resolveRun, staticView } from '../views/index.ts';
@@ -18,7 +18,6 @@ import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
 
-const timelineWidth = 800;
 const largestTraceMb = 200;
 
 type Format = 'svg' | 'html' | 'mermaid';
@@ -122,8 +121,8 @@ async function runOf(what: string, options: Options): Promise<ResolvedRun | Play
     const trace = asUsage(`${what}, `, () => readTrace(fileText(what, fileBytes(what, largestTraceMb))), TraceError);
     return asUsage(`${what}: `, () => resolveRun({ trace, ...changes }), UsageError);
   }
-  const { locationOf, readText } = await import('../docs/text-file.ts');
-  const source = await readText(what);
+  const { locationOf, readFigureText } = await import('../docs/text-file.ts');
+  const source = await readFigureText(what);
   if (source.split('\n').some(settingIn))
     return (await import('./fence-at-line.ts')).playFence(source, locationOf(what), options);
   const text = (await import('./texts.ts')).playTextFile(what, source, seed);
@@ -143,10 +142,12 @@ function render(run: ResolvedRun | undefined, format: Format, options: Options):
   if (format !== 'svg') refuse(options, ['narrow'], 'anything but an SVG');
   if (format === 'mermaid') return `${mermaidOf(run, options)}\n`;
   if (format === 'html') return steppablePage(staticView(run, options), run?.lead);
-  if (run && options.view === 'timeline' && !options.narrow) {
-    const { title, figure } = run;
+  // A timeline needs no stage, which takes long to build for a large trace.
+  if (run && options.view === 'timeline') {
+    const { title, heading, figure } = run;
     const nowMs = options.at === undefined ? figure.endMs : readAt(options.at, run, figure.endMs);
-    return `${svgOf(figure, { ...naturalRoom(figure, timelineWidth), title, nowMs })}\n`;
+    const drawing = timelineDrawing(figure, options.narrow ? 'narrow' : 'wide', nowMs);
+    return `${markupOf(svgFile(drawing, { title, heading }))}\n`;
   }
   const view = staticView(run, options);
   return `${markupOf(view.draw(view.initial, 'file'))}\n`;

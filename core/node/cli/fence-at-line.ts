@@ -44,9 +44,9 @@ export function playFence(text: string, place: TextLocation, options: Options): 
   const [problem] = diagnosticLines(checked, place);
   if (problem !== undefined) throw new UsageError(problem);
   printWarnings(checked.played.script, place);
-  const { view, machine, beat, at = beat } = withPrimerSettings(spec).settings;
+  const { view, machine, caption, beat, at = beat } = withPrimerSettings(spec).settings;
   return {
-    run: checked.run,
+    run: checked.run && { ...checked.run, heading: caption?.value ?? checked.run.heading },
     diagram: checked.ownMachine?.diagram,
     options: { view: view?.value, machine: machine?.value, at: at?.value },
   };

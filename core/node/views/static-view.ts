@@ -94,7 +94,7 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
     const { atMs, text } = stage.steps[steps[stop]!]!;
     return view === 'stage' || view === 'statechart' ? `${timeOf(atMs)}: ${text}` : undefined;
   };
-  const options = { ...request, title: run.title };
+  const options = { ...request, title: run.title, heading: run.heading };
   return {
     title: run.title,
     stops,

@@ -10,6 +10,8 @@ import type { Trace } from '../../trace/record.ts';
 
 export interface DrawableRun {
   title: string;
+  /** The title, if its author has written one. */
+  heading?: string | undefined;
   /** A lesson's question, or a text's verdict. */
   lead: string;
   trace: Trace;
@@ -26,6 +28,7 @@ export function textRun(played: TextRun): DrawableRun {
   let sequence: Sequence | undefined;
   return {
     title: played.script.title ?? (trace.header.ownCode ? 'Your code' : 'Your own run'),
+    heading: played.script.title,
     lead: trace.header.ownCode ? verdictOfCalls(played).why : headlineOf(played, coverageOf(played))!.says,
     trace,
     figure: played.figure!,

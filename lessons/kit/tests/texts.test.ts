@@ -1,8 +1,10 @@
 /** A lesson and its text describe the same run twice, so they are compared at many settings. */
 import { describe, expect, test } from 'vitest';
 import { sampled } from '../../../e2e/suite/sampled.ts';
+import { figureOf } from '../../../core/frame/figure/figure-of.ts';
 import type { Figure, Span } from '../../../core/frame/figure/figure.ts';
 import { run } from '../../../core/language/index.ts';
+import { stagedRunOfText } from '../../../core/language/stage.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import { lessons } from '../../index.ts';
 import { findLesson } from '../choose.ts';
@@ -35,12 +37,16 @@ function joined(bars: readonly Span[]): Span[] {
 
 function expectSameLanes(lesson: Lesson, knobs: Knobs): void {
   const text = lesson.text!.write(knobs);
-  const { figure: ofText, diagnostics } = run(text);
-  expect(diagnostics, text).toEqual([]);
-  const ofLesson = draw(lesson, runOf(lesson, baseline, lesson.seed, knobs), ofText!.endMs);
+  const played = run(text);
+  expect(played.diagnostics, text).toEqual([]);
+  const { endMs } = played.figure!;
+  // The text's own picture rewords and regroups its lanes.
+  const { trace, words, harms } = stagedRunOfText(played);
+  const ofText = figureOf(trace, { lanes: played.setup!.lanes, words, harms, endMs });
+  const ofLesson = draw(lesson, runOf(lesson, baseline, lesson.seed, knobs), endMs);
   for (const lane of lesson.text!.lanes!) {
     const [id = '', idInText = id] = lane.split('=');
-    const [expected, found] = [barsOf(ofLesson, id, ofText!.endMs), barsOf(ofText!, idInText, ofText!.endMs)];
+    const [expected, found] = [barsOf(ofLesson, id, endMs), barsOf(ofText, idInText, endMs)];
     // Lanes with different ids also differ in tone.
     const bars = id === idInText ? expected : joined(expected);
     const style = ({ look, tone, wrong = false }: Span) => (id === idInText ? [look, tone, wrong] : [look]);

@@ -1,7 +1,7 @@
 <!-- The reader’s own run: sentences on the left, the figure on the right, the verdict under the text. -->
 <script lang="ts">
   import { onDestroy, tick, untrack } from 'svelte';
-  import { notesHeight } from '../../../core/frame/figure/plan-notes.ts';
+  import { extraHeight } from '../../../core/frame/figure/plan-notes.ts';
   import { exampleTexts } from '../../../lessons/extras/example-texts.ts';
   import { placeIn, textFragment, textIn } from '../../address/text-link.ts';
   import Figure from '../../figure/Figure.svelte';
@@ -65,7 +65,7 @@
   const figure = $derived(shown?.figure);
   /** A row for each call needs more height than a phone’s usual figure has. */
   const isTall = $derived(figure?.lanes.some(({ rows }) => rows > 10));
-  const notesPx = $derived(figure ? notesHeight(figure, { width: 320 }) : 0);
+  const extraPx = $derived(figure ? extraHeight(figure, { width: 320 }) : 0);
   const title = $derived(answer?.title);
 
   /** The jobs that the worker hasn't finished. */
@@ -257,7 +257,7 @@
     class:other={isStale}
     class:stepping={isStepping}
     class:tall={isTall}
-    style:--notes="{notesPx}px"
+    style:--extra="{extraPx}px"
   >
     <figcaption class="row">
       <span>{title}</span>
@@ -447,12 +447,12 @@
     .run {
       position: relative;
       top: 0;
-      height: calc(318px + var(--notes));
+      height: calc(318px + var(--extra));
       min-height: 0;
       margin-top: 10px;
     }
     .tall {
-      height: calc(480px + var(--notes));
+      height: calc(480px + var(--extra));
     }
     .stepping {
       height: clamp(480px, 100svh - 16px, 720px);
@@ -475,7 +475,7 @@
     }
     .run {
       position: static;
-      height: calc(420px + var(--notes));
+      height: calc(420px + var(--extra));
       break-inside: avoid;
     }
     .run :global(svg) {
