@@ -106,7 +106,7 @@ test('Mermaid shows awkward names and paths as they are', async ({ page }) => {
       document.body.innerHTML = (await mermaid.render('diagram', source)).svg;
       return [...document.querySelectorAll('text')].map(({ textContent }) => textContent);
     }, text);
-    expect.soft([...new Set(shown)]).toEqual([word, '0.00 s · start']);
+    expect.soft([...new Set(shown)]).toEqual([word, 'start']);
   }
 });
 

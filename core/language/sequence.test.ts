@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { paintOf } from '../frame/figure/paint.ts';
 import { excerptOf, mostRows } from '../frame/sequence/excerpt.ts';
 import { mermaidSequence } from '../frame/sequence/mermaid-sequence.ts';
-import { columnsOf, rowText, type Sequence } from '../frame/sequence/sequence.ts';
+import { columnsOf, rowText, rowTimes, type Sequence } from '../frame/sequence/sequence.ts';
 import { sequenceDrawing } from '../frame/views/drawings.ts';
 import { prepareFor, run } from './index.ts';
 import { sequenceOfText } from './stage.ts';
@@ -61,14 +61,14 @@ test('a retry has its outage, its numbered tries and the length of its waits', a
   ]);
   expect(diagram.outcome).toEqual({
     text: 'Browser gets its answer at 1.8 s, and never sees the 2 failed tries.',
-    isHarm: false,
+    look: 'safe',
   });
 });
 
 test('a footnote says what is left out, and only if something is', async () => {
   expect((await diagramOf(retry)).omitted).toBeUndefined();
   expect((await diagramOf(pause)).omitted).toBe(
-    'Not shown: heartbeats, session setup and the lock recipe’s smaller steps.',
+    'Not shown: acknowledgements, heartbeats, session setup and the lock recipe’s smaller steps.',
   );
   expect((await diagramOf('ana takes /lock, works 1 s')).omitted).not.toContain('heartbeats');
 });
@@ -87,7 +87,7 @@ test('a key that the bank knows prevents the harm', async () => {
     'Shop->Bank [request] try 2 of 3: charge, same key order-17',
     'Bank [guard] The key is known: returns the saved result, with no new charge',
   ]);
-  expect(diagram.outcome?.isHarm).toBe(false);
+  expect(diagram.outcome?.look).toBe('safe');
 });
 
 test('a frozen holder’s bar turns false when its session expires, and its late write is the harm', async () => {
@@ -96,7 +96,7 @@ test('a frozen holder’s bar turns false when its session expires, and its late
   expect(periodsOf(diagram).filter((period) => period.startsWith('ana'))).toEqual([
     'ana outage: Frozen for 20 s … Wakes up, unaware that it has lost the lock',
     expect.stringMatching(/^ana holds: granted … No heartbeats/),
-    expect.stringMatching(/^ana harms: No heartbeats.* … OK$/),
+    expect.stringMatching(/^ana harms: No heartbeats.* … Accepts the late write/),
   ]);
   expect(transcriptOf(diagram).filter((row) => row.includes('[harm]'))).toEqual([
     'Ana->Report [harm] write (without the lock)',
@@ -123,7 +123,7 @@ test('a column has the settings that decide the run, and only who the text names
 test('a waiter’s polls after the first are left out', async () => {
   const diagram = await diagramOf('ana and bo take /order on Redis, work 5 s');
   expect(diagram.rows.filter(({ text }) => text === 'busy')).toHaveLength(1);
-  expect(diagram.omitted).toBe('Not shown: repeated requests for a lock that is taken.');
+  expect(diagram.omitted).toBe('Not shown: acknowledgements and repeated requests for a lock that is taken.');
 });
 
 test('a TTL is counted from the grant, whoever has asked since', async () => {
@@ -147,7 +147,114 @@ test('a delayed message departs and arrives in rows of its own', async () => {
   const legs = rows.filter((row) => row.is === 'message' && row.course);
   expect(legs.map(({ text, atMs }) => [text, Math.round(atMs / 1000)])).toEqual([
     ['write (delayed)', 0],
-    ['write, 15 s later', 15],
+    ['write arrives 15 s late', 15],
+  ]);
+});
+
+test('an answer that comes after its caller has left is no success', async () => {
+  const diagram = await diagramOf('web calls api, gives up after 2 s\napi calls db, gives up after 5 s\ndb takes 3 s');
+  expect(transcriptOf(diagram).at(-1)).toBe('Api-->Web [neutral] OK (too late)');
+  expect(diagram.columns.map(({ settings }) => settings)).toEqual(['2 s timeout', '5 s timeout', 'takes 3 s']);
+  expect(diagram.outcome?.text).toBe('Web gives up at 2.2 s, and the answer comes 1 s too late.');
+});
+
+test('a deadlock says who waits for whose lock', async () => {
+  const rows = transcriptOf(await diagramOf('ana takes /a, works 2 s, takes /b\nbo takes /b, works 2 s, takes /a'));
+  expect(rows.filter((row) => /\[(wait|harm)/.test(row))).toEqual([
+    'Ana [wait] Waits: Bo holds /b',
+    'Bo [wait] Waits: Ana holds /a',
+    'ZooKeeper [harm] Harm: Deadlock: Ana waits for /b, and Bo waits for /a',
+  ]);
+});
+
+test('without a lock, the store stands between its clients, whose work has bars', async () => {
+  const diagram = await diagramOf('ana and bo read the stock, work 2 s, write the stock');
+  expect(diagram.columns.map(({ name }) => name)).toEqual(['Ana', 'Stock', 'Bo']);
+  expect(periodsOf(diagram)).toContain('ana awaits: the initial value … write');
+  expect(diagram.omitted).toBe('Not shown: acknowledgements.');
+  expect(diagram.outcome?.text).toBe('The update by Ana is lost, because Bo reads before it and writes after it.');
+});
+
+test('a rate limit stands under its service, and only a caller that retries numbers its tries', async () => {
+  const diagram = await diagramOf(
+    'ana calls api, tries 3 times, uses Retry-After\n1 s: bo calls api, tries 3 times, uses Retry-After\napi allows 1 call a minute\nexpect no failed call',
+  );
+  expect(diagram.columns.at(-1)!.settings).toBe('1 call a minute');
+  expect(diagram.rows.slice(0, 4).map(({ text }) => text)).toEqual([
+    'call',
+    'OK',
+    'try 1 of 3',
+    'throttled, retry after 59 s',
+  ]);
+  expect(diagram.outcome?.text).toMatch(/^Api throttles 1 try\. /);
+});
+
+test('a queued call has a bar only once its turn has come', async () => {
+  const diagram = await diagramOf(
+    'ana calls api, gives up after 3 s\n1 s: bo calls api, gives up after 3 s\napi serves 1 call at a time, queues the rest, takes 2 s',
+  );
+  expect(transcriptOf(diagram)).toEqual([
+    'Ana->Api [request] call',
+    'Bo->Api [request] call (queued)',
+    'Api-->Ana [success] OK',
+    'Bo [harm] Harm: Times out after 3 s. Gives up',
+    'Api-->Bo [neutral] OK (too late)',
+  ]);
+  expect(periodsOf(diagram).filter((period) => period.startsWith('service'))).toEqual([
+    'service works: call … OK',
+    'service awaits: OK … OK (too late)',
+  ]);
+});
+
+test('a leader that is asked to stop resigns and exits', async () => {
+  const diagram = await diagramOf('ana and bo stand for leader on etcd\n3 s: terminate ana');
+  expect(transcriptOf(diagram).slice(4, 8)).toEqual([
+    'Ana [fault] Gets SIGTERM',
+    'Ana->etcd [request] resign',
+    'Ana [fault] Exits',
+    'Bo->etcd [request] stand for leader',
+  ]);
+  expect(diagram.columns.map(({ settings }) => settings)).toEqual([undefined, '10 s lease', undefined]);
+});
+
+test.each([
+  ['ana takes /a on Redis, works 8 s\n1 s: fail over to a stale replica for 2 s', 'A stale replica takes over'],
+  ['ana takes /a, works 2 s\n0.24 s: lose a reply to ana', 'Finds its own znode, so it creates no second one'],
+  ['shop registers /shop\n8 s: kill shop for 4 s', 'Restarts, with a new session'],
+])('a note says how %j goes on', async (text, note) => {
+  expect((await diagramOf(text)).rows.map((row) => row.text)).toContain(note);
+});
+
+test('times are left out if nothing takes any', async () => {
+  const timesIn = async (text: string) => rowTimes(await diagramOf(text)).filter(Boolean);
+  expect(await timesIn('web calls api')).toEqual([]);
+  expect(await timesIn('web calls api\napi takes 2 s')).toEqual(['0.2 s', '2.2 s']);
+});
+
+test('a caller that has timed out has a bar for every try', async () => {
+  expect((await diagramOf(lostReply)).periods.filter(({ look }) => look === 'awaits')).toHaveLength(2);
+});
+
+test('a lock has the path that its author wrote, and a note stands across all columns', async () => {
+  const diagram = await diagramOf(
+    'ana and bo read the stock, take /locks/stock, work 2 s, write the stock\nnote at 2 s: Sale',
+  );
+  expect(transcriptOf(diagram)).toEqual(
+    expect.arrayContaining([
+      'Stock-->Ana [success] the initial value',
+      'Ana->ZooKeeper [request] acquire /locks/stock',
+    ]),
+  );
+  expect(periodsOf(diagram)).toContain('bo waits: acquire /locks/stock … granted');
+  expect(mermaidSequence(diagram)).toContain('Note over p0,p3: 2.0 s · Sale');
+});
+
+test('a client that looks a service up gets only notifications', async () => {
+  const rows = transcriptOf(await diagramOf('shop registers /shop\n3 s: kill shop'));
+  expect(rows.filter((row) => row.includes('Client')).slice(-3)).toEqual([
+    'Client [plain] Finds the service',
+    'ZooKeeper->Client [request] /shop was deleted',
+    'Client [plain] Finds no service',
   ]);
 });
 
@@ -170,8 +277,8 @@ describe('loops', () => {
   test('retries that multiply keep a running count', async () => {
     const diagram = await diagramOf('app calls api, tries 3 times\napi calls search, tries 3 times\nkill search');
     const counts = diagram.rows.map(({ text }) => text).filter((text) => text.startsWith('call'));
-    expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `call ${number} of 9 fails`));
-    expect(diagram.outcome?.text).toContain('3 × 3 = 9 calls to Search');
+    expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map((number) => `call ${number} fails`));
+    expect(diagram.outcome?.text).toContain('3 tries by the app × 3 by Api = 9 calls to Search');
     expect(mermaidSequence(diagram)).not.toContain('loop');
   });
 
@@ -264,7 +371,8 @@ test('every example text has a well-formed diagram', { tags: 'long', timeout: 30
       .toEqual([]);
     expect.soft(transcriptOf(diagram).join('\n'), text).not.toMatch(/undefined|NaN|Infinity/);
     const isMarked = rows.some(({ look }) => look === 'harm');
-    expect.soft(isMarked, text).toBe(outcome!.isHarm);
+    if (outcome!.look === 'harm') expect.soft(outcome!.text, text).not.toContain('gets its answer');
+    expect.soft(isMarked, text).toBe(outcome!.look === 'harm');
     expect.soft(JSON.stringify(sequenceDrawing(excerptOf(diagram, 0), 'narrow').shapes), text).not.toMatch(/null|NaN/);
   }
 });

@@ -8,6 +8,8 @@ import { sequenceOf } from '../stage/sequence/sequence-of.ts';
 import { stageOf } from '../stage/stage-of.ts';
 import { formatTimeOfDay } from '../text/duration.ts';
 import { participantOf } from '../trace/participant-of.ts';
+import { participantsOf } from './build/participants.ts';
+import { limitsOf } from './build/picture/lane-settings.ts';
 import { harmsOf } from './judge/harms.ts';
 import { occurrences } from './judge/occurrences.ts';
 import type { TextRun } from './run.ts';
@@ -24,6 +26,7 @@ export function stageOfText(played: TextRun): Stage | undefined {
 export function sequenceOfText({ run, setup, script, judged = [] }: TextRun): Sequence {
   const verdict = judged.map(({ says }) => says).join(' ') || undefined;
   const { notes, settings } = script;
+  const participants = participantsOf(script);
   // The customer of a shop that pays only starts the run.
   const unnamed = Object.keys(setup!.actors)
     .filter((address) => address.endsWith('/asker'))
@@ -34,6 +37,9 @@ export function sequenceOfText({ run, setup, script, judged = [] }: TextRun): Se
     verdict,
     clockMs: settings.clockMs,
     unnamed,
+    isElection: setup!.holds === 'election',
+    settingsOf: (column) => limitsOf(column, participants, setup!),
+    lockPath: setup!.paths?.length === 1 ? setup!.paths[0] : undefined,
   });
 }
 

@@ -82,12 +82,13 @@ function drawLabel(sheet: SequenceSheet, row: MessageRow, tone: string): Pick<Ro
   const narrow = blockOf(text, Math.max(gap, 1), isBold);
   const fits = narrow.lines.length <= 2 && narrow.lines.join(' ') === text;
   const block = fits ? narrow : blockOf(text, sheet.right - sheet.left - mark - 20, isBold);
-  const nearest =
-    course === 'arrives' ? receiver - (direction * sheet.pitch) / 2 : sender + (direction * sheet.pitch) / 2;
   const width = block.width + mark;
-  const left = leftOf(sheet, fits ? nearest : (sender + receiver) / 2, width);
+  const usual = fits ? sender + (direction * sheet.pitch) / 2 : (sender + receiver) / 2;
+  // The line of a delay comes down to where its arrow starts.
+  const left = leftOf(sheet, course === 'arrives' ? stopOf(sheet, row) - direction * (width / 2 + 5) : usual, width);
   const top = sheet.y + 5;
-  rect(sheet, 'backdrop', { x: left - 2, y: top, width: width + 4, height: block.height }, 2);
+  const coversLifeline = [...sheet.lifelines.values()].some((x) => x > left - 20 && x < left + width + 20);
+  if (coversLifeline) rect(sheet, 'backdrop', { x: left - 2, y: top, width: width + 4, height: block.height }, 2);
   if (mark) diamond(sheet, [left + 4.5, top + 8]);
   drawBlock(sheet, course === 'lost' ? 'harm' : tone, block, [left + mark + block.width / 2, top]);
   return { left, right: left + width, bottom: top + block.height };
@@ -111,6 +112,7 @@ const noteLooks: Readonly<Record<NoteRow['look'], { box: string; text: string; i
   wait: { box: 'ground waits', text: 'ink' },
   risk: { box: 'ground waits', text: 'ink', isBold: true },
   guard: { box: 'ground holds', text: 'ink', isBold: true },
+  remark: { box: 'ground calls', text: 'ink' },
   fault: { box: 'solid ink', text: 'onpill', isBold: true },
   harm: { box: 'solid harm', text: 'onpill', isBold: true },
 };
@@ -120,10 +122,13 @@ const signRoom = 20;
 
 function drawNote(sheet: SequenceSheet, row: NoteRow): RowPlace {
   const looks = noteLooks[row.look];
-  const block = noteBlock(sheet, row.text, looks.isBold);
+  const isAcross = row.look === 'remark';
+  const block = isAcross
+    ? blockOf(row.text, sheet.right - sheet.left - 4 * notePadding)
+    : noteBlock(sheet, row.text, looks.isBold);
   const top = sheet.y;
   const sign = row.look === 'harm' ? signRoom : 0;
-  const width = sign + block.width + 2 * notePadding;
+  const width = isAcross ? sheet.right - sheet.left - 12 : sign + block.width + 2 * notePadding;
   const left = leftOf(sheet, sheet.lifelines.get(row.column)!, width);
   const box = { x: left, y: top + 5, width, height: block.height + 8 };
   rect(sheet, looks.box, box, 5);

@@ -27,12 +27,12 @@ export function drawSequence(sequence: Sequence, width: number, marked?: readonl
   const sheet = sheetFor(sequence, width);
   const behind: Canvas = { shapes: [] };
   const tops = drawHeads(sheet, sequence, true);
-  const { places, frames, headsY } = drawRows(sheet, sequence);
+  const { places, frames, headsY } = drawRows(sheet, sequence, behind);
+  const marker: Canvas = { shapes: [] };
   if (marked) {
     const y = places[marked[0]]!.top + 1;
-    rect(behind, 'hollow calls', { x: -5, y, width: width + 10, height: places[marked[1]]!.bottom - y }, 6);
+    rect(marker, 'hollow calls', { x: -5, y, width: width + 10, height: places[marked[1]]!.bottom - y }, 6);
   }
-  const [highlight] = behind.shapes;
   sheet.y += 8;
   const ends = sheet.y - headsY > closingHeadsAfter ? drawHeads(sheet, sequence) : tops.map(() => sheet.y);
   for (const [index, x] of [...sheet.lifelines.values()].entries())
@@ -41,7 +41,8 @@ export function drawSequence(sequence: Sequence, width: number, marked?: readonl
   drawDelays(behind, sheet, sequence, places);
   drawOutcome(sheet, sequence);
   drawLegend(sheet, sequence.periods);
-  return { shapes: [...behind.shapes, ...frames.shapes, ...sheet.shapes], height: sheet.y, highlight };
+  const shapes = [marker, behind, frames, sheet].flatMap((layer) => layer.shapes);
+  return { shapes, height: sheet.y, highlight: marker.shapes[0] };
 }
 
 function sheetFor(sequence: Sequence, width: number): SequenceSheet {
@@ -97,7 +98,11 @@ interface OpenLoop extends SequenceLoop {
   right: number;
 }
 
-function drawRows(sheet: SequenceSheet, sequence: Sequence): { places: RowPlace[]; frames: Canvas; headsY: number } {
+function drawRows(
+  sheet: SequenceSheet,
+  sequence: Sequence,
+  behind: Canvas,
+): { places: RowPlace[]; frames: Canvas; headsY: number } {
   const { rows, periods, loops } = sequence;
   const times = rowTimes(sequence);
   const frames: Canvas = { shapes: [] };
@@ -113,7 +118,8 @@ function drawRows(sheet: SequenceSheet, sequence: Sequence): { places: RowPlace[
     if (times[index] !== undefined) placeText(sheet, 'done', times[index], fontSize, [0, place.anchor + 4]);
     widen(open.at(-1), place);
     while (open.at(-1)?.last === index) {
-      const sides = closeLoop(sheet, frames, open.pop()!);
+      const loop = open.pop()!;
+      const sides = loop.isUnrolled ? closeGroup(sheet, behind, loop) : closeLoop(sheet, frames, loop);
       widen(open.at(-1), sides);
     }
     return { ...place, bottom: sheet.y };
@@ -136,23 +142,38 @@ function openLoop(sheet: SequenceSheet, loop: SequenceLoop, { rows }: Sequence):
     .flatMap((row) => columnsOf(row).map((id) => sheet.lifelines.get(id)!));
   const top = sheet.y + 6;
   const room = Math.min(sheet.right - sheet.left, Math.max(300, Math.max(...xs) - Math.min(...xs) + 2 * loopPadding));
-  const heading = blockOf(loop.text, room - loopTagWidth - 2 * loopPadding);
-  sheet.y = top + heading.height + 5;
+  const heading = blockOf(
+    loop.text,
+    loop.isUnrolled ? sheet.pitch - 3 * loopPadding : room - loopTagWidth - 2 * loopPadding,
+  );
+  sheet.y = loop.text === '' ? top : top + heading.height + 5;
   return { ...loop, top, heading, left: Math.min(...xs) - loopPadding, right: Math.max(...xs) + loopPadding };
 }
 
-function closeLoop(sheet: SequenceSheet, frames: Canvas, { top, heading, isUnrolled, ...inner }: OpenLoop): Sides {
-  const tag = isUnrolled ? 3 : loopTagWidth;
+/** The calls of an unrolled loop stand on a tint, which covers no bar. */
+function closeGroup(sheet: SequenceSheet, behind: Canvas, { top, heading, text, left, right }: OpenLoop): Sides {
+  sheet.y += 4;
+  rect(behind, 'band harm', {
+    x: left + loopPadding,
+    y: top,
+    width: right - left - 2 * loopPadding,
+    height: sheet.y - top,
+  });
+  if (text !== '') drawBlock(sheet, 'ink', heading, [(left + right) / 2, top + 4]);
+  return { left, right };
+}
+
+function closeLoop(sheet: SequenceSheet, frames: Canvas, { top, heading, ...inner }: OpenLoop): Sides {
   const right = Math.min(sheet.right + 4, inner.right + loopPadding);
-  const left = Math.max(sheet.left - 2, Math.min(inner.left - loopPadding, right - tag - heading.width - 14));
-  const width = Math.max(right - left, tag + heading.width + 14);
+  const left = Math.max(sheet.left - 2, Math.min(inner.left - loopPadding, right - loopTagWidth - heading.width - 14));
+  const width = Math.max(right - left, loopTagWidth + heading.width + 14);
   sheet.y += 4;
   const title = { x: left, y: top, width, height: heading.height + 5 };
   // Only as wide as its words, so that it hides little of the bars.
-  rect(frames, 'box', { ...title, width: tag + heading.width + 12 }, 4);
+  rect(frames, 'box', { ...title, width: loopTagWidth + heading.width + 12 }, 4);
   rect(frames, 'line thinly done', { ...title, height: sheet.y - top }, 4);
-  if (!isUnrolled) drawBlock(frames, 'ink', blockOf('loop', loopTagWidth, true), [left + 7, top + 2, 'start']);
-  drawBlock(frames, 'ink', heading, [left + tag + 4, top + 2, 'start']);
+  drawBlock(frames, 'ink', blockOf('loop', loopTagWidth, true), [left + 7, top + 2, 'start']);
+  drawBlock(frames, 'ink', heading, [left + loopTagWidth + 4, top + 2, 'start']);
   sheet.y += 4;
   return { left: left + loopPadding / 2, right: left + width - loopPadding / 2 };
 }
@@ -174,7 +195,7 @@ function drawOutcome(sheet: SequenceSheet, { outcome }: Sequence): void {
   if (!outcome) return;
   const block = blockOf(outcome.text, sheet.right - 24, true);
   const box = { x: 0, y: sheet.y + 8, width: sheet.right, height: block.height + 16 };
-  rect(sheet, outcome.isHarm ? 'tint harm' : 'box', box, 6);
+  rect(sheet, { plain: 'box', safe: 'tint holds', harm: 'tint harm' }[outcome.look], box, 6);
   drawBlock(sheet, 'ink', block, [sheet.right / 2, box.y + 8]);
   sheet.y = box.y + box.height + 2;
 }

@@ -1,5 +1,6 @@
 import { escape, indent } from '../views/mermaid.ts';
 import {
+  columnsOf,
   isBand,
   isFailure,
   rowText,
@@ -22,11 +23,12 @@ const tints = {
   outage: 'rect rgba(139, 144, 151, 0.22)',
   partition: 'rect rgba(204, 121, 167, 0.22)',
   guard: 'rect rgba(0, 158, 115, 0.25)',
+  failures: 'rect rgba(213, 94, 0, 0.12)',
   harm: 'rect rgba(213, 94, 0, 0.3)',
 };
 
 export function mermaidSequence(sequence: Sequence): string {
-  const { columns, rows, periods, outcome, omitted } = sequence;
+  const { columns, rows, periods, loops, outcome, omitted } = sequence;
   // A note needs a participant to stand over.
   const names = columns.length > 0 ? columns.map(({ name, settings }) => [name, settings ?? []].flat()) : [['Run']];
   const idOf = (column: string): string =>
@@ -34,6 +36,7 @@ export function mermaidSequence(sequence: Sequence): string {
       0,
       columns.findIndex(({ id }) => id === column),
     )}`;
+  const everyone = names.length > 1 ? `p0,p${names.length - 1}` : 'p0';
   const times = rowTimes(sequence);
   const blocks = blocksOf(sequence);
   const bars = periods.filter(({ look }) => ['works', 'awaits', 'holds', 'mistaken', 'harms'].includes(look));
@@ -42,12 +45,14 @@ export function mermaidSequence(sequence: Sequence): string {
   const body = rows.flatMap((row, index) => [
     ...(index === 0 ? activations('activate', ({ from }) => from < 0) : []),
     ...blocks.filter(({ first }) => first === index).map(({ opening }) => opening),
-    lineOf(row, times[index], idOf),
+    ...loops
+      .filter(({ first, isUnrolled, text }) => first === index && isUnrolled && text !== '')
+      .map(({ text }) => `Note over ${columnsOf(row).map(idOf).join(',')}: ${escape(text)}`),
+    lineOf(row, times[index], row.look === 'remark' ? () => everyone : idOf),
     ...activations('deactivate', ({ from, to }) => Math.floor(to) === index && Math.floor(from) < index),
     ...activations('activate', ({ from, to }) => Math.floor(from) === index && Math.floor(to) > index),
     ...blocks.filter(({ last }) => last === index).map(() => 'end'),
   ]);
-  const everyone = names.length > 1 ? `p0,p${names.length - 1}` : 'p0';
   const footer = [outcome?.text, omitted]
     .filter((text) => text !== undefined)
     .map((text) => `Note over ${everyone}: ${wrapped(text, Math.max(220, 150 * (names.length - 1)))}`);
@@ -71,9 +76,11 @@ function wrapped(text: string, width: number): string {
 
 /** Mermaid's frames must nest, so a band that would cross another frame is told only by its notes. @returns the outer ones first. */
 function blocksOf({ rows, periods, loops }: Sequence): MermaidBlock[] {
-  const blocks = loops
-    .filter(({ isUnrolled }) => !isUnrolled)
-    .map(({ first, last, text }) => ({ first, last, opening: `loop ${escape(text)}` }));
+  const blocks = loops.map(({ first, last, text, isUnrolled }) => ({
+    first,
+    last,
+    opening: isUnrolled ? tints.failures : `loop ${escape(text)}`,
+  }));
   for (const { from, to, look } of periods.filter(isBand)) {
     const first = Math.ceil(from);
     const last = Math.floor(to);

@@ -9,7 +9,7 @@ export interface Sequence {
   /** An outer loop comes before those inside it. */
   loops: SequenceLoop[];
   /** How the run ends, in a sentence or two. */
-  outcome?: { text: string; isHarm: boolean };
+  outcome?: { text: string; look: 'plain' | 'safe' | 'harm' };
   /** Says what is left out. Absent if nothing is. */
   omitted?: string;
   /** The time of day at which the run starts, since midnight. */
@@ -40,8 +40,8 @@ export interface MessageRow extends RowBase {
 export interface NoteRow extends RowBase {
   is: 'note';
   column: string;
-  /** A `guard` is a check that prevents harm. */
-  look: 'plain' | 'wait' | 'fault' | 'risk' | 'guard' | 'harm';
+  /** A `guard` is a check that prevents harm. A `remark` is the author's, and stands across all columns. */
+  look: 'plain' | 'wait' | 'fault' | 'risk' | 'guard' | 'harm' | 'remark';
   /** It has the author's own words. */
   hasRemark?: boolean;
 }
@@ -63,7 +63,7 @@ export interface SequenceLoop {
   last: number;
   /** `3 tries, waiting 1 s, then 2 s`. */
   text: string;
-  /** Its rows show every round, so it only groups them. */
+  /** Its rows are failed calls, one for every round. It only groups them, and its text has only their waits. */
   isUnrolled?: boolean;
 }
 
@@ -71,16 +71,25 @@ export function isBand({ look }: SequencePeriod): boolean {
   return look === 'outage' || look === 'partition';
 }
 
+/** Whether it is an error reply. A failed call that stands for both says so in words. */
 export function isFailure({ look, isReply }: MessageRow): boolean {
-  return look === 'error' || (look === 'harm' && isReply);
+  return isReply && (look === 'error' || look === 'harm');
 }
 
 export function columnsOf(row: SequenceRow): string[] {
   return row.is === 'note' ? [row.column] : [row.from, row.to];
 }
 
-/** @returns each row's time, no more exact than the run's length calls for. It is undefined where it would repeat the one above. */
+/** Rows that follow each other sooner than this differ only by the network's delay. */
+const leastNotableMs = 100;
+
+/**
+ * @returns each row's time, no more exact than the run's length calls for. It is undefined where it would repeat the one above, and
+ * everywhere if nothing in the run takes time.
+ */
 export function rowTimes({ rows, clockMs }: Sequence): (string | undefined)[] {
+  const takesTime = rows.some(({ atMs }, index) => atMs - (rows[index - 1]?.atMs ?? atMs) >= leastNotableMs);
+  if (!takesTime && clockMs === undefined) return rows.map(() => undefined);
   const lengthMs = (rows.at(-1)?.atMs ?? 0) - (rows[0]?.atMs ?? 0);
   const times = rows.map(({ atMs }) => {
     if (clockMs === undefined) return lengthMs < 1000 ? formatClock(atMs) : `${(atMs / 1000).toFixed(1)} s`;
@@ -109,9 +118,12 @@ export function describeSequence(sequence: Sequence): string {
   const times = rowTimes(sequence);
   const sentences = rows.flatMap((row, index) => {
     const time = times[index] === undefined ? '' : `At ${times[index]}, `;
-    const who = columnsOf(row)
-      .map((id) => names.get(id))
-      .join(' to ');
+    const who =
+      row.look === 'remark'
+        ? 'Note'
+        : columnsOf(row)
+            .map((id) => names.get(id))
+            .join(' to ');
     return [
       ...loops.filter(({ first }) => first === index).map(({ text }) => `Loop: ${text}.`),
       `${time}${who}: ${rowText(row)}.`,

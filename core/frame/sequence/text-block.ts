@@ -1,6 +1,7 @@
 import { breakLine, fillLines, textWidth, wrapLines } from '../figure/shape.ts';
 import { type Canvas, placeText, type TextAnchor } from '../figure/sheet.ts';
 import { withUnbrokenTimes } from '../../text/count.ts';
+import { withUnbrokenNames } from '../../text/names.ts';
 
 export const fontSize = 13;
 const lineHeight = 16;
@@ -14,7 +15,7 @@ export interface TextBlock {
 }
 
 function linesOf(text: string, room: number, isBold: boolean): string[] {
-  const unbroken = withUnbrokenTimes(text);
+  const unbroken = withUnbrokenTimes(withUnbrokenNames(text));
   const filled = fillLines(unbroken, room, fontSize, isBold);
   const balanced = wrapLines(unbroken, room, fontSize);
   return (balanced.length > filled.length ? filled : balanced)
@@ -22,11 +23,13 @@ function linesOf(text: string, room: number, isBold: boolean): string[] {
     .map((line) => line.replaceAll('\u00a0', ' '));
 }
 
-/** A new line begins after a colon or a full stop, unless that takes one more. */
+/** A new line begins after a colon or a full stop, or else after a comma, unless that takes one more. */
 export function blockOf(text: string, room: number, isBold = false): TextBlock {
   const plain = linesOf(text, room, isBold);
-  const byClause = text.split(/(?<=[:.]) /).flatMap((clause) => linesOf(clause, room, isBold));
-  const lines = byClause.length > plain.length ? plain : byClause;
+  const choices = [/(?<=[:.]) /, /(?<=,) /]
+    .filter((stop) => stop.test(text))
+    .map((stop) => text.split(stop).flatMap((clause) => linesOf(clause, room, isBold)));
+  const lines = choices.find(({ length }) => length <= plain.length) ?? plain;
   const width = Math.max(...lines.map((line) => textWidth(line, fontSize, isBold)));
   return { lines, width, height: lines.length * lineHeight, isBold };
 }

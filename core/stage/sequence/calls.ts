@@ -16,6 +16,7 @@ import {
   type SequenceSource,
   type TimedPeriod,
 } from './entry.ts';
+import { messageOfHarm } from './messages.ts';
 
 export function readCalls(source: SequenceSource): SequenceFindings {
   const breaker = readBreaker(source);
@@ -25,13 +26,19 @@ export function readCalls(source: SequenceSource): SequenceFindings {
   };
 }
 
-function timeoutNotes({ cast, tries }: SequenceSource): SequenceEntry[] {
+function timeoutNotes(source: SequenceSource): SequenceEntry[] {
+  const { run, cast, tries, episodes } = source;
+  // A failure that no error's arrow shows.
+  const failures = run.harms.filter((harm) => harm.kind === 'failed-call' && !messageOfHarm(source, harm));
+  const failing = new Set(failures.map(({ seq }) => episodes.bySeq[seq]));
   return [...tries].flatMap(([{ from, to, sent }, { timeout, number = 1 }]) => {
     if (!timeout) return [];
     const kind = `Times out after ${formatDuration(timeout.atMs - sent.atMs)}`;
     const isInDoubt = paymentRoleOf(cast, to) === 'charge' && number === 1;
     const text = isInDoubt ? `${kind}, and can’t tell whether the card was charged` : kind;
-    return noteEntry(timeout, cast.boxOf(from)!.id, 'plain', text, { kind });
+    const column = cast.boxOf(from)!.id;
+    if (!failing.has(episodes.bySeq[timeout.seq])) return noteEntry(timeout, column, 'plain', text, { kind });
+    return noteEntry(timeout, column, 'harm', `${text}. Gives up`);
   });
 }
 
@@ -43,7 +50,7 @@ function chargeNotes({ run, cast }: SequenceSource): SequenceEntry[] {
     const count = counts.set(order, (counts.get(order) ?? 0) + 1).get(order)!;
     if (column === undefined) return [];
     const key = step.effects.map((effect) => textOf(effect, 'key')).find(Boolean);
-    const first = key === undefined ? 'Charges the card' : 'The key is new: charges the card, and saves the result';
+    const first = key === undefined ? 'Charges the card' : 'Charges the card, and saves the result under the key';
     if (!isRepeat) return noteEntry(step, column, 'plain', first);
     const text = `Looks like a new payment: charges the card ${nth(count, 'time')}`;
     const kind = 'Charges the card again';

@@ -7,16 +7,20 @@ import type { StageBox } from '../../frame/stage/stage.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
 import type { SequenceSource } from './entry.ts';
+import { contendersOf } from './locks.ts';
+import { workOf } from './work.ts';
 
-export function columnsFor(source: SequenceSource): Sequence['columns'] {
+export function columnsFor(source: SequenceSource, written?: (column: string) => string[]): Sequence['columns'] {
   return inOrder(source).map((box) => {
-    const settings = settingsOf(source, box);
+    const settings = [...new Set([...settingsOf(source, box), ...(written?.(box.id) ?? [])])];
     return { id: box.id, name: box.name, ...(settings.length > 0 && { settings: settings.join(', ') }) };
   });
 }
 
-/** Calls go from left to right. A lock service stands among its clients, so that few arrows cross another lifeline. */
-function inOrder({ stage: { boxes, wires }, cast }: SequenceSource): StageBox[] {
+/** Calls go from left to right. A lock service, or else a store, stands among its clients, so that few arrows cross another lifeline. */
+function inOrder(source: SequenceSource): StageBox[] {
+  const { cast } = source;
+  const { boxes, wires } = source.stage;
   const depths = new Map(boxes.map(({ id }) => [id, 0]));
   // No chain of calls is longer than the number of boxes.
   for (let round = 0; round < boxes.length; round++)
@@ -27,7 +31,12 @@ function inOrder({ stage: { boxes, wires }, cast }: SequenceSource): StageBox[] 
     ordered.filter((box) => wires.some(({ between }) => between[0] === box.id && between[1] === id));
   const grantors = [...cast.boxesWith('lockService'), ...cast.boxesWith('leaseGrantor')];
   const isGrantor = (box: StageBox): boolean => box.kind === 'zookeeper' || grantors.includes(box);
-  const [shared, another] = ordered.filter((box) => isGrantor(box) && callersOf(box).length > 1);
+  const isShared = (box: StageBox): boolean => callersOf(box).length > 1;
+  const hasLock = contendersOf(source).length > 0;
+  const stores = cast.boxesWith('resource');
+  const [shared, another] = ordered.filter(
+    (box) => (hasLock || stores.size === 0 ? isGrantor(box) : stores.has(box)) && isShared(box),
+  );
   if (!shared || another) return ordered;
   const callers = callersOf(shared);
   const others = ordered.filter((box) => box !== shared);
@@ -35,13 +44,15 @@ function inOrder({ stage: { boxes, wires }, cast }: SequenceSource): StageBox[] 
 }
 
 /** Only those that decide something in this run. */
-function settingsOf({ run, cast, tries }: SequenceSource, box: StageBox): string[] {
+function settingsOf(source: SequenceSource, box: StageBox): string[] {
+  const { run, cast, tries } = source;
   const { trace } = run;
   const own = [...tries].filter(([{ from }]) => cast.boxOf(from) === box);
   const limit = own.find(([, { number = 1 }]) => number > 1)?.[1].limit;
   const timeouts = new Set(
     own.flatMap(([{ sent }, { timeout }]) => (timeout ? formatDuration(timeout.atMs - sent.atMs) : [])),
   );
+  const [workMs, otherWork] = new Set(workOf(source).flatMap(({ column, forMs }) => (column === box.id ? forMs : [])));
   const speed = stepsOn(trace, 'slow').find(({ actor, atMs }) => atMs === 0 && cast.boxOf(actor) === box);
   const expiry = box.kind === 'zookeeper' && expiriesOf(trace)[0];
   const store = cast.addressesOf('resource').find((address) => cast.boxOf(address) === box);
@@ -50,6 +61,7 @@ function settingsOf({ run, cast, tries }: SequenceSource, box: StageBox): string
   return [
     limit !== undefined && `${limit} tries`,
     timeouts.size === 1 && `${[...timeouts][0]} timeout`,
+    workMs !== undefined && otherWork === undefined && `works ${formatDuration(workMs)}`,
     speed && `takes ${formatDuration(numberOf(speed.event, 'serviceMs') ?? 0)}`,
     expiry && `${formatDuration(sessionsOf(trace).leaseMs.get(expiry.who) ?? 0)} session timeout`,
     isContested && (checksTokens(trace, store) ? 'checks tokens' : 'checks no lock'),

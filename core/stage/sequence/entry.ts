@@ -10,6 +10,10 @@ export interface SequenceSource extends RunNarration {
   /** Without its steps. */
   stage: Stage;
   tries: ReadonlyMap<Transfer, CallTry>;
+  /** As its author wrote it. */
+  lockPath: string | undefined;
+  /** Whether a participant stands for leader. On a lock service, only the author knows that its lock means that. */
+  isCandidate: (address: string) => boolean;
 }
 
 /** A row, before repeats are folded. */

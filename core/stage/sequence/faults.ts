@@ -3,11 +3,12 @@ import { recordFrom } from '../../check/harm.ts';
 import { groupBy } from '../../collections/group-by.ts';
 import { affectedBy, faultEndMs, faultRecordsOf, isEmptyFault, outagesOf } from '../../facts/faults.ts';
 import { grantsOf } from '../../facts/holdings.ts';
+import { sessionsOf } from '../../facts/sessions.ts';
 import { stepsOn } from '../../facts/steps.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { type Instant, valueAt } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { numberOf } from '../../trace/fields.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import {
   noteEntry,
@@ -29,6 +30,11 @@ interface Disruption extends TimedPeriod {
   forMs: number;
 }
 
+const recoveries: Readonly<Record<string, string>> = {
+  failover: 'A replica takes over',
+  staleFailover: 'A stale replica takes over',
+};
+
 export function readFaults(source: SequenceSource): SequenceFindings {
   const { boxes } = source.cast;
   const single = boxes.filter(({ kind }) => kind !== 'crowd');
@@ -45,12 +51,12 @@ export function readFaults(source: SequenceSource): SequenceFindings {
       : [beginning];
   });
   return {
-    entries: [...entries, ...slowdownNotes(source)],
+    entries: [...entries, ...slowdownNotes(source), ...signalNotes(source)],
     periods: all.map(({ column, look, from, to }) => ({ column, look, from, to })),
   };
 }
 
-function conditionsOf({ run, cast }: SequenceSource, box: StageBox): Disruption[] {
+function conditionsOf({ run, cast, isCandidate }: SequenceSource, box: StageBox): Disruption[] {
   return box.condition.flatMap(([atMs, seq, condition], index): Disruption[] => {
     // A service's hang is one of its outages.
     if (condition === null || (condition === 'hung' && box.kind !== 'card')) return [];
@@ -61,15 +67,22 @@ function conditionsOf({ run, cast }: SequenceSource, box: StageBox): Disruption[
       box.kind === 'card' ? valueAt(box.status, { ...instant, seq: instant.seq - 1 }) : undefined;
     const contends = grantsOf(run.trace).some(({ who }) => who === box.id);
     const isUnaware = condition === 'frozen' && contends && to && beliefBefore(to)?.isFalse;
-    const lost = cast.boxesWith('election').has(box) ? 'the lead' : cast.heldBy(box.id);
-    const crashes = contends && beliefBefore(from)?.belief !== undefined ? `Crashes with ${lost}` : 'Crashes';
+    const lost = isCandidate(box.id) ? 'the lead' : cast.heldBy(box.id);
+    const cueOf = (type: string) =>
+      stepsOn(run.trace, type).find((step) => step.atMs === atMs && cast.boxOf(step.actor) === box);
+    const hasLock = contends && beliefBefore(from)?.belief !== undefined;
+    const crashes = cueOf('terminate') ? 'Exits' : hasLock ? `Crashes with ${lost}` : 'Crashes';
+    const hasSession = sessionsOf(run.trace).leaseMs.has(box.id);
     const words = {
       frozen: { begins: 'Frozen', ends: isUnaware ? `Wakes up, unaware that it has lost ${lost}` : 'Wakes up' },
       hung: { begins: 'Work hangs', ends: 'Work goes on' },
       dead:
         box.kind === 'card'
-          ? { begins: to ? `${crashes}, and is down` : crashes, ends: 'Restarts' }
-          : { begins: 'Down', ends: 'Up again' },
+          ? {
+              begins: to ? `${crashes}, and is down` : crashes,
+              ends: hasSession ? 'Restarts, with a new session' : 'Restarts',
+            }
+          : { begins: 'Down', ends: recoveries[textOf(cueOf('goingDown')?.event, 'outage') ?? ''] ?? 'Up again' },
     }[condition];
     // Another fault may take over, and has a note of its own.
     const ends = next?.[2] === null ? words.ends : '';
@@ -114,6 +127,13 @@ function slowdownNotes({ run, cast }: SequenceSource): SequenceEntry[] {
     const takes = `takes ${formatDuration(numberOf(step.event, 'serviceMs') ?? 0)}`;
     if (column === undefined || step.atMs === 0) return [];
     return noteEntry(step, column, 'fault', `Each call now ${takes}`, { isLandmark: true });
+  });
+}
+
+function signalNotes({ run, cast }: SequenceSource): SequenceEntry[] {
+  return stepsOn(run.trace, 'terminate').flatMap((step) => {
+    const column = cast.boxOf(step.actor)?.id;
+    return column === undefined ? [] : noteEntry(step, column, 'fault', 'Gets SIGTERM', { isLandmark: true });
   });
 }
 

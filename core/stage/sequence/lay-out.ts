@@ -5,7 +5,7 @@ import type { Instant } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
 import { justAfter, noteEntry, type SequenceEntry, type TimedPeriod } from './entry.ts';
 import { type Folded, type FoldedLoop, type FoldedRow, rowsIn } from './fold.ts';
-import { loopText, rangeText, waitsOf } from './loop-text.ts';
+import { loopText, loopWaitsText, rangeText, waitsOf } from './loop-text.ts';
 import { runningCount, unrolled } from './multiplied-calls.ts';
 
 interface PlacedRow {
@@ -26,8 +26,9 @@ export function layOut(
   const loops = [...new Set(placed.flatMap((row) => row.loops))].map((loop) => ({
     first: placed.findIndex((row) => row.loops.includes(loop)),
     last: placed.findLastIndex((row) => row.loops.includes(loop)),
-    text: loopText(loop),
-    ...(folded.includes(loop) && unrolled(loop, all) && { isUnrolled: true }),
+    ...(folded.includes(loop) && unrolled(loop, all)
+      ? { text: loopWaitsText(loop), isUnrolled: true }
+      : { text: loopText(loop) }),
   }));
   const unordered = placed.map((row) => row.loops.some(({ times }) => times === undefined));
   const isReadable = ({ look, from, to }: SequencePeriod): boolean =>
@@ -140,9 +141,12 @@ function placePeriod({ from, to, ...period }: TimedPeriod, placed: readonly Plac
     if (placed[next]?.seq === instant.seq && (touches(next, 'to') || touches(next, 'from'))) return next;
     if (isEnd && period.look !== 'waits' && placed[next]?.row.is === 'message' && touches(next, 'from')) return next;
     if (placed[next - 1]?.row.is === 'message' && touches(next - 1, 'to')) return next - 1;
-    return (isEnd || (period.look === 'waits' && placed[next]?.row.is === 'message')) && touches(next, 'from')
-      ? next
-      : next - 0.5;
+    const isWait = period.look === 'waits' || period.look === 'awaits';
+    const isOwnMessage = (index: number): boolean => placed[index]?.row.is === 'message' && touches(index, 'from');
+    if (isEnd || !isWait) return isEnd && touches(next, 'from') ? next : next - 0.5;
+    // Only a wait for a lock has a legend. It begins with the request, whose replies have no rows.
+    const requests = period.look === 'waits' && period.legend ? [next - 1, next - 2, next - 3] : [];
+    return [...requests, next].find(isOwnMessage) ?? next - 0.5;
   };
   const place = { from: placeOf(from, false), to: to ? placeOf(to, true) : placed.length - 0.5 };
   return place.from < place.to ? [{ ...period, ...place }] : [];

@@ -19,6 +19,8 @@ import {
   type SequenceSource,
   type TimedPeriod,
 } from './entry.ts';
+import { blockedNotes, recoveryNotes } from './lock-queue.ts';
+import { workPeriods } from './work.ts';
 
 export function readLocks(source: SequenceSource): SequenceFindings {
   const contenders = contendersOf(source);
@@ -26,7 +28,8 @@ export function readLocks(source: SequenceSource): SequenceFindings {
   const entries = [
     ...periods.flatMap((period, index) => standingNote(source, period, periods[index - 1])),
     ...periods.flatMap((period) => overlapNote(source, period, periods)),
-    ...workNotes(source),
+    ...blockedNotes(source, periods),
+    ...recoveryNotes(source),
     ...expiriesOf(source.run.trace).flatMap((expiry, index, all) =>
       // Every server of an ensemble records it.
       all.findIndex(({ record }) => record.session === expiry.record.session) === index
@@ -36,7 +39,7 @@ export function readLocks(source: SequenceSource): SequenceFindings {
     ...stepsWith(source.run.trace, 'ended').flatMap((step) => takenAwayNote(source, step)),
     ...storeNotes(source),
   ];
-  return { entries, periods };
+  return { entries, periods: [...periods, ...workPeriods(source, contenders)] };
 }
 
 const holdingMachines = ['lock', 'kazooLock', 'homemadeLock', 'singleZnodeLock', 'lockClient', 'lease', 'registrar'];
@@ -49,23 +52,12 @@ export function contendersOf({ cast }: SequenceSource): CardBox[] {
 
 type Standing = 'holds' | 'waits' | 'doubts' | 'mistaken';
 
-function legendOf({ cast }: SequenceSource, card: CardBox): Record<Standing, string> {
-  if (cast.boxesWith('election').has(card))
-    return {
-      holds: 'leads',
-      waits: 'waits to be elected',
-      doubts: 'may no longer lead',
-      mistaken: 'wrongly thinks it leads',
-    };
-  if (cast.boxesWith('registrar').has(card))
-    return { holds: 'is listed', waits: 'waits', doubts: 'may not be listed', mistaken: 'wrongly thinks it is listed' };
-  const held = cast.heldBy(card.id);
-  return {
-    holds: `holds ${held}`,
-    waits: `waits for ${held}`,
-    doubts: `may have lost ${held}`,
-    mistaken: `wrongly thinks it holds ${held}`,
-  };
+function wordsOf({ cast, isCandidate }: SequenceSource, column: string): Record<Exclude<Standing, 'mistaken'>, string> {
+  const box = cast.boxOf(column);
+  if (isCandidate(column)) return { holds: 'leads', waits: 'waits to be elected', doubts: 'may no longer lead' };
+  if (cast.boxesWith('registrar').has(box)) return { holds: 'is listed', waits: 'waits', doubts: 'may not be listed' };
+  const held = cast.heldBy(column);
+  return { holds: `holds ${held}`, waits: `waits for ${held}`, doubts: `may have lost ${held}` };
 }
 
 function standingOf(
@@ -80,7 +72,8 @@ function standingOf(
 }
 
 function standingsOf(source: SequenceSource, card: CardBox): TimedPeriod[] {
-  const legend = legendOf(source, card);
+  const words = wordsOf(source, card.id);
+  const legend = { ...words, mistaken: `wrongly thinks it ${words.holds}` };
   const periods: TimedPeriod[] = [];
   let current: Standing | undefined;
   for (const [atMs, seq, status] of card.status) {
@@ -99,50 +92,38 @@ function standingsOf(source: SequenceSource, card: CardBox): TimedPeriod[] {
 }
 
 /** A frozen process gets its note when it wakes up. */
-function standingNote({ cast }: SequenceSource, period: TimedPeriod, before: TimedPeriod | undefined): SequenceEntry[] {
-  const { column, look, from, legend = '' } = period;
+function standingNote(source: SequenceSource, period: TimedPeriod, before: TimedPeriod | undefined): SequenceEntry[] {
+  const { cast } = source;
+  const { column, look, from } = period;
   if ((look !== 'mistaken' && look !== 'harms') || valueAt(cast.boxOf(column)!.condition, from) === 'frozen') return [];
   const hasHeld = before?.column === column && before.look === 'holds';
   // It follows the note on why the belief has become false.
   const after = justAfter(from, 'change');
-  return [
-    noteEntry(after, column, 'risk', legend.replace('wrongly', hasHeld ? 'Still' : 'Wrongly'), { isLandmark: true }),
-  ];
+  const text = `${hasHeld ? 'Still' : 'Wrongly'} thinks it ${wordsOf(source, column).holds}`;
+  return [noteEntry(after, column, 'risk', text, { isLandmark: true })];
 }
 
-/** A new holder starts while the one before it is still at work. */
+/** A new holder starts while the one before it is still at work. Where that does harm, the harm says enough. */
 function overlapNote(
-  { run, cast }: SequenceSource,
+  { run, cast, isCandidate }: SequenceSource,
   { column, look, from }: TimedPeriod,
   all: readonly TimedPeriod[],
 ): SequenceEntry[] {
   const rival = all.find(
     (other) =>
-      (other.look === 'mistaken' || other.look === 'harms') &&
+      other.look === 'mistaken' &&
       other.from.seq < from.seq &&
       (other.to?.seq ?? Infinity) > from.seq &&
       !valueAt(cast.boxOf(other.column)!.condition, from),
   );
   if (look !== 'holds' || !rival || !cast.run.figure.bands.some(({ between }) => between.includes(column))) return [];
-  const role = cast.boxesWith('election').has(cast.boxOf(column)) ? 'leader' : 'holder';
+  const role = isCandidate(column) ? 'leader' : 'holder';
   const text = run.capitalize(`${cast.name(rival.column)} and ${cast.name(column)} now both act as the ${role}`);
   return [noteEntry(justAfter(from, 'change'), column, 'risk', text, { isLandmark: true })];
 }
 
-function workNotes({ run, cast }: SequenceSource): SequenceEntry[] {
-  const workers = ['errand', 'lockHolder'].flatMap((machine) => cast.addressesOf(machine));
-  return workers.flatMap((address) =>
-    stepsOf(run.trace, address).flatMap((step) => {
-      const box = cast.boxOf(address);
-      const dueMs = Object.entries(step.set ?? {}).find(([timer]) => timer.startsWith('work@'))?.[1];
-      if (dueMs === undefined || dueMs === step.atMs || box?.kind !== 'card') return [];
-      return noteEntry(step, box.id, 'plain', `Starts ${formatDuration(dueMs - step.atMs)} of work`);
-    }),
-  );
-}
-
 function expiryNote(
-  { run, cast, episodes }: SequenceSource,
+  { run, cast, episodes, isCandidate }: SequenceSource,
   { who, record }: { who: string; record: RecordOf<'session'> },
 ): SequenceEntry[] {
   const box = cast.boxOf(who);
@@ -155,7 +136,7 @@ function expiryNote(
   const wasHeld = grantsOf(run.trace).some(({ step }) =>
     step.effects.some(({ path }) => paths.includes(path as string)),
   );
-  const held = cast.boxesWith('election').has(box) ? 'the lead' : cast.heldBy(who);
+  const held = isCandidate(who) ? 'the lead' : cast.heldBy(who);
   const gone = paths.length === 0 ? '' : `, which deletes ${cast.znodeName(paths[0]!)}`;
   const cause = first.kind === 'fault' ? 'By force' : 'No heartbeats';
   const opened = sessionRecordsOf(run.trace, who).findLast(
@@ -167,13 +148,13 @@ function expiryNote(
 }
 
 /** A lock service or a grantor ends a holder's term. */
-function takenAwayNote({ run, cast }: SequenceSource, step: Step): SequenceEntry[] {
+function takenAwayNote({ run, cast, isCandidate }: SequenceSource, step: Step): SequenceEntry[] {
   const { actor, atMs, seq, effects, event } = step;
   const ended = effects.find(({ type }) => type === 'ended');
   const holder = textOf(ended, 'holder');
   const box = cast.boxOf(actor);
   if (holder === undefined || !box || event.type === 'release' || textOf(ended, 'why') === 'released') return [];
-  const loses = `${cast.name(holder)} loses ${cast.heldBy(holder)}`;
+  const loses = `${cast.name(holder)} loses ${isCandidate(holder) ? 'the lead' : cast.heldBy(holder)}`;
   const start = stepsOf(run.trace, actor).findLast((own) => own.seq < seq && beginsTerm(own));
   const since = formatDuration(atMs - (start?.atMs ?? 0));
   const causes: Record<string, string> = {

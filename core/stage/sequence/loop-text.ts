@@ -2,19 +2,20 @@ import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { SequenceEntry } from './entry.ts';
 import { type FoldedLoop, rowsIn } from './fold.ts';
+import type { CallTry } from './tries.ts';
 
 /** @returns a loop's heading: `3 tries, waiting 1 s, then 2 s`, `12 times, every 2.5 s`. */
-export function loopText({ times, body }: FoldedLoop): string {
+export function loopText(loop: FoldedLoop): string {
+  const { times, body } = loop;
   const rows = rowsIn(body);
   if (times === undefined) {
     const moments = rows.flatMap(({ entries }) => [entries[0]!.row.atMs, entries.at(-1)!.row.atMs]);
     return `for ${formatDuration(Math.max(...moments) - Math.min(...moments))}`;
   }
-  const lead = body.find((node) => node.is === 'row');
-  const entries = lead?.entries ?? [];
+  const entries = leadOf(loop);
   const numbers = entries.slice(0, times).map(({ attempt }) => attempt?.number ?? NaN);
   if (numbers.length > 0 && numbers.every((number, index) => number === numbers[0]! + index))
-    return triesText(entries, times);
+    return [triesText(entries[0]!.attempt!, times), loopWaitsText(loop)].filter(Boolean).join(', ');
   const gaps = entries.slice(1, times).map(({ row }, index) => row.atMs - entries[index]!.row.atMs);
   const meanMs = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
   const count = times === 2 ? 'twice' : counted(times, 'times');
@@ -28,16 +29,21 @@ function roughly(ms: number): string {
   return formatDuration(Number(ms.toPrecision(2)));
 }
 
-/** @param entries the tries of every round of the loops around this one. */
-function triesText(entries: readonly SequenceEntry[], times: number): string {
-  const { number = 1, limit } = entries[0]!.attempt!;
-  const range = `tries ${number} to ${number + times - 1}${limit === undefined ? '' : ` of ${limit}`}`;
-  const tries = number === 1 && times === limit ? `${times} tries` : range;
-  const waits = waitsOf(entries.filter((_, index) => index % times > 0));
-  return [tries, waitsText(waits, times - 1)].filter(Boolean).join(', ');
+/** @returns the entries of a loop's first row, in every round of the loops around it. */
+function leadOf({ body }: FoldedLoop): SequenceEntry[] {
+  return body.find((node) => node.is === 'row')?.entries ?? [];
 }
 
-function waitsText(waitsMs: readonly number[], perRound: number): string {
+function triesText({ number = 1, limit }: CallTry, times: number): string {
+  const range = `tries ${number} to ${number + times - 1}${limit === undefined ? '' : ` of ${limit}`}`;
+  return number === 1 && times === limit ? `${times} tries` : range;
+}
+
+/** @returns how long a caller waits between the tries of a loop; empty if it doesn't. */
+export function loopWaitsText(loop: FoldedLoop): string {
+  const { times = 1 } = loop;
+  const perRound = times - 1;
+  const waitsMs = waitsOf(leadOf(loop).filter((_, index) => index % times > 0));
   const waits = waitsMs.map(formatDuration);
   if (waits.length === 0) return '';
   if (new Set(waits).size === 1) return `${waits[0]} apart`;

@@ -1,8 +1,18 @@
 /** What a message is called where no sentence explains it. */
 import { errorIn } from '../../facts/calls.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
+import { writesOf } from '../../facts/writes.ts';
+import { formatDuration } from '../../text/duration.ts';
 import { isHandshake, numberOf, operationOf, textOf } from '../../trace/fields.ts';
-import { checkedToken, labelOf, paymentLabel, replyError } from '../steps/labels.ts';
+import {
+  answerLabel,
+  callLabel,
+  checkedToken,
+  errorLabel,
+  labelOf,
+  paymentLabel,
+  replyError,
+} from '../steps/labels.ts';
 import type { SequenceSource } from './entry.ts';
 
 /** By the type of a message, or by a call's error. The stage's own words for these are too terse. */
@@ -15,21 +25,43 @@ const labels: Readonly<Record<string, string>> = {
   rejected: 'refused at once',
 };
 
+const electionLabels: Readonly<Record<string, string>> = {
+  acquire: 'stand for leader',
+  granted: 'elected',
+  busy: 'there is a leader',
+  release: 'resign',
+};
+
 /** For any message but ZooKeeper's. */
 export function plainLabel(source: SequenceSource, transfer: Transfer): string {
-  const { cast, tries } = source;
-  const { to, body, answer } = transfer;
+  const { cast, tries, lockPath, isCandidate } = source;
+  const { from, to, body, answer } = transfer;
   if (isHandshake(body)) return body.type;
+  if (isCandidate(from) && body.type in electionLabels) return electionLabels[body.type]!;
+  if (body.type === 'acquire' && lockPath !== undefined) return `acquire ${lockPath}`;
   // The stage puts a refusal on the write itself. Here it has its own arrow.
   if (body.type === 'write' && answer?.body.type === 'refused') {
     const token = checkedToken(cast, to, numberOf(body, 'token'));
     return token === undefined ? 'write' : `write, token ${token}`;
   }
-  const [label] = labelOf(cast, transfer);
-  if (isPlainAnswer(source, transfer)) return label.replace('answer', 'OK');
+  if (body.type === 'found' && isUnwritten(source, transfer)) return 'the initial value';
+  if (isPlainAnswer(source, transfer)) return answerLabel(transfer, 'OK')[0];
   const attempt = tries.get(transfer);
-  if (attempt) return label.replace(', key', attempt.repeatsKey ? ', same key' : ', idempotency key');
-  return labels[errorIn(body) ?? body.type] ?? (label === 'failed' ? 'error' : label);
+  if (attempt) return callLabel(cast, transfer, attempt.repeatsKey ? 'same key' : 'idempotency key')[0];
+  const error = errorIn(body);
+  if (error === undefined) return labels[body.type] ?? labelOf(cast, transfer)[0];
+  const waitMs = numberOf(body['outcome'] ?? body, 'retryAfterMs');
+  if (error === 'throttled' && waitMs && cast.boxOf(to)?.kind !== 'crowd')
+    return `throttled, retry after ${formatDuration(waitMs)}`;
+  return labels[error] ?? errorLabel(body, error, 'error')[0];
+}
+
+/** The stage calls such a store empty, but nobody would read it if it were. */
+function isUnwritten({ run, cast }: SequenceSource, { from, sent }: Transfer): boolean {
+  return (
+    cast.machineAt(from) === 'resource' &&
+    !writesOf(run.trace, from).some(({ isAccepted, step }) => isAccepted && step.seq < sent.seq)
+  );
 }
 
 function isPlainAnswer({ cast }: SequenceSource, transfer: Transfer): boolean {
@@ -39,7 +71,7 @@ function isPlainAnswer({ cast }: SequenceSource, transfer: Transfer): boolean {
 /** Calls repeat each other whatever their keys and receipts, and a crowd's requests whatever their paths. */
 export function kindOf(source: SequenceSource, transfer: Transfer, label: string, isOfCrowd: boolean): string {
   const { body } = transfer;
-  if (isError(transfer)) return label;
+  if (isError(transfer)) return errorIn(body) === 'throttled' ? 'throttled' : label;
   if (isPlainAnswer(source, transfer)) return 'OK';
   const [own, short = own] = labelOf(source.cast, transfer);
   return textOf(body, 'call') !== undefined || (isOfCrowd && label === own) ? short : label;

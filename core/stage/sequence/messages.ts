@@ -2,11 +2,11 @@
 import { type Harm, isAct } from '../../check/harm.ts';
 import { affectedBy, faultRecordsOf } from '../../facts/faults.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
-import { endMsOf } from '../../facts/steps.ts';
+import { endMsOf, oncePerTrace, stepsOn } from '../../facts/steps.ts';
 import type { MessageRow } from '../../frame/sequence/sequence.ts';
 import { type Instant, valueAt } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { formatList } from '../../text/sentence.ts';
+import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { heldTransfers } from '../steps/tell-network.ts';
 import type { SequenceEntry, SequenceFindings, SequenceSource, TimedPeriod } from './entry.ts';
@@ -14,9 +14,10 @@ import { isError, kindOf, plainLabel } from './message-labels.ts';
 import { omissions, type TrafficChoice, zookeeperTraffic } from './zookeeper-traffic.ts';
 
 export interface MessageFindings extends SequenceFindings {
+  /** Those that need no sentence: they have an arrow, or follow from one. */
   shown: ReadonlySet<Transfer | undefined>;
-  /** Says which messages have no arrow; undefined if all have one. */
-  omitted: string | undefined;
+  /** The kinds of messages that have no arrow. */
+  omitted: string[];
 }
 
 type MessageEntry = SequenceEntry & { row: MessageRow };
@@ -29,30 +30,44 @@ export function readMessages(source: SequenceSource): MessageFindings {
   const polls = pollsIn(episodes.transfers);
   const omitted = new Set<string>();
   const shown = new Map<Transfer, SequenceEntry[]>();
+  const implied: Transfer[] = [];
   for (const transfer of episodes.transfers) {
     const boxes = [cast.boxOf(transfer.from), cast.boxOf(transfer.to)];
     const isZooKeeper = boxes.some((box) => box?.kind === 'zookeeper');
     // What stays inside a process, or only prepares the run, is no part of the story.
     if (boxes.includes(undefined) || (boxes[0] === boxes[1] && !isZooKeeper)) continue;
-    const choice: TrafficChoice = isZooKeeper ? ofZooKeeper(transfer) : { label: plainLabel(source, transfer) };
+    const choice: TrafficChoice = isZooKeeper ? ofZooKeeper(transfer) : plainChoice(source, transfer, delayed);
     if ('omitted' in choice || (polls.has(transfer) && !delayed.has(transfer))) {
       omitted.add(omissions['omitted' in choice ? choice.omitted : 'polls']);
+      if ('omitted' in choice && ['watches', 'acknowledgements'].includes(choice.omitted)) implied.push(transfer);
       continue;
     }
     const entry = entryOf(source, transfer, choice.label, harmful.has(transfer));
     const arrivesLate = delayed.has(transfer) && transfer.ended?.kind === 'arrive' && !entry.isOfCrowd;
     shown.set(transfer, arrivesLate ? inTwoLegs(entry, choice.label, transfer) : [entry]);
   }
-  const kinds = Object.values(omissions).filter((kind) => omitted.has(kind));
+  // Waits are drawn only for a caller whose timeout matters.
+  const timingOut = new Set([...source.tries].flatMap(([{ from }, { timeout }]) => (timeout ? from : [])));
   return {
     entries: [...shown.values()].flat(),
     periods: [...shown].flatMap(([transfer, own]) => [
       ...workOf(source, transfer, own.at(-1)!),
-      ...vainWaitOf(source, transfer, own[0]!),
+      ...(timingOut.has(transfer.from) ? waitOf(source, transfer, own[0]!) : []),
     ]),
-    shown: new Set(shown.keys()),
-    omitted: kinds.length > 0 ? `Not shown: ${formatList(kinds)}.` : undefined,
+    shown: new Set([...shown.keys(), ...implied]),
+    omitted: Object.values(omissions).filter((kind) => omitted.has(kind)),
   };
+}
+
+/** That a write or a release has worked is no news, as long as the reply comes at once. */
+function plainChoice(source: SequenceSource, transfer: Transfer, delayed: ReadonlySet<Transfer>): TrafficChoice {
+  const { body, sent, ended } = transfer;
+  const isPrompt = ended?.kind === 'arrive' && !delayed.has(transfer) && ended.atMs - sent.atMs < 100;
+  const hasExited = stepsOn(source.run.trace, 'terminate').some(
+    ({ actor, seq }) => actor === transfer.to && seq < sent.seq,
+  );
+  const isAcknowledgement = (isPrompt || hasExited) && (body.type === 'written' || body.type === 'released');
+  return isAcknowledgement ? { omitted: 'acknowledgements' } : { label: plainLabel(source, transfer) };
 }
 
 /** A waiter at a lock service keeps asking, or is told when to. Only its first refusal and its grant are news. */
@@ -122,6 +137,8 @@ function fateOf(
   const isMixedNews =
     body.type === 'busy' || body['error'] || (body.type === 'written' && request && riskOf(source, request));
   if (isReply) return { look: isMixedNews ? 'neutral' : 'success' };
+  if (turnInQueue(source, transfer) && source.cast.boxOf(transfer.from)?.kind !== 'crowd')
+    return { look: 'request', remark: 'queued' };
   const risk = body.type === 'write' ? riskOf(source, transfer) : undefined;
   return risk === undefined ? { look: 'request' } : { look: 'risk', remark: risk };
 }
@@ -164,21 +181,36 @@ function inTwoLegs(
   });
   const look = row.isReply ? row.look : 'request';
   const departure = leg(sent, { course: 'departs', text: `${label} (delayed)`, look }, 'delayed');
-  const text = `${row.text}, ${formatDuration(ended!.atMs - sent.atMs)} later`;
+  const text = `${label} arrives ${formatDuration(ended!.atMs - sent.atMs)} late`;
   return [{ ...departure, attempt }, leg(ended!, { course: 'arrives', text }, 'arrives late')];
 }
 
-/** A service works on a call from its arrival until it answers. */
-function workOf({ cast }: SequenceSource, { to, body, answer }: Transfer, { row, seq }: SequenceEntry): TimedPeriod[] {
+/** A service works on a call from its arrival, or from its turn in the queue, until it answers. */
+function workOf(source: SequenceSource, transfer: Transfer, { row, seq }: SequenceEntry): TimedPeriod[] {
+  const { to, body, answer } = transfer;
   if (body.type !== 'call' || !answer || answer.sent.atMs === row.atMs) return [];
-  return [{ column: cast.boxOf(to)!.id, look: 'works', from: { atMs: row.atMs, seq }, to: answer.sent }];
+  const column = source.cast.boxOf(to)!.id;
+  const turn = turnInQueue(source, transfer);
+  return [{ column, look: turn ? 'awaits' : 'works', from: turn ?? { atMs: row.atMs, seq }, to: answer.sent }];
 }
 
-/** A caller waits for an answer until its timeout. */
-function vainWaitOf({ cast, tries }: SequenceSource, transfer: Transfer, { row, seq }: SequenceEntry): TimedPeriod[] {
+/** By call: the step at which a queue's worker starts on it, if that isn't when it arrives. */
+const turnsOf = oncePerTrace((trace) => {
+  const starts = stepsOn(trace, 'worked').flatMap((step) =>
+    step.effects.filter(({ type }) => type === 'work').map((work) => [textOf(work, 'id'), step] as const),
+  );
+  return new Map(starts);
+});
+
+function turnInQueue({ run }: SequenceSource, { body }: Transfer): Instant | undefined {
+  return body.type === 'call' ? turnsOf(run.trace).get(textOf(body, 'call')) : undefined;
+}
+
+/** A caller waits for an answer, or until its timeout. */
+function waitOf({ cast, tries }: SequenceSource, transfer: Transfer, { row, seq }: SequenceEntry): TimedPeriod[] {
   const caller = cast.boxOf(transfer.from)!;
-  const to = tries.get(transfer)?.timeout;
-  return to && caller.kind !== 'crowd'
+  const to = tries.get(transfer)?.timeout ?? transfer.answer?.sent;
+  return to && tries.has(transfer) && caller.kind !== 'crowd'
     ? [{ column: caller.id, look: 'awaits', from: { atMs: row.atMs, seq }, to }]
     : [];
 }

@@ -35,7 +35,7 @@ export function unrolled({ times, body }: FoldedLoop, all: readonly SequenceEntr
   const numbering = numberingOf(calls, all);
   if (!numbering || numbering.total > mostDrawn || errors.entries[0]!.row.look !== 'error') return undefined;
   return calls.entries.map(({ row, ...call }, round) => {
-    const text = `call ${numbering.first + round} of ${numbering.total} fails`;
+    const text = `call ${numbering.first + round} fails`;
     const seqs: SequenceRow['seqs'] = [row.seqs[0], errors.entries[round]!.row.seqs[1]];
     // The heading tells how far apart they are.
     return { ...call, row: { ...(row as MessageRow), atMs: calls.entries[0]!.row.atMs, seqs, text, look: 'error' } };

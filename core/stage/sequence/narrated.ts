@@ -114,6 +114,8 @@ function harmNote({ run, cast, episodes }: SequenceSource, harm: Harm): Sequence
   // It follows the messages of its own step, and a deadlock the request that closes the circle.
   const cause: Instant = (kind === 'deadlock' && episodes.bySeq[seq]?.sent.at(-1)?.ended) || harm;
   const isLastTimeout = kind === 'failed-call' && episodes.bySeq[seq]?.steps[0]?.event.type.startsWith('xstate.after');
-  const words = isLastTimeout ? 'Gives up, and reports a failure' : run.capitalize(text).replace(/\.$/, '');
-  return box ? [noteEntry(justAfter(cause, 'harm'), box.id, 'harm', words)] : [];
+  const sentence = kind === 'deadlock' ? `Deadlock: ${text}` : run.capitalize(text);
+  const words = isLastTimeout ? 'Gives up, and reports a failure' : sentence.replace(/\.$/, '');
+  const column = (kind === 'deadlock' && cast.boxes.find((each) => each.kind === 'zookeeper')) || box;
+  return column ? [noteEntry(justAfter(cause, 'harm'), column.id, 'harm', words)] : [];
 }

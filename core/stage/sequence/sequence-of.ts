@@ -4,12 +4,11 @@
  *   records ──messages, faults, locks, calls, narrated──▶ entries and periods ──fold.ts──▶ loops ──lay-out.ts──▶ rows
  */
 import { columnsOf, type NoteRow, type Sequence } from '../../frame/sequence/sequence.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import { clamp } from '../../frame/stage/scene.ts';
+import { formatList } from '../../text/sentence.ts';
 import { finishedStage } from '../hindsight.ts';
 import type { Run } from '../run.ts';
 import { narrationOf } from '../steps.ts';
-import { lastSentence } from '../steps/bookends.ts';
-import { tellHarms } from '../steps/tell-harms.ts';
 import { readCalls } from './calls.ts';
 import { columnsFor } from './columns.ts';
 import { noteEntry, type SequenceEntry, type SequenceSource } from './entry.ts';
@@ -19,8 +18,9 @@ import { layOut } from './lay-out.ts';
 import { readLocks } from './locks.ts';
 import { readMessages } from './messages.ts';
 import { narratedNotes } from './narrated.ts';
-import { outcomeOfCall, outcomeOfFencing } from './outcome.ts';
+import { outcomeOf } from './outcome.ts';
 import { triesOf } from './tries.ts';
+import { omissions } from './zookeeper-traffic.ts';
 
 /** What only a text's author knows. */
 export interface AuthorsWords {
@@ -30,16 +30,33 @@ export interface AuthorsWords {
   clockMs?: number | undefined;
   /** Participants that the run needs, and the text doesn't name. */
   unnamed?: readonly string[];
+  /** @returns the settings of a column, beyond those that the run shows. */
+  settingsOf?: (column: string) => string[];
+  /** The path of a text's only lock, which a client may spell differently on the wire. */
+  lockPath?: string | undefined;
+  isElection?: boolean;
 }
 
-export function sequenceOf(run: Run, { notes = [], verdict, clockMs, unnamed = [] }: AuthorsWords = {}): Sequence {
+export function sequenceOf(
+  run: Run,
+  { notes = [], verdict, clockMs, unnamed = [], lockPath, isElection, settingsOf }: AuthorsWords = {},
+): Sequence {
   const stage = finishedStage(run);
   const narration = narrationOf(
     run,
     stage.boxes.filter(({ id }) => !unnamed.includes(id)),
   );
-  const { cast, episodes, candidates } = narration;
-  const source: SequenceSource = { ...narration, run: cast.run, stage, tries: triesOf(cast, episodes.transfers) };
+  const { cast, episodes } = narration;
+  const isCandidate = (address: string): boolean =>
+    isElection === true || cast.boxesWith('election').has(cast.boxOf(address));
+  const source: SequenceSource = {
+    ...narration,
+    run: cast.run,
+    stage,
+    lockPath,
+    isCandidate,
+    tries: triesOf(cast, episodes.transfers),
+  };
   const messages = readMessages(source);
   const found = [readFaults(source), readLocks(source), readCalls(source)];
   const own = found.flatMap(({ entries }) => entries);
@@ -48,24 +65,23 @@ export function sequenceOf(run: Run, { notes = [], verdict, clockMs, unnamed = [
     (a, b) => a.seq - b.seq,
   );
   markFirstHarms(entries);
-  for (const note of notes) addRemark(entries, note, stage);
+  for (const note of notes) addRemark(entries, note, source);
   const laidOut = layOut(
     fold(entries),
     [messages, ...found].flatMap(({ periods }) => periods),
   );
   const used = new Set(laidOut.rows.flatMap(columnsOf));
-  const ending =
-    run.verdict ??
-    outcomeOfCall(source) ??
-    outcomeOfFencing(source) ??
-    verdict ??
-    (tellHarms(cast, run.harms).join(' ') || cast.run.capitalize(lastSentence(cast, candidates)));
+  // A client without a lock has a session that it never uses.
+  const usesZooKeeper = stage.boxes.some(({ id, kind }) => kind === 'zookeeper' && used.has(id));
+  const omitted = messages.omitted.filter(
+    (kind) => usesZooKeeper || (kind !== omissions.session && kind !== omissions.heartbeats),
+  );
   return {
     ...laidOut,
-    columns: columnsFor(source).filter(({ id }) => used.has(id)),
+    columns: columnsFor(source, settingsOf).filter(({ id }) => used.has(id)),
     periods: laidOut.periods.filter(({ column }) => used.has(column)),
-    outcome: { text: ending, isHarm: run.harms.length > 0 },
-    ...(messages.omitted && { omitted: messages.omitted }),
+    outcome: outcomeOf(source, verdict),
+    ...(omitted.length > 0 && { omitted: `Not shown: ${formatList(omitted)}.` }),
     clockMs,
   };
 }
@@ -83,7 +99,11 @@ function markFirstHarms(entries: readonly SequenceEntry[]): void {
 const longestAppended = 40;
 
 /** A short remark at the time of a fault says what the fault was, and shares its note. */
-function addRemark(entries: SequenceEntry[], { atMs, text }: { atMs: number; text: string }, { boxes }: Stage): void {
+function addRemark(
+  entries: SequenceEntry[],
+  { atMs, text }: { atMs: number; text: string },
+  { stage: { boxes }, run }: SequenceSource,
+): void {
   const fault = entries.find(({ row }) => row.look === 'fault' && Math.abs(row.atMs - atMs) <= 0.5);
   const remark = { isLandmark: true, key: `${atMs} ${text}` };
   if (fault?.row.is === 'note' && !fault.row.hasRemark && text.length <= longestAppended) {
@@ -93,7 +113,10 @@ function addRemark(entries: SequenceEntry[], { atMs, text }: { atMs: number; tex
   const before = fault ? entries.indexOf(fault) : entries.findLastIndex(({ row }) => row.atMs <= atMs);
   const neighbour = entries[Math.max(0, before)];
   const column = neighbour ? columnsOf(neighbour.row)[0]! : boxes[0]!.id;
+  // Bars that begin before its time must also begin above it.
+  const lastSeq = run.trace.records.findLast((record) => record.atMs <= atMs)?.seq ?? 0;
   const place = { atMs: fault?.row.atMs ?? atMs, seq: entries[before]?.seq ?? 0 };
-  const entry = noteEntry(place, column, 'plain', text, remark);
+  const seq = fault?.seq ?? clamp(lastSeq + 0.9, place.seq, entries[before + 1]?.seq ?? Infinity);
+  const entry = noteEntry(place, column, 'remark', text, { ...remark, seq });
   entries.splice(before + 1, 0, { ...entry, row: { ...(entry.row as NoteRow), hasRemark: true } });
 }

@@ -3,6 +3,7 @@ import type { Transfer } from '../../facts/messages.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import { isHandshake, numberOf, textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
 import type { StageCast } from '../steps/cast.ts';
 
 /** One try of a call, as its caller sees it. */
@@ -48,11 +49,18 @@ export function triesOf(cast: StageCast, transfers: readonly Transfer[]): Map<Tr
     });
     latest.set(call, { end: timeout ?? answer?.ended, key: body['key'] });
   }
+  return withoutIdleNumbers(tries);
+}
+
+/** “Try 1 of 3” only distracts if its caller never needs another. */
+function withoutIdleNumbers(tries: Map<Transfer, CallTry>): Map<Transfer, CallTry> {
+  const retrying = new Set([...tries].flatMap(([{ from }, { number = 1 }]) => (number > 1 ? participantOf(from) : [])));
+  for (const [{ from }, attempt] of tries) if (!retrying.has(participantOf(from))) attempt.number = undefined;
   return tries;
 }
 
 /** By box and try. */
-function timeoutsOf({ run, boxOf }: StageCast): Map<string, Step> {
+function timeoutsOf({ run, boxOf, machineAt }: StageCast): Map<string, Step> {
   const timeouts = new Map<string, Step>();
   for (const step of stepsOf(run.trace)) {
     const { actor, event, effects } = step;
@@ -62,6 +70,8 @@ function timeoutsOf({ run, boxOf }: StageCast): Map<string, Step> {
       ? effects.find((effect) => effect.type === 'cancel' || errorIn(effect) === 'timeout')
       : undefined;
     if (isAbort || ended) timeouts.set(`${boxOf(actor)?.id} ${textOf(ended ?? event, 'call')}`, step);
+    // An asker makes one call, and leaves without telling anybody.
+    else if (isTimer && machineAt(actor) === 'asker') timeouts.set(`${boxOf(actor)?.id} ${actor}#1`, step);
   }
   return timeouts;
 }

@@ -17,10 +17,12 @@ import type { SequenceSource } from './entry.ts';
 
 /** As a footnote names them. */
 export const omissions = {
+  acknowledgements: 'acknowledgements',
   heartbeats: 'heartbeats',
   session: 'session setup',
   recipe: 'the lock recipe’s smaller steps',
   polls: 'repeated requests for a lock that is taken',
+  watches: 'requests for a watch',
   parents: 'the creation of parent znodes',
   servers: 'messages between ZooKeeper’s servers',
 } as const;
@@ -33,6 +35,8 @@ export function zookeeperTraffic(source: SequenceSource): (transfer: Transfer) =
   const locks = new Set(queueOf(run.trace).contenders.map(({ path }) => parentOf(path) ?? ''));
   const parents = new Set(znodesOf(run.trace).map(({ path }) => parentOf(path)));
   const blocked = blockedHeartbeats(source);
+  // ZooKeeper's notifications tell these clients all that changes.
+  const lookups = cast.boxesWith('lookup');
   const isRecipe = (transfer: Transfer): boolean => {
     const path = pathOf(transfer);
     return locks.has(parentOf(path) ?? '') || [...locks].some((lock) => `${lock}/`.startsWith(`${path}/`));
@@ -43,11 +47,15 @@ export function zookeeperTraffic(source: SequenceSource): (transfer: Transfer) =
     grantsOf(run.trace).some(({ step }) => episodes.bySeq[step.seq]?.received?.body.type === 'notification');
   return (transfer) => {
     if (cast.boxOf(transfer.from) === cast.boxOf(transfer.to)) return { omitted: 'servers' };
-    const [label] = labelOf(cast, transfer);
+    const [label] =
+      isSequential(transfer.body['request']) && isRecipe(transfer)
+        ? ['create a numbered znode']
+        : labelOf(cast, transfer);
     if (isDropped(transfer) || (transfer.answer && isDropped(transfer.answer)) || blocked.has(transfer))
       return { label };
     if (sessionOperations.test(operationOf((transfer.request ?? transfer).body)))
       return sessionChoice(source, transfer);
+    if (lookups.has(cast.boxOf((transfer.request ?? transfer).from))) return { omitted: 'watches' };
     if (!isRecipe(transfer))
       return makesParent(transfer, parents) ? { omitted: 'parents' } : { label: label + serverOf(source, transfer) };
     return showsRecipe ? recipeChoice(source, transfer, label) : lockChoice(source, transfer);
@@ -133,9 +141,9 @@ function recipeChoice({ cast }: SequenceSource, transfer: Transfer, label: strin
 }
 
 /** The lock as its user sees it: the request that joins the queue, the reply that decides, and the request that leaves. */
-function lockChoice({ run, cast, episodes }: SequenceSource, transfer: Transfer): TrafficChoice {
+function lockChoice({ run, cast, episodes, lockPath, isCandidate }: SequenceSource, transfer: Transfer): TrafficChoice {
   const { from, to, body, request, answer, ended } = transfer;
-  const isElection = cast.boxesWith('election').has(cast.boxOf(request ? to : from));
+  const isElection = isCandidate(request ? to : from);
   if (request && ended?.kind === 'arrive') {
     const episode = episodes.bySeq[ended.seq]!;
     const kind = reactionOf(cast, episode, to)?.kind;
@@ -145,10 +153,10 @@ function lockChoice({ run, cast, episodes }: SequenceSource, transfer: Transfer)
     return { label: `${isElection ? 'elected' : 'granted'}${token === undefined ? '' : `, token ${token}`}` };
   }
   const path = pathOf(transfer);
+  const lock = lockPath ?? parentOf(path);
   const succeeds = body.type === 'request' && (answer ? !replyError(answer.body) : ended?.kind !== 'lost');
-  if (succeeds && isSequential(body['request']))
-    return { label: isElection ? 'stand for leader' : `acquire ${parentOf(path)}` };
+  if (succeeds && isSequential(body['request'])) return { label: isElection ? 'stand for leader' : `acquire ${lock}` };
   if (!succeeds || operationOf(body) !== 'delete') return { omitted: 'recipe' };
   const hasHeld = grantsOf(run.trace).some(({ step }) => step.effects.some((effect) => effect['path'] === path));
-  return { label: !hasHeld ? 'leave the queue' : isElection ? 'resign' : `release ${parentOf(path)}` };
+  return { label: !hasHeld ? 'leave the queue' : isElection ? 'resign' : `release ${lock}` };
 }

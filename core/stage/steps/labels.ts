@@ -77,11 +77,15 @@ function plainLabel(cast: StageCast, transfer: Transfer): Label {
     return [stamp === undefined ? `write “${id}”` : `“${id}”, ${noun} ${stamp}`, 'write'];
   }
   const error = errorIn(body);
-  if (error !== undefined && 'status' in body) return [`error ${numberOf(body, 'status')}`, 'failed'];
-  if (error !== undefined)
-    return isRefusal(error) ? ['refused', 'refused', 'refusals'] : [errorLabels[error] ?? 'failed'];
+  if (error !== undefined) return errorLabel(body, error);
   if (body.type === 'answered' || body.type === 'settled') return paymentLabel(cast, transfer) ?? answerLabel(transfer);
   return postLabels[body.type] ?? [spaced(body.type)];
+}
+
+/** @param unknown the label of an error that has no word of its own. */
+export function errorLabel(body: Typed, error: string, unknown = 'failed'): Label {
+  if ('status' in body) return [`error ${numberOf(body, 'status')}`, 'failed'];
+  return isRefusal(error) ? ['refused', 'refused', 'refusals'] : [errorLabels[error] ?? unknown];
 }
 
 /** @returns what a call to this address asks for, if that is about a payment. */
@@ -95,7 +99,8 @@ export function paymentRoleOf(
   return participantOf(callee) === participantOf(bank) ? 'charge' : 'pay';
 }
 
-function callLabel(cast: StageCast, { to, body }: Transfer): Label {
+/** @param keyNoun what to call its idempotency key. */
+export function callLabel(cast: StageCast, { to, body }: Transfer, keyNoun = 'key'): Label {
   const role = paymentRoleOf(cast, to);
   if (role === 'ask') return ['is it paid?'];
   const [kind, key] = [role === 'charge' ? cast.bankWords.noun : (role ?? 'call'), textOf(body, 'key')];
@@ -103,7 +108,7 @@ function callLabel(cast: StageCast, { to, body }: Transfer): Label {
   const own = cast.run.trace.header.ownCode && ownRequestsOf(cast.run.trace).get(textOf(body, 'call')!);
   if (own) return [key === undefined ? excerpt(own.target, 28) : `${kind}, ${keyLabel(own)}`, kind, many];
   if (key === undefined) return [role === 'charge' ? cast.bankWords.request : kind, kind, many];
-  return [`${kind}, ${key.startsWith('key') ? key : `key ${key}`}`, kind, many];
+  return [`${kind}, ${key.startsWith('key') ? key : `${keyNoun} ${key}`}`, kind, many];
 }
 
 /** @returns the label of a successful answer, if it is about a payment. */
@@ -116,9 +121,9 @@ export function paymentLabel(cast: StageCast, { from, body }: Transfer): Label |
   return role === 'charge' && value !== undefined ? [`${done}, receipt ${value}`, done] : undefined;
 }
 
-function answerLabel({ body }: Transfer): Label {
+export function answerLabel({ body }: Transfer, noun = 'answer'): Label {
   const value = textOf(body['outcome'] ?? body, 'value');
-  return [value !== undefined && value.length <= 20 ? `answer: ${value}` : 'answer', 'answer', 'answers'];
+  return [value !== undefined && value.length <= 20 ? `${noun}: ${value}` : noun, 'answer', 'answers'];
 }
 
 function storeAnswerLabel({ body, request }: Transfer): Label {
