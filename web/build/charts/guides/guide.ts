@@ -23,7 +23,8 @@ export interface GuideState {
   path: string;
   /** Other states that count as this one. Those nested in it always do. */
   includes?: readonly string[];
-  words: string;
+  /** Each of several begins a line. */
+  words: string | string[];
   code?: string[];
   isFailure?: true;
   /** In the wide form. `x` and `width` are pixels. */
@@ -37,8 +38,8 @@ export interface GuideArrow {
   on: readonly string[];
   /** What happens, in a few words. */
   heading: string;
-  /** When exactly, and with what effect. */
-  words?: string;
+  /** When exactly, and with what effect. Several are alternatives. */
+  words?: string | string[];
   code?: string[];
   /**
    * In the wide form. An arrow between two rows runs vertically at `x`, and turns where that is beside a state. Its label is `width`
@@ -71,15 +72,23 @@ export function guidedDiagram(machine: AnyStateMachine, guide: Guide): Diagram {
   const states = guide.states.map(({ path, words, code, isFailure }) => {
     const [own, outcome] = path.split(':');
     const node = descendantsOf(machine.root).find((other) => pathOf(other) === own)!;
-    const tone = outcome === 'succeeded' ? 'holds' : toneOf(node);
+    const tone = isFailure ? 'harm' : outcome === 'succeeded' ? 'holds' : toneOf(node);
     const name = apiName({ path });
-    return { path, name, tone, isFailure, details: [words], code, isFinal: !moves.some(({ from }) => from === path) };
+    return {
+      path,
+      name,
+      tone,
+      isFailure,
+      details: [words].flat(),
+      code,
+      isFinal: !moves.some(({ from }) => from === path),
+    };
   });
   const arrows = guide.arrows.map(({ from, to, heading, words, code }) => ({
     from,
     to,
     heading,
-    labels: words ? [words] : [],
+    labels: [words ?? []].flat(),
     code,
   }));
   const diagram = flatDiagram(guide.title, states, arrows, boxOf(firstLeaf(machine.root), guide));

@@ -43,7 +43,12 @@ export const lockGuide: Guide = {
       place: { row: 4, x: 430, width: 234 },
     },
     { path: 'cleaning', words: 'Deletes its znode, so that it blocks nobody.', place: { row: 1, x: 330, width: 168 } },
-    { path: 'failed', words: 'Didn’t get the lock.', isFailure: true, place: { row: 1, x: 516, width: 148 } },
+    {
+      path: 'failed',
+      words: 'Didn’t get the lock. You can try again.',
+      isFailure: true,
+      place: { row: 1, x: 516, width: 148 },
+    },
   ],
   arrows: [
     { from: 'idle', to: 'joining', on: ['acquire'], heading: 'you acquire', route: { x: 146, width: 150 } },
@@ -130,7 +135,7 @@ export const lockGuide: Guide = {
     },
     { words: 'rejoining if the znode is missing', arrows: [['queued.listing', 'joining']] },
     {
-      words: 'acquire and release from other states',
+      words: 'acquire and release from other states, such as lost',
       events: ['acquire', 'release'],
       arrows: [['cleaning', 'joining']],
     },

@@ -5,48 +5,55 @@ import type { Guide } from './guide.ts';
 
 const { totalCalls, tryTimeoutMs, deadlineMs } = corrected;
 const { baseMs, factor, windowCapMs } = corrected.backoff as Extract<Backoff, { kind: 'exponential' }>;
-const firstWaits = [0, 1].map((retry) => formatDuration(baseMs * factor ** retry)).join(', ');
+const firstWaits = [0, 1, 2].map((retry) => formatDuration(baseMs * factor ** retry)).join(', ');
 
 export const retryGuide: Guide = {
   title: 'Retry with backoff',
-  subtitle: 'The life of one call, with the options that control it.',
+  subtitle: `By default, a call gets ${totalCalls} tries, ${formatDuration(tryTimeoutMs!)} for each, and ${formatDuration(deadlineMs!)} in all.`,
   states: [
-    { path: 'idle', words: 'No call is in progress.', place: { row: 0, x: 140, width: 180 } },
+    { path: 'idle', words: 'No call is in progress.', place: { row: 0, x: 150, width: 180 } },
     {
       path: 'trying',
-      words: 'One attempt is in flight.',
-      code: [`tryTimeoutMs = ${formatDuration(tryTimeoutMs!)}`],
-      place: { row: 1, x: 12, width: 436 },
+      words: 'Sends try n, and waits for the answer.',
+      place: { row: 1, x: 12, width: 400 },
     },
-    { path: 'idle:succeeded', words: 'The caller gets the result.', place: { row: 1, x: 540, width: 124 } },
+    { path: 'idle:succeeded', words: 'Returns the result.', place: { row: 1, x: 504, width: 160 } },
     {
       path: 'weighing',
       includes: ['drawing', 'planned'],
-      words: 'Should it try again?',
-      code: [`totalCalls = ${totalCalls}`, `deadlineMs = ${formatDuration(deadlineMs!)}`],
-      place: { row: 2, x: 252, width: 196 },
+      words: 'Is another try worth it?',
+      place: { row: 2, x: 240, width: 220 },
     },
     {
       path: 'waiting',
-      words: `Waits a random time (jitter), so that clients don’t retry together. The longest wait doubles with each attempt: ${firstWaits}… up to ${formatDuration(windowCapMs!)}. Any Retry-After is added.`,
-      code: ['backoff'],
+      words: [
+        'Backs off for a random time (jitter).',
+        `Its limit doubles: ${firstWaits}… up to ${formatDuration(windowCapMs!)}.`,
+      ],
       place: { row: 3, x: 12, width: 300 },
     },
     {
       path: 'idle:failed',
-      words: 'The caller gets the last error.',
+      words: 'Returns the last error.',
       isFailure: true,
-      place: { row: 3, x: 400, width: 140 },
+      place: { row: 3, x: 388, width: 180 },
     },
   ],
   arrows: [
-    { from: 'idle', to: 'trying', on: ['call'], heading: 'a call arrives', route: { x: 230, width: 200 } },
-    { from: 'trying', to: 'idle:succeeded', on: ['settled [hasSucceeded]'], heading: 'it succeeds' },
+    {
+      from: 'idle',
+      to: 'trying',
+      on: ['call'],
+      heading: 'a call arrives',
+      words: 'n = 1',
+      route: { x: 240, width: 200 },
+    },
+    { from: 'trying', to: 'idle:succeeded', on: ['settled [hasSucceeded]'], heading: 'success' },
     {
       from: 'trying',
       to: 'weighing',
       on: ['settled [hasFailed]', 'after patience'],
-      heading: 'it fails, or times out',
+      heading: 'error or timeout',
       route: { x: 350, width: 200 },
     },
     {
@@ -54,16 +61,15 @@ export const retryGuide: Guide = {
       to: 'waiting',
       on: ['always'],
       heading: 'yes',
-      words: 'a transient error, such as a timeout or a 503, with attempts and time left',
-      route: { x: 282, width: 180, label: 'left' },
+      words: 'a transient error (such as 503), while tries and time are left',
+      route: { x: 276, width: 200, label: 'left' },
     },
     {
       from: 'weighing',
       to: 'idle:failed',
       on: ['always [isHopeless]', 'always [endsTooLate]'],
       heading: 'no: give up',
-      words: 'no attempts or time are left, the error is permanent, or a repeat is unsafe',
-      code: ['retryOn, whenUnsure'],
+      words: ['a permanent error (such as 400)', 'no tries or time left', 'a call that isn’t safe to repeat'],
       route: { x: 424, width: 235 },
     },
     {
@@ -71,13 +77,14 @@ export const retryGuide: Guide = {
       to: 'trying',
       on: ['after backoff'],
       heading: 'the wait is over',
-      words: 'the next attempt starts',
+      words: 'n = n + 1',
       route: { x: 44, width: 200, row: 1 },
     },
   ],
   omissions: [
     { words: 'cancelling', events: ['cancel'] },
-    { words: 'a refusal by a retry budget', arrows: [['trying', 'idle:failed']] },
-    { words: 'the return to idle after either outcome' },
+    { words: 'retry budgets', arrows: [['trying', 'idle:failed']] },
+    { words: 'Retry-After' },
+    { words: 'the return to idle' },
   ],
 };

@@ -71,7 +71,8 @@ function measure(arrow: GuideArrow, { states, arrows }: Guide): Measured {
   const from = states.find(({ path }) => path === arrow.from)!.place;
   const to = states.find(({ path }) => path === arrow.to)!.place;
   const between = Math.max(to.x - from.x - from.width, from.x - to.x - to.width);
-  const lines = wrapTexts(arrow.words ? [arrow.words] : [], arrow.route?.width ?? between - 2 * labelGap);
+  const alternatives = [arrow.words ?? []].flat().map((text, at) => (at === 0 ? text : `or ${text}`));
+  const lines = wrapTexts(alternatives, arrow.route?.width ?? between - 2 * labelGap);
   const hasTwin = arrows.some((other) => other.from === arrow.to && other.to === arrow.from);
   return { route: arrow.route, from, to, lines, size: sizeOfText(lines, arrow), hasTwin };
 }
