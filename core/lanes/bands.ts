@@ -57,13 +57,13 @@ export function harms(between: [string, string], label: string, short: string): 
 }
 
 /** A closed breaker lets calls through to a service that hangs, so callers wait. */
-export function waitsOn(between: [breaker: string, service: string]): BandOf {
+export function waitsOn(between: [breaker: string, service: string], label = 'callers wait'): BandOf {
   return (lanes, _harms, { trace }) => {
     const moves = breakerOf(trace)?.moves;
     const silent = lanes.find(({ id }) => id === between[1])?.spans.filter(({ look }) => look === 'silent') ?? [];
     const waits = moves ? intersect(periodsIn('closed', moves), silent) : [];
     const startsMs = waits.map(({ fromMs }) => fromMs);
-    return bandsAt(waits, { between, label: 'callers wait' }, startsMs);
+    return bandsAt(waits, { between, label }, startsMs);
   };
 }
 

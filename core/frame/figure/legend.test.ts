@@ -33,7 +33,7 @@ test.each([
   ],
   [
     'ana and bo take /a with a TTL of 10 s, work 15 s, write it',
-    ['10 s TTL', 'works 15 s', 'expires at 10.2 s', 'still works, no lock', 'both work', 'writes without the lock'],
+    ['10 s TTL', 'works 15 s', 'expires', 'still works, no lock', 'both work', 'writes without the lock'],
   ],
   [
     'ana takes /a with a TTL of 10 s, renews it every 3 s, works 20 s\n7 s: partition ana for 20 s',

@@ -105,7 +105,7 @@ function breakerSetup(participants: Participants, rules: BreakerRules, forMs: nu
     ],
     bands: [
       harms(['service', 'breaker'], 'refuses calls to a healthy service', 'needless refusals'),
-      waitsOn(['breaker', 'service']),
+      waitsOn(['breaker', 'service'], 'no answers'),
     ],
   };
 }

@@ -52,14 +52,16 @@ export function deadlocksIn(
 
 /** @returns when a client waits for which lock, in order. */
 export function lockWaitsOf({ trace, endMs }: RunView, who: string, locks: Locks): (Interval & { path: string })[] {
-  const steps = stepsOf(trace, programAddress(who));
-  return steps.flatMap(({ atMs, seq, effects }) => {
+  const steps = stepsOf(trace, programAddress(who)).filter(
+    ({ from, to, effects }) => from !== to || effects.length > 0,
+  );
+  const deaths = faultIntervals(trace, 'kill', who);
+  return steps.flatMap(({ atMs, effects }, at) => {
     const asked = effects.find(({ type }) => type === 'acquire')?.['to'];
     const path = locks.paths.find((own) => lockAddress(who, own, locks) === asked);
     if (path === undefined) return [];
-    const end = steps.find((step) => step.seq > seq && (step.from !== step.to || step.effects.length > 0));
-    const deathMs = faultIntervals(trace, 'kill', who).find(({ fromMs }) => fromMs > atMs)?.fromMs;
-    return { path, fromMs: atMs, toMs: Math.min(end?.atMs ?? endMs, deathMs ?? endMs) };
+    const deathMs = deaths.find(({ fromMs }) => fromMs > atMs)?.fromMs;
+    return { path, fromMs: atMs, toMs: Math.min(steps[at + 1]?.atMs ?? endMs, deathMs ?? endMs) };
   });
 }
 
@@ -69,12 +71,15 @@ export function deadlockBands(names: readonly string[], locks: Locks, holdingsAt
     const waits = new Map(names.map((who) => [who, lockWaitsOf(run, who, locks)]));
     const holdings = new Map(locks.paths.map((path) => [path, holdingsAt(run, path)]));
     const blocked = (who: string, by: string): Interval[] =>
-      waits.get(who)!.flatMap((wait) =>
-        intersect(
-          [wait],
-          holdings.get(wait.path)!.filter(({ participant }) => participant === by),
-        ),
-      );
+      [...holdings]
+        .flatMap(([path, all]) => {
+          const held = all.filter(({ participant }) => participant === by);
+          return intersect(
+            waits.get(who)!.filter((wait) => wait.path === path),
+            held,
+          );
+        })
+        .sort((a, b) => a.fromMs - b.fromMs);
     const isHarm = harms.some(({ kind }) => kind === 'deadlock');
     const pairs = names.flatMap((who, at) => names.slice(at + 1).map((other): Band['between'] => [who, other]));
     return pairs.flatMap((between) =>

@@ -185,7 +185,7 @@ function faultsFor(process: string, fault: FaultSentence, fromMs: number, names:
 /** Why a holder loses a lock that it hasn't released. */
 const lossWords: Readonly<Record<string, string>> = {
   expired: 'expires',
-  takenOver: 'expires',
+  takenOver: 'taken over',
   closed: 'freed with its connection',
   forgotten: 'forgotten',
 };
@@ -217,9 +217,7 @@ function serviceLane(name: string): LaneOf {
     const notes = jumps.map(({ atMs }) => ({ atMs, text: 'clock jumps' }));
     const marks = effectsIn(stepsOf(run.trace, serviceAddress), 'ended').flatMap(({ atMs, effect }) => {
       const says = lossWords[String(effect['why'])];
-      return says
-        ? { ...stopAt({ atMs }), says: `${says} at ${run.instant(atMs)}`, means: `${says}, without a release` }
-        : [];
+      return says ? { ...stopAt({ atMs }), says, means: `${says}, without a release` } : [];
     });
     return { id: serviceAddress, name, spans, notes, marks };
   };

@@ -46,13 +46,13 @@ export function readMessages(source: SequenceSource): MessageFindings {
     const arrivesLate = delayed.has(transfer) && transfer.ended?.kind === 'arrive' && !entry.isOfCrowd;
     shown.set(transfer, arrivesLate ? inTwoLegs(entry, choice.label, transfer) : [entry]);
   }
-  // Waits are drawn only for a caller whose timeout matters.
-  const timingOut = new Set([...source.tries].flatMap(([{ from }, { timeout }]) => (timeout ? from : [])));
+  // Waits are drawn only for the callers of a service that makes somebody time out.
+  const tooSlow = new Set([...source.tries].flatMap(([{ to }, { timeout }]) => (timeout ? to : [])));
   return {
     entries: [...shown.values()].flat(),
     periods: [...shown].flatMap(([transfer, own]) => [
       ...workOf(source, transfer, own.at(-1)!),
-      ...(timingOut.has(transfer.from) ? waitOf(source, transfer, own[0]!) : []),
+      ...(tooSlow.has(transfer.to) ? waitOf(source, transfer, own[0]!) : []),
     ]),
     shown: new Set([...shown.keys(), ...implied]),
     omitted: Object.values(omissions).filter((kind) => omitted.has(kind)),

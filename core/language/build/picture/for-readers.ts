@@ -30,18 +30,20 @@ export function forReaders(drawn: Figure, script: Script, played: { setup: Setup
   const causes = [...sessionLanes(drawn.lanes, run), ...renewalLanes(setup, run)];
   return {
     ...figure,
-    lanes: inOrder(withLaneForEachCall(withOneServiceLane(lanes)), causes, setup),
+    lanes: inOrder(withLaneForEachCall(withOneServiceLane(lanes)), causes, figure.arrows.length, setup),
     bands: figure.bands.map((band) => withoutPrelude(band, endMs)),
   };
 }
 
 /** A story about a fault begins with those whom it hits. Beneath them come the reasons why the lock moves when it does. */
-function inOrder(lanes: readonly Lane[], causes: readonly Lane[], { holds }: Setup): Lane[] {
+function inOrder(lanes: readonly Lane[], causes: readonly Lane[], arrowCount: number, { holds }: Setup): Lane[] {
   if (causes.length === 0) return [...lanes];
   // Each service follows its entry, with which it changes places.
   if (holds === 'registrar')
     return [...lanes.map((lane, at) => lanes[at % 2 === 0 ? at + 1 : at - 1] ?? lane), ...causes];
-  return [...lanes.slice(1), ...causes, lanes[0]!];
+  // The store comes last, unless several arrows would then cross those reasons.
+  const stores = lanes.filter(({ id }) => id === 'resource' && arrowCount <= 1);
+  return [...lanes.slice(1).filter((lane) => !stores.includes(lane)), ...causes, lanes[0]!, ...stores];
 }
 
 /** A band that does harm within this share of the time axis has one colour. A sliver of amber would only puzzle. */

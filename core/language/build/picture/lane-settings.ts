@@ -31,9 +31,17 @@ function settingsOf(
   if (id === 'lock') return ['on ZooKeeper'];
   if (id === serviceAddress)
     return termMs === undefined ? [] : [`${formatDuration(termMs)} ${holds === 'election' ? 'lease' : 'TTL'}`];
-  if (id === 'resource') return checks ? ['checks tokens'] : paths?.length === 0 ? ['no lock'] : [];
+  if (id === 'resource') return storeSettings(clients, checks, paths?.length === 0);
   const client = id === 'all/calls' && clients.length === 1 ? clients[0] : clients.find(({ name }) => name === id);
   return client ? settingsFor(client) : [];
+}
+
+function storeSettings(clients: readonly Participant[], checks: boolean, isUnguarded: boolean): string[] {
+  const [everyMs, another] = new Set(clients.map(({ actions }) => findAction(actions, 'write')?.everyMs));
+  return [
+    ...(checks ? ['checks tokens'] : isUnguarded ? ['no lock'] : []),
+    ...(everyMs !== undefined && another === undefined ? [`written every ${formatDuration(everyMs)}`] : []),
+  ];
 }
 
 function settingsFor(client: Participant): string[] {
@@ -51,8 +59,6 @@ function holderSetting(action: Action, workMs: number): string | undefined {
   switch (action.does) {
     case 'work':
       return `works ${workMs > action.ms ? `${Math.round(workMs / action.ms)} × ` : ''}${formatDuration(action.ms)}`;
-    case 'write':
-      return action.everyMs === undefined ? undefined : `writes every ${formatDuration(action.everyMs)}`;
     case 'renew':
       return action.everyMs === undefined ? 'renews it' : `renews every ${formatDuration(action.everyMs)}`;
     case 'giveUp':

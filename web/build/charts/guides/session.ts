@@ -107,6 +107,6 @@ export const sessionGuide: Guide = {
         ['suspended', 'closed'],
       ],
     },
-    { words: 'expiry while connecting', arrows: [['connecting', 'expired']] },
+    { words: 'giving up while connecting', arrows: [['connecting', 'expired']] },
   ],
 };
