@@ -107,13 +107,7 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   });
   const sizes = new ResizeObserver(draw);
   container.replaceChildren(box);
-  const extra = extraHeight(figure, { width: picture.clientWidth || 320 });
-  if (extra > 0) {
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(`:host { --extra: ${extra}px }`);
-    // The element resets its sheets for each figure.
-    (container.getRootNode() as ShadowRoot).adoptedStyleSheets.push(sheet);
-  }
+  growBy(extraHeight(figure, { width: picture.clientWidth || 320 }), container);
   rest();
   sizes.observe(picture);
   return () => {
@@ -171,4 +165,12 @@ function slider(
   });
   reset();
   return { element, reset, value: () => input.valueAsNumber };
+}
+
+function growBy(extraPx: number, container: HTMLElement): void {
+  if (extraPx === 0) return;
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(`:host { --extra: ${extraPx}px }`);
+  // The element resets its sheets for each figure.
+  (container.getRootNode() as ShadowRoot).adoptedStyleSheets.push(sheet);
 }
