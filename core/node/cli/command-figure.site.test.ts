@@ -1,4 +1,7 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { callZootrope } from '../fixtures/call-zootrope.ts';
 
 test('in Mermaid, an arrow from a state to its child starts inside the state', { tags: 'long' }, async () => {
@@ -9,4 +12,14 @@ test('in Mermaid, an arrow from a state to its child starts inside the state', {
 test.each(['timeline', 'stage'])('--narrow fits the %s on a phone', async (view) => {
   const { stdout } = await callZootrope('figure', 'two-holders', '--view', view, '--narrow');
   expect(Number(/ width="([\d.]+)"/.exec(stdout)![1])).toBeLessThanOrEqual(360);
+});
+
+test('--machine draws a page’s only fence without --line', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const page = join(folder, 'only.md');
+  writeFileSync(page, '# Page\n\n```zootrope\nview: messages\nana takes /lock, works 1 s\n```\n');
+  const drawn = await callZootrope('figure', page, '--machine', 'ana/session');
+  expect(drawn.exit).toBe(0);
+  expect(drawn).toEqual(await callZootrope('figure', page, '--line', '4', '--machine', 'ana/session'));
 });

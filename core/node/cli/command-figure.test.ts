@@ -115,7 +115,7 @@ test('--line draws one fence of a page, with its settings', async () => {
 
 const lockFence = '```zootrope\nview: messages\nana takes /lock, works 1 s\n```\n';
 
-test.each(['--view stage', '--format html', '--format mermaid', '--narrow', '--at 500ms', '--machine ana/session'])(
+test.each(['--view stage', '--format html', '--format mermaid', '--narrow', '--at 500ms'])(
   '%s draws a page’s only fence without --line',
   async (option) => {
     const page = join(folder, 'only.md');
