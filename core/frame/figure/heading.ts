@@ -4,8 +4,6 @@ import { type Canvas, placeText } from './sheet.ts';
 const size = 16;
 const lineHeight = 21;
 const gap = 10;
-/** `breakLine` measures regular letters. */
-const boldness = 1.06;
 
 /** @returns an author's title, for a file that has no page around it. It stands above the point (`left`, `top`). */
 export function headingAbove(
@@ -15,7 +13,7 @@ export function headingAbove(
   width: number,
 ): { shapes: Shape[]; height: number } {
   const lines =
-    text === undefined ? [] : wrapLines(text, width, size).flatMap((line) => breakLine(line, width / boldness, size));
+    text === undefined ? [] : wrapLines(text, width, size).flatMap((line) => breakLine(line, width, size, true));
   const height = lines.length === 0 ? 0 : lines.length * lineHeight + gap;
   const canvas: Canvas = { shapes: [] };
   for (const [row, line] of lines.entries())

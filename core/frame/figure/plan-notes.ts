@@ -40,8 +40,7 @@ export function noteRows({ notes = [] }: Figure, { width, height = Infinity, isC
 }
 
 function planned({ atMs, text }: NonNullable<Figure['notes']>[number], room: number): PlannedNote {
-  // `wrapLines` measures bold letters.
-  const lines = wrapLines(withUnbrokenTimes(text), room * 1.06, size)
+  const lines = wrapLines(withUnbrokenTimes(text), room, size, false)
     .flatMap((words) => breakLine(words, room, size))
     .map((words) => words.replaceAll('\u00a0', ' '));
   const width = Math.max(...lines.map((words) => textWidth(words, size))) + 2 * padding;

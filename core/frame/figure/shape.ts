@@ -70,20 +70,20 @@ export function fillLines(text: string, width: number, size: number, isBold = fa
   }, []);
 }
 
-/** @returns bold text wrapped into as few lines as possible, of about equal length. */
-export function wrapLines(text: string, width: number, size: number): string[] {
-  const within = (most: number) => fillLines(text, most, size, true);
+/** @returns text wrapped into as few lines as possible, of about equal length. */
+export function wrapLines(text: string, width: number, size: number, isBold = true): string[] {
+  const within = (most: number) => fillLines(text, most, size, isBold);
   const fewest = within(width);
   const narrower = Array.from({ length: 20 }, (_, i) => within((width * (20 - i)) / 20));
   return narrower.findLast((lines) => lines.length === fewest.length) ?? fewest;
 }
 
 /** Breaks a line that has no spaces to wrap at, such as a URL. */
-export function breakLine(line: string, width: number, size: number): string[] {
-  if (textWidth(line, size) <= width) return [line];
+export function breakLine(line: string, width: number, size: number, isBold = false): string[] {
+  if (textWidth(line, size, isBold) <= width) return [line];
   const lines = [''];
   for (const letter of graphemesOf(line))
-    lines.push(textWidth(lines.at(-1)! + letter, size) <= width ? lines.pop()! + letter : letter);
+    lines.push(textWidth(lines.at(-1)! + letter, size, isBold) <= width ? lines.pop()! + letter : letter);
   return lines;
 }
 

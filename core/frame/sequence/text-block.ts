@@ -19,7 +19,7 @@ function linesOf(text: string, room: number, isBold: boolean): string[] {
   const filled = fillLines(unbroken, room, fontSize, isBold);
   const balanced = wrapLines(unbroken, room, fontSize);
   return (balanced.length > filled.length ? filled : balanced)
-    .flatMap((line) => breakLine(line, isBold ? room / 1.06 : room, fontSize))
+    .flatMap((line) => breakLine(line, room, fontSize, isBold))
     .map((line) => line.replaceAll('\u00a0', ' '));
 }
 
