@@ -6,7 +6,7 @@ import { isBand, type SequencePeriod } from './sequence.ts';
 import { blockOf, drawBlock, fontSize } from './text-block.ts';
 
 const barWidth = 12;
-const bandWidth = 34;
+export const bandWidth = 34;
 /** A bar for work that begins during other work stands this far to its right. */
 const indent = 5;
 

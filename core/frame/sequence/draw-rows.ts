@@ -1,6 +1,7 @@
 /** The arrows and notes of a sequence diagram. */
 import { area, type Canvas, cross, line, type Point, rect } from '../figure/sheet.ts';
 import { arrowhead, clamp } from '../stage/scene.ts';
+import { bandWidth } from './draw-periods.ts';
 import { isFailure, type MessageRow, type NoteRow, type SequenceRow } from './sequence.ts';
 import { blockOf, drawBlock, type TextBlock } from './text-block.ts';
 
@@ -87,7 +88,9 @@ function drawLabel(sheet: SequenceSheet, row: MessageRow, tone: string): Pick<Ro
   // The line of a delay comes down to where its arrow starts.
   const left = leftOf(sheet, course === 'arrives' ? stopOf(sheet, row) - direction * (width / 2 + 5) : usual, width);
   const top = sheet.y + 5;
-  const coversLifeline = [...sheet.lifelines.values()].some((x) => x > left - 20 && x < left + width + 20);
+  const coversLifeline = [...sheet.lifelines.values()].some(
+    (x) => Math.abs(left + width / 2 - x) < (width + bandWidth) / 2,
+  );
   if (coversLifeline) rect(sheet, 'backdrop', { x: left - 2, y: top, width: width + 4, height: block.height }, 2);
   if (mark) diamond(sheet, [left + 4.5, top + 8]);
   drawBlock(sheet, course === 'lost' ? 'harm' : tone, block, [left + mark + block.width / 2, top]);
