@@ -1,7 +1,6 @@
 import type { Figure, Lane } from './figure.ts';
-import { legendFor } from './layout.ts';
 import { notesHeight } from './plan-notes.ts';
-import { faultHeight, planOf, type Room } from './plan.ts';
+import { faultHeight, planOf } from './plan.ts';
 
 const axisHeight = 26;
 const bandLabelHeight = 18;
@@ -15,12 +14,6 @@ export function naturalHeight(figure: Figure, width: number): number {
   const lanes = figure.lanes.reduce((sum, lane) => sum + laneHeight(lane) + nameHeight, 0);
   const bands = figure.bands.length > 0 ? bandLabelHeight : 0;
   return notesHeight(figure, { width }) + Math.max(lanes + bands, leastLanesHeight) + axisHeight;
-}
-
-/** @returns the room for a figure that explains itself, with its legend. */
-export function naturalRoom(figure: Figure, width: number): Room {
-  const height = naturalHeight(figure, width);
-  return { width, height: height + legendFor(figure, { width, height }).height, explains: true };
 }
 
 function laneHeight({ rows, cells, stairs, wedges, faults }: Lane): number {
