@@ -112,6 +112,17 @@ test('a label appears with its mark, and the lanes stay where they are', () => {
   expect(late).toContainEqual(early!.find((shape) => shape.is === 'text' && shape.text === 'Prices'));
 });
 
+test('a legend entry appears with its mark', () => {
+  const figure = run(splitBrain.replace('2.5 s', '2.5 s, stop when expired')).figure!;
+  const legendAt = (nowMs: number) => {
+    const texts = timelineDrawing(figure, 'narrow', nowMs).shapes.filter((shape) => shape.is === 'text');
+    const axis = texts.find(({ look }) => look === 'tick')!;
+    return wordsIn(texts.filter(({ y }) => y > axis.y));
+  };
+  expect(legendAt(20_000)).not.toContain('has stepped down');
+  expect(legendAt(figure.endMs)).toContain('has stepped down');
+});
+
 test('a fault has no length until it is over', () => {
   expect(wordsOf('ana takes /a, works 5 s\n2 s: partition ana for 60 s\nshow 20 s')).toContain(
     'cut off from ZooKeeper',

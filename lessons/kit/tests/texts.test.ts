@@ -35,12 +35,19 @@ function joined(bars: readonly Span[]): Span[] {
   return whole;
 }
 
+/** A text's picture rewords its bars and may add some. It keeps every change, and shows the same false beliefs. */
+function expectKeptInPicture(bars: readonly Span[], pictured: readonly Span[], message: string): void {
+  const edgesOf = (spans: readonly Span[]) => spans.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
+  const falseBeliefs = (spans: readonly Span[]) => edgesOf(spans.filter(({ wrong }) => wrong));
+  expect(edgesOf(pictured), message).toEqual(expect.arrayContaining(edgesOf(bars)));
+  expect(falseBeliefs(pictured), message).toEqual(falseBeliefs(bars));
+}
+
 function expectSameLanes(lesson: Lesson, knobs: Knobs): void {
   const text = lesson.text!.write(knobs);
   const played = run(text);
   expect(played.diagnostics, text).toEqual([]);
   const { endMs } = played.figure!;
-  // The text's own picture rewords and regroups its lanes.
   const { trace, words, harms } = stagedRunOfText(played);
   const ofText = figureOf(trace, { lanes: played.setup!.lanes, words, harms, endMs });
   const ofLesson = draw(lesson, runOf(lesson, baseline, lesson.seed, knobs), endMs);
@@ -53,6 +60,7 @@ function expectSameLanes(lesson: Lesson, knobs: Knobs): void {
     expect(found.map(style), `${lane}\n${text}`).toEqual(bars.map(style));
     const gapsMs = bars.flatMap(({ fromMs, toMs }, at) => [fromMs - found[at]!.fromMs, toMs - found[at]!.toMs]);
     expect(Math.max(0, ...gapsMs.map(Math.abs)), `${lane}\n${text}`).toBeLessThanOrEqual(toleranceMs);
+    expectKeptInPicture(found, barsOf(played.figure!, idInText, endMs), `${lane}\n${text}`);
   }
 }
 
