@@ -9,12 +9,19 @@ const [beforeMs, afterMs] = [20_000, 500];
 /** How many of the most recent holders `zootrope open` knows. */
 const mostHolders = 10;
 
+/** A seed reproduces only the faults, so a run with a violation leaves its logs. */
+export function keepIfViolated(seed: number): (outcome: Outcome, servers: readonly string[]) => void {
+  return (outcome, servers) => {
+    if (outcome.violations.length > 0) console.error(keepRun(`test-results/nemesis-${seed}`, outcome, servers));
+  };
+}
+
 /**
  * Keeps the servers' files and every client's log in a folder, and draws the first violation with `zootrope open`.
  *
  * @returns what there is, for people.
  */
-export function keepRun(folder: string, { log, violations }: Outcome, servers: readonly string[]): string {
+function keepRun(folder: string, { log, violations }: Outcome, servers: readonly string[]): string {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   servers.forEach((dataDir, index) => cpSync(dataDir, join(folder, `server-${index + 1}`), { recursive: true }));

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { javaZooKeeper } from '../servers/own-zookeeper.ts';
 import { needs } from '../suite/needs.ts';
+import { keepIfViolated } from './keep-run.ts';
 import { nemesis } from './nemesis.ts';
 import { allPrograms } from './programs.ts';
 
@@ -11,7 +12,13 @@ const seed = 5;
 const options = { ...needs(javaZooKeeper), timeout: 900_000 };
 
 test('in a minute of faults no promise is broken, and late writes are refused', options, async () => {
-  const { log, violations } = await nemesis({ programs, seed, forMs: 60_000, fenced: true });
+  const { log, violations } = await nemesis({
+    programs,
+    seed,
+    forMs: 60_000,
+    fenced: true,
+    keep: keepIfViolated(seed),
+  });
   expect(violations).toEqual([]);
   expect(log.some((entry) => entry.is === 'writes' && !entry.taken)).toBe(true);
   expect(log.some((entry) => entry.is === 'removed')).toBe(true);

@@ -14,7 +14,7 @@
  */
 import { parseArgs } from 'node:util';
 import { announce } from '../servers/finding.ts';
-import { keepRun } from './keep-run.ts';
+import { keepIfViolated } from './keep-run.ts';
 import { nemesis } from './nemesis.ts';
 import { allPrograms } from './programs.ts';
 import { summaryOf } from './summary.ts';
@@ -43,9 +43,7 @@ async function main(args: string[]): Promise<number> {
     fenced: !values.unfenced,
     signal: stopped.signal,
     tell: (what) => console.error(`${((performance.now() - began) / 1000).toFixed(1).padStart(6)} s  ${what}`),
-    keep: (outcome, folders) => {
-      if (outcome.violations.length > 0) console.error(keepRun(`test-results/nemesis-${seed}`, outcome, folders));
-    },
+    keep: keepIfViolated(seed),
   });
   console.log(summaryOf(outcome, seed));
   return outcome.violations.length === 0 ? 0 : 1;

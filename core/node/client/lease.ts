@@ -14,6 +14,9 @@ interface Instant {
  * There are two clocks, and we trust the one that shows more time elapsed. While a machine sleeps, Linux's monotonic
  * clock stops and the time of day continues. Setting the time of day forward casts doubt until the next answer; setting
  * it back casts none.
+ *
+ * Limitation: a follower answers heartbeats by itself, but the leader expires sessions. While those two are out of
+ * touch, for up to `syncLimit` ticks, an answer doesn't prove that the session was renewed.
  */
 export function sessionLease(now: Clock, timeOfDay: Clock = Date.now) {
   let sent = 0;
