@@ -1,12 +1,11 @@
 /** The bars and bands on the lifelines of a sequence diagram, and their legend. */
 import { type Box, textWidth } from '../figure/shape.ts';
 import { type Canvas, hatch, rect } from '../figure/sheet.ts';
-import type { RowPlace, SequenceSheet } from './draw-rows.ts';
+import { bandWidth, type RowPlace, type SequenceSheet } from './draw-rows.ts';
 import { isBand, type SequencePeriod } from './sequence.ts';
 import { blockOf, drawBlock, fontSize } from './text-block.ts';
 
 const barWidth = 12;
-export const bandWidth = 34;
 /** A bar for work that begins during other work stands this far to its right. */
 const indent = 5;
 

@@ -1,7 +1,6 @@
 /** The arrows and notes of a sequence diagram. */
 import { area, type Canvas, cross, line, type Point, rect } from '../figure/sheet.ts';
 import { arrowhead, clamp } from '../stage/scene.ts';
-import { bandWidth } from './draw-periods.ts';
 import { isFailure, type MessageRow, type NoteRow, type SequenceRow } from './sequence.ts';
 import { blockOf, drawBlock, type TextBlock } from './text-block.ts';
 
@@ -43,6 +42,8 @@ const messageTones: Readonly<Record<MessageRow['look'], string>> = {
 /** How far before its receiver a message is lost or held up, as a share of the distance between two lifelines. */
 const stopsBefore = 0.22;
 const diamondRoom = 13;
+/** A band is the widest thing on a lifeline. */
+export const bandWidth = 34;
 
 /** @returns where a lost message ends, and where a delayed one waits. */
 export function stopOf({ lifelines, pitch }: SequenceSheet, { from, to }: MessageRow): number {
