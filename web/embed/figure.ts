@@ -57,7 +57,9 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
     const { clientWidth: width, clientHeight: height } = picture;
     if (width === 0 || height === 0) return;
     svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-    svg.innerHTML = svgContent(figure, { width, height, nowMs, explains: true });
+    // An event's words announce what begins at that instant. A beat may be asking about it.
+    const shownMs = stops[at]?.beat === undefined ? nowMs + 0.01 : nowMs;
+    svg.innerHTML = svgContent(figure, { width, height, nowMs: shownMs, explains: true });
   }
 
   function rest(html = escaped(stops[at]?.text ?? '')): void {

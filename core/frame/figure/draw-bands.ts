@@ -84,8 +84,8 @@ function labelOf(sheet: Sheet, band: Band, endMs: number): BandLabel | undefined
   const box = bandBox(sheet, band);
   if (!box) return undefined;
   const isHarm = band.harmsFromMs !== undefined && band.harmsFromMs <= sheet.nowMs;
-  const duration =
-    band.toMs === endMs ? undefined : formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
+  const isOpen = band.toMs === endMs || (sheet.room.explains && sheet.nowMs < Math.min(band.toMs, endMs));
+  const duration = isOpen ? undefined : formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
   const endings = duration ? [` for ${duration}`] : isHarm && sheet.nowMs >= endMs ? [' from here on', ''] : [''];
   const texts = endings.flatMap((ending) => [band.label, band.short].flatMap((text) => (text ? text + ending : [])));
   const { left, right } = sheet.plan.axis;

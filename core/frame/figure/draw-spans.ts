@@ -22,9 +22,19 @@ export function isLine({ room }: Sheet, { look }: Span): boolean {
   return look === 'thin' && !room.explains;
 }
 
+/** Whether a figure that explains itself shows only the beginning of a span. */
+export function isGrowing({ room, nowMs, plan }: Sheet, { toMs }: Span): boolean {
+  return room.explains === true && nowMs < Math.min(toMs, plan.axis.toMs);
+}
+
+/** A bar that has just begun already has this width, so that a still picture shows the change. */
+const stubWidth = 9;
+
 /** @returns a span's box in its lane, up to the current instant and without torn edges. */
 export function boxOf(sheet: Sheet, { y, height }: LanePosition, span: Span): Box {
-  const [left, right] = [x(sheet, span.fromMs), x(sheet, Math.min(span.toMs, sheet.nowMs))];
+  const left = x(sheet, span.fromMs);
+  const stubEnd = isGrowing(sheet, span) ? left + stubWidth : left;
+  const right = Math.min(x(sheet, span.toMs), Math.max(x(sheet, sheet.nowMs), stubEnd));
   const thin = isLine(sheet, span) ? Math.max(3, height * thinPart) : height;
   const { from, to } = tearsOf(span, right - left);
   const width = Math.max(right - left - from - to, span.isTimed ? 3 : 0);

@@ -1,7 +1,7 @@
 /** Labels the spans of a lane: on the bar if there is room, else beside it, else in the legend. */
 import { groupBy } from '../../collections/group-by.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
-import { boxOf, drawSpan, isLine, isSpeck, rowLookOf, toneOf } from './draw-spans.ts';
+import { boxOf, drawSpan, isGrowing, isLine, isSpeck, rowLookOf, toneOf } from './draw-spans.ts';
 import type { Figure, Lane, Span } from './figure.ts';
 import { type LanePosition, labelSize, smallest } from './plan.ts';
 import { writeInOneOrTwoLines } from './two-lines.ts';
@@ -48,7 +48,8 @@ export function nameSpans(sheet: Sheet, place: LanePosition, { endMs }: Figure):
   });
   // Where not all labels fit, those of harm stay.
   labels.sort((a, b) => Number(b.span.tone === 'harm') - Number(a.span.tone === 'harm'));
-  for (const label of labels) label.isWritten = writeOnSpan(sheet, label, timedTexts(label));
+  for (const label of labels)
+    label.isWritten = writeOnSpan(sheet, label, timedTexts(label)) || writeAhead(sheet, label);
   return labels;
 }
 
@@ -161,6 +162,14 @@ export function nameLeftOverSpans(sheet: Sheet, labels: readonly SpanLabel[]): v
         draw: (canvas, box) => drawSpan(canvas, span, box, true),
       });
   }
+}
+
+/** The legend is that of the whole run. Until a growing bar has room for its label, the label runs ahead of it. */
+function writeAhead(sheet: Sheet, { place, span, box, texts }: SpanLabel): boolean {
+  if (!isGrowing(sheet, span)) return false;
+  const size = labelSize(sheet, place);
+  const spot: TextAnchor = [box.x + box.width + 7, box.y + box.height / 2 + size * 0.36];
+  return write(sheet, texts, [spot], { size, look: span.tone === 'harm' ? 'halo harm' : 'halo done' }) !== undefined;
 }
 
 function lookOf(span: Span): string {

@@ -1,9 +1,13 @@
 import { inflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { fenceMarkup, type FenceOptions } from './fence-figure.ts';
+import type { PackedSteps } from './steps.ts';
 
 const drawn = (text: string, options?: FenceOptions) =>
   fenceMarkup(text, { file: 'page.md', firstLine: 11 }, { seeds: 1, strict: true, ...options });
+
+const unpacked = (html: string) =>
+  JSON.parse(inflateSync(Buffer.from(/data-zootrope="([^"]+)"/.exec(html)![1]!, 'base64')).toString()) as PackedSteps;
 
 test.each([
   ['lesson: two-holder', /page.md:11: .*did you mean "two-holders"/],
@@ -24,14 +28,30 @@ test.each([
 
 test('a figure carries its steps, opens at the chosen moment, and has no buttons until its script runs', () => {
   const html = drawn('lesson: two-holders\nview: stage\nat: 13s');
-  const packed = Buffer.from(/data-zootrope="([^"]+)"/.exec(html)![1]!, 'base64');
-  const { steps, initial } = JSON.parse(inflateSync(packed).toString()) as {
-    steps: { position: string }[];
-    initial: number;
-  };
+  const { steps, initial } = unpacked(html);
   expect(steps[initial]!.position).toMatch(new RegExp(`^13.* ${initial + 1} of ${steps.length}$`));
   expect(html).toContain('<script ');
   expect(html).not.toContain('<button');
+});
+
+test('a step of a timeline shows what its sentence announces, and not what the next one does', () => {
+  const { nodes, steps } = unpacked(drawn('ana and bo take /a, work 5 s\n2 s: pause ana for 20 s'));
+  const wordsIn = (index: number): string => {
+    const node = nodes[index]!;
+    return typeof node === 'string' ? node : node[0] === 'desc' ? '' : node[2].map(wordsIn).join(' ');
+  };
+  const expiry = steps.findIndex(({ text }) => text.includes('session expires'));
+  const [before, after] = [expiry - 1, expiry].map((step) => wordsIn(steps[step]!.drawings[0]!));
+  expect(before).not.toContain('held by Bo');
+  expect(after).toContain('held by Bo');
+  expect(after).not.toMatch(/both (think|claim)/);
+});
+
+test('a sequence diagram has a step for a lost message, and ends at the time of its last event', () => {
+  const text = 'view: messages\nshop pays the bank, gives up after 2 s, tries 2 times\nlose a reply to shop';
+  const { steps } = unpacked(drawn(text));
+  expect(steps.map((step) => step.text)).toContain('The bank’s answer to the shop is lost.');
+  expect(steps.at(-1)!.position).toMatch(/^3\.\d+ s/);
 });
 
 test('a figure can expect another outcome than its lesson, and do without steps', () => {

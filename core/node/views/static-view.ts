@@ -55,6 +55,8 @@ interface Shown {
   steps: number[];
   /** The step to show if no time is asked for. */
   usual: number;
+  /** Nothing later is drawn, though the run may idle on for minutes. */
+  endMs?: number | undefined;
   draw: (position: StagePosition, size: DrawingSize) => PageDrawing;
 }
 
@@ -76,7 +78,7 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
   if (!run) return machineAlone(request);
   const stage = run.stage();
   const asked = askedPosition(run, view, request);
-  const { steps, usual, draw } = views[view](run, asked, request);
+  const { steps, usual, endMs = Infinity, draw } = views[view](run, asked, request);
   const initial = Math.max(
     0,
     steps.findLastIndex((step) => step <= (asked?.step ?? usual)),
@@ -86,7 +88,7 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
   const timeOf = (atMs: number) => (clockMs === undefined ? formatClock(atMs) : formatTimeOfDay(clockMs + atMs, 2));
   const stops = positions.map(({ step, atMs = stage.steps[step]!.atMs }) => ({
     atMs,
-    time: timeOf(atMs),
+    time: timeOf(Math.min(atMs, endMs)),
     text: stage.steps[step]!.text,
   }));
   // A file has no page around it to say which moment it shows.
@@ -144,12 +146,23 @@ function paint(
   return svgFile(fileCaption === undefined ? drawing : withFootnote(drawing, fileCaption), options);
 }
 
+/** As a share of the time axis: about a pixel. */
+const momentShare = 0.002;
+
 /** The figure may end before the run does. Its last stop shows all of it. */
 function showTimeline({ figure, stage }: ResolvedRun, asked?: StagePosition): Shown {
   const all = stage().steps;
   const last = positionAt(stage(), figure.endMs).step;
   const first = figure.startMs ? positionAt(stage(), figure.startMs).step : 0;
-  const timeOf = (step: number) => (step === last && step !== asked?.step ? figure.endMs : all[step]!.atMs);
+  // A step is drawn a moment after it happens, so that the picture shows what its sentence announces.
+  const justAfter = (step: number) => {
+    const { atMs } = all[step]!;
+    return atMs + Math.min(figure.endMs * momentShare, ((all[step + 1]?.atMs ?? Infinity) - atMs) / 2);
+  };
+  const timeOf = (step: number) => {
+    if (step === asked?.step) return all[step]!.atMs;
+    return step === last ? figure.endMs : justAfter(step);
+  };
   return {
     steps: [...all.keys()].slice(first, last + 1),
     usual: last,
@@ -178,6 +191,7 @@ function showMessages(run: ResolvedRun, asked?: StagePosition): Shown {
   return {
     steps,
     usual,
+    endMs: all.at(-2)?.atMs,
     draw: ({ step }, size) => sequenceDrawing(excerpt, size, step === usual ? undefined : marks[step]),
   };
 }

@@ -103,7 +103,7 @@ function entryOf(source: SequenceSource, transfer: Transfer, label: string, isHa
   const { look, remark, course } = fateOf(source, transfer, isReply);
   const suffix = remark === undefined ? '' : ` (${remark})`;
   const place = isReply || course === 'lost' ? sent : placeOfRequest(source, transfer);
-  const { seq } = ended?.kind === 'arrive' ? ended : sent;
+  const { seq } = ended?.kind === 'arrive' || ended?.kind === 'lost' ? ended : sent;
   const row: MessageRow = {
     is: 'message',
     atMs: place.atMs,
