@@ -120,7 +120,7 @@ function report(
   if (!write && verdict?.stands !== undefined && !verdict.isOutdated && verdict.stands !== verdict.due[0]) {
     const says = verdict.falseNumber
       ? `“${verdict.falseNumber}” in this verdict doesn’t match the run; --write updates it.`
-      : 'The details of this verdict are out of date; --write updates them.';
+      : 'This verdict isn’t worded as the run’s is; --write replaces it.';
     warnings.push({ line: verdict.at + 2 - line, code: 'stale-verdict', says });
   }
   if (!json) {
