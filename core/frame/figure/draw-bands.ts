@@ -80,11 +80,15 @@ function pointAt(sheet: Sheet, text: Box, { box, isHarm, band }: BandLabel): voi
   rect(sheet, `fill ${look}`, { x: middle - 3, y: y - 3, width: 6, height: 6 }, 3);
 }
 
+/** The first few milliseconds of a band would be taken for its whole length. */
+const leastTimedWidth = 10;
+
 function labelOf(sheet: Sheet, band: Band, endMs: number): BandLabel | undefined {
   const box = bandBox(sheet, band);
   if (!box) return undefined;
   const isHarm = band.harmsFromMs !== undefined && band.harmsFromMs <= sheet.nowMs;
-  const isOpen = band.toMs === endMs || (sheet.room.explains && sheet.nowMs < Math.min(band.toMs, endMs));
+  const isJustBegun = sheet.room.explains && sheet.nowMs < Math.min(band.toMs, endMs) && box.width < leastTimedWidth;
+  const isOpen = band.toMs === endMs || isJustBegun;
   const duration = isOpen ? undefined : formatRoughDuration(Math.min(band.toMs, sheet.nowMs) - band.fromMs);
   const endings = duration ? [` for ${duration}`] : isHarm && sheet.nowMs >= endMs ? [' from here on', ''] : [''];
   const texts = endings.flatMap((ending) => [band.label, band.short].flatMap((text) => (text ? text + ending : [])));

@@ -9,8 +9,7 @@ export function drawNow(sheet: Sheet): void {
   const at = x(sheet, sheet.nowMs);
   const { top, bottom, axis } = sheet.plan;
   line(sheet, 'line ink', [at, top - 10], [at, bottom]);
-  if (!showsNow) return;
-  drawPill(sheet, nowText(sheet.nowMs, axis), at, top - 33);
+  if (showsNow) drawPill(sheet, nowText(sheet.nowMs, axis), at, top - 33);
   sheet.lines.push({ x: at - 3, y: top - 10, width: 6, height: bottom - top + 10 });
 }
 

@@ -123,14 +123,14 @@ test('a legend entry appears with its mark', () => {
   expect(legendAt(figure.endMs)).toContain('has stepped down');
 });
 
-test('a bar that has just begun is labelled, and a band has no length until it is over', () => {
+test('a bar that has just begun is labelled, and a band that has just begun has no length', () => {
   const figure = run('ana and bo take /a, works 5 s\n2 s: pause ana for 20 s').figure!;
   const [band] = figure.bands;
   const wordsAt = (nowMs: number) => wordsIn(timelineDrawing(figure, 'wide', nowMs).shapes).join(' ');
   expect(wordsAt(band!.fromMs + 1)).toContain('held by Bo');
   expect(wordsAt(band!.fromMs + 1)).toContain('thinks it still holds the lock');
-  expect(wordsAt(band!.fromMs + 1000)).not.toContain('for 1 s');
-  expect(wordsAt(band!.toMs)).toContain('for 5 s');
+  expect(wordsAt(band!.fromMs + 1)).not.toContain('for 1 ms');
+  expect(wordsAt(band!.fromMs + 2000)).toContain('for 2 s');
 });
 
 test('a fault has no length until it is over', () => {

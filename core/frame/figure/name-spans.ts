@@ -168,8 +168,10 @@ export function nameLeftOverSpans(sheet: Sheet, labels: readonly SpanLabel[]): v
 function writeAhead(sheet: Sheet, { place, span, box, texts }: SpanLabel): boolean {
   if (!isGrowing(sheet, span)) return false;
   const size = labelSize(sheet, place);
-  const spot: TextAnchor = [box.x + box.width + 7, box.y + box.height / 2 + size * 0.36];
-  return write(sheet, texts, [spot], { size, look: span.tone === 'harm' ? 'halo harm' : 'halo done' }) !== undefined;
+  const left = box.x + box.width + 7;
+  const within = { x: left, y: box.y, width: sheet.room.width - left, height: box.height + 1 };
+  const style = { size, look: span.tone === 'harm' ? 'halo harm' : 'halo done', within };
+  return writeInOneOrTwoLines(sheet, texts, [[left, box.y + box.height / 2 + size * 0.36]], style) !== undefined;
 }
 
 function lookOf(span: Span): string {
