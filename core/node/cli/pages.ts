@@ -120,7 +120,7 @@ function report(
   if (!write && verdict?.stands !== undefined && !verdict.isOutdated && verdict.stands !== verdict.due[0]) {
     const says = verdict.falseNumber
       ? `“${verdict.falseNumber}” in this verdict doesn’t match the run; --write updates it.`
-      : 'This verdict isn’t worded as the run’s is; --write replaces it.';
+      : 'This verdict’s wording differs from Zootrope’s; --write replaces it.';
     warnings.push({ line: verdict.at + 2 - line, code: 'stale-verdict', says });
   }
   if (!json) {
