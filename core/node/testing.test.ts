@@ -253,3 +253,14 @@ test('behind a proxy, the steps tell taking a lock from releasing it', async () 
   const steps = (await zoo.figure('html'))!.split('<ol>')[1];
   expect(steps).toMatch(/asks for \/lock\..*to create \/report.*to write \/report.*to leave \/lock\./s);
 });
+
+test('a probe is no write and no step, and its reply is not the one that gets lost', async () => {
+  const zoo = await start();
+  const ana = await connect(zoo.connectString, { name: 'ana', timeoutMs: 40_000 });
+  onTestFinished(() => ana.close());
+  await zoo.fault('lose a reply to ana\nwhen ana writes /: expire ana');
+  const steps = await zoo.figure('html');
+  await ana.multi([{ op: 'check', path: '/', version: -1 }]);
+  expect(await zoo.figure('html')).toBe(steps);
+  await expect(ana.multi([{ op: 'check', path: '/', version: 0 }])).rejects.toMatchObject({ name: 'ConnectionLoss' });
+});

@@ -13,9 +13,13 @@ import { figurePage } from './figure-page.ts';
 import { waitingIn } from '../../incident/no-loss-headline.ts';
 
 /** @returns the page to attach to a report: a sentence, the figure, and what happened. */
-export function incidentPage(named: NamedIncident, history: ServerHistory): string {
+export function incidentPage(
+  named: NamedIncident,
+  history: ServerHistory,
+  drawing = drawIncident(named, history),
+): string {
   const { incident, headline, aftermath } = named;
-  const { figure, toMs, title, height } = drawIncident(named, history);
+  const { figure, toMs, title, height } = drawing;
   const { why, title: question, href } = lessonOf(headline, incident);
   const lesson = `“${escaped(question)}”`;
   const own =

@@ -1,5 +1,5 @@
 import { missedFaults, notesOn, trialOutcome, type Trial } from '../serve/trial/trial.ts';
-import { trialIncident } from '../serve/trial/trial-incident.ts';
+import { drawTrial, trialIncident } from '../serve/trial/trial-incident.ts';
 import { writeOut } from '../wire/terminal.ts';
 import { claimLine } from './report.ts';
 import type { Options } from './options.ts';
@@ -36,5 +36,5 @@ export function reportTrial(trial: Trial, { out, json }: Options): number {
 /** @returns undefined if no lock was used. */
 export function trialPage(trial: Trial): string | undefined {
   const found = trialIncident(trial);
-  return found && incidentPage(found.named, found.history);
+  return found && incidentPage(found.named, found.history, drawTrial(trial, found));
 }

@@ -1,4 +1,5 @@
 import { noSession, pingXid, type ClientMessage, type ConnectResponse, type Request } from '../../zk/messages.ts';
+import { isProbe } from '../../zk/probe.ts';
 
 interface Link {
   server: string;
@@ -8,6 +9,8 @@ interface Link {
   askedMs?: number;
   isEstablished?: boolean;
   isClosed?: true;
+  /** The xids of the probes that have no reply yet. */
+  probes: Set<number>;
 }
 
 /** As much of a server's message as the network reads. */
@@ -21,10 +24,10 @@ export interface SessionTimeouts {
 
 /** Observes the clients, and may inject a fault at that moment. */
 export interface NetworkObserver {
-  /** Called with each request of a session, before the ensemble gets it. */
+  /** Called with each request of a session except probes, before the ensemble gets it. */
   onRequest?: (session: string, request: Request) => void;
   /** Called with a server's answer to a handshake, before the client gets it. */
-  onHandshake?: (session: string, timeouts: SessionTimeouts) => void;
+  onHandshake?: (session: string, timeouts: SessionTimeouts, server: string) => void;
   onDisconnected?: (session: string) => void;
 }
 
@@ -49,7 +52,7 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
     /** @param close closes the client's socket. @returns false if the connection is refused. */
     accept(server: string, connection: string, close: () => void): boolean {
       if (refused.has(server)) close();
-      else links.set(connection, { server, close });
+      else links.set(connection, { server, close, probes: new Set() });
       return links.has(connection);
     },
     toServer(connection: string, message: ClientMessage, deliver: () => void): void {
@@ -58,7 +61,8 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
       if (message.type === 'connect') {
         link.askedMs = message.timeoutMs;
         if (message.sessionId !== noSession) link.session = message.sessionId;
-      } else if (link.session !== undefined) onRequest?.(link.session, message.request);
+      } else if (isProbe(message.request)) link.probes.add(message.xid);
+      else if (link.session !== undefined) onRequest?.(link.session, message.request);
       if (link.isClosed || refused.has(link.session ?? '')) link.close();
       else pass(connection, deliver);
     },
@@ -69,9 +73,9 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
         link.isEstablished = message.sessionId !== noSession;
         if (link.isEstablished) link.session = message.sessionId;
         if (link.session !== undefined)
-          onHandshake?.(link.session, { askedMs: link.askedMs!, grantedMs: message.timeoutMs });
+          onHandshake?.(link.session, { askedMs: link.askedMs!, grantedMs: message.timeoutMs }, link.server);
       }
-      const isReply = message.type === 'reply' && message.xid !== pingXid;
+      const isReply = message.type === 'reply' && message.xid !== pingXid && !link.probes.delete(message.xid);
       if (isReply && losing.delete(link.session ?? '')) link.close();
       else pass(connection, deliver);
     },
@@ -100,7 +104,7 @@ export function clientNetwork({ onRequest, onHandshake, onDisconnected }: Networ
     /** Closes new connections at once, until `admit`. */
     refuse: (target: string) => void refused.add(target),
     admit: (target: string) => void refused.delete(target),
-    /** Loses the next reply and closes its connection, since TCP can't skip data. */
+    /** Loses the next reply and closes its connection, since TCP can't skip data. Pings and probes don't count. */
     loseReply: (session: string) => void losing.add(session),
     spareReply: (session: string) => void losing.delete(session),
   };

@@ -32,13 +32,14 @@ export function wallClockEnsemble(
   const members = ensemble(settings, { startedMs, drawOf: () => Math.random, applied });
   for (const server of members.servers) members.setClock(0, server, 1, startedMs);
   const running = processes<() => void>();
+  const network = peerNetwork(deliverToPeer);
   let isStopped = false;
   const setAlarm = deadlineAlarm(
     nowMs,
     () => (isStopped ? undefined : members.nextDeadlineMs()),
     () => dispatch(members.wake(nowMs())),
   );
-  const dispatch = outputDispatcher(outletOf, deliverToPeers, setAlarm);
+  const dispatch = outputDispatcher(outletOf, network.send, setAlarm);
 
   /** Runs a step on a server: now, or when it resumes if it is paused. */
   function onServer(server: string, step: () => readonly EnsembleOutput[]): void {
@@ -46,11 +47,11 @@ export function wallClockEnsemble(
     if (!running.defer(server, run)) run();
   }
 
-  function deliverToPeers(outputs: readonly PeerOutput[]): void {
-    if (isStopped) return;
-    for (const { to, from, message } of outputs)
-      onServer(to, () => members.receiveFromPeer(nowMs(), to, from, message));
+  function deliverToPeer({ to, from, message }: PeerOutput): void {
+    if (!isStopped) onServer(to, () => members.receiveFromPeer(nowMs(), to, from, message));
   }
+
+  const isLeader = (server: string): boolean => members.isUp(server) && members.status(server).mode === 'leader';
 
   setAlarm();
   return {
@@ -62,8 +63,15 @@ export function wallClockEnsemble(
       onServer(server, () => members.receive(nowMs(), server, connection, message)),
     disconnected: (server: string, connection: string) =>
       onServer(server, () => members.disconnected(nowMs(), server, connection)),
-    /** Ends a session as if it had not been heard from in time. @throws {Error} when no server leads. */
-    expire: (session: string) => dispatch(members.expire(nowMs(), session)),
+    /** Ends a session as if it had not been heard from in time. @throws {Error} when no server leads, or the leader is cut off. */
+    expire(session: string): void {
+      if (members.servers.filter(network.isCutOff).some(isLeader)) throw new Error('the leader is cut off');
+      dispatch(members.expire(nowMs(), session));
+    },
+    cutOff: network.cutOff,
+    rejoin: network.rejoin,
+    isCutOff: network.isCutOff,
+    isLeader,
     /** A server's process stops; what reaches it meanwhile waits for it. */
     pause(server: string): void {
       if (!members.isUp(server)) return;
@@ -104,6 +112,30 @@ export function wallClockEnsemble(
 }
 
 export type WallClockEnsemble = ReturnType<typeof wallClockEnsemble>;
+
+/** The links between servers. Messages to and from a server that is cut off wait until it rejoins, as with TCP retransmission. */
+function peerNetwork(deliver: (output: PeerOutput) => void) {
+  const isolated = new Set<string>();
+  const held: PeerOutput[] = [];
+
+  function send(outputs: readonly PeerOutput[]): void {
+    for (const output of outputs) {
+      if (isolated.has(output.from) || isolated.has(output.to)) held.push(output);
+      else deliver(output);
+    }
+  }
+
+  return {
+    send,
+    /** Its clients can still reach it. */
+    cutOff: (server: string) => void isolated.add(server),
+    rejoin(server: string): void {
+      isolated.delete(server);
+      send(held.splice(0));
+    },
+    isCutOff: (server: string): boolean => isolated.has(server),
+  };
+}
 
 /**
  * Carries out the ensemble's outputs in order. A reply may let its client's next request in; the outputs of that request queue up

@@ -29,7 +29,7 @@ export function faultInjector(cluster: Cluster): Inject {
   }
 
   return (served) => {
-    const leads = (server: string) => (ensemble?.isUp(server) && ensemble.status(server).mode === 'leader' ? 1 : 0);
+    const leads = (server: string) => (ensemble?.isLeader(server) ? 1 : 0);
     const leaderLast = serverNames(servers.length).sort((a, b) => leads(a) - leads(b));
     return expandFault(served, 0, leaderLast).flatMap((fault) => begin(fault) ?? []);
   };
@@ -44,6 +44,7 @@ function effectOf(fault: Fault, { ensemble, network }: Cluster): Effect {
     case 'kill':
       return { begin: () => ensemble!.kill(target), end: () => ensemble!.start(target) };
     case 'partition':
+      if (isServer(target)) return { begin: () => ensemble!.cutOff(target), end: () => ensemble!.rejoin(target) };
       return { begin: () => network.hold(target), end: () => network.release(target) };
     case 'expire':
       return { begin: () => ensemble!.expire(target) };

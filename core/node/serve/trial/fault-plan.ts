@@ -4,7 +4,7 @@ import type { Request } from '../../../zk/messages.ts';
 import { announcedName } from '../../wire/client-name.ts';
 import type { Cluster } from '../serve.ts';
 import { faultInjector } from './fault-injector.ts';
-import { anybody, roles, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
+import { anybody, isLasting, roles, theLock, type ClientTrigger, type ServedFault } from './fault-script.ts';
 import type { Journal } from './journal.ts';
 import type { FaultStatus } from './outcome.ts';
 import { fillPattern, isAtOrBelow, matchPath } from './path-pattern.ts';
@@ -126,7 +126,7 @@ function faultRunner(cluster: Cluster, { observer, journal, nowMs, needsLiveTarg
   const inject = faultInjector(cluster);
   const expired = new Set<string>();
   const record = (type: 'fault' | 'healed', { id, fault, sessions }: PlannedFault) =>
-    journal.add({ type, id, fault: fault.text, session: sessions[0] });
+    journal.add({ type, id, fault: fault.text, session: sessions[0], lasts: isLasting(fault) });
 
   function fire(planned: PlannedFault, cause: Cause): void {
     const { fault, status } = planned;

@@ -14,11 +14,10 @@ test.each([
   ['soon: expire ana', '"soon" is not a time; try 2 s'],
   ['pause ana for ever', '"ever" is not a time'],
   ['when ana leads: cut ana', 'serve can\'t wait for "ana leads"'],
-  ['partition server-1 for 6 s', 'serve can\'t inject "partition server-1 for 6 s"'],
   ['restart redis for 2 s', 'serve can\'t inject "restart redis for 2 s"'],
   [
     'kill ana',
-    'serve can\'t inject "kill ana". It supports, for clients: partition, cut, expire, lose a reply; for one server: pause, kill, cut; for the ensemble: restart the server, ',
+    'serve can\'t inject "kill ana". It supports, for clients: partition, cut, expire, lose a reply; for one server: pause, kill, partition, cut; for the ensemble: restart the server, ',
   ],
   ['kill server-4', 'there is no server-4; there is server-1, server-2, server-3'],
   ['when ana writes: cut ana', 'serve can\'t wait for "ana writes"'],
@@ -38,8 +37,8 @@ test.each([
   expect(readFault(text, servers)).toMatchObject(fault);
 });
 
-test('a failover needs several servers', () => {
-  expect(() => readFault('fail over for 2 s', ['server-1'])).toThrow('needs --servers 3');
+test.each(['fail over for 2 s', 'partition server-1'])('%s needs several servers', (text) => {
+  expect(() => readFault(text, ['server-1'])).toThrow('needs --servers 3');
 });
 
 const read = (text: string) => readScript(text, 'faults.txt', ['server-1']);

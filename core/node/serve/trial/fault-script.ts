@@ -103,12 +103,21 @@ function parseEndless(text: string): FaultSentence | undefined {
   return type === 'pause' || type === 'partition' ? { type, targets } : undefined;
 }
 
+/** Whether a fault stays in effect until its time is up or it is healed. */
+export function isLasting({ type, forMs }: ServedFault): boolean {
+  return forMs !== undefined || type === 'pause' || type === 'partition' || type === 'kill';
+}
+
 function checkTarget({ type, event }: ServedFault, target: string, what: string, servers: readonly string[]): void {
   const kind = classifyTarget(type, target);
   if (kind === 'server' && !servers.includes(target))
     throw new RangeError(`there is no ${target}; there is ${servers.join(', ')}`);
   const isOtherService = kind === 'service' && target !== 'server' && target !== 'zookeeper';
   if (isOtherService || !canInject('serve', type, kind)) throw new RangeError(describeRefusal('serve', what));
+  if (type === 'partition' && kind === 'server' && servers.length === 1)
+    throw new RangeError(
+      `"${what}" cuts a server off from the others, so it needs --servers 3, or the option servers: 3. To silence the only server, pause it`,
+    );
   if (faultKinds[type].needsServers === 'several' && servers.length === 1)
     throw new RangeError(`"${what}" needs --servers 3, or the option servers: 3`);
   if (target === roles.actor && !event)

@@ -2,12 +2,13 @@
 export type Journal = ReturnType<typeof openJournal>;
 
 type Happening =
-  | { type: 'connected' | 'disconnected' | 'refused' | 'closed' | 'expired'; session: string }
+  | { type: 'connected'; session: string; server: string }
+  | { type: 'disconnected' | 'refused' | 'closed' | 'expired'; session: string }
   | { type: 'acquired'; session: string; path: string }
   /** A write of which only the request is known. */
   | { type: 'create' | 'setData' | 'delete'; session: string; path: string; isSequential: boolean }
-  | { type: 'create' | 'setData' | 'delete'; session: string; path: string; zxid: number }
-  /** `id` tells faults with the same text apart. */
+  | { type: 'create' | 'setData' | 'delete'; session: string; path: string; zxid: number; lasts: boolean }
+  /** `id` tells faults with the same text apart. One that `lasts` is in effect until it is healed. */
   | { type: 'fault' | 'healed'; session?: string | undefined; fault: string; id: number };
 
 export type TrialEvent = Happening & { atMs: number };

@@ -32,7 +32,7 @@ export interface TrialDetails {
     client: string;
     name?: string;
     session: string;
-    /** Says so if the session expired after less time than its client had asked for. */
+    /** Says so if the session expired on a server that was cut off, or after less time than its client had asked for. */
     note?: string;
   }[];
 }

@@ -16,10 +16,12 @@ import { fitsPattern, starsIn } from './path-pattern.ts';
 /** Learns from an ensemble's transactions who its clients are, and which of them holds which lock. */
 export type TransactionObserver = ReturnType<typeof transactionObserver>;
 
-export function transactionObserver(journal: Journal) {
+export function transactionObserver(journal: Journal, isCutOff: (server: string) => boolean) {
   const log = new EphemeralTracker({ path: () => true, data: true, most: 1000 });
   const roster = clientRoster();
   const timeouts = new Map<string, SessionTimeouts>();
+  const lastServers = new Map<string, string>();
+  const cutOffServers = new Map<string, string>();
 
   const incidents = () => incidentsIn(log.queues());
 
@@ -32,6 +34,8 @@ export function transactionObserver(journal: Journal) {
   }
 
   function end(session: string, how: 'closed' | 'expired'): void {
+    const server = lastServers.get(session);
+    if (how === 'expired' && server !== undefined && isCutOff(server)) cutOffServers.set(session, server);
     roster.end(session, how);
     journal.add({ type: how, session });
   }
@@ -58,12 +62,13 @@ export function transactionObserver(journal: Journal) {
         journal.add({ type, session, path: write.path, isSequential: mode.includes('Sequential') });
       }
     },
-    onHandshake(session: string, granted: SessionTimeouts): void {
+    onHandshake(session: string, granted: SessionTimeouts, server: string): void {
       if (granted.grantedMs > 0) {
         roster.open(session);
         // A client that reconnects may ask only for what it was granted.
         if (!timeouts.has(session)) timeouts.set(session, granted);
-        journal.add({ type: 'connected', session });
+        lastServers.set(session, server);
+        journal.add({ type: 'connected', session, server });
       } else if (timeouts.has(session)) {
         roster.end(session, roster.endOf(session) ?? 'expired');
         journal.add({ type: 'refused', session });
@@ -83,6 +88,8 @@ export function transactionObserver(journal: Journal) {
       log.add({ zxid, atMs, session, byServer: !asker, changes: changesIn(txn) });
     },
     timeoutsOf: (session: string) => timeouts.get(session),
+    /** A session's server, if that was cut off from the others when the session expired. */
+    cutOffServerOf: (session: string) => cutOffServers.get(session),
     /** The session that has waited longest for a lock. */
     nextInLine: (lock: string) =>
       incidentAt(lock)?.queue.ephemerals.find(({ heldFromMs, toMs }) => heldFromMs === undefined && toMs === undefined)

@@ -3,7 +3,7 @@ import type { Aftermath } from '../../../incident/aftermath.ts';
 import { capitalizeName, type NameOf } from '../../../incident/names.ts';
 import { incidentHeadline } from '../../../incident/headline.ts';
 import type { Headline } from '../../../incident/wording.ts';
-import { drawIncident, laneHeight } from '../../../incident/drawing.ts';
+import { drawIncident, laneHeight, type IncidentDrawing } from '../../../incident/drawing.ts';
 import type { NamedIncident } from '../../../incident/explain.ts';
 import { incidentSvg } from '../../../incident/picture.ts';
 import type { ServerHistory } from '../../../incident/read-history.ts';
@@ -12,22 +12,34 @@ import { emptyLane, type Figure, type Lane, type Span } from '../../../frame/fig
 import type { Cluster } from '../serve.ts';
 import { fitsPattern } from './path-pattern.ts';
 import { trialStory, type TrialStory } from './trial-story.ts';
-import type { Trial } from './trial.ts';
+import { cutOffNote, type Trial } from './trial.ts';
+
+interface TrialIncident {
+  named: NamedIncident;
+  history: ServerHistory;
+}
 
 /** @returns an SVG with the headline in it; undefined if no lock was used. */
 export function trialSvg(trial: Trial<Cluster>): string | undefined {
   const found = trialIncident(trial);
   if (!found) return undefined;
+  const { figure, title, height } = drawTrial(trial, found);
+  return incidentSvg(figure, { title, lead: found.named.headline.text, height });
+}
+
+/** Draws the lock, with the faults above it and the first write without it below. */
+export function drawTrial(trial: Trial<Cluster>, { named, history }: TrialIncident): IncidentDrawing {
   const story = trialStory(trial);
   const [harm] = story.harmful;
   const fault = story.events.findLast(({ type, atMs }) => type === 'fault' && atMs <= (harm?.atMs ?? Infinity));
   const instants = [fault, story.overwritten, harm].flatMap((event) => event?.atMs ?? []);
-  const { figure, title, height } = drawIncident(found.named, found.history, instants);
-  const lanes = [...faultLanes(story, figure), ...figure.lanes, ...dataLanes(story, figure, found.named.nameOf)];
+  const drawing = drawIncident(named, history, instants);
+  const { figure, height } = drawing;
+  const lanes = [...faultLanes(story, figure), ...figure.lanes, ...dataLanes(story, figure, named.nameOf)];
   const added = laneHeight * (lanes.length - figure.lanes.length);
   // A mark's label goes to its right.
   const endMs = Math.max(figure.endMs, ...instants.map((atMs) => 1.5 * (atMs - figure.startedAtMs!)));
-  return incidentSvg({ ...figure, lanes, endMs }, { title, lead: found.named.headline.text, height: height + added });
+  return { ...drawing, figure: { ...figure, lanes, endMs }, height: height + added };
 }
 
 const mostFaults = 3;
@@ -35,14 +47,15 @@ const mostFaults = 3;
 function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Figure): Lane[] {
   const faults = events.flatMap((event) => ('fault' in event ? { ...event, atMs: event.atMs - startedAtMs } : []));
   const begun = faults.filter(({ type, atMs }) => type === 'fault' && atMs >= 0 && atMs <= endMs);
-  return begun.slice(-mostFaults).map(({ id, fault, atMs }) => {
+  return begun.slice(-mostFaults).map(({ id, fault, atMs, lasts }) => {
     const end = faults.find((other) => other.id === id && other.type === 'healed');
+    const toMs = Math.min(end?.atMs ?? Infinity, endMs);
     return {
       ...emptyLane,
       id: `fault-${id}`,
       name: 'Fault',
-      spans: end ? [{ fromMs: atMs, toMs: Math.min(end.atMs, endMs), look: 'hatched', tone: 'waits', says: '' }] : [],
-      marks: end ? [] : [{ atMs, look: 'cross', tone: 'waits' }],
+      spans: lasts ? [{ fromMs: atMs, toMs, look: 'hatched', tone: 'waits', says: '' }] : [],
+      marks: lasts ? [] : [{ atMs, look: 'cross', tone: 'waits' }],
       notes: [{ atMs, text: fault.split(': ').at(-1)! }],
     };
   });
@@ -70,7 +83,7 @@ function dataLanes({ harmful: [harm], overwritten }: TrialStory, { startedAtMs =
 }
 
 /** @returns the lock that a claim is about, or else the one with the worst incident; undefined if there was none. */
-export function trialIncident(trial: Trial<Cluster>): { named: NamedIncident; history: ServerHistory } | undefined {
+export function trialIncident(trial: Trial<Cluster>): TrialIncident | undefined {
   const { observer, claims, plan, nowMs } = trial;
   // A client whose session a fault ended was not silent before, so there is no countdown to draw.
   const queues = observer.queues().map((queue) => ({
@@ -98,6 +111,8 @@ export function trialIncident(trial: Trial<Cluster>): { named: NamedIncident; hi
     : incidentHeadline(incident, { nameOf, aftermath });
   if (violation && !aftermath)
     headline.text = `${capitalizeName(nameOf(violation.session))} wrote ${violation.path} without the lock. ${headline.text}`;
+  const cutOff = incident.lost && cutOffNote(incident.lost.ephemeral.session, trial);
+  if (cutOff) headline.text += ` ${cutOff}.`;
   const notes = plan.all.flatMap(({ fault, atMs }) =>
     atMs === undefined ? [] : [`Fault at ${new Date(atMs).toISOString().slice(11, 23)}: ${fault}`],
   );

@@ -23,7 +23,7 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
   const shown = excerptOf(story, nameOf);
   const clients = [...new Set(shown.map(nameOf))].filter((name) => name !== server);
   const names = clients.toSpliced(Math.ceil(clients.length / 2), 0, server);
-  const steps = shown.map((event) => stepOf(event, story, nameOf));
+  const steps = shown.map((event) => stepOf(event, story, nameOf, trial.servers.length));
   const rows = steps.map(({ row }) => row);
   const count = shown.length < events.length ? `${shown.length} of ${events.length} events. ` : '';
   const omitted = `${count}Reads${lock === undefined ? '' : ', other paths'} and heartbeats are left out.`;
@@ -69,7 +69,12 @@ function excerptOf({ events, harmful: [harm], overwritten }: TrialStory, nameOf:
 }
 
 /** @returns an event's sentence, and its row in the diagram. */
-function stepOf(event: TrialEvent, story: TrialStory, nameOf: NameOf): { text: string; row: SequenceRow } {
+function stepOf(
+  event: TrialEvent,
+  story: TrialStory,
+  nameOf: NameOf,
+  serverCount: number,
+): { text: string; row: SequenceRow } {
   const { events, lock, harmful, overwritten } = story;
   const who = nameOf(event);
   const seq = events.indexOf(event);
@@ -79,7 +84,7 @@ function stepOf(event: TrialEvent, story: TrialStory, nameOf: NameOf): { text: s
     const text = `${begins ? 'Fault' : 'The fault ends'}: ${event.fault}`;
     return { text: `${text}.`, row: { is: 'note', ...place, column: who, look: begins ? 'fault' : 'plain', text } };
   }
-  const action = describe(event);
+  const action = event.type === 'connected' && serverCount > 1 ? `connects to ${event.server}` : describe(event);
   const isHarm = harmful.some((write) => write === event);
   const over = event === harmful[0] && overwritten ? `, over the write of ${nameOf(overwritten)}` : '';
   const fate = event === overwritten ? ` ${nameOf(harmful[0]!)} will overwrite this.` : '';

@@ -49,7 +49,7 @@ export async function startTrialOn<Servers extends Cluster>(
   let serving: Servers | undefined = undefined;
   const nowMs = (): number => serving?.ensemble?.dateMs() ?? Date.now();
   const journal = openJournal(nowMs, (): boolean => claims.some(({ violations }) => violations.length > 0));
-  const observer = transactionObserver(journal);
+  const observer = transactionObserver(journal, (server): boolean => serving?.ensemble?.isCutOff(server) ?? false);
   const claims = texts.map((text) => lockClaim(text, observer, journal));
   serving = await start({
     onRequest(session, request) {
@@ -57,8 +57,8 @@ export async function startTrialOn<Servers extends Cluster>(
       if (serving && !serving.ensemble) observer.onUpstreamRequest(session, request);
       listener?.onRequest(session, request);
     },
-    onHandshake(session, timeouts) {
-      observer.onHandshake(session, timeouts);
+    onHandshake(session, timeouts, server) {
+      observer.onHandshake(session, timeouts, server);
       listener?.onTransaction();
     },
     onDisconnected: observer.onDisconnected,
@@ -104,10 +104,17 @@ export function trialOutcome(trial: Trial<Cluster>): TrialDetails & { passed: bo
   const happened = plan.all.every(({ atMs }) => atMs !== undefined);
   const clients = observer.sessions().map((session, index) => {
     const [client, name] = [`client-${index + 1}`, observer.nameOf(session)];
-    const note = shortSessionNote(session, trial);
-    return { client, ...(name !== client && { name }), session, ...(note !== undefined && { note }) };
+    const note = [cutOffNote(session, trial), shortSessionNote(session, trial)].filter(Boolean).join('. ');
+    return { client, ...(name !== client && { name }), session, ...(note !== '' && { note }) };
   });
   return { passed: happened && claims.every(({ verdict }) => verdict === 'holds'), claims, faults: plan.all, clients };
+}
+
+/** A client's heartbeats don't keep its session alive unless its server can pass them on. */
+export function cutOffNote(session: string, { observer, plan }: Trial<Cluster>): string | undefined {
+  const server = observer.cutOffServerOf(session);
+  if (server === undefined || plan.hasExpired(session)) return undefined;
+  return `The session of ${observer.nameOf(session)} expired while a partition cut its server, ${server}, off from the others`;
 }
 
 /** A session that timed out might have survived with the timeout that its client asked for. */
