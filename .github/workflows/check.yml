@@ -1,6 +1,8 @@
+# Checks every push and pull request. If that passes, it publishes the default branch's site, or releases a tag.
 name: Check
 
 on:
+  push:
   pull_request:
   workflow_dispatch:
 
@@ -9,7 +11,8 @@ permissions:
 
 concurrency:
   group: check-${{ github.ref }}
-  cancel-in-progress: true
+  # A run on the default branch may be in the middle of publishing.
+  cancel-in-progress: ${{ github.ref_name != github.event.repository.default_branch }}
 
 jobs:
   check:
@@ -46,3 +49,20 @@ jobs:
           persist-credentials: false
       - run: npm ci
       - run: npx vitest run core/node/calls core/node/machines/http e2e/calls
+
+  pages:
+    needs: [check, newest-node]
+    # Whatever a fork calls its default branch.
+    if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
+    uses: ./.github/workflows/pages.yml
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+
+  release:
+    needs: [check, newest-node]
+    if: startsWith(github.ref, 'refs/tags/v')
+    uses: ./.github/workflows/release.yml
+    permissions:
+      contents: write

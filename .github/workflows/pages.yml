@@ -1,21 +1,14 @@
 # Publishes the site of this repository, or of any fork. Once: Settings → Pages → Source: GitHub Actions.
 name: Pages
 
-on:
-  push:
-  workflow_dispatch:
+# Called by check.yml, once the checks have passed.
+on: workflow_call
 
 permissions:
   contents: read
 
-concurrency:
-  group: pages-${{ github.ref }}
-  cancel-in-progress: false
-
 jobs:
   build:
-    # Whatever a fork calls its default branch.
-    if: github.ref == format('refs/heads/{0}', github.event.repository.default_branch)
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     permissions:

@@ -1,9 +1,8 @@
 # Attaches the built package to the release of a tag such as v0.2.0, so that users can install it without building it.
 name: Release
 
-on:
-  push:
-    tags: ['v*']
+# Called by check.yml, once the checks have passed.
+on: workflow_call
 
 permissions:
   contents: read
