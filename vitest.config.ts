@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nativeSources } from './e2e/native/native-sources.ts';
-import { isQuickSuite } from './e2e/suite/sampled.ts';
+import { isQuickSuite, skippedAsLong } from './e2e/suite/sampled.ts';
 
 const shared = {
   exclude: ['**/node_modules/**', 'dist/**'],
@@ -55,12 +55,14 @@ class LongestFirst extends BaseSequencer {
   }
 }
 
-const tooSlow = { skip: true, meta: { skipReason: 'too slow for npm test\nTo enable: npm run test:all' } };
-
 export default defineConfig({
   test: {
     tags: [
-      { name: 'long', description: 'A slow test among quick ones. `npm test` skips it.', ...(isQuickSuite && tooSlow) },
+      {
+        name: 'long',
+        description: 'A slow test among quick ones. `npm test` skips it.',
+        ...(isQuickSuite && skippedAsLong),
+      },
     ],
     sequence: { sequencer: LongestFirst },
     // One more than there are processors, since some tests wait for a socket or a child process. In the quick suite, other

@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from 'playwright';
-import { findOrInstall, lookOrInstall, mayDownload } from './apt.ts';
+import { installAdvice, lookOrInstall, mayDownload } from './apt.ts';
 import { announce, firstFound, withAdvice } from './finding.ts';
 import type { Finding } from './finding.ts';
 
@@ -43,9 +43,18 @@ export function findHeadlessChromium(env: Env = process.env): Finding<Browser> {
 /** @returns Firefox ESR, or why there is none. Playwright's own Firefox is another browser, and not looked for. */
 export function findFirefox(env: Env = process.env): Finding<Browser> {
   if (env['FIREFOX_BIN']) return chosen('FIREFOX_BIN', env);
-  return findOrInstall(debianFirefox, ['firefox-esr'], 'install Firefox ESR, and set FIREFOX_BIN to its path');
+  return withAdvice(
+    debianFirefox(),
+    installAdvice(firefoxPackages, 'install Firefox ESR, and set FIREFOX_BIN to its path'),
+  );
 }
 
+/** Separate from `findFirefox`, which Playwright's configuration calls even if only Chromium will run. */
+export function installFirefox(): void {
+  if (!process.env['FIREFOX_BIN']) lookOrInstall(debianFirefox, firefoxPackages);
+}
+
+const firefoxPackages = ['firefox-esr'];
 const debianChromium = () => at('/usr/bin/chromium', 'Debian’s package');
 const debianShell = () => at('/usr/bin/chromium-headless-shell', 'Debian’s package');
 const debianFirefox = () => at('/usr/bin/firefox-esr', 'Debian’s package');

@@ -1,33 +1,34 @@
 /**
- * Installs the servers and browsers that `npm test` needs; with --all, also those of the long tests:
+ * Installs the system packages of the unit tests, of `npm test`, or of all tests:
  *
- *   node e2e/run.js suite/install.ts [--all]
+ *   node e2e/run.js suite/install.ts unit|quick|all
  *
  * Each test can install what it needs by itself, but not safely while others are running. What cannot be installed is left for the
  * tests to report.
  */
-import { parseArgs } from 'node:util';
 import { findKazooPython } from '../contenders/find-contender.ts';
 import { findJUnit } from '../junit/find-junit.ts';
 import { findKazoo } from '../kazoo/find-kazoo.ts';
 import { findOpenSsl } from '../servers/certificates.ts';
-import { findChromium, findFirefox, findHeadlessChromium } from '../servers/find-browsers.ts';
+import { findChromium, findHeadlessChromium, installFirefox } from '../servers/find-browsers.ts';
 import { findFont } from '../servers/find-font.ts';
 import { findPs, findPython } from '../servers/find-program.ts';
 import { findZooKeeper } from '../servers/find-zookeeper.ts';
 
-const { values } = parseArgs({ options: { all: { type: 'boolean' } } });
+const [tests] = process.argv.slice(2);
 
-await findZooKeeper();
 findPython();
 findKazooPython();
-findOpenSsl();
 findPs();
-findHeadlessChromium();
-// Playwright's configuration looks for it, whichever project runs.
-findFirefox();
 
-if (values.all) {
+if (tests !== 'unit') {
+  await findZooKeeper();
+  findOpenSsl();
+  findHeadlessChromium();
+}
+
+if (tests === 'all') {
+  installFirefox();
   // Imported late, because they load Vite.
   const { findTools } = await import('../services/find-tools.ts');
   const { findLanguages } = await import('../snippets/calls/languages.ts');

@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterAll, expect, test } from 'vitest';
 import { runSuite } from './run-suite.ts';
+import { skippedAsLong } from './sampled.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-needs-')));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -16,7 +17,10 @@ const files = {
     const printer = { missing: 'there is no printer' };
     test('draws', needs({ found: 'a screen' }), () => {});
     test('prints', needs({ found: 'paper' }, printer), () => {});
+    test('paints a mural', { tags: 'long' }, () => {});
+    describe('a mural', { tags: 'long' }, () => test('is printed', needs(printer), () => {}));
     describe('a book', needs(printer), () => test.each([1, 2, 3, 4])('page %i', () => {}));`,
+  'vitest.config.mjs': `export default ${JSON.stringify({ test: { tags: [{ name: 'long', ...skippedAsLong }] } })};`,
   'a.spec.js': `
     import { test } from 'playwright/test';
     test('the page opens', ({ page }) => page.goto('about:blank'));`,
@@ -48,10 +52,12 @@ async function run(runner: keyof typeof commands, ci: string) {
   return { passed, printed };
 }
 
-test('a test that lacks something is skipped, and the summary names it under the reason', async () => {
+test('the summary names the tests that lack something, and only counts the long ones', async () => {
   const { passed, printed } = await run('vitest', '');
   expect(printed).toMatch(/^Skipped: there is no printer\n.*a\.test\.js > prints\n.* > a book \(4 tests\)$/m);
-  expect(printed).toContain('1 passed, 0 failed, 5 skipped');
+  expect(printed).toContain('Long tests skipped: 2.');
+  expect(printed).not.toContain('mural');
+  expect(printed).toContain('1 passed, 0 failed, 7 skipped');
   expect(passed).toBe(true);
 });
 

@@ -5,6 +5,8 @@ declare module 'vitest' {
   interface TaskMeta {
     /** Why the test did not run, and how to enable it. The suite's summary shows it. */
     skipReason?: string;
+    /** The summary only counts these, even if they also lack something. */
+    isSkippedAsLong?: boolean;
   }
 }
 

@@ -9,8 +9,10 @@ export interface FileResult {
   durationMs: number;
   /** One for each test. */
   outcomes: ('passed' | 'failed' | 'skipped')[];
-  /** The skipped tests that gave a reason. */
+  /** The tests that were skipped because they lack something. */
   skips?: Skip[];
+  /** How many were skipped because they are long. */
+  longSkips?: number;
 }
 
 export interface Skip {
@@ -36,10 +38,12 @@ function fromVitest({ testResults }: JsonTestResults): FileResult[] {
     );
     // A file can fail outside its tests: on import, or in a hook.
     if (status === 'failed' && !outcomes.includes('failed')) outcomes.push('failed');
-    const skips = assertionResults.flatMap(({ status, ancestorTitles, title, meta: { skipReason: reason } }) =>
-      status === 'skipped' && reason !== undefined ? [{ titles: [...ancestorTitles, title], reason }] : [],
+    const skipped = assertionResults.filter(({ status }) => status === 'skipped');
+    const skips = skipped.flatMap(({ ancestorTitles, title, meta: { skipReason: reason, isSkippedAsLong } }) =>
+      reason === undefined || isSkippedAsLong ? [] : [{ titles: [...ancestorTitles, title], reason }],
     );
-    return { file: relative('.', name), durationMs: endTime - startTime, outcomes, skips };
+    const longSkips = skipped.filter(({ meta }) => meta.isSkippedAsLong).length;
+    return { file: relative('.', name), durationMs: endTime - startTime, outcomes, skips, longSkips };
   });
 }
 

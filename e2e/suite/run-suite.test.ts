@@ -29,7 +29,7 @@ async function run(steps: Step[], signal = new AbortController().signal) {
   return { passed, printed, lastLine: printed.trimEnd().split('\n').at(-1) };
 }
 
-test('a failed step fails the run, shows its output, and stops only the steps that need it', async () => {
+test('a failed step fails the run, shows its output at once, and stops only the steps that need it', async () => {
   const { passed, printed, lastLine } = await run([
     step('build', 'echo " ✓ fine"; echo "no such" module >&2; exit 3'),
     step('tests', `touch ${folder}/tested`, { needs: ['build'] }),
@@ -37,7 +37,7 @@ test('a failed step fails the run, shows its output, and stops only the steps th
     step('lint', 'true', { after: ['build'] }),
   ]);
   expect({ passed, lastLine }).toEqual({ passed: false, lastLine: '0 passed, 1 failed, 0 skipped' });
-  expect(printed).toMatch(/^no such module$/m);
+  expect(printed).toMatch(/^no such module$.*^lint passed/ms);
   expect(printed).not.toMatch(/^ ✓ fine/m);
   expect(printed).toMatch(/^tests +not run\nmore +not run\nlint .* passed$/m);
   expect(existsSync(join(folder, 'tested'))).toBe(false);

@@ -21,7 +21,7 @@ const [passedTest, failedTest] = [/^\s*✓ /, /^\s*[×✘] /];
 /** What `announce` writes, such as an install or a timing check that was skipped. */
 const notice = /^zootrope: /;
 
-/** Runs the steps, then prints the output of those that failed and a summary. @returns whether all passed. */
+/** Runs the steps. A failed check or build prints its output at once, and failed tests above the summary. @returns whether all passed. */
 export async function runSuite(steps: readonly Step[], settings: Settings): Promise<boolean> {
   const { folder, out, signal } = settings;
   mkdirSync(folder, { recursive: true });
@@ -36,6 +36,7 @@ export async function runSuite(steps: readonly Step[], settings: Settings): Prom
     ended.set(step.name, result);
     const counts = files.length > 0 ? ` (${countsOf([result])})` : '';
     progress.print(`${step.name} ${status} in ${seconds(result.durationMs)}${counts}`);
+    if (status === 'failed' && !step.report && !signal.aborted) progress.print(failureOf(step.name, folder));
     return status;
   }
 
@@ -43,8 +44,8 @@ export async function runSuite(steps: readonly Step[], settings: Settings): Prom
   const results = [...statuses].map(
     ([name, status]) => ended.get(name) ?? { name, status, startMs: 0, durationMs: 0, files: [] },
   );
-  if (!signal.aborted)
-    for (const { name } of results.filter(({ status }) => status === 'failed')) out.write(failureOf(name, folder));
+  const failedTests = steps.filter(({ name, report }) => report && statuses.get(name) === 'failed');
+  if (!signal.aborted) for (const { name } of failedTests) out.write(failureOf(name, folder));
   out.write(`\n${summaryOf(results, performance.now() - beganMs)}\n`);
   return results.every(({ status }) => status === 'passed');
 }

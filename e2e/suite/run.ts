@@ -5,6 +5,7 @@
  *   npm run test:all            also the long tests, kazoo's own suite, all journeys, and Firefox
  *   npm test -- --ci            also types, lint, format and publint
  *   npm test -- STEP…           only these steps, and what they need
+ *   npm test -- unit            for example: needs no server, browser or site
  *   npm test -- --list          prints the steps and their commands instead; combines with the above
  *
  * Each step's whole output is in test-results/steps/STEP.log. The exit code is 1 if a step failed.

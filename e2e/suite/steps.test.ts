@@ -31,6 +31,27 @@ test('on two processors, the unit tests run while the site is being built', asyn
   expect(ended.slice(ended.indexOf('site'))).toEqual(['site', 'unit-site', 'journeys']);
 });
 
+test.each([1, 2, 8])(
+  'on %i processors, format, types and lint start before other steps that are ready',
+  async (processors) => {
+    const started: string[] = [];
+    await schedule(stepsOf('ci'), {
+      processors,
+      signal: new AbortController().signal,
+      async run(step) {
+        if (step.processors !== 'none') started.push(step.name);
+        await setImmediate();
+        return 'passed';
+      },
+    });
+    expect(started.slice(0, 4)).toEqual(['core', 'format', 'types', 'lint']);
+  },
+);
+
+test('the unit tests need no server, browser or site', () => {
+  expect(stepsNamed(['unit']).map(({ name }) => name)).toEqual(['unit-packages', 'core', 'unit']);
+});
+
 test('an unknown step is refused with the names of the known ones', () => {
   expect(() => stepsNamed(['unti'])).toThrow(/^Unknown step "unti"\. The steps are: .*\bunit\b/);
 });

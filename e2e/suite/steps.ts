@@ -38,27 +38,38 @@ function playwright(...projects: [string, ...string[]]): Pick<Step, 'command' | 
 }
 
 /**
- * Ready steps start in this order. Browsers come last: by then the waiting lane, which they disturb most, is usually done.
+ * Ready steps start in this order. Format, types and lint come first, so that a slip is reported within minutes.
+ * Browsers come last: by then the waiting lane, which they disturb most, is usually done.
  *
  * System packages are installed by one step at a time, and never beside a test that uses them: apt may replace a running JVM's files.
  */
 export const steps: readonly Step[] = [
   { name: 'tools', suite: 'all', processors: 'none', command: 'node e2e/install.js' },
   {
+    name: 'unit-packages',
+    suite: 'quick',
+    processors: 'none',
+    command: 'node e2e/run.js suite/install.ts unit',
+    after: ['more-packages'],
+  },
+  {
     name: 'packages',
     suite: 'quick',
     processors: 'none',
-    command: 'node e2e/run.js suite/install.ts',
-    after: ['more-packages'],
+    command: 'node e2e/run.js suite/install.ts quick',
+    needs: ['unit-packages'],
   },
   {
     name: 'more-packages',
     suite: 'all',
     processors: 'none',
-    command: 'node e2e/run.js suite/install.ts --all',
+    command: 'node e2e/run.js suite/install.ts all',
     needs: ['tools'],
   },
   { name: 'core', suite: 'quick', processors: 'one', command: 'npm run build:core' },
+  { name: 'format', suite: 'ci', processors: 'one', command: 'npm run format:check' },
+  { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
+  { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
   // It would use all processors, but reserves one so that the unit tests start beside it.
   { name: 'site', suite: 'quick', processors: 'one', command: 'npm run build:site', needs: ['core'] },
 
@@ -81,11 +92,8 @@ export const steps: readonly Step[] = [
   },
 
   // Some unit tests wait for sockets and child processes, so they leave room for another step.
-  { name: 'unit', suite: 'quick', processors: 'one', ...vitest('unit'), needs: ['core', 'packages'] },
+  { name: 'unit', suite: 'quick', processors: 'one', ...vitest('unit'), needs: ['core', 'unit-packages'] },
   { name: 'unit-site', suite: 'quick', processors: 'one', ...vitest('unit-site'), needs: ['site'] },
-  { name: 'types', suite: 'ci', processors: 'one', command: 'npm run check', needs: ['core', 'tools'] },
-  { name: 'lint', suite: 'ci', processors: 'one', command: 'npm run lint', needs: ['core', 'tools'] },
-  { name: 'format', suite: 'ci', processors: 'one', command: 'npm run format:check' },
   { name: 'publint', suite: 'ci', processors: 'one', command: 'npx publint --strict', needs: ['site'] },
   {
     name: 'long',

@@ -38,6 +38,11 @@ function skippedIn(files: readonly FileResult[]): string[] {
   });
 }
 
+function longSkipsIn(files: readonly FileResult[]): string[] {
+  const count = files.reduce((sum, { longSkips = 0 }) => sum + longSkips, 0);
+  return count === 0 ? [] : [`Long tests skipped: ${count}. To run them and the long test files: npm run test:all`, ''];
+}
+
 /** Many tests of one group share a line. The step's log names each of them. */
 function namesOf(skips: readonly Skip[]): string[] {
   return [...new Set(skips.map(({ titles }) => titles[0]))].flatMap((group) => {
@@ -49,8 +54,8 @@ function namesOf(skips: readonly Skip[]): string[] {
 /** The slowest files, the skipped tests, the time of each step, and the counts of all tests on the last line. */
 export function summaryOf(results: readonly StepResult[], totalMs: number): string {
   const column = (ms: number) => seconds(ms).padStart(8);
-  const slowest = results
-    .flatMap(({ files }) => files)
+  const allFiles = results.flatMap(({ files }) => files);
+  const slowest = allFiles
     .toSorted((a, b) => b.durationMs - a.durationMs)
     .slice(0, slowestFiles)
     .map(({ file, durationMs }) => `${column(durationMs)}  ${file}`);
@@ -61,7 +66,8 @@ export function summaryOf(results: readonly StepResult[], totalMs: number): stri
   });
   return [
     ...(slowest.length > 0 ? ['Slowest files', ...slowest, ''] : []),
-    ...skippedIn(results.flatMap(({ files }) => files)),
+    ...skippedIn(allFiles),
+    ...longSkipsIn(allFiles),
     `${'Step'.padEnd(14)}${'start'.padStart(8)}${'time'.padStart(8)}`,
     ...steps,
     `${'Total'.padEnd(22)}${column(totalMs)}`,

@@ -42,7 +42,7 @@ test.each([
     ['--check', '/report under /lock', '--', ...program('await zk.create("/page"); await zk.close()')],
     /no holder of \/lock wrote \/report; client-1 wrote \/page without a lock$/,
   ],
-])('a program that %s without any fault is told in one line', async (_what, args, line) => {
+])('a program that %s without any fault is told in one line', { tags: 'long' }, async (_what, args, line) => {
   const { exit, stdout, stderr } = await zootrope('try', ...(args.includes('--') ? args : ['--', ...args]));
   expect([exit, stdout, stderr.trim().split('\n')]).toEqual([
     2,
