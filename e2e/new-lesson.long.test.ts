@@ -35,7 +35,7 @@ test('in a copy of the repository, a new lesson with the guide’s edits passes 
   edit('lessons/split-brain/lesson.ts', 'calm:', /^danger: .*/m.exec(guide)![0]);
 
   expect((await run('update-lesson.ts', 'split-brain')).stdout).toContain('lessons/split-brain passes its tests');
-  expect(read('docs/lessons.md')).toContain(`| ${question} `);
+  expect(read('lessons/split-brain/lesson.ts')).toContain(question);
   expect(read('lessons/split-brain/scores.txt')).toMatch(/^patient /m);
   for (const file of ['fixtures/stored-names.json', 'tests/__snapshots__/hashes.long.test.ts.snap'])
     expect(read(`lessons/kit/${file}`)).toBe(readFileSync(join(root, 'lessons/kit', file), 'utf8'));

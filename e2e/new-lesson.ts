@@ -13,5 +13,5 @@ const [id = '', question = ''] = process.argv.slice(2);
 createLesson(root, id, question);
 process.stdout.write(`Created lessons/${id}/story.md and lesson.ts. docs/writing-a-lesson.md explains both.
 To play it: npm start, then open /${id}.html. The page reloads as you edit.
-To test it, and list it in the manual: npm run update-lesson ${id}
+To test it: npm run update-lesson ${id}
 `);
