@@ -65,3 +65,17 @@ test('a machine that is too large to read is refused', async () => {
   const { root } = createMachine({ initial: 's0', states });
   await expect(renderDiagram(diagramOf(root, 'large', sourceLabels), 'svg')).rejects.toThrow('at most 500');
 });
+
+test.each<[object, string[], string]>([
+  [{ on: { RESET: undefined } }, ['RESET (forbidden)'], 'RESET (except in locked)'],
+  [{ on: { '*': {} } }, ['* (forbidden)'], 'RESET (except in locked)'],
+  [{ on: { RESET: { guard: 'late' } } }, ['RESET [late] (forbidden)'], 'RESET (except in locked if late)'],
+  [{ on: { RESET: { actions: () => {} } } }, ['RESET'], 'RESET (except in locked)'],
+  [{ initial: 'a', states: { a: {}, b: { on: { RESET: {} } } } }, [], 'RESET (except in locked.b)'],
+  [{ on: { PUSH: {} } }, ['PUSH (forbidden)'], 'RESET'],
+])('the state %j shows %j, and the arrow from any state %j', (locked, details, label) => {
+  const { root } = createMachine({ initial: 'shut', on: { RESET: '.shut' }, states: { shut: {}, locked } });
+  const door = diagramOf(root, 'door', sourceLabels);
+  expect(door.root.children.find(({ name }) => name === 'locked')!.details).toEqual(details);
+  expect(door.arrows.at(-1)!.labels).toEqual([label]);
+});

@@ -57,3 +57,13 @@ test('XState 4’s keys are drawn in a config, and reported in a machine that ig
   expect(plain).toMatchObject({ exit: 0, stdout: expect.stringContaining('hasBadge') });
   expect(made).toMatchObject({ exit: 0, stderr: expect.stringMatching(/warning: .*"in".* ignore/) });
 });
+
+test.each([
+  ['env.mjs', '\nconst url = import.meta.env.VITE_URL;', /env\.mjs:2\. .*no import\.meta\.env; use it/],
+  ['alias.mjs', 'const env = import.meta.env;\nenv.URL;', /alias\.mjs:2\. .*import\.meta\.env/],
+  ['app.mjs', 'import "./my (own) store.cjs";', /my \(own\) store\.cjs:3\. .*no document; use it/],
+  ['bug.mjs', 'null.length;', /bug\.mjs:1\n$/],
+])('%s is refused with the line that failed, and advice if it needs a browser', async (name, code, message) => {
+  writeFileSync(join(folder, 'my (own) store.cjs'), '\n\nexports.user = document.cookie;');
+  expect(await figure(name, code)).toMatchObject({ exit: 2, stderr: expect.stringMatching(message) });
+});

@@ -8,6 +8,7 @@ import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { diagramOf } from './diagram.ts';
+import { placeAndAdvice } from './import-failure.ts';
 import type { MachineFile } from './machine-file.ts';
 import { placeDiagram } from './place-diagram.ts';
 import { sourceLabels } from './source-labels.ts';
@@ -31,7 +32,7 @@ const isMachine = (value: unknown): value is AnyStateMachine => has(value, 'root
 
 async function exportsOfFile(): Promise<Record<string, unknown>> {
   if (/\.json$/i.test(file)) return { default: JSON.parse(fileText(fileName, fileBytes(file, largestJsonMb))) };
-  const all = (await import(pathToFileURL(file).href)) as { default?: object };
+  const all = (await import(pathToFileURL(file).href).catch(refuseImport)) as { default?: object };
   // CommonJS has its exports in `default`.
   return has(all.default, 'states') ? all : { ...all, ...all.default };
 }
@@ -77,14 +78,20 @@ function machineOf(value: object): { machine: AnyStateMachine; warning?: string 
   return { machine: value, warning: `${found}, which this XState 5 machine and its drawing ignore; ${advice}` };
 }
 
+const cannotLoad = (reason: string): string => `cannot load ${fileName}: ${reason.replace(/\s+/g, ' ').slice(0, 300)}`;
+
+function refuseImport(thrown: unknown): never {
+  if (!(thrown instanceof Error)) throw thrown;
+  const { message, code = '' }: NodeJS.ErrnoException = thrown;
+  const needsLoader = /\.[cm]?tsx?$/.test(file) && /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE_NOT_FOUND)/.test(code);
+  if (!needsLoader) throw new UsageError(cannotLoad(message.replace(/\.$/, '')) + placeAndAdvice(thrown));
+  const reason = code === 'ERR_UNKNOWN_FILE_EXTENSION' ? `Node ${process.versions.node} can't import it` : message;
+  throw new UsageError(`${cannotLoad(reason)}; for TypeScript, install tsx and set NODE_OPTIONS=--import=tsx`);
+}
+
 function explain(thrown: unknown): LoadResult {
   if (thrown instanceof UsageError) return { error: thrown.message };
-  const { message, code = '' }: NodeJS.ErrnoException = thrown instanceof Error ? thrown : new Error(String(thrown));
-  const needsLoader = /\.[cm]?tsx?$/.test(file) && /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE_NOT_FOUND)/.test(code);
-  const isUnknown = needsLoader && code === 'ERR_UNKNOWN_FILE_EXTENSION';
-  const reason = isUnknown ? `Node ${process.versions.node} can't import it` : message.replace(/\s+/g, ' ');
-  const hint = needsLoader ? '; for TypeScript, install tsx and set NODE_OPTIONS=--import=tsx' : '';
-  return { error: `cannot load ${fileName}: ${reason.slice(0, 300)}${hint}` };
+  return { error: cannotLoad(thrown instanceof Error ? thrown.message : String(thrown)) };
 }
 
 /** Ends at once, whatever the module has left running or would do on exit. */

@@ -41,7 +41,38 @@ function labelOf(transition: AnyTransitionDefinition, rivals: readonly AnyTransi
   const order = rivals.filter(({ guard }) => guard).length > 1 ? `${place + 1}. ` : '';
   const otherwise = place > 0 ? ' [else]' : '';
   const condition = transition.guard ? ` [${guardOf(transition.guard)}]` : otherwise;
-  return order + eventOf(transition) + condition + actionsOf(transition.actions);
+  const label = order + eventOf(transition) + condition + actionsOf(transition.actions);
+  if (isForbidden(transition)) return `${label} (forbidden)`;
+  const exceptions = exceptionsTo(transition, transition.source);
+  return exceptions.length > 0 ? `${label} (except ${exceptions.join(', ')})` : label;
+}
+
+/** As in `EVENT: undefined`: the state does nothing, and its ancestors don't get the event. */
+function isForbidden({ source, eventType, target, actions }: AnyTransitionDefinition): boolean {
+  return eventType in (source.config.on ?? {}) && !target?.length && actions.length === 0;
+}
+
+/** Whether a key of `on`, which may be `*` or `mouse.*`, matches every event that another one does. */
+function covers(key: string, other: string): boolean {
+  return key === other || key === '*' || (key.endsWith('.*') && `${other}.`.startsWith(key.slice(0, -1)));
+}
+
+/** @returns `in locked` for each state below `parent` that forbids the transition's event, or always handles it itself. */
+function exceptionsTo(transition: AnyTransitionDefinition, parent: AnyStateNode): string[] {
+  const event = String(transition.eventType);
+  if (event === '') return [];
+  return Object.values(parent.states).flatMap((state: AnyStateNode) => {
+    const place = `in ${state.path.slice(transition.source.path.length).join('.')}`;
+    const own: AnyTransitionDefinition[] = [...state.transitions.values()].flat();
+    if (own.some(({ eventType, guard }) => !guard && covers(String(eventType), event))) return [place];
+    const partial = own.filter(isForbidden).flatMap(({ eventType, guard }) => {
+      const key = String(eventType);
+      const where = guard ? `${place} if ${guardOf(guard)}` : place;
+      if (covers(key, event)) return [where];
+      return covers(event, key) ? [`${key} ${where}`] : [];
+    });
+    return [...partial, ...exceptionsTo(transition, state)];
+  });
 }
 
 function eventOf({ eventType, source }: AnyTransitionDefinition): string {

@@ -13,6 +13,7 @@ const guard = { target: 'ajar', guard: 'hasBadge' };
 test.each<[object, object]>([
   [{ on: { PUSH: cond } }, { on: { PUSH: guard } }],
   [{ on: [{ event: 'PUSH', ...cond }] }, { on: { PUSH: guard } }],
+  [{ on: { PUSH: null } }, { on: { PUSH: undefined } }],
   [{ on: { '': cond } }, { always: guard }],
   [{ always: [cond, 'ajar'] }, { always: [guard, 'ajar'] }],
   [{ always: { cond: () => 1 } }, { always: { guard: () => 1 } }],
@@ -41,4 +42,17 @@ test.each<[object, object]>([
 test('a config of version 5 has no old forms, whatever its events and data are called', () => {
   expect(upgradeConfig(order.config).oldForms).toEqual([]);
   expect(upgradeConfig(around({ on: { cond: 'ajar', in: 'ajar' }, meta: cond })).oldForms).toEqual([]);
+});
+
+test.each<(target: string) => object>([
+  (target) => ({ on: { RESET: target, STAY: '', JUMP: '#(machine).shut', BACK: '.shut' } }),
+  (target) => ({ on: { RESET: [{ target: [target], guard: 'isFree' }, target] } }),
+  (target) => ({ after: { 500: target } }),
+  (target) => ({ always: { target, guard: 'isFree' } }),
+  (target) => ({ invoke: { src: 'sensor', onDone: target, onError: { target } } }),
+])('a target of the root needs no dot: %s', (rootWith) => {
+  const door = around({ on: { PUSH: 'ajar' } });
+  const { config, oldForms } = upgradeConfig({ ...door, ...rootWith('ajar') });
+  expect(drawn(config)).toEqual(drawn({ ...door, ...rootWith('.ajar') }));
+  expect(oldForms).toHaveLength(1);
 });
