@@ -106,3 +106,14 @@ test.each([
   const { alternative } = assumptionsOf(text, played).find((found) => found.says === says)!;
   expect([played, run(alternative!.text)].map(verdicts)).toEqual([[true], [false]]);
 });
+
+test.each([
+  ['client zookeeper', '3.9.4'],
+  ['client curator', '5.9'],
+  ['1 s: kill ana', 'kazoo 2.8'],
+  ['on Redis', 'redis-py 4.3.4'],
+  ['client redlock', '4.2.0'],
+])('with “%s”, the client’s version is named', (line, version) => {
+  const text = `ana takes /lock, works 2 s\n${line}`;
+  expect(said(text, run(text, { draws: false })).join()).toContain(version);
+});

@@ -34,6 +34,7 @@ import { sentenceAbout, tokenCheckFor } from './judge/remedies.ts';
 import type { Action } from './parse/actions.ts';
 import { parseText } from './parse/parse-text.ts';
 import { isAboutRecovery, type Script } from './parse/script.ts';
+import type { Client } from './parse/services.ts';
 import { formatTime, tokenize } from './parse/tokens.ts';
 import type { TextRun } from './run.ts';
 
@@ -78,7 +79,7 @@ export function assumptionsOf(text: string, played: TextRun): Assumption[] {
         servers,
         modelRules,
       ];
-  return [...topics, wholeRun]
+  return [clientVersion, ...topics, wholeRun]
     .flatMap((topic) => topic(context))
     .flatMap((found) => found || [])
     .map(({ says, text, alternative }) => {
@@ -156,6 +157,35 @@ function lacking(context: Context, who: readonly Participant[], says: string, cl
   return found && unless(context, found.says, clause, found.text);
 }
 
+/** The release that each client is modelled on. For a lock that is plain SQL, it is the server's. */
+const clientVersions: Record<Client, string> = {
+  kazoo: 'kazoo 2.8',
+  curator: 'Curator 5.9',
+  'curator-5-8': 'Curator 5.8',
+  zookeeper: 'ZooKeeper 3.9.4’s Java client',
+  'redis-py': 'redis-py 4.3.4',
+  'redis-py-default': 'redis-py 4.3.4',
+  redlock: 'redlock 4.2.0',
+  'redlock-using': 'redlock 5.0.0-beta2',
+  redisson: 'Redisson at commit 0223f1f',
+  etcd: 'etcd 3.4.23',
+  'client-go': 'client-go at commit 32ce75a',
+  'client-go-release': 'client-go at commit 32ce75a',
+  'pg-advisory': 'PostgreSQL 15.18',
+  'pg-keepalive': 'PostgreSQL 15.18',
+  'pg-idle-timeout': 'PostgreSQL 15.18',
+  'pg-lease': 'PostgreSQL 15.18',
+};
+
+/** A text names a library, but its versions may behave differently. */
+function clientVersion({ settings: { client } }: Context): Found {
+  return [client && { says: clientVersions[client] }];
+}
+
+function defaultClient(context: Context, client: Client): Assumption {
+  return { ...setting(context, `client ${client}`), says: `client ${client} (${clientVersions[client]})` };
+}
+
 function sessions(context: Context): Found {
   const { on, client, sessionTimeoutMs } = context.settings;
   const session = inputOf(context, 'session');
@@ -178,7 +208,7 @@ function servers(context: Context): Found {
   return [
     !settings.servers && setting(context, `${ensemble.servers} server`),
     !settings.client &&
-      (isKazoo ? setting(context, 'client kazoo') : unless(context, 'ZooKeeper 3.8’s Java client', 'client curator')),
+      (isKazoo ? defaultClient(context, 'kazoo') : unless(context, 'ZooKeeper 3.8’s Java client', 'client curator')),
     !settings.tickMs && setting(context, `tickTime ${formatTime(ensemble.tickTimeMs!)}`),
   ];
 }
@@ -196,7 +226,7 @@ function leases(context: Context): Found {
     withSentences(text, (sentence) => reworded(sentence, /\brenews? it\b(?! every)/i, `$& every ${formatTime(ms)}`));
   return [
     preset
-      ? !settings.client && setting(context, `client ${preset}`)
+      ? !settings.client && defaultClient(context, preset)
       : unless(context, `a lock as on ${rules.service}`, 'on etcd'),
     // Redisson stops renewing a lock that is given a TTL.
     ttl !== false && (preset === 'redisson' ? unless(context, ttl, 'ttl 10 s') : setting(context, ttl)),

@@ -29,7 +29,7 @@ describe('a text runs as a lesson does', () => {
       stdout: `Not true. Ana writes the report at 22 s.
 ${text}:4: ✓ expect a late write: Ana writes the report over Bo’s, at 22 s.
 ${text}:5: ✗ expect ana never writes: Ana writes the report at 22 s.
-Assumed: on ZooKeeper; session timeout 10 s; works on if the lock is lost; they start at 0.2, 1 s; 1 server; client kazoo; tickTime 2 s; no fencing; no lock timeout; network delay 10 ms; ends at 22 s.
+Assumed: on ZooKeeper; session timeout 10 s; works on if the lock is lost; they start at 0.2, 1 s; 1 server; client kazoo (kazoo 2.8); tickTime 2 s; no fencing; no lock timeout; network delay 10 ms; ends at 22 s.
 `,
     });
     const { assumed, ...report } = JSON.parse((await zootrope('run', text, '--json')).stdout) as { assumed: unknown[] };
