@@ -12,6 +12,8 @@ export interface EnsembleSettings {
   servers?: 1 | 3 | 5;
   /** Granularity of session expiry, and half the smallest session timeout; 2,000 by default. */
   tickTimeMs?: number;
+  /** When the first tick falls on which sessions can expire; 0 by default. */
+  tickPhaseMs?: number;
   /** The shortest and the longest session timeout that a server grants; 2 and 20 ticks by default. */
   timeoutsMs?: readonly [number, number];
   /** How many ticks a follower may take to join its leader; 10 by default. */

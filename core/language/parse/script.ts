@@ -36,7 +36,14 @@ export interface Spelling {
 /** Something that the author should look at, but that fails nothing. */
 export interface LineWarning {
   line: number;
-  code: 'ambiguous-number' | 'ambiguous-name' | 'stale-verdict' | 'unknown-attribute';
+  code:
+    | 'ambiguous-number'
+    | 'ambiguous-name'
+    | 'stale-verdict'
+    | 'unknown-attribute'
+    | 'depends-on-seed'
+    | 'few-seeds'
+    | 'depends-on-tick';
   says: string;
 }
 

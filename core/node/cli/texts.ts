@@ -11,8 +11,9 @@ import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
 import { withProgress } from './progress.ts';
+import { seedWarnings } from './sensitivity.ts';
 import { simulateShowing } from './simulate-showing.ts';
-import { findingLines, diagnosticLines, exitStatus, jsonReport, untestedLines } from '../docs/report.ts';
+import { caveatLines, findingLines, diagnosticLines, exitStatus, jsonReport, untestedLines } from '../docs/report.ts';
 
 /** `zootrope run TEXT.txt`, or `-` for standard input */
 export async function runText(
@@ -41,14 +42,18 @@ export async function runText(
   const print = (lines: readonly string[]) => writeTo(output, lines.map((line) => `${line}\n`).join(''));
   const steps = withSteps ? (await import('../../language/stage.ts')).stageOfText(played)?.steps : undefined;
   const assumed = assumptionsOf(text, played);
-  if (json) print([JSON.stringify({ ...jsonReport(proof, text), assumed, steps: steps && stepsAsJson(steps) })]);
+  const caveats = seedWarnings(played);
+  const warnings = [...(played.script.warnings ?? []), ...caveats];
+  if (json)
+    print([JSON.stringify({ ...jsonReport(proof, text, 1, warnings), assumed, steps: steps && stepsAsJson(steps) })]);
   else if (played.diagnostics.length > 0) writeErr(`${diagnosticLines(proof, place).join('\n')}\n`);
   else {
     const { says, offer } = headlineOf(played, proof)!;
     print([
       ...(steps ? [...transcriptOf(steps), ''] : []),
-      says,
+      caveats.some(({ code }) => code === 'depends-on-seed') ? `${says} But that depends on the seed.` : says,
       ...findingLines(proof, place, 1, output.isTTY),
+      ...caveatLines(caveats, place, output.isTTY),
       ...untestedLines(proof, place, output.isTTY),
       ...(assumed.length > 0 ? [`Assumed: ${assumed.map((assumption) => assumption.says).join('; ')}.`] : []),
       ...(offer === undefined ? [] : [`To have that checked, add: ${offer}`]),

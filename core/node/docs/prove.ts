@@ -23,7 +23,7 @@ export interface Proof extends Coverage {
 }
 
 /** A seed decides when messages arrive, and the order of simultaneous events. */
-const otherSeeds = (count: number): number[] => Array.from({ length: count }, (_, at) => 100 + at);
+export const otherSeeds = (count: number): number[] => Array.from({ length: count }, (_, at) => 100 + at);
 
 export interface ProveOptions {
   seed?: number;

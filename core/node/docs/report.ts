@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../language/parse/diagnostic.ts';
-import type { Script } from '../../language/parse/script.ts';
+import type { LineWarning, Script } from '../../language/parse/script.ts';
 import { inColour, writeErr } from '../wire/terminal.ts';
 import type { Proof } from './prove.ts';
 
@@ -63,6 +63,15 @@ export function untestedLines({ untested, idle }: Proof, { file, firstLine }: Te
     .map(({ line, says }) => `${file}:${line + firstLine - 1}: ${markOf('untested', color)} Not tested. ${says}`);
 }
 
+/** @returns a line for each warning that qualifies the verdict. */
+export function caveatLines(
+  caveats: readonly LineWarning[],
+  { file, firstLine }: TextLocation,
+  color: boolean,
+): string[] {
+  return caveats.map(({ line, says }) => `${file}:${line + firstLine - 1}: ${markOf('warns', color)} ${says}`);
+}
+
 /** @returns the `--json` report. Each `expect` is true or false, or null if the text could not be run. */
 export function jsonReport(
   { played, expected, idle, untested }: Proof,
@@ -70,7 +79,7 @@ export function jsonReport(
   firstLine = 1,
   warnings = played.script.warnings ?? [],
 ) {
-  const untried = text.split('\n').flatMap((line) => (/^\s*expect\b/i.test(line) ? [null] : []));
+  const untried = Array.from(text.matchAll(/^[^\S\n]*expect\b/gim), () => null);
   // `mistakes`, `says` and `instead` are released field names.
   const toJson = ({ line, code, message, suggestion }: Diagnostic) => ({
     line: line + firstLine - 1,

@@ -52,6 +52,7 @@ export type LeaderlessReason = NonNullable<Extract<RecordBody, { kind: 'ensemble
 export interface RoleHost extends Store {
   name: string;
   tickTimeMs: number;
+  tickPhaseMs?: number;
   /** How many ticks a follower may take to join. */
   initLimit: number;
   /** How many ticks either side may be silent after that. */

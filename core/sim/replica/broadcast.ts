@@ -45,7 +45,7 @@ export class Broadcast {
     this.#host = host;
     this.#replication = replication;
     this.#isReplicated = host.quorum > 1;
-    this.#sessions = sessionTracker(host.tickTimeMs);
+    this.#sessions = sessionTracker(host.tickTimeMs, host.tickPhaseMs);
     this.#outstanding = outstanding(host.quorum);
     this.#futureTree = outstandingChanges(tree);
     this.#sweep = containerSweep(tree, { startedMs: this.#wallMs(), everyMs: host.rules.containerCheckIntervalMs });

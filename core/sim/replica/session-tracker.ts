@@ -13,7 +13,7 @@ export interface Lease {
  *
  * Source: `SessionTrackerImpl` and `ExpiryQueue`.
  */
-export function sessionTracker(tickTimeMs: number) {
+export function sessionTracker(tickTimeMs: number, phaseMs = 0) {
   const ticks = new Map<number, Set<string>>();
   const tickOf = new Map<string, number>();
   const closing = new Set<string>();
@@ -27,7 +27,7 @@ export function sessionTracker(tickTimeMs: number) {
   }
 
   function schedule(nowMs: number, session: string, timeoutMs: number): Lease {
-    const expiresMs = (Math.floor((nowMs + timeoutMs) / tickTimeMs) + 1) * tickTimeMs;
+    const expiresMs = (Math.floor((nowMs + timeoutMs - phaseMs) / tickTimeMs) + 1) * tickTimeMs + phaseMs;
     if (tickOf.get(session) !== expiresMs) {
       unschedule(session);
       ticks.set(expiresMs, (ticks.get(expiresMs) ?? new Set()).add(session));

@@ -17,7 +17,7 @@ import { RequestProcessor } from './request-processor.ts';
 import { sessionIds } from './session-ids.ts';
 import { uniformMs, type Draw } from './streams.ts';
 
-interface PeerSettings extends Pick<RoleHost, 'name' | 'tickTimeMs' | 'initLimit' | 'syncLimit'> {
+interface PeerSettings extends Pick<RoleHost, 'name' | 'tickTimeMs' | 'tickPhaseMs' | 'initLimit' | 'syncLimit'> {
   /** From 1 to 127: the first byte of its session ids. */
   id: number;
   /** All servers, including this one, by ascending id. */
@@ -261,11 +261,12 @@ export class Peer {
   }
 
   #createRoleHost(): RoleHost {
-    const { name, servers, tickTimeMs, initLimit, syncLimit, rules } = this.#settings;
+    const { name, servers, tickTimeMs, tickPhaseMs, initLimit, syncLimit, rules } = this.#settings;
     const { nowMs, record, sendToPeer } = this.#out;
     return {
       name,
       tickTimeMs,
+      tickPhaseMs,
       initLimit,
       syncLimit,
       nowMs,
