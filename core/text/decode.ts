@@ -36,11 +36,13 @@ function utf16(isLittleEndian: boolean): Encoding {
   };
 }
 
+const encodings = { utf8, utf16le: utf16(true), utf16be: utf16(false) };
+
 /** UTF-16 without a mark has a zero in every other byte, since nearly all our letters are Latin. */
-function encodingOf([first, second]: Uint8Array): Encoding {
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return utf16(true);
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return utf16(false);
-  return utf8;
+export function encodingOf([first, second]: Uint8Array): keyof typeof encodings {
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf16le';
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf16be';
+  return 'utf8';
 }
 
 function* decodeCharacters(pieces: Iterable<Uint8Array>): Generator<string> {
@@ -48,7 +50,7 @@ function* decodeCharacters(pieces: Iterable<Uint8Array>): Generator<string> {
   let rest: Uint8Array = new Uint8Array();
   for (const piece of pieces) {
     const bytes = rest.length === 0 ? piece : joined(rest, piece);
-    if (bytes.length >= 2) encoding ??= encodingOf(bytes);
+    if (bytes.length >= 2) encoding ??= encodings[encodingOf(bytes)];
     const whole = encoding?.wholeBytes(bytes) ?? 0;
     rest = Uint8Array.from(bytes.subarray(whole));
     if (encoding && whole > 0) yield encoding.decode(bytes, 0, whole);
@@ -66,7 +68,8 @@ export function* decodePieces(pieces: Iterable<Uint8Array>): Generator<string> {
   for (const piece of decodeCharacters(pieces)) {
     const text = piece.startsWith(skipped) ? piece.slice(skipped.length) : piece;
     skipped = text.endsWith('\r') ? '\n' : '';
-    yield text.includes('\r') ? text.replace(/\r\n?/g, '\n') : text;
+    // With millions of lines, `replace` needs several times as much memory.
+    yield text.includes('\r') ? text.split('\r\n').join('\n').split('\r').join('\n') : text;
   }
 }
 

@@ -67,3 +67,21 @@ test.each([
   const { exit, stdout, stderr } = await callZootrope(...args);
   expect([exit, stdout, stderr.trimEnd().split('\n')]).toEqual([2, '', [expect.stringContaining(message)]]);
 });
+
+test.each<[string, (text: string) => Buffer]>([
+  ['UTF-8 with a mark', (text) => Buffer.from(`\uFEFF${text}`)],
+  ['UTF-16 with CRLF', (text) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
+  ['big-endian UTF-16', (text) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
+  ['UTF-16 without a mark', (text) => Buffer.from(text, 'utf16le')],
+  ['CR', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
+  ['mixed line endings', (text) => Buffer.from(`${text}a\r\n\n`)],
+])('check --write changes only the verdicts of a page in %s', async (_form, encode) => {
+  const fence = '~~~zootrope\nshop pays the bank\nexpect 1 charge\n~~~\n';
+  const page = `${fence}\nCafé 🦓 \uFFFD\n\n${fence}\n> Not true. Old.\n\n`;
+  const plain = saved('plain.md', page);
+  const encoded = saved('encoded.md', encode(page));
+  await callZootrope('check', '--write', '--seeds', '1', plain, encoded);
+  const written = readFileSync(plain, 'utf8');
+  expect(written.match(/^> \w+/gm)).toEqual(['> True', '> True']);
+  expect(readFileSync(encoded)).toEqual(encode(written));
+});

@@ -40,7 +40,8 @@ function outFile(file: string) {
   }
 
   return {
-    write: (text: string) => writing(() => writeFileSync(descriptor, isTerminal ? withVisibleControls(text) : text)),
+    write: (text: string | Buffer) =>
+      writing(() => writeFileSync(descriptor, isTerminal ? withVisibleControls(String(text)) : text)),
     /** Replaces the file with what was written. */
     keep(): void {
       writing(close);
@@ -55,7 +56,7 @@ function outFile(file: string) {
 }
 
 /** Writes a whole file through `outFile`. */
-export function saveText(file: string, text: string): void {
+export function saveText(file: string, text: string | Buffer): void {
   const out = outFile(file);
   try {
     out.write(text);

@@ -1,18 +1,16 @@
 /** `check` and `figure` for pages with fences and elements. */
-import { isUtf8 } from 'node:buffer';
 import { counted } from '../../text/count.ts';
 import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-element.ts';
 import { checkFigure } from '../docs/check-figure.ts';
 import { scanPage, type PageElement } from '../docs/elements.ts';
-import { fencesIn, type Fence, fenceWarnings } from '../docs/fences.ts';
+import { scanFences, type Fence, type FenceWarning } from '../docs/fences.ts';
 import { machineReader } from '../docs/fence-machine.ts';
-import { withJsxStyles } from '../docs/jsx-styles.ts';
 import { readFence } from '../docs/figure-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
 import { prove } from '../docs/prove.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, untestedLines } from '../docs/report.ts';
 import { largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
-import { verdictLine, withVerdicts, type VerdictLine } from '../docs/verdict-line.ts';
+import { verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
@@ -20,6 +18,8 @@ import { collectGarbage } from './collect-garbage.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
+import { tickWarnings } from './sensitivity.ts';
+import { requireKnownEncoding, writeVerdicts } from './write-verdicts.ts';
 import { drawnPage, FenceError } from '../docs/fence-figure.ts';
 
 /** `zootrope check docs`. Each text runs with many seeds, since a claim that holds by luck would fail later. */
@@ -36,7 +36,7 @@ export function checkPages(files: string[], options: Options): number {
   });
   if (json) writeOut(`${JSON.stringify({ texts: results.map(({ summary }) => summary) })}\n`);
   else writeOut(`${summaryLine(files.length, results)}\n`);
-  return Math.max(0, ...results.map(({ status }) => status));
+  return results.reduce((worst, { status }) => Math.max(worst, status), 0);
 }
 
 function summaryLine(pageCount: number, results: readonly { status: number; isUntested: boolean }[]): string {
@@ -50,14 +50,17 @@ function summaryLine(pageCount: number, results: readonly { status: number; isUn
   return `${counted(results.length, 'figures')} in ${pages}: ${outcomes.join(', ')}`;
 }
 
+type PageFigure = Fence | PageElement | Pick<Fence, 'line' | 'text'>;
+
 /** In the order of the page. A .txt file is one text. */
-function figuresIn(file: string, page: string): (Fence | PageElement | Pick<Fence, 'line' | 'text'>)[] {
-  if (file.toLowerCase().endsWith('.txt')) return [{ line: 1, text: page }];
+function figuresIn(file: string, page: string): { figures: PageFigure[]; warnings: FenceWarning[] } {
+  if (file.toLowerCase().endsWith('.txt')) return { figures: [{ line: 1, text: page }], warnings: [] };
   const syntax = syntaxOf(file);
   const { elements, comments } = scanPage(page, syntax);
-  const fences = syntax === 'html' ? [] : fencesIn(page, syntax);
+  if (syntax === 'html') return { figures: elements, warnings: [] };
+  const { fences, warnings } = scanFences(page, syntax);
   const shown = fences.filter(({ line }) => !comments.some(([from, to]) => from < line && line < to));
-  return [...shown, ...elements].sort((a, b) => a.line - b.line);
+  return { figures: [...shown, ...elements].sort((a, b) => a.line - b.line), warnings };
 }
 
 function checkPage(
@@ -67,12 +70,10 @@ function checkPage(
 ): Checked[] {
   const bytes = fileBytes(file, largestPageMb);
   const page = fileText(file, bytes);
-  // Writing it back would replace each character that we cannot decode.
-  if (write && syntaxOf(file) !== 'html' && page.includes('\uFFFD') && !isUtf8(bytes))
-    throw new UsageError(`${file} is not in UTF-8, and --write would damage it; save it as UTF-8`);
+  if (write && syntaxOf(file) !== 'html') requireKnownEncoding(file, bytes);
+  const { figures, warnings } = figuresIn(file, page);
   const lines = page.split('\n');
-  const figures = figuresIn(file, page);
-  const checked = figures.map((figure, at): Checked => {
+  const check = (figure: PageFigure, at: number): Checked => {
     const { line } = figure;
     const onSeed = (done: number) => {
       collectGarbage();
@@ -89,14 +90,10 @@ function checkPage(
       readMachine: machineReader(file, { runModules }),
     });
     return { file, line, text, proof, verdict: verdictLine(lines, figure, proof, site) };
-  });
-  if (write) {
-    const verdicts = checked.flatMap(({ verdict }) => verdict ?? []);
-    const written = withVerdicts(lines, verdicts);
-    const lineEnd = bytes.includes('\r\n') ? '\r\n' : '\n';
-    if (written.join('\n') !== page) saveText(file, written.map((line) => line + lineEnd).join(''));
-  }
-  const warnings = syntaxOf(file) === 'html' ? [] : fenceWarnings(page, syntaxOf(file));
+  };
+  const checked = figures.map((figure, at) => withoutTrace(withTickWarnings(check(figure, at))));
+  const verdicts = checked.flatMap(({ verdict }) => verdict ?? []);
+  if (write) writeVerdicts(file, bytes, verdicts);
   return [
     ...checked,
     ...warnings.map(({ line, message }) => ({ file, line, text: '', proof: withoutClaims(), skipped: message })),
@@ -107,6 +104,17 @@ interface Checked extends CheckedElement {
   file: string;
   line: number;
   verdict?: VerdictLine | undefined;
+}
+
+function withTickWarnings(checked: Checked): Checked {
+  return { ...checked, warnings: [...(checked.warnings ?? []), ...tickWarnings(checked.proof.played)] };
+}
+
+/** Keeps only what is reported, so that a page's runs aren't all in memory at once. */
+function withoutTrace(checked: Checked): Checked {
+  const { played, expected, idle, untested, undecided } = checked.proof;
+  const { script, diagnostics, judged } = played;
+  return { ...checked, proof: { played: { script, diagnostics, judged }, expected, idle, untested, undecided } };
 }
 
 function report(
@@ -147,10 +155,9 @@ export async function figuresInPage(
 ): Promise<number> {
   try {
     const text = await readContent(file);
-    const html = withProgress(
-      (bar) => `${drawnPage(text, page, { runModules }, (line, part) => bar.update(`${page}:${line}`, part))}\n`,
+    const drawn = withProgress((bar) =>
+      drawnPage(text, page, { runModules }, (line, part) => bar.update(`${page}:${line}`, part)),
     );
-    const drawn = syntaxOf(page) === 'mdx' ? asMdx(html, text) : html;
     if (out !== undefined) saveText(out, drawn);
     // A site generator gets the author's own text unchanged.
     else process.stdout.write(process.stdout.isTTY ? withVisibleControls(drawn) : drawn);
@@ -160,10 +167,4 @@ export async function figuresInPage(
     writeErr(`${error.message}\n`);
     return 1;
   }
-}
-
-/** The author's own lines stay as they are. */
-function asMdx(drawn: string, source: string): string {
-  const own = new Set(source.split('\n'));
-  return drawn.replace(/[^\n]+/g, (line) => (own.has(line) ? line : withJsxStyles(line)));
 }

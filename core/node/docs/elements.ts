@@ -2,7 +2,8 @@
  * Finds `<zootrope-figure>` in the source of a page. Limitation: this scans for tags and doesn't render the page, so it
  * can't see what a component or an include adds.
  */
-import { decodeEntities, onlyLineBreaks, parseMarkdown, type PageSyntax } from './markdown.ts';
+import { bodyOf, decodeEntities, onlyLineBreaks, scanBlocks, type PageSyntax } from './markdown.ts';
+import { countLineBreaks } from './page-lines.ts';
 
 export interface PageElement {
   /** Of its opening tag, from 1. */
@@ -48,10 +49,9 @@ export function scanPage(page: string, syntax: PageSyntax): PageScan {
   const unclosed = new Set<string>();
   let [line, counted] = [1, 0];
   for (let match = token.exec(source); match; match = token.exec(source)) {
-    line += onlyLineBreaks(source.slice(counted, match.index)).length;
+    line += countLineBreaks(source.slice(counted, match.index));
     counted = match.index;
-    if (syntax === 'mdx' && /^\{\s*\/\*/.test(match[0]))
-      found.comments.push([line, line + onlyLineBreaks(match[0]).length]);
+    if (syntax === 'mdx' && /^\{\s*\/\*/.test(match[0])) found.comments.push([line, line + countLineBreaks(match[0])]);
     const [name = '', attributes = ''] = [match.groups!['name']?.toLowerCase(), match.groups!['attributes']];
     if (name !== 'zootrope-figure' && !samples.includes(name)) continue;
     const rest = source.slice(token.lastIndex);
@@ -70,20 +70,23 @@ export function scanPage(page: string, syntax: PageSyntax): PageScan {
 
 /** @returns a page with its front matter and code blocks as empty lines, and without the marks of quotations. */
 function withoutCodeBlocks(page: string, syntax: PageSyntax): string {
-  const { lines, blocks } = parseMarkdown(page, syntax);
+  const body = bodyOf(page);
+  const lines = body.split('\n');
+  scanBlocks(body, syntax, ({ type, from, to }) => {
+    if (type !== 'blockquote') return;
+    for (let at = from; at < to; at++) lines[at] = lines[at]!.replace(/^[-*+\d.)\s]*> ?/, '');
+  });
   let codeEnd = 0;
-  for (const { type, map, info, content } of blocks) {
-    const [from, to] = map!;
-    if (type === 'blockquote_open')
-      for (let at = from; at < to; at++) lines[at] = lines[at]!.replace(/^[-*+\d.)\s]*> ?/, '');
-    if (type !== 'fence' && type !== 'code_block') continue;
-    const previous = lines.slice(codeEnd, from).findLast((line) => line.trim() !== '') ?? '';
+  scanBlocks(body, syntax, ({ type, from, to, info, content }) => {
+    if (type === 'blockquote') return;
+    let previous = '';
+    for (let at = from - 1; at >= codeEnd && previous === ''; at--) previous = lines[at]!.trim();
     lines.fill('', from, to);
     codeEnd = to;
     // Docusaurus unwraps `mdx-code-block`, and a fence that an element starts with is that element's text.
     if (info.trim() === 'mdx-code-block' || /^\s*<zootrope-figure[^<>]*(?<!\/)>\s*$/.test(previous))
       for (const [at, line] of content.split('\n').slice(0, -1).entries()) lines[from + 1 + at] = line;
-  }
+  });
   return lines.join('\n');
 }
 

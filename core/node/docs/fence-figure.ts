@@ -10,9 +10,11 @@ import { fencesIn } from './fences.ts';
 import { captionOf, checkFigure } from './check-figure.ts';
 import { machineReader } from './fence-machine.ts';
 import { readFence } from './figure-spec.ts';
+import { withJsxStyles } from './jsx-styles.ts';
 import { syntaxOf } from './markdown.ts';
+import { editLines, type LineEdit } from './page-lines.ts';
 import { steppable, stepperUrl } from './steps.ts';
-import { findingLines, diagnosticLines, printWarnings, type TextLocation } from './report.ts';
+import { findingLines, diagnosticLines, exitStatus, printWarnings, type TextLocation } from './report.ts';
 
 /** What `zootrope/markdown-it` and `zootrope/remark` take. */
 export interface FenceOptions {
@@ -61,7 +63,9 @@ function checkedFigure(text: string, at: FenceLocation, options: FenceOptions): 
   const proof = checkFigure(spec, { seeds, theme, readMachine });
   const { played, expected, view, ownMachine } = proof;
   const relativePath = relative('', at.file);
-  const place = { file: relativePath.startsWith('..') ? at.file : relativePath, firstLine: lineOf(text, at) };
+  // Looking up the line parses the whole page, so it is done only for a message.
+  const firstLine = exitStatus(proof) > 0 || played.script.warnings ? lineOf(text, at) : at.firstLine;
+  const place = { file: relativePath.startsWith('..') ? at.file : relativePath, firstLine };
   printWarnings(played.script, place);
   const failing = { ...proof, expected: expected.filter(({ holds }) => !holds) };
   const problems = [...diagnosticLines(proof, place), ...findingLines(failing, place, seeds, false)];
@@ -138,14 +142,14 @@ export function drawnPage(
   options?: FenceOptions,
   onFence?: (line: number, part: number) => void,
 ): string {
-  const lines: (string | undefined)[] = page.split('\n');
-  const fences = fencesIn(page, syntaxOf(file));
-  for (const [at, { line, lastLine, before, text }] of fences.entries()) {
+  const syntax = syntaxOf(file);
+  const fences = fencesIn(page, syntax);
+  const edits = fences.map(({ line, lastLine, before, text }, at): LineEdit => {
     onFence?.(line, at / fences.length);
-    const figure = fenceMarkup(text, { file, firstLine: line }, options);
-    lines.fill(undefined, line - 2, lastLine);
+    const html = fenceMarkup(text, { file, firstLine: line }, options);
+    const figure = syntax === 'mdx' ? withJsxStyles(html) : html;
     // The markup ends with an empty line, also in a quotation.
-    lines[line - 2] = `${before}${figure}\n${before.replace(/[^>\s]/g, ' ').trimEnd()}`;
-  }
-  return lines.filter((line) => line !== undefined).join('\n');
+    return { from: line - 2, to: lastLine, lines: [before + figure, before.replace(/[^>\s]/g, ' ').trimEnd()] };
+  });
+  return editLines(page, edits);
 }

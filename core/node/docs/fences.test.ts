@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import MarkdownIt from 'markdown-it';
 import { expect, test } from 'vitest';
-import { fencesIn, fenceWarnings } from './fences.ts';
+import { fencesIn, scanFences } from './fences.ts';
 import type { PageSyntax } from './markdown.ts';
 
 const page = `---
@@ -86,7 +86,7 @@ test('line ends are no part of a text', () => {
 
 test('a misspelt name and settings on the opening line get a warning', () => {
   const page = ['zoetrope', 'zootrope view=stage', 'zootrope title="x"', 'js', ''].map((info) => `~~~${info}\n~~~`);
-  expect(fenceWarnings(page.join('\n')).map(({ line }) => line)).toEqual([1, 3]);
+  expect(scanFences(page.join('\n'), 'markdown').warnings.map(({ line }) => line)).toEqual([1, 3]);
 });
 
 test('every fence that markdown-it sees is found once, with the same text', () => {

@@ -1,6 +1,7 @@
-import type { Token } from 'markdown-it';
 import { didYouMean } from '../../text/did-you-mean.ts';
-import { parseMarkdown, standardBlocks, type PageSyntax } from './markdown.ts';
+import type { Block } from './block-scanner.ts';
+import { bodyOf, scanBlocks, scanStandardBlocks, type PageSyntax } from './markdown.ts';
+import { countLineBreaks } from './page-lines.ts';
 
 /** The sentences between ```` ```zootrope ```` and ```` ``` ```` of a Markdown page. */
 export interface Fence {
@@ -24,9 +25,12 @@ interface NamedFence {
 /** A .md file doesn't say which tool builds it. Our rules for MkDocs and MDX may add to markdown-it's fences, but never hide one. */
 function allFences(page: string, syntax: PageSyntax): NamedFence[] {
   if (!/```|~~~/.test(page)) return [];
-  const { lines, blocks } = parseMarkdown(page, syntax);
-  const standard = syntax === 'mdx' ? [] : namedFences(standardBlocks(page), lines);
-  const added = namedFences(blocks, lines).filter((own) => !standard.some((other) => isSameFence(own, other)));
+  const body = bodyOf(page);
+  const standard: NamedFence[] = [];
+  if (syntax !== 'mdx') scanStandardBlocks(body, (block) => standard.push(...ourFence(block)));
+  const found: NamedFence[] = [];
+  scanBlocks(body, syntax, (block) => found.push(...ourFence(block)));
+  const added = found.filter((own) => !standard.some((other) => isSameFence(own, other)));
   return [...standard, ...added].sort((a, b) => a.fence.line - b.fence.line);
 }
 
@@ -35,31 +39,40 @@ function isSameFence(a: NamedFence, b: NamedFence): boolean {
   return a.fence.line - 1 <= b.fence.lastLine && b.fence.line - 1 <= a.fence.lastLine && a.name === b.name;
 }
 
-function namedFences(blocks: readonly Token[], lines: readonly string[]): NamedFence[] {
-  return blocks.flatMap(({ type, map, info, content, markup }) => {
-    if (type !== 'fence') return [];
-    const [from, to] = map!;
-    const fence: Fence = {
-      line: from + 2,
-      text: content.trimEnd(),
-      lastLine: to,
-      before: lines[from]!.split(markup)[0]!,
-    };
-    if (content.split('\n').length === to - from) fence.missingMark = markup;
-    return { name: info.trim().split(/\s/)[0]!, info, fence };
-  });
+/** @returns the block, if it is a fence named `zootrope` or nearly so. */
+function ourFence({ type, from, to, firstLine, info, content, markup }: Block): NamedFence[] {
+  if (type !== 'fence') return [];
+  const name = info.trim().split(/\s/, 1)[0]!;
+  if (name !== 'zootrope' && didYouMean(name, ['zootrope']) === undefined) return [];
+  const fence: Fence = {
+    line: from + 2,
+    text: content.trimEnd(),
+    lastLine: to,
+    before: firstLine.split(markup, 1)[0]!,
+  };
+  if (countLineBreaks(content) + 1 === to - from) fence.missingMark = markup;
+  return [{ name, info, fence }];
 }
 
 /** @returns the fences of a page that are named `zootrope`, except those in code samples and HTML comments. */
 export function fencesIn(page: string, syntax: PageSyntax = 'markdown'): Fence[] {
-  return allFences(page, syntax).flatMap(({ name, fence }) => (name === 'zootrope' ? fence : []));
+  return scanFences(page, syntax).fences;
 }
 
-/** Opening lines that a build accepts in silence, although they don't do what their author meant. */
-export function fenceWarnings(page: string, syntax: PageSyntax = 'markdown'): { line: number; message: string }[] {
+/** About an opening line that a build accepts in silence, although it doesn't do what its author meant. */
+export interface FenceWarning {
+  line: number;
+  message: string;
+}
+
+export function scanFences(page: string, syntax: PageSyntax): { fences: Fence[]; warnings: FenceWarning[] } {
   const all = allFences(page, syntax);
+  return { fences: all.flatMap(({ name, fence }) => (name === 'zootrope' ? fence : [])), warnings: warningsOf(all) };
+}
+
+function warningsOf(all: readonly NamedFence[]): FenceWarning[] {
   const warn = (message: string, fences: typeof all) => fences.map(({ fence }) => ({ line: fence.line - 1, message }));
-  const misspelt = all.filter(({ name }) => name !== 'zootrope' && didYouMean(name, ['zootrope']) !== undefined);
+  const misspelt = all.filter(({ name }) => name !== 'zootrope');
   const withSettings = all.filter(
     ({ name, info }) => name === 'zootrope' && /\b(view|lesson|machine) ?[=:]/.test(info),
   );

@@ -1,5 +1,7 @@
 /** The blocks of a page, as CommonMark reads them, with rules for what MkDocs and MDX add. */
-import MarkdownIt, { type StateBlock, type Token } from 'markdown-it';
+import MarkdownIt, { type StateBlock } from 'markdown-it';
+import { blockScanner, type BlockVisitor } from './block-scanner.ts';
+import { countLineBreaks } from './page-lines.ts';
 
 export type PageSyntax = 'markdown' | 'mdx' | 'html';
 
@@ -8,10 +10,10 @@ export function syntaxOf(file: string): PageSyntax {
 }
 
 /** Keeps the line breaks, so that what follows stays on its line. */
-export const onlyLineBreaks = (text: string): string => text.replace(/[^\n]+/g, '');
+export const onlyLineBreaks = (text: string): string => '\n'.repeat(countLineBreaks(text));
 
-/** `containers` has the lines whose indented blocks are content, each with the deepest column at which that can start. */
-type Dialect = { isMdx: boolean; containers: Map<number, number> };
+/** For a line whose indented blocks are content, `containers` has the deepest column at which that can start; otherwise 0. */
+type Dialect = { isMdx: boolean; containers: Float32Array };
 
 const textAt = ({ src, bMarks, tShift, eMarks }: StateBlock, line: number): string =>
   src.slice(bMarks[line]! + tShift[line]!, eMarks[line]);
@@ -41,12 +43,12 @@ function containerLine(state: StateBlock, line: number, end: number, isProbe: bo
   const { isMdx, containers } = state.env as Dialect;
   const isTag = openTag.test(textAt(state, line));
   // Text that is indented under a tag must not become a paragraph, which would take in a deeper fence.
-  const isUnderTag = containers.get(line - 1) === Infinity && state.sCount[line]! > state.blkIndent;
+  const isUnderTag = containers[line - 1] === Infinity && state.sCount[line]! > state.blkIndent;
   if (!isMdx && !isTag && !isUnderTag && !containerMark.test(textAt(state, line))) return false;
   if (isProbe) return true;
-  containers.set(line, isTag || isUnderTag ? Infinity : state.sCount[line]! + 4);
+  containers[line] = isTag || isUnderTag ? Infinity : state.sCount[line]! + 4;
   // A formatter may put the `>` that ends a tag at the start of a line, where it is no quotation.
-  while (isTag && line < end - 1 && tagContinues(state, line)) containers.set(++line, Infinity);
+  while (isTag && line < end - 1 && tagContinues(state, line)) containers[++line] = Infinity;
   state.line = line + 1;
   return true;
 }
@@ -56,10 +58,10 @@ function indentedContent(state: StateBlock, line: number, end: number): boolean 
   const { isMdx, containers } = state.env as Dialect;
   const { blkIndent, sCount } = state;
   if (sCount[line]! < blkIndent + 4) return false;
-  const encloses = (at: number): boolean => sCount[at]! < (containers.has(at) ? sCount[line]! : blkIndent + 1);
+  const encloses = (at: number): boolean => sCount[at]! < (containers[at] ? sCount[line]! : blkIndent + 1);
   let parent = line - 1;
   while (parent >= 0 && (state.isEmpty(parent) || !encloses(parent))) parent--;
-  const indent = Math.min(sCount[line]!, isMdx ? Infinity : (containers.get(parent) ?? 0));
+  const indent = Math.min(sCount[line]!, isMdx ? Infinity : (containers[parent] ?? 0));
   if (indent <= blkIndent) return false;
   state.blkIndent = indent;
   state.level++;
@@ -86,25 +88,26 @@ parser.block.ruler.before('fence', 'align_mdx_fence', alignMdxFence);
 parser.block.ruler.at('html_block', rawHtml, { alt: ['paragraph', 'blockquote'] });
 parser.block.ruler.before('lheading', 'container_line', containerLine, { alt: ['paragraph'] });
 
-const standardParser = new MarkdownIt({ html: true }).disable('inline');
+const scanDialect = blockScanner(parser);
+
+/** Visits the blocks that markdown-it finds without the rules above. */
+export const scanStandardBlocks = blockScanner(new MarkdownIt({ html: true }));
 
 export const decodeEntities = (html: string): string =>
   html.replace(/&#?\w+;/g, (entity) => parser.utils.unescapeAll(entity));
 
-/** @returns the page's lines, with its front matter left empty, and its blocks, whose `map` is a range of those lines. */
-export function parseMarkdown(page: string, syntax: PageSyntax): { lines: string[]; blocks: Token[] } {
-  const body = bodyOf(page);
-  const dialect: Dialect = { isMdx: syntax === 'mdx', containers: new Map() };
-  return { lines: body.split('\n'), blocks: parser.parse(`${body}\n`, dialect).filter(({ map }) => map) };
+/** @param body from `bodyOf`. */
+export function scanBlocks(body: string, syntax: PageSyntax, visit: BlockVisitor): void {
+  const dialect: Dialect = { isMdx: syntax === 'mdx', containers: new Float32Array(countLineBreaks(body) + 1) };
+  scanDialect(body, visit, dialect);
 }
 
-/** @returns the blocks that markdown-it finds without any of our rules. */
-export function standardBlocks(page: string): Token[] {
-  return standardParser.parse(`${bodyOf(page)}\n`, {});
-}
-
-/** YAML can't hold an unindented fence, so dashes around one are horizontal rules and not front matter. */
-function bodyOf(page: string): string {
+/**
+ * YAML can't hold an unindented fence, so dashes around one are horizontal rules and not front matter.
+ *
+ * @returns the page with its front matter left empty.
+ */
+export function bodyOf(page: string): string {
   return page
     .replace(/\r\n?/g, '\n')
     .replace(/^---\n(?=[\w#"'])[^]*?\n---[ \t]*(?=\n|$)/, (block) =>

@@ -93,10 +93,3 @@ function stillHolds(written: string, is: Verdict['is'], link: string, lesson: Ch
   const isWritten = (says: string): boolean => wordingOf(written) === wordingOf(`> True. ${asMarkdownText(says)}`);
   return !lesson || isWritten(lesson.says) || !lesson.opposites().some(isWritten);
 }
-
-/** @returns the lines of a page with every verdict as it should be. */
-export function withVerdicts(lines: readonly string[], verdicts: readonly VerdictLine[]): string[] {
-  const written = [...lines];
-  for (const { at, stands, due } of verdicts.toReversed()) written.splice(at, stands === undefined ? 0 : 1, ...due);
-  return written;
-}

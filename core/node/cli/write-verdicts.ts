@@ -1,0 +1,26 @@
+import { isUtf8 } from 'node:buffer';
+import { encodingOf } from '../../text/decode.ts';
+import { editLines } from '../docs/page-lines.ts';
+import type { VerdictLine } from '../docs/verdict-line.ts';
+import { UsageError } from '../wire/usage-error.ts';
+import { saveText } from './out-file.ts';
+
+/** @throws {UsageError} if the page has bytes that can't be decoded, since writing it back would replace them. */
+export function requireKnownEncoding(file: string, bytes: Buffer): void {
+  const isValid = encodingOf(bytes) === 'utf8' ? isUtf8(bytes) : bytes.length % 2 === 0;
+  if (!isValid) throw new UsageError(`${file} is not in UTF-8, and --write would damage it; save it as UTF-8`);
+}
+
+/** Updates a page's verdicts, and keeps its encoding, byte order mark and line endings. */
+export function writeVerdicts(file: string, bytes: Buffer, verdicts: readonly VerdictLine[]): void {
+  const edits = verdicts
+    .filter(({ stands, due }) => stands !== due.join('\n'))
+    .map(({ at, stands, due }) => ({ from: at, to: stands === undefined ? at : at + 1, lines: due }));
+  if (edits.length === 0) return;
+  const encoding = encodingOf(bytes);
+  // Node has only the little-endian form of UTF-16.
+  const native = encoding === 'utf8' ? 'utf8' : 'utf16le';
+  const reordered = (buffer: Buffer): Buffer => (encoding === 'utf16be' ? Buffer.from(buffer).swap16() : buffer);
+  const page = reordered(bytes).toString(native);
+  saveText(file, reordered(Buffer.from(editLines(page, edits), native)));
+}

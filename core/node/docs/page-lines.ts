@@ -1,0 +1,33 @@
+/** Works on a page's lines without splitting it, since it may have millions. */
+
+export function countLineBreaks(text: string): number {
+  let count = 0;
+  for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) count++;
+  return count;
+}
+
+/** Puts `lines` in place of those from `from` up to but not including `to`, counted from 0. */
+export interface LineEdit {
+  from: number;
+  to: number;
+  lines: readonly string[];
+}
+
+/** New lines end like the page's first, and the others stay as they are. @param edits in the order of the page. */
+export function editLines(page: string, edits: readonly LineEdit[]): string {
+  const lineBreak = /\r\n?|\n/g;
+  const [ending = '\n'] = new RegExp(lineBreak).exec(page) ?? [];
+  const source = /[\r\n]$/.test(page) ? page : page + ending;
+  let line = 0;
+  function offsetOf(wanted: number): number {
+    for (; line < wanted; line++) if (!lineBreak.test(source)) lineBreak.lastIndex = source.length;
+    return lineBreak.lastIndex;
+  }
+  let edited = '';
+  let copied = 0;
+  for (const { from, to, lines } of edits) {
+    edited += source.slice(copied, offsetOf(from)) + lines.map((text) => text + ending).join('');
+    copied = offsetOf(to);
+  }
+  return edited + source.slice(copied);
+}
