@@ -16,7 +16,7 @@ const mostRuns = 20;
 /** If fewer runs than this agree, that says little. */
 const enoughRuns = 5;
 /** About a second of simulation. Counting records and not time keeps the output the same on every computer. */
-const recordBudget = 100_000;
+const recordBudget = 50_000;
 
 interface Variation {
   seed: number;
