@@ -38,16 +38,19 @@ zootrope run FILE.txt [--seed N] [--out FILE.ndjson] [--steps] [--json]
 Runs a lesson and says what happened. VARIANT defaults to the lesson's first. The exit status is 1 if one of its claims
 does not hold, for example if it expects harm and none is done; --json lists every claim.
 Given a file of sentences, runs that and says whether each "expect" is true. "-" reads the sentences from standard input.
-docs/sentences.md describes the language.
+It also says if another seed gives a different answer. docs/sentences.md describes the language.
 
   --seed N             seeds the random numbers of the run (default: the lesson's own seed)
   --set KNOB=VALUE     changes a setting that "zootrope lessons LESSON" lists; may be repeated
   --decide WHAT        interferes with the run; may be repeated. A fault sentence with a time, "2 s: pause ana for 6 s", or a
                        link form with times in ms: pause:ana@2000-8000, kill:server-1@2000, expire:ana@2000,
                        partition:ana,server-1@2000-8000, serviceMs=8000@15000. In simulation also drop:N, delay:N+500 and
-                       twice:N, for the message sent in record N of the trace. A fault without an end, pause:ana@2000, lasts
-                       until heal:pause:ana@8000. end@30000 ends the run at that time
-  --full-size          for thundering-herd: a reported case at its real size, 100,000 tasks and 1,000 workers
+                       twice:N, for the message sent in record N of the trace, and 'drop:bo>server-1:exists:1' for Bo's first
+                       such request. Only some knobs can change during a run. A pause, kill, partition, skew or slowDisk
+                       without an end, pause:ana@2000, lasts until a later heal:pause:ana@8000. Healing restarts a killed
+                       process, and delivers what a partition held back. end@30000 ends the run at that time
+  --full-size          for thundering-herd: a reported case at its real size, 100,000 tasks and 1,000 workers.
+                       It takes a minute or two
   --on sim             in simulation, in virtual time (the default)
   --on HOST[:PORT][,…][/PATH]
                        on a real ZooKeeper ensemble, port 2181 unless given: real sessions, locks and HTTP calls, in real time.
@@ -173,7 +176,8 @@ the trace: given the same input, the machines must do the same again.
 In .md, .mdx and .html pages, checks every fence named zootrope and every <zootrope-figure>: what it names must exist, and
 each "expect" must be true in every run. Folders are searched except for node_modules and hidden names. A .txt file that
 you name is checked as one text. Exits with 1 if one is not true, and 2 if a line is not understood. It warns "Not tested"
-if a fault hits nothing, or a run is cut short before it decides an "expect".
+if a fault hits nothing, or a run is cut short before it decides an "expect". It also warns, and never fails, if an answer
+depends on when ZooKeeper's tick falls.
 
   --seeds N   how many runs, each with a different seed (default 20)
   --strict    also exits with 1 if something was not tested, or a written verdict has a false time or count
