@@ -47,8 +47,7 @@ export function ensembleSandbox({ servers, chroot, auth, tls, denied }: SandboxS
 
   /** Creates every znode of a path that is missing. */
   async function ensure(zk: ZooKeeper, path: string): Promise<void> {
-    for (const part of [...ancestorsOf(path), path])
-      if ((await zk.exists(part)) === null) await created.create(zk, part);
+    for (const part of [...ancestorsOf(path), path]) if (!(await exists(zk, part))) await created.create(zk, part);
   }
 
   return {
@@ -83,6 +82,16 @@ export function ensembleSandbox({ servers, chroot, auth, tls, denied }: SandboxS
       }
     },
   };
+}
+
+/** Since ZooKeeper 3.9, `exists` needs read permission. Only a znode that exists can deny it. */
+async function exists(zk: ZooKeeper, path: string): Promise<boolean> {
+  try {
+    return (await zk.exists(path)) !== null;
+  } catch (error) {
+    if (error instanceof ZooKeeperError && error.name === 'NoAuth') return true;
+    throw error;
+  }
 }
 
 const remedies: Partial<Record<string, string>> = {
@@ -278,7 +287,7 @@ function createdZnodes() {
       for (const path of doubtful()) {
         // Below a znode of ours, it can't have existed before the run.
         if (ancestorsOf(path).some((ancestor) => paths.has(ancestor))) paths.add(path);
-        else if (await zk.exists(path))
+        else if (await exists(zk, path))
           stays.push(`${path} was kept, because the reply to its create was lost and it may have existed before`);
       }
       for (const path of [...paths].sort(deepestFirst))
