@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { findZooKeeper } from './find-zookeeper.ts';
 import { fourLetterWord } from './four-letter-word.ts';
 import { lastingPort } from './free-port.ts';
+import { freePeerPorts, peerNetwork, type PeerNetwork, type PeerPorts } from './peer-network.ts';
 import { runJvm, type JavaRecipe, type Jvm } from './run-jvm.ts';
 import { untilServing } from './until-serving.ts';
 import { linesOf, zooCfg } from './zookeeper-jvm.ts';
@@ -17,6 +18,8 @@ export interface RunningEnsemble {
   members: readonly Member[];
   /** Of the server that leads. @throws when none does. */
   leader: () => Promise<Member>;
+  /** The links between the servers, if the ensemble was started with `relayed`. */
+  network: PeerNetwork | undefined;
   /** Ends them all and removes their data. */
   stop: () => Promise<void>;
 }
@@ -48,36 +51,41 @@ export interface EnsembleStart {
   properties?: Readonly<Record<string, string | number>>;
   /** Gives each server a `debugPort`. */
   debug?: boolean;
+  /** Gives the ensemble a `network`. Its relays run in this process, which must not block. */
+  relayed?: boolean;
 }
 
 /** @throws when there is no ZooKeeper that runs in a JVM of ours, or it does not serve: with the end of a log. */
 export async function startEnsemble(start: EnsembleStart = {}, attempts = 3): Promise<RunningEnsemble> {
-  const { servers = 3, tickTimeMs = 2000, config = {}, properties, debug = false } = start;
+  const { servers = 3, tickTimeMs = 2000, config = {}, properties, debug = false, relayed = false } = start;
   const { found, missing } = await findZooKeeper();
   if (found?.kind !== 'java') throw new Error(`no ZooKeeper to run: ${missing ?? 'only one that is running already'}`);
   const ids = Array.from({ length: servers }, (_, index) => index + 1);
   const recipe: JavaRecipe = found;
   // A standalone server that took a member's port first would answer in its place, and disappear later.
-  const free = await Promise.all(Array.from({ length: 4 * servers }, lastingPort));
-  const portsOf = (id: number) => free.slice(4 * (id - 1), 4 * id);
-  const quorum = linesOf({
-    initLimit: 10,
-    syncLimit: 5,
-    quorumListenOnAllIPs: false,
-    ...config,
-    ...Object.fromEntries(ids.map((id) => [`server.${id}`, addressOf(portsOf(id))])),
-  });
+  const free = await Promise.all(Array.from({ length: 2 * servers }, lastingPort));
+  const peers = new Map<number, PeerPorts>();
+  for (const id of ids) peers.set(id, await freePeerPorts());
+  const network = relayed ? await peerNetwork(peers) : undefined;
+  const quorumOf = (own: number) =>
+    linesOf({
+      initLimit: 10,
+      syncLimit: 5,
+      quorumListenOnAllIPs: false,
+      ...config,
+      ...Object.fromEntries(ids.map((id) => [`server.${id}`, addressOf(network?.portsOf(own, id) ?? peers.get(id)!)])),
+    });
   const home = mkdtempSync(join(tmpdir(), 'zootrope-ensemble-'));
   const jvms = new Map<number, Jvm>();
 
   function member(id: number): Member {
     const dir = join(home, String(id));
-    const [port = 0, , , spare] = portsOf(id);
+    const [port = 0, spare] = free.slice(2 * (id - 1));
     const debugPort = debug ? spare : undefined;
     const hostPort = `127.0.0.1:${port}`;
     mkdirSync(join(dir, 'data'), { recursive: true });
     writeFileSync(join(dir, 'data', 'myid'), `${id}\n`);
-    const cfg = zooCfg(join(dir, 'data'), port, tickTimeMs) + quorum;
+    const cfg = zooCfg(join(dir, 'data'), port, tickTimeMs) + quorumOf(id);
     const run = () => jvms.set(id, runJvm(recipe, dir, cfg, { properties, debugPort }));
     run();
     return {
@@ -97,6 +105,7 @@ export async function startEnsemble(start: EnsembleStart = {}, attempts = 3): Pr
 
   async function stop(): Promise<void> {
     await Promise.all([...jvms.values()].map((jvm) => jvm.stop()));
+    network?.close();
     rmSync(home, { recursive: true, force: true });
   }
 
@@ -111,20 +120,24 @@ export async function startEnsemble(start: EnsembleStart = {}, attempts = 3): Pr
   }
   return {
     members,
+    network,
     stop,
     async leader() {
-      for (const member of members) if (/leader|standalone/.test((await member.mode()) ?? '')) return member;
+      // A frozen server never answers, and on a busy machine the leader may answer late.
+      for (const withinMs of [500, 2000, 8000])
+        for (const member of members)
+          if (/leader|standalone/.test((await modeOf(member.hostPort, withinMs)) ?? '')) return member;
       throw new Error('nobody leads');
     },
   };
 }
 
 /** `host:quorum:election` */
-function addressOf([, quorumPort, electionPort]: readonly number[]): string {
-  return `127.0.0.1:${quorumPort}:${electionPort}`;
+function addressOf({ quorum, election }: PeerPorts): string {
+  return `127.0.0.1:${quorum}:${election}`;
 }
 
-async function modeOf(hostPort: string): Promise<string | undefined> {
-  const said = await fourLetterWord(hostPort, 'srvr', 500).catch(() => '');
+async function modeOf(hostPort: string, withinMs = 500): Promise<string | undefined> {
+  const said = await fourLetterWord(hostPort, 'srvr', withinMs).catch(() => '');
   return /^Mode: (\w+)/m.exec(said)?.[1];
 }
