@@ -4,7 +4,7 @@ import { startZooKeeper } from '../servers/start-zookeeper.ts';
 import { largeReads } from './large-reads.ts';
 import { ourLocks } from './our-locks.ts';
 import { recipeLocks } from './recipe-locks.ts';
-import { interleaved, measured, ratio, type Measure } from './rounds.ts';
+import { compared, interleaved, measured, ratio, type Measure } from './rounds.ts';
 import type { Spent } from './spent.ts';
 
 /** How many contend, and how many cycles each: a thousand in all, for a round of a second or so. */
@@ -17,17 +17,20 @@ const sizes = [
 /** Server and clients are compiled while they run: speeds stand still only after some ten thousand cycles. */
 const warmUps = 10;
 
+const serverOptions = { tickTimeMs: 2000, settings: { optimized: true } };
+
 const script = new URL('kazoo_locks.py', import.meta.url).pathname;
 
 /**
  * On a real server, zootrope/client beside node-zookeeper-client: lock cycles by how many contend, with kazoo's as well, and
  * reading 900 kB. How many there are in a second, and the CPU that they take.
  */
-export async function benchLocks(rounds: number, progress: (line: string) => void) {
+export async function benchLocks(rounds: number, progress: (line: string) => void, against?: string) {
+  if (against) return compareCheckouts(rounds, progress, against);
   const python = findPython();
   if (python === undefined)
     announce('KAZOO IS NOT MEASURED: no python3 here has it. What would help: apt-get install python3-kazoo');
-  const server = await startZooKeeper({ tickTimeMs: 2000, settings: { optimized: true } });
+  const server = await startZooKeeper(serverOptions);
   const results: Record<string, unknown> = { unit: 'a second', server: server.version };
   let runs = 0;
   const path = () => `/bench-${++runs}`;
@@ -75,6 +78,36 @@ export async function benchLocks(rounds: number, progress: (line: string) => voi
     const reads = await largeReads(server.hostPort, path());
     await compare('read 900 kB', 100, { ours: () => reads.ours(100), recipe: () => reads.theirs(100) });
     await reads.close();
+  } finally {
+    await server.stop();
+  }
+  return results;
+}
+
+/** Lock cycles of this checkout and another, which take turns on one server. */
+async function compareCheckouts(rounds: number, progress: (line: string) => void, against: string) {
+  const server = await startZooKeeper(serverOptions);
+  const results: Record<string, unknown> = { unit: 'a second', server: server.version };
+  let runs = 0;
+  const rateOf =
+    (contenders: number, cycles: number, checkout?: string): Measure =>
+    async () => {
+      const { seconds } = await ourLocks(server.hostPort, `/bench-${++runs}`, contenders, cycles, checkout);
+      return (contenders * cycles) / seconds;
+    };
+  try {
+    progress('  warming up');
+    await compared(rateOf(10, 100), rateOf(10, 100, against), warmUps, progress);
+    for (const { contenders, cycles } of sizes) {
+      const title = `lock and release, ${contenders} contending`;
+      progress(`  ${title}`);
+      results[title] = await compared(
+        rateOf(contenders, cycles),
+        rateOf(contenders, cycles, against),
+        rounds,
+        progress,
+      );
+    }
   } finally {
     await server.stop();
   }

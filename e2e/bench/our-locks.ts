@@ -3,8 +3,14 @@ import { built } from './built.ts';
 import { spent, type Spent } from './spent.ts';
 
 /** Lock cycles with zootrope/client: each contender has a client of its own. */
-export async function ourLocks(hosts: string, path: string, contenders: number, cycles: number): Promise<Spent> {
-  const { connect } = await built<typeof ClientModule>('core/node/client.js');
+export async function ourLocks(
+  hosts: string,
+  path: string,
+  contenders: number,
+  cycles: number,
+  checkout?: string,
+): Promise<Spent> {
+  const { connect } = await built<typeof ClientModule>('core/node/client.js', checkout);
   const clients = await Promise.all(Array.from({ length: contenders }, () => connect(hosts)));
   await clients[0]!.create(path);
   const found = await spent(() => Promise.all(clients.map((client) => contend(client, path, cycles))));

@@ -16,8 +16,10 @@
  *   press    time until a press in a lesson is acknowledged (100 ms); fails if one is lost on a processor slowed four times
  *   drag     pictures a second while a fault is dragged, and how long a heavy lesson works without saying so
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
+ *   overlaps only when named, since it takes 15 minutes: whether two clients hold one lock when links between three real
+ *            servers fail, beside kazoo and Curator, and whether holders doubt when nothing fails
  *
- * --against compares `frame`, `take` and `calls` with another checkout, which must be built. --no-build uses dist/site as it is.
+ * --against compares `locks`, `frame`, `take` and `calls` with another checkout, which must be built. --no-build uses dist/site as it is.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.
@@ -29,6 +31,7 @@ import { benchDrag } from './drag.ts';
 import { benchKernel } from './kernel.ts';
 import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
+import { benchOverlaps } from './overlaps/overlaps.ts';
 import { benchPress } from './press.ts';
 import { benchScrub } from './scrub.ts';
 import { buildSite } from './site.ts';
@@ -49,8 +52,10 @@ const benches = {
   press: benchPress,
   drag: benchDrag,
   calls: benchCalls,
+  overlaps: benchOverlaps,
 };
 type Bench = keyof typeof benches;
+const byDefault = Object.keys(benches).filter((name) => name !== 'overlaps');
 const onSite: Bench[] = ['scrub', 'write', 'live', 'frame', 'press', 'drag'];
 
 async function main(args: string[]): Promise<number> {
@@ -69,7 +74,7 @@ async function main(args: string[]): Promise<number> {
   if (unknown !== undefined)
     return complain(`there is no bench "${unknown}"; there are ${Object.keys(benches).join(', ')}`);
   if (!Number.isInteger(rounds) || rounds < 1) return complain('--rounds wants a whole number, at least 1');
-  const names = (positionals.length > 0 ? positionals : Object.keys(benches)) as Bench[];
+  const names = (positionals.length > 0 ? positionals : byDefault) as Bench[];
   const against = values.against && resolve(values.against);
   if (!values['no-build'] && names.some((name) => onSite.includes(name))) buildSite();
   const results: Record<string, unknown> = {};
@@ -88,8 +93,9 @@ function complain(what: string): number {
   return 2;
 }
 
-/** Medians and ratios, one a line. */
+/** A bench's own summary, or else its medians and ratios, one a line. */
 function show(title: string, found: object): void {
+  if ('summary' in found) return console.log([title, ...(found.summary as string[])].join('\n  '));
   const fields = Object.entries(found as Record<string, unknown>);
   const unit = fields.find(([name]) => name === 'unit')?.[1];
   console.log(title + (typeof unit === 'string' ? `, ${unit}` : ''));
