@@ -5,6 +5,7 @@ import { type BeatIds, idsOfBeat } from './beat-ids.ts';
 import { checkLinks } from './links.ts';
 import { type BeatText, type Item, type Located, namesOfBeat, parseStory } from './markdown.ts';
 import { knownName, type Reporter, withProblems } from './problems.ts';
+import { removedSyntaxIn } from './removed-syntax.ts';
 import { answerIn, checkAnswers, type ScriptItem, scriptItemIn } from './script-items.ts';
 import type { Beat, Choice } from './story.ts';
 
@@ -51,7 +52,8 @@ interface Context extends Services, Reporter {
 
 /** @throws {RangeError} when the text doesn't match the primer, with the file and line of each mistake. */
 export function liveStoryOf(primer: Primer, markdown: string, services: Services): LiveStory {
-  const { beats, ending, snippet } = withProblems(`lessons/${primer.id}/story.md`, (reporter) => {
+  const hints = removedSyntaxIn(markdown, 'primer');
+  const { beats, ending, snippet } = withProblems(`lessons/${primer.id}/story.md`, hints, (reporter) => {
     const context = { ...services, ...reporter, primer };
     const texts = parseStory(markdown, reporter.report);
     const end = texts.find(({ kind }) => kind === 'end');

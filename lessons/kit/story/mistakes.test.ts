@@ -49,6 +49,23 @@ test.each([
   expect(() => compile(story.replace(right, wrong))).toThrow(`lessons/template/story.md:${line}: ${problem}`);
 });
 
+test.each([
+  ['slider: outageMs 1 s, 2 s', 'choose:'],
+  ['until: ana-hears', 'rest:'],
+  ['hold: outageMs from ana-asks', 'switch BOX:'],
+  ['release: Repair it', 'switch BOX:'],
+  ['steps: outageMs 1 s, 2 s', 'choose:'],
+  ['code: shop', 'open: BOX'],
+  ['## break it: Try. {#9}', '## remedies:'],
+])('%j, from an earlier release, gets one line that names %j', (removed, replacement) => {
+  const markdown = `## Look. {#0}\n${removed}\n## end: Seen. {#1}\n- as-written: It fails.`;
+  expect(() => compile(markdown)).toThrow(new RegExp(`^.*story.md:2: .*no longer supported.*"${replacement}.*$`));
+});
+
+test('code is not taken for removed syntax', () => {
+  expect(() => compile('## Look. {#0}\n```yaml\nsteps:\n```')).toThrow(/^(?![^]*no longer)/);
+});
+
 test('the sweep finds nothing in the story as it is', () => {
   expect(sweepProblems(lesson, experimentIn(story))).toEqual([]);
 });

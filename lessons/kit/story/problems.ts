@@ -2,6 +2,11 @@
 import { suggestOrList } from '../../../core/text/did-you-mean.ts';
 import type { Attempt, ReportProblem } from './markdown.ts';
 
+export interface Problem {
+  line: number;
+  problem: string;
+}
+
 export interface Reporter {
   report: ReportProblem;
   attempt: Attempt;
@@ -14,9 +19,13 @@ class StoryError extends RangeError {
   override stack = this.message;
 }
 
-/** @returns what `compile` returns. @throws {StoryError} if it has reported anything. */
-export function withProblems<T>(file: string, compile: (reporter: Reporter) => T): T {
-  const problems: { line: number; problem: string }[] = [];
+/**
+ * @param hints replace the problems on their lines. They are shown only if the compilation fails.
+ * @returns what `compile` returns.
+ * @throws {StoryError} if it has reported anything.
+ */
+export function withProblems<T>(file: string, hints: readonly Problem[], compile: (reporter: Reporter) => T): T {
+  const problems: Problem[] = [];
   const report: ReportProblem = (line, problem) => problems.push({ line, problem });
   const attempt: Attempt = (line, fallback, make) => {
     try {
@@ -29,7 +38,8 @@ export function withProblems<T>(file: string, compile: (reporter: Reporter) => T
   };
   const compiled = compile({ report, attempt });
   if (problems.length === 0) return compiled;
-  const lines = problems.sort((a, b) => a.line - b.line).map(({ line, problem }) => `${file}:${line}: ${problem}`);
+  const shown = [...hints, ...problems.filter(({ line }) => !hints.some((hint) => hint.line === line))];
+  const lines = shown.sort((a, b) => a.line - b.line).map(({ line, problem }) => `${file}:${line}: ${problem}`);
   throw new StoryError([...new Set(lines)].join('\n'));
 }
 

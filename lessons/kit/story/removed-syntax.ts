@@ -1,0 +1,46 @@
+/** Story syntax of earlier releases, and what replaces it. */
+import type { Problem } from './problems.ts';
+
+const timedFault = 'add one of the lesson’s "timedFaults" with "fault: NAME at 2 s for 20 s"';
+const recording = 'remove it, since the ending plays what "npm run record" has recorded';
+
+/** Each pattern matches the part of a line that the message quotes. */
+const replacements: Record<'lesson' | 'primer', [removed: RegExp, advice: string][]> = {
+  lesson: [
+    [/^(slider|steps):/, 'write "choose: KNOB 1, 2, 3" for buttons, or "drag: KNOB 1 s to 9 s by 1 s" for a handle'],
+    [/^until:/, 'write "rest: MOMENT"'],
+    [/^hold:/, `${timedFault}, and replace the press with "switch BOX: START, END"`],
+    [/^release:/, 'make its label the second one in "switch BOX: START, END"'],
+    [/^drag [\w-]+:/, 'write "drag: KNOB 1 s to 9 s by 1 s"'],
+    [/^plot: .*\{.*/, 'write "plot: NUMBER", with one of the lesson’s "numbers"'],
+    [/^answered:/, 'write "rest: MOMENT", where the reply appears'],
+    [/^box:/, 'name the boxes in a sentence: "- at MOMENT [BOXES]: SENTENCE"'],
+    [/^code:/, 'write "show: code" and "open: BOX"'],
+    [/^show: stage/, 'remove it, since every run plays on the stage'],
+    [/^fixes:/, 'list them under "## remedies:", as "- VARIANT [LABEL]: WHAT IT DOES"'],
+    [/^keywords:/, 'move them to keywords.txt'],
+    [/^(recording|## real):/, recording],
+    [/^## break it:/, 'write "## remedies:", with "drag:" or "choose:"'],
+    [/^## compare:/, 'list the runs under "## remedies:" or "## end:"'],
+    [/^## full size:/, 'remove the beat, and point readers to "zootrope run ID --full-size"'],
+  ],
+  primer: [
+    [/^- good(?=( \S+)?:)/, 'write "- if CONDITION ✓: REPLY" or "- else ✓: REPLY"'],
+    [/^- bad(?=( \S+)?:)/, 'write "- if CONDITION ✗: REPLY" or "- else ✗: REPLY"'],
+    [/^- plain(?=( \S+)?:)/, 'write "- if CONDITION: REPLY" or "- else: REPLY"'],
+    [/^- answer(?= )/, 'drop that word: "- ANSWER ✓: REPLY" or "- ANSWER [MISCONCEPTION]: REPLY"'],
+    [/^- moral:/, 'write "## end: MORAL {#end}", and move the links and the code to copy below it'],
+  ],
+};
+
+export function removedSyntaxIn(markdown: string, kind: keyof typeof replacements): Problem[] {
+  let isInFence = false;
+  return markdown.split(/\r\n?|\n/).flatMap((text, at) => {
+    if (text.startsWith('```')) isInFence = !isInFence;
+    if (isInFence) return [];
+    return replacements[kind].flatMap(([removed, advice]) => {
+      const found = removed.exec(text)?.[0];
+      return found ? { line: at + 1, problem: `"${found}" is no longer supported; ${advice}` } : [];
+    });
+  });
+}
