@@ -6,7 +6,10 @@ import { writeStored, readStored } from '../storage/storage.ts';
 /** The answer of a reader who would rather be shown. */
 export const notSure = 'Not sure';
 
-/** Stored instead if the question has changed, to distinguish it from “Not sure” to the earlier question. */
+/** What is stored for “Not sure”. @param edition of the lesson's question, from 1. */
+const notSureIn = (edition: number): string => (edition === 1 ? notSure : `not-sure-${edition}`);
+
+/** Releases up to 0.5.0 stored this for a lesson's second question, and also for its third. */
 const notSureAgain = 'not-sure-again';
 
 export type QuestionState = ReturnType<typeof createAnswer>;
@@ -20,7 +23,7 @@ interface Question {
 /** The reader's answer to a question. With a story, it is stored on their device. */
 export function createAnswer({ html, choices }: Question, story?: Pick<Story, 'id' | 'earlier'>) {
   const key = story && `said:${story.id}/story`;
-  const earlier = story?.earlier;
+  const earlier = story?.earlier ?? [];
   const stored = readAnswer(key ? readStored(key) : null, choices, earlier);
   let chosen = $state(stored.chosen);
   return {
@@ -44,7 +47,7 @@ export function createAnswer({ html, choices }: Question, story?: Pick<Story, 'i
     },
     choose(answer: string): void {
       chosen = answer;
-      if (key) writeStored(key, choices.find(({ text }) => text === answer)?.id ?? (earlier ? notSureAgain : notSure));
+      if (key) writeStored(key, idOfAnswer(answer, choices, earlier));
     },
   };
 }
@@ -57,18 +60,38 @@ export function replyTo({ text, reply, right }: Choice, correct?: Choice): Choic
   return { lead: `You said: ${text}`, reply: `${verdict} ${reply}`, right };
 }
 
+/** @returns what is stored for an answer to the current question. */
+export function idOfAnswer(
+  answer: string,
+  choices: Readonly<EarlierQuestion['choices']>,
+  earlier: readonly EarlierQuestion[],
+): string {
+  return choices.find(({ text }) => text === answer)?.id ?? notSureIn(earlier.length + 1);
+}
+
+interface EarlierAnswer {
+  question: string;
+  chosen: string;
+  /** It may instead be the answer to the question that came next. */
+  isAmbiguous?: boolean;
+}
+
 /** @param text the stored answer: a choice's id, or its text as early releases stored it. */
 export function readAnswer(
   text: string | null,
   choices: Readonly<EarlierQuestion['choices']>,
   earlier: readonly EarlierQuestion[] = [],
-): { chosen: string | null; earlier?: { question: string; chosen: string } } {
+): { chosen: string | null; earlier?: EarlierAnswer } {
   if (text === null) return { chosen: null };
-  const among = (all: typeof choices) =>
-    text === notSure ? notSure : all.find(({ id }) => id === idOfChoice(text))?.text;
-  for (const question of earlier) {
-    const before = among(question.choices);
+  if (text === notSureAgain) {
+    const question = earlier[1]?.heading;
+    return question ? { chosen: null, earlier: { question, chosen: notSure, isAmbiguous: true } } : { chosen: notSure };
+  }
+  const among = (all: typeof choices, edition: number) =>
+    text === notSureIn(edition) ? notSure : all.find(({ id }) => id === idOfChoice(text))?.text;
+  for (const [at, question] of earlier.entries()) {
+    const before = among(question.choices, at + 1);
     if (before) return { chosen: null, earlier: { question: question.heading, chosen: before } };
   }
-  return { chosen: text === notSureAgain ? notSure : (among(choices) ?? null) };
+  return { chosen: among(choices, earlier.length + 1) ?? null };
 }
