@@ -27,6 +27,8 @@ export interface Model {
   outcome: readonly OutcomeReader[];
   /** A released edition whose stored runs the current one can't open. See `editionOf`. */
   earlier?: Model;
+  /** On an earlier edition: its `outcome` also describes today's runs, so verdicts written in its words can be checked. */
+  describesLaterRuns?: boolean;
   /** The oldest trace format whose runs today's machines reproduce, if they have changed since 1.1. */
   replaysSince?: string;
   /** For Explore and `zootrope run --full-size`. */
@@ -35,7 +37,8 @@ export interface Model {
 }
 
 /** What an earlier edition defines. It inherits the rest from the current one. */
-export type Edition = Pick<Model, 'knobs' | 'variants'> & Partial<Pick<Model, 'figure' | 'fullSize' | 'outcome'>>;
+export type Edition = Pick<Model, 'knobs' | 'variants'> &
+  Partial<Pick<Model, 'figure' | 'fullSize' | 'outcome' | 'describesLaterRuns'>>;
 
 export interface Variant {
   id: string;

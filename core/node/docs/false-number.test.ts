@@ -39,6 +39,13 @@ const verdicts: Record<string, [written: string, mistake?: string][]> = {
     ['Ana pays twice.', 'twice'],
     ['Ana pays once.', 'once'],
   ],
+  // 0.4.0 counted the servers, where today's verdict gives what Bo sees.
+  'lesson: quorum-write': [
+    ['Ana is told it failed, but two servers have the change.'],
+    ['Two servers keep the payment.'],
+    ['Ana is told it failed, but all three have the change.', '3'],
+    ['Ana is told it failed, but one server has the change.', '1'],
+  ],
   'lesson: latency-aware-cache': [['Of 900 calls, 214 are slow.'], ['900 of 214 calls wait longer than 1 s.', '900']],
 };
 

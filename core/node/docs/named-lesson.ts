@@ -6,6 +6,7 @@ import type { FigureSettingName } from '../../../lessons/kit/element/settings.ts
 import type { Model } from '../../../lessons/kit/model.ts';
 import { whatHappened } from '../../../lessons/kit/outcome/outcome.ts';
 import { draw, play, verdicts, type Choices } from '../../../lessons/kit/run.ts';
+import type { Trace } from '../../trace/record.ts';
 import { primerNamed, withShownPresses } from '../views/primer-runs.ts';
 import { findModel, lessonRun, type ResolvedRun } from '../views/resolve-run.ts';
 import { misspeltSetting, SettingError, withSetting, type FenceSpec } from './figure-spec.ts';
@@ -16,6 +17,8 @@ export interface NamedLesson {
   run: ResolvedRun;
   /** Its outcome, in a sentence. */
   says: string;
+  /** `says`, and how an earlier edition would describe the same run. */
+  descriptions: string[];
   /** The outcomes of the lesson's variants that do harm if this run does none, and vice versa. Runs all variants. */
   opposites: () => string[];
   /** The figure's own `expect` lines, or else the lesson's claims. */
@@ -53,13 +56,16 @@ export function playLesson(spec: FenceSpec): NamedLesson {
       : verdicts(choices.variant, trace).map(({ statement, verdict }) =>
           result(line, rename(statement).replace(/\.$/, ''), verdict === 'holds', verdict === 'holds' ? says : advice),
         );
+  const editions = model.earlier?.describesLaterRuns ? [model, model.earlier] : [model];
+  const outcomesOf = (run: Trace) => editions.map((edition) => rename(whatHappened(edition, run)));
+  const outcomes = outcomesOf(trace);
   const opposites = (): string[] =>
-    model.variants
-      .map(({ id }) =>
-        rename(whatHappened(model, play(model, withShownPresses(model, choose(model, { variant: id }))))),
-      )
-      .flatMap((other) => (other.isHarmed === isHarmed ? [] : other.says));
-  return { run: lessonRun(model, choices, trace, rename), says, opposites, expected };
+    model.variants.flatMap(({ id }) => {
+      const others = outcomesOf(play(model, withShownPresses(model, choose(model, { variant: id }))));
+      return others.flatMap((other, at) => (other.isHarmed === outcomes[at]!.isHarmed ? [] : other.says));
+    });
+  const descriptions = outcomes.map((outcome) => outcome.says);
+  return { run: lessonRun(model, choices, trace, rename), says, descriptions, opposites, expected };
 }
 
 function chosenIn(spec: FenceSpec): { model: Model; choices: Choices } {

@@ -89,7 +89,7 @@ function stillHolds(written: string, is: Verdict['is'], link: string, lesson: Ch
   const [, lead = ''] = new RegExp(`^> \\[?(${anyLead})\\. `).exec(written) ?? [];
   if ((leads[lead] ?? 'open') !== is) return false;
   if (is === 'open') return written.endsWith(`(${link})`);
-  // Limitation: a lesson's verdict is always “True.”, so the opposite outcome is recognized only in today's words.
+  // Limitation: a lesson's verdict is always “True.”, so the opposite outcome is recognized only in words that the lesson still has.
   const isWritten = (says: string): boolean => wordingOf(written) === wordingOf(`> True. ${asMarkdownText(says)}`);
-  return !lesson || isWritten(lesson.says) || !lesson.opposites().some(isWritten);
+  return !lesson || lesson.descriptions.some(isWritten) || !lesson.opposites().some(isWritten);
 }

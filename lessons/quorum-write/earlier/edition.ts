@@ -32,4 +32,5 @@ export const earlier: Edition = {
     },
   }),
   outcome: [toldOfWrite],
+  describesLaterRuns: true,
 };

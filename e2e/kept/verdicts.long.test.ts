@@ -1,0 +1,41 @@
+/**
+ * `verdicts.json`: by a fence's text, the line that a release's `check --write` put under it. Together they cover every
+ * variant of every lesson and primer. A release omits the lines that an earlier one also wrote.
+ */
+import { writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { createProject, jsonOf } from './project.ts';
+import { releases, type Release } from './release.ts';
+
+const recorded = releases.filter((release) => release.has('verdicts.json'));
+
+async function check(release: Release, verdicts: [fence: string, verdict: string][]) {
+  const project = createProject(release, resolve(import.meta.dirname, '../..'));
+  onTestFinished(() => project.close());
+  const page = verdicts.map(([fence, verdict]) => `\`\`\`zootrope\n${fence}\n\`\`\`\n\n${verdict}\n`);
+  writeFileSync(project.path('verdicts.md'), page.join('\n'));
+  const ended = await project.zootrope('check verdicts.md --strict --json');
+  const { texts } = jsonOf(ended) as { texts: { expect: (boolean | null)[]; outdated?: number }[] };
+  return {
+    exit: ended.exit,
+    failed: verdicts.filter((_, at) => texts[at].outdated || !texts[at].expect.every(Boolean)),
+  };
+}
+
+test.each(recorded)(
+  'the verdicts that $name wrote under lessons pass --strict',
+  { timeout: 600_000 },
+  async (release) => {
+    expect(await check(release, Object.entries(release.json('verdicts.json')))).toEqual({ exit: 0, failed: [] });
+  },
+);
+
+test('a verdict in an earlier edition’s words fails under a run of which it is false', async () => {
+  const failed = Object.entries({
+    'lesson: quorum-write': '> True. Ana is told it failed, but all three have the change.',
+    'lesson: quorum-write/saga': '> True. Ana is told it failed, but two servers have the change.',
+    'lesson: quorum-write/corrected': '> True. Ana is told it failed, but a majority still serves the change.',
+  });
+  expect(await check(recorded[0], failed)).toEqual({ exit: 1, failed });
+});
