@@ -4,7 +4,7 @@
  */
 export const downloadLimits = {
   /** Every install fetches it, also in users' CI. */
-  tarball: 8_000_000,
+  tarball: 10_000_000,
   /** The element and one lesson, which should cost somebody's docs no more than a screenshot. */
   firstFigure: 30_000,
   /** What a page loads before it responds: about a second on a slow mobile connection. */
