@@ -53,6 +53,14 @@ function sequenceOf(name: string): number {
   return sequence;
 }
 
+/** At this number a parent's counter overflows: the server repeats it, or hands out negative ones. */
+const lastSequence = 2 ** 31 - 1;
+
+/** Whether a znode's number is too high to order it. @param kind the text before that number. */
+export function isExhausted(znode: string, kind: string): boolean {
+  return sequenceOf(znode) >= lastSequence || znode[znode.lastIndexOf(kind) + kind.length] === '-';
+}
+
 /** Our recipes, as far as their znode names tell them apart. */
 export type Recipe = 'lock' | 'readLock' | 'semaphore';
 

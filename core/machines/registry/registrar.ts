@@ -98,7 +98,8 @@ export const registrarMachine = setup({
     isRefused: ({ event }) =>
       event.type === 'replied' &&
       event.id !== 'makeAbove' &&
-      ![null, 'ConnectionLoss', 'SessionExpired', 'NodeExists'].includes(event.error) &&
+      ![null, 'ConnectionLoss', 'SessionExpired'].includes(event.error) &&
+      (event.error !== 'NodeExists' || event.id === 'look') &&
       (event.error !== 'NoNode' || event.id === 'makeList'),
     ours: ({ context, event }) =>
       outcomeOf(event, 'look') === null && statIn(event).ephemeralOwner === context.sessionId,

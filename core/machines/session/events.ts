@@ -17,6 +17,8 @@ export interface SessionInput {
   chroot?: string;
   /** The credentials that the client presents on every connection. */
   auth?: readonly Credential[];
+  /** The servers' `jute.maxbuffer`. Watches are restored in requests of at most this size. */
+  maxRequestBytes?: number;
   /** A session to resume, opened by another client. */
   resume?: { sessionId: string; password: string; lastZxid: number };
 }

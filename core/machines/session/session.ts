@@ -100,6 +100,7 @@ export interface SessionContext {
   waitMs: number;
   roundMs: number;
   chroot: string;
+  maxRequestBytes?: number | undefined;
   sessionId: string;
   password: string;
   lastZxid: number;
@@ -372,6 +373,7 @@ function freshContext(input: SessionInput): SessionContext {
     waitMs: 0,
     roundMs: behaviour.reconnect.afterRound.firstMs,
     chroot: input.chroot ?? '',
+    maxRequestBytes: input.maxRequestBytes,
     sessionId,
     password,
     lastZxid,
@@ -406,6 +408,7 @@ function changed(context: SessionContext, change: Partial<SessionContext>): Sess
     waitMs: context.waitMs,
     roundMs: context.roundMs,
     chroot: context.chroot,
+    maxRequestBytes: context.maxRequestBytes,
     sessionId: context.sessionId,
     password: context.password,
     lastZxid: context.lastZxid,
@@ -440,7 +443,7 @@ function isReply(event: SessionEvent): event is { type: 'received'; message: Rep
  * A server that requires a login refuses the first request or ping of every connection, and hangs up. Reconnecting would
  * go on forever.
  */
-function loginErrorIn({ xid, error }: Reply): LoginError | undefined {
+export function loginErrorIn({ xid, error }: Reply): LoginError | undefined {
   return error === 'SessionClosedRequireSaslAuth' || (error === 'AuthFailed' && xid === authXid) ? error : undefined;
 }
 
@@ -546,7 +549,7 @@ function showCredential(context: SessionContext, id: string, request: Request & 
 /** What a new connection sends first: our credentials, our watches, and then the queued requests. */
 function begin(context: SessionContext): Step {
   const { auth, authPending, watches, lastZxid, queued } = context;
-  const again = context.behaviour.watches === 'setAgain' ? catchUp(watches, lastZxid) : [];
+  const again = context.behaviour.watches === 'setAgain' ? catchUp(watches, lastZxid, context.maxRequestBytes) : [];
   let nextXid = context.nextXid;
   const pending = Array.from(fifoItems(queued), (request) => {
     const xid = nextXid;
@@ -572,7 +575,9 @@ function answer(context: SessionContext, { error, body, zxid }: Reply): Step {
   const unwatched = settled === context.watches ? [] : goneFrom(settled, watchersOf(context.watches));
   const watches =
     left && 'path' in request ? withWatch(settled, left, { path: request.path, watcher: watcher ?? '' }) : settled;
-  const change = { pending: without(context.pending, 1), watches, lastZxid: zxid > 0 ? zxid : context.lastZxid };
+  // Until all watches are restored, another connection would have to ask for the same missed events.
+  const isCaughtUp = zxid > 0 && fifoAt(context.pending, 1)?.xid !== setWatchesXid;
+  const change = { pending: without(context.pending, 1), watches, lastZxid: isCaughtUp ? zxid : context.lastZxid };
   if (id === ownId) return { change, effects: [] };
   // Field by field: this runs for every answer, and the optional fields are usually absent.
   const replied: Replied =

@@ -101,21 +101,26 @@ function without(watches: ClientWatches, kinds: readonly WatchKind[], path: stri
 /** The longest list of paths in one request, in bytes. Source: `ClientCnxn.SET_WATCHES_MAX_LENGTH`. */
 const mostBytes = 128 * 1024;
 
+/** A setWatches2 without paths, and what each path adds to its own bytes. */
+const emptyRequestBytes = 36;
+const lengthBytes = 4;
+
 type Lists = Record<WatchKind, string[]>;
 
 /**
  * The requests that restore the watches on a new connection: the server sets them again, and at once reports what has
- * happened since `relativeZxid`. Long path lists are split, since a server accepts frames of up to 1 MB.
+ * happened since `relativeZxid`. Long path lists are split, since a server hangs up on a request above its limit.
  *
  * Uses setWatches2 only if there is a persistent watch: servers before 3.6 don't support it.
  */
-export function catchUp(watches: ClientWatches, relativeZxid: number): Request[] {
+export function catchUp(watches: ClientWatches, relativeZxid: number, maxRequestBytes = Infinity): Request[] {
+  const roomBytes = Math.min(mostBytes, maxRequestBytes - emptyRequestBytes);
   const batches: Lists[] = [];
   let bytes = Infinity;
   for (const kind of allKinds) {
     for (const path of new Set(watches[kind].map((watch) => watch.path))) {
-      const more = encodeUtf8(path).length;
-      if (bytes + more > mostBytes) {
+      const more = lengthBytes + encodeUtf8(path).length;
+      if (bytes + more > roomBytes) {
         batches.push({ data: [], exist: [], child: [], persistent: [], persistentRecursive: [] });
         bytes = 0;
       }
