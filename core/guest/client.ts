@@ -71,6 +71,9 @@ function addEpoch(body: object | null): void {
   Object.assign(stat, { ctimeMs: simulatedEpochMs + stat.ctimeMs, mtimeMs: simulatedEpochMs + stat.mtimeMs });
 }
 
+/** Their machines run outside the sandbox, so their requests don't pass through the client. */
+const recipeNames = ['lock', 'readLock', 'semaphore', 'lead', 'register'];
+
 /** Disables some methods, and has failures reported at the reader's lines. */
 function forReader(zk: ZooKeeper, without: readonly string[]): ZooKeeper {
   const { follow } = zk;
@@ -83,6 +86,8 @@ function forReader(zk: ZooKeeper, without: readonly string[]): ZooKeeper {
     if (typeof method !== 'function') continue;
     methods[name] = (...given) => {
       if (without.includes(name)) throw new TypeError(`zk.${name} isn’t available in this exercise`);
+      if (recipeNames.includes(name) && (given.at(-1) as { acl?: unknown } | undefined)?.acl !== undefined)
+        throw new TypeError(`zk.${name} takes no acl in an exercise`);
       return rememberCaller(method(...given));
     };
   }

@@ -6,6 +6,7 @@
 import { programLimits, type ProcessSetup, type ProgramEvent } from '../machines/program/protocol.ts';
 import { HeldLock, warnedPaths } from '../node/client/lock.ts';
 import { ArgumentError, refuseOwnFields } from '../node/client/valid-options.ts';
+import { omitReasons } from '../node/client/zookeeper-error.ts';
 import { guestClient, type GuestClient } from './client.ts';
 import { crash, discard, logMistake, noteCaught, noteThrown, runCallback, textOf, watched } from './errors.ts';
 import { installGlobals } from './globals.ts';
@@ -62,6 +63,7 @@ let program: { code: Compiled<Promise<unknown>>; store: Compiled<unknown> };
 
 installGlobals();
 refuseOwnFields();
+omitReasons();
 harden([markers, ArgumentError, HeldLock]);
 
 export function load(code: typeof program.code, store: typeof program.store): void {

@@ -39,7 +39,7 @@ export function remoteRecipes(session: { state: SessionState; sessionId: string 
   }
 
   return {
-    run({ opensAnother }, recipe, onStep) {
+    run({ opensAnother }, recipe, { onStep }) {
       const isRegistration = recipe.kind === 'registration';
       const number = freeSlot(isRegistration);
       const address = recipeAddress(name, isRegistration ? 'registrar' : 'lock', number);

@@ -106,7 +106,7 @@ describe('a wrong argument', needs(anyZooKeeper), () => {
 
   test.each<[string, Call]>([
     ["getData: a path must be text such as '/jobs', not 42", ['getData', 42]],
-    ['lock: options must be { signal }, not [AbortSignal]', ['lock', '/a', new AbortController().signal]],
+    ['lock: options must be { signal, acl }, not [AbortSignal]', ['lock', '/a', new AbortController().signal]],
     ["create: options can have mode, acl, ttlMs, but not 'ephemeral'", ['create', '/a', '', { ephemeral: true }]],
     ["create: options can have ttlMs, but not 'ttl'", ['create', '/a', '', { ttl: 5 }]],
   ])('is told so: %s', async (message, [name, ...given]) => {

@@ -1,5 +1,5 @@
 /** Validates and copies callers' arguments, so that a queued request holds nothing they could still change. */
-import type { CreateMode, MultiOp, RequestedAcl } from '../../zk/messages.ts';
+import type { Acl, CreateMode, MultiOp, RequestedAcl } from '../../zk/messages.ts';
 import { validatePath } from '../../zk/paths.ts';
 import { isAnyArrayBuffer } from 'node:util/types';
 import { createFlags } from '../../zk/wire-codes.ts';
@@ -46,13 +46,8 @@ export function validWatcher(watcher: unknown): Watcher | undefined {
   return validFunction(watcher as Watcher, 'a watcher');
 }
 
-/** The abort signal from a call's options. */
-export function validSignal(options: { signal?: AbortSignal | null | undefined } = {}): { signal?: AbortSignal } {
-  validClientOptions(options, ['signal']);
-  const { signal } = options;
-  if (signal === undefined || signal === null) return {};
-  if (typeof signal.throwIfAborted === 'function') return { signal };
-  throw new ArgumentError(`signal must be an AbortSignal, not ${formatValue(signal)}`);
+export function optionalAcl(acl: unknown): Acl[] | undefined {
+  return acl === undefined || acl === null ? undefined : (validAcl(acl) as Acl[]);
 }
 
 export function validAcl(acl: unknown): RequestedAcl[] {

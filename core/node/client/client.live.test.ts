@@ -57,7 +57,12 @@ describe('a client', needs(anyZooKeeper), () => {
     const zk = await client();
     const error: unknown = await zk.getData('/is-not-there').catch((error: unknown) => error);
     expect(error).toBeInstanceOf(ZooKeeperError);
-    expect(error).toMatchObject({ name: 'NoNode', code: -101, definite: true, message: 'getData /is-not-there' });
+    expect(error).toMatchObject({
+      name: 'NoNode',
+      code: -101,
+      definite: true,
+      message: 'getData /is-not-there: NoNode, the znode does not exist',
+    });
     expect(await zk.exists('/is-not-there')).toBeNull();
   });
 
@@ -102,7 +107,10 @@ describe('a client', needs(anyZooKeeper), () => {
       { op: 'create', path, data: '', mode: 'ephemeral' },
       { op: 'check', path: '/is-not-there', version: 0 },
     ]);
-    await expect(bad).rejects.toMatchObject({ name: 'NoNode', message: 'multi: check /is-not-there' });
+    await expect(bad).rejects.toMatchObject({
+      name: 'NoNode',
+      message: 'multi: check /is-not-there: NoNode, the znode does not exist',
+    });
     expect(await zk.exists(path)).toBeNull();
   });
 

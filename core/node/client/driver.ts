@@ -1,6 +1,7 @@
 /** What the client needs from whatever runs its machines: sockets and the wall clock, or a run that hosts a reader's program. */
 import type { ClientRecipe, SessionEffect } from '../../machines/session/events.ts';
 import type { RecordOf, Typed } from '../../trace/record.ts';
+import type { LeaseMonitor } from './lease-monitor.ts';
 import type { SessionNotice } from './listeners.ts';
 import type { SubmitRequest } from './requests.ts';
 import type { TraceWriter } from './trace-writer.ts';
@@ -14,10 +15,18 @@ export interface SessionDriver {
   deliver(event: Typed): void;
   disconnect(): void;
   state(): SessionState;
-  /** Whether the session certainly still exists, by this process's clock. */
+  /** Whether the session can still be relied on, by this process's clock. */
   isLeased(timeoutMs: number): boolean;
-  /** @param onStep is called with the machines' steps, once their requests are on their way. */
-  runRecipe(connection: RecipeConnection, recipe: ClientRecipe, onStep: (step: RecipeStep) => void): RunningRecipe;
+  /** Only on sockets. */
+  lease?: LeaseMonitor;
+  runRecipe(connection: RecipeConnection, recipe: ClientRecipe, listener: RecipeListener): RunningRecipe;
+}
+
+export interface RecipeListener {
+  /** Called with the machines' steps, once their requests are on their way. */
+  onStep(step: RecipeStep): void;
+  /** The recipe can't delete its znode, and has warned of that. It keeps trying, but its caller need not wait. */
+  onLeftBehind(): void;
 }
 
 /** The session, as a recipe's machines use it. */
@@ -37,6 +46,13 @@ export interface RunningRecipe {
   deliver(machine: string, event: Typed): void;
   /** The machines get no more session events, but still get the replies they are waiting for. */
   unsubscribe(): void;
+  /** Only on sockets. Makes a held lock doubtful at once if the session's lease has ended. */
+  checkLease?: () => void;
+}
+
+/** @returns `queued` for a step to `queued.waiting`. */
+export function topLevelOf(state: string): string {
+  return /^\w+/.exec(state)![0];
 }
 
 /** Whether a recipe that starts in this state has to wait for a session. */

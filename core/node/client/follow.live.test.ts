@@ -134,7 +134,10 @@ describe('following a znode', needs(anyZooKeeper), () => {
     await zk.follow(path, () => {});
     const warned = once(process, 'warning');
     await proxy.close();
-    expect(await ended).toMatchObject({ name: 'SessionExpired', message: `follow ${path}` });
+    expect(await ended).toMatchObject({
+      name: 'SessionExpired',
+      message: `follow ${path}: SessionExpired, the session has expired or was closed`,
+    });
     expect(await warned).toMatchObject([{ message: `no longer following ${path}: SessionExpired` }]);
     await expect(zk.follow(path, () => {})).rejects.toMatchObject({ name: 'SessionExpired' });
   });

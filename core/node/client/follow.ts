@@ -1,6 +1,7 @@
 import type { Stat } from '../../zk/messages.ts';
 import { validFunction, validPath } from './arguments.ts';
 import type { Operations } from './operations.ts';
+import { isWorthRetrying, retryDelayMs } from './retry-rules.ts';
 import type { ClientSession } from './session.ts';
 import type { WatchedEvent } from './listeners.ts';
 import type { ZooKeeperError } from './zookeeper-error.ts';
@@ -44,6 +45,7 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
       let hasStopped = false;
       /** A read was lost with its connection, or its session. */
       let isBehind = false;
+      let failures = 0;
 
       // Avoids a promise: otherwise a change right after an answer would be reported before that answer.
       function read(): void {
@@ -61,6 +63,7 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
       }
 
       function report(znode: Znode | null): void {
+        failures = 0;
         if (hasStopped || (last !== undefined && isSame(znode, last))) return;
         last = znode;
         resolve(stop);
@@ -69,10 +72,16 @@ export function clientFollow(session: ClientSession, { getData, exists }: Operat
 
       function fail(error: ZooKeeperError): void {
         if (error.name === 'NoNode') return checkExists();
+        if (session.hasSocket()) return retry(error);
         if (error.name !== 'ConnectionLoss' && error.name !== 'SessionExpired') return end(error);
         isBehind = true;
         // A session that had already ended sends no more events.
         if (error.name === 'SessionExpired' && last === undefined && !willReconnect()) end(error);
+      }
+
+      function retry(error: ZooKeeperError): void {
+        if (isWorthRetrying(error.name, ++failures)) setTimeout(read, retryDelayMs(failures));
+        else end(error);
       }
 
       function end(error: ZooKeeperError): void {

@@ -1,22 +1,26 @@
 import type { Clock } from '../wire/clock.ts';
 
 /** A moment on both clocks. */
-interface Instant {
+export interface Instant {
   steadyMs: number;
   dayMs: number;
 }
 
 /**
- * How long the session certainly exists by our clocks: one timeout from when we sent a message that a server has
+ * We trust the clock that shows more time elapsed. While a machine sleeps, Linux's monotonic clock stops and the time of
+ * day continues. Setting the time of day forward casts doubt until the next renewal; setting it back casts none.
+ */
+export function elapsedMs(since: Instant, now: Clock, timeOfDay: Clock): number {
+  return Math.max(now() - since.steadyMs, timeOfDay() - since.dayMs);
+}
+
+/**
+ * How long the session lasts if our own server is to be believed: one timeout from when we sent a message that it has
  * answered. The time of the answer proves nothing, because a paused process finds answers in its socket from before the
  * pause.
  *
- * There are two clocks, and we trust the one that shows more time elapsed. While a machine sleeps, Linux's monotonic
- * clock stops and the time of day continues. Setting the time of day forward casts doubt until the next answer; setting
- * it back casts none.
- *
- * Limitation: a follower answers heartbeats by itself, but the leader expires sessions. While those two are out of
- * touch, for up to `syncLimit` ticks, an answer doesn't prove that the session was renewed.
+ * Limitation: a server that is out of touch with the leader answers too, and on a slow link there is no limit to how long.
+ * quorum-lease.ts covers that.
  */
 export function sessionLease(now: Clock, timeOfDay: Clock = Date.now) {
   let sent = 0;
@@ -42,7 +46,6 @@ export function sessionLease(now: Clock, timeOfDay: Clock = Date.now) {
       proven = timed.at;
       timed = undefined;
     },
-    holdsFor: (timeoutMs: number) =>
-      proven !== undefined && now() - proven.steadyMs < timeoutMs && timeOfDay() - proven.dayMs < timeoutMs,
+    holdsFor: (timeoutMs: number) => proven !== undefined && elapsedMs(proven, now, timeOfDay) < timeoutMs,
   };
 }

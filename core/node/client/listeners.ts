@@ -20,8 +20,12 @@ export function isSessionEvent(effect: SessionEffect): effect is Extract<Session
   return (sessionEventNames as readonly string[]).includes(effect.type);
 }
 
-/** A session's listeners and znode watchers. */
-export function sessionListeners() {
+/**
+ * A session's listeners and znode watchers.
+ *
+ * @param isInDoubt whether listeners should regard the session as suspended, although it has a connection.
+ */
+export function sessionListeners(isInDoubt: () => boolean = () => false) {
   const watchers = clientWatchers();
   const listeners = Object.fromEntries(sessionEventNames.map((type) => [type, new Set()])) as {
     [K in EventName]: Set<(event: never) => void>;
@@ -29,18 +33,34 @@ export function sessionListeners() {
 
   const subscribers = new Set<(notice: SessionNotice) => void>();
 
+  /** Undefined without a connection. */
+  let connection: SessionEvents['connected'] | undefined;
+  let announced: SessionNotice['type'] | undefined;
+
+  /** A connection that breaks while the session is in doubt is no second suspension. */
+  function announce(type: SessionNotice['type'], event: object): void {
+    if (type !== announced || type === 'expired') dispatch(type, event as never);
+    announced = type;
+  }
+
+  function reviewDoubt(): void {
+    if (connection && isInDoubt()) announce('suspended', {});
+    else if (connection) announce('connected', connection);
+  }
+
   function dispatch<K extends EventName>(type: K, event: SessionEvents[K]): void {
     for (const listener of listeners[type]) queueMicrotask(() => listener(event as never));
   }
 
   return {
     watchers,
+    reviewDoubt,
     /** @returns a function that stops listening. */
     on<K extends keyof SessionEvents>(type: K, listener: SessionListener<K>): () => void {
       listeners[type].add(listener);
       return () => void listeners[type].delete(listener);
     },
-    /** Listens to all session events, but not to watches. @returns a function that stops listening. */
+    /** Listens to the session machine's events, but not to watches or doubts. @returns a function that stops listening. */
     subscribe(listener: (notice: SessionNotice) => void): () => void {
       subscribers.add(listener);
       return () => void subscribers.delete(listener);
@@ -60,7 +80,9 @@ export function sessionListeners() {
       const { type, unwatched, ...event } = { unwatched: [], ...effect };
       if (type === 'expired' || type === 'authFailed' || type === 'closed') watchers.forgetAll();
       else watchers.forget(unwatched);
-      dispatch(type, event as never);
+      connection = type === 'connected' ? (event as SessionEvents['connected']) : undefined;
+      if (connection) reviewDoubt();
+      else announce(type, event);
       for (const subscriber of subscribers) queueMicrotask(() => subscriber(effect));
     },
   };

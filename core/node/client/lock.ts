@@ -11,12 +11,14 @@
 import type { LockEffect, LockInput, WhyFailed } from '../../machines/lock/lock.ts';
 import type { Intruder, Recipe } from '../../machines/lock/line.ts';
 import type { ErrorName } from '../../zk/errors.ts';
+import type { Acl } from '../../zk/messages.ts';
+import { checkedController } from './checked-signal.ts';
 import { whenAborted } from './when-aborted.ts';
 import type { RecipeSession } from './session.ts';
 import { ZooKeeperError } from './zookeeper-error.ts';
 
 /**
- * `doubtful`: another client may already have the lock, because the session is suspended or because its library doesn't
+ * `doubtful`: another client may already have the lock, because the session is suspended or unconfirmed, or because its library doesn't
  * wait for ours.
  */
 export type LockState = 'held' | 'doubtful' | 'lost' | 'released';
@@ -26,22 +28,24 @@ export interface Lock extends AsyncDisposable {
   readonly token: number;
   /** Checks the clock, as `ZooKeeper.state` does. After `doubtful` it can be `held` again. */
   readonly state: LockState;
-  /** Aborts once the lock is not certainly held any more: when it is doubtful, lost or released. */
+  /** Aborts when the lock becomes doubtful, lost or released. Reading `aborted` checks the clock. */
   readonly signal: AbortSignal;
-  /** Resolves when the ensemble has confirmed it, or the session has ended. */
+  /** Resolves when the ensemble has confirmed it, or the session has ended. If it is refused, warns and keeps trying. */
   release(): Promise<void>;
 }
 
 export interface LockOptions {
   /** Stops waiting when it aborts. A lock that is already held stays held. */
   signal?: AbortSignal | undefined;
+  /** For every znode that the call creates, including missing parents. By default, anyone may do anything. */
+  acl?: Acl[] | undefined;
 }
 
-/** The period during which a client certainly leads. */
+/** The period during which a client believes that it leads. */
 export interface Term {
   /** The epoch: a fencing token, greater than that of every leader before. */
   token: number;
-  /** Aborts once the client is no longer certain that it leads. */
+  /** Aborts as soon as another client may lead. Reading `aborted` checks the clock. */
   signal: AbortSignal;
 }
 
@@ -57,14 +61,16 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
     let state: LockState = 'held';
     let isIntruded = false;
     let cancelWatch = () => {};
-    /** The state it entered when it was no longer certainly held. */
+    /** The state it entered when it first stopped being `held`. */
     let ended: Exclude<LockState, 'held'> | undefined;
     /** Created lazily: few callers want the signal, and creating it takes longer than taking the lock. */
     let certain: AbortController | undefined;
     let released: Promise<void> | undefined;
     let confirm = () => {};
-    const { deliver, unsubscribe } = session.runRecipe(session, { kind: 'lock', input }, ({ effects }) =>
-      (effects as LockEffect[]).forEach(onEffect),
+    const { deliver, unsubscribe, checkLease } = session.runRecipe(
+      session,
+      { kind: 'lock', input },
+      { onStep: ({ effects }) => (effects as LockEffect[]).forEach(onEffect), onLeftBehind: () => confirm() },
     );
     const stopWaiting = whenAborted(signal, () => deliver('lock', { type: 'cancel' }));
 
@@ -128,7 +134,7 @@ export function acquireLock(session: RecipeSession, input: LockInput, { signal }
     }
 
     function signalOf(): AbortSignal {
-      certain ??= new AbortController();
+      certain ??= checkedController(checkLease);
       if (currentState() === 'doubtful') end('doubtful');
       else if (ended) end(ended);
       return certain.signal;
@@ -172,6 +178,9 @@ const calls: Record<Recipe, string> = {
 };
 
 /** @internal */
+export const whyExhausted = 'its sequence numbers are used up; delete that znode once it is empty, or use another path';
+
+/** @internal */
 export function lockError(
   session: RecipeSession,
   { why, by }: { why: WhyFailed; by?: Intruder },
@@ -182,6 +191,7 @@ export function lockError(
     const what = `${by.who} is in use on ${path}, and both could hold it at the same time: use ${instead}`;
     return new ZooKeeperError('BadArguments', what, { definite: true });
   }
+  if (why === 'exhausted') return new ZooKeeperError('BadArguments', `lock ${path}: ${whyExhausted}`);
   const name = why === 'expired' ? 'SessionExpired' : (why as ErrorName);
   return session.errorOf(name, `lock ${path}`);
 }

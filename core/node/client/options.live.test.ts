@@ -39,7 +39,10 @@ describe('connect() refuses', needs(anyZooKeeper), () => {
     ['authInfo', 'auth'],
     ['behavior', 'behaviour'],
     ['maxBuffer', 'maxRequestBytes'],
-    ['retries', 'timeoutMs, connectWithinMs, closeWithinMs, auth, maxRequestBytes, behaviour, trace, name, tls'],
+    [
+      'retries',
+      'timeoutMs, connectWithinMs, closeWithinMs, auth, maxRequestBytes, behaviour, trace, name, tls, probeQuorum',
+    ],
   ])('%s, and says %s', async (name, right) => {
     const refused = connect(server, { [name]: 4000 });
     await expect(refused).rejects.toThrow(new TypeError(`options can have ${right}, but not '${name}'`));

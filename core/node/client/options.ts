@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { clientPresets, type ClientBehaviour } from '../../machines/session/behaviour.ts';
 import type { Credential } from '../../machines/session/events.ts';
 import { maxFrameBytes } from '../../zk/frames.ts';
@@ -26,6 +27,11 @@ export interface ClientOptions {
   maxRequestBytes?: number;
   /** Which client library to behave like: one of `clientPresets`, by default `zooKeeper38`. */
   behaviour?: ClientBehaviour;
+  /**
+   * Whether to confirm the session with a quorum while holding or waiting for something, at the cost of one small write
+   * every third of the timeout. On by default, except with a preset that imitates another library.
+   */
+  probeQuorum?: boolean;
   /** A file to which the steps of locks, elections and registrations are appended. `zootrope open` draws it. */
   trace?: string;
 }
@@ -35,6 +41,8 @@ const maxInt32 = 2 ** 31 - 1;
 
 interface Settings extends Required<Omit<ClientOptions, 'name' | 'tls' | 'trace' | 'auth'>> {
   auth: Credential[];
+  /** Whether `behaviour` is a preset other than our own. */
+  imitates: boolean;
 }
 
 const names: (keyof ClientOptions)[] = [
@@ -47,7 +55,10 @@ const names: (keyof ClientOptions)[] = [
   'trace',
   'name',
   'tls',
+  'probeQuorum',
 ];
+
+const imitations = Object.values(clientPresets).filter((preset) => preset !== clientPresets.zooKeeper38);
 
 /**
  * Fills in the defaults, and catches here what would otherwise fail inside a socket's callback, where no caller can.
@@ -71,8 +82,12 @@ export function readOptions(options: ClientOptions): Settings {
       `name must be one word of up to ${maxNameLength} characters, such as ana or web-1, not ${formatValue(options.name)}`,
     );
   if (!isBehaviour(behaviour)) throw new TypeError('behaviour must be one of clientPresets, or have all its fields');
+  const imitates = imitations.some((preset) => isDeepStrictEqual(preset, behaviour));
+  const { probeQuorum = !imitates } = options;
+  if (typeof probeQuorum !== 'boolean')
+    throw new TypeError(`probeQuorum must be true or false, not ${formatValue(probeQuorum)}`);
   const limits = { timeoutMs, connectWithinMs, closeWithinMs, maxRequestBytes };
-  return { ...limits, auth: readAuth(auth, maxRequestBytes), behaviour };
+  return { ...limits, auth: readAuth(auth, maxRequestBytes), behaviour, imitates, probeQuorum };
 }
 
 /** A credential too large for the server would end every connection. */

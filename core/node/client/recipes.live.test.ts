@@ -181,7 +181,7 @@ describe('on a real ZooKeeper', needs(anyZooKeeper), () => {
       const { signal } = lock;
       expect([lock.state, signal.aborted]).toEqual(['held', false]);
       standStill(1100);
-      expect(signal.aborted).toBe(false);
+      expect(signal.aborted).toBe(true);
       expect([lock.state, lock.signal.aborted]).toEqual(['doubtful', true]);
     });
 

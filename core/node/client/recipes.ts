@@ -1,6 +1,7 @@
 import type { LockInput } from '../../machines/lock/lock.ts';
 import { kazooKinds, readLock, writeLock } from '../../machines/lock/read-write-lock.ts';
 import type { Recipe } from '../../machines/lock/line.ts';
+import type { Acl } from '../../zk/messages.ts';
 import { acquireLock, type Lock, type LockOptions, type Term } from './lock.ts';
 import {
   rejectNextTurn,
@@ -8,12 +9,14 @@ import {
   validData,
   validFunction,
   validPath,
-  validSignal,
+  validClientOptions,
+  optionalAcl,
+  formatValue,
   ArgumentError,
 } from './arguments.ts';
 import { lead } from './lead.ts';
 import { register, type Registration } from './register.ts';
-import type { SubmitRequest } from './requests.ts';
+import { withAcl, type SubmitRequest } from './requests.ts';
 import type { ClientSession, RecipeSession } from './session.ts';
 import type { ZooKeeperError } from './zookeeper-error.ts';
 
@@ -46,11 +49,13 @@ export interface Recipes {
    * Keeps an ephemeral znode at the path, re-creating it in each new session, until it is withdrawn or the client
    * closes. Resolves once it is first created; another session's znode at that path has to go first.
    */
-  register(path: string, data?: Data): Promise<Registration>;
+  register(path: string, data?: Data, options?: Pick<LockOptions, 'acl'>): Promise<Registration>;
 }
 
-/** @param createChroot creates the client's chroot znode. */
-export function clientRecipes(session: ClientSession, createChroot: () => Promise<void>): Recipes {
+/** Creates the client's chroot znode, if it is missing. */
+export type CreateChroot = (acl: Acl[] | undefined) => Promise<void>;
+
+export function clientRecipes(session: ClientSession, createChroot: CreateChroot): Recipes {
   let contenders = 0;
   /** Each call is a separate contender, so that calls exclude each other. */
   const on = (path: string, amongOthers: Recipe) => ({
@@ -59,49 +64,61 @@ export function clientRecipes(session: ClientSession, createChroot: () => Promis
     amongOthers,
     listsAtOnce: true,
   });
-  const call = <T>(run: (session: RecipeSession) => Promise<T>) => callRecipe(session, createChroot, run);
-  const acquire = (input: LockInput, waiting: LockOptions) => call((session) => acquireLock(session, input, waiting));
+  const call = <T>({ acl }: LockOptions, run: (session: RecipeSession) => Promise<T>) =>
+    callRecipe(session, createChroot, acl, run);
+  const acquire = (input: LockInput, options: LockOptions) =>
+    call(options, (session) => acquireLock(session, input, options));
 
   return {
-    lock: (path, options) => acquire(writeLock(on(path, 'lock'), kazooKinds), validSignal(options)),
-    readLock: (path, options) => acquire(readLock(on(path, 'readLock'), kazooKinds), validSignal(options)),
+    lock: (path, options) => acquire(writeLock(on(path, 'lock'), kazooKinds), validLockOptions(options)),
+    readLock: (path, options) => acquire(readLock(on(path, 'readLock'), kazooKinds), validLockOptions(options)),
     semaphore(path, permits, options) {
       if (!Number.isInteger(permits) || permits < 1)
         throw new TypeError(`permits must be a positive whole number, not ${String(permits)}`);
       // The name includes the number of permits, for people reading server logs. Curator's contenders look for its
       // suffix.
       const input = { permits, kind: `-lease-of-${permits}-lock-`, ...on(path, 'semaphore') };
-      return acquire(input, validSignal(options));
+      return acquire(input, validLockOptions(options));
     },
     lead(path, work, options) {
-      const [input, waiting] = [writeLock(on(path, 'lock'), kazooKinds), validSignal(options)];
+      const input = writeLock(on(path, 'lock'), kazooKinds);
+      const valid = validLockOptions(options);
       validFunction(work, 'work');
-      return call((session) => lead(session, input, work, waiting));
+      return call(valid, (session) => lead(session, input, work, valid));
     },
-    register(path, data = '', ...options: unknown[]) {
-      if (options[0] !== undefined) throw new ArgumentError('a registration takes no options');
+    register(path, data = '', options = {}) {
+      validClientOptions(options, ['acl']);
       const entry = [validPath(path), validData(data)] as const;
-      return call((session) => register(session, ...entry));
+      return call({ acl: optionalAcl(options.acl) }, (session) => register(session, ...entry));
     },
   };
+}
+
+function validLockOptions(options: LockOptions = {}): LockOptions {
+  // Beside a signal, an application's own field such as `ack` must not be taken for a misspelt `acl`.
+  const hasOnlySignal = Object(options) === options && 'signal' in options && !('acl' in options);
+  validClientOptions(options, hasOnlySignal ? ['signal'] : ['signal', 'acl']);
+  const signal = options.signal ?? undefined;
+  if (signal !== undefined && typeof signal.throwIfAborted !== 'function')
+    throw new ArgumentError(`signal must be an AbortSignal, not ${formatValue(signal)}`);
+  return { signal, acl: optionalAcl(options.acl) };
 }
 
 /**
  * Runs a recipe, and adds what its machines can't do. They see only an error's name, while the caller gets the full
  * error. Replies reach them in order with watch events, after the session's current step. And they create missing
  * parents, but can't name the chroot.
- *
- * @param createChroot creates the chroot znode if it is missing.
  */
 async function callRecipe<T>(
   session: ClientSession,
-  createChroot: () => Promise<void>,
+  createChroot: CreateChroot,
+  acl: Acl[] | undefined,
   run: (session: RecipeSession) => Promise<T>,
 ): Promise<T> {
   /** Why the last request failed; undefined if it did not. */
   let failure: ZooKeeperError | undefined;
   const submit: SubmitRequest = (request, options, onReply) =>
-    session.submit(request, options, (error, body) =>
+    session.submit(withAcl(request, acl), options, (error, body) =>
       queueMicrotask(() => {
         failure = error ?? undefined;
         onReply(error, body);
@@ -119,6 +136,6 @@ async function callRecipe<T>(
     if (!isOurs(error)) return rejectNextTurn(error);
     if (failure!.name !== 'NoNode') return rejectNextTurn(failure!.name === 'MarshallingError' ? failure : error);
   }
-  await createChroot();
+  await createChroot(acl);
   return run(recipeSession);
 }

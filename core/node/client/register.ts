@@ -1,10 +1,10 @@
-import type { ErrorName } from '../../zk/errors.ts';
+import { errors, type ErrorName } from '../../zk/errors.ts';
 import { base64, type Data } from './arguments.ts';
 import type { RecipeStep } from './driver.ts';
 import type { RecipeSession } from './session.ts';
 
 export interface Registration extends AsyncDisposable {
-  /** Deletes the znode. Resolves when the ensemble has confirmed it, or the session has ended. */
+  /** Deletes the znode. Resolves when the ensemble has confirmed it, or the session has ended. If it is refused, warns and keeps trying. */
   withdraw(): Promise<void>;
 }
 
@@ -13,9 +13,15 @@ export function register(session: RecipeSession, path: string, data: Data): Prom
   return new Promise((resolve, reject) => {
     const input = { path, strategy: 'ownEntry', data: base64(data), restores: true };
     let registered = false;
+    /** Whether a create has ended with an unknown outcome. */
+    let mayHaveCreated = false;
     let withdrawn: Promise<void> | undefined;
     let confirm = () => {};
-    const { deliver, unsubscribe } = session.runRecipe(session, { kind: 'registration', input }, onStep);
+    const { deliver, unsubscribe } = session.runRecipe(
+      session,
+      { kind: 'registration', input },
+      { onStep, onLeftBehind: () => confirm() },
+    );
 
     function onStep(step: RecipeStep): void {
       if (step.to === 'withdrawn') {
@@ -24,10 +30,11 @@ export function register(session: RecipeSession, path: string, data: Data): Prom
       }
       registered ||= step.to === 'registered';
       if (registered) return resolve({ withdraw, [Symbol.asyncDispose]: withdraw });
+      mayHaveCreated ||= isUncertainCreate(step);
       const error = refused(step);
       if (error === undefined) return;
       unsubscribe();
-      reject(session.errorOf(error, `register ${path}`));
+      reject(session.errorOf(error, `register ${path}`, error === 'SessionExpired' || !mayHaveCreated));
     }
 
     function withdraw(): Promise<void> {
@@ -38,6 +45,10 @@ export function register(session: RecipeSession, path: string, data: Data): Prom
       return withdrawn;
     }
   });
+}
+
+function isUncertainCreate({ event }: RecipeStep): boolean {
+  return event['id'] === 'register' && event['error'] !== null && !errors[event['error'] as ErrorName].definite;
 }
 
 /** Why there will be no entry, if this step decides that. */

@@ -1,6 +1,6 @@
 import { encodeClientMessage } from '../../zk/encode.ts';
 import type { ErrorName } from '../../zk/errors.ts';
-import type { Op, ReplyBody, Request } from '../../zk/messages.ts';
+import type { Acl, Op, ReplyBody, Request } from '../../zk/messages.ts';
 import { WireError } from '../../zk/wire-error.ts';
 import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
 import type { Watcher } from './listeners.ts';
@@ -53,6 +53,11 @@ export function promised(submit: SubmitRequest): SendRequest {
     );
 }
 
+/** Adds a recipe's ACL outside its machine, whose steps are traced: an ACL may contain the hash of a password. */
+export function withAcl(request: Request, acl: Acl[] | undefined): Request {
+  return acl && (request.op === 'create' || request.op === 'create2') ? { ...request, acl } : request;
+}
+
 /** How much smaller a watch request is than the `setWatches2` that renews it. */
 const renewalBytes = 27;
 
@@ -60,7 +65,7 @@ const renewalBytes = 27;
 const alwaysAcceptedBytes = 1024;
 
 /** The network may break a few connections at just the wrong moment, but hardly this many in a row. */
-const maxBreaks = 3;
+export const maxBreaks = 3;
 
 /**
  * Limits the size of requests. A server hangs up on a request larger than its `jute.maxbuffer`, so we must not send

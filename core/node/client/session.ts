@@ -8,7 +8,7 @@ import type { RecipeConnection, SessionDriver } from './driver.ts';
 import { type clientWatchers, sessionListeners, isSessionEvent } from './listeners.ts';
 import { withCreate2Fallback, requestLimit, type ReplyCallback, promised, type RequestOptions } from './requests.ts';
 import type { TraceWriter } from './trace-writer.ts';
-import { describeRequest, ZooKeeperError } from './zookeeper-error.ts';
+import { describeRequest, withReason, ZooKeeperError } from './zookeeper-error.ts';
 
 export type RecipeSession = RecipeConnection & Pick<ClientSession, 'defer' | 'errorOf' | 'runRecipe'>;
 
@@ -26,15 +26,20 @@ export function clientSession(
   { closeWithinMs, maxRequestBytes }: SessionLimits,
   trace?: TraceWriter,
 ) {
-  const listeners = sessionListeners();
-  const pending = pendingRequests(driver, listeners.watchers, input.chroot ?? '', maxRequestBytes, withReason);
+  const { lease } = driver;
+  const listeners = sessionListeners(() => lease?.isInDoubt() === true);
+  if (lease) lease.onDoubtChange = listeners.reviewDoubt;
+  const pending = pendingRequests(driver, listeners.watchers, input.chroot ?? '', maxRequestBytes, explain);
   const deferred = deferredActions();
   let granted = { sessionId: noSession, timeoutMs: input.timeoutMs };
   let loginError: LoginError | undefined;
 
-  function withReason(what: string, error: ErrorName): string {
-    const needsLogin = error === 'SessionClosedRequireSaslAuth';
-    return needsLogin ? `${what}: ${explainLogin(input.auth ?? [], 'the option auth')}` : what;
+  /** @param what a request, or the call of a recipe. */
+  function explain(what: Request | string, error: ErrorName): string {
+    const isCall = typeof what === 'string';
+    if (error !== 'SessionClosedRequireSaslAuth')
+      return isCall ? withReason(what, error) : describeRequest(what, error);
+    return `${isCall ? what : describeRequest(what)}: ${explainLogin(input.auth ?? [], 'the option auth')}`;
   }
 
   function onEffect(effect: SessionEffect): void {
@@ -67,14 +72,16 @@ export function clientSession(
       const state = driver.state();
       return { state: state === 'connected' && !driver.isLeased(granted.timeoutMs) ? 'suspended' : state, ...granted };
     },
+    /** Whether it has a socket to a server, so that an error is that server's answer. */
+    hasSocket: (): boolean => lease?.isConnected() === true,
     /** Whether another session follows one that has expired. */
     opensAnother: input.behaviour?.afterExpiry === 'opensAnother',
     /** Whether this function has a watch, or has requested one. */
     isWatching: listeners.watchers.has,
     /** The error with which a recipe fails. It sees every end of the session as an expiry, even a failed login. */
-    errorOf(error: ErrorName, what: string): ZooKeeperError {
+    errorOf(error: ErrorName, what: string, definite = true): ZooKeeperError {
       const name = error === 'SessionExpired' ? (loginError ?? error) : error;
-      return new ZooKeeperError(name, withReason(what, name), { definite: true });
+      return new ZooKeeperError(name, explain(what, name), { definite });
     },
     runRecipe: driver.runRecipe,
     /** Runs a function shortly, or before the next request if that comes first. @returns a function that cancels it. */
@@ -114,7 +121,7 @@ function pendingRequests(
   watchers: ReturnType<typeof clientWatchers>,
   chroot: string,
   maxRequestBytes: number,
-  withReason: (what: string, error: ErrorName) => string,
+  explain: (request: Request, error: ErrorName) => string,
 ) {
   const limit = requestLimit(maxRequestBytes);
   const byId = new Map<string, PendingRequest>();
@@ -152,9 +159,7 @@ function pendingRequests(
       if (tooLarge !== undefined) return onReply(tooLarge, null);
       if (error !== 'ConnectionLoss' && error !== 'SessionExpired') limit.answered(bytes);
       if (error === null || error === nullFor) return onReply(null, body);
-      const failure = new ZooKeeperError(error, withReason(describeRequest(request, error), error), {
-        neverSent: !sent,
-      });
+      const failure = new ZooKeeperError(error, explain(request, error), { neverSent: !sent });
       if (isNew) setImmediate(onReply, failure, null);
       else onReply(failure, null);
     },

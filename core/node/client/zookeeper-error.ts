@@ -31,17 +31,65 @@ export class ZooKeeperError extends Error {
   }
 }
 
+const reasons: Record<ErrorName, string> = {
+  SystemError: 'the server had an internal error',
+  RuntimeInconsistency: 'the server found an inconsistency',
+  DataInconsistency: 'the server found its data inconsistent',
+  ConnectionLoss: 'the connection was lost',
+  MarshallingError: 'the request is malformed or too large',
+  Unimplemented: 'it needs a newer ZooKeeper',
+  OperationTimeout: 'the operation timed out',
+  BadArguments: 'the server rejected an argument',
+  NewConfigNoQuorum: 'the new configuration has no quorum',
+  ReconfigInProgress: 'a reconfiguration is in progress',
+  UnknownSession: 'the server does not know the session',
+  NoNode: 'the znode does not exist',
+  NoAuth: 'an ACL denies permission',
+  BadVersion: 'the znode has another version',
+  NoChildrenForEphemerals: 'an ephemeral znode cannot have children',
+  NodeExists: 'the znode already exists',
+  NotEmpty: 'the znode has children',
+  SessionExpired: 'the session has expired or was closed',
+  InvalidCallback: 'the callback is invalid',
+  InvalidACL: 'the ACL is invalid, or its scheme needs a login',
+  AuthFailed: 'the server rejected the credentials',
+  SessionMoved: 'the session has moved to another server',
+  NotReadOnly: 'the server is read-only',
+  EphemeralOnLocalSession: 'a local session cannot create ephemeral znodes',
+  NoWatcher: 'there is no such watch',
+  RequestTimeout: 'the request timed out',
+  ReconfigDisabled: 'reconfiguration is disabled',
+  SessionClosedRequireSaslAuth: 'the server requires a login',
+  QuotaExceeded: 'a quota is exceeded',
+  Throttled: 'the server is overloaded',
+};
+
+let givesReasons = true;
+
+/** For exercises. Their stored traces contain the messages that a reader's code has logged, and must still replay. */
+export function omitReasons(): void {
+  givesReasons = false;
+}
+
+/** @returns a message such as `lock /a: NoAuth, an ACL denies permission`. Programs often log only the message. */
+export function withReason(what: string, error: ErrorName): string {
+  return givesReasons ? `${what}: ${error}, ${reasonFor(error)}` : what;
+}
+
+export function reasonFor(error: ErrorName): string {
+  return reasons[error];
+}
+
 /** A longer path is truncated in messages. */
 const maxPathLength = 300;
 
-/** Describes a request for an error message, such as `getData /a`, with a hint if the error has a usual cause. */
+/** Describes a request for an error message, such as `getData /a`, with the error's usual cause or else its meaning. */
 export function describeRequest(request: Request, error?: ErrorName | null): string {
   const what = 'path' in request ? `${request.op} ${short(request.path)}` : request.op;
+  if (!error) return what;
   if (error === 'Unimplemented')
-    return request.op === 'createTTL'
-      ? `${what}: the servers need zookeeper.extendedTypesEnabled=true`
-      : `${what}: it needs a newer ZooKeeper`;
-  if (!('path' in request) || error !== 'NoNode' || !request.op.startsWith('create')) return what;
+    return `${what}: ${request.op === 'createTTL' ? 'the servers need zookeeper.extendedTypesEnabled=true' : reasons[error]}`;
+  if (!('path' in request) || error !== 'NoNode' || !request.op.startsWith('create')) return withReason(what, error);
   const parent = parentOf(request.path) ?? rootPath;
   return `${what}: ${parent === rootPath ? 'the chroot of this client' : short(parent)} does not exist`;
 }

@@ -3,11 +3,11 @@ import type { SessionState } from './driver.ts';
 import { clientFollow, type Follow } from './follow.ts';
 import { sessionEventNames, type SessionEvents, type SessionListener } from './listeners.ts';
 import { clientOperations, type Operations } from './operations.ts';
-import { clientRecipes, type Recipes } from './recipes.ts';
+import { clientRecipes, type CreateChroot, type Recipes } from './recipes.ts';
 import type { ClientSession } from './session.ts';
 
 export interface ZooKeeper extends Operations, Recipes, Follow {
-  /** Checks the clock: never `connected` once the session may have expired, even if the process has just woken up. */
+  /** Checks the clock, so it notices a freeze. While the client holds something, it also notices a server that is cut off. */
   readonly state: SessionState;
   /** Such as `0x100000a1b2c0000`; `0x0` without a session. */
   readonly sessionId: string;
@@ -23,7 +23,7 @@ export interface ZooKeeper extends Operations, Recipes, Follow {
 }
 
 /** @returns the client's API on a session. */
-export function zooKeeper(session: ClientSession, createChroot: () => Promise<void>): ZooKeeper {
+export function zooKeeper(session: ClientSession, createChroot: CreateChroot): ZooKeeper {
   const operations = clientOperations(session.request);
   return {
     ...rejecting({ ...operations, ...clientRecipes(session, createChroot), ...clientFollow(session, operations) }),

@@ -3,6 +3,7 @@
 import { createActor, fromPromise, toPromise } from 'xstate';
 import type { AnyActorLogic, AnyActorRef, EventObject, NonReducibleUnknown, PromiseActorLogic } from 'xstate';
 import { clockOf, isPromiseLogic, parentOf, withReceiver } from '../../kernel/xstate-internals.ts';
+import { inheritCheck } from '../client/checked-signal.ts';
 import { responseOf, statusOf } from '../wire/http-response.ts';
 import { trackDescendants } from './descendants.ts';
 import { httpCalls, httpMeaningOf, mixedMeaningOf, responseRules, type HttpWork } from './http.ts';
@@ -106,6 +107,7 @@ export function inside(invocation: Invocation, own: WorkProgress, signal: AbortS
   const reportProgress = (inner: WorkProgress) => {
     if (!signal.aborted) invocation.reportProgress({ ...own, ...inner });
   };
+  inheritCheck(signal, invocation.signal);
   return { ...invocation, signal, reportProgress };
 }
 

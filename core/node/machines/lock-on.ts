@@ -1,15 +1,27 @@
-import { createActor, type ActorRefFrom, type AnyActorRef, type AnyMachineSnapshot } from 'xstate';
+import {
+  createActor,
+  type Actor,
+  type ActorRefFrom,
+  type AnyActorRef,
+  type AnyActorScope,
+  type AnyMachineSnapshot,
+} from 'xstate';
 import { lockMachine, type LockInput } from '../../machines/lock/lock.ts';
-import type { Submit } from '../../machines/session/events.ts';
+import type { Acl } from '../../zk/messages.ts';
 import { validatePath } from '../../zk/paths.ts';
-import { validOptions } from '../client/arguments.ts';
+import { optionalAcl, validOptions } from '../client/arguments.ts';
+import { lockWiring, type LockWiring } from './lock-wiring.ts';
 import type { SessionActor } from './session-on.ts';
 import { standalone, type Standalone } from './standalone.ts';
 import { refuse } from './valid-shape.ts';
 
 const optional = ['contender', 'permits', 'acquireWithinMs', 'reentrant', 'revocable'] as const;
 
-export type LockOnInput = Pick<LockInput, 'path'> & Partial<Pick<LockInput, (typeof optional)[number]>>;
+export type LockOnInput = Pick<LockInput, 'path'> &
+  Partial<Pick<LockInput, (typeof optional)[number]>> & {
+    /** For every znode that the lock creates. By default, anyone may do anything. */
+    acl?: Acl[] | undefined;
+  };
 
 type SessionLock = Standalone<typeof lockMachine, LockOnInput>;
 export type LockActor = ActorRefFrom<SessionLock>;
@@ -23,19 +35,26 @@ let lockCount = 0;
  * @param session an actor of `sessionOn`, or the `systemId` of one.
  */
 export function lockOn(session: SessionActor | string): SessionLock {
-  return lockWithInput(session, readInput);
+  return wiredLock(readInput, ({ self, system }) => {
+    const { path, acl } = (self as Actor<SessionLock>).options.input as LockOnInput;
+    return lockWiring(findSession(session, system, 'lockOn'), { path, acl: optionalAcl(acl) });
+  });
 }
 
-export function lockWithInput(session: SessionActor | string, input: (given: LockOnInput) => LockInput): SessionLock {
+/** @internal */
+export function wiredLock(
+  input: (given: LockOnInput) => LockInput,
+  wiringOf: (scope: AnyActorScope) => LockWiring,
+): SessionLock {
   return standalone<typeof lockMachine, LockOnInput>(lockMachine, {
     clock: {},
     input,
-    connect({ self, system }) {
-      const found = findSession(session, system, 'lockOn');
-      const unwire = wire(self as LockActor, found);
+    connect(scope) {
+      const wiring = wiringOf(scope);
+      const detach = wiring.attach(scope.self as LockActor);
       return (last) => {
-        unwire();
-        leave(last, found);
+        detach();
+        leave(last, wiring);
       };
     },
   });
@@ -49,7 +68,7 @@ export function findSession(session: unknown, system: AnyActorRef['system'] | un
 
 export function readInput(input: LockOnInput | undefined): LockInput {
   if (typeof input?.path !== 'string') refuse(input?.path, "a lock's path", "a string such as '/jobs/report'");
-  validOptions(input, ['path', ...optional]);
+  validOptions(input, ['path', ...optional, 'acl']);
   const { path, contender = 'actor', permits = 1, acquireWithinMs = Infinity } = input;
   const wrong = validatePath(path);
   if (wrong !== undefined) throw new TypeError(`"${path}" cannot be a lock's path: ${wrong}`);
@@ -62,44 +81,18 @@ export function readInput(input: LockOnInput | undefined): LockInput {
   return { ...input, permits, contender: `${contender}-${lockCount}`, as: `lock-${lockCount}` };
 }
 
-/** @returns a function that stops passing the session's events to the lock. */
-function wire(lock: LockActor, session: SessionActor): () => void {
-  // A lock waits for a session's id. It also gets that of an ended session, so that acquiring fails instead.
-  const introduce = () => lock.send({ type: 'connected', sessionId: session.getSnapshot().context.sessionId });
-  const isStopped = () => session.getSnapshot().status !== 'active';
-  const end = (type: 'expired' | 'closed') => {
-    lock.send({ type });
-    if (lock.getSnapshot().context.sessionId === '') introduce();
-  };
-  lock.on('submit', (submit: Submit) => {
-    if (isStopped()) lock.send({ type: 'replied', id: submit.id, error: 'SessionExpired', body: null });
-    else session.send(submit);
-  });
-  const subscriptions = [
-    ...(['connected', 'suspended', 'notified'] as const).map((type) => session.on(type, lock.send)),
-    session.on('replied', (reply) => {
-      if (reply.id.startsWith(`${lock.getSnapshot().context.as}/`)) lock.send(reply);
-    }),
-    session.on('expired', () => end('expired')),
-    session.on('closed', () => end('closed')),
-    session.on('authFailed', () => end('closed')),
-  ];
-  if (isStopped() || !session.getSnapshot().matches('connecting')) introduce();
-  return () => subscriptions.forEach((subscription) => subscription.unsubscribe());
-}
-
 /** A stopped actor can't wait for replies, so a copy removes its znode, across as many connections as that takes. */
-function leave(last: AnyMachineSnapshot, session: SessionActor): void {
+function leave(last: AnyMachineSnapshot, wiring: LockWiring): void {
   if (hasNoZnode(last)) return;
   const context = { ...(last.context as LockInput), holds: 1 };
   const snapshot = lockMachine.getPersistedSnapshot({ ...last, context } as never);
   const copy = createActor(standalone(lockMachine, { clock: {} }), { snapshot, input: context });
   copy.send({ type: 'cancel' });
   copy.send({ type: 'release' });
-  const unwire = wire(copy, session);
+  const detach = wiring.attach(copy);
   copy.subscribe((now) => {
     if (!hasNoZnode(now)) return;
-    unwire();
+    detach();
     copy.stop();
   });
   copy.start();

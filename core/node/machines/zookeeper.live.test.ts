@@ -250,7 +250,9 @@ describe('withLock on ZooKeeper', needs(anyZooKeeper), () => {
 
   test('a refusal reaches onError with its reason', async () => {
     const { result } = invoke(withLock(sessionOn(`${server}/${randomUUID()}`), '/l', () => {}));
-    expect(await result).toMatchObject({ error: { message: 'NoNode: did not get the lock on /l' } });
+    expect(await result).toMatchObject({
+      error: { message: 'NoNode: did not get the lock on /l: the chroot of this session does not exist' },
+    });
   });
 });
 
@@ -270,7 +272,7 @@ test('withLock refuses bad arguments', async () => {
   const work = () => {};
   expect(() => withLock({} as never, '/l', work)).toThrow('the session of withLock must be');
   expect(() => withLock('zk', 'l', work)).toThrow("a lock's path");
-  expect(() => withLock('zk', '/l', work, 1000 as never)).toThrow('options must be { acquireWithinMs }');
+  expect(() => withLock('zk', '/l', work, 1000 as never)).toThrow('options must be { acquireWithinMs, acl }');
   expect(() => withLock('zk', '/l', work, { acquireWithinMs: -1 })).toThrow('must be a number from 0 up');
   expect(String((await invoke(withLock('nobody', '/l', work)).result).error)).toContain("running one, not 'nobody'");
 });

@@ -51,6 +51,14 @@ async function askStatus(server: ServerAddress) {
   return { ...answer, status: describeStatus(answer.bytes.toString()) };
 }
 
+/** @returns the server's last transaction, or undefined unless it says that it is serving writes. */
+export async function askProgress(server: ServerAddress): Promise<{ zxid: number; isStandalone: boolean } | undefined> {
+  const status = (await askStatus(server)).bytes.toString();
+  const zxid = /^Zxid: (0x[\da-f]+)$/m.exec(status)?.[1];
+  const mode = /^Mode: (standalone|leader|follower|observer)$/m.exec(status)?.[1];
+  return zxid && mode ? { zxid: Number(zxid), isStandalone: mode === 'standalone' } : undefined;
+}
+
 /** @returns undefined unless it is ZooKeeper's answer to `srvr`. */
 function describeStatus(status: string): string | undefined {
   if (/^(READ-ONLY mode|Mode: read-only)/m.test(status))

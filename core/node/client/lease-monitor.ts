@@ -1,0 +1,129 @@
+import type { ClientMessage, Reply, ServerMessage } from '../../zk/messages.ts';
+import { alarm, type Clock } from '../wire/clock.ts';
+import { sessionLease } from './lease.ts';
+import { probeErrorIn, QuorumLease } from './quorum-lease.ts';
+import { isWorthRetrying } from './retry-rules.ts';
+import { withReason } from './zookeeper-error.ts';
+
+export interface MonitoredSession {
+  isConnected(): boolean;
+  /** Absent if the client sends no probes. It then trusts its own server's answers. */
+  sendProbe: (() => void) | undefined;
+}
+
+/** A recipe that holds something, or waits for it. */
+export interface LeaseUser {
+  checkLease(): void;
+}
+
+/** Timers stop while the computer sleeps, so we look at the time of day at least this often. */
+const maxIdleMs = 500;
+
+/** Probes the quorum while a recipe relies on the session, and tells the holders when its lease ends. */
+export class LeaseMonitor {
+  /** Called when `isInDoubt()` may have changed. */
+  onDoubtChange = (): void => {};
+  readonly #session: MonitoredSession;
+  readonly #local: ReturnType<typeof sessionLease>;
+  readonly #quorum: QuorumLease;
+  readonly #timer = alarm(() => this.#review());
+  readonly #waiters = new Set<LeaseUser>();
+  readonly #holders = new Set<LeaseUser>();
+  #timeoutMs = 0;
+  #isReviewDue = false;
+  #failedProbes = 0;
+  #hasWarned = false;
+
+  constructor(session: MonitoredSession, now: Clock) {
+    this.#session = session;
+    this.#local = sessionLease(now);
+    this.#quorum = new QuorumLease(now);
+  }
+
+  isConnected(): boolean {
+    return this.#session.isConnected();
+  }
+
+  /** Whether the client may act as if its session exists. */
+  isValid(): boolean {
+    return this.isConnected() && this.#local.holdsFor(this.#timeoutMs) && !this.isInDoubt();
+  }
+
+  /** Whether it holds something, and no quorum has confirmed the session in time. */
+  isInDoubt(): boolean {
+    return this.#holders.size > 0 && this.#quorum.leftMs() <= 0;
+  }
+
+  /** Whether a lock that is granted now can be kept without a gap. */
+  canGrant(): boolean {
+    return !this.#session.sendProbe || this.#quorum.canBeExtended();
+  }
+
+  /** @param role undefined if it no longer relies on the session. */
+  setRole(user: LeaseUser, role: 'waiter' | 'holder' | undefined): void {
+    if (!this.#session.sendProbe) return;
+    this.#waiters.delete(user);
+    this.#holders.delete(user);
+    if (role === undefined) return this.onDoubtChange();
+    (role === 'holder' ? this.#holders : this.#waiters).add(user);
+    this.#schedule();
+  }
+
+  sent(message: ClientMessage): void {
+    if (message.type === 'connect') this.#local.reconnecting();
+    this.#local.sent();
+    this.#quorum.sent(message);
+  }
+
+  /** Call it before the session machine gets the message. */
+  received(message: ServerMessage): void {
+    if (message.type === 'notification') return;
+    this.#local.answered();
+    if (message.type === 'connected') {
+      this.#timeoutMs = message.timeoutMs;
+      this.#quorum.connected(message);
+      this.#isReviewDue = true;
+    } else {
+      this.#quorum.answered(message);
+      if (this.#quorum.answersProbe(message)) this.#probeAnswered(message);
+    }
+  }
+
+  /** Call it after the session machine has handled the message. */
+  delivered(): void {
+    if (this.#isReviewDue) this.#review();
+  }
+
+  disconnected(): void {
+    this.#timer.set(undefined);
+  }
+
+  #probeAnswered(reply: Reply): void {
+    const error = probeErrorIn(reply);
+    this.#isReviewDue = true;
+    this.#failedProbes = error === null ? 0 : this.#failedProbes + 1;
+    if (error === null || this.#hasWarned || isWorthRetrying(error, this.#failedProbes)) return;
+    this.#hasWarned = true;
+    const problem = withReason('ZooKeeper refuses to confirm the session', error);
+    process.emitWarning(`${problem}. Locks become doubtful unless it does, or you set probeQuorum: false`);
+  }
+
+  #review(): void {
+    this.#isReviewDue = false;
+    if (this.isInDoubt()) for (const holder of [...this.#holders]) holder.checkLease();
+    this.onDoubtChange();
+    if (this.#isNeeded() && this.#quorum.nextProbeInMs() <= 0) this.#session.sendProbe?.();
+    this.#schedule();
+  }
+
+  /** A release leaves the timer running, so that a quick series of locks sets it only once. */
+  #schedule(): void {
+    if (!this.#isNeeded()) return;
+    const leftMs = this.#quorum.leftMs();
+    this.#timer.set(Math.min(maxIdleMs, this.#quorum.nextProbeInMs(), leftMs > 0 ? leftMs : Infinity));
+  }
+
+  #isNeeded(): boolean {
+    return this.#waiters.size + this.#holders.size > 0 && this.isConnected();
+  }
+}

@@ -1,0 +1,160 @@
+/**
+ * How long the ensemble's leader will keep a session, as far as a client can prove it.
+ *
+ * A follower answers pings and reads by itself, and reports its active sessions only when the leader pings it. A committed
+ * write shows that a leader with a quorum still had the session, but doesn't renew it. It does show that the follower's
+ * earlier reports arrived, because they share its connection. So a commit proves a renewal by an *earlier* message:
+ *
+ *     message ─── the leader's ping ─── write ─── commit
+ *     ├────────────────── one session timeout ──────────────────┤
+ *
+ * Counting from the write itself is unsound, and so is a `sync`, which a replaced leader answers (ZOOKEEPER-1675).
+ *
+ * Limitation: this assumes that one of the leader's pings reached the follower between the message and the write.
+ *
+ * Source: `Learner.ping`, `LeaderZooKeeperServer.submitLearnerRequest` and `PrepRequestProcessor` of Apache ZooKeeper 3.8.
+ */
+
+import type { ErrorName } from '../../zk/errors.ts';
+import { noSession } from '../../zk/messages.ts';
+import type { ClientMessage, ConnectResponse, Op, Reply, RequestMessage } from '../../zk/messages.ts';
+import { isProbe } from '../../zk/probe.ts';
+import type { Clock } from '../wire/clock.ts';
+import { elapsedMs, type Instant } from './lease.ts';
+
+/** Shares of the session timeout. */
+const shares = {
+  /** Until a follower has reported a message. With stock limits, the leader's pings are at most a quarter apart. */
+  report: 0.3,
+  /** Between two commits. */
+  probeInterval: 1 / 3,
+  /** A probe goes out earlier if only this much of the lease is left. */
+  reserve: 1 / 4,
+  /** Between two probes, when they fail to extend the lease. */
+  probePause: 1 / 12,
+  /** For that pause and one round trip. */
+  slack: 1 / 8,
+  /** Of messages that are closer together, only the first is timed. */
+  resolution: 1 / 50,
+};
+
+const writeOps: ReadonlySet<Op> = new Set(['create', 'create2', 'createTTL', 'delete', 'setData']);
+
+/** What was sent on one connection. A commit says nothing about messages on another. */
+interface Connection {
+  handshake: Instant;
+  isResumed: boolean;
+  sent: number;
+  answered: number;
+  /** The latest message that the server has had time to report. It reports a handshake at once. */
+  reported: Instant;
+  /** The messages since then. `place` counts from 1. */
+  unreported: (Instant & { place: number })[];
+  /** Unanswered writes by xid, each with the message that its commit will prove. */
+  writes: Map<number, { sentMs: number; proves: Instant }>;
+  probe?: { xid: number; sentMs: number };
+}
+
+export class QuorumLease {
+  readonly #now: Clock;
+  readonly #timeOfDay: Clock;
+  #connection: Connection;
+  #timeoutMs = 0;
+  /** When we sent the latest message that is known to have renewed the session. */
+  #proven: Instant | undefined;
+  /** When we sent the latest write that was committed. */
+  #committedMs = 0;
+
+  constructor(now: Clock, timeOfDay: Clock = Date.now) {
+    this.#now = now;
+    this.#timeOfDay = timeOfDay;
+    this.#connection = newConnection(this.#instant(), false);
+  }
+
+  sent(message: ClientMessage): void {
+    if (message.type === 'request') this.#sentRequest(message);
+    else this.#connection = newConnection(this.#instant(), message.sessionId !== noSession);
+  }
+
+  /** Opening a session is a commit. Resuming one isn't: a replaced leader allows that too. */
+  connected({ timeoutMs }: ConnectResponse): void {
+    const { handshake, isResumed } = this.#connection;
+    if (timeoutMs !== this.#timeoutMs) this.#proven = undefined;
+    this.#timeoutMs = timeoutMs;
+    if (isResumed) return;
+    this.#proven = handshake;
+    this.#committedMs = handshake.steadyMs;
+  }
+
+  answered(reply: Reply): void {
+    const { writes } = this.#connection;
+    const write = writes.get(reply.xid);
+    this.#connection.answered++;
+    writes.delete(reply.xid);
+    const error = this.answersProbe(reply) ? probeErrorIn(reply) : reply.error;
+    if (!write || error !== null) return;
+    this.#proven = write.proves;
+    this.#committedMs = write.sentMs;
+  }
+
+  answersProbe({ xid }: Reply): boolean {
+    return xid === this.#connection.probe?.xid;
+  }
+
+  /** Zero or less if the session may have expired. */
+  leftMs(): number {
+    return this.#proven ? this.#timeoutMs - elapsedMs(this.#proven, this.#now, this.#timeOfDay) : 0;
+  }
+
+  /** Whether a probe can extend the lease before it ends. After a long silence, that takes two messages some time apart. */
+  canBeExtended(): boolean {
+    const { reported, unreported } = this.#connection;
+    const ageMs = unreported[0] ? this.#now() - unreported[0].steadyMs : 0;
+    const waitMs = reported === this.#proven ? Math.max(0, this.#ms('report') - ageMs) : 0;
+    return this.leftMs() > waitMs + this.#ms('slack');
+  }
+
+  /** Zero or less if a probe is due, and infinite while one is unanswered. */
+  nextProbeInMs(): number {
+    const { probe, writes } = this.#connection;
+    if (probe && writes.has(probe.xid)) return Infinity;
+    const nowMs = this.#now();
+    const dueInMs = Math.min(
+      this.#committedMs + this.#ms('probeInterval') - nowMs,
+      this.leftMs() - this.#ms('reserve'),
+    );
+    return probe ? Math.max(dueInMs, probe.sentMs + this.#ms('probePause') - nowMs) : dueInMs;
+  }
+
+  #sentRequest({ xid, request }: RequestMessage): void {
+    const connection = this.#connection;
+    const { unreported, answered } = connection;
+    const sentMs = this.#now();
+    const place = ++connection.sent;
+    while (unreported[0] && unreported[0].place <= answered && sentMs - unreported[0].steadyMs >= this.#ms('report'))
+      connection.reported = unreported.shift()!;
+    if (sentMs - (unreported.at(-1) ?? connection.reported).steadyMs >= this.#ms('resolution'))
+      unreported.push({ place, ...this.#instant() });
+    if (isProbe(request)) connection.probe = { xid, sentMs };
+    else if (!writeOps.has(request.op)) return;
+    connection.writes.set(xid, { sentMs, proves: connection.reported });
+  }
+
+  #ms(share: keyof typeof shares): number {
+    return shares[share] * this.#timeoutMs;
+  }
+
+  #instant(): Instant {
+    return { steadyMs: this.#now(), dayMs: this.#timeOfDay() };
+  }
+}
+
+function newConnection(handshake: Instant, isResumed: boolean): Connection {
+  return { handshake, isResumed, sent: 0, answered: 0, reported: handshake, unreported: [], writes: new Map() };
+}
+
+/** @returns null if the probe was committed. The leader checks the session before the root's ACL, and commits a refusal too. */
+export function probeErrorIn({ error, body }: Reply): ErrorName | null {
+  const result = body?.op === 'multi' ? body.results[0] : undefined;
+  return result?.op === 'error' && result.error !== 'NoAuth' ? result.error : error;
+}

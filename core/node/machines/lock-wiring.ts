@@ -1,0 +1,70 @@
+import type { AnyActorRef, AnyMachineSnapshot } from 'xstate';
+import type { LockInput } from '../../machines/lock/lock.ts';
+import type { Submit } from '../../machines/session/events.ts';
+import type { Acl } from '../../zk/messages.ts';
+import { RecipeLink } from '../client/recipe-link.ts';
+import { lockRules } from '../client/recipe-rules.ts';
+import { withAcl } from '../client/requests.ts';
+import { isConnected, leases, type SessionActor } from './session-on.ts';
+
+/** One lock's connection to a session. It outlives the lock's actor, so that a copy can finish a release that is being retried. */
+export interface LockWiring {
+  /** @returns a function that stops passing the session's events to this actor. */
+  attach(lock: AnyActorRef): () => void;
+  /** Makes a held lock doubtful at once if the session's lease has ended. */
+  checkLease(): void;
+}
+
+/** @param onStuck is called with the lock's state when one of its requests keeps failing. */
+export function lockWiring(
+  session: SessionActor,
+  { path, acl }: { path: string; acl?: Acl[] | undefined },
+  onStuck: (state: string) => void = () => {},
+): LockWiring {
+  let attached: AnyActorRef | undefined;
+  const sessionId = () => session.getSnapshot().context.sessionId;
+  const isStopped = () => session.getSnapshot().status !== 'active';
+  const link = new RecipeLink({
+    rules: lockRules,
+    path,
+    lease: () => leases.get(session),
+    isConnected: () => isConnected(session),
+    sessionId,
+    deliver: (event) => attached?.send(event),
+    onStuck,
+  });
+
+  function attach(lock: AnyActorRef): () => void {
+    attached = lock;
+    const context = () => (lock.getSnapshot() as AnyMachineSnapshot).context as LockInput & { sessionId: string };
+    // A lock waits for a session's id. It also gets that of an ended session, so that acquiring fails instead.
+    const introduce = () => lock.send({ type: 'connected', sessionId: sessionId() });
+    const end = (type: 'expired' | 'closed') => {
+      lock.send({ type });
+      if (context().sessionId === '') introduce();
+    };
+    lock.on('submit', (submit: Submit) => {
+      if (isStopped()) lock.send({ type: 'replied', id: submit.id, error: 'SessionExpired', body: null });
+      else session.send({ ...submit, request: withAcl(submit.request, acl) });
+    });
+    const subscriptions = [
+      lock.subscribe(({ value }: { value: string | object }) =>
+        link.entered(typeof value === 'string' ? value : Object.keys(value)[0]!),
+      ),
+      ...(['connected', 'suspended', 'notified'] as const).map((type) => session.on(type, lock.send)),
+      session.on('replied', (reply) => {
+        if (reply.id.startsWith(`${context().as}/`)) link.replied(reply);
+      }),
+      session.on('expired', () => end('expired')),
+      session.on('closed', () => end('closed')),
+      session.on('authFailed', () => end('closed')),
+    ];
+    if (isStopped() || !session.getSnapshot().matches('connecting')) introduce();
+    return () => {
+      attached = undefined;
+      for (const subscription of subscriptions) subscription.unsubscribe();
+    };
+  }
+
+  return { attach, checkLease: () => link.checkLease() };
+}
