@@ -30,7 +30,11 @@ test('Vite bundles zootrope/machines without a warning, and every wrapper runs i
     const request = all.retry(budgeted, { backoff: { kind: 'fixed', baseMs: 5 } });
     const never = () => new Promise(() => {});
     let copies = 0;
+    const strict = all.circuitBreaker(all.http(fetch), { minimumCalls: 1, slowMs: Infinity });
+    const mistakes = [{ body: 'in a GET' }, { method: 'a b' }, { headers: { 'a b': 'c' } }];
+    await Promise.allSettled([strict('http://['), ...mistakes.map((init) => strict('/missing', init))]);
     return {
+      afterMistakes: strict.state,
       put: await (await request(new Request('/orders', { method: 'PUT', body: 'put' }))).text(),
       post: (await request('/orders', { method: 'POST', body: 'post' })).status,
       missing: (await request('/missing')).status,
@@ -41,6 +45,13 @@ test('Vite bundles zootrope/machines without a warning, and every wrapper runs i
     };
   }, '/machines.js');
   site.close();
-  expect(seen).toEqual({ put: 'reply 3', post: 503, missing: 404, hedged: 2, late: 'timeout' });
+  expect(seen).toEqual({
+    afterMistakes: 'closed',
+    put: 'reply 3',
+    post: 503,
+    missing: 404,
+    hedged: 2,
+    late: 'timeout',
+  });
   expect(bodies).toEqual(['put', 'put', 'put', 'post']);
 });

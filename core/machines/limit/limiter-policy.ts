@@ -102,7 +102,8 @@ function ask(before: Limiter, asked: Asked, nowMs: number): Step {
   const turn = book(limiter.quota, standing(limiter, limiter.booked, quotaKey), nowMs);
   const waitMs = turn.atMs - nowMs;
   const booked = { ...limiter.booked, [quotaKey]: turn.after };
-  if (waitMs > Math.min(limiter.maxWaitMs ?? Infinity, asked.call?.leftMs ?? Infinity) + epsilonMs)
+  const patienceMs = Math.min(limiter.maxWaitMs ?? Infinity, asked.call?.leftMs ?? Infinity);
+  if (waitMs === Infinity || waitMs > patienceMs + epsilonMs)
     return { change: { nowMs }, effects: [throttled(asked, waitMs)] };
   const waiter = { ...asked, cameMs: nowMs, turnMs: turn.atMs };
   if (waitMs <= epsilonMs) {

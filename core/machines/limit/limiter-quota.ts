@@ -34,7 +34,7 @@ export interface QuotaState {
 }
 
 interface Turn {
-  /** When: `nowMs` or later. */
+  /** When: `nowMs` or later, and Infinity if the quota is used up and never refills. */
   atMs: number;
   after: QuotaState;
 }
@@ -62,7 +62,8 @@ const tokenBucket: Algorithm<Extract<Quota, { kind: 'tokenBucket' }>> = {
   isAsNew: ({ capacity, intervalMs }, { atMs, count }, nowMs) => count + (nowMs - atMs) / intervalMs >= capacity,
   book({ capacity, intervalMs }, { atMs, count }, nowMs) {
     const tokens = Math.min(capacity, count + (nowMs - atMs) / intervalMs) - 1;
-    return { atMs: nowMs + Math.max(0, wholeUs(-tokens * intervalMs)), after: { atMs: nowMs, count: tokens } };
+    const waitMs = tokens >= 0 ? 0 : Math.max(0, wholeUs(-tokens * intervalMs));
+    return { atMs: nowMs + waitMs, after: { atMs: nowMs, count: tokens } };
   },
 };
 
@@ -70,7 +71,7 @@ const paced: Algorithm<Extract<Quota, { kind: 'paced' }>> = {
   fresh: () => ({ atMs: 0, count: 0 }),
   isAsNew: (_, { atMs }, nowMs) => atMs <= nowMs,
   book({ intervalMs, toleranceMs }, { atMs, count }, nowMs) {
-    const turnMs = Math.max(nowMs, atMs - toleranceMs);
+    const turnMs = toleranceMs === Infinity ? nowMs : Math.max(nowMs, atMs - toleranceMs);
     return { atMs: turnMs, after: { atMs: Math.max(nowMs, atMs) + intervalMs, count } };
   },
 };

@@ -1,28 +1,13 @@
 import { once } from 'node:events';
-import { createServer, get, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { get, type ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { createActor, toPromise } from 'xstate';
 import { expect, onTestFinished, test } from 'vitest';
+import { serve } from './fixtures/serve.ts';
 import { circuitBreaker, hedge, http, retry, retryBudget, timeout, withRetry } from './index.ts';
-
-/** Gives these replies in turn, and repeats the last. */
-async function serve(...replies: (number | ((response: ServerResponse) => unknown))[]) {
-  const bodies: string[] = [];
-  const server = createServer((request, response) => {
-    void text(request).then((body) => {
-      const reply = replies[bodies.push(body) - 1] ?? replies.at(-1)!;
-      if (typeof reply === 'number') response.writeHead(reply).end(`reply ${bodies.length}`);
-      else reply(response);
-    });
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => server.close().closeAllConnections());
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, bodies };
-}
 
 async function throwing(url: string, init?: RequestInit): Promise<Response> {
   const response = await fetch(url, init);

@@ -6,7 +6,8 @@ import { clockOf, isPromiseLogic, parentOf, withReceiver } from '../../kernel/xs
 import { inheritCheck } from '../client/checked-signal.ts';
 import { responseOf, statusOf } from '../wire/http-response.ts';
 import { trackDescendants } from './descendants.ts';
-import { httpCalls, httpMeaningOf, mixedMeaningOf, responseRules, type HttpWork } from './http.ts';
+import { httpMeaningOf, mixedMeaningOf } from './http-meaning.ts';
+import { httpCalls, responseRules, type HttpWork } from './http.ts';
 import { circuitBreaker, retry, stackings, type CircuitBreaker, type Policy, type StackOptions } from './policies.ts';
 import type { ActorClock } from './policy-clock.ts';
 import { followRetries, progressReporter, retryProgress, withProgress, type WorkProgress } from './progress.ts';
@@ -82,6 +83,7 @@ function attemptOf(work: object, wrapper: string, given: StackOptions | undefine
         invocation.reportProgress(own);
       }),
       options: request?.options ?? options,
+      mayRepeat: request?.mayRepeat,
       attempt(context) {
         const { signal, call } = context();
         return run({
@@ -117,7 +119,8 @@ function actorOfPolicy<Output, Input>(name: string, work: object, policy: Policy
     const output = await policy.with({ signal: invocation.signal })(invocation);
     if (!responseRules.isFailure(output)) return output;
     const response = responseOf(output);
-    throw Object.assign(new Error(`HTTP ${statusOf(output)}`), { response });
+    const status = statusOf(output);
+    throw Object.assign(new Error(status ? `HTTP ${status}` : 'network error'), { response });
   });
   stackings.set(logic, stackings.get(policy)!);
   return logic;

@@ -63,9 +63,52 @@ test.for<[Wrapper, unknown, string]>([
   ['bulkhead', { maxConcurrent: 1, queue: 5 }, 'mean queueLength?'],
   ['hedge', { delay: 1 }, 'mean hedgingDelayMs?'],
   ['retryBudget', { budget: 0.1 }, 'budget should'],
+  ['retry', { idempotent: false }, 'idempotent is ignored; for work that must not happen twice, set whenUnsure'],
+  ['hedge', { url: '/quote', idempotent: true }, "hedges: 'everything'"],
+  ['timeout', { signal: AbortSignal.abort() }, 'signal is ignored; it belongs to a call'],
+  ['retry', { key: 'order-7' }, 'key is ignored'],
+  ['retry', { jitter: 'full' }, 'inside backoff'],
+  ['retry', { onRetry() {} }, 'use onRecord'],
+  ['retry', { retryOn: ['timeout', 'ECONNRESET'] }, 'retryOn[1] is ignored'],
+  ['retry', { tryTimeoutMs: 60_000 }, 'deadlineMs is 30000 by default'],
+  ['retry', { backoff: { ...fixed, factor: 2 } }, "factor is ignored; it doesn't go with kind 'fixed'"],
+  ['retry', { backoff: { kind: 'listed', delaysMs: [1], jitter: 'full' } }, 'jitter is ignored'],
+  ['timeout', { readTimeoutMs: 60_000 }, 'totalMs is 10000 by default'],
+  ['circuitBreaker', { rules: all.opossum(), deadlineMs: 5000 }, 'deadlineMs is ignored'],
+  ['circuitBreaker', { rules: { ...all.opossum(), slowMs: 5 } }, "don't count slow calls"],
+  ['bulkhead', { maxConcurrent: 1, maxWaitMs: 5 }, 'unless you set queueLength'],
+  ['rateLimit', { quota: { kind: 'fixedWindow', quota: 1, windowMs: 5 }, per: 'caller' }, 'per is ignored'],
+  ['retryBudget', { counts: ['timeout'] }, 'counts is ignored'],
 ])('%s works with %o, and warns once', async ([name, options, message]) => {
   expect(warningsOf(() => [wrap(name, options), wrap(name, options)])).toEqual([expect.stringContaining(message)]);
   expect(await wrap(name, options)()).toBe(42);
+});
+
+const answer = () => 42;
+
+test.for<[string, () => unknown]>([
+  ['innermost', () => all.retry(all.timeout(answer), { meaningOf: () => ({ error: 'busy', definite: true }) })],
+  ['connectTimeoutMs is ignored', () => all.timeout(all.http(fetch), { connectTimeoutMs: 5 })],
+  ['retry(retryBudget(work))', () => all.retryBudget(all.retry(answer))],
+  ['http: options are ignored', () => all.http(fetch, { totalCalls: 2 })],
+  ['openForMs is ignored; it takes', () => all.opossum({ openForMs: 5 })],
+  ['from 0 to 1', () => all.cockatielCount({ threshold: 50, size: 10, halfOpenAfterMs: 5 })],
+  ['with: options.idempotent is ignored', () => all.timeout(all.retry(answer)).with({ idempotent: false })],
+  ['with: options.leftMs is ignored', () => all.circuitBreaker(answer).with({ leftMs: 5 })],
+  ['with: options.totalCalls is ignored', () => all.retry(answer).with({ totalCalls: 1 })],
+  ['did you mean idempotent?', () => all.retry(answer).with({ idempotant: true })],
+])('an option in the wrong place gets a warning: %s', ([message, create]) => {
+  expect(warningsOf(create)).toEqual([expect.stringContaining(message)]);
+});
+
+test.for([
+  [{ kind: 'tokenBucket', capacity: 2, intervalMs: Infinity }, [42, 42, 'throttled']],
+  [{ kind: 'fixedWindow', quota: 2, windowMs: Infinity }, [42, 42, 'throttled']],
+  [{ kind: 'paced', intervalMs: Infinity, toleranceMs: 0 }, [42, 'throttled', 'throttled']],
+  [{ kind: 'paced', intervalMs: Infinity, toleranceMs: Infinity }, [42, 42, 42]],
+] as const)('no call waits for a quota that never refills: %o', async ([quota, outcomes]) => {
+  const call = all.retry(all.rateLimit(answer, { quota }), { deadlineMs: Infinity, tryTimeoutMs: Infinity });
+  expect(await Promise.all(outcomes.map(() => call().catch(({ error }: all.PolicyError) => error)))).toEqual(outcomes);
 });
 
 test('a typo that passes through a preset and two wrappers gets one warning', () => {
@@ -78,7 +121,11 @@ test.for<[Wrapper, unknown]>([
   ['retry', { kind: 'http', countries: [], pollInterval: 5, backend: 'eu', baseUrl: '/' }],
   ['retry', { totalMs: 5, jitter: 0.5, maxConcurrent: 'many' }],
   ['circuitBreaker', { totalCalls: 4, rule: all.aimd, routes: [] }],
-  ['circuitBreaker', { rules: all.opossum(), deadlineMs: 5000 }],
+  ['circuitBreaker', { rules: all.opossum(), deadlineMs: 5000, totalCalls: 2 }],
+  ['retry', { retryOn: ['ConnectionLoss'] }],
+  ['retry', { retryOn: ['EBUSY'], meaningOf: () => ({ error: 'EBUSY', definite: true }) }],
+  ...[all.aimd, all.vegas, all.gradient2].map((rule): [Wrapper, unknown] => ['adaptiveLimit', { rule }]),
+  ...Object.values(libraries).map((rules): [Wrapper, unknown] => ['circuitBreaker', { rules }]),
   ['rateLimit', { quote: 'ACME', quota: { kind: 'tokenBucket', capacity: 1, intervalMs: 0, plan: 'free' } }],
   ['retry', { totalCalls: Infinity, deadlineMs: Infinity, backoff: undefined, retries: undefined }],
   ['retry', { totalCalls: 0, retryOn: 'timeout', onRecord: false, backoff: { ...fixed, kind: 'none' } }],

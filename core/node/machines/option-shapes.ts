@@ -13,13 +13,14 @@ import {
   refuse,
   tolerate,
   validShape,
+  warnOnce,
   type OptionCheck,
 } from './valid-shape.ts';
 
 const number = 0;
 const boolean = true;
 export const positive = numberThat((value) => value > 0, 'a number above 0');
-const fraction = numberThat((value) => value >= 0 && value <= 1, 'a number from 0 to 1');
+export const fraction = numberThat((value) => value >= 0 && value <= 1, 'a number from 0 to 1');
 
 function refuseNaN(value: unknown, what: string, expected: string): unknown {
   // Arithmetic reads `null`, `false` and empty text as 0.
@@ -37,8 +38,13 @@ const delay = numberThat((value) => !Number.isNaN(value), 'a number', refuse);
 const aboveZero = numberThat((value) => value > 0, 'a number above 0', refuse);
 const factor: OptionCheck = (value = 2, what) => amount(value, what);
 const smoothFactor: OptionCheck = (value = 2, what) => aboveZero(value, what);
+const interval: OptionCheck = (value, what) => {
+  const ms = amount(value, what);
+  if (ms === Infinity) warnOnce(`${what} is Infinity, so the quota never refills, and calls beyond it are throttled`);
+  return ms;
+};
 /** A bucket that refills at once limits nothing. With exactly 0, two calls in one instant would compute 0 / 0. */
-const refillInterval: OptionCheck = (value, what) => amount(value, what) || Number.MIN_VALUE;
+const refillInterval: OptionCheck = (value, what) => interval(value, what) || Number.MIN_VALUE;
 const range: OptionCheck = (value, what) =>
   Array.isArray(value) && value.length >= 2
     ? validShape<unknown>(value.slice(0, 2), [amount], what)
@@ -119,8 +125,8 @@ const rule = either(
 );
 const quota = either(
   { kind: 'tokenBucket', capacity: amount, intervalMs: refillInterval },
-  { kind: 'fixedWindow', quota: number, windowMs: amount },
-  { kind: 'paced', intervalMs: amount, toleranceMs: amount },
+  { kind: 'fixedWindow', quota: number, windowMs: interval },
+  { kind: 'paced', intervalMs: interval, toleranceMs: amount },
 );
 const budget = looseFields({
   ...ratioBudget(),

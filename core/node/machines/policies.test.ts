@@ -1,7 +1,18 @@
 import { describe, expect, test } from 'vitest';
+import { createActor, SimulatedClock, toPromise } from 'xstate';
 import { replay } from '../../kernel/replay.ts';
 import { traceVersion, type Trace, type TraceRecord } from '../../trace/record.ts';
-import { breakerCorrected, bulkhead, circuitBreaker, hedge, PolicyError, retry, timeout } from './index.ts';
+import {
+  breakerCorrected,
+  bulkhead,
+  circuitBreaker,
+  hedge,
+  PolicyError,
+  retry,
+  timeout,
+  withBreaker,
+  withRetry,
+} from './index.ts';
 import type { CallContext } from './work.ts';
 
 const at = { kind: 'fixed', baseMs: 1 } as const;
@@ -57,6 +68,31 @@ describe('a circuit breaker', () => {
       definite: true,
       message: 'rejected: the circuit breaker is open',
     });
+  });
+
+  test('names slowMs only while slow calls are why it is open', async () => {
+    const clock = new SimulatedClock();
+    let reply: () => unknown = () => 'ok';
+    const slow = () =>
+      Promise.resolve()
+        .then(() => clock.increment(1500))
+        .then(reply);
+    const guarded = withBreaker(slow, { minimumCalls: 1, permits: 1, openForMs: 5000 });
+    const logic = withRetry(guarded, { totalCalls: 1 });
+    const call = () => toPromise(createActor(logic, { clock }).start()).catch(({ message }: Error) => message);
+    const afterRest = async () => {
+      clock.increment(5000);
+      return [await call(), await call()];
+    };
+    const open = 'rejected: the circuit breaker is open';
+    for (const command of ['trip', 'isolate'] as const) {
+      expect(await afterRest()).toEqual(['ok', `${open}, because too many calls were slow (slowMs is 1000)`]);
+      guarded.breaker[command]();
+      expect(await call()).toBe(open);
+    }
+    guarded.breaker.reset();
+    reply = failing;
+    expect(await afterRest()).toEqual(['down', open]);
   });
 
   test('stays open for up to a minute', () => {

@@ -23,7 +23,9 @@ import type { TraceRecord } from '../../trace/record.ts';
 import { meaningOf, type ErrorMeaning } from './policy-error.ts';
 import type { StackedPolicy, StateChange } from './host.ts';
 import { validFunction } from '../client/valid-options.ts';
-import { httpCalls, httpMeaningOf } from './http.ts';
+import { httpMeaningOf, mixedMeaningOf } from './http-meaning.ts';
+import { httpCalls } from './http.ts';
+import { warnOfIgnoredCallOptions, warnOfIgnoredOptions, type WrapperName } from './ignored-options.ts';
 import { breakerChanges, sharedNames, stackShape, wrapperShapes } from './option-shapes.ts';
 import { correctedRules } from './presets.ts';
 import { refuse, validSettings, warnOnce } from './valid-shape.ts';
@@ -78,7 +80,9 @@ export function circuitBreaker<F extends WorkFunction>(
   options: (BreakerCorrectedOptions | { rules: BreakerRules }) & StackOptions = {},
 ): CircuitBreaker<F> {
   const rules = breakerRules(options);
-  const { policy, stack, stacked } = addPolicy(work, options, (below) => layers.breakerLayer(below, rules));
+  const { policy, stack, stacked } = addPolicy('circuitBreaker', work, options, (below) =>
+    layers.breakerLayer(below, rules),
+  );
   const types = ['isolate', 'disable', 'observe', 'trip', 'reset'];
   const commands = Object.fromEntries(types.map((type) => [type, () => stack.host.command(stacked, { type })]));
   Object.defineProperty(policy, 'state', { get: () => stacked.free[0]!.state, enumerable: true });
@@ -88,8 +92,10 @@ export function circuitBreaker<F extends WorkFunction>(
 function breakerRules(options: BreakerCorrectedOptions & { rules?: BreakerRules } & StackOptions): BreakerRules {
   if (Object(options) !== options) refuse(options, 'circuitBreaker: options', 'an object such as { minimumCalls: 5 }');
   if (!options.rules) return correctedRules(ownOptions('circuitBreaker', options));
+  // A retry has a `deadlineMs` too.
+  const isShared = Object.keys(options).some((name) => name in wrapperShapes.retry && !(name in breakerChanges));
   for (const [name, value] of Object.entries<unknown>({ ...options }))
-    if (value !== undefined && name in breakerChanges && !(name in wrapperShapes.retry))
+    if (value !== undefined && name in breakerChanges && !(isShared && name in wrapperShapes.retry))
       warnOnce(`circuitBreaker: options.${name} is ignored, because options.rules replaces it`);
   return ownOptions('circuitBreaker', options, Object.keys(breakerChanges)).rules!;
 }
@@ -103,13 +109,15 @@ export function retry<F extends WorkFunction>(work: F, options: Partial<RetryPol
   const given = ownOptions('retry', options, neverWaits ? ['backoff'] : []);
   const whenUnsure = httpCalls.has(work) ? 'ifIdempotent' : 'always';
   const usual = { ...boundedRetry, retryOn: [...transientErrors, 'error'], whenUnsure } as const;
-  return addPolicy(work, options, (below) => layers.retryLayer(below, { ...usual, ...given })).policy;
+  return addPolicy('retry', work, options, (below) => layers.retryLayer(below, { ...usual, ...given })).policy;
 }
 
 /** Goes between a retry and the layers below, and limits retries to a share of the calls. */
 export function retryBudget<F extends WorkFunction>(work: F, options: Without<RetryBudgetInput> = {}): Policy<F> {
   const given = ownOptions('retryBudget', options);
-  return addPolicy(work, options, (below) => layers.retryBudgetLayer(below, given)).policy;
+  if (stackings.get(work)?.stacked?.layer.name === 'retry')
+    warnOnce("retryBudget: it doesn't limit a retry inside it; write retry(retryBudget(work))");
+  return addPolicy('retryBudget', work, options, (below) => layers.retryBudgetLayer(below, given)).policy;
 }
 
 /** Limits the number of concurrent calls. */
@@ -118,13 +126,13 @@ export function bulkhead<F extends WorkFunction>(
   options: Without<BulkheadInput> & { maxConcurrent: number },
 ): Policy<F> {
   const given = ownOptions('bulkhead', options);
-  return addPolicy(work, options, (below) => layers.bulkheadLayer(below, given)).policy;
+  return addPolicy('bulkhead', work, options, (below) => layers.bulkheadLayer(below, given)).policy;
 }
 
 /** Adapts the concurrency limit to what the service can handle. */
 export function adaptiveLimit<F extends WorkFunction>(work: F, options: Without<AdaptiveLimitInput> = {}): Policy<F> {
   const given = ownOptions('adaptiveLimit', options);
-  return addPolicy(work, options, (below) => layers.adaptiveLimitLayer(below, given)).policy;
+  return addPolicy('adaptiveLimit', work, options, (below) => layers.adaptiveLimitLayer(below, given)).policy;
 }
 
 /** Limits the rate of calls. */
@@ -133,7 +141,7 @@ export function rateLimit<F extends WorkFunction>(
   options: Without<LimiterPolicyInput> & Pick<LimiterPolicyInput, 'quota'>,
 ): Policy<F> {
   const given = ownOptions('rateLimit', options);
-  return addPolicy(work, options, (below) => layers.rateLimitLayer(below, given)).policy;
+  return addPolicy('rateLimit', work, options, (below) => layers.rateLimitLayer(below, given)).policy;
 }
 
 /**
@@ -142,7 +150,7 @@ export function rateLimit<F extends WorkFunction>(
  */
 export function timeout<F extends WorkFunction>(work: F, options: Without<CallTimeoutInput> = {}): Policy<F> {
   const given = ownOptions('timeout', options);
-  return addPolicy(work, options, (below) => layers.timeoutLayer(below, given)).policy;
+  return addPolicy('timeout', work, options, (below) => layers.timeoutLayer(below, given)).policy;
 }
 
 /**
@@ -153,7 +161,7 @@ export function hedge<F extends WorkFunction>(work: F, options: Without<HedgeInp
   const given = ownOptions('hedge', options);
   const hedges = httpCalls.has(work) ? 'idempotent' : 'everything';
   const usual = { totalCalls: 2, hedges, nonFatal: [...transientErrors, 'error'] } as const;
-  return addPolicy(work, options, (below) => layers.hedgeLayer(below, { ...usual, ...given })).policy;
+  return addPolicy('hedge', work, options, (below) => layers.hedgeLayer(below, { ...usual, ...given })).policy;
 }
 
 /** The stack that a function belongs to, and its place there if it is a policy. */
@@ -161,21 +169,26 @@ export const stackings = new WeakMap<object, { stack: Stack; stacked?: StackedPo
 
 /** Adds a policy to the stack that `work` belongs to, or starts a new stack. */
 function addPolicy<F extends WorkFunction>(
+  wrapper: WrapperName,
   work: F,
-  { meaningOf: meaning = httpCalls.has(work) ? httpMeaningOf : meaningOf, onRecord }: StackOptions,
+  options: StackOptions,
   layerOver: (below: Layer) => Layer,
 ): { policy: Policy<F>; stack: Stack; stacked: StackedPolicy } {
+  const isHttp = httpCalls.has(work);
+  const { meaningOf: meaning = isHttp ? httpMeaningOf : meaningOf, onRecord } = options;
   const below = stackings.get(validFunction(work, 'the first argument of a wrapper'));
   if (!below?.stacked) validFunction(meaning, 'options.meaningOf');
   const prepareHttp = httpCalls.get(work);
   const stack = below?.stack ?? stackOver(prepareHttp ?? plainCalls(work as never), meaning);
   const { host, ask } = stack;
+  const hasOwnClasses = ![meaningOf, httpMeaningOf, mixedMeaningOf].includes(stack.meaningOf);
+  warnOfIgnoredOptions(wrapper, options, { isHttp, meaningOf: stack.meaningOf, hasOwnClasses });
   if (onRecord) host.machines.onRecord(onRecord);
   const stacked = host.add(layerOver(layers.endpointLayer('')), below?.stacked);
-  const caller =
-    (options?: CallOptions) =>
-    (...args: unknown[]) =>
-      ask(stacked, args, options);
+  const caller = (callOptions?: CallOptions) => {
+    warnOfIgnoredCallOptions(callOptions, stacked, isHttp);
+    return (...args: unknown[]) => ask(stacked, args, callOptions);
+  };
   const { subscribe, actors } = host.machines;
   const policy = Object.assign(caller(), { with: caller, subscribe, actors }) as unknown as Policy<F>;
   stackings.set(policy, { stack, stacked });
@@ -188,7 +201,7 @@ function addPolicy<F extends WorkFunction>(
  * @param unused options that others make irrelevant. They may hold anything.
  */
 function ownOptions<O extends StackOptions>(
-  wrapper: keyof typeof wrapperShapes,
+  wrapper: WrapperName,
   options: O,
   unused: readonly string[] = [],
 ): Omit<O, keyof StackOptions> {

@@ -11,6 +11,10 @@ const reasons: Record<string, string> = {
   cancelled: 'the caller is no longer waiting',
 };
 
+export function openForSlowness(slowMs: number): string {
+  return `${reasons['rejected']}, because too many calls were slow (slowMs is ${slowMs})`;
+}
+
 /** A policy ended the call. Errors that the function throws are not wrapped. */
 export class PolicyError extends Error {
   override readonly name = 'PolicyError';

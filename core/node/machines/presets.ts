@@ -4,11 +4,22 @@ import * as breakers from '../../machines/breaker/libraries.ts';
 import * as rules from '../../machines/breaker/rules.ts';
 import * as budgets from '../../machines/retry/budget.ts';
 import { corrected, type RetryPolicy } from '../../machines/retry/policy.ts';
-import { amount, breakerChanges, numbers, openTime, positive, sharedNames, wrapperShapes } from './option-shapes.ts';
+import { warnOfIgnoredPresetOptions } from './ignored-options.ts';
+import {
+  amount,
+  breakerChanges,
+  fraction,
+  numbers,
+  openTime,
+  positive,
+  sharedNames,
+  wrapperShapes,
+} from './option-shapes.ts';
 import { either, looseFields, optional, validSettings } from './valid-shape.ts';
 
 /** Rules for `breakerMachine` or `circuitBreaker`: by default it opens when half of the calls in 10 s fail or are slow. */
 export function breakerCorrected(options: rules.BreakerCorrectedOptions = {}): rules.BreakerRules {
+  warnOfIgnoredPresetOptions(options, Object.keys(breakerChanges));
   return correctedRules(validSettings(options, breakerChanges, 'breakerCorrected: options', sharedNames));
 }
 
@@ -36,7 +47,10 @@ function validating<Preset extends (options: never) => unknown>(
   preset: Preset,
   shape: Record<string, unknown>,
 ): Preset {
-  const read = (options: unknown) => validSettings(options, shape, "a preset's options", sharedNames);
+  const read = (options: unknown) => {
+    warnOfIgnoredPresetOptions(options, Object.keys(shape));
+    return validSettings(options, shape, "a preset's options", sharedNames);
+  };
   return ((options: unknown = {}) => preset(read(options) as never)) as unknown as Preset;
 }
 
@@ -45,11 +59,13 @@ const cockatiel = { threshold: 0, halfOpenAfterMs: openTime, ...sampling };
 export const cockatielConsecutive = validating(breakers.cockatielConsecutive, cockatiel);
 export const cockatielCount = validating(breakers.cockatielCount, {
   ...cockatiel,
+  threshold: fraction,
   size: positive,
   ...numbers('minimumNumberOfCalls'),
 });
 export const cockatielSampling = validating(breakers.cockatielSampling, {
   ...cockatiel,
+  threshold: fraction,
   durationMs: positive,
   ...numbers('minimumRps'),
 });

@@ -23,13 +23,13 @@ export class RequestCopier {
     // This includes inherited fields, since a Request can serve as the options of another.
     for (const name in options)
       copy[name] = contentOptions.includes(name)
-        ? this.#content(options[name as keyof Options])
+        ? this.content(options[name as keyof Options])
         : options[name as keyof Options];
     return copy as Options;
   }
 
   /** Limitation: an instance of the caller's own class isn't copied. */
-  #content(value: unknown): unknown {
+  content(value: unknown): unknown {
     if (typeof value !== 'object' || value === null) return value;
     if (isStream(value)) {
       this.hasStream = true;
@@ -39,7 +39,7 @@ export class RequestCopier {
     if (this.#copies.has(value)) return this.#copies.get(value);
     const copy = Array.isArray(value) ? [...(value as unknown[])] : { ...value };
     this.#copies.set(value, copy);
-    for (const [name, field] of Object.entries(copy)) Reflect.set(copy, name, this.#content(field));
+    for (const [name, field] of Object.entries(copy)) Reflect.set(copy, name, this.content(field));
     return copy;
   }
 }
@@ -50,7 +50,7 @@ export function isRequest(input: unknown): input is Request {
   return input instanceof Request || (typeof clone === 'function' && body instanceof ReadableStream);
 }
 
-function isPlain(value: unknown): value is object {
+export function isPlain(value: unknown): value is object {
   return (
     typeof value === 'object' &&
     value !== null &&

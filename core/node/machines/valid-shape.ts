@@ -81,16 +81,25 @@ export function validShape<T>(value: T, shape: unknown, what: string): T {
 function validFields(value: Fields, shapes: Fields[], what: string, others: readonly string[] = []): Fields {
   const ofKind = shapes.filter((shape) => typeof shape['kind'] !== 'string' || shape['kind'] === value['kind']);
   if (ofKind.length === 0) refuse(value['kind'], `${what}.kind`, describeAll(shapes.map((shape) => shape['kind'])));
-  // The fields of other kinds may stay, as in `{ ...backoff, kind: 'none' }`.
   for (const { name, meant } of likelyTypos(value, namesIn(ofKind), [...namesIn(shapes), ...others]))
     warnOnce(`${what}.${name} is ignored; did you mean ${meant}?`, `${name} for ${meant}`);
   const candidates = candidatesFor(value, ofKind);
+  warnOfOtherKinds(value, namesIn(candidates), namesIn(shapes), what);
   const valid: Fields = {};
   for (const name of namesIn(candidates)) {
     const field = validShape(value[name], either(...candidates.map((shape) => shape[name])), `${what}.${name}`);
     if (name in value || field !== undefined) valid[name] = field;
   }
   return valid;
+}
+
+function warnOfOtherKinds(value: Fields, used: string[], known: string[], what: string): void {
+  // `{ ...backoff, kind: 'none' }` turns the other fields off on purpose.
+  if (value['kind'] === 'none') return;
+  const chosen = used.includes('kind') ? `kind ${formatValue(value['kind'])}` : used[0];
+  for (const name of known)
+    if (value[name] !== undefined && !used.includes(name))
+      warnOnce(`${what}.${name} is ignored; it doesn't go with ${chosen}`);
 }
 
 /** Shapes with a common field are examples of one type. Any others are told apart by the name of their first field. */

@@ -1,6 +1,7 @@
 import { failure, type Failure, type Outcome, type Settled } from '../../machines/calls/layer.ts';
+import { isErrorResponse } from '../wire/http-response.ts';
 import { outside, PolicyHost, type StackedPolicy, type CallProgress, type CallStep } from './host.ts';
-import { cancelled, PolicyError, type ErrorMeaning } from './policy-error.ts';
+import { cancelled, openForSlowness, PolicyError, type ErrorMeaning } from './policy-error.ts';
 import { TimeLimits } from './time-limits.ts';
 
 /** Passed to a function as its last argument, if it declares one more parameter than it is called with. */
@@ -36,6 +37,8 @@ export interface PreparedCall {
   attempt(context: () => CallContext): unknown;
   /** Whether a result counts as a failure. If it is the last, the caller still gets it as a result. */
   isFailure?: (result: unknown) => boolean;
+  /** Can overrule `options.idempotent` after an attempt has begun, given the results and errors so far. */
+  mayRepeat?: ((answers: unknown[]) => boolean) | undefined;
   /** Gets each step that a retry, timeout or hedge takes for this call. */
   onStep?: (layer: CallStep['layer'], record: CallStep['record']) => void;
   /** Frees a result or error that the caller will never see. */
@@ -48,12 +51,17 @@ export function plainCalls(work: (...args: unknown[]) => unknown): Prepare {
   return (args, options) => ({
     options,
     attempt: (context) => (work.length > args.length ? work(...args, context()) : work(...args)),
+    isFailure: isErrorResponse,
   });
 }
 
 interface PendingCall {
   prepared: PreparedCall;
   limits: TimeLimits;
+  /** Whether an attempt has reached the function. */
+  hasStarted?: true;
+  /** The limit of the breaker that last rejected it, if slow calls had opened that breaker. */
+  slowMs?: number | undefined;
   /** The function's results and errors, by the name of the attempt. */
   answers: Map<string, { value: unknown; isThrown: boolean }>;
   resolve(value: unknown): void;
@@ -70,6 +78,7 @@ interface RunningAttempt {
 
 export interface Stack {
   host: PolicyHost;
+  meaningOf: (thrown: unknown) => ErrorMeaning;
   ask(policy: StackedPolicy, args: unknown[], options?: CallOptions): Promise<unknown>;
 }
 
@@ -78,13 +87,14 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
   const pending = new Map<string, PendingCall>();
   const busy = new Map<string, RunningAttempt>();
   let calls = 0;
-  const host = new PolicyHost({ work: start, stopWork, settled, stepped, isAwaited: () => pending.size > 0 });
+  const host = new PolicyHost({ work: start, stopWork, ...callerEnds(pending) });
 
   function start({ call, from }: { call: string; from: string }, cause: number): void {
     const caller = pending.get(rootCallOf(call));
     // The caller has cancelled, and this policy is about to learn that.
     if (!caller) return;
     const { prepared } = caller;
+    caller.hasStarted = true;
     discardAnswers(caller, (earlier) => parentOf(earlier) === parentOf(call));
     busy.set(call, { from, cause });
     const reporter = (type: CallProgress['type']) => () => {
@@ -131,21 +141,9 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
     }
   }
 
-  function stepped({ call, layer, record }: CallStep): void {
-    const caller = pending.get(rootCallOf(call));
-    caller?.limits.follow(layer, record);
-    caller?.prepared.onStep?.(layer, record);
-  }
-
-  function settled({ call, outcome }: Settled): void {
-    const caller = pending.get(call);
-    if (!caller) return;
-    pending.delete(call);
-    answerCaller(caller, outcome);
-  }
-
   return {
     host,
+    meaningOf,
     async ask(policy, args, given = {}) {
       const prepared = prepare(args, given);
       const { signal, ...options } = prepared.options;
@@ -173,6 +171,36 @@ export function stackOver(prepare: Prepare, meaningOf: (thrown: unknown) => Erro
   };
 }
 
+/** The top of the stack, where the callers wait. */
+function callerEnds(pending: Map<string, PendingCall>) {
+  return {
+    isAwaited: (): boolean => pending.size > 0,
+    stepped({ call, layer, record }: CallStep): void {
+      const caller = pending.get(rootCallOf(call));
+      caller?.limits.follow(layer, record);
+      caller?.prepared.onStep?.(layer, record);
+    },
+    settled({ call, outcome }: Settled): void {
+      const caller = pending.get(call);
+      if (!caller) return;
+      pending.delete(call);
+      answerCaller(caller, outcome);
+    },
+    rejected(call: string, slowMs: number | undefined): void {
+      const caller = pending.get(rootCallOf(call));
+      if (caller) caller.slowMs = slowMs;
+    },
+    refusalOf(repeat: string): CausedFailure | undefined {
+      const caller = pending.get(rootCallOf(repeat));
+      if (!caller?.hasStarted) return undefined;
+      const { answers, prepared } = caller;
+      if (prepared.mayRepeat?.(Array.from(answers.values(), ({ value }) => value)) ?? true) return undefined;
+      // As after a spent budget, a retry gives up with its last failure, and a hedge waits for the copy that it has sent.
+      return { ...failure('overBudget', true), cause: [...answers.keys()].at(-1) ?? repeat };
+    },
+  };
+}
+
 function answerCaller(caller: PendingCall, outcome: Outcome): void {
   const answered = causeOf(outcome);
   discardAnswers(caller, (attempt) => attempt !== answered);
@@ -182,7 +210,8 @@ function answerCaller(caller: PendingCall, outcome: Outcome): void {
   else caller.resolve(answer.value);
 }
 
-function policyErrorOf(outcome: Failure, { limits }: PendingCall): PolicyError {
+function policyErrorOf(outcome: Failure, { limits, slowMs }: PendingCall): PolicyError {
+  if (outcome.error === 'rejected' && slowMs !== undefined) return new PolicyError(outcome, openForSlowness(slowMs));
   return new PolicyError(outcome, outcome.error === 'timeout' ? limits.reason : undefined);
 }
 

@@ -19,6 +19,11 @@ export function statusOf(answer: unknown): number | undefined {
   return statusIn(responseOf(answer));
 }
 
+/** Whether it is `Response.error()`, which stands for a network error. An opaque response has status 0 too, but is none. */
+export function isErrorResponse(answer: unknown): boolean {
+  return Object.prototype.toString.call(answer) === '[object Response]' && (answer as Response).type === 'error';
+}
+
 function statusIn({ status, statusCode }: AnyResponse): number | undefined {
   return [status, statusCode]
     .map((code) => (typeof code === 'string' ? Number(code) : code))
