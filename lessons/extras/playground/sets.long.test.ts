@@ -71,7 +71,7 @@ test.each([
   expect(namedBy(text)).toEqual([id, variant]);
 });
 
-test('every machine of docs/machines.md stands on stage somewhere, in a lesson or a set', () => {
+test('every published or corrected machine stands on stage somewhere, in a lesson or a set', () => {
   const stacks = sets.find(({ id }) => id === 'playground/stacks')!;
   const all = ['hedge', 'bulkhead', 'adaptive', 'limiter', 'budget', 'gate'].map((id) => [id, '1'] as const);
   const scenarios = [
