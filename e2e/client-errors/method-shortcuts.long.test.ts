@@ -30,7 +30,7 @@ const likeOptions = [
   { headers: 'x' },
 ];
 
-test.for([
+test.for<[string, unknown[], number, (...args: never[]) => Promise<unknown>]>([
   ...[...bodies, ...likeOptions].map((body) => ['axios.post', [body], 1, axios.post]),
   ['axios.post', [], 1, axios.post],
   ['axios.post', [{ timeout: 5 }, asForm], 1, axios.post],
@@ -90,7 +90,7 @@ test('the caller can allow the repeats', async () => {
 test.for([
   [axios.post, [order]],
   [axios.get, []],
-  [(url, { token: _, ...init }) => fetch(url, init), [{ token: 'own option' }]],
+  [(url: string, { token: _, ...init }) => fetch(url, init), [{ token: 'own option' }]],
 ])('a cancelled call closes its connection (%#)', async ([send, args]) => {
   const stop = new AbortController();
   let closed: Promise<unknown> | undefined;

@@ -108,7 +108,8 @@ test.for([
   [{ kind: 'paced', intervalMs: Infinity, toleranceMs: Infinity }, [42, 42, 42]],
 ] as const)('no call waits for a quota that never refills: %o', async ([quota, outcomes]) => {
   const call = all.retry(all.rateLimit(answer, { quota }), { deadlineMs: Infinity, tryTimeoutMs: Infinity });
-  expect(await Promise.all(outcomes.map(() => call().catch(({ error }: all.PolicyError) => error)))).toEqual(outcomes);
+  const outcome = () => call().catch((thrown: unknown) => (thrown as all.PolicyError).error);
+  expect(await Promise.all(outcomes.map(outcome))).toEqual(outcomes);
 });
 
 test('a typo that passes through a preset and two wrappers gets one warning', () => {

@@ -79,12 +79,12 @@ describe('a circuit breaker', () => {
         .then(reply);
     const guarded = withBreaker(slow, { minimumCalls: 1, permits: 1, openForMs: 5000 });
     const logic = withRetry(guarded, { totalCalls: 1 });
-    const call = () => toPromise(createActor(logic, { clock }).start()).catch(({ message }: Error) => message);
+    const call = () => toPromise(createActor(logic, { clock }).start()).catch(String);
     const afterRest = async () => {
       clock.increment(5000);
       return [await call(), await call()];
     };
-    const open = 'rejected: the circuit breaker is open';
+    const open = 'PolicyError: rejected: the circuit breaker is open';
     for (const command of ['trip', 'isolate'] as const) {
       expect(await afterRest()).toEqual(['ok', `${open}, because too many calls were slow (slowMs is 1000)`]);
       guarded.breaker[command]();
@@ -92,7 +92,7 @@ describe('a circuit breaker', () => {
     }
     guarded.breaker.reset();
     reply = failing;
-    expect(await afterRest()).toEqual(['down', open]);
+    expect(await afterRest()).toEqual(['Error: down', open]);
   });
 
   test('stays open for up to a minute', () => {
