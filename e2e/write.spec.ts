@@ -9,6 +9,8 @@ import { violations } from './violations.ts';
 
 const field = (page: Page) => page.getByRole('textbox', { name: 'Your text' });
 const verdict = (page: Page) => page.locator('.saying').getByRole('heading');
+/** While the reader types, the previous verdict stays on screen, faded. It may have the same words as the next one. */
+const currentVerdict = (page: Page) => page.locator('.saying:not(.old)').getByRole('heading');
 const figure = (page: Page) => page.locator('figure');
 const late = 'ana and bo take /lock, work 4.5 s, write the report\n2 s: pause ana for 20 s\nexpect a late write';
 
@@ -71,7 +73,7 @@ test('a mistake is corrected with one press, undone, and kept in the link', { ta
   await open(page, late);
   await expect(verdict(page)).toContainText('True.');
   await write(page, '\n12 s: freeze bo for 2 s');
-  await expect(verdict(page)).toHaveText('Did you mean this?');
+  await expect(currentVerdict(page)).toHaveText('Did you mean this?');
   await expect(figure(page)).toContainText('The run before this change');
   const correction = page.getByRole('button', { name: /^pause instead of “freeze”/ });
   expect(await violations(page)).toEqual([]);
