@@ -15,6 +15,8 @@ export interface SearchEntry {
   /** What it covers, collected from its headings, its code or the glossary. */
   subjects?: string;
   text: string;
+  /** A query about an HTTP client always finds an entry marked `http`, and ranks `coordination` low. */
+  area?: 'http' | 'coordination' | undefined;
   /** Products that it has the answer for. A query that names one always finds it. */
   names?: readonly string[];
 }

@@ -40,7 +40,7 @@ function storyEntry(root: string, { story, chapter }: PathStep): SearchEntry {
   const { id, title, question } = story;
   const file = `${root}/lessons/${id}/keywords.txt`;
   const keywords = `${title}\n${existsSync(file) ? readFileSync(file, 'utf8') : ''}`;
-  const entry = { title, question, href: `./${id}.html`, thumbnail: id, keywords };
+  const entry = { title, question, href: `./${id}.html`, thumbnail: id, keywords, area: areaOf(id, chapter.id) };
   if (isLesson(story)) {
     const subjects = `${story.topic}, ${synonymsFor(id)}`;
     return { ...entry, kind: 'lesson', place: chapter.name, subjects, text: lessonText(root, story) };
@@ -49,6 +49,16 @@ function storyEntry(root: string, { story, chapter }: PathStep): SearchEntry {
   const headings = text.match(/(?<=^## ).*/gm) ?? [];
   const subjects = ['primer, introduction, basics, tutorial, explained', ...headings].join('\n');
   return { ...entry, kind: 'primer', place: 'Primer', subjects, text };
+}
+
+const chaptersAboutCalls = new Set(['retries', 'breakers']);
+/** Stories of other chapters whose symptoms an HTTP client sees too. */
+const generalStories = new Set(['stale-read', 'partial-failure', 'clocks']);
+
+function areaOf(story: string, chapter: string): SearchEntry['area'] {
+  // Its retries are a ZooKeeper client's.
+  if (story === 'kazoo-retry') return 'coordination';
+  return chaptersAboutCalls.has(chapter) || generalStories.has(story) ? undefined : 'coordination';
 }
 
 /** @returns the synonyms of the glossary's terms whose example is a run of this lesson or playground set. */

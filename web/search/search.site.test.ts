@@ -53,6 +53,11 @@ test.each([
   ['mock zookeeper', 'manual-testing'],
   ['lock never released', 'orphan-lock'],
   ['Concurrency limits', 'timing-not-load'],
+  ['lock holder hangs in an http call', 'dead-holder'],
+  ['command_retry connection_retry', 'kazoo-retry'],
+  ['api returns the old value after a PUT', 'stale-read'],
+  ['kazoo ECONNRESET', 'kazoo-retry'],
+  ['stripe charged but inventory rollback failed', 'partial-failure'],
   ['czxid', 'explore.html#/glossary/czxid'],
 ])('“%s” leads to %s', (query, first) => {
   expect(found(query)[0]).toBe(first);
@@ -69,6 +74,20 @@ test.each([
   ['exit code', 'manual-command-line'],
 ])('“%s” also leads to %s', (query, page) => {
   expect(found(query)).toContain(page);
+});
+
+test.each([
+  ['stripe retries ECONNRESET maxNetworkRetries', 'did-it-happen'],
+  ['request hangs forever body stalls after headers', 'how-breakers-work'],
+  ['http client waits forever', 'how-breakers-work'],
+  ['socket hang up', 'how-breakers-work'],
+  ['respect Retry-After header', 'how-retries-work'],
+  ['no retry when a request times out', 'did-it-happen'],
+  ['POST sent twice', 'idempotency'],
+])('“%s” leads to %s and the guide for HTTP clients, and not to ZooKeeper', (query, lesson) => {
+  expect(found(query)).toEqual(expect.arrayContaining([lesson, 'manual-testing-calls']));
+  for (const other of ['kazoo-retry', 'dead-holder', 'session', 'runs-twice'])
+    expect(found(query).slice(0, 3)).not.toContain(other);
 });
 
 test('every lesson and primer is the first result for its name', () => {

@@ -1,6 +1,7 @@
 import MiniSearch, { type SearchResult } from 'minisearch';
 import { stemmer } from 'stemmer';
 import type { SearchEntry } from '../build/search-entry.ts';
+import { isAboutHttp } from './http-query.ts';
 
 /** A story answers a problem better than a definition does. */
 const weights: Readonly<Record<SearchEntry['kind'], number>> = {
@@ -11,6 +12,8 @@ const weights: Readonly<Record<SearchEntry['kind'], number>> = {
   term: 0.3,
   set: 0.3,
 };
+/** For a story about coordination, if the query is about an HTTP client and has a word that the story's labels lack. */
+const wrongAreaWeight = 0.1;
 /** For an entry that has the query's words in a row, and not just here and there. */
 const phraseBoost = 2;
 const most = 5;
@@ -56,10 +59,14 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
     const isOneName = /^\w+(\(\))?$/.test(query) && known.has(words[0] ?? '');
     const terms = isOneName ? words.slice(0, 1) : [...new Set(words)];
     const hasPhrase = (id: string): boolean => terms.length > 1 && phrases.get(id)!.includes(` ${words.join(' ')} `);
+    const isHttp = isAboutHttp(wordsIn(query.slice(0, longest)));
+    const hasAllTerms = (id: string): boolean => terms.every((term) => phrases.get(id)!.includes(` ${term} `));
+    const weightOf = ({ kind, area, href }: SearchEntry): number =>
+      weights[kind] * (isHttp && area === 'coordination' && !hasAllTerms(href) ? wrongAreaWeight : 1);
     const results = index.search(query, {
       tokenize: () => terms,
       boost: { title: 1.5, keywords: 2, subjects: 1, text: 0.4 },
-      boostDocument: (id: string) => weights[entryOf({ id }).kind] * (hasPhrase(id) ? phraseBoost : 1),
+      boostDocument: (id: string) => weightOf(entryOf({ id })) * (hasPhrase(id) ? phraseBoost : 1),
       // An HTTP status says more than the words around it.
       boostTerm: (term) => (/^(4[01]\d|429|50[2-4])$/.test(term) ? 3 : 1),
       fuzzy: (term) => !known.has(term) && /^\p{L}{4,}$/u.test(term) && (term.length < 7 ? 1 : 2),
@@ -71,9 +78,15 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
     const best = ranked.slice(0, most).map(entryOf);
     const isNamed = (name: string): boolean => termsIn(name).every((term) => terms.includes(term));
     const named = entries.filter(({ names }) => names?.some(isNamed));
-    const missing = named.filter((entry) => !best.includes(entry));
-    return { entries: [...best.slice(0, most - missing.length), ...missing], fits: fits || named.length > 0 };
+    const guides = entries.filter(({ area }) => isHttp && area === 'http');
+    return { entries: including(best, [...named, ...guides]), fits: fits || named.length > 0 };
   };
+}
+
+/** @returns the best entries in their order, of which the last give way to required ones. */
+function including(best: readonly SearchEntry[], required: readonly SearchEntry[]): SearchEntry[] {
+  const dropped = best.filter((entry) => !required.includes(entry)).slice(most - required.length);
+  return [...new Set([...best, ...required])].filter((entry) => !dropped.includes(entry));
 }
 
 const titleOf = ({ title, question = '' }: SearchEntry): string => `${title}\n${question}`;
@@ -105,15 +118,20 @@ function coverage(entries: readonly SearchEntry[]): (terms: string[], result: Se
   };
 }
 
-/** @returns the stems of a text's words. A name such as `NodeExistsException` counts both whole and by its parts. */
-function termsIn(text: string): string[] {
+/** @returns a text's words, in lower case. A name such as `NodeExistsException` counts both whole and by its parts. */
+function wordsIn(text: string): string[] {
   const words = text.replace(/['’]/g, '').match(/[\p{L}\d]+/gu) ?? [];
   return words
     .flatMap((word) => {
       const parts = word.split(/(?<=\p{Ll})(?=\p{Lu})/u);
       return parts.length > 1 && word !== 'ZooKeeper' ? [word, ...parts] : [word];
     })
-    .map((word) => word.toLowerCase())
+    .map((word) => word.toLowerCase());
+}
+
+/** @returns the stems of the words that say something. */
+function termsIn(text: string): string[] {
+  return wordsIn(text)
     .filter((word) => word.length > 1 && !stopWords.has(word) && !/^\d\d$/.test(word))
     .map(stemmer);
 }

@@ -7,7 +7,8 @@ const keywords: Readonly<Record<string, string>> = {
   'manual-embedding':
     'embed, docs, documentation, blog, slides, wiki, iframe, web component, VitePress, Docusaurus, MkDocs, Markdown, Mermaid, SVG',
   'manual-testing': 'test my lock code, integration test, fake ZooKeeper, mock ZooKeeper, fault injection, chaos, CI',
-  'manual-testing-calls': 'test my retry code, unit test, mock server, fake timers, fault injection, axios, fetch',
+  'manual-testing-calls': `test my retry code, unit test, mock server, fake timers, fault injection, axios, fetch, undici, HTTP client, SDK,
+    request hangs, response body stalls, stream cut, socket hang up, connection reset or refused, Retry-After header`,
 };
 
 /** A function or an option: `tryCalls`. */
@@ -25,6 +26,7 @@ export function guideEntries(root: string): SearchEntry[] {
       place: 'Manual',
       href: page.href,
       keywords: keywords[page.name] ?? '',
+      area: page.name === 'manual-testing-calls' ? 'http' : undefined,
       subjects: [...page.headings, ...names].join('\n'),
       text: [page.lead, ...repeatedWords(page.markdown)].join(' '),
     };
