@@ -34,6 +34,18 @@ test('it creates a znode whose name says whose it is, and of which session', () 
   ]);
 });
 
+test.each([
+  ['2147483646', 'held', { type: 'held' }],
+  ['2147483647', 'cleaning', { type: 'failed', why: 'exhausted' }],
+  ['-2147483648', 'cleaning', { type: 'failed', why: 'exhausted' }],
+  ['-2147483640', 'cleaning', { type: 'failed', why: 'exhausted' }],
+])('with the sequence number %s, it is %s', (sequence, state, effect) => {
+  const name = `_c_1a-ana-lock-${sequence}`;
+  const lock = joining().hear(replied('enter', { op: 'create2', path: `/gate/${name}`, stat }));
+  lock.hear(replied('list', { op: 'getChildren', children: [name] }));
+  expect([lock.state(), lock.effects()[0]]).toMatchObject([expect.stringContaining(state), effect]);
+});
+
 test('it waits for a session before it asks for anything', () => {
   const lock = ana().hear({ type: 'acquire' });
   expect([lock.state(), lock.effects()]).toEqual(['joining.needingSession', []]);

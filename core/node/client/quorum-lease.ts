@@ -20,7 +20,7 @@ import { noSession } from '../../zk/messages.ts';
 import type { ClientMessage, ConnectResponse, Op, Reply, RequestMessage } from '../../zk/messages.ts';
 import { isProbe } from '../../zk/probe.ts';
 import type { Clock } from '../wire/clock.ts';
-import { elapsedMs, type Instant } from './lease.ts';
+import { elapsedMs, type ClockReading } from './lease.ts';
 
 /** Shares of the session timeout. */
 const shares = {
@@ -42,16 +42,16 @@ const writeOps: ReadonlySet<Op> = new Set(['create', 'create2', 'createTTL', 'de
 
 /** What was sent on one connection. A commit says nothing about messages on another. */
 interface Connection {
-  handshake: Instant;
+  handshake: ClockReading;
   isResumed: boolean;
   sent: number;
   answered: number;
   /** The latest message that the server has had time to report. It reports a handshake at once. */
-  reported: Instant;
+  reported: ClockReading;
   /** The messages since then. `place` counts from 1. */
-  unreported: (Instant & { place: number })[];
+  unreported: (ClockReading & { place: number })[];
   /** Unanswered writes by xid, each with the message that its commit will prove. */
-  writes: Map<number, { sentMs: number; proves: Instant }>;
+  writes: Map<number, { sentMs: number; proves: ClockReading }>;
   probe?: { xid: number; sentMs: number };
 }
 
@@ -61,19 +61,19 @@ export class QuorumLease {
   #connection: Connection;
   #timeoutMs = 0;
   /** When we sent the latest message that is known to have renewed the session. */
-  #proven: Instant | undefined;
+  #proven: ClockReading | undefined;
   /** When we sent the latest write that was committed. */
   #committedMs = 0;
 
   constructor(now: Clock, timeOfDay: Clock = Date.now) {
     this.#now = now;
     this.#timeOfDay = timeOfDay;
-    this.#connection = newConnection(this.#instant(), false);
+    this.#connection = newConnection(this.#readClocks(), false);
   }
 
   sent(message: ClientMessage): void {
     if (message.type === 'request') this.#sentRequest(message);
-    else this.#connection = newConnection(this.#instant(), message.sessionId !== noSession);
+    else this.#connection = newConnection(this.#readClocks(), message.sessionId !== noSession);
   }
 
   /** Opening a session is a commit. Resuming one isn't: a replaced leader allows that too. */
@@ -108,10 +108,7 @@ export class QuorumLease {
 
   /** Whether a probe can extend the lease before it ends. After a long silence, that takes two messages some time apart. */
   canBeExtended(): boolean {
-    const { reported, unreported } = this.#connection;
-    const ageMs = unreported[0] ? this.#now() - unreported[0].steadyMs : 0;
-    const waitMs = reported === this.#proven ? Math.max(0, this.#ms('report') - ageMs) : 0;
-    return this.leftMs() > waitMs + this.#ms('slack');
+    return this.leftMs() > this.#nextReportInMs() + this.#ms('slack');
   }
 
   /** Zero or less if a probe is due, and infinite while one is unanswered. */
@@ -123,7 +120,15 @@ export class QuorumLease {
       this.#committedMs + this.#ms('probeInterval') - nowMs,
       this.leftMs() - this.#ms('reserve'),
     );
-    return probe ? Math.max(dueInMs, probe.sentMs + this.#ms('probePause') - nowMs) : dueInMs;
+    if (!probe) return dueInMs;
+    return Math.max(dueInMs, this.#nextReportInMs(), probe.sentMs + this.#ms('probePause') - nowMs);
+  }
+
+  /** Until a commit would prove more than the last one. */
+  #nextReportInMs(): number {
+    const { reported, unreported } = this.#connection;
+    if (reported !== this.#proven || !unreported[0]) return 0;
+    return Math.max(0, unreported[0].steadyMs + this.#ms('report') - this.#now());
   }
 
   #sentRequest({ xid, request }: RequestMessage): void {
@@ -134,7 +139,7 @@ export class QuorumLease {
     while (unreported[0] && unreported[0].place <= answered && sentMs - unreported[0].steadyMs >= this.#ms('report'))
       connection.reported = unreported.shift()!;
     if (sentMs - (unreported.at(-1) ?? connection.reported).steadyMs >= this.#ms('resolution'))
-      unreported.push({ place, ...this.#instant() });
+      unreported.push({ place, ...this.#readClocks() });
     if (isProbe(request)) connection.probe = { xid, sentMs };
     else if (!writeOps.has(request.op)) return;
     connection.writes.set(xid, { sentMs, proves: connection.reported });
@@ -144,12 +149,12 @@ export class QuorumLease {
     return shares[share] * this.#timeoutMs;
   }
 
-  #instant(): Instant {
+  #readClocks(): ClockReading {
     return { steadyMs: this.#now(), dayMs: this.#timeOfDay() };
   }
 }
 
-function newConnection(handshake: Instant, isResumed: boolean): Connection {
+function newConnection(handshake: ClockReading, isResumed: boolean): Connection {
   return { handshake, isResumed, sent: 0, answered: 0, reported: handshake, unreported: [], writes: new Map() };
 }
 

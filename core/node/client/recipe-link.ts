@@ -38,6 +38,8 @@ interface Failing {
 const sessionErrors: readonly ErrorName[] = [
   'ConnectionLoss',
   'SessionExpired',
+  // For a request so large that it keeps breaking connections.
+  'MarshallingError',
   'AuthFailed',
   'SessionClosedRequireSaslAuth',
 ];
@@ -85,9 +87,10 @@ export class RecipeLink {
     const rule = this.#recipe.rules.requests[purposeOf(reply.id)]!;
     if (rule.creates && (reply.error === null || !errors[reply.error].definite)) this.#mayOwnZnode = true;
     const error = this.#unhandledError(reply, rule);
-    if (error !== undefined) return this.#failed(reply.id, rule, error);
-    if (rule.grants && reply.error === null && !this.#canGrant()) return this.#retry(reply.id, rule, leaseRecheckMs);
-    this.#pass(reply);
+    if (error !== undefined && rule.prepares) this.#preparationError = error;
+    else if (error !== undefined) this.#failed(reply.id, rule, error);
+    else if (rule.grants && reply.error === null && !this.#canGrant()) this.#retry(reply.id, rule, leaseRecheckMs);
+    else this.#pass(reply);
   }
 
   #canGrant(): boolean {
@@ -98,10 +101,8 @@ export class RecipeLink {
     const earlier = this.#preparationError;
     if (rule.dependsOnPreparation) this.#preparationError = undefined;
     if (error !== null && sessionErrors.includes(error) && !this.#recipe.isConnected()) return undefined;
-    const own = error === null || rule.expects.includes(error) ? undefined : error;
-    if (!rule.prepares) return (rule.dependsOnPreparation?.(error) ? earlier : undefined) ?? own;
-    this.#preparationError = own ?? earlier;
-    return undefined;
+    if (earlier !== undefined && rule.dependsOnPreparation?.(error)) return earlier;
+    return error === null || rule.expects.includes(error) ? undefined : error;
   }
 
   #failed(id: string, rule: RequestRule, error: ErrorName): void {
@@ -147,7 +148,7 @@ export class RecipeLink {
   #pass(reply: Replied): void {
     clearTimeout(this.#failing?.get(reply.id)?.retry);
     this.#failing?.delete(reply.id);
-    this.#recipe.deliver(reply as unknown as Typed);
+    this.#recipe.deliver(reply);
   }
 
   #failingOf(id: string): Failing {

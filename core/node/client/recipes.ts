@@ -134,7 +134,9 @@ async function callRecipe<T>(
     return await run(recipeSession);
   } catch (error) {
     if (!isOurs(error)) return rejectNextTurn(error);
-    if (failure!.name !== 'NoNode') return rejectNextTurn(failure!.name === 'MarshallingError' ? failure : error);
+    // The request's own error gives the sizes, but must not hide that an earlier request may have happened.
+    const isBetter = failure!.name === 'MarshallingError' && (!failure!.definite || (error as ZooKeeperError).definite);
+    if (failure!.name !== 'NoNode') return rejectNextTurn(isBetter ? failure : error);
   }
   await createChroot(acl);
   return run(recipeSession);

@@ -1,6 +1,7 @@
 /** Requests that are larger than a server takes: it answers them by hanging up. */
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { anyZooKeeper, startableZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
+import { relay } from '../../../e2e/servers/relay.ts';
 import { startZooKeeper, type RunningZooKeeper } from '../../../e2e/servers/start-zookeeper.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { connect, type ClientOptions, type ZooKeeper } from '../client.ts';
@@ -72,6 +73,19 @@ describe('on a server with a limit of its own', needs(startableZooKeeper), () =>
     [small, big] = await Promise.all([withLimit(100_000), withLimit(4_000_000)]);
   });
   afterAll(() => Promise.all(started.map((keeper) => keeper.stop())));
+
+  test('watches are renewed in requests that it takes', async () => {
+    const between = await relay(small);
+    onTestFinished(between.close);
+    const zk = await client(between.hostPort, { maxRequestBytes: 100_000 });
+    const paths = Array.from({ length: 1200 }, (_, index) => `/${'n'.repeat(100)}-${index}`);
+    const created: string[] = [];
+    await Promise.all(paths.map((path) => zk.exists(path, () => created.push(path))));
+    between.cut();
+    await (await client(small)).create(paths.at(-1)!);
+    await expect.poll(() => created).toEqual([paths.at(-1)]);
+    expect(between.connections).toHaveLength(2);
+  });
 
   test('larger requests are sent when the limit is raised', async () => {
     const zk = await client(big, { maxRequestBytes: 4_000_000 });

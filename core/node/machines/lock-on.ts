@@ -1,11 +1,4 @@
-import {
-  createActor,
-  type Actor,
-  type ActorRefFrom,
-  type AnyActorRef,
-  type AnyActorScope,
-  type AnyMachineSnapshot,
-} from 'xstate';
+import { createActor, type ActorRefFrom, type AnyActorRef, type AnyActorScope, type AnyMachineSnapshot } from 'xstate';
 import { lockMachine, type LockInput } from '../../machines/lock/lock.ts';
 import type { Acl } from '../../zk/messages.ts';
 import { validatePath } from '../../zk/paths.ts';
@@ -36,7 +29,7 @@ let lockCount = 0;
  */
 export function lockOn(session: SessionActor | string): SessionLock {
   return wiredLock(readInput, ({ self, system }) => {
-    const { path, acl } = (self as Actor<SessionLock>).options.input as LockOnInput;
+    const { path, acl } = (self as unknown as { options: { input: LockOnInput } }).options.input;
     return lockWiring(findSession(session, system, 'lockOn'), { path, acl: optionalAcl(acl) });
   });
 }

@@ -140,6 +140,6 @@ function acquireError(
 function causeOf(why: WhyFailed, by: Intruder | undefined): string {
   if (by) return `, where ${by.who} is in use`;
   if (why === 'exhausted') return `: ${whyExhausted}`;
-  if (why === 'NoNode') return ': the chroot of this session does not exist';
+  if (why === 'NoNode') return ': its chroot or a parent does not exist';
   return why in errors ? `: ${reasonFor(why as ErrorName)}` : '';
 }

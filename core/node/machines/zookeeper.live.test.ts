@@ -251,7 +251,7 @@ describe('withLock on ZooKeeper', needs(anyZooKeeper), () => {
   test('a refusal reaches onError with its reason', async () => {
     const { result } = invoke(withLock(sessionOn(`${server}/${randomUUID()}`), '/l', () => {}));
     expect(await result).toMatchObject({
-      error: { message: 'NoNode: did not get the lock on /l: the chroot of this session does not exist' },
+      error: { message: 'NoNode: did not get the lock on /l: its chroot or a parent does not exist' },
     });
   });
 });
