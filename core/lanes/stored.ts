@@ -1,6 +1,6 @@
 import { termsIn } from '../facts/holdings.ts';
 import { sentMs } from '../facts/steps.ts';
-import { writesOf, type ResourceWrite, checksTokens } from '../facts/writes.ts';
+import { isLate, writesOf, type ResourceWrite, checksTokens } from '../facts/writes.ts';
 import { fencingNumbersOf } from '../facts/fencing-numbers.ts';
 import type { Arrow, Span } from '../frame/figure/figure.ts';
 import { arrowsOf } from './messages.ts';
@@ -106,10 +106,11 @@ export function obeys(
       obeyed = who;
       const whose = `${run.nameOf(who)}’s`;
       const [value, short] = typeof what === 'string' ? [what, whose] : [what[who], what[who]];
+      const byOldLeader = isLate(write) ? `overwritten by ${run.nameOf(who)}` : 'written by the old leader';
       followed.push({
         atMs,
         ...ground(tone, `${whose} ${value}`, short),
-        means: tone === 'harm' ? `overwritten by ${run.nameOf(who)}` : 'written by the real leader',
+        means: tone === 'harm' ? byOldLeader : 'written by the real leader',
       });
     }
     return { id, name, spans: [...inTurn(followed), ...refusalsOf(arrows)], arrows };

@@ -1,8 +1,10 @@
 /** Simulates a script until everything that it names has happened, injecting each fault when it is due. */
 import { wordsOf } from '../cast/words.ts';
 import { faultIntervals } from '../facts/faults.ts';
+import { grantsOf } from '../facts/holdings.ts';
 import { callOutcomes } from '../facts/overload.ts';
 import { stepsOf } from '../facts/steps.ts';
+import { isLate, writesOf } from '../facts/writes.ts';
 import { type RunView, viewOf } from '../frame/figure/run.ts';
 import { canInject, roundToMicros, serverNames, type TimedMessageFault } from '../scenario/faults.ts';
 import { type Scenario, assembleScenario, startCues } from '../scenario/scenario.ts';
@@ -66,6 +68,10 @@ export function playScript(
       wantedMs = 2 * plan.endMs;
       continue;
     }
+    if (wantedMs === 0 && isLateWriteDue(run, setup)) {
+      wantedMs = plan.endMs + setup.restMs!;
+      continue;
+    }
     const coversMs = Math.min(plan.calls?.untilMs ?? Infinity, isQuiet(run) ? Infinity : run.endMs);
     return {
       setup: plan.setup,
@@ -114,6 +120,17 @@ function planOf(setup: Setup, injected: readonly TimedFault[], leastMs: number):
 
 const faultsAt = (injected: readonly TimedFault[]) =>
   injected.map(({ scheduled: { fault }, fromMs }) => ({ fault, fromMs }));
+
+/** Leaders that write rarely may need another round: a replaced one has just written, but ahead of its successor. */
+function isLateWriteDue({ trace, endMs }: RunView, { holds, restMs }: Setup): boolean {
+  if (holds !== 'election' || restMs === undefined) return false;
+  const writes = writesOf(trace);
+  if (writes.some((write) => isLate(write) || !write.isAccepted)) return false;
+  return writes.some(
+    ({ atMs, turn }) =>
+      atMs > endMs - restMs && grantsOf(trace).some((grant) => grant.turn > turn && grant.step.atMs < atMs),
+  );
+}
 
 function isQuiet({ trace }: RunView): boolean {
   const last = trace.records.at(-1);

@@ -8,7 +8,7 @@ import type { Holding } from '../../facts/holdings.ts';
 import { callOutcomes, throttlesOf } from '../../facts/overload.ts';
 import { intersect } from '../../facts/intervals.ts';
 import { type Interval, stepsOf, type Step } from '../../facts/steps.ts';
-import type { ResourceWrite } from '../../facts/writes.ts';
+import { isLate, type ResourceWrite } from '../../facts/writes.ts';
 import type { RunView } from '../../frame/figure/run.ts';
 import { isIn } from '../../frame/figure/spans.ts';
 import { type Setup } from '../build/setup.ts';
@@ -85,27 +85,34 @@ export function occurrences({ id }: Pick<Counter, 'id'>, run: RunView, setup: Se
   }
 }
 
-/** In an election, a write by a leader that has been replaced counts too, even if its successor hasn't written yet. */
 function lateWrites(accepted: readonly ResourceWrite[], run: RunView, setup: Setup): Occurrence[] {
-  const terms = setup.holds === 'election' ? holdersOf(run, setup) : undefined;
-  return accepted.flatMap(({ atMs, who, lateAfter, step }) => {
-    const isReplaced = terms !== undefined && terms.findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who;
-    if (lateAfter === undefined && !isReplaced) return [];
-    const other = lateAfter ?? accepted.findLast((write) => write.atMs < atMs && write.who !== who)?.who ?? 'somebody';
-    const [name, victim, store] = [run.nameOf(who), run.nameOf(other), resourceName(setup)];
+  const store = resourceName(setup);
+  return accepted.filter(isLate).map(({ atMs, who, lateAfter, step }) => {
+    const name = run.nameOf(who);
+    const victim = run.nameOf(lateAfter);
     const says = isNamedStore(setup)
       ? `${name} overwrites ${victim}’s data in ${store}`
       : describeLateWrite(name, victim, store);
-    return [{ atMs, step, culprit: who, says }];
+    return { atMs, step, culprit: who, says };
   });
 }
 
 /** A write without the lock isn't late if no other holder has written yet, but that is luck. */
 export function nearMiss({ id }: Counter, run: RunView, setup: Setup): Occurrence | undefined {
-  if (id !== 'lateWrite' || setup.holds !== 'lock' || writesIn(run, setup).some(({ isAccepted }) => !isAccepted))
-    return undefined;
-  const [stray] = occurrences({ id: 'strayWrite' }, run, setup);
+  if (id !== 'lateWrite') return undefined;
+  const isUnfenced = setup.holds === 'lock' && writesIn(run, setup).every(({ isAccepted }) => isAccepted);
+  const [stray] = isUnfenced ? occurrences({ id: 'strayWrite' }, run, setup) : writesOfReplacedLeaders(run, setup);
   return stray && { ...stray, says: `${stray.says}, at ${run.instant(stray.atMs)}, but overwrites nothing newer.` };
+}
+
+function writesOfReplacedLeaders(run: RunView, setup: Setup): Occurrence[] {
+  if (setup.holds !== 'election') return [];
+  const terms = holdersOf(run, setup);
+  return writesIn(run, setup)
+    .filter(
+      ({ atMs, who, isAccepted }) => isAccepted && terms.findLast(({ fromMs }) => fromMs <= atMs)?.participant !== who,
+    )
+    .map(({ atMs, who }) => ({ atMs, says: `${run.nameOf(who)} ${describeWriting(setup)} after losing the lead` }));
 }
 
 /** Why a counter is 0, or what happened instead: `: Ana is refused at 22 s`. */
