@@ -1,6 +1,7 @@
 /** The faults that hit a participant, as spans for its lane and as events for the event list. */
-import { affectedBy, faultIntervals, faultRecordsOf, isEmptyFault } from '../../facts/faults.ts';
+import { affectedBy, faultIntervals, faultOf, faultRecordsOf, isEmptyFault } from '../../facts/faults.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import type { RecordOf } from '../../trace/record.ts';
 import type { LaneFault, Lane } from './figure.ts';
 import type { RunView } from './run.ts';
 
@@ -23,6 +24,17 @@ export function laneFaultsOf(run: RunView, who: string): LaneFault[] {
     .sort((a, b) => a.fromMs - b.fromMs);
 }
 
+/** A connection that is cut without a duration can be opened again at once. */
+function isBreak(record: RecordOf<'fault'>): boolean {
+  return record.fault.type === 'disconnect' && faultOf(record).toMs === undefined;
+}
+
+export function breakNotes({ trace }: RunView, who: string): Note[] {
+  return faultRecordsOf(trace)
+    .filter((record) => isBreak(record) && affectedBy(record).includes(who))
+    .map(({ atMs }) => ({ atMs, text: 'connection breaks', short: 'cut' }));
+}
+
 const back = 'back';
 
 /** @returns when the network cuts a participant off, and when it's back. A partition lists the isolated side first. */
@@ -30,7 +42,7 @@ export function partitionNotes({ trace, nameOf }: RunView, who: string): Note[] 
   const notes = new Map<string, Note>();
   const unreachable = new Set<string>();
   for (const record of faultRecordsOf(trace)) {
-    if (!['partition', 'disconnect'].includes(record.fault.type) || isEmptyFault(record)) continue;
+    if (!['partition', 'disconnect'].includes(record.fault.type) || isEmptyFault(record) || isBreak(record)) continue;
     const { atMs } = record;
     const [first, other = ''] = affectedBy(record);
     if (first !== who) continue;

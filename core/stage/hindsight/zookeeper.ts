@@ -19,6 +19,7 @@ import type { Cast } from '../cast.ts';
 import { dropForecasts } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
 import type { Run } from '../run.ts';
+import { markCutOff } from './cut-off-servers.ts';
 import { provenSessions } from './proven.ts';
 
 /** Beyond this many, as with the tasks of a pool, the znodes outside a lock's line are only counted. */
@@ -51,6 +52,7 @@ export function reviseZooKeeper(box: ZooKeeperBox, run: Run, roles: readonly Box
     const { owners } = sessionsOf(run.trace);
     box.sessions = box.sessions.filter(({ from }) => owners.has(textOf(run.trace.records[from.seq], 'session') ?? ''));
   }
+  for (const server of box.servers) markCutOff(server, run);
   for (const { isLow } of box.sessions) dropForecasts(isLow, run.endMs);
   const shown = run.scene?.sessions ?? (needsSessions(box, run.trace, cards) ? cards : []);
   box.sessions = box.sessions.filter(({ owner }) => shown.includes(owner)).sort((a, b) => a.from.seq - b.from.seq);

@@ -1,4 +1,5 @@
 /** Who holds, waits and is mistaken, how a lock is lost, and what a store does with a write. */
+import { strandedOn } from '../../facts/cut-off-servers.ts';
 import { shownToken } from '../../facts/fencing-numbers.ts';
 import { grantsOf } from '../../facts/holdings.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
@@ -138,7 +139,12 @@ function expiryNote(
   );
   const held = isCandidate(who) ? 'the lead' : cast.heldBy(who);
   const gone = paths.length === 0 ? '' : `, which deletes ${cast.znodeName(paths[0]!)}`;
-  const cause = first.kind === 'fault' ? 'By force' : 'No heartbeats';
+  const heard = sessionRecordsOf(run.trace, who).findLast(
+    ({ session, expiresMs, seq }) => session === record.session && expiresMs !== undefined && seq < record.seq,
+  );
+  const cut = heard && strandedOn(run.trace, who, heard.atMs, record.atMs);
+  const silence = cut ? `Heartbeats stop at ${run.whoIs(cut.server)}` : 'No heartbeats';
+  const cause = first.kind === 'fault' ? 'By force' : silence;
   const opened = sessionRecordsOf(run.trace, who).findLast(
     ({ change, seq }) => change === 'opened' && seq < record.seq,
   );

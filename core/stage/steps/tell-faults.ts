@@ -1,4 +1,6 @@
 /** Faults, what a scenario does to a service, and elections in an ensemble. */
+import { cutOffServersOf } from '../../facts/cut-off-servers.ts';
+import { strandedClients } from '../../frame/narration/stranded-clients.ts';
 import { affectedBy, isEmptyFault } from '../../facts/faults.ts';
 import { faultWords } from '../../frame/narration/world-events.ts';
 import { isServer } from '../../scenario/faults.ts';
@@ -72,6 +74,14 @@ function faultText(cast: StageCast, records: readonly FaultRecord[]): string {
     return change === 'begins'
       ? `the network is about to lose a message from ${otherName} to ${name}`
       : `the network is reliable again from ${otherName} to ${name}`;
+  const cutOff = cutOffServersOf(cast.run.trace).find(({ begins, ends }) =>
+    records.some(({ seq }) => seq === begins.seq || seq === ends?.seq),
+  );
+  if (cutOff) {
+    if (change === 'ends') return `${name} is no longer cut off`;
+    const clients = strandedClients(cutOff, cast.run);
+    return `${name} is cut off from the other servers${clients ? `, but still serves ${clients}` : ''}`;
+  }
   if (records.length > 1) {
     const others = records.map((cut) => affectedBy(cut)[1] ?? '');
     const isEnsemble = cast.boxOf(other)?.members.every((member) => others.includes(member));

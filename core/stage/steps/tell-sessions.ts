@@ -1,4 +1,5 @@
 /** Sessions: their expiry, the heartbeat before it, and what their clients notice. */
+import { strandedOn } from '../../facts/cut-off-servers.ts';
 import type { Transfer } from '../../facts/messages.ts';
 import { expiriesOf, hangOf, heartbeatWhileHung, sessionsOf } from '../../facts/sessions.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
@@ -102,6 +103,17 @@ function heartbeatBefore(cast: StageCast, pings: readonly Transfer[], expiry: Ex
   const meanwhile = pings.filter(({ sent }) => sent.atMs > heardMs && sent.atMs < record.atMs);
   const arrives = ({ ended }: Transfer) => ended?.kind === 'arrive' && ended.seq < record.seq;
   const more = { rank: 'change', focus: record.actor } as const;
+  const cut = strandedOn(cast.run.trace, who, heardMs, record.atMs);
+  const unreported =
+    cut &&
+    meanwhile.find((ping) => participantOf(ping.from) === who && arrives(ping) && ping.ended!.seq > cut.begins.seq);
+  if (unreported) {
+    const text = `${cast.run.whoIs(cut.server)} gets ${cast.name(who)}’s heartbeat, but can’t tell the other servers.`;
+    return {
+      seq: unreported.ended!.seq,
+      told: telling(who, text, 'misses a heartbeat', { ...more, transfers: [unreported] }),
+    };
+  }
   const stuck = meanwhile.find((ping) => participantOf(ping.from) === who && !arrives(ping));
   if (stuck) {
     const text = `${cast.name(who)}’s heartbeat doesn’t get through, so the session isn’t renewed.`;

@@ -10,6 +10,7 @@ import { withLaneForEachCall } from './call-lanes.ts';
 import { withContenders } from './contenders.ts';
 import { withSettings } from './lane-settings.ts';
 import { renewalLanes } from './renewal-lanes.ts';
+import { serverLanes } from './server-lanes.ts';
 import { withOneServiceLane } from './service-lane.ts';
 import { sessionLanes } from './session-lanes.ts';
 import { withStore } from './store.ts';
@@ -28,9 +29,12 @@ export function forReaders(drawn: Figure, script: Script, played: { setup: Setup
     withSettings({ ...withPlainBreaker(lane, figure), wedges: [] }, participants, setup),
   );
   const causes = [...sessionLanes(drawn.lanes, run), ...renewalLanes(setup, run)];
+  const ordered = inOrder(withLaneForEachCall(withOneServiceLane(lanes)), causes, figure.arrows.length, setup);
+  // A cut-off server is the reason for the silent sessions beneath it.
+  const serversAt = causes[0] ? ordered.indexOf(causes[0]) : ordered.length;
   return {
     ...figure,
-    lanes: inOrder(withLaneForEachCall(withOneServiceLane(lanes)), causes, figure.arrows.length, setup),
+    lanes: ordered.toSpliced(serversAt, 0, ...serverLanes(run)),
     bands: figure.bands.map((band) => withoutPrelude(band, endMs)),
   };
 }

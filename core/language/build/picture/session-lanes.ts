@@ -1,4 +1,5 @@
 /** In a text's figure, a holder's session that goes silent gets a lane of its own, in place of a countdown under another lane. */
+import { strandedOn } from '../../../facts/cut-off-servers.ts';
 import { sessionRecordsOf, sessionsOf } from '../../../facts/sessions.ts';
 import { emptyLane, type Lane } from '../../../frame/figure/figure.ts';
 import type { RunView } from '../../../frame/figure/run.ts';
@@ -62,9 +63,16 @@ function silencesOf(run: RunView, { id, faults = [], marks }: Lane, session: str
   const faultsMs = [...faults.map(({ fromMs }) => fromMs), ...deaths.map(({ atMs }) => atMs)].sort((a, b) => a - b);
   return seenByServer(run, id)
     .filter((silence) => silence.session === session)
-    .map(({ fromMs, endsMs }) => ({
-      ...ground('waits', 'no heartbeats'),
-      remark: 'the timeout runs down',
-      atMs: faultsMs.find((atMs) => atMs >= fromMs && atMs < endsMs) ?? fromMs,
-    }));
+    .map(({ fromMs, endsMs }) => {
+      const cut = strandedOn(run.trace, id, fromMs, endsMs);
+      if (cut) {
+        const stuck = ground('waits', `heartbeats stop at ${run.whoIs(cut.server)}`, 'not renewed');
+        return { ...stuck, atMs: Math.max(fromMs, cut.begins.atMs) };
+      }
+      return {
+        ...ground('waits', 'no heartbeats'),
+        remark: 'the timeout runs down',
+        atMs: faultsMs.find((atMs) => atMs >= fromMs && atMs < endsMs) ?? fromMs,
+      };
+    });
 }
