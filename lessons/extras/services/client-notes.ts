@@ -84,7 +84,7 @@ const zooKeeper = {
     shownBy: ['frozen'],
   },
   hears: {
-    text: 'If she is cut off, `SUSPENDED` tells her to stop after 4 to 5 s, before Bo has the lock. The times here are for `LOST`.',
+    text: 'If her own link is cut, `SUSPENDED` comes after 4 to 5 s, before Bo has the lock. If her server is cut off, it may come too late. The times here are for `LOST`.',
     shownBy: ['cut-off'],
   },
   number: { text: 'The `czxid` of the lock’s node. Read it with `exists`: the client doesn’t hand it over.' },

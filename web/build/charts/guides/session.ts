@@ -11,7 +11,7 @@ export const sessionGuide: Guide = {
     },
     {
       path: 'connected',
-      words: 'Requests work. Pings keep the session and its ephemeral znodes alive.',
+      words: 'Requests work. Pings keep the session alive, if the server can reach its leader.',
       code: ['event: SyncConnected'],
       place: { row: 1, x: 12, width: 238 },
     },
