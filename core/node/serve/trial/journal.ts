@@ -7,9 +7,9 @@ type Happening =
   | { type: 'acquired'; session: string; path: string }
   /** A write of which only the request is known. */
   | { type: 'create' | 'setData' | 'delete'; session: string; path: string; isSequential: boolean }
-  | { type: 'create' | 'setData' | 'delete'; session: string; path: string; zxid: number; lasts: boolean }
+  | { type: 'create' | 'setData' | 'delete'; session: string; path: string; zxid: number }
   /** `id` tells faults with the same text apart. One that `lasts` is in effect until it is healed. */
-  | { type: 'fault' | 'healed'; session?: string | undefined; fault: string; id: number };
+  | { type: 'fault' | 'healed'; session?: string | undefined; fault: string; id: number; lasts: boolean };
 
 export type TrialEvent = Happening & { atMs: number };
 
