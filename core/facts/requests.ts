@@ -17,6 +17,11 @@ export function connectionErrorOf(event: Step['event']): ConnectionError | undef
   return event['isRefused'] || textOf(event['outcome'], 'error') === 'refused' ? 'refused' : undefined;
 }
 
+/** Whether a request was aborted or reset after the headers of its reply had arrived. */
+export function endsMidReply(event: Step['event']): boolean {
+  return event.type === 'aborted' && ('chunks' in event || 'isPartial' in event);
+}
+
 const reasons: Readonly<Record<number, string>> = { 200: 'OK', 429: 'Too Many Requests', 503: 'Service Unavailable' };
 
 /** @param ended the step that ends a request. @returns `200 OK`, `aborted`. */

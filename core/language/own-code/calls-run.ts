@@ -2,7 +2,7 @@ import { killed } from '../../facts/faults.ts';
 import { callOfTry } from '../../facts/overload.ts';
 import { connectionErrorOf, type ConnectionError } from '../../facts/requests.ts';
 import type { Interval, Step } from '../../facts/steps.ts';
-import type { Outcome } from '../../machines/calls/layer.ts';
+import { fromEndpointAnswer, type EndpointAnswer, type Outcome } from '../../machines/calls/layer.ts';
 import { relayMachine, type CodeEvent } from '../../machines/calls/relay.ts';
 import { chargeMachine } from '../../machines/idempotency/charge.ts';
 import { roundToMicros } from '../../scenario/faults.ts';
@@ -28,8 +28,8 @@ export type CallsEvent =
   | { type: 'streamed'; request: string; chunks: number }
   /** The service is killed. The driver aborts the request. */
   | { type: 'disconnected'; request: string; error: ConnectionError }
-  /** The request or its reply. It stays open until it is aborted. */
-  | { type: 'lost'; request: string };
+  /** The request or its reply. It stays open until it is aborted. With `partial`, that reply arrives without its end. */
+  | { type: 'lost'; request: string; partial?: Outcome | undefined };
 
 export type CodeState = 'idle' | 'busy' | 'hung';
 
@@ -37,14 +37,18 @@ interface SentRequest {
   method: string;
   path: string;
   key?: string | undefined;
-  /** It met a real port that was closed, so it never reaches the service. */
+  /** The service was down before it was complete, and never gets it. */
   isRefused?: boolean;
   /** A success is streamed in this many chunks. */
   chunks?: number | undefined;
+  splitsReply?: boolean;
+  hasLostBody?: boolean;
 }
 
 interface OpenRequest {
   chunks: number | undefined;
+  splitsReply: boolean;
+  isPartial?: true;
   /** The request or its reply is on its way, so a kill doesn't affect it yet. */
   isInTransit: boolean;
 }
@@ -114,6 +118,10 @@ export class CallsRun {
     return intervalAt(this.downtimes, this.nowMs + this.#plan.scenario.network.latencyMs[1]) !== undefined;
   }
 
+  get isDown(): boolean {
+    return intervalAt(this.downtimes, this.nowMs) !== undefined;
+  }
+
   get isFull(): boolean {
     return this.#records.length >= this.#plan.scenario.maxRecords!;
   }
@@ -131,7 +139,7 @@ export class CallsRun {
   }
 
   /** The call may have finished. @returns the request. */
-  request(call: string, { method, path, key, isRefused, chunks }: SentRequest): string {
+  request(call: string, { method, path, key, isRefused, chunks, splitsReply, hasLostBody }: SentRequest): string {
     const attempt = this.#attempts.get(call)! + 1;
     const request = `${call}.${attempt}`;
     this.#tell({
@@ -142,20 +150,25 @@ export class CallsRun {
       ...(key && { key }),
       ...(isRefused && { isRefused }),
       ...(chunks && { chunks }),
+      ...(splitsReply && { splitsReply }),
+      ...(hasLostBody && { hasLostBody }),
     });
     return request;
   }
 
   /** @param error is absent if the code gave the request up. */
-  abort(request: string, error?: ConnectionError): void {
-    if (!this.#openRequests.has(request)) return;
+  abort(request: string, error?: ConnectionError | 'fetchTimeout'): void {
+    const open = this.#openRequests.get(request);
+    if (!open) return;
     const chunks = this.#streams.receivedBy(request);
     this.#tell({
       type: 'aborted',
       call: request,
       ...(error === 'reset' && { isReset: true }),
       ...(error === 'refused' && { isRefused: true }),
+      ...(error === 'fetchTimeout' && { isFetchTimeout: true }),
       ...(chunks !== undefined && { chunks }),
+      ...(open.isPartial && { isPartial: true }),
     });
   }
 
@@ -218,7 +231,18 @@ export class CallsRun {
     const downtime = intervalAt(this.downtimes, atMs);
     // A paused process loses its unread requests at the instant when it is killed.
     const error = message.type === 'call' && atMs !== downtime?.fromMs ? 'refused' : 'reset';
-    this.#events.push(downtime ? { type: 'disconnected', request, error } : { type: 'lost', request });
+    if (downtime) this.#events.push({ type: 'disconnected', request, error });
+    else if (message.type === 'call') this.#events.push({ type: 'lost', request });
+    else this.#loseReply(request, open, fromEndpointAnswer(message as EndpointAnswer), atMs);
+  }
+
+  #loseReply(request: string, open: OpenRequest, outcome: Outcome, atMs: number): void {
+    const chunks = outcome.type === 'succeeded' ? open.chunks : undefined;
+    const arrivesInPart = open.splitsReply || (chunks !== undefined && !this.#streams.isSilentAt(atMs));
+    this.#events.push({ type: 'lost', request, partial: arrivesInPart ? outcome : undefined });
+    if (!arrivesInPart) return;
+    if (chunks) this.#streams.stall(request, chunks);
+    else open.isPartial = true;
   }
 
   /** A stream lasts as long as the work on its request. Work with a status ends in that error. */
@@ -242,7 +266,11 @@ export class CallsRun {
       this.#events.push({ type: 'started', call: id, caller: participantOf(actor) });
     } else if (event.type === 'requested') {
       this.#attempts.set(callOfTry(id), event['attempt'] as number);
-      this.#openRequests.set(id, { chunks: numberOf(event, 'chunks'), isInTransit: true });
+      this.#openRequests.set(id, {
+        chunks: numberOf(event, 'chunks'),
+        splitsReply: 'splitsReply' in event,
+        isInTransit: true,
+      });
     } else if (event.type === 'finished') this.#openCalls.delete(id);
     else {
       this.#openRequests.delete(id);

@@ -1,7 +1,7 @@
 import { isSuccess } from '../../facts/calls.ts';
 import { chargesOf } from '../../facts/charges.ts';
 import { callOfTry, callOutcomes, type CallOutcome } from '../../facts/overload.ts';
-import { ownRequestsOf } from '../../facts/requests.ts';
+import { endsMidReply, ownRequestsOf } from '../../facts/requests.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Trace } from '../../trace/record.ts';
@@ -31,14 +31,25 @@ export function verdictOfCalls(played: TextRun): CallsVerdict {
   const { untested, undecided } = coverageOf(played);
   const wrong = judged.find(({ holds, line }) => !holds && !undecided.includes(line));
   const harm = script.expects.some(countsCharges) ? hiddenRepeatIn(played) : harmIn(played);
-  const failure = hangIn(played) ?? (wrong ? `“${wrong.text.trim()}” is not true. ${wrong.says}` : harm);
+  const failure =
+    hangIn(played) ?? lostBodyIn(played) ?? (wrong ? `“${wrong.text.trim()}” is not true. ${wrong.says}` : harm);
   const unfinished = ` Your code had not finished after ${counted(ownRequestsOf(run.trace).size, 'requests')}`;
   if (failure !== undefined)
     return { status: 'broken', why: failure + (played.cut ? `${unfinished}, so the run was stopped.` : '') };
   if (untested[0]) return untestedVerdict(untested[0].says + (played.cut ? `${unfinished}.` : ''));
   const findings = judged.length > 0 ? judged.map(({ says }) => says) : [allClear(played)];
-  const remarks = [describeExcess(script, run, setup), caveatOf(played)].filter(Boolean);
+  const remarks = [describeExcess(script, run, setup), fetchTimeoutIn(played), caveatOf(played)].filter(Boolean);
   return { status: 'holds', why: [...new Set(findings), ...remarks].join(' ') };
+}
+
+/** Such a call doesn't hang, but few people mean to wait that long. */
+export function fetchTimeoutIn({ run, setup }: TextRun): string | undefined {
+  const timedOut = [...ownRequestsOf(run!.trace).values()].filter(({ ended }) => ended?.event['isFetchTimeout']);
+  if (timedOut.length === 0) return undefined;
+  const endsMs = new Map(callOutcomes(run!.trace, setup!.sources!).map(({ id, toMs }) => [id, toMs]));
+  return timedOut.some(({ id, ended }) => endsMs.get(callOfTry(id))! >= ended!.atMs)
+    ? 'Node’s fetch gives up by itself after 300 s, and nothing ends the wait sooner; add a timeout that covers the body too.'
+    : undefined;
 }
 
 /** What a pass may hide. */
@@ -48,8 +59,11 @@ function caveatOf({ run, setup }: TextRun): string | undefined {
   const [calls, requests] = [callOutcomes(run!.trace, setup!.sources!), [...ownRequestsOf(run!.trace).values()]];
   const answers = requests.filter(({ ended }) => ended && isSuccess(ended.event)).length;
   const unanswered = calls.filter(({ result }) => result === 'answered').length - answers;
-  if (unanswered > 0 && requests.some(({ ended }) => ended && 'chunks' in ended.event))
-    return `${counted(unanswered, 'calls')} succeeded with only part of a stream: was the rest not needed, or an error hidden?`;
+  if (
+    unanswered > 0 &&
+    requests.some(({ sent, ended }) => (ended ? endsMidReply(ended.event) : sent.event['splitsReply']))
+  )
+    return `${counted(unanswered, 'calls')} succeeded with only part of a reply: was the rest not needed, or an error hidden?`;
   if (unanswered > 0) return `${counted(unanswered, 'calls')} succeeded without a 200: a fallback, or a hidden error?`;
   if (calls.length > 1 || chargesOf(run!.trace).length === 0 || requests[0]!.key === undefined) return undefined;
   return 'With one order, a constant key passes too; “ana and bo pay the bank” tests two.';
@@ -125,8 +139,18 @@ function hasSilentCall(trace: Trace, calls: readonly CallOutcome[]): boolean {
 /** A text may permit failed calls, but never one that hangs. */
 function hangIn({ run, setup }: TextRun): string | undefined {
   const hung = callOutcomes(run!.trace, setup!.sources!).find(({ toMs }) => toMs === Infinity);
+  if (!hung) return undefined;
+  const requests = [...ownRequestsOf(run!.trace).values()];
+  const cause = requests.some(({ ended }) => !ended)
+    ? 'a message is lost, and no timeout set during the run ends the wait'
+    : 'a request has failed, but your code neither returns nor throws';
+  return `The call that begins at ${run!.instant(hung.fromMs)} never ends: ${cause}.`;
+}
+
+function lostBodyIn({ run }: TextRun): string | undefined {
+  const retry = [...ownRequestsOf(run!.trace).values()].find(({ sent }) => sent.event['hasLostBody']);
   return (
-    hung &&
-    `The call that begins at ${run!.instant(hung.fromMs)} never ends: a message is lost, and no timeout ends the wait.`
+    retry &&
+    `The retry of ${retry.target} at ${run!.instant(retry.sent.atMs)} has lost its body. A stream can be read only once, so create the body for each attempt.`
   );
 }

@@ -1,9 +1,12 @@
 /** Sets the search for faults on somebody's own code. */
 import { callsTo } from '../../facts/calls.ts';
+import { httpStatusOf, connectionErrorOf, ownRequestsOf } from '../../facts/requests.ts';
 import type { RunEnding } from '../../search/attempts.ts';
 import type { Candidate } from '../../search/candidates.ts';
 import type { InjectionPoint, SearchLimits } from '../../search/moments.ts';
+import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
+import type { SendRecord } from '../../trace/record.ts';
 import { shortestKillMs } from '../build/check-overload.ts';
 import { participantsOf } from '../build/participants.ts';
 import { calledName } from '../judge/event-times.ts';
@@ -35,7 +38,7 @@ export interface CallsSearch {
   /** The smallest faults that break the code; or else some under which it doesn't finish, or can't be judged. */
   lines: readonly string[] | undefined;
   /** The faults of each run that could be judged. */
-  judged: { type: FaultSentence['type'] | 'fail'; forMs?: number | undefined }[][];
+  judged: { type: FaultSentence['type'] | 'fail' | 'reset' | 'stall' | 'cut'; forMs?: number | undefined }[][];
   unjudged: number;
   /** The budget ran out before the fault was as short as it can be. */
   mayBeShorter?: boolean | undefined;
@@ -121,11 +124,47 @@ const serviceIn = (calm: PlayedText): string =>
 function withError({ script, run }: TextRun | PlayedText, calm: PlayedText, latestMs: number): string[] | undefined {
   const last = callsTo(run!.trace, calm.setup.served).findLast(({ atMs, from }) => atMs < latestMs && from !== 'down');
   const added = script.faults.slice(calm.script.faults.length).map(({ text }) => text);
-  return last && [...added, `${Math.floor(last.atMs)} ms: ${serviceIn(calm)} fails 100 % of calls for 1 ms`];
+  return last && [...added, errorAt(calm, last.atMs)];
 }
 
-export function firstReplyLost(calm: PlayedText): string {
-  return `0 s: drop the next message from ${serviceIn(calm)} to ${spellingOf(calm, calm.setup.names[0]!, 'first')}`;
+const errorAt = (calm: PlayedText, atMs: number): string =>
+  `${Math.floor(atMs)} ms: ${serviceIn(calm)} fails 100 % of calls for 1 ms`;
+
+/** The records that the runs of `lostReplies` may have in all. */
+const lostReplyRecords = 3000;
+
+/**
+ * @returns sets of lines that each lose one reply. Code may read each reply of a call in another place, and errors in yet another,
+ * so there is one for each position and status, and one for an added 503. An empty set stands for the text's own losses.
+ */
+export function lostReplies(calm: PlayedText): string[][] {
+  const { trace } = calm.run;
+  const latestMs = latestFaultEndMs(calm);
+  const service = participantOf(calm.setup.served!);
+  const replies = trace.records.filter(
+    (record): record is SendRecord =>
+      record.kind === 'send' && participantOf(record.actor) === service && record.atMs < latestMs,
+  );
+  const byKind = new Map<string, string[]>();
+  for (const reply of replies) {
+    const { sent, ended } = ownRequestsOf(trace).get(textOf(reply.message, 'call')!)!;
+    if (ended && connectionErrorOf(ended.event)) continue;
+    const kind = `${numberOf(sent.event, 'attempt')} ${ended?.event.type} ${httpStatusOf(ended?.event['outcome'])}`;
+    if (byKind.has(kind)) continue;
+    const nth = replies.filter(({ to, seq }) => to === reply.to && seq <= reply.seq).length;
+    const isLost = trace.records.some((record) => record.kind === 'lost' && record.cause === reply.seq);
+    byKind.set(kind, isLost ? [] : [dropReply(calm, participantOf(reply.to), nth)]);
+  }
+  const probes = [...byKind.values()];
+  const [first] = callsTo(trace, calm.setup.served);
+  if (first && first.atMs < latestMs)
+    probes.push([errorAt(calm, first.atMs), dropReply(calm, participantOf(textOf(first.event, 'call')!))]);
+  return probes.slice(0, Math.ceil(lostReplyRecords / trace.records.length));
+}
+
+export function dropReply(calm: PlayedText, caller = calm.setup.names[0]!, nth = 1): string {
+  const message = nth === 1 ? 'the next message' : `message ${nth}`;
+  return `0 s: drop ${message} from ${serviceIn(calm)} to ${spellingOf(calm, caller, 'first') ?? caller}`;
 }
 
 /** @returns a kill that refuses the first request. A bank has no keys to forget yet. */

@@ -42,8 +42,10 @@ export function storyOf(played: TextRun): string {
   return [totals(calls, run) + (calls.length > shown.length ? ' One of the calls:' : ''), ...lines].join('\n');
 }
 
-/** One that is charged twice, or else all payments. Of other calls, the one that broke the expectation, or else the slowest. */
+/** One that loses its body or is charged twice, or else all payments. Of other calls, the one that broke the expectation, or else the slowest. */
 function tellingCalls(all: readonly CallOutcome[], { script, run, judged = [] }: TextRun): readonly CallOutcome[] {
+  const emptied = [...ownRequestsOf(run!.trace).values()].find(({ sent }) => sent.event['hasLostBody']);
+  if (emptied) return all.filter(({ id }) => id === callOfTry(emptied.id));
   const wrong = judged.findIndex(({ holds }) => !holds);
   const [event] = wrong === -1 ? [] : eventsIn(script.expects[wrong]!);
   const named = all.filter(({ who }) => who === event?.who);
@@ -76,9 +78,12 @@ function linesOf({ id, who }: CallOutcome, run: RunView): Line[] {
   const losses = trace.records.flatMap((record) => {
     const message = record.kind === 'lost' && (trace.records[record.cause!] as SendRecord).message;
     if (!message || !isOwn(message)) return [];
-    if (ownRequestsOf(trace).get(textOf(message, 'call')!)?.ended?.event['isRefused']) return [];
-    const what = message.type === 'call' ? 'request' : 'the reply to request';
-    return { ...record, says: `${what} ${numberIn(textOf(message, 'call')!)} is lost` };
+    const own = ownRequestsOf(trace).get(textOf(message, 'call')!);
+    if (!own || own.ended?.event['isRefused']) return [];
+    const request = `request ${numberIn(own.id)}`;
+    if (message.type === 'call') return { ...record, says: `${request} is lost` };
+    const fate = own.sent.event['splitsReply'] ? 'stops partway through its body' : 'is lost';
+    return { ...record, says: `the reply to ${request} ${fate}` };
   });
   return [
     ...steps.map((step) => ({ ...step, says: whoIs(who) + describeStep(step, run) })),
@@ -105,6 +110,7 @@ function describeStep({ event }: Step, { trace }: RunView): string {
   if (event.type !== 'requested' && connectionErrorOf(event) === 'refused')
     return `’s ${request} is refused: the service is down`;
   if (event['isReset']) return ` gets a connection reset for ${request}${progress}`;
+  if (event['isFetchTimeout']) return `’s ${request} reaches the built-in timeout of Node’s fetch${progress}`;
   if (event.type === 'aborted') return ` stops waiting for ${request}${progress}`;
   if (event.type === 'settled') {
     const waitMs = numberOf(event['outcome'], 'retryAfterMs');
@@ -112,5 +118,6 @@ function describeStep({ event }: Step, { trace }: RunView): string {
     return ` gets ${httpStatusOf(event['outcome'])} for ${request}${wait}`;
   }
   const keyless = chargesOf(trace).length > 0 ? ', no Idempotency-Key' : '';
-  return ` sends ${request}: ${own.target}${own.key === undefined ? keyless : `, ${keyLabel(own, 30)}`}`;
+  const body = event['hasLostBody'] ? ', with an empty body' : '';
+  return ` sends ${request}: ${own.target}${body}${own.key === undefined ? keyless : `, ${keyLabel(own, 30)}`}`;
 }

@@ -33,6 +33,15 @@ export class StreamSchedule {
     this.#open.set(request, { chunks, received: 0, fromMs, gapMs, dueMs: this.#afterSilence(fromMs) });
   }
 
+  /** Every chunk but the last has arrived, even if the service took no time. */
+  stall(request: string, chunks: number): void {
+    this.#open.set(request, { chunks, received: chunks - 1, fromMs: 0, gapMs: 0, dueMs: Infinity });
+  }
+
+  isSilentAt(atMs: number): boolean {
+    return intervalAt(this.#silences, atMs) !== undefined;
+  }
+
   receivedBy(request: string): number | undefined {
     return this.#open.get(request)?.received;
   }

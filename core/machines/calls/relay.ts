@@ -32,13 +32,30 @@ interface RelayContext extends RelayInput {
   requests: number;
 }
 
-/** `payload` is the method and the path. With `isRefused`, a real port was closed, so nothing is sent. With `chunks`, a success is streamed. */
-type Requested = { type: 'requested'; isRefused?: true; chunks?: number } & Pick<
-  Call,
-  'call' | 'attempt' | 'key' | 'payload'
->;
-/** By the code, unless its connection was reset or refused. `chunks` is how much of a stream it had received. */
-type Aborted = { type: 'aborted'; call: string; isReset?: true; isRefused?: true; chunks?: number };
+/** `payload` is the method and the path. */
+type Requested = Pick<Call, 'call' | 'attempt' | 'key' | 'payload'> & {
+  type: 'requested';
+  /** The service was down, so nothing is sent. */
+  isRefused?: true;
+  /** A success is streamed in this many chunks. */
+  chunks?: number;
+  /** If the reply is lost, its headers and part of its body still arrive. */
+  splitsReply?: true;
+  /** It is empty, and retries a request that had a body. */
+  hasLostBody?: true;
+};
+/** By the code, unless its connection was reset or refused, or reached the built-in timeout of `fetch`. */
+type Aborted = {
+  type: 'aborted';
+  call: string;
+  isReset?: true;
+  isRefused?: true;
+  isFetchTimeout?: true;
+  /** How much of a stream had arrived. */
+  chunks?: number;
+  /** Part of a reply had arrived that isn't a stream. */
+  isPartial?: true;
+};
 /** The code has returned, or has thrown this error. */
 type Finished = { type: 'finished'; call: string; error?: string };
 

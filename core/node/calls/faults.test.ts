@@ -99,7 +99,7 @@ describe('a stream', () => {
   test('that is cut is no plain success, even if the code hides the error', async () => {
     const { why, story } = await arrivals('2 s: kill api');
     expect([why, story]).toEqual([
-      expect.stringContaining('only part of a stream'),
+      expect.stringContaining('only part of a reply'),
       expect.stringContaining('after 2 of 4 chunks'),
     ]);
   });

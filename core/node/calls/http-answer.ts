@@ -25,19 +25,25 @@ export interface ResponseSink {
 export class HttpAnswer {
   /** Set if a success is streamed. */
   readonly chunks: readonly string[] | undefined;
+  /** Whether a reply that is lost arrives in part. */
+  readonly splitsReply: boolean;
+  /** Set once the head is written. */
+  status: number | undefined;
   readonly #sink: ResponseSink;
   readonly #json: unknown;
-  /** How many chunks have been written; undefined before the head. */
-  #written: number | undefined;
+  /** How many chunks have been written. */
+  #written = 0;
 
-  constructor(sink: ResponseSink, { answer, chunks }: TryCallsOptions, wantsStream: boolean) {
+  constructor(sink: ResponseSink, { answer, chunks, lostAs }: TryCallsOptions, wantsStream: boolean) {
     this.#sink = sink;
     this.#json = answer;
+    this.splitsReply = lostAs === 'stall' || lostAs === 'cut';
     this.chunks = wantsStream || answer === undefined ? chunks : undefined;
   }
 
   streamUpTo(count: number): void {
-    if (this.#written === undefined) {
+    if (this.status === undefined) {
+      this.status = 200;
       this.#sink.writeHead(200, { 'content-type': 'text/event-stream' });
       // Node holds the head back until something is written.
       this.#sink.write('');
@@ -47,21 +53,34 @@ export class HttpAnswer {
   }
 
   finish(outcome: Outcome): void {
-    const status = httpStatusOf(outcome);
-    if (outcome.type === 'failed') {
-      const wait = outcome.retryAfterMs ? { 'retry-after': String(Math.ceil(outcome.retryAfterMs / 1000)) } : undefined;
-      const reason = STATUS_CODES[status] ?? 'Error';
-      this.#sendJson(status, { error: { message: reason[0]! + reason.slice(1).toLowerCase() } }, wait);
-    } else if (this.chunks) {
-      this.streamUpTo(this.chunks.length);
-      this.#sink.end('');
-    } else this.#sendJson(status, this.#json === undefined ? { id: outcome.value ?? 'ok' } : this.#json);
+    if (outcome.type === 'failed' || !this.chunks) return this.#sink.end(this.#beginJson(outcome));
+    this.streamUpTo(this.chunks.length);
+    this.#sink.end('');
   }
 
-  #sendJson(status: number, value: unknown, headers?: Record<string, string>): void {
-    const body = JSON.stringify(value);
-    const length = String(Buffer.byteLength(body));
-    this.#sink.writeHead(status, { 'content-type': 'application/json', 'content-length': length, ...headers });
-    this.#sink.end(body);
+  /** Writes all but the last chunk of a stream, or half of any other body. */
+  writePart(outcome: Outcome): void {
+    if (outcome.type === 'succeeded' && this.chunks) return this.streamUpTo(this.chunks.length - 1);
+    const characters = Array.from(this.#beginJson(outcome));
+    this.#sink.write(characters.slice(0, Math.floor(characters.length / 2)).join(''));
+  }
+
+  /** Writes the head. @returns the body. */
+  #beginJson(outcome: Outcome): string {
+    const body = JSON.stringify(this.#valueOf(outcome));
+    const waitMs = outcome.type === 'failed' && outcome.retryAfterMs;
+    this.status = httpStatusOf(outcome);
+    this.#sink.writeHead(this.status, {
+      'content-type': 'application/json',
+      'content-length': String(Buffer.byteLength(body)),
+      ...(waitMs ? { 'retry-after': String(Math.ceil(waitMs / 1000)) } : {}),
+    });
+    return body;
+  }
+
+  #valueOf(outcome: Outcome): unknown {
+    if (outcome.type === 'succeeded') return this.#json === undefined ? { id: outcome.value ?? 'ok' } : this.#json;
+    const reason = STATUS_CODES[httpStatusOf(outcome)] ?? 'Error';
+    return { error: { message: reason[0]! + reason.slice(1).toLowerCase() } };
   }
 }

@@ -34,7 +34,7 @@ export interface CallsResult {
 interface Additions {
   /** Overrides any verdict. */
   notTested?: string | undefined;
-  fault?: string;
+  fault?: string | undefined;
   remark?: string;
 }
 

@@ -1,49 +1,107 @@
 import type { PlayedText } from '../../language/offer-faults.ts';
-import { whySpoiled } from '../../language/own-code/calls-verdict.ts';
-import { searchFaults, type CallsSearch } from '../../language/own-code/search-calls.ts';
+import { fetchTimeoutIn, verdictOfCalls, whySpoiled } from '../../language/own-code/calls-verdict.ts';
+import { CallsTextError } from '../../language/own-code/parse-calls.ts';
+import { dropReply, lostReplies, searchFaults, type CallsSearch } from '../../language/own-code/search-calls.ts';
 import type { TextRun } from '../../language/run.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
 import { resultOf, type CallsResult } from './result.ts';
+import type { LostAs } from './virtual/options.ts';
+
+/** `isFinal` is true for a run that may be reported. */
+type RunText = (text: string, how: { isFinal: boolean; lostAs?: LostAs | undefined }) => Promise<TextRun>;
+
+interface Findings extends CallsSearch {
+  /** The option that `lines` need. */
+  lostAs?: LostAs;
+  /** About a run that held. */
+  caveat?: string | undefined;
+}
 
 /**
  * Looks for the smallest fault that breaks the code, unless the text breaks it already.
  *
  * @param calm the run of the text as it is written.
- * @param aboutSeeds a sentence, if several seeds were tried.
- * @param runText `isFinal` is true for a run that may be reported.
+ * @param remark what to add if nothing is found.
+ * @param variesLoss false if the test has chosen what a lost message does.
+ * @param assumption what to add to a finding.
  */
 export async function searchCalls(
   calm: TextRun & { text: string },
-  aboutSeeds: string,
-  runText: (text: string, isFinal: boolean) => Promise<TextRun>,
+  remark: string,
+  runText: RunText,
+  { variesLoss = false, assumption = '' } = {},
 ): Promise<CallsResult> {
-  const asWritten = resultOf(calm, { remark: aboutSeeds });
+  const asWritten = resultOf(calm, { remark });
   if (asWritten.status === 'broken' || calm.cut || whySpoiled(calm.run!.trace)) return asWritten;
-  const found = await searchFaults(calm as PlayedText, (changed) => runText(changed, false));
-  const fault = found.lines?.join('\n');
-  if (fault !== undefined) {
-    const played = await runText(`${calm.text.trimEnd()}\n${fault}`, true);
-    const result = resultOf(played, { fault, remark: found.mayBeShorter ? 'A shorter fault may do the same.' : '' });
+  let found: Findings = await searchFaults(calm as PlayedText, (changed) => runText(changed, { isFinal: false }));
+  if (!found.lines && variesLoss) found = await searchLosses(calm as PlayedText, found, runText);
+  const { lines, lostAs, mayBeShorter } = found;
+  if (lines) {
+    const fault = lines.join('\n') || undefined;
+    const played = await runText(withLines(calm, lines), { isFinal: true, lostAs });
+    const shorter = mayBeShorter ? 'A shorter fault may do the same.' : '';
+    const advice = lostAs ? `To repeat that, also set the option lostAs: '${lostAs}'.` : shorter;
+    const result = resultOf(played, {
+      fault,
+      remark: `${advice} ${assumption}`.trim(),
+    });
     return result.holds
       ? resultOf(played, { notTested: 'Your code fails with this fault only sometimes.', fault })
       : result;
   }
   if (found.judged.length === 0 && asWritten.holds)
     return resultOf(calm, { notTested: 'The search found no fault to try.' });
-  return resultOf(calm, { remark: `${aboutSeeds} ${describeTried(found)}`.trim() });
+  const caveat = found.caveat && !fetchTimeoutIn(calm) ? ` With lostAs: 'stall', ${found.caveat}` : '';
+  return resultOf(calm, { remark: `${remark} ${describeTried(found)}${caveat}`.trim() });
+}
+
+const withLines = ({ text }: { text: string }, lines: readonly string[]): string =>
+  [text.trimEnd(), ...lines].join('\n');
+
+/** So far, messages were lost whole and silently. Many clients act differently after a reset, or once they have the headers. */
+async function searchLosses(calm: PlayedText, before: CallsSearch, runText: RunText): Promise<Findings> {
+  const found: Findings = { ...before, judged: [...before.judged] };
+  const probes = [
+    { lostAs: 'reset' as const, lines: [dropReply(calm)] },
+    ...lostReplies(calm).flatMap((lines) => (['stall', 'cut'] as const).map((lostAs) => ({ lostAs, lines }))),
+  ];
+  let unfinished: (typeof probes)[number] | undefined;
+  for (const probe of probes) {
+    const { lostAs, lines } = probe;
+    const played = await runText(withLines(calm, lines), { isFinal: false, lostAs }).catch((error: unknown) => {
+      // The lines may conflict with the text's own, or take it beyond a limit.
+      if (!(error instanceof CallsTextError)) throw error;
+    });
+    if (!played) continue;
+    const { status } = verdictOfCalls(played);
+    if (status === 'broken') return { ...found, ...probe };
+    found.caveat ??= fetchTimeoutIn(played);
+    if (status === 'holds') found.judged.push([{ type: lostAs }]);
+    else if (played.cut?.limit === 'time') unfinished ??= probe;
+    else if (played.cut || whySpoiled(played.run!.trace)) found.unjudged++;
+  }
+  return { ...found, ...unfinished };
 }
 
 function describeTried({ judged, unjudged }: CallsSearch): string {
   const singles = judged.filter((faults) => faults.length === 1).flat();
-  const nouns = { drop: 'lost messages', pause: 'pauses', kill: 'outages', fail: 'HTTP 503 errors' };
+  const nouns = {
+    drop: 'lost messages',
+    pause: 'pauses',
+    kill: 'outages',
+    fail: 'HTTP 503 errors',
+    reset: 'resets',
+    stall: 'stalled answers',
+    cut: 'cut answers',
+  };
   const kinds = Object.entries(nouns).flatMap(([kind, noun]) => {
     const lengths = singles.filter(({ type }) => type === kind).map(({ forMs = 0 }) => forMs);
-    const upTo = kind === 'drop' || kind === 'fail' ? '' : ` of up to ${formatDuration(Math.max(0, ...lengths))}`;
+    const upTo = kind !== 'pause' && kind !== 'kill' ? '' : ` of up to ${formatDuration(Math.max(0, ...lengths))}`;
     return lengths.length > 0 ? counted(lengths.length, noun) + upTo : [];
   });
   if (judged.length > singles.length) kinds.push(`${counted(judged.length - singles.length, 'pairs')} of faults`);
-  const rest = unjudged > 0 ? ` It couldn’t judge ${counted(unjudged, 'more runs')} that reached a limit.` : '';
+  const rest = unjudged > 0 ? ` It couldn’t judge ${counted(unjudged, 'more runs')}.` : '';
   return kinds.length > 0 ? `The search tried ${formatList(kinds)}, and none breaks it.${rest}` : '';
 }

@@ -142,3 +142,49 @@ describe('a Date constructor that was saved before the run', () => {
     expect((await run((url: string) => fetch(url).then(() => dates().map(Number)))).status).toBe('holds');
   });
 });
+
+describe('a timer that was set before the run', () => {
+  const lostReply = 'web calls api\ndrop the next message from api to web\nexpect at most 1 call';
+
+  test.each([
+    (url: string, signal: AbortSignal) => fetch(url, { signal }),
+    (url: string, signal: AbortSignal) => fetch(url, { signal: AbortSignal.any([signal]) }),
+    (url: string, signal: AbortSignal) => send(url, { signal }),
+  ])('spoils it only if its signal could have mattered (%#)', async (code) => {
+    const using = (signal: AbortSignal, text?: string) => run((url) => code(url, signal), text);
+    const timeout = AbortSignal.timeout(100_000);
+    const { signal } = new AbortController();
+    expect(await using(timeout, lostReply)).toMatchObject(untested('from before the run'));
+    expect(await using(AbortSignal.any([signal, timeout]), lostReply)).toMatchObject(untested('from before the run'));
+    expect(await using(timeout, 'web calls api\napi takes 120 s')).toMatchObject(untested('from before the run'));
+    expect((await using(timeout)).why).toBe('Nothing goes wrong.');
+    expect(await using(signal)).toMatchObject({ holds: true, why: expect.stringContaining('assumes') });
+  });
+
+  test('may be behind a controller, while a bare signal only qualifies the verdict', async () => {
+    const controller = new AbortController();
+    const { signal } = new AbortController();
+    expect(await run((url) => send(url, { signal: controller.signal }), lostReply)).toMatchObject(
+      untested('from before the run'),
+    );
+    expect(await run((url) => send(url, { signal }), lostReply)).toMatchObject({
+      status: 'broken',
+      why: expect.stringContaining('assumes'),
+    });
+  });
+
+  test('is noticed in a race', async () => {
+    const deadline = sleep(100_000, undefined, { ref: false });
+    const result = await run((url) => Promise.race([send(url, {}), deadline]), lostReply);
+    expect(result).toMatchObject(untested('from before the run'));
+  });
+});
+
+test('a pass says when it rests on the built-in timeout of fetch', async () => {
+  const text = 'web calls api\ndrop the next message from api to web\nexpect at most 1 call';
+  expect(await run((url) => fetch(url), text)).toMatchObject({
+    holds: true,
+    why: expect.stringContaining('after 300 s'),
+  });
+  expect((await run((url) => fetch(url, { signal: AbortSignal.timeout(5000) }), text)).why).not.toContain('300 s');
+});

@@ -1,11 +1,12 @@
 import { syncBuiltinESMExports } from 'node:module';
 import type { CallsResult } from './result.ts';
 import { checkArguments, type CreateCaller, type TryCallsOptions } from './virtual/options.ts';
-import { savedClockPatches, savedSleepPatch } from './virtual/saved-clocks.ts';
+import { realTimeoutPatches, savedClockPatches, savedSleepPatch } from './virtual/saved-clocks.ts';
 import { scopeOf } from './virtual/scope.ts';
 
 // These stay, so that a copy saved by a module that loads later shows the virtual time during a run.
 for (const patch of [...savedClockPatches(), savedSleepPatch]) patch();
+for (const patch of realTimeoutPatches) patch();
 syncBuiltinESMExports();
 
 /** Runs patch the same globals, so they take turns. */

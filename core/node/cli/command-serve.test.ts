@@ -113,7 +113,7 @@ test.each([
   [['a.txt', 'b.txt'], '"serve" takes one text, and was also given "b.txt"'],
   [['--lost-as', 'reset'], '--lost-as applies only to "serve FILE.txt"'],
   [['a.txt', '--servers', '3'], '--servers applies only to a simulated ZooKeeper, not to the service of a text'],
-  [['a.txt', '--lost-as', 'loud'], '--lost-as takes silence or reset, not "loud"'],
+  [['a.txt', '--lost-as', 'loud'], '--lost-as takes silence, reset, stall or cut, not "loud"'],
   [['a.txt', '--answer', '{'], `--answer takes JSON, such as '{"paid":true}'`],
   [['a.txt', '--out', 'a.png'], '--out takes a .html or .ndjson file, not "a.png"'],
 ])('%s is refused', async (args, why) => {

@@ -221,7 +221,7 @@ ready, and the verdict when it ends. The exit status is 1 if an "expect" is fals
   --port N             default: any free port
   --control PORT       as above: POST /faults, POST /heal, GET /state and POST /stop
   --answer JSON        the body of a success
-  --lost-as HOW        what a client notices of a lost message: silence (default) or reset
+  --lost-as HOW        a lost message is: silence (default), reset, or a stall or cut in the body
   --seed N             decides latencies, and which calls fail
   --out FILE           saves the run: a .html page to step through, or a .ndjson trace
   --json               prints one JSON value when ready (url, pid, control), and one at the end (holds, status, why, story)

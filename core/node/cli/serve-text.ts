@@ -2,6 +2,7 @@
 import { readSeed } from '../../../lessons/kit/choose.ts';
 import { CallsTextError } from '../../language/own-code/parse-calls.ts';
 import type { TestService, TestServiceOptions } from '../calls/service/test-service.ts';
+import { isLostAs } from '../calls/virtual/options.ts';
 import { failsOrWarns, startService } from '../calls/start-service.ts';
 import { locationOf, readText } from '../docs/text-file.ts';
 import type { Controlled } from '../serve/trial/control-port.ts';
@@ -49,8 +50,7 @@ function controlsOf({ fault, verdict, close }: TestService): Controlled {
 }
 
 function readSettings({ port = '0', seed, answer, 'lost-as': lostAs = 'silence', out }: Options): TestServiceOptions {
-  if (lostAs !== 'silence' && lostAs !== 'reset')
-    throw new UsageError(`--lost-as takes silence or reset, not "${lostAs}"`);
+  if (!isLostAs(lostAs)) throw new UsageError(`--lost-as takes silence, reset, stall or cut, not "${lostAs}"`);
   if (out !== undefined && !/\.(html|ndjson)$/.test(out))
     throw new UsageError(`--out takes a .html or .ndjson file, not "${out}"`);
   return {

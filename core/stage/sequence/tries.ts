@@ -1,5 +1,6 @@
 import { errorIn } from '../../facts/calls.ts';
 import type { Transfer } from '../../facts/messages.ts';
+import { endsMidReply } from '../../facts/requests.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import { isHandshake, numberOf, textOf } from '../../trace/fields.ts';
@@ -64,7 +65,7 @@ function timeoutsOf({ run, boxOf, machineAt }: StageCast): Map<string, Step> {
   const timeouts = new Map<string, Step>();
   for (const step of stepsOf(run.trace)) {
     const { actor, event, effects } = step;
-    const isAbort = event.type === 'aborted' && !event['isRefused'] && !event['isReset'] && !('chunks' in event);
+    const isAbort = event.type === 'aborted' && !event['isRefused'] && !event['isReset'] && !endsMidReply(event);
     const isTimer = event.type.startsWith('xstate.after');
     const ended = isTimer
       ? effects.find((effect) => effect.type === 'cancel' || errorIn(effect) === 'timeout')

@@ -2,7 +2,7 @@
 import { errorIn, isRefusal, isSkip } from '../../facts/calls.ts';
 import { callAnswers, type Transfer } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
-import { ownRequestsOf } from '../../facts/requests.ts';
+import { endsMidReply, ownRequestsOf } from '../../facts/requests.ts';
 import { type Step, stepsOn, topStateOf } from '../../facts/steps.ts';
 import { firstRegionOf, spaced, wordsFor } from '../../frame/reading/words.ts';
 import { valueAt } from '../../frame/stage/track.ts';
@@ -114,9 +114,9 @@ class CallTeller {
     const [name, error, isStream] = [this.#cast.name(actor), textOf(event, 'error'), this.#isStream(event)];
     if (event['isRefused'])
       return event.type === 'aborted' ? telling(actor, `${name}’s connection is refused.`, 'is refused') : untold;
-    const midway = 'chunks' in event ? ' in the middle of a stream' : '';
+    const midway = endsMidReply(event) ? ' in the middle of the reply' : '';
     if (event['isReset']) return telling(actor, `${name}’s connection is reset${midway}.`, 'is disconnected');
-    if (midway && event.type === 'aborted') return telling(actor, `${name} stops reading${midway}.`, 'stops reading');
+    if (midway) return telling(actor, `${name} stops reading${midway}.`, 'stops reading');
     if (event.type === 'aborted') {
       const text = `after ${formatDuration(atMs - this.#madeMsOf(event)!)} without an answer, ${name} stops waiting.`;
       const told = telling(actor, text, 'times out');

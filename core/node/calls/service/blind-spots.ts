@@ -14,6 +14,8 @@ export interface ServedCall {
   label: string | undefined;
   requests: number;
   hasSucceeded: boolean;
+  /** It was sent a 200 whose body was stalled or cut. */
+  hasPartialSuccess?: boolean;
 }
 
 interface Observed {
@@ -112,6 +114,8 @@ const seenByServer: readonly string[] = ['call', 'charge', 'throttledCall', 'thr
 function whyOutcomesUnknown({ calls, isClosed }: Observed): string | undefined {
   if (calls.some(({ label, requests, hasSucceeded }) => label === undefined && (requests > 1 || !hasSucceeded)))
     return 'The service can’t tell a retry from a new call. Send the same Zootrope-Call header with all tries of a call, or expect a number of calls or charges.';
+  if (calls.some(({ hasSucceeded, hasPartialSuccess }) => hasPartialSuccess && !hasSucceeded))
+    return 'A call got a 200 with part of its body, and a server can’t see whether it needed the rest.';
   if (!isClosed && calls.some(({ hasSucceeded }) => !hasSucceeded))
     return 'A call has had no success, and may still be retried. It counts as failed once the service is closed.';
   return undefined;

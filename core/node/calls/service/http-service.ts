@@ -6,6 +6,8 @@ import { listenOnLoopback, readBody, sendAndClose } from '../../wire/loopback-ht
 import { UsageError } from '../../wire/usage-error.ts';
 import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
 import { resultOf, type CallsResult } from '../result.ts';
+import { signatureOf } from '../sent-bodies.ts';
+import { resetsConnection } from '../virtual/options.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
 import { LocalClients, type RequestHead } from './local-clients.ts';
 import { refuseOtherProtocols } from './other-protocols.ts';
@@ -17,6 +19,9 @@ const largestBodyMb = 16;
 
 /** The run rounds a change up to the next millisecond, and a timer may fire a millisecond early. */
 const timerSlackMs = 3;
+
+/** A reset can discard what the client has yet to read, so it follows the first part of a reply by this long. */
+const cutDelayMs = 50;
 
 interface ServiceParts {
   run: ServedRun;
@@ -120,11 +125,11 @@ async function serve(
     return sendAndClose({ status, body: { error: { message: `zootrope: ${message}` } } }, request, response);
   };
   try {
-    const { fits, wantsStream } = await scanBody(request);
+    const { fits, wantsStream, hasBody } = await scanBody(request);
     noteRead();
     if (!fits) return await refuse(413, `its body is larger than ${largestBodyMb} MB`);
     if (wantsStream && !options.chunks) return await refuse(400, `it ${noChunks}`);
-    const served = servedRequest(request, new HttpAnswer(response, options, wantsStream), options);
+    const served = servedRequest(request, hasBody, new HttpAnswer(response, options, wantsStream), options);
     clock.start();
     clock.now(() => {
       if (run.downForMs > 0) return run.missed(served);
@@ -141,7 +146,7 @@ async function serve(
 const overlapLength = 32;
 
 /** Reads the request to its end without keeping its body, since thousands may be waiting for a slow service. */
-async function scanBody(request: IncomingMessage): Promise<{ fits: boolean; wantsStream: boolean }> {
+async function scanBody(request: IncomingMessage): Promise<{ fits: boolean; wantsStream: boolean; hasBody: boolean }> {
   const isStreamIn = (text: string): boolean => asksForStream(request.url!, request.headers.accept, text);
   let wantsStream = isStreamIn('');
   let overlap = '';
@@ -150,7 +155,7 @@ async function scanBody(request: IncomingMessage): Promise<{ fits: boolean; want
     wantsStream ||= isStreamIn(text);
     overlap = text.replace(/\s{2,}/g, ' ').slice(-overlapLength);
   });
-  return { fits, wantsStream };
+  return { fits, wantsStream, hasBody: overlap !== '' };
 }
 
 function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
@@ -164,12 +169,24 @@ function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
   };
 }
 
-function servedRequest(request: IncomingMessage, answer: HttpAnswer, { lostAs }: TestServiceOptions): ServedRequest {
+function servedRequest(
+  request: IncomingMessage,
+  hasBody: boolean,
+  answer: HttpAnswer,
+  { lostAs }: TestServiceOptions,
+): ServedRequest {
   const header = (name: string) => request.headers[name]?.toString() || undefined;
+  const { socket } = request;
+  function reset(): void {
+    if (answer.status === undefined) socket.resetAndDestroy();
+    else setTimeout(() => socket.writable && socket.resetAndDestroy(), cutDelayMs).unref();
+  }
   return {
     ...attemptOf({ method: request.method!, path: request.url!, header }),
     answer,
-    reset: lostAs === 'reset' ? () => request.socket.resetAndDestroy() : undefined,
+    signature: signatureOf(request.method!, request.url!, header),
+    hasBody,
+    reset: resetsConnection(lostAs) ? reset : undefined,
   };
 }
 

@@ -47,14 +47,6 @@ export class LocalClients {
       const { request, error } = message as { request: UndiciRequest; error: Error };
       if (this.#unexplained.delete(error)) this.#listener.onMissed(headOfUndici(request));
     },
-    'http.client.request.start': (message) => {
-      const { request } = message as { request: ClientRequest };
-      const header = (name: string) => request.getHeader(name)?.toString();
-      withRoom(request).once(errorMonitor, (error: Error) => {
-        if (this.#unexplained.delete(error))
-          this.#listener.onMissed({ method: request.method, path: request.path, header });
-      });
-    },
   });
 
   constructor(port: number, listener: AttemptListener) {
@@ -98,7 +90,11 @@ export class LocalClients {
         port === undefined
           ? error instanceof AggregateError || deadPortCodes.includes(error.code)
           : deadPortCodes.includes(error.code) && socket.bytesWritten > this.#bytesRead.get(port)!;
-      if (isMissed) this.#unexplained.add(error);
+      if (!isMissed) return;
+      // Node 20 announces a node:http request only when it is complete, and some clients write nothing until they are connected.
+      const request = (socket as { _httpMessage?: ClientRequest | null })._httpMessage;
+      if (request) this.#listener.onMissed(headOfHttp(request));
+      else this.#unexplained.add(error);
     });
   }
 }
@@ -107,6 +103,10 @@ export class LocalClients {
 function withRoom<Emitter extends EventEmitter>(emitter: Emitter): Emitter {
   const most = emitter.getMaxListeners();
   return most === 0 ? emitter : emitter.setMaxListeners(most + 1);
+}
+
+function headOfHttp(request: ClientRequest): RequestHead {
+  return { method: request.method, path: request.path, header: (name) => request.getHeader(name)?.toString() };
 }
 
 function headOfUndici({ method, path, headers }: UndiciRequest): RequestHead {

@@ -11,6 +11,7 @@ import { suggestOrList } from '../../../text/did-you-mean.ts';
 import { formatValue } from '../../client/arguments.ts';
 import { UsageError } from '../../wire/usage-error.ts';
 import type { HttpAnswer } from '../http-answer.ts';
+import { SentBodies } from '../sent-bodies.ts';
 import { earliestEndMs, readFaults, withFaults, type AddedFault } from './added-faults.ts';
 import { blindSpots, type ServedCall } from './blind-spots.ts';
 
@@ -25,6 +26,8 @@ export interface ServedAttempt {
 
 export interface ServedRequest extends ServedAttempt {
   answer: HttpAnswer;
+  signature: string;
+  hasBody: boolean;
   /** Resets the connection. Without it, a lost message is silent. */
   reset?: (() => void) | undefined;
 }
@@ -49,6 +52,7 @@ export class ServedRun {
   readonly #onKill: (() => void) | undefined;
   readonly #calls: ServedCall[] = [];
   readonly #open = new Map<string, { call: ServedCall; request: ServedRequest; isLost?: boolean }>();
+  readonly #bodies = new SentBodies();
   /** Stays at the last thing that happened, so that the time when a test asks for the verdict is no part of it. */
   #run: CallsRun;
   #nowMs = firstRequestMs;
@@ -92,7 +96,15 @@ export class ServedRun {
 
   /** @returns a function to call if the connection closes. @throws {UsageError} */
   request(request: ServedRequest): () => void {
-    const { id, call } = this.#send(request, { chunks: request.answer.chunks?.length });
+    const { answer, signature, hasBody, label, key } = request;
+    const call = this.#admit(request);
+    const identifiesCall = label !== undefined || key !== undefined;
+    const id = this.#run.request(call.id, {
+      ...request,
+      chunks: answer.chunks?.length,
+      splitsReply: answer.splitsReply,
+      hasLostBody: identifiesCall && this.#bodies.sent(call.id, signature, hasBody, this.#nowMs),
+    });
     this.#open.set(id, { call, request });
     this.#catchUp();
     return () => {
@@ -104,7 +116,8 @@ export class ServedRun {
 
   /** Records an attempt that failed because the service was down. @throws {UsageError} */
   missed(attempt: ServedAttempt): void {
-    this.#run.abort(this.#send(attempt, { isRefused: true }).id, 'refused');
+    const call = this.#admit(attempt);
+    this.#run.abort(this.#run.request(call.id, { ...attempt, isRefused: true }), 'refused');
   }
 
   /** A request that isn't in the run could have changed the verdict. */
@@ -162,10 +175,7 @@ export class ServedRun {
     return this.#run.downtimes.map(({ fromMs, toMs }) => ({ fromMs: Math.floor(fromMs), toMs: Math.floor(toMs) }));
   }
 
-  #send(
-    attempt: ServedAttempt,
-    fate: { isRefused?: true; chunks?: number | undefined },
-  ): { id: string; call: ServedCall } {
+  #admit(attempt: ServedAttempt): ServedCall {
     if (this.#nowMs >= limits.runMs || this.#requests >= limits.tries || this.#run.isFull)
       throw new UsageError(overLimit);
     this.#hasStarted = true;
@@ -173,7 +183,7 @@ export class ServedRun {
     const call = this.#callOf(attempt);
     call.requests++;
     this.#requests++;
-    return { id: this.#run.request(call.id, { ...attempt, ...fate }), call };
+    return call;
   }
 
   #kill(): void {
@@ -215,11 +225,14 @@ export class ServedRun {
       }
       if (event.type === 'lost') {
         open.isLost = true;
+        if (event.partial) open.request.answer.writePart(event.partial);
+        open.call.hasPartialSuccess ||= event.partial?.type === 'succeeded' && open.request.answer.splitsReply;
         if (open.request.reset) this.#run.abort(event.request, 'reset');
         open.request.reset?.();
         continue;
       }
       this.#open.delete(event.request);
+      if (event.outcome.type === 'succeeded') this.#bodies.forget(open.call.id, open.request.signature);
       open.call.hasSucceeded ||= event.outcome.type === 'succeeded';
       if (open.call.hasSucceeded) this.#run.finish(open.call.id);
       open.request.answer.finish(event.outcome);

@@ -3,7 +3,8 @@ import type { CallsPlan } from '../../../language/own-code/calls-run.ts';
 import { playCalls } from '../../../language/own-code/play-calls.ts';
 import type { TextRun } from '../../../language/run.ts';
 import type { Trace } from '../../../trace/record.ts';
-import type { CreateCaller, TryCallsOptions } from './options.ts';
+import { EarlierTimers } from './earlier-timers.ts';
+import type { CreateCaller, LostAs, TryCallsOptions } from './options.ts';
 import { realWork } from './real-work.ts';
 import type { ClockReading } from './scope.ts';
 import { VirtualRun } from './virtual-run.ts';
@@ -43,6 +44,7 @@ export class CodeRunner {
   readonly #create: CreateCaller;
   readonly #options: TryCallsOptions;
   readonly #behaviours = new Map<string, string>();
+  readonly #earlierTimers = new EarlierTimers();
 
   constructor(text: string, create: CreateCaller, options: TryCallsOptions) {
     this.text = text;
@@ -50,21 +52,38 @@ export class CodeRunner {
     this.#options = options;
   }
 
-  /** The real time lies between the two runs' clocks. If they agree, no time that was read before them matters. @throws {SpoiledRun} */
-  async runTwice(text: string, seed: number): Promise<TextRun> {
-    await this.run(text, seed, laterOrigin());
-    return this.run(text, seed);
+  /** What the verdicts so far take for granted. */
+  get assumption(): string | undefined {
+    return this.#earlierTimers.assumption;
   }
 
-  /** @param text may have more lines than the original. @throws {SpoiledRun} also if an earlier run of it went differently. */
-  async run(text: string, seed: number, origin = fixedOrigin): Promise<TextRun> {
-    const added = text.slice(this.text.trimEnd().length).trim().replaceAll('\n', '” and “');
+  /** The real time lies between the two runs' clocks. If they agree, no time that was read before them matters. @throws {SpoiledRun} */
+  async runTwice(text: string, seed: number, lostAs?: LostAs): Promise<TextRun> {
+    await this.run(text, seed, lostAs, laterOrigin());
+    return this.run(text, seed, lostAs);
+  }
+
+  /**
+   * The search may add lines to `text`, and set `lostAs`.
+   *
+   * @throws {SpoiledRun} also if an earlier run of it went differently.
+   */
+  async run(text: string, seed: number, lostAs?: LostAs, origin = fixedOrigin): Promise<TextRun> {
+    const lines = text
+      .slice(this.text.trimEnd().length)
+      .split('\n')
+      .filter((line) => line.trim());
+    const added = [...lines.map((line) => `“${line}”`), ...(lostAs ? [`lostAs: '${lostAs}'`] : [])].join(' and ');
+    const spoiled = (reason: string) => new SpoiledRun(reason + (added && ` (the search added ${added})`));
+    const options = { ...this.#options, ...(lostAs && { lostAs }) };
     const played = await playCalls(text, seed, async (plan) => {
-      const { trace, failure } = await this.#play(plan, origin);
-      if (failure !== undefined) throw new SpoiledRun(failure + (added && ` (the search added “${added}”)`));
+      const { trace, failure } = await this.#play(plan, options, origin);
+      if (failure !== undefined) throw spoiled(failure);
       return trace;
     });
-    const key = `${seed} ${text}`;
+    const doubt = this.#earlierTimers.doubtAbout(played);
+    if (doubt) throw spoiled(doubt);
+    const key = `${seed} ${lostAs} ${text}`;
     const behaviour = behaviourOf(played);
     if ((this.#behaviours.get(key) ?? behaviour) !== behaviour) throw new SpoiledRun(unrepeatable);
     this.#behaviours.set(key, behaviour);
@@ -73,15 +92,17 @@ export class CodeRunner {
 
   async #play(
     plan: CallsPlan,
+    options: TryCallsOptions,
     origin: ClockReading,
     isWarm = false,
   ): Promise<{ trace: Trace; failure: string | undefined }> {
-    const run = new VirtualRun(plan, this.#options, origin);
+    const run = new VirtualRun(plan, options, origin);
+    run.sandbox.patches.push(...this.#earlierTimers.patches());
     const trace = await run.play(this.#create);
     const { failure, work } = run.sandbox;
     if (failure !== undefined) return { trace, failure };
     // Modules and configuration files are loaded once, so the first test in a process would differ from the others.
-    if (!isWarm && (work.hasImported || work.hasUsedFiles)) return this.#play(plan, origin, true);
+    if (!isWarm && (work.hasImported || work.hasUsedFiles)) return this.#play(plan, options, origin, true);
     if (work.hasUsedFiles) return { trace, failure: realWork('does file I/O') };
     return { trace, failure: run.errorAfterSuccess && (await this.#blameBody(plan, origin)) };
   }

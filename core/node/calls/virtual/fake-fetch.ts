@@ -1,6 +1,6 @@
 /** Turns `fetch` into a request to the sandbox. */
 import { STATUS_CODES } from 'node:http';
-import { divert, type CodeSandbox, type Diverted, type FakeConnection } from './sandbox.ts';
+import { divert, type CodeSandbox, type Diverted, type FakeConnection, type SentRequest } from './sandbox.ts';
 import type { GlobalPatch } from './scope.ts';
 import { unsupported, unsupportedGlobal, unsupportedInInit, unsupportedInRequest } from './supported-options.ts';
 
@@ -19,13 +19,21 @@ class FetchConnection implements FakeConnection {
   readonly input: unknown;
   readonly #sandbox: CodeSandbox;
   readonly #request: Request;
+  readonly #call: string | undefined;
   #settle!: { resolve: (response: Response) => void; reject: (reason: unknown) => void };
   #body: ReadableByteStreamController | undefined;
   #timer: ReturnType<CodeSandbox['clock']['setTimeout']> | undefined;
-  #abort: (() => void) | undefined;
+  #abort: ReturnType<CodeSandbox['send']> | undefined;
   #isOver = false;
 
-  constructor(sandbox: CodeSandbox, request: Request, input: unknown) {
+  readonly #withoutBody = (): SentRequest => {
+    const { method, url, headers } = this.#request;
+    const header = (name: string) => headers.get(name) ?? undefined;
+    return { call: this.#call, method, url: new URL(url), header, body: undefined, connection: this };
+  };
+
+  constructor(sandbox: CodeSandbox, call: string | undefined, request: Request, input: unknown) {
+    this.#call = call;
     this.#sandbox = sandbox;
     this.#request = request;
     this.input = input;
@@ -33,13 +41,29 @@ class FetchConnection implements FakeConnection {
     request.signal.addEventListener('abort', () => this.#fail(request.signal.reason));
   }
 
-  send(call: string | undefined, body: string | Buffer): void {
-    const { method, url, headers } = this.#request;
+  /** Like real `fetch`, this uses up the body. A refusal doesn't wait for it, and leaves a stream locked but unread. */
+  upload(isStream: boolean): void {
+    if (!this.#sandbox.isRefusing()) this.#sandbox.uploads.add(this.#withoutBody);
+    else if (isStream) {
+      this.#request.body!.getReader();
+      return this.#submit(undefined);
+    } else setImmediate(() => this.#submit(undefined));
+    this.#request.arrayBuffer().then(
+      (bytes) => this.send(Buffer.from(bytes)),
+      (error: unknown) => this.destroy(error as Error),
+    );
+  }
+
+  send(body: string | Buffer): void {
     const problem = unsupportedInRequest(this.#request, Buffer.byteLength(body));
     if (problem) this.#sandbox.fail(unsupported(problem));
-    if (this.#isOver) return;
-    const header = (name: string) => headers.get(name) ?? undefined;
-    this.#abort = this.#sandbox.send({ call, method, url: new URL(url), header, body: String(body), connection: this });
+    this.#submit(String(body));
+  }
+
+  #submit(body: string | undefined): void {
+    if (this.#isOver || this.#abort) return;
+    this.#sandbox.uploads.delete(this.#withoutBody);
+    this.#abort = this.#sandbox.send({ ...this.#withoutBody(), body });
     this.#waitFor('Headers');
   }
 
@@ -86,6 +110,7 @@ class FetchConnection implements FakeConnection {
 
   #close(): void {
     this.#isOver = true;
+    this.#sandbox.uploads.delete(this.#withoutBody);
     this.#stopTimer();
     this.#abort?.();
   }
@@ -93,6 +118,7 @@ class FetchConnection implements FakeConnection {
   #waitFor(part: 'Headers' | 'Body'): void {
     const timeOut = () => {
       const fields = { name: `${part}TimeoutError`, code: `UND_ERR_${part.toUpperCase()}_TIMEOUT` };
+      this.#abort?.('fetchTimeout');
       this.destroy(Object.assign(new Error(`${part} Timeout Error`), fields));
     };
     this.#stopTimer();
@@ -126,14 +152,9 @@ export function fetchPatches(): GlobalPatch[] {
     const problem = unsupportedInInit(init) ?? unsupportedGlobal(realFetch);
     if (problem) sandbox.fail(unsupported(problem));
     request.signal.throwIfAborted();
-    const connection = new FetchConnection(sandbox, request, input);
-    // Like the real one, this uses up the body.
-    if (request.body === null) connection.send(call, isText ? (own.body as string) : '');
-    else
-      request.arrayBuffer().then(
-        (bytes) => connection.send(call, Buffer.from(bytes)),
-        (error: unknown) => connection.destroy(error as Error),
-      );
+    const connection = new FetchConnection(sandbox, call, request, input);
+    if (request.body === null) connection.send(isText ? (own.body as string) : '');
+    else connection.upload(Symbol.asyncIterator in Object(own.body));
     return connection.response;
   }
 

@@ -3,7 +3,7 @@ import { AsyncResource } from 'node:async_hooks';
 import http, { type ClientRequest } from 'node:http';
 import https from 'node:https';
 import { Duplex } from 'node:stream';
-import { divert, serviceUrl, type Diverted, type FakeConnection } from './sandbox.ts';
+import { divert, serviceUrl, type Diverted, type FakeConnection, type SentRequest } from './sandbox.ts';
 import { within, type GlobalPatch } from './scope.ts';
 import { unsupported, unsupportedInHttp, wrongLength } from './supported-options.ts';
 
@@ -25,8 +25,8 @@ class FakeSocket extends Duplex {
     this.once('close', () => this.setTimeout(0));
   }
 
-  override _write(chunk: Buffer, _encoding: string, done: (error?: Error) => void): void {
-    this.written += chunk.toString('latin1');
+  override _writev(writes: { chunk: Buffer }[], done: (error?: Error) => void): void {
+    for (const { chunk } of writes) this.written += chunk.toString('latin1');
     this.#timer?.refresh();
     this.emit('written');
     if (!this.connecting) return done();
@@ -46,6 +46,12 @@ class FakeSocket extends Duplex {
   /** The request line and the headers. */
   get head(): string {
     return this.written.split(endOfHead, 1)[0]!;
+  }
+
+  /** What follows the head, without the empty chunk that ends an empty body. */
+  get body(): string {
+    const body = this.written.slice(this.head.length + endOfHead.length);
+    return body === `0${endOfHead}` && /^transfer-encoding:/im.test(this.head) ? '' : body;
   }
 
   destroySoon(): void {
@@ -97,7 +103,8 @@ function connectionTo(socket: FakeSocket, request: ClientRequest): FakeConnectio
       socket.receive(lines.join('\r\n') + endOfHead);
     }),
     write: bind((text: string) => {
-      if (hasBody && text !== '') socket.receive(`${Buffer.byteLength(text).toString(16)}\r\n${text}\r\n`);
+      if (!hasBody || text === '') return;
+      socket.receive(isChunked ? `${Buffer.byteLength(text).toString(16)}\r\n${text}\r\n` : text);
     }),
     end: bind((text: string) => {
       if (hasBody) socket.receive(isChunked ? `0${endOfHead}` : text);
@@ -108,24 +115,37 @@ function connectionTo(socket: FakeSocket, request: ClientRequest): FakeConnectio
   };
 }
 
-/** Sends the request once it is complete. One that is going to be refused never connects, so its head has to do. */
+/** Sends the request once it is complete. A connection is refused whether or not the client has written anything. */
 function attach({ sandbox, call }: Diverted, request: ClientRequest, url: URL, socket: FakeSocket): void {
-  const header = (name: string) => new RegExp(`^${name}: (.*)`, 'im').exec(socket.head)?.[1];
+  const header = (name: string) =>
+    new RegExp(`^${name}: (.*)`, 'im').exec(socket.head)?.[1] ?? request.getHeader(name)?.toString();
   const connection = connectionTo(socket, request);
-  function send(): void {
-    if (socket.destroyed) return;
-    const body = socket.written.slice(socket.head.length + endOfHead.length);
-    const problem = socket.connecting ? undefined : wrongLength(header('content-length'), body.length);
-    if (problem) sandbox.fail(unsupported(problem));
-    socket.once('close', sandbox.send({ call, url, method: request.method, header, body, connection }));
+  const soFar = (): SentRequest => ({
+    call,
+    url,
+    method: request.method,
+    header,
+    body: socket.body || undefined,
+    connection,
+  });
+  function send(sent: SentRequest): void {
+    if (!socket.destroyed) socket.once('close', sandbox.send(sent));
   }
-  if (sandbox.isRefusing()) return void socket.once('written', send);
+  if (sandbox.isRefusing()) return void setImmediate(() => send(soFar()));
+  sandbox.uploads.add(soFar);
+  socket.once('close', () => sandbox.uploads.delete(soFar));
   socket.once('written', () => {
     if (header('expect')?.toLowerCase() === '100-continue')
       setImmediate(() => socket.receive(`HTTP/1.1 100 Continue${endOfHead}`));
     else if (header('expect')) sandbox.fail(unsupported('the header expect'));
   });
-  request.once('finish', send);
+  request.once('finish', () => {
+    if (!sandbox.uploads.delete(soFar) || socket.destroyed) return;
+    const { body } = socket;
+    const problem = wrongLength(header('content-length'), body.length);
+    if (problem) sandbox.fail(unsupported(problem));
+    send({ ...soFar(), body });
+  });
   setImmediate(() => socket.connect());
 }
 

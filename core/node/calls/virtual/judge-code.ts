@@ -1,9 +1,6 @@
 /** Runs code as often as a verdict needs. */
 import timers from 'node:timers/promises';
 import { verdictOfCalls, whySpoiled } from '../../../language/own-code/calls-verdict.ts';
-import type { PlayedText } from '../../../language/offer-faults.ts';
-import { CallsTextError } from '../../../language/own-code/parse-calls.ts';
-import { firstReplyLost } from '../../../language/own-code/search-calls.ts';
 import type { TextRun } from '../../../language/run.ts';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { notTested, resultOf, type CallsResult } from '../result.ts';
@@ -19,20 +16,23 @@ export async function judgeCode(text: string, create: CreateCaller, options: Try
   const runner = new CodeRunner(text, create, options);
   try {
     const first = await runner.runTwice(text, options.seed ?? defaultSeed);
-    const { played, remark } =
+    const { played, remark: aboutSeeds } =
       options.seed === undefined && hasRandomFault(first)
         ? await trySeeds(first, runner)
         : { played: first, remark: '' };
+    const remark = [aboutSeeds, runner.assumption].filter(Boolean).join(' ');
     if (!options.search) return resultOf(played, { remark });
     const { seed } = played.run!.trace.header;
-    const result = await searchCalls({ ...played, text }, remark, (changed, isFinal) =>
-      isFinal ? runner.runTwice(changed, seed) : runner.run(changed, seed),
+    const result = await searchCalls(
+      { ...played, text },
+      remark,
+      (changed, { isFinal, lostAs }) =>
+        isFinal ? runner.runTwice(changed, seed, lostAs) : runner.run(changed, seed, lostAs),
+      { variesLoss: options.lostAs === undefined, assumption: runner.assumption },
     );
     // A fault may have left state behind, and so misled the rest of the search.
     await runner.run(text, seed);
-    if (!result.holds || options.lostAs !== undefined) return result;
-    const resetting = new CodeRunner(text, create, { ...options, lostAs: 'reset' });
-    return (await tryReset(played, resetting)) ?? result;
+    return result;
   } catch (error) {
     if (error instanceof SpoiledRun) return notTested(error.message);
     throw error;
@@ -44,20 +44,6 @@ async function nextMillisecond(): Promise<void> {
   const nowMs = Date.now();
   // Bounded, since the test may have stubbed `Date.now`.
   for (let waits = 0; waits < 3 && Date.now() === nowMs; waits++) await timers.setTimeout(1);
-}
-
-/** The search loses messages silently, but many clients retry only after a reset. @returns a result if that breaks the code. */
-async function tryReset(calm: TextRun, runner: CodeRunner): Promise<CallsResult | undefined> {
-  const { text } = runner;
-  const fault = firstReplyLost({ ...calm, text } as PlayedText);
-  const played = await runner
-    .run(`${text.trimEnd()}\n${fault}`, calm.run!.trace.header.seed)
-    .catch((error: unknown) => {
-      // The text may lose that reply already, or be at a limit.
-      if (!(error instanceof CallsTextError)) throw error;
-    });
-  const result = played && resultOf(played, { fault, remark: "To repeat that, also set the option lostAs: 'reset'." });
-  return result?.status === 'broken' ? result : undefined;
 }
 
 function hasRandomFault({ script }: TextRun): boolean {

@@ -5,6 +5,12 @@ import { formatValue, validOptions } from '../../client/arguments.ts';
 export type CreateCaller = (service: { url: string }) => MakeCall | Promise<MakeCall>;
 type MakeCall = (call: { caller: string }) => unknown;
 
+const losses = ['silence', 'reset', 'stall', 'cut'] as const;
+export type LostAs = (typeof losses)[number];
+
+export const isLostAs = (value: unknown): value is LostAs => losses.includes(value as LostAs);
+export const resetsConnection = (lostAs: LostAs | undefined): boolean => lostAs === 'reset' || lostAs === 'cut';
+
 export interface TryCallsOptions {
   /** Decides latencies, `Math.random` and crypto's random numbers. By default it is 7, and a random fault is tried under others too. */
   seed?: number;
@@ -17,8 +23,11 @@ export interface TryCallsOptions {
    * only requests that ask for a stream get it.
    */
   chunks?: readonly string[];
-  /** What the code notices of a lost message: nothing (the default), or a connection reset. */
-  lostAs?: 'silence' | 'reset';
+  /**
+   * What the code notices of a lost message: `silence` (the default), or a connection `reset`. `stall` and `cut` do the same,
+   * but only after a reply's headers and part of its body have arrived.
+   */
+  lostAs?: LostAs;
 }
 
 const mostChunks = 10_000;
@@ -44,7 +53,7 @@ export function checkService(text: unknown, options: TryCallsOptions): void {
     chunks.length <= mostChunks &&
     chunks.every((chunk) => typeof chunk === 'string');
   demand(areChunks, `chunks must be an array of 1 to ${mostChunks} strings`, chunks);
-  demand(['silence', 'reset'].includes(lostAs), 'lostAs must be "silence" or "reset"', lostAs);
+  demand(isLostAs(lostAs), 'lostAs must be "silence", "reset", "stall" or "cut"', lostAs);
 }
 
 export function demand(isValid: boolean, rule: string, given: unknown): void {

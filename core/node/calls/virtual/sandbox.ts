@@ -31,13 +31,14 @@ export interface SentRequest {
   method: string;
   url: URL;
   header: (name: string) => string | undefined;
-  body: string;
+  /** Undefined if the connection fails before any of it is known. */
+  body: string | undefined;
   connection: FakeConnection;
 }
 
 /** What the code did, in order. The driver passes it on to the simulation. */
 export type CodeAction =
-  | { type: 'request' | 'abort'; request: SentRequest }
+  | { type: 'request' | 'abort'; request: SentRequest; cause?: 'fetchTimeout' | undefined }
   | { type: 'finish'; call: string; error?: string };
 
 export class CodeSandbox implements ScopeOwner {
@@ -53,6 +54,8 @@ export class CodeSandbox implements ScopeOwner {
   /** The code's timers that have yet to fire. A chore is an interval, or belongs to no call. */
   readonly timers = new Map<number, { timer: NodeJS.Timeout; isChore: boolean }>();
   readonly actions: CodeAction[] = [];
+  /** Connections whose request is still being written. Each gives what there is of it. */
+  readonly uploads = new Set<() => SentRequest>();
   readonly random: Draw;
   /** Separate, because id libraries fill a pool in one run and not in the next, which must not change the jitter. */
   readonly entropy: Draw;
@@ -89,9 +92,9 @@ export class CodeSandbox implements ScopeOwner {
   }
 
   /** @returns what aborts it. */
-  send(request: SentRequest): () => void {
+  send(request: SentRequest): (cause?: 'fetchTimeout') => void {
     if (this.allows(request.url)) this.actions.push({ type: 'request', request });
-    return () => this.actions.push({ type: 'abort', request });
+    return (cause) => this.actions.push({ type: 'abort', request, cause });
   }
 
   started(type: string, resource: object): void {

@@ -28,6 +28,27 @@ export const savedClockPatches = (): GlobalPatch[] => [
   divertClock(process, 'hrtime', hrtime),
 ];
 
+/** The delay of each `AbortSignal.timeout` that is on the real clock. */
+export const realTimeoutsMs = new WeakMap<object, number>();
+
+function recordTimeout(name: string, timeoutMsOf: (argument: never) => number): GlobalPatch {
+  return wrap<(argument: never) => AbortSignal>(AbortSignal, name, {
+    apply(real, self, args: [never]) {
+      const signal = real.apply(self, args);
+      const timeoutMs = timeoutMsOf(args[0]);
+      if (timeoutMs < Infinity) realTimeoutsMs.set(signal, timeoutMs);
+      return signal;
+    },
+  });
+}
+
+export const realTimeoutPatches: readonly GlobalPatch[] = [
+  recordTimeout('timeout', (delayMs: number) => delayMs),
+  recordTimeout('any', (sources: Iterable<AbortSignal>) =>
+    Math.min(...Array.from(sources, (source) => realTimeoutsMs.get(source) ?? Infinity)),
+  ),
+];
+
 /** During a run, a saved copy calls the stand-in that has taken its place. `promisify(setTimeout)` gives this function too. */
 export const savedSleepPatch: GlobalPatch = wrap<typeof timers.setTimeout>(timers, 'setTimeout', {
   apply: (real, _, args: Parameters<typeof timers.setTimeout>) => (scopeOf() ? timers.setTimeout : real)(...args),

@@ -7,8 +7,8 @@ import { withOwnCode } from '../../../language/own-code/play-calls.ts';
 import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import { responseOf, statusOf } from '../../wire/http-response.ts';
 import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
+import { SentBodies, signatureOf } from '../sent-bodies.ts';
 import { clockPatches } from './fake-clocks.ts';
 import { fetchPatches } from './fake-fetch.ts';
 import { httpPatches } from './fake-http.ts';
@@ -16,7 +16,8 @@ import { randomPatches } from './fake-random.ts';
 import { timerPatches } from './fake-timers.ts';
 import { guardPatches } from './guards.ts';
 import { OpenCalls } from './open-calls.ts';
-import type { CreateCaller, TryCallsOptions } from './options.ts';
+import { resetsConnection, type CreateCaller, type TryCallsOptions } from './options.ts';
+import { returnedFailure } from './returned.ts';
 import { CodeSandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
 import { savedClockPatches } from './saved-clocks.ts';
 import { applyPatches, within, type ClockReading } from './scope.ts';
@@ -30,9 +31,13 @@ const turnsPerMs = 20;
 
 interface PendingRequest extends SentRequest {
   answer: HttpAnswer;
-  /** It or its reply is lost, so no answer will come. */
-  isLost?: boolean;
+  signature: string;
+  hasConnected: boolean;
+  /** Unset while it is under way, and if the code aborts it first. */
+  fate?: 'answered' | 'lost' | 'disconnected';
 }
+
+const isInterrupted = ({ fate }: PendingRequest): boolean => fate === 'lost' || fate === 'disconnected';
 
 /** With the fields that Node gives it. */
 function socketError(error: ConnectionError): Error {
@@ -51,8 +56,13 @@ export class VirtualRun {
   readonly #options: TryCallsOptions;
   readonly #calls = new OpenCalls();
   readonly #requests = new Map<string, PendingRequest>();
-  /** The statuses of the errors that the service has sent. */
-  readonly #errorStatuses = new Set<number>();
+  /** The latest request of each open call. */
+  readonly #latest = new Map<string, PendingRequest | undefined>();
+  /** Requests to reset once the code has seen the first part of their reply. */
+  readonly #cuts: string[] = [];
+  readonly #bodies = new SentBodies();
+  /** The statuses that the service has sent. */
+  readonly #statuses = new Set<number>();
   /** The calls whose latest request got a 200. */
   readonly #answered = new Set<string>();
   /** The error of each such call that has ended, if it had one. */
@@ -147,40 +157,65 @@ export class VirtualRun {
       if (action.type === 'finish') this.#calls.finish(action.call);
     }
     for (const action of actions) if (!this.#isFull()) this.#apply(action);
-    return actions.length > 0;
+    return actions.length > 0 || this.#breakConnections();
+  }
+
+  /** Resets the replies that are cut, and the uploads that a kill interrupts. @returns whether there were any. */
+  #breakConnections(): boolean {
+    const ids = this.#cuts.splice(0);
+    const { uploads } = this.sandbox;
+    // A connection that was begun as the kill ends arrives after it.
+    if (this.#run.isDown && this.#run.isRefusing) {
+      const requests = [...uploads].map((soFar) => soFar()).filter(({ url }) => this.sandbox.allows(url));
+      ids.push(...requests.flatMap((request) => this.#send(request, true) ?? []));
+      uploads.clear();
+    }
+    for (const id of ids) this.#disconnect(id, 'reset');
+    return ids.length > 0;
   }
 
   #apply(action: CodeAction): void {
     if (action.type === 'finish' && this.#answered.has(action.call)) this.#endings.push(action.error);
     if (action.type === 'finish') return this.#run.finish(action.call, action.error);
-    if (action.type === 'request') return this.#send(action.request);
+    if (action.type === 'request') return void this.#send(action.request);
     const id = this.#ids.get(action.request) ?? '';
-    if (this.#close(id)) this.#run.abort(id);
+    if (this.#close(id)) this.#run.abort(id, action.cause);
   }
 
-  #send(request: SentRequest): void {
+  /** @returns its id, unless it spoils the run. */
+  #send(request: SentRequest, isRefused = false): string | undefined {
     const { method, url, header, body } = request;
-    const wantsStream = asksForStream(url.href, header('accept'), body);
-    if (wantsStream && !this.#options.chunks) return this.sandbox.fail(`your code ${noChunks}`);
+    const wantsStream = asksForStream(url.href, header('accept'), body ?? '');
+    if (wantsStream && !this.#options.chunks) {
+      this.sandbox.fail(`your code ${noChunks}`);
+      return undefined;
+    }
     const answer = new HttpAnswer(request.connection, this.#options, wantsStream);
     const key = idempotencyKeyOf(header);
     const call = this.#calls.assign(request.call ?? '');
-    if (!call)
-      return this.sandbox.fail(
-        'your setup makes a request; return a function that makes it: ({ url }) => () => fetch(url)',
-      );
+    if (!call) {
+      this.sandbox.fail('your setup makes a request; return a function that makes it: ({ url }) => () => fetch(url)');
+      return undefined;
+    }
     // Keys often come from a counter or a pool of random bytes that outlives the run. Only their equality matters.
     if (key && !this.#keys.has(key)) this.#keys.set(key, `#${this.#keys.size + 1}`);
+    const signature = signatureOf(method, url.href, header);
     const id = this.#run.request(call, {
       method,
       path: url.pathname,
       key: this.#keys.get(key),
       chunks: answer.chunks?.length,
+      isRefused,
+      splitsReply: answer.splitsReply,
+      hasLostBody: body !== undefined && this.#bodies.sent(call, signature, body !== '', this.#run.nowMs),
     });
-    this.#requests.set(id, { ...request, answer });
+    const pending = { ...request, answer, signature, hasConnected: !this.#run.isRefusing };
+    this.#requests.set(id, pending);
+    if (this.#latest.has(call)) this.#latest.set(call, pending);
     this.#answered.delete(call);
     this.#ids.set(request, id);
     this.#lastRequestMs = this.#run.nowMs;
+    return id;
   }
 
   #close(id: string): PendingRequest | undefined {
@@ -194,43 +229,77 @@ export class VirtualRun {
     else if (event.type === 'answered') this.#answer(event.request, event.outcome);
     else if (event.type === 'streamed') this.#requests.get(event.request)?.answer.streamUpTo(event.chunks);
     else if (event.type === 'disconnected') this.#disconnect(event.request, event.error);
-    else if (this.#options.lostAs === 'reset') this.#disconnect(event.request, 'reset');
-    else if (this.#requests.has(event.request)) this.#requests.get(event.request)!.isLost = true;
+    else this.#lose(event.request, event.partial);
+  }
+
+  #lose(id: string, partial: Outcome | undefined): void {
+    const request = this.#requests.get(id);
+    if (!request) return;
+    request.fate = 'lost';
+    if (partial) {
+      this.#statuses.add(httpStatusOf(partial));
+      request.answer.writePart(partial);
+    }
+    if (!resetsConnection(this.#options.lostAs)) return;
+    if (partial) this.#cuts.push(id);
+    else this.#disconnect(id, 'reset');
   }
 
   #answer(id: string, outcome: Outcome): void {
-    if (outcome.type === 'succeeded') this.#answered.add(callOfTry(id));
-    else this.#errorStatuses.add(httpStatusOf(outcome));
-    this.#close(id)?.answer.finish(outcome);
+    const request = this.#close(id);
+    if (!request) return;
+    request.fate = 'answered';
+    this.#statuses.add(httpStatusOf(outcome));
+    if (outcome.type === 'succeeded') {
+      this.#answered.add(callOfTry(id));
+      this.#bodies.forget(callOfTry(id), request.signature);
+    }
+    request.answer.finish(outcome);
   }
 
   #disconnect(id: string, error: ConnectionError): void {
     this.#run.abort(id, error);
-    this.#close(id)?.connection.destroy(socketError(error));
+    const request = this.#close(id);
+    if (!request) return;
+    request.fate = 'disconnected';
+    // At the edge of a kill, we may have read a body that a real refusal would have left unread.
+    if (error === 'refused' && request.hasConnected) this.#bodies.forget(callOfTry(id), request.signature);
+    request.connection.destroy(socketError(error));
   }
 
   async #call({ call, caller }: { call: string; caller: string }): Promise<void> {
     const { sandbox } = this;
     this.#calls.start(call);
+    this.#latest.set(call, undefined);
     try {
       const result = await this.#makeCall!({ caller });
-      const status = statusOf(result) ?? 0;
-      // Code may handle a 404, and say so in a result of its own.
-      const isPassedOn = this.#errorStatuses.has(status) && responseOf(result).headers !== undefined;
-      const failure = (status === 429 || (status >= 500 && status < 600) || isPassedOn) && {
-        error: `status ${status}`,
-      };
-      sandbox.actions.push({ type: 'finish', call, ...failure });
+      const error = returnedFailure(result, {
+        ...this.#options,
+        statuses: this.#statuses,
+        lastStatus: this.#lastStatusOf(call),
+      });
+      sandbox.actions.push({ type: 'finish', call, ...(error && { error }) });
     } catch (thrown) {
       const [error, bug] = [describeThrown(thrown), findBug(thrown)];
       const hint =
         bug instanceof TypeError && this.#answered.has(call)
           ? '; if it needs a certain body, set the option answer'
           : '';
-      if (bug) sandbox.fail(`your code throws ${describeThrown(bug)}${hint}`);
+      const latest = this.#latest.get(call);
+      // Half of a body makes a parser throw, which is a failed call like any other.
+      const hasPartialReply = latest?.answer.status !== undefined && isInterrupted(latest);
+      if (bug && !(hasPartialReply && (bug as Error).name !== 'ReferenceError'))
+        sandbox.fail(`your code throws ${describeThrown(bug)}${hint}`);
       this.#firstError ??= error;
       sandbox.actions.push({ type: 'finish', call, error });
     }
+    this.#latest.delete(call);
+  }
+
+  #lastStatusOf(call: string): number | undefined {
+    if (this.#answered.has(call)) return 200;
+    const latest = this.#latest.get(call);
+    return latest && !isInterrupted(latest) ? latest.answer.status : undefined;
   }
 
   #isFull(): boolean {
@@ -240,7 +309,11 @@ export class VirtualRun {
   /** Any timer, even an interval or an unreferenced one, could end a wait after the run. */
   #stateOfCode(): CodeState {
     const requests = [...this.#requests.values()];
-    const waitsInVain = this.#calls.size > 0 && requests.length > 0 && requests.every(({ isLost }) => isLost);
+    // A call that is stuck although it was answered may be waiting for something outside the run.
+    const lacksAnswer =
+      requests.length > 0 ||
+      [...this.#latest].some(([call, latest]) => latest && latest.fate !== 'answered' && !this.#answered.has(call));
+    const waitsInVain = this.#calls.size > 0 && lacksAnswer && requests.every(isInterrupted);
     if (waitsInVain && !this.#isFull() && this.sandbox.clock.countTimers() === 0) return 'hung';
     return this.#isBusy() ? 'busy' : 'idle';
   }
@@ -248,15 +321,18 @@ export class VirtualRun {
   /** Whether more requests may come. Chores such as a heartbeat go on for ever, so they count only while requests do. */
   #isBusy(): boolean {
     const isSending = this.#lastRequestMs > this.#run.nowMs / 2;
+    // A call may return as soon as it has the headers, and leave a stalled body behind.
+    const isAwaited = ({ fate, answer }: PendingRequest) =>
+      this.#calls.size > 0 || fate !== 'lost' || answer.status === undefined;
     return (
-      this.#requests.size > 0 ||
+      [...this.#requests.values()].some(isAwaited) ||
       [...this.sandbox.timers.values()].some(({ timer, isChore }) => timer.hasRef() && (isSending || !isChore))
     );
   }
 
   #whyUntested(): string | undefined {
     if (!this.#makeCall) return 'your setup never settles';
-    if (this.#calls.size > 0 && !this.#isFull() && !this.#isBusy())
+    if (this.#calls.size > 0 && !this.#isFull() && this.#stateOfCode() === 'idle')
       return 'your code never settles: a call waits for something that is neither a timer nor a request of this run';
     if (this.#ids.size === 0)
       return `your code makes no request${this.#firstError ? `, and throws ${this.#firstError}` : ' to the url'}`;

@@ -1,0 +1,30 @@
+/** What the code under test returns. */
+import { inspect } from 'node:util';
+import { responseOf, statusOf } from '../../wire/http-response.ts';
+import type { TryCallsOptions } from './options.ts';
+
+interface Received extends Pick<TryCallsOptions, 'answer' | 'chunks'> {
+  /** Every status that the service has sent, to any call. */
+  statuses: ReadonlySet<number | undefined>;
+  /** What this call got last; undefined if it made no request, or its connection failed. */
+  lastStatus: number | undefined;
+}
+
+/** @returns the failure that a result stands for, if any. */
+export function returnedFailure(result: unknown, received: Received): string | undefined {
+  const response = responseOf(result);
+  if (response.status === 0 && (response as Response).type === 'error' && response.headers) return 'Response.error()';
+  const status = statusOf(result) ?? 0;
+  // Code may handle a 404, and say so in a result of its own.
+  const isPassedOn = status >= 400 && received.statuses.has(status) && response.headers !== undefined;
+  const isError = status === 429 || (status >= 500 && status < 600) || isPassedOn;
+  return isError && !isData(result, status, received) ? `status ${status}` : undefined;
+}
+
+/** Whether the status comes from the body of a success: the call's own, or an earlier one that was cached whole. */
+function isData(result: unknown, status: number, { answer, chunks = [], statuses, lastStatus }: Received): boolean {
+  if (result instanceof Response || lastStatus === status) return false;
+  if (lastStatus === 200) return new RegExp(`\\b${status}\\b`).test(`${JSON.stringify(answer)} ${chunks.join('')}`);
+  // Under Jest, the two have different prototypes, so they are never strictly equal.
+  return statuses.has(200) && inspect(result) === inspect(answer);
+}
