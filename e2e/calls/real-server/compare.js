@@ -42,7 +42,7 @@ async function inVirtualTime(cell) {
 
 const cells = Object.entries(payers).flatMap(([client, pay]) =>
   Object.entries(faults)
-    .filter(([, { streams }]) => !(streams && client === 'stripe'))
+    .filter(([, { streams }]) => !(streams && client.startsWith('stripe')))
     .map(([name, fault]) => ({ name: `${client}: ${name}`, pay, fault })),
 );
 

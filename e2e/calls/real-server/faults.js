@@ -9,6 +9,17 @@ const failing = (count, status) => ({
   behave: (number, { fail, succeed }) => (number <= count ? fail(status) : succeed()),
 });
 
+const halfOfJson = (lostAs) => ({
+  text: lostReply,
+  lostAs,
+  behave(number, { beginJson, charge, reset, succeed }) {
+    if (number > 1) return succeed();
+    charge();
+    beginJson();
+    if (lostAs === 'cut') setTimeout(() => reset(), slowMs);
+  },
+});
+
 export const faults = {
   none: { text: '', behave: (_, { succeed }) => succeed() },
   refusal: { text: 'kill the bank', isStopped: true },
@@ -34,6 +45,8 @@ export const faults = {
   'two 500s': failing(2, 500),
   'a 429': failing(1, 429),
   'a 401': failing(1, 401),
+  'stalled JSON': halfOfJson('stall'),
+  'cut JSON': halfOfJson('cut'),
   'a whole stream': { text: 'the bank takes 1 s', streams: true, behave: (_, { succeed }) => succeed() },
   'a cut body': {
     text: 'the bank takes 4 s\n1 s: kill the bank',

@@ -9,6 +9,7 @@ import ky from 'ky';
 import nodeFetch from 'node-fetch';
 import OpenAI from 'openai';
 import Stripe from 'stripe';
+import Stripe22 from 'stripe-22';
 import { circuitBreaker, hedge, http, retry } from '../../../dist/core/node/machines/index.js';
 
 /** Long enough that a busy machine doesn't reach it by accident. */
@@ -36,6 +37,12 @@ async function ask(endpoint, stream) {
   if (stream) throw new Error('the stream ended early');
 }
 
+function payWithStripe(Client, url) {
+  const { hostname: host, port } = new URL(url);
+  const client = new Client('sk_test_dummy', { host, port, protocol: 'http', telemetry: false, timeout: timeoutMs });
+  return client.paymentIntents.create({ amount: 2000, currency: 'eur' });
+}
+
 export const payers = {
   fetch: (url) => fetch(url, post()).then(read),
   'node:http': (url) =>
@@ -57,11 +64,9 @@ export const payers = {
       .text(),
   openai: (baseURL, stream) => ask(new OpenAI({ apiKey: 'dummy', baseURL }).chat.completions, stream),
   anthropic: (baseURL, stream) => ask(new Anthropic({ apiKey: 'dummy', authToken: null, baseURL }).messages, stream),
-  stripe(url) {
-    const { hostname: host, port } = new URL(url);
-    const client = new Stripe('sk_test_dummy', { host, port, protocol: 'http', telemetry: false, timeout: timeoutMs });
-    return client.paymentIntents.create({ amount: 2000, currency: 'eur' });
-  },
+  stripe: (url) => payWithStripe(Stripe, url),
+  // It writes nothing until it is connected.
+  'stripe 22': (url) => payWithStripe(Stripe22, url),
   'retry(http(fetch)) without a key': (url) =>
     retrying(http(fetch))(url, { method: 'POST', signal: deadline() }).then(read),
   'retry(circuitBreaker(http(fetch)))': (url) =>

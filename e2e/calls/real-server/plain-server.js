@@ -20,6 +20,12 @@ export async function startPlainServer(behave, { answer, chunks }) {
     const sendJson = (status, value) =>
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(value));
     const beginStream = () => response.writeHead(200, { 'content-type': 'text/event-stream' }).write(chunks[0]);
+    function beginJson() {
+      const body = JSON.stringify(answer);
+      response
+        .writeHead(200, { 'content-type': 'application/json', 'content-length': body.length })
+        .write(body.slice(0, 5));
+    }
     function charge() {
       const key = headers['idempotency-key'];
       if (key === undefined || !keys.has(key)) counts.charges++;
@@ -32,7 +38,15 @@ export async function startPlainServer(behave, { answer, chunks }) {
       response.end(chunks.slice(1).join(''));
     }
     const fail = (status) => sendJson(status, { error: { message: 'no' } });
-    behave(++counts.requests, { charge, succeed, fail, beginStream, stop, reset: () => socket.resetAndDestroy() });
+    behave(++counts.requests, {
+      charge,
+      succeed,
+      fail,
+      beginJson,
+      beginStream,
+      stop,
+      reset: () => socket.resetAndDestroy(),
+    });
   }
 
   const server = createServer((request, response) => request.resume().on('end', () => handle(request, response)));
