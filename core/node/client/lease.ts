@@ -1,7 +1,7 @@
 import type { Clock } from '../wire/clock.ts';
 
 /** A moment on both clocks. */
-export interface ClockReading {
+export interface LeaseTime {
   steadyMs: number;
   dayMs: number;
 }
@@ -10,7 +10,7 @@ export interface ClockReading {
  * We trust the clock that shows more time elapsed. While a machine sleeps, Linux's monotonic clock stops and the time of
  * day continues. Setting the time of day forward casts doubt until the next renewal; setting it back casts none.
  */
-export function elapsedMs(since: ClockReading, now: Clock, timeOfDay: Clock): number {
+export function elapsedMs(since: LeaseTime, now: Clock, timeOfDay: Clock): number {
   return Math.max(now() - since.steadyMs, timeOfDay() - since.dayMs);
 }
 
@@ -26,8 +26,8 @@ export function sessionLease(now: Clock, timeOfDay: Clock = Date.now) {
   let sent = 0;
   let answered = 0;
   /** Times one message at a time. Once every message sent up to it is answered, the server was there after it was sent. */
-  let timed: { place: number; at: ClockReading } | undefined;
-  let proven: ClockReading | undefined;
+  let timed: { place: number; at: LeaseTime } | undefined;
+  let proven: LeaseTime | undefined;
 
   return {
     /** A new connection is being made: what was sent on the last one will not be answered. */

@@ -20,7 +20,7 @@ import { noSession } from '../../zk/messages.ts';
 import type { ClientMessage, ConnectResponse, Op, Reply, RequestMessage } from '../../zk/messages.ts';
 import { isProbe } from '../../zk/probe.ts';
 import type { Clock } from '../wire/clock.ts';
-import { elapsedMs, type ClockReading } from './lease.ts';
+import { elapsedMs, type LeaseTime } from './lease.ts';
 
 /** Shares of the session timeout. */
 const shares = {
@@ -42,16 +42,16 @@ const writeOps: ReadonlySet<Op> = new Set(['create', 'create2', 'createTTL', 'de
 
 /** What was sent on one connection. A commit says nothing about messages on another. */
 interface Connection {
-  handshake: ClockReading;
+  handshake: LeaseTime;
   isResumed: boolean;
   sent: number;
   answered: number;
   /** The latest message that the server has had time to report. It reports a handshake at once. */
-  reported: ClockReading;
+  reported: LeaseTime;
   /** The messages since then. `place` counts from 1. */
-  unreported: (ClockReading & { place: number })[];
+  unreported: (LeaseTime & { place: number })[];
   /** Unanswered writes by xid, each with the message that its commit will prove. */
-  writes: Map<number, { sentMs: number; proves: ClockReading }>;
+  writes: Map<number, { sentMs: number; proves: LeaseTime }>;
   probe?: { xid: number; sentMs: number };
 }
 
@@ -61,7 +61,7 @@ export class QuorumLease {
   #connection: Connection;
   #timeoutMs = 0;
   /** When we sent the latest message that is known to have renewed the session. */
-  #proven: ClockReading | undefined;
+  #proven: LeaseTime | undefined;
   /** When we sent the latest write that was committed. */
   #committedMs = 0;
 
@@ -149,12 +149,12 @@ export class QuorumLease {
     return shares[share] * this.#timeoutMs;
   }
 
-  #readClocks(): ClockReading {
+  #readClocks(): LeaseTime {
     return { steadyMs: this.#now(), dayMs: this.#timeOfDay() };
   }
 }
 
-function newConnection(handshake: ClockReading, isResumed: boolean): Connection {
+function newConnection(handshake: LeaseTime, isResumed: boolean): Connection {
   return { handshake, isResumed, sent: 0, answered: 0, reported: handshake, unreported: [], writes: new Map() };
 }
 
