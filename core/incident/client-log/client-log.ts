@@ -27,6 +27,8 @@ export interface ClientLog {
    * told apart. A write may then belong to any of them.
    */
   isShared: boolean;
+  /** Whether the library logs its successful connections here. In a log of warnings alone, it doesn't. */
+  showsConnections: boolean;
   /** Paths of ephemeral znodes that this client created, from its library's DEBUG log. */
   created: string[];
   /** In order. */
@@ -181,6 +183,10 @@ export interface LostConnection extends Omit<LogMessage, 'session'> {
   wasConnected: boolean;
   /** The reasons that later lines give for failing to connect, up to `lastMs`. */
   retries: Set<FailureReason>;
+  /** Whether one of those lines is certainly about an attempt, and not about a new connection that broke. */
+  hasFailedAttempt?: boolean;
+  /** The failures stopped for a while, without a line about a reconnection. */
+  wentQuiet?: true;
   /** When it was connected again, and with which session. */
   backMs?: number;
   backWith?: OwnSession;

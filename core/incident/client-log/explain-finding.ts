@@ -139,10 +139,12 @@ export const meanings: Readonly<Record<FindingKind, Meaning>> = table;
 /** A server that is catching up is behind for seconds. */
 const catchUpMs = 60_000;
 
-function explainBehind({ subject, atMs, lastMs }: Details): string {
+function explainBehind({ subject, atMs, lastMs, isMixed, count }: Details): string {
   const refused = `The server refused a client because it is behind: the client has seen zxid ${subject}, and the server’s data is older.`;
   const lost = 'has lost data, was restored from a backup, or belongs to another ensemble';
-  if (lastMs - atMs > catchUpMs)
+  // A few refusals of different zxids, far apart, may each have passed at once.
+  const isSporadic = isMixed && lastMs - atMs > (count - 1) * catchUpMs;
+  if (lastMs - atMs > catchUpMs && !isSporadic)
     return `${refused} It still did so after ${formatLongDuration(lastMs - atMs)}, so most likely it ${lost}. ${restartClients}`;
   return `${refused} That passes if the server is only catching up. If it goes on, the server probably ${lost}, and the client has to be restarted.`;
 }

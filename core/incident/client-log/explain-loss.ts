@@ -11,6 +11,7 @@ import type {
   LostConnection,
 } from './client-log.ts';
 import { cannotTell, explainMeasuredSilence, explainSilence, linesBefore, pauseCauses } from './explain-silence.ts';
+import { retryWithinMs } from './same-outage.ts';
 
 export const reasonLabels: Readonly<Record<FailureReason, string>> = {
   refused: 'connection refused',
@@ -23,7 +24,7 @@ export const reasonLabels: Readonly<Record<FailureReason, string>> = {
 
 export function explainLoss(loss: LostConnection, log: ClientLog): LossCause {
   const { whose, text } = causeOf(loss, log);
-  return { whose, text: `${text}${describeRetries(loss)}${describeOutcome(loss)}` };
+  return { whose, text: `${text}${describeRetries(loss, log)}${describeOutcome(loss, log)}${describeOthers(log)}` };
 }
 
 /** Whether the program may simply have closed its session. */
@@ -52,22 +53,37 @@ function causeOf(loss: LostConnection, log: ClientLog): LossCause {
   };
 }
 
-function describeRetries({ retries, atMs, lastMs }: LostConnection): string {
+function describeRetries({ retries, atMs, lastMs, hasFailedAttempt }: LostConnection, log: ClientLog): string {
   if (retries.size === 0) return '';
   const reasons = formatList([...retries].flatMap((why) => (why === 'unknown' ? [] : reasonLabels[why])));
   const span = lastMs > atMs ? ` over the next ${formatPreciseDuration(lastMs - atMs)}` : '';
-  return ` Attempts to connect failed${span}${reasons && `: ${reasons}`}.`;
+  const what = hasFailedAttempt || log.showsConnections ? 'Attempts to connect failed' : 'More errors followed';
+  return ` ${what}${span}${reasons && `: ${reasons}`}.`;
 }
 
-function describeOutcome(loss: LostConnection): string {
-  const { atMs, session, backMs, backWith, expiry, retries, text } = loss;
+function describeOthers({ losses }: ClientLog): string {
+  // Several sessions of one process fail together.
+  const { length } = losses.filter(({ atMs }, at) => at === 0 || atMs - losses[at - 1]!.lastMs > retryWithinMs);
+  if (length < 2 || !losses.some(({ wentQuiet }) => wentQuiet)) return '';
+  return ` The log shows failures at ${length} separate times, and the client may have been connected in between.`;
+}
+
+function describeOpenEnd({ retries, wentQuiet }: LostConnection, { showsConnections }: ClientLog): string {
+  if (retries.size === 0 || wentQuiet) return '';
+  return showsConnections
+    ? ' The log doesn’t show this client connecting again.'
+    : ' It may have connected after that: most libraries log a success only at the level INFO.';
+}
+
+function describeOutcome(loss: LostConnection, log: ClientLog): string {
+  const { atMs, session, backMs, backWith, expiry, text } = loss;
   const endMs = expiry?.atMs ?? backMs ?? NaN;
   const later = endMs > atMs ? `, ${formatPreciseDuration(endMs - atMs)} after the failure` : '';
   if (expiry?.injections) return describeInjections(expiry.injections);
   if (expiry?.by === 'client')
     return ` After ${describeWait(loss, expiry)}, the client gave up its session by its own clock.`;
   if (expiry) return expiry.text === text ? '' : ` The client learned that the session had expired${later}.`;
-  if (!backWith) return retries.size > 0 ? ' The log doesn’t show this client connecting again.' : '';
+  if (!backWith) return describeOpenEnd(loss, log);
   if (mayBeShutdown(loss)) return '';
   if (backWith === session) return ` The session survived: the client reconnected in time${later}.`;
   return ` ${session ? 'Another' : 'A'} session was established${later}.`;

@@ -4,6 +4,7 @@ import type { FindingKind } from './explain-finding.ts';
 import { addFinding, findingIn, mayBeFinding, mergeLines } from './findings.ts';
 import { mayBeMessage, parseMessage, quoted, quotedRecord, reasonIn } from './messages.ts';
 import type { Timestamp } from './timestamps.ts';
+import { retryWithinMs } from './same-outage.ts';
 import { UnknownErrorReader } from './unknown-errors.ts';
 import { textOf } from './unwrap.ts';
 import { mayBeWork, workIn } from './work.ts';
@@ -171,7 +172,9 @@ export class ProcessReader {
     if (kind === 'paused' && message.pausedMs < shortestPauseMs) return;
     // Only now is the previous message complete: its reason may have been in the lines below it.
     if (last && this.#row > maxInRow) mergeLast(messages, last);
-    this.#row = attemptKinds.has(kind) ? this.#row + 1 : 0;
+    // Merging across a quiet time would hide that an outage may have ended.
+    const isAfterQuiet = last !== undefined && message.atMs - last.lastMs > retryWithinMs;
+    this.#row = attemptKinds.has(kind) && !isAfterQuiet ? this.#row + 1 : 0;
     messages.push(message);
   }
 

@@ -4,8 +4,9 @@
  */
 import type { ClientLog, Expiry, LogEntry, LogMessage, LostConnection, OwnSession } from './client-log.ts';
 import { mergeLines } from './findings.ts';
+import { endsRun, extendRun, type FailureRun, isAttempt, longestRetryMs } from './same-outage.ts';
 
-type Sessions = Pick<ClientLog, 'sessions' | 'losses' | 'entries' | 'problems' | 'isShared'>;
+type Sessions = Pick<ClientLog, 'sessions' | 'losses' | 'entries' | 'problems' | 'isShared' | 'showsConnections'>;
 
 export function readSessions(all: readonly LogMessage[]): Sessions {
   const messages = withoutEchoes(withoutShutdowns(all));
@@ -23,7 +24,12 @@ function pendingInjections(messages: readonly LogMessage[]): LogMessage[] {
   // A log of warnings alone has no changes of state.
   const from =
     changedAt >= 0 ? changedAt : messages.findLastIndex(({ kind }) => kind === 'expired' || kind === 'connected');
-  return messages.filter(({ kind }, at) => at > from && kind === 'gaveUp');
+  const all = messages.filter(({ kind }, at) => at > from && kind === 'gaveUp');
+  // It injects once per session timeout, so one after a longer gap belongs to another outage.
+  const start = all.findLastIndex(
+    ({ atMs, suspendedMs = longestRetryMs }, at) => at === 0 || atMs - all[at - 1]!.atMs > 2 * suspendedMs,
+  );
+  return all.slice(start);
 }
 
 /** How long a program's threads may take to notice that it has closed its session. */
@@ -58,21 +64,25 @@ function withoutEchoes(messages: readonly LogMessage[]): LogMessage[] {
   });
 }
 
-/** Whether the line by itself shows that the client had no connection. */
-const isAttempt = (line: LogMessage): boolean =>
-  line.isAttempt ?? (line.session === '0x0' || ['refused', 'unreachable', 'unresolved'].includes(line.why));
-
 /** Whether a silence is too short for an established connection, or exactly one of the timeouts for connecting. */
 const isConnectTimeout = (silentMs = NaN, timeoutMs = NaN): boolean =>
   silentMs < 0.95 * (2 / 3) * timeoutMs ||
   [timeoutMs, (4 / 3) * timeoutMs].some((limitMs) => silentMs >= limitMs && silentMs < limitMs + timerSlackMs);
 
 class SessionReader {
-  readonly found: Sessions = { sessions: [], losses: [], entries: [], problems: [], isShared: false };
+  readonly found: Sessions = {
+    sessions: [],
+    losses: [],
+    entries: [],
+    problems: [],
+    isShared: false,
+    showsConnections: false,
+  };
   readonly #byId = new Map<string, OwnSession>();
   readonly #connected = new Set<OwnSession | undefined>();
   /** The loss that each session has yet to recover from. */
   readonly #ongoing = new Map<OwnSession | undefined, LostConnection>();
+  readonly #runs = new Map<LostConnection, FailureRun>();
   readonly #lastNamedMs: ReadonlyMap<string | undefined, number>;
   /** Since 3.9.3, the Java client logs "session timed out" only when it gives up its session. */
   readonly #isSince393: boolean;
@@ -82,12 +92,14 @@ class SessionReader {
   #newHandles = 0;
 
   constructor(messages: readonly LogMessage[]) {
+    this.found.showsConnections = messages.some(({ kind, isSecondhand }) => kind === 'connected' && !isSecondhand);
     this.#lastNamedMs = new Map(messages.map(({ session, atMs }) => [session, atMs]));
     this.#isSince393 = messages.some(({ text }) => /Client connection timed out|or SessionTimeoutException/.test(text));
   }
 
   read(message: LogMessage): void {
     const { kind } = message;
+    if (kind === 'failed' || kind === 'timedOut' || kind === 'expired') this.#endQuietOutages(message);
     if (kind === 'clientCreated') this.#newHandles++;
     if (kind === 'clientCreated' || kind === 'connecting') this.#isConnecting = true;
     else if (kind === 'connected') this.#connect(message);
@@ -96,6 +108,26 @@ class SessionReader {
     else if (kind === 'timedOut') this.#timeOut(message);
     else if (kind === 'expired' || kind === 'gaveUp') this.#expire(message, kind === 'gaveUp' ? 'client' : 'server');
     else if (kind === 'closed') this.#close(message);
+  }
+
+  /** Ends the outages that this line comes too late to be part of. */
+  #endQuietOutages(message: LogMessage): void {
+    const { showsConnections } = this.found;
+    for (const [session, loss] of this.#ongoing) {
+      const run = this.#runs.get(loss)!;
+      const isOver =
+        message.kind === 'expired'
+          ? !showsConnections && !loss.expiry && message.atMs - run.lastMs > longestRetryMs
+          : endsRun(run, message, showsConnections, session?.timeoutMs);
+      const isOfOther = session?.id && message.session && session.id !== message.session;
+      const hasOwnLines = isOfOther && !isAttempt(message) && this.#lastNamedMs.get(session.id)! > message.atMs;
+      if (!isOver || hasOwnLines) continue;
+      loss.wentQuiet = true;
+      this.#ongoing.delete(session);
+      // The session that replaced an expired one wasn't logged either.
+      if (session?.end && session === this.#latest && !showsConnections && !message.isSecondhand)
+        this.#latest = undefined;
+    }
   }
 
   #sessionOf(message: LogMessage): OwnSession | undefined {
@@ -160,6 +192,7 @@ class SessionReader {
     const isRetry = isAttempt(message) || (this.#isConnecting && !isConnected);
     if (session?.end && !isRetry) return;
     const loss = this.#ongoing.get(session) ?? (isRetry ? [...this.#ongoing.values()].at(-1) : undefined);
+    if (loss) this.#runs.set(loss, extendRun(this.#runs.get(loss), message));
     // Netty reports a lost channel after every failed attempt, whatever the reason.
     if (loss && isRetry && /channel for session/.test(message.text))
       return addFailure(loss, { ...message, why: 'unknown' }, true);
@@ -205,6 +238,7 @@ class SessionReader {
     const loss: LostConnection = { ...message, phase, session, wasConnected, retries: new Set() };
     this.found.losses.push(loss);
     this.#ongoing.set(session, loss);
+    this.#runs.set(loss, extendRun(undefined, message));
     if (phase === 'connected') this.#addEntry(message, 'disconnected', session);
     return loss;
   }
@@ -220,6 +254,7 @@ function addFailure(loss: LostConnection, message: LogMessage, isRetry: boolean)
   if (loss.expiry || message.isAlsoOnClose || (message.isSecondhand && !message.isAttempt)) return;
   if (message.atMs - loss.atMs > sameEventMs || (isRetry && loss.phase === 'connected')) {
     loss.retries.add(message.why);
+    loss.hasFailedAttempt ||= isRetry;
     loss.lastMs = Math.max(loss.lastMs, message.lastMs);
     return;
   }
