@@ -18,6 +18,10 @@ export interface Aftermath {
   gaveUpMs?: number;
   /** Until when it believed that it held the lock: its last write, or when it learned that it may have lost it. */
   believesUntilMs: number;
+  /** Its belief or its writes go on after the end of the period that was read. */
+  isCutShort?: true;
+  /** Only the user says that this log belongs to the session. */
+  isAssumed?: true;
   /** The clock that timed its writes; the client's own by default. */
   clock?: 'leader';
   /** A long silence in its log, around the time when the session expired. */
@@ -106,8 +110,15 @@ export function aftermathFromLog(
     .filter(({ atMs }) => atMs > toMs && atMs < untilMs)
     .map((entry) => asLateWrite(entry, { fromMs: toMs + maybeAheadMs, toMs: ownUntilMs }, shiftMs));
   const lastWriteMs = after.findLast(({ kind }) => kind === 'wrote')?.atMs ?? toMs;
-  const [doubted, noticedMs] = noticeOf(log.isShared ? entries : log.entries, toMs);
+  const [doubted, noticedMs] = noticeOf(
+    log.isShared ? entries : log.entries,
+    toMs,
+    mayHaveReconnected(log, toMs, timeoutMs),
+  );
   const believedMs = noticedMs - maybeAheadMs > toMs ? noticedMs - shiftMs : toMs;
+  const goesOn =
+    Math.min(believedMs, untilMs) > stoppedAtMs ||
+    after.some(({ kind, atMs }) => kind === 'mayWrite' && atMs > stoppedAtMs);
   const covered = covers.find((cover) => cover.fromMs <= toMs && cover.toMs > toMs);
   // If the time zone is a guess, lines that seem to follow the loss may precede it. Much later lines are about other
   // work.
@@ -121,6 +132,7 @@ export function aftermathFromLog(
     session,
     ...(isSeen && workOf(after, log, isBusy)),
     believesUntilMs: isSeen ? Math.max(lastWriteMs, Math.min(believedMs, untilMs, stoppedAtMs)) : toMs,
+    ...(goesOn && { isCutShort: true }),
     ...(shiftMs > 0 && { maybeAheadMs }),
     ...(silence && shiftMs === 0 && { silence: { ...silence, wasPaused: whose === 'client' } }),
     whose,
@@ -178,7 +190,7 @@ function gaveUpIn(
 }
 
 /** @returns the entry that warned it before the loss, if any, and when it noticed: `lostMs` if warned or unknown. */
-function noticeOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | undefined, number] {
+function noticeOf(entries: readonly LogEntry[], lostMs: number, mayBeBack: boolean): [LogEntry | undefined, number] {
   const isSessionEvent = ({ kind }: LogEntry) => kind === 'connected' || kind === 'disconnected' || kind === 'expired';
   const nearest = (from: number, step: number) => {
     let at = from;
@@ -187,8 +199,17 @@ function noticeOf(entries: readonly LogEntry[], lostMs: number): [LogEntry | und
   };
   const after = indexAfter(entries, lostMs);
   const last = nearest(after - 1, -1);
+  const next = nearest(after, 1);
+  if (last && mayBeBack) return [undefined, next?.kind === 'disconnected' ? next.atMs : lostMs];
   if (last && last.kind !== 'connected' && last.atMs <= lostMs) return [last, lostMs];
-  return [undefined, nearest(after, 1)?.atMs ?? lostMs];
+  return [undefined, next?.atMs ?? lostMs];
+}
+
+/** Whether the session long outlived the last failure, in a log that wouldn't show a reconnection. */
+function mayHaveReconnected({ losses, showsConnections }: ClientLog, lostMs: number, timeoutMs: number): boolean {
+  if (showsConnections) return false;
+  const last = losses.findLast(({ atMs }) => atMs <= lostMs);
+  return last !== undefined && !last.backWith && lostMs - (last.expiry?.atMs ?? last.lastMs) > 2 * timeoutMs;
 }
 
 const indexAfter = (entries: readonly LogEntry[], atMs: number) => bisect(entries, (entry) => entry.atMs > atMs);

@@ -78,7 +78,8 @@ function narrate(incident: Incident, view: FigureWindow): Figure['told'] {
     const { name, writes, firstWrite, work, isBlind, silence } = aftermath;
     const [first, ...more] = writes ?? [];
     if (first !== undefined) add(first, `${name} still writes${firstWrite ? `: ${quoteOf(firstWrite)}` : ''}.`);
-    if (more.length > 0) add(more.at(-1)!, `${name} writes for the last time.`);
+    const within = aftermath.isCutShort ? ' in the period that was read' : '';
+    if (more.length > 0) add(more.at(-1)!, `${name} writes for the last time${within}.`);
     for (const entry of work?.slice(0, 5) ?? []) add(entry.atMs, `${name} logs ${quoteOf(entry)}.`);
     if (!writes && !work && !isBlind) add(aftermath.believesUntilMs, `${name} stops relying on it.`);
     if (silence) {
@@ -106,8 +107,12 @@ function narrateEphemeral(
   if (ephemeral.kind === 'turn') return [];
   const who = view.nameOf(ephemeral.session);
   const events: Figure['told'] = [];
-  const [gets, releases, loses] = words[purpose];
-  if (holding?.fromMs !== ephemeral.fromMs) events.push({ atMs: ephemeral.fromMs, text: `${who} joins the queue.` });
+  const readerWords = ephemeral.mayBeDowngrade ? words.downgrade : words.reader;
+  const [gets, releases, loses] = ephemeral.kind === 'shared' ? readerWords : words[purpose];
+  const joins = ephemeral.mayBeDowngrade
+    ? 'asks for the read lock, and gets it at once if this is a downgrade'
+    : 'joins the queue';
+  if (holding?.fromMs !== ephemeral.fromMs) events.push({ atMs: ephemeral.fromMs, text: `${who} ${joins}.` });
   const token = purpose === 'list' || ephemeral.token === 0 ? '' : `, with fencing token ${ephemeral.token}`;
   const perhaps = ephemeral.isDoubtful ? ', unless the log is missing somebody before it' : '';
   if (holding) {
@@ -122,8 +127,9 @@ function narrateEphemeral(
   const lost = holding && !ephemeral.isDoubtful ? loses : 'is out of the queue';
   const silence =
     ephemeral.timeoutMs === undefined ? '' : ` after ${formatLongDuration(ephemeral.timeoutMs)} without a heartbeat`;
+  const leaves = ephemeral.mayBeDowngrade ? `${releases}, or stops waiting for it` : 'leaves the queue';
   const ends = {
-    released: `${who} ${holding ? releases : 'leaves the queue'}.`,
+    released: `${who} ${holding ? releases : leaves}.`,
     closed: `${who} closes its session and ${lost}.`,
     removed: `${removerOf(ephemeral)} deletes ${who}’s znode, and ${who} ${lost}.`,
     expired: `${who}’s session expires${silence}, and ${who} ${lost}.`,
@@ -136,7 +142,9 @@ function narrateEphemeral(
 const words = {
   lock: ['gets the lock', 'releases the lock', 'loses the lock'],
   readWriteLock: ['gets the lock', 'releases the lock', 'loses the lock'],
+  reader: ['gets the read lock', 'releases the read lock', 'loses the read lock'],
+  downgrade: ['has the read lock in any case', 'releases the read lock', 'loses the read lock'],
   election: ['becomes leader', 'resigns', 'is no longer leader'],
   semaphore: ['gets a lease', 'returns its lease', 'loses its lease'],
   list: ['registers', 'unregisters', 'is no longer registered'],
-} as const satisfies Record<Incident['purpose'], readonly [string, string, string]>;
+} as const satisfies Record<Incident['purpose'] | 'reader' | 'downgrade', readonly [string, string, string]>;

@@ -62,8 +62,8 @@ test('a waiter that gives up never held', () => {
   expect(holders(line)).toEqual(['a 1-4 closed']);
 });
 
-test('readers hold together; a writer waits for all of them, and may read', () => {
-  const [r, w] = ['x__rlock__', 'x__lock__'];
+test('readers hold together; a writer waits for all of them, and in Curator may read', () => {
+  const [r, w] = ['x__READ__', 'x__WRIT__'];
   const [line] = read(
     log(
       ['a', creates(place(0, r))],

@@ -54,6 +54,13 @@ export interface Ephemeral {
   openedMs?: number | undefined;
   /** Its predecessor may be missing from the log, so it may have been waiting when it seems to have held. */
   isDoubtful?: boolean;
+  /**
+   * A Curator reader that queued behind a writer while its own session held the write lock. If the same thread asked,
+   * Curator before 5.5 granted it at once, long before `heldFromMs`. False if the client was seen to wait.
+   */
+  mayBeDowngrade?: boolean;
+  /** Another znode stands for the same request for a lease. */
+  isDuplicate?: boolean;
   /** Kept only when asked for. */
   data: Uint8Array | undefined;
 }
@@ -84,6 +91,11 @@ export function newEphemeral(
     openedMs: undefined,
     data: undefined,
   };
+}
+
+/** Orders creations, including those before the log or in a gap. */
+export function creationZxid({ token, fromZxid = 0 }: Ephemeral): number {
+  return token || fromZxid;
 }
 
 /** Whether its owner lost it, as opposed to giving it up. */

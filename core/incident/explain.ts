@@ -30,6 +30,8 @@ export interface NamedIncident {
 export interface ClientEvidence {
   sessions: ReadonlySet<string>;
   log: ClientLog | CertaintyLog;
+  /** Those of its sessions for which there is only the user's word. */
+  assumed?: readonly string[];
 }
 
 export interface ExplainOptions {
@@ -44,7 +46,6 @@ export function explainIncidents(
   history: ServerHistory,
   { names: fromData, evidence, sinceMs }: ExplainOptions,
 ): NamedIncident[] {
-  const incidents = incidentsIn(history.queues).flatMap((incident) => since(incident, sinceMs) ?? []);
   const names = new Map(fromData);
   const logs = new Map<string, ClientEvidence>();
   for (const client of evidence)
@@ -52,15 +53,24 @@ export function explainIncidents(
       names.set(session, client.log.name);
       logs.set(session, client);
     }
-  const ephemerals = incidents.flatMap(({ queue }) => queue.ephemerals);
+  const all = incidentsIn(history.queues);
+  const holds = holdingsByClient(all, logs);
+  const found = all.flatMap((whole) => {
+    const {
+      aftermath,
+      harm = 0,
+      ...worst
+    }: Partial<ComparedLoss> = worstOf(whole, { logs, holds, sinceMs, history }) ?? {};
+    // An overlap that reaches into the period is told from its beginning.
+    const recent = since(whole, Math.min(sinceMs ?? -Infinity, worst.lost?.toMs ?? Infinity));
+    return recent ? [{ incident: { ...recent, ...worst }, aftermath, harm }] : [];
+  });
+  const ephemerals = found.flatMap(({ incident }) => incident.queue.ephemerals);
   const nameOf = clientNamer(ephemerals, names);
   const { outages, shownMs, isMoment } = history;
   const period = periodOf(history, sinceMs);
   const isPartial = period.isPartial === true || period.untilMs !== undefined || isMoment;
-  const holds = holdingsByClient(incidents, logs);
-  const explained = incidents.map((whole): NamedIncident & { harm: number } => {
-    const { aftermath, harm = 0, ...worst } = worstOf(whole, { logs, holds, sinceMs, history }) ?? {};
-    const incident = { ...whole, ...worst };
+  const explained = found.map(({ incident, aftermath, harm }): NamedIncident & { harm: number } => {
     const headline = incidentHeadline(incident, { nameOf, aftermath, outages, ...period, isMoment, shownMs });
     return { incident, nameOf, headline, harm, aftermath, isPartial };
   });
@@ -69,7 +79,7 @@ export function explainIncidents(
 }
 
 /** Drops what ended before `sinceMs`, except from the list of losses. */
-function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
+function since(incident: Incident, sinceMs: number): Incident | undefined {
   if (sinceMs === -Infinity) return incident;
   const isLater = ({ toMs }: { toMs?: number | undefined }) => (toMs ?? Infinity) >= sinceMs;
   const ephemerals = incident.queue.ephemerals.filter(isLater);
@@ -83,6 +93,7 @@ function since(incident: Incident, sinceMs = -Infinity): Incident | undefined {
     holdings: incident.holdings.filter(isLater),
     absent: incident.absent.filter(isLater),
     doubtful: incident.doubtful.filter(isLater),
+    overlaps: incident.overlaps.filter(isLater),
   };
 }
 
@@ -129,24 +140,37 @@ function limitsAt({ ephemeral, toMs }: EphemeralHolding, history: ServerHistory)
   };
 }
 
-/** @returns the most harmful loss according to the clients' logs, or else the incident's own, with its aftermath. */
-function worstOf({ losses, lost }: Incident, { logs, holds, sinceMs = -Infinity, history }: Evidence) {
+interface ComparedLoss extends LockLoss {
+  aftermath: Aftermath;
+  harm: number;
+}
+
+/** @returns the period's most harmful loss according to the clients' logs, or else the one to report first, if it has a log. */
+function worstOf({ losses }: Incident, evidence: Evidence): ComparedLoss | undefined {
+  const { logs, sinceMs = -Infinity } = evidence;
   const compared = losses
-    .filter((loss) => loss.lost.toMs >= sinceMs && logs.has(loss.lost.ephemeral.session))
+    .filter(({ lost }) => logs.has(lost.ephemeral.session))
     .slice(-maxCompared)
-    .flatMap((loss) => {
-      const client = logs.get(loss.lost.ephemeral.session)!;
-      const { log } = client;
-      const aftermath =
-        'sureUntilMs' in log
-          ? aftermathFromTrace(log, loss.lost)
-          : aftermathFromLog(log, loss.lost, otherHoldings(loss, log, holds.get(client)), limitsAt(loss.lost, history));
-      return aftermath ? [{ ...loss, aftermath, harm: harmOf(loss, aftermath) }] : [];
-    });
+    .flatMap((loss) => compare(loss, evidence) ?? [])
+    .filter(({ lost, aftermath }) => Math.max(lost.toMs, aftermath.believesUntilMs) >= sinceMs);
   const most = Math.max(...compared.map(({ harm }) => harm));
-  return most > 0
+  const first = worstLoss(losses.filter(({ lost }) => lost.toMs >= sinceMs));
+  return most > 0 || !first
     ? compared.findLast(({ harm }) => harm === most)
-    : compared.find((candidate) => candidate.lost === lost);
+    : compared.find(({ lost }) => lost === first.lost);
+}
+
+function compare(loss: LockLoss, { logs, holds, history }: Evidence): ComparedLoss | undefined {
+  const { lost, successor } = loss;
+  const client = logs.get(lost.ephemeral.session)!;
+  const { log, assumed } = client;
+  const aftermath =
+    'sureUntilMs' in log
+      ? aftermathFromTrace(log, lost)
+      : aftermathFromLog(log, lost, otherHoldings(loss, log, holds.get(client)), limitsAt(lost, history));
+  if (!aftermath) return undefined;
+  if (assumed?.includes(aftermath.session)) aftermath.isAssumed = true;
+  return { lost, successor, aftermath, harm: harmOf(loss, aftermath) };
 }
 
 /** A write while another client held the lock is worst; next is two clients believing that they held it. */

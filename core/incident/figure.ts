@@ -42,13 +42,15 @@ export function incidentFigure(incident: Incident, view: FigureWindow): Figure {
 }
 
 /** Sessions in order of appearance: those involved in the incident, then those present longest. */
-function clientsIn({ queue, lost, successor }: Incident, { fromMs, toMs }: FigureWindow): string[] {
+function clientsIn({ queue, lost, successor, overlaps }: Incident, { fromMs, toMs }: FigureWindow): string[] {
   const lengths = new Map<string, number>();
   for (const { session, ...span } of queue.ephemerals) {
     const lengthMs = Math.min(span.toMs ?? toMs, toMs) - Math.max(span.fromMs, fromMs);
     if (lengthMs > 0) lengths.set(session, (lengths.get(session) ?? 0) + lengthMs);
   }
   for (const holding of [lost, successor]) if (holding) lengths.set(holding.ephemeral.session, Infinity);
+  const overlap = lost ? undefined : overlaps.at(-1);
+  if (overlap) for (const { session } of [overlap.reader, overlap.writer]) lengths.set(session, Infinity);
   const longest = [...lengths].sort(([, a], [, b]) => (a === b ? 0 : b - a)).slice(0, maxClients);
   const chosen = new Set(longest.map(([session]) => session));
   return [...lengths.keys()].filter((session) => chosen.has(session));
@@ -92,6 +94,7 @@ function clientLane(incident: Incident, view: FigureWindow, session: string, isE
       held.find(({ ephemeral }) => ephemeral === other)?.fromMs ??
       Math.min(other.toMs ?? view.toMs, ...gapsIn(other, view).map((gap) => gap.fromMs));
     if (other.session !== session || toMs <= other.fromMs) return [];
+    if (other.mayBeDowngrade) return perhapsReading({ fromMs: other.fromMs, toMs }, held);
     return [{ fromMs: other.fromMs, toMs, look: 'thin', tone: 'waits', says: 'waits' }];
   });
   const aftermath = view.aftermath?.session === session ? view.aftermath : undefined;
@@ -112,6 +115,13 @@ function clientLane(incident: Incident, view: FigureWindow, session: string, isE
     notes: writes.slice(0, 1).map((atMs) => ({ atMs, text: `${aftermath!.name} writes`, short: 'writes' })),
     wedges: isExclusive ? [] : held.filter(({ ephemeral }) => ephemeral.end === 'expired').flatMap(countdownOf),
   };
+}
+
+/** A possible downgrade, from when its client released the write lock. */
+function perhapsReading({ fromMs: askedMs, toMs }: TimeRange, held: readonly EphemeralHolding[]): Span[] {
+  const fromMs = held.findLast((holding) => holding.fromMs <= askedMs)?.toMs ?? askedMs;
+  const says = 'perhaps reads';
+  return fromMs < toMs ? [{ fromMs, toMs, look: 'ground', tone: 'doubtful', label: says, says }] : [];
 }
 
 /** The gaps during which it was queued. It may have reached the head of the queue in one of them. */
@@ -192,7 +202,7 @@ const marginPart = 0.04;
 
 /** @param log the time that the log covers. @returns the time to draw. */
 export function incidentWindow(
-  { lost, successor, holdings, queue }: Incident,
+  { lost, successor, holdings, queue, overlaps }: Incident,
   log: TimeRange,
   aftermath?: Aftermath,
   instants: readonly number[] = [],
@@ -219,9 +229,10 @@ export function incidentWindow(
   }
 
   function latestHoldings(): TimeRange {
-    const shown = holdings.slice(-lastHolders);
+    const untilMs = overlaps.at(-1)?.toMs ?? Infinity;
+    const shown = holdings.filter(({ fromMs }) => fromMs <= untilMs).slice(-lastHolders);
     const first = shown[0]?.fromMs ?? Math.min(...queue.ephemerals.map((ephemeral) => ephemeral.fromMs));
-    const last = shown.at(-1)?.toMs ?? log.toMs;
+    const last = shown.length > 0 ? Math.max(...shown.map(({ toMs }) => toMs)) : log.toMs;
     return { fromMs: Math.max(first, log.fromMs), toMs: Math.min(last, log.toMs) };
   }
 }

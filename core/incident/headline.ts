@@ -1,15 +1,31 @@
 /** A report's first sentences. Each clause has evidence in the logs, or is marked as a possibility. */
 import type { TimeRange } from './ephemeral.ts';
-import { noLossHeadline } from './no-loss-headline.ts';
-import type { EphemeralHolding, Incident } from './incident.ts';
+import { longAloneMs, noLossHeadline } from './no-loss-headline.ts';
+import type { EphemeralHolding, Incident, PossibleOverlap } from './incident.ts';
 import type { Aftermath } from './aftermath.ts';
 import { capitalizeName } from './names.ts';
-import { wallClockTime, removerOf, type Headline, type NarrationOptions } from './wording.ts';
+import { downgradeFlaw, wallClockTime, removerOf, type Headline, type NarrationOptions } from './wording.ts';
 import { formatLongDuration } from '../text/duration.ts';
 
 export function incidentHeadline(incident: Incident, options: NarrationOptions): Headline {
   const { text, topic } = baseHeadline(incident, options);
-  return { text: `${capitalizeName(text)}${sweptText(incident, options)}`, topic };
+  const base = `${capitalizeName(text)}${assumedText(options)}${sweptText(incident, options)}`;
+  const overlap = incident.overlaps.at(-1);
+  if (!overlap) return { text: base, topic };
+  const downgrade = downgradeText(incident.path, overlap, options);
+  return { text: incident.lost ? `${base} ${downgrade}` : `${downgrade} ${base}`, topic };
+}
+
+function downgradeText(path: string, overlap: PossibleOverlap, options: NarrationOptions): string {
+  const { fromMs, toMs } = overlap;
+  const reader = options.nameOf(overlap.reader.session);
+  const writer = options.nameOf(overlap.writer.session);
+  const who = reader === writer ? `Two threads of ${reader}` : `${capitalizeName(reader)} and ${writer}`;
+  const length = toMs === Infinity ? '' : ` for ${overlapText(toMs - fromMs)}`;
+  return (
+    `${who} may both have held ${path}${length} from ${wallClockTime(fromMs, options)}: ${writer} got the write lock after ` +
+    `what looks like ${reader}’s downgrade to a read lock. ${downgradeFlaw} If another thread asked to read, it waited.`
+  );
 }
 
 function baseHeadline(incident: Incident, options: NarrationOptions): Headline {
@@ -40,9 +56,13 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
   if (aftermath && bothMs > 0) {
     const count = aftermath.writes?.filter((atMs) => atMs >= successor.fromMs).length ?? 0;
     const otherWork = aftermath.writes || aftermath.work ? workOf(options) : '';
-    const harm = count > 0 ? ` ${who} wrote ${times(count)} after it had passed to ${next}.` : otherWork;
+    const harm = count > 0 ? ` ${who} wrote ${times(count, aftermath)} after it had passed to ${next}.` : otherWork;
     const why = capitalizeName(reasonOf(lost!, options, who));
-    return { text: `Two clients believed they held ${what} for ${overlapText(bothMs)}.${harm} ${why}.`, topic };
+    const atLeast = aftermath.isCutShort && successor.toMs === Infinity ? 'at least ' : '';
+    return {
+      text: `Two clients believed they held ${what} for ${atLeast}${overlapText(bothMs)}.${harm} ${why}.`,
+      topic,
+    };
   }
   const gapMs = successor.fromMs - lost!.toMs;
   const when = gapMs < 10 ? 'at once' : `${formatLongDuration(gapMs)} later`;
@@ -58,9 +78,6 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
     topic: gapMs > longAloneMs ? 'absent-holder' : topic,
   };
 }
-
-/** A longer pause is rare, and any running client has noticed the loss by then. */
-const longAloneMs = 300_000;
 
 /** Whether the client's log shows what it believed after the loss. */
 function knowsAfter(aftermath: Aftermath | undefined): boolean {
@@ -119,7 +136,7 @@ function workOf(options: NarrationOptions): string {
     if (isBlind.endsMs === undefined) return ` ${name}’s log does not cover the time of the loss.`;
     return ` ${name}’s log ends before the loss, at ${wallClockTime(isBlind.endsMs, options)}.`;
   }
-  if (writes && writes.length > 0) return ` ${name} wrote ${times(writes.length)} after losing it.`;
+  if (writes && writes.length > 0) return ` ${name} wrote ${times(writes.length, aftermath)} after losing it.`;
   if (maybeAheadMs !== undefined)
     return ` ${name}’s clock may differ from ZooKeeper’s, so its log doesn’t show whether it worked after the loss.`;
   const first = work.find(({ kind }) => kind === 'mayWrite') ?? work[0];
@@ -137,8 +154,13 @@ function workOf(options: NarrationOptions): string {
   return ` ${name}’s log mentions no write${until}.`;
 }
 
-function times(count: number): string {
-  return count === 1 ? 'once' : `${count} times`;
+function times(count: number, { isCutShort }: Aftermath): string {
+  return `${isCutShort ? 'at least ' : ''}${count === 1 ? 'once' : `${count} times`}`;
+}
+
+function assumedText({ aftermath }: NarrationOptions): string {
+  if (!aftermath?.isAssumed) return '';
+  return ` This assumes that ${aftermath.name} had session ${aftermath.session}, as you said; nothing in its log confirms that.`;
 }
 
 function sweptText({ path, queue: { sweptMs } }: Incident, options: NarrationOptions): string {

@@ -1,7 +1,7 @@
 /** What happened to a lock: who held it, and who lost it. */
 import { bisect } from '../collections/bisect.ts';
 import { groupBy } from '../collections/group-by.ts';
-import { type Ephemeral, type EphemeralQueue, isLoss } from './ephemeral.ts';
+import { type Ephemeral, type EphemeralQueue, isLoss, type TimeRange } from './ephemeral.ts';
 import { type LockLocation, locationsIn, type Purpose } from './locations.ts';
 
 /** A holding according to the ensemble. The client may have believed something else. */
@@ -19,6 +19,12 @@ export interface LockLoss {
   successor?: EphemeralHolding;
 }
 
+/** A writer held the lock while a reader may have held it too: see `mayBeDowngrade`. */
+export interface PossibleOverlap extends TimeRange {
+  reader: Ephemeral;
+  writer: Ephemeral;
+}
+
 /** Its own `lost` and `successor` are those of the loss to report first: the last one with a successor. */
 export interface Incident extends LockLocation, Partial<LockLoss> {
   /** Without those in `absent`. */
@@ -29,6 +35,8 @@ export interface Incident extends LockLocation, Partial<LockLoss> {
   absent: EphemeralHolding[];
   /** Clients that lost their znode, but may only have been waiting. */
   doubtful: EphemeralHolding[];
+  /** In order. */
+  overlaps: PossibleOverlap[];
 }
 
 /** @returns one for each location, the worst first. */
@@ -56,7 +64,32 @@ function incidentAt(location: LockLocation): Incident {
     if (location.purpose === 'list' && successor && lost.ephemeral.removedBy === successor.ephemeral.session) return [];
     return [successor ? { lost, successor } : { lost }];
   });
-  return { ...location, holdings, losses, absent: [...absent], doubtful, ...worstLoss(losses) };
+  const overlaps = overlapsIn(location.queue, holdings);
+  return { ...location, holdings, losses, absent: [...absent], doubtful, overlaps, ...worstLoss(losses) };
+}
+
+function overlapsIn({ ephemerals }: EphemeralQueue, holdings: readonly EphemeralHolding[]): PossibleOverlap[] {
+  const readers = ephemerals.filter(({ mayBeDowngrade }) => mayBeDowngrade);
+  if (readers.length === 0) return [];
+  const writers = holdings.filter((holding) => !isReader(holding));
+  const overlaps = readers.flatMap((reader) => {
+    const untilMs = reader.heldFromMs ?? reader.toMs ?? Infinity;
+    const first = bisect(writers, ({ fromMs }) => fromMs >= reader.fromMs);
+    const end = bisect(writers, ({ fromMs }) => fromMs >= untilMs);
+    return (
+      writers
+        .slice(first, end)
+        // Its own write lock may have been granted in the same millisecond.
+        .filter(({ ephemeral, fromMs }) => ephemeral.session !== reader.session || fromMs > reader.fromMs)
+        .map(({ ephemeral: writer, fromMs, toMs }): PossibleOverlap => ({
+          reader,
+          writer,
+          fromMs,
+          toMs: Math.min(toMs, untilMs),
+        }))
+    );
+  });
+  return overlaps.sort((a, b) => a.fromMs - b.fromMs);
 }
 
 export function worstLoss(losses: readonly LockLoss[]): LockLoss | undefined {
@@ -103,15 +136,15 @@ function successorFinder(holdings: readonly EphemeralHolding[], purpose: Purpose
 }
 
 /** A lost lock ranks highest. Then locks rank above lists, and a blocked lock above one that worked. */
-function weightOf({ purpose, lost, successor, queue, absent, doubtful }: Incident): number {
+function weightOf({ purpose, lost, successor, queue, absent, doubtful, overlaps }: Incident): number {
   const waited = queue.ephemerals.length > 1 ? 1 : 0;
-  const isStuck = absent.length + doubtful.length > 0;
-  return (lost ? 16 : 0) + (purpose === 'list' ? 0 : 8) + (isStuck ? 4 : 0) + (successor ? 2 : 0) + waited;
+  const isSuspect = absent.length + doubtful.length + overlaps.length > 0;
+  return (lost ? 16 : 0) + (purpose === 'list' ? 0 : 8) + (isSuspect ? 4 : 0) + (successor ? 2 : 0) + waited;
 }
 
-/** @returns the time of the loss, or else of the last acquisition; -Infinity if that was before the log. */
-export function lastMs({ lost, doubtful, holdings }: Incident): number {
-  return (lost ?? doubtful.at(-1))?.toMs ?? holdings.at(-1)?.fromMs ?? -Infinity;
+/** @returns the time of the loss or overlap, or else of the last acquisition; -Infinity if that was before the log. */
+export function lastMs({ lost, doubtful, overlaps, holdings }: Incident): number {
+  return (lost ?? doubtful.at(-1))?.toMs ?? (overlaps.at(-1) ?? holdings.at(-1))?.fromMs ?? -Infinity;
 }
 
 function holdingsOf({ ephemerals, recordsHolders }: EphemeralQueue): EphemeralHolding[] {

@@ -5,7 +5,8 @@
  * registrations. Names decide only where there is too little history.
  */
 import { groupBy } from '../collections/group-by.ts';
-import type { Ephemeral, EphemeralQueue } from './ephemeral.ts';
+import { creationZxid, type Ephemeral, type EphemeralQueue } from './ephemeral.ts';
+import { withHolders } from './holders.ts';
 import { knownAt, isCalledLock } from './znode-paths.ts';
 
 export type Purpose = 'lock' | 'election' | 'readWriteLock' | 'semaphore' | 'list';
@@ -95,21 +96,43 @@ function withSemaphores(queues: readonly EphemeralQueue[]): LockLocation[] {
   return locations.filter(({ queue }) => !turnQueues.has(queue));
 }
 
+/**
+ * The client at the head of the queue creates a lease, and leaves the queue once it knows that the lease is within the
+ * limit. kazoo waits for room before it creates the lease, and Curator afterwards.
+ */
 function semaphore(queue: EphemeralQueue, turnQueue: EphemeralQueue): EphemeralQueue {
-  const turns = turnQueue.ephemerals.map((ephemeral): Ephemeral => ({
-    ...ephemeral,
-    kind: 'turn',
-    heldFromMs: undefined,
-  }));
-  const bySession = groupBy(turns, ({ session }) => session);
-  const leases = queue.ephemerals.map((ephemeral): Ephemeral => {
-    // Its owner leaves the queue once it knows that the lease is within the limit.
-    const turn = bySession.get(ephemeral.session)?.find(({ fromMs, toMs = Infinity }) => {
-      return fromMs <= ephemeral.fromMs && toMs >= ephemeral.fromMs;
-    });
-    return { ...ephemeral, kind: 'lease', heldFromMs: turn ? turn.toMs : ephemeral.heldFromMs };
+  const leaseOf = leasesByTurn(queue.ephemerals, turnQueue.ephemerals);
+  const turnOf = new Map([...leaseOf].map(([turn, lease]) => [lease, turn]));
+  const isCurator = ({ kind }: Ephemeral): boolean => kind === 'lease';
+  const leases = queue.ephemerals.map((lease): Ephemeral => {
+    const turn = turnOf.get(lease);
+    if (turn && turn.toMs === undefined && isCurator(lease))
+      return { ...lease, heldFromMs: undefined, isDuplicate: true };
+    return { ...lease, kind: 'lease', heldFromMs: turn?.toMs ?? lease.heldFromMs };
+  });
+  const hasHistory = turnQueue.ephemerals.some(({ toMs }) => toMs !== undefined);
+  const turns = turnQueue.ephemerals.map((turn): Ephemeral => {
+    const lease = leaseOf.get(turn);
+    // In a snapshot, the lease may be from an earlier turn of another thread.
+    const isDuplicate = lease && !isCurator(lease) && (hasHistory || turn.number === 0);
+    return { ...turn, kind: 'turn', heldFromMs: undefined, isDuplicate };
   });
   return { ...queue, ephemerals: [...leases, ...turns], isWhole: queue.isWhole && turnQueue.isWhole };
+}
+
+/** @returns for each turn that reached the head of the queue, the last lease that its session created meanwhile. */
+function leasesByTurn(leases: readonly Ephemeral[], turns: readonly Ephemeral[]): Map<Ephemeral, Ephemeral> {
+  const heads = turns.filter(({ heldFromMs }) => heldFromMs !== undefined);
+  const bySession = groupBy(heads, ({ session }) => session);
+  const found = new Map<Ephemeral, Ephemeral>();
+  for (const lease of leases.toSorted((a, b) => a.token - b.token)) {
+    const zxid = creationZxid(lease);
+    const turn = bySession
+      .get(lease.session)
+      ?.find((own) => creationZxid(own) <= zxid && zxid <= (own.endZxid ?? Infinity));
+    if (turn) found.set(turn, lease);
+  }
+  return found;
 }
 
 function purposeOf({ path, ephemerals }: EphemeralQueue): Purpose {
@@ -119,110 +142,4 @@ function purposeOf({ path, ephemerals }: EphemeralQueue): Purpose {
   if (!has('exclusive')) return 'list';
   const isElection = /elect|leader|master|controller|latch/i.test(path) || /latch-|[/_-]n_/.test(ephemerals[0]!.path);
   return isElection ? 'election' : 'lock';
-}
-
-/** The creation or deletion of an ephemeral. */
-interface Step {
-  zxid: number;
-  ephemeral: Ephemeral;
-  isCreation: boolean;
-}
-
-/**
- * @returns copies of a queue's ephemerals with `heldFromMs` filled in.
- *
- * The holders are the first in the queue, or all readers before the first writer, or as many as there are leases. A
- * transaction is atomic: a session that is both first and second in the queue does not hold twice when it ends.
- */
-function withHolders(queue: EphemeralQueue): Ephemeral[] {
-  const { ephemerals, isWhole, missedAt = isWhole ? [] : [0], cutAt = 0, recordsHolders } = queue;
-  if (recordsHolders) return [...ephemerals];
-  const all = ephemerals.map((ephemeral): Ephemeral => {
-    if (!waits(ephemeral)) return { ...ephemeral, heldFromMs: ephemeral.fromMs };
-    return { ...ephemeral, heldFromMs: cutAt > 0 && ephemeral.token <= cutAt ? ephemeral.heldFromMs : undefined };
-  });
-  const replay = new QueueReplay(missedAt);
-  const steps = all
-    .filter((ephemeral) => waits(ephemeral) && (ephemeral.endZxid ?? Infinity) > cutAt)
-    .flatMap((ephemeral): Step[] => {
-      const creation = { zxid: ephemeral.token || (ephemeral.fromZxid ?? 0), ephemeral, isCreation: true };
-      if (ephemeral.endZxid === undefined) return [creation];
-      return [creation, { zxid: ephemeral.endZxid, ephemeral, isCreation: false }];
-    })
-    .sort(
-      (a, b) =>
-        a.zxid - b.zxid || Number(b.isCreation) - Number(a.isCreation) || a.ephemeral.number - b.ephemeral.number,
-    );
-  for (let at = 0; at < steps.length;) {
-    const { zxid } = steps[at]!;
-    let atMs = -Infinity;
-    for (let step = steps[at]; step?.zxid === zxid; step = steps[++at]) {
-      replay.apply(step);
-      atMs = Math.max(atMs, step.isCreation ? step.ephemeral.fromMs : step.ephemeral.toMs!);
-    }
-    replay.promote(zxid, atMs);
-  }
-  return all;
-}
-
-class QueueReplay {
-  readonly #missedAt: readonly number[];
-  readonly #all: Ephemeral[] = [];
-  readonly #gone = new Set<Ephemeral>();
-  /** The first that does not hold yet. */
-  #next = 0;
-  readonly #holders = new Set<Ephemeral>();
-  #writer: Ephemeral | undefined;
-  /** How many gaps have been passed. */
-  #missed = 0;
-  #isDoubtful = false;
-
-  constructor(missedAt: readonly number[]) {
-    this.#missedAt = missedAt;
-  }
-
-  apply({ ephemeral, isCreation }: Step): void {
-    if (isCreation) {
-      this.#all.push(ephemeral);
-      // It held at the point where the queue was trimmed. Also, the holder of the write lock may take the read lock.
-      if (ephemeral.heldFromMs !== undefined) this.#hold(ephemeral);
-      else if (ephemeral.kind === 'shared' && this.#writer?.session === ephemeral.session)
-        this.#hold(ephemeral, ephemeral.fromMs);
-      return;
-    }
-    this.#gone.add(ephemeral);
-    if (!this.#holders.delete(ephemeral)) return;
-    if (this.#writer === ephemeral) this.#writer = undefined;
-    // A client released it, so no unknown predecessor was left.
-    if (ephemeral.end === 'released' || ephemeral.end === 'closed') this.#isDoubtful = false;
-  }
-
-  promote(zxid: number, atMs: number): void {
-    while ((this.#missedAt[this.#missed] ?? Infinity) <= zxid) {
-      this.#missed++;
-      this.#isDoubtful = true;
-    }
-    for (; this.#next < this.#all.length; this.#next++) {
-      const ephemeral = this.#all[this.#next]!;
-      if (this.#gone.delete(ephemeral) || this.#holders.has(ephemeral)) continue;
-      if (!this.#isFreeFor(ephemeral)) return;
-      this.#hold(ephemeral, Math.max(atMs, ephemeral.fromMs));
-    }
-  }
-
-  #isFreeFor({ kind, leases = Infinity }: Ephemeral): boolean {
-    return kind === 'exclusive' ? this.#holders.size === 0 : !this.#writer && this.#holders.size < leases;
-  }
-
-  #hold(ephemeral: Ephemeral, fromMs?: number): void {
-    ephemeral.heldFromMs ??= fromMs;
-    // Sequence number 0 has no predecessor.
-    if (this.#isDoubtful && ephemeral.number !== 0) ephemeral.isDoubtful = true;
-    this.#holders.add(ephemeral);
-    if (ephemeral.kind === 'exclusive') this.#writer = ephemeral;
-  }
-}
-
-function waits({ kind, leases, number }: Ephemeral): boolean {
-  return (kind === 'exclusive' && number >= 0) || kind === 'shared' || leases !== undefined;
 }

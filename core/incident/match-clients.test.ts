@@ -164,3 +164,14 @@ test('many unrelated logs share one note', () => {
     'p0/app.log names none of the sessions involved, and was left out (and 49 more like it)',
   ]);
 });
+
+test('a drop long before the loss was no warning, in a log that doesn’t show reconnections', () => {
+  const says = (time: string): string => {
+    const dropped = `2026-12-17T${time}.000Z WARN ClientCnxn - Unable to read additional data from server sessionid 0x10000075abc0000`;
+    const expired =
+      '2026-12-17T02:10:00.500Z WARN ClientCnxn - Unable to reconnect to ZooKeeper service, session 0x10000075abc0000 has expired';
+    return saysOf({ 'ana.log': `${dropped}\n${expired}` });
+  };
+  expect(says('02:09:51')).toContain('had known since');
+  expect(says('02:01:00')).not.toContain('had known since');
+});

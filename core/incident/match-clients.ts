@@ -2,7 +2,7 @@
 import { groupBy } from '../collections/group-by.ts';
 import type { ClientLog, LogFile } from './client-log/client-log.ts';
 import { zoneOfOffset } from './client-log/clock-offset.ts';
-import { baseName } from '../zk/paths.ts';
+import { sessionFinder } from './session-finder.ts';
 import { type Ephemeral, type TimeRange, isLoss } from './ephemeral.ts';
 import { formatLongDuration } from '../text/duration.ts';
 import { formatFirst } from '../text/sentence.ts';
@@ -142,7 +142,7 @@ export function readClients(
   if (files.length === 0) return { evidence: [], addresses: new Map(), notes: [], clocks: [], unmatched: [] };
   const { openedMs, expiredMs, around } = timesOf(ephemerals);
   const sessionsOf = sessionFinder(files, ephemerals, fromData);
-  const correctionOf = (log: ClientLog) => unnamedClock(log, sessionsOf(log), { openedMs, expiredMs });
+  const correctionOf = (log: ClientLog) => unnamedClock(log, sessionsOf(log).sessions, { openedMs, expiredMs });
   const logs = readClientLogs(files.map(logOf), { openedMs, expiredMs, around, aheadMs, correctionOf });
   const served = logs.flatMap((log) => log.served).filter(({ address }) => address !== undefined);
   const addresses = new Map(served.map(({ session, address }) => [session, address!]));
@@ -151,7 +151,8 @@ export function readClients(
   const unmatched: Unmatched[] = [];
   const claims = logs.flatMap((log) => {
     if (log.served.length > 0) return [];
-    const sessions = sessionsOf(log);
+    const { sessions, objections } = sessionsOf(log);
+    notes.push(...objections);
     if (sessions.length === 0) {
       const offered = candidatesFor(log, ephemerals);
       notes.push(offered ? `${offered.message}: ${sessionHint}` : whyUnknown(log));
@@ -162,31 +163,19 @@ export function readClients(
     }
     return sessions.map((session) => ({ session, log }));
   });
-  return { evidence: settleClaims(claims, notes), addresses, notes: [...new Set(notes)], clocks, unmatched };
-}
-
-/** @returns a function that finds a log's own sessions among those of the ephemerals. */
-function sessionFinder(
-  files: readonly ClientFile[],
-  ephemerals: readonly Ephemeral[],
-  fromData: Hints['fromData'],
-): (log: ClientLog) => string[] {
-  const given = new Map(files.flatMap(({ name, session }) => (session === undefined ? [] : [[name, session]])));
-  const known = new Set(ephemerals.map(({ session }) => session));
-  const creators = new Map(ephemerals.map(({ path, session }) => [baseName(path), session]));
-  const named = groupBy(fromData.keys(), (session) => fromData.get(session)!);
-  return (log) => {
-    const own = [
-      given.get(log.name),
-      ...log.sessions.map(({ id }) => id),
-      ...log.created.map((path) => creators.get(baseName(path))),
-    ].filter((id): id is string => id !== undefined && known.has(id));
-    return [...new Set(own.length > 0 ? own : named.get(log.name))];
-  };
+  const evidence = [...settleClaims(claims, notes)].map(([log, sessions]) => ({
+    log,
+    sessions,
+    assumed: sessionsOf(log).assumed,
+  }));
+  return { evidence, addresses, notes: [...new Set(notes)], clocks, unmatched };
 }
 
 /** Gives each session to one log, or to none. @param notes gets a sentence for each claim that is dropped. */
-function settleClaims(claims: readonly { session: string; log: ClientLog }[], notes: string[]): ClientEvidence[] {
+function settleClaims(
+  claims: readonly { session: string; log: ClientLog }[],
+  notes: string[],
+): Map<ClientLog, Set<string>> {
   const sessionsOf = new Map<ClientLog, Set<string>>();
   for (const [session, own] of groupBy(claims, (claim) => claim.session)) {
     const logs = own.map((claim) => claim.log);
@@ -201,7 +190,7 @@ function settleClaims(claims: readonly { session: string; log: ClientLog }[], no
     sessionsOf.set(log, (sessionsOf.get(log) ?? new Set<string>()).add(session));
     for (const { name } of others) notes.push(`The log of ${name} is a copy of that of ${log.name}, and was left out`);
   }
-  return [...sessionsOf].map(([log, sessions]) => ({ log, sessions }));
+  return sessionsOf;
 }
 
 /** A copy may have been taken earlier, and be shorter. */

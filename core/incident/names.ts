@@ -51,7 +51,7 @@ function sharedNames(ephemerals: readonly Ephemeral[], given: ReadonlyMap<string
 }
 
 /** Until when its client was certainly running. A restarted client's old session lives on for a while. */
-function aliveUntilMs(ephemeral: Ephemeral, next: Ephemeral): number {
+export function aliveUntilMs(ephemeral: Ephemeral, next: Ephemeral): number {
   const { fromMs, toMs = Infinity, end, timeoutMs = 10_000, removedBy } = ephemeral;
   if (end === 'unseen') return fromMs;
   const wasAbandoned = end === 'expired' || removedBy === next.session;
@@ -84,11 +84,14 @@ const unprintable = /\u001b\[[0-9;?]*[ -/]*[@-~]|[\u0000-\u001f\u007f-\u009f\u20
 /** @returns undefined for what cannot be a name, such as numbers in binary. */
 function nameIn(text: string): string | undefined {
   if (text.includes('\ufffd') || text.includes('\u0000')) return undefined;
-  const label = /^\s*\{/.test(text) ? nameField.exec(text)?.[1] : text;
+  const label = /^\s*\{/.test(text) ? nameField.exec(text)?.[1] : text.replace(pythonBytes, '$1');
   const first = label?.split(/[\r\n]/).find((line) => line.trim() !== '');
   const name = first?.replace(unprintable, '').trim();
   return name && name.length > maxNameLength ? `${name.slice(0, maxNameLength - 1)}…` : name;
 }
+
+/** kazoo's semaphore writes `b'ana'` into the znode with which it queues. */
+const pythonBytes = /^b'(.*)'$/;
 
 /** Registrations often hold an object with the name or the address of their owner. */
 const nameField = /"(?:name|host|hostname|address|id|instance_?id|node_?name)"\s*:\s*"([^"\\]+)"/i;

@@ -21,8 +21,22 @@ export function noLossHeadline(incident: Incident, options: NarrationOptions): H
   if (doubted) return doubtfulLoss(incident, doubted, options);
   const idle = absent.findLast((holding) => holding.toMs - holding.fromMs >= noticeableMs);
   const { text, topic } = idle ? absentHolder(incident, idle, options) : lockHeadline(incident, options);
-  return { text: `${text}${removedWaiterText(incident, options)}`, topic };
+  return { text: `${text}${earlierLossText(incident, options)}${removedWaiterText(incident, options)}`, topic };
 }
+
+/** A loss before the period that was asked about. Its client may have gone on working in that period. */
+function earlierLossText({ losses }: Incident, options: NarrationOptions): string {
+  const { lost, successor } = losses.at(-1) ?? {};
+  if (!lost) return '';
+  const { nameOf, sinceMs = -Infinity } = options;
+  const who = nameOf(lost.ephemeral.session);
+  const mayOverlap = successor && nameOf(successor.ephemeral.session) !== who && sinceMs - lost.toMs <= longAloneMs;
+  const doubt = mayOverlap ? ` If ${who} hadn’t noticed yet, it still believed that it held it.` : '';
+  return ` Before that, ${who} lost it at ${wallClockTime(lost.toMs, options)}.${doubt}`;
+}
+
+/** A longer pause is rare, and any running client has noticed the loss by then. */
+export const longAloneMs = 300_000;
 
 /** A waiter whose znode another client has deleted may wait forever. */
 function removedWaiterText({ queue }: Incident, options: NarrationOptions): string {
@@ -97,11 +111,12 @@ function atEnd({ untilMs, shownMs = (ms) => ms }: NarrationOptions): string {
 }
 
 function lockHeadline(incident: Incident, options: NarrationOptions): Headline {
-  const { path, purpose, holdings, queue, losses } = incident;
+  const { path, purpose, holdings, queue, overlaps } = incident;
   const { nameOf } = options;
   const topic = purpose === 'election' ? 'leadership' : 'orderly-queue';
   const period = periodText(options);
-  const last = holdings.at(-1);
+  // Of several readers or leases, the last to come may be the first to leave.
+  const last = holdings.findLast(({ toMs }) => toMs === Infinity) ?? holdings.at(-1);
   const isKnown = isComplete(queue, options);
   const nobody = isKnown ? 'Nobody' : 'As far as these logs tell, nobody';
   if (!last) return { text: `${nobody} got ${path}${period}.`, topic };
@@ -113,13 +128,7 @@ function lockHeadline(incident: Incident, options: NarrationOptions): Headline {
     return { text, topic };
   }
   if (!isKnown) return { text: `${nobody} lost ${path}${period}, but part of its history is missing.`, topic };
-  if (period !== '') {
-    const earlier = losses.at(-1)?.lost;
-    const before = earlier
-      ? ` Before that, ${nameOf(earlier.ephemeral.session)} lost it at ${wallClockTime(earlier.toMs, options)}.`
-      : '';
-    return { text: `Nobody lost ${path}${period}.${before}`, topic };
-  }
+  if (period !== '' || overlaps.length > 0) return { text: `Nobody lost ${path}${period}.`, topic };
   // Of a very long queue, waiters that expired long ago are forgotten.
   const isQuiet = !queue.cutAt && !queue.ephemerals.some(({ end }) => end === 'expired');
   return { text: `Every holder of ${path} released it; no ${isQuiet ? '' : 'holder’s '}session expired.`, topic };
@@ -134,9 +143,11 @@ function stillHeld(
   const { nameOf, untilMs, isMoment } = options;
   const { session } = last.ephemeral;
   const who = nameOf(session);
-  const waiting = waitingIn(queue.ephemerals);
-  const itself = waiting.find((ephemeral) => ephemeral.session === session);
-  const otherWaiters = waiting.filter((ephemeral) => ephemeral.session !== session);
+  const waiting = waitingIn(queue.ephemerals).filter(({ mayBeDowngrade }) => !mayBeDowngrade);
+  // Any holder can make room in a semaphore.
+  const isOwn = (waiter: Ephemeral): boolean => waiter.session === session && waiter.kind !== 'turn';
+  const itself = waiting.find(isOwn);
+  const otherWaiters = waiting.filter((waiter) => !isOwn(waiter));
   const others = waitText(otherWaiters, options);
   if (itself) {
     const text =
@@ -172,10 +183,9 @@ function waitText(waiting: readonly Ephemeral[], options: NarrationOptions): str
   return ` ${all} have been waiting for it, the first since ${since}.`;
 }
 
-/** The znodes still waiting at the end. A lease holder's own znode in the queue doesn't count. */
+/** @returns one znode for each request that is still waiting at the end. */
 export function waitingIn(ephemerals: readonly Ephemeral[]): Ephemeral[] {
-  const live = ephemerals.filter(({ toMs }) => toMs === undefined);
-  const holders = new Set(live.filter(({ heldFromMs }) => heldFromMs !== undefined).map(({ session }) => session));
-  const waiting = live.filter(({ heldFromMs }) => heldFromMs === undefined);
-  return waiting.filter(({ kind, session }) => !(kind === 'turn' && holders.has(session)));
+  return ephemerals.filter(
+    ({ toMs, heldFromMs, isDuplicate }) => toMs === undefined && heldFromMs === undefined && !isDuplicate,
+  );
 }

@@ -59,11 +59,14 @@ export function reportLines({ headline, when, events, about, losses, doubts }: I
 
 /** @returns the sessions involved in the incident. The servers’ own logs map them to client addresses. */
 export function sessionsInvolved(
-  { incident: { lost, successor, holdings }, nameOf }: NamedIncident,
+  { incident: { lost, successor, holdings, overlaps }, nameOf }: NamedIncident,
   { addresses }: ServerHistory,
 ): string[] {
   const about = lost ? [lost, ...(successor ? [successor] : [])] : holdings.slice(-1);
-  const known = about.map(({ ephemeral }) => ephemeral.session).filter((session) => session.startsWith('0x'));
+  const overlapping = overlaps.slice(-1).flatMap(({ reader, writer }) => [reader, writer]);
+  const known = [...about.map(({ ephemeral }) => ephemeral), ...overlapping]
+    .map(({ session }) => session)
+    .filter((session) => session.startsWith('0x'));
   const byName = groupBy(new Set(known), nameOf);
   const texts = [...byName].map(([name, sessions]) => {
     const all = sessions.map((session) => {
@@ -104,8 +107,13 @@ function otherLosses({ incident, nameOf }: NamedIncident, { shownMs = (ms) => ms
 }
 
 /** A few words, for a list of locations. */
-export function shortOutcome({ incident: { lost, doubtful, queue }, nameOf, isPartial }: NamedIncident): string {
+export function shortOutcome({
+  incident: { lost, doubtful, queue, overlaps },
+  nameOf,
+  isPartial,
+}: NamedIncident): string {
   if (lost) return `lost by ${nameOf(lost.ephemeral.session)}`;
+  if (overlaps.length > 0) return 'a reader and a writer may have overlapped';
   const isKnown = queue.isWhole && !isPartial && doubtful.length === 0;
   return isKnown ? 'nobody lost it' : 'no loss known';
 }

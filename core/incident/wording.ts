@@ -46,6 +46,9 @@ export function wallClockTime(atMs: number, { shownMs = (ms) => ms }: NarrationO
   return `${timeOfDay(shownMs(atMs)).slice(0, 8)} UTC`;
 }
 
+export const downgradeFlaw =
+  'Curator before 5.5 grants the read lock at once to the thread that holds the write lock, and a writer that is already queued doesn’t wait for it (CURATOR-621).';
+
 /** @returns who deleted the znode. A client's trace doesn't record that. */
 export function removerOf({ removedBy }: Ephemeral): string {
   return removedBy === undefined ? 'another client' : `another client, session ${removedBy},`;

@@ -44,6 +44,15 @@ export function queuePosition(path: string): QueuePosition {
   return { parent, kind: kind ?? (isCalledQueue(parent) && !memberName.test(prefix) ? 'exclusive' : 'entry'), number };
 }
 
+export const isCuratorReader = (path: string): boolean => /__READ__-?\d{10}$/.test(path);
+export const isCuratorWriter = (path: string): boolean => /__WRIT__-?\d{10}$/.test(path);
+
+/** Whether these are the two sides of one contender of our lock machine. */
+export function isSameContender(reader: string, writer: string): boolean {
+  const contender = /^(.*\/_c_[\da-f]+-[^/]+)-read-\d{10}$/.exec(reader)?.[1];
+  return contender !== undefined && writer.startsWith(`${contender}-write-`);
+}
+
 /** Common names for a znode that only one client can own, and for the parent of several such znodes. */
 const lockName = /(^|[-_.])(lock|mutex|leader|master|controller|primary)$|Lock$/i;
 const lockParentName = /(^|[-_.])(locks?|mutex(es)?)$|Locks?$/i;

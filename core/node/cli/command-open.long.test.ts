@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
@@ -52,6 +52,57 @@ test('a log that names no session gets candidates, but no ready-made guess to co
   writeFileSync(join(folder, 'app.log'), readFileSync(join(fixture, 'ben.log')));
   const { log } = await read(serverLog, folder);
   expect(log.notes).toEqual([expect.stringMatching(/may be 0x\w+ or 0x\w+: .*--client SESSION=FILE/)]);
+});
+
+test.each([
+  [['--from', '54'], /^Two clients .* for 8.2 s. ana wrote 25 times/],
+  [['--from', '54', '--to', '58'], /^Two clients .* for .* ana wrote at least 14 times/],
+  [['--to', '53'], /^Two clients .* for at least 432 ms.* perhaps with writes/],
+])('a period that cuts an overlap reports it: %s', async (period, says) => {
+  const { incidents } = await read(fixture, ...period.map((arg) => arg.replace(/^\d/, '2026-12-17T21:27:$&')));
+  expect(incidents[0]!.says).toMatch(says);
+});
+
+test('a period just after a loss is no all-clear without the loser’s log', async () => {
+  const { incidents } = await read(serverLog, '--from', '2026-12-17T21:27:54', '--to', '2026-12-17T21:27:58');
+  expect(incidents[0]!.says).toMatch(/client 0000 lost it at 21:27:52 UTC\. If .* still believed/);
+});
+
+describe('--client SESSION=FILE', () => {
+  const ana = '0x100000647540000';
+  const ben = '0x100000647540001';
+
+  function given(session: string, log: string, copy: string): string[] {
+    cpSync(join(fixture, log), join(folder, copy));
+    return ['--client', `${session}=${join(folder, copy)}`];
+  }
+
+  test.each([
+    [ana, 'ben.log', 'ben.log', `it matches session ${ben}`],
+    [ana, 'ben.log', 'app.log', 'it gets the lock just when that session loses it'],
+    [ben, 'ana.log', 'app.log', `it matches session ${ana}`],
+    ['0x1', 'ben.log', 'app.log', 'that session has no znode'],
+  ])('%s is refused for %s, saved as %s', async (session, original, copy, why) => {
+    const { log, incidents } = await read(serverLog, ...given(session, original, copy));
+    expect(log.notes.join()).toContain(`was ignored: ${why}`);
+    expect(incidents[0]!.says.includes('wrote')).toBe(original === 'ana.log');
+  });
+
+  test('an accusation that rests on it alone says so', async () => {
+    const file = join(folder, 'app.log');
+    writeFileSync(file, readFileSync(join(fixture, 'ana.log'), 'utf8').replaceAll(/.*DEBUG.*\n/g, ''));
+    const { incidents } = await read(serverLog, '--client', `${ana}=${file}`);
+    expect(incidents[0]!.says).toMatch(/app wrote 25 times.* This assumes that app had session/);
+  });
+
+  test('files of one name stay apart', async () => {
+    const { incidents } = await read(
+      serverLog,
+      ...given(ana, 'ana.log', 'a/app.log'),
+      ...given(ben, 'ben.log', 'b/app.log'),
+    );
+    expect(incidents[0]!.says).toContain('a/app wrote 25 times after it had passed to b/app.');
+  });
 });
 
 test('what znodes hold is shown only when asked for', async () => {

@@ -20,7 +20,7 @@ import type { DiagnosedClient } from '../../incident/client-log/diagnose.ts';
 import { quoteUnknownErrors, summariseLogs, whyNoDiagnosis } from '../../incident/client-log/summary.ts';
 import { fewNotes } from '../../incident/wording.ts';
 import { formatFirst } from '../../text/sentence.ts';
-import { clientOf, isClientLog } from '../../incident/match-clients.ts';
+import { clientOf, isClientLog, nameLogs } from '../../incident/match-clients.ts';
 import type { HistoryQuery, ServerHistory } from '../../incident/read-history.ts';
 import { isTrace, readClientTrace } from '../../incident/client-trace.ts';
 import { shortOutcome, reportLines, reportOf, incidentTime } from '../../incident/report.ts';
@@ -96,7 +96,7 @@ async function filesIn(
     .filter((file) => !isOfClient(file))
     .map((file) => (notOfServers.has(file) ? withReadProgress(file) : file));
   const sources = classifyFiles(shown, (name) => paths.includes(name), unread);
-  for (const { file, ...client } of given) {
+  for (const { file, ...client } of withDistinctNames(given, others)) {
     // It may be an entry of an archive that is open already.
     const known = all.filter((log) => isAt(log, file));
     for (const log of known.length > 0 ? known : await open([file])) {
@@ -133,8 +133,24 @@ function withReadProgress(file: NamedFile): NamedFile {
   return { ...file, pieces };
 }
 
+interface ClientOption {
+  name: string;
+  file: string;
+  session?: string;
+}
+
+/** A log that was given only a session is named after its file, which mustn't merge `a/app.log` with `b/app.log`. */
+function withDistinctNames(given: readonly ClientOption[], others: readonly NamedFile[]): ClientOption[] {
+  const files = given.map(
+    ({ name, session }) => given.find((first) => first.name === name && first.session === session)!.file,
+  );
+  const logs = others.filter((file) => isClientLog(file, false)).map(({ name }) => name);
+  const names = nameLogs([...files, ...logs].map((file) => resolve(file)));
+  return given.map((client, at) => (client.session === undefined ? client : { ...client, name: names[at]!.name }));
+}
+
 /** Parses `NAME=FILE`. A session id may replace the name. @throws {UsageError} */
-function readClientOption(given: string): { name: string; file: string; session?: string } {
+function readClientOption(given: string): ClientOption {
   const [, name, file] = /^([^=]+)=(.+)$/s.exec(given) ?? [];
   if (name === undefined || file === undefined) throw new UsageError(`--client takes NAME=FILE, not "${given}"`);
   return /^0x[0-9a-f]+$/.test(name) ? { name: clientOf(file), file, session: name } : { name, file };

@@ -16,6 +16,7 @@ import { formatDuration } from '../../text/duration.ts';
 import type { Ephemeral } from '../../incident/ephemeral.ts';
 import { capitalizeName, type NameOf, namesFromData, clientNamer } from '../../incident/names.ts';
 import { waitingIn } from '../../incident/no-loss-headline.ts';
+import { downgradeFlaw } from '../../incident/wording.ts';
 
 /** How long a server that is down may delay the report. */
 const connectWithinMs = 3_000;
@@ -143,7 +144,7 @@ function whoReport(path: string, snapshot: LockSnapshot, { connections, data, js
   const waiting = waitingIn(all).sort((a, b) => a.number - b.number);
   const { heldSinceMs, stat } = snapshot;
 
-  function factsOf({ session, token, fromMs, path: znode, heldFromMs }: Ephemeral) {
+  function factsOf({ session, token, fromMs, path: znode, heldFromMs, mayBeDowngrade }: Ephemeral) {
     const connection = connections.get(session);
     const since = heldFromMs === undefined ? undefined : heldSinceMs.get(session);
     return {
@@ -157,6 +158,7 @@ function whoReport(path: string, snapshot: LockSnapshot, { connections, data, js
       address: connection?.address ?? null,
       silentMs: connection?.silentMs ?? null,
       znode,
+      ...(mayBeDowngrade && { mayHold: true }),
     };
   }
 
@@ -178,10 +180,12 @@ function whoReport(path: string, snapshot: LockSnapshot, { connections, data, js
   const isList = snapshot.incident?.purpose === 'list' && holders.some(({ path: at }) => at !== path);
   const rows = [
     ...holders.map((holder) => [isList ? baseName(holder.path) : 'holds', ...cellsOf(holder)]),
-    ...waiting.map((waiter) => ['waits', ...cellsOf(waiter)]),
+    ...waiting.map((waiter) => [waiter.mayBeDowngrade ? 'may hold' : 'waits', ...cellsOf(waiter)]),
   ];
-  const heading = isList ? `Registered at ${path}: ${holders.length}.` : summary(path, holders, waiting.length, nameOf);
+  const heading = isList ? `Registered at ${path}: ${holders.length}.` : summary(path, holders, waiting, nameOf);
   const lines = [heading, ...formatColumns(rows)];
+  if (waiting.some(({ mayBeDowngrade }) => mayBeDowngrade))
+    lines.push(`The znodes don’t show whether a reader is waiting or has downgraded. ${downgradeFlaw}`);
   if (connections.size === 0)
     lines.push('Addresses and session timeouts are unknown: the server does not allow the four-letter word cons.');
   return lines.join('\n');
@@ -208,10 +212,13 @@ function describeUnheld(path: string, { stat, nearest, below }: LockSnapshot): s
   return `Nobody holds ${path}: it exists, and its queue is empty.${persistent}`;
 }
 
-function summary(path: string, holders: readonly Ephemeral[], waiters: number, nameOf: NameOf): string {
-  const who =
-    holders.length === 1 ? `${capitalizeName(nameOf(holders[0]!.session))} holds` : `${holders.length} clients hold`;
-  return `${who} ${path}; ${waiters || 'nobody'} ${waiters > 1 ? 'are' : 'is'} waiting.`;
+function summary(path: string, holders: readonly Ephemeral[], waiting: readonly Ephemeral[], nameOf: NameOf): string {
+  const clients = new Set(holders.map(({ session }) => session)).size;
+  const who = clients === 1 ? `${capitalizeName(nameOf(holders[0]!.session))} holds` : `${clients} clients hold`;
+  const waiters = `${waiting.length || 'nobody'} ${waiting.length > 1 ? 'are' : 'is'}`;
+  const readers = new Set(waiting.flatMap(({ mayBeDowngrade, session }) => (mayBeDowngrade ? nameOf(session) : [])));
+  if (readers.size === 0) return `${who} ${path}; ${waiters} waiting.`;
+  return `${who} ${path}; ${waiters} in line, but ${formatFirst([...readers], maxNames)} may hold the read lock already.`;
 }
 
 function timeText(atMs: number): string {

@@ -84,7 +84,7 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
     },
     ...(unconfirmedFromMs !== undefined && { unconfirmedFrom: isoOf(unconfirmedFromMs) }),
     incidents: incidents.map(({ incident, nameOf, headline, aftermath }) => {
-      const { path, purpose, queue, holdings, losses } = incident;
+      const { path, purpose, queue, holdings, losses, overlaps } = incident;
       const client = ({ session }: Ephemeral) => ({ session, name: nameOf(session) });
       return {
         path,
@@ -101,6 +101,13 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
           deletedBy: lost.ephemeral.removedBy ?? null,
           next: successor ? { ...client(successor.ephemeral), from: isoOf(successor.fromMs) } : null,
         })),
+        ...(overlaps.length > 0 && {
+          possibleOverlaps: overlaps.map((overlap) => ({
+            reader: client(overlap.reader),
+            writer: client(overlap.writer),
+            ...range(overlap),
+          })),
+        }),
         holdings: holdings.map(({ ephemeral, ...held }) => ({
           ...client(ephemeral),
           ...range(held),
@@ -114,6 +121,7 @@ export function incidentJson(incidents: readonly NamedIncident[], history: Serve
           ...client(waiter),
           since: isoOf(waiter.fromMs),
           znode: waiter.path,
+          ...(waiter.mayBeDowngrade && { mayHold: true }),
         })),
       };
     }),

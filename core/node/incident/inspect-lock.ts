@@ -1,6 +1,7 @@
 /** Reads the current holders and waiters of a lock from a running ensemble, for `zootrope who`. */
 import { EphemeralTracker } from '../../incident/ephemeral-tracker.ts';
 import { type Incident, incidentsIn } from '../../incident/incident.ts';
+import { isCuratorReader } from '../../incident/znode-paths.ts';
 import type { SnapshotState } from '../../zk/disk/snapshot-file.ts';
 import { joinPath, parentOf } from '../../zk/paths.ts';
 import type { Stat, ZooKeeper } from '../client.ts';
@@ -66,6 +67,9 @@ export async function inspectLock(
   await zk.sync(path);
   const found = await Promise.all([znodeAt(path), ...queueSuffixes.map((suffix) => queueAt(path + suffix))]);
   const incident = incidentOf(path, found.flat(), data);
+  // While nobody waits, only its empty queue tells kazoo's semaphore from a list.
+  if (incident?.purpose === 'list' && lastChange.has(`${path}-__lock__`)) incident.purpose = 'semaphore';
+  if (incident) markPossibleDowngrades(incident, lastChange.get(incident.queue.path));
   const stat = (await zk.exists(path)) ?? undefined;
   return {
     incident,
@@ -98,6 +102,17 @@ function incidentOf(path: string, ephemerals: readonly Znode[], data: boolean): 
   // Each znode in it is a lock of its own.
   const holders = incidents.flatMap((incident) => incident.queue.ephemerals);
   return { ...first, path, purpose: 'list', queue: { ...first.queue, ephemerals: holders } };
+}
+
+/**
+ * A downgraded write lock leaves no trace. It can have existed only if the head of the queue had a predecessor, and the
+ * queue has changed since the reader joined it.
+ */
+function markPossibleDowngrades({ queue: { ephemerals } }: Incident, lastChangeZxid = 0): void {
+  if (ephemerals.some(({ number }) => number === 0)) return;
+  for (const reader of ephemerals)
+    if (reader.heldFromMs === undefined && isCuratorReader(reader.path) && reader.token < lastChangeZxid)
+      reader.mayBeDowngrade = true;
 }
 
 /**

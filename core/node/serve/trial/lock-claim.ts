@@ -2,11 +2,13 @@ import type { Finding } from '../../../check/verdict.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
 import type { Txn } from '../../../sim/tree/txn.ts';
 import type { Ephemeral } from '../../../incident/ephemeral.ts';
+import { isCuratorWriter } from '../../../incident/znode-paths.ts';
+import type { CuratorReader } from './curator-readers.ts';
 import type { Journal } from './journal.ts';
 import { checkPattern, fillPattern, isAtOrBelow, matchPath, starsIn } from './path-pattern.ts';
 import { type TransactionObserver, type ChangeTxn, partsOf, znodeChangesIn } from './transaction-observer.ts';
 
-/** A write without the lock. */
+/** A write without the lock, or without having it to oneself. */
 export interface Violation {
   atMs: number;
   zxid: number;
@@ -16,6 +18,25 @@ export interface Violation {
   /** The session that held the lock. With `isOver`, the later holder whose write was overwritten. */
   holder: string;
   isOver: boolean;
+  /** Set if the writer did hold the lock, but one of these readers held it too after a downgrade. */
+  readers?: readonly CuratorReader[];
+}
+
+/** A reader may show only after the write that it was waiting. */
+function confirmed(suspects: readonly Violation[]): Violation[] {
+  return suspects.flatMap((suspect) => {
+    if (!suspect.readers) return suspect;
+    const reader = suspect.readers.find(({ seemsToWait }) => !seemsToWait);
+    return reader ? { ...suspect, holder: reader.session } : [];
+  });
+}
+
+function unclearDowngrade(suspects: readonly Violation[], { nameOf }: TransactionObserver): string | undefined {
+  const reader = suspects.flatMap(({ readers = [] }) => readers).find(({ hasCompany }) => hasCompany);
+  return (
+    reader &&
+    `Several threads of ${nameOf(reader.session)} were in line, so the check can't tell whether one had downgraded to a read lock, which is unsafe before Curator 5.5`
+  );
 }
 
 export type LockClaim = ReturnType<typeof lockClaim>;
@@ -42,7 +63,7 @@ export function readClaim(claim: string): { path: string; lock: string } {
  */
 export function lockClaim(claim: string, observer: TransactionObserver, journal: Journal) {
   const { path, lock } = readClaim(claim);
-  const violations: Violation[] = [];
+  const suspects: Violation[] = [];
   /** One for each lock that fits the pattern. */
   const guards = new Map<string, LockGuard>();
 
@@ -71,25 +92,29 @@ export function lockClaim(claim: string, observer: TransactionObserver, journal:
   return {
     lock,
     path,
-    violations,
+    get violations(): Violation[] {
+      return confirmed(suspects);
+    },
     lockNeededFor,
     statement: `nobody writes ${path} while another client holds ${lock}, or over what a later holder wrote`,
     /** Call it with each transaction, after the observer has seen it. */
     onTransaction(proposal: Proposal): void {
       for (const name of new Set(locksIn(proposal.txn))) {
-        if (!guards.has(name)) guards.set(name, lockGuard(name, observer, journal, violations));
+        if (!guards.has(name)) guards.set(name, lockGuard(name, observer, journal, suspects));
         const changes = znodeChangesIn(proposal.txn).filter((change) => lockNeededFor(change.path) === name);
         guards.get(name)!.onTransaction(proposal, changes);
       }
     },
     finding(): Finding & { unused?: string; note?: string } {
+      const violations = confirmed(suspects);
       const [first] = violations;
       if (first) {
         const count = violations.length === 1 ? 'one write' : `${violations.length} writes, the first`;
         const item = starsIn(path) === 0 ? '' : ` to ${matchPath(path, first.path)!.root} without ${first.lock},`;
         return { verdict: 'broken', why: `${count}${item} by ${guards.get(first.lock)!.describe(first)}` };
       }
-      const [noted] = [...guards.values()].flatMap(({ use: { note } }) => (note ? { note } : []));
+      const notes = [...[...guards.values()].map(({ use }) => use.note), unclearDowngrade(suspects, observer)];
+      const [noted] = notes.flatMap((note) => (note ? { note } : []));
       if ([...guards.values()].some(({ use }) => use.isWrittenByHolder)) return { verdict: 'holds', ...noted };
       const unused = unusedPath();
       return { verdict: 'unknown', why: `no holder of ${lock} wrote ${path}`, ...(unused && { unused }), ...noted };
@@ -99,8 +124,8 @@ export function lockClaim(claim: string, observer: TransactionObserver, journal:
 
 type LockGuard = ReturnType<typeof lockGuard>;
 
-/** Judges the writes that need one lock, and adds to `violations`. */
-function lockGuard(lock: string, observer: TransactionObserver, journal: Journal, violations: Violation[]) {
+/** Judges the writes that need one lock, and adds to `suspects`. */
+function lockGuard(lock: string, observer: TransactionObserver, journal: Journal, suspects: Violation[]) {
   const turns = lockTurns(lock, observer, journal);
   /** For each path, the last holder that wrote it, and that holder's turn. */
   const written = new Map<string, { holder: string; turn: number }>();
@@ -111,6 +136,12 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
     const last = written.get(at);
     if (type !== 'setData' || !last || (turns.turnOf(session) ?? Infinity) >= last.turn) return undefined;
     return { holder: last.holder, isOver: true, path: at };
+  }
+
+  function readersBeside({ path, session }: Ephemeral): CuratorReader[] {
+    return isCuratorWriter(path)
+      ? observer.possibleDowngrades(lock).filter((reader) => reader.session !== session)
+      : [];
   }
 
   return {
@@ -131,12 +162,24 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
         use.isWrittenByHolder = true;
         const turn = turns.turnOf(holder.session)!;
         for (const change of changes) written.set(change.path, { holder: holder.session, turn });
+        const readers = namesVersions || checksIn(txn).includes(holder.path) ? [] : readersBeside(holder);
+        if (readers[0])
+          suspects.push({
+            atMs,
+            zxid,
+            session,
+            lock,
+            path: changes[0]!.path,
+            holder: readers[0].session,
+            isOver: false,
+            readers,
+          });
       } else if (!namesVersions) {
         const [other] = before;
         const wrong = other
           ? { holder: other.session, isOver: false, path: changes[0]!.path }
           : changes.map((change) => overwrittenBy(session, change)).find((found) => found);
-        if (wrong) violations.push({ atMs, zxid, session, lock, ...wrong });
+        if (wrong) suspects.push({ atMs, zxid, session, lock, ...wrong });
       }
       const update = changes.find(({ type }) => type === 'setData');
       const reason = namesVersions ? 'it named a version, though one read too late fences nothing' : 'nobody held it';
@@ -145,13 +188,14 @@ function lockGuard(lock: string, observer: TransactionObserver, journal: Journal
       for (const { type, path: at } of changes) if (type === 'delete') written.delete(at);
     },
     /** @returns who wrote, and why that was wrong. */
-    describe({ session, holder: holding, isOver }: Violation): string {
+    describe({ session, holder: holding, isOver, readers }: Violation): string {
       const [who, holder] = [observer.nameOf(session), observer.nameOf(holding)];
       const during = who === holder ? 'while another session of that name held it' : `while ${holder} held it`;
       const how = isOver ? `over that of ${holder}, who had held it later` : during;
       const earlier = turns.likelyNameOf(session);
       const guess = earlier === undefined ? '' : ` (probably ${earlier}, on a new session)`;
-      return `${who}${guess} ${how}`;
+      const cause = readers ? ' as a reader, after a downgrade that is unsafe before Curator 5.5' : '';
+      return `${who}${guess} ${how}${cause}`;
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { Ephemeral } from '../../../incident/ephemeral.ts';
+import type { Ephemeral, EphemeralQueue } from '../../../incident/ephemeral.ts';
 import { EphemeralTracker } from '../../../incident/ephemeral-tracker.ts';
 import { incidentsIn, type Incident } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
@@ -10,6 +10,7 @@ import { announcedName } from '../../wire/client-name.ts';
 import { parentOf } from '../../../zk/paths.ts';
 import type { SessionTimeouts } from '../client-network.ts';
 import { clientRoster } from './client-roster.ts';
+import { type CuratorReader, curatorReaders } from './curator-readers.ts';
 import type { Journal } from './journal.ts';
 import { fitsPattern, starsIn } from './path-pattern.ts';
 
@@ -19,6 +20,7 @@ export type TransactionObserver = ReturnType<typeof transactionObserver>;
 export function transactionObserver(journal: Journal, isCutOff: (server: string) => boolean) {
   const log = new EphemeralTracker({ path: () => true, data: true, most: 1000 });
   const roster = clientRoster();
+  const readers = curatorReaders();
   const timeouts = new Map<string, SessionTimeouts>();
   const lastServers = new Map<string, string>();
   const cutOffServers = new Map<string, string>();
@@ -51,6 +53,7 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
     onRequest(session: string, request: Request): void {
       const name = announcedName(request);
       if (name !== undefined) roster.announce(session, name);
+      readers.onRequest(session, request);
     },
     /** A real ensemble's transactions can't be seen, so its clients' requests stand in for them. */
     onUpstreamRequest(session: string, request: Request): void {
@@ -85,7 +88,9 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
         if (type !== 'delete') roster.learnName(session, change.data, type === 'create' && change.kind === 'ephemeral');
         if (asker) journal.add({ type, session, path, zxid });
       }
-      log.add({ zxid, atMs, session, byServer: !asker, changes: changesIn(txn) });
+      const changes = changesIn(txn);
+      for (const change of changes) readers.onChange(session, change);
+      log.add({ zxid, atMs, session, byServer: !asker, changes });
     },
     timeoutsOf: (session: string) => timeouts.get(session),
     /** A session's server, if that was cut off from the others when the session expired. */
@@ -102,7 +107,20 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
         : incidents().flatMap(({ path }) => (fitsPattern(path, pattern) ? [path] : [])),
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
-    queues: () => log.queues(),
+    /** The readers in a lock's queue that hold it already if they have downgraded. */
+    possibleDowngrades: (lock: string): CuratorReader[] =>
+      (incidentAt(lock)?.queue.ephemerals ?? [])
+        .filter(
+          ({ mayBeDowngrade, heldFromMs, toMs }) => mayBeDowngrade && heldFromMs === undefined && toMs === undefined,
+        )
+        .flatMap(({ path }) => readers.at(path) ?? []),
+    queues: (): EphemeralQueue[] =>
+      log.queues().map((queue) => ({
+        ...queue,
+        ephemerals: queue.ephemerals.map((znode) =>
+          readers.hasWaited(znode.path) ? { ...znode, mayBeDowngrade: false } : znode,
+        ),
+      })),
   };
 }
 

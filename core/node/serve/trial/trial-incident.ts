@@ -62,14 +62,18 @@ function faultLanes({ events }: TrialStory, { startedAtMs = 0, endMs }: Figure):
 }
 
 /** Shows the first write without the lock, and the one that it replaced. */
-function dataLanes({ harmful: [harm], overwritten }: TrialStory, { startedAtMs = 0 }: Figure, nameOf: NameOf): Lane[] {
+function dataLanes(
+  { harmful: [harm], overwritten, isBesideReader }: TrialStory,
+  { startedAtMs = 0 }: Figure,
+  nameOf: NameOf,
+): Lane[] {
   if (!harm) return [];
   const atMs = harm.atMs - startedAtMs;
   const lost = overwritten && `${nameOf(overwritten.session)}’s write`;
   const spans: Span[] = lost
     ? [{ fromMs: overwritten.atMs - startedAtMs, toMs: atMs, look: 'ground', tone: 'holds', label: lost, says: lost }]
     : [];
-  const text = lost ? 'overwritten' : 'written without the lock';
+  const text = lost ? 'overwritten' : `written ${isBesideReader ? 'while a reader held' : 'without'} the lock`;
   return [
     {
       ...emptyLane,
@@ -110,7 +114,7 @@ export function trialIncident(trial: Trial<Cluster>): TrialIncident | undefined 
     ? forcedExpiry(incident, nameOf, aftermath)
     : incidentHeadline(incident, { nameOf, aftermath });
   if (violation && !aftermath)
-    headline.text = `${capitalizeName(nameOf(violation.session))} wrote ${violation.path} without the lock. ${headline.text}`;
+    headline.text = `${capitalizeName(nameOf(violation.session))} wrote ${violation.path} ${violation.readers ? 'while a reader held' : 'without'} the lock. ${headline.text}`;
   const cutOff = incident.lost && cutOffNote(incident.lost.ephemeral.session, trial);
   if (cutOff) headline.text += ` ${cutOff}.`;
   const notes = plan.all.flatMap(({ fault, atMs }) =>
@@ -137,7 +141,7 @@ function lateWritesIn({ path, lost }: Incident, { observer, claims }: Trial<Clus
   const name = observer.nameOf(session);
   const writes = claims
     .flatMap(({ violations }) => violations)
-    .filter(({ lock }) => lock === path)
+    .filter(({ lock, readers }) => lock === path && !readers)
     .filter((violation) => violation.atMs >= lost.toMs && observer.nameOf(violation.session) === name)
     .map(({ atMs }) => atMs);
   return writes.length === 0 ? undefined : { name, session, writes, believesUntilMs: writes.at(-1)!, clock: 'leader' };

@@ -88,7 +88,8 @@ function stepOf(
   const isHarm = harmful.some((write) => write === event);
   const over = event === harmful[0] && overwritten ? `, over the write of ${nameOf(overwritten)}` : '';
   const fate = event === overwritten ? ` ${nameOf(harmful[0]!)} will overwrite this.` : '';
-  const label = isHarm ? `${action} without ${lock}${over}` : action;
+  const how = story.isBesideReader ? 'while a reader holds' : 'without';
+  const label = isHarm ? `${action} ${how} ${lock}${over}` : action;
   const text = isHarm ? `Harm: ${who} ${label}.` : `${who} ${label}.${fate}`;
   if (!(event.type in requests))
     return { text, row: { is: 'note', ...place, column: who, look: 'plain', text: capitalize(label) } };

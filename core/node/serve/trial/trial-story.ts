@@ -13,6 +13,8 @@ export interface TrialStory {
   lock?: string;
   /** The writes without that lock. */
   harmful: WriteEvent[];
+  /** Whether the first of them did have the write lock, but a reader held the lock too. */
+  isBesideReader?: boolean;
   /** Another client's write that the first of them replaced. */
   overwritten?: WriteEvent | undefined;
 }
@@ -21,7 +23,7 @@ export function trialStory({ journal, plan, claims, observer }: Trial<Cluster>):
   const all = journal.events().filter((event) => !('id' in event) || plan.all[event.id]!.atMs !== undefined);
   const claim = claims.find(({ violations }) => violations.length > 0);
   if (!claim) return { events: all, harmful: [] };
-  const { lock } = claim.violations[0]!;
+  const { lock, readers } = claim.violations[0]!;
   const isOfLock = (event: TrialEvent) =>
     'path' in event && (isAtOrBelow(event.path, lock) || claim.lockNeededFor(event.path) === lock);
   const involved = new Set(all.filter(isOfLock).map(({ session }) => observer.nameOf(session!)));
@@ -35,5 +37,11 @@ export function trialStory({ journal, plan, claims, observer }: Trial<Cluster>):
   const before = first && writes.findLast(({ zxid, path }) => path === first.path && zxid < first.zxid);
   const isOverwritten =
     before && before.type !== 'delete' && observer.nameOf(before.session) !== observer.nameOf(first.session);
-  return { events, lock, harmful, overwritten: isOverwritten ? before : undefined };
+  return {
+    events,
+    lock,
+    harmful,
+    isBesideReader: readers !== undefined,
+    overwritten: isOverwritten ? before : undefined,
+  };
 }
