@@ -1,7 +1,7 @@
 /**
  * Works under a lock, a semaphore and an election of zootrope/client, again and again, and is registered meanwhile:
  *
- *   node contender.js HOSTS NAME PRESET
+ *   node contender.js HOSTS NAME [PRESET]
  *
  * Prints what it believes, as `Told` in entry.ts has it. Standard input answers each write, and says when to finish. It writes
  * even if it knows that it may have lost the lock: the resource has to refuse that.
@@ -9,16 +9,16 @@
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientPresets, connect } from '../../dist/core/node/client.js';
+import { certaintyOf, finish, say, sayIfCertain } from './report.js';
 
-const [hosts = '', who = '', preset = ''] = process.argv.slice(2);
+const [hosts = '', who = '', preset] = process.argv.slice(2);
+const behaviour = clientPresets[preset];
 const answers = [];
 let isFinishing = false;
 createInterface(process.stdin).on('line', (line) => {
   if (line === 'finish') isFinishing = true;
   else answers.shift()(line);
 });
-
-const say = (is, more) => process.stdout.write(`${JSON.stringify({ atMs: Date.now(), who, is, ...more })}\n`);
 
 async function write(line, token) {
   const answered = new Promise((resolve) => answers.push(resolve));
@@ -30,32 +30,21 @@ async function write(line, token) {
 /** Holders of these overlap: a token does not tell who is late. */
 const shared = ['/nemesis/semaphore', '/nemesis/read-write-lock'];
 
-/**
- * @param isCertain looks at the clock.
- * @param holds whether it still does, as far as it has heard.
- */
-async function work(zk, line, token, isCertain, holds) {
+async function work(zk, line, token, isCertain) {
   say('holds', { line, token });
   for (let writes = 0; writes < 2; writes++) {
     await sleep(10 + 30 * Math.random());
-    const atMs = Date.now();
-    if (isCertain()) say('certain', { line, token, atMs });
+    sayIfCertain(line, token, isCertain);
     if (!shared.includes(line)) await write(line, token);
   }
   const atMs = Date.now();
   const answered = await zk.setData(line, who).catch(() => undefined);
-  if (answered && holds()) say('stillHolds', { line, token, atMs });
+  if (answered && isCertain()) say('stillHolds', { line, token, atMs });
 }
 
 async function workUnder(zk, lock, line) {
   try {
-    await work(
-      zk,
-      line,
-      lock.token,
-      () => lock.state === 'held',
-      () => lock.state === 'held' || !lock.signal.aborted,
-    );
+    await work(zk, line, lock.token, certaintyOf(lock));
   } finally {
     await lock.release();
   }
@@ -63,7 +52,7 @@ async function workUnder(zk, lock, line) {
 
 /** Whether this client will have no session any more. */
 function isOver({ state }) {
-  return state === 'closed' || (state === 'expired' && clientPresets[preset].afterExpiry !== 'opensAnother');
+  return state === 'closed' || (state === 'expired' && behaviour?.afterExpiry !== 'opensAnother');
 }
 
 /** Until it is time to finish, or the session is over for good. */
@@ -82,7 +71,7 @@ async function contend(zk, line, once) {
 }
 
 while (!isFinishing) {
-  const zk = await connect(hosts, { timeoutMs: 3000, behaviour: clientPresets[preset] }).catch(() => undefined);
+  const zk = await connect(hosts, { timeoutMs: 3000, behaviour, probeQuorum: true }).catch(() => undefined);
   if (!zk) continue;
   say('connected', { session: zk.sessionId });
   zk.on('connected', ({ sessionId }) => say('connected', { session: sessionId }));
@@ -95,20 +84,10 @@ while (!isFinishing) {
       workUnder(zk, await (Math.random() < 0.7 ? zk.readLock(line) : zk.lock(line)), line),
     ),
     contend(zk, '/nemesis/election', (line) =>
-      zk.lead(line, ({ token, signal }) =>
-        work(
-          zk,
-          line,
-          token,
-          () => !signal.aborted && zk.state === 'connected',
-          () => !signal.aborted,
-        ),
-      ),
+      zk.lead(line, ({ token, signal }) => work(zk, line, token, () => !signal.aborted)),
     ),
   ]);
   await zk.close();
 }
 
-process.stdin.destroy();
-// Fires only if something else keeps the process alive.
-setTimeout(() => say('lingers', { why: process.getActiveResourcesInfo().join(', ') }), 3000).unref();
+finish();

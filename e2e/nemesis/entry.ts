@@ -4,6 +4,7 @@ export const permits = {
   '/nemesis/election': 1,
   '/nemesis/semaphore': 2,
   '/nemesis/read-write-lock': 1,
+  '/nemesis/idle': 1,
 } as const;
 
 export type Line = keyof typeof permits;
@@ -19,7 +20,7 @@ export type Told = { who: string } & (
   | { is: 'connected'; session: string }
   | { is: 'asks' | 'released'; line: Line }
   | { is: 'holds'; line: Line; token: number }
-  /** Not only does it hold as far as it has heard: `lock.state` and `zk.state`, which look at the clock, say so. */
+  /** A client that sends probes finds its lock `held`, or its signal not aborted, at this time or just after. */
   | { is: 'certain'; line: Line; token: number }
   /**
    * It still holds as far as it has heard, after a write to ZooKeeper that it asked for at this time. Whatever had been committed by

@@ -1,13 +1,17 @@
 import { shuffled } from '../../core/machines/session/behaviour.ts';
 import { uniformMs, type Draw } from '../../core/sim/server/streams.ts';
 
-/** What can happen to a server. Stopped processes go on afterwards, killed ones start again with what is on their disk. */
+/** What can happen to a server, or to its links to the others. Stopped processes resume, and killed ones restart from their disk. */
 export const serverFaults = [
   { does: 'kill', target: 'the leader', forMs: [300, 5000] },
-  { does: 'stop', target: 'the leader', forMs: [300, 6000] },
+  { does: 'stop', target: 'the leader', forMs: [300, 8000] },
   { does: 'kill', target: 'a follower', forMs: [300, 5000] },
-  { does: 'stop', target: 'a follower', forMs: [300, 6000] },
+  { does: 'stop', target: 'a follower', forMs: [300, 8000] },
   { does: 'restart', target: 'all in turn', forMs: [0, 500] },
+  { does: 'cut off', target: 'a follower', forMs: [2000, 9000] },
+  { does: 'cut off', target: 'the leader', forMs: [2000, 9000] },
+  { does: 'slow the links to', target: 'a follower', forMs: [2000, 12_000] },
+  { does: 'cut off and replace', target: 'the leader', forMs: [2000, 9000] },
 ] as const;
 
 /** What can happen to a client, or to its connections. */

@@ -39,6 +39,11 @@ test('catches a client that is certain of a lock after its session has expired',
   ]);
 });
 
+test('certainty in the millisecond of the expiry may have come first', () => {
+  const run = log(comes(5), holds('ana', 5), goes(5, 'sessionExpired'));
+  expect(judge([...run, { atMs: run.at(-1)!.atMs, is: 'certain', who: 'ana', line: lock, token: 5 }])).toEqual([]);
+});
+
 test('a holder whose znode an operator deletes may not hold it after the next answer, and another may at once', () => {
   const removed: Done = { is: 'removed', path: `${lock}/5-lock-0000000000`, token: 5 };
   const stillHolds: Told = { is: 'stillHolds', who: 'ana', line: lock, token: 5 };

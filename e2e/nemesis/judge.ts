@@ -53,7 +53,7 @@ function takenInTurn(log: readonly Entry[]): Violation[] {
 }
 
 /** Mutual exclusion, as far as it can be had: by fencing token. Holders of a semaphore overlap, so it has no such order. */
-function writesInOrder(log: readonly Entry[]): Violation[] {
+export function writesInOrder(log: readonly Entry[]): Violation[] {
   const latest = new Map<Line, { who: string; token: number }>();
   const found: Violation[] = [];
   for (const entry of log) {
@@ -69,7 +69,7 @@ function writesInOrder(log: readonly Entry[]): Violation[] {
   return found;
 }
 
-/** A client that looks at the clock knows in time that its session may have expired. */
+/** A client that sends probes doubts before its session expires, whatever happens to it or between the servers. */
 function certainInTime(log: readonly Entry[]): Violation[] {
   const expiredMs = new Map<number, number>();
   const found: Violation[] = [];
@@ -77,7 +77,10 @@ function certainInTime(log: readonly Entry[]): Violation[] {
     if (entry.is === 'deleted' && entry.how === 'sessionExpired') expiredMs.set(entry.token, entry.atMs);
     if (entry.is !== 'certain' || !expiredMs.has(entry.token)) continue;
     const { atMs, who, line, token } = entry;
-    const says = `${who} is certain of ${line} ${atMs - expiredMs.get(token)!} ms after its session has expired`;
+    const sinceMs = atMs - expiredMs.get(token)!;
+    // Within one millisecond, the order is unknown.
+    if (sinceMs === 0) continue;
+    const says = `${who} is certain of ${line} ${sinceMs} ms after its session has expired`;
     found.push({ atMs, who, line, says });
   }
   return found;

@@ -23,6 +23,8 @@ export interface Settings {
   seed: number;
   /** For how long there are faults. */
   forMs: number;
+  /** Faults go on after `forMs` until this is true, for up to three minutes. A seed doesn't decide what they hit. */
+  isEnough?: (entries: readonly Entry[]) => boolean;
   /** Whether the resource behind a lock refuses writes with an old fencing token. Nothing else makes a lock safe. */
   fenced: boolean;
   signal?: AbortSignal;
@@ -52,7 +54,8 @@ export async function nemesis({ programs, fenced, keep, ...settings }: Settings)
   const ensemble = await startEnsemble({
     tickTimeMs: 500,
     // On a busy machine, followers need more than the usual ten ticks to join.
-    config: { initLimit: 20, syncLimit: 4 },
+    config: { initLimit: 20, syncLimit: 8 },
+    relayed: true,
     // Servers begin a new log whenever they start: kilobytes, not 64 MB each.
     properties: { 'zookeeper.preAllocSize': 64 },
   });
@@ -102,11 +105,17 @@ async function strikeAll(
   ensemble: RunningEnsemble,
   contenders: readonly Contender[],
   story: Journal,
-  { seed, forMs, signal, tell }: Pick<Settings, 'seed' | 'forMs' | 'signal' | 'tell'>,
+  {
+    seed,
+    forMs,
+    isEnough = () => true,
+    signal,
+    tell,
+  }: Pick<Settings, 'seed' | 'forMs' | 'isEnough' | 'signal' | 'tell'>,
 ): Promise<void> {
   const { note, heard } = story;
   const chance = streams(seed);
-  const limit = timeLimit(forMs, signal);
+  const limit = timeLimit(forMs + patienceMs, signal);
   const until = limit.signal;
 
   function announce(what: string, lastsMs: number): void {
@@ -160,7 +169,13 @@ async function strikeAll(
     return undefined;
   }
 
-  const strikes = [strikeServers(), strikeClients(), deleteZnodes()].map((strike) =>
+  async function endWhenEnough(): Promise<void> {
+    await sleep(forMs, undefined, { signal: until });
+    while (!isEnough(story.entries)) await sleep(500, undefined, { signal: until });
+    limit.abort();
+  }
+
+  const strikes = [strikeServers(), strikeClients(), deleteZnodes(), endWhenEnough()].map((strike) =>
     strike.catch((error: unknown) => {
       if (until.aborted && (error as Error).name === 'AbortError') return;
       limit.abort();

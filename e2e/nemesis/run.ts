@@ -1,7 +1,7 @@
 /**
  * Clients contend for locks, semaphores, elections and registrations on a real ensemble of three servers, while leaders are
- * killed, processes are stopped and go on, connections are cut and delayed, servers restart in turn, and an operator deletes the znodes
- * of those who hold or are registered:
+ * killed, processes are stopped and go on, connections are cut and delayed, links between servers are cut and slowed, servers
+ * restart in turn, and an operator deletes the znodes of those who hold or are registered:
  *
  *   npm run nemesis [-- --minutes M] [--seed N] [--unfenced]
  *

@@ -12,7 +12,7 @@ const patienceMs = 120_000;
 /** Done when every server is up again. @throws when one does not come back, or `signal` aborts. */
 export async function strikeServer(
   { does, target, forMs, chance }: Fault<typeof serverFaults>,
-  { members, leader }: RunningEnsemble,
+  { members, leader, network }: RunningEnsemble,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const leads = await leader().catch(() => undefined);
@@ -21,9 +21,17 @@ export async function strikeServer(
   if (does === 'restart') for (const each of members) await restart(each, 'SIGTERM', forMs, signal);
   else if (does === 'kill') await restart(one, 'SIGKILL', forMs, signal);
   else {
-    one.kill('SIGSTOP');
+    const { cutOff, cutOffAndReset, slow, heal } = network!;
+    const faults = {
+      stop: [() => one.kill('SIGSTOP'), () => one.kill('SIGCONT')],
+      'cut off': [cutOff, heal],
+      'slow the links to': [slow, heal],
+      'cut off and replace': [cutOffAndReset, heal],
+    } as const;
+    const [begin, end] = faults[does];
+    begin(one.id);
     await sleep(forMs, undefined, { signal });
-    one.kill('SIGCONT');
+    end();
   }
   await Promise.all(members.map((each) => each.serving(patienceMs)));
 }
