@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import { loadavg } from 'node:os';
+import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { groups } from 'd3-array';
 import type { Command } from '../../contenders/commands.ts';
 import { linkFaults } from '../../servers/link-faults.ts';
@@ -30,7 +31,7 @@ export async function benchOverlaps(rounds: number, progress: Progress) {
     60_000 * limitMinutes,
   );
   setMaxListeners(0, limit.signal);
-  const report: Progress = (line) => progress(`  ${line}; load ${loadavg()[0]!.toFixed(1)}`);
+  const report = withLoad(progress);
   const onMinute = (minute: number, holders: readonly Holder[]) =>
     report(`healthy minute ${minute} of ${2 * rounds}, false doubts: ${tally(holders, doubts)}`);
   const [handovers, healthy] = await Promise.all([
@@ -41,6 +42,16 @@ export async function benchOverlaps(rounds: number, progress: Progress) {
     limit.abort();
   });
   return { summary: summaryOf(handovers, healthy), handovers, healthy };
+}
+
+/** The relays run in this process, so a stall here is a fault on every link. */
+function withLoad(progress: Progress): Progress {
+  const stalls = monitorEventLoopDelay();
+  stalls.enable();
+  return (line) => {
+    progress(`  ${line}; load ${loadavg()[0]!.toFixed(1)}, longest stall ${Math.round(stalls.max / 1e6)} ms`);
+    stalls.reset();
+  };
 }
 
 async function withSetup<T>(
