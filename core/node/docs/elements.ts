@@ -3,7 +3,7 @@
  * can't see what a component or an include adds.
  */
 import { bodyOf, decodeEntities, onlyLineBreaks, scanBlocks, type PageSyntax } from './markdown.ts';
-import { countLineBreaks } from './page-lines.ts';
+import { countLineBreaks, replaceEach } from './page-lines.ts';
 
 export interface PageElement {
   /** Of its opening tag, from 1. */
@@ -17,9 +17,18 @@ export interface PageElement {
   isClosed: boolean;
 }
 
-const literal = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`(?:[^`\\]|\\[^])*`/.source;
-const braces = /\{(?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*\}/.source;
-const tag = String.raw`<(?<name>[a-z][\w.:-]*)(?<attributes>[\s/](?:"[^"]*"|'[^']*'|${braces}|[^<>"'{])*)?>`;
+/** Matches as `(?:plain|special)*` does, which overflows the stack after a few million characters. */
+const mixOf = ({ source: plain }: RegExp, special: string): string => `${plain}*(?:(?:${special})${plain}*)*`;
+const bracesAround = (inner: string): string => String.raw`\{${mixOf(/[^{}]/, inner)}\}`;
+
+const literal = [
+  `"${mixOf(/[^"\\\n]/, /\\./.source)}"`,
+  `'${mixOf(/[^'\\\n]/, /\\./.source)}'`,
+  `\`${mixOf(/[^`\\]/, /\\[^]/.source)}\``,
+].join('|');
+const braces = bracesAround(bracesAround(/\{[^{}]*\}/.source));
+const attributeList = mixOf(/[^<>"'{]/, `"[^"]*"|'[^']*'|${braces}`);
+const tag = String.raw`<(?<name>[a-z][\w.:-]*)(?<attributes>[\s/]${attributeList})?>`;
 const htmlComment = /<!--[^]*?(?:-->|$)/.source;
 const mdxComment = /\{\s*\/\*(?:(?!\{\s*\/\*)[^])*?\*\/\s*\}/.source;
 const escapeOrCodeSpan = /\\.|(?<!`)(?<ticks>`+)(?!`)(?:(?!\n\s*\n)[^])*?(?<!`)\k<ticks>(?!`)/.source;
@@ -111,7 +120,7 @@ function readElement(source: string, inner: string, syntax: PageSyntax): Omit<Pa
   }
   const markup = [htmlComment, /<\/[^<>]*>/.source, tag, /&#?\w+;/.source];
   const parts = new RegExp([...markup, ...(syntax === 'html' ? [] : [mdxComment, braces])].join('|'), 'gi');
-  const content = inner.replace(parts, (part) => {
+  const content = replaceEach(inner, parts, (part) => {
     if (part.startsWith('&')) return decodeEntities(part);
     if (/^<|^\{\s*\/\*/.test(part)) return onlyLineBreaks(part);
     const value = constantIn(part.slice(1, -1));

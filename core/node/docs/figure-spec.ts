@@ -1,8 +1,9 @@
 import type { AttributeReader } from '../../../lessons/kit/element/attributes.ts';
 import { type FigureSettingName, settingIn, settingNames } from '../../../lessons/kit/element/settings.ts';
 import { diagnosticAt, type Diagnostic } from '../../language/parse/diagnostic.ts';
-import { parseText } from '../../language/parse/parse-text.ts';
+import { checkLength, parseText } from '../../language/parse/parse-text.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
+import { countLineBreaks } from './page-lines.ts';
 
 /** What a fence asks for. Lines count from 1, from the start of `text`. */
 export interface FenceSpec {
@@ -13,8 +14,12 @@ export interface FenceSpec {
   mistakes?: readonly Diagnostic[];
 }
 
+/** A fence that isn't closed takes in the rest of its page, which may be too large to split. */
+const mostLines = 100_000;
+
 /** Splits a fence into its `NAME: VALUE` lines and its sentences, which keep their line numbers. */
 export function readFence(content: string): FenceSpec {
+  if (countLineBreaks(content) > mostLines) return { text: content, settings: {}, mistakes: [checkLength(content)!] };
   const settings: FenceSpec['settings'] = {};
   const mistakes: Diagnostic[] = [];
   const lines = content.split(/\r?\n/).map((source, at) => {

@@ -1,9 +1,24 @@
-/** Works on a page's lines without splitting it, since it may have millions. */
+/** Counts and edits in a page without splitting it, since it may have millions of lines. */
 
 export function countLineBreaks(text: string): number {
   let count = 0;
   for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) count++;
   return count;
+}
+
+const piecesPerBatch = 4096;
+
+/** As `replace`, which holds all matches in memory at once. */
+export function replaceEach(text: string, pattern: RegExp, replacement: (match: string) => string): string {
+  const pieces: string[] = [];
+  let replaced = '';
+  let copied = 0;
+  for (const { 0: match, index } of text.matchAll(pattern)) {
+    pieces.push(text.slice(copied, index), replacement(match));
+    copied = index + match.length;
+    if (pieces.length >= piecesPerBatch) replaced += pieces.splice(0).join('');
+  }
+  return replaced + pieces.join('') + text.slice(copied);
 }
 
 /** Puts `lines` in place of those from `from` up to but not including `to`, counted from 0. */

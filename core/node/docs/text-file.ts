@@ -6,6 +6,7 @@ import { isHeader } from '../../trace/ndjson.ts';
 import { checkSize, fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { fencesIn } from './fences.ts';
+import { replaceEach } from './page-lines.ts';
 import { printWarnings, type TextLocation } from './report.ts';
 
 /** The largest text or page. A page may have pictures in it. */
@@ -21,7 +22,7 @@ export async function readText(file: string): Promise<string> {
 
 /** They say only how to draw a run, so a file that `figure` draws can also be run. The other lines keep their numbers. */
 export function withoutDrawingSettings(text: string): string {
-  return text.replace(/^.+$/gm, (line) => (['view', 'at', 'caption'].includes(settingIn(line) ?? '') ? '' : line));
+  return replaceEach(text, /^.+$/gm, (line) => (['view', 'at', 'caption'].includes(settingIn(line) ?? '') ? '' : line));
 }
 
 /** Reads one text from a file, or from standard input for `-`, and prints its warnings. @throws {UsageError} when it cannot be read, or is something else. */
