@@ -51,6 +51,10 @@ export function run(text: string, { without, ...options }: RunOptions & { withou
   if (!setup) return { script, diagnostics };
   if (without === undefined) return runScript(script, setup, options);
   // The setup is built again, because the faults decide how long clients keep calling.
-  const rest = { ...script, faults: script.faults.filter(({ line }) => line !== without) };
-  return runScript(rest, validate(rest, buildSetup).setup!, options);
+  return runParsed({ ...script, faults: script.faults.filter(({ line }) => line !== without) }, options);
+}
+
+/** Runs the script of a valid text. */
+export function runParsed(script: Script, options?: RunOptions): TextRun {
+  return runScript(script, validate(script, buildSetup).setup!, options);
 }

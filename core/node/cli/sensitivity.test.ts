@@ -24,13 +24,13 @@ expect nobody waits longer than 6.5 s`);
   expect([exit, stdout]).toEqual([0, expect.stringMatching(/^True\..* depends on the seed/)]);
   const other = await callZootrope('run', file, '--json', '--seed', /--seed (\d+)/.exec(stdout)![1]!);
   expect(other.exit).toBe(1);
-  expect(JSON.parse(other.stdout).warnings).toMatchObject([{ line: 3, code: 'depends-on-seed' }]);
+  expect(JSON.parse(other.stdout)).toMatchObject({ warnings: [{ line: 3, code: 'depends-on-seed' }] });
 });
 
 test('run says so if a text is too large to repeat', { tags: 'long' }, async () => {
   const file = saved('web calls api 80 times a second, gives up after 1 s\nexpect no failed call');
   const { exit, stdout } = await callZootrope('run', file, '--json');
-  expect([exit, JSON.parse(stdout).warnings]).toMatchObject([0, [{ code: 'few-seeds' }]]);
+  expect([exit, JSON.parse(stdout)]).toMatchObject([0, { warnings: [{ code: 'few-seeds' }] }]);
 });
 
 test.each([
@@ -42,7 +42,7 @@ test.each([
 ])('check --strict warns that %s depends on the tick, and passes', async (name, content, line) => {
   const { exit, stdout } = await callZootrope('check', saved(content, name), '--strict', '--seeds', '1', '--json');
   const warnings = [{ line, code: 'depends-on-tick' }];
-  expect([exit, JSON.parse(stdout).texts]).toMatchObject([0, [{ expect: [true], warnings }]]);
+  expect([exit, JSON.parse(stdout)]).toMatchObject([0, { texts: [{ expect: [true], warnings }] }]);
 });
 
 test.each([paused(3, 'ana never expires'), paused(20, 'a late write')])('%j gets no warning', async (text) => {

@@ -1,11 +1,8 @@
 /** Repeats a text's run with another seed or another phase of the server's tick, to see whether its verdict depends on them. */
-import { buildSetup } from '../../language/build/builders.ts';
-import { validate } from '../../language/build/validate.ts';
+import { runParsed, type Simulate, type TextRun } from '../../language/index.ts';
 import { verdictOf } from '../../language/judge/verdict.ts';
 import type { LineWarning } from '../../language/parse/script.ts';
 import { tickOf } from '../../language/parse/settings.ts';
-import { runScript, type TextRun } from '../../language/run.ts';
-import type { Simulate } from '../../language/unjudged-run.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { counted } from '../../text/count.ts';
 import { otherSeeds } from '../docs/prove.ts';
@@ -79,7 +76,6 @@ export function tickWarnings(played: TextRun): LineWarning[] {
 
 /** @param least how many variations to try even if they exceed the budget. */
 function rerun({ script, run }: TextRun, variations: readonly Variation[], least: number): Rerun[] {
-  const setup = validate(script, buildSetup).setup!;
   const reruns: Rerun[] = [];
   let spent = 0;
   for (const { seed, tickPhaseMs } of variations) {
@@ -91,7 +87,7 @@ function rerun({ script, run }: TextRun, variations: readonly Variation[], least
       return trace;
     };
     collectGarbage();
-    reruns.push({ seed, answers: answersOf(runScript(script, setup, { seed, draws: false, simulate: varied })) });
+    reruns.push({ seed, answers: answersOf(runParsed(script, { seed, draws: false, simulate: varied })) });
   }
   return reruns;
 }

@@ -20,6 +20,16 @@ type Parser = StateBlock['md'];
 
 const linesPerBatch = 4096;
 
+/** Measures a line's indentation from the offset `start`. @param column that of `start`, which decides the width of a tab. */
+function startLineAt(state: StateBlock, line: number, start: number, column: number): void {
+  const end = state.skipSpaces(start);
+  let width = 0;
+  for (let at = start; at < end; at++) width += state.src[at] === '\t' ? 4 - ((column + width) % 4) : 1;
+  state.bMarks[line] = start;
+  state.tShift[line] = end - start;
+  state.sCount[line] = width;
+}
+
 /** Keeps its line tables in typed arrays, and only the latest token. */
 class ScanState extends new MarkdownIt().block.State {
   readonly #visit: BlockVisitor;
@@ -34,20 +44,10 @@ class ScanState extends new MarkdownIt().block.State {
       this[table] = new Int32Array(this.lineMax + 1) as unknown as number[];
     let start = 0;
     for (let line = 0; line <= this.lineMax; line++) {
-      this.startLineAt(line, start, 0);
+      startLineAt(this, line, start, 0);
       this.eMarks[line] = line < this.lineMax ? source.indexOf('\n', start) : start;
       start = this.eMarks[line]! + 1;
     }
-  }
-
-  /** Measures a line's indentation from the offset `start`. @param column that of `start`, which decides the width of a tab. */
-  startLineAt(line: number, start: number, column: number): void {
-    const end = this.skipSpaces(start);
-    let width = 0;
-    for (let at = start; at < end; at++) width += this.src[at] === '\t' ? 4 - ((column + width) % 4) : 1;
-    this.bMarks[line] = start;
-    this.tShift[line] = end - start;
-    this.sCount[line] = width;
   }
 
   override push(...args: Parameters<StateBlock['push']>): Token {
@@ -98,14 +98,14 @@ function quoteEnd(state: StateBlock, start: number, end: number): number {
 }
 
 /** One column of space belongs to the mark, even if that is only a part of a tab. */
-function skipQuoteMark(state: ScanState, line: number): void {
+function skipQuoteMark(state: StateBlock, line: number): void {
   const start = state.bMarks[line]! + state.tShift[line]! + 1;
   const markWidth = state.sCount[line]! + 1;
   const column = state.bsCount[line]! + markWidth;
   const next = state.src[start];
   const space = next === ' ' || next === '\t' ? 1 : 0;
   const isPartOfTab = next === '\t' && column % 4 !== 3;
-  state.startLineAt(line, isPartOfTab ? start : start + space, column + space);
+  startLineAt(state, line, isPartOfTab ? start : start + space, column + space);
   state.bsCount[line] = markWidth + space;
 }
 
@@ -138,7 +138,7 @@ function blockquote(state: StateBlock, start: number, limit: number, isProbe: bo
   const end = quoteEnd(state, start, limit);
   const restoreLines = saveLines(state, start, end);
   for (let line = start; line < end; line++) {
-    if (isQuoted(state, line)) skipQuoteMark(state as ScanState, line);
+    if (isQuoted(state, line)) skipQuoteMark(state, line);
     else state.sCount[line] = -1;
   }
   state.blkIndent = 0;
