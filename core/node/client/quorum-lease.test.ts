@@ -66,6 +66,27 @@ test('a message that was still unanswered may have arrived together with the wri
   expect(endMs()).toBe(1200);
 });
 
+test('a slow commit extends a lease that still runs', () => {
+  const { send, time, endMs } = opened();
+  send(400, probeRequest)();
+  const answer = send(800, probeRequest);
+  time.nowMs = 1150;
+  answer();
+  expect(endMs()).toBe(1600);
+});
+
+test('after the lease has ended, a slow commit counts only once another has followed it', () => {
+  const { send, time, endMs } = opened();
+  send(8000, ping)();
+  const endsMs = [8400, 8600].map((atMs) => {
+    const answer = send(atMs, create);
+    time.nowMs += 200;
+    answer();
+    return endMs();
+  });
+  expect(endsMs).toEqual([1200, 9200]);
+});
+
 test('a resumed session counts from its handshake only after a commit', () => {
   const { connect, send, endMs, lease } = opened();
   connect(1000);

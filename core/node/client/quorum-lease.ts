@@ -10,7 +10,8 @@
  *
  * Counting from the write itself is unsound, and so is a `sync`, which a replaced leader answers (ZOOKEEPER-1675).
  *
- * Limitation: this assumes that one of the leader's pings reached the follower between the message and the write.
+ * Limitation: this assumes that one of the leader's pings reached the follower between the message and the write. A slow
+ * commit makes us distrust that, but a delayed ping followed by a precisely timed cut goes unnoticed.
  *
  * Source: `Learner.ping`, `LeaderZooKeeperServer.submitLearnerRequest` and `PrepRequestProcessor` of Apache ZooKeeper 3.8.
  */
@@ -30,6 +31,8 @@ const shares = {
   probeInterval: 1 / 3,
   /** A probe goes out earlier if only this much of the lease is left. */
   reserve: 1 / 4,
+  /** A commit that takes longer may have been stuck on a slow link, together with the leader's pings. */
+  roundTrip: 1 / 12,
   /** Between two probes, when they fail to extend the lease. */
   probePause: 1 / 12,
   /** For that pause and one round trip. */
@@ -50,8 +53,10 @@ interface Connection {
   reported: LeaseTime;
   /** The messages since then. `place` counts from 1. */
   unreported: (LeaseTime & { place: number })[];
-  /** Unanswered writes by xid, each with the message that its commit will prove. */
-  writes: Map<number, { sentMs: number; proves: LeaseTime }>;
+  /** The latest message whose report has certainly been sent: a later commit has arrived, and so have the pings before it. */
+  certain: LeaseTime;
+  /** Unanswered writes by xid, each with those two messages as of its sending. */
+  writes: Map<number, { sentMs: number; reported: LeaseTime; certain: LeaseTime }>;
   probe?: { xid: number; sentMs: number };
 }
 
@@ -93,7 +98,10 @@ export class QuorumLease {
     writes.delete(reply.xid);
     const error = this.answersProbe(reply) ? probeErrorIn(reply) : reply.error;
     if (!write || error !== null) return;
-    this.#proven = write.proves;
+    // While pings are held up, the session can expire between a commit and its arrival here.
+    const isInTime = this.leftMs() > 0 || this.#now() - write.sentMs <= this.#ms('roundTrip');
+    this.#proven = isInTime ? write.reported : write.certain;
+    this.#connection.certain = write.reported;
     this.#committedMs = write.sentMs;
   }
 
@@ -142,7 +150,7 @@ export class QuorumLease {
       unreported.push({ place, ...this.#readClocks() });
     if (isProbe(request)) connection.probe = { xid, sentMs };
     else if (!writeOps.has(request.op)) return;
-    connection.writes.set(xid, { sentMs, proves: connection.reported });
+    connection.writes.set(xid, { sentMs, reported: connection.reported, certain: connection.certain });
   }
 
   #ms(share: keyof typeof shares): number {
@@ -155,7 +163,16 @@ export class QuorumLease {
 }
 
 function newConnection(handshake: LeaseTime, isResumed: boolean): Connection {
-  return { handshake, isResumed, sent: 0, answered: 0, reported: handshake, unreported: [], writes: new Map() };
+  return {
+    handshake,
+    isResumed,
+    sent: 0,
+    answered: 0,
+    reported: handshake,
+    certain: handshake,
+    unreported: [],
+    writes: new Map(),
+  };
 }
 
 /** @returns null if the probe was committed. The leader checks the session before the root's ACL, and commits a refusal too. */
