@@ -1,6 +1,6 @@
 /** What the code under test returns. */
 import { inspect } from 'node:util';
-import { responseOf, statusOf } from '../../wire/http-response.ts';
+import { isErrorResponse, responseOf, statusOf } from '../../wire/http-response.ts';
 import type { TryCallsOptions } from './options.ts';
 
 interface Received extends Pick<TryCallsOptions, 'answer' | 'chunks'> {
@@ -13,7 +13,7 @@ interface Received extends Pick<TryCallsOptions, 'answer' | 'chunks'> {
 /** @returns the failure that a result stands for, if any. */
 export function returnedFailure(result: unknown, received: Received): string | undefined {
   const response = responseOf(result);
-  if (response.status === 0 && (response as Response).type === 'error' && response.headers) return 'Response.error()';
+  if (isErrorResponse(response)) return 'Response.error()';
   const status = statusOf(result) ?? 0;
   // Code may handle a 404, and say so in a result of its own.
   const isPassedOn = status >= 400 && received.statuses.has(status) && response.headers !== undefined;
