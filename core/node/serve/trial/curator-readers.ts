@@ -4,6 +4,8 @@
  *
  * Source: Curator's `LockInternals.internalLockLoop`.
  */
+import type { Ephemeral, EphemeralQueue } from '../../../incident/ephemeral.ts';
+import { waitingIn } from '../../../incident/no-loss-headline.ts';
 import { isCuratorReader, isCuratorWriter } from '../../../incident/znode-paths.ts';
 import type { LoggedChange } from '../../../zk/disk/transaction.ts';
 import type { Request } from '../../../zk/messages.ts';
@@ -41,11 +43,16 @@ export function curatorReaders() {
   }
 
   return {
-    at: (path: string): CuratorReader | undefined => readers.get(path),
-    hasWaited(path: string): boolean {
-      const reader = readers.get(path);
-      return reader !== undefined && reader.seemsToWait && !reader.hasCompany;
-    },
+    /** The readers in a queue that hold the lock already if they have downgraded. */
+    possibleDowngrades: (ephemerals: readonly Ephemeral[]): CuratorReader[] =>
+      readersAmong(waitingIn(ephemerals).flatMap(({ mayBeDowngrade, path }) => (mayBeDowngrade ? path : []))),
+    withKnownWaiters: (queue: EphemeralQueue): EphemeralQueue => ({
+      ...queue,
+      ephemerals: queue.ephemerals.map((znode) => {
+        const reader = readers.get(znode.path);
+        return reader?.seemsToWait && !reader.hasCompany ? { ...znode, mayBeDowngrade: false } : znode;
+      }),
+    }),
     onChange(session: string, change: LoggedChange): void {
       if (change.type === 'created') add(session, change.path);
       else if (change.type === 'deleted') owners.delete(change.path);

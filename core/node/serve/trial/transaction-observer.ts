@@ -1,4 +1,4 @@
-import type { Ephemeral, EphemeralQueue } from '../../../incident/ephemeral.ts';
+import type { Ephemeral } from '../../../incident/ephemeral.ts';
 import { EphemeralTracker } from '../../../incident/ephemeral-tracker.ts';
 import { incidentsIn, type Incident } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';
@@ -10,7 +10,7 @@ import { announcedName } from '../../wire/client-name.ts';
 import { parentOf } from '../../../zk/paths.ts';
 import type { SessionTimeouts } from '../client-network.ts';
 import { clientRoster } from './client-roster.ts';
-import { type CuratorReader, curatorReaders } from './curator-readers.ts';
+import { curatorReaders } from './curator-readers.ts';
 import type { Journal } from './journal.ts';
 import { fitsPattern, starsIn } from './path-pattern.ts';
 
@@ -107,20 +107,8 @@ export function transactionObserver(journal: Journal, isCutOff: (server: string)
         : incidents().flatMap(({ path }) => (fitsPattern(path, pattern) ? [path] : [])),
     holdersOf: (lock: string) => holdingsOf(lock).map(({ session }) => session),
     holdingsOf,
-    /** The readers in a lock's queue that hold it already if they have downgraded. */
-    possibleDowngrades: (lock: string): CuratorReader[] =>
-      (incidentAt(lock)?.queue.ephemerals ?? [])
-        .filter(
-          ({ mayBeDowngrade, heldFromMs, toMs }) => mayBeDowngrade && heldFromMs === undefined && toMs === undefined,
-        )
-        .flatMap(({ path }) => readers.at(path) ?? []),
-    queues: (): EphemeralQueue[] =>
-      log.queues().map((queue) => ({
-        ...queue,
-        ephemerals: queue.ephemerals.map((znode) =>
-          readers.hasWaited(znode.path) ? { ...znode, mayBeDowngrade: false } : znode,
-        ),
-      })),
+    possibleDowngrades: (lock: string) => readers.possibleDowngrades(incidentAt(lock)?.queue.ephemerals ?? []),
+    queues: () => log.queues().map(readers.withKnownWaiters),
   };
 }
 
