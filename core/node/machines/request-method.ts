@@ -6,7 +6,7 @@ import { warnOnce } from './valid-shape.ts';
 const notRepeated =
   "http: a request may be a POST without an Idempotency-Key, so it isn't repeated; to allow that, use .with({ idempotent: true })";
 const repeatedAsGet =
-  'http: a request with a body but no method is repeated like a GET; give its method in the options';
+  'http: a request that may be a POST without an Idempotency-Key is repeated like a GET; give its method in the options';
 
 export function methodOf(input: unknown, init: RequestInit): string {
   return init.method ?? (isUrl(input) ? 'GET' : (input as RequestInit | undefined)?.method) ?? '';
@@ -32,12 +32,11 @@ export function hiddenWriteCheck(input: unknown, args: RequestArguments): (answe
     const isStated = !isUrl(input) || (!!init.method && !args.isBody);
     if (isStated || hasKey(init.headers)) return true;
     sent ??= answers.map(requestBehind).find(Boolean);
-    const hasContent = args.isBody || ['data', 'form', 'json'].some((name) => isData(Reflect.get(init, name)));
-    const isSafe = sent ? isIdempotent(input, sent) : !hasContent;
-    if (!isSafe) warnOnce(notRepeated);
-    // Existing programs rely on this retry, which the manual has promised.
-    else if (!sent && init.body) warnOnce(repeatedAsGet);
-    return isSafe;
+    const hasContent = args.isBody || ['body', 'data', 'form', 'json'].some((name) => isData(Reflect.get(init, name)));
+    if (sent ? isIdempotent(input, sent) : !hasContent) return true;
+    warnOnce(args.isBody ? notRepeated : repeatedAsGet);
+    // Released programs rely on the retry of a function that takes `(url, init)`.
+    return !args.isBody;
   };
 }
 
