@@ -1,4 +1,4 @@
-/** Stored traces, logs and command lines, given to `zootrope`. Files that `runs.json` names are in `inputs/`. */
+/** Stored traces, logs and command lines, given to `zootrope`. `runs.json` names files in `inputs/`, or unpacked traces. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { fieldsOf } from './compare.ts';
@@ -19,7 +19,9 @@ interface Opened {
 export function commandLine(release: Release, project: Project): Probe[] {
   const traces = release.filesIn('traces').map((file): Probe => {
     const name = file.replace(/\.gz$/, '');
-    return [`trace ${name}`, () => checkTrace(project, file, name)];
+    const bytes = readFileSync(project.path(`traces/${file}`));
+    writeFileSync(project.path(name), file.endsWith('.gz') ? gunzipSync(bytes) : bytes);
+    return [`trace ${name}`, () => checkTrace(project, name)];
   });
   const runs = ((release.json('runs.json') ?? []) as string[][]).map((args): Probe => [
     `zootrope ${args.join(' ')}`,
@@ -48,9 +50,7 @@ function reportOf(ended: Ended): Observation {
   return { exit, verdict: report.verdict, expect: report.expect, fields: fieldsOf(report), ...(said && { said }) };
 }
 
-async function checkTrace(project: Project, file: string, name: string): Promise<Observation> {
-  const bytes = readFileSync(project.path(`traces/${file}`));
-  writeFileSync(project.path(name), file.endsWith('.gz') ? gunzipSync(bytes) : bytes);
+async function checkTrace(project: Project, name: string): Promise<Observation> {
   const { fields: _fields, ...verdicts } = verdictsOf(await project.zootrope(['check', name, '--json']));
   return verdicts;
 }
