@@ -2,6 +2,7 @@
  * What becomes of sessions when servers fail: in the simulated ensemble, and in three of Apache ZooKeeper whose
  * processes are killed and stopped at the same moments. `server-3` is the one that leads at first.
  */
+import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { inTime } from '../../../e2e/servers/in-time.ts';
 import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
@@ -19,6 +20,8 @@ import { readConnectString } from '../wire/servers.ts';
 
 /** Short, so that syncLimit, five of them, is a second. */
 const tickTimeMs = 200;
+/** Longer than the time between two writes, so that one is pending when a real server dies. */
+const frozenBeforeKillMs = 60;
 let ensemble: RunningEnsemble;
 
 function simulated(scenario: Scenario): Promise<Trace> {
@@ -30,10 +33,12 @@ function simulated(scenario: Scenario): Promise<Trace> {
 async function live(scenario: Scenario): Promise<Trace> {
   const leader = await ensemble.leader();
   const members = [...ensemble.members.filter((member) => member !== leader), leader];
-  const timers = scenario.faults.flatMap((fault) => {
+  const faults = scenario.faults.map(async (fault) => {
     const member = members[Number('process' in fault ? fault.process.slice(-1) : 0) - 1]!;
-    const at = (atMs: number, what: () => unknown) => setTimeout(what, atMs);
-    return [at(fault.fromMs, () => begin(fault, member)), at(fault.toMs!, () => end(fault, member))];
+    await Promise.all([
+      delay(fault.fromMs).then(() => begin(fault, member)),
+      delay(fault.toMs).then(() => end(fault, member)),
+    ]);
   });
   try {
     const servers = readConnectString(members.map(({ hostPort }) => hostPort).join(',')).servers;
@@ -44,13 +49,17 @@ async function live(scenario: Scenario): Promise<Trace> {
       giveUpAfterMs: 30_000,
     });
   } finally {
-    timers.forEach(clearTimeout);
+    // A run ends early if it fails, and the next one needs every server.
+    await Promise.all(faults);
     await Promise.all(members.map((member) => member.serving()));
   }
 }
 
-function begin({ type }: Fault, member: Member): void {
-  member.kill(type === 'kill' ? 'SIGKILL' : 'SIGSTOP');
+async function begin({ type }: Fault, member: Member): Promise<void> {
+  member.kill('SIGSTOP');
+  if (type !== 'kill') return;
+  await delay(frozenBeforeKillMs);
+  member.kill('SIGKILL');
 }
 
 function end({ type }: Fault, member: Member): unknown {
@@ -87,28 +96,33 @@ afterAll(async () => {
 });
 
 describeArms({ simulated, live }, { live: needs(javaZooKeeper) }, (name, arm) => {
-  /** @param check of a run in which each server fails when it should, and no other. */
-  const run = (scenario: Scenario, check: (trace: Trace) => void) =>
-    inTime(() => arm(scenario), check, name === 'live');
+  /**
+   * @param scenario gets a new path for each repeat, because the last run's sessions still own their znodes.
+   * @param check of a run in which each server fails when it should, and no other.
+   */
+  const run = (scenario: (path: string) => Scenario, check: (trace: Trace) => void) =>
+    inTime(() => arm(scenario(fresh())), check, name === 'live');
+  const frozenMs = name === 'live' ? frozenBeforeKillMs : 0;
 
   test('the leader is killed: sessions on it and on a follower are kept, and lose each pending request once', async () => {
-    const path = fresh();
     const clients = ['ana', 'bo'];
     const writes = Array.from({ length: 120 }, (_, at) => ({ id: `w${at}`, atMs: 1000 + 50 * at }));
-    const script = clients.flatMap((name) => [
-      asks(500, name, 'own', create(`${path}-${name}`, 'ephemeral')),
-      ...writes.map(({ id, atMs }) => asks(atMs, name, id, create(`${path}-${name}-${id}`, 'ephemeral'))),
-      asks(8000, name, 'still own', { op: 'exists', path: `${path}-${name}`, watch: false }),
-    ]);
+    const script = (path: string) =>
+      clients.flatMap((name) => [
+        asks(500, name, 'own', create(`${path}-${name}`, 'ephemeral')),
+        ...writes.map(({ id, atMs }) => asks(atMs, name, id, create(`${path}-${name}-${id}`, 'ephemeral'))),
+        asks(8000, name, 'still own', { op: 'exists', path: `${path}-${name}`, watch: false }),
+      ]);
     const faults = [{ type: 'kill', process: 'server-3', fromMs: 3000, toMs: 6000 }] as const;
-    const scenario = sessions({ ana: onFollower, bo: onLeader }, { script: inOrder(script), faults, endMs: 8500 });
+    const scenario = (path: string) =>
+      sessions({ ana: onFollower, bo: onLeader }, { script: inOrder(script(path)), faults, endMs: 8500 });
     const trace = await run(scenario, (trace) => clients.forEach((name) => goesOn(trace, name)));
     for (const name of clients)
       expect([...replies(trace, name).values()].filter(({ length }) => length !== 1)).toEqual([]);
 
     function goesOn(trace: Trace, name: string): void {
       expect(types(trace, name)).toEqual(['connected', 'suspended', 'connected']);
-      const [first, , again] = told(trace, name);
+      const [first, suspended, again] = told(trace, name);
       expect(again!.effect['sessionId']).toBe(first!.effect['sessionId']);
       const given = replies(trace, name);
       expect(given.size).toBe(writes.length + 2);
@@ -116,29 +130,31 @@ describeArms({ simulated, live }, { live: needs(javaZooKeeper) }, (name, arm) =>
       const errors = new Set([...given.values()].map(([one]) => one!.effect['error']));
       expect([...errors].sort()).toEqual(['ConnectionLoss', null]);
       const done = writes.map(({ id }) => given.get(id)![0]!).filter(({ effect }) => effect['error'] === null);
-      const [before, after] = [done.findLast(({ atMs }) => atMs < 3100)!, done.find(({ atMs }) => atMs > 3200)!];
+      // A busy machine kills the leader late, so the scheduled time doesn't separate the epochs.
+      const before = done.findLast(({ atMs }) => atMs <= suspended!.atMs)!;
+      const after = done.find(({ atMs }) => atMs >= again!.atMs)!;
       expect(epochOf(after.effect)).toBe(epochOf(before.effect) + 1);
       // An election, and the wait of a client before it connects again, which is up to a second each time.
-      expect(after.atMs - before.atMs).toBeGreaterThan(200);
+      expect(after.atMs - before.atMs).toBeGreaterThan(frozenMs + 200);
       expect(after.atMs - before.atMs).toBeLessThan(4000);
     }
   });
 
   test('the leader falls silent: its followers notice after syncLimit ticks, and no session expires', async () => {
-    const path = fresh();
-    const scenario = sessions(
-      { ana: onFollower, bo: onLeader },
-      {
-        script: [
-          asks(500, 'ana', 'own', create(path, 'ephemeral')),
-          asks(500, 'bo', 'own', create(`${path}-bo`, 'ephemeral')),
-          asks(7500, 'ana', 'still own', { op: 'exists', path, watch: false }),
-          asks(7500, 'bo', 'still own', { op: 'exists', path: `${path}-bo`, watch: false }),
-        ],
-        faults: [{ type: 'pause', process: 'server-3', fromMs: 2000, toMs: 7000 }],
-        endMs: 8500,
-      },
-    );
+    const scenario = (path: string) =>
+      sessions(
+        { ana: onFollower, bo: onLeader },
+        {
+          script: [
+            asks(500, 'ana', 'own', create(path, 'ephemeral')),
+            asks(500, 'bo', 'own', create(`${path}-bo`, 'ephemeral')),
+            asks(7500, 'ana', 'still own', { op: 'exists', path, watch: false }),
+            asks(7500, 'bo', 'still own', { op: 'exists', path: `${path}-bo`, watch: false }),
+          ],
+          faults: [{ type: 'pause', process: 'server-3', fromMs: 2000, toMs: 7000 }],
+          endMs: 8500,
+        },
+      );
     await run(scenario, (trace) => {
       const suspendedMs = told(trace, 'ana').find(({ effect }) => effect.type === 'suspended')!.atMs;
       expect(suspendedMs - 2000).toBeGreaterThan(850);
@@ -151,22 +167,22 @@ describeArms({ simulated, live }, { live: needs(javaZooKeeper) }, (name, arm) =>
   });
 
   test('two of three are gone for longer than a session timeout: the session is still there afterwards', async () => {
-    const path = fresh();
     const gone = { type: 'kill', fromMs: 2000, toMs: 8000 } as const;
-    const scenario = sessions(
-      { ana: onFollower },
-      {
-        script: [
-          asks(500, 'ana', 'own', create(path, 'ephemeral')),
-          asks(13_000, 'ana', 'still own', { op: 'exists', path, watch: false }),
-        ],
-        faults: [
-          { ...gone, process: 'server-2' },
-          { ...gone, process: 'server-3' },
-        ],
-        endMs: 14_000,
-      },
-    );
+    const scenario = (path: string) =>
+      sessions(
+        { ana: onFollower },
+        {
+          script: [
+            asks(500, 'ana', 'own', create(path, 'ephemeral')),
+            asks(13_000, 'ana', 'still own', { op: 'exists', path, watch: false }),
+          ],
+          faults: [
+            { ...gone, process: 'server-2' },
+            { ...gone, process: 'server-3' },
+          ],
+          endMs: 14_000,
+        },
+      );
     await run(scenario, (trace) => {
       expect(types(trace, 'ana')).toEqual(['connected', 'suspended', 'connected']);
       expect(told(trace, 'ana')[2]!.atMs).toBeGreaterThan(8000);
