@@ -10,8 +10,8 @@ import { allPrograms } from './programs.ts';
 
 const { programs } = javaZooKeeper.found ? allPrograms() : { programs: [] };
 
-/** Chosen because it begins with a holder of the lock who is stopped for longer than its session lasts. */
-const seed = 5;
+/** Chosen because it first stops the lock's holder for longer than its session, and every link fault outlasts a 3 s session. */
+const seed = 432;
 const options = { ...needs(javaZooKeeper), timeout: 900_000 };
 
 /** What a run must contain before a clean verdict means anything. */
