@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { createActor, fromPromise } from 'xstate';
 import { inTime } from '../../../e2e/servers/in-time.ts';
-import { linkFaults, sidesOf, type LinkFault } from '../../../e2e/servers/link-faults.ts';
+import { linkFaults, sidesOf, type LinkFault } from '../../../e2e/nemesis/link-faults.ts';
 import { javaZooKeeper } from '../../../e2e/servers/own-zookeeper.ts';
 import { startEnsemble, type RunningEnsemble } from '../../../e2e/servers/start-ensemble.ts';
 import { needs } from '../../../e2e/suite/needs.ts';

@@ -3,7 +3,7 @@ import { loadavg } from 'node:os';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { groups } from 'd3-array';
 import type { Command } from '../../contenders/commands.ts';
-import { linkFaults } from '../../servers/link-faults.ts';
+import { linkFaults } from '../../nemesis/link-faults.ts';
 import { startEnsemble } from '../../servers/start-ensemble.ts';
 import { hasDoubted } from './beliefs.ts';
 import { findLibraries, startLibrary, type Holder } from './library.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect, type ZooKeeper } from '../../../core/node/client.ts';
-import { sidesOf, type LinkFault } from '../../servers/link-faults.ts';
+import { sidesOf, type LinkFault } from '../../nemesis/link-faults.ts';
 import type { RunningEnsemble } from '../../servers/start-ensemble.ts';
 import { hasDoubted, marginMs } from './beliefs.ts';
 import type { Holder, Library } from './library.ts';

@@ -1,7 +1,7 @@
 /** Faults in which a server keeps answering its clients, while the rest of the ensemble expires their sessions. */
 import { connect, type ZooKeeper } from '../../core/node/client.ts';
-import type { PeerNetwork } from './peer-network.ts';
-import type { Member, RunningEnsemble } from './start-ensemble.ts';
+import type { PeerNetwork } from '../servers/peer-network.ts';
+import type { Member, RunningEnsemble } from '../servers/start-ensemble.ts';
 
 export interface LinkFault {
   name: string;
