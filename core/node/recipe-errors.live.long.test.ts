@@ -109,8 +109,7 @@ describe('on a real ZooKeeper', needs(startableZooKeeper), () => {
         return `gave another reason: ${rejection}`;
       over.abort();
       outcome = 'left a znode after the errors had ended';
-      const isReported = rejection?.message.includes('it may have happened');
-      await vi.waitUntil(async () => seen.hasLoginFailed || isReported || isClean(), patience);
+      await vi.waitUntil(async () => seen.hasLoginFailed || isClean(), patience);
       return result;
     } catch {
       return outcome;

@@ -454,7 +454,7 @@ function act(plan: (context: SessionContext, event: never) => Step) {
   });
 }
 
-const ping = { type: 'send', message: { type: 'request', xid: pingXid, request: { op: 'ping' } } } as const;
+export const ping = { type: 'send', message: { type: 'request', xid: pingXid, request: { op: 'ping' } } } as const;
 const closing = { id: ownId, request: { op: 'closeSession' } } as const;
 
 function refusal(id: string, error: 'SessionExpired' | LoginError): Step {

@@ -19,6 +19,9 @@ export interface LeaseUser {
 /** Timers stop while the computer sleeps, so we look at the time of day at least this often. */
 const maxIdleMs = 500;
 
+const falseDoubt =
+  'the session was in doubt, but has survived: ZooKeeper was slow, or the event loop was blocked. Holders were told to stop. If this keeps happening, raise timeoutMs or set probeQuorum: false';
+
 /** Probes the quorum while a recipe relies on the session, and tells the holders when its lease ends. */
 export class LeaseMonitor {
   /** Called when `isInDoubt()` may have changed. */
@@ -32,7 +35,9 @@ export class LeaseMonitor {
   #timeoutMs = 0;
   #isReviewDue = false;
   #failedProbes = 0;
-  #hasWarned = false;
+  /** A doubt outlasts its holders, until a quorum answers. `unexplained`: the connection hasn't broken meanwhile. */
+  #doubt: 'unexplained' | 'disconnected' | undefined;
+  readonly #warnings = new Set<string>();
 
   constructor(session: MonitoredSession, now: Clock) {
     this.#session = session;
@@ -49,9 +54,9 @@ export class LeaseMonitor {
     return this.isConnected() && this.#local.holdsFor(this.#timeoutMs) && !this.isInDoubt();
   }
 
-  /** Whether it holds something, and no quorum has confirmed the session in time. */
+  /** Whether the lease ended while it held something, and no quorum has confirmed the session since. */
   isInDoubt(): boolean {
-    return this.#holders.size > 0 && this.#quorum.leftMs() <= 0;
+    return (this.#holders.size > 0 || this.#doubt !== undefined) && this.#quorum.leftMs() <= 0;
   }
 
   /** Whether a lock that is granted now can be kept without a gap. */
@@ -64,7 +69,7 @@ export class LeaseMonitor {
     if (!this.#session.sendProbe) return;
     this.#waiters.delete(user);
     this.#holders.delete(user);
-    if (role === undefined) return this.onDoubtChange();
+    if (role === undefined) return;
     (role === 'holder' ? this.#holders : this.#waiters).add(user);
     this.#schedule();
   }
@@ -82,6 +87,7 @@ export class LeaseMonitor {
     if (message.type === 'connected') {
       this.#timeoutMs = message.timeoutMs;
       this.#quorum.connected(message);
+      this.#doubt = this.isInDoubt() ? 'disconnected' : undefined;
       this.#isReviewDue = true;
     } else {
       this.#quorum.answered(message);
@@ -102,15 +108,25 @@ export class LeaseMonitor {
     const error = probeErrorIn(reply);
     this.#isReviewDue = true;
     this.#failedProbes = error === null ? 0 : this.#failedProbes + 1;
-    if (error === null || this.#hasWarned || isWorthRetrying(error, this.#failedProbes)) return;
-    this.#hasWarned = true;
+    if (error === null || isWorthRetrying(error, this.#failedProbes)) return;
     const problem = withReason('ZooKeeper refuses to confirm the session', error);
-    process.emitWarning(`${problem}. Locks become doubtful unless it does, or you set probeQuorum: false`);
+    this.#warnOnce(`${problem}. Locks become doubtful unless it does, or you set probeQuorum: false`);
+  }
+
+  #warnOnce(message: string): void {
+    if (!this.#warnings.has(message)) process.emitWarning(message);
+    this.#warnings.add(message);
   }
 
   #review(): void {
     this.#isReviewDue = false;
-    if (this.isInDoubt()) for (const holder of [...this.#holders]) holder.checkLease();
+    if (this.isInDoubt()) {
+      this.#doubt ??= 'unexplained';
+      for (const holder of [...this.#holders]) holder.checkLease();
+    } else {
+      if (this.#doubt === 'unexplained') this.#warnOnce(falseDoubt);
+      this.#doubt = undefined;
+    }
     this.onDoubtChange();
     if (this.#isNeeded() && this.#quorum.nextProbeInMs() <= 0) this.#session.sendProbe?.();
     this.#schedule();
@@ -124,6 +140,6 @@ export class LeaseMonitor {
   }
 
   #isNeeded(): boolean {
-    return this.#waiters.size + this.#holders.size > 0 && this.isConnected();
+    return (this.#waiters.size + this.#holders.size > 0 || this.#doubt !== undefined) && this.isConnected();
   }
 }

@@ -72,6 +72,18 @@ describe.concurrent('probes', needs(anyZooKeeper), () => {
     expect([terms, events]).toEqual([2, ['suspended suspended', 'connected connected']]);
   });
 
+  test('a doubt outlasts its lock, and gets a warning if it was needless', async (context) => {
+    const { zk, relay } = await observed(context);
+    const lock = await zk.lock(fresh());
+    relay.refuse = (request) => (isProbe(request) || request.op === 'delete' ? 'NotReadOnly' : undefined);
+    await once(lock.signal, 'abort');
+    await lock.release();
+    context.expect(zk.state).toBe('suspended');
+    relay.refuse = () => undefined;
+    await new Promise((resolve) => zk.on('connected', resolve));
+    await context.expect.poll(() => warnings.join()).toContain('was in doubt, but has survived');
+  });
+
   test('a waiter whose session is unconfirmed doesn’t get the lock yet', async (context) => {
     const { zk, relay } = await observed(context);
     const path = fresh();
@@ -94,7 +106,7 @@ describe.concurrent('probes', needs(anyZooKeeper), () => {
   ])('a registration under a chroot sends them %s', async ([, options, probes], context) => {
     const { zk, counts } = await observed(context, options, fresh());
     await zk.register('/ana');
-    await context.expect.poll(() => counts.pings + counts.probes).toBeGreaterThan(1);
+    await context.expect.poll(() => counts.pings + counts.probes).toBeGreaterThan(2);
     context.expect(counts.probes > 0).toBe(probes);
   });
 });

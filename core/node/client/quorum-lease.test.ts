@@ -66,6 +66,15 @@ test('a message that was still unanswered may have arrived together with the wri
   expect(endMs()).toBe(1200);
 });
 
+test('a message that was answered late may have arrived late', () => {
+  const { send, time, endMs } = opened();
+  const answer = send(400, probeRequest);
+  time.nowMs = 780;
+  answer();
+  send(800, probeRequest)();
+  expect(endMs()).toBe(1200);
+});
+
 test('a slow commit extends a lease that still runs', () => {
   const { send, time, endMs } = opened();
   send(400, probeRequest)();

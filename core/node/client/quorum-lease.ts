@@ -25,7 +25,9 @@ import { elapsedMs, type LeaseTime } from './lease.ts';
 
 /** Shares of the session timeout. */
 const shares = {
-  /** Until a follower has reported a message. With stock limits, the leader's pings are at most a quarter apart. */
+  /** With stock limits, the leader's pings are at most this far apart. Counted from an answer: a message may arrive late. */
+  leaderPing: 1 / 4,
+  /** The same with a margin, counted from a message's sending. */
   report: 0.3,
   /** Between two commits. */
   probeInterval: 1 / 3,
@@ -51,8 +53,8 @@ interface Connection {
   answered: number;
   /** The latest message that the server has had time to report. It reports a handshake at once. */
   reported: LeaseTime;
-  /** The messages since then. `place` counts from 1. */
-  unreported: (LeaseTime & { place: number })[];
+  /** The messages since then. `place` counts from 1. `reportedMs` is an estimate until the message is answered. */
+  unreported: (LeaseTime & { place: number; reportedMs: number })[];
   /** The latest message whose report has certainly been sent: a later commit has arrived, and so have the pings before it. */
   certain: LeaseTime;
   /** Unanswered writes by xid, each with those two messages as of its sending. */
@@ -92,9 +94,11 @@ export class QuorumLease {
   }
 
   answered(reply: Reply): void {
-    const { writes } = this.#connection;
+    const { writes, unreported } = this.#connection;
     const write = writes.get(reply.xid);
-    this.#connection.answered++;
+    const answered = ++this.#connection.answered;
+    const timed = unreported.findLast(({ place }) => place <= answered);
+    if (timed?.place === answered) timed.reportedMs = Math.max(timed.reportedMs, this.#now() + this.#ms('leaderPing'));
     writes.delete(reply.xid);
     const error = this.answersProbe(reply) ? probeErrorIn(reply) : reply.error;
     if (!write || error !== null) return;
@@ -136,7 +140,7 @@ export class QuorumLease {
   #nextReportInMs(): number {
     const { reported, unreported } = this.#connection;
     if (reported !== this.#proven || !unreported[0]) return 0;
-    return Math.max(0, unreported[0].steadyMs + this.#ms('report') - this.#now());
+    return Math.max(0, unreported[0].reportedMs - this.#now());
   }
 
   #sentRequest({ xid, request }: RequestMessage): void {
@@ -144,10 +148,10 @@ export class QuorumLease {
     const { unreported, answered } = connection;
     const sentMs = this.#now();
     const place = ++connection.sent;
-    while (unreported[0] && unreported[0].place <= answered && sentMs - unreported[0].steadyMs >= this.#ms('report'))
+    while (unreported[0] && unreported[0].place <= answered && unreported[0].reportedMs <= sentMs)
       connection.reported = unreported.shift()!;
     if (sentMs - (unreported.at(-1) ?? connection.reported).steadyMs >= this.#ms('resolution'))
-      unreported.push({ place, ...this.#readClocks() });
+      unreported.push({ place, reportedMs: sentMs + this.#ms('report'), ...this.#readClocks() });
     if (isProbe(request)) connection.probe = { xid, sentMs };
     else if (!writeOps.has(request.op)) return;
     connection.writes.set(xid, { sentMs, reported: connection.reported, certain: connection.certain });

@@ -30,6 +30,7 @@ export interface LinkedRecipe {
 /** A request that keeps failing. */
 interface Failing {
   failures: number;
+  postponements: number;
   hasWarned: boolean;
   retry?: NodeJS.Timeout;
 }
@@ -44,7 +45,8 @@ const sessionErrors: readonly ErrorName[] = [
   'SessionClosedRequireSaslAuth',
 ];
 
-const leaseRecheckMs = 50;
+/** How a grant waits for the lease: a little longer each time, and with a warning after about five seconds. */
+const postponing = { stepMs: 50, maxMs: 500, warnAt: 15 };
 
 export class RecipeLink {
   readonly #recipe: LinkedRecipe;
@@ -83,18 +85,34 @@ export class RecipeLink {
       process.emitWarning(withReason(`no longer registered at ${path}`, error));
   }
 
+  /** Its caller has had the last answer. Unlike a lock, a registrar that has failed doesn't clean up or stop by itself. */
+  abandoned(): void {
+    const isUnfinished =
+      this.#state === this.#recipe.rules.starting || (this.#state === 'refused' && this.#mayOwnZnode);
+    if (isUnfinished) this.#recipe.deliver({ type: 'withdraw' });
+  }
+
   replied(reply: Replied): void {
     const rule = this.#recipe.rules.requests[purposeOf(reply.id)]!;
     if (rule.creates && (reply.error === null || !errors[reply.error].definite)) this.#mayOwnZnode = true;
     const error = this.#unhandledError(reply, rule);
     if (error !== undefined && rule.prepares) this.#preparationError = error;
     else if (error !== undefined) this.#failed(reply.id, rule, error);
-    else if (rule.grants && reply.error === null && !this.#canGrant()) this.#retry(reply.id, rule, leaseRecheckMs);
+    else if (rule.grants && reply.error === null && !this.#canGrant()) this.#postpone(reply.id, rule);
     else this.#pass(reply);
   }
 
   #canGrant(): boolean {
     return !this.#recipe.rules.states[this.#state]?.role || this.#recipe.lease()?.canGrant() !== false;
+  }
+
+  #postpone(id: string, rule: RequestRule): void {
+    const count = ++this.#failingOf(id).postponements;
+    if (count === postponing.warnAt)
+      process.emitWarning(
+        `can’t hold the lock on ${this.#recipe.path} yet: no quorum confirms the session in time. If ZooKeeper is only slow, raise timeoutMs`,
+      );
+    this.#retry(id, rule, Math.min(postponing.maxMs, count * postponing.stepMs));
   }
 
   #unhandledError({ error }: Replied, rule: RequestRule): ErrorName | undefined {
@@ -153,7 +171,7 @@ export class RecipeLink {
 
   #failingOf(id: string): Failing {
     this.#failing ??= new Map();
-    if (!this.#failing.has(id)) this.#failing.set(id, { failures: 0, hasWarned: false });
+    if (!this.#failing.has(id)) this.#failing.set(id, { failures: 0, postponements: 0, hasWarned: false });
     return this.#failing.get(id)!;
   }
 }

@@ -70,6 +70,15 @@ describe.concurrent('on a real ZooKeeper', needs(anyZooKeeper), () => {
     context.expect(about(path)).toEqual([]);
   });
 
+  test('the creation of a chroot is retried too', async (context) => {
+    const relay = await refusingRelay(server);
+    context.onTestFinished(relay.close);
+    let creates = 0;
+    relay.refuse = ({ op }) => (op === 'create' && ++creates === 1 ? 'Throttled' : undefined);
+    await (await client(context, relay.hostPort + fresh())).lock('/a');
+    context.expect(creates).toBe(2);
+  });
+
   test('watches that can’t be renewed get a warning, and miss nothing', async (context) => {
     const relay = await refusingRelay(server);
     context.onTestFinished(relay.close);

@@ -1,6 +1,6 @@
 import type { ConnectionEvent } from '../../kernel/actor.ts';
 import { submit, type SessionEvent } from '../../machines/session/events.ts';
-import { ownId } from '../../machines/session/session.ts';
+import { ownId, ping } from '../../machines/session/session.ts';
 import { noPassword, noSession, type ClientMessage, type ServerMessage } from '../../zk/messages.ts';
 import { probeRequest } from '../../zk/probe.ts';
 import type { Clock } from '../wire/clock.ts';
@@ -41,13 +41,25 @@ const sessionIsGone: ServerMessage = { type: 'connected', timeoutMs: 0, sessionI
 
 /** The connection of one session machine, for both `connect` and `sessionOn`. It watches for trouble that the machine can't see. */
 export function sessionSocket({ now, isConnected, deliver }: SocketOwner, settings: SocketSettings): SessionSocket {
-  const sendProbe = settings.probeQuorum ? () => deliver(submit(ownId, probeRequest)) : undefined;
-  const lease = new LeaseMonitor({ isConnected, sendProbe }, now);
+  const lease = new LeaseMonitor({ isConnected, sendProbe: settings.probeQuorum ? sendProbe : undefined }, now);
   const setup = connectionSetup();
   const dataLoss = dataLossDetector(now, () => {
     if (!settings.imitates) deliver({ type: 'received', message: sessionIsGone });
   });
   const connections = actorConnections({ now, onFailure, deliver: onEvent });
+
+  /** The ping's answer doesn't wait for the commit, so it shows when both reached the server. */
+  function sendProbe(): void {
+    send(ping.message);
+    deliver(submit(ownId, probeRequest));
+  }
+
+  function send(message: ClientMessage): void {
+    if (message.type === 'connect') dataLoss.connecting(message);
+    setup.sent(message);
+    lease.sent(message);
+    connections.send(actor, message);
+  }
 
   function onFailure(server: ServerAddress, failure: FailedAttempt): void {
     settings.onFailure?.(server, failure);
@@ -71,12 +83,7 @@ export function sessionSocket({ now, isConnected, deliver }: SocketOwner, settin
   return {
     lease,
     connect: (server) => connections.connect(actor, server),
-    send(message) {
-      if (message.type === 'connect') dataLoss.connecting(message);
-      setup.sent(message);
-      lease.sent(message);
-      connections.send(actor, message);
-    },
+    send,
     disconnect: () => connections.disconnect(actor),
     close() {
       lease.disconnected();
