@@ -17,7 +17,8 @@ const apiName = /\b[a-z]+(?:[A-Z][a-z]+)+\b/g;
 /** @returns an entry for each page of the manual. @param root the repository. */
 export function guideEntries(root: string): SearchEntry[] {
   const pages = manualPages(root);
-  const homes = homesOfNames(pages);
+  // The changelog mentions names often, but explains none.
+  const homes = homesOfNames(pages.filter(({ name }) => name !== 'manual-changelog'));
   return pages.map((page) => {
     const names = [...homes].flatMap(([name, home]) => (home === page ? [name] : []));
     return {
