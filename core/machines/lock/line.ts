@@ -58,6 +58,8 @@ const lastSequence = 2 ** 31 - 1;
 
 /** Whether a znode's number is too high to order it. @param kind the text before that number. */
 export function isExhausted(znode: string, kind: string): boolean {
+  // Every listing asks, and nearly every number begins with a zero.
+  if (znode[znode.length - sequenceDigits] === '0') return false;
   return sequenceOf(znode) >= lastSequence || znode[znode.lastIndexOf(kind) + kind.length] === '-';
 }
 

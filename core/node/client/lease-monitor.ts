@@ -34,6 +34,7 @@ export class LeaseMonitor {
   readonly #holders = new Set<LeaseUser>();
   #timeoutMs = 0;
   #isReviewDue = false;
+  #isScheduled = false;
   #failedProbes = 0;
   /** A doubt outlasts its holders, until a quorum answers. `unexplained`: the connection hasn't broken meanwhile. */
   #doubt: 'unexplained' | 'disconnected' | undefined;
@@ -71,7 +72,7 @@ export class LeaseMonitor {
     this.#holders.delete(user);
     if (role === undefined) return;
     (role === 'holder' ? this.#holders : this.#waiters).add(user);
-    this.#schedule();
+    if (!this.#isScheduled) this.#schedule();
   }
 
   sent(message: ClientMessage): void {
@@ -101,6 +102,7 @@ export class LeaseMonitor {
   }
 
   disconnected(): void {
+    this.#isScheduled = false;
     this.#timer.set(undefined);
   }
 
@@ -134,7 +136,8 @@ export class LeaseMonitor {
 
   /** A release leaves the timer running, so that a quick series of locks sets it only once. */
   #schedule(): void {
-    if (!this.#isNeeded()) return;
+    this.#isScheduled = this.#isNeeded();
+    if (!this.#isScheduled) return;
     const leftMs = this.#quorum.leftMs();
     this.#timer.set(Math.min(maxIdleMs, this.#quorum.nextProbeInMs(), leftMs > 0 ? leftMs : Infinity));
   }

@@ -94,7 +94,8 @@ export function clientRecipes(session: ClientSession, createChroot: CreateChroot
   };
 }
 
-function validLockOptions(options: LockOptions = {}): LockOptions {
+function validLockOptions(options: LockOptions | undefined): LockOptions {
+  if (options === undefined) return {};
   // Beside a signal, an application's own field such as `ack` must not be taken for a misspelt `acl`.
   const hasOnlySignal = Object(options) === options && 'signal' in options && !('acl' in options);
   validClientOptions(options, hasOnlySignal ? ['signal'] : ['signal', 'acl']);
