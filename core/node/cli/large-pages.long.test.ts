@@ -16,7 +16,7 @@ test.each([
   ['figure', 'blank-lines.md', '', '\n', fence, '<svg'],
   ['run', 'quotations.md', '', '>>>>>>> a\n', fence, 'is a page with sentences'],
   ['check', 'one-line.html', '<a ', 'word ', element, '1 passed'],
-])('%s reads 16 MB of %s in a 512 MB heap', { timeout: 120_000 }, (command, name, start, filler, end, expected) => {
+])('%s reads 16 MB of %s in a 512 MB heap', (command, name, start, filler, end, expected) => {
   const file = join(folder, name);
   writeFileSync(file, start + filler.repeat(pageBytes / filler.length) + end);
   const args = ['--max-old-space-size=512', 'dist/core/node/cli.js', command, file];
