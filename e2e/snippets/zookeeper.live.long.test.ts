@@ -33,7 +33,11 @@ const trials: [lesson: string, claim: string, trial: Trial][] = [
   ['session', 'the entry is back after an outage that ended the session', session],
   ['lost-watch', 'changes during and after an expiry both arrive', lostWatch],
   ['two-holders', 'the late write of a frozen holder has the lower token', twoHolders],
-  ['thundering-herd', 'idle workers only ping, and a new task wakes one at a time', thunderingHerd],
+  [
+    'thundering-herd',
+    'idle workers only keep their sessions alive, and a new task wakes one at a time',
+    thunderingHerd,
+  ],
   ['timing-not-load', 'two processes share five permits, and a failed call returns its own', timingNotLoad],
   ['kazoo-retry', 'a call that is stuck or has no connection ends, and is not retried', kazooRetry],
   ['dead-holder', 'a holder whose work hangs lets go, with its session alive', deadHolder],

@@ -79,7 +79,8 @@ export const steps: readonly Step[] = [
     suite: 'all',
     processors: 'none',
     ...vitest('live-long'),
-    needs: ['core', 'packages', 'more-packages'],
+    // Programs of earlier releases run against the whole package, which includes the site.
+    needs: ['site', 'packages', 'more-packages'],
     after: ['live'],
   },
   {

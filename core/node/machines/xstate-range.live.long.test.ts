@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { gte, satisfies } from 'semver';
 import { afterAll, describe, expect, test } from 'vitest';
-import { examples, inspects, nodeIn, page, root, testExamples } from './fixtures/examples.ts';
+import { examples, inspects, nodeIn, root, testExamples } from './fixtures/examples.ts';
 
 type Manifest = { version: string; dependencies: Record<string, string> };
 const manifestIn = (folder: string) => JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')) as Manifest;
@@ -26,7 +26,7 @@ test('these versions span the range, whose start the manual names', () => {
   const [oldest = '', newest = ''] = ends.map((end) => manifestIn(end).version);
   expect(ours.dependencies['xstate']).toBe(`^${oldest}`);
   expect(satisfies(newest, `^${oldest}`) && gte(newest, manifestIn('node_modules/xstate').version)).toBe(true);
-  expect(page).toContain(`^${oldest}`);
+  expect(readFileSync(join(root, 'docs/promises.md'), 'utf8')).toContain(`^${oldest}`);
 });
 
 describe.each(ends)('%s', async (end) => {

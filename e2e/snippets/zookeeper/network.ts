@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
+import { decodeRequest } from '../../../core/zk/decode.ts';
 import { noCarry, splitFrames } from '../../../core/zk/frames.ts';
+import { isProbe } from '../../../core/zk/probe.ts';
 import { opCodes } from '../../../core/zk/wire-codes.ts';
 
 export interface Sent {
@@ -14,7 +16,7 @@ export interface Sent {
 /** What lies between one client and the server. */
 export interface Network {
   hostPort: string;
-  /** Every request of the client, whatever became of it. */
+  /** Every request of the client, whatever became of it. Our client's probes are left out: each comes with a ping. */
   sent: Sent[];
   /** Whether it has ever set a watch on a path that ends so. */
   watches: (path: string) => boolean;
@@ -48,6 +50,7 @@ export async function network(server: string): Promise<Network> {
     handOn(client, upstream, (frame, isGreeting) => {
       if (isGreeting) return;
       const request = requestIn(frame);
+      if (request.op === 'multi' && isProbe(decodeRequest(frame).request)) return;
       sent.push(request);
       traps.get(request.op)?.(upstream);
       traps.delete(request.op);
