@@ -50,9 +50,13 @@ export interface RunningRecipe {
   checkLease?: () => void;
 }
 
+/** Our machines have a few dozen states, and every lock passes through several. */
+const topLevels = new Map<string, string>();
+
 /** @returns `queued` for a step to `queued.waiting`. */
 export function topLevelOf(state: string): string {
-  return /^\w+/.exec(state)![0];
+  if (!topLevels.has(state)) topLevels.set(state, /^\w+/.exec(state)![0]);
+  return topLevels.get(state)!;
 }
 
 /** Whether a recipe that starts in this state has to wait for a session. */

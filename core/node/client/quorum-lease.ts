@@ -99,11 +99,11 @@ export class QuorumLease {
     const answered = ++this.#connection.answered;
     const timed = unreported.findLast(({ place }) => place <= answered);
     if (timed?.place === answered) timed.reportedMs = Math.max(timed.reportedMs, this.#now() + this.#ms('leaderPing'));
+    if (!write) return;
     writes.delete(reply.xid);
-    const error = this.answersProbe(reply) ? probeErrorIn(reply) : reply.error;
-    if (!write || error !== null) return;
+    if ((this.answersProbe(reply) ? probeErrorIn(reply) : reply.error) !== null) return;
     // While pings are held up, the session can expire between a commit and its arrival here.
-    const isInTime = this.leftMs() > 0 || this.#now() - write.sentMs <= this.#ms('roundTrip');
+    const isInTime = this.#now() - write.sentMs <= this.#ms('roundTrip') || this.leftMs() > 0;
     this.#proven = isInTime ? write.reported : write.certain;
     this.#connection.certain = write.reported;
     this.#committedMs = write.sentMs;

@@ -63,6 +63,7 @@ export class RecipeLink {
 
   /** @param state the machine's top-level state. */
   entered(state: string): void {
+    if (state === this.#state) return;
     const { states } = this.#recipe.rules;
     const role = states[state]?.role;
     const hasNewRole = role !== states[this.#state]?.role;
