@@ -94,11 +94,17 @@ test('the fences of the README and the manual have clear labels', async ({ page 
       expect.soft(await defectsIn(page, samplesOfFence(text)), `${file}:${line}`).toEqual([]);
 });
 
-test('the example texts have clear labels', async ({ page }) => {
-  const fixture = readFileSync(join(root, 'core/language/fixtures/texts.json'), 'utf8');
-  for (const { text, diagnostics } of JSON.parse(fixture) as { text: string; diagnostics?: unknown }[])
-    if (!diagnostics) expect.soft(await defectsIn(page, samplesOf(resolveRun({ text }))), text).toEqual([]);
-});
+const fixture = readFileSync(join(root, 'core/language/fixtures/texts.json'), 'utf8');
+const examples = (JSON.parse(fixture) as { text: string; diagnostics?: unknown }[]).filter(
+  ({ diagnostics }) => !diagnostics,
+);
+const textsPerTest = 35;
+
+for (let from = 0; from < examples.length; from += textsPerTest)
+  test(`the example texts from number ${from + 1} have clear labels`, async ({ page }) => {
+    for (const { text } of examples.slice(from, from + textsPerTest))
+      expect.soft(await defectsIn(page, samplesOf(resolveRun({ text }))), text).toEqual([]);
+  });
 
 test('the lessons have clear labels', async ({ page }) => {
   for (const { id } of lessons)

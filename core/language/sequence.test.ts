@@ -352,11 +352,14 @@ test('an excerpt has the record that is asked for, and names the notes outside i
   expect(excerpt.omitted).toBe('Shows rows 25 to 72 of 100. Not shown: “row 0”.');
 });
 
-test('every example text has a well-formed diagram', { tags: 'long', timeout: 300_000 }, async () => {
-  const examples: { text: string; diagnostics?: unknown }[] = JSON.parse(
-    readFileSync(new URL('fixtures/texts.json', import.meta.url), 'utf8'),
-  );
-  for (const { text } of examples.filter(({ diagnostics }) => !diagnostics)) {
+const examples: { text: string; diagnostics?: unknown }[] = JSON.parse(
+  readFileSync(new URL('fixtures/texts.json', import.meta.url), 'utf8'),
+);
+
+test.for(examples.filter(({ diagnostics }) => !diagnostics))(
+  'example text %# has a well-formed diagram',
+  { tags: 'long' },
+  async ({ text }) => {
     const diagram = await diagramOf(text);
     const { rows, loops, periods, outcome } = diagram;
     const backwards = rows.filter(({ atMs }, index) => atMs < (rows[index - 1]?.atMs ?? 0));
@@ -374,5 +377,5 @@ test('every example text has a well-formed diagram', { tags: 'long', timeout: 30
     if (outcome!.look === 'harm') expect.soft(outcome!.text, text).not.toContain('gets its answer');
     expect.soft(isMarked, text).toBe(outcome!.look === 'harm');
     expect.soft(JSON.stringify(sequenceDrawing(excerptOf(diagram, 0), 'narrow').shapes), text).not.toMatch(/null|NaN/);
-  }
-});
+  },
+);

@@ -81,7 +81,8 @@ export const steps: readonly Step[] = [
     ...vitest('live-long'),
     // Programs of earlier releases run against the whole package, which includes the site.
     needs: ['site', 'packages', 'more-packages'],
-    after: ['live'],
+    // On a slow machine it keeps every processor busy, and would hold up their results.
+    after: ['live', 'types', 'lint'],
   },
   {
     name: 'kazoo',
@@ -102,6 +103,8 @@ export const steps: readonly Step[] = [
     processors: 'all',
     ...vitest('long', 'references'),
     needs: ['site', 'tools', 'packages'],
+    // Beside it, these tests can get so little processor time that they time out.
+    after: ['live-long'],
   },
   {
     name: 'journeys',
