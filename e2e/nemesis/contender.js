@@ -70,13 +70,25 @@ async function contend(zk, line, once) {
   }
 }
 
+/** The call fails if its session ends before it has first registered. After that, the client restores the entry by itself. */
+async function register(zk) {
+  while (!isFinishing && !isOver(zk)) {
+    try {
+      await zk.register(`/nemesis/services/${who}`, who);
+      return;
+    } catch (error) {
+      say('failed', { line: '/nemesis/services', why: `${error.name}: ${error.message}` });
+      await sleep(50);
+    }
+  }
+}
+
 while (!isFinishing) {
   const zk = await connect(hosts, { timeoutMs: 3000, behaviour, probeQuorum: true }).catch(() => undefined);
   if (!zk) continue;
   say('connected', { session: zk.sessionId });
   zk.on('connected', ({ sessionId }) => say('connected', { session: sessionId }));
-  // Fails when the session ends before; then there will be another.
-  zk.register(`/nemesis/services/${who}`, who).catch(() => undefined);
+  void register(zk);
   await Promise.all([
     contend(zk, '/nemesis/lock', async (line) => workUnder(zk, await zk.lock(line), line)),
     contend(zk, '/nemesis/semaphore', async (line) => workUnder(zk, await zk.semaphore(line, 2), line)),

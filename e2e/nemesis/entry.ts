@@ -30,7 +30,7 @@ export type Told = { who: string } & (
   /** `taken` is the answer of the resource that the lock protects. */
   | { is: 'writes'; line: Line; token: number; taken: boolean }
   /** It reports, and may ask again. */
-  | { is: 'failed'; line: Line; why: string }
+  | { is: 'failed'; line: Line | typeof services; why: string }
   /** It has closed its session, and something still keeps its process alive. */
   | { is: 'lingers'; why: string }
 );

@@ -15,7 +15,7 @@ function ourProgram(who: string, name: string, ...more: string[]): Program {
 }
 
 /** Three of them behave like another library (`clientPresets`), but send probes all the same. */
-const ours: readonly Program[] = [
+export const ourPrograms: readonly Program[] = [
   ourProgram('ana', 'contender.js'),
   ourProgram('bo', 'contender.js', 'curator5'),
   ourProgram('cy', 'contender.js', 'kazoo28'),
@@ -31,7 +31,7 @@ export function allPrograms(): { programs: Program[]; missing: string[] } {
   ];
   return {
     programs: [
-      ...ours,
+      ...ourPrograms,
       ...others.flatMap(({ names, found }) => (found ? names.map((who) => ({ who, ...found })) : [])),
     ],
     missing: others.flatMap(({ missing = [] }) => missing),

@@ -8,7 +8,9 @@ export async function recovered(story: Journal, hosts: readonly string[], limit:
   const { signal } = limit;
   const zk = await connect(hosts.join(','), { connectWithinMs: 180_000, behaviour: clientPresets.curator5 });
   try {
-    await Promise.all([heldAgain(story, signal), registered(story, zk, signal)]);
+    await heldAgain(story, signal);
+    // Last, because the judge looks at the final list, and a busy machine expires sessions even without faults.
+    await registered(story, zk, signal);
   } catch (error) {
     // The log shows who has not.
     if (!signal.aborted) throw error;
@@ -32,6 +34,6 @@ async function registered({ entries }: Journal, zk: ZooKeeper, signal: AbortSign
     const last = entries.findLast((entry) => entry.is === 'connected' && entry.who === who);
     return last?.is === 'connected' && stat?.ephemeralOwner === last.session;
   };
-  for (const who of new Set(entries.flatMap((entry) => (entry.is === 'connected' ? [entry.who] : []))))
-    while (!(await isRegistered(who))) await sleep(100, undefined, { signal });
+  const clients = [...new Set(entries.flatMap((entry) => (entry.is === 'connected' ? [entry.who] : [])))];
+  while ((await Promise.all(clients.map(isRegistered))).includes(false)) await sleep(100, undefined, { signal });
 }
