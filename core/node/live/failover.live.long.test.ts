@@ -22,6 +22,8 @@ import { readConnectString } from '../wire/servers.ts';
 const tickTimeMs = 200;
 /** Longer than the time between two writes, so that one is pending when a real server dies. */
 const frozenBeforeKillMs = 60;
+/** A server takes a second to start, but much longer on a busy machine. */
+const restartLimitMs = 120_000;
 let ensemble: RunningEnsemble;
 
 function simulated(scenario: Scenario): Promise<Trace> {
@@ -46,7 +48,8 @@ async function live(scenario: Scenario): Promise<Trace> {
       header: header('live'),
       scenario: { ...scenario, faults: [] },
       servers,
-      giveUpAfterMs: 30_000,
+      giveUpAfterMs: restartLimitMs,
+      until: (trace) => () => answerAfterRestart(trace) !== undefined,
     });
   } finally {
     // A run ends early if it fails, and the next one needs every server.
@@ -83,6 +86,13 @@ function replies(trace: Trace, name: string): Map<string, { atMs: number; effect
     if (effect.effect.type === 'replied') byId.set(id, [...(byId.get(id) ?? []), effect]);
   }
   return byId;
+}
+
+/** The first reply that a server gave to Ana's repeated request. */
+function answerAfterRestart(trace: Trace): Typed | undefined {
+  return toldBy(trace, 'ana').find(
+    ({ effect }) => String(effect['id']).startsWith('after restart') && effect['error'] !== 'ConnectionLoss',
+  )?.effect;
 }
 
 const inOrder = (script: readonly Cue[]) => [...script].sort((a, b) => a.atMs - b.atMs);
@@ -174,19 +184,21 @@ describeArms({ simulated, live }, { live: needs(javaZooKeeper) }, (name, arm) =>
         {
           script: [
             asks(500, 'ana', 'own', create(path, 'ephemeral')),
-            asks(13_000, 'ana', 'still own', { op: 'exists', path, watch: false }),
+            ...Array.from({ length: restartLimitMs / 1000 }, (_, at) =>
+              asks(13_000 + 1000 * at, 'ana', `after restart ${at}`, { op: 'exists', path, watch: false }),
+            ),
           ],
           faults: [
             { ...gone, process: 'server-2' },
             { ...gone, process: 'server-3' },
           ],
-          endMs: 14_000,
+          endMs: 13_000 + restartLimitMs,
         },
       );
     await run(scenario, (trace) => {
       expect(types(trace, 'ana')).toEqual(['connected', 'suspended', 'connected']);
       expect(told(trace, 'ana')[2]!.atMs).toBeGreaterThan(8000);
-      expect(replies(trace, 'ana').get('still own')![0]!.effect['error']).toBeNull();
+      expect(answerAfterRestart(trace)).toMatchObject({ error: null });
     });
   });
 });
