@@ -1,4 +1,4 @@
-/** Runs the real test runners on a machine that lacks something, and reads the suite's summary. */
+/** Runs the real test runners on tests that fail or lack something, and reads the suite's summary. */
 import { mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -20,6 +20,14 @@ const files = {
     test('paints a mural', { tags: 'long' }, () => {});
     describe('a mural', { tags: 'long' }, () => test('is printed', needs(printer), () => {}));
     describe('a book', needs(printer), () => test.each([1, 2, 3, 4])('page %i', () => {}));`,
+  'failing.test.js': `
+    import { describe, test } from 'vitest';
+    describe('a pen', () => test('writes', () => Promise.reject(new Error('no ink\\nat all'))));`,
+  'failing-import.test.js': `throw new Error('no paper');`,
+  'failing.config.js': `export default { testMatch: 'failing.spec.js', reporter: 'json' };`,
+  'failing.spec.js': `
+    import { test } from 'playwright/test';
+    test.describe('a pen', () => test('writes', () => Promise.reject(new Error('no ink\\nat all'))));`,
   'vitest.config.mjs': `export default ${JSON.stringify({ test: { tags: [{ name: 'long', ...skippedAsLong }] } })};`,
   'a.spec.js': `
     import { test } from 'playwright/test';
@@ -38,12 +46,12 @@ for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, nam
 symlinkSync(resolve('node_modules'), join(folder, 'node_modules'));
 
 const commands = {
-  vitest: 'vitest run a.test.js --no-cache --reporter=verbose --reporter=json --outputFile=$REPORT',
+  vitest: 'vitest run --no-cache --reporter=verbose --reporter=json --outputFile=$REPORT',
   playwright: 'playwright test',
 };
 
-async function run(runner: keyof typeof commands, ci: string) {
-  const command = `cd "${folder}" && CI=${ci} node_modules/.bin/${commands[runner]}`;
+async function run(runner: keyof typeof commands, ci: string, args = runner === 'vitest' ? 'a.test.js' : '') {
+  const command = `cd "${folder}" && CI=${ci} node_modules/.bin/${commands[runner]} ${args}`;
   const step = { name: runner, command, report: runner, suite: 'quick', processors: 'none' } as const;
   const out = new PassThrough();
   let printed = '';
@@ -74,4 +82,13 @@ test.each(['vitest', 'playwright'] as const)('in CI, %s fails instead', async (r
   const { passed, printed } = await run(runner, 'true');
   expect(printed).toContain('CI is set, so no test may be skipped: there is no');
   expect(passed).toBe(false);
+});
+
+test('the summary ends with each failed test and its error', async () => {
+  const endOf = ({ printed }: { printed: string }) => printed.split('\nFailed\n')[1];
+  const vitest = endOf(await run('vitest', '', 'failing.test.js failing-import'));
+  expect(vitest).toContain('failing.test.js > a pen > writes: Error: no ink\n');
+  expect(vitest).toContain('failing-import.test.js > on import, or in a hook: no paper\n');
+  const playwright = endOf(await run('playwright', '', '--config failing.config.js'));
+  expect(playwright).toContain('> a pen > writes: Error: no ink\n\n0 passed, 1 failed');
 });

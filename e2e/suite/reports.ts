@@ -1,5 +1,6 @@
 /** Reads the test runners' JSON reports into one form. */
 import { relative } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import type { JSONReport, JSONReportSuite, JSONReportTest } from 'playwright/types/testReporter';
 import type { JsonTestResults } from 'vitest/node';
 import type { Step } from './steps.ts';
@@ -9,6 +10,8 @@ export interface FileResult {
   durationMs: number;
   /** One for each test. */
   outcomes: ('passed' | 'failed' | 'skipped')[];
+  /** For each failed test, its name and the first line of its error. */
+  failures?: string[];
   /** The tests that were skipped because they lack something. */
   skips?: Skip[];
   /** How many were skipped because they are long. */
@@ -31,19 +34,30 @@ export function readReport(format: NonNullable<Step['report']>, text: string): F
   return readers[format](JSON.parse(text));
 }
 
+function describeFailure(titles: readonly string[], error = ''): string {
+  return `${titles.join(' > ')}: ${stripVTControlCharacters(error).split('\n')[0]}`;
+}
+
 function fromVitest({ testResults }: JsonTestResults): FileResult[] {
-  return testResults.map(({ name, status, startTime, endTime, assertionResults }) => {
+  return testResults.map(({ name, status, message, startTime, endTime, assertionResults }) => {
     const outcomes = assertionResults.map(({ status }) =>
       status === 'passed' || status === 'failed' ? status : 'skipped',
     );
-    // A file can fail outside its tests: on import, or in a hook.
-    if (status === 'failed' && !outcomes.includes('failed')) outcomes.push('failed');
+    const failures = assertionResults
+      .filter(({ status }) => status === 'failed')
+      .map(({ ancestorTitles, title, failureMessages }) =>
+        describeFailure([...ancestorTitles, title], failureMessages?.[0]),
+      );
+    if (status === 'failed' && failures.length === 0) {
+      outcomes.push('failed');
+      failures.push(describeFailure(['on import, or in a hook'], message));
+    }
     const skipped = assertionResults.filter(({ status }) => status === 'skipped');
     const skips = skipped.flatMap(({ ancestorTitles, title, meta: { skipReason: reason, isSkippedAsLong } }) =>
       reason === undefined || isSkippedAsLong ? [] : [{ titles: [...ancestorTitles, title], reason }],
     );
     const longSkips = skipped.filter(({ meta }) => meta.isSkippedAsLong).length;
-    return { file: relative('.', name), durationMs: endTime - startTime, outcomes, skips, longSkips };
+    return { file: relative('.', name), durationMs: endTime - startTime, outcomes, failures, skips, longSkips };
   });
 }
 
@@ -59,6 +73,9 @@ function fromPlaywright({ suites }: JSONReport): FileResult[] {
         file: `e2e/${suite.file} (${project})`,
         durationMs: own.flatMap(({ results }) => results).reduce((sum, { duration }) => sum + duration, 0),
         outcomes: own.map(({ status }) => playwrightOutcomes[status]),
+        failures: own
+          .filter(({ status }) => status === 'unexpected')
+          .map(({ titles, results }) => describeFailure(titles, results.at(-1)?.error?.message)),
         skips: own.flatMap(({ titles, annotations }) => {
           const reason = annotations.find(({ type }) => type === 'skip')?.description;
           return reason === undefined ? [] : [{ titles, reason }];

@@ -11,6 +11,7 @@ export interface StepResult {
 }
 
 const slowestFiles = 20;
+const mostFailures = 10;
 const mostNamesPerGroup = 3;
 
 export function seconds(ms: number): string {
@@ -43,6 +44,16 @@ function longSkipsIn(files: readonly FileResult[]): string[] {
   return count === 0 ? [] : [`Long tests skipped: ${count}. To run them and the long test files: npm run test:all`, ''];
 }
 
+/** A viewer may show only the end of a long log, so the summary repeats what failed. */
+function failedIn(files: readonly FileResult[]): string[] {
+  const lines = files
+    .filter(({ outcomes }) => outcomes.includes('failed'))
+    .flatMap(({ file, failures }) => failures?.map((failure) => `  ${file} > ${failure}`) ?? `  ${file}`);
+  if (lines.length === 0) return [];
+  const rest = lines.length > mostFailures ? [`  and ${lines.length - mostFailures} more`] : [];
+  return ['Failed', ...lines.slice(0, mostFailures), ...rest, ''];
+}
+
 /** Many tests of one group share a line. The step's log names each of them. */
 function namesOf(skips: readonly Skip[]): string[] {
   return [...new Set(skips.map(({ titles }) => titles[0]))].flatMap((group) => {
@@ -51,7 +62,7 @@ function namesOf(skips: readonly Skip[]): string[] {
   });
 }
 
-/** The slowest files, the skipped tests, the time of each step, and the counts of all tests on the last line. */
+/** The slowest files, the skipped tests, the time of each step, the failed tests, and the counts of all tests on the last line. */
 export function summaryOf(results: readonly StepResult[], totalMs: number): string {
   const column = (ms: number) => seconds(ms).padStart(8);
   const allFiles = results.flatMap(({ files }) => files);
@@ -72,6 +83,7 @@ export function summaryOf(results: readonly StepResult[], totalMs: number): stri
     ...steps,
     `${'Total'.padEnd(22)}${column(totalMs)}`,
     '',
+    ...failedIn(allFiles),
     countsOf(results),
   ].join('\n');
 }
