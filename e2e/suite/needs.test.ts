@@ -78,13 +78,13 @@ test('a journey is skipped if its browser is missing or does not start', async (
   expect(passed).toBe(true);
 });
 
-test.each(['vitest', 'playwright'] as const)('in CI, %s fails instead', async (runner) => {
+test.each(['vitest', 'playwright'] as const)('in CI, %s fails instead', { tags: 'long' }, async (runner) => {
   const { passed, printed } = await run(runner, 'true');
   expect(printed).toContain('CI is set, so no test may be skipped: there is no');
   expect(passed).toBe(false);
 });
 
-test('the summary ends with each failed test and its error', async () => {
+test('the summary ends with each failed test and its error', { tags: 'long' }, async () => {
   const endOf = ({ printed }: { printed: string }) => printed.split('\nFailed\n')[1];
   const vitest = endOf(await run('vitest', '', 'failing.test.js failing-import'));
   expect(vitest).toContain('failing.test.js > a pen > writes: Error: no ink\n');

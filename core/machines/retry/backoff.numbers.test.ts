@@ -53,7 +53,10 @@ describe('the AWS simulator: what contention costs under each back-off', () => {
     Object.entries(row).map(([kind, expected]) => [Number(clients), kind, expected] as const),
   );
 
-  test.each(cases)('%i clients, %s', (clients, kind, expected) => {
+  test.for(cases.filter(([clients]) => clients <= 10))('%i clients, %s', expectSameCost);
+  test.for(cases.filter(([clients]) => clients > 10))('%i clients, %s', { tags: 'long' }, expectSameCost);
+
+  function expectSameCost([clients, kind, expected]: (typeof cases)[number]): void {
     const trials = clients > 100 ? 16 : clients > 50 ? 40 : 100;
     const streamOf = streams(1);
     const runs = Array.from({ length: trials }, (_, trial) =>
@@ -67,7 +70,7 @@ describe('the AWS simulator: what contention costs under each back-off', () => {
       expect(Math.abs(mean(measured) - expected[index]!)).toBeLessThan(4 * error + 0.5);
       expect(Math.abs(mean(measured) / expected[index]! - 1)).toBeLessThan(index === 0 ? 0.05 : 0.15);
     }
-  });
+  }
 
   test('jitter halves the calls of plain doubling, and takes a tenth of its time', () => {
     const [plain, full] = [kinds['Exponential']!, kinds['FullJitter']!].map((backoff) =>
