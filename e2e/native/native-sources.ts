@@ -19,7 +19,7 @@ function pointAtSource(_error: unknown, frame: ParsedStack): void {
 }
 
 /**
- * These save about a tenth of the CPU. Most traces die young if there is room for them, and most code is hot for too short a time to
+ * These save CPU time. Most traces die young if there is room for them, and most code is hot for too short a time to
  * repay deep inlining.
  */
 const engineFlags = [
@@ -28,6 +28,8 @@ const engineFlags = [
   '--no-allocation-site-pretenuring',
   '--max-inlined-bytecode-size-cumulative=100',
   '--no-flush-bytecode',
+  // Other workers keep every processor busy, so the collector's threads would only wait for each other.
+  '--single-threaded-gc',
 ];
 
 /**
