@@ -4,6 +4,15 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { nativeSources } from './e2e/native/native-sources.ts';
 import { isQuickSuite, skippedAsLong } from './e2e/suite/sampled.ts';
 
+declare module 'vitest' {
+  interface ProvidedContext {
+    extraCaCerts: string | undefined;
+  }
+}
+
+/** Long tests that use no clock, socket or child process, so that a busy machine can't change their results. */
+const simulations = 'lessons/kit/tests/*.long.test.ts';
+
 const shared = {
   exclude: ['**/node_modules/**', 'dist/**'],
   // Only a hang takes this long, however busy the machine is.
@@ -15,6 +24,10 @@ const shared = {
   // A failure prints its seed, so that nothing has to be run twice to be believed.
   retry: 0,
   setupFiles: ['e2e/suite/property-seed.ts'],
+  // Behind a proxy, reading these certificates can triple Node's start-up time, and tests start it thousands of times.
+  // A test that downloads gets the setting from `inject`.
+  env: { NODE_EXTRA_CA_CERTS: '' },
+  provide: { extraCaCerts: process.env['NODE_EXTRA_CA_CERTS'] },
 };
 
 /**
@@ -80,9 +93,11 @@ export default defineConfig({
       // The long projects take too long for `npm test`: `npm run test:all` runs them.
       computing('long', {
         include: ['{core,lessons,web,e2e}/**/*.long.test.ts'],
-        exclude: [...shared.exclude, '**/*.live.long.test.ts'],
+        exclude: [...shared.exclude, '**/*.live.long.test.ts', simulations],
         globalSetup: ['e2e/install.js'],
       }),
+      // They get only the processor time that the live tests leave, which can be almost none for minutes.
+      computing('simulations', { include: [simulations], testTimeout: 1_200_000, hookTimeout: 1_200_000 }),
       waiting('live', 1),
       waiting('live-long', 2, 'e2e/install.js'),
     ],

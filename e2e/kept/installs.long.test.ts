@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, inject, test } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
 
 const root = join(import.meta.dirname, '../..');
@@ -21,9 +21,11 @@ const installers = {
   'Yarn 4': [...yarn4, 'install', '--no-immutable'],
 };
 
+const env = { ...process.env, NODE_EXTRA_CA_CERTS: inject('extraCaCerts') };
+
 function run(cwd: string, [command, ...args]: string[]) {
   return new Promise<string>((resolve, reject) =>
-    execFile(command!, args, { cwd }, (error, stdout) =>
+    execFile(command!, args, { cwd, env }, (error, stdout) =>
       error ? reject(new Error(error.message + stdout)) : resolve(stdout.trim()),
     ),
   );

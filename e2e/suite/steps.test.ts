@@ -48,6 +48,27 @@ test.each([1, 2, 8])(
   },
 );
 
+test.each([1, 2, 8])(
+  'on %i processors, the only tests that compute beside live-long are simulations',
+  async (processors) => {
+    const running = new Set<string>();
+    const beside = new Set<string>();
+    await schedule(stepsOf('ci'), {
+      processors,
+      signal: new AbortController().signal,
+      async run({ name, report, processors }) {
+        if (name === 'live-long' || (report && processors !== 'none')) running.add(name);
+        if (running.has('live-long')) for (const other of running) beside.add(other);
+        const turns = { unit: 20, 'live-long': 40 }[name] ?? 1;
+        for (let turn = 0; turn < turns; turn++) await setImmediate();
+        running.delete(name);
+        return 'passed';
+      },
+    });
+    expect([...beside].toSorted()).toEqual(['live-long', 'simulations']);
+  },
+);
+
 test('the unit tests need no server, browser or site', () => {
   expect(stepsNamed(['unit']).map(({ name }) => name)).toEqual(['unit-packages', 'core', 'unit']);
 });

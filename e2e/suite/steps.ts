@@ -37,6 +37,9 @@ function playwright(...projects: [string, ...string[]]): Pick<Step, 'command' | 
   };
 }
 
+/** `live-long` can keep every processor busy for minutes. Beside it, checks would report late, and tests with sockets would time out. */
+const beforeLiveLong = ['types', 'lint', 'live', 'unit', 'unit-site'];
+
 /**
  * Ready steps start in this order. Format, types and lint come first, so that a slip is reported within minutes.
  * Browsers come last: by then the waiting lane, which they disturb most, is usually done.
@@ -81,8 +84,7 @@ export const steps: readonly Step[] = [
     ...vitest('live-long'),
     // Programs of earlier releases run against the whole package, which includes the site.
     needs: ['site', 'packages', 'more-packages'],
-    // On a slow machine it keeps every processor busy, and would hold up their results.
-    after: ['live', 'types', 'lint'],
+    after: beforeLiveLong,
   },
   {
     name: 'kazoo',
@@ -97,6 +99,15 @@ export const steps: readonly Step[] = [
   { name: 'unit', suite: 'quick', processors: 'one', ...vitest('unit'), needs: ['core', 'unit-packages'] },
   { name: 'unit-site', suite: 'quick', processors: 'one', ...vitest('unit-site'), needs: ['site'] },
   { name: 'publint', suite: 'ci', processors: 'one', command: 'npx publint --strict', needs: ['site'] },
+  // It uses the processors while `live-long` waits.
+  {
+    name: 'simulations',
+    suite: 'all',
+    processors: 'one',
+    ...vitest('simulations'),
+    needs: ['core'],
+    after: beforeLiveLong,
+  },
   {
     name: 'long',
     suite: 'all',
@@ -104,7 +115,7 @@ export const steps: readonly Step[] = [
     ...vitest('long', 'references'),
     needs: ['site', 'tools', 'packages'],
     // Beside it, these tests can get so little processor time that they time out.
-    after: ['live-long'],
+    after: ['live-long', 'simulations'],
   },
   {
     name: 'journeys',
@@ -112,7 +123,7 @@ export const steps: readonly Step[] = [
     processors: 'all',
     ...playwright('chromium'),
     needs: ['site', 'packages'],
-    after: ['live-long'],
+    after: ['live-long', 'simulations'],
   },
   {
     name: 'journeys-long',
