@@ -198,6 +198,7 @@ describeArms({ simulated, live }, { live: needs(javaZooKeeper) }, (name, arm) =>
     await run(scenario, (trace) => {
       expect(types(trace, 'ana')).toEqual(['connected', 'suspended', 'connected']);
       expect(told(trace, 'ana')[2]!.atMs).toBeGreaterThan(8000);
+      if (name === 'simulated') expect(told(trace, 'ana')[2]!.atMs).toBeLessThan(14_000);
       expect(answerAfterRestart(trace)).toMatchObject({ error: null });
     });
   });
