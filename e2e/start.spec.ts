@@ -8,7 +8,7 @@ import { expect, test, type Page } from 'playwright/test';
 import { waitingPage } from '../web/build/plugins/waiting.ts';
 import { copyCheckout } from './copy-checkout.ts';
 import { watchForTrouble } from './page.ts';
-import { freePort } from './servers/free-port.ts';
+import { lastingPort } from './servers/free-port.ts';
 import { violations } from './violations.ts';
 
 let root: string;
@@ -22,7 +22,7 @@ test.describe.configure({ mode: 'serial' });
 
 test.beforeAll(async ({ browser }) => {
   root = copyCheckout();
-  const port = await freePort();
+  const port = await lastingPort();
   site = `http://127.0.0.1:${port}/`;
   const args = ['node_modules/vite/bin/vite.js', '--host', '127.0.0.1', '--port', String(port), '--strictPort'];
   server = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] });

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { errors } from '../../core/zk/errors.ts';
-import { noCarry, splitFrames } from '../../core/zk/frames.ts';
 import { opCodes } from '../../core/zk/wire-codes.ts';
+import { readFrames } from './read-frames.ts';
 
 export interface EditingRelay {
   hostPort: string;
@@ -33,11 +33,8 @@ export async function editingRelay(server: string, edit: Edit): Promise<EditingR
     }
     upstream.pipe(client);
     client.on('end', () => upstream.end());
-    let carry: Uint8Array = noCarry;
-    client.on('data', (chunk) => {
-      const split = splitFrames(carry, chunk);
-      carry = split.carry;
-      for (const frame of split.frames) {
+    readFrames(client, (frames) => {
+      for (const frame of frames) {
         const edited = edit(Buffer.from(frame));
         if ('pass' in edited) upstream.write(withLength(edited.pass));
         else client.end(withLength(edited.refuse), end);

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo, Socket } from 'node:net';
-import { noCarry, splitFrames } from '../../core/zk/frames.ts';
+import { readFrames } from './read-frames.ts';
 
 /** One frame that passed by, without its length. */
 export interface Passed {
@@ -45,13 +45,10 @@ export async function relay(server: string): Promise<Relay> {
 }
 
 function handOn(from: Passed['from'], source: Socket, sink: Socket, passed: Passed[]): void {
-  let carry: Uint8Array = noCarry;
-  source.on('data', (chunk) => {
+  readFrames(source, (frames, chunk) => {
     sink.write(chunk);
-    const split = splitFrames(carry, chunk);
-    carry = split.carry;
     const atMs = performance.now();
-    passed.push(...split.frames.map((frame) => ({ from, frame: new Uint8Array(frame), atMs })));
+    passed.push(...frames.map((frame) => ({ from, frame: new Uint8Array(frame), atMs })));
   });
   source.on('end', () => sink.end());
   // The other end hears of it as an end; which of the two broke off does not matter here.

@@ -3,7 +3,7 @@
  */
 import { findZooKeeper } from './find-zookeeper.ts';
 import type { ZooKeeper } from './find-zookeeper.ts';
-import { freePort } from './free-port.ts';
+import { lastingPort } from './free-port.ts';
 import type { JvmOptions } from './run-jvm.ts';
 import { untilServing } from './until-serving.ts';
 import { startContainer } from './zookeeper-container.ts';
@@ -44,17 +44,10 @@ export async function startZooKeeper(start: Start = {}): Promise<RunningZooKeepe
     const version = await untilServing(recipe.hostPort, recipe.from, 30_000, () => undefined);
     return { hostPort: recipe.hostPort, version, from: recipe.from, stop: () => Promise.resolve() };
   }
-  // Another process may take the port between our look and the server's bind; three times in a row it does not.
-  for (let attempt = 1; ; attempt++) {
-    try {
-      const port = await freePort();
-      return await (recipe.kind === 'java'
-        ? startJvm(recipe, port, tickTimeMs, settings)
-        : startContainer(recipe, port, tickTimeMs, settings));
-    } catch (error) {
-      if (attempt === 3 || !/already (in use|allocated)/i.test((error as Error).message)) throw error;
-    }
-  }
+  const port = await lastingPort();
+  return recipe.kind === 'java'
+    ? startJvm(recipe, port, tickTimeMs, settings)
+    : startContainer(recipe, port, tickTimeMs, settings);
 }
 
 async function findOrThrow(): Promise<ZooKeeper> {

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { decodeRequest } from '../../../core/zk/decode.ts';
-import { noCarry, splitFrames } from '../../../core/zk/frames.ts';
 import { isProbe } from '../../../core/zk/probe.ts';
 import { opCodes } from '../../../core/zk/wire-codes.ts';
+import { readFrames } from '../../servers/read-frames.ts';
 
 export interface Sent {
   /** Such as `getData`. */
@@ -63,12 +63,10 @@ export async function network(server: string): Promise<Network> {
   await once(listener, 'listening');
 
   function handOn(source: Socket, sink: Socket, see: (frame: Buffer, isGreeting: boolean) => void): void {
-    let [carry, frames]: [Uint8Array, number] = [noCarry, 0];
+    let count = 0;
     const isOpen = () => !isDown && !silenced.has(source);
-    source.on('data', (chunk) => {
-      const split = splitFrames(carry, chunk);
-      carry = split.carry;
-      for (const frame of split.frames) see(Buffer.from(frame), frames++ === 0);
+    readFrames(source, (frames, chunk) => {
+      for (const frame of frames) see(Buffer.from(frame), count++ === 0);
       if (isOpen() && sink.writable) sink.write(chunk);
     });
     source.on('error', () => undefined).on('close', () => isOpen() && sink.end());
