@@ -9,7 +9,7 @@ export interface TimeRange {
  *
  *   released   its owner deleted it             expired   the session timed out
  *   closed     its owner closed the session     unseen    it was deleted in a gap of the log
- *   removed    another client deleted it
+ *   removed    another client deleted it; without `removedBy`, its session may have expired instead
  */
 export type End = 'released' | 'closed' | 'removed' | 'expired' | 'unseen';
 

@@ -87,7 +87,7 @@ function knowsAfter(aftermath: Aftermath | undefined): boolean {
 }
 
 function doubtOf(lost: EphemeralHolding, who: string, options: NarrationOptions): string {
-  if (lost.ephemeral.end === 'removed')
+  if (lost.ephemeral.removedBy !== undefined)
     return ` ${capitalizeName(who)} still had its session, and few libraries notice: both may have believed they held it.`;
   return outageBefore(lost, options)
     ? ` If ${who} kept working while disconnected, both believed they held it.`

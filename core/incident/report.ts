@@ -100,7 +100,9 @@ function otherLosses({ incident, nameOf }: NamedIncident, { shownMs = (ms) => ms
   const others = incident.losses.filter(({ lost }) => lost !== incident.lost);
   if (others.length === 0) return [];
   const lines = others.slice(-maxLosses).map(({ lost: { ephemeral, toMs } }) => {
-    return `  ${formatDayAndTime(shownMs(toMs))}  by ${nameOf(ephemeral.session)}${ephemeral.end === 'removed' ? ', whose znode another client deleted' : ''}`;
+    const deleted = ephemeral.removedBy === undefined ? 'was deleted' : 'another client deleted';
+    const how = ephemeral.end === 'removed' ? `, whose znode ${deleted}` : '';
+    return `  ${formatDayAndTime(shownMs(toMs))}  by ${nameOf(ephemeral.session)}${how}`;
   });
   const more = others.length > maxLosses ? `; the last ${maxLosses} times` : '';
   return [`Also lost ${others.length === 1 ? 'once' : `${others.length} times`}${more}:`, ...lines];

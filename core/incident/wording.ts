@@ -49,9 +49,9 @@ export function wallClockTime(atMs: number, { shownMs = (ms) => ms }: NarrationO
 export const downgradeFlaw =
   'Curator before 5.5 grants the read lock at once to the thread that holds the write lock, and a writer that is already queued doesn’t wait for it (CURATOR-621).';
 
-/** @returns who deleted the znode. A client's trace doesn't record that. */
+/** @returns who deleted the znode. A client's trace can't tell, since an expiry may send the same notification. */
 export function removerOf({ removedBy }: Ephemeral): string {
-  return removedBy === undefined ? 'another client' : `another client, session ${removedBy},`;
+  return removedBy === undefined ? 'another client or a session expiry' : `another client, session ${removedBy},`;
 }
 
 /** @returns `2026-12-17T21:27:52.568Z`. */
