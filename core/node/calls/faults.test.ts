@@ -200,5 +200,5 @@ test('the search leaves the recovery time that the text allows', { tags: 'long' 
     };
   }
   const { status, why } = await tryCalls(text, withBreaker, { search: true });
-  expect([status, why]).toEqual(['holds', expect.stringContaining('The search tried')]);
+  expect([status, why]).toEqual(['holds', expect.stringContaining('That run had no added faults. The search tried')]);
 });

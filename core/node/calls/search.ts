@@ -103,5 +103,6 @@ function describeTried({ judged, unjudged }: CallsSearch): string {
   });
   if (judged.length > singles.length) kinds.push(`${counted(judged.length - singles.length, 'pairs')} of faults`);
   const rest = unjudged > 0 ? ` It couldn’t judge ${counted(unjudged, 'more runs')}.` : '';
-  return kinds.length > 0 ? `The search tried ${formatList(kinds)}, and none breaks it.${rest}` : '';
+  if (kinds.length === 0) return '';
+  return `That run had no added faults. The search tried ${formatList(kinds)}, and none breaks it.${rest}`;
 }
