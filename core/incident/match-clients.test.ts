@@ -120,6 +120,21 @@ test.each<[string, Record<string, string>]>([
   expect(saysOf(texts)).toContain('for 2 s. ana wrote once after it had passed');
 });
 
+test('a session that is chosen for the log of several clients gets a note', () => {
+  const lines = [...ana.map((line) => `ana-1  | ${line}`), ...ben.map((line) => `ben-1  | ${line}`)];
+  const log = textFile('all.log', lines.join('\n'));
+  expect(tell(log).notes).toBe('');
+  expect(tell(log, '0x10000075abc0001').notes).toMatch(/all\.log was ignored.* a file of their own/);
+});
+
+test('no choice of session is offered for a part of a log, where it would have no effect', () => {
+  const line = '2026-12-17T02:00:00.010Z INFO kazoo.client Zookeeper connection established, state: CONNECTED';
+  const found = classifyFiles([...servers, textFile('all.log', `job-1  | ${line}\njob-2  | ${line}`)], () => true);
+  const history = readSources(found, { path: () => true });
+  expect(explainSources(found, history, { sessionHint: 'say which one' }).unmatched).toEqual([]);
+  expect(history.notes[0]).toMatch(/^job-1 of all\.log .* a file of their own$/);
+});
+
 test('logs of one name in folders side by side are those of two clients', () => {
   const says = saysOf({ 'in/a/logs/app.log': ana.join('\n'), 'in/b/logs/app.log': ben.join('\n') });
   expect(says).toContain('a/app wrote once after it had passed to b/app.');

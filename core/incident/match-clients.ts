@@ -146,7 +146,8 @@ export function readClients(
   const logs = readClientLogs(files.map(logOf), { openedMs, expiredMs, around, aheadMs, correctionOf });
   const served = logs.flatMap((log) => log.served).filter(({ address }) => address !== undefined);
   const addresses = new Map(served.map(({ session, address }) => [session, address!]));
-  const notes: string[] = [];
+  const fileNames = new Set(files.map(({ name }) => name));
+  const notes = ignoredChoices(files, logs);
   const clocks: string[] = [];
   const unmatched: Unmatched[] = [];
   const claims = logs.flatMap((log) => {
@@ -155,8 +156,10 @@ export function readClients(
     notes.push(...objections);
     if (sessions.length === 0) {
       const offered = candidatesFor(log, ephemerals);
-      notes.push(offered ? `${offered.message}: ${sessionHint}` : whyUnknown(log));
-      if (offered) unmatched.push({ name: log.name, sessions: offered.sessions });
+      const hasOwnFile = fileNames.has(log.name);
+      const hint = hasOwnFile ? sessionHint : 'to choose one, first copy its lines into a file of their own';
+      notes.push(offered ? `${offered.message}: ${hint}` : whyUnknown(log));
+      if (offered && hasOwnFile) unmatched.push({ name: log.name, sessions: offered.sessions });
     } else {
       notes.push(...doubtsAbout(log));
       clocks.push(...conversionOf(log));
@@ -169,6 +172,16 @@ export function readClients(
     assumed: sessionsOf(log).assumed,
   }));
   return { evidence, addresses, notes: [...new Set(notes)], clocks, unmatched };
+}
+
+/** A file that combines several clients is split into logs with other names, so a session chosen for it fits none of them. */
+function ignoredChoices(files: readonly ClientFile[], logs: readonly ClientLog[]): string[] {
+  return files
+    .filter(({ name, session }) => session !== undefined && !logs.some((log) => log.name === name))
+    .map(
+      ({ name, file = name, session }) =>
+        `Your choice of session ${session} for ${file} was ignored, because that isn’t the log of one client. Copy that client’s lines into a file of their own`,
+    );
 }
 
 /** Gives each session to one log, or to none. @param notes gets a sentence for each claim that is dropped. */
