@@ -76,6 +76,7 @@ describe('on three servers', needs(javaZooKeeper), () => {
   let hosts = '';
   type Finding = ReturnType<typeof verdicts>[number];
   const begun = new Map<string, ReturnType<typeof run>>();
+  let firstRuns: Promise<unknown>;
 
   async function run(row: (typeof runs)[number]): Promise<Finding[]> {
     const { id, lesson } = row;
@@ -105,7 +106,7 @@ describe('on three servers', needs(javaZooKeeper), () => {
         inTurn(() => run(other)),
       );
     // Each failure is reported by the test that awaits it, which may start later.
-    void Promise.allSettled(begun.values());
+    firstRuns = Promise.allSettled(begun.values());
   });
   afterAll(() => ensemble.stop());
 
@@ -117,7 +118,8 @@ describe('on three servers', needs(javaZooKeeper), () => {
       const next = () => {
         const first = begun.get(row.id);
         begun.delete(row.id);
-        return first ?? run(row);
+        // A repeat waits, or the load of the other runs would make it late again.
+        return first ?? firstRuns.then(() => run(row));
       };
       const missed = await inTime(next, (missed) => expect(missed).toEqual([]), true, context);
       if (row.variant.id === 'corrected') expect(missed.filter(({ id }) => always.includes(id))).toEqual([]);
