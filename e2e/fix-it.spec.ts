@@ -53,7 +53,7 @@ test('the longest exercise is solved by keyboard, and nothing scrolls', async ({
   await expect(verdict(page)).toContainText('asks ZooKeeper');
   await page.keyboard.press('3');
   await expect(verdict(page)).toContainText('It held through');
-  expect(await scrollable(page)).toBe(0);
+  await expect.poll(() => scrollable(page)).toBe(0);
   await page.setViewportSize({ width: 360, height: 660 });
   await expect.poll(() => scrollable(page)).toBe(0);
 });
