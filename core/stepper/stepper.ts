@@ -33,7 +33,7 @@ export function addStepper(parent: ParentNode, options: StepperOptions): void {
   const back = make('button', { type: 'button', onclick: () => go(at - 1) }, 'Back');
   const next = make('button', { type: 'button', onclick: () => go((at + 1) % count) }, 'Next');
   const bar = make('div', { className: 'ways', role: 'group', ariaLabel: 'Steps' }, back, next, position, link);
-  const footer = make('div', { className: 'steps', hidden: count === 1 }, bar, sentence);
+  const footer = make('div', { className: 'steps' }, bar, sentence);
 
   function show(): void {
     const step = stepAt(at);
@@ -59,7 +59,8 @@ export function addStepper(parent: ParentNode, options: StepperOptions): void {
     event.stopPropagation();
     go(to);
   };
-  parent.prepend(picture, footer);
+  parent.prepend(picture);
+  if (count > 1) picture.after(footer);
   show();
 }
 
