@@ -150,7 +150,8 @@
   }
   .why {
     line-height: 1;
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
     text-underline-offset: 3px;
   }
   .why[aria-disabled='true'] {

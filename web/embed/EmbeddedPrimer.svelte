@@ -128,7 +128,8 @@
     background: none;
     color: var(--soft);
     font: inherit;
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
     cursor: pointer;
   }
   .stage {

@@ -87,7 +87,8 @@
     font-weight: 560;
   }
   a:hover b {
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
     text-underline-offset: 3px;
   }
   small {

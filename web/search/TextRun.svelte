@@ -51,7 +51,8 @@
     align-items: center;
     min-height: 44px;
     font: 16px/1.4 var(--sans);
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
     text-underline-offset: 3px;
   }
 </style>

@@ -109,7 +109,8 @@
     background: none;
     color: var(--ink);
     font: inherit;
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
     text-underline-offset: 4px;
   }
   @media (max-width: 900px) {

@@ -64,7 +64,8 @@
     text-decoration: none;
   }
   ul li > :global(:is(a, button):hover) {
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
     text-underline-offset: 4px;
   }
   ul li > a[aria-current] {

@@ -76,7 +76,8 @@
     font-size: 21px;
   }
   .crossed {
-    text-decoration: line-through 2px;
+    text-decoration: line-through;
+    text-decoration-thickness: 2px;
   }
   div {
     height: 220px;
@@ -118,6 +119,7 @@
     min-width: 40px;
     min-height: 40px;
     color: var(--ink);
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
   }
 </style>

@@ -123,7 +123,8 @@
   }
   .run a {
     color: var(--ink);
-    text-decoration: underline var(--line);
+    text-decoration: underline;
+    text-decoration-color: var(--line);
   }
   @media (max-width: 719px) {
     main {

@@ -223,7 +223,9 @@
     color: var(--soft);
   }
   .wrong > span {
-    text-decoration: underline 2px var(--violated);
+    text-decoration: underline;
+    text-decoration-thickness: 2px;
+    text-decoration-color: var(--violated);
     text-underline-offset: 4px;
   }
   p,

@@ -62,7 +62,9 @@
   }
   span {
     border-radius: 4px;
-    text-decoration: underline 1px var(--line);
+    text-decoration: underline;
+    text-decoration-thickness: 1px;
+    text-decoration-color: var(--line);
     text-decoration-skip-ink: none;
     text-underline-offset: 5px;
   }
@@ -70,7 +72,10 @@
     margin: 0 -3px;
     padding: 8px 3px;
     background-clip: content-box;
-    text-decoration: underline dotted 2px var(--soft);
+    text-decoration-line: underline;
+    text-decoration-style: dotted;
+    text-decoration-thickness: 2px;
+    text-decoration-color: var(--soft);
     pointer-events: auto;
     touch-action: pan-y pinch-zoom;
   }
