@@ -102,8 +102,9 @@ async function bundle(root, command, libraries) {
     cwd: root,
     input: Object.fromEntries([
       ...[command, ...libraries].map((file) => [posix.relative(dir, file).replace(/\.js$/, ''), join(root, file)]),
-      // Runs as a process of its own.
-      ['chunks/read-machine', join(root, 'dist/core/node/own-machine/read-machine.js')],
+      // These run as a process and a thread of their own.
+      ['chunks/module-process', join(root, 'dist/core/node/own-machine/module-process.js')],
+      ['chunks/json-thread', join(root, 'dist/core/node/own-machine/json-thread.js')],
     ]),
     plugins: [inlineStepper(root)],
     // For 'node', Rolldown's runtime imports node:module, and browsers load that runtime with zootrope/machines.

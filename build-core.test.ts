@@ -25,7 +25,8 @@ beforeAll(async () => {
   write('package.json', JSON.stringify({ type: 'module', bin, exports: { './client': client } }));
   write('core/node/cli.ts', `console.log((await import('../../lessons/title.ts')).title);`);
   write('core/node/client.ts', `export { Refused } from './refused.ts';`);
-  write('core/node/own-machine/read-machine.ts', 'process.exit();');
+  write('core/node/own-machine/module-process.ts', 'process.exit();');
+  write('core/node/own-machine/json-thread.ts', 'process.exit();');
   write('core/guest/main.ts', 'export const load = () => {};');
   write('core/stepper/main.ts', 'document.title = "stepper";');
   write('core/node/refused.ts', 'export class Refused extends Error {}');

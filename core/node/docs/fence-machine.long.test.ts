@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,6 +9,7 @@ import { callZootrope } from '../fixtures/call-zootrope.ts';
 import markdownIt, { type FenceOptions } from '../markdown-it.ts';
 import remark from '../remark.ts';
 import satteri from '../satteri.ts';
+import { packageFile } from '../wire/version.ts';
 import { checkFigure } from './check-figure.ts';
 import { readFence } from './figure-spec.ts';
 
@@ -81,6 +83,25 @@ test('an edit to a file that the module imports is drawn anew, and VitePress is 
     expect(drawn('machine: ./edited.mjs', { runModules: true }, { includes })).toContain(`>${state}</text>`);
   }
   expect(includes).toContain(join(docs, 'edited.mjs'));
+});
+
+test('edited JSON is drawn anew, also after a mistake', () => {
+  for (const state of ['Before', 'After']) {
+    save('edited.json', config(state));
+    expect(drawn('machine: ./edited.json')).toContain(`>${state}</text>`);
+    save('edited.json', '{');
+    expect(() => drawn('machine: ./edited.json')).toThrow('cannot load ./edited.json');
+  }
+});
+
+test('JSON fences share one thread, and the build exits by itself', () => {
+  const build = `
+    import MarkdownIt from 'markdown-it';
+    import plugin from ${JSON.stringify(packageFile('dist/core/node/markdown-it.js'))};
+    process.on('worker', () => console.log('thread'));
+    new MarkdownIt().use(plugin, { strict: true }).render(process.argv[1], { path: process.argv[2] });`;
+  const args = ['--input-type=module', '-e', build, fence('machine: ./order.json').repeat(3), page];
+  expect(execFileSync(process.execPath, args, { encoding: 'utf8', timeout: 60_000 })).toBe('thread\n');
 });
 
 test('names and descriptions stay text', () => {

@@ -1,7 +1,7 @@
 /** `machine: ./order.ts` in a fence. Only Node reads files, so `checkFigure`, which the element runs too, is given this reader. */
 import type { PlacedDiagram } from '../../frame/chart/diagram.ts';
 import { loadPlacedDiagram } from '../own-machine/load-diagram.ts';
-import type { MachineFile } from '../own-machine/machine-file.ts';
+import { isJson, type MachineFile } from '../own-machine/machine-file.ts';
 import { projectFile } from '../own-machine/project-file.ts';
 import { UsageError } from '../wire/usage-error.ts';
 
@@ -19,7 +19,7 @@ export function machineReader(
   return ({ file: name, exportName }) => {
     const file = projectFile(page, name);
     // The real path decides, since a link named order.json may lead to a module.
-    if (runModules !== true && !/\.json$/i.test(file))
+    if (runModules !== true && !isJson(file))
       throw new UsageError(
         `drawing ${name} runs its code; allow that with the plugin's option "runModules: true", the flag --run-modules, or in mkdocs.yml "extra: { zootrope_run_modules: true }"`,
       );

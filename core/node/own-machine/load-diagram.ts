@@ -1,50 +1,79 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { Worker } from 'node:worker_threads';
 import type { Diagram, PlacedDiagram } from '../../frame/chart/diagram.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { writeErr } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
+import { blockingThread } from './blocking-thread.ts';
+import { isJson } from './machine-file.ts';
 import type { LoadRequest, LoadResult } from './read-machine.ts';
 
 type MachineSource = Omit<LoadRequest, 'withLayout'>;
 
 const loadWithinMs = 20_000;
-/** These tell Node what to run or how, so they aren't for another process. Others, such as `--import tsx`, are. */
+/** These tell Node what to run or how, so they aren't for another process or thread. Others, such as `--import tsx`, are. */
 const ownFlags = /^(-e|-p|--eval|--print|--input-type|--inspect|--test|--watch)/;
+const hasOwnFlags = process.execArgv.some((flag) => ownFlags.test(flag));
+
+/** JSON runs no code, so all files share one thread, which loads XState and ELK once. */
+const callJsonThread = blockingThread<LoadRequest, string>(
+  () =>
+    new Worker(chunk('json-thread'), {
+      ...(hasOwnFlags && { execArgv: [] }),
+      // As small as a process's stack, so that absurd nesting fails at once.
+      resourceLimits: { stackSizeMb: 1 },
+      // Keeps its output out of ours.
+      stdout: true,
+      stderr: true,
+    }),
+);
 
 /** @throws {UsageError} */
 export function loadDiagram(source: MachineSource): Diagram {
   return load({ ...source, withLayout: false }).diagram;
 }
 
-/** ELK is asynchronous and markdown-it isn't, so the other process lays the diagram out too. @throws {UsageError} */
+/** ELK is asynchronous and markdown-it isn't, so the other process or thread lays the diagram out too. @throws {UsageError} */
 export function loadPlacedDiagram(source: MachineSource): PlacedDiagram {
   return load({ ...source, withLayout: true }) as PlacedDiagram;
 }
 
-/** Imports the file in another process, since it may print, exit, hang or leave handles open. That also reads it anew each time. */
+/** Reads the file anew each time. */
 function load(request: LoadRequest): Pick<PlacedDiagram, 'diagram'> {
   const { file, name } = request;
   if (!withFileErrors(name, () => statSync(file)).isFile())
     throw new UsageError(`${name} is not a file; name a module or a JSON file`);
-  const flags = process.execArgv.some((flag) => ownFlags.test(flag)) ? [] : process.execArgv;
-  const script = fileURLToPath(packageFile('dist/core/node/chunks/read-machine.js'));
-  const { output, error } = spawnSync(process.execPath, [...flags, script, JSON.stringify(request)], {
+  const answer = isJson(file) ? callJsonThread(request, loadWithinMs) : callModuleProcess(request);
+  if (!answer) {
+    const problem = answer === undefined ? `took over ${loadWithinMs / 1000} s to load` : 'exited before it had loaded';
+    throw new UsageError(`${name} ${problem}; put the machine in a module of its own`);
+  }
+  const result = JSON.parse(answer) as LoadResult;
+  if ('error' in result) throw new UsageError(result.error);
+  if (result.warning) writeErr(`${name}: warning: ${result.warning}\n`);
+  return result.drawn;
+}
+
+/**
+ * A module gets its own process, since it may print, exit, hang or leave handles open.
+ * @returns its answer, which is empty if it exited early, or undefined if it timed out.
+ */
+function callModuleProcess(request: LoadRequest): string | undefined {
+  const flags = hasOwnFlags ? [] : process.execArgv;
+  const { output, error } = spawnSync(process.execPath, [...flags, chunk('module-process'), JSON.stringify(request)], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
     timeout: loadWithinMs,
     killSignal: 'SIGKILL',
     maxBuffer: Infinity,
   });
-  const isLate = error !== undefined && 'code' in error && error.code === 'ETIMEDOUT';
-  if (error && !isLate) throw error;
-  if (isLate || !output[3]?.length) {
-    const problem = isLate ? `took over ${loadWithinMs / 1000} s to load` : 'exited before it had loaded';
-    throw new UsageError(`${name} ${problem}; put the machine in a module of its own`);
-  }
-  const result = JSON.parse(String(output[3])) as LoadResult;
-  if ('error' in result) throw new UsageError(result.error);
-  if (result.warning) writeErr(`${name}: warning: ${result.warning}\n`);
-  return result.drawn;
+  if (!error) return String(output[3] ?? '');
+  if ('code' in error && error.code === 'ETIMEDOUT') return undefined;
+  throw error;
+}
+
+function chunk(name: string): string {
+  return fileURLToPath(packageFile(`dist/core/node/chunks/${name}.js`));
 }

@@ -8,3 +8,6 @@ export function machineFile(machine = ''): MachineFile | undefined {
   const [, file, exportName] = /^(.*\.\w+|\.{0,2}\/[^#]*)(?:#(.+))?$/.exec(machine) ?? [];
   return file === undefined ? undefined : { file, exportName };
 }
+
+/** Any other file is imported, which runs its code. */
+export const isJson = (file: string): boolean => /\.json$/i.test(file);

@@ -1,5 +1,4 @@
-/** The process that imports a user's module: `read-machine.js REQUEST`. It writes one `LoadResult` to file descriptor 3. */
-import { writeFileSync } from 'node:fs';
+/** Turns a user's file into a diagram. It runs in `module-process.ts` or `json-thread.ts`, where it can be stopped. */
 import { parse } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
@@ -9,7 +8,7 @@ import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { diagramOf } from './diagram.ts';
 import { placeAndAdvice } from './import-failure.ts';
-import type { MachineFile } from './machine-file.ts';
+import { isJson, type MachineFile } from './machine-file.ts';
 import { placeDiagram } from './place-diagram.ts';
 import { sourceLabels } from './source-labels.ts';
 import { upgradeConfig } from './upgrade-config.ts';
@@ -24,20 +23,26 @@ export type LoadResult =
   | { drawn: { diagram: Diagram } | PlacedDiagram; warning: string | undefined }
   | { error: string };
 
-const { file, name: fileName, exportName: wanted, withLayout } = JSON.parse(process.argv.splice(2)[0]!) as LoadRequest;
 const largestJsonMb = 2;
 
 const has = (value: unknown, field: string) => typeof value === 'object' && value !== null && field in value;
 const isMachine = (value: unknown): value is AnyStateMachine => has(value, 'root') && has(value, 'states');
 
-async function exportsOfFile(): Promise<Record<string, unknown>> {
-  if (/\.json$/i.test(file)) return { default: JSON.parse(fileText(fileName, fileBytes(file, largestJsonMb))) };
-  const all = (await import(pathToFileURL(file).href).catch(refuseImport)) as { default?: object };
+/** @returns a `LoadResult` as JSON. Never rejects. */
+export async function readMachine(request: LoadRequest): Promise<string> {
+  return JSON.stringify(await read(request).catch((thrown: unknown) => explain(thrown, request)));
+}
+
+async function exportsOfFile(request: LoadRequest): Promise<Record<string, unknown>> {
+  const { file, name } = request;
+  if (isJson(file)) return { default: JSON.parse(fileText(name, fileBytes(file, largestJsonMb))) };
+  const refuse = (thrown: unknown): never => refuseImport(thrown, request);
+  const all = (await import(pathToFileURL(file).href).catch(refuse)) as { default?: object };
   // CommonJS has its exports in `default`.
   return has(all.default, 'states') ? all : { ...all, ...all.default };
 }
 
-function chooseExport(all: Record<string, unknown>): string {
+function chooseExport(all: Record<string, unknown>, { name: fileName, exportName: wanted }: LoadRequest): string {
   const drawable = Object.keys(all).filter((name) => has(all[name], 'states'));
   if (drawable.length === 0)
     throw new UsageError(
@@ -53,9 +58,10 @@ function chooseExport(all: Record<string, unknown>): string {
   );
 }
 
-async function read(): Promise<LoadResult> {
-  const all = await exportsOfFile();
-  const name = chooseExport(all);
+async function read(request: LoadRequest): Promise<LoadResult> {
+  const { file, name: fileName, withLayout } = request;
+  const all = await exportsOfFile(request);
+  const name = chooseExport(all, request);
   const value = all[name];
   if (isVersion4Machine(value))
     throw new UsageError(`${fileName} has a machine of XState 4; export its config (machine.config) instead`);
@@ -78,28 +84,19 @@ function machineOf(value: object): { machine: AnyStateMachine; warning?: string 
   return { machine: value, warning: `${found}, which this XState 5 machine and its drawing ignore; ${advice}` };
 }
 
-const cannotLoad = (reason: string): string => `cannot load ${fileName}: ${reason.replace(/\s+/g, ' ').slice(0, 300)}`;
+const cannotLoad = (name: string, reason: string): string =>
+  `cannot load ${name}: ${reason.replace(/\s+/g, ' ').slice(0, 300)}`;
 
-function refuseImport(thrown: unknown): never {
+function refuseImport(thrown: unknown, { file, name }: LoadRequest): never {
   if (!(thrown instanceof Error)) throw thrown;
   const { message, code = '' }: NodeJS.ErrnoException = thrown;
   const needsLoader = /\.[cm]?tsx?$/.test(file) && /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE_NOT_FOUND)/.test(code);
-  if (!needsLoader) throw new UsageError(cannotLoad(message.replace(/\.$/, '')) + placeAndAdvice(thrown));
+  if (!needsLoader) throw new UsageError(cannotLoad(name, message.replace(/\.$/, '')) + placeAndAdvice(thrown));
   const reason = code === 'ERR_UNKNOWN_FILE_EXTENSION' ? `Node ${process.versions.node} can't import it` : message;
-  throw new UsageError(`${cannotLoad(reason)}; for TypeScript, install tsx and set NODE_OPTIONS=--import=tsx`);
+  throw new UsageError(`${cannotLoad(name, reason)}; for TypeScript, install tsx and set NODE_OPTIONS=--import=tsx`);
 }
 
-function explain(thrown: unknown): LoadResult {
+function explain(thrown: unknown, { name }: LoadRequest): LoadResult {
   if (thrown instanceof UsageError) return { error: thrown.message };
-  return { error: cannotLoad(thrown instanceof Error ? thrown.message : String(thrown)) };
+  return { error: cannotLoad(name, thrown instanceof Error ? thrown.message : String(thrown)) };
 }
-
-/** Ends at once, whatever the module has left running or would do on exit. */
-function send(result: LoadResult): void {
-  writeFileSync(3, JSON.stringify(result));
-  process.kill(process.pid, 'SIGKILL');
-}
-
-// What the module starts may fail without making its machine any less drawable.
-process.on('uncaughtException', () => {});
-void read().catch(explain).then(send);

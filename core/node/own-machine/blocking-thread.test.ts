@@ -1,0 +1,23 @@
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import { expect, test } from 'vitest';
+import { packageFile } from '../wire/version.ts';
+import { blockingThread } from './blocking-thread.ts';
+
+const counter = `
+  let calls = 0;
+  import(${JSON.stringify(packageFile('dist/core/node/own-machine/blocking-thread.js'))}).then(({ answerCalls }) =>
+    answerCalls(async (request) => {
+      while (request === 'hang');
+      return ++calls;
+    }),
+  );`;
+
+test('a thread is reused until it times out, and is then stopped and replaced', async () => {
+  let worker!: Worker;
+  const call = blockingThread<string, number>(() => (worker = new Worker(counter, { eval: true, execArgv: [] })));
+  expect([call('count', 20_000), call('count', 20_000), call('hang', 10)]).toEqual([1, 2, undefined]);
+  await once(worker, 'exit');
+  expect(call('count', 20_000)).toBe(1);
+  await worker.terminate();
+});

@@ -1,0 +1,44 @@
+/** Lets synchronous code call an asynchronous function, by running it in a thread and waiting for that. */
+import { MessageChannel, type MessagePort, parentPort, receiveMessageOnPort, type Worker } from 'node:worker_threads';
+
+/** Each call has its own port and flag, so a late answer can't be mistaken for the next one. */
+interface Call<Request> {
+  request: Request;
+  port: MessagePort;
+  answered: Int32Array;
+}
+
+/**
+ * @param start starts a script that uses `answerCalls`. It runs at the first call, and again after a timeout.
+ * @returns a function that gives the thread's answer, or undefined after a timeout.
+ */
+export function blockingThread<Request, Answer>(
+  start: () => Worker,
+): (request: Request, timeoutMs: number) => Answer | undefined {
+  let worker: Worker | undefined;
+  return (request, timeoutMs) => {
+    // A blocked caller gets no events, so a crash shows as a timeout first. Its cause follows as a warning.
+    worker ??= start().on('error', (error: Error) => process.emitWarning(error));
+    worker.unref();
+    const { port1: inbox, port2: port } = new MessageChannel();
+    const answered = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+    worker.postMessage({ request, port, answered } satisfies Call<Request>, [port]);
+    Atomics.wait(answered, 0, 0, timeoutMs);
+    const received = receiveMessageOnPort(inbox);
+    inbox.close();
+    if (received) return received.message as Answer;
+    void worker.terminate();
+    worker = undefined;
+    return undefined;
+  };
+}
+
+/** The thread's side. @param answer must not reject. */
+export function answerCalls<Request>(answer: (request: Request) => Promise<unknown>): void {
+  async function respond({ request, port, answered }: Call<Request>): Promise<void> {
+    port.postMessage(await answer(request));
+    Atomics.store(answered, 0, 1);
+    Atomics.notify(answered, 0);
+  }
+  parentPort!.on('message', (call: Call<Request>) => void respond(call));
+}
