@@ -1,0 +1,51 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { readTrace } from '../../core/trace/ndjson.ts';
+import { lessons } from '../../lessons/index.ts';
+import { meansFor } from '../../lessons/kit/fixtures/means.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
+import type { StorySimulator } from '../../lessons/kit/source/finished/picked-run.ts';
+import { recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
+import { type Take, takeOf } from '../../lessons/kit/source/finished/take.ts';
+import { storyOf } from '../../lessons/kit/story/story-of.ts';
+import type { Beat, BeatScript } from '../../lessons/kit/story/story.ts';
+import { expectPinnedHashes, expectPinnedSvg, type PictureSeries } from './pin.ts';
+import { desktop, playedPictures, positionOf, stagePicture } from './stage-pictures.ts';
+
+const fileOf = ({ id }: Lesson, name: string) => new URL(`../../lessons/${id}/${name}`, import.meta.url);
+const read = (lesson: Lesson, name: string) => readFileSync(fileOf(lesson, name), 'utf8');
+
+/** A stop dims whatever it doesn't point at. */
+function stopPictures({ stage, stops }: Take) {
+  return stops.map((stop) => stagePicture(stage, desktop, positionOf(stage, stop), { look: stop.look }));
+}
+
+function* beatSeries(lesson: Lesson, beats: Beat[], simulate: StorySimulator): Generator<PictureSeries> {
+  for (const { id, script } of beats.filter((beat) => 'script' in beat))
+    for (const option of new Set([script.shown.option, ...script.options.map(({ id }) => id)])) {
+      const take = takeOf(lesson, script, { ...script.shown, option }, simulate);
+      yield [`beat ${id} ${option ?? 'as shown'}`, [...playedPictures(take), ...stopPictures(take)]];
+    }
+}
+
+function* recordedSeries(lesson: Lesson, like: BeatScript): Generator<PictureSeries> {
+  const folder = fileOf(lesson, 'recorded');
+  for (const name of existsSync(folder) ? readdirSync(folder).sort() : [])
+    yield [name, playedPictures(recordedTake(lesson, readTrace(read(lesson, `recorded/${name}`)), like).take)];
+}
+
+test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('lesson %s looks as pinned', async (id, lesson) => {
+  const services = { ...meansFor(lesson), code: read(lesson, 'lesson.ts') };
+  const { beats } = storyOf(lesson, read(lesson, 'story.md'), services);
+  const { runs } = beats.find((beat) => beat.kind === 'end')!;
+  expect(runs).not.toEqual([]);
+  for (const [index, { script }] of runs.entries()) {
+    const { stage, until } = takeOf(lesson, script, {}, services.simulate);
+    const name = `lessons/${id}.${index === 0 ? 'broken' : 'fixed'}`;
+    await expectPinnedSvg(name, stagePicture(stage, desktop, positionOf(stage, until)));
+  }
+  await expectPinnedHashes(`lessons/${id}`, [
+    ...beatSeries(lesson, beats, services.simulate),
+    ...recordedSeries(lesson, runs[0]!.script),
+  ]);
+});

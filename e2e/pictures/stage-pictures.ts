@@ -1,0 +1,57 @@
+/** Draws a stage as the site's pages do, for the tests that pin it. */
+import { range } from '../../core/collections/range.ts';
+import { svgFile } from '../../core/frame/figure/in-page.ts';
+import { styleRules } from '../../core/frame/figure/looks.ts';
+import type { Shape } from '../../core/frame/figure/shape.ts';
+import { describeStage } from '../../core/frame/stage/describe.ts';
+import { stageRules } from '../../core/frame/stage/looks.ts';
+import { pacingOf } from '../../core/frame/stage/pacing.ts';
+import { pictureOf } from '../../core/frame/stage/picture.ts';
+import { planStage, type StageSize } from '../../core/frame/stage/plan.ts';
+import { type LivePosition, momentOf, type StagePosition } from '../../core/frame/stage/playback.ts';
+import type { Stage } from '../../core/frame/stage/stage.ts';
+import type { RunMoment } from '../../lessons/kit/source/finished/picked-run.ts';
+import type { PinnedPicture } from './pin.ts';
+
+export const desktop: StageSize = { width: 680, height: 384 };
+export const sizes: StageSize[] = [desktop, { width: 336, height: 250 }];
+
+/** @returns nine evenly spaced values, including both ends. */
+export function spread(from: number, to: number): number[] {
+  return range(9).map((index) => from + ((to - from) * index) / 8);
+}
+
+export function shapesPicture(shapes: Shape[], { width, height }: StageSize, description: string): PinnedPicture {
+  const drawing = { view: { x: 0, y: 0, width, height }, shapes, description };
+  return {
+    content: drawing,
+    svg: () => svgFile({ ...drawing, rules: [...styleRules, ...stageRules] }, { title: 'The stage', theme: 'light' }),
+  };
+}
+
+export function stagePicture(
+  stage: Stage,
+  size: StageSize,
+  position: StagePosition | LivePosition,
+  { code = false, look }: { code?: boolean; look?: string[] } = {},
+): PinnedPicture {
+  const plan = planStage(stage, size, { code });
+  const { shapes } = pictureOf(stage, plan, position, undefined, { look });
+  return shapesPicture(shapes, plan, describeStage(stage, momentOf(stage, position).now).join(' '));
+}
+
+export function positionOf(stage: Stage, moment: RunMoment): StagePosition {
+  const pacing = pacingOf(stage, stage.clock?.speed);
+  return pacing.positionAt(pacing.screenMsAt(moment));
+}
+
+/** @returns for each size, nine instants up to the proof frame, and then that frame with its code. */
+export function playedPictures(take: { stage: Stage; from?: RunMoment; until: RunMoment }): PinnedPicture[] {
+  const { stage, from = { atMs: 0 }, until } = take;
+  const pacing = pacingOf(stage, stage.clock?.speed);
+  const positions = spread(pacing.screenMsAt(from), pacing.screenMsAt(until)).map(pacing.positionAt);
+  return sizes.flatMap((size) => [
+    ...positions.map((position) => stagePicture(stage, size, position)),
+    stagePicture(stage, size, positionOf(stage, until), { code: true }),
+  ]);
+}
