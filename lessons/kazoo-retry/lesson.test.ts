@@ -5,7 +5,7 @@ import { draw, verdicts } from '../kit/run.ts';
 import { storyStage } from '../kit/stage.ts';
 import { boxesOfKind } from '../../core/frame/stage/scene.ts';
 import type { PartOf } from '../../core/frame/stage/stage.ts';
-import { timerRows } from '../../core/frame/stage/timer-rows.ts';
+import { timerRows } from '../../core/frame/stage/parts/stopwatch-rows.ts';
 import { instantAt } from '../../core/frame/stage/track.ts';
 import { callsInTime } from './checks.ts';
 import lesson from './lesson.ts';

@@ -6,7 +6,7 @@ import { draw, verdicts } from '../kit/run.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { stageFor, storyStage } from '../kit/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
-import { latencyWindow } from '../../core/frame/stage/cache.ts';
+import { latencyWindow } from '../../core/frame/stage/parts/cache-data.ts';
 import { boxesOfKind } from '../../core/frame/stage/scene.ts';
 import type { PartOf } from '../../core/frame/stage/stage.ts';
 import { stepsOf } from '../../core/facts/steps.ts';

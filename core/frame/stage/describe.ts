@@ -13,15 +13,15 @@ import {
   windowWords,
 } from './call-words.ts';
 import { nameOf as plainName } from '../../text/names.ts';
-import { describeCache } from './cache.ts';
-import { clockReadings } from './draw-clock.ts';
-import { timeLeftMs } from './draw-lease.ts';
-import { parcelsWords } from './draw-parcels.ts';
-import { rivalsWords } from './draw-rivals.ts';
-import { votesWords } from './draw-votes.ts';
+import { describeCache } from './parts/cache-data.ts';
+import { clockReadings } from './parts/clock.ts';
+import { timeLeftMs } from './parts/countdown.ts';
+import { parcelsWords } from './parts/parcels.ts';
+import { rivalsWords } from './parts/rivals.ts';
+import { votesWords } from './parts/votes.ts';
 import { drawingOf } from './drawings.ts';
 import { herdTally } from './herd.ts';
-import { timerWords } from './draw-schedule.ts';
+import { timerWords } from './parts/schedule.ts';
 import { seconds } from './pen.ts';
 import { hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, StagePart, ZooKeeperBox } from './stage.ts';

@@ -4,8 +4,8 @@ import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/sheet
 import { closeUpOf } from './close-up.ts';
 import { divide, stack } from './divide.ts';
 import { drawPart } from './draw-parts.ts';
-import { drawLowPulse } from './draw-pulse.ts';
-import { drawBook } from './draw-shelf.ts';
+import { drawLowPulse } from './parts/heartbeats.ts';
+import { drawBook } from './parts/shelf.ts';
 import { markOf } from './pen.ts';
 import { phoneWidth } from './phone.ts';
 import { partInWire, partsInBox } from './plan-across.ts';

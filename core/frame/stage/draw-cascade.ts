@@ -19,7 +19,7 @@ import { drawBacklog, drawQuestions } from './draw-cascade-ends.ts';
 import { courseThrough } from './draw-flights.ts';
 import { drawJar } from './draw-jar.ts';
 import { drawStrand } from './draw-wires.ts';
-import { wasteTone } from './draw-work.ts';
+import { wasteTone } from './parts/work.ts';
 import { roomsOf } from './rooms.ts';
 import {
   baseline,

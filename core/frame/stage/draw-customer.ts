@@ -1,7 +1,7 @@
 /** A customer's phone, with the shop's page and the bank's notifications, and the parcels at her door. */
 import { counted } from '../../text/count.ts';
 import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
-import { things } from './draw-thing.ts';
+import { things } from './parts/thing.ts';
 import type { LedgerCustomer } from './ledger.ts';
 import { faded, markOf } from './pen.ts';
 import { baseline, centreOf, drawTag, inset, type Scene, writeFitting } from './scene.ts';

@@ -2,7 +2,7 @@
 import { bisect } from '../../collections/bisect.ts';
 import { textWidth } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
-import { drawPage } from './draw-report.ts';
+import { drawPage } from './parts/report.ts';
 import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
 import { pathOf } from './plan-path.ts';

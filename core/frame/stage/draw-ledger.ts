@@ -2,9 +2,9 @@ import { type Box, textWidth } from '../figure/shape.ts';
 import { cross, type Point, type TextAnchor } from '../figure/sheet.ts';
 import { drawPlate } from './draw-card.ts';
 import { drawCustomer } from './draw-customer.ts';
-import { drawBook, drawShelfHeading } from './draw-shelf.ts';
+import { drawBook, drawShelfHeading } from './parts/shelf.ts';
 import { drawSlip, drawSlipContent } from './draw-slip.ts';
-import { drawKeyShape } from './draw-thing.ts';
+import { drawKeyShape } from './parts/thing.ts';
 import {
   type LedgerLine,
   type LedgerMessage,

@@ -5,7 +5,7 @@ import type { Point } from '../figure/sheet.ts';
 import { drawCard, drawHeading, drawPlate } from './draw-card.ts';
 import { drawFlights } from './draw-flights.ts';
 import { drawLock } from './draw-lock.ts';
-import { drawPaper } from './draw-page.ts';
+import { drawPaper } from './parts/page.ts';
 import { drawBreak, drawWire } from './draw-wires.ts';
 import { drawZooKeeper } from './draw-zookeeper.ts';
 import type { LeaderOrder, LeaderOrders } from './lock-board.ts';

@@ -5,7 +5,7 @@ import type { Point } from '../figure/sheet.ts';
 import { poolWords } from './call-words.ts';
 import { divide } from './divide.ts';
 import { snake } from './draw-herd.ts';
-import { drawCaption, wasteTone } from './draw-work.ts';
+import { drawCaption, wasteTone } from './parts/work.ts';
 import { markOf } from './pen.ts';
 import { roomsOf } from './rooms.ts';
 import { baseline, boxesOfKind, centreOf, frameOf, inset, isAlive, type Scene, writeFitting } from './scene.ts';

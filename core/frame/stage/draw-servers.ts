@@ -1,6 +1,6 @@
 import type { Box } from '../figure/shape.ts';
 import { type Point, rect } from '../figure/sheet.ts';
-import { drawThing, thingBox } from './draw-thing.ts';
+import { drawThing, thingBox } from './parts/thing.ts';
 import { drawBreak } from './draw-wires.ts';
 import { seconds } from './pen.ts';
 import { serverCells } from './routes.ts';

@@ -1,8 +1,8 @@
 /** What a box has made of one request: an icon, a few words, and a note. */
 import { type Box, textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
-import { drawShelfEntry } from './draw-shelf.ts';
-import { drawKeyShape } from './draw-thing.ts';
+import { drawShelfEntry } from './parts/shelf.ts';
+import { drawKeyShape } from './parts/thing.ts';
 import type { SlipContent } from './ledger.ts';
 import { seconds } from './pen.ts';
 import { baseline, centreOf, clamp, inset, type Scene, writeFitting } from './scene.ts';

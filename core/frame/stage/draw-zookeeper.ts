@@ -10,7 +10,7 @@ import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
 import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
 import { drawTickets } from './draw-tickets.ts';
-import { winding } from './draw-work.ts';
+import { winding } from './parts/work.ts';
 import { mix, polar } from './pen.ts';
 import { phoneWidth } from './phone.ts';
 import { zookeeperRows } from './plan-rows.ts';

@@ -1,6 +1,6 @@
 import { errorIn, isSuccess } from '../../facts/calls.ts';
 import type { Step } from '../../facts/steps.ts';
-import type { StageCache } from '../../frame/stage/cache.ts';
+import type { StageCache } from '../../frame/stage/parts/cache-data.ts';
 import type { StagePart } from '../../frame/stage/stage.ts';
 import { cacheAsWritten, type CacheRules, isTooSlow, type Latencies, withLatency } from '../../machines/cache/rules.ts';
 import type { Feed } from '../../trace/feed.ts';

@@ -1,9 +1,9 @@
-import { type Box, px, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { polar, seconds } from './pen.ts';
-import { baseline, centreOf, frameOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf } from './stage.ts';
-import { type Instant, valueAt } from './track.ts';
+import { type Box, px, textWidth } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { polar, seconds } from '../pen.ts';
+import { baseline, centreOf, frameOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf } from '../stage.ts';
+import { type Instant, valueAt } from '../track.ts';
 
 /** One turn of the hand, so that it points at 5 after five seconds. */
 const turnMs = 12_000;

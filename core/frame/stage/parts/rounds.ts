@@ -1,11 +1,11 @@
 /** The latest round of consensus as it travels between the replicas, over the votes of all rounds so far. */
-import { counted } from '../../text/count.ts';
-import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { distanceBetween, mix } from './pen.ts';
-import { arrowhead, baseline, centreOf, drawTag, middleOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, StageRound } from './stage.ts';
-import { hasHappened, type Instant } from './track.ts';
+import { counted } from '../../../text/count.ts';
+import type { Box } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { distanceBetween, mix } from '../pen.ts';
+import { arrowhead, baseline, centreOf, drawTag, middleOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf, StageRound } from '../stage.ts';
+import { hasHappened, type Instant } from '../track.ts';
 
 /** The ballots keep their size up to this many rounds. */
 const usualRounds = 16;

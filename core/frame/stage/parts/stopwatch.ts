@@ -1,12 +1,12 @@
-import type { Box } from '../figure/shape.ts';
-import { elapsedMs, stopwatchWords } from './call-words.ts';
-import { windowRoom } from './draw-breaker.ts';
-import { drawTimers } from './draw-timers.ts';
-import { drawCaption, isTall } from './draw-work.ts';
-import { polar, seconds } from './pen.ts';
-import { hasTimers } from './plan-across.ts';
-import { boxesOfKind, centreOf, frameOf, type Scene } from './scene.ts';
-import type { PartOf } from './stage.ts';
+import type { Box } from '../../figure/shape.ts';
+import { elapsedMs, stopwatchWords } from '../call-words.ts';
+import { windowRoom } from './breaker.ts';
+import { drawTimers } from './stopwatch-timers.ts';
+import { drawCaption, isTall } from './work.ts';
+import { polar, seconds } from '../pen.ts';
+import { hasTimers } from '../plan-across.ts';
+import { boxesOfKind, centreOf, frameOf, type Scene } from '../scene.ts';
+import type { PartOf } from '../stage.ts';
 
 export function drawStopwatch(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
   const { stage, plan } = scene;

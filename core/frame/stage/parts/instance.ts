@@ -1,11 +1,11 @@
 /** One server of several: its queue leads to a ring, which is the call that it works on. */
 
-import { type Box, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { wasteTone } from './draw-work.ts';
-import { baseline, inset, isAlive, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, StageQueue } from './stage.ts';
-import { hasHappened, type Instant, valueAt } from './track.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { wasteTone } from './work.ts';
+import { baseline, inset, isAlive, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf, StageQueue } from '../stage.ts';
+import { hasHappened, type Instant, valueAt } from '../track.ts';
 
 type Instance = PartOf<'instance'>;
 

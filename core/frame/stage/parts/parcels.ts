@@ -1,10 +1,10 @@
 /** A reader's parcels. One that it had to repack stays beside the next. */
-import { type Box, textWidth } from '../figure/shape.ts';
-import { divide } from './divide.ts';
-import { drawThing, thingBox } from './draw-thing.ts';
-import { drawTag, frameOf, middleOf, type Scene, tagWidth } from './scene.ts';
-import type { PartOf, StageParcel } from './stage.ts';
-import { type Instant, valueAt } from './track.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import { divide } from '../divide.ts';
+import { drawThing, thingBox } from './thing.ts';
+import { drawTag, frameOf, middleOf, type Scene, tagWidth } from '../scene.ts';
+import type { PartOf, StageParcel } from '../stage.ts';
+import { type Instant, valueAt } from '../track.ts';
 
 const mostShown = 2;
 

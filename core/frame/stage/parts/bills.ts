@@ -1,11 +1,11 @@
-import type { Bill } from '../../facts/bills.ts';
-import { type Box, px } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { divide, stack } from './divide.ts';
-import { markOf, mix } from './pen.ts';
-import { baseline, centreOf, frameOf, inset, type Scene, writeFitting } from './scene.ts';
-import type { PartOf } from './stage.ts';
-import { hasHappened } from './track.ts';
+import type { Bill } from '../../../facts/bills.ts';
+import { type Box, px } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { divide, stack } from '../divide.ts';
+import { markOf, mix } from '../pen.ts';
+import { baseline, centreOf, frameOf, inset, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf } from '../stage.ts';
+import { hasHappened } from '../track.ts';
 
 /** Beside the bills in a wide letterbox, for the customer and their count. */
 const portraitRoom = 54;

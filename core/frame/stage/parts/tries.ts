@@ -1,15 +1,15 @@
 /** Timeouts and backoffs, as dials that drain: blue while a call is out, and amber during a sleep. */
 
-import { formatDuration } from '../../text/duration.ts';
-import type { Tone } from '../figure/figure.ts';
-import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { retriesWords, tryWords } from './call-words.ts';
-import { drawCaption, isTall, winding } from './draw-work.ts';
-import { seconds } from './pen.ts';
-import { baseline, clamp, inset, middleOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, StageTry, Timed } from './stage.ts';
-import { indexAt, type Instant, type Track, valueAt } from './track.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import type { Tone } from '../../figure/figure.ts';
+import type { Box } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { retriesWords, tryWords } from '../call-words.ts';
+import { drawCaption, isTall, winding } from './work.ts';
+import { seconds } from '../pen.ts';
+import { baseline, clamp, inset, middleOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf, StageTry, Timed } from '../stage.ts';
+import { indexAt, type Instant, type Track, valueAt } from '../track.ts';
 
 const tones: Record<StageTry['phase'], Tone> = {
   idle: 'done',

@@ -1,9 +1,9 @@
 /** A value that is written on a thing. */
-import { type Box, px, textWidth, wrapLines } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import type { Pen } from './pen.ts';
-import { baseline, centreOf, inset, type Scene, writeFitting } from './scene.ts';
-import type { StageThing, Status } from './stage.ts';
+import { type Box, px, textWidth, wrapLines } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import type { Pen } from '../pen.ts';
+import { baseline, centreOf, inset, type Scene, writeFitting } from '../scene.ts';
+import type { StageThing, Status } from '../stage.ts';
 
 /** Each `draw` returns the room for the words. With less than its least height, a value goes without its thing. */
 export const things = {

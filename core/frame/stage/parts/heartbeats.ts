@@ -1,6 +1,6 @@
 /** A bar for a holder's work, and a cardiogram of its heartbeats. A hang stops the first, and a freeze the second. */
-import { type Box, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
 import {
   boxesOfKind,
   centreOf,
@@ -12,9 +12,9 @@ import {
   type Scene,
   stoppedMsOf,
   writeFitting,
-} from './scene.ts';
-import type { PartOf } from './stage.ts';
-import { hasHappened, indexAt, instantAt, valueAt } from './track.ts';
+} from '../scene.ts';
+import type { PartOf } from '../stage.ts';
+import { hasHappened, indexAt, instantAt, valueAt } from '../track.ts';
 
 type PulsePart = PartOf<'heartbeats'>;
 

@@ -1,10 +1,10 @@
-import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { divide } from './divide.ts';
-import { polar, seconds } from './pen.ts';
-import { baseline, type Scene, writeFitting } from './scene.ts';
-import type { PartOf } from './stage.ts';
-import { hasHappened, type Instant, valueAt } from './track.ts';
+import type { Box } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { divide } from '../divide.ts';
+import { polar, seconds } from '../pen.ts';
+import { baseline, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf } from '../stage.ts';
+import { hasHappened, type Instant, valueAt } from '../track.ts';
 
 /** @returns what a replica's timer has done, and the same in fewer words. */
 export function timerWords({ fired, lateMs }: PartOf<'schedule'>, now: Instant): string[] {

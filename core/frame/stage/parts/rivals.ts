@@ -1,10 +1,10 @@
 /** Each client's write lies in the store at the end of its wire, with the comparison between them. */
-import { type Box, textWidth } from '../figure/shape.ts';
-import { divide } from './divide.ts';
-import { seconds } from './pen.ts';
-import { baseline, centreOf, clamp, drawTag, frameOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, RivalWrite } from './stage.ts';
-import { type Instant, valueAt } from './track.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import { divide } from '../divide.ts';
+import { seconds } from '../pen.ts';
+import { baseline, centreOf, clamp, drawTag, frameOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf, RivalWrite } from '../stage.ts';
+import { type Instant, valueAt } from '../track.ts';
 
 const ordinals = ['1st', '2nd', '3rd'];
 

@@ -1,8 +1,8 @@
 /** Sheets of paper whose lines carry their writers' marks: a report, and a worker's copy of it. */
-import { counted } from '../../text/count.ts';
-import { type Box, textWidth } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { markOf } from './pen.ts';
+import { counted } from '../../../text/count.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { markOf } from '../pen.ts';
 import {
   baseline,
   centreOf,
@@ -14,9 +14,9 @@ import {
   type Scene,
   stoppedMsOf,
   writeFitting,
-} from './scene.ts';
-import type { StagePart } from './stage.ts';
-import { valueAt } from './track.ts';
+} from '../scene.ts';
+import type { StagePart } from '../stage.ts';
+import { valueAt } from '../track.ts';
 
 interface Row {
   /** Absent in a row that continues the one above. */

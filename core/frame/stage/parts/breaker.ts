@@ -1,17 +1,17 @@
 /** A breaker is a switch in the wire, which is why “open” means that nothing passes. */
 
-import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { breakerWords, countedCalls } from './call-words.ts';
-import { shareLeft } from './draw-tries.ts';
-import { drawWindow } from './draw-window.ts';
-import { isTall } from './draw-work.ts';
-import { ease, faded, mix, polar } from './pen.ts';
-import { partInWire, windowHeight } from './plan-across.ts';
-import { switchIn } from './rooms.ts';
-import { baseline, boxesOfKind, drawMeter, frameOf, middleOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, StageWindow, SwitchState } from './stage.ts';
-import { indexAt, recentChanges, valueAt } from './track.ts';
+import type { Box } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { breakerWords, countedCalls } from '../call-words.ts';
+import { shareLeft } from './tries.ts';
+import { drawWindow } from './breaker-window.ts';
+import { isTall } from './work.ts';
+import { ease, faded, mix, polar } from '../pen.ts';
+import { partInWire, windowHeight } from '../plan-across.ts';
+import { switchIn } from '../rooms.ts';
+import { baseline, boxesOfKind, drawMeter, frameOf, middleOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf, StageWindow, SwitchState } from '../stage.ts';
+import { indexAt, recentChanges, valueAt } from '../track.ts';
 
 type Breaker = PartOf<'breaker'>;
 

@@ -1,8 +1,8 @@
 /** What a shop has: a price tag, and its stock. */
-import type { Box } from '../figure/shape.ts';
-import { centreOf, clamp, inset, type Scene } from './scene.ts';
-import type { PartOf } from './stage.ts';
-import { valueAt } from './track.ts';
+import type { Box } from '../../figure/shape.ts';
+import { centreOf, clamp, inset, type Scene } from '../scene.ts';
+import type { PartOf } from '../stage.ts';
+import { valueAt } from '../track.ts';
 
 export function drawPrice({ pen, now }: Scene, part: PartOf<'price'>, room: Box): void {
   const { belief, tone = 'done' } = valueAt(part.value, now) ?? {};

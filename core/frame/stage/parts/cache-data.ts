@@ -1,8 +1,8 @@
 /** A cache in front of a fast store and a slow source: what it knows, and where it sends its calls. */
 
-import { sum } from '../../collections/sum.ts';
-import { formatCount } from '../../text/count.ts';
-import { indexAt, type Instant, instantAt, type Track, valueAt } from './track.ts';
+import { sum } from '../../../collections/sum.ts';
+import { formatCount } from '../../../text/count.ts';
+import { indexAt, type Instant, instantAt, type Track, valueAt } from '../track.ts';
 
 export interface StageCache {
   /** An entry for each lookup in the store, when it ends: how long it took. */

@@ -1,10 +1,10 @@
 /** How long a lock or a lease has left. */
-import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { markOf, seconds } from './pen.ts';
-import { baseline, centreOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf } from './stage.ts';
-import { indexAt, type Instant, valueAt } from './track.ts';
+import type { Box } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { markOf, seconds } from '../pen.ts';
+import { baseline, centreOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf } from '../stage.ts';
+import { indexAt, type Instant, valueAt } from '../track.ts';
 
 /** @returns undefined while no term runs. */
 export function timeLeftMs(

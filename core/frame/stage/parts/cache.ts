@@ -1,15 +1,15 @@
 /** A cache's card: the store's latencies, the answers that it keeps, and the way to its source. Its wires show their rates. */
 
-import { counted } from '../../text/count.ts';
-import { formatDuration } from '../../text/duration.ts';
-import type { Box } from '../figure/shape.ts';
-import { type CacheRoute, latencyWindow, openQueries, rateOf, type StageCache } from './cache.ts';
-import { stack } from './divide.ts';
-import { winding } from './draw-work.ts';
-import { routeOf } from './routes.ts';
-import { baseline, boxesOfKind, type Scene, writeFitting } from './scene.ts';
-import type { PanelBox, PartOf } from './stage.ts';
-import { valueAt } from './track.ts';
+import { counted } from '../../../text/count.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import type { Box } from '../../figure/shape.ts';
+import { type CacheRoute, latencyWindow, openQueries, rateOf, type StageCache } from './cache-data.ts';
+import { stack } from '../divide.ts';
+import { winding } from './work.ts';
+import { routeOf } from '../routes.ts';
+import { baseline, boxesOfKind, type Scene, writeFitting } from '../scene.ts';
+import type { PanelBox, PartOf } from '../stage.ts';
+import { valueAt } from '../track.ts';
 
 const litMs = 700;
 const labelHeight = 18;

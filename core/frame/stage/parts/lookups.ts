@@ -1,11 +1,11 @@
 /** The clients who look a service up, and what they get. */
-import { formatDuration } from '../../text/duration.ts';
-import { type Box, px, wrapLines } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { stack } from './divide.ts';
-import { centreOf, middleOf, type Scene } from './scene.ts';
-import type { PartOf, Status } from './stage.ts';
-import { indexAt } from './track.ts';
+import { formatDuration } from '../../../text/duration.ts';
+import { type Box, px, wrapLines } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { stack } from '../divide.ts';
+import { centreOf, middleOf, type Scene } from '../scene.ts';
+import type { PartOf, Status } from '../stage.ts';
+import { indexAt } from '../track.ts';
 
 /** All clients read the same list, so the run's one lookup stands for several. */
 const people = 3;

@@ -1,10 +1,10 @@
 /** A call and its timers at an instant. All times count from the start of the call. */
 
-import type { Tone } from '../figure/figure.ts';
-import { elapsedMs } from './call-words.ts';
-import { seconds } from './pen.ts';
-import type { PartOf, TimedCall } from './stage.ts';
-import { type Instant, valueAt } from './track.ts';
+import type { Tone } from '../../figure/figure.ts';
+import { elapsedMs } from '../call-words.ts';
+import { seconds } from '../pen.ts';
+import type { PartOf, TimedCall } from '../stage.ts';
+import { type Instant, valueAt } from '../track.ts';
 
 export interface TimerRow {
   /** The longest wording comes first, as in `notes`. */

@@ -1,10 +1,10 @@
 /** A breaker's memory: a tick for each call, and a frame around those that it counts. */
 
-import { type Box, textWidth } from '../figure/shape.ts';
-import { countedCalls, windowWords } from './call-words.ts';
-import { clamp, type Scene } from './scene.ts';
-import type { StageWindow } from './stage.ts';
-import { indexAt } from './track.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import { countedCalls, windowWords } from '../call-words.ts';
+import { clamp, type Scene } from '../scene.ts';
+import type { StageWindow } from '../stage.ts';
+import { indexAt } from '../track.ts';
 
 /** The tape holds a whole run of up to this length. In a longer one it scrolls. */
 const longestWholeMs = 100_000;

@@ -1,9 +1,9 @@
 /** What a lock protects: a page with its last writer's mark, and the highest fencing token that it has seen. */
-import { type Box, textWidth, wrapLines } from '../figure/shape.ts';
-import { markOf } from './pen.ts';
-import { baseline, centreOf, drawTag, inset, middleOf, type Scene, writeFitting, writeStretched } from './scene.ts';
-import type { PartOf, StagePage } from './stage.ts';
-import { indexAt, valueAt } from './track.ts';
+import { type Box, textWidth, wrapLines } from '../../figure/shape.ts';
+import { markOf } from '../pen.ts';
+import { baseline, centreOf, drawTag, inset, middleOf, type Scene, writeFitting, writeStretched } from '../scene.ts';
+import type { PartOf, StagePage } from '../stage.ts';
+import { indexAt, valueAt } from '../track.ts';
 
 type PagePart = PartOf<'page'>;
 

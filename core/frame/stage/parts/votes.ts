@@ -1,10 +1,10 @@
-import type { Box } from '../figure/shape.ts';
-import { cross, type Point } from '../figure/sheet.ts';
-import { divide } from './divide.ts';
-import { routeOf } from './routes.ts';
-import { arrowhead, baseline, centreOf, frameOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, StageVote } from './stage.ts';
-import { type Instant, valueAt } from './track.ts';
+import type { Box } from '../../figure/shape.ts';
+import { cross, type Point } from '../../figure/sheet.ts';
+import { divide } from '../divide.ts';
+import { routeOf } from '../routes.ts';
+import { arrowhead, baseline, centreOf, frameOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf, StageVote } from '../stage.ts';
+import { type Instant, valueAt } from '../track.ts';
 
 const resultSizes = { word: { roomy: 22, tight: 14 }, amount: { roomy: 44, tight: 24 } };
 

@@ -1,7 +1,7 @@
-import type { Box } from '../figure/shape.ts';
-import { divide } from './divide.ts';
-import type { Pen } from './pen.ts';
-import { centreOf, middleOf, type Scene } from './scene.ts';
+import type { Box } from '../../figure/shape.ts';
+import { divide } from '../divide.ts';
+import type { Pen } from '../pen.ts';
+import { centreOf, middleOf, type Scene } from '../scene.ts';
 
 interface Shelf {
   counted: number;

@@ -1,13 +1,13 @@
 /** Workers, threads, and the queues that lead to them. A call is a blue dot, and hollow once nobody waits for it. */
 
-import type { Tone } from '../figure/figure.ts';
-import type { Box } from '../figure/shape.ts';
-import type { Point } from '../figure/sheet.ts';
-import { busyWords, queueWords } from './call-words.ts';
-import { mix } from './pen.ts';
-import { baseline, boxesOfKind, inset, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, StageJob, StageQueue } from './stage.ts';
-import { hasHappened, recentChanges, valueAt } from './track.ts';
+import type { Tone } from '../../figure/figure.ts';
+import type { Box } from '../../figure/shape.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { busyWords, queueWords } from '../call-words.ts';
+import { mix } from '../pen.ts';
+import { baseline, boxesOfKind, inset, isAlive, middleOf, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf, StageJob, StageQueue } from '../stage.ts';
+import { hasHappened, recentChanges, valueAt } from '../track.ts';
 
 /** Beyond this many, a queue's label has to tell its length. */
 const mostDots = 180;

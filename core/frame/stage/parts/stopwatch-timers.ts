@@ -1,10 +1,10 @@
 /** One call, above the three timers that might end it. They share an axis, and the one that fires points at the call's end. */
 
-import { type Box, textWidth } from '../figure/shape.ts';
-import { stack } from './divide.ts';
-import { type TimerRow, timerRows } from './timer-rows.ts';
-import { arrowhead, baseline, centreOf, inset, type Scene, writeFitting } from './scene.ts';
-import type { PartOf } from './stage.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import { stack } from '../divide.ts';
+import { type TimerRow, timerRows } from './stopwatch-rows.ts';
+import { arrowhead, baseline, centreOf, inset, type Scene, writeFitting } from '../scene.ts';
+import type { PartOf } from '../stage.ts';
 
 /** Runs share a scale, unless a call or a timer is longer than this. */
 const shortestAxisMs = 7500;
