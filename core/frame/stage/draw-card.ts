@@ -1,18 +1,16 @@
-import { formatDuration } from '../../text/duration.ts';
-import { type Box, textWidth, elided } from '../figure/shape.ts';
+import { type Box, elided, textWidth } from '../figure/shape.ts';
 import { cross, hatch, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
-import { closeUpOf } from './close-up.ts';
 import { divide, stack } from './divide.ts';
-import { drawPart } from './draw-parts.ts';
 import { drawLowPulse } from './parts/heartbeats.ts';
 import { drawBook } from './parts/shelf.ts';
+import { drawPart } from './parts/table.ts';
 import { markOf } from './pen.ts';
 import { phoneWidth } from './phone.ts';
 import { partInWire, partsInBox } from './plan-across.ts';
-import { roomInWire, roomsOf, handOf } from './rooms.ts';
+import { handOf, roomInWire, roomsOf } from './rooms.ts';
 import { baseline, centreOf, clamp, drawStatus, drawTag, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CardBox, StageBox } from './stage.ts';
-import { hasHappened, indexAt, valueAt } from './track.ts';
+import { indexAt, valueAt } from './track.ts';
 
 /** A person or a process: its mark and name, its thing, and what it believes. */
 export function drawCard(scene: Scene, card: CardBox): void {
@@ -35,7 +33,6 @@ export function drawCard(scene: Scene, card: CardBox): void {
   );
   if (body.width > 0 || parts[0]?.is === 'draft')
     for (const [index, part] of parts.entries()) drawPart(scene, part, rooms[index]!);
-  if (plan.isAcross && parts[0]?.is === 'price') drawLastRead(scene, body);
   if (!plan.isAcross && card.parts[0]?.is === 'heartbeats')
     drawLowPulse(scene, card.parts[0], frameOf(scene, card.id), head);
   const status = valueAt(card.status, scene.now);
@@ -53,17 +50,6 @@ export function drawCard(scene: Scene, card: CardBox): void {
   if (status) drawStatus(scene, status, [x, y - 1, 'middle'], foot.width + (isShort ? -6 : 4), plan.sizes.text);
   const inWire = plan.isAcross && partInWire(stage, card);
   if (inWire) drawPart(scene, inWire, roomInWire(scene, card.id));
-}
-
-/** In a close-up, the age of a card's copy stands under it. */
-function drawLastRead(scene: Scene, body: Box): void {
-  const { requests = [] } = closeUpOf(scene.stage) ?? {};
-  const read = requests.findLast(({ op, to, error }) => op === 'getData' && !error && hasHappened(to, scene.now));
-  if (!read || body.height < 100) return;
-  const when = formatDuration(read.to!.atMs);
-  const spot = [centreOf(body)[0], baseline(body.y + body.height - 14, 13), 'middle'] as const;
-  const lettering = { look: 'ink', size: scene.plan.sizes.text, width: body.width };
-  writeFitting(scene, [`last read at ${when}`, `read at ${when}`, ''], spot, lettering);
 }
 
 /** Inside a wide card, and under a narrow one. */

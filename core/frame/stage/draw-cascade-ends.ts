@@ -7,7 +7,7 @@ import { queueWords } from './call-words.ts';
 import { loadAt, madeBy, outcomeAt, type StageCascade } from './cascade.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawPanel } from './draw-panel.ts';
-import { gridOf } from './draw-parts.ts';
+import { gridOf } from './dot-grids.ts';
 import { wasteTone } from './parts/work.ts';
 import { roomsOf } from './rooms.ts';
 import { baseline, clamp, frameOf, inset, isAlive, middleOf, type Scene, writeFitting } from './scene.ts';

@@ -3,7 +3,7 @@ import type { Box } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
 import { doorwayId, type DoorwayLimit, type StageDoorway, wallParts } from './doorway.ts';
 import { countIn, holderAt, limitNames, limitWords, lineWords, phasesAt } from './doorway-words.ts';
-import { drawCaption } from './parts/work.ts';
+import { drawCaption } from './draw-caption.ts';
 import { polar } from './pen.ts';
 import { baseline, centreOf, frameOf, inset, middleOf, type Scene, writeFitting } from './scene.ts';
 import { valueAt } from './track.ts';

@@ -4,7 +4,7 @@ import { type Box, textWidth } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { shareLeft, tryAt } from './parts/tries.ts';
 import { drawStrand } from './draw-wires.ts';
-import { winding } from './parts/work.ts';
+import { winding } from './dot-grids.ts';
 import { type HerdLook, herdLookOf, herdTally, type HerdWorker, recentWakeUp, type StageHerd } from './herd.ts';
 import { distanceBetween, mix, type Pen, polar } from './pen.ts';
 import { strandsOf } from './routes.ts';

@@ -4,9 +4,9 @@ import { rect } from '../figure/sheet.ts';
 import { divide, stack } from './divide.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { blameNow, codeWidthOf, drawCode, drawHighlight } from './draw-listing.ts';
-import { drawPart } from './draw-parts.ts';
-import { isInline, isStanding, partWeight } from './plan-rows.ts';
-import { attemptColumns } from './routes.ts';
+import { drawPart, partWeight } from './parts/table.ts';
+import { isStanding } from './parts/value.ts';
+import { isInline } from './plan-rows.ts';
 import { roomsOf } from './rooms.ts';
 import { baseline, centreOf, drawStatus, frameOf, inset, type Scene, writeFitting } from './scene.ts';
 import type { CodeLine, PanelBox, StageListing, StagePart, Status } from './stage.ts';
@@ -44,8 +44,7 @@ function drawColumn(scene: Scene, panel: PanelBox, frame: Box): void {
     panel.parts.map(partWeight),
     4,
   );
-  for (const [index, part] of panel.parts.entries())
-    drawPart(scene, part, rooms[index]!, attemptColumns(scene, panel.id));
+  for (const [index, part] of panel.parts.entries()) drawPart(scene, part, rooms[index]!);
 }
 
 function drawRow(scene: Scene, panel: PanelBox, frame: Box): void {
@@ -58,7 +57,7 @@ function drawRow(scene: Scene, panel: PanelBox, frame: Box): void {
   const status = headed ? statusOfCount(headed, scene.now) : valueAt(panel.status, scene.now);
   if (status)
     drawStatus(scene, status, [right, headY, 'end'], statusWidth(scene, panel, placed, nameWidth), sizes.text);
-  for (const { part, room } of placed) drawPart(scene, part, room, attemptColumns(scene, panel.id));
+  for (const { part, room } of placed) drawPart(scene, part, room);
   const listing = panel.listing && withCheckWrapped(scene, panel.listing, right - left);
   const lines = listing ? linesAround(listing, blameNow(listing, scene)?.line ?? 0) : [];
   for (const [row, [index, code]] of lines.entries()) {

@@ -4,12 +4,13 @@ import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { poolWords } from './call-words.ts';
 import { divide } from './divide.ts';
+import { drawCaption } from './draw-caption.ts';
 import { snake } from './draw-herd.ts';
-import { drawCaption, wasteTone } from './parts/work.ts';
+import { wasteTone } from './parts/work.ts';
 import { markOf } from './pen.ts';
 import { roomsOf } from './rooms.ts';
 import { baseline, boxesOfKind, centreOf, frameOf, inset, isAlive, type Scene, writeFitting } from './scene.ts';
-import type { PartOf, StageBox, StagePool, Status, ZooKeeperBox } from './stage.ts';
+import type { StageBox, StagePool, Status, ZooKeeperBox } from './stage.ts';
 import { valueAt } from './track.ts';
 
 /** The least number of places, so that the scale holds through a run. */
@@ -98,12 +99,4 @@ function withoutTravelling({ stage: { clock, flights = [] }, now }: Scene, pool:
   const queue = valueAt(pool.queue, now) ?? '';
   const { length } = flights.filter((flight) => !flight.isReply && flight.to && isAlive(flight, now));
   return { ...pool, queue: [[0, 0, queue.slice(0, Math.max(0, queue.length - length))]] };
-}
-
-export function drawOutcomes({ pen, now }: Scene, { latest }: PartOf<'outcomes'>, room: Box): void {
-  const count = Math.max(1, Math.min(12, Math.floor(room.width / 19)));
-  const signs = (valueAt(latest, now) ?? '').slice(-count);
-  for (const [nth, cell] of divide(room, Array<number>(count).fill(1), 0).slice(0, signs.length).entries())
-    if (signs[nth] === '+') pen.tick('line round holds', centreOf(cell), 5.5);
-    else pen.diamond('fill harm', centreOf(cell), 6);
 }

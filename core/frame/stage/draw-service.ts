@@ -1,7 +1,8 @@
 /** The service behind a doorway: how fast it is, a column of slots, and its refusals, level with the crowd's tally. */
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawTally, tallyHeight } from './draw-visitors.ts';
-import { drawCaption, drawSlots } from './parts/work.ts';
+import { drawCaption } from './draw-caption.ts';
+import { drawSlots } from './parts/work.ts';
 import { roomsOf } from './rooms.ts';
 import { centreOf, drawStatus, frameOf, type Scene } from './scene.ts';
 import type { PanelBox } from './stage.ts';

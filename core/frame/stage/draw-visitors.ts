@@ -8,7 +8,7 @@ import { phasesAt, type TallyEntry, tallyOf } from './doorway-words.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { seatsIn } from './draw-crowd.ts';
 import { shareLeft, tryAt } from './parts/tries.ts';
-import { drawCaption } from './parts/work.ts';
+import { drawCaption } from './draw-caption.ts';
 import { roomsOf } from './rooms.ts';
 import { centreOf, frameOf, inset, type Scene } from './scene.ts';
 import type { CrowdBox } from './stage.ts';

@@ -2,18 +2,16 @@ import { formatCount } from '../../text/count.ts';
 import type { Tone } from '../figure/figure.ts';
 import { type Box, textWidth } from '../figure/shape.ts';
 import { line, type Point, rect } from '../figure/sheet.ts';
+import { gridOf, winding } from './dot-grids.ts';
 import { drawHeading, drawPlate } from './draw-card.ts';
 import { drawLine } from './draw-lock.ts';
 import { drawOwnSessions } from './draw-own-sessions.ts';
-import { gridOf } from './draw-parts.ts';
 import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
 import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
 import { drawTickets } from './draw-tickets.ts';
-import { winding } from './parts/work.ts';
 import { mix, polar } from './pen.ts';
 import { phoneWidth } from './phone.ts';
-import { zookeeperRows } from './plan-rows.ts';
 import { roomsOf } from './rooms.ts';
 import { columnOf, type WireRoute } from './routes.ts';
 import {
@@ -34,6 +32,7 @@ import {
   type Scene,
   writeFitting,
 } from './scene.ts';
+import { zookeeperRows } from './stage-plan.ts';
 import type { StageWatch, StageZnode, ZooKeeperBox } from './stage.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 

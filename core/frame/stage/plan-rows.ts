@@ -2,9 +2,11 @@
 import { sum } from '../../collections/sum.ts';
 import type { Box } from '../figure/shape.ts';
 import { divide } from './divide.ts';
+import { partRoom, partWeight } from './parts/table.ts';
+import { isDisk, isStanding } from './parts/value.ts';
 import { phoneWidth } from './phone.ts';
 import { partsInBox } from './plan-across.ts';
-import { type Sizes, tight } from './stage-plan.ts';
+import { type Sizes, tight, zookeeperRows } from './stage-plan.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
 import { shownLineCount } from './window.ts';
 
@@ -21,12 +23,7 @@ export function rowHeights(stage: Stage, sizes: Sizes, width: number): number[] 
 
 /** @returns by row, how much spare height its things can use in a story. */
 export function growthOf(stage: Stage): number[] {
-  const ofPart = (part: StagePart) =>
-    part.is === 'clock' || 'shelf' in part
-      ? 110
-      : ['votes', 'parcels', 'price', 'bills'].includes(part.is) || 'on' in part
-        ? 40
-        : 0;
+  const ofPart = (part: StagePart) => partRoom(part).growth ?? 0;
   const ofBox = (box: StageBox) => ('parts' in box ? box.parts.map(ofPart) : box.kind === 'zookeeper' ? 50 : 0);
   return rowsOf(stage).map((row) => (stage.isStory ? Math.max(0, ...row.flatMap(ofBox)) : 0));
 }
@@ -57,47 +54,6 @@ function sideBySide(boxes: readonly StageBox[], row: Box, gap: number): [string,
   return divide(row, boxes.map(weightOf), gap).map((frame, i) => [boxes[i]!.id, frame]);
 }
 
-const partWeights: Record<StagePart['is'], number> = {
-  value: 3,
-  clock: 4,
-  rivals: 8,
-  votes: 4,
-  countdown: 4,
-  entries: 5,
-  slots: 5,
-  threads: 5,
-  tries: 4,
-  retries: 4,
-  stopwatch: 4,
-  cache: 4,
-  breaker: 4,
-  meters: 5,
-  queue: 3.6,
-  gauge: 4,
-  patience: 4,
-  lookups: 4,
-  parcels: 4,
-  price: 4,
-  stock: 5,
-  report: 5,
-  draft: 4,
-  heartbeats: 4,
-  page: 3,
-  rounds: 5,
-  count: 1.5,
-  bills: 5,
-  schedule: 4,
-  outcomes: 2,
-  instance: 3,
-};
-
-export function partWeight(part: StagePart): number {
-  return part.is === 'slots' && part.queue ? partWeights.slots + partWeights.queue : partWeights[part.is];
-}
-
-/** It needs room for a value and the comparison that decided it. */
-const isDisk = (part: StagePart): boolean => part.is === 'value' && part.on === 'disk';
-
 function weightOf(box: StageBox): number {
   if (box.kind === 'zookeeper') return box.sessions.length > 0 || box.pool ? 8 : 5;
   if (box.kind === 'panel') return Math.max(box.listing ? 11 : 4, sum(box.parts.map(partWeight)));
@@ -119,23 +75,13 @@ function rowHeight(stage: Stage, row: readonly StageBox[], sizes: Sizes, width: 
   return Math.max(0, ...heights);
 }
 
-/** The heights of the rows in ZooKeeper's box, under its heading. */
-export function zookeeperRows(sizes: Sizes): { servers: number; znodes: number; sessions: number } {
-  return sizes === tight ? { servers: 38, znodes: 30, sessions: 24 } : { servers: 50, znodes: 72, sessions: 36 };
-}
-
-/** A thing that is drawn in rows, too. */
-export function isStanding(part: StagePart): boolean {
-  return part.is === 'value' && (part.on === 'disk' || part.on === 'parcel');
-}
-
 /** Whether a panel has its name and its parts in one row. */
 export function isInline({ tier, parts }: PanelBox, count: number, width: number): boolean {
   return tier === 'below' && width / count >= 300 && !parts.some((part) => 'shelf' in part || isStanding(part));
 }
 
 function panelHeight({ parts, listing }: PanelBox, sizes: Sizes, hasOneRow: boolean): number {
-  const isTall = parts.some(({ is }) => is === 'slots' || is === 'entries') || (!listing && parts.some(isDisk));
+  const isTall = parts.some((part) => partRoom(part).isTall) || (!listing && parts.some(isDisk));
   const body = sizes === tight ? (isTall ? 44 : 34) : isTall ? 84 : 52;
   const lines = shownLineCount(listing) * sizes.line;
   const label = parts.some(({ is }) => is === 'slots') ? 12 : 0;

@@ -2,7 +2,7 @@
 import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { phoneWidth } from './phone.ts';
-import { partsInBox } from './plan-across.ts';
+import { partsInBox, windowHeight } from './plan-across.ts';
 import { frameOf, inset, middleOf, type Scene } from './scene.ts';
 import type { StagePlan } from './stage-plan.ts';
 import type { StageBox } from './stage.ts';
@@ -68,4 +68,15 @@ export function switchIn({ lane }: StagePlan, room: Box): [Point, Point] {
     [x - reach, y],
     [x + reach, y],
   ];
+}
+
+const captionHeight = 24;
+
+/** In a story without code, it leaves the room under the boxes to their captions. */
+export function windowRoom({ stage, plan }: Scene, card: Box): Box {
+  const gap = plan.isTight ? 5 : 14;
+  const y = card.y + card.height + gap;
+  const height = windowHeight(stage, plan.width) - gap;
+  const shift = stage.isStory && !plan.showsCode ? Math.min(captionHeight, plan.height - y - height) : 0;
+  return { x: 0, y: y + shift, width: plan.width, height };
 }

@@ -16,7 +16,7 @@ import { harmsOf } from './harmed.ts';
 
 const confirmed: Status = { text: 'OK', tone: 'holds' };
 const refused: Status = { text: 'no', tone: 'done' };
-const silent: Status = { text: '?', tone: 'doubtful' };
+const silent = { text: '?', tone: 'doubtful', isSilent: true } as const;
 
 /** By the type of a replica's answer to a write. */
 export const votesByAnswer: Readonly<Record<string, Status>> = {

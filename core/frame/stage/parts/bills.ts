@@ -1,4 +1,5 @@
 import type { Bill } from '../../../facts/bills.ts';
+import { counted } from '../../../text/count.ts';
 import { type Box, px } from '../../figure/shape.ts';
 import type { Point } from '../../figure/sheet.ts';
 import { divide, stack } from '../divide.ts';
@@ -6,12 +7,20 @@ import { markOf, mix } from '../pen.ts';
 import { baseline, centreOf, frameOf, inset, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
 import { hasHappened } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 /** Beside the bills in a wide letterbox, for the customer and their count. */
 const portraitRoom = 54;
 
+export const billsPart: PartKind<PartOf<'bills'>> = {
+  draw: drawBills,
+  describe: (part, now) =>
+    `${counted(part.bills.filter((bill) => !bill.isDropped && hasHappened(bill, now)).length, 'bills')} for ${part.customers} customers`,
+  room: () => ({ weight: 5, growth: 40 }),
+};
+
 /** A letterbox for each customer. Each bill flies in from its sender, and bears the sender's mark and its key. */
-export function drawBills(scene: Scene, { customers, bills, closed }: PartOf<'bills'>, room: Box): void {
+function drawBills(scene: Scene, { customers, bills, closed }: PartOf<'bills'>, room: Box): void {
   const cells = (room.height > room.width ? stack : divide)(room, Array<number>(customers).fill(1), 5);
   for (const [index, cell] of cells.entries()) {
     const own = bills.filter((bill) => bill.customer === index + 1 && hasHappened(bill, scene.now));

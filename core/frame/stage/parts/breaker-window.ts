@@ -1,10 +1,11 @@
 /** A breaker's memory: a tick for each call, and a frame around those that it counts. */
 
+import { counted } from '../../../text/count.ts';
+import { formatDuration } from '../../../text/duration.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
-import { countedCalls, windowWords } from '../call-words.ts';
 import { clamp, type Scene } from '../scene.ts';
 import type { StageWindow } from '../stage.ts';
-import { indexAt } from '../track.ts';
+import { indexAt, type Instant, valueAt } from '../track.ts';
 
 /** The tape holds a whole run of up to this length. In a longer one it scrolls. */
 const longestWholeMs = 100_000;
@@ -96,4 +97,24 @@ function drawRefusals({ pen }: Scene, tape: Tape, times: readonly number[], hasF
     pen.rect(`ground ${tone}`, { x, y, width, height }, 3);
     pen.text(`strong ${tone}`, [x + width / 2, y + height / 2], label ?? '');
   }
+}
+
+/** The calls that a breaker counts now, or counted when it opened. */
+export function countedCalls(
+  { calls, counting, keeps }: StageWindow,
+  now: Instant,
+): Record<'fromMs' | 'toMs' | 'total' | 'failures', number> {
+  const { fromMs: startMs = 0, toMs = now.atMs } = valueAt(counting, now) ?? {};
+  const fromMs = typeof keeps === 'number' ? Math.max(startMs, toMs - keeps) : startMs;
+  const ended = calls
+    .slice(0, indexAt(calls, now) + 1)
+    .filter(([atMs, , outcome]) => atMs > fromMs && atMs <= toMs && outcome !== 'refused');
+  return { fromMs, toMs, total: ended.length, failures: ended.filter(([, , outcome]) => outcome === 'failed').length };
+}
+
+export function windowWords(window: StageWindow, now: Instant): string {
+  const { total, failures } = countedCalls(window, now);
+  if (window.keeps === 'consecutive') return `${failures} failed in a row`;
+  if (window.keeps === 'cumulative') return `${counted(failures, 'failures')} in ${counted(total, 'calls')}`;
+  return `${formatDuration(window.keeps)} window: ${Math.floor((100 * failures) / Math.max(1, total))}% failed`;
 }

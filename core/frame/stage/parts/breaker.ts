@@ -1,27 +1,40 @@
 /** A breaker is a switch in the wire, which is why “open” means that nothing passes. */
 
+import { counted } from '../../../text/count.ts';
 import type { Box } from '../../figure/shape.ts';
 import type { Point } from '../../figure/sheet.ts';
-import { breakerWords, countedCalls } from '../call-words.ts';
-import { shareLeft } from './tries.ts';
-import { drawWindow } from './breaker-window.ts';
-import { isTall } from './work.ts';
-import { ease, faded, mix, polar } from '../pen.ts';
-import { partInWire, windowHeight } from '../plan-across.ts';
-import { switchIn } from '../rooms.ts';
+import { isTall } from '../draw-caption.ts';
+import { ease, faded, mix, polar, seconds } from '../pen.ts';
+import { partInWire } from '../plan-across.ts';
+import { switchIn, windowRoom } from '../rooms.ts';
 import { baseline, boxesOfKind, drawMeter, frameOf, middleOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, StageWindow, SwitchState } from '../stage.ts';
-import { indexAt, recentChanges, valueAt } from '../track.ts';
+import { indexAt, type Instant, recentChanges, valueAt } from '../track.ts';
+import { countedCalls, drawWindow, windowWords } from './breaker-window.ts';
+import type { PartKind } from './kind.ts';
+import { shareLeft } from './tries.ts';
 
 type Breaker = PartOf<'breaker'>;
 
 const tones = { closed: 'holds', open: 'waits', 'half-open': 'doubtful' };
 /** How far the lever is raised, in turns. */
 const lifts = { closed: 0, open: 0.1, 'half-open': 0.035 };
-const captionHeight = 24;
 const [mostDiamonds, mostBounces, bounceMs] = [5, 6, 600];
 
-export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
+export const breakerPart: PartKind<PartOf<'breaker'>> = {
+  draw: drawBreaker,
+  describe: (part, now) =>
+    [
+      `the switch is ${valueAt(part.state, now)?.position}`,
+      breakerWords(part, now)[0],
+      part.window && windowWords(part.window, now),
+    ]
+      .filter(Boolean)
+      .join(', '),
+  room: () => ({ weight: 4 }),
+};
+
+function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   const { pen, now, plan } = scene;
   const state = valueAt(part.state, now) ?? { position: 'closed' };
   const card = boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))!;
@@ -56,15 +69,6 @@ export function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
     else drawProgress(scene, part, state, centre, isSmall ? 4 : 7, room.width - 10);
   }
   if (!scene.stage.clock) drawBounces(scene, part, from, room.x - (isSmall ? 8 : 24));
-}
-
-/** In a story without code, it leaves the room under the boxes to their captions. */
-export function windowRoom({ stage, plan }: Scene, card: Box): Box {
-  const gap = plan.isTight ? 5 : 14;
-  const y = card.y + card.height + gap;
-  const height = windowHeight(stage, plan.width) - gap;
-  const shift = stage.isStory && !plan.showsCode ? Math.min(captionHeight, plan.height - y - height) : 0;
-  return { x: 0, y: y + shift, width: plan.width, height };
 }
 
 function drawInCard(scene: Scene, part: Breaker, state: SwitchState, { x, y, width, height }: Box): void {
@@ -137,4 +141,17 @@ function drawBounces({ pen, now, plan }: Scene, { refused }: Breaker, [gapX, y]:
     if (back < 0) pen.dot('fill calls', mix([turnX, y], [fromX, y], -3 * back), radius);
     else pen.diamond(`solid ${faded(3 - 3 * back)}`, at, radius);
   }
+}
+
+/** What a breaker is counting or waiting for. */
+function breakerWords({ state, failures, limit, window }: PartOf<'breaker'>, now: Instant): string[] {
+  const { position, dueMs } = valueAt(state, now) ?? {};
+  if (position === 'half-open') return ['trial only'];
+  if (position === 'open' && dueMs === undefined) return ['refuses calls', 'refuses'];
+  if (position === 'open') return [`for ${seconds(dueMs! - now.atMs)}`];
+  if (window?.opensAt) return [`opens at ${window.opensAt}%`, `limit ${window.opensAt}%`];
+  const count = valueAt(failures, now);
+  if (count === undefined) return [];
+  if (limit === undefined) return [counted(count, 'recent failures'), `${count} failed`];
+  return [`${count} of ${limit} failures`, `${count} of ${limit}`];
 }

@@ -3,13 +3,14 @@
 import { counted } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Box } from '../../figure/shape.ts';
-import { type CacheRoute, latencyWindow, openQueries, rateOf, type StageCache } from './cache-data.ts';
 import { stack } from '../divide.ts';
-import { winding } from './work.ts';
+import { winding } from '../dot-grids.ts';
 import { routeOf } from '../routes.ts';
 import { baseline, boxesOfKind, type Scene, writeFitting } from '../scene.ts';
 import type { PanelBox, PartOf } from '../stage.ts';
 import { valueAt } from '../track.ts';
+import { type CacheRoute, describeCache, latencyWindow, openQueries, rateOf, type StageCache } from './cache-data.ts';
+import type { PartKind } from './kind.ts';
 
 const litMs = 700;
 const labelHeight = 18;
@@ -20,7 +21,13 @@ const limitMargin = { roomy: 72, tight: 42 };
 /** The rate at which a stream is drawn at its widest, in calls a second. */
 const fullRate = 25;
 
-export function drawCache(scene: Scene, cache: PartOf<'cache'>, room: Box): void {
+export const cachePart: PartKind<PartOf<'cache'>> = {
+  draw: drawCache,
+  describe: describeCache,
+  room: () => ({ weight: 4 }),
+};
+
+function drawCache(scene: Scene, cache: PartOf<'cache'>, room: Box): void {
   const { stage, plan, now } = scene;
   const card = boxesOfKind(stage, 'card').find(({ parts }) => parts.includes(cache))!;
   const services = boxesOfKind(stage, 'panel').filter(({ tier }) => tier === 'above');

@@ -4,12 +4,19 @@ import { polar, seconds } from '../pen.ts';
 import { baseline, centreOf, frameOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
 import { type Instant, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 /** One turn of the hand, so that it points at 5 after five seconds. */
 const turnMs = 12_000;
 
+export const clockPart: PartKind<PartOf<'clock'>> = {
+  draw: drawClock,
+  describe: (part, now) => clockReadings(part, now).join(', '),
+  room: () => ({ weight: 4, growth: 110 }),
+};
+
 /** @returns the lines beside the face: how wrong it is, and then the counters or else the time. */
-export function clockReadings({ offsetMs, counters }: PartOf<'clock'>, now: Instant): string[] {
+function clockReadings({ offsetMs, counters }: PartOf<'clock'>, now: Instant): string[] {
   const counts = counters.map(({ label, value }) => `${label} ${valueAt(value, now) ?? ''}`);
   if (offsetMs === undefined) return counts;
   const error =
@@ -18,7 +25,7 @@ export function clockReadings({ offsetMs, counters }: PartOf<'clock'>, now: Inst
   return [error, ...(counts.length > 0 ? counts : [`${ms < 0 ? '−' : ''}${seconds(Math.abs(ms))}`])];
 }
 
-export function drawClock(scene: Scene, part: PartOf<'clock'>, room: Box): void {
+function drawClock(scene: Scene, part: PartOf<'clock'>, room: Box): void {
   const { offsetMs, counters, phoned } = part;
   const radius =
     offsetMs === undefined ? 0 : Math.min(room.height / 2 - 2, room.width / (room.width < 140 ? 5.6 : 4.6));

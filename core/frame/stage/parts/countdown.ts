@@ -5,6 +5,18 @@ import { markOf, seconds } from '../pen.ts';
 import { baseline, centreOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
 import { indexAt, type Instant, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
+
+export const countdownPart: PartKind<PartOf<'countdown'>> = {
+  draw: drawCountdown,
+  describe(part, now, nameOf) {
+    const leftMs = timeLeftMs(part, now);
+    const holder = valueAt(part.holder ?? [], now);
+    const term = leftMs !== undefined && `${seconds(leftMs)} left ${part.label}`;
+    return [holder && `held by ${nameOf(holder)}`, term].filter(Boolean).join(', ');
+  },
+  room: () => ({ weight: 4 }),
+};
 
 /** @returns undefined while no term runs. */
 export function timeLeftMs(
@@ -16,7 +28,7 @@ export function timeLeftMs(
 }
 
 /** A large dial has its reading inside. A small one has the holder's mark, and its reading at its side. */
-export function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box): void {
+function drawCountdown(scene: Scene, part: PartOf<'countdown'>, room: Box): void {
   const { pen, now, stage } = scene;
   const [leftMs, holder] = [timeLeftMs(part, now), valueAt(part.holder ?? [], now)];
   const reading = leftMs === undefined ? '' : seconds(leftMs);

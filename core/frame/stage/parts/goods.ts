@@ -1,10 +1,30 @@
 /** What a shop has: a price tag, and its stock. */
+import { formatDuration } from '../../../text/duration.ts';
 import type { Box } from '../../figure/shape.ts';
-import { centreOf, clamp, inset, type Scene } from '../scene.ts';
+import { closeUpOf } from '../close-up.ts';
+import { baseline, centreOf, clamp, inset, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
-import { valueAt } from '../track.ts';
+import { hasHappened, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
-export function drawPrice({ pen, now }: Scene, part: PartOf<'price'>, room: Box): void {
+export const pricePart: PartKind<PartOf<'price'>> = {
+  draw: drawPrice,
+  describe: () => undefined,
+  room: () => ({ weight: 4, growth: 40 }),
+};
+
+export const stockPart: PartKind<PartOf<'stock'>> = {
+  draw: drawStock,
+  describe: (part, now) => valueAt(part.value, now)?.text,
+  room: () => ({ weight: 5 }),
+};
+
+function drawPrice(scene: Scene, part: PartOf<'price'>, room: Box): void {
+  drawPriceTag(scene, part, room);
+  if (scene.plan.isAcross) drawLastRead(scene, room);
+}
+
+function drawPriceTag({ pen, now }: Scene, part: PartOf<'price'>, room: Box): void {
   const { belief, tone = 'done' } = valueAt(part.value, now) ?? {};
   if (belief === undefined) return;
   const [x, y] = centreOf(room);
@@ -22,8 +42,19 @@ export function drawPrice({ pen, now }: Scene, part: PartOf<'price'>, room: Box)
   pen.text(`strong ${tone}`, [(left + right) / 2, y], belief, Math.round(clamp(half * 1.2, 13, 36)));
 }
 
+/** In a close-up, the age of a card's copy stands under it. */
+function drawLastRead(scene: Scene, body: Box): void {
+  const { requests = [] } = closeUpOf(scene.stage) ?? {};
+  const read = requests.findLast(({ op, to, error }) => op === 'getData' && !error && hasHappened(to, scene.now));
+  if (!read || body.height < 100) return;
+  const when = formatDuration(read.to!.atMs);
+  const spot = [centreOf(body)[0], baseline(body.y + body.height - 14, 13), 'middle'] as const;
+  const lettering = { look: 'ink', size: scene.plan.sizes.text, width: body.width };
+  writeFitting(scene, [`last read at ${when}`, `read at ${when}`, ''], spot, lettering);
+}
+
 /** The stored count, and a crate for each item. One that is sold but still counted is an empty outline. */
-export function drawStock({ pen, now }: Scene, { first, value }: PartOf<'stock'>, room: Box): void {
+function drawStock({ pen, now }: Scene, { first, value }: PartOf<'stock'>, room: Box): void {
   const { counted, real, tone, text } = valueAt(value, now)!;
   const [[x, y], isTall] = [centreOf(room), room.height > 70];
   const size = isTall && room.width > 100 ? 26 : 15;

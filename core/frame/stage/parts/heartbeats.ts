@@ -1,4 +1,5 @@
 /** A bar for a holder's work, and a cardiogram of its heartbeats. A hang stops the first, and a freeze the second. */
+import { counted } from '../../../text/count.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
 import type { Point } from '../../figure/sheet.ts';
 import {
@@ -15,6 +16,7 @@ import {
 } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
 import { hasHappened, indexAt, instantAt, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 type PulsePart = PartOf<'heartbeats'>;
 
@@ -23,7 +25,13 @@ const shownMs = 10_000;
 /** Beats that come closer together than this can't be drawn apart. */
 const closestMs = 900;
 
-export function drawPulse(scene: Scene, part: PulsePart, body: Box): void {
+export const heartbeatsPart: PartKind<PartOf<'heartbeats'>> = {
+  draw: drawPulse,
+  describe: (part, now) => `has sent ${counted(valueAt(part.beats, now) ?? 0, 'heartbeats')}`,
+  room: () => ({ weight: 4 }),
+};
+
+function drawPulse(scene: Scene, part: PulsePart, body: Box): void {
   const room = inset(body, 4, Math.max(body.height > 90 ? 7 : 3, (body.height - 120) / 2));
   const isTall = room.height >= 66;
   const gap = room.height > 90 ? 14 : 0;

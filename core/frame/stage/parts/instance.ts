@@ -2,10 +2,12 @@
 
 import { type Box, textWidth } from '../../figure/shape.ts';
 import type { Point } from '../../figure/sheet.ts';
-import { wasteTone } from './work.ts';
+import { queueWords } from '../call-words.ts';
 import { baseline, inset, isAlive, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, StageQueue } from '../stage.ts';
 import { hasHappened, type Instant, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
+import { wasteTone } from './work.ts';
 
 type Instance = PartOf<'instance'>;
 
@@ -13,7 +15,14 @@ const queueRows = 3;
 const queueColumns = 9;
 const headHeight = 18;
 
-export function drawInstance(scene: Scene, part: Instance, room: Box): void {
+export const instancePart: PartKind<PartOf<'instance'>> = {
+  draw: drawInstance,
+  describe: (part, now) =>
+    `${part.name}: ${valueAt(part.isStalled, now) ? 'stalled, ' : ''}${queueWords(part.queue, now)[0]}`,
+  room: () => ({ weight: 3 }),
+};
+
+function drawInstance(scene: Scene, part: Instance, room: Box): void {
   const { pen, now, plan } = scene;
   const inner = inset(room, plan.isTight ? 4 : 10, room.height < 90 ? 2 : 8);
   const body = { ...inner, y: inner.y + headHeight, height: inner.height - headHeight };

@@ -5,13 +5,20 @@ import type { Point } from '../../figure/sheet.ts';
 import { stack } from '../divide.ts';
 import { centreOf, middleOf, type Scene } from '../scene.ts';
 import type { PartOf, Status } from '../stage.ts';
-import { indexAt } from '../track.ts';
+import { indexAt, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 /** All clients read the same list, so the run's one lookup stands for several. */
 const people = 3;
 const lineHeight = 17;
 
-export function drawLookups(scene: Scene, { result }: PartOf<'lookups'>, room: Box): void {
+export const lookupsPart: PartKind<PartOf<'lookups'>> = {
+  draw: drawLookups,
+  describe: (part, now) => valueAt(part.result, now)?.text,
+  room: () => ({ weight: 4 }),
+};
+
+function drawLookups(scene: Scene, { result }: PartOf<'lookups'>, room: Box): void {
   const { pen, plan, now } = scene;
   const [sinceMs = 0, , status] = result[indexAt(result, now)] ?? [];
   const size = plan.isTight ? 13 : 16;

@@ -3,7 +3,8 @@ import { type Box, textWidth, wrapLines } from '../../figure/shape.ts';
 import { markOf } from '../pen.ts';
 import { baseline, centreOf, drawTag, inset, middleOf, type Scene, writeFitting, writeStretched } from '../scene.ts';
 import type { PartOf, StagePage } from '../stage.ts';
-import { indexAt, valueAt } from '../track.ts';
+import { indexAt, type Instant, valueAt } from '../track.ts';
+import type { NameLookup, PartKind } from './kind.ts';
 
 type PagePart = PartOf<'page'>;
 
@@ -17,7 +18,13 @@ const lowestNoted = 90;
 const largest = { width: 150, height: 340 };
 const pageShare = 0.55;
 
-export function drawStoredPage(scene: Scene, part: PagePart, body: Box): void {
+export const pagePart: PartKind<PartOf<'page'>> = {
+  draw: drawStoredPage,
+  describe: describePage,
+  room: () => ({ weight: 3 }),
+};
+
+function drawStoredPage(scene: Scene, part: PagePart, body: Box): void {
   const room = inset(body, 0, Math.max(0, body.height - largest.height) / 2);
   const index = indexAt(part.value, scene.now);
   const [, , page] = part.value[index]!;
@@ -133,4 +140,10 @@ function drawFence(scene: Scene, { fence, refusal }: PagePart, room: Box): void 
   if (!refused) return;
   const why = refused.token === undefined || room.width < 92 ? '' : `${refused.token} < ${highest}: `;
   drawTag(scene, `${why}refused`, 'holds', [x, isLow ? middle : room.y + room.height - 10, 'middle']);
+}
+
+function describePage({ name, value, fence, refusal }: PagePart, now: Instant, nameOf: NameLookup): string {
+  const [page, refused] = [valueAt(value, now), valueAt(refusal, now)];
+  const checks = [fence && `highest token ${valueAt(fence, now)}`, refused && `${nameOf(refused.by)} was refused`];
+  return [name, page?.text, page?.note, ...checks].filter(Boolean).join(', ');
 }

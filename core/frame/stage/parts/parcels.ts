@@ -1,23 +1,30 @@
 /** A reader's parcels. One that it had to repack stays beside the next. */
 import { type Box, textWidth } from '../../figure/shape.ts';
 import { divide } from '../divide.ts';
-import { drawThing, thingBox } from './thing.ts';
 import { drawTag, frameOf, middleOf, type Scene, tagWidth } from '../scene.ts';
 import type { PartOf, StageParcel } from '../stage.ts';
 import { type Instant, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
+import { drawThing, thingBox } from './thing.ts';
 
 const mostShown = 2;
+
+export const parcelsPart: PartKind<PartOf<'parcels'>> = {
+  draw: drawParcels,
+  describe: parcelsWords,
+  room: () => ({ weight: 4, growth: 40 }),
+};
 
 function packedBy({ parcels }: PartOf<'parcels'>, now: Instant): StageParcel[] {
   return parcels.flatMap((parcel) => valueAt(parcel, now) ?? []).slice(-mostShown);
 }
 
-export function parcelsWords(part: PartOf<'parcels'>, now: Instant): string {
+function parcelsWords(part: PartOf<'parcels'>, now: Instant): string {
   const words = packedBy(part, now).map(({ text, tag }) => `a parcel for ${text} (${tag})`);
   return words.join(', ') || 'no parcel';
 }
 
-export function drawParcels(scene: Scene, part: PartOf<'parcels'>, body: Box): void {
+function drawParcels(scene: Scene, part: PartOf<'parcels'>, body: Box): void {
   const room = withHeading(scene, part.owner, body);
   const parcels = packedBy(part, scene.now);
   if (parcels.length === 0) return scene.pen.rect('dashed', thingBox('parcel', room), 3);

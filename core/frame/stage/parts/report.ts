@@ -15,8 +15,9 @@ import {
   stoppedMsOf,
   writeFitting,
 } from '../scene.ts';
-import type { StagePart } from '../stage.ts';
+import type { PartOf } from '../stage.ts';
 import { valueAt } from '../track.ts';
+import type { NameLookup, PartKind } from './kind.ts';
 
 interface Row {
   /** Absent in a row that continues the one above. */
@@ -32,7 +33,27 @@ interface Row {
 /** A lower sheet has its rows side by side. */
 const lowestSheet = 60;
 
-export function drawReport(scene: Scene, part: StagePart & { is: 'report' }, room: Box): void {
+export const draftPart: PartKind<PartOf<'draft'>> = {
+  draw: drawDraft,
+  describe(part, now, nameOf) {
+    const draft = valueAt(part.sheet, now);
+    return draft ? `has ${draft.isOld ? 'an old' : 'a'} copy with ${describeLines(draft.writers, nameOf)}` : undefined;
+  },
+  room: () => ({ weight: 4 }),
+};
+
+export const reportPart: PartKind<PartOf<'report'>> = {
+  draw: drawReport,
+  describe(part, now, nameOf) {
+    const { writers = [], erased = [], refused, version } = valueAt(part.sheet, now) ?? {};
+    const losses = erased.map((who) => `, and ${nameOf(who)}’s line was erased`).join('');
+    const refusal = refused ? `, and ${nameOf(refused.by)}’s save of version ${refused.version} was refused` : '';
+    return `${version === undefined ? '' : `version ${version}, `}${describeLines(writers, nameOf)}${losses}${refusal}`;
+  },
+  room: () => ({ weight: 5 }),
+};
+
+function drawReport(scene: Scene, part: PartOf<'report'>, room: Box): void {
   const { writers = [], erased = [], refused, version } = valueAt(part.sheet, scene.now) ?? {};
   const rows = writers.map((by): Row => ({ by }));
   const newest = rows.splice(-1);
@@ -47,7 +68,7 @@ export function drawReport(scene: Scene, part: StagePart & { is: 'report' }, roo
   drawSheet(scene, rows, room, version === undefined ? size : `now v${version}`, version === undefined ? '' : 'ink');
 }
 
-export function drawDraft(scene: Scene, part: StagePart & { is: 'draft' }, room: Box): void {
+function drawDraft(scene: Scene, part: PartOf<'draft'>, room: Box): void {
   const draft = valueAt(part.sheet, scene.now);
   const version = draft?.version === undefined ? undefined : `v${draft.version}`;
   if (room.width === 0) {
@@ -116,4 +137,9 @@ function drawRow(scene: Scene, { by, tone = 'ink', texts, isStruck, share = 1 }:
     const waves = 't5 0'.repeat(Math.floor((width * share) / 5) - 2);
     pen.path(`line round thinly ${tone}`, `M${Math.round(left + 1)} ${Math.round(y)}q2.5 -5 5 0${waves}`);
   }
+}
+
+function describeLines(writers: readonly string[], nameOf: NameLookup): string {
+  const last = writers.at(-1);
+  return last === undefined ? 'no lines' : `${counted(writers.length, 'lines')}, the last by ${nameOf(last)}`;
 }

@@ -5,16 +5,23 @@ import { seconds } from '../pen.ts';
 import { baseline, centreOf, clamp, drawTag, frameOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, RivalWrite } from '../stage.ts';
 import { type Instant, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 const ordinals = ['1st', '2nd', '3rd'];
 
-export function rivalsWords({ slots, ruling }: PartOf<'rivals'>, now: Instant): string {
+export const rivalsPart: PartKind<PartOf<'rivals'>> = {
+  draw: drawRivals,
+  describe: rivalsWords,
+  room: () => ({ weight: 8 }),
+};
+
+function rivalsWords({ slots, ruling }: PartOf<'rivals'>, now: Instant): string {
   const writes = slots.flatMap(({ write }) => valueAt(write, now) ?? []);
   const words = writes.map(({ text, orderedBy, stamp, fate }) => `${text}, ${orderedBy} ${stamp}, ${fate}`);
   return [...words, valueAt(ruling, now)?.text].filter(Boolean).join('; ') || 'empty';
 }
 
-export function drawRivals(scene: Scene, { slots, ruling }: PartOf<'rivals'>, room: Box): void {
+function drawRivals(scene: Scene, { slots, ruling }: PartOf<'rivals'>, room: Box): void {
   const { pen, plan, now } = scene;
   const cells = divide(room, Array<number>(slots.length).fill(1), 8);
   for (const [index, { by, write }] of slots.entries()) {

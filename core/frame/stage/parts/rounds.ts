@@ -6,13 +6,21 @@ import { distanceBetween, mix } from '../pen.ts';
 import { arrowhead, baseline, centreOf, drawTag, middleOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, StageRound } from '../stage.ts';
 import { hasHappened, type Instant } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 /** The ballots keep their size up to this many rounds. */
 const usualRounds = 16;
 /** A lower room has only the ballots. */
 const lowestRound = 140;
 
-export function drawRounds(scene: Scene, { replicas, rounds }: PartOf<'rounds'>, room: Box): void {
+export const roundsPart: PartKind<PartOf<'rounds'>> = {
+  draw: drawRounds,
+  describe: (part, now) =>
+    `${counted(part.rounds.filter(({ decided }) => hasHappened(decided, now)).length, 'rounds')} of consensus`,
+  room: () => ({ weight: 5 }),
+};
+
+function drawRounds(scene: Scene, { replicas, rounds }: PartOf<'rounds'>, room: Box): void {
   const begun = rounds.filter(({ proposed }) => hasHappened(proposed, scene.now));
   const height = room.height < lowestRound ? room.height : room.height * 0.3;
   const above = { ...room, height: room.height - height - 4 };

@@ -5,9 +5,16 @@ import { polar, seconds } from '../pen.ts';
 import { baseline, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
 import { hasHappened, type Instant, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
+
+export const schedulePart: PartKind<PartOf<'schedule'>> = {
+  draw: drawSchedule,
+  describe: (part, now) => timerWords(part, now)[0],
+  room: () => ({ weight: 4 }),
+};
 
 /** @returns what a replica's timer has done, and the same in fewer words. */
-export function timerWords({ fired, lateMs }: PartOf<'schedule'>, now: Instant): string[] {
+function timerWords({ fired, lateMs }: PartOf<'schedule'>, now: Instant): string[] {
   if (!fired) return ['no timer'];
   if (!hasHappened(fired, now)) return ['timer is set'];
   if (lateMs === 0) return ['timer fired'];
@@ -15,7 +22,7 @@ export function timerWords({ fired, lateMs }: PartOf<'schedule'>, now: Instant):
 }
 
 /** A replica's own alarm clock, beside a segment for each item of its job. */
-export function drawSchedule(scene: Scene, part: PartOf<'schedule'>, room: Box): void {
+function drawSchedule(scene: Scene, part: PartOf<'schedule'>, room: Box): void {
   const { pen, now } = scene;
   const hasFired = hasHappened(part.fired, now);
   const radius = Math.min(16, room.height * 0.34);

@@ -1,7 +1,6 @@
 /** A call and its timers at an instant. All times count from the start of the call. */
 
 import type { Tone } from '../../figure/figure.ts';
-import { elapsedMs } from '../call-words.ts';
 import { seconds } from '../pen.ts';
 import type { PartOf, TimedCall } from '../stage.ts';
 import { type Instant, valueAt } from '../track.ts';
@@ -76,4 +75,9 @@ function hangUpRow(dueMs: number, tookMs: number): TimerRow {
   const names = ['kazoo’s silence timer', 'Silence'];
   if (dueMs <= 0) return { ...timer(names, 0, 0), notes: ['fired before the call began', 'fired earlier'] };
   return timer(names, dueMs, tookMs, Math.round(tookMs) >= Math.round(dueMs));
+}
+
+export function elapsedMs({ call }: PartOf<'stopwatch'>, now: Instant): number {
+  const { fromMs = now.atMs, toMs = now.atMs } = valueAt(call, now) ?? {};
+  return toMs - fromMs;
 }

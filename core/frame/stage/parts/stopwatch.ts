@@ -1,14 +1,24 @@
+import { formatDuration } from '../../../text/duration.ts';
 import type { Box } from '../../figure/shape.ts';
-import { elapsedMs, stopwatchWords } from '../call-words.ts';
-import { windowRoom } from './breaker.ts';
-import { drawTimers } from './stopwatch-timers.ts';
-import { drawCaption, isTall } from './work.ts';
+import { drawCaption, isTall } from '../draw-caption.ts';
 import { polar, seconds } from '../pen.ts';
 import { hasTimers } from '../plan-across.ts';
+import { windowRoom } from '../rooms.ts';
 import { boxesOfKind, centreOf, frameOf, type Scene } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
+import type { Instant } from '../track.ts';
+import type { PartKind } from './kind.ts';
+import { elapsedMs } from './stopwatch-rows.ts';
+import { drawTimers } from './stopwatch-timers.ts';
 
-export function drawStopwatch(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
+export const stopwatchPart: PartKind<PartOf<'stopwatch'>> = {
+  draw: drawStopwatch,
+  describe: (part, now) =>
+    `the call has taken ${formatDuration(elapsedMs(part, now))}, ${stopwatchWords(part, now)[0]}`,
+  room: () => ({ weight: 4 }),
+};
+
+function drawStopwatch(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
   const { stage, plan } = scene;
   drawFace(scene, part, room);
   if (!plan.isAcross || !hasTimers(stage)) return;
@@ -37,4 +47,11 @@ function drawFace(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
     pen.line('line thinly', polar(centre, radius * 0.88, tick / 10), polar(centre, radius, tick / 10));
   pen.line('line round ink', centre, polar(centre, radius * 0.94, ms / turnMs));
   pen.dot('solid ink', centre, radius / 14);
+}
+
+function stopwatchWords(part: PartOf<'stopwatch'>, now: Instant): string[] {
+  const isLate = Math.round(elapsedMs(part, now)) > part.deadlineMs;
+  return isLate
+    ? ['deadline missed', 'overdue']
+    : [`deadline: ${seconds(part.deadlineMs)}`, `of ${seconds(part.deadlineMs)}`];
 }

@@ -4,12 +4,13 @@ import { formatDuration } from '../../../text/duration.ts';
 import type { Tone } from '../../figure/figure.ts';
 import type { Box } from '../../figure/shape.ts';
 import type { Point } from '../../figure/sheet.ts';
-import { retriesWords, tryWords } from '../call-words.ts';
-import { drawCaption, isTall, winding } from './work.ts';
+import { winding } from '../dot-grids.ts';
+import { drawCaption, isTall } from '../draw-caption.ts';
 import { seconds } from '../pen.ts';
 import { baseline, clamp, inset, middleOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, StageTry, Timed } from '../stage.ts';
 import { indexAt, type Instant, type Track, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 const tones: Record<StageTry['phase'], Tone> = {
   idle: 'done',
@@ -18,6 +19,18 @@ const tones: Record<StageTry['phase'], Tone> = {
   answered: 'holds',
   failed: 'done',
   timedOut: 'doubtful',
+};
+
+export const retriesPart: PartKind<PartOf<'retries'>> = {
+  draw: drawRetries,
+  describe: (part, now) => retriesWords(part, now)[0],
+  room: () => ({ weight: 4 }),
+};
+
+export const triesPart: PartKind<PartOf<'tries'>> = {
+  draw: drawTries,
+  describe: (part, now) => tryWords(part, now)[0],
+  room: () => ({ weight: 4 }),
 };
 
 /** All of it is left of a wait without a known end. */
@@ -30,7 +43,7 @@ export function tryAt(tries: Track<StageTry>, now: Instant): StageTry & { ageMs:
   return entry ? { ageMs: now.atMs - entry[0], ...entry[2] } : { ageMs: now.atMs, phase: 'idle' };
 }
 
-export function drawTries(scene: Scene, part: PartOf<'tries'>, room: Box): void {
+function drawTries(scene: Scene, part: PartOf<'tries'>, room: Box): void {
   const { pen, now, plan } = scene;
   const current = tryAt(part.tries, now);
   const { phase, dueMs, ageMs } = current;
@@ -56,7 +69,7 @@ export function drawTries(scene: Scene, part: PartOf<'tries'>, room: Box): void 
 
 const mostDots = 60;
 
-export function drawRetries(scene: Scene, part: PartOf<'retries'>, room: Box): void {
+function drawRetries(scene: Scene, part: PartOf<'retries'>, room: Box): void {
   const [calling = 0, sleeping = 0] = [part.calling, part.sleeping].map((track) => valueAt(track, scene.now));
   const rest = room.height < 30 ? room : drawCaption(scene, room, retriesWords(part, scene.now));
   const { pitch, spot } = winding(rest, mostDots, 20);
@@ -69,4 +82,16 @@ export function drawRetries(scene: Scene, part: PartOf<'retries'>, room: Box): v
       pitch * (tone ? 0.38 : 0.15),
     );
   }
+}
+
+function tryWords({ limit, tries }: PartOf<'tries'>, now: Instant): string[] {
+  const { phase, attempt } = valueAt(tries, now) ?? {};
+  if (phase === 'idle' || limit === 1 || !attempt) return [];
+  const which = `try ${attempt}${limit ? ` of ${limit}` : ''}`;
+  return phase === 'sleeping' ? [`after ${which}`, `after try ${attempt}`] : [which];
+}
+
+function retriesWords({ calling, sleeping }: PartOf<'retries'>, now: Instant): string[] {
+  const asleep = `${valueAt(sleeping, now) ?? 0} asleep`;
+  return [`${valueAt(calling, now) ?? 0} calling, ${asleep}`, asleep];
 }

@@ -5,13 +5,20 @@ import { routeOf } from '../routes.ts';
 import { arrowhead, baseline, centreOf, frameOf, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf, StageVote } from '../stage.ts';
 import { type Instant, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 const resultSizes = { word: { roomy: 22, tight: 14 }, amount: { roomy: 44, tight: 24 } };
 
-export function votesWords({ votes, result = [] }: PartOf<'votes'>, now: Instant): string {
+export const votesPart: PartKind<PartOf<'votes'>> = {
+  draw: drawVotes,
+  describe: votesWords,
+  room: () => ({ weight: 4, growth: 40 }),
+};
+
+function votesWords({ votes, result = [] }: PartOf<'votes'>, now: Instant): string {
   const answers = votes.map(({ answer, isLost }) => {
-    const text = valueAt(answer, now)?.text ?? '?';
-    if (text !== '?') return text;
+    const heard = valueAt(answer, now);
+    if (heard && !heard.isSilent) return heard.text;
     return valueAt(isLost, now) ? 'lost' : 'none';
   });
   const shown = valueAt(result, now);
@@ -19,7 +26,7 @@ export function votesWords({ votes, result = [] }: PartOf<'votes'>, now: Instant
 }
 
 /** A circle for each replica's answer. With a result, each stands at the end of its wire. */
-export function drawVotes(scene: Scene, part: PartOf<'votes'>, room: Box): void {
+function drawVotes(scene: Scene, part: PartOf<'votes'>, room: Box): void {
   if (part.result && scene.plan.isAcross) return drawPoll(scene, part);
   const cells = divide(room, Array<number>(part.votes.length).fill(1), 0);
   const radius = Math.min(32, room.height / 2 - 1, cells[0]!.width / 2.4);

@@ -3,47 +3,39 @@
 import type { Tone } from '../../figure/figure.ts';
 import type { Box } from '../../figure/shape.ts';
 import type { Point } from '../../figure/sheet.ts';
-import { busyWords, queueWords } from '../call-words.ts';
+import { queueWords } from '../call-words.ts';
+import { winding } from '../dot-grids.ts';
+import { drawCaption, isTall } from '../draw-caption.ts';
 import { mix } from '../pen.ts';
-import { baseline, boxesOfKind, inset, isAlive, middleOf, type Scene, writeFitting } from '../scene.ts';
+import { boxesOfKind, inset, isAlive, middleOf, type Scene } from '../scene.ts';
 import type { PartOf, StageJob, StageQueue } from '../stage.ts';
-import { hasHappened, recentChanges, valueAt } from '../track.ts';
+import { hasHappened, type Instant, recentChanges, valueAt } from '../track.ts';
+import type { PartKind } from './kind.ts';
 
 /** Beyond this many, a queue's label has to tell its length. */
 const mostDots = 180;
 /** The places of a service without a limit. Further calls share them. */
 const openPlaces = 20;
 const moveMs = 200;
+const queueWeight = 3.6;
 
-export const isTall = ({ height }: Box): boolean => height >= 90;
+export const queuePart: PartKind<PartOf<'queue'>> = {
+  draw: drawQueue,
+  describe: (part, now) => queueWords(part, now, part.label)[0],
+  room: () => ({ weight: queueWeight }),
+};
 
-/** Writes a line at the foot of a room, or at its head. @returns the rest of the room. */
-export function drawCaption(scene: Scene, room: Box, texts: readonly string[], look = '', isAbove = false): Box {
-  const size = scene.plan.sizes.text;
-  const height = size + (isTall(room) && !scene.plan.isTight ? (isAbove ? 10 : 16) : 3);
-  const y = isAbove ? room.y + height / 2 : room.y + room.height - height / 2;
-  writeFitting(scene, texts, [middleOf(room), baseline(y, size), 'middle'], { look, size, width: room.width - 4 });
-  return { ...room, y: room.y + (isAbove ? height : 0), height: room.height - height };
-}
+export const slotsPart: PartKind<PartOf<'slots'>> = {
+  draw: drawSlots,
+  describe: describeWorkers,
+  room: ({ queue }) => ({ weight: 5 + (queue ? queueWeight : 0), isTall: true }),
+};
 
-interface Winding {
-  pitch: number;
-  spot: (index: number) => Point;
-}
-
-/** Places in columns that wind up and down from the right, as far apart as fits, and centred in the room. */
-export function winding(room: Box, count: number, widest: number): Winding {
-  const pitchFor = (across: number) => Math.min(widest, room.width / across, room.height / Math.ceil(count / across));
-  let columns = 1;
-  for (let more = 2; more <= count; more++) if (pitchFor(more) > pitchFor(columns)) columns = more;
-  const [pitch, rows] = [Math.max(0, pitchFor(columns)), Math.ceil(count / columns)];
-  const spot = (index: number): Point => {
-    const column = Math.floor(index / rows);
-    const down = ((index % rows) - (rows - 1) / 2) * (column % 2 ? -1 : 1);
-    return [middleOf(room) + ((columns - 1) / 2 - column) * pitch, room.y + room.height / 2 + down * pitch];
-  };
-  return { pitch, spot };
-}
+export const threadsPart: PartKind<PartOf<'threads'>> = {
+  draw: drawThreads,
+  describe: describeWorkers,
+  room: () => ({ weight: 5 }),
+};
 
 /** Work that nobody waits for is grey where the judge has found no harm in it. */
 export function wasteTone({ stage: { steps } }: Scene): Tone {
@@ -75,7 +67,7 @@ function drawChannel(scene: Scene, queue: StageQueue, room: Box, label = '', ton
   }
 }
 
-export function drawQueue(scene: Scene, part: PartOf<'queue'>, room: Box): void {
+function drawQueue(scene: Scene, part: PartOf<'queue'>, room: Box): void {
   drawChannel(scene, part, drawCaption(scene, room, queueWords(part, scene.now, part.label)), '', part.tone);
 }
 
@@ -151,7 +143,7 @@ function captionSlots(scene: Scene, part: PartOf<'slots'>, room: Box, symptom?: 
 }
 
 /** A busy thread drains towards its timeout. It turns amber past halfway, and all take their card's colour once none is left. */
-export function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): void {
+function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): void {
   const { pen, now } = scene;
   const { count, queue } = part;
   const queued = valueAt(queue.length, now);
@@ -177,4 +169,15 @@ export function drawThreads(scene: Scene, part: PartOf<'threads'>, room: Box): v
     pen.dot(`ground ${own}`, spot(slot), radius);
     pen.arc(`${alarm ? 'fill' : 'pale'} ${own}`, spot(slot), radius, share, true);
   }
+}
+
+function busyWords({ is, count, jobs }: PartOf<'slots' | 'threads'>, now: Instant): string[] {
+  const busy = jobs.filter((job) => isAlive(job, now)).length;
+  if (count === undefined) return [`${busy} in progress`];
+  if (count === 1) return [busy > 0 ? 'working' : 'idle'];
+  return [`${busy} of ${count} ${is} busy`, `${busy} of ${count} busy`, `${busy}/${count}`];
+}
+
+function describeWorkers(part: PartOf<'slots' | 'threads'>, now: Instant): string {
+  return [busyWords(part, now)[0], part.queue && queueWords(part.queue, now)[0]].filter(Boolean).join('; ');
 }
