@@ -8,8 +8,9 @@ import { extraHeight } from '../core/frame/figure/plan-notes.ts';
 import { markupOf, svgContent } from '../core/frame/figure/svg.ts';
 import { checkFigure } from '../core/node/docs/check-figure.ts';
 import { fencesIn } from '../core/node/docs/fences.ts';
-import { readFence } from '../core/node/docs/figure-spec.ts';
-import { type ResolvedRun, resolveRun, type StaticView, staticView } from '../core/node/views/index.ts';
+import { readFence } from '../core/fence/read-spec.ts';
+import type { ResolvedRun } from '../core/fence/resolved-run.ts';
+import { resolveRun, type StaticView, staticView } from '../core/node/views/index.ts';
 import { lessons } from '../lessons/index.ts';
 import { defectsOn, readDrawings } from './labels.ts';
 

@@ -9,7 +9,7 @@ import { markupOf } from '../core/frame/figure/svg.ts';
 import { mermaidSequence } from '../core/frame/sequence/mermaid-sequence.ts';
 import { renderDiagram } from '../core/node/cli/render-diagram.ts';
 import { fencesIn } from '../core/node/docs/fences.ts';
-import { readFence } from '../core/node/docs/figure-spec.ts';
+import { readFence } from '../core/fence/read-spec.ts';
 import { steppablePage } from '../core/node/docs/steppable-page.ts';
 import { diagramOf } from '../core/node/own-machine/diagram.ts';
 import { sourceLabels } from '../core/node/own-machine/source-labels.ts';

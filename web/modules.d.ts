@@ -52,11 +52,31 @@ declare module 'zootrope:figures' {
   };
 }
 
-declare module 'zootrope:view-data' {
-  /** By the id of a primer, and of a lesson. */
-  export const beats: Record<string, import('../lessons/kit/story/live-beats.ts').LiveBeat[]>;
-  export const figureTexts: Record<string, import('../lessons/kit/element/figure-text.ts').FigureText>;
-  export const loadCharts: () => Promise<{ default: import('../core/frame/chart/chart.ts').StaticChart[] }>;
+/** Lazy imports of the element's views and their inputs; made by web/build/views.ts. */
+declare module 'zootrope:view-files' {
+  type Lazy<Module> = () => Promise<Module>;
+  type ById<Module> = Readonly<Record<string, Lazy<Module>>>;
+  type CatalogFile = { catalog: import('../core/fence/catalog.ts').Catalog };
+
+  export const views: {
+    timeline: Lazy<typeof import('../core/views/timeline.ts')>;
+    stage: Lazy<typeof import('../core/views/stage.ts')>;
+    messages: Lazy<typeof import('../core/views/messages.ts')>;
+    statechart: Lazy<typeof import('../core/views/statechart.ts')>;
+    machine: Lazy<typeof import('../core/views/machine.ts')>;
+  };
+  export const simulators: {
+    lesson: Lazy<typeof import('./embed/lesson-view.ts')>;
+    text: Lazy<typeof import('./embed/text-view.ts')>;
+  };
+  export const charts: ById<{
+    default: import('../core/frame/chart/chart.ts').ChartGraph & import('../core/views/machine.ts').MachineInput;
+  }>;
+  export const timelines: ById<import('./embed/prebuilt-timeline.ts').TimelineFile>;
+  /** For one lesson, or for the primers. */
+  export const catalogs: ById<CatalogFile>;
+  /** For the playground, and to suggest a name after a typo. */
+  export const wholeCatalog: Lazy<CatalogFile>;
 }
 
 declare module 'virtual:embedded-styles' {

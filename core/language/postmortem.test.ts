@@ -3,7 +3,7 @@ import { type PageDrawing, timelineDrawing } from '../frame/figure/in-page.ts';
 import { touch } from '../frame/figure/shape.ts';
 import { textBox } from '../frame/figure/sheet.ts';
 import { markOf } from '../frame/stage/pen.ts';
-import { stageDrawing } from '../frame/views/drawings.ts';
+import { stageDrawing } from '../views/stage.ts';
 import { formatDuration } from '../text/duration.ts';
 import { svgOf } from '../frame/figure/svg.ts';
 import { describeStage } from '../frame/stage/describe.ts';

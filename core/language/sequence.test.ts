@@ -4,7 +4,7 @@ import { paintOf } from '../frame/figure/paint.ts';
 import { excerptOf, mostRows } from '../frame/sequence/excerpt.ts';
 import { mermaidSequence } from '../frame/sequence/mermaid-sequence.ts';
 import { columnsOf, rowText, rowTimes, type Sequence } from '../frame/sequence/sequence.ts';
-import { sequenceDrawing } from '../frame/views/drawings.ts';
+import { sequenceDrawing } from '../views/messages.ts';
 import { prepareFor, run } from './index.ts';
 import { sequenceOfText } from './stage.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { shortLabelProblems } from '../frame/fixtures/short-label-problems.ts';
-import { stageDrawing } from '../frame/views/drawings.ts';
+import { stageDrawing } from '../views/stage.ts';
 import { run } from './index.ts';
 import { stageOfText } from './stage.ts';
 

@@ -11,6 +11,7 @@ import { storySteps } from './stories.ts';
 import type { Targets } from './target.ts';
 import { textTargets } from './text-files.ts';
 import { thumbnailTargets } from './thumbnails.ts';
+import { viewTargets } from './views.ts';
 
 /**
  * Everything that is generated for the site, in the order in which a build starts it: the longest step first, then what
@@ -27,6 +28,7 @@ export function siteTargets(root: string): Targets {
     ...storySteps(root),
     ...thumbnailTargets(root),
     ...figureTargets(root),
+    ...viewTargets(root),
     ...chartTargets(root),
     ...glossaryTargets(),
     ...searchTargets(root),

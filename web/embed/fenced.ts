@@ -1,13 +1,12 @@
-import { captionOf, checkFigure } from '../../core/node/docs/check-figure.ts';
-import { readElement } from '../../core/node/docs/figure-spec.ts';
+import { type DrawingSize, svgInPage } from '../../core/frame/figure/in-page.ts';
 import { make } from '../../core/stepper/make.ts';
 import { addStepper, nodeOf, stepperStyles } from '../../core/stepper/stepper.ts';
+import type { TimelinePainter } from '../../core/views/timeline.ts';
 import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
 import { lessonLink } from './attributes.ts';
-import { prepareCharts, prepareLesson } from './package-data.ts';
+import { chooseView } from './choose-view.ts';
 import type { LoadedFigure } from './primer.ts';
 import css from './view.css?inline';
-import { reportProblems } from './written.ts';
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(stepperStyles + css);
@@ -16,15 +15,13 @@ sheet.replaceSync(stepperStyles + css);
  * Makes the figure that a fence with these settings would have. The export of `embed/views.js`.
  * @throws with the first mistake.
  */
-export async function fenced(text: string, read: AttributeReader): Promise<LoadedFigure> {
-  const spec = readElement(read, text, 0);
-  const { lesson, view, machine } = spec.settings;
-  const needsCharts = machine !== undefined || view?.value === 'statechart';
-  if (lesson) await prepareLesson(lesson.value.split('/')[0]!);
-  if (needsCharts) await prepareCharts();
-  const checked = checkFigure(spec);
-  reportProblems(checked.played);
-  const { title, stops, initial, draw } = checked.view!;
+export async function fenced(
+  text: string,
+  read: AttributeReader,
+  drawTimeline: TimelinePainter,
+): Promise<LoadedFigure> {
+  const { title, caption, stops, initial, drawing } = await chooseView({ text, read, drawTimeline });
+  const draw = (at: number, size: DrawingSize) => svgInPage(drawing(at, size), size, { title });
   const href = lessonLink(read, '', document.baseURI, document.baseURI);
   const words = read('words');
   // Each step is drawn on demand, so none is skipped.
@@ -34,8 +31,8 @@ export async function fenced(text: string, read: AttributeReader): Promise<Loade
     picture: [draw(at, 'wide'), draw(at, 'narrow')].map(nodeOf),
   });
   const show: LoadedFigure['show'] = (container, onRest) => {
-    const caption = make('figcaption', {}, captionOf(spec, checked));
-    const box = make('figure', { className: 'frame', ariaLabel: title, tabIndex: -1 }, caption);
+    const figcaption = make('figcaption', {}, caption);
+    const box = make('figure', { className: 'frame', ariaLabel: title, tabIndex: -1 }, figcaption);
     const link = href === null ? '' : make('a', { href, target: '_top' }, 'Open the lesson');
     const onShow = (at: number, text: string) => onRest({ atMs: stops[at]!.atMs, text });
     container.replaceChildren(box);

@@ -1,8 +1,9 @@
-import { run, type TextRun } from '../../core/language/index.ts';
+import { run } from '../../core/language/index.ts';
 import { verdictOf } from '../../core/language/judge/verdict.ts';
 import { readSeed } from '../../lessons/kit/choose.ts';
-import { textStops, type AttributeReader } from '../../lessons/kit/element/attributes.ts';
+import { type AttributeReader, textStops } from '../../lessons/kit/element/attributes.ts';
 import type { EmbeddedFigure } from './figure.ts';
+import { reportProblems } from './report-problems.ts';
 
 /**
  * Runs a text in the sentence language. The export of `embed/sentences.js`.
@@ -21,16 +22,4 @@ export function written(text: string, read: AttributeReader): EmbeddedFigure {
     href: null,
     ...(caption !== undefined && { caption }),
   };
-}
-
-/** Logs a text's warnings. @throws with its first diagnostic, whose line is 0 if it is about an attribute. */
-export function reportProblems(played: TextRun): void {
-  const [diagnostic] = played.diagnostics;
-  if (diagnostic) {
-    const { line, message, suggestion } = diagnostic;
-    throw new Error(
-      `${line > 0 ? `line ${line}: ` : ''}${message}${suggestion === undefined ? '' : `. Try: ${suggestion}`}`,
-    );
-  }
-  for (const { line, says } of played.script.warnings ?? []) console.warn(`zootrope-figure: line ${line}: ${says}`);
 }

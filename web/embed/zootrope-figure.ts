@@ -1,4 +1,5 @@
 import files, { looks, parts } from 'zootrope:figures';
+import { timelineDrawing } from '../../core/frame/figure/in-page.ts';
 import type { FigureRun } from '../../lessons/kit/element/lesson-figures.ts';
 import tokens from '../style/tokens.css?inline';
 import { stopsFor, isFenced, isPrebuilt, ownText, type AttributeReader } from '../../lessons/kit/element/attributes.ts';
@@ -8,21 +9,12 @@ import { lessonLink, shadowTokens } from './attributes.ts';
 import css from './figure.css?inline';
 import { showFigure, type EmbeddedFigure } from './figure.ts';
 import type { LessonFile } from './live.ts';
+import { missing, notLoaded } from './not-loaded.ts';
 import type { LoadedFigure, PrimerFile } from './primer.ts';
 
 const name = 'zootrope-figure';
 
 const isOnSlider = ({ target }: Event): boolean => (target as Element).closest('input,[role=slider]') !== null;
-
-/** Browsers don't load modules from `file:` URLs. */
-function notLoaded(what: string): never {
-  if (location.protocol !== 'file:') throw new Error(`${what} could not be loaded`);
-  throw new Error(
-    'this page was opened as a file, and its figures need a web server, such as "python3 -m http.server"',
-  );
-}
-
-const missing = (): never => notLoaded('a file of this figure');
 
 /** @throws if the lesson doesn't exist or its file fails to load. */
 async function fileOf(lesson: string): Promise<LessonFile | PrimerFile> {
@@ -49,7 +41,7 @@ async function loadFigure(read: AttributeReader, text: string): Promise<LoadedFi
   const timeline = (shown: EmbeddedFigure): LoadedFigure => ({
     show: (container, onRest) => showFigure(container, withCustomText(shown, read('words')), onRest),
   });
-  if (isFenced(read, text)) return (await parts.views().catch(missing)).fenced(text, read);
+  if (isFenced(read, text)) return (await parts.views().catch(missing)).fenced(text, read, timelineDrawing);
   if (text !== '') return timeline((await parts.sentences().catch(missing)).written(text, read));
   const file = await fileOf(read('lesson') ?? '');
   if ('loadPrimer' in file) return file.loadPrimer(read);

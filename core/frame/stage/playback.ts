@@ -51,7 +51,7 @@ const inStories = { flightMs: 480, shortestWaitMs: 400, longestWaitMs: 3600, set
 const longestTweenMs = 600;
 
 /** @returns the position at a time, or at one of its records: the last step up to then. */
-export function positionAt({ steps }: Stage, atMs: number, seq = Infinity): StagePosition {
+export function positionAt({ steps }: { steps: readonly Instant[] }, atMs: number, seq = Infinity): StagePosition {
   const step = Math.max(
     0,
     steps.findLastIndex((candidate) => hasHappened(candidate, { atMs, seq })),

@@ -9,7 +9,7 @@ import type { TextRun } from '../../language/run.ts';
 import { writeTrace } from '../../trace/ndjson.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
 import { staticView } from '../views/static-view.ts';
-import { textRun } from '../views/text-run.ts';
+import { textRun } from '../../fence/text-run.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
 
 export interface CallsResult {

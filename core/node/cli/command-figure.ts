@@ -5,14 +5,18 @@ import { svgFile, timelineDrawing } from '../../frame/figure/in-page.ts';
 import { markupOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
-import { mermaidOf, readAt, readView, type ResolvedRun, resolveRun, staticView } from '../views/index.ts';
-import { primerNamed } from '../views/primer-runs.ts';
+import { readAt } from '../../fence/read-at.ts';
+import type { ResolvedRun } from '../../fence/resolved-run.ts';
+import { readView } from '../../fence/view-request.ts';
+import { mermaidOf, resolveRun, staticView } from '../views/index.ts';
+import { catalog } from '../views/package-data.ts';
+import { primerNamed } from '../../fence/primer-runs.ts';
 import { fileBytes, fileLines, fileText, withFileErrors } from '../wire/file-lines.ts';
 import { writeOut } from '../wire/terminal.ts';
 import { UsageError, asUsage } from '../wire/usage-error.ts';
 import type { PlayedFence } from './fence-at-line.ts';
 import { isText } from './is-text.ts';
-import { machineFile } from '../own-machine/machine-file.ts';
+import { machineFile } from '../../fence/machine-file.ts';
 import { type Options, readSetting } from './options.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
@@ -41,7 +45,7 @@ export async function figure([what, ...more]: string[], options: Options): Promi
     return (await import('./pages.ts')).figuresInPage(what, options);
   }
   const format = readFormat(options);
-  const usual = primerNamed(what?.split('/')[0]) ? 'stage' : 'timeline';
+  const usual = primerNamed(catalog, what?.split('/')[0]) ? 'stage' : 'timeline';
   const view = readView(options, format === 'mermaid' ? 'messages' : usual);
   const own = what === undefined && machineFile(machine);
   if (own) {

@@ -2,12 +2,13 @@ import type { Diagram } from '../../frame/chart/diagram.ts';
 import { checkFigure } from '../docs/check-figure.ts';
 import { machineReader } from '../docs/fence-machine.ts';
 import { fencesIn } from '../docs/fences.ts';
-import { readFence } from '../docs/figure-spec.ts';
+import { readFence } from '../../fence/read-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
-import { withPrimerSettings } from '../docs/named-lesson.ts';
+import { withPrimerSettings } from '../../fence/named-lesson.ts';
 import { diagnosticLines, printWarnings, type TextLocation } from '../docs/report.ts';
 import { locationOf, readContent } from '../docs/text-file.ts';
-import type { ResolvedRun } from '../views/index.ts';
+import type { ResolvedRun } from '../../fence/resolved-run.ts';
+import { catalog } from '../views/package-data.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import type { Options } from './options.ts';
 
@@ -44,7 +45,7 @@ export function playFence(text: string, place: TextLocation, options: Options): 
   const [problem] = diagnosticLines(checked, place);
   if (problem !== undefined) throw new UsageError(problem);
   printWarnings(checked.played.script, place);
-  const { view, machine, caption, beat, at = beat } = withPrimerSettings(spec).settings;
+  const { view, machine, caption, beat, at = beat } = withPrimerSettings(catalog, spec).settings;
   return {
     run: checked.run && { ...checked.run, heading: caption?.value ?? checked.run.heading },
     diagram: checked.ownMachine?.diagram,

@@ -1,7 +1,7 @@
 import type { Diagram } from '../../frame/chart/diagram.ts';
 import { svgFile } from '../../frame/figure/in-page.ts';
 import { markupOf } from '../../frame/figure/svg.ts';
-import { diagramDrawing } from '../../frame/views/chart-drawings.ts';
+import { diagramDrawing } from '../../views/machine.ts';
 import { mermaidDiagram } from '../../frame/views/mermaid-diagram.ts';
 import { pageOf } from '../docs/html-page.ts';
 import { placeDiagram } from '../own-machine/place-diagram.ts';

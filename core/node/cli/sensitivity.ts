@@ -5,7 +5,7 @@ import type { LineWarning } from '../../language/parse/script.ts';
 import { tickOf } from '../../language/parse/settings.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { counted } from '../../text/count.ts';
-import { otherSeeds } from '../docs/prove.ts';
+import { otherSeeds } from '../../fence/prove.ts';
 import { collectGarbage } from './collect-garbage.ts';
 
 /** Including the first run. */

@@ -4,7 +4,7 @@ import { stepsAsJson, transcriptOf } from '../../frame/stage/transcript.ts';
 import { assumptionsOf } from '../../language/assumptions.ts';
 import type { TextRun } from '../../language/index.ts';
 import { headlineOf } from '../../language/judge/verdict.ts';
-import { prove } from '../docs/prove.ts';
+import { prove } from '../../fence/prove.ts';
 import { readText, locationOf } from '../docs/text-file.ts';
 import { writeErr, writeTo } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';

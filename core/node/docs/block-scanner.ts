@@ -3,7 +3,7 @@
  * each line on the heap, which takes gigabytes for the largest page that we accept.
  */
 import MarkdownIt, { type StateBlock, type Token } from 'markdown-it';
-import { countLineBreaks } from './page-lines.ts';
+import { countLineBreaks } from '../../text/line-breaks.ts';
 
 export interface Block extends Pick<Token, 'info' | 'content' | 'markup'> {
   type: 'fence' | 'code_block' | 'blockquote';

@@ -16,14 +16,14 @@ import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import { baseline, variantOf } from '../../../lessons/kit/model.ts';
 import { primers } from '../../../lessons/primers.ts';
 import { diagnosticAt } from '../../language/parse/diagnostic.ts';
-import { primerNamed } from '../views/primer-runs.ts';
-import { readFigureText, storyBeats } from '../views/package-data.ts';
+import { primerNamed } from '../../fence/primer-runs.ts';
+import { catalog, readFigureText, storyBeats } from '../views/package-data.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
 import type { LineWarning } from '../../language/parse/script.ts';
 import { checkFigure } from './check-figure.ts';
 import type { PageElement } from './elements.ts';
-import { readElement } from './figure-spec.ts';
-import { prove, type Proof, type ProveOptions } from './prove.ts';
+import { readElement } from '../../fence/read-spec.ts';
+import { type Proof, prove, type ProveOptions } from '../../fence/prove.ts';
 import { unknownAttributes } from './unknown-attributes.ts';
 
 export interface CheckedElement {
@@ -62,7 +62,7 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
     ...(reasons.length > 0 && { skipped: reasons.join(' ') }),
   });
   // A primer's beat chooses its run.
-  const needed = primerNamed(attributes.get('lesson')) ? [...essential, 'beat'] : essential;
+  const needed = primerNamed(catalog, attributes.get('lesson')) ? [...essential, 'beat'] : essential;
   if (computed.some((name) => needed.includes(name))) return result(withoutClaims());
   try {
     if (!isClosed) throw new RangeError('it has no </zootrope-figure>, so it hides what follows');
@@ -83,7 +83,7 @@ export function checkElement(element: PageElement, options: Pick<ProveOptions, '
 /** @throws {RangeError} with the note that the element would show. */
 function checkLesson(read: AttributeReader): void {
   const id = read('lesson') ?? '';
-  const primer = primerNamed(id);
+  const primer = primerNamed(catalog, id);
   if (primer) return void requestedBeat(read, primer, storyBeats(primer));
   const known = [...lessons, ...primers].map((lesson) => lesson.id);
   const lesson = lessons[known.indexOf(id)];

@@ -3,7 +3,8 @@
  * can't see what a component or an include adds.
  */
 import { bodyOf, decodeEntities, onlyLineBreaks, scanBlocks, type PageSyntax } from './markdown.ts';
-import { countLineBreaks, replaceEach } from './page-lines.ts';
+import { countLineBreaks } from '../../text/line-breaks.ts';
+import { replaceEach } from './page-lines.ts';
 
 export interface PageElement {
   /** Of its opening tag, from 1. */

@@ -1,7 +1,7 @@
 import { didYouMean } from '../../text/did-you-mean.ts';
 import type { Block } from './block-scanner.ts';
 import { bodyOf, scanBlocks, scanStandardBlocks, type PageSyntax } from './markdown.ts';
-import { countLineBreaks } from './page-lines.ts';
+import { countLineBreaks } from '../../text/line-breaks.ts';
 
 /** The sentences between ```` ```zootrope ```` and ```` ``` ```` of a Markdown page. */
 export interface Fence {

@@ -1,7 +1,7 @@
 /** The blocks of a page, as CommonMark reads them, with rules for what MkDocs and MDX add. */
 import MarkdownIt, { type StateBlock } from 'markdown-it';
 import { blockScanner, type BlockVisitor } from './block-scanner.ts';
-import { countLineBreaks } from './page-lines.ts';
+import { countLineBreaks } from '../../text/line-breaks.ts';
 
 export type PageSyntax = 'markdown' | 'mdx' | 'html';
 

@@ -1,10 +1,4 @@
-/** Counts and edits in a page without splitting it, since it may have millions of lines. */
-
-export function countLineBreaks(text: string): number {
-  let count = 0;
-  for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) count++;
-  return count;
-}
+/** Edits a page without splitting it, since it may have millions of lines. */
 
 const piecesPerBatch = 4096;
 

@@ -2,7 +2,7 @@ import { verdictOf, type Verdict } from '../../language/judge/verdict.ts';
 import type { CheckedFigure } from './check-figure.ts';
 import { falseNumber, wordingOf } from './false-number.ts';
 import type { Fence } from './fences.ts';
-import { readFence } from './figure-spec.ts';
+import { readFence } from '../../fence/read-spec.ts';
 import { decodeEntities } from './markdown.ts';
 import { exitStatus } from './report.ts';
 

@@ -7,6 +7,6 @@
  *
  * Put both drawings into the page: each hides itself in a column that the other fits better.
  */
-export { readAt } from './read-at.ts';
-export { type ResolvedRun, resolveRun } from './resolve-run.ts';
-export { mermaidOf, readView, type StaticView, staticView, type ViewRequest } from './static-view.ts';
+export { mermaidOf } from './mermaid.ts';
+export { resolveRun } from './resolve-run.ts';
+export { type StaticView, staticView } from './static-view.ts';

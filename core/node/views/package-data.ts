@@ -1,4 +1,4 @@
-/** The lessons and files that the views read. For the element, the site's build swaps in web/embed/package-data.ts. */
+/** The lessons and files that the views read in Node. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,17 +11,27 @@ import type { Primer } from '../../../lessons/kit/source/open/primer.ts';
 import { type LiveBeat, liveStoryOf } from '../../../lessons/kit/story/live-beats.ts';
 import { primerModels } from '../../../lessons/primer-models.ts';
 import { primers } from '../../../lessons/primers.ts';
+import type { Catalog } from '../../fence/catalog.ts';
+import { unknownMachine } from '../../fence/view-request.ts';
 import type { StaticChart } from '../../frame/chart/chart.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 
-export const catalog = { lessons, primers, primerModels, allSets };
+export const catalog: Catalog = { lessons, primers, primerModels, allSets, storyBeats, figureText: readFigureText };
 
 let charts: StaticChart[] | undefined;
 
-/** The site's build lays our own charts out. @returns undefined before that build. */
-export function builtCharts(): StaticChart[] | undefined {
+/** The site's build lays our own charts out. @throws {UsageError} */
+export function findChart(id: string): StaticChart {
   const file = packageFile('dist/site/statecharts.json.gz') as URL | undefined;
-  return (charts ??= file && (JSON.parse(String(gunzipSync(readFileSync(file)))) as StaticChart[]));
+  charts ??= file && (JSON.parse(String(gunzipSync(readFileSync(file)))) as StaticChart[]);
+  if (!charts) throw new UsageError('the statecharts are not built yet; run "npm run build" in Zootrope\'s folder');
+  const found = charts.find((chart) => chart.id === id);
+  if (found) return found;
+  throw unknownMachine(
+    id,
+    charts.map((chart) => chart.id),
+  );
 }
 
 /** For the site's build, which draws the manual's figures before it has written that file. */

@@ -1,20 +1,19 @@
-import { isSet, namedBy } from '../../../lessons/extras/playground/set.ts';
-import { ChoiceError, choose, editionOf, findLesson, readSeed, type RunRequest } from '../../../lessons/kit/choose.ts';
-import type { Model } from '../../../lessons/kit/model.ts';
-import { type Choices, draw, headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
-import { sequenceFor, stageFor } from '../../../lessons/kit/stage.ts';
-import type { Sequence } from '../../frame/sequence/sequence.ts';
-import type { Stage } from '../../frame/stage/stage.ts';
+import { namedBy } from '../../../lessons/extras/playground/set.ts';
+import { ChoiceError, choose, readSeed, type RunRequest } from '../../../lessons/kit/choose.ts';
+import { headerOf, scenarioOf } from '../../../lessons/kit/run.ts';
+import { findModel } from '../../fence/catalog.ts';
+import { lessonRun } from '../../fence/lesson-run.ts';
+import { withShownPresses } from '../../fence/primer-runs.ts';
+import type { ResolvedRun } from '../../fence/resolved-run.ts';
+import { textRun } from '../../fence/text-run.ts';
 import { run, type Simulate, type TextRun } from '../../language/index.ts';
 import { alteredTrace, reopenCalls } from '../../language/own-code/play-calls.ts';
 import { simulate } from '../../sim/simulate.ts';
+import { asUsage, UsageError } from '../../text/usage-error.ts';
 import { writeRecord } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
-import { asUsage, UsageError } from '../wire/usage-error.ts';
 import { readDecisions } from './decisions.ts';
 import { catalog } from './package-data.ts';
-import { withShownPresses } from './primer-runs.ts';
-import { type DrawableRun, textRun } from './text-run.ts';
 
 interface RunChanges {
   seed?: string | undefined;
@@ -28,11 +27,6 @@ interface RunChanges {
 /** A lesson is `two-holders`, `two-holders/corrected` or `playground/locks/lock`. A text may have been run already. */
 export type RunOrigin = ({ lesson: string } | { text: string | TextRun } | { trace: Trace }) & RunChanges;
 
-export interface ResolvedRun extends DrawableRun {
-  /** Absent for a text. */
-  lesson?: { model: Model; choices: Choices };
-}
-
 /** @throws {UsageError} */
 export function resolveRun(source: RunOrigin): ResolvedRun {
   const resolve = (): ResolvedRun => {
@@ -44,35 +38,12 @@ export function resolveRun(source: RunOrigin): ResolvedRun {
 
 function playLesson(name: string, { seed, set: knobs = [], decide = [], ...options }: RunChanges): ResolvedRun {
   const [id, variant] = namedBy(name);
-  const model = findModel(id, { variant, knobs });
+  const model = findModel(catalog, id, { variant, knobs });
   const decisions = readDecisions(model, { variant, knobs }, decide);
-  const choices = withShownPresses(model, choose(model, { variant, seed, knobs, decisions }));
+  const choices = withShownPresses(catalog, model, choose(model, { variant, seed, knobs, decisions }));
   const header = headerOf(model, choices, { world: 'sim' });
   const trace = (options.simulate ?? simulate)({ header, scenario: scenarioOf(model, choices, header) });
-  return lessonRun(model, choices, trace);
-}
-
-/** @returns the edition of a lesson or a playground set that has this variant and these knobs. */
-export function findModel(id: string, { variant, knobs }: RunRequest): Model {
-  const { allSets, lessons, primerModels } = catalog;
-  return editionOf(findLesson<Model>(isSet({ id }) ? allSets : [...lessons, ...primerModels], id), variant, [
-    ...new Map(knobs).keys(),
-  ]);
-}
-
-/** @param rename is applied to all that the run shows. */
-export function lessonRun(model: Model, choices: Choices, trace: Trace, rename = <T>(data: T): T => data): ResolvedRun {
-  let stage: Stage | undefined;
-  let sequence: Sequence | undefined;
-  return {
-    title: rename(`${model.title}: ${choices.variant.title}`),
-    lead: rename(model.question),
-    trace,
-    lesson: { model, choices },
-    figure: rename(draw(model, trace)),
-    stage: () => (stage ??= rename(stageFor(model, trace))),
-    sequence: () => (sequence ??= rename(sequenceFor(model, trace))),
-  };
+  return lessonRun(catalog, model, choices, trace);
 }
 
 function playText(text: string | TextRun, { seed = '7', set = [], decide = [], simulate }: RunChanges): ResolvedRun {
@@ -108,6 +79,6 @@ function openTrace(trace: Trace, { seed, set = [], decide = [], simulate }: RunC
   }
   const knobs = Object.entries(header.knobs).map(([id, value]) => [id, String(value)] as const);
   const request = { variant: header.variant, seed: String(header.seed), knobs, decisions: header.decisions };
-  const model = findModel(header.lesson, request);
-  return lessonRun(model, choose(model, request), trace);
+  const model = findModel(catalog, header.lesson, request);
+  return lessonRun(catalog, model, choose(model, request), trace);
 }

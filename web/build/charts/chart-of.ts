@@ -5,7 +5,7 @@ import type { Diagram, PlacedDiagram } from '../../../core/frame/chart/diagram.t
 import { overviewOf } from '../../../core/frame/chart/flat-overview.ts';
 import { type Elk, layOutDiagram } from '../../../core/frame/chart/lay-out-diagram.ts';
 import { machineTitle, triggerWords } from '../../../core/frame/chart/words.ts';
-import { fits } from '../../../core/frame/views/chart-drawings.ts';
+import { fits } from '../../../core/views/machine.ts';
 import { diagramOf } from '../../../core/node/own-machine/diagram.ts';
 import { formatList } from '../../../core/text/sentence.ts';
 import { childrenOf, descendantsOf, graphOf, pathOf } from './graph.ts';

@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { type AnyStateMachine, StateMachine } from 'xstate';
 import type { StaticChart } from '../../../core/frame/chart/chart.ts';
+import { machineTitle } from '../../../core/frame/chart/words.ts';
 import { lessons } from '../../../lessons/index.ts';
 import { defaultKnobs } from '../../../lessons/kit/knobs.ts';
 import type { Model } from '../../../lessons/kit/model.ts';
@@ -46,7 +47,7 @@ export function staticCharts(root: string): Promise<StaticChart[]> {
 /**
  * `zootrope:statecharts` exports a lazy import for each machine's chart. Charts are plain data, so a page loads only those that it
  * shows, and neither XState nor ELK. `statecharts.json.gz` has all of them, for the figures that Node draws, and
- * `zootrope:all-statecharts` for the element.
+ * `embed/chart-ID.js` has one for the element.
  *
  * @param root the repository.
  */
@@ -63,9 +64,14 @@ export function chartTargets(root: string): Targets {
       },
     })),
     'statecharts.json.gz': { kind: 'file', make: async () => gzipSync(JSON.stringify(await staticCharts(root))) },
-    'zootrope:all-statecharts': {
-      kind: 'module',
-      make: async () => dataModule((await staticCharts(root)).map(({ whole: _, ...chart }) => chart)),
-    },
+    ...targetsFor([...machines], ([id, { machine }]) => ({
+      [`embed/chart-${id}.js`]: {
+        kind: 'module',
+        async make() {
+          const { whole: _, ...chart } = await staticChartOf(machine, elkIn(root));
+          return dataModule({ ...chart, name: machineTitle(chart) });
+        },
+      },
+    })),
   };
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { arrowKey } from '../../../core/frame/chart/chart.ts';
 import { grown, passesThrough } from '../../../core/frame/chart/labels.ts';
 import { type Box, isInside, type Shape, textWidth, touch } from '../../../core/frame/figure/shape.ts';
-import { machineDrawing } from '../../../core/frame/views/chart-drawings.ts';
+import { machineDrawing } from '../../../core/views/machine.ts';
 import { mermaidDiagram } from '../../../core/frame/views/mermaid-diagram.ts';
 import { staticChartOf } from './chart-of.ts';
 import { allMachines } from './charts.ts';

@@ -3,7 +3,7 @@ import { Marked, Renderer, type Tokens } from 'marked';
 import { markupOf } from '../../../core/frame/figure/svg.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import { checkFigure } from '../../../core/node/docs/check-figure.ts';
-import { readFence } from '../../../core/node/docs/figure-spec.ts';
+import { readFence } from '../../../core/fence/read-spec.ts';
 import { stepperScript } from '../../../core/node/docs/stepper-script.ts';
 import { steppable } from '../../../core/node/docs/steps.ts';
 import { cached } from '../generator/cache.ts';

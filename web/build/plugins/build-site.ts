@@ -15,7 +15,7 @@ export async function buildSite(builder: ViteBuilder, generator: Generator): Pro
     await Promise.all([
       makeAll(generator, (line) => logger.info(line)),
       bundle('client'),
-      bundle(figureEnvironments.element, figureEnvironments.lessons),
+      bundle(...Object.values(figureEnvironments)),
     ]);
   } finally {
     await generator.close();

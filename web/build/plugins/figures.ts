@@ -1,22 +1,26 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { type EnvironmentOptions, normalizePath, type Plugin, type Rolldown } from 'vite';
+import { type EnvironmentOptions, type Plugin, type Rolldown } from 'vite';
 import type { Generator } from '../generator/generator.ts';
 import { embeddedStyles } from './embedded-styles.ts';
 
 const element = 'zootrope-figure';
+const viewsEntry = '/embed/views.js';
 
-/** Two builds, in this order. The element must work as a classic script, so it has no imports; the lessons share chunks with the workers. */
-export const figureEnvironments = { element: 'figure_element', lessons: 'figure_lessons' };
+/**
+ * Three builds, in this order. The element must work as a classic script, so it has no imports. `views.js` draws what is prebuilt,
+ * so it must share no chunk with the simulator. The lessons share chunks with the workers.
+ */
+export const figureEnvironments = { element: 'figure_element', views: 'figure_views', lessons: 'figure_lessons' };
 
 /** Figures for other pages, in `embed/` beside the site: the element, and the lessons' modules. @param root the repository. */
 export function figures(root: string, generator: Generator): Plugin[] {
   return [
     environments(root),
+    siblingFiles(),
     elementBuild(root),
     lessonsBuild(generator),
     embeddedStyles(root),
-    packageDataInBrowser(root),
     elementForDevServer(),
   ];
 }
@@ -34,6 +38,10 @@ function environments(root: string): Plugin {
             // A classic script's top-level names are global, so a second copy on the page would clash.
             { codeSplitting: false, format: 'iife', entryFileNames: '[name].js' },
           ),
+          [figureEnvironments.views]: optionsIn(resolve(base, outDir, 'embed'), viewsEntry, {
+            entryFileNames: '[name].js',
+            chunkFileNames: 'views-[hash].js',
+          }),
           // A placeholder entry, until the generator has listed the others.
           [figureEnvironments.lessons]: optionsIn(resolve(base, outDir), '/embed/names.js'),
         },
@@ -42,12 +50,21 @@ function environments(root: string): Plugin {
   };
 }
 
+/** Leaves imports of `./NAME.js` as they are, since another build makes those files. */
+function siblingFiles(): Plugin {
+  return {
+    name: 'zootrope:figure-siblings',
+    enforce: 'pre',
+    applyToEnvironment: ({ name }) => name === figureEnvironments.element || name === figureEnvironments.views,
+    resolveId: (id) => (/^\.\/[\w-]+\.js$/.test(id) ? { id, external: true } : null),
+  };
+}
+
 function elementBuild(root: string): Plugin {
   return {
     name: 'zootrope:figure-element',
     enforce: 'pre',
     applyToEnvironment: ({ name }) => name === figureEnvironments.element,
-    resolveId: (id) => (/^\.\/[\w-]+\.js$/.test(id) ? { id, external: true } : null),
     generateBundle(_options, bundle) {
       // A classic script is decoded like its page, which need not be UTF-8.
       const escape = (sign: string) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, '0')}`;
@@ -66,26 +83,16 @@ function lessonsBuild(generator: Generator): Plugin {
     name: 'zootrope:lesson-figures',
     applyToEnvironment: ({ name }) => name === figureEnvironments.lessons,
     async options(options) {
-      return { ...options, input: (await modules()).map((name) => `/embed/${name}.js`) };
+      return {
+        ...options,
+        input: (await modules()).map((name) => `/embed/${name}.js`).filter((entry) => entry !== viewsEntry),
+      };
     },
     // Components get their styles from `embeddedStyles` instead. Emptying the imported sheets would empty the site's too.
     transform: {
       order: 'post',
       filter: { id: /\.svelte$/ },
       handler: (code) => code.replace(/^import .*\?svelte&type=style.*$/m, ''),
-    },
-  };
-}
-
-/** The element draws its views with the fence's code, of which one module reads files. */
-function packageDataInBrowser(root: string): Plugin {
-  return {
-    name: 'zootrope:package-data',
-    enforce: 'pre',
-    applyToEnvironment: ({ name }) => name === 'client' || name === figureEnvironments.lessons,
-    resolveId: {
-      filter: { id: /^\.\/package-data\.ts$/ },
-      handler: () => normalizePath(`${root}/web/embed/package-data.ts`),
     },
   };
 }

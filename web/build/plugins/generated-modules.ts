@@ -22,7 +22,7 @@ export function generatedModules(root: string, generator: Generator): Plugin {
       async handler(id, importer = '') {
         if (id.startsWith('zootrope:')) return `\0${id}`;
         const isInEmbed =
-          id.startsWith('/') || importer === '\0zootrope:figures' || importer.startsWith(`${web}embed/`);
+          id.startsWith('/') || importer.startsWith('\0zootrope:') || importer.startsWith(`${web}embed/`);
         const name = `embed/${figureFile.exec(id)?.[1]}`;
         return isInEmbed && (await isModule(name)) ? web + name : null;
       },

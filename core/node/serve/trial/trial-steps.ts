@@ -1,7 +1,7 @@
 /** A trial as a sequence diagram that can be stepped through. */
 import { svgInPage } from '../../../frame/figure/in-page.ts';
 import type { Sequence, SequenceRow } from '../../../frame/sequence/sequence.ts';
-import { sequenceDrawing } from '../../../frame/views/drawings.ts';
+import { sequenceDrawing } from '../../../views/messages.ts';
 import { queuePosition } from '../../../incident/znode-paths.ts';
 import { formatClock } from '../../../text/duration.ts';
 import { capitalize } from '../../../text/sentence.ts';

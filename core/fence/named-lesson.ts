@@ -1,16 +1,18 @@
-import { namedBy } from '../../../lessons/extras/playground/set.ts';
-import { choose, type RunRequest } from '../../../lessons/kit/choose.ts';
-import { newNamesIn, withNewNames } from '../../../lessons/kit/element/new-names.ts';
-import { checkBeat } from '../../../lessons/kit/element/primer-attributes.ts';
-import type { FigureSettingName } from '../../../lessons/kit/element/settings.ts';
-import type { Model } from '../../../lessons/kit/model.ts';
-import { whatHappened } from '../../../lessons/kit/outcome/outcome.ts';
-import { draw, play, verdicts, type Choices } from '../../../lessons/kit/run.ts';
-import type { Trace } from '../../trace/record.ts';
-import { primerNamed, withShownPresses } from '../views/primer-runs.ts';
-import { findModel, lessonRun, type ResolvedRun } from '../views/resolve-run.ts';
-import { misspeltSetting, SettingError, withSetting, type FenceSpec } from './figure-spec.ts';
+import { namedBy } from '../../lessons/extras/playground/set.ts';
+import { choose, type RunRequest } from '../../lessons/kit/choose.ts';
+import { newNamesIn, withNewNames } from '../../lessons/kit/element/new-names.ts';
+import { checkBeat } from '../../lessons/kit/element/primer-attributes.ts';
+import type { FigureSettingName } from '../../lessons/kit/element/settings.ts';
+import type { Model } from '../../lessons/kit/model.ts';
+import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
+import { type Choices, draw, play, verdicts } from '../../lessons/kit/run.ts';
+import type { Trace } from '../trace/record.ts';
+import { type Catalog, findModel } from './catalog.ts';
+import { type FenceSpec, harmExpectation, misspeltSetting, SettingError, withSetting } from './figure-spec.ts';
+import { lessonRun } from './lesson-run.ts';
+import { primerNamed, withShownPresses } from './primer-runs.ts';
 import type { Proof } from './prove.ts';
+import type { ResolvedRun } from './resolved-run.ts';
 
 /** The run of the lesson that a figure names. */
 export interface NamedLesson {
@@ -26,9 +28,9 @@ export interface NamedLesson {
 }
 
 /** A primer's beat is a variant rather than a moment, and its usual view is the stage. @throws {SettingError} */
-export function withPrimerSettings(spec: FenceSpec): FenceSpec {
+export function withPrimerSettings(catalog: Catalog, spec: FenceSpec): FenceSpec {
   const { beat, ...settings } = spec.settings;
-  const primer = settings.lesson && primerNamed(namedBy(settings.lesson.value)[0]);
+  const primer = settings.lesson && primerNamed(catalog, namedBy(settings.lesson.value)[0]);
   if (!primer) return spec;
   if (beat && settings.variant) throw new SettingError(beat.line, 'set "variant" or "beat", not both');
   withSetting(spec, 'beat', (id) => checkBeat(primer.id, id, Object.keys(primer.beats)));
@@ -38,8 +40,8 @@ export function withPrimerSettings(spec: FenceSpec): FenceSpec {
 }
 
 /** @param spec has a `lesson`. @throws {SettingError} */
-export function playLesson(spec: FenceSpec): NamedLesson {
-  const { model, choices } = chosenIn(spec);
+export function playLesson(catalog: Catalog, spec: FenceSpec): NamedLesson {
+  const { model, choices } = chosenIn(catalog, spec);
   const own = expectationsIn(spec.text);
   const trace = play(model, choices);
   const newNames = withSetting(spec, 'names', (names) => newNamesIn(names, draw(model, trace)));
@@ -61,20 +63,20 @@ export function playLesson(spec: FenceSpec): NamedLesson {
   const outcomes = outcomesOf(trace);
   const opposites = (): string[] =>
     model.variants.flatMap(({ id }) => {
-      const others = outcomesOf(play(model, withShownPresses(model, choose(model, { variant: id }))));
+      const others = outcomesOf(play(model, withShownPresses(catalog, model, choose(model, { variant: id }))));
       return others.flatMap((other, at) => (other.isHarmed === outcomes[at]!.isHarmed ? [] : other.says));
     });
   const descriptions = outcomes.map((outcome) => outcome.says);
-  return { run: lessonRun(model, choices, trace, rename), says, descriptions, opposites, expected };
+  return { run: lessonRun(catalog, model, choices, trace, rename), says, descriptions, opposites, expected };
 }
 
-function chosenIn(spec: FenceSpec): { model: Model; choices: Choices } {
+function chosenIn(catalog: Catalog, spec: FenceSpec): { model: Model; choices: Choices } {
   const [id, afterSlash] = namedBy(spec.settings.lesson!.value);
   const variant = spec.settings.variant?.value ?? afterSlash;
   if (afterSlash !== undefined && afterSlash !== variant)
     throw new SettingError(spec.settings.variant!.line, `the variant is already set to "${afterSlash}"`);
   const knobs = withSetting(spec, 'knobs', knobsIn) ?? [];
-  const model = withSetting(spec, 'lesson', () => findModel(id, { variant, knobs }))!;
+  const model = withSetting(spec, 'lesson', () => findModel(catalog, id, { variant, knobs }))!;
   // The request grows by one setting at a time, so that a mistake is reported on its own line.
   const request: RunRequest = {};
   const add = (name: FigureSettingName, part: (value: string) => RunRequest) =>
@@ -83,7 +85,7 @@ function chosenIn(spec: FenceSpec): { model: Model; choices: Choices } {
   add('knobs', () => ({ knobs }));
   add('seed', (seed) => ({ seed }));
   add('do', (decisions) => ({ decisions: decisions.match(/\S+/g) ?? [] }));
-  return { model, choices: withShownPresses(model, choose(model, request)) };
+  return { model, choices: withShownPresses(catalog, model, choose(model, request)) };
 }
 
 function knobsIn(text: string): [string, string][] {
@@ -98,7 +100,7 @@ function expectationsIn(sentences: string): { line: number; text: string; harm: 
   return sentences.split('\n').flatMap((source, at) => {
     const text = source.trim();
     if (text === '' || text.startsWith('#')) return [];
-    const found = /^expect:? +(no +)?harm\.?$/i.exec(text);
+    const found = harmExpectation.exec(text);
     if (found) return [{ line: at + 1, text, harm: found[1] === undefined }];
     const rule = 'a figure that names a lesson takes no sentences except "expect harm" or "expect no harm"';
     throw new SettingError(at + 1, misspeltSetting(text) ?? rule);

@@ -1,9 +1,7 @@
-import type { AttributeReader } from '../../../lessons/kit/element/attributes.ts';
-import { type FigureSettingName, settingIn, settingNames } from '../../../lessons/kit/element/settings.ts';
-import { diagnosticAt, type Diagnostic } from '../../language/parse/diagnostic.ts';
-import { checkLength, parseText } from '../../language/parse/parse-text.ts';
-import { didYouMean } from '../../text/did-you-mean.ts';
-import { countLineBreaks } from './page-lines.ts';
+import type { AttributeReader } from '../../lessons/kit/element/attributes.ts';
+import { type FigureSettingName, settingIn, settingNames } from '../../lessons/kit/element/settings.ts';
+import { type Diagnostic, diagnosticAt } from '../language/parse/diagnostic.ts';
+import { didYouMean } from '../text/did-you-mean.ts';
 
 /** What a fence asks for. Lines count from 1, from the start of `text`. */
 export interface FenceSpec {
@@ -14,12 +12,8 @@ export interface FenceSpec {
   mistakes?: readonly Diagnostic[];
 }
 
-/** A fence that isn't closed takes in the rest of its page, which may be too large to split. */
-const mostLines = 100_000;
-
 /** Splits a fence into its `NAME: VALUE` lines and its sentences, which keep their line numbers. */
-export function readFence(content: string): FenceSpec {
-  if (countLineBreaks(content) > mostLines) return { text: content, settings: {}, mistakes: [checkLength(content)!] };
+export function splitSettings(content: string): FenceSpec {
   const settings: FenceSpec['settings'] = {};
   const mistakes: Diagnostic[] = [];
   const lines = content.split(/\r?\n/).map((source, at) => {
@@ -36,19 +30,35 @@ export function readFence(content: string): FenceSpec {
 }
 
 /** An attribute overrides the same setting in the element's text. @param line where a mistake in an attribute is reported. */
-export function readElement(read: AttributeReader, text: string, line: number): FenceSpec {
-  const spec = readFence(text);
+export function withAttributes(spec: FenceSpec, read: AttributeReader, line: number): FenceSpec {
+  const settings = { ...spec.settings };
   for (const name of settingNames) {
     const value = read(name)?.trim();
-    if (value) spec.settings[name] = { value, line };
+    if (value) settings[name] = { value, line };
   }
-  return spec.settings.machine && !spec.settings.lesson && isProse(spec.text) ? { ...spec, text: '' } : spec;
+  return { ...spec, settings };
 }
 
-/** A machine needs no run, so its element may hold a fallback. Anything that resembles a sentence or a setting is still checked. */
-function isProse(text: string): boolean {
-  const { declarations, faults, title } = parseText(text).script;
-  return !title && declarations.length + faults.length === 0 && !/^\s*(?:expect\b|[a-z]+ ?[:=])|\s\/\w/m.test(text);
+/** Whether a text has an expectation, a setting or a path. Without them, only the parser can tell it from prose. */
+export function resemblesSentences(text: string): boolean {
+  return /^\s*(?:expect\b|[a-z]+ ?[:=])|\s\/\w/m.test(text);
+}
+
+export function hasOnlyComments(text: string): boolean {
+  return text.split('\n').every((line) => /^\s*(#|$)/.test(line));
+}
+
+/** The only sentence that a lesson's figure takes. Its group is the “no”. */
+export const harmExpectation = /^expect:? +(no +)?harm\.?$/i;
+
+/** @returns the words under a figure: its `caption` or else `title`, and then the sentences. */
+export function captionFrom(
+  { settings }: FenceSpec,
+  title: string | undefined,
+  ...sentences: (string | undefined)[]
+): string {
+  const heading = settings.caption?.value ?? title;
+  return [heading?.replace(/[^.?!…]$/, '$&.'), ...sentences].filter(Boolean).join(' ');
 }
 
 /** The command line's names for the same things, and other likely guesses. */

@@ -1,5 +1,5 @@
-import { parse, run, type TextRun, type Simulate } from '../../language/index.ts';
-import { coverageOf, type Coverage } from '../../language/judge/untested.ts';
+import { parse, run, type Simulate, type TextRun } from '../language/index.ts';
+import { type Coverage, coverageOf } from '../language/judge/untested.ts';
 
 /** The result of an `expect` line, or of a fault that never triggers. */
 interface LineResult {

@@ -1,0 +1,45 @@
+import { askedTime } from '../../fence/read-at.ts';
+import type { ResolvedRun } from '../../fence/resolved-run.ts';
+import { readView, type ViewRequest } from '../../fence/view-request.ts';
+import { apiName, type ChartGraph } from '../../frame/chart/chart.ts';
+import type { Diagram } from '../../frame/chart/diagram.ts';
+import { overviewOf } from '../../frame/chart/flat-overview.ts';
+import { sceneOf, wordedFor } from '../../frame/chart/scene.ts';
+import { mermaidSequence } from '../../frame/sequence/mermaid-sequence.ts';
+import type { Stage } from '../../frame/stage/stage.ts';
+import { mermaidDiagram } from '../../frame/views/mermaid-diagram.ts';
+import { askedPosition } from '../../frame/views/stops.ts';
+import { formatList } from '../../text/sentence.ts';
+import { UsageError } from '../../text/usage-error.ts';
+import { excerptAround } from '../../views/messages.ts';
+import { chooseMachine } from '../../views/statechart.ts';
+import { findChart } from './package-data.ts';
+
+/** @returns the run's sequence diagram, or the machine's state diagram. @throws {UsageError} */
+export function mermaidOf(run: ResolvedRun | undefined, request: ViewRequest = {}): string {
+  const view = readView(request, 'messages');
+  if (run && view === 'messages') {
+    const input = { figure: run.figure, stage: run.stage(), sequence: run.sequence() };
+    return mermaidSequence(excerptAround(input, askedPosition(input, askedTime(request.at, run))));
+  }
+  if (view !== 'statechart')
+    throw new UsageError(`Mermaid can show the views "messages" and "statechart", not "${view}"`);
+  if (request.at !== undefined)
+    throw new UsageError("--at does not apply to Mermaid's state diagram, which shows no run");
+  const id = run ? chooseMachine(run.stage(), request.machine).machine.id : request.machine;
+  const chart = findChart(id ?? '');
+  if (request['full-size']) return mermaidDiagram(chart.whole!);
+  return mermaidDiagram(run ? usedPart(chart, run.stage(), request.machine) : chart.overview.diagram);
+}
+
+/** @param name as for `chooseMachine`. @returns the states and arrows that the run's own statechart shows. */
+function usedPart(chart: ChartGraph, stage: Stage, name?: string): Diagram {
+  const { machine, box } = chooseMachine(stage, name);
+  const now = stage.steps[0]!;
+  const { states, arrows } = sceneOf(wordedFor(chart, machine), { stage, machine, box, now, since: now }).outline;
+  const labelled = arrows.map(({ from, to, words }) => ({ from, to, labels: [words] }));
+  const shown = states.map(apiName);
+  const unused = [...new Set(chart.states.map(apiName))].filter((state) => !shown.includes(state));
+  const note = unused.length > 0 ? `Not shown, as this run doesn’t use them: ${formatList(unused, 'and')}.` : undefined;
+  return { ...overviewOf(chart, states, labelled), note };
+}

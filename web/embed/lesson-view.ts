@@ -1,0 +1,16 @@
+import type { Catalog } from '../../core/fence/catalog.ts';
+import { captionFrom } from '../../core/fence/figure-spec.ts';
+import { playLesson, withPrimerSettings } from '../../core/fence/named-lesson.ts';
+import { titleIn } from '../../core/fence/read-spec.ts';
+import type { CaptionedView, ViewOrder } from './captioned-view.ts';
+import { loadView, withSpec } from './load-view.ts';
+
+/** Simulates a lesson, a primer or a playground set. The export of `embed/lesson-view.js`. */
+export function lessonView(order: ViewOrder, catalog: Catalog): Promise<CaptionedView> {
+  return withSpec(order, async (written) => {
+    const spec = withPrimerSettings(catalog, written);
+    const { run, says } = playLesson(catalog, spec);
+    const view = await loadView(spec, run, order);
+    return { ...view, caption: captionFrom(spec, titleIn(spec) ?? view.title, says) };
+  });
+}
