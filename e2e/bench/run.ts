@@ -16,10 +16,11 @@
  *   press    time until a press in a lesson is acknowledged (100 ms); fails if one is lost on a processor slowed four times
  *   drag     pictures a second while a fault is dragged, and how long a heavy lesson works without saying so
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
+ *   embeds   what each kind of <zootrope-figure> downloads, gzipped
  *   overlaps only when named, since it takes 15 minutes: whether two clients hold one lock when links between three real
  *            servers fail, beside kazoo and Curator, and whether holders doubt when nothing fails
  *
- * --against compares `locks`, `frame`, `take` and `calls` with another checkout, which must be built. --no-build uses dist/site as it is.
+ * --against compares `locks`, `frame`, `take`, `calls` and `embeds` with another checkout, which must be built. --no-build uses dist/site as it is.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.
@@ -28,6 +29,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { benchCalls } from './calls.ts';
 import { benchDrag } from './drag.ts';
+import { benchEmbeds } from './embeds.ts';
 import { benchKernel } from './kernel.ts';
 import { benchFrame, benchLive } from './live.ts';
 import { benchLocks } from './locks.ts';
@@ -52,11 +54,12 @@ const benches = {
   press: benchPress,
   drag: benchDrag,
   calls: benchCalls,
+  embeds: benchEmbeds,
   overlaps: benchOverlaps,
 };
 type Bench = keyof typeof benches;
 const byDefault = Object.keys(benches).filter((name) => name !== 'overlaps');
-const onSite: Bench[] = ['scrub', 'write', 'live', 'frame', 'press', 'drag'];
+const onSite: Bench[] = ['scrub', 'write', 'live', 'frame', 'press', 'drag', 'embeds'];
 
 async function main(args: string[]): Promise<number> {
   const { values, positionals } = parseArgs({
