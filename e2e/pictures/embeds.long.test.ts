@@ -2,8 +2,9 @@ import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
 import { checkFigure } from '../../core/node/docs/check-figure.ts';
 import { fencesIn } from '../../core/node/docs/fences.ts';
-import { readFence } from '../../core/node/docs/figure-spec.ts';
-import { type ResolvedRun, resolveRun, type StaticView, staticView } from '../../core/node/views/index.ts';
+import { readFence } from '../../core/fence/read-spec.ts';
+import type { ResolvedRun } from '../../core/fence/resolved-run.ts';
+import { resolveRun, type StaticView, staticView } from '../../core/node/views/index.ts';
 import { lessons } from '../../lessons/index.ts';
 import { expectPinnedHashes, type PictureSeries, type PinnedPicture } from './pin.ts';
 

@@ -8,7 +8,7 @@ import { writeErr } from '../wire/terminal.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 import { blockingThread } from './blocking-thread.ts';
-import { isJson } from './machine-file.ts';
+import { isJson } from '../../fence/machine-file.ts';
 import type { LoadRequest, LoadResult } from './read-machine.ts';
 
 type MachineSource = Omit<LoadRequest, 'withLayout'>;

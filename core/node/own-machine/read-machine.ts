@@ -8,7 +8,7 @@ import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { UsageError } from '../wire/usage-error.ts';
 import { diagramOf } from './diagram.ts';
 import { placeAndAdvice } from './import-failure.ts';
-import { isJson, type MachineFile } from './machine-file.ts';
+import { isJson, type MachineFile } from '../../fence/machine-file.ts';
 import { placeDiagram } from './place-diagram.ts';
 import { sourceLabels } from './source-labels.ts';
 import { upgradeConfig } from './upgrade-config.ts';
