@@ -18,6 +18,7 @@
   import type { PosterBeat } from '../../lessons/kit/source/open/poster-beat.ts';
   import BeatCode from '../player/BeatCode.svelte';
   import Prose from '../player/Prose.svelte';
+  import { keepRoom } from './keep-room.ts';
 
   interface Props {
     title: string;
@@ -67,7 +68,10 @@
     {#if words !== null && at === 0}{words}{:else}<b>{beat.heading}</b> <Prose html={beat.html} />{/if}
   </p>
   <div class="goal"><BeatTask {player} isBrief /><ShowMe {player} /></div>
-  <figure data-clock={player.isPlaying ? 'running' : player.state}>
+  <figure
+    data-clock={player.isPlaying ? 'running' : player.state}
+    {@attach (figure) => keepRoom(figure, () => ({ leastPx: 400, extraPx: 0 }))}
+  >
     <div class="stage"><BeatStage {player} {drawings} /></div>
     {#if beat.chart && showsChart}
       <div class="support chart">
@@ -115,6 +119,7 @@
     font-size: 1.15em;
   }
   .goal {
+    flex: none;
     display: grid;
     grid-template-columns: 1fr auto;
     align-items: center;
@@ -156,11 +161,12 @@
   figure {
     container-type: size;
     display: flex;
-    flex: 1;
+    flex: auto;
+    height: 540px;
     flex-direction: column;
     margin: 0;
     gap: 6px;
-    min-height: 0;
+    min-height: var(--least-picture, 0);
     /* The drawing is laid out for the site's font, whose letters are smaller than those of most others. */
     font-size-adjust: 0.486;
   }

@@ -1,10 +1,11 @@
-import { extraHeight } from '../../core/frame/figure/plan-notes.ts';
+import { extraHeight, notesHeight } from '../../core/frame/figure/plan-notes.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { make } from '../../core/stepper/make.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Stop, FigureTurn } from '../../lessons/kit/element/lesson-figures.ts';
 import type { StopList } from '../../lessons/kit/element/attributes.ts';
+import { keepRoom, type PictureNeeds } from './keep-room.ts';
 
 export interface EmbeddedFigure extends StopList {
   title: string;
@@ -109,13 +110,27 @@ export function showFigure(container: HTMLElement, shown: EmbeddedFigure, onRest
   });
   const sizes = new ResizeObserver(draw);
   container.replaceChildren(box);
-  growBy(extraHeight(figure, { width: picture.clientWidth || 320 }), container);
+  const releaseRoom = keepRoom(picture, (width) => needsOf(shown.figure, width));
   rest();
   sizes.observe(picture);
   return () => {
     sizes.disconnect();
+    releaseRoom();
     stopPlaying?.();
     box.remove();
+  };
+}
+
+/** Enough for a lane's name and a thin bar, or for the axis. */
+const leastRowPx = 36;
+
+function needsOf(figure: Figure, width: number): PictureNeeds {
+  const notesPx = notesHeight(figure, { width });
+  // The layout drops notes unless the lanes and their legend have plenty of room.
+  const rows = Math.max(figure.lanes.length + 1, notesPx > 0 ? 8 : 4);
+  return {
+    leastPx: notesPx + rows * leastRowPx,
+    extraPx: extraHeight(figure, { width }),
   };
 }
 
@@ -167,12 +182,4 @@ function slider(
   });
   reset();
   return { element, reset, value: () => input.valueAsNumber };
-}
-
-function growBy(extraPx: number, container: HTMLElement): void {
-  if (extraPx === 0) return;
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(`:host { --extra: ${extraPx}px }`);
-  // The element resets its sheets for each figure.
-  (container.getRootNode() as ShadowRoot).adoptedStyleSheets.push(sheet);
 }
