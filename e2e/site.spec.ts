@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
+import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { expect, type Route, test } from 'playwright/test';
+import { serveSite } from '../core/node/cli/command-site.ts';
 import { caption, watchForTrouble } from './page.ts';
 import { serveFolder } from './servers/serve-folder.ts';
 import { violations } from './violations.ts';
@@ -84,16 +86,30 @@ test('every page has a title, a description, and a picture of 1200 by 630 for th
 });
 
 test.describe('with its service worker', () => {
-  test.use({ serviceWorkers: 'allow' });
+  test.use({ serviceWorkers: 'allow', reducedMotion: 'reduce' });
 
-  test('after the first visit it opens without a network', async ({ page, context }) => {
-    await page.goto('');
-    await page.evaluate(() => navigator.serviceWorker.ready);
-    await context.setOffline(true);
-    await page.goto(run);
+  test('once the home page says so, it opens and runs your code without its host', async ({ page }) => {
+    const server = await serveSite('dist', '127.0.0.1', 0);
+    const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}/site/`;
+    const footer = page.getByRole('contentinfo');
+    try {
+      await page.goto(site);
+      const { height } = (await footer.boundingBox())!;
+      await expect(footer).toContainText('Ready for offline use.', { timeout: 150_000 });
+      expect((await footer.boundingBox())!.height).toBeCloseTo(height, 1);
+    } finally {
+      server.close();
+      server.closeAllConnections();
+    }
+    await page.goto(site + run);
     await expect(caption(page)).not.toBeEmpty();
-    await page.goto('two-holders.html#2');
-    await expect(page.getByRole('heading', { name: 'Who writes?' })).toBeVisible();
+    await page.goto(`${site}two-holders.html#14`);
+    await page.getByRole('textbox', { name: 'What Ana and Bo run' }).fill('await work();\nnothing();');
+    await page.keyboard.press('Control+Enter');
+    await expect(page.getByRole('main').getByRole('status')).toContainText('Error. Line 2');
+    await page.goto(`${site}manual-embedding.html`);
+    await page.locator('zootrope-figure').first().scrollIntoViewIfNeeded();
+    await expect(page.locator('zootrope-figure svg').first()).toBeVisible();
   });
 
   test('it starts only when the page has its simulator', async ({ page }) => {

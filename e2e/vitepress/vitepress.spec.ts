@@ -4,9 +4,6 @@ import { beyond, pictured, shareFigure } from '../share-figure.ts';
 import { serveFolder } from '../servers/serve-folder.ts';
 import { buildDocs } from './build-docs.ts';
 
-// Blocking the framed site's service worker logs a warning, which would count as trouble.
-test.use({ serviceWorkers: 'allow' });
-
 test(
   'in the pages of a VitePress site, a figure and a frame: they step, and follow the theme',
   { tag: '@long' },

@@ -1,4 +1,5 @@
 /** What every page does. Presses are caught at the document, since some pages replace their header. */
+import { startOfflineCache } from '../offline/page.ts';
 import { writeStored } from '../storage/storage.ts';
 
 document.addEventListener('click', ({ target }) => {
@@ -16,21 +17,7 @@ addEventListener('keydown', (event) => {
   search();
 });
 
-if (import.meta.env.PROD && 'serviceWorker' in navigator) addEventListener('load', cacheSiteWhenReady);
-
-/** Caches the whole site for offline visits. A page's simulator is still loading after `load`, and goes first. */
-function cacheSiteWhenReady(): void {
-  const observer = new MutationObserver(registerIfReady);
-  observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
-  registerIfReady();
-
-  function registerIfReady(): void {
-    if (document.querySelector('[aria-busy=true]')) return;
-    observer.disconnect();
-    // Some browsers refuse in private windows; the page works without it.
-    navigator.serviceWorker.register('./offline.js').catch(() => undefined);
-  }
-}
+startOfflineCache();
 
 /** The home page has the field; other pages open it in a dialog. */
 function search(): void {

@@ -2,12 +2,14 @@ import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { ViteBuilder } from 'vite';
 import type { Generator } from '../generator/generator.ts';
+import { addOfflineCache } from '../offline.ts';
 import { figureEnvironments } from './figures.ts';
 
 /** Runs the lessons on the generator's threads while Vite bundles the site and the embedded figures. */
 export async function buildSite(builder: ViteBuilder, generator: Generator): Promise<void> {
   const { root, build, logger } = builder.config;
-  rmSync(resolve(root, build.outDir), { recursive: true, force: true });
+  const folder = resolve(root, build.outDir);
+  rmSync(folder, { recursive: true, force: true });
   async function bundle(...environments: string[]): Promise<void> {
     for (const name of environments) await builder.build(builder.environments[name]!);
   }
@@ -20,6 +22,7 @@ export async function buildSite(builder: ViteBuilder, generator: Generator): Pro
   } finally {
     await generator.close();
   }
+  await addOfflineCache(folder);
 }
 
 const reportEveryMs = 2000;

@@ -20,9 +20,7 @@ function bundleWorkers(root: string, onBundled: (bundle: Rolldown.OutputBundle) 
   function chunkFileNames({ name, moduleIds }: Rolldown.PreRenderedChunk): string {
     // People copy `embed/` alone. The hash keeps a cached older entry from importing a different chunk.
     if (/^(shared|rolldown)-/.test(name) || moduleIds.every((id) => embedded.has(id))) return 'embed/shared-[hash].js';
-    // The service worker knows the exercises' engine by this name.
-    const isEngine = moduleIds.some((id) => /quickjs|\/lessons\/[\w-]+\/exercise/.test(id));
-    return `assets/${isEngine ? 'engine' : '[name]'}.worker-[hash].js`;
+    return 'assets/[name].worker-[hash].js';
   }
 
   return {
@@ -102,7 +100,7 @@ function neededBy(first: Rolldown.OutputChunk, bundle: Rolldown.OutputBundle): R
   return [...chunks];
 }
 
-/** Adds the workers' files to the pages' bundle, so that the service worker caches them too. */
+/** Adds the workers' files to the pages' bundle, and points the pages at them. */
 function linkWorkers(files: Promise<WorkerFile[]>): Plugin {
   const urls = new Map<string, string>();
   return {

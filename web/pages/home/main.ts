@@ -2,6 +2,7 @@
 import { attachSearch } from '../../search/field.ts';
 import { showThumbnail } from '../../site/thumbnail.ts';
 import { droppedIn } from '../incident/file-selection.ts';
+import { showOfflineStatus } from './offline-status.ts';
 import { showProgress } from './progress.ts';
 
 const field = document.querySelector<HTMLTextAreaElement>('#ask')!;
@@ -18,6 +19,7 @@ new PerformanceObserver((_, observer) => {
     .catch(() => (hero.querySelector('#reply')!.textContent = 'The simulator didn’t load. Try reloading the page.'));
 }).observe({ type: 'paint', buffered: true });
 acceptFiles();
+showOfflineStatus(document.getElementById('offline')!);
 showProgress();
 // Back from a lesson, the browser may show the page as it was left.
 addEventListener('pageshow', ({ persisted }) => persisted && showProgress());

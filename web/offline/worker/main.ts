@@ -1,0 +1,69 @@
+/**
+ * The service worker. Pages come from the network if there is one, so a reader gets a new build at once. Each page then names
+ * its build, and gets that build's files for as long as it is open.
+ */
+import { isEmbedUrl, type Visit } from '../protocol.ts';
+import {
+  cacheOfTab,
+  currentCache,
+  deleteUnusedBuilds,
+  findIn,
+  findInAnyBuild,
+  forgetClosedTabs,
+  openTabs,
+  rememberTab,
+} from './builds.ts';
+import { report, save } from './save.ts';
+import { build, fileAt, hasHashedName, pageAt } from './site.ts';
+
+declare const self: ServiceWorkerGlobalScope;
+
+self.addEventListener('install', (event) => event.waitUntil(install()));
+self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
+
+self.addEventListener('message', (event) => {
+  const { source } = event;
+  if (source instanceof Client && fileAt(source.url)) event.waitUntil(onVisit(source.id, event.data as Visit));
+});
+
+self.addEventListener('fetch', (event) => {
+  const { request, clientId } = event;
+  const isPage = request.mode === 'navigate';
+  const file = isPage ? pageAt(request.url) : fileAt(request.url);
+  if (request.method !== 'GET' || !file) return;
+  event.respondWith(isPage ? loadPage(request, file) : loadFile(request, file, clientId));
+});
+
+/** If this fails, the previous worker stays, and the browser tries again at the next visit. */
+async function install(): Promise<void> {
+  // Loading a frame also makes the browser update a worker that was registered earlier.
+  const isReader = ({ frameType, url }: Client) => frameType !== 'nested' && !isEmbedUrl(url) && pageAt(url);
+  if (!(await openTabs()).some(isReader)) throw new Error('The site is saved only when it is open in a tab of its own');
+  await save();
+  void self.skipWaiting();
+}
+
+async function onVisit(clientId: string, visit: Visit): Promise<void> {
+  await rememberTab(clientId, visit.build);
+  await forgetClosedTabs();
+  if (!visit.shouldSave || visit.build !== build) return;
+  // A hard reload leaves a tab without its worker.
+  await self.clients.claim();
+  await save();
+  await deleteUnusedBuilds();
+  report({ is: 'ready' });
+}
+
+function loadPage(request: Request, file: string): Promise<Response> {
+  return fetch(request).catch(async () => (await findIn(currentCache, file)) ?? Response.error());
+}
+
+async function loadFile(request: Request, file: string, clientId: string): Promise<Response> {
+  if (hasHashedName(file)) return (await findInAnyBuild(file)) ?? fetch(request);
+  const cacheName = await cacheOfTab(clientId);
+  const saved = cacheName && (await findIn(cacheName, file));
+  if (saved) return saved;
+  // The page has only just loaded, or its build isn't saved yet. Either way, the host has the matching file.
+  const response = await fetch(request).catch(() => Response.error());
+  return response.ok ? response : ((await findInAnyBuild(file)) ?? response);
+}
