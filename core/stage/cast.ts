@@ -2,7 +2,6 @@ import type { Harm } from '../check/harm.ts';
 import type { Step } from '../facts/steps.ts';
 import type { Span } from '../frame/figure/figure.ts';
 import type { Words } from '../frame/reading/words.ts';
-import type { StageLedger } from '../frame/stage/ledger.ts';
 import type { Tier } from '../frame/stage/stage.ts';
 import type { Instant, Track } from '../frame/stage/track.ts';
 import type { Actors } from '../kernel/actor.ts';
@@ -54,20 +53,12 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   job?: string;
   /** Numbered participants with this stem, such as `node`, share one box. */
   cluster?: string;
-  /** The service that a crowd calls. In continuous time, whatever limits those calls is drawn as a doorway before it. */
-  doorway?: string;
-  /** In continuous time, keeps every request on the stage. `price` is in dollars, and `names` are for columns that have no actor. */
-  ledger?: { layout: StageLedger['layout']; price: number; names?: Readonly<Record<string, string>> };
-  /** Its cards are layers that each retry the next. In continuous time, they are drawn as a tree of tries. */
-  isCascade?: boolean;
+  /** Replaces the plain boxes. The name is that of a folder in `core/drawings`, and the options are for its builder. */
+  drawing?: { name: string; options?: unknown };
   /** Participants that get no box. */
   hides?: readonly string[];
   /** Puts ZooKeeper at the left, so that the cause is read before the harm. For scenes that omit the `recipe`. */
   isMirrored?: boolean;
-  /** In continuous time, draws a lease's two counts on one axis, a row for each lock service, or leaders' lasting orders. */
-  hasLockBoard?: boolean;
-  /** Draws a lock's znodes as large tickets, and leaves the messages that explain them on their wires. */
-  hasTickets?: boolean;
   /** The cards whose sessions get a dial in ZooKeeper. */
   sessions?: readonly string[];
   /** The only card, if the story is about its session: the picture then has room for what each session owns. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../../lessons/kit/fixtures/means.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
-import { storyStage } from '../../lessons/kit/stage.ts';
 import lostWatch from '../../lessons/lost-watch/lesson.ts';
 import registration from '../../lessons/registration/lesson.ts';
 import session from '../../lessons/session/lesson.ts';
+import { storyStage } from '../../lessons/kit/story-stage.ts';
 import { pacingOf } from '../frame/stage/pacing.ts';
 import { pictureOf } from '../frame/stage/picture.ts';
 import { planStage } from '../frame/stage/plan.ts';

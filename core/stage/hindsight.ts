@@ -11,7 +11,6 @@ import { ownedBy } from './code/program.ts';
 import { runsSource, withoutUnvisited } from './code/source.ts';
 import { dropForecasts, revised } from './fold.ts';
 import { finishedCast } from './hindsight/finished-cast.ts';
-import { addTickets } from './hindsight/tickets.ts';
 import { livesOf, reviseZooKeeper } from './hindsight/zookeeper.ts';
 import { tellingMachines } from './machines.ts';
 import { openStage } from './open-stage.ts';
@@ -33,7 +32,6 @@ export function finishedStage(run: Run): Stage {
     if (box.kind === 'card' || box.kind === 'panel') box.parts = finishedParts(box.parts, run.endMs);
   }
   splitAttempts(stage, run);
-  if (run.scene?.hasTickets) addTickets(stage, run);
   if (run.scene?.isMirrored) stage.isMirrored = true;
   return { ...stage, machines: tellingMachines(stage) };
 }

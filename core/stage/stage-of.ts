@@ -1,11 +1,8 @@
 import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
+import { type DrawingBuilder, withDrawing } from './drawing-builder.ts';
 import { finishedStage } from './hindsight.ts';
-import { cascadeOf } from './hindsight/cascade.ts';
-import { withDoorway } from './hindsight/doorway.ts';
-import { withLockBoard } from './hindsight/lock-board.ts';
-import { withLedger } from './hindsight/ledger.ts';
 import { recordedFlights } from './hindsight/recorded-flights.ts';
 import { streamOf } from './hindsight/stream.ts';
 import { thinBoxes } from './hindsight/thin.ts';
@@ -13,9 +10,12 @@ import { withTraffic } from './hindsight/traffic.ts';
 import type { Run } from './run.ts';
 import { narrationOf, type RunNarration, stageSteps } from './steps.ts';
 
-/** @returns the stage of any run: simulated or recorded, of a lesson or of a text. */
-export function stageOf(run: Run): Stage {
-  const { stage } = narratedStage(run);
+/**
+ * @param builder of the drawing that the run's scene names. Without it, the stage has plain boxes.
+ * @returns the stage of any run: simulated or recorded, of a lesson or of a text.
+ */
+export function stageOf(run: Run, builder?: DrawingBuilder): Stage {
+  const { stage } = narratedStage(run, builder);
   thinBoxes(stage.boxes, stage.steps);
   return stage;
 }
@@ -30,21 +30,24 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
 }
 
 /** @returns the stage for playing in continuous time, at `speed` seconds of the run a second. */
-export function streamingStage(run: Run, speed: number): Stage {
-  const stage = withLockBoard(finishedStage(run), run);
+export function streamingStage(run: Run, speed: number, builder?: DrawingBuilder): Stage {
+  const stage = revisedStage(run, builder, speed);
   const narration = narrationOf(run, stage.boxes);
   stage.steps = stageSteps(narration, stage.wires);
   for (const wire of stage.wires) delete wire.attempts;
-  if (run.scene?.isCascade)
-    return { ...stage, cascade: cascadeOf(stage, run), flights: [], clock: { speed, stretches: [] } };
   if (run.trace.header.vantage === 'client')
     stage.flights = recordedFlights(stage.flights ?? [], narration.episodes.transfers);
-  const shown = withDoorway(stage, run);
-  return withLedger({ ...shown, ...streamOf(shown, narration.episodes.transfers, speed) }, run);
+  const usual = (shown: Stage): Stage => ({ ...shown, ...streamOf(shown, narration.episodes.transfers, speed) });
+  return withDrawing(run, (options) => builder?.stream?.(stage, run, options, speed, usual)) ?? usual(stage);
 }
 
-function narratedStage(run: Run): { stage: Stage; narration: RunNarration } {
-  const { flights = [], ...stage } = finishedStage(run);
+function revisedStage(run: Run, builder: DrawingBuilder | undefined, speed?: number): Stage {
+  const stage = finishedStage(run);
+  return withDrawing(run, (options) => builder?.revise?.(stage, run, options, speed)) ?? stage;
+}
+
+function narratedStage(run: Run, builder?: DrawingBuilder): { stage: Stage; narration: RunNarration } {
+  const { flights = [], ...stage } = revisedStage(run, builder);
   const narration = narrationOf(run, stage.boxes);
   return { stage: { ...stage, steps: withTraffic(stageSteps(narration, stage.wires), flights) }, narration };
 }

@@ -1,5 +1,6 @@
 /** Draws a stage as the site's pages do, for the tests that pin it. */
 import { range } from '../../core/collections/range.ts';
+import { painterOf } from '../../core/drawings/painters.ts';
 import { svgFile } from '../../core/frame/figure/in-page.ts';
 import { styleRules } from '../../core/frame/figure/looks.ts';
 import type { Shape } from '../../core/frame/figure/shape.ts';
@@ -35,9 +36,10 @@ export function stagePicture(
   position: StagePosition | LivePosition,
   { code = false, look }: { code?: boolean; look?: string[] } = {},
 ): PinnedPicture {
-  const plan = planStage(stage, size, { code });
+  const painter = painterOf(stage);
+  const plan = planStage(stage, size, { code, painter });
   const { shapes } = pictureOf(stage, plan, position, undefined, { look });
-  return shapesPicture(shapes, plan, describeStage(stage, momentOf(stage, position).now).join(' '));
+  return shapesPicture(shapes, plan, describeStage(stage, momentOf(stage, position).now, painter).join(' '));
 }
 
 export function positionOf(stage: Stage, moment: RunMoment): StagePosition {

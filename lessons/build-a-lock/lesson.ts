@@ -90,7 +90,7 @@ export default lesson({
   path: 'Locks and sessions',
   minutes: 10,
   // Eva and Finn take part in the exercises.
-  scene: { sessions: [...named, 'eva', 'finn'], hasTickets: true },
+  scene: { sessions: [...named, 'eva', 'finn'], drawing: { name: 'tickets' } },
   knobs,
   cast: workersWith(race({ mode: 'persistent', pollMs })),
   starts: Object.fromEntries(names.map((name, at) => [name, 200 + 600 * Math.min(at, 3)])),

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { meansFor, runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
-import { stageFor, storyStage } from '../kit/stage.ts';
+import { stageFor } from '../kit/stage.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { claimed } from '../../core/check/fixtures/played.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { lastWriteKept } from './checks.ts';
 
 /** What is stored, one after the other, in the words of the figure. */

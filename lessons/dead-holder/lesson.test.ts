@@ -4,7 +4,7 @@ import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { keptWhileAlive } from './checks.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';

@@ -5,7 +5,7 @@ import { parseDecision } from '../../core/scenario/decision.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { choicesOf, draw, play, scenarioOf } from '../kit/run.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { shipsOnce } from './checks.ts';
 import lesson from './lesson.ts';
 

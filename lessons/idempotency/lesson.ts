@@ -89,7 +89,7 @@ export default lesson({
   minutes: 7,
   scene: {
     wires: servers.map((server) => [server, 'bank']),
-    ledger: { layout: 'keys', price, names: { customer: 'Ana', store: 'The key store' } },
+    drawing: { name: 'ledger', options: { layout: 'keys', price, names: { customer: 'Ana', store: 'The key store' } } },
   },
   vantage: 'omniscient',
   knobs,

@@ -1,4 +1,5 @@
 import type { Check } from '../../core/check/verdict.ts';
+import type { DrawingChoice } from '../../core/drawings/builders.ts';
 import type { BandOf, LaneOf } from '../../core/frame/figure/run.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
@@ -22,7 +23,7 @@ export interface Lesson extends Model {
   minutes: number;
   /** Of the code on its stage; Python by default. A lesson with an exercise is in JavaScript. */
   language?: 'javascript' | undefined;
-  scene?: StoryScene | undefined;
+  scene?: (Omit<StoryScene, 'drawing'> & { drawing?: DrawingChoice }) | undefined;
   /** Incident reports on this topic link to the lesson. */
   explains?: IncidentTopic | undefined;
   /** Explains lines from a reader's own log. Returns undefined for lines it doesn't recognize. */

@@ -1,7 +1,7 @@
 import type { StoryScene } from '../../core/stage/cast.ts';
 
 /** Ana's service, her sessions in ZooKeeper, and the clients who look her up there. */
-export const registryScene: StoryScene = {
+export const registryScene: Omit<StoryScene, 'drawing'> = {
   closeUp: 'ana',
   sessions: ['ana'],
   boxes: [{ id: 'ana' }, { id: 'a-client', name: 'Clients', tier: 'below' }],

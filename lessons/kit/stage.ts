@@ -5,6 +5,7 @@ import type { Sequence } from '../../core/frame/sequence/sequence.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import type { Actors } from '../../core/kernel/actor.ts';
 import type { StoryScene } from '../../core/stage/cast.ts';
+import type { DrawingBuilder } from '../../core/stage/drawing-builder.ts';
 import type { Run } from '../../core/stage/run.ts';
 import { sequenceOf } from '../../core/stage/sequence/sequence-of.ts';
 import { stageOf, streamingStage } from '../../core/stage/stage-of.ts';
@@ -26,16 +27,26 @@ export function sequenceFor(lesson: Model, trace: Trace): Sequence {
   return sequenceOf(stagedRun(lesson, trace));
 }
 
-/** @returns a stage with the same boxes and parts as the lesson's other runs. With a `speed`, it plays in continuous time. */
-export function storyStage(
+export interface StoryStageOptions {
+  /** With a speed, the stage plays in continuous time. */
+  speed?: number | undefined;
+  ghost?: StoryRun | undefined;
+}
+
+/**
+ * @param builder of the lesson's drawing. Without it, the stage has plain boxes.
+ * @returns a stage with the same boxes and parts as the lesson's other runs.
+ */
+export function storyStageWith(
+  builder: DrawingBuilder | undefined,
   lesson: Lesson,
   trace: Trace,
-  { speed, ghost }: { speed?: number | undefined; ghost?: StoryRun | undefined } = {},
+  { speed, ghost }: StoryStageOptions = {},
 ): Stage {
   // Lines are marked where they differ from the run that it is compared with.
   const compared = ghost && scenarioOf(lesson, choicesOf(lesson, variantOf(lesson, ghost.variant), ghost.knobs)).actors;
   const run = { ...stagedRun(lesson, trace, compared), scene: storyScene(lesson) };
-  return { ...(speed === undefined ? stageOf(run) : streamingStage(run, speed)), isStory: true };
+  return { ...(speed === undefined ? stageOf(run, builder) : streamingStage(run, speed, builder)), isStory: true };
 }
 
 export function storyScene(lesson: Lesson): StoryScene {

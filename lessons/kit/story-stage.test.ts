@@ -9,7 +9,7 @@ import twoHolders from '../two-holders/lesson.ts';
 import type { Lesson } from './lesson.ts';
 import { variantOf } from './model.ts';
 import { choicesOf, play } from './run.ts';
-import { storyStage } from './stage.ts';
+import { storyStage } from './story-stage.ts';
 
 function take(lesson: Lesson, variant: string, knobs: Knobs = {}, speed?: number) {
   const trace = play(lesson, choicesOf(lesson, variantOf(lesson, variant), knobs));

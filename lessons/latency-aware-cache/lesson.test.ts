@@ -4,7 +4,7 @@ import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
-import { stageFor, storyStage } from '../kit/stage.ts';
+import { stageFor } from '../kit/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { latencyWindow } from '../../core/frame/stage/parts/cache-data.ts';
 import { boxesOfKind } from '../../core/frame/stage/scene.ts';
@@ -13,6 +13,7 @@ import { stepsOf } from '../../core/facts/steps.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { claimed } from '../../core/check/fixtures/played.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { answeredWithin, askedAgain, noneTurnedAway, queueAtMost } from './checks.ts';
 
 test('claims that can fail do', () => {

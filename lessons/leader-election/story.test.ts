@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../kit/fixtures/means.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { momentOf } from '../kit/story/numbers.ts';
 import lesson from './lesson.ts';
 

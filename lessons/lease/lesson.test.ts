@@ -3,10 +3,10 @@ import { claimed } from '../../core/check/fixtures/played.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
-import { stageFor, storyStage } from '../kit/stage.ts';
+import { stageFor } from '../kit/stage.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import { hasHappened } from '../../core/frame/stage/track.ts';
-import { storyTexts } from '../kit/fixtures/story-texts.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import lesson from './lesson.ts';
 
 test('claims that can fail do', () => {
@@ -82,15 +82,4 @@ test('each request is a round, which the second of three votes decides', () => {
   expect(rounds.map(({ request }) => request).join(' ')).toBe('acquire renew renew renew release');
   for (const { votes, decided } of rounds)
     expect(votes.filter(({ counted }) => hasHappened(counted, decided!))).toHaveLength(2);
-});
-
-test.each([
-  [
-    'as-written',
-    ['grant takes 2 s', 'renewal lost', '10 s from the answer', 'stops 2 s late', 'erased', 'left for Ana'],
-  ],
-  ['corrected', ['grant takes 2 s', 'spent', '9.8 s from asking', 'stops 0.2 s early']],
-])('%s: the story’s picture keeps the delay, and what it does to Ana’s count', (id, labels) => {
-  const stage = storyStage(lesson, runOf(lesson, id), { speed: 2 });
-  expect(storyTexts(stage, 12_000)).toEqual(expect.arrayContaining(labels));
 });

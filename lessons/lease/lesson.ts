@@ -94,7 +94,13 @@ export default lesson({
     ...(frozenMs > 0 ? [{ type: 'pause' as const, process: 'ana', fromMs: 7500, toMs: 7500 + frozenMs }] : []),
   ],
   endMs: 30_000,
-  scene: { code: ['ana'], cluster: 'node', wires: [['bo', 'resource']], isMirrored: true, hasLockBoard: true },
+  scene: {
+    code: ['ana'],
+    cluster: 'node',
+    wires: [['bo', 'resource']],
+    isMirrored: true,
+    drawing: { name: 'lock-board' },
+  },
   events: {
     'ana-asks': emits('ana/caller', 'acquire'),
     'ana-has-the-lease': emits('ana/lock', 'held'),

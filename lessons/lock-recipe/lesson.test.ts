@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import { painterOf } from '../../core/drawings/painters.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { lostUpdatesIn, noLostUpdate, requestsATurn } from './checks.ts';
 import lesson from './lesson.ts';
 
@@ -80,5 +81,5 @@ test.each([
   ['corrected', '8 left'],
 ])('%s: the stage ends with a stock of %s', (variant, words) => {
   const stage = storyStage(lesson, runOf(lesson, variant));
-  expect(describeStage(stage, stage.steps.at(-1)!)).toContain(`The stock: ${words}.`);
+  expect(describeStage(stage, stage.steps.at(-1)!, painterOf(stage))).toContain(`The stock: ${words}.`);
 });

@@ -96,7 +96,7 @@ export default lesson({
   explains: 'orderly-queue',
   replaysSince: '1.2',
   knobs,
-  scene: { wires: ['ana', 'bo', 'cleo'].map((who) => [who, 'resource']), hasTickets: true },
+  scene: { wires: ['ana', 'bo', 'cleo'].map((who) => [who, 'resource']), drawing: { name: 'tickets' } },
   cast: sellers(asWritten),
   starts: ({ contenders }) =>
     isCrowd(contenders) ? crowding(contenders, namesOf(contenders, few)) : { bo: 800, cleo: 1400, dan: 2000 },

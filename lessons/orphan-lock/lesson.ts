@@ -83,7 +83,7 @@ export default lesson({
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { hides: ['resource', 'dan'], sessions: ['bo'], hasTickets: true },
+  scene: { hides: ['resource', 'dan'], sessions: ['bo'], drawing: { name: 'tickets' } },
   explains: 'blocked-queue',
   knobs,
   cast: line(),

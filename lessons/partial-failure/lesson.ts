@@ -62,7 +62,7 @@ export default lesson({
   question: 'Her card is declined, so the last book goes back. How many can buy it?',
   path: 'Agreement and time',
   minutes: 5,
-  scene: { ledger: { layout: 'stock', price: 20, names: { bank: 'The bank' } } },
+  scene: { drawing: { name: 'ledger', options: { layout: 'stock', price: 20, names: { bank: 'The bank' } } } },
   vantage: 'omniscient',
   knobs,
   latencyMs: 200,

@@ -4,7 +4,7 @@ import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { callsTo } from '../../core/facts/calls.ts';
 import { stepsOf } from '../../core/facts/steps.ts';
 import { ground, inTurn } from '../../core/frame/figure/spans.ts';
-import { loadSeconds } from '../../core/frame/stage/cascade.ts';
+import { loadSeconds } from '../../core/drawings/cascade/data.ts';
 
 const fast = { look: 'ground', tone: 'holds', label: 'fast', says: 'fast' } as const;
 const slow = { look: 'silent', tone: 'done', label: 'slow', says: 'slow' } as const;

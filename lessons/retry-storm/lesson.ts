@@ -73,7 +73,7 @@ export default lesson({
   ],
   endMs: forMs,
   latencyMs: null,
-  scene: { isCascade: true },
+  scene: { drawing: { name: 'cascade' } },
   timedFaults: {
     slowdown: {
       label: 'The model is slow',

@@ -72,7 +72,7 @@ export default lesson({
   path: 'Locks and sessions',
   language: 'javascript',
   minutes: 6,
-  scene: { sessions: [], hasTickets: true },
+  scene: { sessions: [], drawing: { name: 'tickets' } },
   knobs: {
     lateMs: ms('Bo starts later by', 300, { min: 0, max: 60_000, step: 100 }),
     jobMs: ms('The job takes', 1000, { min: 200, max: 5000, step: 200 }),

@@ -3,7 +3,7 @@ import { sessionRecordsOf } from '../../core/facts/sessions.ts';
 import { stepsInto } from '../../core/facts/steps.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import lesson from './lesson.ts';
 
 test.each([

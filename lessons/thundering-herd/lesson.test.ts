@@ -5,7 +5,7 @@ import { boxesOfKind } from '../../core/frame/stage/scene.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { draw } from '../kit/run.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { fewClaimsFail, newTaskTaken, shop, shopIsServed } from './checks.ts';
 import lesson from './lesson.ts';
 

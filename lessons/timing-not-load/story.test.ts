@@ -1,6 +1,7 @@
 /** Over what a reader can press and drag, the story's words agree with the run, its judge and its picture. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { painterOf } from '../../core/drawings/painters.ts';
 import { stepsInto, stepsOf } from '../../core/facts/steps.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import { instantAt } from '../../core/frame/stage/track.ts';
@@ -55,7 +56,7 @@ function checkedWords(step: string, pick: ReaderPick): string {
 /** @returns what the stage shows at each sentence, and then at the proof frame. */
 function frames(step: string, pick: ReaderPick): string[] {
   const { stage, stops, until } = takeOf(lesson, scriptOf(step), pick, simulate);
-  return [...stops, until].map(({ atMs }) => describeStage(stage, instantAt(atMs)).join('\n'));
+  return [...stops, until].map(({ atMs }) => describeStage(stage, instantAt(atMs), painterOf(stage)).join('\n'));
 }
 
 test('the burst gets five more in with each sentence', () => {

@@ -8,7 +8,7 @@ import { stageInLesson } from '../kit/exercise/stage.ts';
 import { exerciseFigure } from '../kit/exercise/views.ts';
 import { firstAttack } from '../kit/fixtures/first-attack.ts';
 import { runOf } from '../kit/fixtures/means.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { twoHoldersExercise as exercise } from './exercise.ts';
 import lesson from './lesson.ts';
 

@@ -10,7 +10,7 @@ import { meansFor } from '../kit/fixtures/means.ts';
 import { whatHappened } from '../kit/outcome/outcome.ts';
 import { simulatorOf } from '../kit/source/finished/picked-run.ts';
 import { takeWords } from '../kit/source/finished/take.ts';
-import { storyStage } from '../kit/stage.ts';
+import { storyStage } from '../kit/story-stage.ts';
 import { amountOf } from '../kit/story/amount-of.ts';
 import { storyOf } from '../kit/story/story-of.ts';
 import type { ReaderPick, StagedBeat } from '../kit/story/story.ts';

@@ -25,7 +25,7 @@ export default lesson({
   faults: (knobs) => chosenFault(knobs).faults,
   endMs: 75_000,
   names: { resource: 'the report' },
-  scene: { hasLockBoard: true, code: ['ana'] },
+  scene: { drawing: { name: 'lock-board' }, code: ['ana'] },
   events: {
     ...Object.fromEntries(locks.map(({ id }) => [`bo-gets-${id}`, emits(`bo/${id}/lock`, 'held')])),
     'redis-expires': emits('redis', 'ended'),

@@ -1,3 +1,4 @@
+import { painterOf } from '../../core/drawings/painters.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { type LivePosition, momentOf, type StagePosition } from '../../core/frame/stage/playback.ts';
@@ -11,7 +12,11 @@ export const posterSizes = { wide: { width: 775, height: 438 }, small: { width: 
 
 /** @returns the HTML that a page shows until its run has loaded. */
 export function stagePoster(stage: Stage, position: StagePosition | LivePosition): string {
-  const plans = { wide: fitStage(stage, posterSizes.wide).plan, small: fitStage(stage, posterSizes.small).plan };
-  const label = describeStage(stage, momentOf(stage, position).now).join(' ');
+  const painter = painterOf(stage);
+  const plans = {
+    wide: fitStage(stage, posterSizes.wide, { painter }).plan,
+    small: fitStage(stage, posterSizes.small, { painter }).plan,
+  };
+  const label = describeStage(stage, momentOf(stage, position).now, painter).join(' ');
   return toHtml(responsiveSvg(plans, label, (plan) => shapesSvg(pictureOf(stage, plan, position).shapes)));
 }

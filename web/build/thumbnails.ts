@@ -1,4 +1,5 @@
 /** `NAME-card.svg`: the picture on a card. Pages fetch it when the card comes into view: see `web/site/thumbnail.ts`. */
+import { painterOf } from '../../core/drawings/painters.ts';
 import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { Shape } from '../../core/frame/figure/shape.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
@@ -58,8 +59,9 @@ function lessonThumbnail(lesson: Lesson, { beats }: Story): string {
     const [harm] = whatHappened(lesson, simulate(take.variant, take.knobs, take.decisions)).harms;
     const pacing = pacingOf(take.stage, script.speed);
     const position = pacing.positionAt(shortOfAnswer(take, harm, pacing.screenMsAt));
+    const painter = painterOf(take.stage);
     const shapesIn = (height: number): Shape[] =>
-      pictureOf(take.stage, fitStage(take.stage, { ...stageRoom, height }).plan, position).shapes;
+      pictureOf(take.stage, fitStage(take.stage, { ...stageRoom, height }, { painter }).plan, position).shapes;
     // A thumbnail has no captions, so their room is added and then cut off, unless the stage draws below them.
     const shapes = shapesIn(stageRoom.height + captionRoom);
     const isCut = shapes.some((shape) => shape.is === 'rect' && shape.y + shape.height > stageRoom.height + 1);

@@ -4,6 +4,7 @@
   import { planStage } from '../../core/frame/stage/plan.ts';
   import { codeGroups, planCode } from '../../core/frame/stage/plan-code.ts';
   import { createPainter } from '../stage/painter.ts';
+  import { lessonPainter } from './lesson-painter.ts';
   import type { RunFrame } from './run-source.ts';
 
   interface Props {
@@ -13,6 +14,7 @@
   }
   const { frame, open }: Props = $props();
   const paint = createPainter();
+  const painter = lessonPainter();
   let width = $state(320);
   const stage = $derived(frame.stage);
   const groups = $derived(
@@ -24,7 +26,7 @@
   const plan = $derived.by(() => {
     const { height, place } = planCode(groups, width, false);
     const room = { x: 0, y: 0, width, height };
-    return { ...planStage(stage, room, { code: false }), height, listings: place(room) };
+    return { ...planStage(stage, room, { code: false, painter }), height, listings: place(room) };
   });
   const label = $derived(
     groups

@@ -4,9 +4,6 @@ import type { DebuggedRun } from '../../core/stage/debugged-run.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import type { Knobs } from '../../core/trace/record.ts';
 import type { RunOutcome } from '../../lessons/kit/outcome/outcome.ts';
-import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
-import type { RecordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
-import type { Take } from '../../lessons/kit/source/finished/take.ts';
 import { createWorker, type LazyWorker } from '../worker.ts';
 
 /** A job for `run.worker.ts`. Lessons contain functions, so both sides look them up by id. */
@@ -25,10 +22,6 @@ export type RunTask =
   | { kind: 'read'; ndjson: string }
   /** Checks the claims, with one reply per seed. */
   | { kind: 'check'; seeds: readonly number[] }
-  /** A beat's run as the reader has changed it. */
-  | { kind: 'take'; script: BeatScript; pick: ReaderPick }
-  /** A recorded run, staged like a run of the story's ending. */
-  | { kind: 'recorded-take'; ndjson: string; like: BeatScript }
   /** A spot on a map: the variant with the job's knobs changed, drawn up to `endMs`. */
   | { kind: 'spot'; endMs: number }
   /** The lesson's run at full size, with one reply per part. */
@@ -50,8 +43,6 @@ export interface RunReplies {
   save: { kind: 'saved'; ndjson: string };
   draw: { kind: 'drawn'; figure: Figure };
   check: { kind: 'checked'; seed: number; findings: ClaimFinding[] };
-  take: { kind: 'take'; take: Take };
-  'recorded-take': { kind: 'recorded-take' } & RecordedTake;
   spot: { kind: 'spot'; figure: Figure; isHarmed: boolean };
   'full-size': { kind: 'part'; figure: Figure; findings: ClaimFinding[] };
 }

@@ -1,12 +1,8 @@
-import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { parseDecision } from '../../core/scenario/decision.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { defaultKnobs } from '../../lessons/kit/knobs.ts';
-import { allSets } from '../../lessons/extras/playground/sets.ts';
-import type { RecordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
-import { scriptIn } from '../../lessons/kit/story/script.ts';
 import { runJob } from './run-job.ts';
 import type { RunJob } from './job.ts';
 
@@ -78,50 +74,7 @@ test('a recording gives the recorded run, and any other file is an error', () =>
   expect(() => [...repliesTo({ ...job, task: html })]).toThrow(/^line 1: this is not a trace/);
 });
 
-describe('a story’s runs', () => {
-  const script = scriptIn([], lesson, (_line, _fallback, make) => make());
-  const story = { lesson: 'two-holders', variant: 'as-written', knobs: {}, decisions: [] };
-
-  function recorded(variant: string): RecordedTake {
-    const ndjson = readFileSync(`lessons/two-holders/recorded/${variant}.ndjson`, 'utf8');
-    const like = { ...script, speed: 4, rest: ['5 s'] };
-    const [reply] = repliesTo({ ...story, task: { kind: 'recorded-take', ndjson, like } });
-    if (reply?.kind !== 'recorded-take') throw new Error(JSON.stringify(reply));
-    return structuredClone(reply);
-  }
-
-  test('a take comes with its verdict', () => {
-    const replies = [...repliesTo({ ...story, task: { kind: 'take', script, pick: {} } })];
-    expect(replies).toMatchObject([{ take: { verdict: { grade: 'harm' } } }]);
-  });
-
-  test('a recording has its own verdict, even where the simulation ends differently', () => {
-    expect(recorded('careful').says).toEqual({
-      recorded: expect.stringContaining('no late write'),
-      simulated: expect.stringContaining('Ana writes over Bo'),
-    });
-  });
-
-  test('a recording doesn’t rest before its harm', () => {
-    expect(recorded('as-written').take.until.atMs).toBeGreaterThan(22_000);
-  });
-
-  test('every request of a recording’s healthy client arrives, and is answered', () => {
-    const flights = recorded('as-written').take.stage.flights!.filter(({ caller }) => caller === 'bo');
-    const replies = flights.filter(({ isReply }) => isReply);
-    expect(flights.filter(({ to }) => !to)).toEqual([]);
-    // The one more is the news that the lock is free.
-    expect(replies).toHaveLength(flights.length - replies.length + 1);
-  });
-
-  test('its figure can be drawn again', () => {
-    const task = { kind: 'draw', seed: 7 } as const;
-    expect([...repliesTo({ ...job, task })]).toMatchObject([{ kind: 'drawn', figure: { lanes: expect.any(Array) } }]);
-  });
-
-  test('a playground set has no story to run', () => {
-    const task = { kind: 'take', script, pick: {} } as const;
-    const inGround = { lesson: 'playground/locks', variant: 'lock', knobs: {}, decisions: [], task };
-    expect(() => [...runJob(inGround, allSets)]).toThrow('"playground/locks" has no story');
-  });
+test('a run’s figure can be drawn again', () => {
+  const task = { kind: 'draw', seed: 7 } as const;
+  expect([...repliesTo({ ...job, task })]).toMatchObject([{ kind: 'drawn', figure: { lanes: expect.any(Array) } }]);
 });

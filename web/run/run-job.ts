@@ -21,9 +21,7 @@ import {
 import { stagedRun } from '../../lessons/kit/stage.ts';
 import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
 import { wordsOf } from '../../core/cast/words.ts';
-import { recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
-import { takeOf } from '../../lessons/kit/source/finished/take.ts';
-import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
+import { isLesson } from '../../lessons/kit/lesson.ts';
 import type { RunReply, RunJob, RunResult } from './job.ts';
 
 /** Runs a job and yields its replies. @throws when the lesson doesn't exist or can't be run that way. */
@@ -42,10 +40,6 @@ export function* runJob(job: RunJob, known: readonly Model[]): Generator<RunRepl
   } else if (task.kind === 'check') {
     for (const seed of task.seeds)
       yield { kind: 'checked', seed, findings: verdicts(variant, run(seed)).map(withoutRecords) };
-  } else if (task.kind === 'take') {
-    yield { kind: 'take', take: takeOf(storyLesson(lesson), task.script, task.pick) };
-  } else if (task.kind === 'recorded-take') {
-    yield { kind: task.kind, ...recordedTake(storyLesson(lesson), readTrace(task.ndjson), task.like) };
   } else if (task.kind === 'spot') {
     const trace = play(lesson, choicesOf(lesson, variant, job.knobs));
     yield { kind: 'spot', figure: draw(lesson, trace, task.endMs), isHarmed: whatHappened(lesson, trace).isHarmed };
@@ -87,12 +81,6 @@ function find(job: RunJob, known: readonly Model[]): { lesson: Model; variant: V
   const variant = lesson?.variants.find(({ id }) => id === job.variant);
   if (!lesson || !variant) throw new Error(`there is no lesson ${job.lesson}/${job.variant}`);
   return { lesson, variant };
-}
-
-/** @throws {RangeError} when the model has no story. */
-function storyLesson(model: Model): Lesson {
-  if (isLesson(model)) return model;
-  throw new RangeError(`"${model.id}" has no story`);
 }
 
 /** @param trace simulated or recorded. */

@@ -5,16 +5,16 @@ import { drawingOf } from './drawings.ts';
 import { herdTally } from './herd.ts';
 import type { NameLookup } from './parts/kind.ts';
 import { describePart } from './parts/table.ts';
-import { hasNewSession, isAlive } from './scene.ts';
+import { type DrawingPainter, hasNewSession, isAlive } from './scene.ts';
 import type { CardBox, CrowdBox, PanelBox, Stage, StageBox, StageListing, ZooKeeperBox } from './stage.ts';
-import { ticketFacts } from './ticket-words.ts';
 import { hasHappened, type Instant, valueAt } from './track.ts';
 
 /** @returns what the stage shows at an instant, in a sentence or two for each box. This is what a screen reader reads. */
-export function describeStage(stage: Stage, now: Instant): string[] {
-  const drawing = drawingOf(stage);
+export function describeStage(stage: Stage, now: Instant, painter?: DrawingPainter): string[] {
+  const drawing = drawingOf(stage, painter);
   return stage.boxes.map((box) => {
-    const own = drawing?.facts?.(box, now) ?? factsOf(stage, box, now);
+    const usual = (): Facts => factsOf(stage, box, now);
+    const own = drawing?.facts?.(box, now, usual) ?? usual();
     const facts = [valueAt(box.condition, now), ...own].filter(Boolean);
     const code = 'listing' in box && box.listing ? describeCode(box.listing, now) : '';
     return `${box.fullName ?? box.name}: ${facts.join('; ') || 'nothing yet'}.${code}`;
@@ -28,7 +28,7 @@ function factsOf(stage: Stage, box: StageBox, now: Instant): Facts {
     const named = stage.boxes.find(({ id }) => id === who);
     return named?.fullName ?? named?.name ?? plainName(who);
   };
-  if (box.kind === 'zookeeper') return [...zookeeperFacts(stage, box, now), ...ticketFacts(stage, now, nameOf)];
+  if (box.kind === 'zookeeper') return zookeeperFacts(stage, box, now);
   if (box.kind === 'crowd') return crowdFacts(box, now);
   if (box.kind === 'panel') return panelFacts(box, now, nameOf);
   // For the living, their belief and whether it is false say as much as the padlock.

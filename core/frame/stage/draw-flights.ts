@@ -10,7 +10,6 @@ import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
 import { boxesOfKind, clamp, frameOf, isAlive, type Scene } from './scene.ts';
 import { screenMsOf } from './screen-clock.ts';
 import type { FlightKind, StageFlight, StageWire } from './stage.ts';
-import { receiptsOn } from './tickets.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 
 /** Where a message is when it has come a part of its way, from 0 to 1. */
@@ -40,7 +39,7 @@ export function drawFlights(scene: Scene): void {
   if (!stage.flights) return drawTraffic(scene);
   const screenMs = stage.clock ? screenMsOf(stage.clock, now.atMs) : 0;
   const isOver = now.atMs >= (stage.steps.at(-1)?.atMs ?? Infinity);
-  const hasOwnLossMarks = stage.line !== undefined || pathOf(stage) !== undefined;
+  const hasOwnLossMarks = scene.plan.drawing?.showsLosses === true || pathOf(stage) !== undefined;
   const underWay = stage.flights.filter((flight) => {
     const { onScreenMs: shown, isReply, isLost, isNamed } = flight;
     if (!shown) return isAlive(flight, now);
@@ -167,8 +166,7 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
     if (flight.isLost && flight.isNamed && hasHappened(flight.to, now)) {
       const [atX, atY] = course(0.5);
       cross(scene, 'line thick round ink', [atX, atY], 6);
-      // Beside tickets, the wire's receipt says what was lost.
-      const word = stage.line && stage.clock ? '' : 'lost';
+      const word = plan.drawing?.showsLosses ? '' : 'lost';
       scene.pen.text('strong halo ink', plan.isAcross ? [atX, atY + side * 17] : [atX + side * 24, atY], word);
     } else if (isPill) {
       piled = Math.abs(x - labelX) < 80 ? piled + 1 : 0;
@@ -188,7 +186,7 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       else drawDot(scene, kind, course, part, radius, caller);
       const label = kind === 'late' ? (isReply ? 'too late' : '') : flight.label;
       const isNamed = flight.isNamed === true || kind === 'trial' || (plan.dotRadius > 8 && kind !== 'heartbeat');
-      if (!isNamed || isLeftToReceipts(scene, wire)) continue;
+      if (!isNamed || plan.drawing?.hidesLabels?.(scene, wire)) continue;
       const half = textWidth(label, 13) / 2;
       if (!plan.isAcross && Math.abs(x - labelX) > 60) {
         labelX = x;
@@ -208,11 +206,6 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       scene.pen.text(`strong halo ${tones[kind]}`, at, label, isOnlyWire && !plan.isTight ? 15 : 13);
     }
   }
-}
-
-/** A wire has no room for both receipts and the labels of flights. */
-function isLeftToReceipts({ stage: { line }, plan, now }: Scene, { between }: StageWire): boolean {
-  return line !== undefined && (!plan.isAcross || receiptsOn(line.receipts, between, now).length > 0);
 }
 
 function radiusOf({ plan }: Scene, { kind, call, isPage }: Pick<StageFlight, 'kind' | 'call' | 'isPage'>): number {

@@ -7,8 +7,7 @@ import { mix } from './pen.ts';
 import { partInWire } from './plan-across.ts';
 import { roomInWire, switchIn } from './rooms.ts';
 import { fanOf, pointOn, routeOf, strandsOf } from './routes.ts';
-import { arrowhead, baseline, curve, dot, type Scene, writeFitting } from './scene.ts';
-import type { StagePlan } from './stage-plan.ts';
+import { arrowhead, baseline, curve, dot, type Scene, type StagePlan, writeFitting } from './scene.ts';
 import type { StageWire } from './stage.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 

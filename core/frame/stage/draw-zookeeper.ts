@@ -9,7 +9,6 @@ import { drawOwnSessions } from './draw-own-sessions.ts';
 import { drawPool } from './draw-pool.ts';
 import { drawServers } from './draw-servers.ts';
 import { dialOf, drawSession, hangsZnodes, isOnePath } from './draw-session.ts';
-import { drawTickets } from './draw-tickets.ts';
 import { mix, polar } from './pen.ts';
 import { phoneWidth } from './phone.ts';
 import { roomsOf } from './rooms.ts';
@@ -47,11 +46,11 @@ const lowestZnode = 28;
 
 export function drawZooKeeper(scene: Scene, zookeeper: ZooKeeperBox): void {
   const frame = frameOf(scene, zookeeper.id);
-  const { sizes, isTight, isAcross } = scene.plan;
+  const { sizes, isTight, isAcross, drawing } = scene.plan;
   drawPlate(scene, zookeeper, frame, false);
   drawHeading(scene, zookeeper);
   if (zookeeper.closeUp && isAcross) return drawOwnSessions(scene, zookeeper, zookeeper.closeUp);
-  if (scene.stage.line) return drawTickets(scene, zookeeper, scene.stage.line);
+  if (drawing?.drawInZooKeeper) return drawing.drawInZooKeeper(scene, zookeeper);
   drawServers(scene, zookeeper);
   if (!zookeeper.pool) for (const session of zookeeper.sessions) drawSession(scene, zookeeper, session);
   if (zookeeper.hidesRecipe) return drawLine(scene, zookeeper);

@@ -5,7 +5,8 @@ import { phoneWidth } from './phone.ts';
 import { columnsOf, framesAcross, suitsAcross } from './plan-across.ts';
 import { codeGroups, codeWidth, planCode, type CodeOwner, reservedForCode } from './plan-code.ts';
 import { framesInTiers, grownRows, growthOf, rowHeights, tiersHeight, wireLengths } from './plan-rows.ts';
-import { roomy, type Sizes, type StagePlan, type StageSize, tight } from './stage-plan.ts';
+import type { DrawingPainter, StagePlan, StoryDrawing } from './scene.ts';
+import { roomy, type Sizes, type StageSize, tight } from './stage-plan.ts';
 import type { Stage } from './stage.ts';
 
 export type { StagePlan, StageSize };
@@ -15,6 +16,8 @@ export interface PlanOptions {
   code?: boolean;
   /** With `auto`, only if nothing has to give way to it. */
   chart?: boolean | 'auto';
+  /** Required if the stage has a drawing, and otherwise ignored. */
+  painter?: DrawingPainter | undefined;
 }
 
 const chartRoom = { width: 370, height: 214, leastHeight: 176 };
@@ -28,12 +31,13 @@ export const captionRoom = 24;
 export function planStage(
   whole: Stage,
   size: StageSize,
-  { code = whole.steps.length > 0, chart = false }: PlanOptions = {},
+  { code = whole.steps.length > 0, chart = false, painter }: PlanOptions = {},
 ): StagePlan {
   const stage = code ? whole : withoutPanelCode(whole);
+  const drawing = drawingOf(stage, painter);
   const { width, height } = size;
   const isPhone = width < phoneWidth;
-  const isAcross = stage.steps.length > 0 || code ? hasColumns(stage, width) : stage.wires.length > 0;
+  const isAcross = stage.steps.length > 0 || code ? hasColumns(stage, drawing, width) : stage.wires.length > 0;
   const groups = code ? listedGroups(stage, isAcross) : [];
   const widest = Math.max(0, ...groups.map((owners) => codeWidth(owners)));
   const listingWidth = chart ? Math.min(width - chartRoom.width - 8, Math.max(320, widest + 70)) : width;
@@ -50,8 +54,8 @@ export function planStage(
   const lower = Math.max(codeHeight, chart ? Math.max(chartRoom.height, height * (isAcross ? 0.46 : 0.4)) : 0);
   const gap = stage.isStory && (isAcross || !code) && !chart ? captionRoom : lower === 0 ? 0 : isPhone ? 4 : 12;
   const fits = widest <= listingWidth && least + gap + lower <= height;
-  if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code });
-  if (chart && !fits) return planFlipped(stage, size, code);
+  if (chart === 'auto' && !(fits && listings.showsAll)) return planStage(stage, size, { code, painter });
+  if (chart && !fits) return planFlipped(stage, size, { code, painter });
 
   // A story shortens the wires between its rows, rather than have its type scaled down.
   const squeezed = stage.isStory && !isAcross ? tiersHeight(stage, tight, width, wireLengths.shortest / 2) : least;
@@ -69,7 +73,7 @@ export function planStage(
   return {
     width,
     height: free + gap + lower,
-    frames: framesOf(stage, system, sizes, isAcross),
+    frames: framesOf(stage, drawing, system, sizes, isAcross),
     isAcross,
     isTight,
     sizes,
@@ -79,17 +83,23 @@ export function planStage(
     showsCode: code,
     ...(chart && { chart: { ...under, x: listingWidth + 8, width: width - listingWidth - 8 } }),
     hidesCards: false,
+    drawing: isAcross || drawing?.framesInRows ? drawing : undefined,
   };
 }
 
-function hasColumns(stage: Stage, width: number): boolean {
-  const columns = drawingOf(stage)?.columns;
+function hasColumns(stage: Stage, drawing: StoryDrawing | undefined, width: number): boolean {
+  const columns = drawing?.columns;
   if (columns === 'always') return true;
   return (width >= acrossFrom || fitsNarrowColumns(stage)) && (columns === 'ifWide' || suitsAcross(stage));
 }
 
-function framesOf(stage: Stage, room: Box, sizes: Sizes, isAcross: boolean): Map<string, Box> {
-  const drawing = drawingOf(stage);
+function framesOf(
+  stage: Stage,
+  drawing: StoryDrawing | undefined,
+  room: Box,
+  sizes: Sizes,
+  isAcross: boolean,
+): Map<string, Box> {
   if (isAcross) return drawing?.frames(room, sizes.head) ?? framesAcross(stage, room, sizes.head);
   return drawing?.framesInRows?.(room, sizes.head) ?? framesInTiers(stage, room, grownRows(stage, room, sizes));
 }
@@ -113,14 +123,15 @@ function listedGroups({ boxes, wires }: Stage, isAcross: boolean): CodeOwner[][]
 }
 
 /** The chart gets the row of the cards, with all the height that the other rows can spare. */
-function planFlipped(stage: Stage, { width, height }: StageSize, code: boolean): StagePlan {
+function planFlipped(stage: Stage, { width, height }: StageSize, options: PlanOptions): StagePlan {
   const [above = 0, , below = 0] = rowHeights(stage, tight, width);
   const [over = 0, under = 0] = [above, below].map((row) => row && row + wireLengths.shortest + 2);
   const chart = { x: 0, y: over, width, height: Math.max(chartRoom.leastHeight, height - over - under) };
   const size = { width, height: over + chart.height + under };
   const frames = framesInTiers(stage, { x: 0, y: 0, ...size }, [above, chart.height, below]);
+  const plan = planStage(stage, size, options);
   return {
-    ...planStage(stage, size, { code }),
+    ...plan,
     ...size,
     frames,
     isAcross: false,
@@ -130,6 +141,7 @@ function planFlipped(stage: Stage, { width, height }: StageSize, code: boolean):
     listings: [],
     chart,
     hidesCards: true,
+    drawing: plan.drawing?.framesInRows && plan.drawing,
   };
 }
 

@@ -3,8 +3,7 @@ import type { Box } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import { phoneWidth } from './phone.ts';
 import { partsInBox, windowHeight } from './plan-across.ts';
-import { frameOf, inset, middleOf, type Scene } from './scene.ts';
-import type { StagePlan } from './stage-plan.ts';
+import { frameOf, inset, middleOf, type Scene, type StagePlan } from './scene.ts';
 import type { StageBox } from './stage.ts';
 
 interface Rooms {

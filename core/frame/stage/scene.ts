@@ -3,10 +3,34 @@ import type { Tone } from '../figure/figure.ts';
 import { type Box, px, textWidth } from '../figure/shape.ts';
 import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
 import type { Pen } from './pen.ts';
+import type { PlannedListing } from './plan-code.ts';
 import type { StageMoment } from './playback.ts';
-import type { StagePlan } from './stage-plan.ts';
-import type { Lifetime, Stage, StageBox, StageMessage, Status, ZooKeeperBox } from './stage.ts';
+import type { Sizes, StageSize } from './stage-plan.ts';
+import type { Lifetime, Stage, StageBox, StageMessage, StageWire, Status, ZooKeeperBox } from './stage.ts';
 import { hasHappened, indexAt, type Instant } from './track.ts';
+
+/** Where the boxes go. It depends on the run and the size, never on the position, so no box moves while stepping. */
+export interface StagePlan extends StageSize {
+  frames: ReadonlyMap<string, Box>;
+  /** The tiers are columns, not rows. */
+  isAcross: boolean;
+  /** Smaller type and less padding. */
+  isTight: boolean;
+  sizes: Sizes;
+  /** From the middle of a wire to each of its two lanes. In rows, a wire has one lane, and this is 0. */
+  lane: number;
+  /** The size of a travelling call. */
+  dotRadius: number;
+  listings: PlannedListing[];
+  /** Whether a store that stands in a row lists its code in its box. */
+  showsCode: boolean;
+  /** The room that is left free for the statechart. */
+  chart?: Box;
+  /** Where the chart doesn't fit beside the code, it takes the place of both cards and code. */
+  hidesCards: boolean;
+  /** The stage's drawing, unless this size calls for plain boxes. */
+  drawing?: StoryDrawing | undefined;
+}
 
 /** A picture of the stage under construction. */
 export interface Scene extends Canvas, StageMoment {
@@ -29,6 +53,34 @@ export interface Scene extends Canvas, StageMoment {
 
 /** Draws each box, and dims those that the reader isn't meant to look at. */
 export type DrawBoxes = <Own extends { id: string }>(boxes: Own[], draw: (scene: Scene, box: Own) => void) => void;
+
+/** @param head the height of a box's heading. */
+type Frames = (room: Box, head: number) => Map<string, Box>;
+
+/** What a drawing leaves out is done as on a plain stage. */
+export interface StoryDrawing {
+  /** When it is laid out in columns: at any width, or wherever plain columns would be wide enough. By default its wires must suit columns too. */
+  columns?: 'always' | 'ifWide';
+  frames: Frames;
+  /** Without this, a stage in rows is drawn as plain boxes. */
+  framesInRows?: Frames;
+  draw?: (scene: Scene, drawBoxes: DrawBoxes) => void;
+  /** Draws the messages, on top of everything. It is null if `draw` has drawn them. */
+  drawTraffic?: ((scene: Scene) => void) | null;
+  /** Draws the inside of ZooKeeper's box, under its heading. */
+  drawInZooKeeper?: (scene: Scene, zookeeper: ZooKeeperBox) => void;
+  /** Whether the messages on a wire travel without their labels. */
+  hidesLabels?: (scene: Scene, wire: StageWire) => boolean;
+  /** Whether the real holder's padlock is left out. */
+  hidesLock?: (now: Instant) => boolean;
+  /** It says which messages were lost, so their crosses have no label and don't linger. */
+  showsLosses?: boolean;
+  /** What a screen reader hears about a box, or undefined for its `usual` words. */
+  facts?: (box: StageBox, now: Instant, usual: () => (string | undefined)[]) => (string | undefined)[] | undefined;
+}
+
+/** The default export of a drawing's `paint.ts`. Without a type argument, it is any drawing's painter. */
+export type DrawingPainter<Data = never> = (stage: Stage, data: Data) => StoryDrawing;
 
 export function frameOf({ plan }: Pick<Scene, 'plan'>, id: string): Box {
   return plan.frames.get(id)!;

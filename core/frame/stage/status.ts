@@ -16,6 +16,8 @@ export interface Status {
   isAiling?: boolean;
   /** What that does to calls: `answers nothing`. */
   symptom?: string;
+  /** How long a slow service takes for a call. */
+  serviceMs?: number;
 }
 
 /** Something that exists from one record until another, or to the end of the run. */

@@ -154,7 +154,7 @@ export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Trac
     if (outage) return outage;
     if (failing > usual.failing) return ailing('flaky', 'fails at random');
     return serviceMs > usual.serviceMs
-      ? ailing('slow', `works ${formatDuration(serviceMs)} on a call`, 'waits')
+      ? { ...ailing('slow', `works ${formatDuration(serviceMs)} on a call`, 'waits'), serviceMs }
       : { text: 'healthy', tone: 'holds' };
   });
 }

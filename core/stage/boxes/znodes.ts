@@ -1,4 +1,4 @@
-import type { StageZnode, Status, ZooKeeperBox } from '../../frame/stage/stage.ts';
+import type { StageZnode, Status, ZnodeStatus, ZooKeeperBox } from '../../frame/stage/stage.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { textOf } from '../../trace/fields.ts';
@@ -11,10 +11,11 @@ import { copyOf } from './copies.ts';
 import { isUnder, turnsOf } from './line.ts';
 import { treeOf, type ZnodeLife } from './tree.ts';
 
-export const leftBehind = (cast: Cast, life: ZnodeLife): Status => ({
+export const leftBehind = (cast: Cast, life: ZnodeLife): ZnodeStatus => ({
   text: `${whose(cast, life)}, left behind`,
   short: 'left behind',
   tone: 'waits',
+  isLeftBehind: true,
 });
 
 const whose = ({ nameOf }: Cast, { owner }: ZnodeLife): string => (owner ? `${nameOf(owner)}’s` : 'ephemeral');

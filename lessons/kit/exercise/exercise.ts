@@ -83,7 +83,7 @@ interface ExerciseStaging {
   /** What the lesson calls these participants. */
   names?: Readonly<Record<string, string>>;
   /** Added to the lesson's scene. */
-  scene?: StoryScene;
+  scene?: Omit<StoryScene, 'drawing'>;
   /** Chooses the lanes under the stage, given the timeline's. */
   stripLanes?(lanes: LaneOf[]): LaneOf[];
   /** Where a run that has failed comes to rest, if its first harm doesn't show all that the verdict says. */

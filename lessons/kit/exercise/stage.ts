@@ -2,6 +2,7 @@
 
 import { withSpawned } from '../../../core/cast/programs.ts';
 import { wordsOf } from '../../../core/cast/words.ts';
+import { builderOf } from '../../../core/drawings/builders.ts';
 import { claimsOf } from '../../../core/facts/claims.ts';
 import { actsOf } from '../../../core/facts/programs.ts';
 import { endMsOf } from '../../../core/facts/steps.ts';
@@ -41,7 +42,8 @@ export function stageInLesson(exercise: Exercise, run: ExerciseRun, figure: Figu
     whoIs: (participant: string) => nameIn(exercise, participant),
   };
   const speed = exercise.staging?.speed;
-  const stage = speed === undefined ? stageOf(staged) : streamingStage(staged, speed);
+  const builder = builderOf(scene);
+  const stage = speed === undefined ? stageOf(staged, builder) : streamingStage(staged, speed, builder);
   return { ...withReadersZnodes(stage, staged), isStory: true };
 }
 

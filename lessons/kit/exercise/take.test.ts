@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { dataOf } from '../../../core/drawings/fixtures/data-of.ts';
+import { painterOf } from '../../../core/drawings/painters.ts';
 import { pacingOf } from '../../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../../core/frame/stage/picture.ts';
 import { planStage } from '../../../core/frame/stage/plan.ts';
@@ -7,7 +9,8 @@ import { openNodeSandbox } from '../../../core/node/sandbox.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';
 import { simulatorOf } from '../source/finished/picked-run.ts';
-import { storyScene, storyStage } from '../stage.ts';
+import { storyScene } from '../stage.ts';
+import { storyStage } from '../story-stage.ts';
 import { attackOn, draggedPlan } from './attack.ts';
 import { type JudgedProgram, judgeProgram } from './judge.ts';
 import { calmPlan, loadProgram, playExercise } from './play.ts';
@@ -15,7 +18,8 @@ import { lessonIdOf } from './setting.ts';
 import { exerciseStage } from './stage.ts';
 import { type ExerciseTake, exerciseTake } from './take.ts';
 
-const planOf = (stage: Stage) => planStage(stage, { width: 680, height: 380 }, { code: false });
+const planOf = (stage: Stage) =>
+  planStage(stage, { width: 680, height: 380 }, { code: false, painter: painterOf(stage) });
 
 function proofFrame({ stage, until }: ExerciseTake): string {
   const pacing = pacingOf(stage, stage.clock?.speed);
@@ -81,7 +85,7 @@ test.each([
 
 test('a released znode counts as locked only from its turn, not from its creation', async () => {
   const { takeOf } = await attacked('build-a-lock-3', 'Watch the one ahead');
-  const texts = takeOf().stage.line!.tickets.map(({ status }) => status.at(-1)![2].text);
+  const texts = dataOf('tickets', takeOf().stage).tickets.map(({ status }) => status.at(-1)![2].text);
   expect(texts).toEqual(['locked 0.2–2.3 s', 'locked 2.3–4.3 s', 'locked 4.3–6.3 s']);
 });
 

@@ -1,11 +1,10 @@
 /** Checks the names in a lesson's story. Playing it isn't enough: a reply is only read in the runs that it fits. */
 import { oncePerTrace } from '../../../core/facts/steps.ts';
-import { doorwayId } from '../../../core/frame/stage/doorway.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
 import type { Lesson } from '../lesson.ts';
-import { storyStage } from '../stage.ts';
+import { storyStage } from '../story-stage.ts';
 import { commonEvents } from './events.ts';
 import { placeholder, untilIn } from './numbers.ts';
 import { knownName } from './problems.ts';
@@ -68,8 +67,8 @@ const boxesBySpeed = oncePerTrace(() => new Map<number | undefined, string[]>())
 export function boxNames({ lesson, trace, script: { speed } }: NameScope): string[] {
   const remembered = boxesBySpeed(trace);
   if (!remembered.has(speed)) {
-    const { boxes, doorway } = storyStage(lesson, trace, { speed });
-    remembered.set(speed, [...boxes.map(({ id }) => id), ...(doorway ? [doorwayId] : [])]);
+    const { boxes, drawing } = storyStage(lesson, trace, { speed });
+    remembered.set(speed, [...boxes.map(({ id }) => id), ...(drawing?.areas ?? [])]);
   }
   return remembered.get(speed)!;
 }

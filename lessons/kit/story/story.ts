@@ -19,6 +19,8 @@ export interface Story<AnyBeat = Beat> {
   snippets?: Snippet[];
   /** Previous versions of its question, oldest first, to which readers may have a stored answer. */
   earlier?: EarlierQuestion[];
+  /** The name of the lesson's drawing, whose painter its page loads; the build adds it. */
+  drawing?: string | undefined;
   /** The primer that leads to it; the build adds it. */
   primer?: { id: string; title: string } | undefined;
   /** What follows on the site's path: a lesson, a primer or the game. */

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { painterOf } from '../../../core/drawings/painters.ts';
 import { stepsOf } from '../../../core/facts/steps.ts';
 import { describeStage } from '../../../core/frame/stage/describe.ts';
 import { instantAt, type Instant } from '../../../core/frame/stage/track.ts';
@@ -9,12 +10,12 @@ import cache from '../../latency-aware-cache/lesson.ts';
 import storm from '../../retry-storm/lesson.ts';
 import { runOf } from '../fixtures/means.ts';
 import type { Lesson } from '../lesson.ts';
-import { storyStage } from '../stage.ts';
+import { storyStage } from '../story-stage.ts';
 
 function staged(lesson: Lesson, variant: string, knobs = {}) {
   const trace = runOf(lesson, variant, lesson.seed, knobs);
   const stage = storyStage(lesson, trace, { speed: 3 });
-  return { trace, stage, at: (now: Instant) => describeStage(stage, now).join(' ') };
+  return { trace, stage, at: (now: Instant) => describeStage(stage, now, painterOf(stage)).join(' ') };
 }
 
 test('the window shows the rate at which the breaker opens, and a fallback answers every call', () => {

@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
+import { painterOf } from '../../../core/drawings/painters.ts';
 import { planStage } from '../../../core/frame/stage/plan.ts';
 import idempotency from '../../idempotency/lesson.ts';
 import lockRecipe from '../../lock-recipe/lesson.ts';
 import { runOf } from '../fixtures/means.ts';
 import type { Lesson } from '../lesson.ts';
-import { storyStage } from '../stage.ts';
+import { storyStage } from '../story-stage.ts';
 
 function framesOnPhone(lesson: Lesson, variant: string, speed?: number) {
   const stage = storyStage(lesson, runOf(lesson, variant), { speed });
-  return planStage(stage, { width: 336, height: 250 }, { code: false }).frames;
+  return planStage(stage, { width: 336, height: 250 }, { code: false, painter: painterOf(stage) }).frames;
 }
 
 test('a remedy that gives a service a check moves no box', () => {

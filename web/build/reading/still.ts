@@ -1,4 +1,5 @@
 /** A run's stage, timeline and code as HTML that needs no script. */
+import { painterOf } from '../../../core/drawings/painters.ts';
 import { describeStage } from '../../../core/frame/stage/describe.ts';
 import { pacingOf } from '../../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../../core/frame/stage/picture.ts';
@@ -30,8 +31,12 @@ export function stillHtml(lesson: Lesson, block: StillBlock): Markup {
   const pacing = pacingOf(stage, block.script.speed);
   const screenMs = pacing.screenMsAt(moment);
   const position = pacing.positionAt(screenMs);
-  const plans = { wide: fitStage(stage, posterSizes.wide).plan, small: fitStage(stage, posterSizes.small).plan };
-  const description = describeStage(stage, momentOf(stage, position).now).join(' ');
+  const painter = painterOf(stage);
+  const plans = {
+    wide: fitStage(stage, posterSizes.wide, { painter }).plan,
+    small: fitStage(stage, posterSizes.small, { painter }).plan,
+  };
+  const description = describeStage(stage, momentOf(stage, position).now, painter).join(' ');
   const drawings = responsiveSvg(plans, description, (plan) => shapesSvg(pictureOf(stage, plan, position).shapes));
   const reached = take.captions.filter((caption) => pacing.screenMsAt(caption) <= screenMs);
   const latest = [...new Map(reached.map((caption) => [caption.box, caption])).values()];

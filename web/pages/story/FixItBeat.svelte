@@ -18,8 +18,10 @@
     /** The lesson's map. It compares the remedies, so it is offered once the code holds. */
     map: { text: string | undefined; page: string };
     ongo: () => void;
+    /** Also waits for the painter of the lesson's drawing. */
+    withPainter: <Part>(loading: Promise<Part>) => Promise<Part>;
   }
-  const { beat, onback, map, ongo }: Props = $props();
+  const { beat, onback, map, ongo, withPainter }: Props = $props();
   const fit = new WordsFit();
   const isPhone = new MediaQuery('max-width: 900px');
   let loaded = $state.raw<Awaited<ReturnType<typeof loadExercise>>>();
@@ -34,7 +36,7 @@
   onMount(() => void load().catch(() => (hasFailed = true)));
 
   async function load(): Promise<void> {
-    loaded = await (await import('../../exercise/load.ts')).loadExercise(beat.exercise);
+    loaded = await (await withPainter(import('../../exercise/load.ts'))).loadExercise(beat.exercise);
     if (!document.activeElement?.closest('main')) return;
     // The focused element is about to be replaced.
     await tick();

@@ -6,7 +6,7 @@ import { capitalize } from '../../../../core/text/sentence.ts';
 import { type Lesson, textForKnobs } from '../../lesson.ts';
 import { whatHappened } from '../../outcome/outcome.ts';
 import { drawForStory } from '../../run.ts';
-import { storyStage } from '../../stage.ts';
+import { storyStage } from '../../story-stage.ts';
 import type { RunGrade } from '../../story/fifty-runs.ts';
 import type { BeatScript, ReaderPick, ScriptCaption, ScriptStop } from '../../story/story.ts';
 import { draggedValue, isTouched, isWaiting } from './pick.ts';

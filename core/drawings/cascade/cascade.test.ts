@@ -1,0 +1,47 @@
+import { expect, test } from 'vitest';
+import { runOf } from '../../../lessons/kit/fixtures/means.ts';
+import { storyStage } from '../../../lessons/kit/story-stage.ts';
+import lesson from '../../../lessons/retry-storm/lesson.ts';
+import { instantAt, valueAt } from '../../frame/stage/track.ts';
+import { dataOf } from '../fixtures/data-of.ts';
+import { callsMade, loadAt } from './data.ts';
+import { layerFacts } from './words.ts';
+
+const end = instantAt(70_000);
+const cascadeIn = (variant: string, knobs = {}) =>
+  dataOf('cascade', storyStage(lesson, runOf(lesson, variant, lesson.seed, knobs), { speed: 3 }));
+
+test('one question takes each of the 27 ways once, and every call times out', () => {
+  const cascade = cascadeIn('as-written');
+  expect(cascade.leaves.map((calls) => calls.map(({ outcome }) => outcome))).toEqual(Array(27).fill(['timedOut']));
+  expect([0, 1, 2].map((depth) => callsMade(cascade, depth, end))).toEqual([3, 9, 27]);
+  expect(valueAt(cascade.mostCalls, end)).toBe(27);
+});
+
+test('a retry that the budget denies takes no branch, and its question fails', () => {
+  const { leaves, layers, questions } = cascadeIn('both', { perSecond: 1 });
+  const [first = [], ...retries] = leaves;
+  expect(first).toHaveLength(questions.length);
+  expect(retries.flat().length).toBeLessThanOrEqual(questions.length / 10);
+  expect(questions.filter(({ outcome }) => outcome === 'failed')).toHaveLength(
+    valueAt(layers[2]!.budget!.denied, end)!,
+  );
+});
+
+test('after the slowdown, retries alone exceed what the model can serve, unless they are on a budget', () => {
+  const storm = cascadeIn('crowd');
+  const later = instantAt(48_000);
+  expect(loadAt(storm, instantAt(12_000)).capacity).toBe(0.5);
+  const { calls, retries, capacity } = loadAt(storm, later);
+  expect(capacity).toBeCloseTo(6.7, 1);
+  expect(retries).toBeGreaterThan(capacity);
+  // The users ask just as often in both runs.
+  expect(loadAt(cascadeIn('both'), later)).toEqual({ calls: calls - retries, retries: 0, capacity });
+});
+
+test('a screen reader hears the load and the capacity', () => {
+  const storm = cascadeIn('crowd');
+  expect(layerFacts(storm, storm.layers.at(-1)!.box, instantAt(48_000))).toContainEqual(
+    expect.stringMatching(/^sends \d+ calls a second \(\d+ retries\) to a service that can serve 6\.7$/),
+  );
+});

@@ -1,0 +1,34 @@
+import type { StageBox } from '../../frame/stage/stage.ts';
+import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
+import { keysLedger } from './build-keys.ts';
+import { stockLedger } from './build-stock.ts';
+import { triesLedger } from './build-tries.ts';
+import type { StageLedger } from './data.ts';
+
+export interface LedgerOptions {
+  layout: StageLedger['layout'];
+  /** In dollars. */
+  price: number;
+  /** For columns that have no actor in some run. They still get a box. */
+  names?: Readonly<Record<string, string>>;
+}
+
+const ledgers = { tries: triesLedger, keys: keysLedger, stock: stockLedger };
+
+/** It declines a run that lacks the layout's machines, or that has a box for which the layout has no column. */
+const builder: DrawingBuilder<StageLedger, LedgerOptions> = {
+  stream(stage, run, { layout, price, names = {} }, _speed, usual) {
+    const data = ledgers[layout](run, stage, price);
+    if (!data) return undefined;
+    const placed = data.columns.flat();
+    if (stage.boxes.some(({ id }) => !placed.includes(id))) return undefined;
+    const missing = placed.filter((id) => !stage.boxes.some((box) => box.id === id));
+    const boxes = [...stage.boxes, ...missing.map((id) => emptyBox(id, names[id] ?? id))];
+    return { stage: { ...usual(stage), boxes }, data };
+  },
+};
+export default builder;
+
+function emptyBox(id: string, name: string): StageBox {
+  return { id, name, kind: 'panel', tier: 'below', members: [], condition: [], status: [], parts: [] };
+}

@@ -1,0 +1,169 @@
+import { type Box, textWidth } from '../../frame/figure/shape.ts';
+import { cross, type Point, type TextAnchor } from '../../frame/figure/sheet.ts';
+import { drawPlate } from '../../frame/stage/draw-card.ts';
+import { drawBook, drawShelfHeading } from '../../frame/stage/parts/shelf.ts';
+import { drawKeyShape } from '../../frame/stage/parts/thing.ts';
+import { markOf, mix } from '../../frame/stage/pen.ts';
+import {
+  arrowhead,
+  baseline,
+  centreOf,
+  clamp,
+  frameOf,
+  inset,
+  type Scene,
+  writeFitting,
+} from '../../frame/stage/scene.ts';
+import { screenMsOf } from '../../frame/stage/screen-clock.ts';
+import type { StageBox } from '../../frame/stage/stage.ts';
+import { hasHappened, type Instant, valueAt } from '../../frame/stage/track.ts';
+import type { LedgerLine, LedgerMessage, LedgerRows, SlipContent, StageLedger } from './data.ts';
+import { drawCustomer } from './draw-customer.ts';
+import { drawSlip, drawSlipContent } from './draw-slip.ts';
+import { rowsIn } from './layout.ts';
+
+/** How long a lost message is seen on its way. In the run, it is lost as it is sent. */
+const doomedFlightMs = 300;
+
+/** @returns the rows in the width of a box. */
+function placeOf(scene: Scene, ledger: StageLedger, box: string, rows: LedgerRows): Box {
+  const { x, width } = frameOf(scene, box);
+  const column = frameOf(scene, ledger.columns[0]![0]!);
+  return { ...rowsIn(ledger, column, scene.plan.sizes.head, rows), x, width };
+}
+
+export function drawLedgerBox(scene: Scene, ledger: StageLedger, box: StageBox): void {
+  if (box.id in ledger.cards) return drawStackedCard(scene, ledger, box);
+  const { sizes, isTight } = scene.plan;
+  const frame = frameOf(scene, box.id);
+  const slips = ledger.slips.filter((slip) => slip.box === box.id);
+  const margin = isTight ? 3 : 8;
+  drawPlate(scene, box, frame, box.kind === 'card');
+  const head = { ...inset(frame, margin, 0), height: sizes.head };
+  const hasShelf = slips.some(({ content }) => content[0]?.[2].shelf);
+  drawName(scene, box.name, hasShelf ? drawShelfHeading(scene, head) : head, sizes.name);
+  const body = inset(placeOf(scene, ledger, box.id, { row: 0, rows: ledger.rows }), margin, 2);
+  if (ledger.customer?.box === box.id) drawCustomer(scene, ledger.customer, body);
+  for (const slip of slips) {
+    const content = valueAt(slip.content, scene.now);
+    if (content) drawSlip(scene, content, inset(placeOf(scene, ledger, box.id, slip), margin, isTight ? 1.5 : 3));
+  }
+}
+
+function drawName(scene: Scene, name: string, room: Box, size: number, anchor: TextAnchor[2] = 'start'): void {
+  const [x, y] = centreOf(room);
+  const spot: TextAnchor = [anchor === 'start' ? room.x + 3 : x, baseline(y + 1, size), anchor];
+  writeFitting(scene, [name], spot, { look: 'strong ink', size, width: room.width - 4 });
+}
+
+/** One of several cards in a column is its own slip. */
+function drawStackedCard(scene: Scene, ledger: StageLedger, card: StageBox): void {
+  const { pen, plan, stage, now } = scene;
+  const frame = frameOf(scene, card.id);
+  const name = (plan.isTight ? ledger.shortNames?.[card.id] : undefined) ?? card.name;
+  const track = ledger.slips.find(({ box }) => box === card.id)!.content;
+  const content = valueAt(track, now)!;
+  const isDead = valueAt(card.condition, now) === 'dead';
+  const look = isDead ? 'dashed' : content.tone === 'harm' ? 'ground harm' : 'lit';
+  pen.rect(look, inset(frame, 0.75), plan.isTight ? 7 : 10);
+  const lines = track.some(([, , { notes }]) => notes) ? 3.1 : 2;
+  const line = Math.min(plan.isTight ? 15 : 23, frame.height / lines);
+  const padded = inset(frame, plan.isTight ? 2 : 7, (frame.height - line * lines) / 2);
+  const inner = content.book ? drawHeldBook(scene, content, padded) : padded;
+  const head = { ...inner, height: line - 1 };
+  const hasMark = line >= 19;
+  const at: Point = [head.x + 11, centreOf(head)[1] + 1];
+  if (hasMark && isDead) cross(scene, 'line thick round', at, 6);
+  else if (hasMark) pen.mark(markOf(stage, card.id), at, 9);
+  if (hasMark) drawName(scene, name, { ...head, x: head.x + 22, width: head.width - 22 }, 15);
+  else drawName(scene, name, head, 13, 'middle');
+  drawSlipContent(scene, content, { ...inner, y: inner.y + line, height: inner.height - line });
+}
+
+/** @returns the room that is left beside it. */
+function drawHeldBook({ pen, plan }: Scene, { book, tone }: SlipContent, room: Box): Box {
+  const height = Math.min(plan.isTight ? 21 : 36, room.height - 6);
+  const width = height * 0.7;
+  const box = { x: room.x + room.width - width - 1, y: centreOf(room)[1] - height / 2, width, height };
+  drawBook(pen, box, book === 'real' ? 'holds' : tone, book === 'phantom');
+  return { ...room, width: room.width - width - 2 };
+}
+
+export function drawLedgerLine(scene: Scene, ledger: StageLedger, line: LedgerLine): void {
+  const caller = placeOf(scene, ledger, line.caller.box, line.caller);
+  const service = placeOf(scene, ledger, line.service.box, line.service);
+  drawMessage(scene, line.request, laneBetween(caller, service, -1));
+  if (line.reply) drawMessage(scene, line.reply, laneBetween(service, caller, 1));
+}
+
+interface Lane {
+  start: Point;
+  end: Point;
+  /** -1 for the upper lane, which has its label above it, and 1 for the lower. */
+  side: number;
+  /** Of its row. */
+  height: number;
+}
+
+function laneBetween(from: Box, to: Box, side: number): Lane {
+  const offset = side * clamp(from.height * 0.13, 4, 16);
+  const port = (own: Box, other: Box): Point => [
+    own.x < other.x ? own.x + own.width : own.x,
+    centreOf(own)[1] + offset,
+  ];
+  return { start: port(from, to), end: port(to, from), side, height: from.height };
+}
+
+/** @returns how much of its way a message has come, from 0 to 1. */
+function progressOf({ stage, now }: Scene, { from, to, fate }: LedgerMessage): number {
+  if (!to) return 0;
+  const sinceSent = ({ atMs }: Instant) => screenMsOf(stage.clock!, atMs) - screenMsOf(stage.clock!, from.atMs);
+  const takesMs = fate === 'lost' ? doomedFlightMs : sinceSent(to);
+  return takesMs > 0 ? clamp(sinceSent(now) / takesMs, 0, 1) : 1;
+}
+
+function drawMessage(scene: Scene, message: LedgerMessage, { start, end, side, height }: Lane): void {
+  if (!hasHappened(message.from, scene.now)) return;
+  const { pen, plan } = scene;
+  const part = progressOf(scene, message);
+  const fate = part === 1 ? message.fate : undefined;
+  const length = Math.abs(end[0] - start[0]);
+  const radius = plan.isTight ? 4.5 : 7;
+  // Low rows leave no room for “lost” beside the line, so it takes the place of the rest of the line.
+  const isLow = height < (plan.isTight ? 44 : 64);
+  const reach = {
+    lost: isLow && length > 40 ? 0.16 : 0.5,
+    late: 1 - radius / length,
+    refused: 1 - 4 / length,
+    arrives: 1,
+  };
+  const tip = mix(start, end, part * reach[message.fate ?? 'arrives']);
+  pen.line(`line ${part < 1 ? 'calls' : 'done'}`, start, tip);
+  if (part < 1) pen.dot('fill calls', tip, radius);
+  else if (fate === 'late') pen.dot('hollow ink', tip, radius);
+  else if (fate === 'lost') cross(scene, 'line thick round ink', tip, isLow ? radius - 1 : radius);
+  else arrowhead(scene, 'fill done', start, tip, Math.min(8, length / 2));
+  if (fate === 'refused') pen.line('line thick round ink', [tip[0], tip[1] - 7], [tip[0], tip[1] + 7]);
+  if (fate === 'lost' && isLow) {
+    if (length <= 40) return;
+    const [x, y] = mix(start, end, 0.63);
+    return drawLabel(scene, message, true, [x, y + side * 2], length * 0.72);
+  }
+  if (fate === 'lost') pen.line('wire dotted', tip, end);
+  const [x, y] = mix(start, end, 0.5);
+  const offset = (plan.isTight || isLow ? 9.5 : 12) + (fate === 'lost' ? radius - 1 : 0);
+  if (height >= 36 && start[1] === end[1])
+    drawLabel(scene, message, fate !== undefined, [x, y + side * offset], length);
+}
+
+const keyWidth = 30;
+
+function drawLabel(scene: Scene, message: LedgerMessage, hasMetFate: boolean, [x, y]: Point, length: number): void {
+  const fateLabels = hasMetFate ? message.fateLabels : undefined;
+  const beside = message.hasKey ? keyWidth : 0;
+  const size = length > 150 ? 15 : 13;
+  const text = (fateLabels ?? message.labels).find((own) => textWidth(own, size) <= length * 1.06 - beside) ?? '';
+  scene.pen.text(fateLabels ? 'strong ink' : 'ink', [x - beside / 2, y], text, size);
+  const keyX = x + (textWidth(text, size) * 0.92 - beside) / 2 + 4;
+  if (message.hasKey) drawKeyShape(scene.pen, 'fill holds', [keyX, y], 1.2);
+}

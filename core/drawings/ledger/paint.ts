@@ -1,0 +1,19 @@
+import type { StoryDrawing } from '../../frame/stage/scene.ts';
+import type { Stage } from '../../frame/stage/stage.ts';
+import type { StageLedger } from './data.ts';
+import { drawLedgerBox, drawLedgerLine } from './draw-ledger.ts';
+import { ledgerFrames } from './layout.ts';
+import { ledgerFacts } from './words.ts';
+
+export default function paintLedger(_stage: Stage, ledger: StageLedger): StoryDrawing {
+  return {
+    columns: 'always',
+    frames: (room, head) => ledgerFrames(ledger, room, head),
+    draw(scene, drawBoxes) {
+      drawBoxes(scene.stage.boxes, (_, box) => drawLedgerBox(scene, ledger, box));
+      for (const line of ledger.lines) drawLedgerLine(scene, ledger, line);
+    },
+    drawTraffic: null,
+    facts: ({ id }, now) => ledgerFacts(ledger, id, now),
+  };
+}

@@ -1,0 +1,18 @@
+import { addressesOf } from '../../stage/code/listing.ts';
+import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
+import { buildLeaseTerms } from './build-lease-terms.ts';
+import { buildLockRows } from './build-lock-rows.ts';
+import { buildOrders } from './build-orders.ts';
+import type { LockBoard } from './data.ts';
+
+/** Picks the board that suits a run's locks. */
+const builder: DrawingBuilder<LockBoard> = {
+  revise(stage, run, _options, speed) {
+    if (speed === undefined) return undefined;
+    const [grantor] = addressesOf(run.actors, 'leaseGrantor');
+    if (grantor !== undefined) return buildLeaseTerms(stage, run, grantor);
+    if (addressesOf(run.actors, 'orders').length > 0) return buildOrders(stage, run);
+    return addressesOf(run.actors, 'lockService').length > 0 ? buildLockRows(stage, run) : undefined;
+  },
+};
+export default builder;

@@ -1,0 +1,74 @@
+import type { Box } from '../../frame/figure/shape.ts';
+import { columnIn } from '../../frame/stage/divide.ts';
+import { phoneWidth } from '../../frame/stage/phone.ts';
+import type { LeaderOrders, LeaseTerms, LockBoard, LockRows } from './data.ts';
+
+const tallestRow = 100;
+/** Where each column begins and ends, as shares of the width. */
+const rowColumns = {
+  wide: { server: [0, 0.27], holder: [0.425, 0.6], successor: [0.61, 0.77], store: [0.78, 1] },
+  narrow: { server: [0, 0.32], holder: [0.41, 0.59], successor: [0.6, 0.76], store: [0.77, 1] },
+} as const;
+const orderColumns = {
+  wide: { elector: [0, 0.25], leader: [0.345, 0.545], receiver: [0.8, 1] },
+  narrow: { elector: [0, 0.26], leader: [0.345, 0.605], receiver: [0.785, 1] },
+} as const;
+
+export function lockBoardFrames(board: LockBoard, room: Box): Map<string, Box> {
+  if (board.is === 'terms') return termFrames(board, room);
+  return board.is === 'rows' ? rowFrames(board, room) : orderFrames(board, room);
+}
+
+/** The wires to the receivers are long, since their labels stay. */
+function orderFrames({ elector, leaders, receivers }: LeaderOrders, room: Box): Map<string, Box> {
+  const isNarrow = room.width < phoneWidth;
+  const head = isNarrow ? 20 : 34;
+  const rowsOf = (ids: readonly string[], column: Box, tallest: number) =>
+    ids.map((id, index): [string, Box] => {
+      const pitch = (column.height + 8) / ids.length;
+      const height = Math.min(tallest, pitch - 8);
+      return [id, { ...column, y: column.y + index * pitch + (pitch - 8 - height) / 2, height }];
+    });
+  const columns = orderColumns[isNarrow ? 'narrow' : 'wide'];
+  const cards = { ...columnIn(room, columns.leader), y: room.y + head, height: room.height - head };
+  return new Map([
+    [elector, columnIn(room, columns.elector)],
+    ...rowsOf(leaders, cards, isNarrow ? 60 : 72),
+    ...rowsOf(receivers, columnIn(room, columns.receiver), Infinity),
+  ]);
+}
+
+/** The workers and the stores are columns, which cross the rows of the locks. */
+function rowFrames({ holder, successor, store, rows }: LockRows, room: Box): Map<string, Box> {
+  const isNarrow = room.width < phoneWidth;
+  const head = isNarrow || room.height < 300 ? 24 : 36;
+  const pitch = Math.min(tallestRow, (room.height - head) / rows.length);
+  const shares = rowColumns[isNarrow ? 'narrow' : 'wide'];
+  const columnOf = (share: readonly [number, number]) =>
+    columnIn({ ...room, height: head + pitch * rows.length }, share);
+  const servers = rows.map(({ server }, index): [string, Box] => [
+    server,
+    { ...columnOf(shares.server), y: room.y + head + index * pitch, height: pitch - (isNarrow ? 3 : 6) },
+  ]);
+  return new Map([
+    ...servers,
+    [holder, columnOf(shares.holder)],
+    [successor, columnOf(shares.successor)],
+    [store, columnOf(shares.store)],
+  ]);
+}
+
+function termFrames({ server, holder, successor, store }: LeaseTerms, room: Box): Map<string, Box> {
+  const isNarrow = room.width < phoneWidth;
+  const width = isNarrow ? 84 : room.width * 0.19;
+  const gap = isNarrow ? 4 : 8;
+  const low = isNarrow ? 42 : 62;
+  const height = (room.height - low - 2 * gap) / 2;
+  const storeWidth = isNarrow ? 70 : room.width * 0.19;
+  return new Map([
+    [server, { ...room, width, height }],
+    [holder, { ...room, y: room.y + height + gap, width, height }],
+    [successor, { ...room, y: room.y + room.height - low, width, height: low }],
+    [store, { ...room, x: room.x + room.width - storeWidth, width: storeWidth }],
+  ]);
+}

@@ -1,0 +1,24 @@
+/** All painters, for Node. A page loads only the one that it needs, with `web/stage/load-painter.ts`. */
+import type { DrawingPainter } from '../frame/stage/scene.ts';
+import type { Stage } from '../frame/stage/stage.ts';
+import type { DrawingData, DrawingName } from './builders.ts';
+import cascade from './cascade/paint.ts';
+import doorway from './doorway/paint.ts';
+import ledger from './ledger/paint.ts';
+import lockBoard from './lock-board/paint.ts';
+import tickets from './tickets/paint.ts';
+
+const painters: { [Name in DrawingName]: DrawingPainter<DrawingData<Name>> } = {
+  cascade,
+  doorway,
+  ledger,
+  'lock-board': lockBoard,
+  tickets,
+};
+
+/** @throws {RangeError} if the stage has a drawing that has no row. */
+export function painterOf({ drawing }: Stage): DrawingPainter | undefined {
+  if (!drawing) return undefined;
+  if (Object.hasOwn(painters, drawing.name)) return painters[drawing.name as DrawingName];
+  throw new RangeError(`The drawing "${drawing.name}" needs a row in core/drawings/painters.ts`);
+}

@@ -1,0 +1,51 @@
+import { textWidth } from '../../frame/figure/shape.ts';
+import { cross, type Point } from '../../frame/figure/sheet.ts';
+import { routeOf } from '../../frame/stage/routes.ts';
+import { arrowhead, baseline, centreOf, fitting, frameOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import { type CountedReceipt, receiptsOn, type StageReceipt } from './data.ts';
+
+/** The receipts that fit on each wire, the oldest on top. */
+export function drawReceipts(scene: Scene, all: readonly StageReceipt[]): void {
+  const { isAcross } = scene.plan;
+  const pitch = isAcross ? 27 : 20;
+  for (const { between } of scene.stage.wires) {
+    const [from, [x, y], to] = routeOf(scene, ...between);
+    const card = frameOf(scene, between[0]);
+    const width = isAcross ? Math.abs(to[0] - from[0]) - 10 : card.width;
+    const height = isAcross ? card.height : Math.abs(to[1] - from[1]);
+    const shown = mostTelling(receiptsOn(all, between, scene.now), Math.max(1, Math.floor(height / pitch)));
+    const middle: Point = isAcross ? [x, centreOf(card)[1]] : [centreOf(card)[0], y];
+    for (const [index, receipt] of shown.entries()) {
+      const at: Point = [middle[0], middle[1] + (index - (shown.length - 1) / 2) * pitch];
+      drawReceipt(scene, receipt, at, width, Math.sign(to[0] - from[0]) * (receipt.isReply ? -1 : 1));
+    }
+  }
+}
+
+/** The latest ones, unless that would push out the last loss. */
+function mostTelling(receipts: readonly CountedReceipt[], count: number): CountedReceipt[] {
+  const lastLoss = receipts.findLastIndex(({ isLost }) => isLost);
+  return lastLoss < 0 || lastLoss >= receipts.length - count
+    ? receipts.slice(-count)
+    : receipts.slice(lastLoss, lastLoss + count);
+}
+
+/** Like a message that has arrived, it is a hollow pill. @param side across, where it was going: -1 is left. */
+function drawReceipt(scene: Scene, receipt: CountedReceipt, [x, y]: Point, room: number, side: number): void {
+  const { pen, plan } = scene;
+  const { isLost, count, short } = receipt;
+  const times = count > 1 ? ` ×${count}` : '';
+  const margins = isLost ? 30 : 12;
+  const size = isLost && plan.isAcross && room > 150 ? 16 : 13;
+  const text = fitting([receipt.text + times, short + times, short, ''], (room - margins) * 1.12, size, true);
+  if (text === '') return;
+  const width = Math.min(room, textWidth(text, size, true) + margins);
+  const height = plan.isAcross ? size + 9 : 18;
+  const tone = isLost ? 'ink' : 'calls';
+  const left = x - width / 2;
+  if (plan.isAcross && !isLost) arrowhead(scene, 'solid calls', [x, y], [x + side * (width / 2 + 6), y], 9);
+  pen.rect(`outlined ${tone}`, { x: left, y: y - height / 2, width, height }, height / 2);
+  if (isLost) cross(scene, 'line thick round ink', [left + 13, y], 4.5);
+  const lettering = { look: `strong ${tone}`, size, width: width - margins };
+  writeFitting(scene, [text], [x + (isLost ? 9 : 0), baseline(y, size), 'middle'], lettering);
+}

@@ -1,0 +1,47 @@
+/** The frames of a stage whose znodes are tickets. */
+import type { Box } from '../../frame/figure/shape.ts';
+import { columnIn } from '../../frame/stage/divide.ts';
+import type { Stage } from '../../frame/stage/stage.ts';
+
+/** Where a tier begins and ends, as shares of the stage's width or height. */
+type Extents = Record<'above' | 'code' | 'below', readonly [from: number, to: number]>;
+
+const columns = {
+  bare: { below: [0, 0], code: [0, 0.25], above: [0.52, 1] },
+  stock: { below: [0, 0.18], code: [0.3, 0.505], above: [0.705, 1] },
+  bills: { below: [0, 0.29], code: [0.345, 0.59], above: [0.715, 1] },
+} satisfies Record<string, Extents>;
+
+const rows = {
+  bare: { above: [0, 0.52], code: [0.8, 1], below: [1, 1] },
+  stock: { above: [0, 0.36], code: [0.555, 0.75], below: [0.865, 1] },
+  bills: { above: [0, 0.29], code: [0.39, 0.725], below: [0.765, 1] },
+} satisfies Record<string, Extents>;
+
+function layoutOf({ boxes }: Stage): keyof typeof rows {
+  const atStake = boxes.find(({ tier }) => tier === 'below');
+  if (atStake?.kind !== 'panel') return 'bare';
+  return atStake.parts[0]?.is === 'bills' ? 'bills' : 'stock';
+}
+
+/** @param head the height of ZooKeeper's heading, which stays clear of the cards' rows. */
+export function ticketFrames(stage: Stage, room: Box, head: number, isAcross: boolean): Map<string, Box> {
+  const extents = (isAcross ? columns : rows)[layoutOf(stage)];
+  const cards = stage.boxes.filter(({ tier }) => tier === 'code');
+  const tallest = layoutOf(stage) === 'bills' ? 132 : 88;
+  const frames = stage.boxes.map((box): [string, Box] => {
+    const [from, to] = extents[box.tier];
+    const place = cards.indexOf(box);
+    if (isAcross) {
+      const column = columnIn(room, [from, to]);
+      const pitch = (room.height - head + 4) / cards.length;
+      const height = Math.min(tallest, pitch - 6);
+      const y = room.y + head - 4 + (place + 0.5) * pitch - height / 2;
+      return [box.id, place < 0 ? column : { ...column, y, height }];
+    }
+    const row = { ...room, y: room.y + room.height * from, height: room.height * (to - from) };
+    const pitch = (room.width + 6) / cards.length;
+    return [box.id, place < 0 ? row : { ...row, x: room.x + place * pitch, width: pitch - 6 }];
+  });
+  return new Map(frames);
+}

@@ -1,0 +1,72 @@
+import { expect, type Page, test } from 'playwright/test';
+import { caption, watchForTrouble } from './page.ts';
+
+/** A bundler may put a module into any file, so each is recognized by a string that only it contains. */
+const markers = {
+  'cascade builder': 'leaves:',
+  'cascade painter': 'of them retries',
+  'doorway builder': 'usesZooKeeper:',
+  'doorway painter': 'Local limits',
+  'ledger builder': 'claim expired',
+  'ledger painter': 'the phone shows',
+  'lock-board builder': 'countedFromMs:',
+  'lock-board painter': '.countedFromMs',
+  'tickets builder': 'outlives its owner',
+  'tickets painter': '’s wire: ',
+};
+
+/** @returns a function that lists the builders and painters that the page and its workers have requested. */
+function watchDrawings(page: Page): () => Promise<string[]> {
+  const urls = new Set<string>();
+  page.on('request', (request) => urls.add(request.url()));
+  return async () => {
+    const scripts = [...urls].filter((url) => url.endsWith('.js'));
+    const code = (await Promise.all(scripts.map(async (url) => (await page.request.get(url)).text()))).join();
+    return Object.entries(markers).flatMap(([name, marker]) => (code.includes(marker) ? name : []));
+  };
+}
+
+const stageOn = (page: Page) => page.locator('.run-stage svg').first();
+
+test('the home page, a primer and Explore request no drawing', async ({ page }) => {
+  const requested = watchDrawings(page);
+  for (const url of ['index.html', 'how-locks-work.html']) {
+    await page.goto(url);
+    await expect(stageOn(page)).toBeVisible();
+  }
+  await page.goto('explore.html#/idempotency/as-written');
+  await expect(caption(page)).not.toBeEmpty();
+  expect(await requested()).toEqual([]);
+});
+
+for (const [lesson, drawing] of [
+  ['retry-storm', 'cascade'],
+  ['timing-not-load', 'doorway'],
+  ['idempotency', 'ledger'],
+  ['lease', 'lock-board'],
+  ['orphan-lock', 'tickets'],
+] as const)
+  test(`${lesson} requests no painter but its own`, async ({ page }) => {
+    const requested = watchDrawings(page);
+    await page.goto(`${lesson}.html`);
+    await expect(stageOn(page)).toBeVisible();
+    const names = await requested();
+    expect(names).toContain(`${drawing} builder`);
+    expect(names.filter((name) => name.endsWith('painter'))).toEqual([`${drawing} painter`]);
+  });
+
+test('a lesson requests its painter without waiting for the stage, and keeps its poster meanwhile', async ({
+  page,
+}) => {
+  const trouble = watchForTrouble(page);
+  let release!: () => void;
+  const released = new Promise<void>((resolve) => (release = resolve));
+  const requested = page.waitForRequest('**/paint-*.js');
+  await page.route(/\/(later-beats|take\.worker)-/, (route) => requested.then(() => route.continue()));
+  await page.route('**/paint-*.js', (route) => released.then(() => route.continue()));
+  await page.goto('idempotency.html', { waitUntil: 'commit' });
+  await expect(page.locator('.beat-stage[data-at-ms] .poster')).toBeVisible();
+  release();
+  await expect(stageOn(page)).toHaveAttribute('aria-label', /the phone shows/);
+  expect(trouble).toEqual([]);
+});
