@@ -21,7 +21,9 @@ export function triesLedger(run: Run, stage: Stage, price: number): StageLedger 
   const customer = participantOf(asker);
   const { tries, limit: rows = 1 } = part;
   const payments = paymentsOf(run);
-  if (payments.length > rows) return undefined;
+  // A request for the bank's statement would be drawn as another payment.
+  const statement = addressOf(run.actors, 'statement');
+  if (payments.length > rows || payments.some(({ to }) => to === statement)) return undefined;
   const middle = (rows - 1) / 2;
   const purchases = requestsIn(stepsOf(run.trace, asker)).map(({ sent, answer }): LedgerLine => {
     const ends = { caller: { box: customer, row: middle }, service: { box: shop.id, row: middle } };

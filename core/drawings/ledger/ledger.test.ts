@@ -53,3 +53,7 @@ test.each([didItHappen, idempotency, partialFailure])('every variant of $id can 
   for (const { id } of lesson.variants)
     expect(pictureProblems(storyStage(lesson, runOf(lesson, id), { speed: 1 })), id).toEqual([]);
 });
+
+test('a shop that asks for the bank’s statement gets plain boxes, since that request is no payment', () => {
+  expect(storyStage(didItHappen, runOf(didItHappen, 'ask-first'), { speed: 1 }).drawing).toBeUndefined();
+});
