@@ -7,6 +7,8 @@ export const downloadLimits = {
   tarball: 10_000_000,
   /** The element and one lesson, which should cost somebody's docs no more than a screenshot. */
   firstFigure: 30_000,
+  /** The same with a stepper and a fence's drawing: a machine, or a lesson with `view="timeline"`. */
+  prebuiltView: 40_000,
   /** What a page loads before it responds: about a second on a slow mobile connection. */
   firstScripts: 170_000,
 };

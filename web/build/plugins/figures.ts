@@ -41,6 +41,8 @@ function environments(root: string): Plugin {
           [figureEnvironments.views]: optionsIn(resolve(base, outDir, 'embed'), viewsEntry, {
             entryFileNames: '[name].js',
             chunkFileNames: 'views-[hash].js',
+            // Without the site's groups, each of which would add a round trip.
+            codeSplitting: true,
           }),
           // A placeholder entry, until the generator has listed the others.
           [figureEnvironments.lessons]: optionsIn(resolve(base, outDir), '/embed/names.js'),
