@@ -71,7 +71,9 @@ if (Object.keys(globalThis).join() !== before) throw new Error('it left somethin
     writeFileSync(
       join(folder, 'index.html'),
       `<!doctype html><title>A page of somebody else’s</title><script type="module" src="./main.js"></script>
-<zootrope-figure lesson="two-holders"></zootrope-figure>`,
+<zootrope-figure lesson="two-holders"></zootrope-figure>
+<zootrope-figure machine="session"></zootrope-figure>
+<zootrope-figure lesson="lease" view="stage"></zootrope-figure>`,
     );
     await build({ root: folder, configFile: false, logLevel: 'error', build: { modulePreload: false } });
     const dist = join(folder, 'dist');
@@ -80,6 +82,7 @@ if (Object.keys(globalThis).join() !== before) throw new Error('it left somethin
     const site = await servePage({ ...files, '/': files['/index.html'] ?? '' }, "default-src 'self'");
     await page.goto(`${site.origin}/`);
     await expect(page.getByRole('figure', { name: 'Two holders' })).toBeVisible();
+    await expect(page.getByRole('figure')).toHaveCount(3);
     site.close();
     rmSync(folder, { recursive: true });
   },
