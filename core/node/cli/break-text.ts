@@ -7,7 +7,7 @@ import { formatList } from '../../text/sentence.ts';
 import { diagnosticLines } from '../docs/report.ts';
 import { readText, locationOf } from '../docs/text-file.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
 import type { Options } from './options.ts';
 import { withProgress } from './progress.ts';

@@ -12,7 +12,7 @@ import { search, defaultLimits, type SearchReport } from '../../search/search.ts
 import { type Counterexample, withoutWakeOrder } from '../../search/singles.ts';
 import { decisionsOf, searchLabels, type Candidate } from '../../search/candidates.ts';
 import { writeOut } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
 import { type Options, readSetting } from './options.ts';
 import { isText } from './is-text.ts';

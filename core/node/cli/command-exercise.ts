@@ -20,7 +20,7 @@ import type { ProgramSource } from '../../trace/record.ts';
 import { readContent } from '../docs/text-file.ts';
 import { openNodeSandbox, withinTime } from '../sandbox.ts';
 import { writeTo } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { refuseAccessWithoutOn } from './ensemble-access.ts';
 import { findExercise, playOnEnsemble } from './exercise-runs.ts';
 import type { Options } from './options.ts';

@@ -13,7 +13,7 @@ import { catalog } from '../views/package-data.ts';
 import { primerNamed } from '../../fence/primer-runs.ts';
 import { fileBytes, fileLines, fileText, withFileErrors } from '../wire/file-lines.ts';
 import { writeOut } from '../wire/terminal.ts';
-import { UsageError, asUsage } from '../wire/usage-error.ts';
+import { asUsage, UsageError } from '../../text/usage-error.ts';
 import type { PlayedFence } from './fence-at-line.ts';
 import { isText } from './is-text.ts';
 import { machineFile } from '../../fence/machine-file.ts';

@@ -5,7 +5,7 @@ import type { Model } from '../../../lessons/kit/model.ts';
 import { formatColumns } from '../../text/sentence.ts';
 import { writeOut } from '../wire/terminal.ts';
 import type { Options } from './options.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { isLesson } from '../../../lessons/kit/lesson.ts';
 
 /** `zootrope lessons [LESSON]` */

@@ -30,7 +30,7 @@ import { filesAt } from '../incident/find-files.ts';
 import { temporaryStore } from '../incident/temporary-store.ts';
 import { fastText, useNative } from '../wire/native.ts';
 import { writeOut } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { incidentJson, incidentPage, incidentPicture, lessonReference, whyLine } from './incident-output.ts';
 import { lessonsForLog } from './lessons-for-log.ts';
 import type { Options } from './options.ts';

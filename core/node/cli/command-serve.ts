@@ -6,7 +6,7 @@ import { largestScriptMb, readScript } from '../serve/trial/fault-script.ts';
 import { startTrial, type Trial } from '../serve/trial/trial.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
-import { UsageError, asUsage } from '../wire/usage-error.ts';
+import { asUsage, UsageError } from '../../text/usage-error.ts';
 import { whenToldToStop } from './exit-status.ts';
 import { listening, openControlPort } from './listening.ts';
 import { type Options, readNumber } from './options.ts';

@@ -4,7 +4,7 @@ import { isIPv6, type AddressInfo } from 'node:net';
 import { join, extname, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { writeErr, writeOut } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 import { whenToldToStop } from './exit-status.ts';
 import { type Options, readNumber } from './options.ts';

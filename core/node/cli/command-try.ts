@@ -4,7 +4,7 @@ import { readClaim } from '../serve/trial/lock-claim.ts';
 import { attempt, brokenIn, attemptHarm, type ProgramRun, type ProgramUnderTest } from '../serve/try/attempt.ts';
 import { firstRun } from '../serve/try/first-run.ts';
 import { inColour, writeErr, writeOut, writeTo } from '../wire/terminal.ts';
-import { UsageError, asUsage } from '../wire/usage-error.ts';
+import { asUsage, UsageError } from '../../text/usage-error.ts';
 import { catchInterruption } from './exit-status.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';

@@ -4,7 +4,7 @@ import { type Connection, connectionsOf, inspectLock, type LockSnapshot } from '
 import { explainLogin } from '../wire/explain-login.ts';
 import { type ConnectString, hostPort, readOnOption, type ServerAddress } from '../wire/servers.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { checkReachable } from '../wire/reach.ts';
 import { withTls } from '../wire/tls.ts';
 import { type EnsembleAccess, readAccess } from './ensemble-access.ts';

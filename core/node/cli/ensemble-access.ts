@@ -5,7 +5,7 @@ import { getSystemErrorMap } from 'node:util';
 import { decodeText } from '../../text/decode.ts';
 import type { PlainCredential } from '../live/ensemble-sandbox.ts';
 import { refuseKeyStore, type TlsOptions, withTls } from '../wire/tls.ts';
-import { asUsage, UsageError } from '../wire/usage-error.ts';
+import { asUsage, UsageError } from '../../text/usage-error.ts';
 import { type Options, readAuth } from './options.ts';
 
 export interface EnsembleAccess {

@@ -25,7 +25,7 @@ import type { TraceHeader } from '../../trace/record.ts';
 import { runLive, type LiveRun } from '../live/run-live.ts';
 import { openNodeSandbox, withinTime } from '../sandbox.ts';
 import { readOnOption } from '../wire/servers.ts';
-import { asUsage, UsageError } from '../wire/usage-error.ts';
+import { asUsage, UsageError } from '../../text/usage-error.ts';
 import { onEnsemble } from './on-ensemble.ts';
 import type { Options } from './options.ts';
 import type { Reported } from './report.ts';

@@ -9,7 +9,7 @@ import { diagnosticLines, printWarnings, type TextLocation } from '../docs/repor
 import { locationOf, readContent } from '../docs/text-file.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { catalog } from '../views/package-data.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import type { Options } from './options.ts';
 
 export interface PlayedFence {

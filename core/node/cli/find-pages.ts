@@ -2,7 +2,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
 import { withFileErrors } from '../wire/file-lines.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 export const hasPageExtension = (file: string): boolean => /\.(md|mdx|markdown|html?)$/i.test(file);
 

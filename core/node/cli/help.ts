@@ -1,5 +1,5 @@
 import { suggestOrList } from '../../text/did-you-mean.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 const overview = `zootrope: lessons in distributed coordination, run from the shell
 

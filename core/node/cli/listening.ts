@@ -1,6 +1,6 @@
 import { controlPort, type Controlled, type ControlPort } from '../serve/trial/control-port.ts';
 import { PortError } from '../wire/port-error.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 const reasons: Record<string, string> = {
   EADDRINUSE: 'is taken',

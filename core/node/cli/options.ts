@@ -1,7 +1,7 @@
 import { parseArgs } from 'node:util';
 import { didYouMean } from '../../text/did-you-mean.ts';
 import type { PlainCredential } from '../live/ensemble-sandbox.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 /** The options of all commands. Each command rejects those that it doesn't take. */
 const options = {

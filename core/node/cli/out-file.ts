@@ -13,7 +13,7 @@ import {
 import { isatty } from 'node:tty';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { writeHeader, writeRecord } from '../../trace/ndjson.ts';
 import type { TraceHeader, TraceRecord } from '../../trace/record.ts';
 import { withProgress } from './progress.ts';

@@ -13,7 +13,7 @@ import { largestPageMb, readContent, withoutDrawingSettings } from '../docs/text
 import { verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import type { Options } from './options.ts';
 import { saveText } from './out-file.ts';

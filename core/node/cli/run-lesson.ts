@@ -7,7 +7,7 @@ import { isSet, namedBy } from '../../../lessons/extras/playground/set.ts';
 import { allSets } from '../../../lessons/extras/playground/sets.ts';
 import { formatCount } from '../../text/count.ts';
 import type { Trace, TraceRecord } from '../../trace/record.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { runLive } from '../live/run-live.ts';
 import { readDecisions } from '../views/decisions.ts';
 import { readOnOption } from '../wire/servers.ts';

@@ -8,7 +8,7 @@ import { locationOf, readText } from '../docs/text-file.ts';
 import type { Controlled } from '../serve/trial/control-port.ts';
 import type { TestFault } from '../serve/trial/outcome.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { whenToldToStop } from './exit-status.ts';
 import { listening, openControlPort } from './listening.ts';
 import { readNumber, type Options } from './options.ts';

@@ -7,7 +7,7 @@ import { headlineOf } from '../../language/judge/verdict.ts';
 import { prove } from '../../fence/prove.ts';
 import { readText, locationOf } from '../docs/text-file.ts';
 import { writeErr, writeTo } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import type { Options } from './options.ts';
 import { isStandardOutput, traceFile } from './out-file.ts';
 import { withProgress } from './progress.ts';

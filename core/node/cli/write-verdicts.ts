@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { encodingOf } from '../../text/decode.ts';
 import { editLines } from '../docs/page-lines.ts';
 import type { VerdictLine } from '../docs/verdict-line.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { saveText } from './out-file.ts';
 
 /** @throws {UsageError} if the page has bytes that can't be decoded, since writing it back would replace them. */

@@ -3,7 +3,7 @@ import type { PlacedDiagram } from '../../frame/chart/diagram.ts';
 import { loadPlacedDiagram } from '../own-machine/load-diagram.ts';
 import { isJson, type MachineFile } from '../../fence/machine-file.ts';
 import { projectFile } from '../own-machine/project-file.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 interface MachineAccess {
   runModules?: boolean | undefined;

@@ -4,7 +4,7 @@ import { prepareFor } from '../../language/index.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
 import { isHeader } from '../../trace/ndjson.ts';
 import { checkSize, fileBytes, fileText } from '../wire/file-lines.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { fencesIn } from './fences.ts';
 import { replaceEach } from './page-lines.ts';
 import { printWarnings, type TextLocation } from './report.ts';

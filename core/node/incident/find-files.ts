@@ -1,7 +1,7 @@
 import { accessSync, closeSync, constants, openSync, readdirSync, readSync, type Stats, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import type { StoredFile } from '../../archive/stored-file.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 /** Enough for `INCIDENT/DAY/SERVER/dataDir/version-2` in a folder of copies. */
 const maxDepth = 8;

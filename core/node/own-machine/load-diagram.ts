@@ -5,7 +5,7 @@ import { Worker } from 'node:worker_threads';
 import type { Diagram, PlacedDiagram } from '../../frame/chart/diagram.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { writeErr } from '../wire/terminal.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { packageFile } from '../wire/version.ts';
 import { blockingThread } from './blocking-thread.ts';
 import { isJson } from '../../fence/machine-file.ts';

@@ -1,7 +1,7 @@
 import type { ELK } from 'elkjs';
 import { type Diagram, type PlacedDiagram, statesIn } from '../../frame/chart/diagram.ts';
 import { layOutDiagram } from '../../frame/chart/lay-out-diagram.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 /** Beyond this, a layout takes many seconds, and nobody could read it. */
 const mostParts = 500;

@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep, win32 } from 'node:path';
 import { withFileErrors } from '../wire/file-lines.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 const projectMarks = ['package.json', 'mkdocs.yml', 'mkdocs.yaml', '.git'];
 

@@ -5,7 +5,7 @@ import { createMachine, type AnyStateMachine } from 'xstate';
 import type { Diagram, PlacedDiagram } from '../../frame/chart/diagram.ts';
 import { isVersion4Machine } from '../../kernel/xstate-internals.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
-import { UsageError } from '../wire/usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 import { diagramOf } from './diagram.ts';
 import { placeAndAdvice } from './import-failure.ts';
 import { isJson, type MachineFile } from '../../fence/machine-file.ts';

@@ -2,7 +2,7 @@ import { choose, type RunRequest } from '../../../lessons/kit/choose.ts';
 import { faultTargets, type Model } from '../../../lessons/kit/model.ts';
 import { decisionsInSentence } from '../../language/parse/convert-faults.ts';
 import { isServer, serverNames } from '../../scenario/faults.ts';
-import { asUsage } from '../wire/usage-error.ts';
+import { asUsage } from '../../text/usage-error.ts';
 
 /**
  * @param liveServers the size of the real ensemble, for a run on one.

@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { decodePieces, decodeText } from '../../text/decode.ts';
 import { useNative } from './native.ts';
-import { UsageError } from './usage-error.ts';
+import { UsageError } from '../../text/usage-error.ts';
 
 export interface FileLine {
   text: string;

@@ -3,7 +3,7 @@ import type { ConnectionOptions } from 'node:tls';
 import { validatePath } from '../../zk/paths.ts';
 import dns, { type LookupAddress } from 'node:dns';
 import { setTimeout as delay } from 'node:timers/promises';
-import { asUsage } from './usage-error.ts';
+import { asUsage } from '../../text/usage-error.ts';
 
 export interface ServerAddress {
   host: string;

@@ -9,7 +9,7 @@ import { parseSentence } from '../../../language/parse/parse-sentence.ts';
 import { findPeriod } from '../../../language/parse/period.ts';
 import { normalizedLines, splitSentences, tokenize } from '../../../language/parse/tokens.ts';
 import { formatValue } from '../../client/arguments.ts';
-import { UsageError } from '../../wire/usage-error.ts';
+import { UsageError } from '../../../text/usage-error.ts';
 
 export interface AddedFault {
   /** Without its start and duration: `kill the bank`. */

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
 import { listenOnLoopback, readBody, sendAndClose } from '../../wire/loopback-http.ts';
-import { UsageError } from '../../wire/usage-error.ts';
+import { UsageError } from '../../../text/usage-error.ts';
 import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
 import { resultOf, type CallsResult } from '../result.ts';
 import { signatureOf } from '../sent-bodies.ts';

@@ -9,7 +9,7 @@ import { idOfName } from '../../../language/parse/quotes.ts';
 import type { TextRun } from '../../../language/run.ts';
 import { suggestOrList } from '../../../text/did-you-mean.ts';
 import { formatValue } from '../../client/arguments.ts';
-import { UsageError } from '../../wire/usage-error.ts';
+import { UsageError } from '../../../text/usage-error.ts';
 import type { HttpAnswer } from '../http-answer.ts';
 import { SentBodies } from '../sent-bodies.ts';
 import { earliestEndMs, readFaults, withFaults, type AddedFault } from './added-faults.ts';

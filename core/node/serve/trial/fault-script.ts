@@ -5,7 +5,7 @@ import { form, matchAny, type Form, type Value } from '../../../language/parse/f
 import { tokenize, type Token } from '../../../language/parse/tokens.ts';
 import { canInject, classifyTarget, describeRefusal, faultKinds, isServer } from '../../../scenario/faults.ts';
 import { plainSpaces } from '../../../text/decode.ts';
-import { UsageError } from '../../wire/usage-error.ts';
+import { UsageError } from '../../../text/usage-error.ts';
 import { checkPattern } from './path-pattern.ts';
 
 /** A line of a script. Its targets are servers, names of clients, or `roles`. */

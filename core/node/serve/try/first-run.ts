@@ -2,7 +2,7 @@ import { formatDuration } from '../../../text/duration.ts';
 import { trialOutcome, type Trial } from '../trial/trial.ts';
 import { fitsPattern, isAtOrBelow } from '../trial/path-pattern.ts';
 import { type TransactionObserver, partsOf } from '../trial/transaction-observer.ts';
-import { UsageError } from '../../wire/usage-error.ts';
+import { UsageError } from '../../../text/usage-error.ts';
 import { attempt, brokenIn, describeExit, hostsVariable, type ProgramRun, type ProgramUnderTest } from './attempt.ts';
 import { type Incident, incidentsIn } from '../../../incident/incident.ts';
 import type { Proposal } from '../../../sim/changes/proposal.ts';

@@ -2,7 +2,7 @@ import { type ChildProcessByStdio, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
 import { printable } from '../../../text/printable.ts';
-import { UsageError } from '../../wire/usage-error.ts';
+import { UsageError } from '../../../text/usage-error.ts';
 
 export interface ProgramExit {
   /** Null if a signal ended it. */

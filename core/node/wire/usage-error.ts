@@ -1,1 +1,0 @@
-export { asUsage, UsageError } from '../../text/usage-error.ts';
