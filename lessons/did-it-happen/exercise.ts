@@ -11,7 +11,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 import { singly, type Exercise, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, repeatedCharge, unfinished, worstOf } from '../kit/exercise/failures.ts';
-import { keyedBank, timesCharged } from '../kit/exercise/surroundings.ts';
+import { bankReplyMs, chargesFor, keyedBank, timesCharged } from '../kit/exercise/surroundings.ts';
 
 const code = `for (let i = 0; i < 3; i++) {
   try {
@@ -31,6 +31,7 @@ const messageOf = ({ decision }: Strike) => ('message' in decision ? decision.me
 export const didItHappenExercise: Exercise = {
   id: 'did-it-happen',
   goal: 'Each order is charged once and the code returns “paid”, even if two messages go astray or the process restarts.',
+  staging: { drawingSpeed: 1.5, proofMs: lastChargeOrReturnMs },
   titles: { code: 'What the shop runs for each order' },
   start: { code },
   calls: [
@@ -98,6 +99,14 @@ function bankLane(orderId: string): LaneOf {
 }
 
 const worstOrder = ({ trace, people }: SceneRun) => worstOf(people, (who) => judgeOrder(trace, who));
+
+/** The verdict counts every charge, even one that the bank makes after the code has ended. */
+function lastChargeOrReturnMs(run: SceneRun): number | undefined {
+  const who = worstOrder(run)?.who ?? 'the-shop';
+  const charge = chargesFor(run.trace, orderOf(who).id).at(-1);
+  const end = actsOf(run.trace, 'returned', who).at(-1) ?? actsOf(run.trace, 'threw', who).at(-1);
+  return charge && end && Math.max(charge.atMs + bankReplyMs, end.atMs);
+}
 
 function judgeOrder(trace: Trace, who: string): GoalFailure | undefined {
   const { id } = orderOf(who);

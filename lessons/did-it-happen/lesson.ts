@@ -129,7 +129,7 @@ export default lesson({
   path: 'Agreement and time',
   language: 'javascript',
   minutes: 7,
-  scene: { drawing: { name: 'ledger', options: { layout: 'tries', price } } },
+  scene: { drawing: { name: 'ledger', options: { layout: 'tries', price, names: { customer: 'Ana' } } } },
   vantage: 'omniscient',
   knobs,
   cast: (knobs) => buying(knobs, endpointLayer('bank/api')),

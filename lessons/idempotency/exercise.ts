@@ -1,4 +1,4 @@
-import { actsOf, hasLeft } from '../../core/facts/programs.ts';
+import { actsOf, type CodePlace, hasLeft } from '../../core/facts/programs.ts';
 import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { idempotencyStoreMachine } from '../../core/machines/idempotency/store.ts';
 import type { GoalFailure } from '../../core/search/opponent.ts';
@@ -6,7 +6,7 @@ import { freezesOf, killsOf, messageStrikesOf, type Strike } from '../../core/se
 import type { Trace } from '../../core/trace/record.ts';
 import { singly, type Exercise, type ExerciseScene, type SceneRun } from '../kit/exercise/exercise.ts';
 import { failure, repeatedCharge, unfinished, worstOf } from '../kit/exercise/failures.ts';
-import { keyedBank, chargesFor } from '../kit/exercise/surroundings.ts';
+import { bankReplyMs, keyedBank, chargesFor } from '../kit/exercise/surroundings.ts';
 import { orderLanes } from './exercise-lanes.ts';
 
 interface ShopScene extends ExerciseScene {
@@ -35,6 +35,9 @@ export const idempotencyExercise: Exercise<ShopScene> = {
   id: 'idempotency',
   goal: 'Charge each order once, then ship it once, within a minute. A server may freeze for 3 s, or die before the bank answers. Until then, a message may be lost or late. Ana retries after 10 s.',
   staging: {
+    drawingSpeed: 1.5,
+    proofMs: lastRepeatMs,
+    aftermathMs: 1200,
     names: { store: 'the key store' },
     // A low strip drops its last lanes, so the charges and the shipments come first.
     stripLanes: (lanes) => [...lanes.slice(-2), ...lanes.slice(0, -2)],
@@ -114,6 +117,16 @@ export const idempotencyExercise: Exercise<ShopScene> = {
 const worstOrder = ({ trace, scene, people }: SceneRun<ShopScene>) =>
   worstOf(people.toReversed(), (who) => judgeOrder(trace, orderIdAt(scene, who), who));
 
+/** The verdict counts every charge or parcel, so the stage goes on until the last one. */
+function lastRepeatMs(run: SceneRun<ShopScene>): number | undefined {
+  const id = orderIdAt(run.scene, worstOrder(run)?.who ?? 'shop-1');
+  const repeats = [...chargesFor(run.trace, id).slice(1), ...parcelsFor(run.trace, id).slice(1)];
+  return repeats.length > 0 ? Math.max(...repeats.map(({ atMs }) => atMs)) + bankReplyMs : undefined;
+}
+
+const parcelsFor = (trace: Trace, id: string): CodePlace[] =>
+  actsOf(trace, 'shipped').filter(({ value }) => value === id);
+
 /** Nothing dies or gets lost after the bank's answer: no code can ship and write that down in one step. */
 function strikesOnFirstPayer(trace: Trace): Strike[] {
   const who = actsOf(trace, 'post').find(({ to }) => to === 'bank/api')?.who ?? 'shop-1';
@@ -124,7 +137,7 @@ function strikesOnFirstPayer(trace: Trace): Strike[] {
 
 function judgeOrder(trace: Trace, id: string, who: string): GoalFailure | undefined {
   const [charge, secondCharge] = chargesFor(trace, id);
-  const parcels = actsOf(trace, 'shipped').filter(({ value }) => value === id);
+  const parcels = parcelsFor(trace, id);
   const [parcel, secondParcel] = parcels;
   if (secondCharge) return repeatedCharge(trace, id);
   if (secondParcel)

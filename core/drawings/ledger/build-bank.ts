@@ -1,6 +1,6 @@
 /** The bank's side of a ledger of payments, and what the customer sees of it. */
 import { errorIn, isSuccess } from '../../facts/calls.ts';
-import { chargesOf } from '../../facts/charges.ts';
+import { type Charge, chargesOf } from '../../facts/charges.ts';
 import { type Transfer, transfersOf } from '../../facts/messages.ts';
 import { stepsOf } from '../../facts/steps.ts';
 import type { Status } from '../../frame/stage/stage.ts';
@@ -9,10 +9,9 @@ import type { ChargeInput } from '../../machines/idempotency/charge.ts';
 import { addressOf, inputOf } from '../../stage/code/listing.ts';
 import { beforeStart } from '../../stage/fold.ts';
 import type { Run } from '../../stage/run.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import { amissAt, type Change, messageOf, trackFrom } from './build-entries.ts';
+import { amissAt, type Change, lateReply, messageOf, trackFrom } from './build-entries.ts';
 import type { LedgerCustomer, LedgerLine, LedgerSlip, SlipContent } from './data.ts';
 
 export const hasBank = ({ actors }: Run): boolean => addressOf(actors, 'charge') !== undefined;
@@ -29,19 +28,26 @@ function keyOf({ actors }: Run, { body }: Transfer): string | undefined {
   return (inputOf(actors, 'charge') as ChargeInput).knowsKeys ? textOf(body, 'key') : undefined;
 }
 
+/** A reply is late if the caller's machine ignores it. */
 export function paymentLine(run: Run, payment: Transfer, row: number, price: number): LedgerLine {
   const { from, sent, answer } = payment;
+  const line = chargeLine(run, payment, row, price);
+  const heard = stepsOf(run.trace, from).find(({ cause }) => cause === answer?.ended?.seq);
+  if (line.reply && heard?.effects.length === 0) line.reply = lateReply(line.reply, heard.atMs - sent.atMs);
+  return line;
+}
+
+/** A payment as the network sees it. */
+export function chargeLine(run: Run, payment: Transfer, row: number, price: number): LedgerLine {
+  const { from, sent, answer } = payment;
   const key = keyOf(run, payment);
-  const isRetry = paymentsOf(run).some((other) => other.from === from && other.sent.seq < sent.seq);
+  const isRetry = paymentsOf(run).some(
+    (other) => other.from === from && other.to === payment.to && other.sent.seq < sent.seq,
+  );
   const plain = [`${isRetry ? 'retry' : 'charge'} $${price}`, `$${price}`];
   const labels = key === undefined ? plain : [`${plain[0]}, ${key}`, ...plain];
   const request = { ...messageOf(payment, labels, 'request'), hasKey: key !== undefined };
   const reply = answer && messageOf(answer, ['paid'], 'reply');
-  const heard = stepsOf(run.trace, from).find(({ cause }) => cause === answer?.ended?.seq);
-  if (reply && heard?.effects.length === 0) {
-    reply.fate = 'late';
-    reply.fateLabels = [`reply too late: ${formatDuration(heard.atMs - sent.atMs)}`, 'too late', 'late'];
-  }
   return { caller: { box: participantOf(from), row }, service: { box: bankOf(run), row }, request, reply };
 }
 
@@ -73,23 +79,35 @@ export function paymentSlip(run: Run, payment: Transfer, row: number, price: num
 export function customerOf(run: Run, box: string, address: string, price: number): LedgerCustomer {
   const steps = stepsOf(run.trace);
   const taps = steps.filter(({ event }) => event.type === 'call' && event['from'] === address);
-  const charges = chargesOf(run.trace).map(({ step, isRepeat }) => ({
-    ...instantOf(step),
-    tone: isRepeat ? amissAt(run, step) : 'holds',
-  }));
+  const charges = customerCharges(run, chargesOf(run.trace));
   const answers = steps.flatMap((step) =>
     step.effects
       .filter((effect) => effect.type === 'settled' && effect['to'] === address && errorIn(effect) !== 'inProgress')
       .map((effect): Change<Status> => [step, isSuccess(effect) ? thanks : failure]),
   );
   const screen = trackFrom<Status>([
-    [beforeStart, { text: 'Pay', tone: 'calls' }],
-    ...taps.map((tap): Change<Status> => [tap, { text: 'Paying…', tone: 'calls' }]),
+    [beforeStart, payButton],
+    ...taps.map((tap): Change<Status> => [tap, paying]),
     ...answers,
     [run.harms.find(({ kind }) => kind === 'misled'), { ...failure, tone: 'harm' }],
   ]);
   return { box, price, screen, taps: taps.map(instantOf), charges };
 }
 
-const thanks: Status = { text: 'Thank you!', tone: 'holds' };
-const failure: Status = { text: 'Payment failed', short: 'Failed', tone: 'done' };
+export function customerCharges(run: Run, charges: readonly Charge[]): LedgerCustomer['charges'] {
+  return charges.map(({ step, isRepeat }) => ({ ...instantOf(step), tone: isRepeat ? amissAt(run, step) : 'holds' }));
+}
+
+export function totalOf({ charges, price }: LedgerCustomer): LedgerSlip['content'] {
+  return trackFrom(
+    charges.map((charge, index) => [
+      charge,
+      { text: `−$${price * (index + 1)}`, notes: ['in total'], tone: charge.tone },
+    ]),
+  );
+}
+
+export const payButton: Status = { text: 'Pay', tone: 'calls' };
+export const paying: Status = { text: 'Paying…', tone: 'calls' };
+export const thanks: Status = { text: 'Thank you!', tone: 'holds' };
+export const failure: Status = { text: 'Payment failed', short: 'Failed', tone: 'done' };

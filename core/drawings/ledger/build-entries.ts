@@ -3,7 +3,8 @@ import type { Transfer } from '../../facts/messages.ts';
 import type { Tone } from '../../frame/figure/figure.ts';
 import { hasHappened, type Instant, instantOf, type Track } from '../../frame/stage/track.ts';
 import type { Run } from '../../stage/run.ts';
-import type { LedgerMessage } from './data.ts';
+import { formatDuration } from '../../text/duration.ts';
+import type { LedgerMessage, SlipContent } from './data.ts';
 
 /** A value from an instant on. One whose instant never comes is left out. */
 export type Change<T> = [from: Instant | undefined, value: T];
@@ -18,6 +19,15 @@ export function trackFrom<T>(changes: readonly Change<T>[]): Track<T> {
 export function messageOf({ sent, ended }: Transfer, labels: string[], noun: string): LedgerMessage {
   const message = { labels, from: instantOf(sent), to: ended && instantOf(ended) };
   return ended?.kind === 'lost' ? { ...message, fate: 'lost', fateLabels: [`${noun} lost`, 'lost'] } : message;
+}
+
+/** @param afterMs since its request was sent. */
+export function lateReply(reply: LedgerMessage, afterMs: number): LedgerMessage {
+  return { ...reply, fate: 'late', fateLabels: [`reply too late: ${formatDuration(afterMs)}`, 'too late', 'late'] };
+}
+
+export function timedOut(afterMs: number): SlipContent {
+  return { text: 'timeout', notes: [`after ${formatDuration(afterMs)}`], tone: 'doubtful', icon: 'question' };
 }
 
 /** A call that doesn't cross the network, and so arrives as it is made. */

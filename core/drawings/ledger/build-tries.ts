@@ -7,10 +7,9 @@ import type { Track } from '../../frame/stage/track.ts';
 import { addressOf } from '../../stage/code/listing.ts';
 import { beforeStart } from '../../stage/fold.ts';
 import type { Run } from '../../stage/run.ts';
-import { formatDuration } from '../../text/duration.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { bankOf, customerOf, hasBank, paymentLine, paymentSlip, paymentsOf } from './build-bank.ts';
-import { type Change, localMessage, trackFrom } from './build-entries.ts';
+import { type Change, localMessage, timedOut, trackFrom } from './build-entries.ts';
 import type { LedgerLine, LedgerSlip, SlipContent, StageLedger } from './data.ts';
 
 export function triesLedger(run: Run, stage: Stage, price: number): StageLedger | undefined {
@@ -60,9 +59,7 @@ function trySlip(box: string, tries: Track<StageTry>, row: number, rows: number)
   ]);
   const ended = tries[tries.indexOf(begun) + 1];
   const outcome: SlipContent =
-    ended?.[2].phase === 'answered'
-      ? { text: 'paid', notes, tone: 'holds', icon: 'tick' }
-      : { text: 'timeout', notes: [`after ${formatDuration(toMs - fromMs)}`], tone: 'doubtful', icon: 'question' };
+    ended?.[2].phase === 'answered' ? { text: 'paid', notes, tone: 'holds', icon: 'tick' } : timedOut(toMs - fromMs);
   if (ended) content.push([ended[0], ended[1], outcome]);
   return { box, row, content };
 }

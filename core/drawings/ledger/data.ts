@@ -57,6 +57,8 @@ export interface LedgerLine {
   service: { box: string; row: number };
   request: LedgerMessage;
   reply?: LedgerMessage | undefined;
+  /** When another line takes its place. */
+  until?: Instant | undefined;
 }
 
 export interface LedgerMessage {

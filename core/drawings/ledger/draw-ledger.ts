@@ -90,6 +90,7 @@ function drawHeldBook({ pen, plan }: Scene, { book, tone }: SlipContent, room: B
 }
 
 export function drawLedgerLine(scene: Scene, ledger: StageLedger, line: LedgerLine): void {
+  if (hasHappened(line.until, scene.now)) return;
   const caller = placeOf(scene, ledger, line.caller.box, line.caller);
   const service = placeOf(scene, ledger, line.service.box, line.service);
   drawMessage(scene, line.request, laneBetween(caller, service, -1));

@@ -2,7 +2,7 @@
 export interface ScreenClock {
   /** Seconds of the run for each second on screen. */
   speed: number;
-  /** In order, without overlaps. Each stretch of the run lasts `extraMs` longer on screen. */
+  /** In order, without overlaps. Each stretch of the run lasts `extraMs` longer on screen, or shorter if that is negative. */
   stretches: { fromMs: number; toMs: number; extraMs: number }[];
 }
 

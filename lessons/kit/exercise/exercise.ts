@@ -80,6 +80,8 @@ export interface ExerciseCaption {
 interface ExerciseStaging {
   /** Seconds of the run for each second on screen. Without it, a run plays message by message. */
   speed?: number;
+  /** In place of `speed`: only for the runs that the lesson's drawing can show. */
+  drawingSpeed?: number;
   /** What the lesson calls these participants. */
   names?: Readonly<Record<string, string>>;
   /** Added to the lesson's scene. */
@@ -88,6 +90,8 @@ interface ExerciseStaging {
   stripLanes?(lanes: LaneOf[]): LaneOf[];
   /** Where a run that has failed comes to rest, if its first harm doesn't show all that the verdict says. */
   proofMs?(run: SceneRun): number | undefined;
+  /** How far the timeline goes beyond `proofMs`. */
+  aftermathMs?: number;
   /** Tells what a fault leads to, in place of the stage's own sentences. */
   sentences?(run: SceneRun): { atMs: number; text: string }[];
   captions?(run: SceneRun & JudgedRun): ExerciseCaption[];

@@ -41,10 +41,14 @@ export function stageInLesson(exercise: Exercise, run: ExerciseRun, figure: Figu
     scene: { ...scene, ...exercise.staging?.scene, hides: [...(scene.hides ?? []), ...bystanders] },
     whoIs: (participant: string) => nameIn(exercise, participant),
   };
-  const speed = exercise.staging?.speed;
-  const builder = builderOf(scene);
-  const stage = speed === undefined ? stageOf(staged, builder) : streamingStage(staged, speed, builder);
-  return { ...withReadersZnodes(stage, staged), isStory: true };
+  return { ...withReadersZnodes(pacedStage(exercise, staged), staged), isStory: true };
+}
+
+function pacedStage({ staging: { speed, drawingSpeed } = {} }: Exercise, run: Run): Stage {
+  const builder = builderOf(run.scene);
+  if (speed !== undefined) return streamingStage(run, speed, builder);
+  const drawn = drawingSpeed === undefined ? undefined : streamingStage(run, drawingSpeed, builder);
+  return drawn?.drawing ? drawn : stageOf(run, builder);
 }
 
 function stagedRun(run: ExerciseRun, figure: Figure): Run {

@@ -35,6 +35,9 @@ export function preparedZnodes(requests: readonly Request[], servers: number): {
   return { actors: admin(servers), script: [...requests.map((request) => ({ atMs: 0, ...byAdmin(request) })), close] };
 }
 
+/** Without faults, a charge's reply and the request that follows it have arrived by then. */
+export const bankReplyMs = 100;
+
 /** A bank that honours idempotency keys. */
 export function keyedBank(): { actors: Actors } {
   return { actors: withStatement(bank({ serviceMs: 500, knowsKeys: true })) };

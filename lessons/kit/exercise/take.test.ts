@@ -102,8 +102,8 @@ test('a crash and its restart each have their own time', async () => {
 
 test('the other shop stays off the stage while the verdict is about the first', async () => {
   const { takeOf } = await attacked('did-it-happen');
-  expect(proofFrame(takeOf())).toContain('2 charges for 1 order');
-  expect(proofFrame(takeOf())).not.toContain('other shop');
+  expect(proofFrame(takeOf())).toContain('charged again');
+  expect(proofFrame(takeOf())).not.toMatch(/other shop/i);
 });
 
 test('callers who crash with a permit are not said to lose a lock', async () => {

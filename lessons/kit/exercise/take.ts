@@ -47,7 +47,7 @@ export function exerciseTake(
 ): ExerciseTake {
   const { plan, trace } = run;
   const proofMs = run.failure && exercise.staging?.proofMs?.(run);
-  const figure = exerciseFigure(exercise, run, proofMs && proofMs + aftermathMs);
+  const figure = exerciseFigure(exercise, run, proofMs && proofMs + (exercise.staging?.aftermathMs ?? aftermathMs));
   const stage = stageInLesson(exercise, run, figure, scene);
   const { atMs, seq }: RunMoment = proofMs === undefined ? proofOf(run, stage, attack?.axisMs) : { atMs: proofMs };
   const faultMs = plan.decisions[0] && startOf(plan.decisions[0], trace);
