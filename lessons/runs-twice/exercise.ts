@@ -1,3 +1,4 @@
+import { claimsOf } from '../../core/facts/claims.ts';
 import { actsOf } from '../../core/facts/programs.ts';
 import { chargedOrders, claimedLock, programLane } from '../../core/lanes/programs.ts';
 import { freezesOf, killsOf } from '../../core/search/strikes.ts';
@@ -86,8 +87,10 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   lanes({ trace }) {
     const night = wrongBill(trace)?.night ?? 0;
     const billed = chargedOrders('Billing', 'bills', billsOf(night));
+    // A persistent znode that is never deleted is a note.
+    const hasLock = claimsOf(trace).some(({ isEphemeral, toMs }) => isEphemeral || toMs < Infinity);
     return [
-      claimedLock,
+      ...(hasLock ? [claimedLock] : []),
       ...(night === 0 ? [programLane('ana'), billed, programLane('bo')] : [programLane('cleo'), billed]),
     ];
   },

@@ -47,7 +47,8 @@ function ticketsOf(stage: Stage, run: Run): StageTickets | undefined {
     const card = cards.find(({ id }) => id === (znode.owner ?? creatorOf(znode, transfers)));
     return card ? [{ znode, card }] : [];
   });
-  const isNote = ({ znode }: (typeof owned)[number]) => hasLine && znode.owner === undefined;
+  const isLockless = run.trace.header.program !== undefined && !run.figure.lanes.some(({ id }) => id === 'lock');
+  const isNote = ({ znode }: (typeof owned)[number]) => (hasLine || isLockless) && znode.owner === undefined;
   const notes = owned.filter(isNote).map(({ znode }) => znode);
   const tickets = owned.filter((one) => !isNote(one)).map(({ znode, card }) => ticketOf(znode, card, run));
   if (notes.length > 1 || notes[0]?.to || tickets.some((ticket) => hasTwin(ticket, tickets))) return undefined;

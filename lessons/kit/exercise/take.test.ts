@@ -89,6 +89,16 @@ test('a released znode counts as locked only from its turn, not from its creatio
   expect(texts).toEqual(['locked 0.2–2.3 s', 'locked 2.3–4.3 s', 'locked 4.3–6.3 s']);
 });
 
+test('a note that is left without any lock is not drawn as a lock', async () => {
+  const exercise = exercises.find(({ id }) => id === 'runs-twice')!;
+  const code = "for (const one of customers) await bill(one);\nawait zk.create('/done').catch(() => {});";
+  const run = playExercise(loadProgram(await openNodeSandbox(), exercise, { code }), calmPlan(exercise));
+  const take = exerciseTake(exercise, run, storyScene(lessons.find(({ id }) => id === exercise.id)!), undefined);
+  expect(dataOf('tickets', take.stage)).toMatchObject({ tickets: [], note: { path: '/done' } });
+  expect(take.stage.lock).toBeUndefined();
+  expect(proofFrame(take)).toContain('“done”');
+});
+
 test('the strip marks both workers while they work at once', async () => {
   const { figure } = (await attacked('build-a-lock-2', 'Wait until it’s gone, then work')).takeOf();
   const harmed = figure.lanes.filter(({ spans }) => spans.some(({ tone }) => tone === 'harm'));
