@@ -9,15 +9,15 @@ const counter = `
   import(${JSON.stringify(packageFile('dist/core/node/own-machine/blocking-thread.js'))}).then(({ answerCalls }) =>
     answerCalls(async (request) => {
       while (request === 'hang');
-      return ++calls;
+      return String(++calls);
     }),
   );`;
 
 test('a thread is reused until it times out, and is then stopped and replaced', async () => {
   let worker!: Worker;
-  const call = blockingThread<string, number>(() => (worker = new Worker(counter, { eval: true, execArgv: [] })));
-  expect([call('count', 20_000), call('count', 20_000), call('hang', 10)]).toEqual([1, 2, undefined]);
+  const call = blockingThread(() => (worker = new Worker(counter, { eval: true, execArgv: [] })));
+  expect([call('count', 20_000), call('count', 20_000), call('hang', 10)]).toEqual(['1', '2', undefined]);
   await once(worker, 'exit');
-  expect(call('count', 20_000)).toBe(1);
+  expect(call('count', 20_000)).toBe('1');
   await worker.terminate();
 });

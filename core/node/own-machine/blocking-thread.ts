@@ -2,8 +2,8 @@
 import { MessageChannel, type MessagePort, parentPort, receiveMessageOnPort, type Worker } from 'node:worker_threads';
 
 /** Each call has its own port and flag, so a late answer can't be mistaken for the next one. */
-interface Call<Request> {
-  request: Request;
+interface Call {
+  request: string;
   port: MessagePort;
   answered: Int32Array;
 }
@@ -12,9 +12,7 @@ interface Call<Request> {
  * @param start starts a script that uses `answerCalls`. It runs at the first call, and again after a timeout.
  * @returns a function that gives the thread's answer, or undefined after a timeout.
  */
-export function blockingThread<Request, Answer>(
-  start: () => Worker,
-): (request: Request, timeoutMs: number) => Answer | undefined {
+export function blockingThread(start: () => Worker): (request: string, timeoutMs: number) => string | undefined {
   let worker: Worker | undefined;
   return (request, timeoutMs) => {
     // A blocked caller gets no events, so a crash shows as a timeout first. Its cause follows as a warning.
@@ -22,11 +20,11 @@ export function blockingThread<Request, Answer>(
     worker.unref();
     const { port1: inbox, port2: port } = new MessageChannel();
     const answered = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-    worker.postMessage({ request, port, answered } satisfies Call<Request>, [port]);
+    worker.postMessage({ request, port, answered } satisfies Call, [port]);
     Atomics.wait(answered, 0, 0, timeoutMs);
     const received = receiveMessageOnPort(inbox);
     inbox.close();
-    if (received) return received.message as Answer;
+    if (received) return received.message as string;
     void worker.terminate();
     worker = undefined;
     return undefined;
@@ -34,11 +32,11 @@ export function blockingThread<Request, Answer>(
 }
 
 /** The thread's side. @param answer must not reject. */
-export function answerCalls<Request>(answer: (request: Request) => Promise<unknown>): void {
-  async function respond({ request, port, answered }: Call<Request>): Promise<void> {
+export function answerCalls(answer: (request: string) => Promise<string>): void {
+  async function respond({ request, port, answered }: Call): Promise<void> {
     port.postMessage(await answer(request));
     Atomics.store(answered, 0, 1);
     Atomics.notify(answered, 0);
   }
-  parentPort!.on('message', (call: Call<Request>) => void respond(call));
+  parentPort!.on('message', (call: Call) => void respond(call));
 }

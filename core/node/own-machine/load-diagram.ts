@@ -19,7 +19,7 @@ const ownFlags = /^(-e|-p|--eval|--print|--input-type|--inspect|--test|--watch)/
 const hasOwnFlags = process.execArgv.some((flag) => ownFlags.test(flag));
 
 /** JSON runs no code, so all files share one thread, which loads XState and ELK once. */
-const callJsonThread = blockingThread<LoadRequest, string>(
+const callJsonThread = blockingThread(
   () =>
     new Worker(chunk('json-thread'), {
       ...(hasOwnFlags && { execArgv: [] }),
@@ -46,7 +46,7 @@ function load(request: LoadRequest): Pick<PlacedDiagram, 'diagram'> {
   const { file, name } = request;
   if (!withFileErrors(name, () => statSync(file)).isFile())
     throw new UsageError(`${name} is not a file; name a module or a JSON file`);
-  const answer = isJson(file) ? callJsonThread(request, loadWithinMs) : callModuleProcess(request);
+  const answer = isJson(file) ? callJsonThread(JSON.stringify(request), loadWithinMs) : callModuleProcess(request);
   if (!answer) {
     const problem = answer === undefined ? `took over ${loadWithinMs / 1000} s to load` : 'exited before it had loaded';
     throw new UsageError(`${name} ${problem}; put the machine in a module of its own`);
