@@ -2,7 +2,7 @@
 <script lang="ts">
   import { codePicture } from '../../core/frame/stage/picture.ts';
   import { planStage } from '../../core/frame/stage/plan.ts';
-  import { codeGroups, planCode } from '../../core/frame/stage/plan-code.ts';
+  import { codeGroupsApart, planCode } from '../../core/frame/stage/plan-code.ts';
   import { createPainter } from '../stage/painter.ts';
   import { lessonPainter } from './lesson-painter.ts';
   import type { RunFrame } from './run-source.ts';
@@ -17,12 +17,7 @@
   const painter = lessonPainter();
   let width = $state(320);
   const stage = $derived(frame.stage);
-  const groups = $derived(
-    codeGroups(
-      stage.boxes.toSorted((a, b) => Number(b.tier === 'code') - Number(a.tier === 'code')),
-      stage.wires,
-    ),
-  );
+  const groups = $derived(codeGroupsApart(stage));
   const plan = $derived.by(() => {
     const { height, place } = planCode(groups, width, false);
     const room = { x: 0, y: 0, width, height };

@@ -96,10 +96,13 @@ export function elided(name: string, width: number, size: number): string {
   return text;
 }
 
-/** Fixes the width of Latin text, so that it stays in its box on a computer that has only a wider face. */
-export function pinned(shapes: readonly Shape[]): Shape[] {
+/**
+ * Fixes the width of Latin text, so that it stays in its box on a computer that has only a wider face.
+ * @param pattern of the texts to fix. By default, short ones keep their natural width.
+ */
+export function pinned(shapes: readonly Shape[], pattern = /^[ -ſ‘-”…]{4,}$/): Shape[] {
   return shapes.map((shape) => {
-    if (shape.is !== 'text' || shape.width || !/^[ -ſ‘-”…]{4,}$/.test(shape.text)) return shape;
+    if (shape.is !== 'text' || shape.width || !pattern.test(shape.text)) return shape;
     return { ...shape, width: px(textWidth(shape.text, shape.size, shape.look.includes('strong'))) };
   });
 }

@@ -3,7 +3,7 @@ import { type Box, textWidth, touch, wrapLines } from '../figure/shape.ts';
 import { cross, line, type Point, rect, textBox } from '../figure/sheet.ts';
 import { markOf, type PersonMark } from './pen.ts';
 import { pointOn, routeOf, type WireRoute } from './routes.ts';
-import { arrowhead, baseline, centreOf, clamp, fitting, frameOf, type Scene, writeStretched } from './scene.ts';
+import { arrowhead, baseline, centreOf, clamp, fitting, frameOf, inset, type Scene, writeStretched } from './scene.ts';
 import type { StageMessage } from './stage.ts';
 
 interface Pill {
@@ -20,6 +20,11 @@ const [lineHeight, markWidth] = [14, 18];
 const shortestLabelled = 60;
 
 export function drawMessages(scene: Scene): void {
+  const step = scene.labelled;
+  drawPills(step ? { ...scene, step, travelled: step.messages.map(({ ended }) => ended && 1) } : scene);
+}
+
+function drawPills(scene: Scene): void {
   const { messages } = scene.step;
   const collide = (a: Pill, b: Pill) => a !== b && touch(restingBox(scene, a), restingBox(scene, b));
   const long = messages.map(({ label, short }, index) => {
@@ -28,13 +33,24 @@ export function drawMessages(scene: Scene): void {
   });
   const isCramped = long.some((a) => long.some((b) => collide(a, b) && !isSameWire(a.message, b.message)));
   const pills = isCramped ? messages.map(({ label, short }, index) => pillOf(scene, index, short ?? label)) : long;
-  const shown = pills.filter(({ part }) => part !== undefined);
+  const shown = pills.filter((pill) => pill.part !== undefined && (!scene.labelled || hasRoom(scene, pill)));
   for (const [index, pill] of shown.entries()) {
     const later = shown.slice(index + 1);
     // Where two would still overlap, the later one wins. A request that has been answered turns hollow.
     const isAnswered = later.some(({ message }) => isSameWire(message, pill.message));
     if (!later.some((other) => collide(pill, other))) drawPill(scene, pill, isAnswered);
   }
+}
+
+/** A layout for continuous time reserves no room for pills, so one is drawn only where it is on its wire and covers nothing. */
+function hasRoom(scene: Scene, pill: Pill): boolean {
+  const box = restingBox(scene, pill);
+  const [from, , to] = pill.route;
+  if (scene.plan.isAcross && box.width > Math.abs(to[0] - from[0])) return false;
+  const labels = scene.shapes.flatMap((shape) =>
+    shape.is === 'text' ? inset(textBox(shape.text, shape.x, shape.y, shape.size, shape.anchor, true), -3) : [],
+  );
+  return ![...scene.plan.frames.values(), ...labels].some((taken) => touch(box, taken));
 }
 
 /** Whether a pill would come to rest on the letters of a text that is drawn already. */

@@ -1,7 +1,7 @@
 import { type Box, textWidth } from '../figure/shape.ts';
 import { stack } from './divide.ts';
 import { phoneWidth } from './phone.ts';
-import type { StageBox, StageListing, StageWire } from './stage.ts';
+import type { Stage, StageBox, StageListing, StageWire } from './stage.ts';
 import { shownLineCount } from './window.ts';
 
 export type CodeOwner = StageBox & { listing: StageListing };
@@ -44,6 +44,12 @@ export function codeGroups(boxes: readonly StageBox[], wires: readonly StageWire
     else groups.push([box]);
   }
   return groups;
+}
+
+/** For code that is shown apart from the system. The cards' comes first. */
+export function codeGroupsApart({ boxes, wires }: Stage): CodeOwner[][] {
+  const cardsFirst = boxes.toSorted((a, b) => Number(b.tier === 'code') - Number(a.tier === 'code'));
+  return codeGroups(cardsFirst, wires);
 }
 
 export function codeWidth(owners: readonly CodeOwner[], size = 13): number {

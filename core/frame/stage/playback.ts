@@ -11,6 +11,8 @@ export interface StagePosition {
   atMs?: number;
   /** The last record at that time that has happened; by default, all have. */
   seq?: number;
+  /** For a still picture in continuous time, where messages are dots: labels those of the step, where there is room. */
+  isLabelled?: boolean;
 }
 
 /** A time in a run that is shown without steps, such as one that is still going. */
@@ -30,6 +32,8 @@ export interface StageMoment {
   rests: boolean;
   /** For each message of the step, how far it has travelled, from 0 to 1. Undefined if it isn't shown. */
   travelled: (number | undefined)[];
+  /** In continuous time, the step whose messages get labels. */
+  labelled?: StageStep;
   /** While a step plays: how far a message has travelled that was sent at a share of the step's time. It is under way between 0 and 1. */
   flown?: (share: number, isReply: boolean) => number;
   /** What ended after this instant is still drawn, as an outline. */
@@ -96,7 +100,8 @@ export function momentOf(stage: Stage, position: StagePosition | LivePosition): 
     const now = { atMs: atMs ?? step.atMs, seq };
     // Playback may stop at a step or where the clock waits, so what changes there isn't left half drawn.
     const stopMs = Math.max(step.atMs, stage.clock.stretches.findLast(({ fromMs }) => fromMs <= now.atMs)?.fromMs ?? 0);
-    return restingAt(now, blankStep(now), { settledMs: now.atMs - stopMs, aheadMs: 0 });
+    const moment = restingAt(now, blankStep(now), { settledMs: now.atMs - stopMs, aheadMs: 0 });
+    return position.isLabelled ? { ...moment, labelled: step } : moment;
   }
   // The step's sentence is still shown, so its messages stay too.
   if (atMs !== undefined)
