@@ -12,6 +12,7 @@ function namedIn(files: readonly string[]): string[] {
 
 for (const [kind, input] of [
   ['timeline', 'two-holders-timeline.js'],
+  ['ending', 'two-holders-ending.js'],
   ['machine', 'chart-session.js'],
 ] as const)
   test(`an embedded ${kind} loads its data, and no simulator`, async ({ page, baseURL }) => {

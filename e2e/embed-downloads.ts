@@ -10,6 +10,7 @@ export const embedKinds = {
   lesson: figure('lesson="two-holders"'),
   timeline: figure('lesson="two-holders" view="timeline"'),
   machine: figure('machine="session"'),
+  ending: figure('lesson="two-holders" view="ending"'),
   'changed run': figure('lesson="two-holders" seed="3"'),
   stage: figure('lesson="two-holders" view="stage"'),
   messages: figure('lesson="two-holders" view="messages"'),

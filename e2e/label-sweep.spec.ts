@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, type Page, test } from 'playwright/test';
 import type { Figure } from '../core/frame/figure/figure.ts';
+import { svgInPage } from '../core/frame/figure/in-page.ts';
 import { looks } from '../core/frame/figure/looks.ts';
 import { extraHeight } from '../core/frame/figure/plan-notes.ts';
 import { markupOf, svgContent } from '../core/frame/figure/svg.ts';
@@ -11,6 +12,7 @@ import { fencesIn } from '../core/node/docs/fences.ts';
 import { readFence } from '../core/fence/read-spec.ts';
 import type { ResolvedRun } from '../core/fence/resolved-run.ts';
 import { resolveRun, type StaticView, staticView } from '../core/node/views/index.ts';
+import type { EndingInput } from '../core/views/ending.ts';
 import { lessons } from '../lessons/index.ts';
 import { defectsOn, readDrawings } from './labels.ts';
 
@@ -28,8 +30,8 @@ interface Sample {
 }
 
 /** An element with a `view` shows the same two drawings as a fence. */
-function fenceSample(name: string, { draw, initial }: StaticView): Sample {
-  const both = markupOf(draw(initial, 'wide')) + markupOf(draw(initial, 'narrow'));
+function fenceSample(name: string, { draw, initial }: StaticView, stop = initial): Sample {
+  const both = markupOf(draw(stop, 'wide')) + markupOf(draw(stop, 'narrow'));
   return { name, markupAt: () => both };
 }
 
@@ -107,7 +109,18 @@ for (let from = 0; from < examples.length; from += textsPerTest)
       expect.soft(await defectsIn(page, samplesOf(resolveRun({ text }))), text).toEqual([]);
   });
 
-test('the lessons have clear labels', async ({ page }) => {
-  for (const { id } of lessons)
-    expect.soft(await defectsIn(page, samplesOf(resolveRun({ lesson: id }))), id).toEqual([]);
-});
+/** The site's build has drawn it already. */
+async function endingSample(id: string): Promise<Sample> {
+  const file = new URL(`../dist/site/embed/${id}-ending.js`, import.meta.url);
+  const { title, drawings }: EndingInput = (await import(file.href)).default;
+  const both = (['wide', 'narrow'] as const).map((size) => markupOf(svgInPage(drawings[size], size, { title })));
+  return { name: 'ending', markupAt: () => both.join('') };
+}
+
+for (const { id } of lessons)
+  test(`the lesson ${id} has clear labels in every view, and at every step of its stage`, async ({ page }) => {
+    const run = resolveRun({ lesson: id });
+    const stage = staticView(run, { view: 'stage' });
+    const steps = stage.stops.map(({ time }, stop) => fenceSample(`stage at ${time}`, stage, stop));
+    expect(await defectsIn(page, [...samplesOf(run), ...steps, await endingSample(id)])).toEqual([]);
+  });

@@ -73,6 +73,7 @@ declare module 'zootrope:view-files' {
     default: import('../core/frame/chart/chart.ts').ChartGraph & import('../core/views/machine.ts').MachineInput;
   }>;
   export const timelines: ById<import('./embed/prebuilt-timeline.ts').TimelineFile>;
+  export const endings: import('./embed/ending-view.ts').EndingFiles;
   /** For one lesson, or for the primers. */
   export const catalogs: ById<CatalogFile>;
   /** For the playground, and to suggest a name after a typo. */

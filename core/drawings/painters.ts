@@ -1,6 +1,5 @@
 /** All painters, for Node. A page loads only the one that it needs, with `web/stage/load-painter.ts`. */
 import type { DrawingPainter } from '../frame/stage/scene.ts';
-import type { Stage } from '../frame/stage/stage.ts';
 import type { DrawingData, DrawingName } from './builders.ts';
 import cascade from './cascade/paint.ts';
 import doorway from './doorway/paint.ts';
@@ -16,8 +15,8 @@ const painters: { [Name in DrawingName]: DrawingPainter<DrawingData<Name>> } = {
   tickets,
 };
 
-/** @throws {RangeError} if the stage has a drawing that has no row. */
-export function painterOf({ drawing }: Stage): DrawingPainter | undefined {
+/** Takes a stage or a scene. @throws {RangeError} if its drawing has no row. */
+export function painterOf({ drawing }: { drawing?: { name: string } } = {}): DrawingPainter | undefined {
   if (!drawing) return undefined;
   if (Object.hasOwn(painters, drawing.name)) return painters[drawing.name as DrawingName];
   throw new RangeError(`The drawing "${drawing.name}" needs a row in core/drawings/painters.ts`);

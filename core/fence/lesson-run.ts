@@ -1,5 +1,6 @@
 import { stillOf } from '../../lessons/kit/element/figure-text.ts';
-import { isLesson } from '../../lessons/kit/lesson.ts';
+import { embeddedStage } from '../../lessons/kit/embedded-stage.ts';
+import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { Model } from '../../lessons/kit/model.ts';
 import { type Choices, draw } from '../../lessons/kit/run.ts';
 import { sequenceFor, stageFor } from '../../lessons/kit/stage.ts';
@@ -24,9 +25,27 @@ export function lessonRun(
     lead: rename(model.question),
     trace,
     lesson: { model, choices },
-    ...(isLesson(model) && { beatMs: (beat: number) => stillOf(model, catalog.figureText(model), trace, beat) }),
+    ...(isLesson(model) && storyFields(catalog, model, trace, rename)),
     figure: rename(draw(model, trace)),
     stage: () => (stage ??= rename(stageFor(model, trace))),
     sequence: () => (sequence ??= rename(sequenceFor(model, trace))),
+  };
+}
+
+function storyFields(
+  catalog: Catalog,
+  lesson: Lesson,
+  trace: Trace,
+  rename: <T>(data: T) => T,
+): Pick<ResolvedRun, 'scene' | 'inLesson' | 'beatMs'> {
+  const { scene } = lesson;
+  let stage: Stage | undefined;
+  return {
+    scene,
+    inLesson(builder, painter) {
+      stage ??= rename(embeddedStage(lesson, trace, builder));
+      return stage && { stage, painter, hidden: scene?.hides ?? [] };
+    },
+    beatMs: (beat) => stillOf(lesson, catalog.figureText(lesson), trace, beat),
   };
 }

@@ -2,8 +2,12 @@ import type { Model } from '../../lessons/kit/model.ts';
 import type { Choices } from '../../lessons/kit/run.ts';
 import type { Figure } from '../frame/figure/figure.ts';
 import type { Sequence } from '../frame/sequence/sequence.ts';
+import type { DrawingPainter } from '../frame/stage/scene.ts';
 import type { Stage } from '../frame/stage/stage.ts';
+import type { StoryScene } from '../stage/cast.ts';
+import type { DrawingBuilder } from '../stage/drawing-builder.ts';
 import type { Trace } from '../trace/record.ts';
+import type { LessonPicture } from '../views/stage.ts';
 
 export interface ResolvedRun {
   title: string;
@@ -18,6 +22,10 @@ export interface ResolvedRun {
   sequence: () => Sequence;
   /** Absent for a text. */
   lesson?: { model: Model; choices: Choices };
+  /** Its lesson's, which may name a drawing. */
+  scene?: StoryScene | undefined;
+  /** Takes that drawing's two modules. @returns undefined if the run needs plain boxes. */
+  inLesson?: (builder: DrawingBuilder | undefined, painter: DrawingPainter | undefined) => LessonPicture | undefined;
   /** The instant of a beat, if the run has a story. @throws {RangeError} */
   beatMs?: (beat: number) => number;
 }

@@ -21,7 +21,11 @@ export interface ViewRequest {
 export function readView({ machine, view }: ViewRequest, usual = 'timeline'): RunViewName {
   view ??= machine === undefined ? usual : 'statechart';
   const name = runViews.find((known) => known === view);
-  if (!name) throw new UsageError(`there is no view "${view}"; ${suggestOrList(view, runViews, 'the views are')}`);
+  if (view === 'ending') throw new UsageError('the view "ending" needs a lesson, such as two-holders');
+  if (!name)
+    throw new UsageError(
+      `there is no view "${view}"; ${suggestOrList(view, [...runViews, 'ending'], 'the views are')}`,
+    );
   if (machine !== undefined && name !== 'statechart')
     throw new UsageError(`a machine can be chosen only for the view "statechart", not for "${name}"`);
   return name;

@@ -1,5 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { svgFile } from '../../core/frame/figure/in-page.ts';
+import { drawEnding } from '../../core/node/views/ending.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { meansFor } from '../../lessons/kit/fixtures/means.ts';
@@ -34,6 +36,12 @@ function* recordedSeries(lesson: Lesson, like: BeatScript): Generator<PictureSer
     yield [name, playedPictures(recordedTake(lesson, readTrace(read(lesson, `recorded/${name}`)), like).take)];
 }
 
+function endingSeries(lesson: Lesson, simulate: StorySimulator): PictureSeries {
+  const { title, drawings } = drawEnding(lesson, read(lesson, 'story.md'), simulate);
+  const files = Object.values(drawings).map((drawing) => svgFile(drawing, { title }));
+  return ['embedded ending', files.map((file) => ({ content: file, svg: () => file }))];
+}
+
 test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('lesson %s looks as pinned', async (id, lesson) => {
   const services = { ...meansFor(lesson), code: read(lesson, 'lesson.ts') };
   const { beats } = storyOf(lesson, read(lesson, 'story.md'), services);
@@ -47,5 +55,6 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('lesson %s look
   await expectPinnedHashes(`lessons/${id}`, [
     ...beatSeries(lesson, beats, services.simulate),
     ...recordedSeries(lesson, runs[0]!.script),
+    endingSeries(lesson, services.simulate),
   ]);
 });

@@ -12,7 +12,7 @@ import { statusOf } from '../../lessons/kit/source/open/status.ts';
 import { type LiveBeat, type LiveStory, liveStoryOf } from '../../lessons/kit/story/live-beats.ts';
 import { primers } from '../../lessons/primers.ts';
 import { markup, trusted } from '../html.ts';
-import { areaOf } from '../player/areas.ts';
+import { areaOf } from '../../core/frame/stage/areas.ts';
 import type { NamedControl, PosterBeat, PrimerData } from '../../lessons/kit/source/open/poster-beat.ts';
 import { foreseenChart, withSharedLayouts } from './charts/foreseen-chart.ts';
 import { cached } from './generator/cache.ts';

@@ -1,6 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { lessonRun } from '../../core/fence/lesson-run.ts';
 import { runViews } from '../../core/frame/views/view.ts';
+import { drawEnding } from '../../core/node/views/ending.ts';
 import { catalog, readFigureText, storyBeats } from '../../core/node/views/package-data.ts';
+import { decodeText } from '../../core/text/decode.ts';
 import { lessons } from '../../lessons/index.ts';
 import { choose } from '../../lessons/kit/choose.ts';
 import { type FigureText, stillOf } from '../../lessons/kit/element/figure-text.ts';
@@ -11,7 +14,7 @@ import type { Trace } from '../../core/trace/record.ts';
 import type { PrebuiltTimeline } from '../embed/prebuilt-timeline.ts';
 import { allMachines } from './charts/charts.ts';
 import { cached } from './generator/cache.ts';
-import { runOf } from './runs.ts';
+import { runOf, simulatorFor } from './runs.ts';
 import { dataModule, lazyImports, type Target, type Targets, targetsFor } from './target.ts';
 
 const viewNames = [...runViews, 'machine'];
@@ -43,6 +46,7 @@ function indexCode(): string {
 export const simulators = ${lazyImports(simulators, (name) => `./${name}-view.js`)};
 export const charts = ${lazyImports([...allMachines().keys()], (id) => `./chart-${id}.js`)};
 export const timelines = ${lazyImports(ids, (id) => `./${id}-timeline.js`)};
+export const endings = ${lazyImports(ids, (id) => `./${id}-ending.js`)};
 export const catalogs = ${lazyImports([...ids, ...primers.map(({ id }) => id)], catalogOf)};
 export const wholeCatalog = () => import('./catalog.js');`;
 }
@@ -61,8 +65,16 @@ export const catalog = { lessons: [lesson], primers: [], primerModels: [], allSe
   return {
     [`embed/${id}-timeline.js`]: { kind: 'module', lesson: id, make: first },
     [`embed/${id}-timelines.js`]: { kind: 'module', lesson: id, make: others },
+    [`embed/${id}-ending.js`]: { kind: 'module', lesson: id, make: () => endingCode(root, lesson) },
     [`embed/${id}-catalog.js`]: moduleOf(own),
   };
+}
+
+function endingCode(root: string, lesson: Lesson): string {
+  const story = decodeText(readFileSync(storyOf(root, lesson)));
+  return dataModule(
+    cached(['ending', lesson.id, story], lesson.id, () => drawEnding(lesson, story, simulatorFor(lesson))),
+  );
 }
 
 function primersCatalog(root: string): string {

@@ -1,4 +1,4 @@
-import { catalogs, charts, simulators, timelines, views, wholeCatalog } from 'zootrope:view-files';
+import { catalogs, charts, endings, simulators, timelines, views, wholeCatalog } from 'zootrope:view-files';
 import {
   captionFrom,
   type FenceSpec,
@@ -20,6 +20,7 @@ export async function chooseView(order: ViewOrder): Promise<CaptionedView> {
   const { lesson, machine, view } = spec.settings;
   const id = lesson?.value.split('/')[0];
   const name = view?.value ?? (machine ? 'statechart' : 'timeline');
+  if (name === 'ending') return (await import('./ending-view.ts').catch(missing)).endingView(spec, endings);
   const prebuilt = await prebuiltView(spec, name, id, order).catch(missing);
   if (prebuilt) return prebuilt;
   // The view downloads beside the simulator, which asks for it later.

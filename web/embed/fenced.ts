@@ -34,6 +34,8 @@ export async function fenced(
     const figcaption = make('figcaption', {}, caption);
     const box = make('figure', { className: 'frame', ariaLabel: title, tabIndex: -1 }, figcaption);
     const link = href === null ? '' : make('a', { href, target: '_top' }, 'Open the lesson');
+    // A single picture has no row of buttons to hold the link.
+    if (stops.length === 1 && link) figcaption.append(' ', link.cloneNode(true));
     const onShow = (at: number, text: string) => onRest({ atMs: stops[at]!.atMs, text });
     container.replaceChildren(box);
     addStepper(box, { count: stops.length, initial, stepAt, keyTarget: box, link, onShow });

@@ -8,6 +8,8 @@ import { machineAlone, readView, unknownMachine, type ViewRequest } from '../../
 import type { ChartGraph } from '../../core/frame/chart/chart.ts';
 import type { ReadyView, RunViewName } from '../../core/frame/views/view.ts';
 import type { MachineInput } from '../../core/views/machine.ts';
+import { loadBuilder } from '../stage/load-builder.ts';
+import { loadPainter } from '../stage/load-painter.ts';
 import type { CaptionedView, ViewOrder } from './captioned-view.ts';
 import { missing } from './not-loaded.ts';
 import { noteFor } from './report-problems.ts';
@@ -21,9 +23,12 @@ const loaders: Record<RunViewName, ViewLoader> = {
     const view = await views.timeline();
     return (at) => view.showTimeline({ figure, stage: stage(), drawTimeline }, at);
   },
-  async stage({ figure, stage }) {
-    const view = await views.stage();
-    return (at) => view.showStage({ figure, stage: stage() }, at);
+  async stage({ figure, stage, scene, inLesson }) {
+    const name = scene?.drawing?.name;
+    const [view, builder, painter] = await Promise.all([views.stage(), loadBuilder(name), loadPainter(name)]).catch(
+      missing,
+    );
+    return (at) => view.showStage({ figure, stage: stage(), inLesson: inLesson?.(builder, painter) }, at);
   },
   async messages({ figure, stage, sequence }) {
     const view = await views.messages();

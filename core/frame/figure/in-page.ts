@@ -15,6 +15,8 @@ export interface PageDrawing {
   /** The part of the plane to show, without a margin. */
   view: Box;
   shapes: readonly Shape[];
+  /** Further pictures, each moved down by its `y`. */
+  panels?: { y: number; shapes: readonly Shape[] }[];
   /** The one of `shapes` that marks the current step. A page keeps it in view. */
   highlight?: Shape | undefined;
   /** The timeline's by default. */
@@ -93,7 +95,7 @@ function withMargin({ x, y, width, height }: Box): Box {
 }
 
 function svgElement(
-  { view, shapes, highlight, rules }: PageDrawing,
+  { view, shapes, panels = [], highlight, rules }: PageDrawing,
   theme: Theme | undefined,
   style: string,
   properties: Element['properties'],
@@ -101,17 +103,18 @@ function svgElement(
 ): Element {
   const box = withMargin(view);
   const font = { 'font-family': faces, 'font-weight': 500, style: `${style};font-variant-numeric:tabular-nums` };
+  const draw = (shape: Shape): Element =>
+    elementOf(shape, (is, look) => ({
+      ...paintOf(is, look, theme, rules),
+      ...(shape === highlight && { 'data-current': 'step' }),
+    }));
   return element(
     'svg',
     { viewBox: Object.values(box).join(' '), ...font, ...properties },
     ...labels,
     // Some dark pages don’t tell the browser that they are dark, and paper is white whatever the page was.
     element('rect', { ...painted({ fill: { ink: 'ground' } }, theme), ...box, rx: 6 }),
-    ...shapes.map((shape) =>
-      elementOf(shape, (is, look) => ({
-        ...paintOf(is, look, theme, rules),
-        ...(shape === highlight && { 'data-current': 'step' }),
-      })),
-    ),
+    ...shapes.map(draw),
+    ...panels.map((panel) => element('g', { transform: `translate(0 ${px(panel.y)})` }, ...panel.shapes.map(draw))),
   );
 }

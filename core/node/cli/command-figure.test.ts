@@ -113,6 +113,25 @@ test('--line draws one fence of a page, with its settings', async () => {
   expect(drawn).toEqual(await callZootrope('figure', 'two-holders', '--view', 'stage', '--at', '12s'));
 });
 
+test('a lesson’s ending is the same from its name and from a fence', async () => {
+  const page = join(folder, 'one.md');
+  writeFileSync(page, '```zootrope\nlesson: clocks\nview: ending\n```\n');
+  const drawn = await callZootrope('figure', 'clocks', '--view', 'ending');
+  expect(drawn.stdout).toMatch(/^<svg.*>To the wrong address<.*>To the right address</);
+  expect(await callZootrope('figure', page, '--line', '1')).toEqual(drawn);
+  expect(await callZootrope('check', page, '--strict')).toMatchObject({ exit: 0 });
+});
+
+test.each([
+  ['clocks --seed 3', '--seed does not apply to the view "ending"'],
+  ['clocks --format mermaid', 'use --format svg or html'],
+  ['clocks/corrected', 'did you mean "clocks"?'],
+  ['--machine session', 'needs a lesson'],
+])('the ending of %s is refused', async (args, problem) => {
+  const { exit, stderr } = await callZootrope('figure', ...args.split(' '), '--view', 'ending');
+  expect({ exit, stderr }).toEqual({ exit: 2, stderr: expect.stringContaining(problem) });
+});
+
 const lockFence = '```zootrope\nview: messages\nana takes /lock, works 1 s\n```\n';
 
 test.each(['--view stage', '--format html', '--format mermaid', '--narrow', '--at 500ms'])(

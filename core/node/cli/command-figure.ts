@@ -5,11 +5,12 @@ import { svgFile, timelineDrawing } from '../../frame/figure/in-page.ts';
 import { markupOf } from '../../frame/figure/svg.ts';
 import { isHeader, readTrace, TraceError } from '../../trace/ndjson.ts';
 import { steppablePage } from '../docs/steppable-page.ts';
+import { lessonWithEnding } from '../../fence/ending-settings.ts';
 import { readAt } from '../../fence/read-at.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { readView } from '../../fence/view-request.ts';
-import { mermaidOf, resolveRun, staticView } from '../views/index.ts';
-import { catalog } from '../views/package-data.ts';
+import { mermaidOf, resolveRun, staticEnding, staticView } from '../views/index.ts';
+import { catalog, lessonIds } from '../views/package-data.ts';
 import { primerNamed } from '../../fence/primer-runs.ts';
 import { fileBytes, fileLines, fileText, withFileErrors } from '../wire/file-lines.ts';
 import { writeOut } from '../wire/terminal.ts';
@@ -44,6 +45,7 @@ export async function figure([what, ...more]: string[], options: Options): Promi
     refuse(options, ['seed', 'set', 'decide'], 'a page; write it in the fence');
     return (await import('./pages.ts')).figuresInPage(what, options);
   }
+  if (what !== undefined && options.view === 'ending') return figureOfEnding(what, options);
   const format = readFormat(options);
   const usual = primerNamed(catalog, what?.split('/')[0]) ? 'stage' : 'timeline';
   const view = readView(options, format === 'mermaid' ? 'messages' : usual);
@@ -74,9 +76,26 @@ async function figureOfOwn(diagram: Diagram, options: Options): Promise<number> 
   return output(await renderDiagram(diagram, readFormat(options)), options);
 }
 
+function figureOfEnding(name: string, options: Options, heading?: string): number {
+  refuse(
+    options,
+    ['seed', 'set', 'decide', 'at', 'machine', 'full-size'],
+    'the view "ending", which shows the lesson\'s own runs',
+  );
+  const format = readFormat(options);
+  if (format === 'mermaid') throw new UsageError('Mermaid can\'t show the view "ending"; use --format svg or html');
+  if (format === 'html') refuse(options, ['narrow'], 'anything but an SVG');
+  const id = asUsage('', () => lessonWithEnding(name, lessonIds));
+  const view = staticEnding(id, options, heading);
+  return output(format === 'html' ? steppablePage(view, heading) : `${markupOf(view.draw(0, 'file'))}\n`, options);
+}
+
 /** The command's options override the fence's settings. */
-async function figureOfFence({ run, diagram, options: own }: PlayedFence, given: Options): Promise<number> {
+async function figureOfFence({ run, diagram, ending, options: own }: PlayedFence, given: Options): Promise<number> {
   refuse(given, ['seed', 'set', 'decide'], 'a fence; write it there');
+  if (given.view !== undefined && (given.view === 'ending') !== (ending !== undefined))
+    throw new UsageError('--view can\'t change a fence to or from "ending"; name its lesson instead of the file');
+  if (ending) return figureOfEnding(ending.lesson, given, ending.heading);
   if (diagram) {
     refuse(given, ['view', 'machine'], 'a fence with your own machine');
     return figureOfOwn(diagram, given);

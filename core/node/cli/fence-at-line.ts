@@ -17,6 +17,8 @@ export interface PlayedFence {
   run?: ResolvedRun;
   /** For a machine from a file. */
   diagram?: Diagram | undefined;
+  /** For the view `ending`. */
+  ending?: { lesson: string; heading: string | undefined };
   /** Its settings as options of `figure`. */
   options: Options;
 }
@@ -41,11 +43,14 @@ export async function fenceAtLine(file: string, options: Options): Promise<Playe
 export function playFence(text: string, place: TextLocation, options: Options): PlayedFence {
   const spec = readFence(text);
   const readMachine = machineReader(options.page ?? place.file, { runModules: options['run-modules'] });
-  const checked = checkFigure(spec, { readMachine });
+  const isEnding = spec.settings.view?.value === 'ending';
+  const checked = checkFigure(spec, { readMachine, draws: !isEnding });
   const [problem] = diagnosticLines(checked, place);
   if (problem !== undefined) throw new UsageError(problem);
   printWarnings(checked.played.script, place);
-  const { view, machine, caption, beat, at = beat } = withPrimerSettings(catalog, spec).settings;
+  const { lesson, view, machine, caption, beat, at = beat } = withPrimerSettings(catalog, spec).settings;
+  if (isEnding)
+    return { ending: { lesson: lesson!.value, heading: caption?.value ?? checked.played.script.title }, options: {} };
   return {
     run: checked.run && { ...checked.run, heading: caption?.value ?? checked.run.heading },
     diagram: checked.ownMachine?.diagram,

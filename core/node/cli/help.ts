@@ -107,7 +107,7 @@ Given a Markdown page, prints the page with a figure in place of each fence name
 that is not true, it says where and exits with 1. With --line, an --out file that ends in .svg or .mmd, or an option such as
 --view or --format, it draws one fence instead, with that fence's settings.
 
-  --view VIEW              timeline (default), stage, messages or statechart
+  --view VIEW              timeline (default), stage, messages, statechart, or a lesson's ending
   --machine NAME           the statechart of a participant or a machine: ana, session or ana/session
   --machine FILE[#EXPORT]  the statechart of your own XState machine, from JSON or from a module, which is run
   --format FORMAT          svg (default), html or mermaid. Mermaid shows the messages or the statechart

@@ -1,4 +1,5 @@
 import { checkText, provenRun, textCaption, withoutRun } from '../../fence/check-text.ts';
+import { readEndingSettings } from '../../fence/ending-settings.ts';
 import { captionFrom, type FenceSpec, SettingError } from '../../fence/figure-spec.ts';
 import { figureView, ownMachineOf } from '../../fence/figure-view.ts';
 import type { MachineFile } from '../../fence/machine-file.ts';
@@ -8,8 +9,8 @@ import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import type { PlacedDiagram } from '../../frame/chart/diagram.ts';
 import type { Theme } from '../../frame/figure/paint.ts';
 import { diagnosticAt } from '../../language/parse/diagnostic.ts';
-import { catalog } from '../views/package-data.ts';
-import { staticView, type StaticView } from '../views/static-view.ts';
+import { catalog, lessonIds } from '../views/package-data.ts';
+import { staticEnding, staticView, type StaticView } from '../views/static-view.ts';
 
 export interface CheckedFigure extends Proof {
   lesson?: NamedLesson;
@@ -38,6 +39,10 @@ export function checkFigure(
 ): CheckedFigure {
   if (spec.mistakes?.length) return withoutRun(spec, spec.mistakes);
   try {
+    if (spec.settings.view?.value === 'ending') {
+      const id = readEndingSettings(spec, lessonIds);
+      return { ...withoutRun(spec), view: options.draws === false ? undefined : staticEnding(id, { theme }) };
+    }
     spec = withPrimerSettings(catalog, spec);
     const { view, machine, at, beat } = spec.settings;
     // These settings can only be checked against the figure.

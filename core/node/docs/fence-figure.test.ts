@@ -22,6 +22,12 @@ test.each([
   ['view: stage\nana takes /a\nexpect a late write', /page.md:13: /],
   ['lesson: two-holders\nknobs: silenceMs=3000', /page.md:12: ✗ Both believe.*"expect no harm"/],
   ['lesson: two-holders\nexpect no harm', /page.md:12: ✗ expect no harm: Ana writes over Bo/],
+  ['view: ending\nana takes /a', /page.md:11: the view "ending" needs a lesson/],
+  ['lesson: lease\nview: ending\nseed: 3', /page.md:13: .*remove "seed"/],
+  ['lesson: lease\nview: ending\nexpect harm', /page.md:13: .*remove this line/],
+  ['lesson: lease/corrected\nview: ending', /page.md:11: .*did you mean "lease"/],
+  ['lesson: how-locks-work\nview: ending', /page.md:11: "how-locks-work" has no view "ending"/],
+  ['lesson: lease\nview: endng', /page.md:12: .*did you mean "ending"/],
 ])('%j stops the build', (text, message) => {
   expect(() => drawn(text)).toThrow(message);
 });

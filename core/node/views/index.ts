@@ -9,4 +9,4 @@
  */
 export { mermaidOf } from './mermaid.ts';
 export { resolveRun } from './resolve-run.ts';
-export { type StaticView, staticView } from './static-view.ts';
+export { staticEnding, type StaticView, staticView } from './static-view.ts';

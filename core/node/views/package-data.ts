@@ -19,6 +19,8 @@ import { packageFile } from '../wire/version.ts';
 
 export const catalog: Catalog = { lessons, primers, primerModels, allSets, storyBeats, figureText: readFigureText };
 
+export const lessonIds: string[] = lessons.map(({ id }) => id);
+
 let charts: StaticChart[] | undefined;
 
 /** The site's build lays our own charts out. @throws {UsageError} */
@@ -37,6 +39,10 @@ export function findChart(id: string): StaticChart {
 /** For the site's build, which draws the manual's figures before it has written that file. */
 export function useCharts(built: StaticChart[]): void {
   charts = built;
+}
+
+export function readStory({ id }: Lesson): string {
+  return readFileSync(packageFile(`lessons/${id}/story.md`), 'utf8');
 }
 
 export function storyBeats(

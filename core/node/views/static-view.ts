@@ -1,3 +1,5 @@
+import { builderOf } from '../../drawings/builders.ts';
+import { painterOf } from '../../drawings/painters.ts';
 import { askedTime } from '../../fence/read-at.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { machineAlone, readView, type ViewRequest } from '../../fence/view-request.ts';
@@ -12,12 +14,14 @@ import {
 import type { Element } from '../../frame/figure/svg.ts';
 import { withFootnote } from '../../frame/views/footnote.ts';
 import type { ReadyView, RunViewName, ViewSteps } from '../../frame/views/view.ts';
+import { showEnding } from '../../views/ending.ts';
 import { showMachine } from '../../views/machine.ts';
 import { showMessages } from '../../views/messages.ts';
 import { showStage } from '../../views/stage.ts';
 import { chooseMachine, showStatechart } from '../../views/statechart.ts';
 import { showTimeline } from '../../views/timeline.ts';
-import { findChart } from './package-data.ts';
+import { drawEnding } from './ending.ts';
+import { catalog, findChart, readStory } from './package-data.ts';
 
 export interface StaticView extends Pick<ViewSteps, 'stops' | 'initial'> {
   title: string;
@@ -31,10 +35,10 @@ const views: Record<RunViewName, (run: ResolvedRun, request: ViewRequest) => Rea
     ({ figure, stage }) =>
     (at) =>
       showTimeline({ figure, stage: stage(), drawTimeline: timelineDrawing }, at),
-  stage:
-    ({ figure, stage }) =>
-    (at) =>
-      showStage({ figure, stage: stage() }, at),
+  stage({ figure, stage, scene, inLesson }) {
+    const input = { figure, stage: stage(), inLesson: inLesson?.(builderOf(scene), painterOf(scene)) };
+    return (at) => showStage(input, at);
+  },
   messages:
     ({ figure, stage, sequence }) =>
     (at) =>
@@ -55,6 +59,13 @@ export function staticView(run: ResolvedRun | undefined, request: ViewRequest = 
   const chart = findChart(machineAlone(request));
   const view = showMachine({ name: machineTitle(chart), overview: chart.overview });
   return painted(view, { ...request, title: view.title });
+}
+
+/** @param id one of `lessonIds`. @param heading above a file, in place of the lesson's conclusion. */
+export function staticEnding(id: string, request: ViewRequest = {}, heading?: string): StaticView {
+  const lesson = catalog.lessons.find((known) => known.id === id)!;
+  const view = showEnding(drawEnding(lesson, readStory(lesson)));
+  return painted(view, { ...request, title: view.title, heading: heading ?? view.title });
 }
 
 function painted({ stops, initial, drawing, footnote }: ViewSteps, options: InPageOptions & ViewRequest): StaticView {

@@ -69,9 +69,11 @@ export function inlineHtml(context: BeatContext, text: Located): string {
   return context.services.html(fillNumbers(context, text), 'inline');
 }
 
-/** Strips links and emphasis. */
 export function plainText(context: BeatContext, text: Located): string {
-  return fillNumbers(context, text)
-    .replace(/\[([^\]]*)\]\([^)]*\)|[*`]/g, '$1')
-    .replace(/\s+/g, ' ');
+  return withoutMarkup(fillNumbers(context, text));
+}
+
+/** Strips links and emphasis. */
+export function withoutMarkup(markdown: string): string {
+  return markdown.replace(/\[([^\]]*)\]\([^)]*\)|[*`]/g, '$1').replace(/\s+/g, ' ');
 }

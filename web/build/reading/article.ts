@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Beat } from '../../../lessons/kit/story/story.ts';
 import { type HtmlContent, type Markup, markup, toHtml, trusted } from '../../html.ts';
-import { gradeMarks } from '../../player/grade-marks.ts';
+import { gradeMarks } from '../../../lessons/kit/story/grade-marks.ts';
 import type { OutlineBlock, OutlineText, StillBlock, StillRun } from './blocks.ts';
 import { listingsOf, stillHtml } from './still.ts';
 

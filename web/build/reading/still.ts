@@ -1,7 +1,6 @@
 /** A run's stage, timeline and code as HTML that needs no script. */
 import { painterOf } from '../../../core/drawings/painters.ts';
 import { describeStage } from '../../../core/frame/stage/describe.ts';
-import { pacingOf } from '../../../core/frame/stage/pacing.ts';
 import { pictureOf } from '../../../core/frame/stage/picture.ts';
 import { codeGroups } from '../../../core/frame/stage/plan-code.ts';
 import { momentOf } from '../../../core/frame/stage/playback.ts';
@@ -9,6 +8,7 @@ import { cursorShapes, stripShapes } from '../../../core/frame/strip/draw-strip.
 import { figureStrip } from '../../../core/frame/strip/figure-strip.ts';
 import { planStrip } from '../../../core/frame/strip/plan-strip.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
+import { restingAt } from '../../../lessons/kit/source/finished/still.ts';
 import { type Take, takeOf } from '../../../lessons/kit/source/finished/take.ts';
 import { type Markup, markup, responsiveSvg, trusted } from '../../html.ts';
 import { fitStage } from '../../player/fit-stage.ts';
@@ -28,9 +28,7 @@ export function stillHtml(lesson: Lesson, block: StillBlock): Markup {
   const take = takeFor(lesson, block);
   const { stage, stops, until } = take;
   const moment = (block.isOpening ? stops.at(-2) : undefined) ?? until;
-  const pacing = pacingOf(stage, block.script.speed);
-  const screenMs = pacing.screenMsAt(moment);
-  const position = pacing.positionAt(screenMs);
+  const { position, captions: latest } = restingAt(take, moment);
   const painter = painterOf(stage);
   const plans = {
     wide: fitStage(stage, posterSizes.wide, { painter }).plan,
@@ -38,8 +36,6 @@ export function stillHtml(lesson: Lesson, block: StillBlock): Markup {
   };
   const description = describeStage(stage, momentOf(stage, position).now, painter).join(' ');
   const drawings = responsiveSvg(plans, description, (plan) => shapesSvg(pictureOf(stage, plan, position).shapes));
-  const reached = take.captions.filter((caption) => pacing.screenMsAt(caption) <= screenMs);
-  const latest = [...new Map(reached.map((caption) => [caption.box, caption])).values()];
   const leftOf = (box: string): number => plans.wide.frames.get(box)?.x ?? 0;
   const captions = latest
     .sort((a, b) => leftOf(a.box) - leftOf(b.box))

@@ -3,7 +3,7 @@ export interface ZootropeFigureAttributes {
   /** Absent when the element's content describes a run in sentences. */
   lesson?: string;
   variant?: string;
-  view?: 'timeline' | 'stage' | 'messages' | 'statechart';
+  view?: 'timeline' | 'stage' | 'messages' | 'statechart' | 'ending';
   /** Whose statechart to show: `ana`, `session` or `ana/session`. */
   machine?: string;
   /** A number for a lesson, or an id for a primer. */
