@@ -3,6 +3,7 @@
   import { textFragment } from '../../address/text-link.ts';
   import { copyLink } from '../../storage/clipboard.ts';
   import type { PageStory } from './beat-players.ts';
+  import EmbedDialog from './EmbedDialog.svelte';
 
   interface Props {
     story: PageStory;
@@ -12,10 +13,14 @@
   const { story, ownText }: Props = $props();
   const sentences = $derived(ownText ?? story.text);
   const first = $derived(story.beats[0]!);
-  let shared = $state('Share');
+  const link = $derived(new URL(`./${story.id}.html`, location.href).href);
+  let isLinkCopied = $state(false);
+  let offersEmbed = $state(false);
 
   async function share(): Promise<void> {
-    if (await copyLink(new URL(`./${story.id}.html`, location.href).href)) shared = 'Link copied';
+    isLinkCopied = await copyLink(link);
+    // A primer has no closing pictures.
+    offersEmbed = first.kind !== 'live';
   }
 </script>
 
@@ -23,8 +28,11 @@
   {#if sentences}<a class="quiet link" href="./write.html{textFragment(sentences)}">Try it with your numbers</a>{/if}
   {#if story.map}<a class="quiet link spare" href="./{story.id}-map.html{location.search}">{story.map}</a>{/if}
   {#if first.kind !== 'live'}<a class="quiet link reading" href="./{story.id}-read.html">One page</a>{/if}
-  <button type="button" class="quiet link" onclick={share}><span aria-live="polite">{shared}</span></button>
+  <button type="button" class="quiet link" onclick={share}>
+    <span aria-live="polite">{isLinkCopied ? 'Link copied' : 'Share'}</span>
+  </button>
 </div>
+{#if offersEmbed}<EmbedDialog lesson={story.id} {link} {isLinkCopied} onclose={() => (offersEmbed = false)} />{/if}
 
 <style>
   div {

@@ -1,0 +1,99 @@
+<!-- The ways to put a lesson's closing pictures into another page. -->
+<script lang="ts">
+  import { escaped } from '../../../core/text/escaped.ts';
+  import CopyButton from './CopyButton.svelte';
+
+  interface Props {
+    lesson: string;
+    /** The lesson's address. */
+    link: string;
+    isLinkCopied: boolean;
+    onclose: () => void;
+  }
+  const { lesson, link, isLinkCopied, onclose }: Props = $props();
+  const tag = (name: string, attributes: string): string => `<${name} ${attributes}></${name}>`;
+  const script = $derived(new URL('embed/zootrope-figure.js', link).href);
+  const snippets = $derived({
+    'In any web page':
+      tag('script', `type="module" src="${escaped(script)}"`) +
+      tag('zootrope-figure', `lesson="${lesson}" view="ending" href="${escaped(link)}"`),
+    'In Markdown, with the plugin': ['```zootrope', `lesson: ${lesson}`, 'view: ending', '```'].join('\n'),
+    'As an SVG file': `npx zootrope figure ${lesson} --view ending --out ${lesson}.svg`,
+  });
+</script>
+
+<dialog
+  popover
+  aria-label="Share"
+  ontoggle={({ newState }) => newState === 'closed' && onclose()}
+  {@attach (dialog) => dialog.showPopover()}
+>
+  <header class="row">
+    <p>{isLinkCopied ? '✓ The lesson’s link is copied.' : link}</p>
+    <button
+      type="button"
+      class="quiet link"
+      onclick={({ currentTarget }) => currentTarget.closest('dialog')!.hidePopover()}
+    >
+      Close
+    </button>
+  </header>
+  <h3>Embed the two pictures</h3>
+  {#each Object.entries(snippets) as [title, code] (title)}
+    <div role="group" aria-label={title}>
+      <div class="row">
+        <h4>{title}</h4>
+        <CopyButton text={code} />
+      </div>
+      <pre>{code}</pre>
+    </div>
+  {/each}
+  <a class="quiet link" href="./manual-embedding.html#a-lessons-closing-pictures">More about embedding</a>
+</dialog>
+
+<style>
+  dialog {
+    inset: auto auto 16px var(--edge);
+    width: min(420px, 100vw - 2 * var(--edge));
+    max-height: calc(100dvh - 32px);
+    border: 1px solid var(--line);
+    border-radius: 12px;
+    padding: 4px 16px;
+    background: var(--panel);
+    box-shadow: 0 6px 24px #0003;
+    color: var(--ink);
+    font: 15px/1.35 var(--sans);
+    overflow-wrap: anywhere;
+  }
+  .row {
+    justify-content: space-between;
+    gap: 12px;
+    margin-block: 4px;
+  }
+  p {
+    color: var(--holds-ink);
+    font-weight: 600;
+  }
+  h3 {
+    font: 640 20px/1.2 var(--serif);
+  }
+  h4 {
+    margin: 0;
+    font: inherit;
+    font-weight: 600;
+  }
+  pre {
+    margin: 0 0 10px;
+    border-radius: 8px;
+    padding: 8px 10px;
+    background: var(--wash);
+    font: 13px/1.35 var(--mono);
+    white-space: pre-wrap;
+  }
+  .quiet {
+    flex: none;
+    min-width: 40px;
+    height: 40px;
+    font-size: inherit;
+  }
+</style>
