@@ -167,8 +167,11 @@
     margin: 0;
     gap: 6px;
     min-height: var(--least-picture, 0);
-    /* The drawing is laid out for the site's font, whose letters are smaller than those of most others. */
-    font-size-adjust: 0.486;
+  }
+  /* The drawing is laid out for the site's font, whose letters are smaller than most. A label can't inherit this past a `font` rule. */
+  figure,
+  figure :global(text) {
+    font-size-adjust: 0.47;
   }
   .caption,
   span {

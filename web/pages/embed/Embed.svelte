@@ -45,7 +45,7 @@
   <title>{run ? `${run.lesson.title}: ${run.variant.title} · Zootrope` : 'Zootrope'}</title>
 </svelte:head>
 
-<main bind:clientHeight={height}>
+<main class="framed" bind:clientHeight={height}>
   {#if run}
     <h1 class="unseen">{run.lesson.title}: {run.variant.title}</h1>
     {#if isUnknown}
