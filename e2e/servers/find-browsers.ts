@@ -6,7 +6,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chromium } from 'playwright';
-import { installAdvice, lookOrInstall, mayDownload } from './apt.ts';
+import { findOrInstall, installAdvice, lookOrInstall, mayDownload } from './apt.ts';
 import { announce, firstFound, withAdvice } from './finding.ts';
 import type { Finding } from './finding.ts';
 
@@ -52,6 +52,16 @@ export function findFirefox(env: Env = process.env): Finding<Browser> {
 /** Separate from `findFirefox`, which Playwright's configuration calls even if only Chromium will run. */
 export function installFirefox(): void {
   if (!process.env['FIREFOX_BIN']) lookOrInstall(debianFirefox, firefoxPackages);
+}
+
+/** @returns WebKitGTK's WebDriver server, if there is also a virtual display for it. */
+export function findWebKit(): Finding<Browser> {
+  return findOrInstall(debianWebKit, ['webkit2gtk-driver', 'xvfb', 'xauth']);
+}
+
+function debianWebKit(): Finding<Browser> {
+  const programs = ['WebKitWebDriver', 'xvfb-run', 'xauth'].map((name) => at(`/usr/bin/${name}`, 'Debian’s package'));
+  return programs.find(({ missing }) => missing !== undefined) ?? programs[0]!;
 }
 
 const firefoxPackages = ['firefox-esr'];

@@ -6,15 +6,22 @@ export interface ServedPage {
   close(): void;
 }
 
-const types: Record<string, string> = { html: 'text/html', css: 'text/css', js: 'text/javascript' };
+const types: Record<string, string> = {
+  html: 'text/html',
+  css: 'text/css',
+  js: 'text/javascript',
+  svg: 'image/svg+xml',
+  wasm: 'application/wasm',
+};
 
 /** Serves files from memory on an origin of their own, with a policy that keeps all others out. */
-export async function servePage(files: Readonly<Record<string, string>>, policy: string): Promise<ServedPage> {
+export async function servePage(files: Readonly<Record<string, string | Buffer>>, policy: string): Promise<ServedPage> {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://localhost').pathname;
     const found = files[path];
     response.statusCode = found === undefined ? 404 : 200;
-    response.setHeader('content-type', `${types[path.split('.').at(-1) ?? ''] ?? 'text/html'}; charset=utf-8`);
+    const type = types[path.split('.').at(-1) ?? ''] ?? 'text/html';
+    response.setHeader('content-type', type.startsWith('text/') ? `${type}; charset=utf-8` : type);
     if (policy !== '') response.setHeader('content-security-policy', policy);
     response.end(found ?? '');
   });

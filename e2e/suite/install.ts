@@ -10,7 +10,7 @@ import { findKazooPython } from '../contenders/find-contender.ts';
 import { findJUnit } from '../junit/find-junit.ts';
 import { findKazoo } from '../kazoo/find-kazoo.ts';
 import { findOpenSsl } from '../servers/certificates.ts';
-import { findChromium, findHeadlessChromium, installFirefox } from '../servers/find-browsers.ts';
+import { findChromium, findHeadlessChromium, findWebKit, installFirefox } from '../servers/find-browsers.ts';
 import { findFont } from '../servers/find-font.ts';
 import { findPs, findPython } from '../servers/find-program.ts';
 import { findZooKeeper } from '../servers/find-zookeeper.ts';
@@ -29,6 +29,7 @@ if (tests !== 'unit') {
 
 if (tests === 'all') {
   installFirefox();
+  findWebKit();
   // Imported late, because they load Vite.
   const { findTools } = await import('../services/find-tools.ts');
   const { findLanguages } = await import('../snippets/calls/languages.ts');

@@ -2,7 +2,7 @@
  * Builds, then runs the tests in two lanes: those that wait for real servers run beside those that compute.
  *
  *   npm test                    unit tests, short tests on ZooKeeper, the main browser journeys
- *   npm run test:all            also the long tests, kazoo's own suite, all journeys, and Firefox
+ *   npm run test:all            also the long tests, kazoo's own suite, all journeys, Firefox and WebKit
  *   npm test -- --ci            also types, lint, format and publint
  *   npm test -- STEP…           only these steps, and what they need
  *   npm test -- unit            for example: needs no server, browser or site

@@ -113,7 +113,7 @@ export const steps: readonly Step[] = [
     suite: 'all',
     processors: 'all',
     ...vitest('long', 'references'),
-    needs: ['site', 'tools', 'packages'],
+    needs: ['site', 'tools', 'packages', 'more-packages'],
     // Beside it, these tests can get so little processor time that they time out.
     after: ['live-long', 'simulations'],
   },

@@ -1,0 +1,13 @@
+import { readFileSync } from 'node:fs';
+import { globSync } from 'tinyglobby';
+import { expect, test } from 'vitest';
+
+// WebKit draws no line if the shorthand has a colour, style or thickness. This reads the build, because the minifier merges longhands.
+test('the shorthand text-decoration names only a line', () => {
+  const declarations = globSync('dist/site/**/*.{css,js,html,svg}').flatMap((file) => {
+    const found = readFileSync(file, 'utf8').match(/(?<!-)text-decoration:[^;}!"'`]+/g) ?? [];
+    return found.map((declaration) => `${file}: ${declaration.trim()}`);
+  });
+  expect(declarations).not.toEqual([]);
+  expect(declarations.filter((line) => !/:\s*(none|inherit|underline|line-through)$/.test(line))).toEqual([]);
+});
