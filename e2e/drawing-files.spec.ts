@@ -65,7 +65,7 @@ test('a lesson requests its painter without waiting for the stage, and keeps its
   await page.route(/\/(later-beats|take\.worker)-/, (route) => requested.then(() => route.continue()));
   await page.route('**/paint-*.js', (route) => released.then(() => route.continue()));
   await page.goto('idempotency.html', { waitUntil: 'commit' });
-  await expect(page.locator('.beat-stage[data-at-ms] .poster')).toBeVisible();
+  await expect(page.locator('.beat-stage[data-at-ms] .poster svg:visible')).toBeVisible();
   release();
   await expect(stageOn(page)).toHaveAttribute('aria-label', /the phone shows/);
   expect(trouble).toEqual([]);

@@ -4,7 +4,7 @@
   import { planStage } from '../../core/frame/stage/plan.ts';
   import { codeGroupsApart, planCode } from '../../core/frame/stage/plan-code.ts';
   import { createPainter } from '../stage/painter.ts';
-  import { lessonPainter } from './lesson-painter.ts';
+  import { lessonPainter } from './painter-context.ts';
   import type { RunFrame } from './run-source.ts';
 
   interface Props {

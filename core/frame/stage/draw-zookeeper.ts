@@ -31,7 +31,7 @@ import {
   type Scene,
   writeFitting,
 } from './scene.ts';
-import { zookeeperRows } from './stage-plan.ts';
+import { zookeeperRows } from './sizes.ts';
 import type { StageWatch, StageZnode, ZooKeeperBox } from './stage.ts';
 import { hasHappened, indexAt, valueAt } from './track.ts';
 

@@ -6,7 +6,7 @@ import { partRoom, partWeight } from './parts/table.ts';
 import { isDisk, isStanding } from './parts/value.ts';
 import { phoneWidth } from './phone.ts';
 import { partsInBox } from './plan-across.ts';
-import { type Sizes, tight, zookeeperRows } from './stage-plan.ts';
+import { type Sizes, tight, zookeeperRows } from './sizes.ts';
 import type { PanelBox, Stage, StageBox, StagePart } from './stage.ts';
 import { shownLineCount } from './window.ts';
 

@@ -6,7 +6,7 @@ import { columnsOf, framesAcross, suitsAcross } from './plan-across.ts';
 import { codeGroups, codeWidth, planCode, type CodeOwner, reservedForCode } from './plan-code.ts';
 import { framesInTiers, grownRows, growthOf, rowHeights, tiersHeight, wireLengths } from './plan-rows.ts';
 import type { DrawingPainter, StagePlan, StoryDrawing } from './scene.ts';
-import { roomy, type Sizes, type StageSize, tight } from './stage-plan.ts';
+import { roomy, type Sizes, type StageSize, tight } from './sizes.ts';
 import type { Stage } from './stage.ts';
 
 export type { StagePlan, StageSize };

@@ -5,7 +5,7 @@ import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from 
 import type { Pen } from './pen.ts';
 import type { PlannedListing } from './plan-code.ts';
 import type { StageMoment } from './playback.ts';
-import type { Sizes, StageSize } from './stage-plan.ts';
+import type { Sizes, StageSize } from './sizes.ts';
 import type { Lifetime, Stage, StageBox, StageMessage, StageWire, Status, ZooKeeperBox } from './stage.ts';
 import { hasHappened, indexAt, type Instant } from './track.ts';
 

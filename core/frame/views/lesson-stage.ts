@@ -9,7 +9,7 @@ import { planStage, type StageSize } from '../stage/plan.ts';
 import { momentOf, type StagePosition } from '../stage/playback.ts';
 import type { DrawingPainter } from '../stage/scene.ts';
 import { stageMentions } from '../stage/stage-legend.ts';
-import { tight } from '../stage/stage-plan.ts';
+import { tight } from '../stage/sizes.ts';
 import type { Stage } from '../stage/stage.ts';
 import { rules } from './rules.ts';
 
