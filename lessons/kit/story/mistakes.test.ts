@@ -62,6 +62,12 @@ test.each([
   expect(() => compile(markdown)).toThrow(new RegExp(`^.*story.md:2: .*no longer supported.*"${replacement}.*$`));
 });
 
+test('a removed field of the scene is refused with its replacement', () => {
+  const earlier = { ...lesson, scene: { hides: [], hasTickets: true } };
+  const code = 'defineLesson({\n  scene: { hasTickets: true },\n});';
+  expect(() => storyOf(earlier, story, { ...means, code })).toThrow(/lesson.ts:2: .*"drawing: \{ name: 'tickets' \}"/);
+});
+
 test('code is not taken for removed syntax', () => {
   expect(() => compile('## Look. {#0}\n```yaml\nsteps:\n```')).toThrow(/^(?![^]*no longer)/);
 });

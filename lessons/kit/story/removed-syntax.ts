@@ -44,3 +44,22 @@ export function removedSyntaxIn(markdown: string, kind: keyof typeof replacement
     });
   });
 }
+
+/** Fields of a lesson's `scene`, and the `drawing` that replaces each. */
+const drawingsByField: Readonly<Record<string, string>> = {
+  hasTickets: "{ name: 'tickets' }",
+  hasLockBoard: "{ name: 'lock-board' }",
+  isCascade: "{ name: 'cascade' }",
+  doorway: "{ name: 'doorway', options: { service } }",
+  ledger: "{ name: 'ledger', options: { layout, price } }",
+};
+
+/** @param code the source of the lesson's `lesson.ts`, for line numbers. */
+export function removedSceneFields(scene: object, code: string): Problem[] {
+  return Object.entries(drawingsByField)
+    .filter(([field]) => field in scene)
+    .map(([field, drawing]) => ({
+      line: code.slice(0, code.indexOf(`${field}:`)).split('\n').length,
+      problem: `the scene's "${field}" is no longer supported; write "drawing: ${drawing}"`,
+    }));
+}
