@@ -53,9 +53,10 @@
 
 <style>
   dialog {
-    inset: auto auto 16px var(--edge);
-    width: min(420px, 100vw - 2 * var(--edge));
-    max-height: calc(100dvh - 32px);
+    /* Keeps “Next lesson” free. */
+    inset: auto auto 64px calc(var(--edge) - 8px);
+    width: min(420px, 100vw - 2 * var(--edge) + 16px);
+    max-height: calc(100dvh - 72px);
     border: 1px solid var(--line);
     border-radius: 12px;
     padding: 4px 16px;
