@@ -23,6 +23,7 @@ function samples(): Record<string, string> {
     'lesson in a grid cell': inside('display: grid; place-items: center', `<div>${lesson}</div>`),
     timeline: figure('lesson="two-holders" view="timeline"'),
     stage: figure('lesson="idempotency" view="stage"'),
+    ending: figure('lesson="lease" view="ending" href="lesson.html"'),
     messages: figure('view="messages"', lock),
     statechart: figure('lesson="two-holders" view="statechart"'),
     machine,

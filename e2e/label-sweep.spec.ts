@@ -112,7 +112,7 @@ for (let from = 0; from < examples.length; from += textsPerTest)
 /** The site's build has drawn it already. */
 async function endingSample(id: string): Promise<Sample> {
   const file = new URL(`../dist/site/embed/${id}-ending.js`, import.meta.url);
-  const { title, drawings }: EndingInput = (await import(file.href)).default;
+  const { title, drawings } = ((await import(file.href)) as { default: EndingInput }).default;
   const both = (['wide', 'narrow'] as const).map((size) => markupOf(svgInPage(drawings[size], size, { title })));
   return { name: 'ending', markupAt: () => both.join('') };
 }
