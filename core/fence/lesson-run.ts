@@ -43,9 +43,16 @@ function storyFields(
   return {
     scene,
     inLesson(builder, painter) {
-      stage ??= rename(embeddedStage(lesson, trace, builder));
+      stage ??= renamedStage(embeddedStage(lesson, trace, builder), rename);
       return stage && { stage, painter, hidden: scene?.hides ?? [] };
     },
     beatMs: (beat) => stillOf(lesson, catalog.figureText(lesson), trace, beat),
   };
+}
+
+/** A lesson's layout assumes short names with distinct initials, so a stage must be told when it has other names. */
+function renamedStage(original: Stage | undefined, rename: (stage: Stage) => Stage): Stage | undefined {
+  if (!original) return undefined;
+  const stage = rename(original);
+  return stage === original ? stage : { ...stage, keepsNames: true };
 }

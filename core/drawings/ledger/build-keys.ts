@@ -26,6 +26,8 @@ export function keysLedger(run: Run, stage: Stage, price: number): StageLedger |
   const lookups = lookupsOf(run);
   const payments = paymentsOf(run);
   if (payments.some(({ from }) => rowOf(from) < 0)) return undefined;
+  // The ledger has one order under one key. A key that the servers derive may stand for several orders.
+  if (lookups.some((lookup) => !lookup.isLock && lookup.key !== key)) return undefined;
   const shown = customerOf(run, customer, textOf(tap.event, 'from')!, price);
   const parcels = shipmentsIn(run.trace).map((step, index) => ({
     ...instantOf(step),

@@ -53,7 +53,8 @@ export function drawLedgerBox(scene: Scene, ledger: StageLedger, box: StageBox):
 function drawName(scene: Scene, name: string, room: Box, size: number, anchor: TextAnchor[2] = 'start'): void {
   const [x, y] = centreOf(room);
   const spot: TextAnchor = [anchor === 'start' ? room.x + 3 : x, baseline(y + 1, size), anchor];
-  writeFitting(scene, [name], spot, { look: 'strong ink', size, width: room.width - 4 });
+  const withoutArticle = name.replace(/^The (.)/, (_, initial: string) => initial.toUpperCase());
+  writeFitting(scene, [name, withoutArticle], spot, { look: 'strong ink', size, width: room.width - 4 });
 }
 
 /** One of several cards in a column is its own slip. */

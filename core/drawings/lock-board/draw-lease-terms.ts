@@ -135,7 +135,8 @@ function drawCounted(scene: Scene, chart: Chart, term: LeaseTerm): void {
     term.countedFromMs < term.fromMs ? { text: 'asking', short: 'asking' } : { text: 'the answer', short: 'answer' };
   const length = lengthOf(scene, term);
   const label = isRenewed(scene, term) ? [length] : [`${length} from ${since.text}`, `from ${since.short}`, length];
-  const endMs = Math.min(endOf(scene, term), expiryOf(scene, board) ?? Infinity);
+  const freeze = board.freezes.find(({ fromMs }) => term.fromMs < fromMs && fromMs < scene.now.atMs);
+  const endMs = Math.min(endOf(scene, term), expiryOf(scene, board) ?? Infinity, freeze?.fromMs ?? Infinity);
   writeIn(scene, label, stretchOf(chart, rows.holder, term.fromMs, endMs));
 }
 
@@ -162,8 +163,11 @@ function drawOverstay(scene: Scene, chart: Chart): void {
   const x = xOf(expiryMs);
   pen.line('dashed ink', [x, rows.server.y], [x, rows.successor.y]);
   pen.text('strong ink', [x, rows.server.y - 10], 'expired', plan.sizes.text);
-  const overMs = endOf(scene, term) - expiryMs;
-  if (Math.abs(overMs) < noticeableMs) return;
+  const endMs = endOf(scene, term);
+  const overMs = endMs - expiryMs;
+  // A holder that is frozen when its count runs out doesn't stop then.
+  const isFrozen = board.freezes.some(({ fromMs, toMs }) => fromMs <= Math.min(endMs, now.atMs) && endMs < toMs);
+  if (isFrozen || Math.abs(overMs) < noticeableMs) return;
   const isHarmed = board.writes.some((write) => write.fate === 'harmful' && hasHappened(write, now));
   const tone = overMs < 0 ? 'holds' : isHarmed ? 'harm' : 'waits';
   pen.rect(`fill ${tone}`, stretchOf(chart, rows.holder, expiryMs, expiryMs + overMs), 4);

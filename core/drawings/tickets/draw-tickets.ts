@@ -92,7 +92,8 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   const titleY = levelAt(hasDetail ? 0.27 : 0.32);
   const statusSize = box.height >= 52 && room.width > 140 ? 16 : 13;
   const radius = isTall ? 10 : 7.5;
-  const markRoom = room.width > 60 ? radius * 2.7 : 0;
+  const isCrowded = isBlocking && radius * 2.7 + textWidth(ticket.title, size) + size > room.width;
+  const markRoom = room.width > 60 && !isCrowded ? radius * 2.7 : 0;
   if (markRoom > 0)
     pen.mark(markOf(scene.stage, ticket.owner), [room.x + radius, titleY], radius, isGone ? 'done' : 'ink');
   writeFitting(scene, [ticket.title], [room.x + markRoom, baseline(titleY, size)], title);

@@ -144,6 +144,11 @@ interface Lettering {
 /** The site's face is narrower than `textWidth` assumes, so a text that seems this much too wide can be squeezed in unnoticed. */
 const slack = 1.15;
 
+/** Whether `writeFitting` would write the text whole. */
+export function fitsIn(text: string, width: number, size: number, isBold = false): boolean {
+  return textWidth(text, size, isBold) <= width * slack;
+}
+
 /** Writes a text at exactly the given width. */
 export function writeStretched(canvas: Canvas, text: string, spot: TextAnchor, { look, size, width }: Lettering): void {
   const [x, y, anchor = 'start'] = spot;

@@ -51,6 +51,19 @@ describe('an embedded stage', () => {
     expect(labels).toContain('cron’s lease');
     expect(labels).not.toContain('Ana');
   });
+
+  test('tells apart new names that have the same initial', () => {
+    const labels = labelsOf(stageOf('two-holders', 'names: ana=cron-x bo=cron-y'));
+    expect(labels).toEqual(expect.arrayContaining(['X', 'Y']));
+  });
+
+  test.each([
+    ['idempotency/merged', 'not there yet'],
+    ['lease/frozen', 'stops 0.2 s early'],
+    ['latency-aware-cache', '978 ms'],
+  ])('of %s doesn’t say “%s”, which its run contradicts', (lesson, label) => {
+    expect(labelsOf(stageOf(lesson))).not.toContain(label);
+  });
 });
 
 test('an ending has the broken run, the fixed run, and the lesson’s conclusion', () => {

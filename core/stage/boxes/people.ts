@@ -4,14 +4,26 @@ import { involving } from '../../check/harm.ts';
 import { billReader } from '../../facts/bills.ts';
 import { errorIn, isRefusal, isSkip, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
-import { instantOf } from '../../frame/stage/track.ts';
+import { type Instant, instantOf } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { textOf } from '../../trace/fields.ts';
 import { type Cast, type Member, membersOf, spansOf } from '../cast.ts';
 import { inputOf } from '../code/listing.ts';
-import { add, changesOf, derived, inHindsight, keptIf, latest, merged, openTrack, totalOf, trackOf } from '../fold.ts';
+import {
+  add,
+  changesOf,
+  derived,
+  inHindsight,
+  keptIf,
+  latest,
+  merged,
+  openTrack,
+  put,
+  totalOf,
+  trackOf,
+} from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
 import { copyOf } from './copies.ts';
 import { failureCount, withHarms } from './harmed.ts';
@@ -104,13 +116,22 @@ export function arrivalParts(feed: Feed, cast: Cast, { address, steps }: Member)
 function longestWait(feed: Feed, { harms }: Cast, steps: Member['steps']): StagePart {
   const sentMs = new Map<unknown, number>();
   let longestMs = 0;
-  const value = trackOf(feed, steps, ({ atMs, seq, event, effects }): Status & { note: string } => {
-    for (const { type, call } of effects) if (type === 'call') sentMs.set(call, atMs);
-    const [oldestMs = atMs] = sentMs.values();
-    longestMs = Math.max(longestMs, atMs - oldestMs);
-    sentMs.delete(event['call']);
-    const tone = seq >= (harms[0]?.seq ?? Infinity) ? 'harm' : 'done';
-    return { text: formatDuration(longestMs), tone, note: 'longest wait yet' };
+  let lastSeq = -1;
+  const value = openTrack<Status & { note: string }>(feed);
+  const measure = (now: Instant): void => {
+    const [oldestMs = now.atMs] = sentMs.values();
+    longestMs = Math.max(longestMs, now.atMs - oldestMs);
+    lastSeq = now.seq;
+    const tone = now.seq >= (harms[0]?.seq ?? Infinity) ? 'harm' : 'done';
+    put(value, now, { text: formatDuration(longestMs), tone, note: 'longest wait yet' });
+  };
+  steps.forEach((step) => {
+    // A wait can become too long between two of the callers' steps.
+    const [harm] = harms;
+    if (harm && lastSeq < harm.seq && harm.seq < step.seq) measure(harm);
+    for (const { type, call } of step.effects) if (type === 'call') sentMs.set(call, step.atMs);
+    measure(step);
+    sentMs.delete(step.event['call']);
   });
   return { is: 'value', value };
 }

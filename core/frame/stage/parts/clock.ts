@@ -59,7 +59,7 @@ function drawFace({ pen, now }: Scene, centre: Point, radius: number, offsetMs: 
   pen.dot('solid ink', centre, 2 + radius / 20);
 }
 
-function drawHandset({ pen, plan }: Scene, card: Box): void {
+function drawHandset({ pen, plan, stage }: Scene, card: Box): void {
   const reach = plan.isTight ? 6 : 8;
   const x = card.x + card.width - 2 * reach;
   const y = card.y + Math.min(plan.sizes.head, card.height < 160 ? 28 : Infinity) / 2 + 2;
@@ -68,5 +68,5 @@ function drawHandset({ pen, plan }: Scene, card: Box): void {
     `M${px(x)} ${px(y - reach)}q${px(-reach * 1.3)} ${px(reach)} 0 ${px(2 * reach)}`,
   );
   for (const side of [-1, 1]) pen.dot('fill doubtful', [x + 1, y + side * reach * 0.85], reach / 2);
-  if (card.width > 175) pen.text('strong doubtful', [x - 13, y], 'on the phone', 13, 'end');
+  if (card.width > 195 && !stage.keepsNames) pen.text('strong doubtful', [x - 13, y], 'on the phone', 13, 'end');
 }

@@ -2,7 +2,7 @@
 import { type Box, px, textWidth, wrapLines } from '../../figure/shape.ts';
 import type { Point } from '../../figure/sheet.ts';
 import type { Pen } from '../pen.ts';
-import { baseline, centreOf, inset, type Scene, writeFitting } from '../scene.ts';
+import { baseline, centreOf, fitsIn, inset, type Scene, writeFitting } from '../scene.ts';
 import type { StageThing, Status } from '../stage.ts';
 
 /** Each `draw` returns the room for the words. With less than its least height, a value goes without its thing. */
@@ -48,8 +48,9 @@ export function drawThing(scene: Scene, on: StageThing, value: Inscription, room
 
 function drawReplaced(scene: Scene, was: string, text: string, front: Box): void {
   const [x, y] = centreOf(front);
-  const size = front.height < 42 ? 17 : 28;
   const width = front.width / 2 - 4;
+  const sizes = front.height < 42 ? [17] : [28, 17];
+  const size = sizes.find((own) => fitsIn(was, width, own) && fitsIn(text, width, own, true)) ?? 13;
   const level = baseline(y, size);
   writeFitting(scene, [was], [x + 2, level, 'end'], { look: 'struck', size, width });
   writeFitting(scene, [text], [x + size / 2.5, level], { look: 'strong ink', size, width });
