@@ -229,8 +229,8 @@ function drawSuccessor(scene: Scene, board: LockRows, row: LockRow, cell: Box): 
   scene.pen.rect('paper', cell, 7);
   if (!hasBegun(scene, worker.askedMs)) return;
   drawWorker(scene, board.successor, worker, row, cell);
-  if (writes.some((write) => write.who === board.successor && hasHappened(write, scene.now)))
-    label(scene, ['wrote'], at, width);
+  const write = writes.findLast((own) => own.who === board.successor && hasHappened(own, scene.now));
+  if (write) label(scene, write.fate === 'refused' ? ['tried to write', 'tried'] : ['wrote'], at, width);
   else if (hasBegun(scene, worker.belief?.fromMs)) drawWork(scene, worker, cell);
   else {
     const waited = wholeSeconds(scene.now.atMs - worker.askedMs);

@@ -68,5 +68,7 @@ function drawHandset({ pen, plan, stage }: Scene, card: Box): void {
     `M${px(x)} ${px(y - reach)}q${px(-reach * 1.3)} ${px(reach)} 0 ${px(2 * reach)}`,
   );
   for (const side of [-1, 1]) pen.dot('fill doubtful', [x + 1, y + side * reach * 0.85], reach / 2);
-  if (card.width > 195 && !stage.keepsNames) pen.text('strong doubtful', [x - 13, y], 'on the phone', 13, 'end');
+  // The label shares the heading with the card's name.
+  const label = card.width > 195 ? 'on the phone' : 'on a call';
+  if (card.width > 175 && !stage.keepsNames) pen.text('strong doubtful', [x - 13, y], label, 13, 'end');
 }
