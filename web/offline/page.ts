@@ -7,6 +7,8 @@ const site = new URL('./', document.baseURI).href;
 const workerUrl = site + workerFile;
 const cacheName = cachePrefix(site) + build;
 const isEmbedded = top !== self || isEmbedUrl(location.href);
+/** A new worker normally takes over within about a second. */
+const stuckAfterMs = 3000;
 
 /** Tells the worker which build this tab needs and, unless the page is embedded, saves the site for offline visits. */
 export function startOfflineCache(): void {
@@ -20,6 +22,7 @@ export function startOfflineCache(): void {
       const registration = await navigator.serviceWorker.register(workerUrl);
       announce(registration.active);
       if (!registration.installing) await registration.update();
+      whenStuckWaiting(registration.installing ?? registration.waiting, announce);
     } catch {
       // There is no network, or the browser refuses, as some do in private windows. The page works without it.
     }
@@ -57,6 +60,13 @@ function hasServiceWorkers(): boolean {
 function ownController(): ServiceWorker | null {
   const { controller } = navigator.serviceWorker;
   return controller?.scriptURL === workerUrl ? controller : null;
+}
+
+/** Chromium stops the old worker before a new one takes over. If a request restarts it just then, the new one is left waiting. */
+function whenStuckWaiting(worker: ServiceWorker | null, remind: (worker: ServiceWorker) => void): void {
+  if (worker?.state === 'installing')
+    worker.addEventListener('statechange', () => whenStuckWaiting(worker, remind), { once: true });
+  else setTimeout(() => worker?.state === 'installed' && remind(worker), stuckAfterMs);
 }
 
 /** A page's simulator is still loading after `load`, and goes first. */

@@ -44,6 +44,8 @@ async function install(): Promise<void> {
 }
 
 async function onVisit(clientId: string, visit: Visit): Promise<void> {
+  // Asks again if this worker is stuck waiting, and has no effect if it is active.
+  await self.skipWaiting();
   await rememberTab(clientId, visit.build);
   await forgetClosedTabs();
   if (!visit.shouldSave || visit.build !== build) return;
