@@ -161,6 +161,8 @@ function drawOverstay(scene: Scene, chart: Chart): void {
   const term = board.counted.find(({ who }) => who === board.holder);
   if (expiryMs === undefined || !term) return;
   const x = xOf(expiryMs);
+  // Once it has scrolled out of view, its labels would seem to be about the successor's lease.
+  if (x <= area.x) return;
   pen.line('dashed ink', [x, rows.server.y], [x, rows.successor.y]);
   pen.text('strong ink', [x, rows.server.y - 10], 'expired', plan.sizes.text);
   const endMs = endOf(scene, term);
@@ -233,7 +235,7 @@ function drawArrived(scene: Scene, chart: Chart, message: LeaseMessage): void {
   pen.line('line thick calls', from, mix(from, tip, 0.94));
   arrowhead(scene, 'fill calls', from, tip, 11);
   const [x, y] = mix(from, to, 0.3);
-  const text = `${kind}${plan.isTight ? ':' : ' takes'} ${tenths(tookMs)}`;
+  const text = tookMs < noticeableMs ? kind : `${kind}${plan.isTight ? ':' : ' takes'} ${tenths(tookMs)}`;
   pen.text('strong calls', [x + 10 + (to[0] - from[0]) * 0.1, y - 3], text, plan.isTight ? 13 : 19, 'start');
 }
 

@@ -89,7 +89,8 @@ function drawSheet(scene: Scene, owners: readonly CodeOwner[], open: CodeOwner, 
 }
 
 /** The line that the step is about, if that isn't the box's current line. */
-function toldLine({ step }: Scene, { id }: CodeOwner): number | undefined {
+function toldLine(scene: Scene, { id }: CodeOwner): number | undefined {
+  const step = scene.labelled ?? scene.step;
   return step.focus === id && step.messages.length > 0 ? step.line : undefined;
 }
 
@@ -108,7 +109,7 @@ function markedLine(scene: Scene, card: CardBox): number | undefined {
   // In a stream of calls, it would only flicker.
   if (stage.clock && card.line.length > 60) return undefined;
   // In a story, which doesn't rest at every step, the mark would jump back and forth.
-  const isTold = scene.rests && now.atMs === step.atMs && !stage.isStory;
+  const isTold = now.atMs === scene.labelled?.atMs || (scene.rests && now.atMs === step.atMs && !stage.isStory);
   return (isTold ? toldLine(scene, card) : undefined) ?? valueAt(card.line, now);
 }
 
