@@ -40,7 +40,8 @@ export async function expectPinnedSvg(name: string, { svg }: PinnedPicture): Pro
   const file = pinnedFile(`${name}.svg`);
   const changed = `${changedFolder}/${name}.svg`;
   const text = svgText(svg());
-  if (text !== readIfPresent(file)) writeChanged(changed, text);
+  if (text === readIfPresent(file)) rmSync(join(root, changed), { force: true });
+  else writeChanged(changed, text);
   await expect.soft(text, adviceFor(changed)).toMatchFileSnapshot(file);
 }
 
