@@ -47,7 +47,7 @@ function drawingInLesson(
   const { step, now } = momentOf(plain, position);
   const shown = positionAt(inLesson.stage, now.atMs, now.seq);
   const isLabelled = inLesson.stage.steps[shown.step]!.seq === step.seq;
-  const picture = lessonStageDrawing(inLesson, { ...shown, isLabelled }, size);
+  const picture = lessonStageDrawing(inLesson, { ...shown, isStill: true, isLabelled }, size);
   const drawing = { ...picture, description: `${step.text} ${picture.description}` };
   const names = plain.boxes.flatMap(({ id, name }) => (inLesson.hidden.includes(id) ? name : []));
   return names.length === 0 ? drawing : withFootnote(drawing, `Not drawn: ${formatList(names, 'and')}.`);

@@ -11,6 +11,8 @@ export interface StagePosition {
   atMs?: number;
   /** The last record at that time that has happened; by default, all have. */
   seq?: number;
+  /** In continuous time: nothing is drawn halfway through an animation. */
+  isStill?: boolean;
   /** For a still picture in continuous time, where messages are dots: labels those of the step, where there is room. */
   isLabelled?: boolean;
 }
@@ -100,7 +102,8 @@ export function momentOf(stage: Stage, position: StagePosition | LivePosition): 
     const now = { atMs: atMs ?? step.atMs, seq };
     // Playback may stop at a step or where the clock waits, so what changes there isn't left half drawn.
     const stopMs = Math.max(step.atMs, stage.clock.stretches.findLast(({ fromMs }) => fromMs <= now.atMs)?.fromMs ?? 0);
-    const moment = restingAt(now, blankStep(now), { settledMs: now.atMs - stopMs, aheadMs: 0 });
+    const pace = position.isStill ? still : { settledMs: now.atMs - stopMs, aheadMs: 0 };
+    const moment = restingAt(now, blankStep(now), pace);
     return position.isLabelled ? { ...moment, labelled: step } : moment;
   }
   // The step's sentence is still shown, so its messages stay too.
