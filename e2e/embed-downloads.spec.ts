@@ -16,7 +16,8 @@ for (const [kind, input] of [
   ['machine', 'chart-session.js'],
 ] as const)
   test(`an embedded ${kind} loads its data, and no simulator`, async ({ page, baseURL }) => {
-    const { files, bytes } = await downloadsOf(page, baseURL!, site, embedKinds[kind]);
+    const { files, bytes, isDrawn } = await downloadsOf(page, baseURL!, site, embedKinds[kind]);
+    expect(isDrawn).toBe(true);
     expect(namedIn(files)).toEqual([input]);
     expect(bytes).toBeLessThanOrEqual(downloadLimits.prebuiltView);
   });
@@ -27,6 +28,7 @@ for (const [kind, named] of [
   ['text as messages', ['text-view.js', 'view-messages.js']],
 ] as const)
   test(`an embedded ${kind} loads one view and its input`, async ({ page, baseURL }) => {
-    const { files } = await downloadsOf(page, baseURL!, site, embedKinds[kind]);
+    const { files, isDrawn } = await downloadsOf(page, baseURL!, site, embedKinds[kind]);
+    expect(isDrawn).toBe(true);
     expect(namedIn(files)).toEqual(named);
   });

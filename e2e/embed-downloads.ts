@@ -21,7 +21,7 @@ export const embedKinds = {
 };
 
 /**
- * Puts an element on an empty page, and waits until it is drawn.
+ * Puts an element on an empty page, and waits until it is drawn or shows an error.
  * @param origin serves the folder `site`.
  * @returns the scripts that it requested, and their total size when gzipped.
  */
@@ -30,13 +30,14 @@ export async function downloadsOf(
   origin: string,
   site: string,
   html: string,
-): Promise<{ files: string[]; bytes: number }> {
+): Promise<{ files: string[]; bytes: number; isDrawn: boolean }> {
   const files = new Set<string>();
   page.on('request', (request) => request.url().includes('/embed/') && files.add(basename(request.url())));
   const body = `<!doctype html><script type="module" src="/embed/zootrope-figure.js"></script>${html}`;
   await page.route('**/elsewhere.html', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto(new URL('/elsewhere.html', origin).href);
-  await page.locator('zootrope-figure').locator('figure, [role=figure]').first().waitFor();
+  await page.locator('zootrope-figure').locator('figure, [role=figure], .wrong').first().waitFor();
+  const isDrawn = (await page.locator('zootrope-figure .wrong').count()) === 0;
   const sizes = [...files].map((file) => gzipSync(readFileSync(join(site, 'embed', file))).length);
-  return { files: [...files], bytes: sizes.reduce((sum, size) => sum + size, 0) };
+  return { files: [...files], bytes: sizes.reduce((sum, size) => sum + size, 0), isDrawn };
 }

@@ -20,9 +20,9 @@ function sizesIn(browser: Browser, checkout: string): Promise<string[]> {
     const sizes: string[] = [];
     for (const html of Object.values(embedKinds)) {
       const page = await browser.newPage();
-      const { files, bytes } = await downloadsOf(page, origin, join(checkout, 'dist/site'), html);
+      const { files, bytes, isDrawn } = await downloadsOf(page, origin, join(checkout, 'dist/site'), html);
       await page.close();
-      sizes.push(`${(bytes / 1000).toFixed(1)} kB in ${files.length} files`);
+      sizes.push(isDrawn ? `${(bytes / 1000).toFixed(1)} kB in ${files.length} files` : 'not supported');
     }
     return sizes;
   });
