@@ -379,3 +379,21 @@ test.for(examples.filter(({ diagnostics }) => !diagnostics))(
     expect.soft(JSON.stringify(sequenceDrawing(excerptOf(diagram, 0), 'narrow').shapes), text).not.toMatch(/null|NaN/);
   },
 );
+
+test('`show` ends the diagram, and keeps its outcome', async () => {
+  const whole = await diagramOf(pause);
+  const cropped = await diagramOf(`${pause}\nshow 13 s`);
+  expect(cropped.rows.length).toBeLessThan(whole.rows.length);
+  expect(cropped.rows).toEqual(whole.rows.filter(({ atMs }) => atMs <= 13_000));
+  expect(Math.max(...cropped.periods.map(({ to }) => to))).toBe(cropped.rows.length - 0.5);
+  expect(cropped.outcome).toEqual(whole.outcome);
+  expect(cropped.omitted).toContain('what happens after 13 s');
+  expect((await diagramOf(`${pause}\nshow 60 s`)).rows).toEqual(whole.rows);
+});
+
+test('a diagram that ends before its first row has only its columns', async () => {
+  const diagram = await diagramOf('5 s: App calls API\nshow 2 s');
+  expect([diagram.rows.length, diagram.columns.length]).toEqual([0, 2]);
+  expect(sequenceDrawing(diagram, 'wide').view.height).toBeGreaterThan(0);
+  expect(mermaidSequence(diagram)).toContain('what happens after 2 s');
+});

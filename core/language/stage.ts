@@ -36,6 +36,7 @@ export function sequenceOfText({ run, setup, script, judged = [] }: TextRun): Se
     notes,
     verdict,
     clockMs: settings.clockMs,
+    untilMs: settings.showMs,
     unnamed,
     isElection: setup!.holds === 'election',
     settingsOf: (column) => limitsOf(column, participants, setup!),

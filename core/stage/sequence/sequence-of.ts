@@ -11,7 +11,7 @@ import type { Run } from '../run.ts';
 import { narrationOf } from '../steps.ts';
 import { readCalls } from './calls.ts';
 import { columnsFor } from './columns.ts';
-import { noteEntry, type SequenceEntry, type SequenceSource } from './entry.ts';
+import { noteEntry, type SequenceEntry, type SequenceSource, type TimedPeriod } from './entry.ts';
 import { readFaults } from './faults.ts';
 import { fold } from './fold.ts';
 import { layOut } from './lay-out.ts';
@@ -28,6 +28,8 @@ export interface AuthorsWords {
   /** The verdicts on what the author expects. */
   verdict?: string | undefined;
   clockMs?: number | undefined;
+  /** Where the diagram ends. Its outcome is still that of the whole run. */
+  untilMs?: number | undefined;
   /** Participants that the run needs, and the text doesn't name. */
   unnamed?: readonly string[];
   /** @returns the settings of a column, beyond those that the run shows. */
@@ -39,7 +41,16 @@ export interface AuthorsWords {
 
 export function sequenceOf(
   run: Run,
-  { notes = [], verdict, clockMs, unnamed = [], lockPath, isElection, settingsOf }: AuthorsWords = {},
+  {
+    notes = [],
+    verdict,
+    clockMs,
+    untilMs = Infinity,
+    unnamed = [],
+    lockPath,
+    isElection,
+    settingsOf,
+  }: AuthorsWords = {},
 ): Sequence {
   const stage = finishedStage(run);
   const narration = narrationOf(
@@ -66,16 +77,17 @@ export function sequenceOf(
   );
   markFirstHarms(entries);
   for (const note of notes) addRemark(entries, note, source);
-  const laidOut = layOut(
-    fold(entries),
-    [messages, ...found].flatMap(({ periods }) => periods),
-  );
-  const used = new Set(laidOut.rows.flatMap(columnsOf));
+  const shown = entries.filter(({ row }) => row.atMs <= untilMs);
+  const periods = [messages, ...found].flatMap((findings) => periodsUntil(findings.periods, untilMs));
+  const laidOut = layOut(fold(shown), periods);
+  // A diagram that ends before its first row still has its columns.
+  const used = new Set((shown.length > 0 ? laidOut.rows : entries.map(({ row }) => row)).flatMap(columnsOf));
   // A client without a lock has a session that it never uses.
   const usesZooKeeper = stage.boxes.some(({ id, kind }) => kind === 'zookeeper' && used.has(id));
   const omitted = messages.omitted.filter(
     (kind) => usesZooKeeper || (kind !== omissions.session && kind !== omissions.heartbeats),
   );
+  if (shown.length < entries.length) omitted.push(`what happens after ${run.instant(untilMs)}`);
   return {
     ...laidOut,
     columns: columnsFor(source, settingsOf).filter(({ id }) => used.has(id)),
@@ -84,6 +96,12 @@ export function sequenceOf(
     ...(omitted.length > 0 && { omitted: `Not shown: ${formatList(omitted)}.` }),
     clockMs,
   };
+}
+
+function periodsUntil(periods: readonly TimedPeriod[], untilMs: number): TimedPeriod[] {
+  return periods
+    .filter(({ from }) => from.atMs <= untilMs)
+    .map((period) => (period.to && period.to.atMs > untilMs ? { ...period, to: undefined } : period));
 }
 
 /** Harm is marked where it first happens, even if it then repeats. */
