@@ -18,7 +18,7 @@ interface Player {
 }
 
 const services = new Set([
-  ...['model', 'endpoint', 'charge', 'statement', 'flakyService', 'workerQueue', 'lockService', 'leaseGrantor'],
+  ...['model', 'charge', 'statement', 'flakyService', 'workerQueue', 'lockService', 'leaseGrantor'],
   ...['leaseReplica', 'quorumReplica', 'registerReplica', 'sagaReplica'],
 ]);
 /** A service when it stands alone, and a layer when it is part of a caller. */

@@ -27,6 +27,7 @@ import {
   type Participants,
 } from './participants.ts';
 import { callPlanOf } from './call-plan.ts';
+import { withNetworkHops } from './network-hops.ts';
 import { latencyCues, mergeActors, serviceChanges, type BuiltSetup, type FaultAt } from './setup.ts';
 
 /** Callers of a service that may fail or hang. They can have a timeout, retries or a shared breaker. */
@@ -166,19 +167,17 @@ function chainSetup(participants: Participants, untilMs: number): BuiltSetup {
   const callsAtOnce = everyMs === undefined ? 1 : Math.min(count, maxCallsAtOnce(chain, everyMs));
   const below = stack('', layers, { callers: [source], callsAtOnce });
   const [top] = Object.keys(below) as [string];
+  const origin =
+    everyMs === undefined
+      ? asker(first.name, top, { patienceMs: onlyWaits && limitMs > 0 ? limitMs : 600_000 })
+      : arrivals(source, everyMs, count, top);
   const names = [...chain.map(({ name }) => name), target];
   const triesLane = (participant: Participant) =>
     tries(participant.name, displayName(participant.name, participants.naming), source, `${participant.name}/retry`);
   return {
     ...setup,
     names,
-    actors: {
-      ...(everyMs === undefined
-        ? asker(first.name, top, { patienceMs: onlyWaits && limitMs > 0 ? limitMs : 600_000 })
-        : arrivals(source, everyMs, count, top)),
-      ...below,
-      ...actors,
-    },
+    actors: withNetworkHops({ ...origin, ...below, ...actors }, participants),
     starts: { [first.name]: first.atMs ?? 200 },
     lanes: [
       ...(onlyWaits ? [askerLane(first.name, displayName(first.name, participants.naming), source)] : []),

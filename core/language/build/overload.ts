@@ -12,6 +12,7 @@ import type { Cue } from '../../scenario/scenario.ts';
 import { limits } from '../parse/limits.ts';
 import { callStacks, sourceOf } from './call-stacks.ts';
 import { breakerRules, calledService, withCallPlan } from './calls.ts';
+import { withNetworkHops } from './network-hops.ts';
 import { overloadDefaults } from './overload-defaults.ts';
 import {
   allActions,
@@ -42,7 +43,7 @@ export function overloadSetup(participants: Participants): BuiltSetup {
     // With its seed, a text draws the same arrivals as the users of the lesson “retry-storm”.
     roles: new Map(participants.names.map((name, at) => [name, at === 0 ? 'users' : `caller-${at + 1}`])),
     sources: firstCallers(clients).map((caller) => sourceOf(caller, participants)),
-    actors: { ...callStacks(participants, starts, untilMs), ...actors },
+    actors: withNetworkHops({ ...callStacks(participants, starts, untilMs), ...actors }, participants),
     ...lanesOf(participants, target),
     ...(findInAny(clients, 'take') && { restMs: sessionOptions(settings).timeoutMs }),
   }));

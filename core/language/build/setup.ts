@@ -5,6 +5,7 @@ import { cutOff, injectableKinds, type Fault } from '../../scenario/faults.ts';
 import type { Cue } from '../../scenario/scenario.ts';
 import { type ClientBehaviour, clientPresets } from '../../machines/session/behaviour.ts';
 import type { Holding } from '../../facts/holdings.ts';
+import { participantOf } from '../../trace/participant-of.ts';
 import type { Action } from '../parse/actions.ts';
 import type { Client } from '../parse/services.ts';
 import type { FaultSentence } from '../parse/faults.ts';
@@ -125,6 +126,12 @@ export function messageEnds(setup: Setup, servers: readonly string[]): Map<strin
     if (!known.has(name)) ends.set(name, name);
   }
   return ends;
+}
+
+/** @returns the addresses of the actors of `caller` that call `callee` without the network. */
+export function directCallers(actors: Actors, caller: string, callee: string): string[] {
+  const callsIt = (address: string) => actors[address]!.wires?.['call']?.some((to) => participantOf(to) === callee);
+  return Object.keys(actors).filter((address) => participantOf(address) === caller && callsIt(address));
 }
 
 /** A server that is partitioned loses the other servers. If it is the only one, it loses its clients. */

@@ -16,6 +16,8 @@ export interface Settings {
   latencyMs?: number;
   servers?: number;
   showMs?: number;
+  /** No sentence sets it: see `withDirectHops`. */
+  hasDirectHops?: boolean;
   /** The time of day at which the run starts, since midnight. */
   clockMs?: number;
   /** A lock expires after this long. */

@@ -197,3 +197,24 @@ test.each([
   const { stdout } = await callZootrope('figure', text);
   expect(/<text [^>]* y="-[^>]*(>[^<]*<)/.exec(stdout)?.[1]).toBe(heading);
 });
+
+test.each(['# No settings', 'view: messages'])('a fault that hits nothing gets a warning: %s', async (first) => {
+  const file = join(folder, 'text.txt');
+  writeFileSync(file, `${first}\nApp calls API\nAPI calls DB\ndrop the next message from DB to App`);
+  const { exit, stderr } = await callZootrope('figure', file);
+  expect(exit).toBe(0);
+  expect(stderr).toMatch(/text\.txt:4: warning: Not tested\. .* DB sends no message to App\.\n$/);
+});
+
+test('a chain’s trace opens as it was recorded, whether or not its release could drop the reply', async () => {
+  const earlier = join(import.meta.dirname, '../../language/fixtures/direct-hops-0.5.0.ndjson');
+  const text = join(folder, 'text.txt');
+  const current = join(folder, 'trace.ndjson');
+  writeFileSync(text, (JSON.parse(readFileSync(earlier, 'utf8').split('\n')[0]!) as { text: string }).text);
+  await callZootrope('run', text, '--out', current);
+  for (const trace of [earlier, current]) {
+    expect((await callZootrope('check', trace)).exit).toBe(0);
+    const { exit, stdout } = await callZootrope('figure', trace, '--format', 'mermaid');
+    expect([exit, stdout.includes('(lost)')]).toEqual([0, trace === current]);
+  }
+});

@@ -5,7 +5,7 @@ import { fencesIn } from '../docs/fences.ts';
 import { readFence } from '../../fence/read-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
 import { withPrimerSettings } from '../../fence/named-lesson.ts';
-import { diagnosticLines, printWarnings, type TextLocation } from '../docs/report.ts';
+import { diagnosticLines, printUntested, printWarnings, type TextLocation } from '../docs/report.ts';
 import { locationOf, readContent } from '../docs/text-file.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { catalog } from '../views/package-data.ts';
@@ -48,6 +48,7 @@ export function playFence(text: string, place: TextLocation, options: Options): 
   const [problem] = diagnosticLines(checked, place);
   if (problem !== undefined) throw new UsageError(problem);
   printWarnings(checked.played.script, place);
+  printUntested(checked, place);
   const { lesson, view, machine, caption, beat, at = beat } = withPrimerSettings(catalog, spec).settings;
   if (isEnding)
     return { ending: { lesson: lesson!.value, heading: caption?.value ?? checked.played.script.title }, options: {} };

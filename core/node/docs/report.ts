@@ -32,6 +32,12 @@ export function printWarnings({ warnings = [] }: Pick<Script, 'warnings'>, { fil
   for (const { line, says } of warnings) writeErr(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
 }
 
+/** A picture doesn't show that a fault is missing from it. */
+export function printUntested({ untested }: Pick<Proof, 'untested'>, place: TextLocation): void {
+  for (const { line, says } of untested)
+    writeErr(`${place.file}:${line + place.firstLine - 1}: warning: Not tested. ${says}\n`);
+}
+
 const marks = {
   holds: ['✓', 'green'],
   fails: ['✗', 'red'],

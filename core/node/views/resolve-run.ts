@@ -6,7 +6,8 @@ import { lessonRun } from '../../fence/lesson-run.ts';
 import { withShownPresses } from '../../fence/primer-runs.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { textRun } from '../../fence/text-run.ts';
-import { run, type Simulate, type TextRun } from '../../language/index.ts';
+import { withDirectHops } from '../../language/build/network-hops.ts';
+import { parse, run, runParsed, type Simulate, type TextRun } from '../../language/index.ts';
 import { alteredTrace, reopenCalls } from '../../language/own-code/play-calls.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { asUsage, UsageError } from '../../text/usage-error.ts';
@@ -55,6 +56,13 @@ function playText(text: string | TextRun, { seed = '7', set = [], decide = [], s
   return textRun(played);
 }
 
+/** A text as it runs today, and then as earlier releases ran it. */
+function* readingsOf(text: string, seed: number, simulate: Simulate | undefined): Generator<string | TextRun> {
+  // Before 0.5.0, a leader that was to stop when expired stopped when disconnected.
+  yield* new Set([text, text.replace(/\bwhen\s+expired\b/gi, 'when disconnected')]);
+  yield runParsed(withDirectHops(parse(text).script), { seed, simulate });
+}
+
 function openTrace(trace: Trace, { seed, set = [], decide = [], simulate }: RunChanges): ResolvedRun {
   const { header, records } = trace;
   if (seed !== undefined || set.length + decide.length > 0)
@@ -70,8 +78,7 @@ function openTrace(trace: Trace, { seed, set = [], decide = [], simulate }: RunC
   }
   if (header.text !== undefined) {
     // A text's figure depends on more than its records, such as the faults that it planned.
-    // Before 0.5.0, a leader that was to stop when expired stopped when disconnected.
-    for (const text of new Set([header.text, header.text.replace(/\bwhen\s+expired\b/gi, 'when disconnected')])) {
+    for (const text of readingsOf(header.text, header.seed, simulate)) {
       const again = playText(text, { seed: String(header.seed), simulate });
       if (again.trace.records.map(writeRecord).join('') === records.map(writeRecord).join('')) return again;
     }

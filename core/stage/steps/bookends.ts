@@ -30,7 +30,7 @@ const purposes: readonly (readonly [machines: readonly string[], purpose: string
 ];
 
 /** The machines of services that answer calls. */
-const callees = ['model', 'endpoint', 'charge', 'flakyService', 'workerQueue'];
+const callees = ['model', 'charge', 'flakyService', 'workerQueue'];
 
 export function firstSentence(cast: StageCast, wires: readonly StageWire[]): string {
   const { boxes, run } = cast;
