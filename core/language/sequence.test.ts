@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { paintOf } from '../frame/figure/paint.ts';
 import { excerptOf, mostRows } from '../frame/sequence/excerpt.ts';
 import { mermaidSequence } from '../frame/sequence/mermaid-sequence.ts';
-import { columnsOf, rowText, rowTimes, type Sequence } from '../frame/sequence/sequence.ts';
-import { sequenceDrawing } from '../views/messages.ts';
+import { columnsOf, rowText, type Sequence } from '../frame/sequence/sequence.ts';
+import { rowTimes } from '../frame/sequence/row-times.ts';
+import { sequenceDrawings } from '../frame/sequence/sequence-drawing.ts';
 import { prepareFor, run } from './index.ts';
 import { sequenceOfText } from './stage.ts';
 
@@ -322,12 +323,12 @@ test('a diagram shows a change of state that comes with messages', async () => {
 });
 
 test('a tall diagram repeats its names', async () => {
-  const { shapes } = sequenceDrawing(await diagramOf(breaker), 'wide');
+  const { shapes } = sequenceDrawings(await diagramOf(breaker))('wide');
   expect(shapes.filter((shape) => shape.is === 'text' && shape.text === 'Web').length).toBeGreaterThan(1);
 });
 
 test('every line of a diagram is painted', async () => {
-  const { shapes, rules } = sequenceDrawing(await diagramOf(pause), 'wide');
+  const { shapes, rules } = sequenceDrawings(await diagramOf(pause))('wide');
   const looks = new Set(shapes.flatMap((shape) => (shape.is === 'path' ? shape.look : [])));
   expect([...looks].filter((look) => Object.keys(paintOf('path', look, 'light', rules)).length === 0)).toEqual([]);
 });
@@ -376,7 +377,7 @@ test.for(examples.filter(({ diagnostics }) => !diagnostics))(
     const isMarked = rows.some(({ look }) => look === 'harm');
     if (outcome!.look === 'harm') expect.soft(outcome!.text, text).not.toContain('gets its answer');
     expect.soft(isMarked, text).toBe(outcome!.look === 'harm');
-    expect.soft(JSON.stringify(sequenceDrawing(excerptOf(diagram, 0), 'narrow').shapes), text).not.toMatch(/null|NaN/);
+    expect.soft(JSON.stringify(sequenceDrawings(excerptOf(diagram, 0))('narrow').shapes), text).not.toMatch(/null|NaN/);
   },
 );
 

@@ -1,11 +1,16 @@
 import { escape, indent } from '../views/mermaid.ts';
+import { rowTimes } from './row-times.ts';
 import {
+  byRow,
   columnsOf,
+  isAcross,
   isBand,
   isFailure,
+  isDecisive,
+  outcomesOf,
   rowText,
-  rowTimes,
   type Sequence,
+  type SequenceOutcome,
   type SequencePeriod,
   type SequenceRow,
 } from './sequence.ts';
@@ -18,17 +23,31 @@ interface MermaidBlock {
   opening: string;
 }
 
+type Lines = [row: number, lines: string[]];
+
 /** Translucent, so that they suit Mermaid's light and dark themes. */
 const tints = {
   outage: 'rect rgba(139, 144, 151, 0.22)',
   partition: 'rect rgba(204, 121, 167, 0.22)',
+  neutral: 'rect rgba(0, 114, 178, 0.12)',
+  good: 'rect rgba(0, 158, 115, 0.12)',
   guard: 'rect rgba(0, 158, 115, 0.25)',
-  failures: 'rect rgba(213, 94, 0, 0.12)',
+  bad: 'rect rgba(213, 94, 0, 0.12)',
   harm: 'rect rgba(213, 94, 0, 0.3)',
 };
 
+const activeLooks: readonly SequencePeriod['look'][] = [
+  'works',
+  'awaits',
+  'holds',
+  'mistaken',
+  'harms',
+  'keeps',
+  'status',
+];
+
 export function mermaidSequence(sequence: Sequence): string {
-  const { columns, rows, periods, loops, outcome, omitted } = sequence;
+  const { heading, columns, rows, periods, loops, alternatives = [], omitted } = sequence;
   // A note needs a participant to stand over.
   const names = columns.length > 0 ? columns.map(({ name, settings }) => [name, settings ?? []].flat()) : [['Run']];
   const idOf = (column: string): string =>
@@ -39,25 +58,49 @@ export function mermaidSequence(sequence: Sequence): string {
   const everyone = names.length > 1 ? `p0,p${names.length - 1}` : 'p0';
   const times = rowTimes(sequence);
   const blocks = blocksOf(sequence);
-  const bars = periods.filter(({ look }) => ['works', 'awaits', 'holds', 'mistaken', 'harms'].includes(look));
-  const activations = (verb: string, at: (bar: SequencePeriod) => boolean): string[] =>
-    bars.filter(at).map(({ column }) => `${verb} ${idOf(column)}`);
-  const body = rows.flatMap((row, index) => [
-    ...(index === 0 ? activations('activate', ({ from }) => from < 0) : []),
-    ...blocks.filter(({ first }) => first === index).map(({ opening }) => opening),
+  const across = (text: string | undefined): string[] =>
+    text ? [`Note over ${everyone}: ${wrapped(text, Math.max(220, 150 * (names.length - 1)))}`] : [];
+  const verdicts = (outcomes: readonly SequenceOutcome[] = []): string[] =>
+    outcomes.flatMap(({ text, detail }) => across(detail ? `${text} ${detail}` : text));
+  const bars = barLines(periods, idOf);
+  const before = byRow<string[]>([
+    ...alternatives.map(({ first, title }, index): Lines => [
+      first,
+      [`${index ? 'else' : 'alt'} ${wrapped(title, 400)}`],
+    ]),
+    ...rows.map((_, index): Lines => [index, bars(index - 0.5)]),
+    ...blocks.map(({ first, opening }): Lines => [first, [opening]]),
     ...loops
-      .filter(({ first, isUnrolled, text }) => first === index && isUnrolled && text !== '')
-      .map(({ text }) => `Note over ${columnsOf(row).map(idOf).join(',')}: ${escape(text)}`),
-    lineOf(row, times[index], row.look === 'remark' ? () => everyone : idOf),
-    ...activations('deactivate', ({ from, to }) => Math.floor(to) === index && Math.floor(from) < index),
-    ...activations('activate', ({ from, to }) => Math.floor(from) === index && Math.floor(to) > index),
-    ...blocks.filter(({ last }) => last === index).map(() => 'end'),
+      .filter(({ isUnrolled, text }) => isUnrolled && text !== '')
+      .map(({ first, text }): Lines => [
+        first,
+        [`Note over ${columnsOf(rows[first]!).map(idOf).join(',')}: ${escape(text)}`],
+      ]),
   ]);
-  const footer = [outcome?.text, omitted]
-    .filter((text) => text !== undefined)
-    .map((text) => `Note over ${everyone}: ${wrapped(text, Math.max(220, 150 * (names.length - 1)))}`);
+  const after = byRow<string[]>([
+    ...rows.map(({ decisive }, index): Lines => [index, [...bars(index), ...across(decisive && `⚠ ${decisive}`)]]),
+    ...blocks.map(({ last }): Lines => [last, ['end']]),
+    ...alternatives.map(({ last, claims }): Lines => [last, verdicts(claims)]),
+    ...alternatives.slice(-1).map(({ last }): Lines => [last, ['end']]),
+  ]);
+  const body = rows.flatMap((row, index) =>
+    [...before(index), lineOf(row, times[index], isAcross(row) ? () => everyone : idOf), ...after(index)].flat(),
+  );
   const participants = names.map((lines, index) => `participant p${index} as ${lines.map(escape).join('<br/>')}`);
-  return ['sequenceDiagram', ...indent([...participants, ...nested(body), ...footer])].join('\n');
+  const footer = [...verdicts(outcomesOf(sequence)), ...across(omitted)];
+  return ['sequenceDiagram', ...indent([...participants, ...across(heading), ...nested(body), ...footer])].join('\n');
+}
+
+/** @returns the lines that end, begin and label bars: after a row, or at 2.5 before row 3. */
+function barLines(periods: readonly SequencePeriod[], idOf: (column: string) => string): (place: number) => string[] {
+  const bars = periods.filter(({ look, from, to }) => activeLooks.includes(look) && from < Math.floor(to));
+  return byRow([
+    ...bars.map(({ column, to }) => [Math.floor(to), `deactivate ${idOf(column)}`] as const),
+    ...bars.map(({ column, from }) => [from, `activate ${idOf(column)}`] as const),
+    ...periods.flatMap(({ column, from, label }) =>
+      label ? [[from, `Note over ${idOf(column)}: ${wrapped(label, 230)}`] as const] : [],
+    ),
+  ]);
 }
 
 function lineOf(row: SequenceRow, time: string | undefined, idOf: (column: string) => string): string {
@@ -71,7 +114,8 @@ function lineOf(row: SequenceRow, time: string | undefined, idOf: (column: strin
 }
 
 function wrapped(text: string, width: number): string {
-  return blockOf(text, width).lines.map(escape).join('<br/>');
+  // Mermaid rejects an empty label.
+  return blockOf(text, width).lines.map(escape).join('<br/>').trim() || '#32;';
 }
 
 /** Mermaid's frames must nest, so a band that would cross another frame is told only by its notes. @returns the outer ones first. */
@@ -79,7 +123,7 @@ function blocksOf({ rows, periods, loops }: Sequence): MermaidBlock[] {
   const blocks = loops.map(({ first, last, text, isUnrolled }) => ({
     first,
     last,
-    opening: isUnrolled ? tints.failures : `loop ${escape(text)}`,
+    opening: isUnrolled ? tints.bad : `loop ${escape(text)}`,
   }));
   for (const { from, to, look } of periods.filter(isBand)) {
     const first = Math.ceil(from);
@@ -90,17 +134,20 @@ function blocksOf({ rows, periods, loops }: Sequence): MermaidBlock[] {
     if (first <= last && !blocks.some(crosses))
       blocks.push({ first, last, opening: look === 'outage' ? tints.outage : tints.partition });
   }
-  for (const [index, { look }] of rows.entries())
-    if (look === 'harm' || look === 'guard') blocks.push({ first: index, last: index, opening: tints[look] });
+  for (const [index, row] of rows.entries()) {
+    const own = row.look === 'guard' || row.look === 'bad' ? row.look : row.tint;
+    const tint = isDecisive(row) ? 'harm' : own;
+    if (tint) blocks.push({ first: index, last: index, opening: tints[tint] });
+  }
   return blocks.sort((a, b) => b.last - a.last);
 }
 
 function nested(lines: readonly string[]): string[] {
   let depth = 0;
   return lines.map((line) => {
-    if (line === 'end') depth--;
+    if (/^(end$|else )/.test(line)) depth--;
     const indented = '  '.repeat(depth) + line;
-    if (/^(loop|rect) /.test(line)) depth++;
+    if (/^(loop|rect|alt|else) /.test(line)) depth++;
     return indented;
   });
 }

@@ -1,7 +1,7 @@
 /** A trial as a sequence diagram that can be stepped through. */
 import { svgInPage } from '../../../frame/figure/in-page.ts';
 import type { Sequence, SequenceRow } from '../../../frame/sequence/sequence.ts';
-import { sequenceDrawing } from '../../../views/messages.ts';
+import { sequenceDrawings } from '../../../frame/sequence/sequence-drawing.ts';
 import { queuePosition } from '../../../incident/znode-paths.ts';
 import { formatClock } from '../../../text/duration.ts';
 import { capitalize } from '../../../text/sentence.ts';
@@ -46,7 +46,7 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
       ),
       draw(stop, size) {
         const form = size === 'narrow' ? size : 'wide';
-        return svgInPage(sequenceDrawing(sequence, form, [stop, stop]), form, { title });
+        return svgInPage(sequenceDrawings(sequence)(form, [stop, stop]), form, { title });
       },
     },
     why === '' ? undefined : `${why.replaceAll('\n', '. ')}.`,

@@ -1,0 +1,49 @@
+import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page.ts';
+import { pinned } from '../figure/shape.ts';
+import { type Canvas, rect } from '../figure/sheet.ts';
+import { withFootnote } from '../views/footnote.ts';
+import { rules } from '../views/rules.ts';
+import { describeSequence } from './describe-sequence.ts';
+import { type DrawnSequence, drawSequence, sequenceRules } from './draw-sequence.ts';
+import type { Sequence } from './sequence.ts';
+
+/** @param marked the first and the last row to highlight. */
+type SequenceDrawings = (size: DrawingSize, marked?: readonly [number, number]) => PageDrawing;
+
+interface Unmarked {
+  drawing: PageDrawing;
+  places: DrawnSequence['places'];
+}
+
+/** The fifth and the sixth column each widen a drawing by this much. A page then scales it down a little. */
+const extraWidth: Readonly<Record<DrawingSize, number>> = { wide: 50, narrow: 24 };
+
+/** Each size is laid out once, however many stops are drawn. */
+export function sequenceDrawings(sequence: Sequence): SequenceDrawings {
+  const drawn: Partial<Record<DrawingSize, Unmarked>> = {};
+  return (size, marked) => {
+    const { drawing, places } = (drawn[size] ??= unmarked(sequence, size));
+    if (!marked) return drawing;
+    const marker: Canvas = { shapes: [] };
+    const y = places[marked[0]]!.top + 1;
+    rect(
+      marker,
+      'hollow calls',
+      { x: -7, y, width: drawing.view.width + 14, height: places[marked[1]]!.bottom - y },
+      6,
+    );
+    return { ...drawing, shapes: [...marker.shapes, ...drawing.shapes], highlight: marker.shapes[0] };
+  };
+}
+
+function unmarked(sequence: Sequence, size: DrawingSize): Unmarked {
+  const width = pageRooms[size].width + extraWidth[size] * sequence.columns.slice(4, 6).length;
+  const { height, shapes, places } = drawSequence(sequence, width);
+  const drawing: PageDrawing = {
+    view: { x: 0, y: 0, width, height },
+    shapes: pinned(shapes),
+    rules: [...rules, ...sequenceRules],
+    description: describeSequence(sequence),
+  };
+  return { drawing: sequence.omitted === undefined ? drawing : withFootnote(drawing, sequence.omitted), places };
+}
