@@ -31,13 +31,17 @@ export interface SequenceEntry {
   /** What several of its kind are called, if their texts differ. */
   kind?: string;
   /** For a call that may be retried. */
-  attempt?: CallTry | undefined;
+  attempt?: Pick<CallTry, 'number' | 'limit' | 'wait'> | undefined;
+  /** Replaces the usual note on the wait before this try. */
+  waitNote?: Pick<SequenceEntry, 'row' | 'seq'>;
 }
 
 /** A period, before it is placed among the rows. Without `to`, it lasts until the end. */
-export interface TimedPeriod extends Pick<SequencePeriod, 'column' | 'look' | 'legend'> {
+export interface TimedPeriod extends Pick<SequencePeriod, 'column' | 'look' | 'legend' | 'label'> {
   from: Instant;
   to: Instant | undefined;
+  /** Its ends already name their rows, so they aren't moved to a message nearby. */
+  isExact?: boolean;
 }
 
 /** Everything that one reader has found. */

@@ -17,6 +17,7 @@ import {
   type SequenceSource,
   type TimedPeriod,
 } from './entry.ts';
+import { faultWords } from './wording.ts';
 
 /** A period with the words for its beginning and its end. */
 interface Disruption extends TimedPeriod {
@@ -71,16 +72,20 @@ function conditionsOf({ run, cast, isCandidate }: SequenceSource, box: StageBox)
     const cueOf = (type: string) =>
       stepsOn(run.trace, type).find((step) => step.atMs === atMs && cast.boxOf(step.actor) === box);
     const hasLock = contends && beliefBefore(from)?.belief !== undefined;
-    const crashes = cueOf('terminate') ? 'Exits' : hasLock ? `Crashes with ${lost}` : 'Crashes';
+    const { pause, kill } = faultWords;
+    const crashes = cueOf('terminate') ? 'Exits' : hasLock ? `${kill.begins} with ${lost}` : kill.begins;
     const hasSession = sessionsOf(run.trace).leaseMs.has(box.id);
     const words = {
-      frozen: { begins: 'Frozen', ends: isUnaware ? `Wakes up, unaware that it has lost ${lost}` : 'Wakes up' },
+      frozen: {
+        begins: pause.begins,
+        ends: isUnaware ? `${pause.ends}, unaware that it has lost ${lost}` : pause.ends,
+      },
       hung: { begins: 'Work hangs', ends: 'Work goes on' },
       dead:
         box.kind === 'card'
           ? {
               begins: to ? `${crashes}, and is down` : crashes,
-              ends: hasSession ? 'Restarts, with a new session' : 'Restarts',
+              ends: hasSession ? `${kill.ends}, with a new session` : kill.ends,
             }
           : { begins: 'Down', ends: recoveries[textOf(cueOf('goingDown')?.event, 'outage') ?? ''] ?? 'Up again' },
     }[condition];
@@ -154,9 +159,8 @@ function partitionsOf({ run: { trace }, cast }: SequenceSource): Disruption[] {
       ({ change, fault }) => change === 'ends' && JSON.stringify(fault) === JSON.stringify(from.fault),
     );
     const isFromAll = new Set(others.map(cast.boxOf)).size > 1;
-    const begins = isFromAll ? 'Cut off' : `Cut off from ${cast.name(other)}`;
-    return [
-      { column: box.id, look: 'partition', from, to, begins, ends: 'The network is back', forMs: endMs - from.atMs },
-    ];
+    const { begins: cutOff, ends } = faultWords.partition;
+    const begins = isFromAll ? cutOff : `${cutOff} from ${cast.name(other)}`;
+    return [{ column: box.id, look: 'partition', from, to, begins, ends, forMs: endMs - from.atMs }];
   });
 }

@@ -37,17 +37,26 @@ interface FoldEffort {
   saving: number;
 }
 
-/** The first that leaves few enough rows is taken. */
-const efforts: readonly FoldEffort[] = [
-  { sameLandmarks: Infinity, longest: 22, saving: 2 },
-  { sameLandmarks: 2, longest: 10, saving: 1.5 },
-  { sameLandmarks: 1, longest: 0, saving: 1 },
-];
+export interface FoldStyle {
+  /** Three repeats are folded in a diagram that is longer than this. */
+  rowsForThree: number;
+  /** The first that leaves few enough rows is taken. */
+  efforts: readonly FoldEffort[];
+}
 
-export function fold(entries: readonly SequenceEntry[]): Folded[] {
+const textStyle: FoldStyle = {
+  rowsForThree: comfortableRows,
+  efforts: [
+    { sameLandmarks: Infinity, longest: 22, saving: 2 },
+    { sameLandmarks: 2, longest: 10, saving: 1.5 },
+    { sameLandmarks: 1, longest: 0, saving: 1 },
+  ],
+};
+
+export function fold(entries: readonly SequenceEntry[], { efforts, rowsForThree } = textStyle): Folded[] {
   let folded: Folded[] = [];
   for (const effort of efforts) {
-    folded = foldStretches(entries, effort);
+    folded = foldStretches(entries, effort, rowsForThree);
     if (rowsIn(folded).length <= mostRows) break;
   }
   return folded;
@@ -57,13 +66,20 @@ export function rowsIn(nodes: readonly Folded[]): FoldedRow[] {
   return nodes.flatMap((node) => (node.is === 'row' ? node : rowsIn(node.body)));
 }
 
-function foldStretches(entries: readonly SequenceEntry[], { sameLandmarks, longest, saving }: FoldEffort): Folded[] {
+function foldStretches(
+  entries: readonly SequenceEntry[],
+  { sameLandmarks, longest, saving }: FoldEffort,
+  rowsForThree: number,
+): Folded[] {
   const stretches = stretchesOf(entries, sameLandmarks);
   let folded = stretches.map((stretch) =>
     stretch.some(({ isOfCrowd }) => isOfCrowd) ? counted(stretch) : withLoops(stretch.map(rowOf)),
   );
-  for (const least of [3, 2])
-    for (let pass = 0; pass < mostPasses && rowsIn(folded.flat()).length > comfortableRows; pass++)
+  for (const [least, rows] of [
+    [3, rowsForThree],
+    [2, comfortableRows],
+  ] as const)
+    for (let pass = 0; pass < mostPasses && rowsIn(folded.flat()).length > rows; pass++)
       folded = folded.map((nodes) => (nodes.length > hopelessRows ? nodes : withShortestLoops(nodes, least)));
   return folded.flatMap((nodes, index) => {
     const { length } = rowsIn(nodes);
@@ -103,7 +119,8 @@ function inCausalOrder(groups: readonly SequenceEntry[][]): SequenceEntry[][] {
   const requests = groups
     .map((entries) => entries[0]!)
     .flatMap(({ row, seq }) => (row.is === 'message' && !row.isReply ? { ...row, seq } : []));
-  const start = requests.find(({ from }) => requests.every(({ to }) => to !== from))?.seq ?? 0;
+  const called = new Set(requests.map(({ to }) => to));
+  const start = requests.find(({ from }) => !called.has(from))?.seq ?? 0;
   const placeOf = (entries: readonly SequenceEntry[]): number =>
     (entries.find(({ seq }) => seq >= start) ?? entries[0]!).seq;
   return groups.toSorted((a, b) => placeOf(a) - placeOf(b));

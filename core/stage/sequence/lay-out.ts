@@ -4,9 +4,10 @@ import { columnsOf, type Sequence, type SequencePeriod, type SequenceRow } from 
 import type { Instant } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
 import { justAfter, noteEntry, type SequenceEntry, type TimedPeriod } from './entry.ts';
-import { type Folded, type FoldedLoop, type FoldedRow, rowsIn } from './fold.ts';
+import { type Folded, type FoldedLoop, type FoldedRow } from './fold.ts';
 import { loopText, loopWaitsText, rangeText, waitsOf } from './loop-text.ts';
 import { runningCount, unrolled } from './multiplied-calls.ts';
+import { backoffText } from './wording.ts';
 
 interface PlacedRow {
   row: SequenceRow;
@@ -15,41 +16,58 @@ interface PlacedRow {
   loops: readonly FoldedLoop[];
 }
 
+interface LayoutOptions {
+  /** The entries through which calls are numbered where retries multiply. That replaces their labels. */
+  numbered?: readonly SequenceEntry[];
+  hidesTimes?: boolean;
+}
+
+export type SequenceLayout = Pick<Sequence, 'rows' | 'loops' | 'periods'>;
+
 export function layOut(
   folded: readonly Folded[],
   periods: readonly TimedPeriod[],
-): Pick<Sequence, 'rows' | 'loops' | 'periods'> {
-  const all = rowsIn(folded).flatMap(({ entries }) => entries);
-  const placed = folded.flatMap((node) => placedRows(node, [], all));
-  const waits = waitsBefore(folded);
-  for (const { entry, loops } of waits) addWait(placed, { ...entry, loops });
-  const loops = [...new Set(placed.flatMap((row) => row.loops))].map((loop) => ({
-    first: placed.findIndex((row) => row.loops.includes(loop)),
-    last: placed.findLastIndex((row) => row.loops.includes(loop)),
-    ...(folded.includes(loop) && unrolled(loop, all)
+  { numbered = [], hidesTimes = false }: LayoutOptions,
+): SequenceLayout {
+  const placed = folded.flatMap((node) => placedRows(node, [], numbered));
+  const waits = waitsBefore(folded).map(({ note, to }): TimedPeriod => {
+    const { row, seq } = addWait(placed, note);
+    return { column: columnsOf(row)[0]!, look: 'waits', from: { atMs: row.atMs, seq }, to };
+  });
+  const loops = [...spansOf(placed)].map(([loop, span]) => ({
+    ...span,
+    ...(placed[span.first]!.loops[0] === loop && unrolled(loop, numbered)
       ? { text: loopWaitsText(loop), isUnrolled: true }
-      : { text: loopText(loop) }),
+      : { text: loopText(loop, hidesTimes) }),
   }));
   const unordered = placed.map((row) => row.loops.some(({ times }) => times === undefined));
-  const isReadable = ({ look, from, to }: SequencePeriod): boolean =>
-    (look !== 'works' && look !== 'awaits') ||
-    (Number.isInteger(from) && Number.isInteger(to) && !unordered[from] && !unordered[to]);
-  return {
-    rows: placed.map(({ row }) => row),
-    loops,
-    periods: [...periods, ...waits.map(({ period }) => period)]
-      .flatMap((period) => (period.look === 'works' ? placeWork : placePeriod)(period, placed))
-      .filter(isReadable),
+  const place = ({ isExact, ...period }: TimedPeriod): SequencePeriod[] => {
+    const found = (isExact ? placeExactly : period.look === 'works' ? placeWork : placePeriod)(period, placed);
+    if (period.look !== 'works' && period.look !== 'awaits') return found;
+    return found.filter(({ from, to }) =>
+      [from, to].every((end) => (isExact || Number.isInteger(end)) && !unordered[Math.floor(end)]),
+    );
   };
+  return { rows: placed.map(({ row }) => row), loops, periods: [...periods, ...waits].flatMap(place) };
 }
 
-/** A wait that begins with a timeout shares its note. */
-function addWait(placed: PlacedRow[], wait: PlacedRow): void {
+function spansOf(placed: readonly PlacedRow[]): Map<FoldedLoop, { first: number; last: number }> {
+  const spans = new Map<FoldedLoop, { first: number; last: number }>();
+  for (const [index, { loops }] of placed.entries())
+    for (const loop of loops) spans.set(loop, { first: spans.get(loop)?.first ?? index, last: index });
+  return spans;
+}
+
+/** A wait that begins with a timeout shares its note. @returns the row that shows it. */
+function addWait(placed: PlacedRow[], wait: PlacedRow): PlacedRow {
   const place = bisect(placed, ({ seq }) => seq > wait.seq);
   const before = placed[place - 1];
-  if (before?.row.is === 'note' && before.seq === Math.floor(wait.seq) && before.loops.length === wait.loops.length)
-    before.row = { ...before.row, look: 'wait', text: `${before.row.text}. ${wait.row.text}` };
-  else placed.splice(place, 0, wait);
+  if (before?.row.is === 'note' && before.seq === Math.floor(wait.seq) && before.loops.length === wait.loops.length) {
+    before.row = { ...before.row, look: 'wait', text: `${before.row.text}. ${wait.row.text}`, waitMs: wait.row.waitMs };
+    return before;
+  }
+  placed.splice(place, 0, wait);
+  return wait;
 }
 
 /** @param all the entries of the run. */
@@ -92,29 +110,28 @@ function textOfRow({ entries }: FoldedRow, loop: FoldedLoop | undefined): string
 }
 
 /** A loop's heading tells the waits between its own rounds. */
-function waitsBefore(
-  nodes: readonly Folded[],
-  loops: readonly FoldedLoop[] = [],
-): { entry: SequenceEntry; loops: readonly FoldedLoop[]; period: TimedPeriod }[] {
+function waitsBefore(nodes: readonly Folded[], loops: readonly FoldedLoop[] = []): { note: PlacedRow; to: Instant }[] {
   return nodes.flatMap((node, place) => {
     if (node.is === 'loop') return node.times === undefined ? [] : waitsBefore(node.body, [...loops, node]);
-    const { row, attempt } = node.entries[0]!;
+    const { row, attempt, waitNote } = node.entries[0]!;
     if (!attempt?.wait) return [];
     const { from, to } = attempt.wait;
-    const column = columnsOf(row)[0]!;
-    const start = justAfter(from, 'wait');
-    const entry = noteEntry(
-      start,
-      column,
-      'wait',
-      `Backs off for ${rangeText(waitsOf(place === 0 ? node.entries.slice(0, 1) : node.entries))}`,
-    );
-    return {
-      entry,
-      loops: place === 0 ? loops.slice(0, -1) : loops,
-      period: { column, look: 'waits', from: start, to },
-    };
+    const waitsMs = waitsOf(place === 0 ? node.entries.slice(0, 1) : node.entries);
+    const usual = noteEntry(justAfter(from, 'wait'), columnsOf(row)[0]!, 'wait', backoffText(rangeText(waitsMs)));
+    const own = waitNote ?? usual;
+    const { text } = (waitsMs.length > 1 ? usual : own).row;
+    const around = place === 0 ? loops.slice(0, -1) : loops;
+    return { note: { row: { ...own.row, text, waitMs: waitsMs[0] }, seq: own.seq, loops: around }, to };
   });
+}
+
+function placeExactly({ from, to, ...period }: TimedPeriod, placed: readonly PlacedRow[]): SequencePeriod[] {
+  const placeOf = (end: number): number => {
+    const next = bisect(placed, ({ seq }) => seq >= end);
+    return placed[next]?.seq === end ? next : next - 0.5;
+  };
+  const place = { from: placeOf(from.seq), to: placeOf(to?.seq ?? Infinity) };
+  return place.from < place.to ? [{ ...period, ...place }] : [];
 }
 
 /** Work is drawn only if both its request and its reply are. */

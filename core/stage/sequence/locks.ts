@@ -21,6 +21,7 @@ import {
   type TimedPeriod,
 } from './entry.ts';
 import { blockedNotes, recoveryNotes } from './lock-queue.ts';
+import { expiryText, holderWords, leaderWords, standingLegend, type StandingWords } from './wording.ts';
 import { workPeriods } from './work.ts';
 
 export function readLocks(source: SequenceSource): SequenceFindings {
@@ -53,12 +54,11 @@ export function contendersOf({ cast }: SequenceSource): CardBox[] {
 
 type Standing = 'holds' | 'waits' | 'doubts' | 'mistaken';
 
-function wordsOf({ cast, isCandidate }: SequenceSource, column: string): Record<Exclude<Standing, 'mistaken'>, string> {
+function wordsOf({ cast, isCandidate }: SequenceSource, column: string): StandingWords {
   const box = cast.boxOf(column);
-  if (isCandidate(column)) return { holds: 'leads', waits: 'waits to be elected', doubts: 'may no longer lead' };
+  if (isCandidate(column)) return leaderWords;
   if (cast.boxesWith('registrar').has(box)) return { holds: 'is listed', waits: 'waits', doubts: 'may not be listed' };
-  const held = cast.heldBy(column);
-  return { holds: `holds ${held}`, waits: `waits for ${held}`, doubts: `may have lost ${held}` };
+  return holderWords(cast.heldBy(column));
 }
 
 function standingOf(
@@ -73,8 +73,7 @@ function standingOf(
 }
 
 function standingsOf(source: SequenceSource, card: CardBox): TimedPeriod[] {
-  const words = wordsOf(source, card.id);
-  const legend = { ...words, mistaken: `wrongly thinks it ${words.holds}` };
+  const legend = standingLegend(wordsOf(source, card.id));
   const periods: TimedPeriod[] = [];
   let current: Standing | undefined;
   for (const [atMs, seq, status] of card.status) {
@@ -138,18 +137,18 @@ function expiryNote(
     step.effects.some(({ path }) => paths.includes(path as string)),
   );
   const held = isCandidate(who) ? 'the lead' : cast.heldBy(who);
-  const gone = paths.length === 0 ? '' : `, which deletes ${cast.znodeName(paths[0]!)}`;
+  const znode = paths[0] && cast.znodeName(paths[0]);
   const heard = sessionRecordsOf(run.trace, who).findLast(
     ({ session, expiresMs, seq }) => session === record.session && expiresMs !== undefined && seq < record.seq,
   );
   const cut = heard && strandedOn(run.trace, who, heard.atMs, record.atMs);
-  const silence = cut ? `Heartbeats stop at ${run.whoIs(cut.server)}` : 'No heartbeats';
+  const silence = cut ? `Heartbeats stop at ${run.whoIs(cut.server)}` : undefined;
   const cause = first.kind === 'fault' ? 'By force' : silence;
   const opened = sessionRecordsOf(run.trace, who).findLast(
     ({ change, seq }) => change === 'opened' && seq < record.seq,
   );
   const session = `${cast.name(who)}’s ${opened && opened.session !== record.session ? 'old ' : ''}session`;
-  const text = `${cause}: ${session} expires${wasHeld ? `, and it loses ${held}` : gone}`;
+  const text = expiryText(session, { cause, held: wasHeld ? held : undefined, znode });
   return [noteEntry(record, server.id, 'wait', text, { isLandmark: true, kind: 'A session expires' })];
 }
 

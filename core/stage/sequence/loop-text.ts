@@ -2,13 +2,13 @@ import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import type { SequenceEntry } from './entry.ts';
 import { type FoldedLoop, rowsIn } from './fold.ts';
-import type { CallTry } from './tries.ts';
 
 /** @returns a loop's heading: `3 tries, waiting 1 s, then 2 s`, `12 times, every 2.5 s`. */
-export function loopText(loop: FoldedLoop): string {
+export function loopText(loop: FoldedLoop, hidesTimes: boolean): string {
   const { times, body } = loop;
   const rows = rowsIn(body);
   if (times === undefined) {
+    if (hidesTimes) return 'repeatedly';
     const moments = rows.flatMap(({ entries }) => [entries[0]!.row.atMs, entries.at(-1)!.row.atMs]);
     return `for ${formatDuration(Math.max(...moments) - Math.min(...moments))}`;
   }
@@ -19,7 +19,7 @@ export function loopText(loop: FoldedLoop): string {
   const gaps = entries.slice(1, times).map(({ row }, index) => row.atMs - entries[index]!.row.atMs);
   const meanMs = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
   const count = times === 2 ? 'twice' : counted(times, 'times');
-  if (!(meanMs >= 1)) return count;
+  if (hidesTimes || !(meanMs >= 1)) return count;
   const isRegular = gaps.every((gap) => Math.abs(gap - meanMs) <= 0.05 * meanMs + 15);
   return isRegular ? `${count}, every ${roughly(meanMs)}` : `${count} in ${formatDuration(meanMs * gaps.length)}`;
 }
@@ -34,7 +34,7 @@ function leadOf({ body }: FoldedLoop): SequenceEntry[] {
   return body.find((node) => node.is === 'row')?.entries ?? [];
 }
 
-function triesText({ number = 1, limit }: CallTry, times: number): string {
+function triesText({ number = 1, limit }: NonNullable<SequenceEntry['attempt']>, times: number): string {
   const range = `tries ${number} to ${number + times - 1}${limit === undefined ? '' : ` of ${limit}`}`;
   return number === 1 && times === limit ? `${times} tries` : range;
 }

@@ -6,6 +6,7 @@ import type { Instant } from '../../frame/stage/track.ts';
 import { isHandshake, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StageCast } from '../steps/cast.ts';
+import { largestLimit } from './wording.ts';
 
 /** One try of a call, as its caller sees it. */
 export interface CallTry {
@@ -20,9 +21,6 @@ export interface CallTry {
   /** The caller's wait between the try before and this one. */
   wait: { from: Instant; to: Instant } | undefined;
 }
-
-/** A larger limit stands for “until it works”. */
-const largestLimit = 99;
 
 export function triesOf(cast: StageCast, transfers: readonly Transfer[]): Map<Transfer, CallTry> {
   const timeouts = timeoutsOf(cast);

@@ -1,0 +1,46 @@
+/** A participant that serves several calls at once says for whom it acts. */
+import { groupBy } from '../../collections/group-by.ts';
+import { columnsOf } from '../../frame/sequence/sequence.ts';
+import type { DesignCall } from './calls.ts';
+import type { DraftRow } from './draft.ts';
+import type { DiagramSource } from './source.ts';
+
+/** @param rows in their final order. A row that continues the one above it needs no words. */
+export function nameFlows(source: DiagramSource, calls: readonly DesignCall[], rows: readonly DraftRow[]): void {
+  const served = calls.filter(({ request }) => request.handled && !request.sent.scope?.isQuiet);
+  const groups = [...groupBy(served, ({ request }) => request.due.who).values()].flatMap(overlapping);
+  const names = new Map(groups.flatMap((group) => namesOf(source, group)));
+  let previous = '';
+  for (const { row, points } of rows) {
+    const { task = '', flow = '', origin = '', attempt } = points[0].scope ?? {};
+    const name = names.get(task);
+    const current = `${origin} ${flow} ${attempt?.number ?? 1}`;
+    const isObvious =
+      current === previous || columnsOf(row).includes(origin) || row.look === 'phase' || row.look === 'caption';
+    if (name && !isObvious && !row.text.includes(name)) row.text += ` (for ${name})`;
+    previous = current;
+  }
+}
+
+function overlapping(calls: DesignCall[]): DesignCall[][] {
+  const groups: DesignCall[][] = [];
+  let busyUntil = -1;
+  for (const call of calls.sort((a, b) => a.request.handled!.seq - b.request.handled!.seq)) {
+    if (call.request.handled!.seq > busyUntil) groups.push([]);
+    groups.at(-1)!.push(call);
+    busyUntil = Math.max(busyUntil, call.end?.seq ?? Infinity);
+  }
+  return groups.filter(({ length }) => length > 1);
+}
+
+/** @returns for each call's task, the first description that tells some of the calls apart. */
+function namesOf({ nameOf }: DiagramSource, group: readonly DesignCall[]): [task: string, name: string][] {
+  const messages = group.map(({ request }) => request.message);
+  const names = [
+    group.map(({ request }) => nameOf(request.message.scope.origin ?? request.sent.who)),
+    messages.map(({ scope }) => `try ${scope.attempt?.number ?? 1}`),
+    messages.map(({ label }) => label),
+    messages.map((_, index) => `request ${index + 1}`),
+  ].find((each) => new Set(each).size > 1)!;
+  return messages.map(({ call }, index) => [call, names[index]!]);
+}

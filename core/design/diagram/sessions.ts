@@ -1,0 +1,110 @@
+/** What lives as long as a ZooKeeper session: locks and ephemeral znodes, and the expiry that ends them. */
+import { groupBy } from '../../collections/group-by.ts';
+import { narrator, zookeeperId } from '../../machines/program/design-protocol.ts';
+import { expiryText, holderWords, leaderWords, standingLegend } from '../../stage/sequence/wording.ts';
+import { textOf } from '../../trace/fields.ts';
+import { participantOf } from '../../trace/participant-of.ts';
+import type { ZnodeRecord } from '../../trace/record.ts';
+import { type DiagramDraft, type DraftBar, landmark, noteAt } from './draft.ts';
+import type { FaultDraft } from './faults.ts';
+import { type DiagramSource, pointOf, searchBy } from './source.ts';
+
+export function readSessions(source: DiagramSource, faults: FaultDraft): DiagramDraft {
+  const { records, marks, nameOf } = source;
+  const ephemerals = records.filter(
+    (record): record is ZnodeRecord => record.kind === 'znode' && record.owner !== '0x0',
+  );
+  const deleted = ephemerals.filter(({ change }) => change === 'deleted');
+  const deletedWith = groupBy(deleted, ({ owner, atMs }) => `${owner} ${atMs}`);
+  const deletions = searchBy(deleted, ({ path }) => path);
+  const owners = announcers(source, 'session', 'connected', 'sessionId');
+  const holders = announcers(source, 'lock', 'held', 'path');
+  const candidates = new Set(marks('zk').flatMap(({ method, who }) => (method === 'lead' ? who : [])));
+  const rows = records.flatMap((record) => {
+    if (record.kind !== 'session' || record.change !== 'expired') return [];
+    const who = owners.get(record.session) ?? narrator;
+    if (who === narrator) return [];
+    const paths = (deletedWith.get(`${record.session} ${record.atMs}`) ?? []).map(({ path }) => path);
+    const prize = candidates.has(who) ? 'the lead' : 'the lock';
+    const held = paths.some((path) => holders.has(path)) ? prize : undefined;
+    return landmark(
+      noteAt(pointOf(record), 'wait', expiryText(`${nameOf(who)}’s session`, { held, znode: paths.join(', ') })),
+    );
+  });
+  const ownPaths = new Set(marks('zk').flatMap(({ isEphemeral, path }) => (isEphemeral ? path : [])));
+  const znodes = ephemerals
+    .filter(({ change, path }) => change === 'created' && ownPaths.has(path))
+    .map((from): DraftBar => ({
+      column: zookeeperId,
+      look: 'keeps',
+      label: from.path.split('/').at(-1),
+      from,
+      to: deletions.after(from.path, from.seq),
+    }));
+  const locks = lockBars(source, faults, deletions.after).map((bar) => ({
+    ...bar,
+    legend: standingLegend(candidates.has(bar.column) ? leaderWords : holderWords('the lock'))[bar.look],
+  }));
+  return { rows, bars: [...znodes, ...locks] };
+}
+
+/** @returns by a field of an effect, the participant whose machine emitted it. */
+function announcers(
+  { steps }: DiagramSource,
+  machine: string,
+  type: string,
+  field: string,
+): Map<string | undefined, string> {
+  return new Map(
+    steps(machine).flatMap(({ actor, effects }) =>
+      effects
+        .filter((effect) => effect.type === type)
+        .map((effect) => [textOf(effect, field), participantOf(actor)] as const),
+    ),
+  );
+}
+
+type LockBar = DraftBar & { look: keyof ReturnType<typeof standingLegend> };
+
+/** By a lock's effect. Null ends the bar. */
+const standings: Readonly<Record<string, LockBar['look'] | null>> = {
+  queued: 'waits',
+  held: 'holds',
+  doubted: 'doubts',
+  lost: null,
+  released: null,
+  failed: null,
+};
+
+function lockBars(
+  { steps, marks }: DiagramSource,
+  { crashAfter }: FaultDraft,
+  deletionAfter: (path: string, seq: number) => ZnodeRecord | undefined,
+): LockBar[] {
+  const changes = steps('lock').flatMap(({ actor, atMs, seq, effects, event }) =>
+    [...(event.type === 'release' ? [{ type: 'released' }] : []), ...effects]
+      .filter(({ type }) => type in standings)
+      .map((effect) => ({ actor, atMs, seq, look: standings[effect.type], path: textOf(effect, 'path') })),
+  );
+  const byLock = searchBy(changes, ({ actor }) => actor);
+  const requests = searchBy(
+    marks('zk').filter(({ step }) => step === 'request'),
+    ({ who }) => who,
+  );
+  return changes.flatMap((from): LockBar[] => {
+    const { actor, seq, look, path } = from;
+    if (!look) return [];
+    const column = participantOf(actor);
+    const to = byLock.after(actor, seq);
+    // The replies between a request and its place in the queue have no rows.
+    const request = look === 'waits' && byLock.before(actor, seq - 1)?.look !== 'waits' && requests.before(column, seq);
+    if (request) return [{ column, look, from: request, to, snaps: ['ahead', 'back'] }];
+    const loss = path === undefined ? undefined : deletionAfter(path, 0);
+    const isAware = !loss || loss.seq > Math.min(to?.seq ?? Infinity, crashAfter(column, seq)?.seq ?? Infinity);
+    if (isAware) return [{ column, look, from, to, snaps: ['back', look === 'holds' ? 'ahead' : 'back'] }];
+    return [
+      { column, look, from, to: loss },
+      { column, look: 'mistaken', from: loss.seq > seq ? loss : from, to, snaps: ['back', 'ahead'] },
+    ];
+  });
+}
