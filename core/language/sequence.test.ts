@@ -76,6 +76,7 @@ test('a footnote says what is left out, and only if something is', async () => {
 
 test('a lost reply ends in a cross, and the second charge is marked at the bank', async () => {
   const rows = transcriptOf(await diagramOf(lostReply));
+  expect(rows).toContain('Bank-->Shop [neutral] charged, receipt ch_2');
   expect(rows).toContain('Bank--xShop [neutral] charged, receipt ch_1 (lost)');
   expect(rows.filter((row) => row.includes('[harm]'))).toEqual([
     'Bank [harm] Harm: Looks like a new payment: charges the card a second time',
@@ -242,7 +243,7 @@ test('a lock has the path that its author wrote, and a note stands across all co
   );
   expect(transcriptOf(diagram)).toEqual(
     expect.arrayContaining([
-      'Stock-->Ana [success] the initial value',
+      'Stock-->Ana [neutral] the initial value',
       'Ana->ZooKeeper [request] acquire /locks/stock',
     ]),
   );
@@ -265,7 +266,7 @@ describe('loops', () => {
       'web calls api, tries 8 times, backs off from 100 ms\napi fails the next 6 calls with 500',
     );
     expect(transcriptOf(diagram)).toEqual([
-      'loop tries 1 to 6 of 8, backing off 100 ms to 1.6 s',
+      'loop tries 1 to 6 of 8, backing off 100 ms, 200 ms, 400 ms, 800 ms, then 1.6 s',
       'Web->Api [request] call',
       'Api-->Web [error] error 500',
       'end',
@@ -273,6 +274,30 @@ describe('loops', () => {
       'Web->Api [request] try 7 of 8',
       'Api-->Web [success] OK',
     ]);
+  });
+
+  test('a few growing waits keep their rows, each with its length', async () => {
+    const { rows, loops } = await diagramOf(
+      'web calls api, tries 5 times, backs off from 1 s\napi fails the next 4 calls with 500',
+    );
+    expect(loops).toEqual([]);
+    expect(rows.flatMap(({ waitMs }) => (waitMs ? Math.round(waitMs) : []))).toEqual([1000, 2000, 4000, 8000]);
+  });
+
+  test('the failures that open a breaker are drawn or counted together', async () => {
+    const before = async (failures: number) => {
+      const rows = transcriptOf(
+        await diagramOf(
+          `web calls api once a second\nthe breaker opens after ${failures} failures for 5 s\n3 s: kill api for 8 s`,
+        ),
+      );
+      return rows.slice(
+        rows.findIndex((row) => row.includes('[fault]')),
+        rows.findIndex((row) => row.includes('Opens')),
+      );
+    };
+    expect((await before(3)).filter((row) => row.startsWith('Api-->'))).toHaveLength(3);
+    expect(await before(6)).toContain('loop first 5 of 6 times, every 1 s');
   });
 
   test('retries that multiply keep a running count', async () => {

@@ -99,7 +99,7 @@ const sameTimeMs = 10;
 function sharedRows(layouts: readonly SequenceLayout[]): number {
   const keys = layouts.map(({ rows, loops }) => {
     const own = rows.map((row) => JSON.stringify([columnsOf(row), row.look, row.text, row.tint, row.decisive]));
-    for (const { first, last, text } of loops) own[first] += `${last} ${text}`;
+    for (const { first, last, text } of loops) own[first]! += `${last} ${text}`;
     return own.slice(0, -1);
   });
   const { rows, loops } = layouts[0]!;

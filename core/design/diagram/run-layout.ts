@@ -76,9 +76,9 @@ function fillGaps({ plan }: DiagramSource, rows: readonly DraftRow[]): void {
   }
 }
 
-function entryOf({ row, isLandmark = false, attempt }: DraftRow, seq: number): SequenceEntry {
+function entryOf({ row, isLandmark = false, isTimeout = false, attempt }: DraftRow, seq: number): SequenceEntry {
   const key = [...columnsOf(row), row.look, row.tint, row.waitMs, row.text].join('\n');
-  return { row, seq, key, isLandmark, attempt: attempt && { ...attempt, wait: undefined } };
+  return { row, seq, key, isLandmark, isTimeout, attempt: attempt && { ...attempt, wait: undefined } };
 }
 
 /** Hands each backoff to the try after it, so that tries repeat each other however long their waits are. */

@@ -37,7 +37,8 @@ function timeoutNotes(source: SequenceSource): SequenceEntry[] {
     const isInDoubt = paymentRoleOf(cast, to) === 'charge' && number === 1;
     const text = isInDoubt ? `${kind}, and can’t tell whether the card was charged` : kind;
     const column = cast.boxOf(from)!.id;
-    if (!failing.has(episodes.bySeq[timeout.seq])) return noteEntry(timeout, column, 'plain', text, { kind });
+    if (!failing.has(episodes.bySeq[timeout.seq]))
+      return noteEntry(timeout, column, 'plain', text, { kind, isTimeout: true });
     return noteEntry(timeout, column, 'harm', `${text}. Gives up`);
   });
 }

@@ -26,6 +26,7 @@ export interface SequenceEntry {
   key: string;
   /** A turning point, such as a fault. No loop includes it, unless the run has too many like it. */
   isLandmark?: boolean;
+  isTimeout?: boolean;
   /** Many processes share its column, so it is counted. */
   isOfCrowd?: boolean;
   /** What several of its kind are called, if their texts differ. */

@@ -17,12 +17,14 @@ export interface FoldedLoop {
   /** Absent if its rows come in no order. */
   times?: number;
   body: Folded[];
+  /** One more round follows it, which fails in the same way but ends differently. */
+  hasOneMore?: boolean;
 }
 
 export type Folded = FoldedRow | FoldedLoop;
 
 /** A short diagram reads best without loops, so two or three repeats are folded only in one that is longer than this. */
-const comfortableRows = 24;
+export const comfortableRows = 24;
 const longRepeat = 4;
 const longestBody = 12;
 /** Random traffic has chance repeats without end. These two limits keep the search for them short. */
@@ -100,7 +102,7 @@ function stretchesOf(entries: readonly SequenceEntry[], sameLandmarks: number): 
   return stretches;
 }
 
-function rowOf(entry: SequenceEntry): FoldedRow {
+export function rowOf(entry: SequenceEntry): FoldedRow {
   return { is: 'row', entries: [entry] };
 }
 

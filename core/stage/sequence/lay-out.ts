@@ -4,9 +4,10 @@ import { columnsOf, type Sequence, type SequencePeriod, type SequenceRow } from 
 import type { Instant } from '../../frame/stage/track.ts';
 import { formatCount } from '../../text/count.ts';
 import { justAfter, noteEntry, type SequenceEntry, type TimedPeriod } from './entry.ts';
-import { type Folded, type FoldedLoop, type FoldedRow } from './fold.ts';
+import { type Folded, type FoldedLoop, type FoldedRow, rowsIn } from './fold.ts';
 import { loopText, loopWaitsText, rangeText, waitsOf } from './loop-text.ts';
 import { runningCount, unrolled } from './multiplied-calls.ts';
+import { unfold } from './unfold.ts';
 import { backoffText } from './wording.ts';
 
 interface PlacedRow {
@@ -25,10 +26,11 @@ interface LayoutOptions {
 export type SequenceLayout = Pick<Sequence, 'rows' | 'loops' | 'periods'>;
 
 export function layOut(
-  folded: readonly Folded[],
+  nodes: readonly Folded[],
   periods: readonly TimedPeriod[],
   { numbered = [], hidesTimes = false }: LayoutOptions,
 ): SequenceLayout {
+  const folded = unfold(nodes, (loop) => rowsIn(loop.body).some((row) => runningCount(row, numbered)));
   const placed = folded.flatMap((node) => placedRows(node, [], numbered));
   const waits = waitsBefore(folded).map(({ note, to }): TimedPeriod => {
     const { row, seq } = addWait(placed, note);

@@ -16,12 +16,39 @@ export function loopText(loop: FoldedLoop, hidesTimes: boolean): string {
   const numbers = entries.slice(0, times).map(({ attempt }) => attempt?.number ?? NaN);
   if (numbers.length > 0 && numbers.every((number, index) => number === numbers[0]! + index))
     return [triesText(entries[0]!.attempt!, times), loopWaitsText(loop)].filter(Boolean).join(', ');
-  const gaps = entries.slice(1, times).map(({ row }, index) => row.atMs - entries[index]!.row.atMs);
+  const gaps = gapsOf(loop);
   const meanMs = gaps.reduce((sum, gap) => sum + gap, 0) / gaps.length;
-  const count = times === 2 ? 'twice' : counted(times, 'times');
+  const count = loop.hasOneMore
+    ? `first ${times} of ${counted(times + 1, 'times')}`
+    : times === 2
+      ? 'twice'
+      : counted(times, 'times');
   if (hidesTimes || !(meanMs >= 1)) return count;
+  if (isGrowing(gaps)) return `${count}, ${seriesText(gaps.map(roughly))} apart`;
   const isRegular = gaps.every((gap) => Math.abs(gap - meanMs) <= 0.05 * meanMs + 15);
   return isRegular ? `${count}, every ${roughly(meanMs)}` : `${count} in ${formatDuration(meanMs * gaps.length)}`;
+}
+
+/** @returns the time from each round to the next. */
+export function gapsOf(loop: FoldedLoop): number[] {
+  const entries = leadOf(loop);
+  return entries.slice(1, loop.times).map(({ row }, index) => row.atMs - entries[index]!.row.atMs);
+}
+
+/** Whether waits grow as in a backoff, perhaps up to a cap. Message delays alone don't do that. */
+export function isGrowing(waitsMs: readonly number[]): boolean {
+  const [firstMs = 0] = waitsMs;
+  return (
+    (waitsMs.at(-1) ?? 0) > 1.4 * firstMs + 20 && waitsMs.every((ms, index) => ms > 0.9 * (waitsMs[index - 1] ?? 0))
+  );
+}
+
+const mostListed = 6;
+
+/** @returns `1 s, 2 s, then 4 s`, or `1 s, 2 s, 4 s, … 64 s`. */
+function seriesText(waits: readonly string[]): string {
+  const isLong = waits.length > mostListed;
+  return `${waits.slice(0, isLong ? 3 : -1).join(', ')}, ${isLong ? '…' : 'then'} ${waits.at(-1)!}`;
 }
 
 /** Message delays blur a period by a few milliseconds. */
@@ -30,7 +57,7 @@ function roughly(ms: number): string {
 }
 
 /** @returns the entries of a loop's first row, in every round of the loops around it. */
-function leadOf({ body }: FoldedLoop): SequenceEntry[] {
+export function leadOf({ body }: FoldedLoop): SequenceEntry[] {
   return body.find((node) => node.is === 'row')?.entries ?? [];
 }
 
@@ -48,7 +75,8 @@ export function loopWaitsText(loop: FoldedLoop): string {
   if (waits.length === 0) return '';
   if (new Set(waits).size === 1) return `${waits[0]} apart`;
   const isSameEachRound = waits.every((wait, index) => wait === waits[index % perRound]);
-  if (perRound <= 3 && isSameEachRound) return `backing off ${waits.slice(0, perRound).join(', then ')}`;
+  if (isSameEachRound && (perRound <= mostListed || isGrowing(waitsMs.slice(0, perRound))))
+    return `backing off ${seriesText(waits.slice(0, perRound))}`;
   return `backing off ${rangeText(waitsMs)}`;
 }
 

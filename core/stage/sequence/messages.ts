@@ -6,7 +6,7 @@ import { endMsOf, oncePerTrace, stepsOn } from '../../facts/steps.ts';
 import type { MessageRow } from '../../frame/sequence/sequence.ts';
 import { type Instant, valueAt } from '../../frame/stage/track.ts';
 import { formatDuration } from '../../text/duration.ts';
-import { textOf } from '../../trace/fields.ts';
+import { operationOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { heldTransfers } from '../steps/tell-network.ts';
 import type { SequenceEntry, SequenceFindings, SequenceSource, TimedPeriod } from './entry.ts';
@@ -133,14 +133,21 @@ function fateOf(
   const timeout = request && source.tries.get(request)?.timeout;
   if (timeout && timeout.seq < (ended ?? sent).seq) return { look: 'neutral', remark: 'too late' };
   if (isError(transfer)) return { look: 'error' };
-  // That a store has accepted a write without the lock is no good news.
-  const isMixedNews =
-    body.type === 'busy' || body['error'] || (body.type === 'written' && request && riskOf(source, request));
-  if (isReply) return { look: isMixedNews ? 'neutral' : 'success' };
+  if (isReply) return { look: isGoodNews(source, transfer) ? 'success' : 'neutral' };
   if (turnInQueue(source, transfer) && source.cast.boxOf(transfer.from)?.kind !== 'crowd')
     return { look: 'request', remark: 'queued' };
   const risk = body.type === 'write' ? riskOf(source, transfer) : undefined;
   return risk === undefined ? { look: 'request' } : { look: 'risk', remark: risk };
+}
+
+/** Data may be stale, a write may have lacked its lock, and a grant or a receipt may be the harm itself. */
+function isGoodNews(source: SequenceSource, { body, sent, ended = sent, request }: Transfer): boolean {
+  if (body['error'] || ['busy', 'found', 'getData'].includes(operationOf(body))) return false;
+  if (body.type === 'written' && request && riskOf(source, request)) return false;
+  const { bySeq } = source.episodes;
+  const isDuring = (seq: number): boolean =>
+    seq >= (request?.sent ?? sent).seq && (seq <= ended.seq || bySeq[seq] === bySeq[ended.seq]);
+  return !source.run.harms.some(({ kind, seq }) => kind !== 'failed-call' && isDuring(seq));
 }
 
 /** A run may end while a message is on its way. A recording doesn't see what reaches ZooKeeper. */
