@@ -11,10 +11,20 @@ let wasmModule: object | undefined;
 
 /** Opens a sandbox for one program. @param guest by default, the one that `npm run build:core` bundles. */
 export function openNodeSandbox(guest = readFileSync(packageFile('dist/core/guest.js'), 'utf8')): Promise<Sandbox> {
+  return openSandbox({ wasmModule: quickJs(), guest });
+}
+
+export function openDesignSandbox(
+  guest = readFileSync(packageFile('dist/core/design-guest.js'), 'utf8'),
+): Promise<Sandbox> {
+  return openSandbox({ wasmModule: quickJs(), guest }, 'design');
+}
+
+function quickJs(): object {
   wasmModule ??= new WebAssembly.Module(
     readFileSync(createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm')),
   );
-  return openSandbox({ wasmModule, guest });
+  return wasmModule;
 }
 
 const callWork = new Script('work()');

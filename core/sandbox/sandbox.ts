@@ -19,14 +19,14 @@ import {
   type RunTurn,
 } from '../machines/program/protocol.ts';
 import type { ProgramSource } from '../trace/record.ts';
-import { instrument } from './instrument.ts';
+import { instrument, type ProgramKind } from './instrument.ts';
 import { ProgramError } from './program-error.ts';
 
 /** The two files that a sandbox is made from. Node and the browser each have their own way to load them. */
 interface SandboxFiles {
   /** QuickJS, as a compiled `WebAssembly.Module`. */
   wasmModule: object;
-  /** The text of `dist/core/guest.js`. */
+  /** The text of `dist/core/guest.js`, or of `design-guest.js` for a design. */
   guest: string;
 }
 
@@ -35,22 +35,27 @@ declare const WebAssembly: { Memory: new (pages: { initial: number; maximum: num
 const pageBytes = 65_536;
 
 /** Use a sandbox for one program, and then drop it: disposing of QuickJS aborts after some errors. */
-export async function openSandbox({ wasmModule, guest }: SandboxFiles): Promise<Sandbox> {
+export async function openSandbox(
+  { wasmModule, guest }: SandboxFiles,
+  kind: ProgramKind = 'exercise',
+): Promise<Sandbox> {
   // QuickJS's own memory limit doesn't hold in this build.
   const wasmMemory = new WebAssembly.Memory({ initial: 256, maximum: programLimits.memoryBytes / pageBytes });
   // The package's types describe its CommonJS build.
   const variant = newVariant(release.default as unknown as QuickJSSyncVariant, { wasmModule, wasmMemory });
-  return new Sandbox(await newQuickJSWASMModuleFromVariant(variant), guest);
+  return new Sandbox(await newQuickJSWASMModuleFromVariant(variant), guest, kind);
 }
 
 const guestExports = ['load', 'deliver', 'finish', 'currentLine', 'forgetProcesses'] as const;
 type GuestExport = (typeof guestExports)[number];
 
-const tooMuchMemory = `This needs more than the ${programLimits.memoryBytes / 1024 / 1024} MB of memory that an exercise has.`;
+const tooMuchMemory = (kind: ProgramKind): string =>
+  `This needs more than the ${programLimits.memoryBytes / 1024 / 1024} MB of memory that ${kind === 'design' ? 'a design' : 'an exercise'} has.`;
 
 export class Sandbox {
   /** Whether any process has thrown one of `programMistakes`, caught or not. */
   hasSeenMistake = false;
+  readonly #kind: ProgramKind;
   readonly #context: QuickJSContext;
   readonly #guest: Record<GuestExport, QuickJSHandle>;
   /** A machine's context has only its history. The live process is a cache, which is rebuilt from that if needed. */
@@ -59,7 +64,8 @@ export class Sandbox {
   #polls = 0;
   #running: keyof ProgramSource = 'code';
 
-  constructor(quickJs: QuickJSWASMModule, guest: string) {
+  constructor(quickJs: QuickJSWASMModule, guest: string, kind: ProgramKind) {
+    this.#kind = kind;
     const runtime = quickJs.newRuntime();
     runtime.setMaxStackSize(programLimits.stackBytes);
     runtime.setInterruptHandler(() => ++this.#polls > programLimits.pollsPerTurn);
@@ -69,10 +75,10 @@ export class Sandbox {
     this.#guest = Object.fromEntries(handles) as Record<GuestExport, QuickJSHandle>;
   }
 
-  /** @param variables the names that the exercise defines for the code. @throws {ProgramError} */
+  /** @param variables the names that are defined for the code. @throws {ProgramError} */
   load({ code, store = '' }: ProgramSource, variables: readonly string[]): void {
     const compiled = [
-      this.#compile('code', code, `async ($$, { ${variables.join(', ')} })`),
+      this.#compile('code', code, `${this.#kind === 'design' ? '' : 'async '}($$, { ${variables.join(', ')} })`),
       this.#compile('store', store, '($$, { token, memory })'),
     ];
     this.#call('load', ...compiled);
@@ -100,7 +106,7 @@ export class Sandbox {
   /** The inner block lets the code declare a variable with the name of one of the exercise's. */
   #compile(part: keyof ProgramSource, source: string, head: string): QuickJSHandle {
     return this.#guarded(part, () => {
-      const text = `'use strict';(${head} => { {${instrument(source, part)}\n} })`;
+      const text = `'use strict';(${head} => { {${instrument(source, part, this.#kind)}\n} })`;
       const result = this.#context.evalCode(text, 'reader', { type: 'global' });
       if (!result.error) return result.value;
       const { name, message, lineNumber } = this.#context.dump(result.error) as Error & { lineNumber?: number };
@@ -116,7 +122,7 @@ export class Sandbox {
       if (hasMistake) this.hasSeenMistake = true;
       if (exceeded) throw new ProgramError(exceeded.message, this.#running, exceeded.line);
       const starved = effects.find((effect) => effect.type === 'threw' && effect.message === 'out of memory');
-      if (starved) throw new ProgramError(tooMuchMemory, this.#running, starved.line);
+      if (starved) throw new ProgramError(tooMuchMemory(this.#kind), this.#running, starved.line);
       return effects;
     });
   }

@@ -2,7 +2,7 @@
 import { type Harm, isAct } from '../check/harm.ts';
 import { affectedBy } from '../facts/faults.ts';
 import { sessionsOf } from '../facts/sessions.ts';
-import type { CauseIndex, CauseNode, Disturbance } from '../frame/narration/why.ts';
+import type { CauseIndex, CauseNode, NarratedFault } from '../frame/narration/why.ts';
 import { wordsFor } from '../frame/reading/words.ts';
 import type { StageStep } from '../frame/stage/stage.ts';
 import { firedTimer } from '../frame/views/timers.ts';
@@ -100,10 +100,10 @@ function causeFinder(cast: StageCast): (episode: Episode) => number | undefined 
 }
 
 /** Faults, expiries, and a lock or the lead being taken while another process believes that it has it. */
-function disturbancesIn(cast: StageCast, episodes: readonly Episode[]): Disturbance[] {
+function disturbancesIn(cast: StageCast, episodes: readonly Episode[]): NarratedFault[] {
   const { trace, words } = cast.run;
   const holders = new Set<string>();
-  return episodes.flatMap((episode, node): Disturbance[] => {
+  return episodes.flatMap((episode, node): NarratedFault[] => {
     const { first, steps, changes } = episode;
     const affected: string[] = [];
     for (const { actor, to, effects } of steps) {

@@ -21,7 +21,7 @@ export interface CauseNode {
 }
 
 /** Something that may matter to participants without being a cause in the trace, such as a fault. */
-export interface Disturbance {
+export interface NarratedFault {
   node: number;
   affected: readonly string[];
   /** It is taken to be in effect until the participant's next disturbance. */
@@ -32,7 +32,7 @@ export interface CauseIndex {
   nodes: readonly CauseNode[];
   /** By `seq`: the index of the record's node. */
   nodeOf: Int32Array;
-  disturbances: readonly Disturbance[];
+  disturbances: readonly NarratedFault[];
 }
 
 export interface CauseLink extends Pick<CauseNode, 'seq' | 'atMs' | 'caption'> {
@@ -84,7 +84,7 @@ export function lastOf({ nodes }: CauseIndex, who: string, atMs: number): number
 }
 
 /** What has hit a node's participants since its cause, or still affects them. A trace has no cause for silence, so this is a hint. */
-function disturbancesOf({ nodes, disturbances }: CauseIndex, at: number): Disturbance[] {
+function disturbancesOf({ nodes, disturbances }: CauseIndex, at: number): NarratedFault[] {
   const { who, cause } = nodes[at]!;
   return disturbances
     .filter(({ node, affected }) => node < at && affected.some((name) => who.includes(name)))

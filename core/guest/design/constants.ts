@@ -1,0 +1,42 @@
+/** Each process has its own copy of the top level's variables. If one changed, neither claims nor others would see it. */
+
+import { idOf, pack, prototypes } from './pack.ts';
+import { perProcess, running } from './process.ts';
+
+interface Variable {
+  name: string;
+  line: number;
+  read: () => unknown;
+  isConstant: boolean;
+  value?: unknown;
+  json?: string | undefined;
+}
+
+const watched = perProcess(() => ({ variables: [] as Variable[] }));
+
+const contentOf = (value: unknown): string | undefined =>
+  typeof value === 'object' && !idOf(value) ? pack(value) : undefined;
+
+export function noteVariable(line: number, name: string, isConstant: boolean, read: () => unknown): void {
+  if (running().stage === 'declaring') watched().variables.push({ name, line, read, isConstant });
+}
+
+export function sealVariables(): void {
+  for (const variable of watched().variables) {
+    const value = variable.read();
+    Object.assign(variable, { value, json: contentOf(value) });
+    if (typeof value === 'function' && value.prototype) prototypes().set(value.name, value.prototype as object);
+  }
+  watched().variables = watched().variables.filter(({ isConstant, json }) => !isConstant || json !== undefined);
+}
+
+export function assertVariablesUnchanged(): void {
+  const changed = watched().variables.find(
+    ({ read, value, json }) => !Object.is(read(), value) || contentOf(value) !== json,
+  );
+  if (!changed) return;
+  running().line = changed.line;
+  throw new TypeError(
+    `"${changed.name}" changes during the run, but participants share no memory. Make it a field: participant('DB', { ${changed.name}: … })`,
+  );
+}

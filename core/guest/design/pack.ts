@@ -1,0 +1,121 @@
+/** Values as JSON text, for messages and for the snapshots that claims and restarts read. */
+
+import { perProcess, running } from './process.ts';
+
+export const notAwaited = 'This uses the result of a call before it has arrived. Put await before the call';
+
+/** The key under which a participant has its id. */
+export const idKey = Symbol('id');
+
+export const idOf = (value: unknown): string | undefined => (value as { [idKey]?: string } | null | undefined)?.[idKey];
+
+/** The prototypes of the author's classes, by name. */
+export const prototypes = perProcess(() => new Map<string, object>());
+
+/** What JSON lacks is written as `{ $$: kind, of: content }`. */
+interface Tagged {
+  $$: keyof typeof revivers;
+  of?: unknown;
+}
+
+const revivers = {
+  undefined: (): undefined => undefined,
+  number: Number,
+  bigint: BigInt,
+  function: () => (): void => {},
+  promise: () => new Promise(() => {}),
+  participant: (id: string) => running().handles.get(id),
+  map: (entries: [unknown, unknown][]) => new Map(entries),
+  set: (values: unknown[]) => new Set(values),
+  date: (ms: number) => new Date(ms),
+  bytes: (bytes: number[]) => Buffer.from(bytes),
+  regExp: ([source, flags]: [string, string]) => new RegExp(source, flags),
+  object: (entries: [string, unknown][]) => Object.fromEntries(entries),
+  error: ([name, fields]: [string, object]) => instanceOf(name, Object.assign(new Error(), fields)),
+  instance: ([name, fields]: [string, object]) => instanceOf(name, fields),
+};
+
+function instanceOf(name: string, fields: object): unknown {
+  const prototype = prototypes().get(name);
+  return prototype ? Object.setPrototypeOf(fields, prototype) : fields;
+}
+
+const maxDepth = 24;
+
+function encode(value: unknown, depth: number): unknown {
+  switch (typeof value) {
+    case 'string':
+    case 'boolean':
+      return value;
+    case 'number':
+      return Number.isFinite(value) ? value : { $$: 'number', of: String(value) };
+    case 'bigint':
+      return { $$: 'bigint', of: String(value) };
+    case 'symbol':
+      throw new TypeError('A symbol can’t be stored or sent. Use a string');
+    case 'object':
+      return value && encodeObject(value, depth + 1);
+    default:
+      return { $$: typeof value };
+  }
+}
+
+function encodeObject(value: object, depth: number): unknown {
+  if (depth > maxDepth)
+    throw new TypeError('A value contains itself, or is nested too deeply. Refer to other objects by an id');
+  if (Array.isArray(value)) return Array.from(value, (each) => encode(each, depth));
+  const tagged = tagOf(value);
+  if (tagged) return { $$: tagged.$$, of: encode(tagged.of ?? null, depth) };
+  const fields = Object.create(null) as Record<string, unknown>;
+  for (const key of Object.keys(value)) fields[key] = encode((value as typeof fields)[key], depth);
+  return fields;
+}
+
+function tagOf(value: object): Tagged | undefined {
+  if (idOf(value)) return { $$: 'participant', of: idOf(value) };
+  const prototype = Object.getPrototypeOf(value) as object | null;
+  if (prototype === Object.prototype || prototype === null)
+    return '$$' in value ? { $$: 'object', of: Object.entries(value) } : undefined;
+  if (value instanceof Promise) return { $$: 'promise' };
+  if (value instanceof Map) return { $$: 'map', of: [...value] };
+  if (value instanceof Set) return { $$: 'set', of: [...value] };
+  if (value instanceof Date) return { $$: 'date', of: value.getTime() };
+  if (value instanceof Uint8Array) return { $$: 'bytes', of: [...value] };
+  if (value instanceof RegExp) return { $$: 'regExp', of: [value.source, value.flags] };
+  const { name } = value.constructor;
+  const fields = { ...value };
+  prototypes().set(name, prototype);
+  if (value instanceof Error)
+    return { $$: 'error', of: [name, { ...fields, name: value.name, message: value.message }] };
+  return { $$: 'instance', of: [name, fields] };
+}
+
+export const pack = (value: unknown): string => JSON.stringify(encode(value, 0));
+
+const has = (json: string, kind: Tagged['$$']): boolean => json.includes(`{"$$":"${kind}"`);
+
+/** Functions and promises belong to one process, so only their places are packed. */
+export const hasCode = (json: string): boolean => has(json, 'function') || has(json, 'promise');
+
+export function packMessage(value: unknown): string {
+  const json = pack(value);
+  if (has(json, 'promise')) throw new TypeError(notAwaited);
+  if (has(json, 'function'))
+    throw new TypeError(
+      'A function can’t be sent in a message. Send plain values, or a participant whose method can be called',
+    );
+  return json;
+}
+
+export function unpack(json: string): unknown {
+  if (!json.includes('"$$"')) return JSON.parse(json);
+  return JSON.parse(json, (_, value: Partial<Tagged> | null) =>
+    value?.$$ ? revivers[value.$$](value.of as never) : value,
+  );
+}
+
+/** A value with code in it can't be copied, and is returned as it is. */
+export function copyOf(value: unknown): unknown {
+  const json = pack(value);
+  return hasCode(json) ? value : unpack(json);
+}

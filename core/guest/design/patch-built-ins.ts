@@ -1,0 +1,28 @@
+import { notAwaited } from './pack.ts';
+import { inScope, running, type AuthorFunction } from './process.ts';
+
+/** The three ways in which a design's built-in objects differ from an exercise's. */
+export function patchBuiltIns(): void {
+  const { then } = Promise.prototype;
+  // A callback runs in the scope that registered it.
+  Reflect.defineProperty(Promise.prototype, 'then', {
+    value(this: Promise<unknown>, onValue?: AuthorFunction, onError?: AuthorFunction) {
+      const { scope } = running();
+      const scoped = (callback?: AuthorFunction): AuthorFunction | null =>
+        typeof callback === 'function' ? (value) => inScope(scope, () => callback(value)) : null;
+      return then.call(this, scoped(onValue), scoped(onError));
+    },
+  });
+  // Arithmetic on a promise would quietly give NaN.
+  Reflect.defineProperty(Promise.prototype, Symbol.toPrimitive, {
+    value(): never {
+      throw new TypeError(notAwaited);
+    },
+  });
+  // One `catch` gets both `throw '503 busy'` and a timeout, so `error.message` has to work for both.
+  Reflect.defineProperty(String.prototype, 'message', {
+    get(this: string): string {
+      return this;
+    },
+  });
+}

@@ -1,0 +1,155 @@
+/** `retry` and `breaker` pass their calls to the shared machines, which run as actors outside the sandbox. */
+
+import {
+  codeAddress,
+  designLimits,
+  type BreakerSettings,
+  type DesignScope,
+  type RetrySettings,
+} from '../../machines/program/design-protocol.ts';
+import type { ProgramEvent } from '../../machines/program/protocol.ts';
+import { namedError } from '../errors.ts';
+import { optionalTime, parseTime, validCallback, validCount, validNumber, validOptions } from './arguments.ts';
+import { drawn } from './calls.ts';
+import {
+  assertParticipant,
+  emitEffect,
+  expectEvent,
+  inScope,
+  nextId,
+  perProcess,
+  running,
+  type AuthorFunction,
+} from './process.ts';
+import { promiseOf } from './tasks.ts';
+import { timeoutError } from './waits.ts';
+
+interface PolicyCall {
+  work: AuthorFunction;
+  scope: DesignScope;
+  /** The attempt whose result the machine still wants. */
+  attemptId?: string | undefined;
+  /** What the latest attempt returned or threw. */
+  result?: unknown;
+}
+
+const policies = perProcess(() => ({ calls: new Map<string, PolicyCall>(), idleRetries: [] as string[], machines: 0 }));
+
+const newAddress = (kind: string): string => `${running().setup.name}/${kind}-${++policies().machines}`;
+
+function callThrough(to: string, work: AuthorFunction): Promise<unknown> {
+  const { scope, setup } = running();
+  const call = nextId();
+  const state: PolicyCall = { work, scope };
+  policies().calls.set(call, state);
+  emitEffect({ type: 'call', to, call, from: codeAddress(setup.name), scope });
+  return new Promise<ProgramEvent>((resolve) => expectEvent(call, resolve)).then(({ outcome }) => {
+    const { type, error } = outcome as { type: string; error?: string };
+    policies().calls.delete(call);
+    if (type === 'succeeded') return state.result;
+    if (error === 'thrown') throw state.result;
+    throw error === 'timeout' ? timeoutError() : drawn(namedError('BreakerOpenError', 'breaker is open'));
+  });
+}
+
+/** A machine asks for an attempt, or gives one up. */
+export function receiveFromPolicy(event: ProgramEvent): void {
+  const { type, call, from, attempt } = event as ProgramEvent & { call: string; from: string; attempt?: number };
+  const state = policies().calls.get(call.split('.')[0]!)!;
+  state.attemptId = type === 'call' ? call : undefined;
+  if (type === 'cancel') return;
+  const settle = (outcome: object) => (result: unknown) => {
+    if (state.attemptId !== call) return;
+    state.result = result;
+    emitEffect({ type: 'settled', to: from, call, outcome });
+  };
+  const scope = attempt ? { ...state.scope, attempt: { of: from, number: attempt } } : state.scope;
+  inScope(scope, () => promiseOf(() => state.work(attempt))).then(
+    settle({ type: 'succeeded' }),
+    settle({ type: 'failed', error: 'thrown', definite: false }),
+  );
+}
+
+export function retry(options: unknown, given: unknown): Promise<unknown> {
+  assertParticipant('retry()');
+  const work = validCallback(given, 'await retry({ tries: 3 }, () => api.get())');
+  const { line, scope } = running();
+  const settings = retrySettings(options);
+  const { idleRetries } = policies();
+  const address = idleRetries.pop() ?? newAddress('retry');
+  running().line = line;
+  emitEffect({ type: 'spawn', kind: 'retry', address, settings, scope });
+  return callThrough(address, work).finally(() => idleRetries.push(address));
+}
+
+function retrySettings(given: unknown): RetrySettings {
+  const options = validOptions('retry', given, ['tries', 'wait', 'factor', 'maxWait', 'jitter', 'timeout', 'deadline']);
+  const deadlineMs = optionalTime(options.deadline);
+  const tryTimeoutMs = optionalTime(options.timeout);
+  const { tries = deadlineMs === undefined ? 3 : Infinity } = options;
+  // No run is long enough to use up this many.
+  const totalCalls = tries === Infinity ? designLimits.turns : validCount(tries, 'tries');
+  return {
+    totalCalls,
+    backoff: backoffOf(options, totalCalls),
+    ...(deadlineMs !== undefined && { deadlineMs }),
+    ...(tryTimeoutMs !== undefined && { tryTimeoutMs }),
+  };
+}
+
+const maxListedTries = 100;
+
+function backoffOf(
+  { wait = 0, factor, maxWait, jitter }: Record<string, unknown>,
+  tries: number,
+): RetrySettings['backoff'] {
+  if (typeof wait === 'function') {
+    if (tries > maxListedTries || (factor ?? maxWait ?? jitter) !== undefined)
+      throw new TypeError(
+        `If wait is a function, give at most ${maxListedTries} tries, and no factor, maxWait or jitter`,
+      );
+    return {
+      kind: 'listed',
+      delaysMs: Array.from({ length: tries - 1 }, (_, index) => parseTime((wait as AuthorFunction)(index + 1))),
+    };
+  }
+  const windowCapMs = optionalTime(maxWait);
+  return {
+    kind: 'exponential',
+    baseMs: parseTime(wait),
+    factor: validNumber(factor ?? 1, 'factor', 1000),
+    jitter: jitter === 'full' ? jitter : jitter ? { plusMs: parseTime(jitter) } : 'none',
+    ...(windowCapMs !== undefined && { windowCapMs }),
+  };
+}
+
+/** Each participant that uses the result has a breaker of its own. */
+export function breaker(options?: unknown): AuthorFunction {
+  const settings = breakerSettings(options);
+  let address: string | undefined;
+  return (given) => {
+    assertParticipant('a breaker');
+    const work = validCallback(given, 'await guard(() => api.get())');
+    if (address === undefined) {
+      address = newAddress('breaker');
+      emitEffect({ type: 'spawn', kind: 'breaker', address, settings, scope: running().scope });
+    }
+    return callThrough(address, work);
+  };
+}
+
+function breakerSettings(given: unknown): BreakerSettings {
+  const options = validOptions('breaker', given, ['failures', 'percent', 'window', 'minCalls', 'openFor', 'trials']);
+  const { failures = 5, percent, window = '10s', minCalls = 5, openFor = '30s', trials = 1 } = options;
+  if ((percent === undefined ? (options.window ?? options.minCalls) : options.failures) !== undefined)
+    throw new TypeError('A breaker counts either { failures } in a row, or { percent, window, minCalls }');
+  if (parseTime(window) === 0) throw new TypeError("A breaker’s window must be above 0, such as '10s'");
+  return {
+    failures: validCount(failures, 'failures'),
+    percent: percent === undefined ? undefined : validNumber(percent, 'percent', 100),
+    windowMs: parseTime(window),
+    minCalls: validCount(minCalls, 'minCalls'),
+    openForMs: parseTime(openFor),
+    trials: validCount(trials, 'trials'),
+  };
+}
