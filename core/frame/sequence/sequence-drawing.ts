@@ -1,5 +1,4 @@
 import { type DrawingSize, type PageDrawing, pageRooms } from '../figure/in-page.ts';
-import { pinned } from '../figure/shape.ts';
 import { type Canvas, rect } from '../figure/sheet.ts';
 import { withFootnote } from '../views/footnote.ts';
 import { rules } from '../views/rules.ts';
@@ -41,7 +40,7 @@ function unmarked(sequence: Sequence, size: DrawingSize): Unmarked {
   const { height, shapes, places } = drawSequence(sequence, width);
   const drawing: PageDrawing = {
     view: { x: 0, y: 0, width, height },
-    shapes: pinned(shapes),
+    shapes,
     rules: [...rules, ...sequenceRules],
     description: describeSequence(sequence),
   };

@@ -1,0 +1,163 @@
+/** The arrows of a sequence diagram. */
+import { area, type Canvas, cross, line, type Point, rect } from '../figure/sheet.ts';
+import { arrowhead } from '../stage/scene.ts';
+import { fonts, type SequenceFont } from './measure.ts';
+import {
+  clearance,
+  type Direction,
+  insideOf,
+  laneOf,
+  leftWithin,
+  mask,
+  type RowExtent,
+  type RowPlace,
+  type SequenceSheet,
+  type Sides,
+  widthOf,
+} from './sequence-sheet.ts';
+import { columnsOf, isDecisive, isFailure, type MessageRow, type Sequence } from './sequence.ts';
+import { blockOf, drawBlock, type TextBlock } from './text-block.ts';
+
+const tones: Readonly<Record<MessageRow['look'], string>> = {
+  request: 'calls',
+  success: 'holds',
+  neutral: 'quiet',
+  error: 'harm',
+  risk: 'waits',
+  harm: 'harm',
+};
+
+/** A label that would be harder to read between two lifelines covers one instead. */
+export const mostLabelCost = 5.2;
+
+export function labelStyle(row: MessageRow): { font: SequenceFont; markRoom: number } {
+  return { font: row.look === 'risk' || isDecisive(row) ? fonts.bold : fonts.plain, markRoom: isFailure(row) ? 13 : 0 };
+}
+
+/** @returns the direction of an arrow, and its opposite. */
+export function directionsOf({ lifelines }: SequenceSheet, { from, to }: MessageRow): [Direction, Direction] {
+  return lifelines.get(to)! > lifelines.get(from)! ? [1, -1] : [-1, 1];
+}
+
+/** @returns where a lost message ends, and where a delayed one waits. */
+function stopOf(sheet: SequenceSheet, row: MessageRow): number {
+  const [, back] = directionsOf(sheet, row);
+  const xs = [...sheet.lifelines.values()];
+  const x = sheet.lifelines.get(row.to)!;
+  return x + back * Math.min(32, Math.abs((xs[xs.indexOf(x) + back] ?? x) - x) / 2);
+}
+
+export function drawMessage(sheet: SequenceSheet, row: MessageRow): RowExtent {
+  const { from, to, look, course, isReply } = row;
+  const tone = tones[look];
+  const { isBold } = labelStyle(row).font;
+  const sender = sheet.lifelines.get(from)!;
+  const receiver = sheet.lifelines.get(to)!;
+  const [ahead, back] = directionsOf(sheet, row);
+  const start = course === 'arrives' ? stopOf(sheet, row) : sender + ahead * sheet.reach(from, ahead);
+  const end =
+    course === 'lost' || course === 'departs' ? stopOf(sheet, row) : receiver + back * (sheet.reach(to, back) + 1);
+  const crossed = [...sheet.lifelines].filter(([, x]) => (x - start) * (x - end) < 0);
+  const label = drawLabel(sheet, row, crossed.length > 0);
+  const y = sheet.y + (course === 'lost' || isBold ? 7 : 4);
+  // An arrow begins with a dot, and bridges the lifelines that it only passes.
+  for (const [id, x] of crossed) {
+    const half = sheet.reach(id, 1) > 0 ? 2.5 : 6;
+    mask(sheet, { x, y: y - half, width: 0, height: 2 * half });
+  }
+  line(
+    sheet,
+    `${isReply ? 'dashed' : 'line'} ${isBold ? 'medium' : 'slender'} ${tone}`,
+    [start, y],
+    [end + back * 5, y],
+  );
+  dot(sheet, `${course === 'arrives' ? 'hollow' : 'fill'} ${tone}`, [start, y]);
+  if (course === 'lost') cross(sheet, 'line thick harm', [end, y], 5.5);
+  else if (course === 'departs') dot(sheet, `hollow ${tone}`, [end, y]);
+  else arrowhead(sheet, `fill ${tone}`, [end + back, y], [end, y], isBold ? 11 : 8);
+  sheet.y = y + (course === 'lost' || isBold ? 9 : 6);
+  return {
+    anchor: y,
+    left: Math.min(sender - 12, receiver - 12, label.left),
+    right: Math.max(sender + 12, receiver + 12, label.right),
+  };
+}
+
+function dot(canvas: Canvas, look: string, [x, y]: Point): void {
+  rect(canvas, look, { x: x - 3, y: y - 3, width: 6, height: 6 }, 3);
+}
+
+/** A label stands in the lane beside its sender. If its arrow passes a lifeline, it stands right against the sender. */
+function drawLabel(sheet: SequenceSheet, row: MessageRow, isCrossing: boolean): Sides {
+  const { markRoom } = labelStyle(row);
+  const { lane, side } = labelLane(sheet, row);
+  const block = labelBlock(sheet, row, lane, side);
+  const width = block.width + markRoom;
+  const slack = widthOf(lane) - width;
+  const isCentred = slack >= 0 && !isCrossing && row.course !== 'arrives';
+  const inset = (isCentred ? slack / 2 : Math.max(0, Math.min(4, slack))) + width / 2;
+  const left = leftWithin(insideOf(sheet), side > 0 ? lane.left + inset : lane.right - inset, width);
+  const top = sheet.y + 5;
+  mask(sheet, { x: left, y: top, width, height: block.height });
+  if (markRoom) diamond(sheet, [left + 4.5, top + 8]);
+  const edge = side > 0 || markRoom ? 'start' : 'end';
+  const anchor = isCentred && !markRoom ? 'middle' : edge;
+  const x = left + markRoom + block.width * { start: 0, middle: 0.5, end: 1 }[anchor];
+  drawBlock(sheet, row.course === 'lost' ? 'harm' : tones[row.look], block, [x, top, anchor]);
+  sheet.y = top + block.height;
+  return { left, right: left + width };
+}
+
+/** @returns the room for a label, and the side towards which it grows. */
+function labelLane(sheet: SequenceSheet, row: MessageRow): { lane: Sides; side: Direction } {
+  const [ahead, back] = directionsOf(sheet, row);
+  if (row.course !== 'arrives') return { lane: laneOf(sheet, row.from, ahead), side: ahead };
+  // The line of the delay comes down to where the arrow starts.
+  const edge = stopOf(sheet, row) + back * clearance;
+  return { lane: { ...laneOf(sheet, row.to, back), [back > 0 ? 'left' : 'right']: edge }, side: back };
+}
+
+/** Tries the lane, then the room up to each further lifeline and to the edge, and last the whole row. */
+function labelBlock(sheet: SequenceSheet, row: MessageRow, lane: Sides, side: Direction): TextBlock {
+  const { font, markRoom } = labelStyle(row);
+  const within = (room: number): TextBlock => blockOf(row.text, room - markRoom, font);
+  const inLane = within(widthOf(lane));
+  if (inLane.cost <= mostLabelCost) return inLane;
+  const whole = within(widthOf(insideOf(sheet)));
+  const rooms = [...sheet.lifelines.keys()]
+    .map((id) => (side > 0 ? laneOf(sheet, id, 1).right - lane.left : lane.right - laneOf(sheet, id, -1).left))
+    .filter((room) => room >= widthOf(lane))
+    .sort((a, b) => a - b);
+  const blocks = [...rooms, widthOf(insideOf(sheet)) / 2].map(within);
+  return blocks.find(({ cost }) => cost <= whole.cost + 2.2) ?? whole;
+}
+
+function diamond(canvas: Canvas, [x, y]: Point): void {
+  area(canvas, 'fill harm', [x - 4.5, y], [x, y - 4.5], [x + 4.5, y], [x, y + 4.5]);
+}
+
+/** Joins the two rows of each delayed message. One that left before its alternative began comes down from the top of that. */
+export function drawDelays(
+  canvas: Canvas,
+  sheet: SequenceSheet,
+  { rows, alternatives = [] }: Sequence,
+  places: readonly RowPlace[],
+): void {
+  const departures = new Map<string, number[]>();
+  let top = places[0]?.top ?? 0;
+  for (const [index, row] of rows.entries()) {
+    const { anchor, barsFrom } = places[index]!;
+    if (alternatives.findIndex(({ first }) => first === index) > 0) {
+      departures.clear();
+      top = barsFrom;
+    }
+    if (row.is === 'note') continue;
+    const route = JSON.stringify(columnsOf(row));
+    const waiting = departures.get(route) ?? [];
+    departures.set(route, waiting);
+    if (row.course === 'departs') waiting.push(anchor);
+    if (row.course !== 'arrives') continue;
+    const x = stopOf(sheet, row);
+    line(canvas, `line dotted ${tones[row.look]}`, [x, waiting.shift() ?? top], [x, anchor]);
+  }
+}
