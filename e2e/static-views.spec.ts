@@ -95,18 +95,21 @@ test('Mermaid shows awkward names and paths as they are', async ({ page }) => {
       rows: [
         { ...row, is: 'note', column: 'a', look: 'plain', text: 'start' },
         { ...row, is: 'message', from: 'a', to: 'b', isReply: false, look: 'request' },
-        { ...row, is: 'note', column: 'a', look: 'plain' },
+        { ...row, is: 'note', column: 'a', look: 'plain', tint: 'good' },
+        { ...row, is: 'note', column: 'a', look: 'phase' },
       ],
-      periods: [],
+      heading: word,
+      alternatives: [2, 3].map((at) => ({ first: at, last: at, title: word, claims: [{ text: word, look: 'safe' }] })),
+      periods: [{ column: 'b', look: 'keeps', from: 2.5, to: 3.5, label: word }],
       loops: [],
-      outcome: { text: word, isHarm: false },
+      outcome: { text: word, look: 'plain' },
       omitted: word,
     });
     const shown = await page.evaluate(async (source) => {
       document.body.innerHTML = (await mermaid.render('diagram', source)).svg;
       return [...document.querySelectorAll('text')].map(({ textContent }) => textContent);
     }, text);
-    expect.soft([...new Set(shown)]).toEqual([word, 'start']);
+    expect.soft(new Set(shown)).toEqual(new Set([word, 'start', 'alt', `[${word}]`]));
   }
 });
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { paintOf } from '../frame/figure/paint.ts';
 import { excerptOf, mostRows } from '../frame/sequence/excerpt.ts';
+import { defectsOf } from '../frame/sequence/fixtures/defects.ts';
 import { mermaidSequence } from '../frame/sequence/mermaid-sequence.ts';
 import { columnsOf, rowText, type Sequence } from '../frame/sequence/sequence.ts';
 import { rowTimes } from '../frame/sequence/row-times.ts';
@@ -399,6 +400,7 @@ test.for(examples.filter(({ diagnostics }) => !diagnostics))(
       )
       .toEqual([]);
     expect.soft(transcriptOf(diagram).join('\n'), text).not.toMatch(/undefined|NaN|Infinity/);
+    for (const width of [308, 600]) expect.soft(defectsOf(excerptOf(diagram, 0), width), text).toEqual([]);
     const isMarked = rows.some(({ look }) => look === 'harm');
     if (outcome!.look === 'harm') expect.soft(outcome!.text, text).not.toContain('gets its answer');
     expect.soft(isMarked, text).toBe(outcome!.look === 'harm');
@@ -420,6 +422,6 @@ test('`show` ends the diagram, and keeps its outcome', async () => {
 test('a diagram that ends before its first row has only its columns', async () => {
   const diagram = await diagramOf('5 s: App calls API\nshow 2 s');
   expect([diagram.rows.length, diagram.columns.length]).toEqual([0, 2]);
-  expect(sequenceDrawing(diagram, 'wide').view.height).toBeGreaterThan(0);
+  expect(sequenceDrawings(diagram)('wide').view.height).toBeGreaterThan(0);
   expect(mermaidSequence(diagram)).toContain('what happens after 2 s');
 });

@@ -8,7 +8,7 @@ import {
   laneOf,
   type RowPlace,
   type SequenceSheet,
-  type Sides,
+  type RowSides,
   widthOf,
 } from './sequence-sheet.ts';
 import { byRow, isBand, type Sequence, type SequencePeriod } from './sequence.ts';
@@ -24,8 +24,8 @@ const looks: Readonly<Record<SequencePeriod['look'], { box: string; tone: string
   partition: { box: 'under', tone: 'doubtful', layer: 0 },
   works: { box: 'ground thinnest', tone: 'calls', layer: 1 },
   awaits: { box: 'ground thinnest', tone: 'calls', layer: 1 },
-  keeps: { box: 'fill', tone: 'done', layer: 2 },
-  status: { box: 'fill', tone: 'done', layer: 2 },
+  keeps: { box: 'ground light thinnest', tone: 'done', layer: 2 },
+  status: { box: 'ground light thinnest', tone: 'done', layer: 2 },
   holds: { box: 'fill', tone: 'holds', layer: 2 },
   waits: { box: 'ground thinnest', tone: 'waits', layer: 2 },
   doubts: { box: 'ground thinnest', tone: 'doubtful', layer: 2 },
@@ -37,7 +37,7 @@ const looks: Readonly<Record<SequencePeriod['look'], { box: string; tone: string
 const indents: Partial<Record<SequencePeriod['look'], number>> = { works: 5, keeps: barWidth + 2 };
 
 /** Its sides are relative to its lifeline. */
-type PlacedBar = SequencePeriod & Sides;
+type PlacedBar = SequencePeriod & RowSides;
 
 interface BarLabel {
   column: string;
@@ -119,7 +119,7 @@ export function drawFlag(
   { column, text, tone }: BarLabel,
   side: Direction,
   top: number,
-): Sides | undefined {
+): RowSides | undefined {
   const lane = laneOf(sheet, column, side);
   const block = blockOf(text, widthOf(lane) + clearance - 2 * flagPadding, fonts.small);
   const width = block.width + 2 * flagPadding;
@@ -127,15 +127,14 @@ export function drawFlag(
   const left = side > 0 ? lane.left - clearance : lane.right + clearance - width;
   rect(sheet, `tint ${tone}`, { x: left, y: top, width, height: block.height + 2 }, 2);
   drawBlock(sheet, 'ink', block, [left + width / 2, top + 1]);
-  sheet.y = Math.max(sheet.y, top + block.height);
+  sheet.y = Math.max(sheet.y, top + block.height + 2);
   return { left, right: left + width };
 }
 
 /** Draws a label below what is there: beside its bar if it can, or else on it. */
-export function drawBarLabel(sheet: SequenceSheet, label: BarLabel): Sides {
-  const roomAt = (side: Direction): number => widthOf(laneOf(sheet, label.column, side));
+export function drawBarLabel(sheet: SequenceSheet, label: BarLabel): RowSides {
   const top = sheet.y + 3;
-  const flag = drawFlag(sheet, label, roomAt(1) < roomAt(-1) ? -1 : 1, top);
+  const flag = drawFlag(sheet, label, 1, top) ?? drawFlag(sheet, label, -1, top);
   if (flag) return flag;
   const { block, left, width } = blockOnLifeline(sheet, label, fonts.small, 2 * flagPadding);
   rect(sheet, `tint ${label.tone}`, { x: left, y: top, width, height: block.height + 2 }, 2);

@@ -2,7 +2,7 @@
 import { rect } from '../figure/sheet.ts';
 import { drawOutcomes } from './draw-outcomes.ts';
 import { fonts } from './measure.ts';
-import { mask, type RowPlace, type SequenceSheet, type Sides, widthOf } from './sequence-sheet.ts';
+import { mask, type RowPlace, type SequenceSheet, type RowSides, widthOf } from './sequence-sheet.ts';
 import {
   columnsOf,
   isAcross,
@@ -10,11 +10,12 @@ import {
   type Sequence,
   type SequenceAlternative,
   type SequenceLoop,
+  type SequenceRow,
 } from './sequence.ts';
 import { blockOf, drawBlock, type TextBlock } from './text-block.ts';
 
 /** A loop whose heading has its place, and whose frame is drawn once its rows are. Its sides are those of its rows so far. */
-export interface OpenLoop extends SequenceLoop, Sides {
+export interface OpenLoop extends SequenceLoop, RowSides {
   top: number;
   heading: TextBlock;
 }
@@ -44,7 +45,7 @@ export function openLoop(sheet: SequenceSheet, loop: SequenceLoop, { rows }: Seq
   return { ...loop, top, heading, ...sides };
 }
 
-export function closeLoop(sheet: SequenceSheet, { top, heading, isUnrolled, ...inner }: OpenLoop): Sides {
+export function closeLoop(sheet: SequenceSheet, { top, heading, isUnrolled, ...inner }: OpenLoop): RowSides {
   sheet.y += 4;
   const height = sheet.y - top;
   if (isUnrolled) {
@@ -90,17 +91,21 @@ export function closeAlternative(sheet: SequenceSheet, { claims = [] }: Sequence
 
 const tintTones = { neutral: 'calls', good: 'holds', bad: 'harm', decisive: 'harm' };
 
+export function tintOf(row: SequenceRow): keyof typeof tintTones | undefined {
+  return isDecisive(row) ? 'decisive' : row.tint;
+}
+
 /** Neighbouring rows with the same tint share a background. Decisive ones are outlined too. */
 export function drawTints(
   sheet: SequenceSheet,
   { rows, alternatives = [] }: Sequence,
   places: readonly RowPlace[],
 ): void {
-  const tints = rows.map((row) => (isDecisive(row) ? 'decisive' : row.tint));
+  const tints = rows.map(tintOf);
   let top: number | undefined;
   for (const [index, tint] of tints.entries()) {
     if (!tint) continue;
-    top ??= places[index]!.top + 1;
+    top ??= places[index]!.top;
     if (tints[index + 1] === tint && !alternatives.some(({ last }) => last === index)) continue;
     const box = { x: -overhang, y: top, width: sheet.right + 2 * overhang, height: places[index]!.bottom + 1 - top };
     rect(sheet.tints, `faint ${tintTones[tint]}`, box, 3);

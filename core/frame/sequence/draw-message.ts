@@ -12,7 +12,7 @@ import {
   type RowExtent,
   type RowPlace,
   type SequenceSheet,
-  type Sides,
+  type RowSides,
   widthOf,
 } from './sequence-sheet.ts';
 import { columnsOf, isDecisive, isFailure, type MessageRow, type Sequence } from './sequence.ts';
@@ -31,7 +31,8 @@ const tones: Readonly<Record<MessageRow['look'], string>> = {
 export const mostLabelCost = 5.2;
 
 export function labelStyle(row: MessageRow): { font: SequenceFont; markRoom: number } {
-  return { font: row.look === 'risk' || isDecisive(row) ? fonts.bold : fonts.plain, markRoom: isFailure(row) ? 13 : 0 };
+  const isGrave = row.look === 'risk' || row.look === 'harm' || isDecisive(row);
+  return { font: isGrave ? fonts.bold : fonts.plain, markRoom: isFailure(row) ? 13 : 0 };
 }
 
 /** @returns the direction of an arrow, and its opposite. */
@@ -60,11 +61,8 @@ export function drawMessage(sheet: SequenceSheet, row: MessageRow): RowExtent {
   const crossed = [...sheet.lifelines].filter(([, x]) => (x - start) * (x - end) < 0);
   const label = drawLabel(sheet, row, crossed.length > 0);
   const y = sheet.y + (course === 'lost' || isBold ? 7 : 4);
-  // An arrow begins with a dot, and bridges the lifelines that it only passes.
-  for (const [id, x] of crossed) {
-    const half = sheet.reach(id, 1) > 0 ? 2.5 : 6;
-    mask(sheet, { x, y: y - half, width: 0, height: 2 * half });
-  }
+  // An arrow begins with a dot, and bridges the lifelines that it only passes. A gap in a bar would look like its end.
+  for (const [id, x] of crossed) if (sheet.reach(id, 1) === 0) mask(sheet, { x, y: y - 6, width: 0, height: 12 });
   line(
     sheet,
     `${isReply ? 'dashed' : 'line'} ${isBold ? 'medium' : 'slender'} ${tone}`,
@@ -88,7 +86,7 @@ function dot(canvas: Canvas, look: string, [x, y]: Point): void {
 }
 
 /** A label stands in the lane beside its sender. If its arrow passes a lifeline, it stands right against the sender. */
-function drawLabel(sheet: SequenceSheet, row: MessageRow, isCrossing: boolean): Sides {
+function drawLabel(sheet: SequenceSheet, row: MessageRow, isCrossing: boolean): RowSides {
   const { markRoom } = labelStyle(row);
   const { lane, side } = labelLane(sheet, row);
   const block = labelBlock(sheet, row, lane, side);
@@ -109,7 +107,7 @@ function drawLabel(sheet: SequenceSheet, row: MessageRow, isCrossing: boolean): 
 }
 
 /** @returns the room for a label, and the side towards which it grows. */
-function labelLane(sheet: SequenceSheet, row: MessageRow): { lane: Sides; side: Direction } {
+function labelLane(sheet: SequenceSheet, row: MessageRow): { lane: RowSides; side: Direction } {
   const [ahead, back] = directionsOf(sheet, row);
   if (row.course !== 'arrives') return { lane: laneOf(sheet, row.from, ahead), side: ahead };
   // The line of the delay comes down to where the arrow starts.
@@ -118,7 +116,7 @@ function labelLane(sheet: SequenceSheet, row: MessageRow): { lane: Sides; side: 
 }
 
 /** Tries the lane, then the room up to each further lifeline and to the edge, and last the whole row. */
-function labelBlock(sheet: SequenceSheet, row: MessageRow, lane: Sides, side: Direction): TextBlock {
+function labelBlock(sheet: SequenceSheet, row: MessageRow, lane: RowSides, side: Direction): TextBlock {
   const { font, markRoom } = labelStyle(row);
   const within = (room: number): TextBlock => blockOf(row.text, room - markRoom, font);
   const inLane = within(widthOf(lane));

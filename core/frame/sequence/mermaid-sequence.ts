@@ -135,7 +135,7 @@ function blocksOf({ rows, periods, loops }: Sequence): MermaidBlock[] {
       blocks.push({ first, last, opening: look === 'outage' ? tints.outage : tints.partition });
   }
   for (const [index, row] of rows.entries()) {
-    const own = row.look === 'guard' || row.look === 'bad' ? row.look : row.tint;
+    const own = row.look === 'guard' || row.look === 'bad' || row.look === 'harm' ? row.look : row.tint;
     const tint = isDecisive(row) ? 'harm' : own;
     if (tint) blocks.push({ first: index, last: index, opening: tints[tint] });
   }

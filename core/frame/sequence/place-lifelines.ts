@@ -33,7 +33,7 @@ export function placeLifelines(
       const isMargin = index === 0 || index === columns.length;
       const unevenness = gap / share - (isMargin ? 0.35 : 1);
       const cramped = isMargin ? 0 : Math.max(0, 50 - gap) / 2;
-      return 4 * unevenness * unevenness + cramped + sum(demands.map((demand) => demand(gap)));
+      return 2 * unevenness * unevenness + cramped + sum(demands.map((demand) => demand(gap)));
     }),
   );
   const counts = cheapestSplit(costs);

@@ -20,13 +20,13 @@ export interface SequenceSheet extends Canvas {
 /** Leftwards or rightwards. */
 export type Direction = -1 | 1;
 
-export interface Sides {
+export interface RowSides {
   left: number;
   right: number;
 }
 
 /** Where a row has been drawn. Its `anchor` is the height of its arrow, or of its note's middle. */
-export interface RowExtent extends Sides {
+export interface RowExtent extends RowSides {
   anchor: number;
 }
 
@@ -43,7 +43,7 @@ export interface RowPlace {
 export const clearance = 6;
 
 /** @returns the free room beside a lifeline in the current row, up to the next one or to the edge. */
-export function laneOf(sheet: SequenceSheet, column: string, side: Direction): Sides {
+export function laneOf(sheet: SequenceSheet, column: string, side: Direction): RowSides {
   const ids = [...sheet.lifelines.keys()];
   const edgeOf = (id: string, towards: Direction): number =>
     sheet.lifelines.get(id)! + towards * (sheet.reach(id, towards) + clearance);
@@ -54,16 +54,16 @@ export function laneOf(sheet: SequenceSheet, column: string, side: Direction): S
 }
 
 /** @returns all the room of a row. */
-export function insideOf({ left, right }: SequenceSheet): Sides {
+export function insideOf({ left, right }: SequenceSheet): RowSides {
   return { left: left + 2, right: right - 2 };
 }
 
-export function widthOf({ left, right }: Sides): number {
+export function widthOf({ left, right }: RowSides): number {
   return right - left;
 }
 
 /** @returns the left edge of something that is centred on `x` as far as the sides allow. */
-export function leftWithin({ left, right }: Sides, x: number, width: number): number {
+export function leftWithin({ left, right }: RowSides, x: number, width: number): number {
   return clamp(x - width / 2, left, right - width);
 }
 

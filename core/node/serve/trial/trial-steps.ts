@@ -36,6 +36,7 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
   };
   const title = lock === undefined ? 'Clients and faults' : `A write without ${lock}`;
   const endMs = rows.at(-1)!.atMs;
+  const drawing = sequenceDrawings(sequence);
   return steppablePage(
     {
       title,
@@ -46,7 +47,7 @@ export function trialStepsPage(trial: Trial<Cluster>, why: string): string | und
       ),
       draw(stop, size) {
         const form = size === 'narrow' ? size : 'wide';
-        return svgInPage(sequenceDrawings(sequence)(form, [stop, stop]), form, { title });
+        return svgInPage(drawing(form, [stop, stop]), form, { title });
       },
     },
     why === '' ? undefined : `${why.replaceAll('\n', '. ')}.`,
