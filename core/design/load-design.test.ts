@@ -1,15 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { codeEffects } from './code-effects.ts';
+import type { DesignRun } from './design.ts';
 import { designOf } from './fixtures/design-of.ts';
 import { linesOf } from './lines-of.ts';
 
 const a = "const a = participant('A', { log: [] });";
-const findingsOf = async (source) => (await designOf(`${a}\n${source}`)).findings;
-const runOf = async (source) => (await designOf(`${a}\n${source}`)).cases[0].asWritten;
-const effectsOf = (run) => run.records.flatMap(codeEffects);
-const logsOf = async (source) =>
+const findingsOf = async (source: string) => (await designOf(`${a}\n${source}`)).findings;
+const runOf = async (source: string) => (await designOf(`${a}\n${source}`)).cases[0].asWritten;
+const effectsOf = (run: DesignRun) => run.records.flatMap(codeEffects);
+const logsOf = async (source: string) =>
   effectsOf(await runOf(source)).flatMap((effect) => (effect.type === 'logged' ? effect.text : []));
-const labelsOf = (run) => effectsOf(run).flatMap((effect) => effect.message?.label ?? []);
+const labelsOf = (run: DesignRun) =>
+  effectsOf(run).flatMap((effect) => (effect.type === 'post' ? (effect.message.label ?? []) : []));
 
 describe('a false claim fails', () => {
   test.each(
@@ -180,8 +182,8 @@ test('the lines of a disturbance give the same run, whatever ran before', async 
   const source = `${a} const b = participant("B's (x)", { now: () => Date.now(), go: () => 'ok' });
     for (const ms of [0, 500]) at(ms, a, () => retry({ timeout: 50 }, async () => { await b.go(); await b.now(); }));`;
   const [written] = (await designOf(source)).cases;
-  const sends = ({ records }) =>
-    records.flatMap(({ kind, atMs, message }) => (kind === 'send' ? `${atMs} ${message.label}` : []));
+  const sends = ({ records }: DesignRun) =>
+    records.flatMap((record) => (record.kind === 'send' ? [record.atMs, record.message['label']] : []));
   for (const disturbance of [
     { kind: 'start', start: 1, atMs: 1000.5 },
     { kind: 'drop', who: 'b', other: 'a', nth: 2 },

@@ -5,9 +5,9 @@ const start = `const a = participant('A', { count: 0, memory: { seen: 0 } }); co
 const b = participant('B', { charges: 0, rows: [{ state: 'new' }], pay() { if (++this.charges > 9) this.doubled = true; } });
 at(0, a, () => b.pay());
 `;
-const inA = (code) => `at(1, a, async (me) => { ${code} });`;
+const inA = (code: string) => `at(1, a, async (me) => { ${code} });`;
 
-async function expectRefusal(code, message) {
+async function expectRefusal(code: string, message: string) {
   await expect(designOf(start + code)).rejects.toMatchObject({
     name: 'ProgramError',
     line: 4,
@@ -53,7 +53,9 @@ test.each([
   `${inA('if (me.count) await r.set(`lock:${me.count}`);')} claim('', () => r.get('lock:7') === null);`,
   `${inA("me['k' + 1] = { [me.name]: 1 };")} claim.always('', () => a.k1?.A !== 2);`,
   inA('me.flight = b.pay(); if (me.flight) await me.flight; const { x } = {}; note(x?.y.z ?? 1);'),
-  `${"// A comment that explains the line below, at the length that a careful author would write it.\nnote('x');\n".repeat(150)}`,
+  "// A comment that explains the line below, at the length that a careful author would write it.\nnote('x');\n".repeat(
+    150,
+  ),
 ])('this is no mistake: %#', async (code) => {
   expect((await designOf(start + code)).findings).toEqual([]);
 });
