@@ -25,6 +25,8 @@ export function tieBars(
     if (column === narrator) return [];
     const start = tie(from, snaps[0]);
     const end = to && tie(to, snaps[1]);
+    // It would only be a stub under its own note.
+    if (start.seq === rows.length - 1 && rows[start.seq]!.row.is === 'note') return [];
     return { ...bar, from: start, to: end, isExact: true };
   });
 }

@@ -56,8 +56,8 @@ export function readCalls(source: DiagramSource, calls: readonly DesignCall[]): 
     const own = arrowsOf(request, { text: label, look: 'request', isReply: false, expectsAnswer: !isEvent });
     const rows = [...own, ...replyArrows(call, labels.get(request.message.call))];
     // Half of a quiet call would make no sense.
-    if (isTargeted(request) || (reply && isTargeted(reply))) for (const row of rows) row.isHidden = false;
-    return rows;
+    const isHidden = rows.every((row) => row.isHidden);
+    return rows.map((row) => ({ ...row, isHidden, call: request.message.call }));
   });
   return { rows: [...arrows, ...timeoutNotes(source, calls)], bars: calls.flatMap(workOf) };
 }

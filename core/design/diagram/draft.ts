@@ -10,6 +10,8 @@ export interface DraftRow {
   points: [RunPoint, ...RunPoint[]];
   /** It is drawn only if it turns out to be decisive. */
   isHidden: boolean;
+  /** The id of the call, on its request and its reply. */
+  call?: string;
   /** It is never folded. */
   isLandmark?: boolean;
   /** On the first request of a try. */

@@ -10,15 +10,18 @@ export function nameFlows(source: DiagramSource, calls: readonly DesignCall[], r
   const served = calls.filter(({ request }) => request.handled && !request.sent.scope?.isQuiet);
   const groups = [...groupBy(served, ({ request }) => request.due.who).values()].flatMap(overlapping);
   const names = new Map(groups.flatMap((group) => namesOf(source, group)));
-  let previous = '';
-  for (const { row, points } of rows) {
-    const { task = '', flow = '', origin = '', attempt } = points[0].scope ?? {};
+  const servers = new Map(served.map(({ request }) => [request.message.call, request.due.who]));
+  /** By participant, the call that its latest row belongs to. */
+  const current = new Map<string | undefined, string>();
+  for (const { row, points, call } of rows) {
+    if (row.look === 'phase' || row.look === 'caption') continue;
+    const { task = '' } = points[0].scope ?? {};
     const name = names.get(task);
-    const current = `${origin} ${flow} ${attempt?.number ?? 1}`;
-    const isObvious =
-      current === previous || columnsOf(row).includes(origin) || row.look === 'phase' || row.look === 'caption';
-    if (name && !isObvious && !row.text.includes(name)) row.text += ` (for ${name})`;
-    previous = current;
+    const continues = current.get(servers.get(task)) === task;
+    if (name && !continues && !row.text.includes(name) && !columnsOf(row).map(source.nameOf).includes(name))
+      row.text += ` (for ${name})`;
+    current.set(servers.get(task), task);
+    if (call) current.set(servers.get(call), call);
   }
 }
 

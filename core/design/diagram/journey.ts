@@ -18,7 +18,7 @@ export interface Journey {
   fate: 'prompt' | 'dropped' | 'delayed' | 'cutOff' | 'frozen' | 'dead' | 'inFlight';
 }
 
-/** Faults begin a microsecond after the code that asks for them. */
+/** Times are rounded, so they are compared with this tolerance. */
 export const sameInstantMs = 0.1;
 
 export function journeyOf(

@@ -26,6 +26,7 @@ export function inOrder(rows: readonly DraftRow[]): DraftRow[] {
   );
   const isReady = (draft: DraftRow): boolean => draft.points.every(({ who }) => stacks.get(who)!.at(-1) === draft);
   const ordered = new Set<DraftRow>();
+  let nowMs = 0;
   for (const oldest of rows.toSorted((a, b) => a.points[0].seq - b.points[0].seq))
     while (!ordered.has(oldest)) {
       const ready = [...stacks.values()]
@@ -33,6 +34,9 @@ export function inOrder(rows: readonly DraftRow[]): DraftRow[] {
         .filter((draft) => isReady(draft) && draft.points[0].seq <= oldest.points.at(-1)!.seq);
       const [next = oldest] = ready.sort((a, b) => preferredSeq(a) - preferredSeq(b));
       ordered.add(next);
+      // An arrow that stands after its send takes the time of its place.
+      nowMs = Math.max(nowMs, next.row.atMs);
+      next.row.atMs = nowMs;
       for (const stack of stacks.values()) while (ordered.has(stack.at(-1)!)) stack.pop();
     }
   return [...ordered];

@@ -1,7 +1,7 @@
 /** What lives as long as a ZooKeeper session: locks and ephemeral znodes, and the expiry that ends them. */
 import { groupBy } from '../../collections/group-by.ts';
 import { narrator, zookeeperId } from '../../machines/program/design-protocol.ts';
-import { expiryText, holderWords, leaderWords, standingLegend } from '../../stage/sequence/wording.ts';
+import { expiryText, holderWords, standingLegend } from '../../stage/sequence/wording.ts';
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { ZnodeRecord } from '../../trace/record.ts';
@@ -19,14 +19,12 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
   const deletions = searchBy(deleted, ({ path }) => path);
   const owners = announcers(source, 'session', 'connected', 'sessionId');
   const holders = announcers(source, 'lock', 'held', 'path');
-  const candidates = new Set(marks('zk').flatMap(({ method, who }) => (method === 'lead' ? who : [])));
   const rows = records.flatMap((record) => {
     if (record.kind !== 'session' || record.change !== 'expired') return [];
     const who = owners.get(record.session) ?? narrator;
     if (who === narrator) return [];
     const paths = (deletedWith.get(`${record.session} ${record.atMs}`) ?? []).map(({ path }) => path);
-    const prize = candidates.has(who) ? 'the lead' : 'the lock';
-    const held = paths.some((path) => holders.has(path)) ? prize : undefined;
+    const held = paths.some((path) => holders.has(path)) ? 'the lock' : undefined;
     return landmark(
       noteAt(pointOf(record), 'wait', expiryText(`${nameOf(who)}’s session`, { held, znode: paths.join(', ') })),
     );
@@ -43,7 +41,7 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
     }));
   const locks = lockBars(source, faults, deletions.after).map((bar) => ({
     ...bar,
-    legend: standingLegend(candidates.has(bar.column) ? leaderWords : holderWords('the lock'))[bar.look],
+    legend: standingLegend(holderWords('the lock'))[bar.look],
   }));
   return { rows, bars: [...znodes, ...locks] };
 }

@@ -29,16 +29,18 @@ export function markDecisive(source: DiagramSource, rows: DraftRow[]): void {
   }
 }
 
-/** What a step sends is only its consequence. */
+/** A request that a step sends hasn't changed anything yet, so it can't stand for that step. */
 function rowOfStep(rows: readonly DraftRow[], seq: number): DraftRow | undefined {
   const notes = rows.filter(
     ({ row }) => row.is === 'note' && row.seqs[0] === seq && row.look !== 'phase' && row.look !== 'caption',
   );
   const received = rows.find(({ row, points }) => row.is === 'message' && points.at(-1)!.seq === seq);
   const request = received?.row.look === 'request' ? received : undefined;
-  return (
-    notes.find(({ row }) => row.look === 'bad') ?? request ?? notes[0] ?? (received?.isHidden ? undefined : received)
+  const answer = rows.find(
+    ({ row }) => row.is === 'message' && row.isReply && row.seqs[0] === seq && row.course !== 'arrives',
   );
+  const reply = [answer, received].find((draft) => draft && !draft.isHidden);
+  return notes.find(({ row }) => row.look === 'bad') ?? request ?? notes[0] ?? reply;
 }
 
 function changeNote({ records, effects }: DiagramSource, { claim, read }: ClaimResult, seq: number): DraftRow {

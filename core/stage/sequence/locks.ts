@@ -21,7 +21,7 @@ import {
   type TimedPeriod,
 } from './entry.ts';
 import { blockedNotes, recoveryNotes } from './lock-queue.ts';
-import { expiryText, holderWords, leaderWords, standingLegend, type StandingWords } from './wording.ts';
+import { expiryText, holderWords, standingLegend, type StandingWords } from './wording.ts';
 import { workPeriods } from './work.ts';
 
 export function readLocks(source: SequenceSource): SequenceFindings {
@@ -56,7 +56,7 @@ type Standing = 'holds' | 'waits' | 'doubts' | 'mistaken';
 
 function wordsOf({ cast, isCandidate }: SequenceSource, column: string): StandingWords {
   const box = cast.boxOf(column);
-  if (isCandidate(column)) return leaderWords;
+  if (isCandidate(column)) return { holds: 'leads', waits: 'waits to be elected', doubts: 'may no longer lead' };
   if (cast.boxesWith('registrar').has(box)) return { holds: 'is listed', waits: 'waits', doubts: 'may not be listed' };
   return holderWords(cast.heldBy(column));
 }

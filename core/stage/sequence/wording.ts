@@ -8,12 +8,6 @@ export const faultWords = {
 
 export type StandingWords = Record<'holds' | 'waits' | 'doubts', string>;
 
-export const leaderWords: StandingWords = {
-  holds: 'leads',
-  waits: 'waits to be elected',
-  doubts: 'may no longer lead',
-};
-
 /** @param held `the lock`. */
 export function holderWords(held: string): StandingWords {
   return { holds: `holds ${held}`, waits: `waits for ${held}`, doubts: `may have lost ${held}` };
