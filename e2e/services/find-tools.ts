@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findOrInstall } from '../servers/apt.ts';
-import { findPythonWith, versionOf } from '../servers/find-program.ts';
+import { findPythonWith } from '../servers/find-program.ts';
 import type { Finding } from '../servers/finding.ts';
 import { findEtcd } from '../servers/start-etcd.ts';
 import { findPostgres } from '../servers/start-postgres.ts';
 import { findRedis } from '../servers/start-redis.ts';
+import { findCompiler } from './movable-clock.ts';
 
 export interface Tools {
   redisPython: string;
@@ -18,7 +18,7 @@ export function findTools(): Finding<Tools> {
   const [redis, etcd, postgres] = [findRedis(), findEtcd(), findPostgres()];
   const redisPy = findPythonWith('redis', 'python3-redis');
   const psycopg2 = findPythonWith('psycopg2', 'python3-psycopg2');
-  const compiler = findOrInstall(() => versionOf('cc', '--version'), ['gcc', 'libc6-dev']);
+  const compiler = findCompiler();
   if (!redis.found || !etcd.found || !postgres.found || !redisPy.found || !psycopg2.found || !compiler.found) {
     const reasons = [redis, etcd, postgres, redisPy, psycopg2, compiler].flatMap(({ missing }) => missing ?? []);
     return { missing: reasons.join('\n') };

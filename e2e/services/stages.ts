@@ -1,17 +1,13 @@
 /** The servers for a trial, and how they fail. */
-import { chmodSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { TrialId } from '../../lessons/extras/services/trials.ts';
-import { runProgram } from '../servers/find-program.ts';
-import { leash } from '../servers/leash.ts';
 import type { Env, Server } from '../servers/run-server.ts';
 import { etcdctl, startEtcd } from '../servers/start-etcd.ts';
 import { psql, startPostgres } from '../servers/start-postgres.ts';
 import { redisCli, startRedis } from '../servers/start-redis.ts';
 import type { Kind } from './cases.ts';
 import { openLine } from './line.ts';
+import { movableClock } from './movable-clock.ts';
 
 export interface Stage {
   /** Those that clients connect to. */
@@ -35,7 +31,7 @@ export async function setStage(kind: Kind, trouble: TrialId | undefined, keep: K
   const clock = trouble === 'clock' ? keep(await movableClock()) : undefined;
   const servers = await startServers(kind, keep, clock?.env);
   if (trouble !== 'restart' && trouble !== 'killed-restart' && trouble !== 'crash')
-    return { servers, ...(clock && { jumpClock: clock.jump }) };
+    return { servers, ...(clock && { jumpClock: () => clock.setAhead(60) }) };
   // Of Redlock's three, a majority.
   const failing = servers.slice(0, 2);
   const begin = () => Promise.all(failing.map((server) => server.stop(trouble === 'crash' ? 'crash' : 'gently')));
@@ -99,24 +95,6 @@ async function leaderOf(members: Server[]): Promise<Server> {
   const leader = members.find(({ port }) => endpoint?.endsWith(`:${port}`));
   if (!leader) throw new Error(`etcd has no leader: ${rows.join('; ')}`);
   return leader;
-}
-
-/** A time of day for the servers that are started with `env`. The machine's own clock is left alone. */
-async function movableClock(): Promise<{ env: Env; jump: () => void; close: () => void }> {
-  const dir = mkdtempSync(join(tmpdir(), 'zootrope-clock-'));
-  const letGo = leash('rm -rf "$1"', dir);
-  // PostgreSQL may run as another user.
-  chmodSync(dir, 0o755);
-  const [library, offset] = [join(dir, 'clock.so'), join(dir, 'offset')];
-  await runProgram('cc', ['-shared', '-fPIC', '-O2', '-o', library, join(import.meta.dirname, 'clock.c')]);
-  return {
-    env: { LD_PRELOAD: library, CLOCK_FILE: offset },
-    jump: () => writeFileSync(offset, '60'),
-    close() {
-      rmSync(dir, { recursive: true });
-      letGo();
-    },
-  };
 }
 
 async function until(what: string, isSo: () => Promise<boolean>): Promise<void> {
