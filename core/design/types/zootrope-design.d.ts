@@ -1,0 +1,298 @@
+// The globals of a design, for editors: /// <reference types="zootrope/design" />
+
+declare namespace ZootropeDesign {
+  // oxlint-disable-next-line typescript/no-explicit-any -- plain JavaScript has no annotations to narrow `unknown` with
+  type Value = any;
+
+  /** Milliseconds, or text such as `'200ms'`, `'3s'`, `'10min'` or `'24h'`. */
+  type Time = number | string;
+
+  /** A call to another participant. Without `await`, it is an event. */
+  interface Call<Result> extends Promise<Result> {
+    /** Rewords the arrow, and optionally its reply. */
+    label(text: string, reply?: string | ((result: Result) => unknown)): Call<Result>;
+  }
+
+  interface Participant {
+    /** The text of its current `status`. */
+    readonly status: string | undefined;
+    [field: string]: Value;
+  }
+
+  /** A participant, or its name. */
+  type Who = Participant | string;
+
+  interface SpecialMembers {
+    /** The state that a crash erases. All other fields survive, as if on disk. */
+    memory?: object;
+    /** Runs when the participant is back from a crash. */
+    onRestart?(): void;
+  }
+
+  type Definition<Members, Self> = Members & SpecialMembers & ThisType<Members & Self & Participant>;
+
+  /** As others see it. A result's type is looked up late, so that two methods can call each other. */
+  type Remote<Members> = {
+    [Name in keyof Members]: 0 extends 1 & Members[Name]
+      ? Value
+      : Members[Name] extends (...args: infer Args) => void
+        ? (...args: [...Args, ...unknown[]]) => Call<Awaited<ReturnType<Members[Name]>>>
+        : Members[Name];
+  };
+
+  /** As its own code sees it: a call returns at once, unless the method is `async`. */
+  type Local<Members> = {
+    [Name in keyof Members]: Members[Name] extends (...args: infer Args) => void
+      ? (...args: Args) => Value
+      : Members[Name];
+  };
+
+  type Key = string | number;
+
+  interface SetOptions {
+    /** When the key expires. Without it, an earlier TTL is cleared. */
+    ttl?: Time;
+    /** Writes only if there is no such key. */
+    ifAbsent?: boolean;
+    /** Writes only if the key has this value. With `ifAbsent`, either is enough. */
+    ifValue?: unknown;
+  }
+
+  interface DelOptions {
+    /** Deletes only if the key has this value. */
+    ifValue?: unknown;
+  }
+
+  interface IncrOptions {
+    /** Applies only to a new key. */
+    ttl?: Time;
+  }
+
+  interface StoreReads {
+    /** The key's value, or null if it is absent. A claim calls this without `await`. */
+    get(key: Key): Value;
+  }
+
+  interface StoreWrites {
+    /** Writes a key, and returns whether it did. */
+    set(key: Key, value?: unknown, options?: SetOptions): boolean;
+    /** Deletes a key, and returns whether it did. */
+    del(key: Key, options?: DelOptions): boolean;
+    /** Adds 1 to an integer, and returns the result. An absent key counts as 0. */
+    incr(key: Key, options?: IncrOptions): number;
+  }
+
+  interface ZooKeeperOptions {
+    /** The session timeout. */
+    session?: Time;
+    /** The znodes that exist at the start, with their data: `{ '/app': '' }`. */
+    znodes?: Record<string, string>;
+  }
+
+  interface Lock {
+    /** The fencing token. A later holder has a greater one. */
+    readonly token: number;
+    /** What the client believes, such as `'held'`. */
+    readonly state: string;
+    /** Gives the lock up. */
+    release(): Promise<void>;
+  }
+
+  interface CreateOptions {
+    /** An ephemeral znode ends with its session, and a sequential one gets a number. */
+    mode?: 'persistent' | 'ephemeral' | 'persistentSequential' | 'ephemeralSequential';
+  }
+
+  interface Stat {
+    /** How often the data has changed. */
+    version: number;
+    [field: string]: Value;
+  }
+
+  type Watcher = (event: { type: string; path: string }) => unknown;
+
+  interface ZooKeeper extends Participant {
+    /** Waits for the lock. */
+    lock(path: string, options?: object): Promise<Lock>;
+    /** Creates a znode, and returns its path. Throws if it exists. */
+    create(path: string, data?: string, options?: CreateOptions): Promise<string>;
+    /** Writes a znode. Throws if `version` is given and out of date. */
+    setData(path: string, data: string, version?: number): Promise<Stat>;
+    /** Deletes a znode. Throws if `version` is given and out of date. */
+    delete(path: string, version?: number): Promise<void>;
+    /** The znode's stat, if it exists. `onChange` is called at most once. */
+    exists(path: string, onChange?: Watcher): Promise<Stat | undefined>;
+    /** Reads a znode. `onChange` is called at most once. */
+    getData(path: string, onChange?: Watcher): Promise<{ data: Value; stat: Stat }>;
+    /** The names of a znode's children. `onChange` is called at most once. */
+    getChildren(path: string, onChange?: Watcher): Promise<string[]>;
+    /** Listens to the session of whoever is running. */
+    on(event: 'connected' | 'suspended' | 'expired' | (string & {}), listener: () => unknown): void;
+  }
+
+  interface RetryOptions {
+    /** The most tries, including the first. */
+    tries?: number;
+    /** The first wait, or a function that gives the wait after try `n`. */
+    wait?: Time | ((n: number) => Time);
+    /** Multiplies the wait after each try. */
+    factor?: number;
+    /** The longest wait. */
+    maxWait?: Time;
+    /** The most time to add at random, or `'full'` for a random part of the wait. */
+    jitter?: 'full' | number | (string & {});
+    /** The limit for each try. */
+    timeout?: Time;
+    /** The limit for all tries and waits together. */
+    deadline?: Time;
+  }
+
+  interface BreakerOptions {
+    /** Opens after this many failures in a row. */
+    failures?: number;
+    /** How long it refuses calls. */
+    openFor?: Time;
+    /** How many calls it lets through while half-open. */
+    trials?: number;
+    /** Opens at this failure rate instead. */
+    percent?: number;
+    /** The time over which the rate is measured. */
+    window?: Time;
+    /** The fewest calls from which a rate counts. */
+    minCalls?: number;
+  }
+
+  interface KillOptions {
+    /** Without it, the participant stays down. */
+    restartAfter?: Time;
+    /** Your words for the crash. */
+    label?: string;
+  }
+
+  interface NthOptions {
+    /** Which one, counted from 1. */
+    nth?: number;
+  }
+
+  interface Faults {
+    /** Crashes a participant, which ends its running code and erases its `memory`. */
+    kill(who: Who, options?: KillOptions): Promise<void>;
+    /** Freezes a participant. The time can be `Infinity`. */
+    pause(who: Who, time: Time, label?: string): Promise<void>;
+    /** Holds back the messages between two participants. The time can be `Infinity`. */
+    partition(who: Who, other: Who, time: Time, label?: string): Promise<void>;
+    /** Loses the next message, or the `nth`. Every call has a reply, even if none is drawn. */
+    drop(from: Who, to: Who, options?: NthOptions): Promise<void>;
+    /** Delays the next message, or the `nth`. */
+    delay(from: Who, to: Who, time: Time, options?: NthOptions): Promise<void>;
+    /** Moves the first `at` of a participant, or the `nth`. */
+    startAt(who: Who, time: Time, options?: NthOptions): void;
+  }
+
+  interface Claims {
+    (text: string, isTrue: () => unknown): void;
+    /** Must be true at every step. It can read any field. */
+    always(text: string, isTrue: () => unknown): void;
+    /** A bug that you mean to show, in red. It must be true at the end, and the search ignores it. */
+    bug(text: string, isTrue: () => unknown): void;
+  }
+
+  type WithTones<Plain> = Plain & {
+    /** The same, in green. */
+    good: Plain;
+    /** The same, in red. */
+    bad: Plain;
+  };
+
+  interface ShowOptions {
+    /** False hides times that only order the events. */
+    times?: boolean;
+  }
+}
+
+/** A column, with its fields and methods. Brackets in the name become a subtitle. */
+declare function participant<Members = object>(
+  name: string,
+  members?: ZootropeDesign.Definition<Members, unknown>,
+): ZootropeDesign.Remote<Members> & ZootropeDesign.Participant;
+
+/** A participant like Redis. Its fields are its first keys, and a method without `await` is an atomic script. */
+declare function store<Members = object>(
+  name: string,
+  members?: ZootropeDesign.Definition<Members, ZootropeDesign.StoreReads & ZootropeDesign.StoreWrites>,
+): ZootropeDesign.Remote<Members & ZootropeDesign.StoreWrites> & ZootropeDesign.StoreReads & ZootropeDesign.Participant;
+
+/** ZooKeeper, with a session for each participant that uses it. */
+declare function zookeeper(name?: string, options?: ZootropeDesign.ZooKeeperOptions): ZootropeDesign.ZooKeeper;
+
+/** In a method: the participant that called it. */
+declare function caller(): ZootropeDesign.Participant;
+
+/** Starts a participant, or each of an array. Times of day work too: `'14:00:05'`. */
+declare function at<Who extends ZootropeDesign.Participant>(
+  time: ZootropeDesign.Time,
+  who: Who | readonly Who[],
+  code: (me: ZootropeDesign.Local<Who>) => unknown,
+): void;
+/** Schedules faults, phases and wide notes. */
+declare function at(time: ZootropeDesign.Time, code: () => unknown): void;
+
+/** Waits. With a label, it is drawn. `sleep(Infinity)` never returns. */
+declare function sleep(time: ZootropeDesign.Time, label?: string): Promise<void>;
+
+/** Sets the run's length, to end an endless loop or to wait for an expiry. */
+declare function runUntil(time: ZootropeDesign.Time): void;
+
+/** Makes one run for each title, and returns this run's value. Once in a design. */
+declare function cases<Values extends object>(values: Values): Values[keyof Values];
+
+/** Throws when the time is up. The other side carries on. */
+declare function timeout<Result>(time: ZootropeDesign.Time, work: () => Result): Promise<Awaited<Result>>;
+
+/** Repeats whatever throws. `n` counts the tries from 1. */
+declare function retry<Result>(
+  options: ZootropeDesign.RetryOptions,
+  work: (n: number) => Result,
+): Promise<Awaited<Result>>;
+
+/** A circuit breaker. Pass calls to the function that it returns, which throws while it is open. */
+declare function breaker(
+  options?: ZootropeDesign.BreakerOptions,
+): <Result>(work: () => Result) => Promise<Awaited<Result>>;
+
+/** A fault begins now: `at('5s', () => fault.kill(db))`. */
+declare const fault: ZootropeDesign.Faults;
+
+/** Must be true at the end. Only the function is checked, not the text. */
+declare const claim: ZootropeDesign.Claims;
+
+/** A note on whoever is running. */
+declare const note: ZootropeDesign.WithTones<(text: unknown) => void>;
+
+/**
+ * A labelled bar, until the next status, `status()` or a crash. Also `status.good` and `status.bad`.
+ *
+ * The DOM's `status` hides this type. To get it, copy the package's docs/examples/designs/jsconfig.json beside your design.
+ */
+declare var status: typeof globalThis extends { document: unknown }
+  ? string
+  : ZootropeDesign.WithTones<(text?: unknown) => void>;
+
+/** A heading across all columns. */
+declare function phase(text: string): void;
+
+/** A remark that is no event, and has no time. */
+declare function caption(text: string): void;
+
+/** Tints the rows that matter. */
+declare const highlight: ZootropeDesign.WithTones<<Result>(work: () => Result) => Promise<Awaited<Result>>>;
+
+/** Runs, but isn't drawn: setup, polls, heartbeats. */
+declare function quiet<Result>(work: () => Result): Promise<Awaited<Result>>;
+/** Runs, but only the summary is drawn. */
+declare function quiet<Result>(summary: string, work: () => Result): Promise<Awaited<Result>>;
+
+/** Ends the picture at a time, or hides its times. It never changes a verdict. */
+declare function show(toOrOptions: ZootropeDesign.Time | ZootropeDesign.ShowOptions): void;
+/** Crops the picture. It never changes a verdict. */
+declare function show(from: ZootropeDesign.Time, to: ZootropeDesign.Time): void;
