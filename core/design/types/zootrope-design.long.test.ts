@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import ts from 'typescript';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { designNames } from '../load-design.ts';
+import { designNames } from '../../machines/program/design-protocol.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const types = 'core/design/types/zootrope-design.d.ts';
