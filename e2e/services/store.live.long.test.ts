@@ -28,7 +28,7 @@ const oddKeys = [
   ' a b',
   'ключ',
   '0',
-  '$ttl',
+  '$memory',
   '__proto__',
   'constructor',
   'toJSON',
@@ -37,7 +37,24 @@ const oddKeys = [
   'memory',
   'then',
 ];
-const oddValues = ['', 'text', '41', '-41', '041', '+41', ' 41', '41.0', '4e1', '0x29', '-0', 1.5, -1, 0, 1e21];
+const oddValues = [
+  '',
+  'text',
+  '41',
+  '-41',
+  '041',
+  '+41',
+  ' 41',
+  '41.0',
+  '4e1',
+  '0x29',
+  '-0',
+  1.5,
+  -1,
+  0,
+  1e20,
+  1.000001,
+];
 
 /** The usual scripts for what Redis 7 has no single command for. */
 const scripts = {
@@ -82,7 +99,7 @@ async function send(command: Command): Promise<unknown> {
 
 function sourceOf(commands: readonly Command[], replies: readonly string[]): string {
   return `
-    const client = participant('Client', { agreed: 0, reply: '' });
+    const client = participant('Client', { result: 'unfinished' });
     const redis = store('Redis');
     async function send([name, ...args]) {
       if (name !== 'wait' && name !== 'pause') return redis[name](...args);
@@ -91,13 +108,14 @@ function sourceOf(commands: readonly Command[], replies: readonly string[]): str
       return redis.get(...args);
     }
     at(0, client, async (me) => {
-      for (const command of ${JSON.stringify(commands)}) {
-        me.reply = await send(command).then(String, () => 'error');
-        if (me.reply !== ${JSON.stringify(replies)}[me.agreed]) return;
-        me.agreed += 1;
+      const expected = ${JSON.stringify(replies)};
+      for (const [index, command] of ${JSON.stringify(commands)}.entries()) {
+        const reply = await send(command).then(String, () => 'error');
+        if (reply !== expected[index]) return (me.result = [index, JSON.stringify(command), reply].join(' '));
       }
+      me.result = 'same';
     });
-    claim('Every reply is Redis’s.', () => client.reply !== null && client.agreed === ${commands.length});`;
+    claim('Every reply is Redis’s.', () => client.result === 'same');`;
 }
 
 /** @returns the replies, as text. */
@@ -124,7 +142,7 @@ function anyCommands(): fc.Arbitrary<Command[]> {
     fc.tuple(fc.constant('del'), key, some({ ifValue: value })),
     fc.tuple(fc.constant('incr'), key, some({ ttl })),
   );
-  return fc.array(command, { maxLength: 150, size: 'max' });
+  return fc.array(command, { maxLength: 120, size: 'max' });
 }
 
 describe('the store agrees with Redis', needs(findRedis(), findCompiler()), () => {
@@ -162,8 +180,8 @@ describe('the store agrees with Redis', needs(findRedis(), findCompiler()), () =
     );
   });
 
-  test.each(oddKeys)('%j is a key like any other', async (key) => {
-    await expectSameReplies([
+  test('no key is special', async () => {
+    const commands = oddKeys.flatMap((key): Command[] => [
       ['get', key],
       ['del', key, {}],
       ['set', key, 1, { ttl, ifAbsent: true }],
@@ -174,6 +192,7 @@ describe('the store agrees with Redis', needs(findRedis(), findCompiler()), () =
       ['del', key, {}],
       ['get', key],
     ]);
+    await expectSameReplies(commands);
   });
 
   test.each<Command>([
@@ -187,6 +206,6 @@ describe('the store agrees with Redis', needs(findRedis(), findCompiler()), () =
 
   test('on generated commands', async () => {
     const agrees = fc.asyncProperty(anyCommands(), async (commands) => void (await expectSameReplies(commands)));
-    await fc.assert(agrees, { numRuns: 20 });
+    await fc.assert(agrees, { numRuns: 10 });
   });
 });

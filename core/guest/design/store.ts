@@ -72,8 +72,9 @@ function write(keys: Fields, { key, value, ttl }: StoreCommand): void {
 }
 
 function increment(keys: Fields, command: StoreCommand, found: unknown): number {
-  if (!/^(0|-?[1-9]\d*)$/.test(formatValue(found ?? 0))) throw new Error('value is not an integer');
-  const value = Number(found) + 1;
+  const isInteger = typeof found === 'string' ? /^(0|-?[1-9]\d*)$/.test(found) : Number.isInteger(found ?? 0);
+  const value = isInteger ? Number(found) + 1 : NaN;
+  if (!Number.isSafeInteger(value)) throw new Error('value is not an integer or out of range');
   if (found === null) write(keys, { ...command, value });
   else keys.set(command.key, value);
   return value;
