@@ -10,7 +10,7 @@ declare namespace ZootropeDesign {
   /** A call to another participant. Without `await`, it is an event. */
   interface Call<Result> extends Promise<Result> {
     /** Rewords the arrow, and optionally its reply. */
-    label(text: string, reply?: string | ((result: Result) => unknown)): Call<Result>;
+    label(text: string, reply?: (result: Result) => unknown): Call<Result>;
   }
 
   interface Participant {
@@ -20,7 +20,7 @@ declare namespace ZootropeDesign {
   }
 
   /** A participant, or its name. */
-  type Who = Participant | string;
+  type Who = Participant | ZooKeeper | string;
 
   interface SpecialMembers {
     /** The state that a crash erases. All other fields survive, as if on disk. */
@@ -47,7 +47,7 @@ declare namespace ZootropeDesign {
       : Members[Name];
   };
 
-  type Key = string | number;
+  type Key = string | number | Participant;
 
   interface SetOptions {
     /** When the key expires. Without it, an earlier TTL is cleared. */
@@ -86,7 +86,7 @@ declare namespace ZootropeDesign {
     /** The session timeout. */
     session?: Time;
     /** The znodes that exist at the start, with their data: `{ '/app': '' }`. */
-    znodes?: Record<string, string>;
+    znodes?: Record<string, unknown>;
   }
 
   interface Lock {
@@ -94,6 +94,8 @@ declare namespace ZootropeDesign {
     readonly token: number;
     /** What the client believes, such as `'held'`. */
     readonly state: string;
+    /** An AbortSignal for work that needs the lock. */
+    readonly signal: Value;
     /** Gives the lock up. */
     release(): Promise<void>;
   }
@@ -111,13 +113,19 @@ declare namespace ZootropeDesign {
 
   type Watcher = (event: { type: string; path: string }) => unknown;
 
-  interface ZooKeeper extends Participant {
+  interface ZooKeeper {
+    /** What the client of whoever is running believes, such as `'connected'`. */
+    readonly state: string;
+    /** The id of that client's session. */
+    readonly sessionId: Value;
+    /** Ends the session, which deletes its ephemeral znodes. */
+    close(): Promise<void>;
     /** Waits for the lock. */
     lock(path: string, options?: object): Promise<Lock>;
     /** Creates a znode, and returns its path. Throws if it exists. */
-    create(path: string, data?: string, options?: CreateOptions): Promise<string>;
+    create(path: string, data?: string | Participant, options?: CreateOptions): Promise<string>;
     /** Writes a znode. Throws if `version` is given and out of date. */
-    setData(path: string, data: string, version?: number): Promise<Stat>;
+    setData(path: string, data: string | Participant, version?: number): Promise<Stat>;
     /** Deletes a znode. Throws if `version` is given and out of date. */
     delete(path: string, version?: number): Promise<void>;
     /** The znode's stat, if it exists. `onChange` is called at most once. */
@@ -293,6 +301,9 @@ declare function quiet<Result>(work: () => Result): Promise<Awaited<Result>>;
 declare function quiet<Result>(summary: string, work: () => Result): Promise<Awaited<Result>>;
 
 /** Ends the picture at a time, or hides its times. It never changes a verdict. */
-declare function show(toOrOptions: ZootropeDesign.Time | ZootropeDesign.ShowOptions): void;
+declare function show(
+  toOrOptions: ZootropeDesign.Time | ZootropeDesign.ShowOptions,
+  options?: ZootropeDesign.ShowOptions,
+): void;
 /** Crops the picture. It never changes a verdict. */
-declare function show(from: ZootropeDesign.Time, to: ZootropeDesign.Time): void;
+declare function show(from: ZootropeDesign.Time, to: ZootropeDesign.Time, options?: ZootropeDesign.ShowOptions): void;
