@@ -25,7 +25,7 @@ export function findingsOf(cases: readonly DesignCase[]): DesignFinding[] {
   return [...broken, ...everywhere.map((each): DesignFinding => ({ ...each, kind: 'untested' }))];
 }
 
-function falseClaim({ claim, read }: ClaimResult): DesignFinding {
+export function falseClaim({ claim, read }: ClaimResult): DesignFinding {
   const verdict = {
     end: 'This claim is false at the end',
     always: 'This claim doesn’t always hold',
@@ -34,7 +34,7 @@ function falseClaim({ claim, read }: ClaimResult): DesignFinding {
   return { kind: 'claim', line: claim.line, message: `${verdict}: “${claim.text}”${read && ` Here, ${read}.`}` };
 }
 
-function hangsOf({ plan, ending, waiting }: DesignRun): DesignFinding[] {
+export function hangsOf({ plan, ending, waiting }: DesignRun): DesignFinding[] {
   if (ending !== 'hang' || plan.claims.some(({ kind }) => kind === 'bug')) return [];
   const remedy = 'Add a timeout, or if the wait is meant to last, wrap it in timeout(Infinity, () => …).';
   const waits = [...new Set(waiting.map((waiter) => describeWait(plan, waiter, 'waits for ever')))].slice(0, 3);
@@ -43,7 +43,7 @@ function hangsOf({ plan, ending, waiting }: DesignRun): DesignFinding[] {
   ];
 }
 
-function describeWait(plan: DesignPlan, { who, call }: Waiter, verb: string): string {
+export function describeWait(plan: DesignPlan, { who, call }: Waiter, verb: string): string {
   return `${nameOf(plan, who)} ${verb}${call ? ` for ${nameOf(plan, call.to)} to answer “${call.label}”` : ''}`;
 }
 
@@ -90,7 +90,7 @@ export function warningsOf(each: DesignCase, _: number, cases: readonly DesignCa
 }
 
 /** A shorter wait at the end of a run is just a call in progress. */
-const notableWaitMs = 100;
+export const notableWaitMs = 100;
 
 function waitWarnings({ plan, records, ending, endMs, waiting }: DesignRun): DesignDiagnostic[] {
   return waiting.flatMap((waiter) => {

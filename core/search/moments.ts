@@ -32,7 +32,13 @@ export interface SearchLimits {
   isQuick?: boolean;
   /** Actors that no fault hits: people and observers. */
   exemptActors: readonly string[];
+  /** Who can be hit. By default, a few of each group of similar participants. */
+  participants?: readonly string[];
+  /** How faults refer to messages; `messageNames` by default. */
+  naming?: typeof messageNames;
 }
+
+type MomentLimits = Pick<SearchLimits, 'maxMoments' | 'exemptActors' | 'participants' | 'naming'>;
 
 /**
  * A fault that begins while nothing happens could as well begin later and be shorter, so only the instants at which a
@@ -40,14 +46,14 @@ export interface SearchLimits {
  */
 export function momentsIn(
   records: readonly TraceRecord[],
-  { maxMoments, exemptActors }: Pick<SearchLimits, 'maxMoments' | 'exemptActors'>,
+  { maxMoments, exemptActors, participants, naming = messageNames }: MomentLimits,
   sinceMs = 0,
 ): InjectionPoint[] {
   const found = new Map<string, InjectionPoint[]>();
-  const typical = typicalIn(records);
+  const typical = participants ? new Set(participants) : typicalIn(records);
   const servers = [...new Set(records.flatMap((record) => (record.kind === 'session' ? [record.actor] : [])))].sort();
   const isTarget = (who: string) => typical.has(who) && !exemptActors.includes(who);
-  const nameOf = messageNames();
+  const nameOf = naming();
 
   function add(
     kind: SearchKind,
@@ -126,7 +132,7 @@ function typicalIn(records: readonly TraceRecord[]): Set<string> {
 }
 
 /** Pings and their answers, and the steps that only keep a session alive. */
-function isHeartbeat(record: TraceRecord, records: readonly TraceRecord[]): boolean {
+export function isHeartbeat(record: TraceRecord, records: readonly TraceRecord[]): boolean {
   if (record.kind === 'send') return isPing(record.message);
   if (record.kind === 'arrive') {
     const sent = records[record.cause ?? -1];

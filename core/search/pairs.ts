@@ -21,7 +21,7 @@ export function* pairs(run: RunWithDecisions, attempts: Attempts, limits: Search
         const harm = harmOf(attempts, faults);
         yield harm === undefined ? undefined : { faults, harm };
         if (harm !== undefined) {
-          yield* shrink({ faults, harm }, attempts, limits);
+          yield* shrink({ faults, harm }, (shortened) => harmOf(attempts, shortened), limits.restartMs);
           return true;
         }
         if (attempts.count.pairs >= limits.pairs || attempts.count.records >= limits.recordsWithPairs) return false;
@@ -31,9 +31,13 @@ export function* pairs(run: RunWithDecisions, attempts: Attempts, limits: Search
   return true;
 }
 
-/** Makes each of two faults as short as it can be. */
-function* shrink(found: Counterexample, attempts: Attempts, { restartMs }: SearchLimits): SearchSteps {
-  for (const at of [1, 0]) {
+/** Makes each fault as short as it can be, the last one first. */
+export function* shrink(
+  found: Counterexample,
+  harmWith: (faults: readonly Candidate[]) => string | undefined,
+  restartMs: number,
+): SearchSteps {
+  for (let at = found.faults.length - 1; at >= 0; at--) {
     const { kind } = found.faults[at]!;
     let lowMs = kind === 'kill' ? restartMs - 1 : 0;
     for (;;) {
@@ -42,7 +46,7 @@ function* shrink(found: Counterexample, attempts: Attempts, { restartMs }: Searc
       if (lastsMs === undefined) break;
       const before = found;
       for (const faults of shorter(found.faults, at, lastsMs)) {
-        const harm = harmOf(attempts, faults);
+        const harm = harmWith(faults);
         if (harm !== undefined) found = { faults, harm };
         yield found;
         if (harm !== undefined) break;
