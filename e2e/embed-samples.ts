@@ -1,5 +1,6 @@
 /** One embed of each kind, for the journeys that check how they fit. Add a row for a new kind. */
 import { fenceMarkup } from '../core/node/docs/fence-figure.ts';
+import { lastSeat } from '../core/node/fixtures/last-seat.ts';
 
 const lock = 'ana and bo take /report-lock, work 4.5 s, write the report\n2 s: pause ana for 20 s';
 const sentence =
@@ -34,6 +35,7 @@ function samples(): Record<string, string> {
     'primer with long words': figure(`lesson="how-locks-work" ${wordy}`),
     'primer with an automatic height': figure('lesson="how-retries-work" style="height: auto"'),
     fence: fence(lock),
+    design: fenceMarkup(lastSeat, { file: 'page.md', firstLine: 1, kind: 'design' }),
     'fence in a flex row': inside('display: flex', fence('machine: session')),
   };
 }

@@ -93,8 +93,8 @@ test.beforeEach(async ({ page }) => {
 test('the fences of the README and the manual have clear labels', async ({ page }) => {
   const manual = readdirSync(join(root, 'docs')).filter((name) => name.endsWith('.md'));
   for (const file of ['README.md', ...manual.map((name) => `docs/${name}`)])
-    for (const { line, text } of fencesIn(readFileSync(join(root, file), 'utf8')))
-      expect.soft(await defectsIn(page, samplesOfFence(text)), `${file}:${line}`).toEqual([]);
+    for (const { line, text, isDesign } of fencesIn(readFileSync(join(root, file), 'utf8')))
+      if (!isDesign) expect.soft(await defectsIn(page, samplesOfFence(text)), `${file}:${line}`).toEqual([]);
 });
 
 const fixture = readFileSync(join(root, 'core/language/fixtures/texts.json'), 'utf8');

@@ -76,7 +76,10 @@ test('Mermaid draws the sequence diagram of every fence in the manual', async ({
   const pages = ['sentences', 'gallery'].map((name) =>
     readFileSync(join(import.meta.dirname, `../docs/${name}.md`), 'utf8'),
   );
-  const specs = pages.flatMap((text) => fencesIn(text)).map(({ text }) => readFence(text));
+  const specs = pages
+    .flatMap((text) => fencesIn(text))
+    .filter(({ isDesign }) => !isDesign)
+    .map(({ text }) => readFence(text));
   const texts = specs.filter(({ settings }) => !settings.machine).map(({ text }) => text);
   expect(texts.length).toBeGreaterThan(15);
   for (const text of texts) {

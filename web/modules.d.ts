@@ -96,7 +96,7 @@ declare module 'zootrope:exercises' {
 }
 
 /** Made by web/build/plugins/guest.ts. */
-declare module 'virtual:guest' {
+declare module 'virtual:*guest' {
   const script: string;
   export default script;
 }

@@ -3,6 +3,7 @@ import { coverageOf } from '../language/judge/untested.ts';
 import { verdictOf } from '../language/judge/verdict.ts';
 import type { Diagnostic } from '../language/parse/diagnostic.ts';
 import { parseText } from '../language/parse/parse-text.ts';
+import { resemblesDesign } from './design-spec.ts';
 import {
   captionFrom,
   type FenceSpec,
@@ -17,6 +18,11 @@ import { textRun } from './text-run.ts';
 
 /** Runs a figure that names no lesson. @throws {SettingError} */
 export function checkText(spec: FenceSpec, options: ProveOptions): Proof {
+  if (resemblesDesign(spec.text) && parseText(spec.text).diagnostics.length > 0)
+    throw new SettingError(
+      1,
+      'JavaScript doesn’t run here; put a design in a "js zootrope" fence, or draw it with "zootrope figure"',
+    );
   const lines = spec.text.split('\n');
   const isMachineAlone = spec.settings.machine && hasOnlyComments(spec.text);
   const seed = withSetting(spec, 'seed', readSeed);

@@ -23,6 +23,14 @@ export function askedTime(at: string | undefined, run: ResolvedRun): AskedTime |
   return at === undefined ? undefined : (endMs) => readAt(at, run, endMs);
 }
 
+/** A design's last row may come long before its run ends, so any later time shows that row. @throws {UsageError} */
+export function askedDesignTime(at: string | undefined, clockMs: number | undefined): AskedTime | undefined {
+  if (at === undefined) return undefined;
+  const atMs = timeIn(at) ?? sinceClock(at, clockMs);
+  if (atMs === undefined) throw new UsageError(`for a design, --at takes a time such as 12s, not "${at}"`);
+  return (endMs) => Math.min(atMs, endMs);
+}
+
 function sinceClock(at: string, clockMs: number | undefined): number | undefined {
   const clock = clockIn(at);
   return clock && asUsage(`--at ${at}: `, () => sinceStart(clock, clockMs), ParseError);

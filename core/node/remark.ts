@@ -1,4 +1,5 @@
 import { fenceFigure, type FenceOptions } from './docs/fence-figure.ts';
+import { fenceKind } from './docs/fences.ts';
 import { stepperUrl } from './docs/steps.ts';
 
 export type { FenceOptions };
@@ -7,13 +8,14 @@ export type { FenceOptions };
 interface Node {
   type: string;
   lang?: string | null;
+  meta?: string | null;
   value?: string;
   position?: { start: { line: number } } | undefined;
   children?: Node[];
   data?: object;
 }
 
-/** Draws the fences named `zootrope`, for remark and what is built on it: `remarkPlugins: [zootrope]`. */
+/** Draws the fences named `zootrope` or `js zootrope`, for remark and what is built on it: `remarkPlugins: [zootrope]`. */
 export default function zootrope(options?: FenceOptions) {
   return (tree: object, { path = 'page', data = {} }: { path?: string | undefined; data?: object }): void => {
     // Docusaurus names its compiler. Its pages are modules, and React before 19 doesn't run a script element that it renders.
@@ -24,8 +26,10 @@ export default function zootrope(options?: FenceOptions) {
   };
 }
 
+const kindOf = ({ lang, meta }: Node) => fenceKind(`${lang} ${meta}`);
+
 function fencesUnder(node: Node): Node[] {
-  return node.type === 'code' && node.lang === 'zootrope' ? [node] : (node.children ?? []).flatMap(fencesUnder);
+  return node.type === 'code' && kindOf(node) ? [node] : (node.children ?? []).flatMap(fencesUnder);
 }
 
 function stepperImport(): Node {
@@ -36,11 +40,12 @@ function stepperImport(): Node {
 }
 
 function draw(node: Node, file: string, options: FenceOptions | undefined, withScript: boolean): void {
-  const firstLine = (node.position?.start.line ?? 0) + 1;
-  const { tagName, properties, children } = fenceFigure(node.value ?? '', { file, firstLine }, options, withScript);
+  const at = { file, firstLine: (node.position?.start.line ?? 0) + 1, kind: kindOf(node) };
+  const { tagName, properties, children } = fenceFigure(node.value ?? '', at, options, withScript);
   // MDX doesn't accept raw HTML, so the figure is passed as elements.
   node.type = 'zootrope';
   node.data = { hName: tagName, hProperties: properties, hChildren: children };
   delete node.value;
   delete node.lang;
+  delete node.meta;
 }

@@ -31,7 +31,8 @@ test.each(lessons.map(({ id }) => id))('embedded %s looks as pinned', async (id)
 
 test('the gallery looks as pinned', async () => {
   const fences = fencesIn(readFileSync(new URL('../../docs/gallery.md', import.meta.url), 'utf8'));
-  const series = fences.flatMap(({ text }, index): PictureSeries[] => {
+  const texts = fences.filter(({ isDesign }) => !isDesign);
+  const series = texts.flatMap(({ text }, index): PictureSeries[] => {
     const { view, played } = checkFigure(readFence(text), { seeds: 1 });
     const name = `fence ${index + 1}`;
     return played.figure ? everyView(name, resolveRun({ text: played })) : [[name, picturesOf(view!)]];

@@ -36,11 +36,15 @@ test(
     // A fence of sentences, drawn when the site was built.
     await expect(host.getByRole('img', { name: '{{ old }} numbers & <b>new</b> ones' })).toBeVisible();
     await expect(host.getByText('True. Ana writes the report over Bo’s, at 22 s.')).toBeVisible();
-    const steps = host.getByRole('group', { name: 'Steps' });
+    const steps = host.getByRole('group', { name: 'Steps' }).first();
     await steps.getByRole('button', { name: 'Back' }).press('Home');
     await steps.getByRole('button', { name: 'Next' }).click();
     await expect(steps).toContainText('· 2 of');
     await expect(host.getByRole('img', { name: '{{ old }} numbers' })).not.toContainText('frozen');
+    await expect(host.getByRole('img', { name: '{{ app }} and <i>Cache</i>' })).toContainText('{{ 1 + 1 }}');
+    const designSteps = host.getByRole('group', { name: 'Steps' }).nth(1);
+    await designSteps.getByRole('button', { name: 'Back' }).press('Home');
+    await expect(designSteps).toContainText('1 of');
     await host.getByRole('link', { name: 'by itself' }).click();
     await expect(said).toBeVisible();
 

@@ -5,20 +5,27 @@ import type { SearchKind } from '../../search/candidates.ts';
 import { formatCount } from '../../text/count.ts';
 import { formatList } from '../../text/sentence.ts';
 import { diagnosticLines } from '../docs/report.ts';
-import { readText, locationOf } from '../docs/text-file.ts';
+import { isDesign, readContent, readText, locationOf } from '../docs/text-file.ts';
 import { writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
-import type { Options } from './options.ts';
+import { type Options, refuse } from './options.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
 
-/** `zootrope break TEXT.txt`, or `-` for standard input */
-export async function breakText(file: string, { json, another = [], ...others }: Options): Promise<number> {
+/** `zootrope break TEXT.txt` or `DESIGN.js`, or `-` for standard input */
+export async function breakFile(file: string, options: Options): Promise<number> {
+  const content = await readContent(file);
+  if (!isDesign(file, content)) return breakText(file, content, options);
+  return (await import('./break-design.ts')).breakDesign(content, locationOf(file), options);
+}
+
+async function breakText(file: string, content: string, { json, another = [], ...others }: Options): Promise<number> {
+  refuse(others, ['out'], 'a text; add the lines that it prints, and use "zootrope figure"');
   const [unsupported] = Object.keys(others);
   if (unsupported !== undefined)
     throw new UsageError(`--${unsupported} goes with a lesson; in a text, write a line for it`);
-  const text = await readText(file);
+  const text = await readText(file, content);
   const played = withProgress((bar) => run(text, { simulate: simulateShowing(bar) }));
   if (played.diagnostics.length > 0) {
     writeErr(`${diagnosticLines({ played }, locationOf(file)).join('\n')}\n`);

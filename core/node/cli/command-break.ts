@@ -14,7 +14,7 @@ import { decisionsOf, searchLabels, type Candidate } from '../../search/candidat
 import { writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
 import { earlyAnswer, untilStopped } from './search-progress.ts';
-import { type Options, readSetting } from './options.ts';
+import { type Options, readSetting, refuse } from './options.ts';
 import { isText } from './is-text.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { whoIs } from '../../text/names.ts';
@@ -24,7 +24,8 @@ import { faultTargets, type Model } from '../../../lessons/kit/model.ts';
 export async function breakRun([what, ...more]: string[], options: Options): Promise<number> {
   if (what === undefined || more.length > 0)
     throw new UsageError('"break" takes one lesson: zootrope break LESSON[/VARIANT]');
-  if (await isText(what)) return (await import('./break-text.ts')).breakText(what, options);
+  if (await isText(what)) return (await import('./break-text.ts')).breakFile(what, options);
+  refuse(options, ['out'], 'a lesson; pass the decisions that it prints to "zootrope figure"');
   const [id = '', variant] = what.split('/', 2);
   const lesson = findLesson<Lesson>(lessons, id);
   const choices = calmRun(lesson, { variant, seed: options.seed, knobs: (options.set ?? []).map(readSetting) });

@@ -18,21 +18,16 @@ import { asUsage, UsageError } from '../../text/usage-error.ts';
 import type { PlayedFence } from './fence-at-line.ts';
 import { isText } from './is-text.ts';
 import { machineFile } from '../../fence/machine-file.ts';
-import { type Options, readSetting } from './options.ts';
+import { type Options, readSetting, refuse } from './options.ts';
+import { type FigureFormat, readFormat } from './figure-format.ts';
+import { renderSequence } from './render-sequence.ts';
 import { saveText } from './out-file.ts';
 import { withProgress } from './progress.ts';
 import { simulateShowing } from './simulate-showing.ts';
 
 const largestTraceMb = 200;
 
-type Format = 'svg' | 'html' | 'mermaid';
-const formatByExtension = new Map<string, Format>([
-  ['svg', 'svg'],
-  ['html', 'html'],
-  ['mmd', 'mermaid'],
-]);
-
-/** `zootrope figure LESSON[/VARIANT]`, a text, a trace, a machine, or a page with texts in it */
+/** `zootrope figure LESSON[/VARIANT]`, a text, a design, a trace, a machine, or a page with texts in it */
 export async function figure([what, ...more]: string[], options: Options): Promise<number> {
   const { line, machine } = options;
   if ((what ?? machine) === undefined || more.length > 0)
@@ -90,8 +85,26 @@ function figureOfEnding(name: string, options: Options, heading?: string): numbe
   return output(format === 'html' ? steppablePage(view, heading) : `${markupOf(view.draw(0, 'file'))}\n`, options);
 }
 
+function figureOfDesign(
+  { sequence, caption }: NonNullable<PlayedFence['design']>,
+  own: Options,
+  given: Options,
+): number {
+  refuse(given, ['seed', 'set', 'decide'], 'a design; change its code instead');
+  const otherViews = ['machine', 'full-size', ...(given.view === 'messages' ? [] : (['view'] as const))] as const;
+  refuse(given, otherViews, 'a design, which is always drawn as a sequence diagram');
+  const format = readFormat(given);
+  if (format !== 'svg') refuse(given, ['narrow'], 'anything but an SVG');
+  if (format === 'mermaid') refuse(given, ['at'], 'a design in Mermaid; crop it with show(from, to)');
+  return output(renderSequence(sequence, format, { ...own, ...given }, caption), given);
+}
+
 /** The command's options override the fence's settings. */
-async function figureOfFence({ run, diagram, ending, options: own }: PlayedFence, given: Options): Promise<number> {
+async function figureOfFence(
+  { run, diagram, ending, design, options: own }: PlayedFence,
+  given: Options,
+): Promise<number> {
+  if (design) return figureOfDesign(design, own, given);
   refuse(given, ['seed', 'set', 'decide'], 'a fence; write it there');
   if (given.view !== undefined && (given.view === 'ending') !== (ending !== undefined))
     throw new UsageError('--view can\'t change a fence to or from "ending"; name its lesson instead of the file');
@@ -114,26 +127,6 @@ function output(text: string, { out }: Options): number {
   return 0;
 }
 
-function refuse(options: Options, names: readonly (keyof Options)[], subject: string): void {
-  const stray = names.find((name) => options[name] !== undefined);
-  if (stray !== undefined) throw new UsageError(`--${stray} does not apply to ${subject}`);
-}
-
-/** Pipes and devices have no extension, and get the SVG by default. */
-function readFormat({ format, out = '' }: Options): Format {
-  const [, extension] = /\.(\w+)$/.exec(out) ?? [];
-  const implied = formatByExtension.get(extension ?? '');
-  if (format === undefined) {
-    if (implied || extension === undefined) return implied ?? 'svg';
-    throw new UsageError(`--out takes a name that ends in .svg, .html or .mmd, not "${out}"`);
-  }
-  const chosen = [...formatByExtension.values()].find((known) => known === format);
-  if (!chosen) throw new UsageError(`--format takes svg, html or mermaid, not "${format}"`);
-  if (implied && implied !== chosen)
-    throw new UsageError(`--format ${format} contradicts --out ${out}; change one of them`);
-  return chosen;
-}
-
 /** A text may have a fence's settings. @returns undefined for a text with errors, after printing them. */
 async function runOf(what: string, options: Options): Promise<ResolvedRun | PlayedFence | undefined> {
   const { seed, set = [], decide } = options;
@@ -144,8 +137,10 @@ async function runOf(what: string, options: Options): Promise<ResolvedRun | Play
     const trace = asUsage(`${what}, `, () => readTrace(fileText(what, fileBytes(what, largestTraceMb))), TraceError);
     return asUsage(`${what}: `, () => resolveRun({ trace, ...changes }), UsageError);
   }
-  const { locationOf, readFigureText } = await import('../docs/text-file.ts');
-  const source = await readFigureText(what);
+  const { isDesign, locationOf, readContent, readFigureText } = await import('../docs/text-file.ts');
+  const content = await readContent(what);
+  if (isDesign(what, content)) return (await import('./fence-at-line.ts')).playDesign(content, locationOf(what));
+  const source = await readFigureText(what, content);
   if (source.split('\n').some(settingIn))
     return (await import('./fence-at-line.ts')).playFence(source, locationOf(what), options);
   const text = (await import('./texts.ts')).playTextFile(what, source, seed);
@@ -159,7 +154,7 @@ function isTraceFile(file: string): boolean {
   return false;
 }
 
-function render(run: ResolvedRun | undefined, format: Format, options: Options): string {
+function render(run: ResolvedRun | undefined, format: FigureFormat, options: Options): string {
   if (format !== 'mermaid' || options.view !== 'statechart')
     refuse(options, ['full-size'], "anything but Mermaid's statechart");
   if (format !== 'svg') refuse(options, ['narrow'], 'anything but an SVG');

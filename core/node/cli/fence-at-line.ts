@@ -1,4 +1,7 @@
 import type { Diagram } from '../../frame/chart/diagram.ts';
+import type { Sequence } from '../../frame/sequence/sequence.ts';
+import { checkDesign } from '../docs/check-design.ts';
+import { located, printDesignWarnings } from '../docs/design-verdict.ts';
 import { checkFigure } from '../docs/check-figure.ts';
 import { machineReader } from '../docs/fence-machine.ts';
 import { fencesIn } from '../docs/fences.ts';
@@ -19,6 +22,7 @@ export interface PlayedFence {
   diagram?: Diagram | undefined;
   /** For the view `ending`. */
   ending?: { lesson: string; heading: string | undefined };
+  design?: { sequence: Sequence; caption: string | undefined };
   /** Its settings as options of `figure`. */
   options: Options;
 }
@@ -36,7 +40,17 @@ export async function fenceAtLine(file: string, options: Options): Promise<Playe
     (fence) => line === undefined || (Number(line) >= fence.line - 1 && Number(line) <= fence.lastLine),
   );
   if (!fence) throw new UsageError(`${name} has no zootrope fence at line ${line}; try ${lines}`);
-  return playFence(fence.text, { file: name, firstLine: fence.line }, options);
+  const place = { file: name, firstLine: fence.line };
+  return fence.isDesign ? playDesign(fence.text, place) : playFence(fence.text, place, options);
+}
+
+/** Like a text, it is drawn whether or not its claims hold. @throws {UsageError} */
+export function playDesign(source: string, place: TextLocation): PlayedFence {
+  const { sequence, spec, mistake, warnings, findings } = checkDesign(source);
+  if (!sequence) throw new UsageError(located(mistake!, place));
+  printDesignWarnings({ warnings: [...warnings, ...findings] }, place);
+  const { caption, at } = spec.settings;
+  return { design: { sequence, caption: caption?.value }, options: { at: at?.value } };
 }
 
 /** @throws {UsageError} */

@@ -1,6 +1,8 @@
-import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { dirname, join, sep } from 'node:path';
+import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { dirname, extname, join, sep } from 'node:path';
 import { globSync, isDynamicPattern } from 'tinyglobby';
+import { resemblesDesign } from '../../fence/design-spec.ts';
+import { decodeText } from '../../text/decode.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { UsageError } from '../../text/usage-error.ts';
 
@@ -39,10 +41,15 @@ function pagesBelow(folder: string, seen: Set<string>): string[] {
     .flatMap((path) => (isFolder(path) ? pagesBelow(path, seen) : hasPageExtension(path) && isFile(path) ? path : []));
 }
 
-/** Most .txt files aren't sentences, so a pattern has to ask for them. */
+/** Most .txt files aren't sentences, nor most scripts designs, so a pattern has to ask for them. */
 function pagesMatching(pattern: string): string[] {
-  const takesTexts = /\btxt\b[^/]*$/i.test(pattern);
-  const isPage = (path: string): boolean => hasPageExtension(path) || (takesTexts && /\.txt$/i.test(path));
+  const asked = ['txt', 'js', 'mjs', 'cjs'].filter((extension) =>
+    new RegExp(`\\b${extension}\\b[^/]*$`, 'i').test(pattern),
+  );
+  const isAsked = (path: string): boolean => asked.includes(extname(path).slice(1).toLowerCase());
+  // A pattern such as `*.{md,js}` also matches a site's configuration.
+  const isFigure = (path: string): boolean => /txt$/i.test(path) || resemblesDesign(decodeText(readFileSync(path)));
+  const isPage = (path: string): boolean => hasPageExtension(path) || (isAsked(path) && isFigure(path));
   // `ignore` only applies below `cwd`, so the search starts at the folder before the first wildcard.
   const [base = ''] = /^[^*?[{(\\]*\//.exec(pattern) ?? [];
   const rest = pattern.slice(base.length);

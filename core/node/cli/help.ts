@@ -9,6 +9,7 @@ Usage:
   zootrope break LESSON[/VARIANT] [options]       find the smallest fault that breaks it
   zootrope figure LESSON[/VARIANT] [options]      draw it as an SVG or a page
   zootrope run|figure FILE.txt [options]          the same for a run of your own, described in a few sentences
+  zootrope run|check|break|figure DESIGN.js       the same for your own design, written in JavaScript
   zootrope exercise [ID [FILE]] [options]         fix a few lines of JavaScript, and have us try to break them
   zootrope open PATH… [options]                   draw what happened to your locks, from ZooKeeper's files
   zootrope who HOST[:PORT][/CHROOT] /PATH         say who holds a lock now, and who waits
@@ -34,11 +35,13 @@ Given a lesson or a primer, lists its variants, claims, and knobs with defaults,
   --json    one JSON value on standard output, with the details of every lesson, or of the one given`,
   run: `zootrope run LESSON[/VARIANT] [options]
 zootrope run FILE.txt [--seed N] [--out FILE.ndjson] [--steps] [--json]
+zootrope run DESIGN.js [--steps] [--json]
 
 Runs a lesson and says what happened. VARIANT defaults to the lesson's first. The exit status is 1 if one of its claims
 does not hold, for example if it expects harm and none is done; --json lists every claim.
 Given a file of sentences, runs that and says whether each "expect" is true. "-" reads the sentences from standard input.
 It also says if another seed gives a different answer. docs/sentences.md describes the language.
+Given a design in JavaScript, prints its run and its console.log lines, and checks its claims. See docs/your-design.md.
 
   --seed N             seeds the random numbers of the run (default: the lesson's own seed)
   --set KNOB=VALUE     changes a setting that "zootrope lessons LESSON" lists; may be repeated
@@ -78,6 +81,7 @@ Examples:
   zootrope run late-write.txt`,
   break: `zootrope break LESSON[/VARIANT] [options]
 zootrope break FILE.txt [--another] [--json]
+zootrope break DESIGN.js [--out FILE] [--json]
 
 Looks for the smallest fault that breaks a run: a lost or late message, or a process that is cut off, frozen or restarted.
 It starts from the lesson's run without the lesson's own faults, and tries to break the lesson's goal. Fewer faults count as smaller,
@@ -86,7 +90,9 @@ It prints a fault as soon as it has one (on standard error, if standard output i
 one. Ctrl-C ends the search with the best so far, and with status 130 if there is none.
 Given a file of sentences, it prints the lines to add. "-" reads the sentences from standard input. With a line such as
 "on Redis", it searches on that service, and tries a crash of its server as well.
+Given a design, it also moves starts and reorders messages. It prints the simplest run that breaks a claim, and the lines to add.
 
+  --out FILE           for a design: draws that run to a .svg, .html or .mmd file
   --another            finds a different kind of harm; may be repeated
   --seed N             seeds the random numbers of the run (default: the lesson's own seed)
   --set KNOB=VALUE     changes a setting that "zootrope lessons LESSON" lists; may be repeated
@@ -96,13 +102,14 @@ Examples:
   zootrope break two-holders
   zootrope break two-holders/corrected --set workMs=9000`,
   figure: `zootrope figure LESSON[/VARIANT] [options]
-zootrope figure FILE.txt|FILE.ndjson [options]
+zootrope figure FILE.txt|DESIGN.js|FILE.ndjson [options]
 zootrope figure --machine ID|FILE[#EXPORT] [options]
 zootrope figure PAGE.md [--line N] --out FILE.svg [options]
 zootrope figure PAGE.md [--out FILE.md]
 
 Draws a run of a lesson as an SVG that follows the reader's light or dark theme. VARIANT defaults to the lesson's first.
 Given a file of sentences, as for "zootrope run", or a trace, draws that. "-" reads the sentences from standard input.
+A design is always drawn as a sequence diagram, and takes --format, --narrow, --at and --out.
 Given a Markdown page, prints the page with a figure in place of each fence named zootrope. If a fence expects something
 that is not true, it says where and exits with 1. With --line, an --out file that ends in .svg or .mmd, or an option such as
 --view or --format, it draws one fence instead, with that fence's settings.
@@ -168,7 +175,7 @@ Examples:
   zootrope who 127.0.0.1:2181 /jobs/report
   zootrope who zk1:2181,zk2:2181,zk3:2181/app /jobs/report --watch`,
   check: `zootrope check FILE.ndjson [--json]
-zootrope check PAGE|FOLDER|'PATTERN'… [--seeds N] [--strict] [--run-modules] [--json]
+zootrope check PAGE|DESIGN.js|FOLDER|'PATTERN'… [--seeds N] [--strict] [--run-modules] [--json]
 
 Says what happened in a trace from "zootrope run --out", simulated or real, and checks the lesson's claims. It also replays
 the trace: given the same input, the machines must do the same again.
@@ -178,6 +185,7 @@ each "expect" must be true in every run. Folders are searched except for node_mo
 you name is checked as one text. Exits with 1 if one is not true, and 2 if a line is not understood. It warns "Not tested"
 if a fault hits nothing, or a run is cut short before it decides an "expect". It also warns, and never fails, if an answer
 depends on when ZooKeeper's tick falls.
+A design, in a "js zootrope" fence or a .js file that you name, runs once for each of its cases, and every claim must hold.
 
   --seeds N   how many runs, each with a different seed (default 20)
   --strict    also exits with 1 if something was not tested, or a written verdict has a false time or count

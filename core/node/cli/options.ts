@@ -97,3 +97,9 @@ export function readSetting(text: string): [string, string] {
   if (equals < 1) throw new UsageError(`--set takes KNOB=VALUE, not "${text}"`);
   return [text.slice(0, equals), text.slice(equals + 1)];
 }
+
+/** @throws {UsageError} if one of these options is given. */
+export function refuse(options: Options, names: readonly (keyof Options)[], subject: string): void {
+  const stray = names.find((name) => options[name] !== undefined);
+  if (stray !== undefined) throw new UsageError(`--${stray} does not apply to ${subject}`);
+}

@@ -1,6 +1,18 @@
 /** `check` and `figure` for pages with fences and elements. */
 import { counted } from '../../text/count.ts';
 import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-element.ts';
+import type { DesignReport } from '../design/design-report.ts';
+import { checkDesign } from '../docs/check-design.ts';
+import {
+  designJson,
+  designStatus,
+  located,
+  printDesignWarnings,
+  untestedIn,
+  verdictLines,
+  withoutClaim,
+} from '../docs/design-verdict.ts';
+import { hasPageExtension } from './find-pages.ts';
 import { checkFigure } from '../docs/check-figure.ts';
 import { scanPage, type PageElement } from '../docs/elements.ts';
 import { scanFences, type Fence, type FenceWarning } from '../docs/fences.ts';
@@ -9,8 +21,8 @@ import { readFence } from '../../fence/read-spec.ts';
 import { syntaxOf } from '../docs/markdown.ts';
 import { prove } from '../../fence/prove.ts';
 import { findingLines, diagnosticLines, exitStatus, jsonReport, printWarnings, untestedLines } from '../docs/report.ts';
-import { largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
-import { verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
+import { isDesign, largestPageMb, readContent, withoutDrawingSettings } from '../docs/text-file.ts';
+import { designVerdictLine, verdictLine, type VerdictLine } from '../docs/verdict-line.ts';
 import { fileBytes, fileText } from '../wire/file-lines.ts';
 import { withVisibleControls, writeErr, writeOut } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
@@ -32,7 +44,9 @@ export function checkPages(files: string[], options: Options): number {
     const checked = withProgress((bar) =>
       checkPage(file, options, (label, part) => bar.update(label, (at + part) / files.length)),
     );
-    return checked.map((result) => report(result, Number(seeds), { json, write, strict }));
+    return checked.map((result) =>
+      'design' in result ? reportDesign(result, options) : report(result, Number(seeds), { json, write, strict }),
+    );
   });
   if (json) writeOut(`${JSON.stringify({ texts: results.map(({ summary }) => summary) })}\n`);
   else writeOut(`${summaryLine(files.length, results)}\n`);
@@ -50,11 +64,12 @@ function summaryLine(pageCount: number, results: readonly { status: number; isUn
   return `${counted(results.length, 'figures')} in ${pages}: ${outcomes.join(', ')}`;
 }
 
-type PageFigure = Fence | PageElement | Pick<Fence, 'line' | 'text'>;
+type PageFigure = Fence | PageElement | Pick<Fence, 'line' | 'text' | 'isDesign'>;
 
-/** In the order of the page. A .txt file is one text. */
+/** In the order of the page. Any other file is one text or design. */
 function figuresIn(file: string, page: string): { figures: PageFigure[]; warnings: FenceWarning[] } {
-  if (file.toLowerCase().endsWith('.txt')) return { figures: [{ line: 1, text: page }], warnings: [] };
+  if (!hasPageExtension(file))
+    return { figures: [{ line: 1, text: page, isDesign: isDesign(file, page) }], warnings: [] };
   const syntax = syntaxOf(file);
   const { elements, comments } = scanPage(page, syntax);
   if (syntax === 'html') return { figures: elements, warnings: [] };
@@ -67,7 +82,7 @@ function checkPage(
   file: string,
   { seeds = '20', write, site, 'run-modules': runModules }: Options,
   show: (label: string, part: number) => void,
-): Checked[] {
+): (Checked | PageDesign)[] {
   const bytes = fileBytes(file, largestPageMb);
   const page = fileText(file, bytes);
   if (write && syntaxOf(file) !== 'html') requireKnownEncoding(file, bytes);
@@ -91,7 +106,18 @@ function checkPage(
     });
     return { file, line, text, proof, verdict: verdictLine(lines, figure, proof, site) };
   };
-  const checked = figures.map((figure, at) => withoutTrace(withTickWarnings(check(figure, at))));
+  const checked = figures.map((figure, at): Checked | PageDesign => {
+    if ('attributes' in figure || !figure.isDesign) return withoutTrace(withTickWarnings(check(figure, at)));
+    show(`${file}:${figure.line}`, at / figures.length);
+    const { mistake, claims, findings, warnings } = checkDesign(figure.text);
+    const design = { mistake, claims, findings, warnings, logs: [] };
+    return {
+      file,
+      line: figure.line,
+      design,
+      verdict: 'before' in figure ? designVerdictLine(lines, figure, design) : undefined,
+    };
+  });
   const verdicts = checked.flatMap(({ verdict }) => verdict ?? []);
   if (write) writeVerdicts(file, bytes, verdicts);
   return [
@@ -106,6 +132,10 @@ interface Checked extends CheckedElement {
   verdict?: VerdictLine | undefined;
 }
 
+interface PageDesign extends Pick<Checked, 'file' | 'line' | 'verdict'> {
+  design: DesignReport;
+}
+
 function withTickWarnings(checked: Checked): Checked {
   return { ...checked, warnings: [...(checked.warnings ?? []), ...tickWarnings(checked.proof.played)] };
 }
@@ -116,6 +146,8 @@ function withoutTrace(checked: Checked): Checked {
   const { script, diagnostics, judged } = played;
   return { ...checked, proof: { played: { script, diagnostics, judged }, expected, idle, untested, undecided } };
 }
+
+const outOfDate = '✗ this verdict is out of date; --write updates it';
 
 function report(
   { file, line, text, proof, verdict, skipped, warnings: own = [] }: Checked,
@@ -138,13 +170,31 @@ function report(
     for (const found of findingLines(proof, place, runs, process.stdout.isTTY)) writeOut(`${found}\n`);
     for (const warning of untestedLines(proof, place, process.stdout.isTTY)) writeOut(`${warning}\n`);
     if (skipped) writeOut(`${file}:${line}: ? Not tested. ${skipped}\n`);
-    if (isOld) writeOut(`${file}:${outdated.outdated}: ✗ this verdict is out of date; --write updates it\n`);
+    if (isOld) writeOut(`${file}:${outdated.outdated}: ${outOfDate}\n`);
   }
   const isUntested = proof.untested.length > 0 || skipped !== undefined;
   return {
     isUntested,
     status: Math.max(isOld || (strict && isUntested) ? 1 : 0, exitStatus(proof)),
     summary: { file, line, ...jsonReport(proof, text, line, warnings), ...outdated, ...(skipped && { skipped }) },
+  };
+}
+
+function reportDesign({ file, line, design, verdict }: PageDesign, { json, write, strict }: Options) {
+  const outdated = !write && verdict?.isOutdated ? verdict.at + 1 : undefined;
+  if (!json) {
+    const place = { file, firstLine: line };
+    printDesignWarnings(design, place);
+    if (design.mistake) writeErr(`${located(design.mistake, place)}\n`);
+    else if (design.claims.length === 0) writeOut(`${file}:${line}: ${withoutClaim}\n`);
+    for (const found of verdictLines(design, place, process.stdout.isTTY)) writeOut(`${found}\n`);
+    if (outdated) writeOut(`${file}:${outdated}: ${outOfDate}\n`);
+  }
+  const isUntested = untestedIn(design).length > 0;
+  return {
+    isUntested,
+    status: Math.max(outdated || (strict && isUntested) ? 1 : 0, designStatus(design)),
+    summary: { file, line, ...designJson(design, line), outdated },
   };
 }
 

@@ -9,7 +9,9 @@ const docs = new URL('../../../docs/', import.meta.url);
 const inDocs = readdirSync(docs)
   .filter((name) => name.endsWith('.md'))
   .flatMap((name) =>
-    fencesIn(readFileSync(new URL(name, docs), 'utf8')).map(({ text }) => ({ name, text: readFence(text).text })),
+    fencesIn(readFileSync(new URL(name, docs), 'utf8'))
+      .filter(({ isDesign }) => !isDesign)
+      .map(({ text }) => ({ name, text: readFence(text).text })),
   )
   // A machine's statechart has no run.
   .filter(({ text }) => text.trim() !== '');

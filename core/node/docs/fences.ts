@@ -3,11 +3,24 @@ import type { Block } from './block-scanner.ts';
 import { bodyOf, scanBlocks, scanStandardBlocks, type PageSyntax } from './markdown.ts';
 import { countLineBreaks } from '../../text/line-breaks.ts';
 
-/** The sentences between ```` ```zootrope ```` and ```` ``` ```` of a Markdown page. */
+export type FenceKind = 'text' | 'design';
+
+/** @param info what follows a fence's opening mark. @returns undefined for a fence that isn't ours. */
+export function fenceKind(info: string): FenceKind | undefined {
+  const [language = '', name] = wordsOf(info);
+  if (language === 'zootrope') return 'text';
+  return /^(js|javascript)$/i.test(language) && name === 'zootrope' ? 'design' : undefined;
+}
+
+const wordsOf = (info: string): string[] => info.trim().split(/\s+/, 2);
+
+/** A `zootrope` or `js zootrope` fence of a Markdown page. */
 export interface Fence {
   /** Where its text begins in the page, from 1. */
   line: number;
   text: string;
+  /** Its text is JavaScript, and not sentences. */
+  isDesign?: boolean;
   /** The line that closes it, or else its last. */
   lastLine: number;
   /** The text before its opening mark: the list or quotation that it is in. */
@@ -39,17 +52,23 @@ function isSameFence(a: NamedFence, b: NamedFence): boolean {
   return a.fence.line - 1 <= b.fence.lastLine && b.fence.line - 1 <= a.fence.lastLine && a.name === b.name;
 }
 
+const isScript = (info: string): boolean => /^\s*([cm]?[jt]sx?|(java|type)script)\b/i.test(info);
+
 /** @returns the block, if it is a fence named `zootrope` or nearly so. */
 function ourFence({ type, from, to, firstLine, info, content, markup }: Block): NamedFence[] {
   if (type !== 'fence') return [];
-  const name = info.trim().split(/\s/, 1)[0]!;
+  const [language = '', second = ''] = wordsOf(info);
+  const name = isScript(language) ? second : language;
   if (name !== 'zootrope' && didYouMean(name, ['zootrope']) === undefined) return [];
+  // Some tools take a file's name there, such as zootrope.js.
+  if (isScript(language) && !/^\w+$/.test(name)) return [];
   const fence: Fence = {
     line: from + 2,
     text: content.trimEnd(),
     lastLine: to,
     before: firstLine.split(markup, 1)[0]!,
   };
+  if (fenceKind(info) === 'design') fence.isDesign = true;
   if (countLineBreaks(content) + 1 === to - from) fence.missingMark = markup;
   return [{ name, info, fence }];
 }
@@ -67,17 +86,24 @@ export interface FenceWarning {
 
 export function scanFences(page: string, syntax: PageSyntax): { fences: Fence[]; warnings: FenceWarning[] } {
   const all = allFences(page, syntax);
-  return { fences: all.flatMap(({ name, fence }) => (name === 'zootrope' ? fence : [])), warnings: warningsOf(all) };
+  return { fences: all.flatMap(({ info, fence }) => (fenceKind(info) ? fence : [])), warnings: warningsOf(all) };
 }
 
 function warningsOf(all: readonly NamedFence[]): FenceWarning[] {
   const warn = (message: string, fences: typeof all) => fences.map(({ fence }) => ({ line: fence.line - 1, message }));
-  const misspelt = all.filter(({ name }) => name !== 'zootrope');
+  const misspelt = all.filter(({ info }) => !fenceKind(info));
   const withSettings = all.filter(
-    ({ name, info }) => name === 'zootrope' && /\b(view|lesson|machine) ?[=:]/.test(info),
+    ({ info }) => fenceKind(info) === 'text' && /\b(view|lesson|machine) ?[=:]/.test(info),
   );
   return [
-    ...warn('This fence is not drawn; did you mean "zootrope"?', misspelt),
+    ...warn(
+      'This fence is not drawn; did you mean "zootrope"?',
+      misspelt.filter(({ info }) => !isScript(info)),
+    ),
+    ...warn(
+      'This fence is not drawn; did you mean "js zootrope"?',
+      misspelt.filter(({ info }) => isScript(info)),
+    ),
     ...warn('Settings on this line are ignored; put them inside the fence, as in "view: stage".', withSettings),
   ];
 }

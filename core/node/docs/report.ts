@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../language/parse/diagnostic.ts';
-import type { LineWarning, Script } from '../../language/parse/script.ts';
+import type { LineWarning } from '../../language/parse/script.ts';
 import { inColour, writeErr } from '../wire/terminal.ts';
 import type { Proof } from '../../fence/prove.ts';
 
@@ -28,7 +28,10 @@ export function diagnosticLines({ played }: Pick<Proof, 'played'>, { file, first
 }
 
 /** Writes to standard error, so that it never mixes with a figure or JSON. */
-export function printWarnings({ warnings = [] }: Pick<Script, 'warnings'>, { file, firstLine }: TextLocation): void {
+export function printWarnings(
+  { warnings = [] }: { warnings?: readonly Omit<LineWarning, 'code'>[] },
+  { file, firstLine }: TextLocation,
+): void {
   for (const { line, says } of warnings) writeErr(`${file}:${line + firstLine - 1}: warning: ${says}\n`);
 }
 
@@ -45,7 +48,7 @@ const marks = {
   warns: ['!', 'yellow'],
 } as const;
 
-function markOf(result: keyof typeof marks, color: boolean): string {
+export function markOf(result: keyof typeof marks, color: boolean): string {
   const [sign, style] = marks[result];
   return color ? inColour(style, sign) : sign;
 }

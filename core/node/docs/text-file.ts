@@ -1,5 +1,7 @@
 import { fstatSync } from 'node:fs';
 import { settingIn } from '../../../lessons/kit/element/settings.ts';
+import { resemblesDesign } from '../../fence/design-spec.ts';
+import { readFence } from '../../fence/read-spec.ts';
 import { prepareFor } from '../../language/index.ts';
 import { parseText } from '../../language/parse/parse-text.ts';
 import { isHeader } from '../../trace/ndjson.ts';
@@ -15,9 +17,18 @@ export const largestPageMb = 16;
 /** How messages refer to a text that is a whole file, or standard input. */
 export const locationOf = (file: string): TextLocation => ({ file: file === '-' ? 'stdin' : file, firstLine: 1 });
 
+/** Decides without running anything. Valid sentences are a text, whatever their file is called. */
+export function isDesign(file: string, content: string): boolean {
+  if (!/\.[cm]?js$/i.test(file) && (!resemblesDesign(content) || isTrace(content) || fencesIn(content).length > 0))
+    return false;
+  return content === '' || parseText(readFence(content).text).diagnostics.length > 0;
+}
+
+const isTrace = (content: string): boolean => isHeader(content.trimStart().split('\n', 1)[0]!);
+
 /** As `readFigureText`, for a command that draws nothing. */
-export async function readText(file: string): Promise<string> {
-  return withoutDrawingSettings(await readFigureText(file));
+export async function readText(file: string, content?: string): Promise<string> {
+  return withoutDrawingSettings(await readFigureText(file, content));
 }
 
 /** They say only how to draw a run, so a file that `figure` draws can also be run. The other lines keep their numbers. */
@@ -26,11 +37,14 @@ export function withoutDrawingSettings(text: string): string {
 }
 
 /** Reads one text from a file, or from standard input for `-`, and prints its warnings. @throws {UsageError} when it cannot be read, or is something else. */
-export async function readFigureText(file: string): Promise<string> {
-  const text = await readContent(file);
+export async function readFigureText(file: string, content?: string): Promise<string> {
+  const text = content ?? (await readContent(file));
   const wrongKind = (kind: string) => new UsageError(`${locationOf(file).file} is ${kind}: use zootrope check ${file}`);
-  if (isHeader(text.trimStart().split('\n', 1)[0]!)) throw wrongKind('a trace');
-  if (fencesIn(text).length > 0) throw wrongKind('a page with sentences in it');
+  if (isTrace(text)) throw wrongKind('a trace');
+  const [fence] = fencesIn(text);
+  if (fence) throw wrongKind(`a page with ${fence.isDesign ? 'a design' : 'sentences'} in it`);
+  if (isDesign(file, text))
+    throw new UsageError(`${locationOf(file).file} is a design, and this command takes sentences`);
   await prepareFor(text);
   printWarnings(parseText(text).script, locationOf(file));
   return text;

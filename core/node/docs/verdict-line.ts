@@ -1,5 +1,8 @@
 import { verdictOf, type Verdict } from '../../language/judge/verdict.ts';
 import type { CheckedFigure } from './check-figure.ts';
+import type { DesignReport } from '../design/design-report.ts';
+import { claimText, designStatus, untestedIn } from './design-verdict.ts';
+import { printable } from '../../text/printable.ts';
 import { falseNumber, wordingOf } from './false-number.ts';
 import type { Fence } from './fences.ts';
 import { readFence } from '../../fence/read-spec.ts';
@@ -40,20 +43,18 @@ const linked = /^> \[.*\]\((\S*)\/write\.html#text=\S*\)$/;
  */
 export function verdictLine(
   lines: readonly string[],
-  { text, lastLine, before, missingMark }: Fence,
+  fence: Fence,
   proof: CheckedFigure,
   site?: string,
 ): VerdictLine | undefined {
+  const { text } = fence;
   const { lesson } = proof;
   const verdict: Verdict | undefined = lesson
     ? { is: 'true', says: `True. ${lesson.says}` }
     : verdictOf(proof.played, proof);
   // A false expectation is for the author to correct, and not for readers.
   if (!verdict || (exitStatus(proof) !== 0 && verdict.is !== 'untested')) return undefined;
-  const indent = before.replace(/[^>\s]/g, ' ');
-  const isApart = /^[>\s]*$/.test(lines[lastLine] ?? '');
-  const at = isApart ? lastLine + 1 : lastLine;
-  const stands = lines[at]?.startsWith(indent) ? lines[at].slice(indent.length) : '';
+  const { at, indent, stands, inserted } = placeUnder(lines, fence);
   const [, linkedTo] = linked.exec(stands) ?? [];
   const host = lesson ? undefined : (site?.replace(/\/$/, '') ?? linkedTo);
   // The page that opens knows no settings.
@@ -69,9 +70,42 @@ export function verdictLine(
     return { ...found, falseNumber: falseNumber(asPlainText(stands), verdict.says, spec, proof) };
   }
   if (verdict.is === 'open' && host === undefined) return undefined;
-  const empty = indent.trimEnd();
-  const closing = missingMark === undefined ? [] : [indent + missingMark];
-  return { at: lastLine, due: [...closing, empty, due, ...(isApart ? [] : [empty])] };
+  return inserted(due);
+}
+
+/** A design's verdict lists its claims. It has no link, which would have to hold all the code. */
+export function designVerdictLine(
+  lines: readonly string[],
+  fence: Fence,
+  design: DesignReport,
+): VerdictLine | undefined {
+  if (designStatus(design) !== 0) return undefined;
+  const { at, indent, stands, inserted } = placeUnder(lines, fence);
+  const claims = design.claims.map((claim) => claimText(claim).replace(/[^.?!…]$/, '$&.')).join(' ');
+  const lead = claims === '' || untestedIn(design).length > 0 ? 'Not tested' : 'True';
+  const due = `${indent}> ${lead}. ${asMarkdownText(printable(claims)) || 'This design has no claim.'}`;
+  if (!plain.test(stands)) return claims === '' ? undefined : inserted(due);
+  // The words are the author's own, so no release changes them: any others weren't checked.
+  return {
+    at,
+    stands: lines[at]!,
+    due: [due],
+    isOutdated: asPlainText(stands) !== asPlainText(due.slice(indent.length)),
+  };
+}
+
+/** @returns where a fence's verdict belongs, what stands there, and a function that makes room for a new one. */
+function placeUnder(lines: readonly string[], { lastLine, before, missingMark }: Fence) {
+  const indent = before.replace(/[^>\s]/g, ' ');
+  const isApart = /^[>\s]*$/.test(lines[lastLine] ?? '');
+  const at = isApart ? lastLine + 1 : lastLine;
+  const stands = lines[at]?.startsWith(indent) ? lines[at].slice(indent.length) : '';
+  const inserted = (due: string): VerdictLine => {
+    const empty = indent.trimEnd();
+    const closing = missingMark === undefined ? [] : [indent + missingMark];
+    return { at: lastLine, due: [...closing, empty, due, ...(isApart ? [] : [empty])] };
+  };
+  return { at, indent, stands, inserted };
 }
 
 /** @returns what a reader sees of a written verdict. */

@@ -1,34 +1,22 @@
 import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { Worker } from 'node:worker_threads';
 import type { Diagram, PlacedDiagram } from '../../frame/chart/diagram.ts';
 import { withFileErrors } from '../wire/file-lines.ts';
 import { writeErr } from '../wire/terminal.ts';
 import { UsageError } from '../../text/usage-error.ts';
-import { packageFile } from '../wire/version.ts';
-import { blockingThread } from './blocking-thread.ts';
+import { chunk, hasOwnFlags, startThread } from '../wire/chunks.ts';
+import { blockingThread } from '../wire/blocking-thread.ts';
 import { isJson } from '../../fence/machine-file.ts';
 import type { LoadRequest, LoadResult } from './read-machine.ts';
 
 type MachineSource = Omit<LoadRequest, 'withLayout'>;
 
 const loadWithinMs = 20_000;
-/** These tell Node what to run or how, so they aren't for another process or thread. Others, such as `--import tsx`, are. */
-const ownFlags = /^(-e|-p|--eval|--print|--input-type|--inspect|--test|--watch)/;
-const hasOwnFlags = process.execArgv.some((flag) => ownFlags.test(flag));
 
 /** JSON runs no code, so all files share one thread, which loads XState and ELK once. */
-const callJsonThread = blockingThread(
-  () =>
-    new Worker(chunk('json-thread'), {
-      ...(hasOwnFlags && { execArgv: [] }),
-      // As small as a process's stack, so that absurd nesting fails at once.
-      resourceLimits: { stackSizeMb: 1 },
-      // Keeps its output out of ours.
-      stdout: true,
-      stderr: true,
-    }),
+const callJsonThread = blockingThread(() =>
+  // As small as a process's stack, so that absurd nesting fails at once.
+  startThread('json-thread', { stackSizeMb: 1 }),
 );
 
 /** @throws {UsageError} */
@@ -72,8 +60,4 @@ function callModuleProcess(request: LoadRequest): string | undefined {
   if (!error) return String(output[3] ?? '');
   if ('code' in error && error.code === 'ETIMEDOUT') return undefined;
   throw error;
-}
-
-function chunk(name: string): string {
-  return fileURLToPath(packageFile(`dist/core/node/chunks/${name}.js`));
 }

@@ -1,4 +1,5 @@
 /** Turns a user's file into a diagram. It runs in `module-process.ts` or `json-thread.ts`, where it can be stopped. */
+import { readFileSync } from 'node:fs';
 import { parse } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { createMachine, type AnyStateMachine } from 'xstate';
@@ -36,6 +37,9 @@ export async function readMachine(request: LoadRequest): Promise<string> {
 async function exportsOfFile(request: LoadRequest): Promise<Record<string, unknown>> {
   const { file, name } = request;
   if (isJson(file)) return { default: JSON.parse(fileText(name, fileBytes(file, largestJsonMb))) };
+  const { usesDesignGlobals } = await import('./uses-design-globals.ts');
+  if (usesDesignGlobals(readFileSync(file, 'utf8')))
+    throw new UsageError(`${name} is a design, not a machine; use "zootrope figure ${name}", or a "js zootrope" fence`);
   const refuse = (thrown: unknown): never => refuseImport(thrown, request);
   const all = (await import(pathToFileURL(file).href).catch(refuse)) as { default?: object };
   // CommonJS has its exports in `default`.

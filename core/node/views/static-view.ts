@@ -1,6 +1,6 @@
 import { builderOf } from '../../drawings/builders.ts';
 import { painterOf } from '../../drawings/painters.ts';
-import { askedTime } from '../../fence/read-at.ts';
+import { askedDesignTime, askedTime } from '../../fence/read-at.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { machineAlone, readView, type ViewRequest } from '../../fence/view-request.ts';
 import { machineTitle } from '../../frame/chart/words.ts';
@@ -12,11 +12,14 @@ import {
   timelineDrawing,
 } from '../../frame/figure/in-page.ts';
 import type { Element } from '../../frame/figure/svg.ts';
+import type { Sequence } from '../../frame/sequence/sequence.ts';
+import { formatList } from '../../text/sentence.ts';
 import { withFootnote } from '../../frame/views/footnote.ts';
 import type { ReadyView, RunViewName, ViewSteps } from '../../frame/views/view.ts';
 import { showEnding } from '../../views/ending.ts';
 import { showMachine } from '../../views/machine.ts';
 import { showMessages } from '../../views/messages.ts';
+import { showSequence } from '../../views/sequence.ts';
 import { showStage } from '../../views/stage.ts';
 import { chooseMachine, showStatechart } from '../../views/statechart.ts';
 import { showTimeline } from '../../views/timeline.ts';
@@ -66,6 +69,13 @@ export function staticEnding(id: string, request: ViewRequest = {}, heading?: st
   const lesson = catalog.lessons.find((known) => known.id === id)!;
   const view = showEnding(drawEnding(lesson, readStory(lesson)));
   return painted(view, { ...request, title: view.title, heading: heading ?? view.title });
+}
+
+/** A design's diagram. @throws {UsageError} */
+export function staticSequence(sequence: Sequence, request: ViewRequest, caption?: string): StaticView {
+  const view = showSequence(sequence, askedDesignTime(request.at, sequence.clockMs));
+  const title = caption ?? formatList(sequence.columns.map(({ name }) => name));
+  return painted(view, { ...request, title, heading: caption });
 }
 
 function painted({ stops, initial, drawing, footnote }: ViewSteps, options: InPageOptions & ViewRequest): StaticView {

@@ -3,6 +3,7 @@ import { Marked, Renderer, type Tokens } from 'marked';
 import { markupOf } from '../../../core/frame/figure/svg.ts';
 import { escaped } from '../../../core/text/escaped.ts';
 import { checkFigure } from '../../../core/node/docs/check-figure.ts';
+import { fenceKind } from '../../../core/node/docs/fences.ts';
 import { readFence } from '../../../core/fence/read-spec.ts';
 import { stepperScript } from '../../../core/node/docs/stepper-script.ts';
 import { steppable } from '../../../core/node/docs/steps.ts';
@@ -15,6 +16,8 @@ export interface ManualContext {
   pages: ReadonlyMap<string, string>;
   /** The URL of the repository's files. Without it they are named, not linked. */
   source?: string | undefined;
+  /** From `designFigures`. */
+  designs?: ReadonlyMap<string, string>;
   /** What replaces a comment `<!-- on the site: NAME -->`. */
   inserts?: Readonly<Record<string, () => string>>;
 }
@@ -25,7 +28,7 @@ export interface Section {
 }
 
 /** A picture under a fence, or under its verdict, is for GitHub. The site draws the fence itself. */
-const fenceWithPicture = /(```zootrope\n[^`]*```\n\n(?:> .*\n\n)?)!\[.*/g;
+const fenceWithPicture = /(```(?:js )?zootrope\n(?:(?!```)[^])*```\n\n(?:> .*\n\n)?)!\[.*/g;
 
 /**
  * @returns a page of the manual as HTML, and its sections.
@@ -56,7 +59,11 @@ export function manualHtml(markdown: string, context: ManualContext): { article:
         // An empty corner cell is not a header.
         return scrolling(new Renderer().table.call(this, token).replaceAll('<th></th>', '<td></td>'));
       },
-      code: (token) => codeHtml(token) + (token.lang === 'zootrope' ? figureHtml(token.text) : ''),
+      code(token) {
+        const kind = fenceKind(token.lang ?? '');
+        if (kind === 'design') return codeHtml(token) + (context.designs?.get(token.text.trimEnd()) ?? '');
+        return codeHtml(token) + (kind ? figureHtml(token.text) : '');
+      },
       html({ text }) {
         const [, name] = /^<!-- on the site: (.*) -->\s*$/.exec(text) ?? [];
         if (name === undefined) return text;
@@ -89,7 +96,7 @@ function linkHtml(href: string, html: string, { file, pages, source }: ManualCon
 
 function codeHtml({ text, lang = '' }: Tokens.Code): string {
   const button = '<button type="button" aria-live="polite">Copy</button>';
-  return `<div class="code" data-language="${escaped(lang)}"><pre tabindex="0"><code>${escaped(text)}</code></pre>${button}</div>\n`;
+  return `<div class="code" data-language="${escaped(lang.split(' ')[0]!)}"><pre tabindex="0"><code>${escaped(text)}</code></pre>${button}</div>\n`;
 }
 
 function figureHtml(text: string): string {

@@ -7,6 +7,7 @@ import { type HtmlContent, type Markup, markup, type PageParts, toHtml, trusted 
 import { staticCharts } from '../charts/charts.ts';
 import { headTags } from '../previews/link-previews.ts';
 import { type Targets, targetsFor } from '../target.ts';
+import { designFigures } from './design-figures.ts';
 import { manualHtml, type Section, scrolling } from './manual-html.ts';
 import type { Knob } from '../../../lessons/kit/knobs.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
@@ -92,10 +93,13 @@ async function manualPage(root: string, name: string): Promise<PageParts> {
   const page = pages.find((page) => page.name === name)!;
   const { file, title, lead, markdown } = page;
   if (/^(machine:|view: statechart)/m.test(markdown)) useCharts(await staticCharts(root));
+  // Tests import this file without the plugin that provides the guest.
+  const { default: guest } = await import('virtual:design-guest');
   const { article, sections } = manualHtml(markdown, {
     file,
     pages: new Map(pages.map((page) => [page.file, page.href])),
     source: process.env['SOURCE_URL'],
+    designs: await designFigures(markdown, file, guest),
     inserts: {
       'the figure': () => liveFigure,
       [listOfBeats]: () => lessons.map((lesson) => toHtml(beatsAndKnobs(root, lesson))).join('\n'),

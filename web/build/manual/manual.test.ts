@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { designFigures } from './design-figures.ts';
 import { manualHtml } from './manual-html.ts';
 import { guideEntries } from './manual-search.ts';
 
@@ -46,4 +47,13 @@ test('a search gets the headings and the first paragraph of every page', () => {
   expect(title).toBe('Figures in your docs');
   expect(subjects).toContain('In a frame');
   expect(text).toContain('A fence named');
+});
+
+test('a design is shown as code, and then as a figure', async () => {
+  const code = "at(0, participant('Ana'), () => note(`Hello`));";
+  const markdown = ['```js zootrope', code, '```', '', '![a](fence.svg)'].join('\n');
+  const file = 'docs/a.md';
+  const page = manualHtml(markdown, { file, pages, designs: await designFigures(markdown, file) }).article;
+  expect(page).toMatch(/data-language="js">[^]*<figure>.*<svg/);
+  expect(page).not.toContain('fence.svg');
 });

@@ -1,0 +1,86 @@
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, test } from 'vitest';
+import { callZootrope } from '../fixtures/call-zootrope.ts';
+import { lastSeat, soldTwice } from '../fixtures/last-seat.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function saved(name: string, content: string | Buffer): string {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+const seat = saved('seat.js', lastSeat);
+
+test('run prints rows, logs and verdicts, and no terminal escapes', async () => {
+  const file = saved('log.js', `${lastSeat}\nat('3s', bo, () => console.log('\\x1b[2Jdone'));`);
+  const { exit, stdout } = await callZootrope('run', file);
+  expect(exit).toBe(0);
+  expect(stdout).toMatch(/Ana → Database: count[^]*log\.js:7: log \(Bo, 3\ss\): .*done[^]*log\.js:6: ✓ The seat/);
+  expect(stdout).not.toContain('\x1b');
+});
+
+test.each([
+  ['false.js', soldTwice, 1, { expect: [false], findings: [{ line: 6, code: 'claim' }] }],
+  ['typo.js', `${lastSeat}\nconst = 1;`, 2, { mistakes: [{ line: 7 }] }],
+  ['utf16.txt', Buffer.from(`\uFEFF${lastSeat.replaceAll('\n', '\r\n')}`, 'utf16le'), 0, { expect: [true] }],
+  ['sentences.js', 'shop pays the bank\nexpect 1 charge', 0, { expect: [true] }],
+])('run and check agree on %s', async (name, content, status, report) => {
+  const file = saved(name, content);
+  const ran = await callZootrope('run', file, '--json');
+  const checked = await callZootrope('check', file, '--json', '--seeds', '1');
+  expect([ran.exit, JSON.parse(ran.stdout)]).toMatchObject([status, report]);
+  expect([checked.exit, JSON.parse(checked.stdout)]).toMatchObject([status, { texts: [report] }]);
+});
+
+test('without a claim, run says that nothing was checked', async () => {
+  const { stdout } = await callZootrope('run', saved('bare.js', lastSeat.replace(/^claim.*/m, '')));
+  expect(stdout).toContain('nothing was checked');
+});
+
+test('break draws a counterexample, and its lines reproduce it', async () => {
+  const out = join(folder, 'race.svg');
+  const { exit, stdout } = await callZootrope('break', seat, '--json', '--out', out);
+  expect([exit, readFileSync(out, 'utf8')]).toEqual([1, expect.stringContaining('It breaks if')]);
+  const { add } = JSON.parse(stdout) as { add: string[] };
+  expect((await callZootrope('run', saved('race.js', [lastSeat, ...add].join('\n')))).exit).toBe(1);
+});
+
+test.each([
+  ['svg', /^<svg/],
+  ['html', /data-zootrope=/],
+  ['mermaid', /sequenceDiagram/],
+])('figure writes %s', async (format, expected) => {
+  expect((await callZootrope('figure', seat, '--format', format)).stdout).toMatch(expected);
+});
+
+test.each(['run --on 127.0.0.1:1', 'run --seed 1', 'break --another', 'figure --view stage'])(
+  '%s is refused',
+  async (line) => {
+    const { exit, stderr } = await callZootrope(...line.split(' '), seat);
+    expect([exit, stderr]).toEqual([2, expect.stringMatching(/^zootrope: --\w+ does not apply to a design.*\n$/)]);
+  },
+);
+
+test('Node never evaluates a design, even one that is named as a machine', async () => {
+  const mark = join(folder, 'mark');
+  const file = saved(
+    'imports.mjs',
+    `import fs from 'node:fs';\nfs.mkdirSync(${JSON.stringify(mark)});\nexport ${lastSeat}`,
+  );
+  expect((await callZootrope('figure', file)).exit).toBe(2);
+  expect((await callZootrope('figure', '--machine', file)).stderr).toContain('is a design');
+  expect(existsSync(mark)).toBe(false);
+});
+
+test('check writes a fence’s verdict, and notices when its claim has changed', async () => {
+  const page = saved('page.md', `~~~javascript zootrope\n${lastSeat}\n~~~`.replace(/^/gm, '> '));
+  await callZootrope('check', '--write', page);
+  const written = readFileSync(page, 'utf8');
+  expect(written).toContain('> > True. The seat is sold once.');
+  expect((await callZootrope('check', '--strict', page)).exit).toBe(0);
+  expect((await callZootrope('check', saved('page.md', written.replace('sold once', 'never free')))).exit).toBe(1);
+});

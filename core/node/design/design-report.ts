@@ -1,0 +1,23 @@
+import type { Design, DesignDiagnostic, DesignFinding } from '../../design/design.ts';
+import type { Sequence } from '../../frame/sequence/sequence.ts';
+import type { DesignClaim } from '../../machines/program/design-protocol.ts';
+
+/** What commands and fences show of a design. It is plain data, since it comes from another thread. */
+export interface DesignReport extends Pick<Design, 'warnings'> {
+  /** Why it can't be run. Everything else is then empty. */
+  mistake?: DesignDiagnostic;
+  /** A claim holds if it does so in every case that makes it. Null if one of them couldn't judge it. */
+  claims: (DesignClaim & { holds: boolean | null })[];
+  findings: DesignFinding[];
+  /** From `console.log`. */
+  logs: { line: number; atMs: number; who: string | undefined; case: string | undefined; text: string }[];
+  /** Absent after a mistake. */
+  sequence?: Sequence;
+}
+
+export function mistakeReport({ line = 1, message }: { line?: number | undefined; message: string }): DesignReport {
+  return { mistake: { line, message }, claims: [], findings: [], warnings: [], logs: [] };
+}
+
+/** How long a design may compute for its runs as written, or for one run of a search. */
+export const computeLimitMs = 10_000;

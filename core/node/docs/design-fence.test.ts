@@ -1,0 +1,61 @@
+import MarkdownIt from 'markdown-it';
+import { describe, expect, test } from 'vitest';
+import { lastSeat, soldTwice } from '../fixtures/last-seat.ts';
+import markdownIt from '../markdown-it.ts';
+import remark from '../remark.ts';
+import satteri from '../satteri.ts';
+import { drawnPage } from './fence-figure.ts';
+import { scanFences } from './fences.ts';
+
+const pageOf = (code: string, meta: string): string => `# Seats\n\n~~~js ${meta}\n${code}\n~~~\n`;
+const nodeOf = (value: string, meta: string) => ({
+  type: 'code',
+  lang: 'js',
+  meta,
+  value,
+  position: { start: { line: 3 } },
+});
+const options = { strict: true };
+
+const tools: Record<string, (code: string, meta: string) => string> = {
+  'markdown-it': (code, meta) => new MarkdownIt().use(markdownIt, options).render(pageOf(code, meta)),
+  remark(code, meta) {
+    const tree = { type: 'root', children: [nodeOf(code, meta)] };
+    remark(options)(tree, {});
+    return JSON.stringify(tree);
+  },
+  satteri: (code, meta) => satteri(options).code(nodeOf(code, meta), {})?.rawHtml ?? '',
+  'the command': (code, meta) => drawnPage(pageOf(code, meta), 'page', options),
+};
+
+describe.each(Object.entries(tools))('%s', (_name, render) => {
+  test('draws a design with steps, and leaves other scripts alone', () => {
+    expect(render(lastSeat, 'zootrope')).toContain('data-zootrope');
+    expect(render(lastSeat, 'title="zootrope"')).not.toContain('figure');
+  });
+
+  test('fails at the page’s line of a false claim', () => {
+    expect(() => render(soldTwice, 'zootrope')).toThrow('page:9: ✗');
+  });
+});
+
+const draw = (code: string): string => drawnPage(pageOf(code, 'zootrope'), 'page', options);
+
+test('settings stand above the code, which keeps its lines', () => {
+  expect(draw(`caption: Our shop\nat: 1s\n${lastSeat}`)).toContain('<figcaption>Our shop</figcaption>');
+  expect(() => draw(`caption: Our shop\n${soldTwice}`)).toThrow('page:10: ✗');
+  expect(() => draw(`seed: 1\n${lastSeat}`)).toThrow('page:4: "seed" does not apply to a design');
+});
+
+test('after an endless loop the next fence is drawn, and its labels stay text', () => {
+  expect(() => draw(`${lastSeat}\nat(0, bo, () => { for (;;); });`)).toThrow('page:10: ');
+  const html = draw(lastSeat.replace('Ana', '<b>{{ a }}').replace('seat', '{% b %}<b>'));
+  expect(html).toContain('<svg');
+  expect(html).not.toMatch(/<b>|[{}]/);
+});
+
+test('a fence with the wrong name is told the right one', () => {
+  expect(() => drawnPage(`~~~zootrope\n${lastSeat}\n~~~`, 'page', options)).toThrow('"js zootrope"');
+  const page = ['ts zootrope', 'js zootrop', 'js', 'js zootrope.js'].map((info) => `~~~${info}\n~~~\n`).join('');
+  expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], warnings: [{ line: 1 }, { line: 3 }] });
+});
