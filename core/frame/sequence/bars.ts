@@ -2,15 +2,7 @@
 import { type Canvas, hatch, rect } from '../figure/sheet.ts';
 import { blockOnLifeline } from './draw-note.ts';
 import { fonts } from './measure.ts';
-import {
-  clearance,
-  type Direction,
-  laneOf,
-  type RowPlace,
-  type SequenceSheet,
-  type RowSides,
-  widthOf,
-} from './sequence-sheet.ts';
+import { type Direction, laneOf, type RowPlace, type SequenceSheet, type RowSides, widthOf } from './sequence-sheet.ts';
 import { byRow, isBand, type Sequence, type SequencePeriod } from './sequence.ts';
 import { blockOf, drawBlock } from './text-block.ts';
 
@@ -26,24 +18,23 @@ const looks: Readonly<Record<SequencePeriod['look'], { box: string; tone: string
   awaits: { box: 'ground thinnest', tone: 'calls', layer: 1 },
   keeps: { box: 'ground light thinnest', tone: 'done', layer: 2 },
   status: { box: 'ground light thinnest', tone: 'done', layer: 2 },
-  holds: { box: 'fill', tone: 'holds', layer: 2 },
+  holds: { box: 'fill edged', tone: 'holds', layer: 2 },
   waits: { box: 'ground thinnest', tone: 'waits', layer: 2 },
   doubts: { box: 'ground thinnest', tone: 'doubtful', layer: 2 },
-  mistaken: { box: 'fill', tone: 'waits', layer: 2 },
-  harms: { box: 'fill', tone: 'harm', layer: 2 },
+  mistaken: { box: 'fill edged', tone: 'waits', layer: 2 },
+  harms: { box: 'fill edged', tone: 'harm', layer: 2 },
 };
 
 /** A bar that begins during another of its look stands this far to its right. */
 const indents: Partial<Record<SequencePeriod['look'], number>> = { works: 5, keeps: barWidth + 2 };
 
-/** Its sides are relative to its lifeline. */
-type PlacedBar = SequencePeriod & RowSides;
+/** Keys that are set at the same time differ in colour, and so do their labels. */
+const keyTones = ['done', 'doubtful', 'calls'];
 
-interface BarLabel {
-  column: string;
-  text: string;
-  tone: string;
-}
+/** Its sides are relative to its lifeline. */
+type PlacedBar = SequencePeriod & RowSides & { tone: string };
+
+type BarLabel = PlacedBar & { text: string };
 
 export interface BarLayout {
   placed: PlacedBar[];
@@ -65,7 +56,8 @@ export function layOutBars({ periods }: Sequence): BarLayout {
       while (depth < mostDepth && (endByDepth[depth] ?? from) > from) depth++;
       const half = (isBand(period) ? bandWidth : barWidth) / 2;
       const shift = depth * (indents[look] ?? 0);
-      const bar = { ...period, left: shift - half, right: shift + half };
+      const tone = look === 'keeps' ? keyTones[depth]! : looks[look].tone;
+      const bar = { ...period, tone, left: shift - half, right: shift + half };
       // Rows that an identical bar covers already are skipped, so that many overlapping bars cost no more.
       const start = Math.max(from, endByDepth[depth] ?? from);
       for (let row = Math.ceil(start); row <= to; row++) covered.push([row, bar]);
@@ -85,11 +77,12 @@ export function layOutBars({ periods }: Sequence): BarLayout {
 function labelsOf(bars: readonly PlacedBar[]): BarLayout['labelsAt'] {
   const explained = new Set<string>();
   return byRow(
-    bars.flatMap(({ column, look, from, label, legend }) => {
+    bars.flatMap((bar) => {
+      const { column, from, label, legend } = bar;
       const key = `${column} ${legend}`;
       const text = label ?? (explained.has(key) ? undefined : legend);
       explained.add(key);
-      return text ? [[from, { column, text, tone: looks[look].tone }] as const] : [];
+      return text ? [[from, { ...bar, text }] as const] : [];
     }),
   );
 }
@@ -101,12 +94,12 @@ export function drawBars(
   places: readonly RowPlace[],
 ): void {
   for (const bar of placed.toSorted((a, b) => looks[a.look].layer - looks[b.look].layer)) {
-    const { box, tone } = looks[bar.look];
+    const { look, tone } = bar;
     const top = places[bar.from]?.anchor ?? places[Math.ceil(bar.from)]?.barsFrom;
     const bottom = places[bar.to]?.anchor ?? places[Math.floor(bar.to)]?.barsTo;
     if (top === undefined || bottom === undefined) continue;
     const area = { x: lifelines.get(bar.column)! + bar.left, y: top, width: widthOf(bar), height: bottom - top };
-    rect(canvas, `${box} ${tone}`, area, 2);
+    rect(canvas, `${looks[look].box} ${tone}`, area, 2);
     if (isBand(bar)) hatch(canvas, `hatch thinly ${tone}`, area);
   }
 }
@@ -116,16 +109,18 @@ const flagPadding = 5;
 /** Draws a label as a flag at the top of its bar, where it takes no row. @returns undefined if it has no room there. */
 export function drawFlag(
   sheet: SequenceSheet,
-  { column, text, tone }: BarLabel,
+  { column, text, tone, ...bar }: BarLabel,
   side: Direction,
   top: number,
 ): RowSides | undefined {
+  const x = sheet.lifelines.get(column)!;
   const lane = laneOf(sheet, column, side);
-  const block = blockOf(text, widthOf(lane) + clearance - 2 * flagPadding, fonts.small);
+  const room = side > 0 ? lane.right - x - bar.right : x + bar.left - lane.left;
+  const block = blockOf(text, room - 2 * flagPadding, fonts.small);
   const width = block.width + 2 * flagPadding;
-  if (block.cost > 3 || width > widthOf(lane) + clearance) return undefined;
-  const left = side > 0 ? lane.left - clearance : lane.right + clearance - width;
-  rect(sheet, `tint ${tone}`, { x: left, y: top, width, height: block.height + 2 }, 2);
+  if (block.cost > 3 || width > room) return undefined;
+  const left = side > 0 ? x + bar.right : x + bar.left - width;
+  rect(sheet, `ground thinnest ${tone}`, { x: left, y: top, width, height: block.height + 2 }, 2);
   drawBlock(sheet, 'ink', block, [left + width / 2, top + 1]);
   sheet.y = Math.max(sheet.y, top + block.height + 2);
   return { left, right: left + width };
@@ -137,7 +132,7 @@ export function drawBarLabel(sheet: SequenceSheet, label: BarLabel): RowSides {
   const flag = drawFlag(sheet, label, 1, top) ?? drawFlag(sheet, label, -1, top);
   if (flag) return flag;
   const { block, left, width } = blockOnLifeline(sheet, label, fonts.small, 2 * flagPadding);
-  rect(sheet, `tint ${label.tone}`, { x: left, y: top, width, height: block.height + 2 }, 2);
+  rect(sheet, `ground thinnest ${label.tone}`, { x: left, y: top, width, height: block.height + 2 }, 2);
   drawBlock(sheet, 'ink', block, [left + width / 2, top + 1]);
   sheet.y = top + block.height + 2;
   return { left, right: left + width };

@@ -24,6 +24,7 @@ const loopTagWidth = 42;
 const loopPadding = 8;
 /** Alternatives and tints reach this far into the drawing's margin. */
 const overhang = 4;
+export const alternativeGap = 10;
 
 export function openLoop(sheet: SequenceSheet, loop: SequenceLoop, { rows }: Sequence): OpenLoop {
   const ids = new Set(
@@ -57,7 +58,7 @@ export function closeLoop(sheet: SequenceSheet, { top, heading, isUnrolled, ...i
   const right = Math.min(sheet.right + 1, inner.right + loopPadding);
   const left = Math.max(sheet.left - 2, Math.min(inner.left - loopPadding, right - titleWidth));
   const width = Math.max(right - left, titleWidth);
-  rect(sheet, 'box', { x: left, y: top, width: titleWidth, height: heading.height + 5 }, 4);
+  rect(sheet, 'ground thinnest done', { x: left, y: top, width: titleWidth, height: heading.height + 5 }, 4);
   rect(sheet, 'line thinnest done', { x: left, y: top, width, height }, 4);
   drawBlock(sheet, 'ink', blockOf('loop', loopTagWidth, fonts.bold), [left + 7, top + 2, 'start']);
   drawBlock(sheet, 'ink', heading, [left + loopTagWidth, top + 2, 'start']);
@@ -65,12 +66,11 @@ export function closeLoop(sheet: SequenceSheet, { top, heading, isUnrolled, ...i
   return { left, right: left + width };
 }
 
-/** Draws the title of an alternative. Those that share no rows are separate cases. */
-export function openAlternative(sheet: SequenceSheet, all: readonly SequenceAlternative[], index: number): void {
-  const choice = index === 0 ? 'either' : 'or';
-  const tag = blockOf(all[0]!.first === 0 ? 'case' : choice, sheet.right);
+/** Draws the title of an alternative. */
+export function openAlternative(sheet: SequenceSheet, alternative: SequenceAlternative, index: number): void {
+  const tag = blockOf(`case ${index + 1}`, sheet.right);
   const left = tag.width + 13;
-  const title = blockOf(all[index]!.title, sheet.right - left - 4, fonts.bold);
+  const title = blockOf(alternative.title, sheet.right - left - 4, fonts.bold);
   const height = title.height + 10;
   rect(sheet, 'under done', { x: -overhang, y: sheet.y, width: sheet.right + 2 * overhang, height }, 4);
   drawBlock(sheet, 'ink', tag, [4, sheet.y + 5, 'start']);
@@ -85,8 +85,7 @@ export function closeAlternative(sheet: SequenceSheet, { claims = [] }: Sequence
   if (claims.length > 0) sheet.y += overhang;
   const frame = { x: -overhang, y: top, width: sheet.right + 2 * overhang, height: sheet.y - top };
   rect(sheet, 'line thinnest done', frame, 4);
-  sheet.y += 10;
-  rect(sheet.masks, 'backdrop', { ...frame, y: end, height: sheet.y - end });
+  rect(sheet.masks, 'backdrop', { ...frame, y: end, height: sheet.y + alternativeGap - end });
 }
 
 const tintTones = { neutral: 'calls', good: 'holds', bad: 'harm', decisive: 'harm' };

@@ -1,6 +1,6 @@
 /** The arrows of a sequence diagram. */
 import { area, type Canvas, cross, line, type Point, rect } from '../figure/sheet.ts';
-import { arrowhead } from '../stage/scene.ts';
+import { arrowhead, clamp } from '../stage/scene.ts';
 import { fonts, type SequenceFont } from './measure.ts';
 import {
   clearance,
@@ -27,6 +27,13 @@ const tones: Readonly<Record<MessageRow['look'], string>> = {
   harm: 'harm',
 };
 
+function toneOf(row: MessageRow): string {
+  return isDecisive(row) ? 'harm' : tones[row.look];
+}
+
+/** How far before its receiver a message is lost or held up. */
+export const stopDistance = 32;
+
 /** A label that would be harder to read between two lifelines covers one instead. */
 export const mostLabelCost = 5.2;
 
@@ -45,12 +52,12 @@ function stopOf(sheet: SequenceSheet, row: MessageRow): number {
   const [, back] = directionsOf(sheet, row);
   const xs = [...sheet.lifelines.values()];
   const x = sheet.lifelines.get(row.to)!;
-  return x + back * Math.min(32, Math.abs((xs[xs.indexOf(x) + back] ?? x) - x) / 2);
+  return x + back * Math.min(stopDistance, Math.abs((xs[xs.indexOf(x) + back] ?? x) - x) / 2);
 }
 
 export function drawMessage(sheet: SequenceSheet, row: MessageRow): RowExtent {
-  const { from, to, look, course, isReply } = row;
-  const tone = tones[look];
+  const { from, to, course, isReply } = row;
+  const tone = toneOf(row);
   const { isBold } = labelStyle(row).font;
   const sender = sheet.lifelines.get(from)!;
   const receiver = sheet.lifelines.get(to)!;
@@ -58,9 +65,12 @@ export function drawMessage(sheet: SequenceSheet, row: MessageRow): RowExtent {
   const start = course === 'arrives' ? stopOf(sheet, row) : sender + ahead * sheet.reach(from, ahead);
   const end =
     course === 'lost' || course === 'departs' ? stopOf(sheet, row) : receiver + back * (sheet.reach(to, back) + 1);
-  const crossed = [...sheet.lifelines].filter(([, x]) => (x - start) * (x - end) < 0);
+  const crossed = [...sheet.lifelines].filter(([, x]) => (x - sender) * (x - receiver) < 0);
   const label = drawLabel(sheet, row, crossed.length > 0);
-  const y = sheet.y + (course === 'lost' || isBold ? 7 : 4);
+  const y = sheet.y + (course === 'lost' || isBold ? 7 : 5);
+  // A late message from afar has its label by its sender too, and a faint line from there.
+  if (course === 'arrives' && crossed.length > 0)
+    line(sheet, `line dotted thinnest ${tone}`, [ahead > 0 ? label.left : label.right, y], [start, y]);
   // An arrow begins with a dot, and bridges the lifelines that it only passes. A gap in a bar would look like its end.
   for (const [id, x] of crossed) if (sheet.reach(id, 1) === 0) mask(sheet, { x, y: y - 6, width: 0, height: 12 });
   line(
@@ -88,28 +98,37 @@ function dot(canvas: Canvas, look: string, [x, y]: Point): void {
 /** A label stands in the lane beside its sender. If its arrow passes a lifeline, it stands right against the sender. */
 function drawLabel(sheet: SequenceSheet, row: MessageRow, isCrossing: boolean): RowSides {
   const { markRoom } = labelStyle(row);
-  const { lane, side } = labelLane(sheet, row);
+  const { lane, side } = labelLane(sheet, row, isCrossing);
   const block = labelBlock(sheet, row, lane, side);
   const width = block.width + markRoom;
   const slack = widthOf(lane) - width;
   const isCentred = slack >= 0 && !isCrossing && row.course !== 'arrives';
-  const inset = (isCentred ? slack / 2 : Math.max(0, Math.min(4, slack))) + width / 2;
-  const left = leftWithin(insideOf(sheet), side > 0 ? lane.left + inset : lane.right - inset, width);
-  const top = sheet.y + 5;
+  const leftAt = (inset: number): number =>
+    leftWithin(insideOf(sheet), side > 0 ? lane.left + inset + width / 2 : lane.right - inset - width / 2, width);
+  const usual = leftAt(isCentred ? slack / 2 : clamp(slack, 0, 4));
+  // One that is too wide moves back over its sender's lifeline, if that spares a bar.
+  const left = coversBar(sheet, usual, width) && !coversBar(sheet, leftAt(slack), width) ? leftAt(slack) : usual;
+  const top = sheet.y + 6;
   mask(sheet, { x: left, y: top, width, height: block.height });
   if (markRoom) diamond(sheet, [left + 4.5, top + 8]);
   const edge = side > 0 || markRoom ? 'start' : 'end';
   const anchor = isCentred && !markRoom ? 'middle' : edge;
   const x = left + markRoom + block.width * { start: 0, middle: 0.5, end: 1 }[anchor];
-  drawBlock(sheet, row.course === 'lost' ? 'harm' : tones[row.look], block, [x, top, anchor]);
+  drawBlock(sheet, row.course === 'lost' ? 'harm' : toneOf(row), block, [x, top, anchor]);
   sheet.y = top + block.height;
   return { left, right: left + width };
 }
 
+function coversBar({ lifelines, reach }: SequenceSheet, left: number, width: number): boolean {
+  return [...lifelines].some(
+    ([id, x]) => reach(id, 1) > 0 && left < x + reach(id, 1) && x - reach(id, -1) < left + width,
+  );
+}
+
 /** @returns the room for a label, and the side towards which it grows. */
-function labelLane(sheet: SequenceSheet, row: MessageRow): { lane: RowSides; side: Direction } {
+function labelLane(sheet: SequenceSheet, row: MessageRow, isCrossing: boolean): { lane: RowSides; side: Direction } {
   const [ahead, back] = directionsOf(sheet, row);
-  if (row.course !== 'arrives') return { lane: laneOf(sheet, row.from, ahead), side: ahead };
+  if (row.course !== 'arrives' || isCrossing) return { lane: laneOf(sheet, row.from, ahead), side: ahead };
   // The line of the delay comes down to where the arrow starts.
   const edge = stopOf(sheet, row) + back * clearance;
   return { lane: { ...laneOf(sheet, row.to, back), [back > 0 ? 'left' : 'right']: edge }, side: back };

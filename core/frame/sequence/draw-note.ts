@@ -14,7 +14,7 @@ const looks: Readonly<Record<NoteRow['look'], { box: string; text: string; isBol
   guard: { box: 'ground thinnest holds', text: 'ink', isBold: true },
   bad: { box: 'ground thinnest harm', text: 'ink', isBold: true },
   remark: { box: 'ground thinnest calls', text: 'ink' },
-  caption: { box: 'box', text: 'ink italic' },
+  caption: { box: 'paper thinnest', text: 'ink italic' },
   phase: { box: 'line thinly done', text: 'ink', isBold: true },
   fault: { box: 'solid ink', text: 'onpill', isBold: true },
   harm: { box: 'solid harm', text: 'onpill', isBold: true },
@@ -39,7 +39,7 @@ export function drawNote(sheet: SequenceSheet, row: NoteRow): RowExtent {
   const { block, left, width } = isAcross(row)
     ? { block: blockOf(row.text, widthOf(inside) - padding, font), left: inside.left, width: widthOf(inside) }
     : blockOnLifeline(sheet, row, font, padding);
-  const box = { x: left, y: sheet.y + 5, width, height: block.height + 8 };
+  const box = { x: left, y: sheet.y + 6, width, height: block.height + 8 };
   const anchor = box.y + box.height / 2;
   const middle = left + (width + padding) / 2 - sidePadding;
   rect(sheet, looks[row.look].box, box, 5);
@@ -60,8 +60,14 @@ export function blockOnLifeline(
   const x = sheet.lifelines.get(column)!;
   const inside = insideOf(sheet);
   const own = { left: laneOf(sheet, column, -1).left, right: laneOf(sheet, column, 1).right };
-  const rooms = [Math.min(mostWidth, widthOf(own)), widthOf(own), widthOf(inside) / 2, widthOf(inside) * 0.7];
-  const room = rooms.find((each) => blockOf(text, each - padding, font).cost < 4.4) ?? widthOf(inside);
+  const choices = [
+    { room: Math.min(mostWidth, widthOf(own)), mostCost: 3.5 },
+    { room: widthOf(own), mostCost: 6.4 },
+    { room: widthOf(inside) * 0.5, mostCost: 4.4 },
+    { room: widthOf(inside) * 0.7, mostCost: 4.4 },
+  ];
+  const choice = choices.find((each) => blockOf(text, each.room - padding, font).cost < each.mostCost);
+  const room = choice?.room ?? widthOf(inside);
   const block = blockOf(text, room - padding, font);
   const width = block.width + padding;
   return { block, left: leftWithin(width <= widthOf(own) + 0.1 ? own : inside, x, width), width };

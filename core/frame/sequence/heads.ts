@@ -20,7 +20,6 @@ export interface ColumnHeads {
   leastGaps: number[];
 }
 
-const padding = 5;
 const spacing = 4;
 /** Leaves room for a band on an outer lifeline. */
 const leastMargin = 17;
@@ -28,8 +27,12 @@ const leastMargin = 17;
 /** @param left the width of the times, which the first name may overhang. */
 export function planHeads({ columns }: Sequence, left: number, width: number): ColumnHeads {
   const share = width / Math.max(1, columns.length);
+  const padding = share < 110 ? 5 : 9;
+  const leastWidth = Math.min(0.55 * share, 88);
   const plan = (levels: number, room: number, mostRoom: number): ColumnHeads => {
-    const heads = columns.map((column) => headOf(column, room, mostRoom, Math.min(0.55 * share, 88)));
+    const heads = columns
+      .map((column) => headOf(column, room, mostRoom))
+      .map((head) => ({ ...head, width: Math.max(leastWidth, head.width + 2 * padding) }));
     return { heads, levels, leastGaps: leastGapsOf(heads, levels, left) };
   };
   const mostLevels = Math.max(1, Math.min(4, Math.ceil(columns.length / 2)));
@@ -45,16 +48,16 @@ export function planHeads({ columns }: Sequence, left: number, width: number): C
   }
 }
 
-/** @param mostRoom up to this, it grows to keep its words whole. */
-function headOf(column: Sequence['columns'][number], room: number, mostRoom: number, leastWidth: number): ColumnHead {
+/** @param mostRoom up to this, it grows to keep its words whole. @returns it without padding. */
+function headOf(column: Sequence['columns'][number], room: number, mostRoom: number): ColumnHead {
   const wrap = (text: string, within: number, font: TextBlock['font']): TextBlock => {
     const block = blockOf(text, within, font);
-    const isTidy = block.lines.length <= 3 && block.cost < block.lines.length + breakCosts.noun;
+    const isTidy = block.lines.length <= 3 && block.cost < block.lines.length + breakCosts.key;
     return isTidy || within >= mostRoom ? block : wrap(text, within + 6, font);
   };
   const name = wrap(column.name, room, fonts.bold);
   const settings = column.settings ? wrap(column.settings, Math.max(room, name.width), fonts.small) : undefined;
-  return { name, settings, width: Math.max(leastWidth, Math.max(name.width, settings?.width ?? 0) + 2 * padding) };
+  return { name, settings, width: Math.max(name.width, settings?.width ?? 0) };
 }
 
 function leastGapsOf(heads: readonly ColumnHead[], levels: number, left: number): number[] {

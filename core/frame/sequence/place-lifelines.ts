@@ -1,7 +1,7 @@
 /** Shares a diagram's width among the gaps between its lifelines, so that the texts in them wrap least. */
 import { sum } from '../../collections/sum.ts';
 import type { BarLayout } from './bars.ts';
-import { labelStyle, mostLabelCost } from './draw-message.ts';
+import { labelStyle, mostLabelCost, stopDistance } from './draw-message.ts';
 import { noteStyle } from './draw-note.ts';
 import { fonts, type SequenceFont } from './measure.ts';
 import { clearance } from './sequence-sheet.ts';
@@ -13,6 +13,8 @@ type Demand = (gap: number) => number;
 
 /** The spare width is shared out in this many portions. */
 const portions = 80;
+/** A label looks better with this much more room than it needs. */
+const comfort = 14;
 /** The cost of a text that has to cover a lifeline. */
 const overflowCost = 8;
 
@@ -31,7 +33,7 @@ export function placeLifelines(
     Array.from({ length: portions + 1 }, (_, count) => {
       const gap = leastGaps[index]! + count * portion - (index === 0 ? left : 0);
       const isMargin = index === 0 || index === columns.length;
-      const unevenness = gap / share - (isMargin ? 0.35 : 1);
+      const unevenness = gap / share - (isMargin ? Math.min(0.35, 50 / share) : 1);
       const cramped = isMargin ? 0 : Math.max(0, 50 - gap) / 2;
       return 2 * unevenness * unevenness + cramped + sum(demands.map((demand) => demand(gap)));
     }),
@@ -48,21 +50,25 @@ function demandsOf({ columns, rows }: Sequence, { reachAt, labelsAt }: BarLayout
   for (const [index, row] of rows.entries()) {
     const taken = (gap: number): number =>
       reachAt(index, ids[gap - 1] ?? '', 1) + reachAt(index, ids[gap] ?? '', -1) + 2 * clearance + 1;
-    const around = (column: string, cost: Demand, padding: number, weight: number): void => {
-      for (const side of [0, 1]) demands[ids.indexOf(column) + side]?.push((gap) => weight * cost(2 * gap - padding));
-    };
     if (row.is === 'message') {
       const sender = ids.indexOf(row.from);
       const lane = ids.indexOf(row.to) > sender ? sender + 1 : sender;
       const { font, markRoom } = labelStyle(row);
       const cost = costByRoom(row.text, font);
-      const padding = taken(lane) + markRoom;
-      demands[lane]!.push((gap) => cost(gap - padding));
+      const padding = taken(lane) + markRoom + (row.course === 'arrives' ? stopDistance : 0);
+      demands[lane]!.push((gap) => 0.85 * cost(gap - padding) + 0.15 * cost(gap - padding - comfort));
     } else if (!isAcross(row)) {
       const { font, padding } = noteStyle(row);
-      around(row.column, costByRoom(row.text, font), padding + 2 * clearance, 0.2);
+      const cost = costByRoom(row.text, font);
+      for (const side of [0, 1])
+        demands[ids.indexOf(row.column) + side]?.push((gap) => 0.2 * cost(2 * (gap - clearance) - padding));
     }
-    for (const { column, text } of labelsAt(index)) around(column, costByRoom(text, fonts.small), 24, 0.1);
+    for (const { column, text } of labelsAt(index)) {
+      const cost = costByRoom(text, fonts.small);
+      const right = ids.indexOf(column) + 1;
+      const padding = taken(right);
+      demands[right]?.push((gap) => 0.08 * cost(gap - padding));
+    }
   }
   return demands;
 }
