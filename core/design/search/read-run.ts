@@ -12,6 +12,10 @@ export function turnOf(record: TraceRecord): TurnSummary | undefined {
   return last?.type === 'turnEnded' ? last : undefined;
 }
 
+export function isExpiry(record: TraceRecord): boolean {
+  return record.kind === 'step' && record.event['id'] === expiryTimer;
+}
+
 export function deadlinesOf(step: StepRecord): number[] {
   const deadlinesMs = step.set ? Object.values(step.set) : [];
   for (const effect of codeEffects(step)) {
@@ -67,6 +71,7 @@ export function designShape(
 }
 
 function actOf(record: TraceRecord, readsClock: boolean): string | undefined {
+  if (isExpiry(record) && !turnOf(record)?.changes.length) return undefined;
   if (record.kind === 'step') return turnOf(record) && describeTurn(record, readsClock);
   if (record.kind === 'znode') return record.change + record.path;
   if (record.kind === 'session' && record.change === 'expired') return record.session;

@@ -7,12 +7,13 @@ import { groupBy } from '../../collections/group-by.ts';
 import { sum } from '../../collections/sum.ts';
 import { bySize, searchKinds, shorterThan, type Candidate, type SearchKind } from '../candidates.ts';
 import type { InjectionPoint } from '../moments.ts';
+import { defaultLimits } from '../search.ts';
 import { candidateAt, interleaved } from '../singles.ts';
 import { fairly, type CostedSteps } from './fairly.ts';
 import { rounderThan, Simplifier } from './simplify.ts';
 import { slackOf } from './slack.ts';
 import type { MovedStart, RaceSubject, StartRange, Variation, VariedRun } from './subject.ts';
-import { sweep, type SweepProbe } from './sweep.ts';
+import { sweep, unknownSlack, type SweepProbe } from './sweep.ts';
 
 type ChangeKind = 'start' | SearchKind;
 
@@ -35,34 +36,29 @@ interface SearchStage {
   parts: { adds: readonly ChangeKind[]; to?: readonly ChangeKind[] }[];
   /** It ends once this share of the budget is spent, so what it leaves goes to the later ones. */
   until: number;
+  /** If its counterexample needs an unusually long fault, the next stage may still find a better one. */
+  yieldsIfLong?: boolean;
 }
 
-const timings = ['start', 'delay'] as const;
 const failures = searchKinds.filter((kind) => kind !== 'delay');
+const withStart = (kinds: readonly ChangeKind[]): SearchStage['parts'] => [
+  { adds: kinds, to: ['start'] },
+  { adds: ['start'], to: kinds },
+];
 
 /** The simplest first. */
 const stages: SearchStage[] = [
   { parts: [{ adds: ['start'] }], until: 0.1 },
   { parts: [{ adds: ['delay'] }], until: 0.25 },
-  { parts: [{ adds: failures }], until: 0.5 },
-  { parts: [{ adds: ['start'], to: ['start'] }], until: 0.55 },
-  {
-    parts: [
-      { adds: ['delay'], to: timings },
-      { adds: ['start'], to: ['delay'] },
-    ],
-    until: 0.65,
-  },
-  {
-    parts: [
-      { adds: failures, to: timings },
-      { adds: timings, to: failures },
-    ],
-    until: 0.88,
-  },
-  { parts: [{ adds: failures, to: failures }], until: 1 },
+  { parts: [{ adds: failures }], until: 0.55 },
+  { parts: [{ adds: ['start'], to: ['start'] }], until: 0.58 },
+  { parts: withStart(['delay']), until: 0.68, yieldsIfLong: true },
+  { parts: withStart(failures), until: 0.82 },
+  { parts: [{ adds: searchKinds, to: searchKinds }], until: 1 },
 ];
 
+/** The share of the budget for finding a shorter counterexample than the first. */
+const improvingShare = 0.06;
 /** In records, so that every computer gives the same verdict. Within the bounds, it pays for this many calm runs. */
 const budget = { runs: 3000, least: 250_000, most: 1_200_000 };
 /** Of each kind and subject, to bound the memory. */
@@ -96,25 +92,27 @@ export class RaceSearch<Subject extends RaceSubject> {
       const before = stages[index - 1]?.until ?? 0;
       // Single changes may use all that is left over. The stages of pairs share it.
       const share = ((total - spent) * (stage.until - before)) / (1 - before);
-      const limit = isPairs ? spent + share : total * stage.until;
+      let limit = isPairs ? spent + share : total * stage.until;
       for (const cost of fairly(subjects.map((subject) => this.#runStage(subject, stage)))) {
         spent += cost;
         yield Math.min(1, spent / total);
-        if (this.found && isPairs) break;
+        if (this.found) limit = Math.min(limit, spent + improvingShare * total);
         if (spent < limit) continue;
         this.count.isCutShort = true;
         this.count.areSinglesCutShort ||= !isPairs;
         break;
       }
-      if (this.found) return yield* this.#simplify(this.found);
+      if (!this.found) continue;
+      yield* this.#simplify(this.found, Math.min(1, spent / total));
+      if (!stage.yieldsIfLong || lengthOf(this.found.variation) <= defaultLimits.longestMs) return;
     }
   }
 
-  *#simplify({ subject, variation }: Varied<Subject>): Generator<number, void> {
+  *#simplify({ subject, variation }: Varied<Subject>, part: number): Generator<number, void> {
     const simplifier = new Simplifier(subject, variation);
     for (const _ of simplifier.steps()) {
       this.count.runs++;
-      yield 1;
+      yield part;
     }
     this.found = { subject, variation: simplifier.best };
   }
@@ -145,7 +143,7 @@ export class RaceSearch<Subject extends RaceSubject> {
     const latestMs = Math.min(maxMs, base.subject.reachMs(base.variation));
     return sweep({
       minMs,
-      maxMs: () => latestMs,
+      maxMs: () => (lengthOf(base.variation) > this.#toBeatMs() ? 0 : latestMs),
       firstMs: minMs,
       includesTies: base.variation === unchanged,
       probe: (atMs) => this.#probe(base, { start, atMs }),
@@ -158,11 +156,15 @@ export class RaceSearch<Subject extends RaceSubject> {
     const reachMs = base.subject.reachMs(base.variation);
     yield* sweep({
       minMs: 0,
-      maxMs: () => (this.found ? shorterThan(this.found.variation.faults[0]!.lastsMs) : reachMs),
+      maxMs: () => Math.min(reachMs, this.#toBeatMs() - lengthOf(base.variation)),
       firstMs: point.kind === 'kill' ? 1 : Math.ceil(restMs) + 1,
       includesTies: base.variation === unchanged,
       probe: (lastsMs) => this.#probe(base, candidateAt(point, lastsMs)),
     });
+  }
+
+  #toBeatMs(): number {
+    return this.found?.variation.faults.length ? shorterThan(lengthOf(this.found.variation)) : Infinity;
   }
 
   #probe({ subject, variation: base }: Varied<Subject>, change: MovedStart | Candidate): SweepProbe {
@@ -178,9 +180,9 @@ export class RaceSearch<Subject extends RaceSubject> {
 
     const { records, shape, cost, hasHiddenDeadlines } = run;
     const moved = run.isEndless ? undefined : subject.recordOf(change, records);
-    if (moved) return { ...slackOf(records, moved, subject), shape, cost, hasHiddenDeadlines };
-    // Only the shapes of other runs can tell how far this one's range extends.
-    return { earlierMs: Infinity, laterMs: Infinity, landmarksMs: [], shape, cost, hasHiddenDeadlines: true };
+    const cues = subject.cues(variation).filter((_, start) => !('start' in change) || start !== change.start);
+    if (moved) return { ...slackOf(records, moved, subject, cues), shape, cost, hasHiddenDeadlines };
+    return { ...unknownSlack, shape, cost };
   }
 
   #keepAsFirst({ subject, variation }: Varied<Subject>, { shape, hasHiddenDeadlines }: VariedRun): void {
@@ -212,9 +214,13 @@ function kindOf({ faults }: Variation): ChangeKind {
   return faults[0]?.kind ?? 'start';
 }
 
-/** Compares two single changes of one stage. */
+function lengthOf({ faults }: Variation): number {
+  return sum(faults.map(({ lastsMs }) => lastsMs));
+}
+
+/** Compares two counterexamples of one stage. */
 function bySimplicity(a: Variation, b: Variation): number {
-  if (a.faults.length > 0) return bySize(a.faults, b.faults);
+  if (a.faults.length > 0) return a.starts.length - b.starts.length || bySize(a.faults, b.faults);
   const [one, other] = [a.starts[0]!, b.starts[0]!];
   return (
     other.start - one.start || rounderThan(one.atMs).length - rounderThan(other.atMs).length || one.atMs - other.atMs

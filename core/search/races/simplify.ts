@@ -25,7 +25,7 @@ export class Simplifier {
     yield* this.#shorten();
     if (this.best.starts.length === 1 && this.best.faults.length === 1) yield* this.#startEarlier();
     for (const index of this.best.starts.keys()) yield* this.#roundStart(index);
-    if (this.best.starts.length > 0) yield* this.#shorten();
+    if (starts.length + faults.length > 1) yield* this.#shorten();
     for (const index of this.best.faults.keys()) yield* this.#roundFault(index);
   }
 

@@ -39,16 +39,21 @@ export interface RaceSubject {
   calm: VariedRun;
   /** The time of the records at which starts count from 0. */
   originMs: number;
+  latencyMs: number;
   run(variation: Variation): VariedRun;
   /** How long a fault may last, or how late a start may be, when it is added to this variation. */
   reachMs(variation: Variation): number;
   /** The starts that can still move. */
   starts(variation: Variation): StartRange[];
+  /** When each participant is due to start, in the time of the records. */
+  cues(variation: Variation): { who: string; atMs: number }[];
   moments(records: readonly TraceRecord[]): InjectionPoint[];
   /** The record that a change puts off: the start, the late arrival or the fault's end. */
   recordOf(change: MovedStart | Candidate, records: readonly TraceRecord[]): TraceRecord | undefined;
   /** When the timers that a step sets are due, whether or not they get to fire. */
   deadlinesOf(step: StepRecord): number[];
+  /** Whether a record only carries out such a deadline, at a time that doesn't depend on its cause. */
+  isExpiry(record: TraceRecord): boolean;
   /** Whether a record's order matters even among those of other participants. */
   isWatched(record: TraceRecord): boolean;
 }

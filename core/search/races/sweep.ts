@@ -28,12 +28,20 @@ interface UntriedGap {
   low: GapEnd;
   high: GapEnd;
   nextMs: number;
+  /** The shape of the run that left this gap, and how many runs in a row have had it. */
+  streak?: { shape: number; runs: number };
 }
 
 /** Two disturbances need quarters of a millisecond at the finest. */
 const narrowestMs = 0.3;
 /** A hidden deadline is located to within this share of its time. */
 const tolerance = 0.1;
+
+/** After so many runs that look alike, as in a loop, the rest of a gap is only bisected by shape. */
+const maxStreak = 6;
+
+/** For a run whose range only the shapes of other runs can tell. */
+export const unknownSlack = { earlierMs: Infinity, laterMs: Infinity, landmarksMs: [], hasHiddenDeadlines: true };
 
 /** Breadth first, so that a sweep that is cut short has sampled its whole range. */
 export function* sweep(time: SweptTime): CostedSteps {
@@ -56,7 +64,9 @@ export function* sweep(time: SweptTime): CostedSteps {
 }
 
 /** @returns the ends of the range that a run stands for, and what remains of the gap. */
-function split({ low, high }: UntriedGap, ms: number, probe: SweepProbe, topMs: number) {
+function split({ low, high, streak: before }: UntriedGap, ms: number, run: SweepProbe, topMs: number) {
+  const streak = { shape: run.shape, runs: before?.shape === run.shape ? before.runs + 1 : 1 };
+  const probe: SweepProbe = streak.runs < maxStreak ? run : { ...run, ...unknownSlack };
   const from = ms - probe.earlierMs > low.ms ? { ms: roundToMicros(ms - probe.earlierMs) } : low;
   const to = ms + probe.laterMs < high.ms ? { ms: roundToMicros(ms + probe.laterMs) } : high;
   const here = { ms, shape: probe.shape };
@@ -69,7 +79,7 @@ function split({ low, high }: UntriedGap, ms: number, probe: SweepProbe, topMs: 
     if (high.ms - low.ms < narrowestMs) return [];
     const inside = probe.landmarksMs.map((offsetMs) => ms + offsetMs).filter((at) => at > low.ms && at + 1 < high.ms);
     const nextMs = timeBetween(low, high, high.ms === topMs ? inside.at(-1) : inside[inside.length >> 1]);
-    return nextMs === undefined ? [] : [{ low, high, nextMs }];
+    return nextMs === undefined ? [] : [{ low, high, nextMs, streak }];
   });
   return { cost: probe.cost, ends: [from, to], rest };
 }
