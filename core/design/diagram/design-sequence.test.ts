@@ -34,6 +34,13 @@ describe('messages', () => {
     expect(barsOf(diagram)).toContain('status: Leads … Crashes');
   });
 
+  test('parallel calls all leave before the first reply', async () => {
+    const rows =
+      await rowsOf(`const shards = ['X', 'Y'].map((name) => participant(name, { vote() { note('Logs'); return 'yes'; } }));
+      at(0, a, () => Promise.all(shards.map((shard) => shard.vote())));`);
+    expect(rows).toEqual(['A->X: vote', 'X: Logs', 'A->Y: vote', 'Y: Logs', 'X-->A: yes', 'Y-->A: yes']);
+  });
+
   test('every row has its line', async () => {
     const { rows } = await diagramOf(`${cast}at(0, a, () => b.get());\nat(9, () => fault.kill(b));`);
     expect(rows.map(({ line }) => line)).toEqual([3, 2, 4]);

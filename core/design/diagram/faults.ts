@@ -91,10 +91,11 @@ function draftOf(source: DiagramSource, spell: Spell): DiagramDraft {
   return { rows: rows.map(landmark), bars: [{ column: who, look: other ? 'partition' : 'outage', from: spell, to }] };
 }
 
-function beginningOf({ nameOf }: DiagramSource, { kind, other, label, forMs }: Spell): string {
+function beginningOf({ nameOf, plan }: DiagramSource, { kind, other, label, forMs }: Spell): string {
   const { begins } = faultWords[kind];
-  if (kind === 'kill') return label ?? begins;
-  const rest = (other ? ` from ${nameOf(other)}` : '') + (forMs < Infinity ? ` for ${durationText(forMs)}` : '');
+  const length = forMs < Infinity && plan.show.times !== false ? ` for ${durationText(forMs)}` : '';
+  if (kind === 'kill') return (label ?? begins) + (length && `: down${length}`);
+  const rest = (other ? ` from ${nameOf(other)}` : '') + length;
   return (label ? `${label}: ${begins.toLowerCase()}` : begins) + rest;
 }
 

@@ -16,12 +16,18 @@ export function nameFlows(source: DiagramSource, calls: readonly DesignCall[], r
   for (const { row, points, call } of rows) {
     if (row.look === 'phase' || row.look === 'caption') continue;
     const { task = '' } = points[0].scope ?? {};
-    const name = names.get(task);
-    const continues = current.get(servers.get(task)) === task;
-    if (name && !continues && !row.text.includes(name) && !columnsOf(row).map(source.nameOf).includes(name))
-      row.text += ` (for ${name})`;
-    current.set(servers.get(task), task);
-    if (call) current.set(servers.get(call), call);
+    // A prompt request opens its call, and so explains itself.
+    const isOpening = row.look === 'request' && row.course !== 'arrives';
+    const switched = (call && !isOpening ? [task, call] : [task]).find(
+      (id) => names.has(id) && current.get(servers.get(id)) !== id,
+    );
+    const name = switched && names.get(switched);
+    if (name && !row.text.includes(name) && !columnsOf(row).map(source.nameOf).includes(name))
+      row.text =
+        row.text.endsWith(')') && !row.text.endsWith('()')
+          ? `${row.text.slice(0, -1)}, for ${name})`
+          : `${row.text} (for ${name})`;
+    for (const id of [task, call ?? task]) current.set(servers.get(id), id);
   }
 }
 

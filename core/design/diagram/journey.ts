@@ -69,7 +69,8 @@ export function arrowsOf(journey: Journey, { text, look, isReply, expectsAnswer,
   if (handled) {
     const late = `${durationText(handled.atMs - due.atMs)} late`;
     const arrival = { ...handled, line: sent.line, scope: sent.scope };
-    const [first, second] = fate === 'frozen' ? ['not read yet', `read ${late}`] : ['delayed', late];
+    const [first, second] =
+      fate === 'frozen' ? [expectsAnswer ? 'no answer yet' : 'not read yet', `read ${late}`] : ['delayed', late];
     return [arrow([sent], first, 'departs'), arrow([arrival], second, 'arrives')];
   }
   if (fate === 'frozen' || fate === 'dead') return [arrow([sent, due], expectsAnswer ? 'no answer' : 'never read')];

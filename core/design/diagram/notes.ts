@@ -1,4 +1,5 @@
 /** What the author's code says about itself: notes, headings, statuses and labelled sleeps. */
+import { codeAddress } from '../../machines/program/design-protocol.ts';
 import { type DiagramDraft, joinDrafts, landmark, noteAt } from './draft.ts';
 import { durationText } from './duration.ts';
 import { type DiagramSource, searchBy } from './source.ts';
@@ -30,7 +31,7 @@ function statusesOf({ marks, steps }: DiagramSource): DiagramDraft[] {
   const latest = new Map<string, string>();
   const changes = marks('status').filter(({ who, seq, tone, text }) => {
     const before = latest.get(who);
-    latest.set(who, `${starts.before(`${who}/code`, seq)?.seq ?? 0} ${tone} ${text}`);
+    latest.set(who, `${starts.before(codeAddress(who), seq)?.seq ?? 0} ${tone} ${text}`);
     return latest.get(who) !== before;
   });
   const byColumn = searchBy(changes, ({ who }) => who);

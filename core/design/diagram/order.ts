@@ -27,13 +27,20 @@ export function inOrder(rows: readonly DraftRow[]): DraftRow[] {
   const isReady = (draft: DraftRow): boolean => draft.points.every(({ who }) => stacks.get(who)!.at(-1) === draft);
   const ordered = new Set<DraftRow>();
   let nowMs = 0;
+  let reachedSeq = 0;
+  // A reply that had to wait doesn't come between a request and the notes of its step.
+  const rankOf = (draft: DraftRow): number =>
+    draft.row.is === 'message' && preferredSeq(draft) < reachedSeq
+      ? Math.floor(reachedSeq) + 0.999
+      : preferredSeq(draft);
   for (const oldest of rows.toSorted((a, b) => a.points[0].seq - b.points[0].seq))
     while (!ordered.has(oldest)) {
       const ready = [...stacks.values()]
         .flatMap((stack) => stack.at(-1) ?? [])
         .filter((draft) => isReady(draft) && draft.points[0].seq <= oldest.points.at(-1)!.seq);
-      const [next = oldest] = ready.sort((a, b) => preferredSeq(a) - preferredSeq(b));
+      const [next = oldest] = ready.sort((a, b) => rankOf(a) - rankOf(b) || preferredSeq(a) - preferredSeq(b));
       ordered.add(next);
+      reachedSeq = Math.max(reachedSeq, preferredSeq(next));
       // An arrow that stands after its send takes the time of its place.
       nowMs = Math.max(nowMs, next.row.atMs);
       next.row.atMs = nowMs;

@@ -5,7 +5,7 @@ import { expiryText, holderWords, standingLegend } from '../../stage/sequence/wo
 import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { ZnodeRecord } from '../../trace/record.ts';
-import { type DiagramDraft, type DraftBar, landmark, noteAt } from './draft.ts';
+import { type DiagramDraft, type DraftBar, type DraftRow, landmark, noteAt } from './draft.ts';
 import type { FaultDraft } from './faults.ts';
 import { type DiagramSource, pointOf, searchBy } from './source.ts';
 
@@ -43,8 +43,22 @@ export function readSessions(source: DiagramSource, faults: FaultDraft): Diagram
     ...bar,
     legend: standingLegend(holderWords('the lock'))[bar.look],
   }));
-  return { rows, bars: [...znodes, ...locks] };
+  return { rows: [...rows, ...doubtNotes(source, locks)], bars: [...znodes, ...locks] };
 }
+
+/** No arrow begins or ends a doubt. One that follows a false belief adds nothing to the story. */
+function doubtNotes({ records }: DiagramSource, locks: readonly LockBar[]): DraftRow[] {
+  const awakenings = new Set(locks.flatMap(({ look, to }) => (look === 'mistaken' && to ? to.seq : [])));
+  return locks.flatMap(({ column: who, look, from, to }) => {
+    if (look !== 'doubts' || awakenings.has(from.seq)) return [];
+    const step = to && records[to.seq];
+    const ending = step?.kind === 'step' && step.effects.map(({ type }) => doubtEndings[type]).find(Boolean);
+    const first = noteAt({ ...from, who }, 'wait', 'Disconnected');
+    return ending ? [first, noteAt(pointOf(step), 'plain', ending)] : [first];
+  });
+}
+
+const doubtEndings: Readonly<Record<string, string>> = { held: 'Reconnects in time', lost: 'Counts the lock as lost' };
 
 /** @returns by a field of an effect, the participant whose machine emitted it. */
 function announcers(

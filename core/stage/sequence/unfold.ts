@@ -32,7 +32,7 @@ export function unfold(nodes: readonly Folded[], isKept: (loop: FoldedLoop) => b
   });
 }
 
-/** Whether the rows after a loop repeat its round as far as its failure. A landmark may stand among them. */
+/** Whether the rows after a loop repeat its round as far as its failure and its last request. A landmark may stand among them. */
 function failsOnceMore({ body }: FoldedLoop, after: readonly Folded[]): boolean {
   const round = rowsIn(body).map(({ entries }) => entries[0]!);
   const next = after.map((node) => (node.is === 'row' ? node.entries[0] : undefined));
@@ -40,7 +40,8 @@ function failsOnceMore({ body }: FoldedLoop, after: readonly Folded[]): boolean 
     .filter((entry) => !entry?.isLandmark || round.some(({ key }) => key === entry.key))
     .map((entry) => entry?.key);
   const failure = round.findIndex(showsFailure);
-  return failure >= 0 && round.slice(0, failure + 1).every(({ key }, place) => key === keys[place]);
+  const request = round.findLastIndex(({ row }) => row.look === 'request');
+  return failure >= 0 && round.slice(0, Math.max(failure, request) + 1).every(({ key }, place) => key === keys[place]);
 }
 
 function showsFailure({ row, isTimeout = false }: SequenceEntry): boolean {
