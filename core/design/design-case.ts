@@ -14,8 +14,9 @@ import type { TraceRecord } from '../trace/record.ts';
 import { participantActor } from './actors.ts';
 import type { DesignCase, DesignRun } from './design.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
+import { hiddenHangs } from './hidden-hangs.ts';
 import { isInvariant, judgeClaim, type RunToJudge } from './judge-claims.ts';
-import { misspelling } from './misspelling.ts';
+import { misspelling, unreadMisspelling } from './misspelling.ts';
 import { mistakeOf } from './mistake-of.ts';
 import { simulateDesign } from './simulate-design.ts';
 import type { TurnCache } from './turn-cache.ts';
@@ -43,7 +44,9 @@ export class SandboxedCase implements DesignCase {
     this.#actors = Object.fromEntries(
       ids.map((id) => [codeAddress(id), participantActor({ runTurn: turns.runTurn, setup: this.#setupOf(id) })]),
     );
-    this.asWritten = this.run([]);
+    const run = this.run([]);
+    const waiting = hiddenHangs(run, this.#actors);
+    this.asWritten = waiting.length > 0 ? { ...run, ending: 'hang', waiting } : run;
   }
 
   run(disturbances: readonly Disturbance[]): DesignRun {
@@ -88,7 +91,8 @@ export class SandboxedCase implements DesignCase {
     const [misspelt] = judgements.flatMap(({ missing }) => missing.flatMap((name) => misspelling(name, sources) ?? []));
     // In a disturbed or stuck run, a claim may trip over a field that was never set. It then counts as false.
     const thrown = run === written && ending !== 'hang' ? judgements.find(({ error }) => error)?.error : undefined;
-    const error = misspelt ?? (thrown && mistakeOf(thrown));
+    const unread = run === written ? unreadMisspelling(sources) : undefined;
+    const error = misspelt ?? unread ?? (thrown && mistakeOf(thrown));
     return { claims: judgements.map(({ result }) => result), ...(error && { ending: 'mistake', error }) };
   }
 

@@ -47,7 +47,7 @@ export interface DesignRun {
   endMs: number;
   /**
    * - `finished`: nothing is left to happen, and nobody waits who isn't meant to.
-   * - `hang`: somebody waits for ever, although nothing was lost.
+   * - `hang`: somebody waits for ever, although nothing was lost. As written, also if `hiddenHangs` finds any.
    * - `stranded`: somebody waits for ever, after a lost message, a crash or a fault that never ends.
    * - `cutShort`: `runUntil` ended it while more was to happen.
    * - `endless`: it reached a limit.

@@ -5,6 +5,7 @@ import { formatLongDuration } from '../text/duration.ts';
 import { participantOf } from '../trace/participant-of.ts';
 import { codeEffects } from './code-effects.ts';
 import type { ClaimResult, DesignCase, DesignDiagnostic, DesignFinding, DesignRun, Waiter } from './design.ts';
+import { hasLoss } from './waiters.ts';
 
 export const inCase = ({ title }: DesignCase, message: string): string =>
   title === undefined ? message : `In “${title}”: ${message}`;
@@ -34,13 +35,12 @@ export function falseClaim({ claim, read }: ClaimResult): DesignFinding {
   return { kind: 'claim', line: claim.line, message: `${verdict}: “${claim.text}”${read && ` Here, ${read}.`}` };
 }
 
-export function hangsOf({ plan, ending, waiting }: DesignRun): DesignFinding[] {
+export function hangsOf({ plan, records, ending, waiting }: DesignRun): DesignFinding[] {
   if (ending !== 'hang' || plan.claims.some(({ kind }) => kind === 'bug')) return [];
   const remedy = 'Add a timeout, or if the wait is meant to last, wrap it in timeout(Infinity, () => …).';
+  const cause = hasLoss(records) ? 'with or without the faults' : 'although nothing was lost';
   const waits = [...new Set(waiting.map((waiter) => describeWait(plan, waiter, 'waits for ever')))].slice(0, 3);
-  return [
-    { kind: 'hang', line: waiting[0]!.line, message: `${waits.join(', and ')}, although nothing was lost. ${remedy}` },
-  ];
+  return [{ kind: 'hang', line: waiting[0]!.line, message: `${waits.join(', and ')}, ${cause}. ${remedy}` }];
 }
 
 export function describeWait(plan: DesignPlan, { who, call }: Waiter, verb: string): string {

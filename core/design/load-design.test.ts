@@ -34,6 +34,9 @@ describe('a false claim fails', () => {
       'outside the period that is shown': `at('9s', a, (me) => me.log.push(1)); show('1s'); claim.always('', () => !a.log.length);`,
       'when runUntil waits for an expiry': `
       const r = store('R'); at(0, a, () => r.set('k', 1, { ttl: '5s' })); runUntil('6s'); claim('', () => r.get('k') === 1);`,
+      'when it calls a method of an object in a field': `
+      const b = participant('B', { till: { n: 0, isFull() { return this.n > 0; } } });
+      at(0, b, (me) => me.till.n++); at(5, () => fault.kill(b)); claim('', () => !b.till.isFull());`,
       'when the claim itself empties the field': `
       at(0, a, (me) => me.log.push(1)); claim('', () => a.log.pop() === 1); claim('', () => a.log.length === 0);`,
     }),
@@ -82,11 +85,33 @@ test.each([
   ['stranded', 'fault.drop(b, a); at(0, a, () => b.go());'],
   ['stranded', 'fault.pause(b, Infinity); at(0, a, () => b.go());'],
   ['cutShort', "at(0, a, () => setInterval(() => b.go(), '1s')); runUntil('2.5s');"],
-])('the run ends as %s: %s', async (ending, source) => {
+])('the run ends as %s: %s', expectEnding);
+
+const beat = "async function beat() { for (;;) { await b.go(); await sleep('1s'); } } runUntil('3s');";
+
+test.each([
+  ['hang', `${beat} at(0, a, beat); at(0, a, () => b.stuck());`],
+  ['hang', `${beat} at(0, a, async () => { beat(); await b.stuck(); });`],
+  ['hang', `${beat} at(0, a, beat); ${crossedLocks}`],
+  ['hang', `${crossedLocks} at(0, b, () => zk.lock('/other')); runUntil('2s');`],
+  ['hang', 'fault.drop(a, b); at(0, a, async () => { await retry({ timeout: 9 }, () => b.go()); await b.stuck(); });'],
+  ['hang', 'at(0, a, async () => { timeout(Infinity, () => b.hang()); await b.stuck(); });'],
+  ['hang', 'at(0, a, async () => { await timeout(5, () => sleep(Infinity)).catch(() => {}); await b.stuck(); });'],
+  ['hang', 'at(0, a, () => { [1].map(async () => await b.stuck()); });'],
+  ['finished', 'at(0, a, () => timeout(5, () => new Promise((done) => { b.stuck().then(done); })));'],
+  ['cutShort', "at(0, a, () => timeout('1h', () => b.stuck())); runUntil('1s');"],
+  ['cutShort', `${beat} fault.drop(a, b); at(0, a, () => b.go()); at(9, a, beat);`],
+  [
+    'cutShort',
+    `${zk} runUntil('2s'); at(0, [a, c], async () => { await zk.lock('/x'); for (;;) await new Promise((done) => setTimeout(done, 900)); });`,
+  ],
+])('beside other work, the run ends as %s: %s', { tags: 'long' }, expectEnding);
+
+async function expectEnding(ending: string, source: string) {
   const { cases, findings } = await designOf(`${a} ${never} ${source}`);
   expect(cases[0].asWritten.ending).toBe(ending);
   expect(findings.map(({ kind }) => kind)).toEqual(ending === 'hang' ? ['hang'] : []);
-});
+}
 
 test.each(['fault.drop(a, b, { nth: 2 });', "runUntil('1s'); at('2s', () => fault.kill(b));"])(
   'a fault that hits nothing is untested: %s',

@@ -31,6 +31,39 @@ export function misspelling(missing: MissingName, sources: NameSources): DesignD
   };
 }
 
+/** Properties of what JavaScript, a participant or ZooKeeper provides. */
+const providedNames = [
+  'length',
+  'size',
+  'name',
+  'message',
+  'code',
+  'status',
+  'memory',
+  'token',
+  'state',
+  'data',
+  'stat',
+  'version',
+  'path',
+  'type',
+  'value',
+  'reason',
+];
+
+/** Finds a typo in a part of a claim that may never be evaluated: after `&&` or `?.`, or in a callback over an empty list. */
+export function unreadMisspelling(sources: NameSources): DesignDiagnostic | undefined {
+  const { claimed, assigned, keys } = sources.names;
+  const known = [...new Set([...keys, ...assigned, ...providedNames])];
+  for (const [name, line] of claimed) {
+    if (known.includes(name) || name in Math || name in Number || didYouMean(name, known) === undefined) continue;
+    if (sources.histories.some(({ latest }) => [...latest.values()].some((fields) => fields.has(name)))) continue;
+    const error = misspelling({ name, isKey: false, line, known }, sources);
+    if (error) return error;
+  }
+  return undefined;
+}
+
 function canBeSet({ who, name, isKey }: MissingName, { plan, names }: NameSources): boolean {
   const isStore = plan.columns.some(({ id, kind }) => id === who && kind === 'store');
   const mayBeComputed = who === undefined || isKey || isStore || names.hasComputedWrites;

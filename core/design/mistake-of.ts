@@ -27,12 +27,16 @@ function remedyFor(message: string): string | undefined {
   if (unknown !== undefined) {
     if (hostNames.includes(unknown))
       return 'A design has no imports, files or network: model the other side as a participant.';
+    if (unknown === 'structuredClone') return 'Messages are copied already. Otherwise write { ...value }.';
     if (unknown === 'me') return 'In at(), write async (me) => …; in a method, write this.';
     const meant = didYouMean(unknown, designNames);
     return meant === undefined
       ? `Check its spelling, or declare it. A field is this.${unknown}.`
       : `Did you mean "${meant}"?`;
   }
+  const shadowed = designNames.find((name) => message === `${name} is not initialized`);
+  if (shadowed !== undefined) return `Your variable hides ${shadowed}(). Give it another name.`;
+  if (message === 'object is not extensible') return 'Globals can’t change. Keep state in a participant’s field.';
   if (message.endsWith('is not initialized')) return 'Move its declaration above this line.';
   if (message.endsWith('is not a function')) return 'Check its spelling.';
   if (/ of (undefined|null)$/.test(message)) return 'Give it a first value, or handle the case that it is missing.';

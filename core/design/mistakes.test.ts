@@ -71,3 +71,29 @@ test.each([
 ])('a limit is refused at its line: %s', expectRefusal);
 
 test('so is a flood of messages', { tags: 'long' }, () => expectRefusal(inA('for (;;) await b.pay();'), 'runUntil'));
+
+test.each([
+  ["claim('', () => !(a.count && b.chargse));", 'Did you mean "charges"?'],
+  ["claim('', () => b.rows.every(({ sttae }) => !sttae));", 'Did you mean "state"?'],
+  ["claim('', () => !b.rows[0].State);", 'Did you mean "state"?'],
+  [`${inA('me.isBad = () => true;')} claim('', () => !a.isBad());`, 'can’t call this function'],
+  ["participant('C', { onRestrat() {} });", 'onRestart()'],
+  ["participant('C', new (class { n = 0; add = () => this.n++; })());", 'Make it a method'],
+  ["const breaker = breaker();", 'another name'],
+  [`const take = async () => false; ${inA('const ok = take(); if (ok) me.count++;')}`, 'Put await'],
+  [`const zk = zookeeper(); ${inA("if (zk.exists('/x')) me.count++;")}`, 'Put await'],
+  [`function next() { return next.n++; } next.n = 0; ${inA('next();')}`, 'Make it a field'],
+  [`class Ids { static n = 0; } ${inA('Ids.n++;')}`, 'Make it a field'],
+  [inA("setTimeout(() => {}, '30d');"), 'Use sleep()'],
+])('a subtler mistake is refused too: %s', { tags: 'long' }, expectRefusal);
+
+test.each([
+  inA('const x = { y: { C: class {} } }; new x.y.C(); ({ q: me.q = 2, ...me.rest } = {}); note(new Date(NaN));'),
+  `class Limits { static most = 3; } ${inA('note(Limits.most);')}`,
+  inA(
+    'me.flights = new Map(); for (const _ of [1, 2]) { const p = me.flights.get(1); if (!p) me.flights.set(1, b.pay()); }',
+  ),
+  `const c = participant('C', { pay() { throw new RangeError('no funds'); } }); ${inA('try { await c.pay(); } catch {}')}`,
+])('ordinary JavaScript runs: %s', { tags: 'long' }, async (code) => {
+  expect((await designOf(start + code)).findings).toEqual([]);
+});

@@ -2,6 +2,7 @@
 
 import type { AnyNode, MemberExpression, Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
+import { lineOf } from './wrap.ts';
 
 export interface SourceNames {
   /** As in `x.name = …`. Updating it, as `+=` does, needs a first value, and so counts as reading. */
@@ -9,6 +10,10 @@ export interface SourceNames {
   /** Those of them whose object isn't `this`. */
   assignedOutsideMethods: Set<string>;
   read: Set<string>;
+  /** Those that claims read, with their lines. */
+  claimed: Map<string, number>;
+  /** The keys of object literals, and the members of classes. */
+  keys: Set<string>;
   /** The words of strings and object keys outside claims, from which a computed name can be made. */
   words: Set<string>;
   /** Whether there is any `x[key] = …` or `Object.assign`. */
@@ -17,7 +22,7 @@ export interface SourceNames {
   uses: Map<AnyNode, 'read' | 'assigned'>;
 }
 
-export const wordsIn = (text: string): string[] => text.toLowerCase().match(/\p{L}+/gu) ?? [];
+export const wordsIn = (text: string): string[] => text.match(/\p{L}+/gu) ?? [];
 
 export function propertyName({ computed, property }: MemberExpression): string | undefined {
   return !computed && property.type === 'Identifier' ? property.name : undefined;
@@ -28,25 +33,33 @@ export function sourceNames(program: Program): SourceNames {
     assigned: new Set(),
     assignedOutsideMethods: new Set(),
     read: new Set(),
+    claimed: new Map(),
+    keys: new Set(),
     words: new Set(),
     hasComputedWrites: false,
     uses: new Map(),
   };
   fullAncestor(program, (node, _, ancestors) => {
     if (node.type === 'MemberExpression') addMember(names, node, ancestors.at(-2)!);
-    if (node.type === 'ObjectPattern') for (const property of node.properties) names.read.add(textOf(property));
-    const words = wordsIn(textOf(node));
-    if (words.length > 0 && !ancestors.some(isClaim)) for (const word of words) names.words.add(word);
+    const destructured = node.type === 'ObjectPattern' ? node.properties.map(textOf) : [];
+    for (const name of destructured) names.read.add(name);
+    if ('key' in node) names.keys.add(textOf(node));
+    if (ancestors.some(isClaim)) {
+      const read = node.type === 'MemberExpression' && names.uses.has(node) ? [propertyName(node)!] : destructured;
+      for (const name of read) names.claimed.set(name, lineOf(node));
+      return;
+    }
+    // The code may change the case of a string, but hardly that of a key.
+    const text = textOf(node);
+    const forms = 'key' in node ? text : `${text} ${text.toLowerCase()} ${text.toUpperCase()}`;
+    for (const word of wordsIn(forms)) names.words.add(word);
   });
   return names;
 }
 
 function addMember(names: SourceNames, node: MemberExpression, parent: AnyNode): void {
   const name = propertyName(node);
-  const isAssigned =
-    parent.type === 'AssignmentExpression'
-      ? parent.left === node && ['=', '??=', '||='].includes(parent.operator)
-      : parent.type === 'ArrayPattern' || parent.type === 'ObjectPattern';
+  const isAssigned = assigns(parent, node);
   if (name === 'assign' || (name === undefined && isAssigned)) names.hasComputedWrites = true;
   if (name === undefined) return;
   names[isAssigned ? 'assigned' : 'read'].add(name);
@@ -54,10 +67,23 @@ function addMember(names: SourceNames, node: MemberExpression, parent: AnyNode):
   if (!('callee' in parent && parent.callee === node)) names.uses.set(node, isAssigned ? 'assigned' : 'read');
 }
 
-function textOf(node: AnyNode): string {
+function assigns(parent: AnyNode, node: AnyNode): boolean {
+  switch (parent.type) {
+    case 'AssignmentExpression':
+      return parent.left === node && ['=', '??=', '||='].includes(parent.operator);
+    case 'AssignmentPattern':
+    case 'ForInStatement':
+    case 'ForOfStatement':
+      return parent.left === node;
+    default:
+      return ['ArrayPattern', 'ObjectPattern', 'RestElement'].includes(parent.type);
+  }
+}
+
+export function textOf(node: AnyNode): string {
   if (node.type === 'Literal') return typeof node.value === 'string' ? node.value : '';
   if (node.type === 'TemplateElement') return node.value.cooked ?? '';
-  if (node.type !== 'Property') return '';
+  if (!('key' in node)) return '';
   return node.key.type === 'Identifier' ? node.key.name : textOf(node.key);
 }
 

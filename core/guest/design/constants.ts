@@ -14,8 +14,11 @@ interface Variable {
 
 const watched = perProcess(() => ({ variables: [] as Variable[] }));
 
-const contentOf = (value: unknown): string | undefined =>
-  typeof value === 'object' && !idOf(value) ? pack(value) : undefined;
+/** A function's content is its properties, such as the static fields of a class. */
+function contentOf(value: unknown): string | undefined {
+  if (typeof value === 'function') return Object.keys(value).length > 0 ? pack(Object.entries(value)) : undefined;
+  return typeof value === 'object' && !idOf(value) ? pack(value) : undefined;
+}
 
 export function noteVariable(line: number, name: string, isConstant: boolean, read: () => unknown): void {
   if (running().stage === 'declaring') watched().variables.push({ name, line, read, isConstant });

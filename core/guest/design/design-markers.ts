@@ -2,12 +2,13 @@
 
 import { volatileFields, type DesignScope } from '../../machines/program/design-protocol.ts';
 import { didYouMean } from '../../text/did-you-mean.ts';
+import { intended } from '../errors.ts';
 import { markers } from '../markers.ts';
 import { noteVariable } from './constants.ts';
-import { idOf, notAwaited } from './pack.ts';
+import { idOf, notAwaited, pack, packedPromises } from './pack.ts';
 import { ownParticipant } from './participant.ts';
 import { running } from './process.ts';
-import { keepTask, reportTask } from './tasks.ts';
+import { keepUntimedTask, reportTask } from './tasks.ts';
 
 /** @returns the fields that exist, if `owner` is the running participant or its memory, and lacks this one. */
 function ownFieldsWithout(owner: unknown, name: string): string[] | undefined {
@@ -18,18 +19,30 @@ function ownFieldsWithout(owner: unknown, name: string): string[] | undefined {
 }
 
 function noSuchField(name: string, meant: string | undefined): TypeError {
-  const remedy = meant === undefined ? `declare it with its first value: { ${name}: … }` : `did you mean "${meant}"?`;
+  const remedy =
+    meant === undefined
+      ? `declare it with its first value: { ${name}: … }`
+      : `did you mean "${meant}"? If not, declare it`;
   return new TypeError(`${ownParticipant()!.column.name} has no field "${name}"; ${remedy}`);
 }
 
 function discard<T>(value: T): T {
+  if (Array.isArray(value) && value[0] instanceof Promise) value.forEach(discard);
   if (!(value instanceof Promise)) return value;
   const { calls, sleeps } = running().turn;
   if (sleeps.has(value)) throw new TypeError('Without await, sleep() has no effect. Write await sleep(…)');
   const call = calls.get(value);
   if (call) call.isEvent = true;
-  else void keepTask('open', value);
+  else void keepUntimedTask('open', value);
   return markers.discard(value);
+}
+
+/** Whether a field of the running participant holds it, or has done so. */
+function isStored(promise: Promise<unknown>): boolean {
+  const fields = ownParticipant()?.fields;
+  if (fields && !packedPromises().has(promise))
+    pack([...fields.names(), volatileFields.memory].map((name) => fields.peek(name)));
+  return packedPromises().has(promise);
 }
 
 export const designMarkers = {
@@ -41,6 +54,7 @@ export const designMarkers = {
       discard(callback.apply(this, given));
     });
   },
+  intended,
   variable: noteVariable,
   scope: (): DesignScope => running().scope,
   suspend(line: number): DesignScope {
@@ -52,8 +66,9 @@ export const designMarkers = {
     return value;
   },
   /** A stored promise may well be tested, as when callers share one request. A fresh one lacks its `await`. */
-  tested<T>(value: T, isOwnCall: boolean): T {
-    if (value instanceof Promise && (isOwnCall || running().turn.calls.has(value))) throw new TypeError(notAwaited);
+  tested<T>(value: T, isNewResult: boolean): T {
+    if (value instanceof Promise && (isNewResult || running().turn.calls.has(value)) && !isStored(value))
+      throw new TypeError(notAwaited);
     return value;
   },
   unassigned<T>(owner: T, name: string, mayBeComputed: boolean): T {

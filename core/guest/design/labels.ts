@@ -22,7 +22,7 @@ export function formatValue(value: unknown, depth = 0): string {
   if (typeof value === 'function') return 'a function';
   if (value instanceof Promise) return 'a promise';
   if (value instanceof Error) return value.message || value.name;
-  if (value instanceof Date) return value.toJSON();
+  if (value instanceof Date) return Number.isNaN(value.getTime()) ? 'Invalid Date' : value.toJSON();
   if (typeof value !== 'object' || value === null || idOf(value) || value instanceof Uint8Array) return String(value);
   if (depth > maxDepth) return '…';
   const inner = (each: unknown): string => formatValue(each, depth + 1);

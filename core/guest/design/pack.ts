@@ -1,5 +1,6 @@
 /** Values as JSON text, for messages and for the snapshots that claims and restarts read. */
 
+import { intended } from '../errors.ts';
 import { perProcess, running } from './process.ts';
 
 export const notAwaited = 'This uses the result of a call before it has arrived. Put await before the call';
@@ -12,6 +13,16 @@ export const idOf = (value: unknown): string | undefined => (value as { [idKey]?
 /** The prototypes of the author's classes, by name. */
 export const prototypes = perProcess(() => new Map<string, object>());
 
+export const packedPromises = perProcess(() => new Set<unknown>());
+
+/** The functions in the first values of fields. Every process has the same ones, so an index identifies them. */
+const declaredFunctions = perProcess((): unknown[] => []);
+
+/** Stands for any other function. */
+function lostFunction(): never {
+  throw new TypeError('A claim can’t call this function. Read the fields themselves, or make it a method');
+}
+
 /** What JSON lacks is written as `{ $$: kind, of: content }`. */
 interface Tagged {
   $$: keyof typeof revivers;
@@ -22,7 +33,8 @@ const revivers = {
   undefined: (): undefined => undefined,
   number: Number,
   bigint: BigInt,
-  function: () => (): void => {},
+  function: () => lostFunction,
+  declared: (index: number) => declaredFunctions()[index],
   promise: () => new Promise(() => {}),
   participant: (id: string) => running().handles.get(id),
   map: (entries: [unknown, unknown][]) => new Map(entries),
@@ -31,7 +43,7 @@ const revivers = {
   bytes: (bytes: number[]) => Buffer.from(bytes),
   regExp: ([source, flags]: [string, string]) => new RegExp(source, flags),
   object: (entries: [string, unknown][]) => Object.fromEntries(entries),
-  error: ([name, fields]: [string, object]) => instanceOf(name, Object.assign(new Error(), fields)),
+  error: ([name, fields]: [string, object]) => instanceOf(name, Object.assign(intended(new Error()), fields)),
   instance: ([name, fields]: [string, object]) => instanceOf(name, fields),
 };
 
@@ -55,9 +67,17 @@ function encode(value: unknown, depth: number): unknown {
       throw new TypeError('A symbol can’t be stored or sent. Use a string');
     case 'object':
       return value && encodeObject(value, depth + 1);
+    case 'function':
+      return encodeFunction(value);
     default:
-      return { $$: typeof value };
+      return { $$: 'undefined' };
   }
+}
+
+function encodeFunction(value: unknown): Tagged {
+  const declared = declaredFunctions();
+  if (running().stage === 'declaring' && value !== lostFunction && !declared.includes(value)) declared.push(value);
+  return declared.includes(value) ? { $$: 'declared', of: declared.indexOf(value) } : { $$: 'function' };
 }
 
 function encodeObject(value: object, depth: number): unknown {
@@ -76,14 +96,19 @@ function tagOf(value: object): Tagged | undefined {
   const prototype = Object.getPrototypeOf(value) as object | null;
   if (prototype === Object.prototype || prototype === null)
     return '$$' in value ? { $$: 'object', of: Object.entries(value) } : undefined;
-  if (value instanceof Promise) return { $$: 'promise' };
+  if (value instanceof Promise) {
+    packedPromises().add(value);
+    return { $$: 'promise' };
+  }
   if (value instanceof Map) return { $$: 'map', of: [...value] };
   if (value instanceof Set) return { $$: 'set', of: [...value] };
   if (value instanceof Date) return { $$: 'date', of: value.getTime() };
   if (value instanceof Uint8Array) return { $$: 'bytes', of: [...value] };
   if (value instanceof RegExp) return { $$: 'regExp', of: [value.source, value.flags] };
-  const { name } = value.constructor;
-  const fields = { ...value };
+  const name = (value.constructor as { name: string } | undefined)?.name ?? '';
+  const fields: Record<string, unknown> = { ...value };
+  // Such a function is usually bound to this instance, and would ignore a copy.
+  for (const key in fields) if (typeof fields[key] === 'function') fields[key] = lostFunction;
   prototypes().set(name, prototype);
   if (value instanceof Error)
     return { $$: 'error', of: [name, { ...fields, name: value.name, message: value.message }] };
@@ -100,7 +125,7 @@ export const hasCode = (json: string): boolean => has(json, 'function') || has(j
 export function packMessage(value: unknown): string {
   const json = pack(value);
   if (has(json, 'promise')) throw new TypeError(notAwaited);
-  if (has(json, 'function'))
+  if (has(json, 'function') || has(json, 'declared'))
     throw new TypeError(
       'A function can’t be sent in a message. Send plain values, or a participant whose method can be called',
     );

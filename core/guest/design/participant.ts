@@ -41,6 +41,14 @@ export function addColumn(kind: DesignColumn['kind'], given: unknown, id?: strin
 export function declareParticipant(kind: 'participant' | 'store', title: unknown, body: unknown = {}): object {
   if (typeof body !== 'object' || body === null || Array.isArray(body))
     throw new TypeError(`Fields and methods go in an object: ${kind}('Orders', { count: 0, add() { … } })`);
+  const [bound] =
+    Object.entries(body).find(
+      ([, value]) => typeof value === 'function' && /\bthis\b|\[native code]/.test(String(value)),
+    ) ?? [];
+  if (bound !== undefined && body.constructor !== Object)
+    throw new TypeError(
+      `"${bound}" would change the instance, not the participant. Make it a method: ${bound}() { … }`,
+    );
   const participant = new GuestParticipant(addColumn(kind, title), body);
   participants().set(participant.column.id, participant);
   running().handles.set(participant.column.id, participant.handle);

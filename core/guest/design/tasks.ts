@@ -13,7 +13,8 @@ export function reportTask(line = running().line): void {
   const id = scope.task ?? '';
   const task = tasks().get(id);
   if (!task) return;
-  turn.tasks.set(id, { id, line, state: task.parked > 0 ? 'parked' : task.open > 0 ? 'waiting' : 'finished' });
+  const branches = task.open - task.parked;
+  turn.tasks.set(id, { id, line, branches, state: branches > 0 ? 'waiting' : task.parked > 0 ? 'parked' : 'finished' });
   if (task.open + task.parked === 0) tasks().delete(id);
 }
 
@@ -31,6 +32,11 @@ export function keepTask<T>(state: 'open' | 'parked', promise: Promise<T>): Prom
   reportTask();
   promise.then(release, release);
   return promise;
+}
+
+/** The same, unless a `timeout` around the running code may abandon the promise. */
+export function keepUntimedTask<T>(state: 'open' | 'parked', promise: Promise<T>): Promise<T> {
+  return running().scope.timeouts ? promise : keepTask(state, promise);
 }
 
 /** Calls `work` at once. What it throws becomes a rejection. */

@@ -6,7 +6,7 @@ import { parseTime, validCallback } from './arguments.ts';
 import { drawn } from './calls.ts';
 import { optionalLabel } from './labels.ts';
 import { after, assertRunning, inScope, mark, nextId, running } from './process.ts';
-import { keepTask, promiseOf, startTask } from './tasks.ts';
+import { keepUntimedTask, promiseOf, startTask } from './tasks.ts';
 
 export const timeoutError = (): Error => drawn(namedError('TimeoutError', 'timed out'));
 
@@ -17,7 +17,7 @@ export function sleep(time: unknown, label?: unknown): Promise<void> {
   mark({ is: 'sleeps', id, forMs, label: optionalLabel(label) });
   const woken =
     forMs === null
-      ? keepTask('parked', new Promise<void>(() => {}))
+      ? keepUntimedTask('parked', new Promise<void>(() => {}))
       : new Promise<void>((resolve) => after(forMs, resolve, id)).then(() => mark({ is: 'woke', id }));
   running().turn.sleeps.add(woken);
   return woken;
@@ -26,7 +26,7 @@ export function sleep(time: unknown, label?: unknown): Promise<void> {
 export function timeout(time: unknown, given: unknown): Promise<unknown> {
   assertRunning('timeout()');
   const work = given instanceof Promise ? () => given : validCallback(given, "await timeout('2s', () => api.get())");
-  if (time === Infinity) return keepTask('parked', promiseOf(work));
+  if (time === Infinity) return keepUntimedTask('parked', promiseOf(work));
   const { scope, pending, turn } = running();
   const id = nextId();
   const afterMs = parseTime(time);
@@ -52,10 +52,9 @@ const timer =
     assertRunning(`${name}()`);
     const callback = validCallback(given, `${name}(() => { … }, 2000)`);
     const { timeouts: _, attempt: __, ...scope } = running().scope;
-    return timerGlobals[name](
-      () => startTask(() => callback(...values), scope),
-      typeof time === 'string' ? parseTime(time) : time,
-    );
+    const ms = typeof time === 'string' ? parseTime(time) : (time ?? 0);
+    if (ms >= 2 ** 31) throw new TypeError(`${name}() can wait at most 24 days. Use sleep()`);
+    return timerGlobals[name](() => startTask(() => callback(...values), scope), ms);
   };
 
 export const designTimers = { setTimeout: timer('setTimeout'), setInterval: timer('setInterval') };
