@@ -65,6 +65,8 @@ export interface DesignRun {
   durableFields: Record<string, string[]>;
   /** Whether the code or a retry drew a random number. They are the same in every run. */
   usesRandom: boolean;
+  /** Only on a counterexample, whose diagram names what a crash has prevented. */
+  asWritten?: DesignRun;
 }
 
 export interface ClaimResult {

@@ -28,7 +28,7 @@ const mostRowsAfter = 3;
 
 /** Once a `claim.always` is broken, only the immediate consequences matter. */
 export function cropAfterBreak(entries: readonly SequenceEntry[], { claims }: DesignRun): SequenceEntry[] {
-  const last = entries.findLastIndex(({ row }) => row.decisive !== undefined);
+  const last = entries.findLastIndex(({ row }) => row.decisive);
   if (last < 0 || claims.some(({ claim, holds }) => !holds && claim.kind === 'end')) return [...entries];
   const untilMs = entries[last]!.row.atMs + exchangeMs;
   const end = entries.findIndex(

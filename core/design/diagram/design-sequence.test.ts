@@ -132,6 +132,20 @@ describe('verdicts', () => {
     ]);
   });
 
+  test('a counterexample says what its crash has prevented', async () => {
+    const { cases } = await designOf(
+      `${cast} at(0, a, async () => { await b.get(); await sleep(50); await b.add(); });`,
+    );
+    const run = {
+      ...cases[0]!.run([{ kind: 'kill', who: cases[0]!.plan.columns[0]!.id, atMs: 20 }]),
+      asWritten: cases[0]!.asWritten,
+    };
+    expect(transcriptOf(designSequence([run], 'Breaks')).slice(2)).toEqual([
+      'A [fault]: Crashes',
+      'A [risk]: Never sends “add”',
+    ]);
+  });
+
   test('a late judgement has its own row', async () => {
     const { rows } = await diagramOf(`${cast}${story} runUntil('5min'); claim('None', () => b.n === 0);`);
     expect(rows.at(-1)).toMatchObject({ atMs: 300_000, look: 'remark' });

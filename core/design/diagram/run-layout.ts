@@ -21,6 +21,7 @@ import { inOrder } from './order.ts';
 import { readRetries } from './retries.ts';
 import { readSessions } from './sessions.ts';
 import type { DiagramSource } from './source.ts';
+import { unsentNotes } from './unsent.ts';
 import { endingRows, hasFailed, markDecisive } from './verdict.ts';
 import { readZooKeeperCalls } from './zookeeper-calls.ts';
 
@@ -45,6 +46,7 @@ export function runLayout(source: DiagramSource, isCounterexample: boolean): Seq
     readNotes(source),
     readKeys(source),
     readSessions(source, faults),
+    { rows: unsentNotes(source, faults) },
     { rows: readZooKeeperCalls(source, faults) },
   ]);
   markDecisive(source, rows);

@@ -24,7 +24,8 @@ export function markDecisive(source: DiagramSource, rows: DraftRow[]): void {
     const draft = found ?? changeNote(source, result, seq);
     if (!found) rows.push(draft);
     const subject = decided.length > 1 ? `“${claim.text}”` : 'The claim';
-    draft.row.decisive ??= claim.kind === 'bug' ? '' : `${subject} becomes false here`;
+    draft.row.decisive ??=
+      claim.kind === 'bug' ? '' : `${subject} becomes false here${claim.kind === 'end' ? ', and stays false' : ''}`;
     Object.assign(draft, landmark(draft));
   }
 }
@@ -46,10 +47,11 @@ function rowOfStep(rows: readonly DraftRow[], seq: number): DraftRow | undefined
 function changeNote({ records, effects }: DiagramSource, { claim, read }: ClaimResult, seq: number): DraftRow {
   const turn = effects('turnEnded').find((each) => Math.floor(each.seq) === seq);
   const fields = (turn?.changes ?? []).map(([name]) => name.replace('\0', ''));
+  const point = { ...pointOf(records[seq]!), line: turn?.line || claim.line };
+  // A claim that reads the clock can turn without any change.
+  if (fields.length === 0) return noteAt({ ...point, who: narrator }, 'plain', 'Time passes');
   // Other claims read their values at the end.
-  const text =
-    claim.kind === 'always' && read ? read : `Changes ${fields.length > 0 ? formatList(fields) : 'its state'}`;
-  return noteAt({ ...pointOf(records[seq]!), line: turn?.line || claim.line }, 'bad', text);
+  return noteAt(point, 'bad', claim.kind === 'always' && read ? read : `Changes ${formatList(fields)}`);
 }
 
 /** A shorter gap before the end of a run is no news. */

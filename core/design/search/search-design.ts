@@ -60,7 +60,8 @@ export function* searchDesign(design: Design): Generator<DesignSearch, DesignSea
   function reportBroken(caseIndex: number, { run, disturbances, failure }: BrokenRun): DesignSearch {
     const heading = headingOf(design.cases[caseIndex]!, run, disturbances);
     const lines = linesOf(run.plan, disturbances);
-    return { ...report(), counterexample: { caseIndex, ...failure, heading, run, disturbances, lines } };
+    const compared = { ...run, asWritten: design.cases[caseIndex]!.asWritten };
+    return { ...report(), counterexample: { caseIndex, ...failure, heading, run: compared, disturbances, lines } };
   }
 
   for (const [caseIndex, { asWritten }] of design.cases.entries()) {
