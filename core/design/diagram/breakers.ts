@@ -9,7 +9,10 @@ import { type DiagramSource, pointOf, searchBy } from './source.ts';
 const topOf = (state: string | null): string => state?.split('.')[0] ?? 'closed';
 
 export function readBreakers({ effects, steps }: DiagramSource): DiagramDraft {
-  const spawns = searchBy(effects('spawn'), ({ address }) => address);
+  const spawns = searchBy(
+    effects('spawn').filter((spawn) => spawn.kind !== 'session'),
+    ({ address }) => address,
+  );
   const calls = searchBy(effects('call'), ({ call }) => call);
   const refusals = steps('breaker').flatMap((step) => {
     if (!step.effects.some(({ outcome }) => textOf(outcome, 'error') === 'rejected')) return [];

@@ -51,7 +51,7 @@ export function callsOf(source: DiagramSource, faults: FaultDraft, retries: Retr
 export function readCalls(source: DiagramSource, calls: readonly DesignCall[]): DiagramDraft {
   const labels = new Map(source.marks('replyLabel').map(({ call, text }) => [call, text]));
   const arrows = calls.flatMap((call) => {
-    const { request, reply } = call;
+    const { request } = call;
     const { label, isEvent } = request.message;
     const own = arrowsOf(request, { text: label, look: 'request', isReply: false, expectsAnswer: !isEvent });
     const rows = [...own, ...replyArrows(call, labels.get(request.message.call))];

@@ -5,7 +5,7 @@ import type { SequenceLayout } from '../../stage/sequence/lay-out.ts';
 import type { DesignRun } from '../design.ts';
 import { runLayout } from './run-layout.ts';
 import { diagramSource } from './source.ts';
-import { outcomesOf } from './verdict.ts';
+import { verdictLines } from './verdict.ts';
 
 /** @param runs all cases as written, or one counterexample with its `heading`. */
 export function designSequence(runs: readonly DesignRun[], heading?: string): Sequence {
@@ -13,7 +13,7 @@ export function designSequence(runs: readonly DesignRun[], heading?: string): Se
   const isCounterexample = heading !== undefined;
   const sources = runs.map(diagramSource);
   const layouts = sources.map((source) => runLayout(source, isCounterexample));
-  const claims = splitCommon<SequenceOutcome>(sources.map((source) => outcomesOf(source, isCounterexample)));
+  const claims = splitCommon<SequenceOutcome>(sources.map((source) => verdictLines(source, isCounterexample)));
   // Captions describe the run as written.
   const captions = splitCommon(runs.map((run) => (isCounterexample ? [] : run.plan.captions)));
   const sequence: Sequence = {

@@ -35,7 +35,10 @@ export interface RetryDraft {
 }
 
 export function readRetries(source: DiagramSource): RetryDraft {
-  const spawns = searchBy(source.effects('spawn'), ({ address }) => address);
+  const spawns = searchBy(
+    source.effects('spawn').filter((spawn) => spawn.kind !== 'session'),
+    ({ address }) => address,
+  );
   const calls = source.effects('call').flatMap((start) => {
     const spawn = spawns.before(start.to, start.seq);
     return spawn?.kind === 'retry'

@@ -96,7 +96,7 @@ export function endingRows(source: DiagramSource, rows: readonly DraftRow[]): Dr
 }
 
 /** A run that has failed lists only what is wrong with it. */
-export function outcomesOf(source: DiagramSource, isCounterexample: boolean): SequenceOutcome[] {
+export function verdictLines(source: DiagramSource, isCounterexample: boolean): SequenceOutcome[] {
   const { claims, error, ending, waiting, nameOf } = source;
   const outcomes = (isCounterexample || hasFailed(source) ? claims.filter(isBroken) : claims).map(
     (result): SequenceOutcome => {
