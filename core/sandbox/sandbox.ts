@@ -55,6 +55,8 @@ const tooMuchMemory = (kind: ProgramKind): string =>
 export class Sandbox {
   /** Whether any process has thrown one of `programMistakes`, caught or not. */
   hasSeenMistake = false;
+  /** Lets the host time each turn. It may throw a ProgramError. */
+  aroundTurn = <T>(turn: () => T): T => turn();
   readonly #kind: ProgramKind;
   readonly #context: QuickJSContext;
   readonly #guest: Record<GuestExport, QuickJSHandle>;
@@ -131,7 +133,7 @@ export class Sandbox {
     this.#running = part;
     this.#polls = 0;
     try {
-      return run();
+      return this.aroundTurn(run);
     } catch (error) {
       if (error instanceof ProgramError) throw error;
       // The host's own stack has overflowed, or the guest has no memory left to answer with.

@@ -7,7 +7,7 @@ import { progress, type Terminal } from './progress.ts';
 interface SearchProgress {
   part: number;
   runs: number;
-  isFirstPassDone: boolean;
+  isFirstPassDone?: boolean;
 }
 
 interface SearchHooks<Known> {

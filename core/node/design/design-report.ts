@@ -1,4 +1,5 @@
 import type { Design, DesignDiagnostic, DesignFinding } from '../../design/design.ts';
+import type { DesignCounterexample, DesignSearch } from '../../design/search/search-design.ts';
 import type { Sequence } from '../../frame/sequence/sequence.ts';
 import type { DesignClaim } from '../../machines/program/design-protocol.ts';
 
@@ -19,5 +20,10 @@ export function mistakeReport({ line = 1, message }: { line?: number | undefined
   return { mistake: { line, message }, claims: [], findings: [], warnings: [], logs: [] };
 }
 
-/** How long a design may compute for its runs as written, or for one run of a search. */
-export const computeLimitMs = 10_000;
+export type DesignRequest = { type: 'run'; code: string } | { type: 'search' };
+
+/** A search so far. */
+export interface SearchSlice extends Omit<DesignSearch, 'counterexample'> {
+  hasEnded: boolean;
+  found?: Omit<DesignCounterexample, 'run'> & { sequence: Sequence };
+}

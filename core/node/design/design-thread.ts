@@ -1,13 +1,13 @@
 /** The thread that runs designs. */
 import { answerCalls } from '../wire/blocking-thread.ts';
-import { mistakeReport } from './design-report.ts';
+import type { DesignRequest } from './design-report.ts';
 
-answerCalls(async (code) => {
+answerCalls(async (request) => {
   try {
     // Imported here, so that the caller hears of a missing dependency at once.
-    const { reportDesign } = await import('./report-design.ts');
-    return JSON.stringify(await reportDesign(code));
+    const { answerRequest } = await import('./answer-request.ts');
+    return JSON.stringify(await answerRequest(JSON.parse(request) as DesignRequest));
   } catch (error) {
-    return JSON.stringify(mistakeReport({ message: `internal error (${String(error).split('\n')[0]})` }));
+    return JSON.stringify({ mistake: { line: 1, message: `internal error (${String(error).split('\n')[0]})` } });
   }
 });

@@ -2,20 +2,12 @@ import { codeEffects } from '../../design/code-effects.ts';
 import type { Design, DesignCase } from '../../design/design.ts';
 import { designSequence } from '../../design/diagram/design-sequence.ts';
 import { type DesignClaim, preludeMs } from '../../machines/program/design-protocol.ts';
-import { ProgramError } from '../../sandbox/program-error.ts';
-import { type DesignReport, mistakeReport } from './design-report.ts';
-import { openDesign } from './open-design.ts';
+import type { DesignReport } from './design-report.ts';
 
-export async function reportDesign(code: string, guest?: string): Promise<DesignReport> {
-  try {
-    const design = await openDesign(code, guest);
-    const { cases, findings, warnings } = design;
-    const sequence = designSequence(cases.map(({ asWritten }) => asWritten));
-    return { claims: claimsOf(design), findings, warnings, logs: cases.flatMap(logsOf), sequence };
-  } catch (error) {
-    if (!(error instanceof ProgramError)) throw error;
-    return mistakeReport(error);
-  }
+export function reportDesign(design: Design): DesignReport {
+  const { cases, findings, warnings } = design;
+  const sequence = designSequence(cases.map(({ asWritten }) => asWritten));
+  return { claims: claimsOf(design), findings, warnings, logs: cases.flatMap(logsOf), sequence };
 }
 
 const keyOf = ({ line, kind, text }: DesignClaim): string => `${line} ${kind} ${text}`;

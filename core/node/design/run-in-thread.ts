@@ -1,13 +1,38 @@
+/**
+ * Designs run in a thread, which the first one starts. Opening QuickJS is asynchronous while markdown-it isn't, and QuickJS can't
+ * interrupt a loop inside one of its built-in functions.
+ */
+import type { DesignDiagnostic } from '../../design/design.ts';
 import { blockingThread } from '../wire/blocking-thread.ts';
 import { startThread } from '../wire/chunks.ts';
-import { computeLimitMs, type DesignReport, mistakeReport } from './design-report.ts';
+import { type DesignReport, type DesignRequest, mistakeReport, type SearchSlice } from './design-report.ts';
 
-const callThread = blockingThread(() => startThread('design-thread'));
+const turnLimitMs = 4000;
+/** Without any turn. It has to cover the thread's start on a busy machine. */
+const silenceLimitMs = 60_000;
 
-/** Opening QuickJS is asynchronous and markdown-it isn't, so this waits for a thread, which the first design starts. */
+const callThread = blockingThread(() => startThread('design-thread'), turnLimitMs);
+
 export function runInThread(code: string): DesignReport {
-  // The thread stops the author's code itself, and also needs time to start.
-  const answer = callThread(code, 2 * computeLimitMs);
-  if (answer) return JSON.parse(answer) as DesignReport;
-  return mistakeReport({ message: 'This design needs too much time or memory. Shorten its run with runUntil(time).' });
+  const answer = ask<DesignReport>({ type: 'run', code });
+  return 'claims' in answer ? answer : mistakeReport(answer.mistake);
+}
+
+/** Searches the design that ran last. It yields whenever the caller may stop. */
+export function* searchInThread(): Generator<SearchSlice, SearchSlice | { mistake: DesignDiagnostic }> {
+  for (;;) {
+    const slice = ask<SearchSlice>({ type: 'search' });
+    if ('mistake' in slice || slice.hasEnded) return slice;
+    yield slice;
+  }
+}
+
+function ask<Answer>(request: DesignRequest): Answer | { mistake: DesignDiagnostic } {
+  const answer = callThread(JSON.stringify(request), silenceLimitMs);
+  if (answer) return JSON.parse(answer) as Answer;
+  const stuck =
+    'One step of this design takes too long to compute. Look for a huge array or string, or a slow regular expression.';
+  return {
+    mistake: { line: 1, message: answer === undefined ? stuck : 'internal error (the design’s thread exited)' },
+  };
 }

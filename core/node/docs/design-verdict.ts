@@ -35,7 +35,8 @@ export function verdictLines({ claims, findings }: DesignReport, place: TextLoca
   return [...others, ...failures].sort((a, b) => a.line - b.line).map((result) => located(result, place));
 }
 
-export const withoutClaim = 'This design has no claim, so nothing was checked. Add one: claim.always(text, () => …)';
+export const withoutClaim =
+  'This design has no claim, so nothing was checked, except for hangs. Add one: claim.always(text, () => …)';
 
 export function untestedIn({ claims, findings }: DesignReport): DesignDiagnostic[] {
   const unjudged = claims.filter(({ holds }) => holds === null).map(({ line, text }) => ({ line, message: text }));

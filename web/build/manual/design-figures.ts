@@ -1,8 +1,10 @@
+import { loadDesign } from '../../../core/design/load-design.ts';
 import { markupOf } from '../../../core/frame/figure/svg.ts';
 import { reportDesign } from '../../../core/node/design/report-design.ts';
 import { located } from '../../../core/node/docs/design-verdict.ts';
 import { fencesIn } from '../../../core/node/docs/fences.ts';
 import { steppable } from '../../../core/node/docs/steps.ts';
+import { openDesignSandbox } from '../../../core/node/sandbox.ts';
 import { staticSequence } from '../../../core/node/views/static-view.ts';
 import { cachedAsync } from '../generator/cache.ts';
 
@@ -10,14 +12,14 @@ import { cachedAsync } from '../generator/cache.ts';
  * Runs a page's designs without the plugins' thread, so that the site needs no build of core.
  *
  * @returns each figure's HTML, by its code.
- * @throws {RangeError} if a design doesn't pass.
+ * @throws if a design doesn't pass.
  */
 export async function designFigures(markdown: string, file: string, guest?: string): Promise<Map<string, string>> {
   const figures = new Map<string, string>();
   for (const { text, line } of fencesIn(markdown).filter(({ isDesign }) => isDesign)) {
     const html = await cachedAsync(['design of the manual', text, guest], async () => {
-      const { sequence, mistake, findings } = await reportDesign(text, guest);
-      const problem = mistake ?? findings[0];
+      const { sequence, findings } = reportDesign(loadDesign(await openDesignSandbox(guest), text));
+      const [problem] = findings;
       if (problem) throw new RangeError(located(problem, { file, firstLine: line }));
       return steppable(staticSequence(sequence!, {}), true).map(markupOf).join('');
     });
