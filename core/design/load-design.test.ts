@@ -57,7 +57,7 @@ describe('a false claim fails', () => {
       },
     ]);
     const { claims, records } = design.cases[1].asWritten;
-    expect(codeEffects(records[claims[0].seq]).at(-1).changes).toEqual([['log', '[0,1]']]);
+    expect(codeEffects(records.at(claims[0].seq)).at(-1).changes).toEqual([['log', '[0,1]']]);
   });
 });
 

@@ -63,7 +63,7 @@ test.each([
 test.each([
   ['for (;;);', 'without ever waiting'],
   [inA('for (;;) try { await null; } catch {}'), 'without ever waiting'],
-  [inA('for (;;) b.pay();'), 'calls without waiting'],
+  [inA('for (;;) b.pay();'), 'calls without waiting for any of them. Await each call'],
   [inA('for (;;) await sleep(0);'), 'at the same instant'],
   [inA("const all = []; for (;;) all.push(new Array(1e6).fill('x'));"), 'memory'],
   [inA('const f = () => f() + 1; f();'), 'calls itself'],
@@ -79,12 +79,13 @@ test.each([
   [`${inA('me.isBad = () => true;')} claim('', () => !a.isBad());`, 'can’t call this function'],
   ["participant('C', { onRestrat() {} });", 'onRestart()'],
   ["participant('C', new (class { n = 0; add = () => this.n++; })());", 'Make it a method'],
-  ["const breaker = breaker();", 'another name'],
+  ['const breaker = breaker();', 'another name'],
   [`const take = async () => false; ${inA('const ok = take(); if (ok) me.count++;')}`, 'Put await'],
   [`const zk = zookeeper(); ${inA("if (zk.exists('/x')) me.count++;")}`, 'Put await'],
   [`function next() { return next.n++; } next.n = 0; ${inA('next();')}`, 'Make it a field'],
   [`class Ids { static n = 0; } ${inA('Ids.n++;')}`, 'Make it a field'],
   [inA("setTimeout(() => {}, '30d');"), 'Use sleep()'],
+  [inA('for (;;) { fault.kill(b, { restartAfter: 1 }); await sleep(2); }'), '100 crashes'],
 ])('a subtler mistake is refused too: %s', { tags: 'long' }, expectRefusal);
 
 test.each([
@@ -97,3 +98,7 @@ test.each([
 ])('ordinary JavaScript runs: %s', { tags: 'long' }, async (code) => {
   expect((await designOf(start + code)).findings).toEqual([]);
 });
+
+test('a large field counts against the limit in every turn, even if it stays the same', { tags: 'long' }, () =>
+  expectRefusal(inA("me.rows = ['x'.repeat(90_000)]; for (let n = 0; n < 99; n++) await sleep(1);"), 'too much data'),
+);

@@ -8,7 +8,7 @@ const howToEnd = "Sleep in every loop, and end an endless one with runUntil('10s
 
 /** @returns a function that takes each record of a run, and says when the run has grown too large. */
 export function runBudget(): (record: TraceRecord) => DesignDiagnostic | undefined {
-  const used = { turns: 0, marks: 0, lines: 0, characters: 0 };
+  const used = { turns: 0, marks: 0, crashes: 0, lines: 0, characters: 0 };
   let line = 1;
 
   function excess({ seq, atMs }: TraceRecord): string | undefined {
@@ -16,6 +16,8 @@ export function runBudget(): (record: TraceRecord) => DesignDiagnostic | undefin
       return `The run has more than ${formatCount(designLimits.turns)} messages and timers. ${howToEnd}`;
     if (used.marks > designLimits.marks)
       return `The run has more than ${formatCount(designLimits.marks)} notes and writes. ${howToEnd}`;
+    if (used.crashes > designLimits.crashes)
+      return `The run has more than ${designLimits.crashes} crashes. ${howToEnd}`;
     if (used.lines > designLimits.linesPerRun)
       return 'The run computes too much. Use smaller numbers, and let sleep() stand for the work.';
     if (used.characters > designLimits.dataPerRun)
@@ -33,10 +35,11 @@ export function runBudget(): (record: TraceRecord) => DesignDiagnostic | undefin
         if (effect.type !== 'post' || effect.message.type === 'invoke') line = effect.line;
       }
       if (effect.type === 'marked') used.marks++;
-      if (effect.type === 'post') used.characters += effect.message.json.length;
+      if (effect.type === 'marked' && effect.mark.is === 'fault' && effect.mark.fault.kind === 'kill') used.crashes++;
       if (effect.type !== 'turnEnded') continue;
       used.lines += effect.lines;
-      for (const [name, json] of effect.changes) used.characters += name.length + (json?.length ?? 0);
+      used.characters += effect.packed;
+      for (const [name] of effect.changes) used.characters += name.length;
     }
     const message = excess(record);
     return message === undefined ? undefined : { line, message };

@@ -31,10 +31,11 @@ export function remoteRecipes(session: { state: SessionState; sessionId: string 
   function freeSlot(isRegistration: boolean): number {
     // Limitation: registrars don't prefix their requests, so two on one session would take each other's replies.
     if (isRegistration && slots.some((slot) => slot.isRegistration && slot.isSubscribed))
-      exceed('An exercise allows one zk.register at a time.');
+      exceed('recipes', 'An exercise allows one zk.register at a time.');
     const reusable = slots.findIndex((slot) => isFree(slot) && slot.isRegistration === isRegistration);
     if (reusable >= 0) return reusable + 1;
-    if (slots.length >= programLimits.recipes) exceed(`This uses more than ${programLimits.recipes} locks at a time.`);
+    if (slots.length >= programLimits.recipes)
+      exceed('recipes', `This uses more than ${programLimits.recipes} locks at a time.`);
     return slots.length + 1;
   }
 

@@ -12,6 +12,7 @@ import {
 } from 'quickjs-emscripten-core';
 import {
   programLimits,
+  type ExceededLimit,
   type ProcessHistory,
   type ProcessSetup,
   type ProgramEffect,
@@ -51,6 +52,16 @@ type GuestExport = (typeof guestExports)[number];
 
 const tooMuchMemory = (kind: ProgramKind): string =>
   `This needs more than the ${programLimits.memoryBytes / 1024 / 1024} MB of memory that ${kind === 'design' ? 'a design' : 'an exercise'} has.`;
+
+const designRemedies: Partial<Record<ExceededLimit['limit'], string>> = {
+  linesPerTurn: 'End the loop sooner, or await a sleep or a call in it.',
+  callsPerTurn: 'Await each call, or make fewer.',
+  turnsAtOnce: 'Sleep for at least 1 ms in every loop, and send fewer messages at once.',
+  pollsPerTurn: 'Use smaller values, and let sleep() stand for the work.',
+  outputPerTurn: 'Keep messages and fields short, and write fewer notes.',
+  recipes: 'Release some first.',
+  memoryBytes: 'Use short values, and counts instead of long lists.',
+};
 
 export class Sandbox {
   /** Whether any process has thrown one of `programMistakes`, caught or not. */
@@ -122,11 +133,16 @@ export class Sandbox {
       this.#unwrap(this.#context.runtime.executePendingJobs());
       const { effects, exceeded, hasMistake } = JSON.parse(this.#read('finish')) as TurnOutput;
       if (hasMistake) this.hasSeenMistake = true;
-      if (exceeded) throw new ProgramError(exceeded.message, this.#running, exceeded.line);
+      if (exceeded) throw this.#refusal(exceeded.limit, exceeded.message, exceeded.line);
       const starved = effects.find((effect) => effect.type === 'threw' && effect.message === 'out of memory');
-      if (starved) throw new ProgramError(tooMuchMemory(this.#kind), this.#running, starved.line);
+      if (starved) throw this.#refusal('memoryBytes', tooMuchMemory(this.#kind), starved.line);
       return effects;
     });
+  }
+
+  #refusal(limit: ExceededLimit['limit'], message: string, line?: number): ProgramError {
+    const remedy = this.#kind === 'design' ? designRemedies[limit] : undefined;
+    return new ProgramError(remedy === undefined ? message : `${message} ${remedy}`, this.#running, line);
   }
 
   #guarded<T>(part: keyof ProgramSource, run: () => T): T {
@@ -137,7 +153,7 @@ export class Sandbox {
     } catch (error) {
       if (error instanceof ProgramError) throw error;
       // The host's own stack has overflowed, or the guest has no memory left to answer with.
-      throw Object.assign(new ProgramError('This ran out of memory or stack.', part), { cause: error });
+      throw Object.assign(this.#refusal('memoryBytes', 'This ran out of memory or stack.'), { cause: error });
     }
   }
 
@@ -155,12 +171,12 @@ export class Sandbox {
   #unwrap<T>(result: SuccessOrFail<T, QuickJSHandle>): T {
     if (this.#polls <= programLimits.pollsPerTurn) return this.#context.unwrapResult(result);
     this.#polls = 0;
-    throw new ProgramError('This takes too long to compute.', this.#running, Number(this.#read('currentLine')));
+    throw this.#refusal('pollsPerTurn', 'This takes too long to compute.', Number(this.#read('currentLine')));
   }
 }
 
 interface TurnOutput {
   effects: ProgramEffect[];
   hasMistake?: true;
-  exceeded?: { line: number; message: string };
+  exceeded?: ExceededLimit;
 }

@@ -1,7 +1,14 @@
 import { volatileFields, type FieldChange } from '../../machines/program/design-protocol.ts';
 import { copyOf, pack, unpack } from './pack.ts';
 
-/** A participant's fields, or a store's keys. It finds those that changed in a turn without looking at all of them. */
+/** Stands for a value that is unpacked when it is first read. Most claims read few fields. */
+const stillPacked = Symbol('still packed');
+
+/**
+ * A participant's fields, or a store's keys. It finds those that changed in a turn without looking at all of them.
+ *
+ * Limitation: an object that the code has held is packed whole after every turn, so a list that keeps growing costs quadratic time.
+ */
 export class Fields {
   readonly #values = new Map<string, unknown>();
   /** The values at the end of the last turn. */
@@ -20,13 +27,14 @@ export class Fields {
 
   /** For the author's code. */
   get(name: string): unknown {
-    const value = this.#values.get(name);
+    const value = this.peek(name);
     if (typeof value === 'object' && value !== null) this.#shared.add(name);
     return value;
   }
 
   /** For callers that don't change the value. */
   peek(name: string): unknown {
+    if (this.#values.get(name) === stillPacked) this.#values.set(name, unpack(this.#packed.get(name)!));
     return this.#values.get(name);
   }
 
@@ -48,8 +56,9 @@ export class Fields {
 
   takeChanges(): FieldChange[] {
     const changes: FieldChange[] = [];
+    if (this.#written.size + this.#shared.size === 0) return changes;
     for (const name of new Set([...this.#written, ...this.#shared])) {
-      const json = this.#values.has(name) ? pack(this.#values.get(name)) : null;
+      const json = this.#values.has(name) ? pack(this.peek(name)) : null;
       if (json !== (this.#packed.get(name) ?? null)) changes.push([name, json]);
       this.#packed.set(name, json);
     }
@@ -60,13 +69,13 @@ export class Fields {
   /** Applies a change that has already been reported. */
   restore([name, json]: FieldChange): void {
     this.#packed.set(name, json);
+    this.#shared.delete(name);
     if (json === null) this.#values.delete(name);
-    else this.#values.set(name, unpack(json));
+    else this.#values.set(name, stillPacked);
   }
 
   /** Undoes what a claim has done to the objects that it read, such as sorting them. */
   revert(): void {
     for (const name of this.#shared) this.restore([name, this.#packed.get(name) ?? null]);
-    this.#shared.clear();
   }
 }

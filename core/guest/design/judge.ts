@@ -16,6 +16,7 @@ export function judge({ updates, claim }: JudgeRequest): void {
     if (isCrash) participant.crash(changes);
     else for (const change of changes) participant.fields.restore(change);
   }
+  for (const { fields } of participants().values()) fields.revert();
   emitEffect({ type: 'judged', reading: evaluate(claim) });
 }
 
@@ -44,6 +45,5 @@ function evaluate(index: number): ClaimReading {
     };
   } finally {
     delete process.mistake;
-    for (const { fields } of participants().values()) fields.revert();
   }
 }

@@ -83,7 +83,13 @@ function encodeFunction(value: unknown): Tagged {
 function encodeObject(value: object, depth: number): unknown {
   if (depth > maxDepth)
     throw new TypeError('A value contains itself, or is nested too deeply. Refer to other objects by an id');
-  if (Array.isArray(value)) return Array.from(value, (each) => encode(each, depth));
+  if (Array.isArray(value)) {
+    const items = [...(value as unknown[])];
+    if (items.every(Number.isFinite)) return items;
+    for (let index = 0; index < items.length; index++)
+      if (typeof items[index] !== 'string') items[index] = encode(items[index], depth);
+    return items;
+  }
   const tagged = tagOf(value);
   if (tagged) return { $$: tagged.$$, of: encode(tagged.of ?? null, depth) };
   const fields = Object.create(null) as Record<string, unknown>;
@@ -115,7 +121,11 @@ function tagOf(value: object): Tagged | undefined {
   return { $$: 'instance', of: [name, fields] };
 }
 
-export const pack = (value: unknown): string => JSON.stringify(encode(value, 0));
+export function pack(value: unknown): string {
+  const json = JSON.stringify(encode(value, 0));
+  running().turn.packed += json.length;
+  return json;
+}
 
 const has = (json: string, kind: Tagged['$$']): boolean => json.includes(`{"$$":"${kind}"`);
 
@@ -135,7 +145,7 @@ export function packMessage(value: unknown): string {
 export function unpack(json: string): unknown {
   if (!json.includes('"$$"')) return JSON.parse(json);
   return JSON.parse(json, (_, value: Partial<Tagged> | null) =>
-    value?.$$ ? revivers[value.$$](value.of as never) : value,
+    value?.$$ ? (revivers[value.$$] as (content: unknown) => unknown)(value.of) : value,
   );
 }
 

@@ -36,6 +36,7 @@ export interface DesignProcess extends GuestProcess {
   turn: {
     tasks: Map<string, TaskState>;
     cleared: string[];
+    packed: number;
     /** By their promises. Until the turn ends, the code can still change them. */
     calls: Map<unknown, Extract<DesignMessage, { type: 'invoke' }>>;
     sleeps: Set<unknown>;
@@ -48,6 +49,7 @@ export const running = (): DesignProcess => current as DesignProcess;
 export const emptyTurn = (): DesignProcess['turn'] => ({
   tasks: new Map(),
   cleared: [],
+  packed: 0,
   calls: new Map(),
   sleeps: new Set(),
 });
