@@ -1,4 +1,5 @@
 import { chartTargets } from './charts/charts.ts';
+import { designThumbnailTargets } from './design-thumbnail.ts';
 import { exerciseTargets } from './exercises.ts';
 import { figureTargets } from './figures.ts';
 import { glossaryTargets } from './glossary.ts';
@@ -27,6 +28,7 @@ export function siteTargets(root: string): Targets {
     ...posterSteps,
     ...storySteps(root),
     ...thumbnailTargets(root),
+    ...designThumbnailTargets,
     ...figureTargets(root),
     ...viewTargets(root),
     ...chartTargets(root),

@@ -1,10 +1,8 @@
 import type { OpponentProgress } from '../../core/search/opponent.ts';
-import { ask, askOnce, createWorker, failureMessage } from '../worker.ts';
+import { askSandbox, StuckError } from '../sandbox/ask-sandbox.ts';
+import { askOnce, createWorker, failureMessage } from '../worker.ts';
 import type { EngineJob, EngineReply } from './engine.worker.ts';
 import type { CodeOutcome } from './outcome.ts';
-
-/** QuickJS can't interrupt a loop inside a built-in. One honest run of a crowd can take 3 s. */
-const maxSilenceMs = 8000;
 
 /** Shared by the exercises of a page. */
 const worker = createWorker<EngineJob, EngineReply>(
@@ -36,15 +34,12 @@ export class Engine {
   async run<Outcome extends CodeOutcome>(job: EngineJob): Promise<Outcome | undefined> {
     this.stop();
     const { signal } = (this.#running = new AbortController());
-    const giveUp = () => this.stop(`We stopped your code, because one run took more than ${maxSilenceMs / 1000} s.`);
-    let watchdog: ReturnType<typeof setTimeout> | undefined;
     let outcome: Outcome | undefined;
     this.progress = 'loading';
     try {
-      for await (const reply of ask(worker, job, signal)) {
-        clearTimeout(watchdog);
+      for await (const reply of askSandbox(worker, job, signal)) {
         if ('verdict' in reply) outcome = reply as Outcome;
-        else [this.progress, watchdog] = [reply, setTimeout(giveUp, maxSilenceMs)];
+        else this.progress = reply;
       }
       this.progress = undefined;
       return outcome;
@@ -52,11 +47,11 @@ export class Engine {
       if (signal.aborted) return undefined;
       worker.stop();
       this.stop(
-        `We couldn’t run your code: ${failureMessage(error).replace(/\.$/, '')}. The ready-made edits still work.`,
+        error instanceof StuckError
+          ? error.message
+          : `We couldn’t run your code: ${failureMessage(error).replace(/\.$/, '')}. The ready-made edits still work.`,
       );
       return undefined;
-    } finally {
-      clearTimeout(watchdog);
     }
   }
 }

@@ -1,5 +1,4 @@
 /** Runs a reader's code. Every version gets a sandbox of its own, which is opened while the reader is still typing. */
-import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import guest from 'virtual:guest';
 import { openSandbox, type Sandbox } from '../../core/sandbox/sandbox.ts';
 import type { OpponentProgress, RunPlan } from '../../core/search/opponent.ts';
@@ -12,7 +11,7 @@ import { withRematch } from '../../lessons/kit/exercise/rematch.ts';
 import { lessonIdOf } from '../../lessons/kit/exercise/setting.ts';
 import { debuggedExercise } from '../../lessons/kit/exercise/stage.ts';
 import { exerciseTake } from '../../lessons/kit/exercise/take.ts';
-import { gunzip } from '../gunzip.ts';
+import { compileQuickJs } from '../sandbox/compile-quickjs.ts';
 import { nextTask, onJob } from '../worker.ts';
 import type { CodeOutcome, PreparedExercise, StagedOutcome } from './outcome.ts';
 
@@ -29,18 +28,6 @@ export type EngineJob = JudgeJob | DragJob | DebugJob | { is: 'warm-up'; id: str
 
 /** The first progress says that the engine has loaded. */
 export type EngineReply = OpponentProgress | CodeOutcome | StagedOutcome;
-
-/** Not `compileStreaming`, which depends on the host's content type. */
-async function compileQuickJs(): Promise<WebAssembly.Module> {
-  const response = await fetch(wasmUrl).catch(() => undefined);
-  if (!response?.ok) throw new Error('the download failed');
-  const bytes = await (await gunzip(response)).arrayBuffer();
-  try {
-    return await WebAssembly.compile(bytes);
-  } catch (cause) {
-    throw new Error('WebAssembly isn’t allowed here', { cause });
-  }
-}
 
 const files = import.meta.glob<Record<string, Exercise | Exercise[]>>('../../lessons/*/exercise.ts');
 

@@ -41,7 +41,7 @@ export const pageRooms: Readonly<Record<DrawingSize, Room>> = {
   wide: { width: 600, height: 320 },
   narrow: { width: 308, height: 420 },
 };
-const margin = 10;
+export const svgMargin = 10;
 
 /** None is wider than the layout assumes; `system-ui` can be. */
 const faces = "'Segoe UI','Helvetica Neue','Liberation Sans',Arial,sans-serif";
@@ -91,7 +91,12 @@ function labelsOf({ description }: PageDrawing, title: string): Element[] {
 }
 
 function withMargin({ x, y, width, height }: Box): Box {
-  return { x: px(x - margin), y: px(y - margin), width: px(width + 2 * margin), height: px(height + 2 * margin) };
+  return {
+    x: px(x - svgMargin),
+    y: px(y - svgMargin),
+    width: px(width + 2 * svgMargin),
+    height: px(height + 2 * svgMargin),
+  };
 }
 
 function svgElement(

@@ -37,6 +37,10 @@ export function sequenceDrawings(sequence: Sequence): SequenceDrawings {
 
 function unmarked(sequence: Sequence, size: DrawingSize): Unmarked {
   const width = pageRooms[size].width + extraWidth[size] * sequence.columns.slice(4, 6).length;
+  return sequenceAtWidth(sequence, width);
+}
+
+export function sequenceAtWidth(sequence: Sequence, width: number): Unmarked {
   const { height, shapes, places } = drawSequence(sequence, width);
   const drawing: PageDrawing = {
     view: { x: 0, y: 0, width, height },

@@ -51,7 +51,9 @@
       {@const { id, question } = worst.incident.lesson}
       <p>The lesson: <a class="link" href="./{id}.html">{question}</a></p>
     {/if}
-    <p>Say no early, and the rest get an answer.</p>
+    <p>
+      Say no early, and the rest get an answer. <a class="link" href="./write-design.html">Now try your own system</a>.
+    </p>
   {/if}
   {#if bestBefore > 0}<p class="small">Your best day before: {formatCount(bestBefore)}</p>{/if}
   <p class="small">With our settings: {formatCount(scoreOf(ours))} served.</p>

@@ -40,6 +40,7 @@
   const contents = { runs, code: snippets, recording: recordings.variants };
   const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
   const inCourse = nextInCourse(story.id);
+  const isLastLesson = story.next.id === 'gateway';
   const isWide = new MediaQuery('min-width: 901px');
   const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 720px)');
 
@@ -121,7 +122,12 @@
   {#if part !== 'recording'}
     <div class="onward">
       <EndLinks {story} ownText={props.ownText} />
-      {#if !inCourse}<p class="next"><b>Next:</b> {story.next.title}</p>{/if}
+      {#if !inCourse}<p class="next">
+          <b>Next:</b>
+          {story.next.title}{#if isLastLesson}, or <a class="link" href="./write-design.html">
+              try your own system
+            </a>{/if}
+        </p>{/if}
     </div>
   {/if}
 </div>

@@ -1,43 +1,30 @@
 <!-- Three ways to share a run: a link, a Markdown block and a picture. Each button confirms. -->
 <script lang="ts">
-  import type { Figure } from '../../../core/frame/figure/figure.ts';
-  import { textFragment, type TextPlace } from '../../address/text-link.ts';
   import { copyLink, copyText } from '../../storage/clipboard.ts';
 
   interface Props {
-    text: string;
-    place: TextPlace | undefined;
-    title: string | undefined;
-    figure: Figure | undefined;
+    /** A button is disabled without its function. */
+    fragment: (() => string | Promise<string>) | undefined;
+    fence: () => string;
+    save: (() => void | Promise<void>) | undefined;
+    saveLabel?: string;
     ondone: (what: string) => void;
   }
-  const { text, place, title, figure, ondone }: Props = $props();
+  const { fragment, fence, save, saveLabel = 'Save picture', ondone }: Props = $props();
 
   let done = $state('');
-  const options = [
+  const options = $derived([
     {
       label: 'Copy link',
       message: 'Link copied',
-      act: () => copyLink(new URL(textFragment(text, place), location.href).href),
+      act: fragment && (async () => copyLink(new URL(await fragment(), location.href).href)),
     },
-    {
-      label: 'Copy for docs',
-      message: 'Copied for docs',
-      act: () => copyText(`\`\`\`zootrope\n${text.trim()}\n\`\`\`\n`),
-    },
-    { label: 'Save picture', message: 'Picture saved', act: savePicture },
-  ];
-
-  async function savePicture(): Promise<boolean> {
-    // Loaded on demand, to keep it out of the scripts that a link waits for.
-    const saver = await import('./save-picture.ts');
-    if (!figure) return false;
-    saver.savePicture(figure, title);
-    return true;
-  }
+    { label: 'Copy for docs', message: 'Copied for docs', act: () => copyText(fence()) },
+    { label: saveLabel, message: 'Picture saved', act: save },
+  ]);
 
   async function share({ message, act }: (typeof options)[number]): Promise<void> {
-    if (!(await act())) return;
+    if ((await act?.()) === false) return;
     done = message;
     ondone(message);
     setTimeout(() => {
@@ -50,12 +37,7 @@
 
 <p class="wrap no-print">
   {#each options as option (option.label)}
-    <button
-      type="button"
-      class="quiet compact"
-      disabled={option.act === savePicture && !figure}
-      onclick={() => share(option)}
-    >
+    <button type="button" class="quiet compact" disabled={!option.act} onclick={() => share(option)}>
       {done === option.message ? option.message : option.label}
     </button>
   {/each}

@@ -13,6 +13,7 @@
   import { command, rewrite } from './field-text.ts';
   import { statusLineOf } from './status.ts';
   import Status from './Status.svelte';
+  import LanguageSwitch from './LanguageSwitch.svelte';
   import ShareButtons from './ShareButtons.svelte';
 
   interface Props {
@@ -209,6 +210,12 @@
     const timer = setTimeout(() => (announced = next), 1000);
     return () => clearTimeout(timer);
   });
+
+  async function savePicture(): Promise<void> {
+    // Loaded on demand, to keep it out of the scripts that a link waits for.
+    const saver = await import('./save-picture.ts');
+    if (current?.figure) saver.savePicture(current.figure, title);
+  }
 </script>
 
 <svelte:head><title>{title ?? 'Your own run'} · Zootrope</title></svelte:head>
@@ -216,6 +223,7 @@
 
 <div class="write" inert={trace !== undefined} bind:this={page}>
   <div class="top">
+    <LanguageSwitch current="Sentences" />
     <h1>Your own run, in a few sentences</h1>
     <p id="how" class="muted">Press a word, drag a number, or type what happened: one sentence per line.</p>
   </div>
@@ -286,7 +294,12 @@
       {/if}
     </div>
   </figure>
-  <ShareButtons {text} {place} {title} figure={current?.figure} ondone={(message) => (done = message)} />
+  <ShareButtons
+    fragment={() => textFragment(text, place)}
+    fence={() => `\`\`\`zootrope\n${text.trim()}\n\`\`\`\n`}
+    save={current?.figure && savePicture}
+    ondone={(message) => (done = message)}
+  />
   <nav class="no-print" aria-label="Examples">
     <h2>Start with</h2>
     <ul class="wrap">

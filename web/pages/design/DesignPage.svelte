@@ -1,0 +1,219 @@
+<!-- The JavaScript half of the write page: a design's code, its verdict and its diagram. -->
+<script lang="ts">
+  import { untrack } from 'svelte';
+  import { designFragment, maxLinkedCharacters } from '../../address/design-link.ts';
+  import Editor from '../../exercise/Editor.svelte';
+  import LanguageSwitch from '../write/LanguageSwitch.svelte';
+  import ShareButtons from '../write/ShareButtons.svelte';
+  import { DesignRunner } from './design-runner.svelte.ts';
+  import Diagram from './Diagram.svelte';
+  import { titleOf } from './examples.ts';
+  import Notes from './Notes.svelte';
+  import type { OpenDesign } from './open-design.svelte.ts';
+  import Picker from './Picker.svelte';
+  import Verdict from './Verdict.svelte';
+  import { verdictOf } from './verdict-of.ts';
+
+  const { design }: { design: OpenDesign } = $props();
+  const runner = new DesignRunner();
+  let editor = $state<ReturnType<typeof Editor>>();
+  let diagram = $state<ReturnType<typeof Diagram>>();
+  let step = $state<number>();
+  let shared = $state('');
+  /** The code before and after the search's lines were added. */
+  let added = $state.raw<{ before: string; after: string }>();
+
+  const { code, edition } = $derived(design);
+  const verdict = $derived(verdictOf(runner));
+  const found = $derived(runner.search?.report?.found);
+  const shown = $derived(found?.lines.length ? found : runner.written);
+  const isStale = $derived(runner.mistake !== undefined);
+  const currentLine = $derived(
+    step === undefined || isStale || runner.isPending ? undefined : shown?.sequence.rows[step]?.line,
+  );
+  /** The editor shows the last mark of a line, and the notes begin with the most serious. */
+  const marks = $derived(
+    verdict.notes.flatMap(({ kind, line, message }) => (line ? [{ kind, line, text: kind === 'harm' ? '✗ fails here' : message }] : [])).reverse(),
+  );
+
+  $effect(() => {
+    void edition;
+    runner.clear();
+    $effect(() => {
+      const typed = code;
+      untrack(() => runner.draw(typed));
+    });
+  });
+
+  $effect.pre(() => {
+    void shown;
+    step = undefined;
+  });
+
+  const goToLine = (line: number) => editor?.goTo(line);
+
+  function addLines(lines: string[]): void {
+    const before = code;
+    editor?.replaceFrom(before.length, `${before.endsWith('\n') ? '' : '\n'}\n${lines.join('\n')}\n`);
+    added = { before, after: code };
+    goToLine(code.split('\n').length);
+  }
+
+  function fence(): string {
+    const ticks = (code.match(/`{3,}/g) ?? []).reduce(
+      (longest, run) => (run.length < longest.length ? longest : `${run}\``),
+      '```',
+    );
+    return `${ticks}js zootrope\n${code.trim()}\n${ticks}\n`;
+  }
+</script>
+
+<svelte:window
+  onpopstate={() => design.followAddress()}
+  onbeforeunload={(event) => design.isUnsaved && event.preventDefault()}
+/>
+
+<div class="design">
+  <div class="stack">
+    <div class="top wrap no-print">
+      <LanguageSwitch current="JavaScript" />
+      <Picker {design} />
+    </div>
+    <h1>Your own design, in JavaScript</h1>
+    <p class="muted no-print">
+      It runs in your browser as you type.
+      <a class="link" href="./manual-your-design.html">Read the guide</a>.
+    </p>
+    {#if design.linkProblem}<p class="reply" data-mark="harm" role="alert">
+        {design.linkProblem} The code below isn’t from the link.
+      </p>{/if}
+    {#if design.isUnsaved}<p class="reply" data-mark="waits" role="alert">
+        This browser can’t save your draft. To keep it, press “Copy link”.
+      </p>{/if}
+    <!-- Another design gets a new field, so that Undo can't mix the two. -->
+    {#key edition}
+      <div class="code stack">
+        <Editor
+          bind:this={editor}
+          title="Your design"
+          text={code}
+          {marks}
+          {currentLine}
+          isLive
+          oninput={(text) => design.edit(text)}
+          onrun={() => runner.startSearch()}
+        />
+      </div>
+    {/key}
+    {#if shown?.logs.length && !isStale}
+      <section class="console" aria-labelledby="console">
+        <h2 id="console" class="muted">Console</h2>
+        <Notes notes={shown.logs} online={goToLine} />
+      </section>
+    {/if}
+    <ShareButtons
+      fragment={code.length > maxLinkedCharacters ? undefined : () => designFragment(code)}
+      {fence}
+      save={diagram?.save}
+      saveLabel="Save SVG"
+      ondone={(message) => (shared = message)}
+    />
+  </div>
+  <div class="stack">
+    <Verdict
+      {runner}
+      {verdict}
+      online={goToLine}
+      onadd={addLines}
+      onundo={added?.after === code ? () => editor?.replaceFrom(added!.before.length, '') : undefined}
+    />
+    {#if shown}
+      <Diagram
+        bind:this={diagram}
+        bind:step
+        sequence={shown.sequence}
+        title={titleOf(code)}
+        {isStale}
+        source={currentLine ? code.split('\n')[currentLine - 1] : undefined}
+      />
+    {/if}
+  </div>
+  <div class="unseen" role="status">
+    {shared || [found?.heading ?? verdict.heading, verdict.notes[0]?.message].join(' ')}
+  </div>
+</div>
+
+<style>
+  .design {
+    position: relative;
+  }
+  .top {
+    column-gap: 12px;
+  }
+  h1 {
+    padding: 0;
+    font-size: 19px;
+    font-weight: 640;
+    line-height: 1.25;
+    letter-spacing: -0.01em;
+  }
+  p {
+    margin: 2px 0 10px;
+  }
+  a {
+    color: var(--ink);
+  }
+  .reply {
+    padding-left: 10px;
+    font: 600 15px/1.4 var(--sans);
+  }
+  .code {
+    position: relative;
+    overflow-y: auto;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    background: var(--panel);
+    scroll-padding-block: 24px;
+    scrollbar-width: thin;
+  }
+  .code:focus-within {
+    outline: 2px solid var(--calls);
+    outline-offset: -1px;
+  }
+  .console {
+    flex: none;
+    max-height: 130px;
+    margin-top: 8px;
+    overflow-y: auto;
+    border-radius: 10px;
+    padding: 6px 12px;
+    background: var(--wash);
+    scrollbar-width: thin;
+  }
+  @media screen and (max-width: 900px) {
+    .code {
+      height: max(200px, 100svh - 370px);
+    }
+  }
+  @media screen and (min-width: 901px) {
+    .design {
+      display: grid;
+      grid-template: minmax(0, 1fr) / repeat(2, minmax(0, 1fr));
+      column-gap: 28px;
+      height: max(480px, 100dvh - 56px);
+      padding: 8px 0 4px;
+    }
+    h1 {
+      font-size: 23px;
+    }
+    .code {
+      flex: 1;
+    }
+  }
+  /* Other pages stop growing at this width. */
+  @media screen and (min-width: 1281px) {
+    :global(body:has(.design) > :is(header, main)) {
+      max-width: 1760px;
+    }
+  }
+</style>

@@ -1,0 +1,193 @@
+<!-- A sequence diagram at the width of its column, with a button over each row. -->
+<script lang="ts">
+  import { svgFile, svgMargin } from '../../../core/frame/figure/in-page.ts';
+  import { markupOf } from '../../../core/frame/figure/svg.ts';
+  import type { Sequence } from '../../../core/frame/sequence/sequence.ts';
+  import { sequenceAtWidth } from '../../../core/frame/sequence/sequence-drawing.ts';
+  import { showSequence } from '../../../core/views/sequence.ts';
+  import { keepInView } from '../../debugger/keep-in-view.ts';
+  import { isTaken } from '../../player/keys.ts';
+  import TransportButton from '../../player/TransportButton.svelte';
+  import { download, fileNameOf } from '../../views/share/download.ts';
+
+  interface Props {
+    sequence: Sequence;
+    title: string;
+    /** It belongs to earlier code. */
+    isStale: boolean;
+    /** The index of the current row. */
+    step: number | undefined;
+    /** The code of that row. */
+    source: string | undefined;
+  }
+  let { sequence, title, isStale, step = $bindable(), source }: Props = $props();
+
+  let width = $state(0);
+  let list = $state<HTMLElement>();
+  let sheet: HTMLElement;
+  const heading = $derived(sequence.heading);
+  /** With less room than this, the diagram scrolls sideways. */
+  const leastWidth = $derived(Math.max(260, 58 * sequence.columns.length));
+  const { drawing, places: rows } = $derived(sequenceAtWidth(sequence, Math.max(leastWidth, width - 2 * svgMargin)));
+  const { stops } = $derived(showSequence(sequence));
+  const svg = $derived(markupOf(svgFile(drawing, { title })));
+
+  // Typing keeps the reader's place, but a counterexample is read from its heading.
+  $effect(() => {
+    void heading;
+    sheet.scrollTop = 0;
+  });
+
+  export function save(): void {
+    download(`${fileNameOf(title.toLowerCase()) || 'design'}.svg`, svg, 'image/svg+xml');
+  }
+
+  /** Beyond either end, no row is current. */
+  function goTo(index: number): void {
+    step = rows[index] ? index : undefined;
+    if (list?.contains(document.activeElement)) list.querySelectorAll('button')[index]?.focus({ preventScroll: true });
+  }
+  const back = () => goTo((step ?? rows.length) - 1);
+  const next = () => goTo((step ?? -1) + 1);
+
+  function onkeydown(event: KeyboardEvent): void {
+    const actions: Partial<Record<string, () => void>> = {
+      ArrowLeft: back,
+      ArrowRight: next,
+      // Elsewhere, these scroll the page.
+      ...(list?.closest('figure')?.contains(document.activeElement) && {
+        ArrowUp: back,
+        ArrowDown: next,
+        Home: () => goTo(0),
+        End: () => goTo(rows.length - 1),
+        Escape: () => goTo(-1),
+      }),
+    };
+    const action = actions[event.key];
+    if (!action || isTaken(event)) return;
+    event.preventDefault();
+    action();
+  }
+</script>
+
+<svelte:window {onkeydown} />
+
+<figure class="stack" class:stale={isStale}>
+  {#if isStale}<figcaption>Out of date: the last version that ran</figcaption>{/if}
+  <div class="sheet" bind:this={sheet}>
+    <div class="drawing" bind:clientWidth={width}>
+      <!-- eslint-disable-next-line svelte/no-at-html-tags -- markupOf escapes all text -->
+      {@html svg}
+    </div>
+    <ol class="no-print" aria-label="Steps" style:--width="{drawing.view.width + 2 * svgMargin}px" bind:this={list}>
+      {#each rows as { top, bottom }, at (at)}
+        <li style:top="{top + svgMargin}px" style:height="{bottom - top}px" {@attach at === step && keepInView}>
+          <button
+            type="button"
+            aria-label={stops[at]!.text}
+            aria-current={at === step ? 'step' : undefined}
+            tabindex={at === (step ?? 0) ? 0 : -1}
+            onclick={() => goTo(at)}
+          ></button>
+        </li>
+      {/each}
+    </ol>
+  </div>
+  <div class="steps row no-print">
+    <p class="muted" aria-live="polite">
+      {#if step === undefined}
+        Step through it, or press a row to see its line.
+      {:else}
+        <b>{step + 1} of {rows.length}</b>
+        <span class="unseen">{stops[step]?.text}</span>
+        {#if source !== undefined}· line {sequence.rows[step]?.line} <code>{source}</code>{/if}
+      {/if}
+    </p>
+    <TransportButton icon="back" label="Back" onclick={back} />
+    <TransportButton icon="step" label="Step" onclick={next} />
+  </div>
+</figure>
+
+<style>
+  figure {
+    position: relative;
+    flex: 1;
+  }
+  .sheet {
+    position: relative;
+    flex: 1 1 auto;
+    overflow: auto;
+    border-block: 1px solid var(--hair);
+    scrollbar-gutter: stable;
+    scrollbar-width: thin;
+  }
+  .drawing {
+    pointer-events: none;
+    transition: opacity 0.2s;
+  }
+  .drawing :global(svg) {
+    display: block;
+    /* The file follows the system's theme, and the page the reader's choice. */
+    color-scheme: inherit !important;
+  }
+  .stale .drawing {
+    opacity: 0.5;
+  }
+  figcaption {
+    position: absolute;
+    z-index: 1;
+    top: -16px;
+    align-self: center;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+    padding: 3px 12px;
+    background: var(--ground);
+    font: 600 14px/1.3 var(--sans);
+  }
+  li {
+    position: absolute;
+    width: var(--width);
+    display: grid;
+  }
+  button {
+    outline-offset: -3px;
+  }
+  button:hover {
+    background: color-mix(in srgb, var(--ink) 4%, transparent);
+  }
+  button[aria-current] {
+    background: color-mix(in srgb, var(--calls) 11%, transparent);
+    box-shadow: inset 3px 0 var(--calls);
+  }
+  .steps {
+    flex: none;
+    min-height: 44px;
+  }
+  p {
+    flex: 1;
+    min-width: 0;
+  }
+  code {
+    display: none;
+  }
+  @media screen and (max-width: 900px) {
+    .sheet {
+      max-height: calc(100svh - 120px);
+    }
+    .steps {
+      container: transport / inline-size;
+      align-items: start;
+      height: 76px;
+      padding-top: 4px;
+    }
+    /* The editor is off the screen. */
+    code {
+      display: block;
+      max-height: 3lh;
+      overflow: hidden;
+      color: var(--ink);
+      font: 13px/16px var(--mono);
+      overflow-wrap: anywhere;
+    }
+  }
+</style>

@@ -1,0 +1,51 @@
+<!-- Opens an example, or one of the reader's drafts. -->
+<script lang="ts">
+  import { listDrafts } from './drafts.ts';
+  import { examples, titleOf } from './examples.ts';
+  import type { DesignChoice, OpenDesign } from './open-design.svelte.ts';
+
+  const { design }: { design: OpenDesign } = $props();
+  const { choice } = $derived(design);
+  const times = new Intl.DateTimeFormat('en', { month: 'short', day: 'numeric', hour: 'numeric', minute: 'numeric' });
+  let drafts = $derived(listDrafts(choice.draft));
+</script>
+
+<svelte:window onstorage={() => (drafts = listDrafts(choice.draft))} />
+
+<select
+  aria-label="Examples and drafts"
+  value={JSON.stringify(choice)}
+  onchange={({ currentTarget }) => design.choose(JSON.parse(currentTarget.value) as DesignChoice)}
+>
+  {#if !choice.example && !choice.draft}<option value={JSON.stringify(choice)}>
+      Link: {titleOf(design.code)}
+    </option>{/if}
+  {#each examples as [example, code] (example)}
+    <option value={JSON.stringify({ example })}>Example: {titleOf(code)}</option>
+  {/each}
+  {#if drafts.length > 0}
+    <optgroup label="Saved in this browser">
+      {#each drafts as { id, code, savedMs } (id)}
+        <option value={JSON.stringify({ draft: id })}>
+          Draft: {id === choice.draft ? titleOf(design.code) : `${titleOf(code)} (${times.format(savedMs)})`}
+        </option>
+      {/each}
+    </optgroup>
+  {/if}
+</select>
+
+<style>
+  select {
+    flex: 1 1 240px;
+    min-width: 0;
+    height: 40px;
+    margin-bottom: 10px;
+    border: 1px solid var(--line);
+    border-radius: 10px;
+    padding: 0 10px;
+    background: var(--ground);
+    color: var(--ink);
+    font: 15px var(--sans);
+    text-overflow: ellipsis;
+  }
+</style>

@@ -1,0 +1,44 @@
+/** Draws or searches a design. Every job gets a sandbox of its own, which is opened while the reader is still typing. */
+import guest from 'virtual:design-guest';
+import { loadDesign } from '../../../core/design/load-design.ts';
+import { searchDesign } from '../../../core/design/search/search-design.ts';
+import { ProgramError } from '../../../core/sandbox/program-error.ts';
+import { openSandbox, type Sandbox } from '../../../core/sandbox/sandbox.ts';
+import type { Design } from '../../../core/design/design.ts';
+import { compileQuickJs } from '../../sandbox/compile-quickjs.ts';
+import { onJob } from '../../worker.ts';
+import { type DesignJob, type DesignReply, searchReply, writtenReply } from './replies.ts';
+
+const progressEveryMs = 100;
+
+const compiled = compileQuickJs();
+const open = async (): Promise<Sandbox> => openSandbox({ wasmModule: await compiled, guest }, 'design');
+let spare: Promise<Sandbox> | undefined;
+
+function search(design: Design, reply: (reply: DesignReply) => void): void {
+  const steps = searchDesign(design);
+  let reportedMs = -Infinity;
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) {
+    if (performance.now() - reportedMs < progressEveryMs) continue;
+    reply(searchReply(step.value));
+    reportedMs = performance.now();
+  }
+  reply(searchReply(step.value));
+}
+
+onJob<DesignJob, DesignReply>(async ({ is, code }, reply) => {
+  const opening = spare ?? open();
+  spare = undefined;
+  const sandbox = await opening;
+  reply({ is: 'started' });
+  try {
+    const design = loadDesign(sandbox, code);
+    if (is === 'draw') reply(writtenReply(design));
+    else search(design, reply);
+  } catch (error) {
+    if (!(error instanceof ProgramError)) throw error;
+    reply({ is: 'mistake', message: error.message, line: error.line });
+  }
+  setTimeout(() => void (spare ??= open()));
+});

@@ -1,0 +1,70 @@
+import { designIn } from '../../address/design-link.ts';
+import { type DesignDraft, hasUnsavedDrafts, listDrafts, readDraft, saveDraft } from './drafts.ts';
+import { examples } from './examples.ts';
+
+/** What an entry of the browser's history shows, unless its address has a design or an example. */
+export interface DesignChoice {
+  example?: string | undefined;
+  draft?: string | undefined;
+}
+
+/** The code in the editor. Examples and links never overwrite anything: the first edit turns them into a new draft. */
+export class OpenDesign {
+  code = $state('');
+  /** Empty for a link's code. */
+  choice = $state.raw<DesignChoice>({});
+  /** Changes whenever another design is opened. */
+  edition = $state(0);
+  linkProblem = $state('');
+  isUnsaved = $state(false);
+  #draft: DesignDraft | undefined;
+
+  edit(code: string): void {
+    this.code = code;
+    this.linkProblem = '';
+    this.#draft = saveDraft(code, this.#draft);
+    this.isUnsaved = hasUnsavedDrafts();
+    if (this.choice.draft === this.#draft.id && location.hash === '') return;
+    this.choice = { draft: this.#draft.id };
+    history.replaceState(this.choice, '', addressOf(this.choice));
+  }
+
+  choose(choice: DesignChoice): void {
+    history.pushState(choice, '', addressOf(choice));
+    void this.followAddress();
+  }
+
+  async followAddress(): Promise<void> {
+    const { hash } = location;
+    const linked = await designIn(hash);
+    if (hash !== location.hash) return;
+    const example = /[#&]example=([\w.-]+)/.exec(hash)?.[1];
+    this.linkProblem = linked && 'problem' in linked ? linked.problem : '';
+    if (example !== undefined && !examples.has(example))
+      this.linkProblem = 'This link’s example doesn’t exist. Choose one from the list.';
+    if (linked && 'code' in linked) this.#show(linked.code, {});
+    else this.#open(example === undefined ? ((history.state as DesignChoice | null) ?? {}) : { example });
+    history.replaceState(this.choice, '');
+  }
+
+  /** Falls back on the latest draft, and then on the first example. */
+  #open({ example = '', draft: id = '' }: DesignChoice): void {
+    const code = examples.get(example);
+    const draft = readDraft(id) ?? listDrafts()[0];
+    if (code !== undefined) this.#show(code, { example });
+    else if (draft) this.#show(draft.code, { draft: draft.id }, draft);
+    else this.#open({ example: [...examples.keys()][0] });
+  }
+
+  #show(code: string, choice: DesignChoice, draft?: DesignDraft): void {
+    // A textarea does the same, and offsets must agree with it.
+    this.code = code.replace(/\r\n?/g, '\n');
+    this.choice = choice;
+    this.#draft = draft;
+    this.edition++;
+  }
+}
+
+function addressOf({ example }: DesignChoice): string {
+  return location.pathname + location.search + (example === undefined ? '' : `#example=${example}`);
+}
