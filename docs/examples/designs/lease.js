@@ -13,7 +13,7 @@ async function acquire(me) {
     .label('acquire for 30 s', (ok) => (ok ? 'granted' : 'refused'));
   if (!isGranted) return;
   me.validUntil = Date.now() + leaseMs;
-  note(`Trusts its lease until ${Math.round(me.validUntil / 1000)} s`);
+  note(`Trusts its lease until ${(me.validUntil / 1000).toFixed(1)} s`);
 }
 
 at(0, a, acquire);

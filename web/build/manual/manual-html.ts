@@ -90,6 +90,8 @@ function linkHtml(href: string, html: string, { file, pages, source }: ManualCon
   const path = posix.join(posix.dirname(file), relative);
   const page = pages.get(path);
   if (page !== undefined) return link(page + hash);
+  const [, design] = /^docs\/examples\/designs\/([\w-]+)\.js$/.exec(path) ?? [];
+  if (design) return link(`./write-design.html#example=${design}`);
   if (source) return link(`${source.replace(/\/+$/, '')}/${path}${hash}`);
   return html.includes(posix.basename(path)) ? html : `${html} (<code>${escaped(path)}</code>)`;
 }

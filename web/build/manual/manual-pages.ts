@@ -48,9 +48,14 @@ export function manualTargets(root: string): Targets {
       [`${alias}.html`]: { kind: 'file', make: () => redirectTo(href, title) },
     })),
   }));
-  const pictures = targetsFor(['lesson.png', 'stage.svg'], (name) => ({
-    [name]: { kind: 'file', make: () => readFileSync(join(root, 'docs', name)) },
-  }));
+  // The gallery's other pictures stand under fences, which the site draws itself.
+  const counterexamples = readdirSync(join(root, 'docs/gallery')).filter((name) => name.startsWith('design-'));
+  const pictures = targetsFor(
+    ['lesson.png', 'stage.svg', ...counterexamples.map((name) => `gallery/${name}`)],
+    (name) => ({
+      [basename(name)]: { kind: 'file', make: () => readFileSync(join(root, 'docs', name)) },
+    }),
+  );
   return { ...pages, ...pictures };
 }
 
