@@ -139,10 +139,10 @@ describe('a file that is not text gets a one-line error', () => {
     [['run', 'docs'], 'cannot read docs: it is a folder'],
     [['run', 'docs/sentences.md'], 'docs/sentences.md is a page with sentences in it: use zootrope check docs/'],
     [
-      ['run', 'missing.txt', '--on', 'localhost'],
+      ['run', 'LICENSE', '--on', 'localhost'],
       '--on applies only to lessons; a text is always simulated, as it is written',
     ],
-    [['run', 'missing.txt', '--set', 'callers=2'], '--set applies only to lessons; in a text, write it as a sentence'],
+    [['run', 'LICENSE', '--set', 'callers=2'], '--set applies only to lessons; in a text, write it as a sentence'],
     [['check', 'README.md', '--seeds', 'many'], '--seeds takes a number of runs from 1 to 1000, not "many"'],
     [['check', 'README.md', 'run.ndjson'], 'or pages: zootrope check docs/*.md; run.ndjson is not a page'],
     [['check', 'run.ndjson', '--seeds', '3'], '--seeds applies only to pages, such as docs/*.md'],

@@ -60,7 +60,7 @@ function pack(view: StaticView, count: number): string {
   const kept = keptStops(view, count);
   const steps: PackedSteps['steps'] = kept.map((stop) => ({
     text: stops[stop]!.text,
-    position: `${stops[stop]!.time} · ${stop + 1} of ${stops.length}`,
+    position: [stops[stop]!.time, `${stop + 1} of ${stops.length}`].filter(Boolean).join(' · '),
     drawings: stop === initial ? [] : drawingsAt(view, stop).map(indexOf),
   }));
   const json = `{"nodes":[${[...nodes.keys()].join()}],"steps":${JSON.stringify(steps)},"initial":${kept.indexOf(initial)}}`;
