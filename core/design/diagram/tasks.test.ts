@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { defectsOf } from '../../frame/sequence/fixtures/defects.ts';
 import { designOf } from '../fixtures/design-of.ts';
 import { barsOf, transcriptOf } from '../fixtures/transcript.ts';
 import { designSequence } from './design-sequence.ts';
@@ -170,6 +171,7 @@ test.each(readdirSync(folder))('%s shows what its task demands', async (file) =>
   const diagram = designSequence(cases.map(({ asWritten }) => asWritten));
   expect(findings).toEqual([]);
   expect(diagram.rows.filter(({ line }) => !line)).toEqual([]);
+  expect([308, 600, 740].flatMap((width) => defectsOf(diagram, width))).toEqual([]);
   let rest = [...transcriptOf(diagram), ...barsOf(diagram)].join('\n');
   for (const demand of demands[file.replace('.js', '')]!) {
     expect(rest).toContain(demand);
