@@ -17,10 +17,11 @@
  *   drag     pictures a second while a fault is dragged, and how long a heavy lesson works without saying so
  *   calls    CPU time of tryCalls: ten virtual minutes with one caller (target 100 ms), and a burst of 50 callers (1,000 ms)
  *   embeds   what each kind of <zootrope-figure> downloads, gzipped
+ *   designs  a design's search, in runs a second and memory, and the CPU time to run and draw ten times the messages (12 times)
  *   overlaps only when named, since it takes 15 minutes: whether two clients hold one lock when links between three real
  *            servers fail, beside kazoo and Curator, and whether holders doubt when nothing fails
  *
- * --against compares `locks`, `frame`, `take`, `calls` and `embeds` with another checkout, which must be built. --no-build uses dist/site as it is.
+ * --against compares `locks`, `frame`, `take`, `calls`, `embeds` and `designs` with another checkout, which must be built. --no-build uses dist/site as it is.
  *
  * Every contestant takes part in every round; what is told is the median. Progress goes to standard error; --json prints one
  * value on standard output.
@@ -28,6 +29,7 @@
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { benchCalls } from './calls.ts';
+import { benchDesigns } from './designs.ts';
 import { benchDrag } from './drag.ts';
 import { benchEmbeds } from './embeds.ts';
 import { benchKernel } from './kernel.ts';
@@ -55,6 +57,7 @@ const benches = {
   drag: benchDrag,
   calls: benchCalls,
   embeds: benchEmbeds,
+  designs: benchDesigns,
   overlaps: benchOverlaps,
 };
 type Bench = keyof typeof benches;
