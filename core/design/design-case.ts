@@ -12,7 +12,7 @@ import { ProgramError } from '../sandbox/program-error.ts';
 import type { SourceNames } from '../sandbox/source-names.ts';
 import type { TraceRecord } from '../trace/record.ts';
 import { participantActor } from './actors.ts';
-import type { DesignCase, DesignRun } from './design.ts';
+import type { DesignCase, DesignRun, Waiter } from './design.ts';
 import { durableFields, fieldHistory, type FieldHistory } from './field-history.ts';
 import { hiddenHangs } from './hidden-hangs.ts';
 import { isInvariant, judgeClaim, type RunToJudge } from './judge-claims.ts';
@@ -49,10 +49,12 @@ export class SandboxedCase implements DesignCase {
     this.asWritten = waiting.length > 0 ? { ...run, ending: 'hang', waiting } : run;
   }
 
-  run(disturbances: readonly Disturbance[]): DesignRun {
+  run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun {
     const { plan } = this;
     this.#turns.beginRun();
-    const { failure, hasSetLength, isCutShort, ...run } = simulateDesign(plan, this.#actors, disturbances);
+    const { failure, hasSetLength, isCutShort, ...run } = simulateDesign(plan, this.#actors, disturbances, {
+      maxRecords,
+    });
     const { records } = run;
     const history = fieldHistory(records);
     const waiting = failure ? [] : waitersOf(records, hasSetLength, isCutShort);
@@ -70,6 +72,11 @@ export class SandboxedCase implements DesignCase {
     // A design that fails as written is refused, and judging it would only delay that.
     if (failure && !this.#written) return { ...unjudged, ...failure, claims: [] };
     return { ...unjudged, ...this.#judge(unjudged, history), ...failure };
+  }
+
+  hiddenHangs(run: DesignRun, extra: readonly Disturbance[]): Waiter[] {
+    const disturbances = [...this.plan.disturbances, ...extra.map((each) => ({ ...each, line: 0 }))];
+    return hiddenHangs({ ...run, plan: { ...this.plan, disturbances } }, this.#actors);
   }
 
   invariants(): DesignClaim[] {

@@ -31,9 +31,12 @@ export interface DesignCase {
   /**
    * Gives the same run as appending the `linesOf` these to the design.
    *
+   * @param maxRecords a lower limit than usual, beyond which the run counts as `endless`.
    * @throws {ProgramError} if the code exceeds a limit of the sandbox, after which the design can't be run again.
    */
-  run(disturbances: readonly Disturbance[]): DesignRun;
+  run(disturbances: readonly Disturbance[], maxRecords?: number): DesignRun;
+  /** The waiters of a disturbed run that would be reported as hanging, despite a loop or a fault elsewhere. Costs further runs. */
+  hiddenHangs(run: DesignRun, disturbances: readonly Disturbance[]): Waiter[];
   /** The claims that are true at every step of the run as written, such as `charges <= 1`, and not only at its end. */
   invariants(): DesignClaim[];
 }

@@ -43,7 +43,7 @@ export function hangsOf({ plan, records, ending, waiting }: DesignRun): DesignFi
   return [{ kind: 'hang', line: waiting[0]!.line, message: `${waits.join(', and ')}, ${cause}. ${remedy}` }];
 }
 
-export function describeWait(plan: DesignPlan, { who, call }: Waiter, verb: string): string {
+function describeWait(plan: DesignPlan, { who, call }: Waiter, verb: string): string {
   return `${nameOf(plan, who)} ${verb}${call ? ` for ${nameOf(plan, call.to)} to answer “${call.label}”` : ''}`;
 }
 

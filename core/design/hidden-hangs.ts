@@ -9,7 +9,7 @@ import { simulateDesign } from './simulate-design.ts';
 import { hasLoss, waitersOf } from './waiters.ts';
 
 /** A longer run aims at this many records, and at 3 to 100 times the length. */
-const ampleRecords = 3000;
+export const ampleRecords = 3000;
 
 /** @returns the waiters of a run as written that still wait after ample time, and do so without any fault too. */
 export function hiddenHangs(run: DesignRun, actors: Actors): Waiter[] {
@@ -22,7 +22,7 @@ export function hiddenHangs(run: DesignRun, actors: Actors): Waiter[] {
   const hasSetLength = plan.disturbances.some(({ kind }) => kind === 'runUntil');
   const longer: Disturbance[] = hasSetLength ? [{ kind: 'runUntil', atMs: ampleTimeMs(run) }] : [];
   const lastingWaits = (injectsFaults: boolean): Waiter[] => {
-    const other = simulateDesign(plan, actors, longer, injectsFaults);
+    const other = simulateDesign(plan, actors, longer, { injectsFaults });
     if (other.failure) return [];
     return waitersOf(other.records, hasSetLength, other.isCutShort).filter(
       ({ seq }) => !other.isCutShort || other.records[seq]!.atMs <= preludeMs + endMs,

@@ -7,7 +7,9 @@ import type { DesignDiagnostic } from './design.ts';
 const howToEnd = "Sleep in every loop, and end an endless one with runUntil('10s'), or sooner.";
 
 /** @returns a function that takes each record of a run, and says when the run has grown too large. */
-export function runBudget(): (record: TraceRecord) => DesignDiagnostic | undefined {
+export function runBudget(
+  maxRecords: number = designLimits.records,
+): (record: TraceRecord) => DesignDiagnostic | undefined {
   const used = { turns: 0, marks: 0, crashes: 0, lines: 0, characters: 0 };
   let line = 1;
 
@@ -23,9 +25,7 @@ export function runBudget(): (record: TraceRecord) => DesignDiagnostic | undefin
     if (used.characters > designLimits.dataPerRun)
       return 'The run stores or sends too much data. Use short values, and counts instead of long lists.';
     if (atMs > designLimits.runMs) return `The run lasts for decades. ${howToEnd}`;
-    return seq > designLimits.records
-      ? 'The run has too many heartbeats. Make it shorter, or the sessions longer.'
-      : undefined;
+    return seq > maxRecords ? 'The run has too many heartbeats. Make it shorter, or the sessions longer.' : undefined;
   }
 
   return (record) => {

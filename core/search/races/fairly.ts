@@ -1,5 +1,5 @@
 /** Yields the cost of each run that it makes. */
-export type CostedSteps = Generator<number, void>;
+export type CostedSteps = Generator<number, void, void>;
 
 /** Always continues the task that has spent least, so that a search that is cut short has given each an equal share. */
 export function* fairly(tasks: readonly CostedSteps[]): CostedSteps {

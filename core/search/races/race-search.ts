@@ -60,7 +60,7 @@ const stages: SearchStage[] = [
 /** The share of the budget for finding a shorter counterexample than the first. */
 const improvingShare = 0.06;
 /** In records, so that every computer gives the same verdict. Within the bounds, it pays for this many calm runs. */
-const budget = { runs: 3000, least: 250_000, most: 1_200_000 };
+const budget = { runs: 3000, least: 200_000, most: 600_000 };
 /** Of each kind and subject, to bound the memory. */
 const maxFirsts = 100;
 const unchanged: Variation = { starts: [], faults: [] };
@@ -110,7 +110,8 @@ export class RaceSearch<Subject extends RaceSubject> {
 
   *#simplify({ subject, variation }: Varied<Subject>, part: number): Generator<number, void> {
     const simplifier = new Simplifier(subject, variation);
-    for (const _ of simplifier.steps()) {
+    const steps = simplifier.steps();
+    while (!steps.next().done) {
       this.count.runs++;
       yield part;
     }

@@ -87,7 +87,7 @@ function canRace(record: TraceRecord, records: readonly TraceRecord[]): boolean 
   if (record.kind === 'step') return !isSession(record.actor);
   if (record.kind === 'arrive') return !isHeartbeat(record, records);
   if (record.kind === 'session') return record.change === 'expired';
-  return record.kind === 'fault' || record.kind === 'lost';
+  return record.kind === 'fault' || (record.kind === 'lost' && record.why === 'closed');
 }
 
 function targetsOf({ actor, fault }: FaultRecord): string[] {
