@@ -74,6 +74,7 @@ test.each([
   ['hang', 'at(0, a, () => { b.stuck(); });'],
   ['hang', 'at(0, a, () => { (async () => { await b.stuck(); })(); });'],
   ['hang', "fault.delay(a, b, '5s'); at(0, a, () => b.stuck());"],
+  ['hang', 'at(0, a, () => setImmediate(() => b.stuck()));'],
   ['hang', crossedLocks],
   ['hang', `${crossedLocks} runUntil('2s');`],
   ['hang', `${zk} at(0, [a, c], () => zk.lock('/x'));`],
@@ -134,6 +135,17 @@ test.each([
     'a pause stops the code at its line',
     "at(0, a, async (me) => { await fault.pause(me, '3s'); console.log(Date.now()); });",
     ['3000'],
+  ],
+  [
+    'a holder doubts its lock as soon as a long pause ends',
+    `${zk} at(0, a, async (me) => { const lock = await zk.lock('/x');
+    for (const time of ['1s', '30s']) { await fault.pause(me, time); console.log(lock.state === 'held'); } });`,
+    ['true', 'false'],
+  ],
+  [
+    'malformed JSON can be caught',
+    "at(0, a, () => { try { JSON.parse('{'); } catch (e) { console.log(e.name); } });",
+    ['SyntaxError'],
   ],
   [
     'a delay hits the message after it',

@@ -16,7 +16,7 @@ import { turnCache } from './turn-cache.ts';
  */
 export function loadDesign(sandbox: Sandbox, source: string): Design {
   const code = source.replace(/\r\n?/g, '\n');
-  sandbox.load({ code }, [...designNames, 'setTimeout', 'setInterval']);
+  sandbox.load({ code }, [...designNames, 'setTimeout', 'setInterval', 'setImmediate']);
   const names = sourceNames(parseProgram(code, 'code', 'design'));
   const turns = turnCache(sandbox);
   const load = (index: number): DesignCase => valid(new SandboxedCase(turns, names, index));

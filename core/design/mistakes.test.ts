@@ -43,6 +43,8 @@ test.each([
   [`const next = ((n) => () => n++)(0); ${inA('next();')}`, 'Make it a field'],
   ['at(1, a, () => { await b.pay(); });', 'Put async'],
   ['at(1, a, () => this.count++);', 'has no "this"'],
+  [`for (var n = 0; n < 1; n++) ${inA('n++;')}`, 'Make it a field'],
+  ['const ids = (function* () {})();', 'inside a generator'],
   ['b.pay();', 'The top level only declares'],
   ["import fs from 'node:fs';", 'nothing to import'],
 ])('a mistake gets its line and a remedy: %s', expectRefusal);

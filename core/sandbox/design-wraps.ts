@@ -108,6 +108,10 @@ function variableWraps(node: AnyNode): Wrap[] {
       const patterns = statement.declarations.map(({ id }) => id);
       return [[statement, '', `;${variableMarkers(patterns, statement.kind === 'const')};`]];
     });
+  if (node.type === 'ForStatement' && node.init?.type === 'VariableDeclaration') {
+    const patterns = node.init.declarations.map(({ id }) => id);
+    return [[node.body, `{${variableMarkers(patterns, false)};`, '}']];
+  }
   if (!('params' in node) || node.async) return [];
   const markers = variableMarkers(node.params, false);
   if (markers === '') return [];

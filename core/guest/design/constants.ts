@@ -26,6 +26,7 @@ export function noteVariable(line: number, name: string, isConstant: boolean, re
 
 export function sealVariables(): void {
   for (const variable of watched().variables) {
+    running().line = variable.line;
     const value = variable.read();
     Object.assign(variable, { value, json: contentOf(value) });
     if (typeof value === 'function' && value.prototype) prototypes().set(value.name, value.prototype as object);

@@ -111,6 +111,10 @@ function tagOf(value: object): Tagged | undefined {
   if (value instanceof Date) return { $$: 'date', of: value.getTime() };
   if (value instanceof Uint8Array) return { $$: 'bytes', of: [...value] };
   if (value instanceof RegExp) return { $$: 'regExp', of: [value.source, value.flags] };
+  if (value instanceof WeakMap || value instanceof WeakSet || ('next' in value && Symbol.toStringTag in value))
+    throw new TypeError(
+      'Claims can’t see inside a generator or a weak collection. Use a counter, a Map or a Set in a field',
+    );
   const name = (value.constructor as { name: string } | undefined)?.name ?? '';
   const fields: Record<string, unknown> = { ...value };
   // Such a function is usually bound to this instance, and would ignore a copy.

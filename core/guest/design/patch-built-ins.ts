@@ -1,7 +1,8 @@
+import { intended } from '../errors.ts';
 import { notAwaited } from './pack.ts';
 import { inScope, running, type AuthorFunction } from './process.ts';
 
-/** The three ways in which a design's built-in objects differ from an exercise's. */
+/** How a design's built-in objects differ from an exercise's. */
 export function patchBuiltIns(): void {
   const { then } = Promise.prototype;
   // A callback runs in the scope that registered it.
@@ -13,6 +14,15 @@ export function patchBuiltIns(): void {
       return then.call(this, scoped(onValue), scoped(onError));
     },
   });
+  // A design may well model a malformed message.
+  const { parse } = JSON;
+  JSON.parse = (text, reviver): unknown => {
+    try {
+      return parse(text, reviver);
+    } catch (error) {
+      throw error instanceof SyntaxError ? intended(error) : error;
+    }
+  };
   // Arithmetic on a promise would quietly give NaN.
   Reflect.defineProperty(Promise.prototype, Symbol.toPrimitive, {
     value(): never {

@@ -57,4 +57,8 @@ const timer =
     return timerGlobals[name](() => startTask(() => callback(...values), scope), ms);
   };
 
-export const designTimers = { setTimeout: timer('setTimeout'), setInterval: timer('setInterval') };
+export const designTimers = {
+  setTimeout: timer('setTimeout'),
+  setInterval: timer('setInterval'),
+  setImmediate: (callback: unknown, ...values: unknown[]): number => timer('setTimeout')(callback, 0, ...values),
+};
