@@ -205,7 +205,9 @@ describe('the store agrees with Redis', needs(findRedis(), findCompiler()), () =
   });
 
   test('on generated commands', async () => {
-    const agrees = fc.asyncProperty(anyCommands(), async (commands) => void (await expectSameReplies(commands)));
+    const agrees = fc.asyncProperty(anyCommands(), async (commands) => {
+      await expectSameReplies(commands);
+    });
     await fc.assert(agrees, { numRuns: 10 });
   });
 });

@@ -282,6 +282,7 @@ declare const note: ZootropeDesign.WithTones<(text: unknown) => void>;
  *
  * The DOM's `status` hides this type. To get it, copy the package's docs/examples/designs/jsconfig.json beside your design.
  */
+// oxlint-disable-next-line no-var -- only a var merges with that of the DOM
 declare var status: typeof globalThis extends { document: unknown }
   ? string
   : ZootropeDesign.WithTones<(text?: unknown) => void>;
