@@ -7,6 +7,10 @@ import { blockingThread } from '../wire/blocking-thread.ts';
 import { startThread } from '../wire/chunks.ts';
 import { type DesignReport, type DesignRequest, mistakeReport, type SearchSlice } from './design-report.ts';
 
+interface Refusal {
+  mistake: DesignDiagnostic;
+}
+
 const turnLimitMs = 4000;
 /** Without any turn. It has to cover the thread's start on a busy machine. */
 const silenceLimitMs = 60_000;
@@ -14,22 +18,22 @@ const silenceLimitMs = 60_000;
 const callThread = blockingThread(() => startThread('design-thread'), turnLimitMs);
 
 export function runInThread(code: string): DesignReport {
-  const answer = ask<DesignReport>({ type: 'run', code });
+  const answer = ask({ type: 'run', code }) as DesignReport | Refusal;
   return 'claims' in answer ? answer : mistakeReport(answer.mistake);
 }
 
 /** Searches the design that ran last. It yields whenever the caller may stop. */
-export function* searchInThread(): Generator<SearchSlice, SearchSlice | { mistake: DesignDiagnostic }> {
+export function* searchInThread(): Generator<SearchSlice, SearchSlice | Refusal> {
   for (;;) {
-    const slice = ask<SearchSlice>({ type: 'search' });
+    const slice = ask({ type: 'search' }) as SearchSlice | Refusal;
     if ('mistake' in slice || slice.hasEnded) return slice;
     yield slice;
   }
 }
 
-function ask<Answer>(request: DesignRequest): Answer | { mistake: DesignDiagnostic } {
+function ask(request: DesignRequest): unknown {
   const answer = callThread(JSON.stringify(request), silenceLimitMs);
-  if (answer) return JSON.parse(answer) as Answer;
+  if (answer) return JSON.parse(answer);
   const stuck =
     'One step of this design takes too long to compute. Look for a huge array or string, or a slow regular expression.';
   return {
