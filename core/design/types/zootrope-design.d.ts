@@ -280,7 +280,7 @@ declare const note: ZootropeDesign.WithTones<(text: unknown) => void>;
 /**
  * A labelled bar, until the next status, `status()` or a crash. Also `status.good` and `status.bad`.
  *
- * The DOM's `status` hides this type. To get it, copy the package's docs/examples/designs/jsconfig.json beside your design.
+ * The DOM's `status` hides this type. To get it, copy the package's docs/examples/editor/jsconfig.json beside your design.
  */
 // oxlint-disable-next-line no-var -- only a var merges with that of the DOM
 declare var status: typeof globalThis extends { document: unknown }

@@ -19,7 +19,7 @@ let config: ts.ParsedCommandLine;
 beforeAll(() => {
   project = realpathSync(mkdtempSync(join(tmpdir(), 'zootrope-types-')));
   for (const file of ['package.json', types]) cpSync(join(root, file), join(project, 'node_modules/zootrope', file));
-  for (const folder of ['docs/examples/designs', 'core/design/types/fixtures'])
+  for (const folder of ['docs/examples/designs', 'docs/examples/editor', 'core/design/types/fixtures'])
     cpSync(join(root, folder), project, { recursive: true });
   const file = join(project, 'jsconfig.json');
   config = ts.parseJsonConfigFileContent(ts.readConfigFile(file, ts.sys.readFile).config, ts.sys, project, {}, file);
