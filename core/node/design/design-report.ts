@@ -1,4 +1,5 @@
 import type { Design, DesignDiagnostic, DesignFinding } from '../../design/design.ts';
+import type { DesignLog } from '../../design/logs-of.ts';
 import type { DesignCounterexample, DesignSearch } from '../../design/search/search-design.ts';
 import type { Sequence } from '../../frame/sequence/sequence.ts';
 import type { DesignClaim } from '../../machines/program/design-protocol.ts';
@@ -11,7 +12,7 @@ export interface DesignReport extends Pick<Design, 'warnings'> {
   claims: (DesignClaim & { holds: boolean | null })[];
   findings: DesignFinding[];
   /** From `console.log`. */
-  logs: { line: number; atMs: number; who: string | undefined; case: string | undefined; text: string }[];
+  logs: DesignLog[];
   /** Absent after a mistake. */
   sequence?: Sequence;
 }

@@ -1,7 +1,7 @@
 /** What the worker sends to the page. Traces stay behind: they are large, and the page needs only their diagrams. */
-import { codeEffects } from '../../../core/design/code-effects.ts';
 import type { Design, DesignDiagnostic, DesignRun } from '../../../core/design/design.ts';
 import { designSequence } from '../../../core/design/diagram/design-sequence.ts';
+import { logsOf } from '../../../core/design/logs-of.ts';
 import type { DesignCounterexample, DesignSearch } from '../../../core/design/search/search-design.ts';
 import { excerptAtRow } from '../../../core/frame/sequence/excerpt.ts';
 import type { Sequence } from '../../../core/frame/sequence/sequence.ts';
@@ -38,7 +38,7 @@ export function writtenReply({ cases, findings, warnings }: Design): WrittenRepl
   return {
     is: 'written',
     sequence: excerptAtRow(designSequence(cases.map(({ asWritten }) => asWritten))),
-    logs: cases.flatMap(({ asWritten, title }) => logsOf(asWritten, title)),
+    logs: cases.flatMap(({ asWritten, title }) => consoleOf(asWritten, title)),
     claims: cases.flatMap(({ plan }) => plan.claims),
     findings,
     warnings,
@@ -51,15 +51,17 @@ export function searchReply({ runs, part, summary, counterexample }: DesignSearc
   const { run, heading, message, line, lines } = counterexample;
   return {
     ...progress,
-    found: { sequence: excerptAtRow(designSequence([run], heading)), logs: logsOf(run), heading, message, line, lines },
+    found: {
+      sequence: excerptAtRow(designSequence([run], heading)),
+      logs: consoleOf(run),
+      heading,
+      message,
+      line,
+      lines,
+    },
   };
 }
 
-function logsOf({ records, plan }: DesignRun, title?: string): DesignDiagnostic[] {
-  return records.flatMap((record) => {
-    const name = plan.columns.find(({ id }) => record.actor === `${id}/code`)?.name;
-    return codeEffects(record)
-      .filter((effect) => effect.type === 'logged')
-      .map(({ line, text }) => ({ line, message: [title, name, text].filter(Boolean).join(': ') }));
-  });
+function consoleOf(run: DesignRun, title?: string): DesignDiagnostic[] {
+  return logsOf(run).map(({ line, who, text }) => ({ line, message: [title, who, text].filter(Boolean).join(': ') }));
 }
