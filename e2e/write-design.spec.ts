@@ -11,13 +11,13 @@ const press = (page: Page, name: string) => page.getByRole('button', { name, exa
 const figure = (page: Page) => page.locator('figure');
 
 const withNote = (text: string) => `const a = participant('A');\nat(0, a, () => note('${text}'));\n`;
-/** No search breaks it. */
-const counter = (clients: number, calls: number) => `const db = store('DB', { n: 0 });
-for (let i = 0; i < ${clients}; i++)
+/** Its search is long, and finds nothing. */
+const counter = `const db = store('DB', { n: 0 });
+for (let i = 0; i < 8; i++)
   at(i * 1000, participant('C' + i), async () => {
-    for (let j = 0; j < ${calls}; j++) await db.incr('n');
+    for (let j = 0; j < 20; j++) await db.incr('n');
   });
-claim.always('It never counts too much.', () => db.get('n') <= ${clients * calls});`;
+claim.always('It never counts too much.', () => db.get('n') <= 160);`;
 
 async function open(page: Page, code: string): Promise<void> {
   await page.goto(`write-design.html${await designFragment(code)}`);
@@ -110,15 +110,15 @@ test('a draft survives a reload, an example, a link, Back and another tab', asyn
 });
 
 test('Stop and an edit end a search, and a quiet one says what it tried', async ({ page }) => {
-  await open(page, counter(8, 20));
+  await open(page, counter);
   await press(page, 'Break it');
   await expect(verdict(page)).toContainText(/[1-9]\d* runs/);
   await press(page, 'Stop');
   await expect(verdict(page)).toContainText(/Stopped after.*tried/is);
   await press(page, 'Break it');
   await expect(page.getByRole('progressbar')).toBeVisible();
-  await field(page).fill(counter(1, 1));
-  await expect(verdict(page)).toContainText('It passes as written.');
+  await field(page).fill(withNote('Alone'));
+  await expect(verdict(page)).toContainText('claims nothing');
   await press(page, 'Break it');
   await expect(verdict(page)).toContainText(/No counterexample found.*tried/is);
 });

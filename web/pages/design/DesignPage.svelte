@@ -33,7 +33,11 @@
   );
   /** The editor shows the last mark of a line, and the notes begin with the most serious. */
   const marks = $derived(
-    verdict.notes.flatMap(({ kind, line, message }) => (line ? [{ kind, line, text: kind === 'harm' ? '✗ fails here' : message }] : [])).reverse(),
+    verdict.notes
+      .flatMap(({ kind, line, message }) =>
+        line ? [{ kind, line, text: kind === 'harm' ? '✗ fails here' : message }] : [],
+      )
+      .reverse(),
   );
 
   $effect(() => {

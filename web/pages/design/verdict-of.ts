@@ -34,10 +34,13 @@ export function verdictOf({ written, mistake, search }: RunnerState): PageVerdic
       notes: [{ kind: 'harm', line: found.line, message: found.message }, ...notes],
     };
   if (search.state === 'finished') return { mark: 'idle', heading: 'No counterexample found.', notes };
+  const wasSimplifying = search.report?.summary.length === 0;
   return {
     mark: 'waits',
     heading: `Stopped after ${counted(runs, 'runs')}.`,
-    hint: 'The search didn’t finish, so it has no verdict.',
+    hint: wasSimplifying
+      ? 'It had found a counterexample, and was still simplifying it. Let it finish to see it.'
+      : 'The search didn’t finish, so it has no verdict.',
     notes: search.mistake ? [{ ...search.mistake, kind: 'error' }, ...notes] : notes,
   };
 }

@@ -52,7 +52,9 @@
       <p>The lesson: <a class="link" href="./{id}.html">{question}</a></p>
     {/if}
     <p>
-      Say no early, and the rest get an answer. <a class="link" href="./write-design.html">Now try your own system</a>.
+      Say no early, and the rest get an answer. <a class="link spare" href="./write-design.html">
+        Now try your own system.
+      </a>
     </p>
   {/if}
   {#if bestBefore > 0}<p class="small">Your best day before: {formatCount(bestBefore)}</p>{/if}
@@ -74,6 +76,10 @@
     height: 72px;
   }
   @media (max-width: 700px) {
+    /* The result must fit a phone without scrolling. */
+    .spare {
+      display: none;
+    }
     div {
       height: 44px;
     }
