@@ -17,6 +17,8 @@ export interface DraftRow {
   /** On the first request of a try. */
   attempt?: { number: number; limit: number | undefined; backoff: DraftRow | undefined };
   isTimeout?: boolean;
+  /** It describes its participant, whichever call has set it. */
+  isStatus?: boolean;
 }
 
 export interface DraftBar extends TimedPeriod {

@@ -13,8 +13,8 @@ export function nameFlows(source: DiagramSource, calls: readonly DesignCall[], r
   const servers = new Map(served.map(({ request }) => [request.message.call, request.due.who]));
   /** By participant, the call that its latest row belongs to. */
   const current = new Map<string | undefined, string>();
-  for (const { row, points, call } of rows) {
-    if (row.look === 'phase' || row.look === 'caption') continue;
+  for (const { row, points, call, isStatus } of rows) {
+    if (isStatus || row.look === 'phase' || row.look === 'caption') continue;
     const { task = '' } = points[0].scope ?? {};
     // A prompt request opens its call, and so explains itself.
     const isOpening = row.look === 'request' && row.course !== 'arrives';

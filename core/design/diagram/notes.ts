@@ -38,7 +38,7 @@ function statusesOf({ marks, steps }: DiagramSource): DiagramDraft[] {
   return changes
     .filter(({ text }) => text)
     .map((mark) => ({
-      rows: [{ ...noteAt(mark, looks[mark.tone].status, mark.text), isHidden: false }],
+      rows: [{ ...noteAt(mark, looks[mark.tone].status, mark.text), isHidden: false, isStatus: true }],
       bars: [{ column: mark.who, look: looks[mark.tone].bar, from: mark, to: byColumn.after(mark.who, mark.seq) }],
     }));
 }

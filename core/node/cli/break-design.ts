@@ -60,7 +60,7 @@ function counterexampleLines(found: NonNullable<SearchSlice['found']>, place: Te
 
 function summaryLines({ summary, hasEnded }: SearchSlice): string[] {
   const paragraphs = summary.flatMap(({ text, lines }) => [oneLine(text), ...asCode(lines)]);
-  return hasEnded ? paragraphs : [...paragraphs, 'The search was stopped, so there is more to try.'];
+  return hasEnded ? paragraphs : ['The search was stopped, so there is more to try.', ...paragraphs];
 }
 
 /** The first four fields are those of a text. */
