@@ -78,7 +78,7 @@ function workOf({ request: { sent, handled }, end }: DesignCall): DraftBar[] {
 }
 
 /** A timeout says who is silent if its caller has called somebody else meanwhile, or at the same time. */
-function timeoutNotes({ marks, nameOf }: DiagramSource, calls: readonly DesignCall[]): DraftRow[] {
+function timeoutNotes({ marks, nameOf, plan }: DiagramSource, calls: readonly DesignCall[]): DraftRow[] {
   const unanswered = groupBy(
     calls.filter(({ reply, abandoned }) => abandoned && abandoned.seq < (reply?.handled?.seq ?? Infinity)),
     ({ abandoned }) => abandoned!.seq,
@@ -93,7 +93,8 @@ function timeoutNotes({ marks, nameOf }: DiagramSource, calls: readonly DesignCa
       ({ sent }) => sends.before(mark.who, mark.seq) !== sent || sends.after(mark.who, Math.floor(sent.seq)) !== sent,
     );
     const silent = [...new Set(requests.map(({ due }) => nameOf(due.who)))].join(' or ');
-    const text = `Times out after ${durationText(mark.afterMs)}${isOneOfMany ? `: no answer from ${silent}` : ''}`;
+    const length = plan.show.times === false ? '' : ` after ${durationText(mark.afterMs)}`;
+    const text = `Times out${length}${isOneOfMany ? `: no answer from ${silent}` : ''}`;
     return { ...noteAt(mark, 'wait', text), isTimeout: true };
   });
 }

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { drawSequence } from '../../frame/sequence/draw-sequence.ts';
 import { designOf } from '../fixtures/design-of.ts';
 import { barsOf, diagramOf, transcriptOf } from '../fixtures/transcript.ts';
 import { designSequence } from './design-sequence.ts';
@@ -84,9 +85,8 @@ describe('messages', () => {
 });
 
 describe('retries and loops', () => {
-  test('a single try has no number', async () => {
+  test('a single try has no number and no policy', async () => {
     expect(await rowsOf(`at(0, a, () => retry({ tries: 3, wait: '1s' }, () => b.get()));`)).toEqual([
-      'A: Retry: up to 3 tries, 1 s apart',
       'A->B: get',
       'B-->A: stale',
     ]);
@@ -165,4 +165,24 @@ describe('verdicts', () => {
     expect(transcriptOf(diagram)).toEqual(['A [bad]: Throws at line 4 !']);
     expect(diagram.claims).toMatchObject([{ look: 'harm' }]);
   });
+});
+
+test('statuses that begin together stand side by side, each in its own shade', async () => {
+  const diagram = await diagramOf(`${cast} at(0, a, () => status('Leads')); at(0, b, () => status('Follows'));`);
+  const [first, second] = drawSequence(diagram, 600).places;
+  expect(second).toMatchObject({ top: first!.top });
+  expect(diagram.rows).toMatchObject([{ shade: 0 }, { shade: 1 }]);
+});
+
+test('the calls that open a breaker fold into one loop, without the simulated latency', async () => {
+  const { loops } = await diagramOf(`${cast} const guard = breaker({ failures: 4 });
+    const proxy = participant('Proxy', { go: () => guard(() => b.fail()) });
+    at(0, a, async () => { for (let n = 0; n < 4; n++) await proxy.go().catch(() => {}); });`);
+  expect(loops).toMatchObject([{ first: 0, last: 3, text: '4 times' }]);
+});
+
+test('a lock that is taken from the start has a bar', async () => {
+  const { periods } = await diagramOf(`${cast} const r = store('R', { lock: 'B', price: 1 });
+    at(0, a, () => r.set('lock', 'A', { ifAbsent: true, ttl: '5s' }));`);
+  expect(periods).toMatchObject([{ look: 'keeps', label: 'lock' }]);
 });

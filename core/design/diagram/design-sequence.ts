@@ -84,8 +84,8 @@ function append(sequence: Sequence, { rows, loops, periods }: SequenceLayout, st
     if (loop.first >= start && loop.last < end)
       sequence.loops.push({ ...loop, first: loop.first + shift, last: loop.last + shift });
   for (const period of periods) {
-    // What the last shared row does to a store differs by case, so its bar begins in the alternative.
-    if (period.look === 'keeps' && end < rows.length && period.from >= end - 1) continue;
+    // A store's first keys differ by case, as does what the last shared row does to it. Those bars begin in the alternative.
+    if (period.look === 'keeps' && end < rows.length && (period.from < 0 || period.from >= end - 1)) continue;
     const from = Math.max(period.from, start - 0.5) + shift;
     const to = Math.min(period.to, end - 0.5) + shift;
     if (from < to) sequence.periods.push({ ...period, from, to });

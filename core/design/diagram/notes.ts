@@ -1,4 +1,5 @@
 /** What the author's code says about itself: notes, headings, statuses and labelled sleeps. */
+import { neutralTones } from '../../frame/sequence/sequence.ts';
 import { codeAddress } from '../../machines/program/design-protocol.ts';
 import { type DiagramDraft, joinDrafts, landmark, noteAt } from './draft.ts';
 import { durationText } from './duration.ts';
@@ -35,12 +36,27 @@ function statusesOf({ marks, steps }: DiagramSource): DiagramDraft[] {
     return latest.get(who) !== before;
   });
   const byColumn = searchBy(changes, ({ who }) => who);
+  const shadeOf = shades(changes.flatMap(({ tone, text }) => (tone === 'plain' && text ? text : [])));
   return changes
     .filter(({ text }) => text)
     .map((mark) => ({
-      rows: [{ ...noteAt(mark, looks[mark.tone].status, mark.text), isHidden: false, isStatus: true }],
+      rows: [
+        {
+          ...noteAt(mark, looks[mark.tone].status, mark.text, { shade: shadeOf(mark.text) }),
+          isHidden: false,
+          isStatus: true,
+        },
+      ],
       bars: [{ column: mark.who, look: looks[mark.tone].bar, from: mark, to: byColumn.after(mark.who, mark.seq) }],
     }));
+}
+
+/** Each status gets its own shade if there are enough. Failing that, those that differ only in a number share one. */
+function shades(texts: readonly string[]): (text: string) => number {
+  const areMany = new Set(texts).size > neutralTones.length;
+  const kindOf = (text: string): string => (areMany ? text.replace(/\d+/g, '') : text);
+  const kinds = [...new Set(texts.map(kindOf))];
+  return (text) => (kinds.length > neutralTones.length ? 0 : Math.max(0, kinds.indexOf(kindOf(text))));
 }
 
 function sleepsOf({ marks, plan }: DiagramSource): DiagramDraft[] {

@@ -57,7 +57,7 @@ export function readRetries(source: DiagramSource): RetryDraft {
   const tryAt = ({ who, seq, scope }: RunPoint) =>
     scope?.attempt && tries.before(`${who} ${scope.attempt.of} ${scope.attempt.number}`, seq);
   return {
-    rows: [...policyNotes(calls), ...notes],
+    rows: source.plan.show.times === false ? notes : [...policyNotes(calls), ...notes],
     timeoutOf: (point) => tryAt(point)?.timeout,
     numberTries(rows) {
       const numbered = new Set<Try>();
@@ -111,14 +111,13 @@ function givingUpText({ start, tries, settings: { totalCalls, deadlineMs } }: Re
     : `Gives up: try ${tries.length + 1} wouldn’t start before ${deadline}`;
 }
 
-/** Each participant states a policy once. */
+/** Each participant states a policy once, where it first has an effect. */
 function policyNotes(calls: readonly RetryCall[]): DraftRow[] {
   const notes = new Map<string, DraftRow>();
-  for (const { start, settings } of calls) {
+  for (const { start, settings, tries } of calls) {
     const text = policyText(settings);
     const key = `${start.who} ${text}`;
-    if (settings.totalCalls > 1 && !start.scope?.isQuiet && !notes.has(key))
-      notes.set(key, noteAt(start, 'plain', text));
+    if (tries.length > 1 && !start.scope?.isQuiet && !notes.has(key)) notes.set(key, noteAt(start, 'plain', text));
   }
   return [...notes.values()];
 }

@@ -3,7 +3,7 @@ import { type Canvas, hatch, rect } from '../figure/sheet.ts';
 import { blockOnLifeline } from './draw-note.ts';
 import { fonts } from './measure.ts';
 import { type Direction, laneOf, type RowPlace, type SequenceSheet, type RowSides, widthOf } from './sequence-sheet.ts';
-import { byRow, isBand, type Sequence, type SequencePeriod } from './sequence.ts';
+import { byRow, isBand, neutralTones, type Sequence, type SequencePeriod } from './sequence.ts';
 import { blockOf, drawBlock } from './text-block.ts';
 
 const barWidth = 10;
@@ -28,9 +28,6 @@ const looks: Readonly<Record<SequencePeriod['look'], { box: string; tone: string
 /** A bar that begins during another of its look stands this far to its right. */
 const indents: Partial<Record<SequencePeriod['look'], number>> = { works: 5, keeps: barWidth + 2 };
 
-/** Keys that are set at the same time differ in colour, and so do their labels. */
-const keyTones = ['done', 'doubtful', 'calls'];
-
 /** Its sides are relative to its lifeline. */
 type PlacedBar = SequencePeriod & RowSides & { tone: string };
 
@@ -44,7 +41,7 @@ export interface BarLayout {
   labelsAt: (place: number) => BarLabel[];
 }
 
-export function layOutBars({ periods }: Sequence): BarLayout {
+export function layOutBars({ periods, rows }: Sequence): BarLayout {
   const ends = new Map<string, number[]>();
   const covered: [number, PlacedBar][] = [];
   const placed = periods
@@ -56,7 +53,9 @@ export function layOutBars({ periods }: Sequence): BarLayout {
       while (depth < mostDepth && (endByDepth[depth] ?? from) > from) depth++;
       const half = (isBand(period) ? bandWidth : barWidth) / 2;
       const shift = depth * (indents[look] ?? 0);
-      const tone = look === 'keeps' ? keyTones[depth]! : looks[look].tone;
+      const note = rows[from];
+      const shade = look === 'keeps' ? depth : look === 'status' && note?.is === 'note' ? note.shade : undefined;
+      const tone = shade === undefined ? looks[look].tone : neutralTones[shade]!;
       const bar = { ...period, tone, left: shift - half, right: shift + half };
       // Rows that an identical bar covers already are skipped, so that many overlapping bars cost no more.
       const start = Math.max(from, endByDepth[depth] ?? from);

@@ -3,7 +3,7 @@ import { line, rect } from '../figure/sheet.ts';
 import { drawWarningSign, signRoom } from './draw-outcomes.ts';
 import { fonts, type SequenceFont } from './measure.ts';
 import { insideOf, laneOf, leftWithin, type RowExtent, type SequenceSheet, widthOf } from './sequence-sheet.ts';
-import { isAcross, type NoteRow } from './sequence.ts';
+import { isAcross, neutralTones, type NoteRow } from './sequence.ts';
 import { blockOf, drawBlock, type TextBlock } from './text-block.ts';
 
 const looks: Readonly<Record<NoteRow['look'], { box: string; text: string; isBold?: boolean }>> = {
@@ -42,7 +42,8 @@ export function drawNote(sheet: SequenceSheet, row: NoteRow): RowExtent {
   const box = { x: left, y: sheet.y + 6, width, height: block.height + 8 };
   const anchor = box.y + box.height / 2;
   const middle = left + (width + padding) / 2 - sidePadding;
-  rect(sheet, looks[row.look].box, box, 5);
+  const isShaded = row.look === 'status' && row.shade !== undefined;
+  rect(sheet, isShaded ? `ground thinnest ${neutralTones[row.shade!]}` : looks[row.look].box, box, 5);
   if (row.look === 'harm')
     drawWarningSign(sheet, [middle - block.width / 2 - signRoom, anchor], 'backdrop', 'solid harm');
   drawBlock(sheet, looks[row.look].text, block, [middle, box.y + 4]);

@@ -60,6 +60,7 @@ export function execute(keys: Fields, command: StoreCommand): unknown {
   const found = keys.peek(key) ?? null;
   if (verb === 'get') return found;
   if (verb === 'incr') return increment(keys, command, found);
+  if (command.ifAbsent && command.ttl !== undefined && found !== null) mark({ is: 'keyTaken', key });
   if (!isAllowed(command, found) || (verb === 'del' && found === null)) return false;
   if (verb === 'set') write(keys, command);
   else removeKey(keys, key, 'deleted');

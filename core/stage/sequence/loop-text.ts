@@ -23,7 +23,8 @@ export function loopText(loop: FoldedLoop, hidesTimes: boolean): string {
     : times === 2
       ? 'twice'
       : counted(times, 'times');
-  if (hidesTimes || !(meanMs >= 1)) return count;
+  // A period of about a millisecond for each message is only the simulated latency.
+  if (hidesTimes || !(meanMs > 2 * rows.length)) return count;
   if (isGrowing(gaps)) return `${count}, ${seriesText(gaps.map(roughly))} apart`;
   const isRegular = gaps.every((gap) => Math.abs(gap - meanMs) <= 0.05 * meanMs + 15);
   return isRegular ? `${count}, every ${roughly(meanMs)}` : `${count} in ${formatDuration(meanMs * gaps.length)}`;
