@@ -47,7 +47,7 @@ function describeWait(plan: DesignPlan, { who, call }: Waiter, verb: string): st
   return `${nameOf(plan, who)} ${verb}${call ? ` for ${nameOf(plan, call.to)} to answer “${call.label}”` : ''}`;
 }
 
-function skippedStarts({ plan, records }: DesignRun): DesignPlan['starts'] {
+export function skippedStarts({ plan, records }: DesignRun): DesignPlan['starts'] {
   const cued = new Set(records.map((record) => (record.kind === 'step' ? record.event['start'] : undefined)));
   return plan.starts.filter((_, index) => !cued.has(index));
 }

@@ -85,6 +85,13 @@ describe('messages', () => {
 });
 
 describe('retries and loops', () => {
+  test('a retry that repeats states its policy, unless times are hidden', async () => {
+    const code = "at(0, a, () => retry({ tries: 2, wait: '1s' }, () => b.fail()));";
+    const policy = 'A: Retry: up to 2 tries, 1 s apart';
+    expect(await rowsOf(code)).toContain(policy);
+    expect(await rowsOf(`${code} show({ times: false });`)).not.toContain(policy);
+  });
+
   test('a single try has no number and no policy', async () => {
     expect(await rowsOf(`at(0, a, () => retry({ tries: 3, wait: '1s' }, () => b.get()));`)).toEqual([
       'A->B: get',

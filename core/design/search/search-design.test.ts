@@ -155,3 +155,14 @@ test('progress never falls', async () => {
   const parts = [...searchDesign(await designOf(searchFixture('outbox')))].map(({ part }) => part);
   expect(parts).toEqual(parts.toSorted((a, b) => a - b));
 });
+
+test('a client that is down when it should start breaks no claim about the finished work', async () => {
+  const summary = await summaryOf(
+    `${shop}
+    at(0, shop, () => bank.charge());
+    at('1s', shop, () => bank.charge());
+    claim('Both are charged.', () => bank.charges === 2);`,
+    200,
+  );
+  expect(summary).toMatch(/^No counterexample[^]*an at\(\) never ran/);
+});
