@@ -45,6 +45,7 @@ test.each([
   ['at(1, a, () => this.count++);', 'has no "this"'],
   [`for (var n = 0; n < 1; n++) ${inA('n++;')}`, 'Make it a field'],
   ['const ids = (function* () {})();', 'inside a generator'],
+  [inA("await r.get('k'.repeat(999));"), 'Use a shorter one'],
   ['b.pay();', 'The top level only declares'],
   ["import fs from 'node:fs';", 'nothing to import'],
 ])('a mistake gets its line and a remedy: %s', expectRefusal);

@@ -14,6 +14,9 @@ const optionNames = {
   incr: ['ttl'],
 } as const;
 
+/** Keys are drawn whole. */
+const maxKeyLength = 300;
+
 export const storeVerbs = Object.keys(optionNames);
 
 export interface StoreCommand {
@@ -33,6 +36,8 @@ export function parseCommand(name: string, given: readonly unknown[]): StoreComm
     throw new TypeError(
       `A key is text, not ${labelOf(key)}. Write ${verb}('lock:7'${verb === 'set' ? ', value' : ''})`,
     );
+  if (String(key).length > maxKeyLength)
+    throw new TypeError(`A key has at most ${maxKeyLength} characters. Use a shorter one`);
   if (verb === 'get' && given.length > 1) throw new TypeError("get takes only a key: get('lock:7')");
   const options = validOptions(verb, given[verb === 'set' ? 2 : 1], optionNames[verb]);
   if (verb === 'set' && given.length === 2 && looksLikeOptions(value))
