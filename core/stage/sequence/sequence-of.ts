@@ -76,7 +76,6 @@ export function sequenceOf(
     (a, b) => a.seq - b.seq,
   );
   markFirstHarms(entries);
-  markDecisive(entries);
   for (const note of notes) addRemark(entries, note, source);
   const shown = entries.filter(({ row }) => row.atMs <= untilMs);
   const periods = [messages, ...found].flatMap((findings) => periodsUntil(findings.periods, untilMs));
@@ -113,12 +112,6 @@ function markFirstHarms(entries: readonly SequenceEntry[]): void {
     seen.add(entry.key);
     entry.isLandmark = true;
   }
-}
-
-/** A note on harm stands out by itself. Without one, the first harmful arrow is marked. */
-function markDecisive(entries: readonly SequenceEntry[]): void {
-  const harms = entries.filter(({ row }) => row.look === 'harm');
-  if (harms[0] && harms.every(({ row }) => row.is === 'message')) harms[0].row.decisive = '';
 }
 
 const longestAppended = 40;
