@@ -46,12 +46,16 @@ test.each([
   [`for (var n = 0; n < 1; n++) ${inA('n++;')}`, 'Make it a field'],
   ['const ids = (function* () {})();', 'inside a generator'],
   [inA("await r.get('k'.repeat(999));"), 'Use a shorter one'],
+  [`${inA('me.memory.seen = 5;')} claim('', () => !(a.seen > 1));`, 'Write .memory.seen'],
+  ["claim('', () => !(b.pay > 1));", 'Call it: pay()'],
+  ["const rows = []; participant('C', { rows }); claim('', () => rows.length === 0);", 'only a first value'],
   ['b.pay();', 'The top level only declares'],
   ["import fs from 'node:fs';", 'nothing to import'],
 ])('a mistake gets its line and a remedy: %s', expectRefusal);
 
 test.each([
   "claim.always('', () => !b.doubled);",
+  "const rows = [1]; const c = participant('C', { rows }); claim('', () => c.rows.length === rows.length);",
   `${inA('if (me.count) me.won = true;')} claim('', () => !a.won);`,
   `${inA('if (me.count) await r.set(`lock:${me.count}`);')} claim('', () => r.get('lock:7') === null);`,
   `${inA("me['k' + 1] = { [me.name]: 1 };")} claim.always('', () => a.k1?.A !== 2);`,

@@ -12,7 +12,7 @@ interface Variable {
   json?: string | undefined;
 }
 
-const watched = perProcess(() => ({ variables: [] as Variable[] }));
+const watched = perProcess(() => ({ variables: [] as Variable[], firstValues: new Set<unknown>() }));
 
 /** A function's content is its properties, such as the static fields of a class. */
 function contentOf(value: unknown): string | undefined {
@@ -22,6 +22,27 @@ function contentOf(value: unknown): string | undefined {
 
 export function noteVariable(line: number, name: string, isConstant: boolean, read: () => unknown): void {
   if (running().stage === 'declaring') watched().variables.push({ name, line, read, isConstant });
+}
+
+/** Notes the objects that a participant copies into its fields. */
+export function noteFirstValues(value: unknown): void {
+  const { firstValues } = watched();
+  if (typeof value !== 'object' || value === null || idOf(value) || firstValues.has(value)) return;
+  firstValues.add(value);
+  for (const member of Object.values(Object.getOwnPropertyDescriptors(value))) noteFirstValues(member.value);
+}
+
+/** For a claim that has read no field. If it reads a field's first value instead, it holds whatever happens. */
+export function assertReadsNoFirstValue(test: unknown): void {
+  // With a branch, it may only have skipped the fields this time.
+  if (/\|\||&&|\?|\bif\b/.test(String(test))) return;
+  const { variables, firstValues } = watched();
+  const names: readonly string[] = String(test).match(/(?<![\w$.'])[\w$]+/g) ?? [];
+  const used = variables.find(({ name, value }) => firstValues.has(value) && names.includes(name));
+  if (used)
+    throw new TypeError(
+      `"${used.name}" is only a first value, which a participant has copied. Read that participant’s field`,
+    );
 }
 
 export function sealVariables(): void {

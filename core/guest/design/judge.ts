@@ -2,7 +2,7 @@
 
 import type { ClaimReading, JudgeRequest } from '../../machines/program/design-protocol.ts';
 import { describeError } from '../errors.ts';
-import { assertVariablesUnchanged } from './constants.ts';
+import { assertReadsNoFirstValue, assertVariablesUnchanged } from './constants.ts';
 import { formatValue, labelOf } from './labels.ts';
 import { participants } from './participant.ts';
 import { emitEffect, running } from './process.ts';
@@ -35,6 +35,7 @@ function evaluate(index: number): ClaimReading {
         `A claim must be true or false, but this is ${Array.isArray(result) ? 'an array' : 'a function'}. Compare it with something`,
       );
     assertVariablesUnchanged();
+    if (values.size === 0) assertReadsNoFirstValue(process.tests[index]);
     return { holds: Boolean(result), read: !result || kind === 'bug' ? describeValues() : '', missing };
   } catch (thrown) {
     return {

@@ -6,6 +6,7 @@ import {
 } from '../../machines/program/design-protocol.ts';
 import { suggestOrList } from '../../text/did-you-mean.ts';
 import { sendCall, type CallHandler } from './calls.ts';
+import { noteFirstValues } from './constants.ts';
 import { Fields } from './fields.ts';
 import { callLabel, labelOf, optionalLabel } from './labels.ts';
 import { hasCode, idKey } from './pack.ts';
@@ -49,6 +50,7 @@ export function declareParticipant(kind: 'participant' | 'store', title: unknown
     throw new TypeError(
       `"${bound}" would change the instance, not the participant. Make it a method: ${bound}() { … }`,
     );
+  noteFirstValues(body);
   const participant = new GuestParticipant(addColumn(kind, title), body);
   participants().set(participant.column.id, participant);
   running().handles.set(participant.column.id, participant.handle);
@@ -144,7 +146,7 @@ export class GuestParticipant {
     if (key === idKey) return id;
     if (key === Symbol.toPrimitive || key === 'toString' || key === 'toJSON') return () => name;
     if (typeof key === 'symbol' || key === 'then') return undefined;
-    if (this.methods.has(key) || this.#isCommand(key)) return (...given: unknown[]) => this.#call(key, given);
+    if (this.methods.has(key) || this.#isCommand(key)) return this.#method(key);
     if (key === 'name' && !this.fields.has(key)) return name;
     if (this.#isLocal()) return this.#getters.has(key) ? this.#getters.get(key)!.call(this.handle) : this.#read(key);
     if (this.knows(key))
@@ -157,7 +159,17 @@ export class GuestParticipant {
     throw new TypeError(`${name} has no method "${key}"; ${remedy}`);
   }
 
+  #method(key: string): AuthorFunction {
+    const method: AuthorFunction = (...given) => this.#call(key, given);
+    const valueOf = (): never => {
+      throw new TypeError(`"${key}" is a method of ${this.column.name}. Call it: ${key}()`);
+    };
+    return Object.defineProperty(method, 'valueOf', { value: valueOf });
+  }
+
   #read(key: string): unknown {
+    if (!this.knows(key) && Object.hasOwn(this.fields.peek(volatileFields.memory) ?? {}, key))
+      throw new TypeError(`${this.column.name} keeps "${key}" in memory. Write .memory.${key}, or declare a field too`);
     const name = key === 'status' && !this.fields.has(key) ? volatileFields.status : fieldName(key);
     return this.#noteRead(key, this.fields.get(name), false);
   }
