@@ -25,9 +25,11 @@ test('an author sees a live figure and the lines to copy on one screen', async (
   expect(trouble).toEqual([]);
 });
 
-test('the first page has its picture, and the pages in three parts', async ({ page }) => {
+test('the first page has its pictures, and the pages in three parts', async ({ page }) => {
   await page.goto('manual.html');
-  await expect(page.locator('article img')).not.toHaveJSProperty('naturalWidth', 0);
+  const pictures = page.locator('article img');
+  await expect(pictures).toHaveCount(2);
+  for (const picture of await pictures.all()) await expect(picture).not.toHaveJSProperty('naturalWidth', 0);
   await expect(page.locator('nav .part')).toHaveText(['Guides', 'Reference', 'Contributors']);
 });
 

@@ -51,7 +51,7 @@ export function manualTargets(root: string): Targets {
   // The gallery's other pictures stand under fences, which the site draws itself.
   const counterexamples = readdirSync(join(root, 'docs/gallery')).filter((name) => name.startsWith('design-'));
   const pictures = targetsFor(
-    ['lesson.png', 'stage.svg', ...counterexamples.map((name) => `gallery/${name}`)],
+    ['lesson.png', 'race.svg', 'stage.svg', ...counterexamples.map((name) => `gallery/${name}`)],
     (name) => ({
       [basename(name)]: { kind: 'file', make: () => readFileSync(join(root, 'docs', name)) },
     }),
