@@ -24,6 +24,7 @@
  *     - if CONDITION [RESULT]: REPLY         RESULT stays beside the try
  *     - goal CONDITION [MOVE]: TASK          met by a try of the reader's. MOVE is what “Show me” does: `corrected, 40 s`
  *     - goal CONDITION [MOVE; MOVE]: TASK    needs as many different tries as it has moves
+ *     - goal until CONDITION [MOVE]: TASK    also met when the handle only passes such a run
  *     - rule: SENTENCE                       appears once the goals are met
  *     - VARIANT [LABEL] ✓: WHAT IT DOES      a remedy. If one has ✓, each also gets its count over fifty runs, and its cost
  *     - VARIANT/note: SENTENCE               follows that count
@@ -42,7 +43,7 @@ export type ScriptItem =
   | { is: 'reply'; reply: TurnReply; isSuccess: boolean }
   | { is: 'rule' | 'ask' }
   | { is: 'miss' | 'lesson'; name: string }
-  | { is: 'goal'; when: string; moves: string };
+  | { is: 'goal'; when: string; moves: string; isMetInPassing: boolean };
 
 /** @returns undefined for an item of another kind, such as a choice. */
 export function scriptItemIn(key: string, html: string): ScriptItem | undefined {
@@ -57,7 +58,8 @@ export function scriptItemIn(key: string, html: string): ScriptItem | undefined 
     if (box) return { is: 'caption', caption: { ...timed, box, mark: bracketed ?? 'calls' } };
     return { is: 'stop', stop: { ...timed, look: bracketed?.split(' ') ?? [], isAhead: lead === 'until' } };
   }
-  if (head.startsWith('goal ')) return { is: 'goal', when: head.slice('goal '.length), moves: bracketed ?? '' };
+  const [, until, goal] = /^goal (until )?(.+)$/.exec(head) ?? [];
+  if (goal) return { is: 'goal', when: goal, moves: bracketed ?? '', isMetInPassing: until !== undefined };
   const [found, condition = 'else', sign] = /^(?:if (.+?)|else)(?: ([✓✗]))?$/.exec(head) ?? [];
   if (found === undefined) return undefined;
   const reply = { when: condition, option, isAmiss: sign === '✗', result: bracketed, html };

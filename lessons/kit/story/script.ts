@@ -18,7 +18,8 @@
  *     switch ana: Freeze Ana, Wake her   starts that fault at the cursor; with a second label, also ends it
  *     wait: MOMENT                       where the clock waits for the switch, so that the reader can't miss it
  *     drag: length 0 s to 22 s by 0.5 s  a handle on the timeline, for the fault's `length` or `start`, or for a knob
- *     plot: errors                       plots the tries by one of the lesson's `numbers`; otherwise by remedy, or by result
+ *     drag: moment readsAtMs 0 s to …    the knob is a time of the run, so its handle stands on the time axis
+ *     drag bo: …                         that box on the stage can be dragged too
  */
 import { timeIn } from '../../../core/trace/time-in.ts';
 import type { Lesson } from '../lesson.ts';
@@ -64,8 +65,7 @@ function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Less
   if (key === 'choose') script.values = valuesIn(text, lesson);
   if (key === 'fault') script.fault = faultIn(text, lesson);
   if (key === 'switch') addSwitch(script, text, box);
-  if (key === 'drag') script.drag = dragIn(text, script, lesson);
-  if (key === 'plot') script.plot = knownName('number', text, Object.keys(lesson.story.numbers));
+  if (key === 'drag') script.drag = { ...dragIn(text, script, lesson), box: box || undefined };
 }
 
 function addPress(script: BeatScript, text: string, box: string): void {
@@ -95,14 +95,14 @@ function faultIn(text: string, { story }: Lesson): ScriptFault {
 }
 
 function dragIn(text: string, script: BeatScript, lesson: Lesson): ScriptDrag {
-  const [, target = '', ...written] = /^(\w+) (.+) to (.+) by (.+)$/.exec(text) ?? [];
+  const [, moment, target = '', ...written] = /^(moment )?(\w+) (.+) to (.+) by (.+)$/.exec(text) ?? [];
   const [min = NaN, max = NaN, step = NaN] = written.map((amount) => timeIn(amount) ?? Number(amount));
   if (!(min < max && step > 0)) throw new RangeError('write it as in "drag: length 0 s to 20 s by 0.5 s"');
   if (target === 'length' || target === 'start')
     return { target, min, max, step, label: faultOf(script, 'drag').label, unit: 'ms' };
   for (const end of [min, max]) valueIn(`${target} ${end}`, lesson);
   const { label, plainLabel = label, unit } = lesson.knobs[target]!;
-  return { target: 'knob', knob: target, min, max, step, label: plainLabel, unit };
+  return { target: 'knob', knob: target, isMoment: moment !== undefined, min, max, step, label: plainLabel, unit };
 }
 
 function valuesIn(text: string, lesson: Lesson): ScriptValues {

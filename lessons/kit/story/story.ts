@@ -112,7 +112,6 @@ export interface BeatScript extends StoryRun {
   /** `undo` is its label while the fault lasts, if the reader can end it. */
   switch?: { box: string; label: string; undo: string | undefined } | undefined;
   drag?: ScriptDrag | undefined;
-  plot?: string | undefined;
   stops: ScriptStop[];
   captions: ScriptCaption[];
   goals: ScriptGoal[];
@@ -153,6 +152,10 @@ export interface ScriptFault {
 export interface ScriptDrag {
   target: 'length' | 'start' | 'knob';
   knob?: string;
+  /** The knob is a time of the run, so its handle stands on the time axis. */
+  isMoment?: boolean;
+  /** The box on the stage that can be dragged as well. */
+  box?: string | undefined;
   label: string;
   unit: string;
   min: number;
@@ -193,6 +196,8 @@ export interface ScriptCaption extends TimedWords {
 export interface ScriptGoal {
   when: string;
   html: string;
+  /** The handle need only pass such a run, and not stop there. */
+  isMetInPassing?: boolean;
   /** What “Show me” does. The goal needs this many different tries. */
   moves: ReaderPick[];
 }

@@ -33,8 +33,6 @@ export interface TakeVerdict {
   reply: string | undefined;
   /** A few words to remember the try by. */
   result: string;
-  /** The number by which tries are plotted. */
-  level: number | undefined;
   /** For each goal, whether this run counts towards it. */
   goals: boolean[];
 }
@@ -104,9 +102,9 @@ function placed<Item extends ScriptStop | ScriptCaption>(
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-function verdictOf(lesson: Lesson, script: BeatScript, { trace, timing, fits, fill }: PickedRun): TakeVerdict {
+function verdictOf(lesson: Lesson, script: BeatScript, { trace, fits, fill }: PickedRun): TakeVerdict {
   const { isHarmed, says } = whatHappened(lesson, trace);
-  const { inTime, outcomes, numbers } = lesson.story;
+  const { inTime, outcomes } = lesson.story;
   const reply = script.replies.find(fits);
   const filled = (text: string | undefined): string | undefined => text && ifItHappens(() => fill(text));
   const isLate = reply?.isAmiss === true || inTime?.(trace).verdict === 'broken';
@@ -121,7 +119,6 @@ function verdictOf(lesson: Lesson, script: BeatScript, { trace, timing, fits, fi
     grade,
     reply: filled(reply?.html),
     result: filled(reply?.result) ?? capitalize(judged[grade]),
-    level: script.plot === undefined ? undefined : Number(numbers[script.plot]!(trace, timing)),
     goals: script.goals.map(fits),
   };
 }

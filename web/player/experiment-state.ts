@@ -1,0 +1,36 @@
+/** Where a reader is in a lesson's beat. */
+import { timingOf } from '../../lessons/kit/source/finished/pick.ts';
+import type { Take } from '../../lessons/kit/source/finished/take.ts';
+import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
+import type { FinishedRun } from './finished-run.ts';
+import type { ReaderTry } from './tries.ts';
+
+/** Why a take was asked for: to play it, to play it until the reader ends its fault, for its proof frame, or in passing. */
+export type TakeReason = 'play' | 'hold' | 'rest' | 'drag';
+
+export interface ShownTake {
+  take: Take;
+  run: FinishedRun;
+  pick: ReaderPick;
+  reason: TakeReason;
+  /** They stay after a rewind. */
+  sentencesSeen: number;
+  /** Its proof frame has been reached. */
+  isJudged: boolean;
+}
+
+export interface ExperimentState {
+  pick: ReaderPick;
+  reason: TakeReason;
+  tries: readonly ReaderTry[];
+  shown: ShownTake | undefined;
+}
+
+/** Whether the switch would end the fault. */
+export function isFaultActive(script: BeatScript, { pick, reason, shown }: Omit<ExperimentState, 'tries'>): boolean {
+  const timing = timingOf(script, pick);
+  if (!timing || script.switch?.undo === undefined) return false;
+  if (shown?.pick !== pick) return reason === 'hold';
+  const { atMs, isAtEnd } = shown.run;
+  return !isAtEnd && atMs >= timing.fromMs && atMs < timing.fromMs + timing.forMs;
+}
