@@ -30,6 +30,8 @@ export interface Line {
   text: string | readonly string[];
   /** Replaces `text` in a JavaScript program, where `false` leaves the line out. */
   js?: Line['text'] | false;
+  /** What a story's `fold` setting calls it. Readers see this name on the fold. */
+  topic?: string;
   /** The states in which it is current, substates included: `lockHolder:calling.writing`. */
   at?: readonly string[];
   /**

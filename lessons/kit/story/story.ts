@@ -83,6 +83,8 @@ export type StagedBeat = Words & {
   show: 'nothing' | 'code' | 'chart' | 'timeline';
   /** The card whose code is spelled out. */
   open?: string | undefined;
+  /** The topics of the lines of code that are folded, because the story has yet to teach them. */
+  folds: string[];
   /** HTML that replaces the stage after the last stop. */
   tree?: string | undefined;
   /** What the reader's tries add up to, as HTML. */
