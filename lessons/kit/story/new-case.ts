@@ -6,7 +6,10 @@
  *     One or two sentences.
  *     ```welcome.py                   a caption, and the text, which is shown as it is
  *     …
+ *     -a line that the fix removes    the question shows it, without the sign
+ *     +a line that the fix adds       shown once it is answered; it has no line number
  *     ```
+ *     - fix: WORDS                    what the fix achieves, or leaves open; without it, + and - are ordinary text
  *     - line 2 ✓: REPLY               the reader presses a line
  *     - line 3 [MISCONCEPTION]: REPLY
  *     - else: REPLY                   to any other line
@@ -27,11 +30,13 @@ const roleKey = / (is|are)$/;
 
 /** @param choiceOf compiles one item of the list. */
 export function newCaseIn(text: BeatText, choiceOf: (item: Item) => Choice, report: ReportProblem): NewCase {
-  const { caption = '', lines: written = [] } = text.fence ?? {};
+  const { caption = '', lines: fenced = [] } = text.fence ?? {};
+  const fix = fixIn(text, report);
+  const written = fix ? withoutSign('+', fenced) : fenced;
   const lines = written.map((line) => line.replace(lineId, ''));
   if (caption === '' || lines.length === 0) report(text.line, '"new case" needs a fenced block with a caption');
   const listed = text.items
-    .filter(({ key }) => !noteKey.test(key) && !roleKey.test(key))
+    .filter(({ key }) => key !== 'fix' && !noteKey.test(key) && !roleKey.test(key))
     .map((item) => choiceOf(item.key === 'else' ? { ...item, key: 'else [another line]' } : item));
   const isByLine = listed.every(({ id }) => /^(line-\d+|else)$/.test(id));
   const choices = isByLine ? written.flatMap((line, at) => choiceOfLine(line, at + 1, listed)) : listed;
@@ -48,7 +53,20 @@ export function newCaseIn(text: BeatText, choiceOf: (item: Item) => Choice, repo
   const roles = text.items
     .filter(({ key }) => roleKey.test(key))
     .map((item) => ({ part: item.key, player: item.text }));
-  return { caption, lines, marked, choices, isByLine, notes, roles };
+  return { caption, lines, marked, choices, isByLine, notes, roles, ...(fix && { fix }) };
+}
+
+/** @returns one side of a diff. */
+function withoutSign(sign: '+' | '-', lines: readonly string[]): string[] {
+  return lines.filter((line) => !line.startsWith(sign)).map((line) => line.replace(/^[+-]/, ''));
+}
+
+function fixIn({ items, fence }: BeatText, report: ReportProblem): NewCase['fix'] {
+  const item = items.find(({ key }) => key === 'fix');
+  if (!item || !fence) return undefined;
+  if (!fence.lines.some((line) => /^[+-]/.test(line)))
+    report(item.line, 'begin the lines that the fix adds with "+", and those that it removes with "-"');
+  return { lines: withoutSign('-', fence.lines).map((line) => line.replace(lineId, '')), text: item.text };
 }
 
 function notesIn(items: readonly Item[], lineCount: number, report: ReportProblem): NewCase['notes'] {

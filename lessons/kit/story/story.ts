@@ -226,6 +226,8 @@ export interface NewCase {
   notes: { after: number; text: string; tally?: { groups: number; each: number; limit: number } }[];
   /** Who plays each of the story's parts here: `Ana is`, `the paused pod`. */
   roles: { part: string; player: string }[];
+  /** The corrected code, and a sentence about it. A log has none. */
+  fix?: { lines: string[]; text: string };
 }
 
 export interface TurnReply {
