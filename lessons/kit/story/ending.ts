@@ -8,14 +8,14 @@
  *     - corrected [With a token]: RESULT
  *     - corrected/rest: MOMENT                   the proof frame of one run
  *     - if CONDITION [RESULT]: REPLY             how a dragged run ends; only RESULT is shown
- *     - caption BOX at MOMENT [MARK]: WORDS      see `script-items.ts`
+ *     - caption BOX LIFETIME [MARK]: WORDS       see `script-items.ts`
  *
  * A run that an earlier beat has played takes from that beat whatever the ending leaves out: its start, its proof frame, its
  * speed and its captions. An ending with `drag` takes nothing, because those describe only one value.
  */
 import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
-import { type PickedRun, pickedRun, type StorySimulator } from '../source/finished/picked-run.ts';
+import { ifItHappens, type PickedRun, pickedRun, type StorySimulator } from '../source/finished/picked-run.ts';
 import { takeWords } from '../source/finished/take.ts';
 import type { Attempt, BeatText, Item, ReportProblem } from './markdown.ts';
 import { scriptItemIn } from './script-items.ts';
@@ -82,19 +82,22 @@ function earlierShowing(run: PickedRun, { lesson, simulate, earlier }: EndingCon
   const showings = earlier.flatMap((script) =>
     picksOf(script, run.run.variant)
       .filter((pick) => identityOf(pickedRun(lesson, script, pick, simulate)) === identityOf(run))
-      .map((pick) => ({ script, take: takeWords(lesson, script, pick, simulate) }))
+      .map((pick) => ({ script, pick, take: takeWords(lesson, script, pick, simulate) }))
       .filter(({ take }) => script.rest ?? take.stops.length > 0),
   );
   const [furthest] = showings.sort((a, b) => b.take.until.atMs - a.take.until.atMs);
   if (!furthest) return undefined;
-  const { script, take } = furthest;
+  const { script, pick, take } = furthest;
+  const { fits, fill } = pickedRun(lesson, script, pick, simulate);
   const { from, fromMs } = showings.sort((a, b) => a.take.from.atMs - b.take.from.atMs)[0]!.script;
   return {
     from,
     fromMs,
     speed: script.speed,
     rest: script.rest ?? [take.stops.at(-1)!.at],
-    captions: take.captions.map(({ at, box, mark, html }) => ({ at, box, mark, html })),
+    captions: script.captions
+      .filter(fits)
+      .flatMap(({ lifetime, box, mark, html }) => ifItHappens(() => ({ lifetime, box, mark, html: fill(html) })) ?? []),
   };
 }
 

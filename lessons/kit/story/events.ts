@@ -51,6 +51,18 @@ export function recordOf(name: string, own: Readonly<Record<string, Event>>, tra
   return typeof event === 'function' ? trace.records.find(event) : event.find(trace);
 }
 
+/** @returns where an event happens again after a moment. A lookup happens only once. */
+export function recordAfter(
+  name: string,
+  own: Readonly<Record<string, Event>>,
+  trace: Trace,
+  { atMs, seq = -1 }: { atMs: number; seq?: number },
+): TraceRecord | undefined {
+  const event = eventOf(name, own);
+  if (typeof event !== 'function') return undefined;
+  return trace.records.find((record) => record.atMs >= atMs && record.seq > seq && event(record));
+}
+
 function eventOf(name: string, own: Readonly<Record<string, Event>>): Event {
   if (Object.hasOwn(own, name)) return own[name]!;
   const what = Object.keys(commonEvents).find((suffix) => name.endsWith(`-${suffix}`));

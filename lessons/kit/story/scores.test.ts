@@ -1,12 +1,27 @@
 import { expect, test } from 'vitest';
-import { describeScore, scoresIn } from './scores.ts';
+import lesson from '../../two-holders/lesson.ts';
+import { choice, ms } from '../knobs.ts';
+import { scoresIn, scoringOf, showScore } from './scores.ts';
 
 test.each([
-  ['50 0 0', 'Safe in all 50 runs with random freezes.'],
-  ['24 0 26', 'Harm in 26 of 50 runs with random freezes.'],
-  ['0 50 0', 'Slow in all 50 runs with random freezes.'],
-  ['0 10 40', 'Harm in 40 of 50 runs with random freezes, and slow in 10.'],
-])('the row %s reads: %s', (row, sentence) => {
-  const score = scoresIn(`remedy  well  late  harm\r\nfix  ${row}\r\n`).get('fix')!;
-  expect(describeScore(score, 'random freezes')).toBe(sentence);
+  ['50 0 0', 'safe in 50 of 50', ['50 holds']],
+  ['24 0 26', 'safe in 24 of 50', ['24 holds', '26 harm']],
+  ['0 10 40', 'safe in 0 of 50, slow in 10', ['10 waits', '40 harm']],
+])('the row %s reads: %s', (row, sentence, bar) => {
+  const { text, parts } = showScore(scoresIn(`remedy  well  late  harm\r\nfix  ${row}\r\n`).get('fix')!);
+  expect([text, parts.map(({ count, mark }) => `${count} ${mark}`)]).toEqual([sentence, bar]);
+});
+
+test('the label names the knobs that really vary, and the claim that is counted', () => {
+  const limits = { min: 0, max: 9000 };
+  const knobs = {
+    fault: choice('Fault', ['none', 'crash', 'freeze']),
+    forMs: ms('Length', 0, limits),
+    fromMs: ms('Start', 0, limits),
+  };
+  const danger = { fault: [1, 2], forMs: [0, 9000, 'low'], fromMs: [5, 5] } as const;
+  expect(scoringOf({ ...lesson, knobs, story: { ...lesson.story, danger } })).toEqual({
+    varied: ['Fault: crash / freeze', 'Length: 0 to 9\u00a0s, mostly low'],
+    counted: lesson.story.goalClaim.statement,
+  });
 });

@@ -1,7 +1,10 @@
 /** A lesson's `scores.txt` says how each remedy's fifty runs end. A test writes it, and the story quotes it. */
-import { capitalize } from '../../../core/text/sentence.ts';
+import type { Knob } from '../knobs.ts';
+import type { Lesson } from '../lesson.ts';
+import { amountOf } from './amount-of.ts';
 import type { RunGrade } from './fifty-runs.ts';
-import type { Outcomes } from './story.ts';
+import { gradeMarks } from './grade-marks.ts';
+import type { Outcomes, Scoring, ShownScore } from './story.ts';
 
 export type RemedyScore = Record<RunGrade, number>;
 
@@ -15,11 +18,26 @@ export function scoresIn(text: string): Map<string, RemedyScore> {
 
 const defaultOutcomes: Outcomes = { well: 'safe', late: 'slow', harm: 'harm' };
 
-/** @param varied what differs between the runs. @returns `Harm in 26 of 50 runs with random freezes.` */
-export function describeScore(score: RemedyScore, varied = 'random faults', outcomes = defaultOutcomes): string {
-  const runs = `${score.well + score.late + score.harm} runs with ${varied}`;
-  const [worst = 'well', lesser] = (['harm', 'late'] as const).filter((grade) => score[grade] > 0);
-  const isEveryRun = worst === 'well' || (score.well === 0 && !lesser);
-  const first = `${capitalize(outcomes[worst])} in ${isEveryRun ? 'all' : `${score[worst]} of`} ${runs}`;
-  return lesser ? `${first}, and ${outcomes[lesser]} in ${score[lesser]}.` : `${first}.`;
+export function showScore(score: RemedyScore, outcomes = defaultOutcomes): ShownScore {
+  const grades = (['well', 'late', 'harm'] as const).filter((grade) => score[grade] > 0);
+  const good = `${outcomes.well} in ${score.well} of ${score.well + score.late + score.harm}`;
+  return {
+    // A late run does no harm, which the good count alone would hide.
+    text: score.late > 0 ? `${good}, ${outcomes.late} in ${score.late}` : good,
+    parts: grades.map((grade) => ({ count: score[grade], mark: gradeMarks[grade], name: outcomes[grade] })),
+  };
+}
+
+/** Read from the same fields as the runs themselves, so that it can't describe another experiment. */
+export function scoringOf({ knobs, story }: Lesson): Scoring {
+  const varied = Object.entries(story.danger).flatMap(([id, [least, most, mostly] = [0, 0] as const]) =>
+    least === most ? [] : `${describeRange(knobs[id]!, least, most)}${mostly ? ', mostly low' : ''}`,
+  );
+  return { varied, counted: story.goalClaim.statement };
+}
+
+function describeRange({ label, plainLabel = label, unit, choices, min }: Knob, least: number, most: number): string {
+  if (choices) return `${label}: ${choices.slice(least - min, most - min + 1).join(' / ')}`;
+  const from = unit === 'ms' && least > 0 ? amountOf(least, unit) : least;
+  return `${plainLabel}: ${from} to ${amountOf(most, unit)}`;
 }

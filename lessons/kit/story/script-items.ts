@@ -19,27 +19,38 @@
  *
  *     - at MOMENT [BOXES]: SENTENCE          appears at the moment, where the clock rests while it is read
  *     - until MOMENT [BOXES]: SENTENCE       appears earlier, and describes the run up to the moment
- *     - caption BOX at MOMENT [MARK]: WORDS  a few words under a box; the latest stays. MARK is holds, waits, harm or calls
+ *     - caption BOX LIFETIME [MARK]: WORDS   a few words under a box. MARK is holds, waits, harm or calls
  *     - at MOMENT if CONDITION [BOXES]: …    limits any of those three to some runs
+ *     - if unfixed [RESULT]: REPLY           among remedies, the only reply that fits the run without any
  *     - if CONDITION [RESULT]: REPLY         RESULT stays beside the try
  *     - goal CONDITION [MOVE]: TASK          met by a try of the reader's. MOVE is what “Show me” does: `corrected, 40 s`
  *     - goal CONDITION [MOVE; MOVE]: TASK    needs as many different tries as it has moves
  *     - goal until CONDITION [MOVE]: TASK    also met when the handle only passes such a run
  *     - rule: SENTENCE                       appears once the goals are met
  *     - VARIANT [LABEL] ✓: WHAT IT DOES      a remedy. If one has ✓, each also gets its count over fifty runs, and its cost
- *     - VARIANT/note: SENTENCE               follows that count
+ *     - VARIANT/note: SENTENCE               follows its verdict
  *     - VARIANT/at …                         for one remedy or press only
  *
+ * A caption lasts while its fact does: `since MOMENT`, `from MOMENT to MOMENT, MOMENT` or `while ana/lock is held`.
  * The setting `reuse: #5` adds the captions and replies of that earlier beat, after this beat's own.
  */
 import { timeIn } from '../../../core/trace/time-in.ts';
 import { withDragged } from '../source/finished/pick.ts';
 import { choiceIn, idOfChoice, type Item } from './markdown.ts';
-import type { BeatScript, Choice, ReaderPick, ScriptCaption, ScriptGoal, ScriptStop, TurnReply } from './story.ts';
+import type {
+  BeatScript,
+  CaptionLifetime,
+  Choice,
+  ReaderPick,
+  ScriptCaption,
+  ScriptGoal,
+  ScriptStop,
+  TurnReply,
+} from './story.ts';
 
 export type ScriptItem =
   | { is: 'stop'; stop: ScriptStop }
-  | { is: 'caption'; caption: ScriptCaption }
+  | { is: 'caption'; lifetime: string; caption: Omit<ScriptCaption, 'lifetime'> }
   | { is: 'reply'; reply: TurnReply; isSuccess: boolean }
   | { is: 'rule' | 'ask' }
   | { is: 'miss' | 'lesson'; name: string }
@@ -52,11 +63,11 @@ export function scriptItemIn(key: string, html: string): ScriptItem | undefined 
   if (verb === 'miss' || verb === 'lesson') return { is: verb, name };
   const [, option, rest = key] = /^([^[]+?)\/((?:at |until |caption |if |else).*)$/.exec(key) ?? [];
   const [, head = rest, bracketed] = /^(.+?) \[(.+)\]$/.exec(rest) ?? [];
-  const [, box, lead, at, when] = /^(?:caption (\S+) )?(at|until) (.+?)(?: if (.+))?$/.exec(head) ?? [];
+  const [, box, lead, at, when] = /^(?:caption (\S+)|(at|until)) (.+?)(?: if (.+))?$/.exec(head) ?? [];
   if (at !== undefined) {
-    const timed = { at, when, option, html };
-    if (box) return { is: 'caption', caption: { ...timed, box, mark: bracketed ?? 'calls' } };
-    return { is: 'stop', stop: { ...timed, look: bracketed?.split(' ') ?? [], isAhead: lead === 'until' } };
+    const words = { when, option, html };
+    if (box) return { is: 'caption', lifetime: at, caption: { ...words, box, mark: bracketed ?? 'calls' } };
+    return { is: 'stop', stop: { ...words, at, look: bracketed?.split(' ') ?? [], isAhead: lead === 'until' } };
   }
   const [, until, goal] = /^goal (until )?(.+)$/.exec(head) ?? [];
   if (goal) return { is: 'goal', when: goal, moves: bracketed ?? '', isMetInPassing: until !== undefined };
@@ -64,6 +75,17 @@ export function scriptItemIn(key: string, html: string): ScriptItem | undefined 
   if (found === undefined) return undefined;
   const reply = { when: condition, option, isAmiss: sign === '✗', result: bracketed, html };
   return { is: 'reply', reply, isSuccess: sign === '✓' };
+}
+
+/** @throws {RangeError} unless the text says how long a caption lasts. */
+export function lifetimeIn(text: string): CaptionLifetime {
+  const [, actor, state] = /^while (\S+) is (\S+)$/.exec(text) ?? [];
+  if (actor && state) return { actor, state };
+  const [, from, to] = /^from (.+?) to (.+)$/.exec(text) ?? /^(?:since|at) (.+)$/.exec(text) ?? [];
+  if (from) return { from, to: to?.split(', ') ?? [] };
+  throw new RangeError(
+    'say how long this caption is true: "since MOMENT", "from MOMENT to MOMENT" or "while ACTOR is STATE"',
+  );
 }
 
 /** @throws {RangeError} if the item is no answer. */

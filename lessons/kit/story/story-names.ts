@@ -1,5 +1,5 @@
 /** Checks the names in a lesson's story. Playing it isn't enough: a reply is only read in the runs that it fits. */
-import { oncePerTrace } from '../../../core/facts/steps.ts';
+import { oncePerTrace, stepsInto, stepsOf } from '../../../core/facts/steps.ts';
 import { participantOf } from '../../../core/trace/participant-of.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { timeIn } from '../../../core/trace/time-in.ts';
@@ -42,11 +42,17 @@ export function checkMoment(moment: string, scope: NameScope): void {
   checkEvent('event', event, scope, ['the end', ...faultNames(event, scope, ['fault-starts', 'fault-ends'])]);
 }
 
+export function checkState(actor: string, state: string, trace: Trace): void {
+  knownName('actor', actor, [...new Set(stepsOf(trace).map((step) => step.actor))]);
+  if (stepsInto(trace, actor, state).length === 0)
+    knownName('state', state, [...new Set(stepsOf(trace, actor).map(({ to }) => to))]);
+}
+
 export function checkCondition(condition: string, scope: NameScope): void {
   const { story, variants } = scope.lesson;
   const runs = [...scope.script.options, ...variants].map(({ id }) => id);
   if (condition === 'else' || runs.includes(condition)) return;
-  const known = ['harm', ...Object.keys({ ...story.conditions, ...story.claims }), ...runs];
+  const known = ['harm', 'unfixed', ...Object.keys({ ...story.conditions, ...story.claims }), ...runs];
   for (const part of condition.split(' and ')) checkEvent('condition', part.replace(/^not /, ''), scope, known);
 }
 

@@ -82,8 +82,8 @@ describe('remedies', () => {
   });
 
   test('a remedy gets its count only in a beat that names a winner', () => {
-    const countIn = (beat: string) => (beatIn(beat) as RemediesBeat).remedies[0]!.count;
-    expect(countIn(`${text}\nvaried: random freezes`)).toBe('Harm in 26 of 50 runs with random freezes.');
+    const countIn = (beat: string) => (beatIn(beat) as RemediesBeat).remedies[0]!.score?.text;
+    expect(countIn(text)).toBe('safe in 24 of 50');
     expect(countIn(text.replace(' ✓', ''))).toBeUndefined();
   });
 

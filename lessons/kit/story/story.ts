@@ -89,7 +89,11 @@ export type StagedBeat = Words & {
   tree?: string | undefined;
   /** What the reader's tries add up to, as HTML. */
   rule?: string | undefined;
-} & ({ kind: 'watch' | 'your-turn' } | { kind: 'ask'; choices: Choice[] } | { kind: 'remedies'; remedies: Remedy[] });
+} & (
+    | { kind: 'watch' | 'your-turn' }
+    | { kind: 'ask'; choices: Choice[] }
+    | { kind: 'remedies'; remedies: Remedy[]; scoring?: Scoring }
+  );
 
 export interface StoryRun {
   variant: string;
@@ -173,8 +177,7 @@ export interface ReaderPick {
   timing?: FaultTiming | undefined;
 }
 
-interface TimedWords {
-  at: string;
+interface RunWords {
   /** Limits it to runs that meet a condition. */
   when?: string | undefined;
   /** Limits it to one option. */
@@ -183,14 +186,19 @@ interface TimedWords {
   html: string;
 }
 
-export interface ScriptStop extends TimedWords {
+export interface ScriptStop extends RunWords {
+  at: string;
   /** Boxes, or `code`. */
   look: string[];
   /** It appears when the previous stop is left, and not at its own moment. */
   isAhead: boolean;
 }
 
-export interface ScriptCaption extends TimedWords {
+/** From a moment until the first of some others, if any, or whenever a machine is in a state. */
+export type CaptionLifetime = { from: string; to: string[] } | { actor: string; state: string };
+
+export interface ScriptCaption extends RunWords {
+  lifetime: CaptionLifetime;
   box: string;
   mark: string;
 }
@@ -256,11 +264,25 @@ export interface FixDiff {
 export interface Remedy extends FixDiff {
   /** The remedy's drawback. */
   cost: string;
-  /** How it does over fifty runs: `Harm in 26 of 50 runs.` */
-  count?: string | undefined;
-  /** Explains that count, as HTML. */
+  score?: ShownScore | undefined;
+  /** Follows its verdict, as HTML. */
   note: string | undefined;
   wins: boolean;
+}
+
+/** How a remedy's fifty runs end. */
+export interface ShownScore {
+  /** `safe in 24 of 50`. */
+  text: string;
+  parts: { count: number; mark: string; name: string }[];
+}
+
+/** What the remedies' scores mean. */
+export interface Scoring {
+  /** Each knob that differs between the runs, with its range. */
+  varied: string[];
+  /** What is true of a good run. */
+  counted: string;
 }
 
 /** A lesson's own names for how a run ends. Each comes before a count: `stuck in 13`. */

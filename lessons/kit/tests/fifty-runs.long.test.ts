@@ -12,6 +12,7 @@ import type { Lesson } from '../lesson.ts';
 import { variantOf } from '../model.ts';
 import { type RunGrade, type GradedRun, gradedRuns } from '../story/fifty-runs.ts';
 import { beatsIn } from '../story/markdown.ts';
+import { scriptItemIn } from '../story/script-items.ts';
 
 /** The fifty runs of one remedy. */
 interface Row {
@@ -43,12 +44,26 @@ function rowOf(lesson: Lesson, remedy: string): Row {
   return { remedy, runs, unknown, costs: costs.sort((a, b) => a - b) };
 }
 
+/** The options of each beat that names a winner. */
+function comparisonsIn(id: string): { ids: string[]; winner: string }[] {
+  const beats = beatsIn(readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8'), () => undefined);
+  const idOf = (key: string) => key.split(' ')[0]!;
+  return beats
+    .filter(({ kind }) => kind === 'remedies')
+    .map(({ items }) => items.map(({ key }) => key).filter((key) => !scriptItemIn(key, '') && !key.endsWith('/note')))
+    .flatMap((keys) => {
+      const ticked = keys.find((key) => key.endsWith(' ✓'));
+      return ticked ? { ids: keys.map(idOf), winner: idOf(ticked) } : [];
+    });
+}
+
 const rowsByLesson = new Map<string, Row[]>();
 
 /** @returns a lesson's runs, made once for all tests. */
 function rowsOf(id: string): Row[] {
   const lesson = findLesson<Lesson>(lessons, id);
-  const rows = rowsByLesson.get(id) ?? lesson.story.remedies.map((remedy) => rowOf(lesson, remedy));
+  const remedies = new Set([...lesson.story.remedies, ...comparisonsIn(id).flatMap(({ ids }) => ids)]);
+  const rows = rowsByLesson.get(id) ?? [...remedies].map((remedy) => rowOf(lesson, remedy));
   rowsByLesson.set(id, rows);
   return rows;
 }
@@ -73,14 +88,10 @@ test.each(scored)('%s: the scores are those in its scores.txt', async (id) => {
 test.each(scored)(
   '%s: no remedy goes well more often than the story’s winner, and the winner beats the code as it is',
   (id) => {
-    const beats = beatsIn(readFileSync(new URL(`../../${id}/story.md`, import.meta.url), 'utf8'), () => undefined);
-    const ticked = beats
-      .flatMap(({ kind, items }) => (kind === 'remedies' ? items : []))
-      .find(({ key }) => key.endsWith(' ✓'));
     const remedies = rowsOf(id).map(({ remedy }) => remedy);
     const scores = rowsOf(id).map((row) => countOf(row, 'well'));
-    // A story may name no winner, or one that isn't scored.
-    const winner = scores[remedies.indexOf(ticked?.key.split(' ')[0] ?? '')] ?? Math.max(...scores);
+    // A story may name no winner.
+    const winner = scores[remedies.indexOf(comparisonsIn(id)[0]?.winner ?? '')] ?? Math.max(...scores);
     expect(winner, `${remedies.join(', ')}: ${scores.join(', ')}`).toBe(Math.max(...scores));
     expect(winner).toBeGreaterThan(scores[0]!);
   },

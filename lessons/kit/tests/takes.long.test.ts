@@ -3,10 +3,14 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readFigureText } from '../../../core/node/views/package-data.ts';
 import { lessons } from '../../index.ts';
+import { earlyNumbers } from '../fixtures/early-numbers.ts';
 import { meansFor } from '../fixtures/means.ts';
 import { sweepProblems } from '../fixtures/sweep.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline } from '../model.ts';
+import { shownTries } from '../source/finished/pick.ts';
+import { beatsIn, type BeatText } from '../story/markdown.ts';
+import { scriptItemIn } from '../story/script-items.ts';
 import { momentIn, untilIn } from '../story/numbers.ts';
 import { isCalledFor } from '../story/replies.ts';
 import { storyOf } from '../story/story-of.ts';
@@ -27,10 +31,39 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))(
       const problems = (beat.script.fault ?? beat.script.drag) ? sweepProblems(lesson, beat.script) : [];
       expect.soft(problems, `lessons/${id}/story.md, beat #${beat.id}`).toEqual([]);
     }
+    expectNumbersOnScreen(lesson, beats, beatsIn(read('story.md')), simulate);
     for (const beat of fixesIn(beats)) expectGoodResult(lesson, beat, simulate);
     expectFigureEvents(lesson, simulate);
   },
 );
+
+/** The sweep does this across a handle's range. Answers and an ending's notes are filled in by the build, so they are read from the source. */
+function expectNumbersOnScreen(
+  lesson: Lesson,
+  beats: readonly Beat[],
+  texts: readonly BeatText[],
+  simulate: StorySimulator,
+): void {
+  const problems = beats.flatMap((beat, at) => {
+    const own = texts[at]!.items.filter(({ key }) => !scriptItemIn(key, '') && !key.endsWith('/rest')).map(
+      ({ text }) => text,
+    );
+    if (beat.kind === 'end')
+      return beat.runs.flatMap(({ script }, run) =>
+        earlyNumbers(lesson, { ...script, replies: [] }, {}, simulate, [own[run]!]),
+      );
+    if (!isStaged(beat)) return [];
+    const { script } = beat;
+    if (beat.kind === 'ask') return earlyNumbers(lesson, script, script.shown, simulate, own);
+    const picks = [
+      {},
+      ...script.options.map(({ id }) => ({ ...script.shown, option: id })),
+      ...shownTries(script).flat(),
+    ];
+    return picks.flatMap((pick) => earlyNumbers(lesson, script, pick, simulate));
+  });
+  expect.soft([...new Set(problems)]).toEqual([]);
+}
 
 /** The remedies that have a winner, and the beat that plays the last exercise's solution. */
 function fixesIn(beats: readonly Beat[]): StagedBeat[] {

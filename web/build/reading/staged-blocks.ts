@@ -1,5 +1,6 @@
 /** A beat that the reader plays, retold for somebody who only reads: the tries are made for them, and compared in a table. */
 import type { DiffLine } from '../../../core/stage/code/changes.ts';
+import { capitalize } from '../../../core/text/sentence.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import { draggedValue, shownTries } from '../../../lessons/kit/source/finished/pick.ts';
 import { type TakeWords, takeWords } from '../../../lessons/kit/source/finished/take.ts';
@@ -111,14 +112,20 @@ function remedyBlocks(beat: RemediesBeat, tries: readonly MadeTry[]): OutlineBlo
 }
 
 /** Without a winner there are none, because a later beat finds the drawbacks. */
-function scoreBlocks({ script, remedies }: RemediesBeat): OutlineBlock[] {
+function scoreBlocks({ script, remedies, scoring }: RemediesBeat): OutlineBlock[] {
   if (!remedies.some(({ wins }) => wins)) return [];
-  const rows = remedies.map(({ wins, count, note, cost }, at): OutlineText[] => [
+  const rows = remedies.map(({ wins, score, note, cost }, at): OutlineText[] => [
     { label: script.options[at]!.label, text: wins ? '(our choice)' : undefined, grade: wins ? 'well' : undefined },
-    { text: count, html: note },
+    { text: score && `${capitalize(score.text)}.`, html: note },
     { text: cost },
   ]);
-  return [{ is: 'table', head: ['Fix', 'Over many runs', 'Cost'], rows }];
+  const table: OutlineBlock = { is: 'table', head: ['Fix', 'Over fifty runs', 'Cost'], rows };
+  if (!scoring) return [table];
+  return [
+    table,
+    { is: 'paragraph', label: 'A good run:', text: scoring.counted },
+    { is: 'paragraph', label: 'Chosen at random.', text: `${scoring.varied.join('. ')}.` },
+  ];
 }
 
 /** A fix can change several programs, each of which gets its own listing. */

@@ -20,6 +20,11 @@ export function isTouched({ option, value, timing }: ReaderPick): boolean {
   return (option ?? value ?? timing) !== undefined;
 }
 
+/** The beat offers remedies, and this run has none of them. */
+export function isUnfixed({ options, variant }: BeatScript, { option = variant }: ReaderPick): boolean {
+  return options.length > 0 && options.every(({ id, box }) => box === undefined && id !== option);
+}
+
 /** @returns when the script's fault strikes, if it does. */
 export function timingOf(script: BeatScript, pick: ReaderPick): FaultTiming | undefined {
   return isWaiting(script, pick) ? undefined : (pick.timing ?? script.fault?.timing);

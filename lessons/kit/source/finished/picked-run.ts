@@ -8,10 +8,11 @@ import type { Lesson } from '../../lesson.ts';
 import { variantOf } from '../../model.ts';
 import { whatHappened } from '../../outcome/outcome.ts';
 import { choicesOf, playForViews } from '../../run.ts';
+import { recordAfter } from '../../story/events.ts';
 import { faultMoment, fillIn, firstRecordOf, untilIn } from '../../story/numbers.ts';
 import { isCalledFor } from '../../story/replies.ts';
 import type { BeatScript, FaultTiming, ReaderPick, StoryRun } from '../../story/story.ts';
-import { timingOf } from './pick.ts';
+import { isUnfixed, timingOf } from './pick.ts';
 
 /** Runs a variant under the lesson's seed. It should remember its runs. */
 export type StorySimulator = (variant: string, knobs: Knobs, decisions?: readonly Decision[]) => Trace;
@@ -28,7 +29,8 @@ export interface PickedRun {
   trace: Trace;
   timing: FaultTiming | undefined;
   fill: (text: string) => string;
-  find: (moment: string) => RunMoment;
+  /** An event's first occurrence, or its next one `after` a moment, if there is one. */
+  find: (moment: string, after?: RunMoment) => RunMoment;
   /** Whether an item of the script applies to this run. */
   fits: (item: { option?: string | undefined; when?: string | undefined }) => boolean;
 }
@@ -58,6 +60,7 @@ export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, 
     if (script.options.some(({ id }) => id === condition)) return condition === option?.id;
     if (condition.includes(' and ')) return condition.split(' and ').map(holds).every(Boolean);
     if (condition.startsWith('not ')) return !holds(condition.slice('not '.length));
+    if (condition === 'unfixed') return isUnfixed(script, pick);
     if (condition === 'harm') return whatHappened(lesson, trace).isHarmed;
     const { conditions, events, claims } = lesson.story;
     if (Object.hasOwn(conditions, condition)) return conditions[condition]!(trace, timing, runOf);
@@ -65,14 +68,16 @@ export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, 
     return isVariant ? condition === run.variant : isCalledFor({ when: condition }, lesson, trace);
   }
 
-  function find(text: string): RunMoment {
+  function find(text: string, after?: RunMoment): RunMoment {
     const endMs = Math.min(script.axisMs ?? Infinity, trace.records.at(-1)!.atMs);
     const fixedMs = text === 'the end' ? endMs : timeIn(text);
     if (fixedMs !== undefined) return { atMs: fixedMs };
     const { event, offsetMs, isJustBefore } = untilIn(text);
     const faultMs = faultMoment(event, timing);
     if (faultMs !== undefined) return { atMs: faultMs + offsetMs, isJustBefore };
-    const { atMs, seq } = firstRecordOf(event, lesson, trace);
+    const since = after && offsetMs !== 0 ? { atMs: after.atMs - offsetMs } : after;
+    const next = since && recordAfter(event, lesson.story.events, trace, since);
+    const { atMs, seq } = next ?? firstRecordOf(event, lesson, trace);
     return offsetMs === 0 ? { atMs, seq, isJustBefore } : { atMs: atMs + offsetMs };
   }
 
@@ -84,4 +89,14 @@ export function pickedRun(lesson: Lesson, script: BeatScript, pick: ReaderPick, 
     fill: (text) => withUnbrokenTimes(fillIn(text, lesson, trace, runOf, timing)),
     fits: (item) => (item.option ?? option?.id) === option?.id && holds(item.when ?? 'else'),
   };
+}
+
+/** A sentence about an event that the reader's run lacks is left out. The build checks that each fits some run. */
+export function ifItHappens<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
 }

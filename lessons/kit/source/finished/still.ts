@@ -1,5 +1,6 @@
 import { pacingOf } from '../../../../core/frame/stage/pacing.ts';
 import type { StagePosition } from '../../../../core/frame/stage/playback.ts';
+import { currentCaptions } from './current-captions.ts';
 import type { RunMoment } from './picked-run.ts';
 import type { Take } from './take.ts';
 
@@ -10,7 +11,8 @@ export function restingAt(
 ): Pick<Take, 'captions'> & { position: StagePosition } {
   const pacing = pacingOf(stage, stage.clock?.speed);
   const screenMs = pacing.screenMsAt(moment);
-  const reached = captions.filter((caption) => pacing.screenMsAt(caption) <= screenMs);
-  const latest = new Map(reached.map((caption) => [caption.box, caption]));
-  return { position: pacing.positionAt(screenMs), captions: [...latest.values()] };
+  return {
+    position: pacing.positionAt(screenMs),
+    captions: currentCaptions(captions, (each) => pacing.screenMsAt(each) <= screenMs),
+  };
 }

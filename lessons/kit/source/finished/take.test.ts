@@ -3,6 +3,8 @@ import lesson from '../../../two-holders/lesson.ts';
 import { meansFor } from '../../fixtures/means.ts';
 import { replyToTry } from '../../story/replies.ts';
 import type { BeatScript, ReaderPick } from '../../story/story.ts';
+import { lifetimeIn } from '../../story/script-items.ts';
+import { currentCaptions } from './current-captions.ts';
 import { takeOf, takeWords } from './take.ts';
 
 const { simulate } = meansFor(lesson);
@@ -46,6 +48,28 @@ test('before a press, a beat rests at its start and says nothing', () => {
 
 test('before a pick, remedies rest on the damage', () => {
   expect(takeWords(lesson, remedies, {}, simulate).until.atMs).toBeGreaterThan(22_000);
+});
+
+test('the run without a remedy gets no reply that was written for one', () => {
+  const replyWith = (...more: BeatScript['replies']) =>
+    takeWords(lesson, { ...remedies, replies: [...script.replies, ...more] }, {}, simulate).verdict!.reply;
+  expect(replyWith()).toBeUndefined();
+  expect(replyWith({ when: 'unfixed and harm', html: 'Lost.' })).toBe('Lost.');
+});
+
+test.each([
+  ['since bo-takes-the-lock', [13, 21, 29]],
+  ['from ana-freezes to ana-wakes-up', [5, 13, 21]],
+  ['from ana-freezes to ana-wakes-up, bo-takes-the-lock', [5]],
+  ['from ana-freezes to write-refused', [5, 13, 21, 29]],
+  ['from ana-wakes-up to bo-takes-the-lock', []],
+  ['while bo/lock is held', [13]],
+  ['while bo/lock is failed', []],
+])('a caption "%s" shows at the seconds %j', (text, seconds) => {
+  const captioned = { ...script, captions: [{ lifetime: lifetimeIn(text), box: 'bo', mark: 'holds', html: '' }] };
+  const { captions } = takeWords(lesson, captioned, { option: 'freeze' }, simulate);
+  const isShown = (second: number) => currentCaptions(captions, ({ atMs }) => atMs <= 1000 * second).length > 0;
+  expect([1, 5, 13, 21, 29].filter(isShown)).toEqual(seconds);
 });
 
 test('stops come in the order of the run, without those that it lacks or that belong to another press', () => {

@@ -8,9 +8,10 @@ import { whatHappened } from '../../outcome/outcome.ts';
 import { drawForStory } from '../../run.ts';
 import { storyStage } from '../../story-stage.ts';
 import type { RunGrade } from '../../story/fifty-runs.ts';
-import type { BeatScript, ReaderPick, ScriptCaption, ScriptStop } from '../../story/story.ts';
-import { draggedValue, isTouched, isWaiting } from './pick.ts';
-import { type PickedRun, pickedRun, type RunMoment, simulatorOf } from './picked-run.ts';
+import type { BeatScript, ReaderPick, ScriptStop, TurnReply } from '../../story/story.ts';
+import { placeCaptions, type TakeCaption } from './captions.ts';
+import { draggedValue, isTouched, isUnfixed, isWaiting } from './pick.ts';
+import { ifItHappens, type PickedRun, pickedRun, type RunMoment, simulatorOf } from './picked-run.ts';
 
 export type TakeWords = PickedRun['run'] & {
   from: RunMoment;
@@ -20,7 +21,7 @@ export type TakeWords = PickedRun['run'] & {
   wait?: RunMoment | undefined;
   /** Those that happen in this run, in its order. */
   stops: (RunMoment & ScriptStop)[];
-  captions: (RunMoment & ScriptCaption)[];
+  captions: TakeCaption[];
   /** The value of the number that the reader can choose or drag. */
   value: number | undefined;
   /** Absent while the beat waits for a press. */
@@ -83,29 +84,33 @@ export function takeWords(
     const fixedMs = takeWords(lesson, script, script.shown, simulate).until.atMs;
     return { atMs: Math.max(fixedMs, whatHappened(lesson, trace).harms[0]?.atMs ?? 0) };
   }
-  const isUnfixed = script.shown.option !== undefined && !isTouched(pick);
-  const stops = isUnfixed ? [] : placed(script.stops, picked);
+  const isOpening = script.shown.option !== undefined && !isTouched(pick);
+  const stops = isOpening ? [] : placeStops(script.stops, picked);
   const proof = script.rest ? firstOf(...script.rest) : stops.at(-1);
-  const until = proof ?? (isUnfixed ? damage() : find('the end'));
-  const captions = placed(script.captions, picked);
-  return { ...base, until, stops, captions, verdict: verdictOf(lesson, script, picked) };
+  const until = proof ?? (isOpening ? damage() : find('the end'));
+  const captions = placeCaptions(script.captions, picked);
+  return { ...base, until, stops, captions, verdict: verdictOf(lesson, script, pick, picked) };
 }
 
-/** @returns the items that apply to a run, with their moments and numbers, in its order. */
-function placed<Item extends ScriptStop | ScriptCaption>(
-  items: readonly Item[],
-  { fits, find, fill }: PickedRun,
-): (Item & RunMoment)[] {
-  return items
+/** @returns the sentences that apply to a run, with their moments and numbers, in its order. */
+function placeStops(stops: readonly ScriptStop[], { fits, find, fill }: PickedRun): TakeWords['stops'] {
+  return stops
     .filter(fits)
     .flatMap((item) => ifItHappens(() => [{ ...item, ...find(item.at), html: fill(item.html) }]) ?? [])
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-function verdictOf(lesson: Lesson, script: BeatScript, { trace, fits, fill }: PickedRun): TakeVerdict {
+/** A reply that merely fits the run without a remedy was written for one of the remedies. */
+export function replyTo(script: BeatScript, pick: ReaderPick, { fits }: PickedRun): TurnReply | undefined {
+  const isMeant = ({ when }: TurnReply): boolean => !isUnfixed(script, pick) || when.split(' and ').includes('unfixed');
+  return script.replies.filter(isMeant).find(fits);
+}
+
+function verdictOf(lesson: Lesson, script: BeatScript, pick: ReaderPick, picked: PickedRun): TakeVerdict {
+  const { trace, fits, fill } = picked;
   const { isHarmed, says } = whatHappened(lesson, trace);
   const { inTime, outcomes } = lesson.story;
-  const reply = script.replies.find(fits);
+  const reply = replyTo(script, pick, picked);
   const filled = (text: string | undefined): string | undefined => text && ifItHappens(() => fill(text));
   const isLate = reply?.isAmiss === true || inTime?.(trace).verdict === 'broken';
   const harmless = isLate ? 'late' : 'well';
@@ -121,14 +126,4 @@ function verdictOf(lesson: Lesson, script: BeatScript, { trace, fits, fill }: Pi
     result: filled(reply?.result) ?? capitalize(judged[grade]),
     goals: script.goals.map(fits),
   };
-}
-
-/** A sentence about an event that the reader's run lacks is left out. The build checks that each fits some run. */
-function ifItHappens<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (error) {
-    if (error instanceof RangeError) return undefined;
-    throw error;
-  }
 }
