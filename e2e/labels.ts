@@ -1,5 +1,6 @@
 /** Measures the text on a page, drawn or written. */
-import type { Page } from 'playwright/test';
+import type { JSHandle, Page } from 'playwright/test';
+import { obstructions } from './obstructions.ts';
 
 type Edges = Record<'left' | 'right' | 'top' | 'bottom', number>;
 
@@ -9,15 +10,34 @@ interface ScreenLabel extends Edges {
   isClipped: boolean;
 }
 
-export interface Screen {
-  labels: ScreenLabel[];
+export interface Screen<Label = ScreenLabel> {
+  labels: Label[];
   /** Numbers and symbols aren't counted, nor are the names of the steps and of the playback buttons. */
   words: string[];
   scrolls: boolean;
 }
 
-export function readScreen(page: Page): Promise<Screen> {
-  return page.evaluate(async () => {
+type PageLabel = ScreenLabel & { element: Element };
+
+export async function readScreen(page: Page): Promise<Screen> {
+  return copyOf(await findLabels(page));
+}
+
+/** @returns what `defectsOn` finds, and a line for each label that is shortened, covered or crossed. */
+export async function illegibleText(page: Page): Promise<string[]> {
+  const found = await findLabels(page);
+  const [screen, obstructed] = await Promise.all([copyOf(found), found.evaluate(obstructions)]);
+  return [...defectsOn(screen), ...obstructed];
+}
+
+async function copyOf(screen: JSHandle<Screen<PageLabel>>): Promise<Screen> {
+  return JSON.parse(
+    await screen.evaluate((found) => JSON.stringify(found, (key, value) => (key === 'element' ? undefined : value))),
+  );
+}
+
+function findLabels(page: Page): Promise<JSHandle<Screen<PageLabel>>> {
+  return page.evaluateHandle(async () => {
     // Figures are laid out in the frame after their size changes, and words are fitted in the one after that.
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
 
@@ -44,7 +64,7 @@ export function readScreen(page: Page): Promise<Screen> {
     const isOnlySpoken = (element: Element | null): boolean =>
       element !== null && (getComputedStyle(element).clipPath === 'inset(50%)' || isOnlySpoken(element.parentElement));
 
-    const [labels, words] = [[] as ScreenLabel[], [] as string[]];
+    const [labels, words] = [[] as PageLabel[], [] as string[]];
     const [walker, range] = [document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), new Range()];
     while (walker.nextNode()) {
       const [text, parent] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!];
@@ -58,7 +78,11 @@ export function readScreen(page: Page): Promise<Screen> {
         words.push(...text.split(/\s+/).filter((word) => /\p{L}/u.test(word)));
       // A line's box has room above and below its letters.
       for (const { left, right, top, bottom, height } of lines)
-        labels.push({ text, ...inView({ left, right, top: top + height / 5, bottom: bottom - height / 5 }, parent) });
+        labels.push({
+          text,
+          element: parent,
+          ...inView({ left, right, top: top + height / 5, bottom: bottom - height / 5 }, parent),
+        });
     }
     const { scrollWidth, scrollHeight } = document.documentElement;
     return { labels, words, scrolls: scrollWidth > innerWidth || scrollHeight > innerHeight };
