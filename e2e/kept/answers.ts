@@ -25,7 +25,7 @@ export function answers(release: Release, tab: Tab, { product }: Project): Probe
         return { choice: choiceWorded(former, answer) };
       }
       const [line] = await pressed.locator('code').allTextContents();
-      if (line !== undefined) return { line };
+      if (line !== undefined) return { line: line.trimStart() };
       return { choice: choiceWorded(beat, await pressed.evaluate(spokenText)) };
     }, expected);
   }

@@ -16,7 +16,7 @@
   import Transport from '../player/Transport.svelte';
   import TransportButton from '../player/TransportButton.svelte';
   import type { PosterBeat } from '../../lessons/kit/source/open/poster-beat.ts';
-  import BeatCode from '../player/BeatCode.svelte';
+  import BeatCode from '../player/code/BeatCode.svelte';
   import Prose from '../player/Prose.svelte';
   import { keepRoom } from './keep-room.ts';
 
@@ -99,7 +99,7 @@
     {#if code.length > 0}<button type="button" popovertarget="code">Code</button>{/if}
     {#if href !== null}<a {href} target="_top">Open the primer</a>{/if}
   </div>
-  <div popover id="code"><BeatCode lines={code} canCopy={false} /></div>
+  <div popover id="code"><BeatCode lines={code} /></div>
   {#if caption}<p class="caption">{caption}</p>{/if}
 </div>
 

@@ -1,4 +1,3 @@
-import { escaped } from '../../core/text/escaped.ts';
 import type { Choice, EarlierQuestion, Story } from '../../lessons/kit/story/story.ts';
 import { idOfChoice } from '../../lessons/kit/story/markdown.ts';
 import { writeStored, readStored } from '../storage/storage.ts';
@@ -36,28 +35,11 @@ export function createAnswer({ html, choices }: Question, story?: Pick<Story, 'i
     get earlier() {
       return chosen === null ? stored.earlier : undefined;
     },
-    /** The story's reply; for a reader who wasn't sure, the right answer. */
-    get reply(): ChoiceReply | null {
-      const choice = choices.find(({ text }) => text === chosen);
-      const correct = choices.find(({ right }) => right);
-      if (chosen === null || !correct) return null;
-      return choice
-        ? replyTo(choice, correct)
-        : { lead: `The answer: ${correct.text}`, reply: correct.reply, right: true };
-    },
     choose(answer: string): void {
       chosen = answer;
       if (key) writeStored(key, idOfAnswer(answer, choices, earlier));
     },
   };
-}
-
-type ChoiceReply = Pick<Choice, 'reply' | 'right'> & { lead: string };
-
-/** @param correct is named after a wrong choice, where the reader can't try again. */
-export function replyTo({ text, reply, right }: Choice, correct?: Choice): ChoiceReply {
-  const verdict = right ? 'Right.' : correct ? `No, it’s “${escaped(correct.text)}”.` : 'No.';
-  return { lead: `You said: ${text}`, reply: `${verdict} ${reply}`, right };
 }
 
 /** @returns what is stored for an answer to the current question. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { beatsIn, earlierQuestionsIn } from '../../lessons/kit/story/markdown.ts';
 import { answerIn, scriptItemIn } from '../../lessons/kit/story/script-items.ts';
-import { idOfAnswer, notSure, readAnswer, replyTo } from './answer.svelte.ts';
+import { idOfAnswer, notSure, readAnswer } from './answer.svelte.ts';
 
 const choices = [{ id: 'only-bo', text: 'Bo alone' }];
 const earlier = earlierQuestionsIn(`## ask: Who's first? {#1}
@@ -67,11 +67,4 @@ test.each(retold)('every answer to every question of %s stays with its question'
       for (let later = at + 1; later < editions.length; later++)
         expect(readIn(later, stored).earlier).toEqual({ question: edition.heading, chosen });
     }
-});
-
-test.each([
-  [true, 'Right. It stays.'],
-  [false, 'No. It stays.'],
-])('a reply begins with whether the answer is right: %s', (right, expected) => {
-  expect(replyTo({ id: 'yes', text: 'Yes', reply: 'It stays.', right }).reply).toBe(expected);
 });

@@ -58,8 +58,11 @@ function textHtml({ label, text, html = '' }: OutlineText): Markup {
 const gradeAttribute = ({ grade }: OutlineText): HtmlContent => grade && markup` data-mark="${gradeMarks[grade]}"`;
 
 function codeHtml(lines: readonly string[], isDiff = false): Markup {
-  const diffLine = (line: string) => (line.startsWith('+') ? markup`<ins>${line}</ins>` : markup`<del>${line}</del>`);
-  return markup`<pre>${lines.map((line) => (isDiff ? diffLine(line) : markup`<span>${line}</span>`))}</pre>`;
+  function lineHtml(line: string): Markup {
+    if (isDiff && line.startsWith('+')) return markup`<ins>${line}</ins>`;
+    return isDiff && line.startsWith('-') ? markup`<del>${line}</del>` : markup`<span>${line}</span>`;
+  }
+  return markup`<pre>${lines.map(lineHtml)}</pre>`;
 }
 
 function figureHtml(block: StillBlock, { lesson }: Article): Markup {

@@ -1,4 +1,5 @@
 /** A story as a document to read from top to bottom. The one-page lesson and the Markdown file both render it. */
+import { wholeDiffOf } from '../../../core/stage/code/changes.ts';
 import { exercises } from '../../../lessons/exercises.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
 import type { Beat, NewCase, Snippet, Story } from '../../../lessons/kit/story/story.ts';
@@ -35,11 +36,16 @@ function blocksOf(lesson: Lesson, beat: Beat): OutlineBlock[] {
   }));
 }
 
-function newCaseBlocks({ lines, choices, isByLine }: NewCase): OutlineBlock[] {
+function newCaseBlocks({ lines, choices, isByLine, fix }: NewCase): OutlineBlock[] {
   const answers = choices
     .filter(({ right }) => right)
     .map(({ text, reply }): OutlineBlock => ({ is: 'paragraph', label: `It’s ${text.toLowerCase()}.`, html: reply }));
-  return [{ is: 'code', lines }, ...(isByLine ? [folded('The answer', ...answers)] : choices.map(choiceBlock))];
+  return [{ is: 'code', lines }, ...(isByLine ? [folded('The answer', ...answers)] : choices.map(choiceBlock)), ...(fix ? [fixBlock(lines, fix)] : [])];
+}
+
+function fixBlock(before: readonly string[], fix: NonNullable<NewCase['fix']>): OutlineBlock {
+  const lines = wholeDiffOf(before, fix.lines).map(({ sign = ' ', text }) => `${sign} ${text}`);
+  return folded('The fix', { is: 'code', lines, isDiff: true }, { is: 'paragraph', text: fix.text });
 }
 
 function exerciseBlocks(id: string): OutlineBlock[] {

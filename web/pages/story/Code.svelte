@@ -1,19 +1,14 @@
 <!-- A snippet to copy, with notes on the library and the versions that it was tested with. -->
 <script lang="ts">
   import type { Snippet } from '../../../lessons/kit/story/story.ts';
+  import CodeText from '../../player/code/CodeText.svelte';
   import Prose from '../../player/Prose.svelte';
   import CopyButton from './CopyButton.svelte';
 
   const { snippet }: { snippet: Snippet } = $props();
   const lines = $derived(snippet.code.split('\n'));
   const columns = $derived(Math.max(...lines.map((line) => line.length)));
-  const comment = /((?<=^| )(?:#|\/\/) .*)/;
 </script>
-
-{#snippet row(line: string)}
-  {@const [code, remark = ''] = line.split(comment)}
-  <code style:--indent={line.length - line.trimStart().length}>{code}<span class="comment">{`${remark}\n`}</span></code>
-{/snippet}
 
 {#if snippet.html}<p class="note say"><Prose html={snippet.html} /></p>{/if}
 <div class="listing">
@@ -27,7 +22,7 @@
     role="region"
     aria-label={snippet.title}
     style:--columns={columns}
-    style:--rows={lines.length}>{#each lines as line, at (at)}{@render row(line)}{/each}</pre>
+    style:--rows={lines.length}>{#each lines as line, at (at)}<CodeText line={{ text: `${line}\n` }} />{/each}</pre>
 </div>
 
 <style>
@@ -64,18 +59,6 @@
   }
   pre:focus-visible {
     outline-offset: -3px;
-  }
-  /* A line that wraps hangs under its start. */
-  code {
-    display: block;
-    padding-left: calc((var(--indent) + 2) * 1ch);
-    font: inherit;
-    text-indent: calc((var(--indent) + 2) * -1ch);
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  .comment {
-    color: var(--soft);
   }
   @media (max-width: 900px) {
     pre {

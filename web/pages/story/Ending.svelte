@@ -6,11 +6,13 @@
   import type { Beat } from '../../../lessons/kit/story/story.ts';
   import type { BeatPlayer } from '../../player/beat-player.svelte.ts';
   import BeatStage from '../../player/BeatStage.svelte';
+  import RunCode from '../../player/code/RunCode.svelte';
   import * as drawings from '../../player/drawings.ts';
   import Prose from '../../player/Prose.svelte';
   import type { TakeSource } from '../../run/takes.ts';
   import { nextInCourse } from '../course/current-course.ts';
   import type { PageStory } from './beat-players.ts';
+  import CodeSheet from './CodeSheet.svelte';
   import { endPlayer, Recordings } from './end-players.svelte.ts';
   import EndCode from './EndCode.svelte';
   import EndHandle from './EndHandle.svelte';
@@ -20,6 +22,7 @@
   import EndRuns from './EndRuns.svelte';
   import LessonLinks from './LessonLinks.svelte';
   import MainButton from './MainButton.svelte';
+  import MissedRule from './MissedRule.svelte';
   import RecordingNotes from './RecordingNotes.svelte';
   import RecordingTitle from './RecordingTitle.svelte';
   import { preferredLanguage } from './snippet-language.ts';
@@ -45,6 +48,7 @@
   const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 720px)');
 
   let part = $state(parts[0]);
+  let isCodeOpen = $state(false);
   let runAt = $state(0);
   /** The reader has played or stepped a run, so it has the stage and a timeline to itself. */
   let isOpened = $state(false);
@@ -102,6 +106,7 @@
 </script>
 
 <div class="words" class:first={isFirstView}>
+  <MissedRule />
   <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
   {#if parts.length > 1}
     <EndParts
@@ -116,7 +121,7 @@
   <p class="step" class:reserved={needsStrip} role="status">
     {#if isStepping}<b>Just now</b> {player?.frame?.news()}{/if}
   </p>
-  {#if codeFrame && isWide.current}<EndCode frame={codeFrame} />{/if}
+  {#if codeFrame && isWide.current}<EndCode frame={codeFrame} onexpand={() => (isCodeOpen = true)} />{/if}
   {#if part === 'recording'}<RecordingNotes {recordings} {isUnderWay} />{/if}
   {#if beat.lessons?.length}<LessonLinks lessons={beat.lessons} />{/if}
   {#if part !== 'recording'}
@@ -131,6 +136,9 @@
     </div>
   {/if}
 </div>
+{#if isCodeOpen && codeFrame}
+<CodeSheet onclose={() => (isCodeOpen = false)}><RunCode frame={codeFrame} /></CodeSheet>
+{/if}
 <div class="stage" class:whole={isPair || !player}>
   {#if part === 'runs'}
     <EndRuns {runs} at={isPair ? undefined : runAt} onchoose={showRun} />

@@ -10,6 +10,7 @@
   import Prose from '../../player/Prose.svelte';
   import { WordsFit } from './fit-words.svelte.ts';
   import MainButton from './MainButton.svelte';
+  import MissedRule from './MissedRule.svelte';
   import StateMachine from './StateMachine.svelte';
 
   interface Props {
@@ -49,7 +50,8 @@
 {/snippet}
 
 {#snippet column(content: Snippet)}
-  <div class="column" class:tight={fit.saves('aside')} class:full={fit.saves('sentences')} {@attach fit.watch}>
+  <div class="column" class:tight={fit.saves('goals')} class:full={fit.saves('otherDescriptions')} {@attach fit.watch}>
+    {#if !view?.hasBegun()}<MissedRule />{/if}
     {#if !isPhone.current}{@render heading()}{/if}
     <div class="lead" class:unseen={fit.saves(view?.hasBegun() ? 'spacing' : 'lead')}><Prose html={beat.html} /></div>
     {@render content()}

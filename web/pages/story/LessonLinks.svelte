@@ -22,6 +22,7 @@
     justify-content: space-between;
     gap: 12px;
     min-height: max(40px, 2.8em);
+    padding-block: calc(var(--gap) * 0.55);
     border-top: 1px solid var(--hair);
     color: var(--soft);
     font: max(14px, 0.9em) / 1.2 var(--sans);

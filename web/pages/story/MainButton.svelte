@@ -54,6 +54,9 @@
     min-width: 40px;
   }
   .help {
+    display: flex;
+    justify-content: center;
+    gap: inherit;
     margin-left: auto;
   }
   @media (max-width: 900px) {
@@ -66,6 +69,10 @@
       height: 40px;
       padding: 0 10px;
       font-size: 16px;
+    }
+    /* Its words come and go, and the buttons beside it must stay put. */
+    button ~ .help {
+      min-width: 56px;
     }
     .help :global(.quiet) {
       font-size: 14px;

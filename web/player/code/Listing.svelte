@@ -1,15 +1,21 @@
 <!-- Lines of code, in the one style of every story: who is where, what has changed, and which line is at fault. -->
 <script lang="ts">
-  import { type CodeRow, tokensOf } from './code-rows.ts';
+  import type { CodeRow } from './code-rows.ts';
+  import CodeText from './CodeText.svelte';
+  import { isEdited } from './tokens.ts';
 
-  /** `seats` is how many marks the gutter has room for. */
-  const { rows, seats }: { rows: readonly CodeRow[]; seats: number } = $props();
-  const tags = { '+': 'ins', '-': 'del' };
+  interface Props {
+    rows: readonly CodeRow[];
+    /** How many marks the gutter has room for. */
+    seats?: number;
+    onfold?: (topic: string) => void;
+  }
+  const { rows, seats = 0, onfold }: Props = $props();
 </script>
 
 <div class="lines" style:--seats={seats}>
-  {#each rows as { line, isRunning, people = [], values = [], blame }, at (at)}
-    <div class="line" data-sign={line.sign} class:running={isRunning} class:blamed={blame !== undefined}>
+  {#each rows as { line, isRunning, people = [], values = [], blame, fold }, at (at)}
+    <div class="line" data-sign={line.sign} class:edited={isEdited(line)} class:running={isRunning} class:blamed={blame !== undefined}>
       <span class="people" aria-hidden="true">
         {#each people.slice(0, 3) as { letter, place, isStopped } (place)}
           <i data-shape={place % 4} class:stopped={isStopped}>{letter}</i>
@@ -17,18 +23,11 @@
       </span>
       <span class="sign" aria-hidden="true">{line.sign?.replace('-', '−')}</span>
       <span class="body">
-        <svelte:element
-          this={line.sign ? tags[line.sign] : 'span'}
-          class="text"
-          style:--indent={Math.max(0, line.text.search(/\S/))}
-        >
-          {#each tokensOf(line) as { text, kind, isChanged }, index (index)}<span
-              class={kind}
-              class:changed={isChanged}
-            >
-              {text}
-            </span>{/each}
-        </svelte:element>
+        {#if fold}
+          <button type="button" aria-expanded={fold.isOpen} style:--indent={line.text.search(/\S/)} onclick={() => onfold?.(fold.topic)}>
+            <span>{fold.topic}, {fold.count} {fold.count === 1 ? 'line' : 'lines'}</span>
+          </button>
+        {:else}<CodeText {line} />{/if}
         {#if blame}<b class="blame">{blame}</b>
         {:else}{#each values as { text, tone }, index (index)}<b data-mark={tone}>{text}</b>{/each}{/if}
       </span>
@@ -40,7 +39,6 @@
   .lines {
     --row: var(--code-row, 1.56em);
     font: var(--code-size, 13px) / var(--row) var(--mono);
-    font-variant-ligatures: none;
   }
   .line {
     display: flex;
@@ -51,14 +49,14 @@
     background: light-dark(var(--panel), var(--hair));
     box-shadow: inset 3px 0 var(--ink);
   }
-  [data-sign='+'] {
+  [data-sign='+']:where(:not(.edited)) {
     background: color-mix(in srgb, var(--holds) 15%, var(--panel));
   }
   [data-sign='+'] .sign {
     color: var(--holds-ink);
   }
   [data-sign='-'] {
-    color: var(--soft);
+    background: repeating-linear-gradient(135deg, var(--hair) 0 2px, transparent 2px 6px);
   }
   .blamed {
     background: color-mix(in srgb, var(--violated) 17%, var(--panel));
@@ -108,32 +106,27 @@
     column-gap: 4px;
     min-width: 0;
   }
-  /* A line that wraps hangs under its start. */
-  .text {
-    flex: auto;
-    padding-left: calc((var(--indent) + 2) * 1ch);
-    letter-spacing: -0.025em;
-    text-decoration: none;
-    text-indent: -2ch;
-    white-space: pre-wrap;
-    overflow-wrap: anywhere;
-  }
-  del.text {
-    text-decoration: line-through color-mix(in srgb, var(--soft) 60%, transparent);
-  }
-  :not(del) > .keyword {
+  button {
+    display: flex;
+    align-items: center;
+    gap: 0.45em;
+    min-height: 24px;
+    margin-inline: calc(var(--indent) * 0.96ch) auto;
     color: color-mix(in srgb, var(--soft) 70%, var(--ink));
   }
-  .comment {
-    color: var(--soft);
-    font-style: italic;
+  button span {
+    border-bottom: 1px dotted;
+    font: max(13px, 0.9em) / 1.15 var(--sans);
   }
-  :not(del) > .call {
-    font-weight: 600;
+  button::before {
+    content: '';
+    width: 0.5em;
+    height: 0.6em;
+    background: currentColor;
+    clip-path: polygon(0 0, 100% 50%, 0 100%);
   }
-  .changed {
-    background: color-mix(in srgb, var(--holds) 24%, transparent);
-    color: var(--ink);
+  [aria-expanded='true']::before {
+    rotate: 90deg;
   }
   b {
     border-radius: 4px;
@@ -150,7 +143,7 @@
     background: var(--violated-ink);
     color: var(--ground);
   }
-  @media (max-width: 900px) {
+  @media (max-width: 1180px) {
     .line {
       padding-inline: 4px 2px;
     }
