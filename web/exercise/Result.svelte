@@ -1,4 +1,4 @@
-<!-- What became of the code in the editors: the button that runs it, the sentences of its run, and then the verdict. -->
+<!-- What became of the code in the editors: the button that runs it, and then the verdict, over the sentences of its run. -->
 <script lang="ts">
   import { counted } from '../../core/text/count.ts';
   import type { CodeAttempts } from './attempts.svelte.ts';
@@ -14,8 +14,9 @@
   const { player, engine, current, runs, draft } = $derived(attempts);
   const { progress, failure } = $derived(engine);
   const isStarting = $derived(progress === 'loading' && player.state !== 'loading');
-  const verdict = $derived(failure || isStarting || player.status.isUnderWay ? undefined : attempts.verdict);
+  const verdict = $derived(failure || isStarting ? undefined : attempts.verdict);
   const why = $derived.by(() => {
+    if (player.status.isUnderWay) return narration();
     if (!runs.dragged) return attempts.prepared.task.edits[draft.preparedAt - 1]?.why;
     const wasLucky = verdict?.verdict === 'holds' && current?.verdict.verdict !== 'holds';
     return wasLucky ? 'That was luck: another run breaks this code.' : undefined;
@@ -24,7 +25,7 @@
   function narration(): string {
     if (player.frame && !player.isPlaying) return player.frame.news();
     if (player.status.prompt) return player.status.prompt;
-    return runs.dragged ? 'The code runs, under your attack…' : 'The code runs, and the opponent watches…';
+    return runs.dragged ? 'The code runs, under your attack…' : 'The code runs on the stage…';
   }
 
   function invitation(): string {

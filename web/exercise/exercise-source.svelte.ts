@@ -35,7 +35,6 @@ export class ExerciseSource implements BeatSource {
   #opponents: CodeOutcome | undefined;
   #run: FinishedRun | undefined;
   #rate = 1;
-  #hasReachedProof = false;
   /** Counts the versions, so that a late run of an earlier one is dropped. */
   #version = 0;
   readonly #simulations = new SerialQueue();
@@ -96,10 +95,9 @@ export class ExerciseSource implements BeatSource {
     if (!take) return idleStatus;
     const { atMs, isAtEnd, currentStop } = this.#run!;
     const captions = take.captions.filter((caption) => isAtEnd || caption.atMs <= atMs);
-    this.#hasReachedProof ||= isAtEnd;
     return {
       ...idleStatus,
-      isDone: this.#hasReachedProof,
+      isDone: true,
       isUnderWay: !isAtEnd,
       prompt: take.stops[currentStop]?.text,
       captions: captions.map(({ box, text, mark }) => ({ box, mark, html: escaped(withUnbrokenTimes(text)) })),
@@ -129,7 +127,6 @@ export class ExerciseSource implements BeatSource {
 
   #stage(outcome: CodeOutcome | undefined, how: 'play' | 'rest'): RunEvent {
     this.shown = outcome;
-    this.#hasReachedProof = false;
     if (!outcome?.take) return { type: 'blocked' };
     const run = (this.#run = runOf(outcome.take));
     this.#rate = Math.max(1, run.screenMsUntil(outcome.take.until) / longestPlayMs);
