@@ -40,7 +40,11 @@ function newCaseBlocks({ lines, choices, isByLine, fix }: NewCase): OutlineBlock
   const answers = choices
     .filter(({ right }) => right)
     .map(({ text, reply }): OutlineBlock => ({ is: 'paragraph', label: `It’s ${text.toLowerCase()}.`, html: reply }));
-  return [{ is: 'code', lines }, ...(isByLine ? [folded('The answer', ...answers)] : choices.map(choiceBlock)), ...(fix ? [fixBlock(lines, fix)] : [])];
+  return [
+    { is: 'code', lines },
+    ...(isByLine ? [folded('The answer', ...answers)] : choices.map(choiceBlock)),
+    ...(fix ? [fixBlock(lines, fix)] : []),
+  ];
 }
 
 function fixBlock(before: readonly string[], fix: NonNullable<NewCase['fix']>): OutlineBlock {

@@ -137,7 +137,7 @@
   {/if}
 </div>
 {#if isCodeOpen && codeFrame}
-<CodeSheet onclose={() => (isCodeOpen = false)}><RunCode frame={codeFrame} /></CodeSheet>
+  <CodeSheet onclose={() => (isCodeOpen = false)}><RunCode frame={codeFrame} /></CodeSheet>
 {/if}
 <div class="stage" class:whole={isPair || !player}>
   {#if part === 'runs'}

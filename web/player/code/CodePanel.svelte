@@ -14,7 +14,9 @@
 <div class="code-panel" class:excerpt={omitted > 0} role="group" aria-label="Code">
   {@render children()}
   {#if omitted > 0}
-    <button type="button" onclick={onexpand}><span>Show {omitted} more {omitted === 1 ? 'line' : 'lines'}</span></button>
+    <button type="button" onclick={onexpand}>
+      <span>Show {omitted} more {omitted === 1 ? 'line' : 'lines'}</span>
+    </button>
   {/if}
 </div>
 

@@ -7,7 +7,11 @@
   const tags = { '+': 'ins', '-': 'del' };
 </script>
 
-<svelte:element this={line.sign ? tags[line.sign] : 'span'} class="code-text" style:--indent={Math.max(0, line.text.search(/\S/))}>
+<svelte:element
+  this={line.sign ? tags[line.sign] : 'span'}
+  class="code-text"
+  style:--indent={Math.max(0, line.text.search(/\S/))}
+>
   <!-- prettier-ignore -->
   <code>{#each tokensOf(line) as { text, kind, isChanged }, at (at)}<span class={[kind, isChanged && 'changed']}>{text}</span>{/each}</code>
 </svelte:element>

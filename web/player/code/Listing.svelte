@@ -15,7 +15,13 @@
 
 <div class="lines" style:--seats={seats}>
   {#each rows as { line, isRunning, people = [], values = [], blame, fold }, at (at)}
-    <div class="line" data-sign={line.sign} class:edited={isEdited(line)} class:running={isRunning} class:blamed={blame !== undefined}>
+    <div
+      class="line"
+      data-sign={line.sign}
+      class:edited={isEdited(line)}
+      class:running={isRunning}
+      class:blamed={blame !== undefined}
+    >
       <span class="people" aria-hidden="true">
         {#each people.slice(0, 3) as { letter, place, isStopped } (place)}
           <i data-shape={place % 4} class:stopped={isStopped}>{letter}</i>
@@ -24,7 +30,12 @@
       <span class="sign" aria-hidden="true">{line.sign?.replace('-', '−')}</span>
       <span class="body">
         {#if fold}
-          <button type="button" aria-expanded={fold.isOpen} style:--indent={line.text.search(/\S/)} onclick={() => onfold?.(fold.topic)}>
+          <button
+            type="button"
+            aria-expanded={fold.isOpen}
+            style:--indent={line.text.search(/\S/)}
+            onclick={() => onfold?.(fold.topic)}
+          >
             <span>{fold.topic}, {fold.count} {fold.count === 1 ? 'line' : 'lines'}</span>
           </button>
         {:else}<CodeText {line} />{/if}

@@ -38,7 +38,9 @@ export function programsOf(stage: Stage, open: string | undefined, isDiff: boole
       owner,
       owners,
       names: owners.flatMap((box) => (String(textsOf(box)) === String(texts) ? box.name : [])).join(', '),
-      followed: owners.filter((box) => box.kind === 'card').filter(({ line }) => !stage.clock || line.length <= mostMoves),
+      followed: owners
+        .filter((box) => box.kind === 'card')
+        .filter(({ line }) => !stage.clock || line.length <= mostMoves),
       lines,
     };
   });
