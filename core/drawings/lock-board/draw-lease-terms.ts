@@ -10,6 +10,7 @@ import {
   baseline,
   boxesOfKind,
   clamp,
+  type DrawBoxes,
   drawTag,
   frameOf,
   type Scene,
@@ -32,13 +33,13 @@ interface Chart {
   rows: Record<'server' | 'holder' | 'successor', Box>;
 }
 
-export function drawLeaseTerms(scene: Scene, board: LeaseTerms): void {
+export function drawLeaseTerms(scene: Scene, board: LeaseTerms, drawBoxes: DrawBoxes): void {
   const { stage, pen, now } = scene;
   const chart = chartOf(scene, board);
   const { area, rows } = chart;
   const isKnown = ({ fromMs }: LeaseTerm) => fromMs <= now.atMs;
-  for (const panel of boxesOfKind(stage, 'panel')) drawPanel(scene, panel);
-  for (const card of boxesOfKind(stage, 'card')) drawCard(scene, card);
+  drawBoxes(boxesOfKind(stage, 'panel'), drawPanel);
+  drawBoxes(boxesOfKind(stage, 'card'), drawCard);
   if (stage.lock) drawLock(scene, stage.lock);
   for (const { y, height } of Object.values(rows))
     pen.line('wire dotted', [area.x, y + height / 2], [area.x + area.width, y + height / 2]);

@@ -11,6 +11,7 @@ import {
   baseline,
   centreOf,
   drawMeter,
+  type DrawBoxes,
   drawTag,
   fitting,
   frameOf,
@@ -32,7 +33,7 @@ const losses = {
   forgotten: ['wiped at', 'wiped'],
 } as const;
 
-export function drawLockRows(scene: Scene, board: LockRows): void {
+export function drawLockRows(scene: Scene, board: LockRows, drawBoxes: DrawBoxes): void {
   drawHeadings(scene, board);
   for (const row of board.rows) {
     const server = frameOf(scene, row.server);
@@ -41,12 +42,14 @@ export function drawLockRows(scene: Scene, board: LockRows): void {
     const holder = cellOf(board.holder);
     const wireX = server.x + server.width;
     scene.pen.rect('box', { ...server, width: scene.plan.width - server.x }, 10);
-    drawServer(scene, row, server);
-    drawSignOfLife(scene, row, { ...server, x: wireX, width: holder.x - wireX });
-    drawHolder(scene, board, row, holder);
-    drawSuccessor(scene, board, row, cellOf(board.successor));
+    drawBoxes([{ id: row.server }], () => drawServer(scene, row, server));
+    drawBoxes([{ id: row.server }], () => drawSignOfLife(scene, row, { ...server, x: wireX, width: holder.x - wireX }));
+    drawBoxes([{ id: board.holder }], () => drawHolder(scene, board, row, holder));
+    drawBoxes([{ id: board.successor }], () => drawSuccessor(scene, board, row, cellOf(board.successor)));
     const store = cellOf(board.store);
-    drawStore(scene, row, { ...store, width: store.width - (scene.plan.isTight ? 2 : 6) });
+    drawBoxes([{ id: board.store }], () =>
+      drawStore(scene, row, { ...store, width: store.width - (scene.plan.isTight ? 2 : 6) }),
+    );
   }
 }
 

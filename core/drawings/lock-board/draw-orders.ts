@@ -14,6 +14,7 @@ import {
   baseline,
   boxesOfKind,
   centreOf,
+  type DrawBoxes,
   drawTag,
   frameOf,
   inset,
@@ -26,12 +27,12 @@ import { hasHappened, indexAt, valueAt } from '../../frame/stage/track.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
 import type { LeaderOrder, LeaderOrders } from './data.ts';
 
-export function drawOrders(scene: Scene, board: LeaderOrders): void {
+export function drawOrders(scene: Scene, board: LeaderOrders, drawBoxes: DrawBoxes): void {
   const { stage, now } = scene;
   const given = board.orders.filter((order) => hasHappened(order, now));
-  for (const box of boxesOfKind(stage, 'zookeeper')) drawZooKeeper(scene, box);
+  drawBoxes(boxesOfKind(stage, 'zookeeper'), drawZooKeeper);
   for (const wire of stage.wires.filter(({ between }) => between[1] === board.elector)) drawWire(scene, wire);
-  for (const box of boxesOfKind(stage, 'panel')) drawReceiver(scene, box, given);
+  drawBoxes(boxesOfKind(stage, 'panel'), (_, box) => drawReceiver(scene, box, given));
   const links = board.leaders.flatMap((leader) =>
     board.receivers.map((receiver) => linkOf(scene, board, leader, receiver, given)),
   );
@@ -42,10 +43,10 @@ export function drawOrders(scene: Scene, board: LeaderOrders): void {
     drawLabel(scene, link, link.announcement, row - 1);
     drawLabel(scene, link, link.order, row);
   }
-  for (const card of boxesOfKind(stage, 'card')) {
+  drawBoxes(boxesOfKind(stage, 'card'), (_, card) => {
     drawCard(scene, card);
     drawPastFreeze(scene, card);
-  }
+  });
   // The orders carry the tokens.
   if (stage.lock) drawLock(scene, { ...stage.lock, tokens: [] });
   drawFlights(scene);

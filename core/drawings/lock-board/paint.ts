@@ -9,10 +9,10 @@ import { lockBoardFrames } from './layout.ts';
 export default function paintLockBoard(_stage: Stage, board: LockBoard): StoryDrawing {
   return {
     frames: (room) => lockBoardFrames(board, room),
-    draw(scene) {
-      if (board.is === 'terms') drawLeaseTerms(scene, board);
-      else if (board.is === 'rows') drawLockRows(scene, board);
-      else drawOrders(scene, board);
+    draw(scene, drawBoxes) {
+      if (board.is === 'terms') drawLeaseTerms(scene, board, drawBoxes);
+      else if (board.is === 'rows') drawLockRows(scene, board, drawBoxes);
+      else drawOrders(scene, board, drawBoxes);
     },
     drawTraffic: null,
   };
