@@ -80,9 +80,9 @@
     border-start-end-radius: 0;
     border-end-end-radius: 0;
   }
-  /* It has to fit above a box, so its target reaches beyond it. */
+  /* It has to fit under the picture, so its target reaches beyond it. */
   .alone {
-    height: clamp(28px, 4.6cqw, 36px);
+    height: clamp(28px, 4.6cqw, 34px);
     min-width: 7em;
     border-color: transparent;
     background: var(--calls-ink);

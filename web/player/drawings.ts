@@ -2,3 +2,4 @@
 export { default as BeatChart } from './BeatChart.svelte';
 export { default as RunStage } from './RunStage.svelte';
 export { default as Strip } from './Strip.svelte';
+export { default as StageDrag } from './StageDrag.svelte';

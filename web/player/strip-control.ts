@@ -9,7 +9,14 @@ import { triesFor } from './tries.ts';
 
 export function stripControl(script: BeatScript, state: ExperimentState, isSolved: boolean): StripControl | undefined {
   const control = handleOf(script, state, isSolved);
-  return control && { ...control, isDraggable: script.drag !== undefined, tries: railMarks(script, state) };
+  return (
+    control && {
+      ...control,
+      box: script.drag?.box,
+      isDraggable: script.drag !== undefined,
+      tries: railMarks(script, state),
+    }
+  );
 }
 
 function handleOf(script: BeatScript, state: ExperimentState, isSolved: boolean): StripControl | undefined {
