@@ -40,14 +40,14 @@ test('the stage shows what Ana and Bo were told, and what each server really hol
 });
 
 test.each([
-  ['as-written', ['roll back']],
-  ['saga', ['roll back', 'roll back', 'roll back']],
-  ['corrected', ['resend v1', 'resend v1']],
-])('the last picture of %s still shows both lost OKs, and what was done about them', (variant, followUps) => {
+  ['as-written', 'OK lost', ['roll back']],
+  ['saga', 'OK lost', ['roll back', 'roll back', 'roll back']],
+  ['corrected', 'OK, later', ['resend v1', 'resend v1']],
+])('the last picture of %s says “%s” twice, and what was done about it', (variant, fate, followUps) => {
   const stage = stageFor(lesson, runOf(lesson, variant));
   const { shapes } = pictureOf(stage, planStage(stage, stageSizes.desktop), { step: stage.steps.length - 1 });
   const texts = shapes.flatMap((shape) => (shape.is === 'text' ? [shape.text] : []));
-  expect(texts.filter((text) => text === 'OK lost')).toHaveLength(2);
+  expect(texts.filter((text) => /^OK./.test(text))).toEqual([fate, fate]);
   expect(texts.filter((text) => /^(roll back|resend)/.test(text))).toEqual(followUps);
 });
 
@@ -55,5 +55,5 @@ test('a server that gets a resend shows that it already has that version', () =>
   const stage = stageFor(lesson, runOf(lesson, 'corrected'));
   const [, first, second] = describeStage(stage, stage.steps.at(-1)!);
   expect(first).toMatch(/\$20.*version 1/);
-  expect(second).toMatch(/\$20.*already has v1/);
+  expect(second).toMatch(/\$20.*already v1/);
 });

@@ -3,6 +3,7 @@ import { errorIn, isSuccess } from '../../facts/calls.ts';
 import { type Charge, chargesOf } from '../../facts/charges.ts';
 import { type Transfer, transfersOf } from '../../facts/messages.ts';
 import { stepsOf } from '../../facts/steps.ts';
+import { elided } from '../../frame/figure/shape.ts';
 import type { Status } from '../../frame/stage/stage.ts';
 import { instantOf } from '../../frame/stage/track.ts';
 import type { ChargeInput } from '../../machines/idempotency/charge.ts';
@@ -28,6 +29,11 @@ function keyOf({ actors }: Run, { body }: Transfer): string | undefined {
   return (inputOf(actors, 'charge') as ChargeInput).knowsKeys ? textOf(body, 'key') : undefined;
 }
 
+/** A long key keeps both its ends, since two keys may differ at either. */
+function keyLabels(key: string, price: number): string[] {
+  return [`$${price}, ${elided(key, 90, 13)}`, elided(key, 60, 13)];
+}
+
 /** A reply is late if the caller's machine ignores it. */
 export function paymentLine(run: Run, payment: Transfer, row: number, price: number): LedgerLine {
   const { from, sent, answer } = payment;
@@ -45,7 +51,7 @@ export function chargeLine(run: Run, payment: Transfer, row: number, price: numb
     (other) => other.from === from && other.to === payment.to && other.sent.seq < sent.seq,
   );
   const plain = [`${isRetry ? 'retry' : 'charge'} $${price}`, `$${price}`];
-  const labels = key === undefined ? plain : [`${plain[0]}, ${key}`, ...plain];
+  const labels = key === undefined ? plain : [`${plain[0]}, ${key}`, ...keyLabels(key, price), ...plain];
   const request = { ...messageOf(payment, labels, 'request'), hasKey: key !== undefined };
   const reply = answer && messageOf(answer, ['paid'], 'reply');
   return { caller: { box: participantOf(from), row }, service: { box: bankOf(run), row }, request, reply };
@@ -69,9 +75,11 @@ export function paymentSlip(run: Run, payment: Transfer, row: number, price: num
   const charge = chargesOf(run.trace).find(({ request }) => request === call);
   if (!charge) return slip(charging);
   const text = `−$${price}`;
+  const hasKey = keyOf(run, payment) !== undefined;
+  const repeatNotes = hasKey ? ['new key: charged again', 'new key'] : ['charged again', 'again'];
   const made: SlipContent = charge.isRepeat
-    ? { text, notes: ['charged again', 'again'], tone: amissAt(run, charge.step) }
-    : { text, notes: ['charged'], tone: 'holds', ...(keyOf(run, payment) !== undefined && { icon: 'key' }) };
+    ? { text, notes: repeatNotes, tone: amissAt(run, charge.step) }
+    : { text, notes: ['charged'], tone: 'holds', ...(hasKey && { icon: 'key' }) };
   return slip(charging, [charge.step, made]);
 }
 
@@ -86,7 +94,7 @@ export function customerOf(run: Run, box: string, address: string, price: number
       .map((effect): Change<Status> => [step, isSuccess(effect) ? thanks : failure]),
   );
   const screen = trackFrom<Status>([
-    [beforeStart, payButton],
+    [beforeStart, cart],
     ...taps.map((tap): Change<Status> => [tap, paying]),
     ...answers,
     [run.harms.find(({ kind }) => kind === 'misled'), { ...failure, tone: 'harm' }],
@@ -107,7 +115,7 @@ export function totalOf({ charges, price }: LedgerCustomer): LedgerSlip['content
   );
 }
 
-export const payButton: Status = { text: 'Pay', tone: 'calls' };
+export const cart: Status = { text: 'Your cart', tone: 'done' };
 export const paying: Status = { text: 'Paying…', tone: 'calls' };
 export const thanks: Status = { text: 'Thank you!', tone: 'holds' };
 export const failure: Status = { text: 'Payment failed', short: 'Failed', tone: 'done' };

@@ -11,7 +11,7 @@ import { beforeStart } from '../../stage/fold.ts';
 import type { Run } from '../../stage/run.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
-import { bankOf, customerCharges, payButton } from './build-bank.ts';
+import { bankOf, customerCharges, cart } from './build-bank.ts';
 import { type Change, lateReply, trackFrom } from './build-entries.ts';
 import type { LedgerCustomer, LedgerLine } from './data.ts';
 
@@ -91,6 +91,6 @@ export function programCustomer(
     .flatMap((who) => stepsOf(run.trace, `${who}/caller`).find(({ event }) => event.type === 'start') ?? [])
     .map(instantOf);
   const charges = chargesOf(run.trace).filter(({ order }) => order === id);
-  const screen = trackFrom([[beforeStart, payButton], [taps[0], screens.waiting], ...screens.changes]);
+  const screen = trackFrom([[beforeStart, cart], [taps[0], screens.waiting], ...screens.changes]);
   return { box: 'customer', price, screen, taps, charges: customerCharges(run, charges) };
 }

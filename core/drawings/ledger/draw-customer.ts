@@ -2,7 +2,7 @@
 import { type Box, textWidth, wrapLines } from '../../frame/figure/shape.ts';
 import { things } from '../../frame/stage/parts/thing.ts';
 import { faded, markOf } from '../../frame/stage/pen.ts';
-import { baseline, centreOf, drawTag, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import { baseline, centreOf, inset, type Scene, writeFitting } from '../../frame/stage/scene.ts';
 import { screenMsOf } from '../../frame/stage/screen-clock.ts';
 import { hasHappened, valueAt } from '../../frame/stage/track.ts';
 import { counted } from '../../text/count.ts';
@@ -10,7 +10,7 @@ import type { LedgerCustomer } from './data.ts';
 
 /** A phone's height over its width. */
 const phoneShape = 1.95;
-/** How long a tap ripples on screen. */
+/** How long the phone ripples after a tap. */
 const tapMs = 300;
 
 export function drawCustomer(scene: Scene, customer: LedgerCustomer, room: Box): void {
@@ -27,18 +27,16 @@ function drawPhone(scene: Scene, customer: LedgerCustomer, box: Box): void {
   const size = plan.isTight ? 13 : 18;
   const [x] = centreOf(screen);
   const y = screen.y + screen.height - (plan.isTight ? 22 : screen.height * 0.24);
-  if (hasHappened(customer.taps[0], now)) {
-    const fits = text.split(' ').every((word) => textWidth(word, size) <= screen.width);
-    const lines = wrapLines(fits ? text : short, screen.width, size);
-    const lettering = { look: `strong ${tone === 'done' ? 'ink' : tone}`, size, width: screen.width - 2 };
-    const top = y - ((lines.length - 1) * (size + 1)) / 2;
-    for (const [row, line] of lines.entries())
-      writeFitting(scene, [line], [x, baseline(top + row * (size + 1), size), 'middle'], lettering);
-  } else drawTag(scene, text, 'calls', [x, y, 'middle'], size);
+  const fits = text.split(' ').every((word) => textWidth(word, size) <= screen.width);
+  const lines = wrapLines(fits ? text : short, screen.width, size);
+  const lettering = { look: `strong ${tone === 'done' ? 'ink' : tone}`, size, width: screen.width - 2 };
+  const top = y - ((lines.length - 1) * (size + 1)) / 2;
+  for (const [row, line] of lines.entries())
+    writeFitting(scene, [line], [x, baseline(top + row * (size + 1), size), 'middle'], lettering);
   const clock = scene.stage.clock!;
   for (const { atMs } of customer.taps) {
     const part = (screenMsOf(clock, now.atMs) - screenMsOf(clock, atMs)) / tapMs;
-    if (tone === 'calls' && part > 0 && part < 1) pen.dot(`line calls ${faded(1 - part)}`, [x, y], size * (0.6 + part));
+    if (tone === 'calls' && part > 0 && part < 1) pen.rect(`line calls ${faded(1 - part)}`, inset(box, -5 * part), 14);
   }
   drawNotifications(scene, customer, inset({ ...screen, height: y - size - 2 - screen.y }, 2, 2));
 }

@@ -69,7 +69,7 @@ function drawStackedCard(scene: Scene, ledger: StageLedger, card: StageBox): voi
   pen.rect(look, inset(frame, 0.75), plan.isTight ? 7 : 10);
   const lines = track.some(([, , { notes }]) => notes) ? 3.1 : 2;
   const line = Math.min(plan.isTight ? 15 : 23, frame.height / lines);
-  const padded = inset(frame, plan.isTight ? 2 : 7, (frame.height - line * lines) / 2);
+  const padded = inset(frame, plan.isTight ? 4 : 7, (frame.height - line * lines) / 2);
   const inner = content.book ? drawHeldBook(scene, content, padded) : padded;
   const head = { ...inner, height: line - 1 };
   const hasMark = line >= 19;
@@ -164,7 +164,7 @@ function drawLabel(scene: Scene, message: LedgerMessage, hasMetFate: boolean, [x
   const fateLabels = hasMetFate ? message.fateLabels : undefined;
   const beside = message.hasKey ? keyWidth : 0;
   const size = length > 150 ? 15 : 13;
-  const text = (fateLabels ?? message.labels).find((own) => textWidth(own, size) <= length * 1.06 - beside) ?? '';
+  const text = (fateLabels ?? message.labels).find((own) => textWidth(own, size) <= length * 1.06 - beside - 2) ?? '';
   scene.pen.text(fateLabels ? 'strong ink' : 'ink', [x - beside / 2, y], text, size);
   const keyX = x + (textWidth(text, size) * 0.92 - beside) / 2 + 4;
   if (message.hasKey) drawKeyShape(scene.pen, 'fill holds', [keyX, y], 1.2);

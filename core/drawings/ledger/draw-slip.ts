@@ -15,7 +15,7 @@ export function drawSlip(scene: Scene, content: SlipContent, room: Box): void {
   const box = inset(room, 0, Math.max(0, room.height - tallest[scene.plan.isTight ? 'tight' : 'roomy']) / 2);
   const look = isBlank ? `dashed ${tone}` : wait || tone === 'done' ? 'paper' : `ground ${tone}`;
   scene.pen.rect(look, box, scene.plan.isTight ? 5 : 7);
-  const inner = inset(box, scene.plan.isTight ? 2 : 6, 1);
+  const inner = inset(box, scene.plan.isTight ? 4 : 6, 1);
   drawSlipContent(scene, content, shelf ? drawShelfEntry(scene, shelf, inner) : inner);
 }
 

@@ -1,10 +1,22 @@
 import { textWidth } from '../../frame/figure/shape.ts';
 import { cross, type Point } from '../../frame/figure/sheet.ts';
 import { routeOf } from '../../frame/stage/routes.ts';
-import { arrowhead, baseline, centreOf, fitting, frameOf, type Scene, writeFitting } from '../../frame/stage/scene.ts';
+import {
+  arrowhead,
+  baseline,
+  centreOf,
+  clamp,
+  fitting,
+  frameOf,
+  type Scene,
+  writeFitting,
+} from '../../frame/stage/scene.ts';
 import { type CountedReceipt, receiptsOn, type StageReceipt } from './data.ts';
 
-/** The receipts that fit on each wire, the oldest on top. */
+/** A message, and the one that led to it. */
+const mostReceipts = 2;
+
+/** The latest receipts on each wire. The older one is on top, and grey. */
 export function drawReceipts(scene: Scene, all: readonly StageReceipt[]): void {
   const { isAcross } = scene.plan;
   const pitch = isAcross ? 27 : 20;
@@ -13,11 +25,12 @@ export function drawReceipts(scene: Scene, all: readonly StageReceipt[]): void {
     const card = frameOf(scene, between[0]);
     const width = isAcross ? Math.abs(to[0] - from[0]) - 10 : card.width;
     const height = isAcross ? card.height : Math.abs(to[1] - from[1]);
-    const shown = mostTelling(receiptsOn(all, between, scene.now), Math.max(1, Math.floor(height / pitch)));
+    const shown = mostTelling(receiptsOn(all, between, scene.now), clamp(Math.floor(height / pitch), 1, mostReceipts));
     const middle: Point = isAcross ? [x, centreOf(card)[1]] : [centreOf(card)[0], y];
     for (const [index, receipt] of shown.entries()) {
       const at: Point = [middle[0], middle[1] + (index - (shown.length - 1) / 2) * pitch];
-      drawReceipt(scene, receipt, at, width, Math.sign(to[0] - from[0]) * (receipt.isReply ? -1 : 1));
+      const side = Math.sign(to[0] - from[0]) * (receipt.isReply ? -1 : 1);
+      drawReceipt(scene, receipt, at, { room: width, side, isOld: index < shown.length - 1 });
     }
   }
 }
@@ -30,8 +43,15 @@ function mostTelling(receipts: readonly CountedReceipt[], count: number): Counte
     : receipts.slice(lastLoss, lastLoss + count);
 }
 
-/** Like a message that has arrived, it is a hollow pill. @param side across, where it was going: -1 is left. */
-function drawReceipt(scene: Scene, receipt: CountedReceipt, [x, y]: Point, room: number, side: number): void {
+interface ReceiptStyle {
+  room: number;
+  /** Across, where it was going: -1 is left. */
+  side: number;
+  isOld: boolean;
+}
+
+/** Like a message that has arrived, it is a hollow pill. */
+function drawReceipt(scene: Scene, receipt: CountedReceipt, [x, y]: Point, { room, side, isOld }: ReceiptStyle): void {
   const { pen, plan } = scene;
   const { isLost, count, short } = receipt;
   const times = count > 1 ? ` ×${count}` : '';
@@ -41,11 +61,11 @@ function drawReceipt(scene: Scene, receipt: CountedReceipt, [x, y]: Point, room:
   if (text === '') return;
   const width = Math.min(room, textWidth(text, size, true) + margins);
   const height = plan.isAcross ? size + 9 : 18;
-  const tone = isLost ? 'ink' : 'calls';
+  const tone = isLost ? 'ink' : isOld ? 'done' : 'calls';
   const left = x - width / 2;
-  if (plan.isAcross && !isLost) arrowhead(scene, 'solid calls', [x, y], [x + side * (width / 2 + 6), y], 9);
+  if (plan.isAcross && !isLost) arrowhead(scene, `solid ${tone}`, [x, y], [x + side * (width / 2 + 6), y], 9);
   pen.rect(`outlined ${tone}`, { x: left, y: y - height / 2, width, height }, height / 2);
   if (isLost) cross(scene, 'line thick round ink', [left + 13, y], 4.5);
-  const lettering = { look: `strong ${tone}`, size, width: width - margins };
+  const lettering = { look: tone === 'done' ? '' : `strong ${tone}`, size, width: width - margins };
   writeFitting(scene, [text], [x + (isLost ? 9 : 0), baseline(y, size), 'middle'], lettering);
 }

@@ -38,8 +38,8 @@ export function drawTickets(scene: Scene, zookeeper: ZooKeeperBox, line: StageTi
     if (isTied) scene.pen.line('line medium done', dial.at, dial.knot);
     for (const session of sessions) drawSession(scene, zookeeper, session, dial);
     if (ticket) drawTicket(scene, ticket, slot, line);
-    const watches = line.watches.filter(({ owner, from }) => owner === id && hasHappened(from, scene.now));
-    for (const watch of watches.slice(-2)) drawWatch(scene, zookeeper, line, watch, watch === watches.at(-1));
+    const watch = line.watches.findLast(({ owner, from }) => owner === id && hasHappened(from, scene.now));
+    if (watch) drawWatch(scene, zookeeper, line, watch);
   }
   if (line.note) drawNote(scene, frameOf(scene, zookeeper.id), line.note);
 }
@@ -115,14 +115,8 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
   else if (!isGone && valueAt(scene.stage.lock?.holder ?? [], now) === ticket.owner) scene.lockSeat = corner;
 }
 
-/** An arrow to the watched ticket. One that has fired stays, dotted. */
-function drawWatch(
-  scene: Scene,
-  zookeeper: ZooKeeperBox,
-  line: StageTickets,
-  watch: StageWatch,
-  isLast: boolean,
-): void {
+/** An arrow to the watched ticket. One that has fired stays, dotted, until its owner sets another. */
+function drawWatch(scene: Scene, zookeeper: ZooKeeperBox, line: StageTickets, watch: StageWatch): void {
   const { pen, now, plan } = scene;
   const target = line.tickets.findLast(({ path, from }) => path === watch.path && hasHappened(from, watch.from));
   const isSet = isAlive(watch, now);
@@ -134,7 +128,6 @@ function drawWatch(
   curve(scene, `line ${isSet ? 'medium' : 'dotted'} ${tone}`, from, control, to);
   arrowhead(scene, `fill ${tone}`, control, to, 9);
   pen.dot(`fill ${tone}`, from, 3.5);
-  if (!isLast) return;
   const [look, word] = isSet ? ['strong waits', 'watches'] : ['', 'watch fired'];
   const hasTicket = line.tickets.some((ticket) => ticket.owner === watch.owner && hasHappened(ticket.from, now));
   const isLate = hasHappened(target.to, watch.from);
@@ -150,10 +143,10 @@ function arcBeside(own: Box, target: Box): WireRoute {
   const side = Math.sign(target.y - own.y);
   const isFar = Math.abs(target.y - own.y) > own.height * 2.4;
   const fromY = centreOf(own)[1] + (isFar ? 0 : (side * own.height) / 4);
-  const toY = centreOf(target)[1] - (isFar ? 0 : (side * own.height) / 4);
+  const toY = centreOf(target)[1] - ((isFar ? -side : side) * own.height) / 4;
   return [
     [x, fromY],
-    [x + arcRoom * (isFar ? 1.5 : 0.8), (fromY + toY) / 2],
+    [x + arcRoom * (isFar ? 1.7 : 0.6), (fromY + toY) / 2],
     [x, toY],
   ];
 }

@@ -9,6 +9,8 @@ import type { StageServer, ZooKeeperBox } from './stage.ts';
 import { valueAt } from './track.ts';
 
 const nameHeight = 18;
+/** Between a server and the arrows that leave or reach it. */
+const arrowGap = 3;
 
 const diskRoom = (cell: Box): Box => ({ ...cell, height: cell.height - nameHeight });
 
@@ -54,9 +56,9 @@ function drawLink(scene: Scene, { link = [], mendedMs = [] }: StageServer, leade
   const [from, to] = [middleOf(leader), middleOf(follower)];
   const isFar = Math.abs(to - from) > 2 * leader.width;
   const level = isFar ? y - (plan.isTight ? 11 : 18) : y + height / 2;
-  const side = isFar ? 0 : (Math.sign(to - from) * width) / 2;
+  const side = isFar ? 0 : Math.sign(to - from) * (width / 2 + arrowGap);
   const across = [from + side, to - side].map((x): Point => [x, level]);
-  const points: Point[] = isFar ? [[from, y], ...across, [to, y]] : across;
+  const points: Point[] = isFar ? [[from, y - arrowGap], ...across, [to, y - arrowGap]] : across;
   const isCut = status?.tone === 'doubtful';
   pen.line(isCut ? 'dashed doubtful' : status ? `line round ${status.tone}` : 'wire round', ...points);
   if (isCut) drawBreak(scene, [(from + to) / 2, level]);

@@ -6,6 +6,7 @@ import { seconds } from '../../frame/stage/pen.ts';
 import type { PollResult, StagePart, StageVote, Status } from '../../frame/stage/stage.ts';
 import type { Track } from '../../frame/stage/track.ts';
 import type { QuorumConfig } from '../../machines/quorum/votes.ts';
+import { counted } from '../../text/count.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { fieldOf, numberOf, textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
@@ -48,7 +49,8 @@ export function voteParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
     followUp: followUpOf(feed, member, node),
     isLost: lossOf(feed, member, node),
   }));
-  const result = readerOf(cast) && untilHarm(feed, cast, trackOf(feed, member.steps, outcomeOf));
+  const outcomes = trackOf(feed, member.steps, (step) => outcomeOf(step, votes));
+  const result = readerOf(cast) && untilHarm(feed, cast, outcomes);
   return [{ is: 'votes', owner: participantOf(member.address), votes, result }];
 }
 
@@ -73,20 +75,27 @@ function followUpOf(feed: Feed, { address }: Member, node: string): StageVote['f
   });
 }
 
-function lossOf(feed: Feed, { address }: Member, node: string): Track<boolean> {
+/** Whether a replica's latest OK was lost. */
+function lossOf(feed: Feed, { address, steps }: Member, node: string): Track<boolean> {
   const oks = new Set<number | null>();
   feed.records('send').forEach(({ actor, to, message, seq }) => {
     if (actor === node && to === address && votesByAnswer[message.type] === confirmed) oks.add(seq);
   });
-  return trackOf(feed, feed.records('lost'), ({ cause }) => oks.has(cause) || undefined);
+  const isLost: Track<boolean> = trackOf(feed, feed.records('lost'), ({ cause }) => oks.has(cause) || undefined);
+  steps.forEach((step) => {
+    if (step.event['from'] === node && votesByAnswer[step.event.type] === confirmed) put(isLost, step, false);
+  });
+  return isLost;
 }
 
-function outcomeOf({ effects }: Step): PollResult | undefined {
+function outcomeOf({ effects }: Step, votes: readonly StageVote[]): PollResult | undefined {
   const settled = effects.find(({ type }) => type === 'settled');
   if (!settled) return undefined;
   if (isSuccess(settled)) return { verb: 'heard', text: '“saved”', tone: 'holds' };
-  if (errorIn(settled) === 'unknown') return { verb: 'heard', text: '“unknown”', tone: 'doubtful' };
-  return { verb: 'heard', text: '“failed”', tone: 'done' };
+  const oks = votes.filter(({ answer }) => latest(answer)?.tone === confirmed.tone).length;
+  const basis = `${counted(oks, 'OKs')} in time`;
+  if (errorIn(settled) === 'unknown') return { verb: 'heard', text: '“unknown”', basis, tone: 'doubtful' };
+  return { verb: 'heard', text: '“failed”', basis, tone: 'done' };
 }
 
 /** A result takes the harm tone once the judge has found harm. */
@@ -133,7 +142,7 @@ export function replicaParts(feed: Feed, cast: Cast, member: Member): StagePart[
     const value = textOf(effects[0], 'value');
     const version = versionIn(event);
     const isRepeat = version !== undefined && version === storedVersion;
-    if (value === undefined) return isRepeat ? { text: stored, note: `already has v${version}` } : undefined;
+    if (value === undefined) return isRepeat ? { text: stored, note: `already v${version}` } : undefined;
     const was = stored;
     stored = amountOf(cast, value);
     storedVersion = version;

@@ -141,7 +141,7 @@ export function healthOf(feed: Feed, cast: Cast, { input, steps }: Member): Trac
   };
   const outages: Partial<Record<string, Status>> = {
     down: ailing('down', 'fails every call', 'harm', 'done'),
-    hanging: ailing('hung', 'answers nothing'),
+    hanging: ailing('hung', 'answers nothing', 'doubtful'),
     halfDown: ailing('half-broken', 'fails every other call'),
   };
   const usual = { serviceMs: numberOf(input, 'serviceMs') ?? 0, failing: numberOf(input, 'failing') ?? 0 };

@@ -29,6 +29,11 @@ function proofInWords({ stage, until }: ExerciseTake): string {
 test.each([
   ['did-it-happen', 'Try only once', ['timeout, after 2 s', 'reply too late', '“Payment failed”; has paid $20']],
   ['did-it-happen', 'Ask the bank first', ['no charge, at 3.2 s', 'charged again', 'has paid $40']],
+  [
+    'did-it-happen',
+    'await bank.charge(order, { key: Math.random() }); await bank.charge(order, { key: Math.random() });',
+    ['new key'],
+  ],
   ['did-it-happen', '', ['“No result”; has paid $0']],
   ['did-it-happen', 'bank.charge(order); throw new Error();', ['crashed, try 1', '“Error”; has paid $20']],
   ['did-it-happen', 'await bank.charge(order, { key: 1 }); return "paid";', ['same key', '“Thank you!”; has paid $0']],

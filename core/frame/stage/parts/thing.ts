@@ -48,12 +48,12 @@ export function drawThing(scene: Scene, on: StageThing, value: Inscription, room
 
 function drawReplaced(scene: Scene, was: string, text: string, front: Box): void {
   const [x, y] = centreOf(front);
-  const width = front.width / 2 - 4;
+  const width = front.width / 2 - 6;
   const sizes = front.height < 42 ? [17] : [28, 17];
   const size = sizes.find((own) => fitsIn(was, width, own) && fitsIn(text, width, own, true)) ?? 13;
   const level = baseline(y, size);
-  writeFitting(scene, [was], [x + 2, level, 'end'], { look: 'struck', size, width });
-  writeFitting(scene, [text], [x + size / 2.5, level], { look: 'strong ink', size, width });
+  writeFitting(scene, [was], [x, level, 'end'], { look: 'struck', size, width });
+  writeFitting(scene, [text], [x + size / 4, level], { look: 'strong ink', size, width });
 }
 
 function drawDisk(pen: Pen, look: string, { x, y, width, height }: Box): Box {

@@ -3,8 +3,8 @@ import { cross, type Point } from '../../figure/sheet.ts';
 import { divide } from '../divide.ts';
 import { routeOf } from '../routes.ts';
 import { arrowhead, baseline, centreOf, frameOf, type Scene, writeFitting } from '../scene.ts';
-import type { PartOf, StageVote } from '../stage.ts';
-import { type Instant, valueAt } from '../track.ts';
+import type { PartOf, PollResult, StageVote } from '../stage.ts';
+import { type Instant, type Track, valueAt } from '../track.ts';
 import type { PartKind } from './kind.ts';
 
 const resultSizes = { word: { roomy: 22, tight: 14 }, amount: { roomy: 44, tight: 24 } };
@@ -43,6 +43,7 @@ function drawPoll(scene: Scene, { owner, votes, result = [] }: PartOf<'votes'>):
     const [, y] = centreOf(frameOf(scene, vote.node));
     drawBallot(scene, vote, [isLeft ? card.x + card.width - depth : card.x + depth, y], radius);
     drawWireMarks(scene, owner, vote, radius);
+    if (isLate(vote, result, scene.now)) drawLateMark(scene, owner, vote, radius);
   }
   const shown = valueAt(result, scene.now);
   if (!shown) return;
@@ -52,6 +53,20 @@ function drawPoll(scene: Scene, { owner, votes, result = [] }: PartOf<'votes'>):
   const look = `strong ${shown.tone === 'done' ? 'ink' : shown.tone}`;
   scene.pen.text('', [x, y - size / 2 - 10], shown.verb, scene.plan.isTight ? 13 : 17);
   writeFitting(scene, [shown.text], [x, baseline(y, size), 'middle'], { look, size, width });
+  const lettering = { look: '', size: scene.plan.sizes.text, width };
+  writeFitting(scene, [shown.basis], [x, y + size / 2 + 19, 'middle'], lettering);
+}
+
+/** Whether its answer arrived only after the result had been reported without it. */
+function isLate({ answer }: StageVote, result: Track<PollResult>, now: Instant): boolean {
+  const [atMs = 0, seq = 0] = result[0] ?? [];
+  return valueAt(answer, { atMs, seq })?.isSilent === true && valueAt(answer, now)?.tone === 'holds';
+}
+
+function drawLateMark(scene: Scene, owner: string, { node }: StageVote, clear: number): void {
+  const [, [x, y]] = routeOf(scene, node, owner);
+  const { isTight } = scene.plan;
+  scene.pen.text('strong holds', [x + clear / 4, y + 14], isTight ? 'later' : 'OK, later', isTight ? 13 : 15);
 }
 
 function drawBallot({ pen, now }: Scene, vote: StageVote, at: Point, radius: number): void {

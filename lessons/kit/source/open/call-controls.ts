@@ -21,7 +21,7 @@ export const healthControls = {
   healthy: health('healthy', 'Healthy', 'holds'),
   slow: health('slow', 'Slow', 'waits'),
   down: health('down', 'Down', 'harm'),
-  hung: health('hung', 'Hung', 'harm'),
+  hung: health('hung', 'Hung', 'doubtful'),
   half: health('half-broken', 'Half-broken', 'harm'),
   flaky: health('flaky', 'Flaky', 'harm'),
 };
