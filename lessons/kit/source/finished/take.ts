@@ -52,7 +52,7 @@ export function takeOf(lesson: Lesson, script: BeatScript, pick: ReaderPick, sim
   const { ghost = variant, speed } = script;
   return {
     ...words,
-    stage: storyStage(lesson, trace, { speed, ghost: ghost === variant ? undefined : { variant: ghost, knobs } }),
+    stage: storyStage(lesson, trace, { speed, ghost: ghost === variant ? undefined : { variant: ghost, knobs }, untilMs: words.verdict && words.until.atMs }),
     figure: withLanes(drawForStory(lesson, trace, script.axisMs), script.lanes),
     text: textForKnobs(lesson, knobs),
   };
