@@ -34,7 +34,11 @@ export class Player<Source extends RunSource = RunSource> {
 
   /** Starts on a source, in place of any earlier one. @returns once it has opened, or failed to. */
   async load(source: Source | Promise<Source>): Promise<void> {
-    const open = (loaded: Source): RunChange => (this.source = loaded).open();
+    const open = (loaded: Source): RunChange => {
+      loaded.onchange = () => this.refresh();
+      this.source = loaded;
+      return loaded.open();
+    };
     await this.#apply(source instanceof Promise ? source.then(open) : open(source));
   }
 

@@ -33,6 +33,8 @@ export interface RunFrame {
 }
 
 export interface RunSource {
+  /** The player sets this. The source calls it when background work has changed what it reports. */
+  onchange?: () => void;
   /** Called once, before anything else. */
   open(): RunChange;
   /** @param isStill nothing may be drawn halfway through a transition. @returns undefined until there is a run. */

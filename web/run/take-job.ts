@@ -1,16 +1,19 @@
 import type { RecordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
-import type { Take } from '../../lessons/kit/source/finished/take.ts';
+import type { Take, TakeWords } from '../../lessons/kit/source/finished/take.ts';
 import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
 import { createWorker, type LazyWorker } from '../worker.ts';
 
 export type TakeJob =
   /** A beat's run as the reader has changed it. */
   | { kind: 'simulated'; lesson: string; script: BeatScript; pick: ReaderPick }
+  /** Only how such a run ends. */
+  | { kind: 'judged'; lesson: string; script: BeatScript; pick: ReaderPick }
   /** A recorded run, staged like a run of the story's ending. */
   | { kind: 'recorded'; lesson: string; ndjson: string; like: BeatScript };
 
 export interface TakeReplies {
   simulated: Take;
+  judged: TakeWords;
   recorded: RecordedTake;
 }
 

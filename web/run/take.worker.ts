@@ -1,7 +1,7 @@
 /** Stages the runs of a lesson's story. It is separate from `run.worker.ts`, so that only stories download the drawings' builders. */
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
-import { takeOf } from '../../lessons/kit/source/finished/take.ts';
+import { takeOf, takeWords } from '../../lessons/kit/source/finished/take.ts';
 import { onJob } from '../worker.ts';
 import { loadLesson } from './load-lesson.ts';
 import type { TakeJob, TakeReplies } from './take-job.ts';
@@ -10,5 +10,6 @@ onJob<TakeJob, TakeReplies[TakeJob['kind']]>(async (job, reply) => {
   const lesson = await loadLesson(job.lesson);
   if (!lesson) throw new RangeError(`there is no lesson ${job.lesson}`);
   if (job.kind === 'simulated') reply(takeOf(lesson, job.script, job.pick));
+  else if (job.kind === 'judged') reply(takeWords(lesson, job.script, job.pick));
   else reply(recordedTake(lesson, readTrace(job.ndjson), job.like));
 });

@@ -1,20 +1,24 @@
 import type { BeatScript, ReaderPick } from '../../lessons/kit/story/story.ts';
-import type { Take } from '../../lessons/kit/source/finished/take.ts';
+import type { Take, TakeWords } from '../../lessons/kit/source/finished/take.ts';
 import { createTakeWorker } from './take-job.ts';
 import { askOnce, nextTask } from '../worker.ts';
 
-export type TakeSource = (script: BeatScript, pick: ReaderPick) => Promise<Take>;
+export interface TakeSource {
+  (script: BeatScript, pick: ReaderPick): Promise<Take>;
+  /** Quicker, because it draws nothing. */
+  judge?: (script: BeatScript, pick: ReaderPick) => Promise<TakeWords>;
+}
 
 const mostCached = 32;
 
 /** Simulates a lesson's takes in a worker, and caches the latest. */
 export function createTakeSource(lesson: string): TakeSource {
-  const worker = createTakeWorker<'simulated'>();
+  const worker = createTakeWorker<'simulated' | 'judged'>();
   const cache = new Map<string, Promise<Take>>();
-  return async (script, pick) => {
+  const takes: TakeSource = async (script, pick) => {
     const job = { kind: 'simulated', lesson, script, pick } as const;
     const key = JSON.stringify(job);
-    const reply = cache.get(key) ?? askOnce(worker, job);
+    const reply = cache.get(key) ?? (askOnce(worker, job) as Promise<Take>);
     cache.set(key, reply);
     if (cache.size > mostCached) cache.delete(cache.keys().next().value!);
     reply.catch(() => cache.delete(key));
@@ -22,4 +26,6 @@ export function createTakeSource(lesson: string): TakeSource {
     await nextTask();
     return reply;
   };
+  takes.judge = (script, pick) => askOnce(worker, { kind: 'judged', lesson, script, pick });
+  return takes;
 }

@@ -44,9 +44,9 @@ export function sourceFor(
   visit: BeatVisit,
   takes: TakeSource,
 ): BeatSource | Promise<BeatSource> {
-  const { isAtRest, memory } = visit;
+  const { isAtRest, memory, query } = visit;
   if (beat.kind !== 'live')
-    return new Experiment(beat, { lesson, takes, isAtRest, memory: memory as ExperimentMemory | undefined });
+    return new Experiment(beat, { lesson, takes, isAtRest, query, memory: memory as ExperimentMemory | undefined });
   return openPrimerBeat(lesson, beat, visit);
 }
 

@@ -53,7 +53,8 @@ export class Navigation {
     const beat = this.#story.beats[this.visit.at]!;
     const { hash, memory } = this.#bookmarks[this.visit.at] ?? {};
     const state: SavedVisit = { beat: JSON.stringify(beat), memory };
-    history.replaceState(state, '', hash ?? (location.hash.includes('do=') ? `#${beat.id}` : undefined));
+    const hasOldRun = location.hash.includes(beat.kind === 'live' ? 'do=' : '?');
+    history.replaceState(state, '', hash ?? (hasOldRun ? `#${beat.id}` : undefined));
   }
 
   #arrive(hash: string, isAtRest: boolean): BeatVisit {

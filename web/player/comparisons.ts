@@ -1,0 +1,68 @@
+/** The runs that the page makes by itself once the handle rests, so that goals and the rail don't depend on how quickly it was dragged. */
+import { draggedValue, withDragged } from '../../lessons/kit/source/finished/pick.ts';
+import type { BeatScript, ReaderPick, ScriptDrag } from '../../lessons/kit/story/story.ts';
+import { findTry, isGoalMet, keyOfPick, optionOf, type ReaderTry } from './tries.ts';
+
+export type Comparison = Pick<ReaderTry, 'pick' | 'isTrail'>;
+
+/** @returns the runs that are still missing around a pick, the most useful first. Each result may call for more. */
+export function comparisonsFor(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): Comparison[] {
+  const { drag, options } = script;
+  if (!drag) return [];
+  const seen = new Set(tries.map((earlier) => optionOf(script, earlier.pick)));
+  // The options that the reader has seen face the same fault.
+  const rivals = options
+    .filter(({ id }) => seen.has(id) && id !== optionOf(script, pick))
+    .map(({ id }) => ({ ...pick, option: id }));
+  const passed = passedValues(script, tries, pick);
+  const trail = [pick, ...rivals].flatMap((each) =>
+    [...passed, ...midpoints(drag, alongHandle(script, tries, each))].map((value) => withDragged(script, each, value)),
+  );
+  return [
+    ...rivals
+      .filter((rival) => findTry(script, tries, rival)?.isTrail !== false)
+      .map((rival) => ({ pick: rival, isTrail: false })),
+    ...trail.filter((each) => !findTry(script, tries, each)).map((each) => ({ pick: each, isTrail: true })),
+  ];
+}
+
+/** “Try that on the other” is the reader's own move, so a comparison must not give its result away. */
+export function isSpoiler(
+  script: BeatScript,
+  tries: readonly ReaderTry[],
+  chosen: ReaderPick,
+  { pick, verdict }: ReaderTry,
+): boolean {
+  const isOwn = optionOf(script, pick) === optionOf(script, chosen);
+  if (isOwn || verdict.grade === 'harm' || findTry(script, tries, pick)) return false;
+  return script.goals.some(
+    ({ moves, isMetInPassing }, goal) =>
+      verdict.goals[goal] && moves.length === 1 && !isMetInPassing && !isGoalMet(script, tries, goal),
+  );
+}
+
+/** @returns the tries that differ from a pick only in the handle's value, in ascending order. */
+function alongHandle(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): ReaderTry[] {
+  const keyOf = (each: ReaderPick): string => keyOfPick(script, withDragged(script, each, 0));
+  return tries.filter((each) => keyOf(each.pick) === keyOf(pick)).sort((a, b) => a.value! - b.value!);
+}
+
+/** A quick drag or a held fault skips values. @returns those on its way that an open goal asks for. */
+function passedValues(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): number[] {
+  const reached = alongHandle(script, tries, pick).map(({ value }) => value!);
+  if (script.switch?.undo !== undefined && script.drag?.target === 'length') reached.unshift(0);
+  return script.goals
+    .filter(({ isMetInPassing }, goal) => isMetInPassing && !isGoalMet(script, tries, goal))
+    .flatMap(({ moves }) => moves.flatMap((move) => draggedValue(script, move) ?? []))
+    .filter((value) => value > reached[0]! && value < reached.at(-1)!);
+}
+
+/** Halving the gap between two different grades finds the threshold. */
+function midpoints({ min, step }: ScriptDrag, ordered: readonly ReaderTry[]): number[] {
+  return ordered.slice(1).flatMap((upper, at) => {
+    const lower = ordered[at]!;
+    const value = min + Math.round(((lower.value! + upper.value!) / 2 - min) / step) * step;
+    const isBetween = value >= min && value > lower.value! && value < upper.value!;
+    return isBetween && lower.verdict.grade !== upper.verdict.grade ? value : [];
+  });
+}

@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { meansFor } from '../../lessons/kit/fixtures/means.ts';
+import { storyOf } from '../../lessons/kit/story/story-of.ts';
+import type { StagedBeat } from '../../lessons/kit/story/story.ts';
+import lesson from '../../lessons/two-holders/lesson.ts';
+import { type BeatReader, readerOf } from './fixtures/reader.ts';
+
+const story = `speed: 8
+## remedies: Attack them. {#0}
+fault: freeze at 2 s for 20 s
+drag: length 1 s to 57 s by 1 s
+- long-session: Patient.
+- corrected ✓: Fenced.
+- goal until harm [long-session, 50 s]: Drag until one breaks.
+- goal corrected and long-freeze [corrected, 50 s]: Try that on the other.
+- else: Frozen {fault-length}.
+## end: Fence. {#1}
+- corrected: Safe.
+`;
+const means = { ...meansFor(lesson), scores: 'long-session 24 0 26\ncorrected 50 0 0' };
+const open = readerOf(lesson, storyOf(lesson, story, means).beats[0] as StagedBeat, means.simulate);
+const met = (reader: BeatReader) => reader.status().goals.map(({ isMet }) => isMet);
+const scores = (reader: BeatReader) => reader.status().options!.map(({ score }) => score?.text);
+
+async function dragAfter(...options: string[]): Promise<BeatReader> {
+  const reader = await open();
+  for (const option of options) await reader.choose(option);
+  expect(scores(reader)).toEqual([undefined, undefined]);
+  await reader.setValue(57_000);
+  return reader;
+}
+
+test('a fix that breaks in a comparison run counts', async () => {
+  expect(met(await dragAfter('long-session', 'corrected'))).toEqual([true, true]);
+});
+
+test('neither a comparison nor a score gives away the reader’s next move', async () => {
+  const reader = await dragAfter('corrected', 'long-session');
+  expect(met(reader)).toEqual([true, false]);
+  expect(scores(reader)).toEqual(['safe in 24 of 50', undefined]);
+  await reader.choose('corrected');
+  expect(scores(reader)).toEqual(['safe in 24 of 50', 'safe in 50 of 50']);
+});
+
+test('breaking the run without a fix breaks no fix', async () => {
+  expect(met(await dragAfter())).toEqual([false, false]);
+});
+
+test('a link keeps the fix and the fault, whatever else is appended to it', async () => {
+  const query = 'option=corrected&from=2000&for=57000';
+  expect((await dragAfter('corrected')).query()).toBe(query);
+  expect((await open(`${query}&utm=x`)).status().verdict).toMatchObject({ html: 'Frozen 57\u00a0s.', mark: 'holds' });
+});
+
+test.each(['option=other', 'value=3', 'for=5000', 'from=2000&for=', 'from=2000&for=1e9', 'from=9&for=5000'])(
+  'the link ?%s opens the beat afresh, and says why',
+  async (query) => {
+    expect((await open(query)).status()).toMatchObject({
+      isTouched: false,
+      prompt: expect.stringContaining('This link'),
+    });
+  },
+);

@@ -1,0 +1,62 @@
+/** Plays every lesson's goals as readers do, without a browser. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { lessons } from '../../lessons/index.ts';
+import { meansFor } from '../../lessons/kit/fixtures/means.ts';
+import { draggedValue, shownTries } from '../../lessons/kit/source/finished/pick.ts';
+import { storyOf } from '../../lessons/kit/story/story-of.ts';
+import type { StagedBeat } from '../../lessons/kit/story/story.ts';
+import { type BeatReader, readerOf } from './fixtures/reader.ts';
+
+/** Does what each open goal says. For “drag until”, the reader overshoots to the end of the rail. */
+async function followGoals(reader: BeatReader, { script }: StagedBeat): Promise<void> {
+  for (const [goal, picks] of shownTries(script).entries())
+    for (const pick of picks) {
+      if (reader.status().goals[goal]!.isMet) break;
+      if (pick.option !== undefined) await reader.choose(pick.option);
+      const wanted = draggedValue(script, pick);
+      if (wanted === undefined) continue;
+      const current = reader.status().strip?.handle?.value ?? wanted;
+      const end = wanted > current ? script.drag?.max : script.drag?.min;
+      await reader.setValue(script.goals[goal]!.isMetInPassing && wanted !== current ? end! : wanted);
+    }
+}
+
+test.each(lessons.map((lesson) => [lesson.id, lesson] as const))(
+  '%s: each beat opens neutral, its goals are met in any order of options, and its link keeps the run',
+  async (id, lesson) => {
+    const means = meansFor(lesson);
+    const { beats } = storyOf(
+      lesson,
+      readFileSync(new URL(`../../lessons/${id}/story.md`, import.meta.url), 'utf8'),
+      means,
+    );
+    for (const beat of beats.filter((each) => 'script' in each).filter(({ script }) => script.goals.length > 0)) {
+      const open = readerOf(lesson, beat, means.simulate);
+      const ids = beat.script.options.map((option) => option.id);
+      // Only the last choice stays selected, so rotations cover the orders that differ.
+      const orders = [[], ...ids.map((_, at) => [...ids.slice(at), ...ids.slice(0, at)])];
+      for (const order of orders) {
+        const where = `#${beat.id}, after ${order.join(', ')}`;
+        const reader = await open();
+        expect.soft(reader.status().verdict, where).toBeUndefined();
+        expect
+          .soft(
+            reader.status().goals.filter(({ isMet }) => isMet),
+            where,
+          )
+          .toEqual([]);
+        if (beat.script.switch) await reader.press({ is: 'showMe' });
+        for (const option of order) await reader.choose(option);
+        await followGoals(reader, beat);
+        expect
+          .soft(
+            reader.status().goals.filter(({ isMet }) => !isMet),
+            where,
+          )
+          .toEqual([]);
+        expect.soft((await open(reader.query())).status().verdict, where).toEqual(reader.status().verdict);
+      }
+    }
+  },
+);
