@@ -13,6 +13,8 @@ export interface BuiltDrawing<Data> extends Pick<StageDrawing, 'areas'> {
  * lacks its data, and that run gets plain boxes. Without type arguments, it is any drawing's builder.
  */
 export interface DrawingBuilder<Data = unknown, Options = never> {
+  /** Its picture doesn't depend on the boxes' future, so a story builds them only up to its proof frame. `stream` still gets the whole run. */
+  needsOnlyPlayedPart?: boolean;
   /** Runs before the steps are worded, so they reflect its changes. @param speed undefined if the stage goes step by step. */
   revise?: (stage: Stage, run: Run, options: Options, speed?: number) => BuiltDrawing<Data> | undefined;
   /** Runs last, and only in continuous time. @param usual times a stage's messages, and gives it its clock. */

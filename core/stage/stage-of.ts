@@ -1,3 +1,4 @@
+import { bisect } from '../collections/bisect.ts';
 import type { CauseIndex } from '../frame/narration/why.ts';
 import type { Stage } from '../frame/stage/stage.ts';
 import { causesOf } from './causes.ts';
@@ -29,16 +30,32 @@ export function stageWithCauses(run: Run): { stage: Stage; why: CauseIndex } {
   return { stage, why };
 }
 
-/** @returns the stage for playing in continuous time, at `speed` seconds of the run a second. */
-export function streamingStage(run: Run, speed: number, builder?: DrawingBuilder): Stage {
-  const stage = revisedStage(run, builder, speed);
-  const narration = narrationOf(run, stage.boxes);
+/**
+ * @param untilMs nothing after this time will be played.
+ * @returns the stage for playing in continuous time, at `speed` seconds of the run a second.
+ */
+export function streamingStage(run: Run, speed: number, builder?: DrawingBuilder, untilMs = Infinity): Stage {
+  const played = builder?.needsOnlyPlayedPart ? upTo(run, untilMs + lookAheadMs * speed) : run;
+  const stage = revisedStage(played, builder, speed);
+  const narration = narrationOf(played, stage.boxes);
   stage.steps = stageSteps(narration, stage.wires);
   for (const wire of stage.wires) delete wire.attempts;
   if (run.trace.header.vantage === 'client')
     stage.flights = recordedFlights(stage.flights ?? [], narration.episodes.transfers);
   const usual = (shown: Stage): Stage => ({ ...shown, ...streamOf(shown, narration.episodes.transfers, speed) });
   return withDrawing(run, (options) => builder?.stream?.(stage, run, options, speed, usual)) ?? usual(stage);
+}
+
+/** On screen. A transition begins a little before its time. */
+const lookAheadMs = 500;
+
+function upTo(run: Run, endMs: number): Run {
+  const { records } = run.trace;
+  const count = bisect(records, ({ atMs }) => atMs > endMs);
+  if (count === records.length) return run;
+  const end = { ...records.at(-1)!, seq: count, atMs: endMs };
+  const trace = { ...run.trace, records: [...records.slice(0, count), end] };
+  return { ...run, trace, endMs };
 }
 
 function revisedStage(run: Run, builder: DrawingBuilder | undefined, speed?: number): Stage {

@@ -1,4 +1,3 @@
-import { bisect } from '../../core/collections/bisect.ts';
 import { memoizeByKey } from '../../core/collections/memoize-by-key.ts';
 import { wordsOf } from '../../core/cast/words.ts';
 import { viewOf } from '../../core/frame/figure/run.ts';
@@ -44,28 +43,13 @@ export function storyStageWith(
   builder: DrawingBuilder | undefined,
   lesson: Lesson,
   trace: Trace,
-  { speed, ghost, untilMs = Infinity }: StoryStageOptions = {},
+  { speed, ghost, untilMs }: StoryStageOptions = {},
 ): Stage {
   // Lines are marked where they differ from the run that it is compared with.
   const compared = ghost && scenarioOf(lesson, choicesOf(lesson, variantOf(lesson, ghost.variant), ghost.knobs)).actors;
   const run = { ...stagedRun(lesson, trace, compared), scene: storyScene(lesson) };
-  if (speed === undefined) return { ...stageOf(run, builder), isStory: true };
-  return { ...streamingStage(upTo(run, untilMs + lookAheadMs * speed), speed, builder), isStory: true };
-}
-
-/** On screen. The stage draws messages setting out before their time, and needs to know how they end. */
-const lookAheadMs = 1000;
-/** A shorter remainder costs little, and may hold the only use of a part that the stage should have from the start. */
-const longRemainder = 2000;
-
-/** Most of a busy run can lie beyond its proof frame, and staging that would slow down every drag. */
-function upTo(run: Run, endMs: number): Run {
-  const { records } = run.trace;
-  const count = bisect(records, ({ atMs }) => atMs > endMs);
-  if (records.length - count < longRemainder) return run;
-  const end = { ...records.at(-1)!, seq: count, atMs: endMs };
-  const trace = { ...run.trace, records: [...records.slice(0, count), end] };
-  return { ...run, trace, endMs, harms: run.harms.filter(({ atMs }) => atMs <= endMs) };
+  const stage = speed === undefined ? stageOf(run, builder) : streamingStage(run, speed, builder, untilMs);
+  return { ...stage, isStory: true };
 }
 
 export function storyScene(lesson: Lesson): StoryScene {

@@ -14,6 +14,7 @@ import { numberOf, textOf } from '../../trace/fields.ts';
 import type { CascadeCall, CascadeLayer, StageCascade } from './data.ts';
 
 const builder: DrawingBuilder<StageCascade> = {
+  needsOnlyPlayedPart: true,
   stream(stage, run, _options, speed) {
     const data = cascadeOf(stage, run);
     // It draws its own calls.

@@ -2,8 +2,11 @@ import { expect, test } from 'vitest';
 import { runOf } from '../../../lessons/kit/fixtures/means.ts';
 import { storyStage } from '../../../lessons/kit/story-stage.ts';
 import lesson from '../../../lessons/retry-storm/lesson.ts';
+import { pictureOf } from '../../frame/stage/picture.ts';
+import { planStage } from '../../frame/stage/plan.ts';
 import { instantAt, valueAt } from '../../frame/stage/track.ts';
 import { dataOf } from '../fixtures/data-of.ts';
+import { painterOf } from '../painters.ts';
 import { callsMade, loadAt } from './data.ts';
 import { layerFacts } from './words.ts';
 
@@ -44,4 +47,15 @@ test('a screen reader hears the load and the capacity', () => {
   expect(layerFacts(storm, storm.layers.at(-1)!.box, instantAt(48_000))).toContainEqual(
     expect.stringMatching(/^sends \d+ calls a second \(\d+ retries\) to a service that can serve 6\.7$/),
   );
+});
+
+test('a stage that is built only up to its proof frame draws the same there', () => {
+  const trace = runOf(lesson, 'crowd');
+  const [whole, part] = [undefined, 22_000].map((untilMs) => {
+    const stage = storyStage(lesson, trace, { speed: 3, untilMs });
+    const plan = planStage(stage, { width: 680, height: 384 }, { code: false, painter: painterOf(stage) });
+    return { endMs: stage.steps.at(-1)!.atMs, ...pictureOf(stage, plan, { atMs: 22_000, isStill: true }) };
+  });
+  expect(part!.shapes).toEqual(whole!.shapes);
+  expect(part!.endMs).toBeLessThan(whole!.endMs / 2);
 });
