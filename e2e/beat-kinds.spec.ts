@@ -72,7 +72,7 @@ const kinds: Record<string, BeatKind> = {
     async play(page, { press }) {
       await press(button(page, 'Only Bo'));
       await press(button(page, 'Faster'));
-      return replySaying(page, 'You said: Only Bo');
+      return replySaying(page, 'Your guess');
     },
   },
   'a fault that the reader times': {
@@ -111,7 +111,7 @@ const kinds: Record<string, BeatKind> = {
     link: 'two-holders.html#15',
     async play(page, { press }) {
       await press(choice(page, 's3.put'));
-      return replySaying(page, 'Right.');
+      return replySaying(page, 'Line 5.');
     },
   },
   'a primer’s goal': {

@@ -64,6 +64,7 @@ test('the freeze falls between the check and the write, and the reader drags it'
   await page.goto(beat);
   await button(page, 'Check the lock first').click();
   await expect(verdict(page)).toContainText('The check passes. Ana freezes for 16 s between lines 3 and 4.');
+  await expect(verdict(page)).toContainText('Broken.');
   await expect(page.locator('.line.check')).toContainText('lock.state');
   await page.keyboard.press('End');
   await expect(page.locator('.line.harm')).toContainText('report.write');

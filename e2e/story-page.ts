@@ -5,6 +5,8 @@ export const beatHeading = (page: Page) => page.getByRole('heading', { level: 2 
 export const beatLinks = (page: Page) => page.getByRole('navigation', { name: 'Beats' }).getByRole('link');
 export const mainButton = (page: Page) => page.locator('.go > button.strong');
 export const reply = (page: Page) => page.locator('main .verdict');
+/** The choice that has a tick or a cross. */
+export const marked = (page: Page, as: 'Right' | 'Wrong') => page.getByRole('img', { name: `${as}:` }).locator('..');
 /** The sentences that have appeared. */
 export const sentences = (page: Page) => page.locator('.told > li');
 /** Where the stage stands, in milliseconds of the run. */

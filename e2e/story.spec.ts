@@ -1,7 +1,7 @@
 import { expect, test } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
 import { atRest, beatHeading, beatLinks, button, mainButton, openBeat } from './story-page.ts';
-import { expectPlayer, playBeat, reply, sentences, stageMs } from './story-page.ts';
+import { expectPlayer, marked, playBeat, reply, sentences, stageMs } from './story-page.ts';
 
 test.use({ reducedMotion: 'reduce' });
 
@@ -18,7 +18,8 @@ test('the reader sees it work, predicts wrongly, and causes the fault', { tag: '
   await expect(sentences(page).nth(1)).toBeVisible();
   await expect(sentences(page).first()).toBeVisible();
   await page.keyboard.press('End');
-  await expect(reply(page)).toContainText(/You said: Only Bo\.\s+No.*Bo, then Ana/);
+  await expect(marked(page, 'Wrong')).toContainText('Only Bo');
+  await expect(marked(page, 'Right')).toContainText('Bo, then Ana');
   const endMs = await stageMs(page);
   await button(page, 'Show moment 1').click();
   expect(await stageMs(page)).toBeLessThan(endMs);
@@ -30,19 +31,20 @@ test('the question is answered and tried by keyboard', async ({ page }) => {
   await page.keyboard.press('3');
   await expect(sentences(page)).toHaveCount(1);
   await page.keyboard.press('End');
-  await expect(reply(page)).toContainText('Right.');
+  await expect(marked(page, 'Right')).toContainText('Your guess');
   await page.keyboard.press('PageUp');
   await expect(page).toHaveURL(/#0$/);
 });
 
-test('a clicker reaches the end, past a stage that keeps its size and place', { tag: '@long' }, async ({ page }) => {
+test('a clicker reaches the end, past a stage that keeps its width and place', { tag: '@long' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   await openBeat(page, 'two-holders.html');
-  const stage = await page.locator('main > .stage').boundingBox();
+  const { x, y, width } = (await page.locator('main > .stage').boundingBox())!;
   const visited = new Set(['']);
   while (!visited.has('#9')) {
+    // A rail with a row for each fix may take some of its height.
     if (await page.locator('[data-player]').count())
-      expect(await page.locator('main > .stage').boundingBox()).toEqual(stage);
+      expect(await page.locator('main > .stage').boundingBox()).toMatchObject({ x, y, width });
     await page.keyboard.press('PageDown');
     await atRest(page);
     visited.add(await page.evaluate(() => location.hash));
@@ -74,7 +76,7 @@ test('a link and Back show a beat at rest, and an answer survives a reload', { t
   await beatLinks(page).nth(1).click();
   await button(page, 'Only Bo').click();
   await page.reload();
-  await expect(page.getByText('You said: Only Bo')).toBeVisible();
+  await expect(page.getByText('Your last guess: Only Bo')).toBeVisible();
 });
 
 test(

@@ -1,7 +1,18 @@
 /** The beats in which the reader acts: they time and drag a fault, pick a remedy, and answer a new case. */
 import { expect, type Page, test } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
-import { atRest, button, expectPlayer, mainButton, openBeat, playBeat, reply, stageMs } from './story-page.ts';
+import {
+  atRest,
+  beatLinks,
+  button,
+  expectPlayer,
+  mainButton,
+  marked,
+  openBeat,
+  playBeat,
+  reply,
+  stageMs,
+} from './story-page.ts';
 import { violations } from './violations.ts';
 
 test.use({ reducedMotion: 'reduce' });
@@ -9,7 +20,7 @@ test.use({ reducedMotion: 'reduce' });
 const handle = (page: Page) => page.getByRole('slider', { name: 'Ana is frozen' });
 const goalsMet = (page: Page) => page.getByRole('img', { name: 'Done:' });
 
-test('the reader starts and ends a fault when they like, and finds each try again', async ({ page }) => {
+test('the reader starts and ends a fault when they like, and finds that run again', async ({ page }) => {
   await openBeat(page, 'two-holders.html#5');
   await page.locator('[data-area]').click();
   await button(page, 'Wake her').click();
@@ -26,10 +37,6 @@ test('the reader starts and ends a fault when they like, and finds each try agai
   await page.goBack();
   await page.reload();
   await expect(reply(page)).toHaveText(said);
-  await page.getByLabel('Your tries').selectOption('0');
-  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
-  await page.getByLabel('Your tries').selectOption('1');
-  await expect(reply(page)).toHaveText(said);
   // Their own pause goes along to the end.
   await page.goto('two-holders.html#9');
   const own = page.getByRole('link', { name: 'Try it with your numbers' });
@@ -39,7 +46,7 @@ test('the reader starts and ends a fault when they like, and finds each try agai
 test('a drag breaks one fix, and the other faces the same fault', { tag: '@engines' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   await openBeat(page, 'two-holders.html#17');
-  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
+  await expect(reply(page)).toBeHidden();
   await expect(goalsMet(page)).toHaveCount(0);
   const { x, y, height } = (await handle(page).boundingBox())!;
   await handle(page).hover();
@@ -47,7 +54,8 @@ test('a drag breaks one fix, and the other faces the same fault', { tag: '@engin
   await page.mouse.move(x + 380, y + height / 2, { steps: 5 });
   await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
   await page.mouse.up();
-  await expect(reply(page)).toContainText(/Harm in [1-4]\d of 50 runs/);
+  await expect(page.getByRole('button', { name: /[1-4]\d of 50.*Cost:/ })).toBeInViewport();
+  await expect(page.getByText('Each bar is 50 runs')).toBeInViewport();
   const length = (await handle(page).getAttribute('aria-valuenow'))!;
   await page.keyboard.press('2');
   await page.getByRole('slider', { name: 'Timeline' }).press('End');
@@ -57,8 +65,47 @@ test('a drag breaks one fix, and the other faces the same fault', { tag: '@engin
   expect(trouble).toEqual([]);
 });
 
+test('a rule that the reader skips goes with them, however they leave', async ({ page }) => {
+  const rule = page.locator('main .rule');
+  await openBeat(page, 'two-holders.html#5');
+  for (const leave of [
+    () => mainButton(page).click(),
+    () => page.keyboard.press('Enter'),
+    () => beatLinks(page).nth(3).click(),
+  ]) {
+    await expect(rule).toHaveCount(0);
+    await leave();
+    await expect(page).toHaveURL(/#13/);
+    await expect(rule).toBeInViewport();
+    await page.goBack();
+  }
+  await expect(rule).toHaveCount(0);
+  await playBeat(page);
+  await expect(rule).toBeInViewport();
+  await mainButton(page).click();
+  await expect(rule).toHaveCount(0);
+});
+
+test('a fix marks only what has changed, and its old lines can be opened', async ({ page }) => {
+  await openBeat(page, 'two-holders.html#13');
+  await page.getByRole('button', { name: 'Give each holder a token' }).click();
+  await expect(page.locator('ins .changed').first()).toHaveText('lock.token');
+  await expect(page.getByRole('deletion')).toHaveCount(0);
+  await button(page, 'Show 1 old line').first().click();
+  await expect(page.getByRole('deletion').first()).toContainText('report.write(text)');
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 360, height: 660 }, hasTouch: true });
+
+  test('a question shows the line at fault, its run has a timeline, and no button moves', async ({ page }) => {
+    await openBeat(page, 'two-holders.html#1');
+    const place = await button(page, 'State machine').boundingBox();
+    await expect(page.locator('code', { hasText: 'report.write' })).toBeInViewport();
+    await playBeat(page);
+    await expect(page.getByRole('slider', { name: 'Timeline' })).toBeInViewport();
+    expect(await button(page, 'State machine').boundingBox()).toEqual(place);
+  });
 
   test('a finger drags the fault, with the goal and the verdict in view', async ({ page, context }) => {
     await openBeat(page, 'two-holders.html#17');
@@ -79,9 +126,13 @@ test('a new case takes another try, by key or press, and keeps the answer', asyn
   await page.setViewportSize({ width: 360, height: 660 });
   await openBeat(page, 'two-holders.html#15');
   await page.keyboard.press('1');
-  await expect(reply(page)).toContainText('No. ');
+  await expect(marked(page, 'Wrong')).toContainText('acquire');
+  await expect(page.getByRole('insertion')).toHaveCount(0);
+  await button(page, 'Show me').click();
+  await expect(marked(page, 'Wrong')).toHaveCount(0);
+  await expect(page.getByRole('insertion').last()).toContainText('ifMatch');
   await page.getByRole('button', { name: 's3.put' }).click();
-  await expect(reply(page)).toContainText('Right. ');
+  await expect(marked(page, 'Right')).toContainText('s3.put');
   await page.reload();
   await expect(page.getByRole('button', { pressed: true })).toContainText('s3.put');
   expect(await violations(page)).toEqual([]);
@@ -94,7 +145,7 @@ test('a lesson says when its worker fails to load, and recovers on the next beat
   await page.unrouteAll();
   await mainButton(page).click();
   await playBeat(page);
-  await expect(reply(page)).toContainText('The answer:');
+  await expect(reply(page)).toContainText('The answer');
 });
 
 for (const name of ['Play', 'Faster'])

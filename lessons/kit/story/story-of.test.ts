@@ -133,6 +133,16 @@ key = b'{id}'
     });
   });
 
+  test('a fix stays out of the question, and moves no answer', () => {
+    const fixed = `${question.replace('- put(key)', '+ttl = 60\n-put(key)\n+put(key, ttl)')}\n- fix: It expires.`;
+    expect(beatIn(fixed)).toMatchObject({
+      lines: ["key = b'{id}'", 'put(key)'],
+      choices: [{ id: 'line-1' }, { id: 'line-2', right: true }],
+      fix: { lines: ["key = b'{id}'", 'ttl = 60', 'put(key, ttl)'], text: 'It expires.' },
+    });
+    expect(() => beatIn(`${question.replace('- put', 'put')}\n- fix: None.`)).toThrow('that the fix adds');
+  });
+
   test('a line that has moved keeps its id', () => {
     const moved = question.replace('- put(key)', 'log(key) {#log}\nput(key) {#line-2}').replace('line 2', 'line 3');
     expect(beatIn(moved)).toMatchObject({

@@ -106,7 +106,7 @@
 </script>
 
 <div class="words" class:first={isFirstView}>
-  <MissedRule />
+  <MissedRule isCrowded />
   <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
   {#if parts.length > 1}
     <EndParts
@@ -203,7 +203,7 @@
       font-size: 1em;
     }
     .onward {
-      margin-block: calc(-1 * var(--gap));
+      margin-block: calc(-1 * var(--gap)) -2px;
     }
     /* Three lines, so that the stage keeps its size from step to step. */
     .step.reserved {
