@@ -1,6 +1,6 @@
 /** The fault that the story's reader times, and what its replies quote and depend on. */
 
-import { errorIn, requestsIn } from '../../core/facts/calls.ts';
+import { errorIn } from '../../core/facts/calls.ts';
 import { oncePerTrace, stepsOf } from '../../core/facts/steps.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import type { Trace } from '../../core/trace/record.ts';
@@ -13,14 +13,12 @@ const app = 'the-app/client';
 
 /** How each of the app's calls ended, in that order. */
 export const outcomesOf = oncePerTrace((trace) => {
-  const sentMs = new Map(requestsIn(stepsOf(trace, app)).map(({ request, fromMs }) => [request['call'], fromMs]));
   return stepsOf(trace).flatMap((step) =>
     step.effects
       .filter(({ type, to }) => type === 'settled' && to === app)
       .map((settled) => ({
         step,
         how: errorIn(settled) ?? textOf(settled['outcome'], 'value') ?? 'answered',
-        tookMs: step.atMs - sentMs.get(settled['call'])!,
       })),
   );
 });
@@ -35,7 +33,6 @@ const tallyOf = oncePerTrace((trace) => {
     refused: count('rejected'),
     failed: outcomes.length - count('answered', 'cached', 'rejected'),
     timedOut: count('timeout'),
-    longestWaitMs: Math.max(...outcomes.map(({ tookMs }) => tookMs)),
   };
 });
 
@@ -71,11 +68,6 @@ export const experiment: Pick<Lesson['story'], 'timedFaults' | 'conditions' | 'n
     refused: quoted('refused'),
     failed: quoted('failed'),
     'timed-out': quoted('timedOut'),
-    longestWaitMs: quoted('longestWaitMs'),
     countingMs,
-    tally(trace) {
-      const { answered, failed, refused } = tallyOf(trace);
-      return `${answered}\u00a0answered, ${failed}\u00a0failed, ${refused}\u00a0refused`;
-    },
   },
 };

@@ -94,7 +94,7 @@ const today = lesson({
   question: 'Bo corrects the address. Where does the parcel go?',
   path: 'Agreement and time',
   knobs: {
-    stampedMs: ms('Bo’s clock says', 3000, { min: 0, max: 12_000, step: 100 }),
+    stampedMs: ms('Bo’s clock as he saves', 3000, { min: 0, max: 12_000, step: 100 }),
     writesAtMs: ms('Bo writes at', 7000, { min: 5100, max: 10_000, step: 100 }),
     hears: choice('Bo learns of the typo', ['by looking', 'on the phone']),
     anasWrites: count('Earlier writes on Ana’s server', 0, { min: 0, max: 20 }),
@@ -144,7 +144,7 @@ const today = lesson({
     },
     vector: {
       title: 'Vector clock: a counter per server',
-      summary: 'Sometimes both writes are kept, and someone has to merge them.',
+      summary: 'Unless Bo has read Ana’s write, someone has to choose.',
       cast: servers('vector'),
     },
   },

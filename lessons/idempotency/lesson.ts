@@ -150,7 +150,7 @@ export default lesson({
     },
     corrected: {
       title: 'Claim it, and send it to the bank',
-      summary: 'The others have to ask again, and the bank has to support keys.',
+      summary: 'The bank has to support keys, too.',
       cast: selling(claimFirst, true),
     },
     'fast-store': {
@@ -192,6 +192,7 @@ export default lesson({
   onlookers: ['phone'],
   outcome: [chargeCount(ordersIn), extraShipments],
   goal: 'pays-once',
+  outcomes: { well: 'no duplicate', late: 'slow', harm: 'charged or shipped again' },
   claims: {
     'pays-again': {
       statement: 'Ana pays more than once, though every request has the same key.',

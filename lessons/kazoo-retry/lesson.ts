@@ -91,7 +91,9 @@ export default lesson({
   timedFaults: {
     cut: { label: 'The network is silent', apply: ({ forMs }) => ({ knobs: { outageMs: forMs } }) },
   },
-  conditions: { 'comes-late': ({ header }) => header.knobs['downMs']! >= 4000 },
+  conditions: {
+    'beats-short-session': (_trace, _timing, runOf) => boGetsThePage(runOf('session')).verdict === 'broken',
+  },
   numbers: { tookMs: (trace) => inTime(trace).measured! },
   scene: { sessions: [] },
   lanes: [network('ana'), kazoo, call, customer],
@@ -103,7 +105,7 @@ export default lesson({
     },
     each: {
       title: 'A timeout on the call itself',
-      summary: 'The request can’t be taken back: ZooKeeper may still carry it out.',
+      summary: 'ZooKeeper may still carry out a call that timed out.',
       cast: withTimeout,
     },
     sooner: {

@@ -129,6 +129,7 @@ export default lesson({
   calm: { lost: losses.indexOf('nothing') },
   outcome: [lastBook],
   goal: 'books-add-up',
+  outcomes: { well: 'right count', late: 'slow', harm: 'wrong count' },
   claims: {
     oversold: {
       statement: 'Two people pay for one book.',

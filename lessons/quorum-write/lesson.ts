@@ -61,7 +61,7 @@ export default lesson({
   conditions: {
     failed: (trace) => answerIn(trace)?.word === 'failed',
     seen: (trace) => Boolean(readingIn(trace)?.balance),
-    'early-read': (trace) => (readingIn(trace)?.step.seq ?? Infinity) < (answerIn(trace)?.step.seq ?? 0),
+    'beats-rollback': (_trace, _timing, runOf) => failedIsUnseen(runOf('saga')).verdict === 'broken',
     kept: (trace) => keptBy(trace) > 0,
   },
   lanes: [answer(failedIsUnseen), ...serverLanesIn(currency), reading],
@@ -72,7 +72,7 @@ export default lesson({
   outcome: [paymentSeen],
   goal: 'as-told',
   inTime: isSaved,
-  outcomes: { well: 'saved', late: 'not saved', harm: 'failed, but seen' },
+  outcomes: { well: 'saved', late: 'failed unseen', harm: 'failed, but Bo saw it' },
   claims: {
     'told-wrong': {
       statement: 'Bo sees a payment that Ana is told has failed.',

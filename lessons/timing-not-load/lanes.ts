@@ -38,6 +38,9 @@ export const namedCallers: LaneOf = (run) =>
 /** By variant. */
 const awaited: Readonly<Record<string, string>> = { semaphore: 'a permit', lock: 'the lock' };
 
+/** A team whose callers all start at once still needs a visible bar. */
+const shortestRoundMs = 400;
+
 /** A row for each team, with a bar from its first caller's start to its last one's, in each round. */
 export const teams: LaneOf = ({ trace }) => {
   if (!repeating.includes(trace.header.variant)) return undefined;
@@ -47,7 +50,7 @@ export const teams: LaneOf = ({ trace }) => {
       .filter((_, at) => teamOf(at, names.length) === row)
       .map((name) => stepsOf(trace, `${name}/caller`).filter(({ event }) => event.type === 'start'));
     return (starts[0] ?? []).map(({ atMs: fromMs }, round): Span => {
-      const toMs = Math.max(...starts.map((steps) => steps[round]?.atMs ?? fromMs));
+      const toMs = Math.max(fromMs + shortestRoundMs, ...starts.map((steps) => steps[round]?.atMs ?? fromMs));
       return { row, fromMs, toMs, look: 'bar', tone: 'calls', says: 'starts its calls' };
     });
   });
