@@ -14,7 +14,8 @@ def pay(order_id: str, cents: int) -> str:
         time.sleep(wait)
         with suppress(requests.RequestException):
             reply = requests.post(CHARGES, headers=key,
-                json={"cents": cents}, timeout=5)
+                json={"cents": cents},
+                timeout=(2, 5))  # to connect, for each read
             if reply.status_code == 200: return "paid"
             if reply.status_code == 402: return "declined"
         # No reply, or 409 (still in progress): ask again.

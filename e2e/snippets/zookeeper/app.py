@@ -4,7 +4,9 @@ import sys
 
 from kazoo.client import KazooClient
 
-zk = KazooClient(os.environ["HOSTS"], timeout=int(os.environ["SESSION_MS"]) / 1000)
+HOSTS = os.environ["HOSTS"]
+SESSION_S = int(os.environ["SESSION_MS"]) / 1000
+zk = KazooClient(HOSTS, timeout=SESSION_S)
 ENTRY = "/services/web/ana"
 
 
