@@ -5,6 +5,8 @@ import { breakerOf, openingsOf } from '../../core/facts/breaker.ts';
 import { describeStage } from '../../core/frame/stage/describe.ts';
 import { instantAt } from '../../core/frame/stage/track.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
+import { storyTexts } from '../kit/fixtures/story-texts.ts';
+import { currentCaptions } from '../kit/source/finished/current-captions.ts';
 import { simulatorOf } from '../kit/source/finished/picked-run.ts';
 import { takeOf, takeWords } from '../kit/source/finished/take.ts';
 import { momentOf } from '../kit/story/numbers.ts';
@@ -26,9 +28,8 @@ function tried(step: string, pick: ReaderPick) {
   const answered = calls.filter(({ ok }) => ok).length;
   const failed = calls.length - answered;
   const refused = rejectedMs.length;
-  const shown = captions.filter(({ atMs }) => atMs <= until.atMs).map(({ html }) => html);
-  const tally = `${answered}\u00a0answered, ${failed}\u00a0failed, ${refused}\u00a0refused`;
-  return { ...verdict!, trace, answered, failed, refused, tally, says: [verdict!.reply, ...shown].join('\n') };
+  const shown = currentCaptions(captions, ({ atMs }) => atMs <= until.atMs).map(({ html }) => html);
+  return { ...verdict!, trace, answered, failed, refused, says: [verdict!.reply, ...shown].join('\n') };
 }
 
 /** @returns the stage in words, at each sentence and then at rest. */
@@ -46,9 +47,9 @@ test('the guess rests on an open breaker that has refused a third of the calls t
 });
 
 test.each([0, 5, 15, 20, 50, 100, 150])('the reply to %i failures in 1,000 is true', (value) => {
-  const { says, grade, failed, refused } = tried('Break it', { value });
+  const { trace, says, grade, failed, refused } = tried('Break it', { value });
   expect(grade === 'harm').toBe(refused > 0);
-  expect(says.includes('Shut out')).toBe(refused > 0);
+  expect(says.includes('Shut out')).toBe(breakerOf(trace)!.moves.at(-1)?.to === 'open');
   expect(says.includes('Nothing fails')).toBe(failed === 0);
   expect(says.includes(`The count is at ${failed} of 5`)).toBe(failed > 0 && failed < 5);
   expect(says.includes(`${failed} failures, and ${refused} of 325 calls refused`)).toBe(failed >= 5);
@@ -56,9 +57,9 @@ test.each([0, 5, 15, 20, 50, 100, 150])('the reply to %i failures in 1,000 is tr
 
 test('only the two rules that forget refuse nobody', () => {
   const tries = scriptOf('Fix it').options.map(({ id }) => tried('Fix it', { option: id }));
-  expect(tries.map(({ grade }) => grade)).toEqual(['harm', 'well', 'well']);
-  for (const { result, tally, says, refused } of tries) {
-    expect(result).toBe(tally);
+  expect(tries.map(({ grade }) => grade)).toEqual(['well', 'harm', 'well']);
+  for (const { result, says, refused } of tries) {
+    expect(result).toBe(`${refused} refused`);
     expect(says.includes('Nobody is refused')).toBe(refused === 0);
   }
 });
@@ -70,13 +71,13 @@ test.each(timings)('both replies to a stall of $forMs ms at $fromMs ms are true'
   const byRate = tried('Attack it', { option: 'busy-by-rate', timing });
   const pays = byRate.answered > inARow.answered;
   const behindMs = stallsOf(inARow.trace)[0]!.toMs - timing.fromMs;
-  expect([inARow.result, byRate.result]).toEqual([inARow.tally, byRate.tally]);
+  expect([inARow.result, byRate.result]).toEqual([`${inARow.answered} answered`, `${byRate.answered} answered`]);
   expect(pays || timing.forMs < 3000).toBe(true);
 
   expect(openingsOf(inARow.trace)).toEqual([]);
   expect(inARow.says.includes('It never opens')).toBe(pays);
   expect(inARow.says.includes('Too short to matter')).toBe(behindMs <= 10_000);
-  expect(inARow.says.includes('Calls time out')).toBe(inARow.grade === 'harm');
+  expect(inARow.says.includes(' timed out')).toBe(inARow.grade === 'harm');
   expect(pays || behindMs < 30_000).toBe(true);
 
   expect(byRate.grade).not.toBe('harm');
@@ -112,11 +113,11 @@ test('the fallback’s sentences follow the switch, and old answers are counted 
   expect(says).toContain(`${failed + refused} of 325 answers were old`);
 });
 
-test('the ending quotes the scores of the fifty runs', () => {
-  const scores = readFileSync(new URL('scores.txt', import.meta.url), 'utf8');
-  const well = (remedy: string) => new RegExp(`^${remedy} +(\\d+)`, 'm').exec(scores)![1];
-  expect(markdown).toContain(`the window caught ${well('by-rate')} in time`);
-  expect(markdown).toContain(
-    `“Five in a row” managed ${well('in-a-row')}, and the original rule ${well('as-written')}.`,
-  );
+test.each([
+  ['busy-ten', 'Opens at 10 failures in total'],
+  ['busy-in-a-row', 'Opens at 5 failures in a row'],
+  ['busy-by-rate', 'Opens if 40% fail within 10 s'],
+])('the picture of %s states its rule', (option, rule) => {
+  const { stage, until } = takeOf(lesson, scriptOf('Fix it'), { option }, simulate);
+  expect(storyTexts(stage, until.atMs)).toContain(rule);
 });

@@ -16,7 +16,7 @@ export const shop = 'ana/fallback';
 const unaware = { look: 'ground', label: 'hasn’t noticed', short: 'unaware' } as const;
 
 /** Ana's connection: kazoo keeps it for a while after the network has failed. */
-export const kazoo = amendLane(connection('ana', { id: 'connection', name: 'Ana’s connection' }), ({ spans }, run) => {
+export const kazoo = amendLane(connection('ana', { id: 'connection', name: 'Connection' }), ({ spans }, run) => {
   const named = spans.map((span) => (span.tone === 'doubtful' ? { ...span, label: 'disconnected' } : span));
   const partitions = faultIntervals(run.trace, 'partition', 'ana');
   return { spans: during(named, partitions, ({ look }) => look === 'bar' && unaware) };

@@ -136,9 +136,11 @@ test('the average on the stage is above the line exactly when the shop skips Red
 });
 
 test.each([
-  ['as-written', ['timeout', '50 ms']],
-  ['bypass', ['skip above', '40 ms']],
-])('the chart of %s names the limit that decides', (variant, labels) => {
-  const stage = storyStage(lesson, runOf(lesson, variant, lesson.seed, { perSecond: 2 }), { speed: 2 });
-  expect(storyTexts(stage, 4000)).toEqual(expect.arrayContaining(labels));
+  ['as-written', 'Fallback: no limit', 4],
+  ['both', 'Fallback: 3 at a time', 6],
+  ['bypass', 'Skip above 40 ms', 6],
+])('the picture of %s names its rule, and has few numbers', (variant, rule, most) => {
+  const texts = storyTexts(storyStage(lesson, runOf(lesson, variant), { speed: 2 }), 14_000);
+  expect(texts).toContain(rule);
+  expect(texts.filter((text) => /\d/.test(text)).length).toBeLessThanOrEqual(most);
 });

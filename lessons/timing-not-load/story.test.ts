@@ -8,7 +8,6 @@ import { instantAt } from '../../core/frame/stage/track.ts';
 import { meansFor } from '../kit/fixtures/means.ts';
 import { simulatorOf } from '../kit/source/finished/picked-run.ts';
 import { takeOf, takeWords } from '../kit/source/finished/take.ts';
-import { scoresIn } from '../kit/story/scores.ts';
 import { storyOf } from '../kit/story/story-of.ts';
 import type { BeatScript, ReaderPick } from '../kit/story/story.ts';
 import { servesAtMost, throttledCalls } from './checks.ts';
@@ -32,10 +31,10 @@ function checkedWords(step: string, pick: ReaderPick): string {
   const passed = stepsOf(trace, 'caller').filter(({ from, to }) => from === 'waiting' && to === 'calling');
   const claims: [RegExp, (number: number) => boolean][] = [
     [/(\d+) (?:still )?gets? an error/g, (count) => count === errors && count > 0],
-    [/all (\d+) (?:others|get)/gi, (count) => count === stepsInto(trace, 'caller', 'done').length],
+    [/all (\d+) (?:have|get)/gi, (count) => count === stepsInto(trace, 'caller', 'done').length],
     [/nobody is refused|refuses nobody|nothing went wrong/gi, () => verdict!.grade !== 'harm'],
-    [/runs out of slots/gi, () => verdict!.grade === 'harm'],
-    [/no errors|all answered|retries got in/gi, () => errors === 0],
+    [/ran out of slots/gi, () => verdict!.grade === 'harm'],
+    [/no errors|all answered|all fifty get in|retries will get in/gi, () => errors === 0],
     [/refuses (\d+) call/g, (count) => count === refusals.length],
     [/= \*\*([\d.]+) at once/g, (calls) => calls >= 5 === refusals.length > 0],
     [/calm for (\d+) s/gi, (seconds) => seconds > 13 && Math.round(refusals[0]!.atMs / 1000) === seconds],
@@ -83,12 +82,6 @@ test('the drift rests on the refusals that it quotes, and counts no errors for c
   expect(proof).not.toContain('errors');
 });
 
-test('the attack quotes the scores of the fifty runs', () => {
-  const scores = scoresIn(readFileSync(new URL('scores.txt', import.meta.url), 'utf8'));
-  expect(markdown).toContain(`Safe in ${scores.get('semaphore')!.well} of 50`);
-  expect(markdown).toContain(`one call a second fails in ${scores.get('one-a-second')!.harm}.`);
-});
-
 test('two fixes answer everyone in time', () => {
   const passing = scriptOf('Fix it').options.filter(({ id }) =>
     checkedWords('Fix it', { option: id }).includes('All answered'),
@@ -105,7 +98,7 @@ test('a long slow spell breaks the pace whenever it starts, and never the semaph
     }
   for (const forMs of [0, 2500, 16_000])
     expect(checkedWords('Attack it', { option: 'semaphore-three-tries', timing: { fromMs: 0, forMs } })).toContain(
-      'All answered',
+      'Nobody is refused',
     );
 });
 

@@ -2,7 +2,6 @@
 import { range } from '../../collections/range.ts';
 import { type Box, textWidth } from '../../frame/figure/shape.ts';
 import type { Point } from '../../frame/figure/sheet.ts';
-import { jarWords } from '../../frame/stage/call-words.ts';
 import { drawPlate } from '../../frame/stage/draw-card.ts';
 import { courseThrough } from '../../frame/stage/draw-flights.ts';
 import { drawStrand } from '../../frame/stage/draw-wires.ts';
@@ -177,23 +176,22 @@ function drawMostCalls({ pen, plan, now }: Scene, { mostCalls, questions }: Stag
   }
 }
 
-/** The jar stands under its layer's branches, with its words at its left. @returns the top of its lid. */
+/** The jar stands under its layer's branches, above its words. @returns the top of its lid. */
 function drawBudget(scene: Scene, { tokens, denied }: NonNullable<CascadeLayer['budget']>, column: Box): Point {
-  const { pen, plan, now } = scene;
-  const height = column.height * jarShare - 4;
-  const bottom = column.y + column.height;
-  const left = valueAt(tokens, now) ?? 0;
+  const { plan, now } = scene;
   const count = valueAt(denied, now) ?? 0;
-  const lines = plan.isTight
-    ? ['budget', formatCount(count), 'denied']
-    : ['Retry budget', jarWords(left), `${counted(count, 'retries')} denied`];
-  const deniedLook = count > 0 ? 'waits' : '';
-  const looks = ['strong ink', plan.isTight ? deniedLook : left < 1 ? 'waits' : 'holds', deniedLook];
-  for (const [row, line] of lines.entries()) {
-    const at: Point = [column.x + (plan.isTight ? -5 : 12), bottom - height / 2 + (row - 1) * (plan.isTight ? 14 : 19)];
-    pen.text(`halo onhatch ${looks[row]}`, at, line, plan.sizes.text, 'end');
+  const lines = [
+    { texts: ['Retry budget', 'Budget'], look: 'strong ink' },
+    ...(plan.isTight ? [] : [{ texts: [`${formatCount(count)} denied`], look: count > 0 ? 'waits' : '' }]),
+  ];
+  const pitch = plan.isTight ? 13 : 16;
+  const wordsY = column.y + column.height - lines.length * pitch;
+  const height = column.height * jarShare - lines.length * pitch;
+  for (const [row, { texts, look }] of lines.entries()) {
+    const y = baseline(wordsY + (row + 0.75) * pitch, 13);
+    writeFitting(scene, texts, [middleOf(column), y, 'middle'], { look, size: 13, width: column.width - 4 });
   }
-  return drawJar(scene, tokens, { ...column, y: bottom - height, height });
+  return drawJar(scene, tokens, { ...column, y: wordsY - height, height });
 }
 
 /** A bar across each retry of a layer, on a line from its jar. First tries pass freely. */

@@ -37,7 +37,7 @@ export function keysLedger(run: Run, stage: Stage, price: number): StageLedger |
   const foot = { row: servers.length, rows: footRows };
   return {
     layout: 'keys',
-    columns: [[store], servers, [bankOf(run)], [customer]],
+    columns: [[customer], [store], servers, [bankOf(run)]],
     rows: servers.length + footRows,
     cards: Object.fromEntries(servers.map((id, row) => [id, { row }])),
     slips: [

@@ -68,7 +68,7 @@ export function programKeysLedger(run: Run, stage: Stage, price: number): StageL
       content: storedKey(run, lookups, key),
     });
   slips.push({ box: bankOf(run), row: rows - footRows, rows: footRows, content: totalOf(customer) });
-  const columns = [[store], order.servers, [bankOf(run)], [customer.box]];
+  const columns = [[customer.box], [store], order.servers, [bankOf(run)]];
   return { layout: 'keys', columns, rows, cards, slips, lines, customer };
 }
 

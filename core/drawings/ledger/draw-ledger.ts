@@ -17,10 +17,11 @@ import {
 import { screenMsOf } from '../../frame/stage/screen-clock.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { hasHappened, type Instant, valueAt } from '../../frame/stage/track.ts';
+import { counted } from '../../text/count.ts';
 import type { LedgerLine, LedgerMessage, LedgerRows, SlipContent, StageLedger } from './data.ts';
 import { drawCustomer } from './draw-customer.ts';
 import { drawSlip, drawSlipContent } from './draw-slip.ts';
-import { rowsIn } from './layout.ts';
+import { overpassHeight, rowsIn } from './layout.ts';
 
 /** How long a lost message is seen on its way. In the run, it is lost as it is sent. */
 const doomedFlightMs = 300;
@@ -90,12 +91,31 @@ function drawHeldBook({ pen, plan }: Scene, { book, tone }: SlipContent, room: B
   return { ...room, width: room.width - width - 2 };
 }
 
+/** The wire from the customer to the column of servers, with the number of her taps so far. */
+export function drawTaps(scene: Scene, { customer, cards }: StageLedger): void {
+  const { pen, now } = scene;
+  const phone = frameOf(scene, customer!.box);
+  const server = frameOf(scene, Object.keys(cards)[0]!);
+  const taps = customer!.taps.filter((tap) => hasHappened(tap, now)).length;
+  const tone = taps > 0 ? 'calls' : 'done';
+  const [fromX] = centreOf(phone);
+  const corner: Point = [server.x + 12, phone.y - overpassHeight + 2];
+  const tip: Point = [corner[0], server.y - 1];
+  pen.line(`line round ${tone}`, [fromX, phone.y], [fromX, corner[1]], corner, [tip[0], tip[1] - 4]);
+  arrowhead(scene, `fill ${tone}`, corner, tip, 8);
+  if (taps > 0) pen.text('strong calls', [tip[0] + 8, (corner[1] + tip[1]) / 2], counted(taps, 'taps'), 13, 'start');
+}
+
 export function drawLedgerLine(scene: Scene, ledger: StageLedger, line: LedgerLine): void {
   if (hasHappened(line.until, scene.now)) return;
   const caller = placeOf(scene, ledger, line.caller.box, line.caller);
   const service = placeOf(scene, ledger, line.service.box, line.service);
   drawMessage(scene, line.request, laneBetween(caller, service, -1));
-  if (line.reply) drawMessage(scene, line.reply, laneBetween(service, caller, 1));
+  if (!line.reply) return;
+  // Slanted lines cross, so their replies stay only if something went wrong.
+  const isClutter =
+    centreOf(caller)[1] !== centreOf(service)[1] && !line.reply.fate && hasHappened(line.reply.to, scene.now);
+  if (!isClutter) drawMessage(scene, line.reply, laneBetween(service, caller, 1));
 }
 
 interface Lane {
@@ -156,6 +176,11 @@ function drawMessage(scene: Scene, message: LedgerMessage, { start, end, side, h
   const offset = (plan.isTight || isLow ? 9.5 : 12) + (fate === 'lost' ? radius - 1 : 0);
   if (height >= 36 && start[1] === end[1])
     drawLabel(scene, message, fate !== undefined, [x, y + side * offset], length);
+  else if (side < 0 && start[1] !== end[1] && !plan.isTight) {
+    // Beside its start, on the side that it slants away from.
+    const at: Point = [mix(start, end, 0.22)[0], start[1] + Math.sign(start[1] - end[1]) * 7];
+    drawLabel(scene, message, false, at, length / 2);
+  }
 }
 
 const keyWidth = 30;

@@ -6,11 +6,16 @@ import type { LedgerRows, StageLedger } from './data.ts';
 /** Columns and the gaps between them, by turns, as shares of the width. */
 const layouts = {
   tries: { wide: [19, 5, 21, 29, 26], narrow: [22, 3, 23, 26, 26] },
-  keys: { wide: [24, 10, 17, 14, 17, 1.5, 16.5], narrow: [28, 5, 19, 9, 19, 1, 19] },
+  keys: { wide: [16.5, 2, 23.5, 10, 17, 14, 17], narrow: [19, 1, 27, 5, 20, 9, 19] },
   stock: { wide: [42, 16, 25, 4, 13], narrow: [43, 14, 23, 2, 18] },
 };
 
-export function ledgerFrames(ledger: StageLedger, room: Box, head: number): Map<string, Box> {
+/** Above the store of keys, for the wire that carries the customer's taps past it. */
+export const overpassHeight = 9;
+
+export function ledgerFrames(ledger: StageLedger, whole: Box, head: number): Map<string, Box> {
+  const top = ledger.layout === 'keys' ? overpassHeight : 0;
+  const room = { ...whole, y: whole.y + top, height: whole.height - top };
   const shares = layouts[ledger.layout][room.width < phoneWidth ? 'narrow' : 'wide'];
   const edge = (count: number) => (room.width * sum(shares.slice(0, count))) / 100;
   const frames = ledger.columns.flatMap((ids, index) => {

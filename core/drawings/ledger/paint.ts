@@ -1,7 +1,7 @@
 import type { StoryDrawing } from '../../frame/stage/scene.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import type { StageLedger } from './data.ts';
-import { drawLedgerBox, drawLedgerLine } from './draw-ledger.ts';
+import { drawLedgerBox, drawLedgerLine, drawTaps } from './draw-ledger.ts';
 import { ledgerFrames } from './layout.ts';
 import { ledgerFacts } from './words.ts';
 
@@ -11,6 +11,7 @@ export default function paintLedger(_stage: Stage, ledger: StageLedger): StoryDr
     frames: (room, head) => ledgerFrames(ledger, room, head),
     draw(scene, drawBoxes) {
       drawBoxes(scene.stage.boxes, (_, box) => drawLedgerBox(scene, ledger, box));
+      if (ledger.layout === 'keys') drawTaps(scene, ledger);
       for (const line of ledger.lines) drawLedgerLine(scene, ledger, line);
     },
     drawTraffic: null,

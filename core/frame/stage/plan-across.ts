@@ -61,7 +61,7 @@ export function hasTimers({ boxes, isStory }: Pick<Stage, 'boxes' | 'isStory'>):
 export function windowHeight({ boxes, isStory }: Stage, width: number): number {
   if (hasTimers({ boxes, isStory })) return width < phoneWidth ? 112 : 186;
   const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
-  return hasWindow ? (width < phoneWidth ? 56 : 98) : 0;
+  return hasWindow ? (width < phoneWidth ? 56 : 112) : 0;
 }
 
 /** In a chain the wires are too short for long labels of messages, which go above and under the boxes. */
@@ -143,7 +143,7 @@ const specialShares: (ColumnShares & { suits: (stage: Stage) => boolean })[] = [
   },
   {
     suits: ({ boxes }) => boxes.some(hasCache),
-    wide: { below: 0.17, code: 0.33, above: 0.3 },
+    wide: { below: 0.17, code: 0.27, above: 0.28 },
     narrow: { below: 0.22, code: 0.3, above: 0.28 },
   },
   {

@@ -17,7 +17,7 @@ interface CacheInput {
 
 /** Only for a cache whose callers ask for a known number of keys. */
 export function cacheParts(feed: Feed, { actors }: Cast, member: Member): StagePart[] {
-  const { rules, store, source } = member.input as CacheInput;
+  const { rules, source } = member.input as CacheInput;
   const keyCount = numberOf(inputOf(actors, 'arrivals'), 'keys');
   if (!keyCount) return [];
   const count = (counts: (step: Step) => boolean) => totalOf(feed, member.steps, (step) => Number(counts(step)));
@@ -30,10 +30,8 @@ export function cacheParts(feed: Feed, { actors }: Cast, member: Member): StageP
   const cache: StageCache = {
     ...latenciesOf(feed, member),
     keys: keysOf(feed, member, keyCount),
-    store: { asked: callsTo(store), answered: count((step) => isFrom('store', step) && isSuccess(step.event)) },
-    source: { asked: callsTo(source), answered: count((step) => isFrom('source', step) && isSuccess(step.event)) },
-    refused: count((step) => isFrom('source', step) && !isSuccess(step.event)),
-    remembered: count((step) => step.event.type === 'call' && emits(step, 'settled')),
+    source: { asked: callsTo(source), answered: count((step) => isFromSource(step) && isSuccess(step.event)) },
+    refused: count((step) => isFromSource(step) && !isSuccess(step.event)),
     timeoutMs: rules.storeTimeoutMs,
     limit: numberOf(actors[source]?.input, 'maxConcurrent'),
   };
@@ -41,8 +39,8 @@ export function cacheParts(feed: Feed, { actors }: Cast, member: Member): StageP
 }
 
 /** The ids of its lookups end in `.1` for the store, and in `.2` for the source. */
-function isFrom(layer: 'store' | 'source', { event }: Step): boolean {
-  return event.type === 'settled' && String(event['call']).endsWith(layer === 'store' ? '.1' : '.2');
+function isFromSource({ event }: Step): boolean {
+  return event.type === 'settled' && String(event['call']).endsWith('.2');
 }
 
 /** A cache that keeps no window of its own is drawn with that of the published one. */

@@ -4,29 +4,16 @@ import { involving } from '../../check/harm.ts';
 import { billReader } from '../../facts/bills.ts';
 import { errorIn, isRefusal, isSkip, isSuccess } from '../../facts/calls.ts';
 import type { StagePart, Status } from '../../frame/stage/stage.ts';
-import { type Instant, instantOf } from '../../frame/stage/track.ts';
-import { formatDuration } from '../../text/duration.ts';
+import { instantOf } from '../../frame/stage/track.ts';
 import type { Feed } from '../../trace/feed.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { textOf } from '../../trace/fields.ts';
 import { type Cast, type Member, membersOf, spansOf } from '../cast.ts';
 import { inputOf } from '../code/listing.ts';
-import {
-  add,
-  changesOf,
-  derived,
-  inHindsight,
-  keptIf,
-  latest,
-  merged,
-  openTrack,
-  put,
-  totalOf,
-  trackOf,
-} from '../fold.ts';
+import { add, changesOf, derived, inHindsight, keptIf, latest, merged, openTrack, totalOf, trackOf } from '../fold.ts';
 import type { BoxRole } from '../roles.ts';
 import { copyOf } from './copies.ts';
-import { failureCount, withHarms } from './harmed.ts';
+import { failureCount, harmsOf, withHarms } from './harmed.ts';
 import { shownParts } from './programs.ts';
 import { laneStatusOf, machineStatusOf } from './states.ts';
 
@@ -75,7 +62,7 @@ export function askerParts(feed: Feed, cast: Cast, member: Member, role: BoxRole
  * The calls of a stream of customers. Their outcomes may be only recorded, and never delivered. Behind a breaker, the calls
  * that it refuses are counted apart from those that fail.
  */
-export function arrivalParts(feed: Feed, cast: Cast, { address, steps }: Member): StagePart[] {
+export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): StagePart[] {
   const counter = () => openTrack(feed, 0);
   const [open, answered, failed, refused, cached] = [counter(), counter(), counter(), counter(), counter()];
   const fallback = textOf(inputOf(cast.actors, 'fallback'), 'value');
@@ -97,8 +84,10 @@ export function arrivalParts(feed: Feed, cast: Cast, { address, steps }: Member)
   const answers: StagePart = { is: 'count', label: 'answered', tone: 'done', count: answered };
   if (!inputOf(cast.actors, 'breaker')) {
     const named = () => (failed.length > 1 ? [{ ...failures, label: areAllRefusals ? 'refused' : 'failed' }] : []);
-    const isTimed = cast.isStory && inputOf(cast.actors, 'cache') !== undefined;
-    return [isTimed ? longestWait(feed, cast, steps) : waiting, answers, inHindsight(failures, named)];
+    // In a story about a cache, the answers from before the outage would hide how many it refuses.
+    const isBrief = cast.isStory && inputOf(cast.actors, 'cache') !== undefined;
+    const counts = isBrief ? [longWaits(feed, cast)] : [waiting, answers];
+    return [...counts, inHindsight(failures, named)];
   }
   const hasRefused = () => refused.length > 1;
   const areFailuresHarm = () => failures.tone === 'harm' || involving(cast.harms, 'breaker').length > 0;
@@ -113,27 +102,9 @@ export function arrivalParts(feed: Feed, cast: Cast, { address, steps }: Member)
   ];
 }
 
-function longestWait(feed: Feed, { harms }: Cast, steps: Member['steps']): StagePart {
-  const sentMs = new Map<unknown, number>();
-  let longestMs = 0;
-  let lastSeq = -1;
-  const value = openTrack<Status & { note: string }>(feed);
-  const measure = (now: Instant): void => {
-    const [oldestMs = now.atMs] = sentMs.values();
-    longestMs = Math.max(longestMs, now.atMs - oldestMs);
-    lastSeq = now.seq;
-    const tone = now.seq >= (harms[0]?.seq ?? Infinity) ? 'harm' : 'done';
-    put(value, now, { text: formatDuration(longestMs), tone, note: 'longest wait yet' });
-  };
-  steps.forEach((step) => {
-    // A wait can become too long between two of the callers' steps.
-    const [harm] = harms;
-    if (harm && lastSeq < harm.seq && harm.seq < step.seq) measure(harm);
-    for (const { type, call } of step.effects) if (type === 'call') sentMs.set(call, step.atMs);
-    measure(step);
-    sentMs.delete(step.event['call']);
-  });
-  return { is: 'value', value };
+function longWaits(feed: Feed, cast: Cast): StagePart {
+  const harmed = (): Status => ({ text: 'kept waiting', tone: 'harm' });
+  return { is: 'value', value: trackOf(feed, harmsOf(feed, cast), harmed, { text: 'no long waits', tone: 'holds' }) };
 }
 
 export function pollerParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {

@@ -109,6 +109,8 @@ const ifCounted = (part: Count): Count[] => (part.count.length > 1 ? [part] : []
 
 /** The calls that it holds, unless its workers show them. A finished stage counts its failures, and the answers that came in time. */
 export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): StagePart[] {
+  // In a story, a cache shows what becomes of its lookups.
+  if (cast.isStory && inputOf(cast.actors, 'cache')) return [];
   const layers = membersOf(feed, cast, [participantOf(member.address)]);
   if (layers.some(({ machine, input }) => machine === 'workerQueue' && capacityOf(input) <= mostSlots)) return [];
   const [work, cancelled] = [new Workload(feed), cancellationsOf(feed)];
@@ -121,8 +123,6 @@ export function flakyServiceParts(feed: Feed, cast: Cast, member: Member): Stage
       if (effect.type === 'post') work.end(callIn(effect['message']), step);
     }
   });
-  if (cast.isStory && inputOf(cast.actors, 'cache'))
-    return [{ is: 'queue', label: 'unanswered', length: work.busy, places: storyPlaces, tone: 'doubtful' }];
   const isInTime = (effect: Typed) => sends('answered')(effect) && !cancelled.has(callIn(effect['message']));
   const answered = countOf(feed, member, 'answered', isInTime);
   const failed = countOf(feed, member, 'failed', sends('refused'));

@@ -24,8 +24,8 @@ test('the window shows the rate at which the breaker opens, and a fallback answe
   const before = stepsOf(trace, 'breaker/breaker').findLast(
     ({ seq, event }) => seq < opens.seq && event.type === 'settled',
   )!;
-  expect(at(before)).toMatch(/window: 3\d% failed/);
-  expect(at(opens)).toMatch(/window: 4[0-2]% failed/);
+  expect(at(before)).toMatch(/ 3\d% failed in 10 s/);
+  expect(at(opens)).toMatch(/ 4[0-2]% failed in 10 s/);
   const [, fresh, cached] = /(\d+) answered; 0 failed; (\d+) cached/.exec(at(instantAt(30_000)))!;
   expect(Number(fresh) + Number(cached)).toBe(100);
 });

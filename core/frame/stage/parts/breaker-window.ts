@@ -1,102 +1,70 @@
-/** A breaker's memory: a tick for each call, and a frame around those that it counts. */
+/** A breaker's rule, above its memory: a mark for each call, in rows like text. Those that it still counts are highlighted. */
 
+import { range } from '../../../collections/range.ts';
 import { counted } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
-import { clamp, type Scene } from '../scene.ts';
+import type { Point } from '../../figure/sheet.ts';
+import { baseline, clamp, inset, type Scene, writeFitting } from '../scene.ts';
 import type { StageWindow } from '../stage.ts';
 import { indexAt, type Instant, valueAt } from '../track.ts';
 
-/** The tape holds a whole run of up to this length. In a longer one it scrolls. */
-const longestWholeMs = 100_000;
-const scrollingMs = 30_000;
-/** In a longer streak of failures, the diamonds would merge. */
-const mostDiamonds = 5;
+const leastColumns = 44;
+const leastRows = 3;
+/** For a longer memory, the rows hold more calls. */
+const mostRows = 5;
 
-interface Tape extends Box {
-  xOf: (atMs: number) => number;
-  tickWidth: number;
-  /** The look of a call that the breaker has forgotten. */
-  fadeOf: (atMs: number) => string;
-}
-
-export function drawWindow(scene: Scene, window: StageWindow, room: Box): void {
+/** @param limit how many failures open it, unless a share does. */
+export function drawWindow(scene: Scene, window: StageWindow, limit: number | undefined, room: Box): void {
   const { pen, now, plan } = scene;
   const size = plan.isTight ? 13 : 16;
-  const lastMs = window.calls.at(-1)?.[0] ?? 0;
-  const tapeMs = lastMs > longestWholeMs ? scrollingMs : Math.max(scrollingMs, lastMs);
-  const startMs = Math.max(0, Math.min(now.atMs, lastMs) - tapeMs);
-  const { fromMs, toMs } = countedCalls(window, now);
-  const box = { ...room, y: room.y + size + 7, height: room.height - size - 8 };
-  const tape: Tape = {
-    ...box,
-    xOf: (atMs) => room.x + 9 + (room.width - 18) * clamp((atMs - startMs) / tapeMs, 0, 1),
-    tickWidth: ((room.width / 220) * scrollingMs) / tapeMs,
-    fadeOf: (atMs) => (atMs > fromMs ? '' : 'o3'),
-  };
-  const left = tape.xOf(fromMs) - 2;
-  const right = tape.xOf(toMs) + 5;
-  const shown = window.calls.slice(0, indexAt(window.calls, now) + 1).filter(([atMs]) => atMs >= startMs);
-  const timesOf = (wanted: string) => shown.filter(([, , outcome]) => outcome === wanted).map(([atMs]) => atMs);
-  pen.rect('box', box, 8);
-  if (toMs >= startMs) pen.rect('grip', { ...box, x: left, width: right - left }, 6);
-  for (const atMs of timesOf('answered')) drawTick(scene, tape, atMs, 'holds', 0.45);
-  for (const atMs of timesOf('failed')) drawTick(scene, tape, atMs, 'harm', 0.2);
-  drawRefusals(scene, tape, timesOf('refused'), window.hasFallback);
-  drawDiamonds(scene, tape, timesOf('failed'));
-  const words = windowWords(window, now);
-  const half = textWidth(words, size, true) / 2;
-  pen.text('strong ink', [clamp((left + right) / 2, half, room.width - half), room.y + size / 2], words, size);
+  const inner = inset(room, plan.isTight ? 6 : 12, plan.isTight ? 3 : 7);
+  const y = baseline(inner.y + size / 2 + 1, size);
+  const tally = plan.isTight ? shortTally(window, now) : `Memory: ${windowWords(window, now)}`;
+  pen.rect('box', room, 10);
+  writeFitting(scene, [tally], [inner.x + inner.width, y, 'end'], { look: 'ink', size, width: inner.width });
+  const width = inner.width - textWidth(tally, size) - 8;
+  writeFitting(scene, ruleWords(window, limit), [inner.x, y], { look: 'strong ink', size, width });
+  drawMemory(scene, window, { ...inner, y: inner.y + size * 1.4, height: inner.height - size * 1.4 });
 }
 
-/** @param top as a share of the tape's height. */
-function drawTick({ pen }: Scene, tape: Tape, atMs: number, tone: string, top: number): void {
-  const { y, height, tickWidth, xOf, fadeOf } = tape;
-  pen.bar(
-    `fill ${tone} ${fadeOf(atMs)}`,
-    xOf(atMs) - tickWidth / 2,
-    y + height * top,
-    tickWidth,
-    height * (0.85 - top),
-  );
-}
-
-/** Groups the times whose marks are less than `gap` pixels apart. */
-function streaksOf(times: readonly number[], { xOf }: Tape, gap: number): number[][] {
-  const streaks: number[][] = [];
-  for (const atMs of times) {
-    const last = streaks.at(-1);
-    if (last && xOf(atMs) - xOf(last.at(-1)!) < gap) last.push(atMs);
-    else streaks.push([atMs]);
-  }
-  return streaks;
-}
-
-function drawDiamonds({ pen }: Scene, tape: Tape, times: readonly number[]): void {
-  const radius = clamp(tape.height / 12, 3, 5);
-  pen.layer();
-  for (const streak of streaksOf(times, tape, 2 * radius).filter(({ length }) => length <= mostDiamonds)) {
-    for (const [index, atMs] of streak.entries()) {
-      // Neighbours stand at two heights, so that they can be counted.
-      const y = tape.y + tape.height * (index % 2 === 1 ? 0.36 : 0.2);
-      pen.diamond(`fill harm ${tape.fadeOf(atMs)}`, [tape.xOf(atMs), y], radius);
+/** A call keeps its column, and whole rows scroll away, so that nothing flickers. */
+function drawMemory({ pen, now }: Scene, window: StageWindow, room: Box): void {
+  const { toMs, total } = countedCalls(window, now);
+  const calls = window.calls.slice(0, indexAt(window.calls, now) + 1).filter(([atMs]) => atMs <= toMs);
+  const firstCounted = calls.length - total;
+  const columns = leastColumns * Math.max(1, Math.ceil(Math.sqrt(total / (leastColumns * mostRows))));
+  const endRow = Math.max(leastRows, Math.ceil(calls.length / columns));
+  const firstRow = Math.min(Math.floor(firstCounted / columns), endRow - leastRows);
+  const cell = { width: room.width / columns, height: room.height / (endRow - firstRow) };
+  const radius = Math.min(cell.width, cell.height) / 2;
+  for (const row of range(endRow - firstRow)) {
+    const start = (firstRow + row) * columns;
+    const shown = calls.slice(start, start + columns);
+    const forgotten = clamp(firstCounted - start, 0, shown.length);
+    const y = room.y + row * cell.height;
+    const width = (shown.length - forgotten) * cell.width;
+    pen.rect('paper', { x: room.x + forgotten * cell.width, y: y + 0.5, width, height: cell.height - 1 }, 3);
+    for (const [column, [, , outcome]] of shown.entries()) {
+      const at: Point = [room.x + (column + 0.5) * cell.width, y + cell.height / 2];
+      const fade = column < forgotten ? 'o2' : '';
+      if (outcome === 'failed') pen.diamond(`fill harm ${fade}`, at, Math.max(3, radius * 0.8));
+      else pen.dot(`fill holds ${fade}`, at, radius * 0.45);
     }
   }
 }
 
-/** Each open period is one block, with the number of calls that it cost. */
-function drawRefusals({ pen }: Scene, tape: Tape, times: readonly number[], hasFallback: boolean): void {
-  const { word, tone } = hasFallback ? { word: 'cached', tone: 'doubtful' } : { word: 'refused', tone: 'done' };
-  const height = Math.max(16, tape.height * 0.4);
-  // Below the diamonds, since a trial may fail in the middle of it.
-  const y = tape.y + tape.height * 0.45;
-  for (const streak of streaksOf(times, tape, 12 * tape.tickWidth)) {
-    const x = tape.xOf(streak[0]!);
-    const width = tape.xOf(streak.at(-1)!) - x + tape.tickWidth;
-    const label = [`${streak.length} ${word}`, `${streak.length}`].find((text) => textWidth(text, 13) <= width);
-    pen.rect(`ground ${tone}`, { x, y, width, height }, 3);
-    pen.text(`strong ${tone}`, [x + width / 2, y + height / 2], label ?? '');
+/** The longest wording comes first. */
+function ruleWords({ keeps, opensAt }: StageWindow, limit: number | undefined): string[] {
+  if (typeof keeps === 'number') {
+    const threshold = opensAt ? `${opensAt}%` : limit;
+    const period = formatDuration(keeps);
+    return [`Opens if ${threshold} fail within ${period}`, `Opens at ${threshold} in ${period}`];
   }
+  if (limit === undefined) return [];
+  const opens = `Opens at ${counted(limit, 'failures')}`;
+  if (keeps === 'consecutive') return [`${opens} in a row`, `Opens at ${limit} in a row`];
+  return [`${opens} in total`, `Opens at ${limit} in total`];
 }
 
 /** The calls that a breaker counts now, or counted when it opened. */
@@ -106,9 +74,7 @@ export function countedCalls(
 ): Record<'fromMs' | 'toMs' | 'total' | 'failures', number> {
   const { fromMs: startMs = 0, toMs = now.atMs } = valueAt(counting, now) ?? {};
   const fromMs = typeof keeps === 'number' ? Math.max(startMs, toMs - keeps) : startMs;
-  const ended = calls
-    .slice(0, indexAt(calls, now) + 1)
-    .filter(([atMs, , outcome]) => atMs > fromMs && atMs <= toMs && outcome !== 'refused');
+  const ended = calls.slice(0, indexAt(calls, now) + 1).filter(([atMs]) => atMs > fromMs && atMs <= toMs);
   return { fromMs, toMs, total: ended.length, failures: ended.filter(([, , outcome]) => outcome === 'failed').length };
 }
 
@@ -116,5 +82,11 @@ export function windowWords(window: StageWindow, now: Instant): string {
   const { total, failures } = countedCalls(window, now);
   if (window.keeps === 'consecutive') return `${failures} failed in a row`;
   if (window.keeps === 'cumulative') return `${counted(failures, 'failures')} in ${counted(total, 'calls')}`;
-  return `${formatDuration(window.keeps)} window: ${Math.floor((100 * failures) / Math.max(1, total))}% failed`;
+  return `${shortTally(window, now)} in ${formatDuration(window.keeps)}`;
+}
+
+function shortTally(window: StageWindow, now: Instant): string {
+  const { total, failures } = countedCalls(window, now);
+  if (window.opensAt) return `${Math.floor((100 * failures) / Math.max(1, total))}% failed`;
+  return window.keeps === 'consecutive' ? `${failures} so far` : `${failures} of ${total} failed`;
 }

@@ -38,7 +38,8 @@ function drawBreaker(scene: Scene, part: Breaker, room: Box): void {
   const { pen, now, plan } = scene;
   const state = valueAt(part.state, now) ?? { position: 'closed' };
   const card = boxesOfKind(scene.stage, 'card').find(({ parts }) => parts.includes(part))!;
-  if (part.window && plan.isAcross) drawWindow(scene, part.window, windowRoom(scene, frameOf(scene, card.id)));
+  if (part.window && plan.isAcross)
+    drawWindow(scene, part.window, part.limit, windowRoom(scene, frameOf(scene, card.id)));
   else if (!isTall(room)) return drawInCard(scene, part, state, room);
   const [tone, isSmall] = [tones[state.position], room.width < 96];
   const [from, to] = switchIn(plan, room);

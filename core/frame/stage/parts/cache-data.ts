@@ -15,15 +15,13 @@ export interface StageCache {
   /** For each key: until when its last answer is kept, and when that was last served. Empty if it keeps none. */
   keys: Track<{ untilMs?: number; servedMs?: number }>[];
   /** Running totals. */
-  store: CacheRoute;
   source: CacheRoute;
   refused: Track<number>;
-  remembered: Track<number>;
   /** How many calls the source may have at once. */
   limit?: number;
 }
 
-export interface CacheRoute {
+interface CacheRoute {
   asked: Track<number>;
   answered: Track<number>;
 }

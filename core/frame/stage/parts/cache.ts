@@ -1,23 +1,21 @@
-/** A cache's card: the store's latencies, the answers that it keeps, and the way to its source. Its wires show their rates. */
+/** A cache's card: its lookups in the store, the answers that it keeps, and the way to its source, whose wire shows its rates. */
 
-import { counted } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Box } from '../../figure/shape.ts';
-import { stack } from '../divide.ts';
+import { divide } from '../divide.ts';
 import { winding } from '../dot-grids.ts';
 import { routeOf } from '../routes.ts';
-import { baseline, boxesOfKind, type Scene, writeFitting } from '../scene.ts';
+import { arrowhead, baseline, boxesOfKind, centreOf, middleOf, type Scene, writeFitting } from '../scene.ts';
 import type { PanelBox, PartOf } from '../stage.ts';
 import { valueAt } from '../track.ts';
-import { type CacheRoute, describeCache, latencyWindow, openQueries, rateOf, type StageCache } from './cache-data.ts';
+import { describeCache, latencyWindow, openQueries, rateOf, type StageCache } from './cache-data.ts';
 import type { PartKind } from './kind.ts';
 
 const litMs = 700;
 const labelHeight = 18;
-/** With less, there is room for only one of its three sections. */
+/** With less, there is room for only its upper section. */
 const leastHeight = 130;
-/** Beside the chart of latencies. */
-const limitMargin = { roomy: 72, tight: 42 };
+const shownLookups = 8;
 /** The rate at which a stream is drawn at its widest, in calls a second. */
 const fullRate = 25;
 
@@ -32,20 +30,22 @@ function drawCache(scene: Scene, cache: PartOf<'cache'>, room: Box): void {
   const card = boxesOfKind(stage, 'card').find(({ parts }) => parts.includes(cache))!;
   const services = boxesOfKind(stage, 'panel').filter(({ tier }) => tier === 'above');
   const [store, source] = services;
-  const hasMemory = cache.keys.length > 0;
-  if (!plan.isAcross || room.height < leastHeight || !store || !source)
-    return hasMemory ? drawMemory(scene, cache, room) : drawLatencies(scene, cache, store, room);
+  if (!plan.isAcross || room.height < leastHeight || !store || !source) return drawDecision(scene, cache, store, room);
   const [[, level]] = routeOf(scene, card.id, source.id);
   const gateTop = level - (plan.isTight ? 14 : 22);
   const upper = { ...room, height: gateTop - room.y - 4 };
-  const [window, memory] = stack(upper, hasMemory ? [0.8, 1] : [1], 4);
-  drawLatencies(scene, cache, store, window!);
-  if (memory) drawMemory(scene, cache, memory);
+  drawDecision(scene, cache, store, upper);
   drawGate(scene, cache, room, level);
   drawBacklog(scene, cache, source, { ...room, y: level + gateReach(scene) + 2 });
   if (valueAt(cache.bypass?.isOn ?? [], now)) drawOpenSwitch(scene, card.id, store.id);
-  else drawStreams(scene, card.id, store.id, cache.store, 0);
-  drawStreams(scene, card.id, source.id, cache.source, rateOf(cache.refused, now));
+  drawStreams(scene, card.id, source.id, cache);
+}
+
+/** Only what decides whether a call goes to the source. */
+function drawDecision(scene: Scene, cache: StageCache, store: PanelBox | undefined, room: Box): void {
+  if (cache.keys.length > 0) drawMemory(scene, cache, room);
+  else if (cache.bypass) drawLatencies(scene, cache, cache.bypass, room);
+  else drawLookups(scene, cache, store?.name ?? 'Store', room);
 }
 
 /** @returns the rest of the room. */
@@ -55,31 +55,36 @@ function drawLabel(scene: Scene, room: Box, texts: readonly string[], look = 'in
   return { ...room, y: room.y + labelHeight, height: room.height - labelHeight };
 }
 
-/** The average above the chart, and the count of timeouts below it. */
-function drawLatencies(scene: Scene, cache: StageCache, store: PanelBox | undefined, room: Box): void {
-  const { samples, averageMs } = latencyWindow(cache, scene.now);
-  const average = `${averageMs.toFixed(cache.bypass ? 1 : 0)} ms`;
-  const name = store?.name ?? 'Store';
-  const look = valueAt(cache.bypass?.isOn ?? [], scene.now) ? 'strong waits' : 'strong ink';
-  const rest = drawLabel(scene, room, [`${name}: average ${average}`, `${name}: ${average}`, average], look);
-  if (rest.height < 10) return;
-  if (rest.height < 2.5 * labelHeight) return drawLatencyChart(scene, cache, rest);
-  const chart = { ...rest, height: rest.height - labelHeight };
-  drawLatencyChart(scene, cache, chart);
-  const timeouts = samples.filter((ms) => ms >= cache.timeoutMs).length;
-  if (timeouts === 0) return;
-  const counts = [`${timeouts} of the last ${samples.length} timed out`, counted(timeouts, 'timeouts')];
-  drawLabel(scene, { ...chart, y: chart.y + chart.height + 2 }, counts, 'doubtful');
+/** A mark for each of the latest lookups. While they time out, an arrow leads down to the fallback. */
+function drawLookups(scene: Scene, cache: StageCache, store: string, room: Box): void {
+  const { pen, now, plan } = scene;
+  const timeouts = latencyWindow(cache, now)
+    .samples.slice(-shownLookups)
+    .map((ms) => ms >= cache.timeoutMs);
+  const rest = drawLabel(scene, room, [`Lookups in ${store}`, 'Lookups'], 'strong ink');
+  const height = plan.isTight ? 14 : 28;
+  if (rest.height < height) return;
+  const cells = divide({ ...rest, height }, Array<number>(shownLookups).fill(1), 0);
+  for (const [index, hasTimedOut] of timeouts.entries())
+    if (hasTimedOut) pen.diamond('fill doubtful', centreOf(cells[index]!), height / 4.5);
+    else pen.tick('line round holds', centreOf(cells[index]!), height / 4.5);
+  if (!timeouts.at(-1) || rest.height < height + labelHeight) return;
+  const below = drawLabel(scene, { ...rest, y: rest.y + height }, ['time out'], 'strong doubtful');
+  const x = middleOf(room);
+  const bottom = room.y + room.height;
+  if (bottom - below.y < 12) return;
+  pen.line('line heavy calls', [x, below.y + 2], [x, bottom - 8]);
+  arrowhead(scene, 'fill calls', [x, below.y], [x, bottom], 14);
 }
 
-/**
- * A bar for each latency in the window, and a line at their average. One that reaches the top has timed out.
- * The limit's line runs on into a margin, where the average can't hide it.
- */
-function drawLatencyChart(scene: Scene, cache: StageCache, room: Box): void {
-  const { pen, now, plan } = scene;
+/** A bar for each latency in the window, a solid line at their average, and a dashed one at its limit. */
+function drawLatencies(scene: Scene, cache: StageCache, bypass: NonNullable<StageCache['bypass']>, room: Box): void {
+  const { pen, now } = scene;
   const { samples, averageMs } = latencyWindow(cache, now);
-  const chart = { ...room, width: room.width - (plan.isTight ? limitMargin.tight : limitMargin.roomy) };
+  const average = `${averageMs.toFixed(1)} ms`;
+  const rest = drawLabel(scene, room, [`Average: ${average}`, average], 'strong ink');
+  if (rest.height < labelHeight + 10) return;
+  const chart = drawLabel(scene, rest, [`Skip above ${bypass.aboveMs} ms`, `Skip > ${bypass.aboveMs} ms`], 'waits');
   const right = chart.x + chart.width;
   const foot = chart.y + chart.height;
   const yOf = (ms: number) => foot - ((chart.height - 2) * ms) / cache.timeoutMs;
@@ -89,22 +94,15 @@ function drawLatencyChart(scene: Scene, cache: StageCache, room: Box): void {
     const x = right - (samples.length - index) * pitch;
     pen.bar(`pale ${ms >= cache.timeoutMs ? 'doubtful' : 'holds'}`, x, yOf(ms), pitch * 0.75, foot - yOf(ms));
   }
-  const limitMs = cache.bypass?.aboveMs ?? cache.timeoutMs;
-  const tone = cache.bypass ? 'waits' : 'doubtful';
-  const level = yOf(limitMs);
-  pen.line(`dashed ${tone}`, [chart.x, level], [room.x + room.width, level]);
-  if (samples.length > 0) pen.line('line thick ink', [chart.x, yOf(averageMs)], [right, yOf(averageMs)]);
-  const lines = [cache.bypass ? ['skip above', 'skip >'] : ['timeout', 'max'], [`${limitMs} ms`]];
-  const lettering = { look: tone, size: 13, width: room.width - chart.width - 4 };
-  for (const [row, texts] of (foot - level < 26 ? lines.slice(1) : lines).entries())
-    writeFitting(scene, texts, [right + 4, baseline(level + 9 + 14 * row, 13)], lettering);
+  pen.line('dashed waits', [chart.x, yOf(bypass.aboveMs)], [right, yOf(bypass.aboveMs)]);
+  // It is shorter than the limit's line, which it would otherwise hide.
+  if (samples.length > 0) pen.line('line thick ink', [middleOf(chart), yOf(averageMs)], [right, yOf(averageMs)]);
 }
 
 /** A tag for each key whose last answer it still has. It lights up when that answer is served. */
 function drawMemory(scene: Scene, cache: StageCache, room: Box): void {
   const { pen, now } = scene;
-  const rate = `${Math.round(rateOf(cache.remembered, now))}/s`;
-  const shelf = drawLabel(scene, room, [`Memory answers ${rate}`, `Memory: ${rate}`, 'Memory'], 'strong holds');
+  const shelf = drawLabel(scene, room, ['Answers in memory', 'Memory'], 'strong holds');
   const { pitch, spot } = winding(shelf, cache.keys.length, 30);
   for (const [index, key] of cache.keys.entries()) {
     const { untilMs = 0, servedMs = -Infinity } = valueAt(key, now) ?? {};
@@ -148,19 +146,25 @@ function drawBacklog(scene: Scene, cache: StageCache, source: PanelBox, room: Bo
   if (!capacity || open === 0) return;
   const work = formatDuration((1000 * open) / capacity);
   if (scene.plan.isTight) {
-    drawLabel(scene, rest, [`${work} backlog`, work]);
+    drawLabel(scene, rest, [`${work} to wait`, work]);
     return;
   }
   scene.pen.text('strong ink', [rest.x, rest.y + 18], work, 26, 'start');
-  drawLabel(scene, { ...rest, y: rest.y + 34 }, [`of work, in ${counted(open, 'queries')}`, 'of work'], '');
+  drawLabel(scene, { ...rest, y: rest.y + 34 }, ['to wait in the queue', 'to wait'], '');
 }
 
-/** Calls above, and answers below. @param refusedRate of the calls that never leave the card. */
-function drawStreams(scene: Scene, card: string, service: string, route: CacheRoute, refusedRate: number): void {
+/** Calls above, and answers below. */
+function drawStreams(scene: Scene, card: string, service: string, { source, refused }: StageCache): void {
   const { pen, now } = scene;
   const lanes = [
-    { sender: card, receiver: service, rate: rateOf(route.asked, now) - refusedRate, tone: 'calls', side: -1 },
-    { sender: service, receiver: card, rate: rateOf(route.answered, now), tone: 'holds', side: 1 },
+    {
+      sender: card,
+      receiver: service,
+      rate: rateOf(source.asked, now) - rateOf(refused, now),
+      tone: 'calls',
+      side: -1,
+    },
+    { sender: service, receiver: card, rate: rateOf(source.answered, now), tone: 'holds', side: 1 },
   ];
   for (const { sender, receiver, rate, tone, side } of lanes) {
     const [[fromX], [x, y], [toX]] = routeOf(scene, sender, receiver);
