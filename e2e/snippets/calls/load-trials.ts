@@ -9,6 +9,10 @@ export const retryStorm: Trial = async ({ expect, service, start }) => {
   const callsFor = (question: string) => service.requests.filter(({ body }) => body.includes(question)).length;
   const ask = (times: number, question: string) => Promise.all(crowd(times, () => app.call('ask', question)));
 
+  service.behave((request) => request.answer(400));
+  expect((await ask(1, 'malformed')).filter(succeeded)).toEqual([]);
+  expect(callsFor('malformed')).toBe(1);
+
   service.behave((request) => request.answer(503));
   expect((await ask(1, 'alone')).filter(succeeded)).toEqual([]);
   await expect.poll(() => callsFor('alone')).toBeGreaterThan(2);

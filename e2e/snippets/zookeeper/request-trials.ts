@@ -66,6 +66,11 @@ export const timingNotLoad: Trial = async ({ start }) => {
 
   ana.answer('fail');
   await until(() => bo.said.length === 2);
+
+  // Bo dies with two permits, and both come back.
+  bo.kill('SIGKILL');
+  const cleo = await start();
+  await until(() => ana.said.length - 4 + cleo.said.length >= 2);
 };
 
 export const staleRead: Trial = async ({ zk, start }) => {
