@@ -88,7 +88,9 @@ test.each(timings)('both replies to a stall of $forMs ms at $fromMs ms are true'
 });
 
 test('a missed outage rests on the one queue that is still full of abandoned calls', () => {
-  expect(framesOf('Attack it').at(-1)).toMatch(/Server 1: 0 in the queue.*Server 2: \d+ in the queue, \d+ abandoned/);
+  expect(framesOf('Attack it', { ...scriptOf('Attack it').shown, option: 'busy-in-a-row' }).at(-1)).toMatch(
+    /Server 1: 0 in the queue.*Server 2: \d+ in the queue, \d+ abandoned/,
+  );
 });
 
 test('a trial fails while the server is behind, and one passes after it has caught up', () => {

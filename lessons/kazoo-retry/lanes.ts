@@ -33,7 +33,7 @@ export const call: LaneOf = (run) => {
     return ask.toMs <= run.endMs ? [{ atMs: ask.toMs, text: `${what} after ${took}`, what }] : [];
   });
   const spans = asks.flatMap(({ fromMs, toMs }): Span[] => {
-    const waits: Span = { fromMs, toMs, look: 'bar', tone: 'calls', says: 'waits for ZooKeeper' };
+    const waits: Span = { fromMs, toMs, look: 'bar', tone: 'calls', says: 'calls ZooKeeper' };
     // A timer on a real machine fires a little late.
     const isLate = toMs > fromMs + deadlineMs + 100;
     return during([waits], isLate ? [{ fromMs: fromMs + deadlineMs, toMs }] : [], overdue);

@@ -48,7 +48,7 @@ export function streamOf(
   // In a close-up, a request that set out early would be seen on a connection that doesn't exist yet.
   const isBusy = hasBusyWire && !closeUpOf(stage);
   const clock = clockOf(isBusy ? waitsOf(stage, all, speed) : nameFlights(stage, all).flatMap(slowdownFor), speed);
-  const exchanges = isBusy ? thinned(all, speed) : all;
+  const exchanges = isBusy ? thinned(all, speed, hasCache(stage)) : all;
   for (const exchange of exchanges) schedule(exchange, clock, isBusy);
   const flights: StageFlight[] = [];
   for (const { first, reply } of exchanges) {
@@ -112,16 +112,25 @@ function wakeUpsOf(flights: readonly StageFlight[]): Slowdown[] {
   return news.map(({ from: { atMs } }) => ({ fromMs: atMs, toMs: atMs + 2 * longestMs, lastsMs: 5 * flightMs }));
 }
 
-/** Leaves out calls that would be drawn on top of the one before, unless they fail. */
-function thinned(exchanges: readonly Exchange[], speed: number): Exchange[] {
+const hasCache = ({ boxes }: Stage): boolean =>
+  boxes.some((box) => box.kind === 'card' && box.parts[0]?.is === 'cache');
+
+/**
+ * Leaves out calls that would be drawn on top of the one before, unless they fail.
+ *
+ * @param isSampled the stage shows its rates in another way, so a few calls are enough, whatever their outcome.
+ */
+function thinned(exchanges: readonly Exchange[], speed: number, isSampled: boolean): Exchange[] {
+  const gapMs = closestMs * speed * (isSampled ? 2 : 1);
   /** A caller's latest flight of each kind on each wire. */
   const latestOf = memoizeByKey((_caller: string): StageFlight[] => []);
   return exchanges.filter(({ first, reply }) => {
     const latest = latestOf(first.caller);
     const lane = latest.findIndex(({ wire, kind }) => wire === first.wire && kind === first.kind);
     const before = lane < 0 ? undefined : latest[lane];
-    const isClose = before !== undefined && first.from.atMs - before.from.atMs < closestMs * speed;
-    if (isClose && first.kind !== 'error' && reply?.kind !== 'error') return false;
+    const isClose = before !== undefined && first.from.atMs - before.from.atMs < gapMs;
+    const hasFailed = first.kind === 'error' || reply?.kind === 'error';
+    if (isClose && (isSampled || !hasFailed)) return false;
     if (before) latest[lane] = first;
     else latest.push(first);
     return true;
