@@ -47,7 +47,7 @@ test('a clicker reaches the end, past a stage that keeps its width and place', {
       expect(await page.locator('main > .stage').boundingBox()).toMatchObject({ x, y, width });
     await page.keyboard.press('PageDown');
     await atRest(page);
-    visited.add(await page.evaluate(() => location.hash));
+    visited.add(await page.evaluate(() => location.hash.split('?')[0]));
   }
   await expect(beatLinks(page)).toHaveCount(visited.size);
   await expect(page.locator('.go a.strong')).toBeVisible();

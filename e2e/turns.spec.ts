@@ -86,6 +86,18 @@ test('a rule that the reader skips goes with them, however they leave', async ({
   await expect(rule).toHaveCount(0);
 });
 
+test('a link keeps the chosen fix and the dragged fault', async ({ page, context }) => {
+  await openBeat(page, 'two-holders.html#17');
+  await page.getByRole('button', { name: /^Give each holder a token/ }).click();
+  await atRest(page);
+  await handle(page).press('End');
+  await expect(page).toHaveURL(/for=57000/);
+  const other = await context.newPage();
+  await openBeat(other, page.url());
+  await expect(other.locator('.options [aria-pressed=true]')).toContainText('Give each holder a token');
+  await expect(handle(other)).toHaveAttribute('aria-valuenow', '57000');
+});
+
 test('a fix marks only what has changed, and its old lines can be opened', async ({ page }) => {
   await openBeat(page, 'two-holders.html#13');
   await page.getByRole('button', { name: 'Give each holder a token' }).click();

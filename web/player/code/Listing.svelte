@@ -23,9 +23,10 @@
       class:blamed={blame !== undefined}
     >
       <span class="people" aria-hidden="true">
-        {#each people.slice(0, 3) as { letter, place, isStopped } (place)}
-          <i data-shape={place % 4} class:stopped={isStopped}>{letter}</i>
-        {/each}
+        {#if people.length > 2}<i class="many">×{people.length}</i>{:else}
+          {#each people as { letter, place, isStopped } (place)}
+            <i data-shape={place % 4} class:stopped={isStopped}>{letter}</i>
+          {/each}{/if}
       </span>
       <span class="sign" aria-hidden="true">{line.sign?.replace('-', '−')}</span>
       <span class="body">
@@ -98,6 +99,10 @@
   [data-shape='3'] {
     border-radius: 0;
     clip-path: polygon(50% 0, 96% 24%, 96% 76%, 50% 100%, 4% 76%, 4% 24%);
+  }
+  .many {
+    width: 1.6em;
+    border-radius: 1em;
   }
   .stopped {
     background: var(--done-ink);
