@@ -95,6 +95,11 @@ export default lesson({
         'Ana doesn’t crash. Her session ends while she is frozen, and her client, kazoo, opens a new one by itself.',
       knobs: { trouble: 1, goneMs: 15_000 },
     },
+    'always-replacing': {
+      title: 'Delete the old znode, in every new session',
+      summary: 'If its owner is still alive, she takes it off the list.',
+      cast: registers('replacingEverySession'),
+    },
   },
   danger: { trouble: [0, 1], goneMs: [300, 20_000], goneFromMs: [4000, 8000] },
   map: {
@@ -119,6 +124,7 @@ show 25 s`,
   },
   outcome: [stillListed, aside(expiredSessions)],
   goal: 'found-again',
+  outcomes: { well: 'listed', late: 'listed late', harm: 'off the list' },
   claims: {
     'takes-another': {
       statement: 'Ana takes the entry of her dead process for her own.',
@@ -138,7 +144,7 @@ show 25 s`,
     'found-again': {
       statement: 'In the end, clients find Ana.',
       check: foundInTheEnd,
-      of: ['replacing', 'corrected'],
+      of: ['replacing', 'always-replacing', 'corrected'],
     },
   },
   sources: [

@@ -49,8 +49,8 @@ test.each(['once', 'everySession'] as const)('%s takes "already there" for its o
   expect(starting(strategy).hear(exists).state()).toBe('registered');
 });
 
-test('replacing, it deletes the entry in its way, and makes its own', () => {
-  const registrar = starting('replacing').hear(exists);
+test.each(['replacing', 'replacingEverySession'] as const)('%s, it replaces the entry in its way', (strategy) => {
+  const registrar = starting(strategy).hear(exists);
   expect(registrar.effects()).toMatchObject([{ request: { op: 'delete', path, version: -1 } }]);
   expect(asked(registrar.hear({ type: 'replied', id: 'delete', error: null, body: null }))).toEqual(['register']);
 });
@@ -59,6 +59,7 @@ test.each([
   ['once', 'registered', []],
   ['replacing', 'registered', []],
   ['everySession', 'registering.making', ['register']],
+  ['replacingEverySession', 'registering.making', ['register']],
   ['ownEntry', 'registering.making', ['register']],
 ] as const)('registered %s, in a new session it is %s', (strategy, state, asks) => {
   const registrar = starting(strategy).hear(made);

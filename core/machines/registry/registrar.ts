@@ -34,10 +34,11 @@
  *                   ──replied [hasDeleted]─────────────────────────────────────────────▶ withdrawn
  *     withdrawn     ╌╌connected╌╌
  *
- * There are four strategies, and the first three are common and wrong:
+ * There are five strategies, and the first three are common and wrong:
  * - `once` registers at start-up, and assumes that an existing entry is its own.
  * - `replacing` registers at start-up, and deletes any existing entry.
  * - `everySession` is like `once`, but in each new session.
+ * - `replacingEverySession` is like `replacing`, but in each new session.
  * - `ownEntry` checks the owner in each new session, and waits for another session's entry to go.
  *
  * Source: ZooKeeper Programmer's Guide, "Ephemeral Nodes"; akka-zk-cluster-seed issue 7, "Issues with fast restart and ephemeral
@@ -54,7 +55,7 @@ import { planAction, noChange, emits, types } from '../plan.ts';
 export interface RegistrarInput {
   /** The entry: `/services/ana`. Missing ancestors are created. */
   path: string;
-  strategy: 'once' | 'replacing' | 'everySession' | 'ownEntry';
+  strategy: 'once' | 'replacing' | 'everySession' | 'replacingEverySession' | 'ownEntry';
   /** The entry's data, in base64. Empty by default. */
   data?: string | null;
   /** Whether it watches its entry and re-creates it after a deletion. For the strategy `ownEntry`. */
@@ -83,14 +84,15 @@ export const registrarMachine = setup({
   types: types<RegistrarInput, RegistrarContext, RegistrarEvent, RegistrarEffect>(),
   guards: {
     registersAgain: ({ context, event }) =>
-      (context.strategy === 'everySession' || context.strategy === 'ownEntry') &&
+      ['everySession', 'replacingEverySession', 'ownEntry'].includes(context.strategy) &&
       event.type === 'connected' &&
       event.sessionId !== context.sessionId,
     answer: ({ event }, { of, error }: { of: Purpose; error: ErrorName | null }) => outcomeOf(event, of) === error,
     looksWhoseItIs: ({ context, event }) =>
       context.strategy === 'ownEntry' && outcomeOf(event, 'register') === 'NodeExists',
     isInTheWay: ({ context, event }) =>
-      context.strategy === 'replacing' && outcomeOf(event, 'register') === 'NodeExists',
+      ['replacing', 'replacingEverySession'].includes(context.strategy) &&
+      outcomeOf(event, 'register') === 'NodeExists',
     hasLooked: ({ event }) => event.type === 'replied' && event.id === 'look',
     hasDeleted: ({ event }) => event.type === 'replied' && event.id === 'delete',
     isAboutList: ({ event }) => event.type === 'replied' && event.id === 'makeList',

@@ -209,6 +209,7 @@ const catchClauses: Record<RegistrarInput['strategy'], string> = {
   once: '{} // probably already there',
   everySession: '{} // probably already there',
   replacing: '{ await replace(path); }',
+  replacingEverySession: '{ await replace(path); }',
   ownEntry: '{ whenGone(path, register); }',
 };
 
@@ -216,8 +217,14 @@ const catchClauses: Record<RegistrarInput['strategy'], string> = {
 export function registrarCode(program: Program): Lines {
   const { path, strategy, restores } = inputOf(program.own, 'registrar') as RegistrarInput;
   const { timeoutMs, behaviour } = inputOf(program.own, 'session') as SessionInput;
-  const existing = { once: 'pass', everySession: 'pass', replacing: 'replace()', ownEntry: '' }[strategy];
-  const repeats = strategy === 'everySession' || strategy === 'ownEntry';
+  const existing = {
+    once: 'pass',
+    everySession: 'pass',
+    replacing: 'replace()',
+    replacingEverySession: 'replace()',
+    ownEntry: '',
+  }[strategy];
+  const repeats = strategy !== 'once' && strategy !== 'replacing';
   const withdraws = stepsOf(program.trace, 'registrar').some(({ event }) => event.type === 'withdraw');
   const isJs = program.language === 'javascript';
   const handles =
