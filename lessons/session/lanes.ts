@@ -1,6 +1,7 @@
 import { amendLane } from '../kit/amend-lane.ts';
 import type { Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
+import { faultIntervals } from '../../core/facts/faults.ts';
 import { sessionRecordsOf } from '../../core/facts/sessions.ts';
 import { effectsIn, stepsOf, type Interval } from '../../core/facts/steps.ts';
 import { during, inTurn, isIn } from '../../core/frame/figure/spans.ts';
@@ -54,6 +55,22 @@ export const ana = amendLane(connection('ana'), (lane, run) => {
     return isExpired ? { ...span, look: 'ground', label: 'Expired', says: 'has lost her session' } : span;
   });
   return { spans };
+});
+
+const unaware = {
+  tone: 'waits',
+  wrong: true,
+  label: '“connected”, but hears nothing',
+  short: 'hears nothing',
+} as const;
+
+/** Also marks the part of a cut that her library hasn't noticed. */
+export const anaUnderStage = amendLane(ana, ({ spans }, { trace }) => {
+  const unnoticed = faultIntervals(trace, 'partition', 'ana').map(({ fromMs, toMs }) => {
+    const hangUp = spans.find((span) => span.fromMs >= fromMs && isDisconnected(span));
+    return { fromMs, toMs: Math.min(toMs, hangUp?.fromMs ?? Infinity) };
+  });
+  return { spans: during(spans, unnoticed, ({ tone }) => tone === 'holds' && { ...unaware, says: unaware.short }) };
 });
 
 const listed = { label: 'clients find her', short: 'found', says: 'on the list' };

@@ -3,6 +3,7 @@ import { sessionRecordsOf } from '../../core/facts/sessions.ts';
 import { stepsInto } from '../../core/facts/steps.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
+import { storyTexts } from '../kit/fixtures/story-texts.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import lesson from './lesson.ts';
 
@@ -29,4 +30,9 @@ test('kazoo’s patience, as it is drawn, runs out when it hangs up', () => {
   const parts = storyStage(lesson, trace).boxes.flatMap((box) => (box.kind === 'card' ? box.parts : []));
   const { state } = parts.find((part) => part.is === 'patience')!;
   expect(valueAt(state, instantAt(5000))).toBeCloseTo(hangUp.atMs, 1);
+});
+
+test.each(['server 2', 'hangs up at zero'])('“%s” is drawn only once the wire is cut', (label) => {
+  const stage = storyStage(lesson, runOf(lesson, 'busy-kazoo'), { speed: 2 });
+  expect([3000, 9000].map((atMs) => storyTexts(stage, atMs).includes(label))).toEqual([false, true]);
 });

@@ -19,7 +19,7 @@ import {
   silentServer,
   unansweredRequests,
 } from './kazoo.ts';
-import { ana, anasSession, listing } from './lanes.ts';
+import { ana, anasSession, anaUnderStage, listing } from './lanes.ts';
 import { readLog } from './read-log.ts';
 import type { Trace, TraceRecord } from '../../core/trace/record.ts';
 import { expiredSessions, lostConnections, stillListed } from '../kit/outcome/sessions.ts';
@@ -93,7 +93,7 @@ export default lesson({
   readLog,
   axisMs: 30_000,
   lanes: [listing, anasSession, network('ana'), ana],
-  storyLanes: [ana, listing],
+  storyLanes: [anaUnderStage, listing],
   remedies: {
     'new-session': {
       title: 'Let the library open a new session',

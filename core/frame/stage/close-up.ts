@@ -2,9 +2,15 @@
 import type { Box } from '../figure/shape.ts';
 import { phoneWidth } from './phone.ts';
 import type { Stage, StageBox, StageCloseUp, ZooKeeperBox } from './stage.ts';
+import { indexAt, type Instant } from './track.ts';
 
 export function closeUpOf({ boxes }: Stage): StageCloseUp | undefined {
   return boxes.find((box): box is ZooKeeperBox => box.kind === 'zookeeper')?.closeUp;
+}
+
+/** Until then, a close-up leaves out what only explains a cut: the chart of patience, and the other servers. */
+export function hasBeenCut({ wires }: Stage, now: Instant): boolean {
+  return wires.some(({ state }) => state.slice(0, indexAt(state, now) + 1).some(([, , own]) => own === 'cut'));
 }
 
 /** Shares of the stage's width. ZooKeeper gets the rest. */

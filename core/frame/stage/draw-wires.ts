@@ -2,7 +2,7 @@ import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { px } from '../figure/shape.ts';
 import { line, type Point } from '../figure/sheet.ts';
-import { closeUpOf } from './close-up.ts';
+import { closeUpOf, hasBeenCut } from './close-up.ts';
 import { mix } from './pen.ts';
 import { partInWire } from './plan-across.ts';
 import { roomInWire, switchIn } from './rooms.ts';
@@ -30,6 +30,7 @@ export function drawWire(scene: Scene, wire: StageWire): void {
 /** A wire names its server, and says how long its last cut has lasted, even once it is mended. */
 function drawInCloseUp(scene: Scene, wire: StageWire, state: 'up' | 'down' | 'cut'): void {
   const { plan, now } = scene;
+  if (state === 'down' && (wire.server ?? 1) > 1 && !hasBeenCut(scene.stage, now)) return;
   const [[left, top], [x], [right]] = routeOf(scene, ...wire.between, wire.server);
   const write = (look: string, texts: string[], y: number) =>
     writeFitting(scene, texts, [x, baseline(y, 13), 'middle'], {

@@ -2,7 +2,7 @@
 import { formatDuration } from '../../../text/duration.ts';
 import { type Box, px } from '../../figure/shape.ts';
 import { cross, type Point } from '../../figure/sheet.ts';
-import { closeUpOf } from '../close-up.ts';
+import { closeUpOf, hasBeenCut } from '../close-up.ts';
 import { stack } from '../divide.ts';
 import { drawRefillingDial, largestRadius } from '../draw-session.ts';
 import { polar } from '../pen.ts';
@@ -43,7 +43,8 @@ export const patiencePart: PartKind<PartOf<'patience'>> = {
 function drawPatience(scene: Scene, part: PartOf<'patience'>, room: Box): void {
   const closeUp = room.height > 120 && closeUpOf(scene.stage);
   const isDead = valueAt(conditionOf(scene, part.owner), scene.now) === 'dead';
-  if (closeUp && part.isCharted && !isDead) drawPatienceChart(scene, part, closeUp.requests, room);
+  if (closeUp && part.isCharted && !isDead && hasBeenCut(scene.stage, scene.now))
+    drawPatienceChart(scene, part, closeUp.requests, room);
   else drawFace(scene, part, closeUp ? drawRestart(scene, part.owner, room) : room);
 }
 
