@@ -4,7 +4,7 @@ import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
 import { queueOf } from '../../core/facts/holdings.ts';
 import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
-import { during, ground, type Look, isIn } from '../../core/frame/figure/spans.ts';
+import { during, ground, inTurn, type Look, isIn } from '../../core/frame/figure/spans.ts';
 import { textOf, fieldOf } from '../../core/trace/fields.ts';
 import { nobodyGetsIt } from '../../core/lanes/bands.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
@@ -66,6 +66,31 @@ export const place: LaneOf = (run) => {
     arrows: [...deletes(run, toMs), ...lostHeartbeats(run)],
   };
 };
+
+/** Under the stage: when Bo leaves, and that he keeps running. */
+export const bosWait = amendLane(waiter, ({ spans }, run) => {
+  const leftMs = gaveUpMs(run);
+  const askedMs = spans.find(({ look }) => look !== 'none')?.fromMs ?? Infinity;
+  if (leftMs === Infinity) return {};
+  const turns = [
+    { atMs: askedMs, ...ground('waits', 'waits'), look: 'thin' as const },
+    { atMs: leftMs, ...ground('done', 'gave up, and keeps running', 'gave up') },
+  ];
+  return { spans: inTurn(turns), marks: [] };
+});
+
+/** Under the stage: when the znode that Bo has left behind gets the lock. */
+export const bosZnode = amendLane(place, ({ spans }, { trace }) => {
+  const [first, own] = queueOf(trace).contenders;
+  const blocking = ground(own?.deletedMs === Infinity ? 'harm' : 'waits', 'holds the lock for nobody', 'holds it');
+  const named = spans.map((span): Span => {
+    if (span.look === 'none') return span;
+    const label = span.look === 'ghost' ? 'left behind' : 'in line';
+    return { ...span, ...ground('waits', label, label), look: span.look };
+  });
+  const atFront = [{ fromMs: first!.deletedMs, toMs: Infinity }];
+  return { name: 'Bo’s znode', spans: during(named, atFront, ({ look }) => look === 'ghost' && blocking) };
+});
 
 function lostHeartbeats({ trace: { records } }: RunView): Arrow[] {
   return records.flatMap((record): Arrow[] => {

@@ -9,7 +9,7 @@ import { lesson } from '../kit/lesson.ts';
 import { enters, last, type Match } from '../kit/story/events.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { stuckInLine, handover } from '../kit/outcome/locks.ts';
-import { place, stuck, waiter, withRestart } from './lanes.ts';
+import { bosWait, bosZnode, place, stuck, waiter, withRestart } from './lanes.ts';
 
 const knobs = {
   sessionTimeoutMs: sessionTimeoutKnob,
@@ -83,7 +83,7 @@ export default lesson({
   question: 'Acquire timed out. Is your place in line gone?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { hides: ['resource', 'dan'], sessions: ['bo'], drawing: { name: 'tickets' } },
+  scene: { hides: ['resource', 'dan'], sessions: ['bo'], drawing: { name: 'tickets', options: { hidesNames: true } } },
   explains: 'blocked-queue',
   knobs,
   cast: line(),
@@ -113,6 +113,7 @@ export default lesson({
   numbers: { idleMs },
   axisMs: 30_000,
   lanes: [beliefs('ana'), waiter, place, beliefs('cleo'), beliefs('dan')].map(withRestart),
+  storyLanes: [bosWait, bosZnode, beliefs('cleo')],
   bands: [stuck],
   remedies: {
     'short-session': {
@@ -151,14 +152,15 @@ show 30 s`,
   outcome: [stuckInLine, handover],
   goal: 'somebody-gets-it',
   inTime: handedOn(1000),
+  outcomes: { well: 'no delay', late: 'delayed', harm: 'stuck' },
   claims: {
     'nobody-gets-it': {
-      statement: 'The lock is free, somebody waits for it, and nobody ever gets it.',
+      statement: 'Nobody uses the lock, and those who wait for it never get it.',
       check: reached(handedOn()),
       of: ['as-written', 'short-session'],
     },
     'somebody-gets-it': {
-      statement: 'While somebody waits for the lock, it is never free for good.',
+      statement: 'The line is never stuck for good.',
       check: handedOn(),
       of: ['own-session'],
     },

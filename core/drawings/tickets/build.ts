@@ -23,14 +23,21 @@ import type { StageTicket, StageTickets, TicketStatus } from './data.ts';
 const mostCards = 6;
 const sequence = /\d{10}$/;
 
-const builder: DrawingBuilder<StageTickets> = {
-  revise(stage, run) {
+interface TicketOptions {
+  /** Leaves out the znodes' full names, unless a lost reply makes somebody look for theirs. */
+  hidesNames?: boolean;
+}
+
+const builder: DrawingBuilder<StageTickets, TicketOptions | undefined> = {
+  revise(stage, run, options) {
     // Plain boxes get these marks too, if the run has too many contenders for tickets.
     for (const card of boxesOfKind(stage, 'card')) markIntruder(card, run);
     for (const crowd of boxesOfKind(stage, 'crowd')) markWoken(crowd, run);
     const data = ticketsOf(stage, run);
     if (!data) return undefined;
     for (const card of boxesOfKind(stage, 'card')) sayWhyIdle(card, run);
+    if (options?.hidesNames && !data.receipts.some(({ isReply, isLost }) => isReply && isLost))
+      for (const ticket of data.tickets) ticket.detail = '';
     return { stage, data };
   },
 };

@@ -87,7 +87,7 @@ function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: St
     writeFitting(scene, [...texts, ''], [room.x + room.width, baseline(y, 13), 'end'], lettering);
     return;
   }
-  const hasDetail = isTall && textWidth(ticket.detail, 13) <= room.width * 1.1;
+  const hasDetail = isTall && ticket.detail !== '' && textWidth(ticket.detail, 13) <= room.width * 1.1;
   const levelAt = (share: number) => box.y + box.height * share;
   const titleY = levelAt(hasDetail ? 0.27 : 0.32);
   const statusSize = box.height >= 52 && room.width > 140 ? 16 : 13;

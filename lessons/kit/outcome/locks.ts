@@ -52,7 +52,7 @@ export const stuckInLine: OutcomeReader = (trace) => {
   if (holding && heldWhileHung(trace).verdict === 'holds')
     return [note.harm(harms, `${name}, for good`, [`${who(holding.who)} hangs`, `and ${name} never gets the lock.`])];
   if (handedOn()(trace).verdict === 'broken')
-    return [note.harm(harms, `${name}, for good`, ['The lock is free', `but ${name} never gets it.`])];
+    return [note.harm(harms, `${name}, for good`, ['Nobody is using the lock', `but ${name} never gets it.`])];
   return [note('open', `${name}, when the run ends`, `${name} is still waiting when the run ends.`)];
 };
 
