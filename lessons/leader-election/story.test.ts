@@ -21,3 +21,9 @@ test('the fixed run rests where both receivers have Bo’s price, and still show
   expect(texts.filter((text) => /^\$\d+$/.test(text))).toEqual(['$12', '$12']);
   expect(texts).toEqual(expect.arrayContaining(['$8, token 1', 'announces token 2', '1 < 2: refused']));
 });
+
+test('a server that is cut off still names Ana, so she doesn’t step down when Bo is elected', () => {
+  const trace = runOf(lesson, 'careful', lesson.seed, { trouble: 4, sessionTimeoutMs: 4000, silentFromMs: 7000 });
+  const texts = storyTexts(storyStage(lesson, trace, { speed: 3 }), momentOf('old-update', lesson, trace) + 300);
+  expect(texts).toEqual(expect.arrayContaining(['“Ana leads”', 'out of date', '“Bo leads”', 'still on token 1']));
+});

@@ -89,6 +89,15 @@ export interface LeaderOrders {
   leaders: string[];
   receivers: string[];
   orders: LeaderOrder[];
+  /** Only if the first of three servers is cut off from the others. */
+  sides?: EnsembleSides | undefined;
+}
+
+export interface EnsembleSides {
+  isCut: Track<boolean>;
+  /** The name of the candidate who is first in that side's copy of the line. */
+  minority: Track<string | undefined>;
+  majority: Track<string | undefined>;
 }
 
 export interface LeaderOrder extends BoardWrite {

@@ -26,11 +26,13 @@ import type { CardBox, PanelBox } from '../../frame/stage/stage.ts';
 import { hasHappened, indexAt, valueAt } from '../../frame/stage/track.ts';
 import { formatRoughDuration } from '../../text/duration.ts';
 import type { LeaderOrder, LeaderOrders } from './data.ts';
+import { drawSides } from './draw-sides.ts';
 
 export function drawOrders(scene: Scene, board: LeaderOrders, drawBoxes: DrawBoxes): void {
   const { stage, now } = scene;
   const given = board.orders.filter((order) => hasHappened(order, now));
-  drawBoxes(boxesOfKind(stage, 'zookeeper'), drawZooKeeper);
+  const { sides } = board;
+  drawBoxes(boxesOfKind(stage, 'zookeeper'), sides ? (_, box) => drawSides(scene, box, sides) : drawZooKeeper);
   for (const wire of stage.wires.filter(({ between }) => between[1] === board.elector)) drawWire(scene, wire);
   drawBoxes(boxesOfKind(stage, 'panel'), (_, box) => drawReceiver(scene, box, given));
   const links = board.leaders.flatMap((leader) =>
