@@ -114,7 +114,8 @@ export default lesson({
       axisMs: 20_000,
     },
   },
-  danger: { workMs: [2000, 18_000], atMs: [1500, 10_000], killedAfterMs: [0, 0] },
+  // Ana is still at work when the hang comes, so every run tests the remedy.
+  danger: { workMs: [6000, 18_000], atMs: [1500, 6000], killedAfterMs: [0, 0] },
   calm: { fate: isLeftAlone },
   text: {
     write: (knobs) => `ana and bo take /lock, work ${seconds(knobs.workMs)}, stop when expired
@@ -128,6 +129,7 @@ show 82 s`,
   outcome: [lostAlive, stuckInLine, turnSpoiled, handover],
   goal: 'work-goes-on',
   inTime: handedOn(1000),
+  outcomes: { well: 'a report', late: 'late', harm: 'no report' },
   claims: {
     ...claimsOf(['as-written', 'short-session', 'watchdog', 'killed']),
     'never-his-turn': { statement: 'Bo never gets to do his work.', check: reached(boGetsHisTurn), of: ['impatient'] },

@@ -16,7 +16,7 @@ import { lesson } from '../kit/lesson.ts';
 import { emits, hears, last, writtenLate } from '../kit/story/events.ts';
 import { twoHolders, lateWrite } from '../kit/outcome/locks.ts';
 import { rounds } from './lanes.ts';
-import { decisionsOf, handedOver, overstayMs, proposalsOf, usableMs, waitedMs, writeWithoutLease } from './readings.ts';
+import { decisionsOf, handedOver, overstayMs, usableMs, waitedMs, writeWithoutLease } from './readings.ts';
 
 const knobs = {
   termMs: ms('The lease lasts', 10_000, { min: 4000, max: 30_000, step: 1000 }),
@@ -119,7 +119,6 @@ export default lesson({
     'ana-stops': emits('ana/lock', 'lost'),
     'handed-over': { find: handedOver },
     'write-without-lease': { find: writeWithoutLease },
-    'round-begins': { find: (trace) => proposalsOf(trace)[0] },
     'round-ends': { find: (trace) => decisionsOf(trace)[0] },
   },
   timedFaults: {
@@ -184,6 +183,7 @@ export default lesson({
   calm: { lateMs: 0, lost: 0, frozenMs: 0 },
   outcome: [twoHolders, lateWrite],
   goal: 'no-late-write',
+  outcomes: { well: 'no work lost', late: 'slow', harm: 'Bo’s work is lost' },
   claims: {
     'two-believe': {
       statement: 'Both believe at the same time that they hold the lease.',

@@ -1,7 +1,7 @@
 /** What the story quotes from a run. */
 import { leasesOf } from '../../core/facts/holdings.ts';
 import { beliefsOf } from '../../core/facts/overlaps.ts';
-import { type Step, stepsOf, stepsOn, stepsWith } from '../../core/facts/steps.ts';
+import { type Step, stepsOf, stepsWith } from '../../core/facts/steps.ts';
 import { writesOf } from '../../core/facts/writes.ts';
 import type { Trace } from '../../core/trace/record.ts';
 
@@ -30,10 +30,6 @@ export function handedOver(trace: Trace): Step | undefined {
   const [stop] = stepsWith(trace, 'lost', 'ana/lock');
   const write = writesOf(trace).find(({ who }) => who === 'bo')?.step;
   return stop && write && (stop.seq > write.seq ? stop : write);
-}
-
-export function proposalsOf(trace: Trace): Step[] {
-  return stepsOn(trace, 'propose').filter(isOfLeader);
 }
 
 /** @returns a step for each request that the replicas agree on. */

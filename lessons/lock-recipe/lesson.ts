@@ -169,6 +169,7 @@ export default lesson({
   outcome: [lostUpdate, twoHolders, requestsPerTurn, handover],
   goal: 'no-lost-update',
   inTime: handedOn(500),
+  outcomes: { well: 'right count', late: 'slow', harm: 'a sale is lost' },
   claims: {
     'two-believe': {
       statement: 'Two believe at the same time that they hold the lock.',

@@ -143,6 +143,7 @@ export default lesson({
   outcome: [latestPrice, aside(expiredSessions)],
   goal: 'catches-up',
   inTime: hearsPromptly,
+  outcomes: { well: 'catches up', late: 'slow', harm: 'never hears' },
   claims: {
     'never-hears': {
       statement: 'Ana never learns the new price.',

@@ -51,10 +51,14 @@ export default lesson({
     'next-in-line-wakes': withKnobs(
       (record, { newTaskAtMs }) => record.atMs > newTaskAtMs! && entered(record, 'lock', 'held'),
     ),
+    'herd-wakes': withKnobs(
+      (record, { newTaskAtMs }) =>
+        record.atMs > newTaskAtMs! && record.kind === 'step' && record.event.type === 'notified',
+    ),
     'next-page': { find: pageAfterNewTask },
     'task-taken': { find: newTaskClaim },
   },
-  conditions: { 'large-pool': ({ header }) => header.knobs['poolSize']! >= 24 },
+  conditions: { 'large-pool': ({ header }) => header.knobs['poolSize']! >= 18 },
   numbers: {
     idle: ({ header: { knobs } }) => knobs['poolSize']! - knobs['longTasks']!,
     taskWaitMs: (trace) => inTime(trace).measured!,

@@ -5,7 +5,7 @@ import { blank, inTurn, type Look } from '../../core/frame/figure/spans.ts';
 import { beliefs } from '../../core/lanes/beliefs.ts';
 import { amendLane } from '../kit/amend-lane.ts';
 
-/** Whether a worker waits, holds the lock or only believes so. The freeze has a row of its own in the story. */
+/** Whether a worker waits, holds the lock or only believes so. */
 export function turnOf(who: string): LaneOf {
   return amendLane(beliefs(who), ({ spans }, run) => {
     const turns = spans.map((span) => ({ atMs: span.fromMs, ...lookOf(span) }));
@@ -23,10 +23,12 @@ export function writtenTo(store: LaneOf): LaneOf {
   }));
 }
 
-function lookOf({ tone, wrong }: Span): Look {
-  if (wrong) return { look: 'bar', tone, wrong, ...words('only believes she holds it', 'believes') };
-  if (tone === 'holds') return { look: 'bar', tone, ...words('holds the lock', 'holds') };
-  return tone === 'waits' ? { look: 'thin', tone: 'done', ...words('waits') } : blank;
+function lookOf(span: Span): Look {
+  const { tone, wrong } = span;
+  const look = span.look === 'hatched' ? 'hatched' : 'bar';
+  if (wrong) return { look, tone, wrong, ...words('only believes she holds it', 'believes') };
+  if (tone === 'holds') return { look, tone, ...words('holds the lock', 'holds') };
+  return tone === 'waits' ? { look: 'thin', tone, ...words('waits') } : blank;
 }
 
 const words = (says: string, short?: string) => ({ says, label: says, short });

@@ -161,6 +161,7 @@ expect a late write`,
   },
   outcome: [twoHolders, lateWrite],
   goal: 'no-late-write',
+  outcomes: { well: 'safe', late: 'slow', harm: 'Bo’s work is lost' },
   claims: {
     'two-believe': {
       statement: 'Both believe at the same time that they hold the lock.',

@@ -1,3 +1,4 @@
+import { amendLane } from '../kit/amend-lane.ts';
 import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
@@ -60,6 +61,13 @@ export const ana: LaneOf = (run) => {
   const notes = timeout && frozen.length === 0 && { notes: [{ atMs: timeout.atMs, text: 'times out' }] };
   return { id: 'ana', name: 'Ana', spans, marks: killed.map(({ fromMs }) => crossAt({ atMs: fromMs })), ...notes };
 };
+
+const lockLost = { label: 'has lost a lock, and doesn’t know', short: 'has lost a lock', says: 'lock lost' };
+
+/** The stage shows which lock she has lost. */
+export const anaUnderStage = amendLane(ana, ({ spans }) => ({
+  spans: spans.map((span) => (span.wrong ? { ...span, ...lockLost } : span)),
+}));
 
 /** Bo has a lane of his own where there is only one lock. */
 export const bo: LaneOf = (run) => {

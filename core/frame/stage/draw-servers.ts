@@ -3,7 +3,7 @@ import { type Point, rect } from '../figure/sheet.ts';
 import { drawThing, thingBox } from './parts/thing.ts';
 import { drawBreak } from './draw-wires.ts';
 import { seconds } from './pen.ts';
-import { serverCells } from './routes.ts';
+import { pointOn, routeOf, serverCells } from './routes.ts';
 import { arrowhead, baseline, centreOf, drawStatus, middleOf, type Scene, writeFitting } from './scene.ts';
 import type { StageServer, ZooKeeperBox } from './stage.ts';
 import { valueAt } from './track.ts';
@@ -21,6 +21,7 @@ export function drawServers(scene: Scene, zookeeper: ZooKeeperBox): void {
     (server.copy ? drawCopy : drawServer)(scene, server, cells[index]!);
     if (server.link) drawLink(scene, server, cells[leader]!, cells[index]!);
   }
+  if (zookeeper.servers[0]?.copy) labelSideChannel(scene, zookeeper);
 }
 
 function drawServer(scene: Scene, { name, status }: StageServer, cell: Box): void {
@@ -31,7 +32,25 @@ function drawServer(scene: Scene, { name, status }: StageServer, cell: Box): voi
   if (now) drawStatus(scene, now, [x, y + offset, 'middle'], width, 13);
 }
 
-function drawCopy(scene: Scene, { name, status, copy = [] }: StageServer, cell: Box): void {
+/** Copies stand in the order of their clients, so a story names them after those. */
+function copyName({ stage }: Scene, { name, clients }: StageServer): string {
+  if (!stage.isStory) return name;
+  const client = stage.boxes.find(({ id }) => id === clients[0]);
+  return client ? `${client.name}’s server` : 'Another server';
+}
+
+/** Names the arc on which one client tells another of a change, bypassing the servers. */
+function labelSideChannel(scene: Scene, { id }: ZooKeeperBox): void {
+  const { stage, plan, pen } = scene;
+  const wire = stage.wires.find(({ between }) => !between.includes(id));
+  if (!wire || !stage.isStory || plan.isTight || plan.isAcross) return;
+  const [x, y] = pointOn(routeOf(scene, ...wire.between), 0.5);
+  pen.text('', [x, y + 15], 'chat');
+}
+
+function drawCopy(scene: Scene, server: StageServer, cell: Box): void {
+  const { status, copy = [] } = server;
+  const name = copyName(scene, server);
   const [now, held] = [valueAt(status, scene.now), valueAt(copy, scene.now)];
   const tone = now?.tone === 'waits' ? 'waits' : held?.version ? 'holds' : 'done';
   // What a reader has added after a comma goes beside the version: `Oak Ave, shipped`.

@@ -2,6 +2,7 @@
 
 import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
 import { harmAt, neverHappens } from '../../../core/check/harm.ts';
+import { faultRecordsOf } from '../../../core/facts/faults.ts';
 import { stepsInto } from '../../../core/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
@@ -20,6 +21,9 @@ export const expiredSessions: OutcomeReader = (trace) => {
   const note = topic('expired', 'Session expired');
   const expiries = expiriesIn(trace);
   const [first] = expiries;
+  const isHidden =
+    trace.header.vantage === 'client' && faultRecordsOf(trace).some(({ fault }) => fault.type === 'kill');
+  if (!first && isHidden) return [note('open', 'can’t tell: a killed client is never told')];
   if (!first) return [no(trace, note, 'No session expires.')];
   const whose = [...new Set(expiries.map(({ name }) => `${name}’s`))];
   const when = `${expiries.length > 1 ? 'first ' : ''}${at(first.atMs)}`;
