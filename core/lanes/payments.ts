@@ -77,6 +77,17 @@ export function charges(name: string, address: string, lookOf?: (message: Messag
   };
 }
 
+/** Labels every request to a bank but the first, for a payer who sends one key with all of them. */
+export function withKeyedRetries(bank: LaneOf): LaneOf {
+  return (run) => {
+    const lane = bank(run);
+    const { id, arrows = [] } = lane;
+    const retries = arrows.filter(({ from }) => from !== id).slice(1);
+    const label = { label: 'retry, same key', short: 'same key' };
+    return { ...lane, arrows: arrows.map((arrow) => (retries.includes(arrow) ? { ...arrow, ...label } : arrow)) };
+  };
+}
+
 export function chargeDot({ step: { atMs }, isRepeat }: Charge): Mark {
   return { atMs, look: 'dot', tone: isRepeat ? 'harm' : 'holds', says: isRepeat ? 'charged again' : 'charged' };
 }

@@ -50,7 +50,7 @@
       {@const figure = isCurrent ? visit.found?.figure : figures.get(runKey(address))}
       <li {@attach isCurrent && onView}>
         <div aria-hidden="true">
-          {#if figure}<Figure figure={{ ...figure, told: [] }} title={name} isCard />{/if}
+          {#if figure}<div class="reduced"><Figure figure={{ ...figure, told: [] }} title={name} isCard /></div>{/if}
         </div>
         <button
           type="button"
@@ -83,14 +83,22 @@
     width: min(150px, 40vw);
     height: 80px;
   }
-  div {
+  /* Marks and arrows have a fixed size, and would run together in so little room. */
+  .reduced {
+    width: 250%;
+    height: 250%;
+    scale: 0.4;
+    transform-origin: 0 0;
+  }
+  li > div {
+    overflow: hidden;
     height: 58px;
     padding: 5px 7px;
     border-radius: 8px;
     background: var(--panel);
     box-shadow: 0 0 0 1px var(--hair);
   }
-  li:has([aria-current], button:hover) div {
+  li:has([aria-current], button:hover) > div {
     box-shadow: 0 0 0 1.5px var(--ink);
   }
   button {

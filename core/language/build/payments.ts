@@ -6,7 +6,7 @@ import { corrected } from '../../machines/retry/policy.ts';
 import { endpointLayer, retryLayer } from '../../machines/stack/call-layers.ts';
 import { stack } from '../../machines/stack/stack.ts';
 import { asker } from '../../cast/calls.ts';
-import { attemptsLane, charges } from '../../lanes/payments.ts';
+import { attemptsLane, charges, withKeyedRetries } from '../../lanes/payments.ts';
 import type { Fault } from '../../scenario/faults.ts';
 import type { FaultSentence } from '../parse/faults.ts';
 import { limits } from '../parse/limits.ts';
@@ -34,6 +34,7 @@ export function paymentSetup(participants: Participants): BuiltSetup {
   };
   const names = [name, bank];
   const [api, charging] = [`${bank}/api`, `${bank}/charges`];
+  const bankLane = charges(displayName(bank, participants.naming), charging);
   return {
     names,
     served: charging,
@@ -53,7 +54,7 @@ export function paymentSetup(participants: Participants): BuiltSetup {
     faultTypes: ['pause', 'kill', 'partition', 'loseReply', 'loseRequest'],
     lanes: [
       attemptsLane(name, displayName(name, participants.naming), `${name}/retry`),
-      charges(displayName(bank, participants.naming), charging),
+      key === undefined ? bankLane : withKeyedRetries(bankLane),
     ],
     inject(fault, fromMs) {
       const { type, forMs = limits.runMs } = fault;
