@@ -20,26 +20,25 @@ test('a word leads to its run', async ({ page }) => {
   await expect(page).toHaveTitle(/Hybrid clock/);
 });
 
-test(
-  'a link to the fallacies opens the glossary there, with what is crossed out',
-  { tag: '@engines' },
-  async ({ page }) => {
-    await page.goto('fallacies.html');
-    await page.evaluate(() => localStorage.setItem('zootrope:bitten', '1,3'));
-    await page.goto('fallacies-2.html#share');
-    await expect(page.getByRole('heading', { name: 'The eight fallacies' })).toBeInViewport();
-    await expect(page.getByRole('switch')).toHaveCount(8);
-    const crossed = page.locator('li:has([aria-checked=true]) h3');
-    await expect(crossed).toHaveText(['Latency is zero.', 'The network is secure.']);
-    await page.getByRole('switch', { name: 'Move the service far away' }).uncheck();
-    await page.getByRole('switch', { name: 'Cut the wire' }).check();
+test('a link to the fallacies opens their page, with what is crossed out', { tag: '@engines' }, async ({ page }) => {
+  await page.goto('fallacies.html');
+  await page.evaluate(() => localStorage.setItem('zootrope:bitten', '1,3'));
+  await page.goto('fallacies-2.html#share');
+  await expect(page.getByRole('heading', { name: 'The eight fallacies' })).toBeInViewport();
+  await expect(page.getByRole('banner')).toBeInViewport();
+  await expect(page.getByRole('switch')).toHaveCount(8);
+  const crossed = page.locator('li:has([aria-checked=true]) h2');
+  await expect(crossed).toHaveText(['Latency is zero.', 'The network is secure.']);
+  await page.getByRole('switch', { name: 'Move the service far away' }).uncheck();
+  await page.getByRole('switch', { name: 'Cut the wire' }).check();
 
-    await page.getByRole('listitem').getByRole('link', { name: 'bulkhead' }).click();
-    await expect(page).toHaveURL(/explore\.html#\/glossary\/bulkhead$/);
-    await expect(page.getByText('A limit on the calls in progress')).toBeInViewport();
-    await expect(crossed).toHaveText(['The network is reliable.', 'The network is secure.']);
-  },
-);
+  await page.getByRole('listitem').getByRole('link', { name: 'bulkhead' }).click();
+  await expect(page).toHaveURL(/explore\.html#\/glossary\/bulkhead$/);
+  await expect(page.getByText('A limit on the calls in progress')).toBeInViewport();
+  await page.evaluate(() => (location.hash = '#/glossary/fallacies'));
+  await expect(page).toHaveURL(/fallacies\.html$/);
+  await expect(crossed).toHaveText(['The network is reliable.', 'The network is secure.']);
+});
 
 test('a fallacy on the home page leads to that fallacy', async ({ page }) => {
   await page.goto('');

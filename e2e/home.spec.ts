@@ -75,7 +75,7 @@ test(
   { tag: '@engines' },
   async ({ page }) => {
     await page.goto('');
-    const cards = page.locator('.chapter').getByRole('link');
+    const cards = page.locator('.chapter ol').getByRole('link');
     await expect(cards).toContainText(pathSteps.map(({ number, story }) => `${number} ${story.title}`));
     const last = cards.last();
     await expect(cards.first().locator('svg')).toBeAttached();

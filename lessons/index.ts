@@ -26,9 +26,9 @@ import whichLock from './which-lock/lesson.ts';
 
 /** All lessons, in the order of the site's path: each builds on those before it. `extras/path.ts` divides them into chapters. */
 export const lessons: readonly Lesson[] = [
-  session,
   registration,
   lostWatch,
+  session,
   staleRead,
   buildALock,
   lockRecipe,

@@ -46,27 +46,46 @@
   </div>
 </header>
 
+{#snippet loading()}<p class="loading-notice">Loading…</p>{/snippet}
+{#snippet failed(what: string)}
+  <Problem
+    sentence="This {what} could not be loaded: there may be no network just now. Reload the page to try again."
+    offer={{ text: 'See all lessons', hash: './' }}
+  />
+{/snippet}
+
 {#if run}
-  {#await import('./pages/explore/Explore.svelte') then { default: Explore }}
+  {#await import('./pages/explore/Explore.svelte')}
+    {@render loading()}
+  {:then { default: Explore }}
     {#key run.lesson.id}<Explore {run} {here} />{/key}
+  {:catch}
+    {@render failed('page')}
   {/await}
 {:else if here.address.page === 'coming'}
-  {#await here.arrive() catch}
-    <Problem
-      sentence="This lesson could not be loaded: there may be no network just now. Reload the page to try again."
-      offer={{ text: 'See all lessons', hash: './' }}
-    />
+  {#await here.arrive()}
+    {@render loading()}
+  {:catch}
+    {@render failed('lesson')}
   {/await}
 {:else if here.address.page === 'problem'}
   <Problem sentence={here.address.sentence} offer={here.address.offer} />
 {:else if here.address.page === 'glossary'}
   {@const { term } = here.address}
-  {#await import('./pages/glossary/Glossary.svelte') then { default: Glossary }}
+  {#await import('./pages/glossary/Glossary.svelte')}
+    {@render loading()}
+  {:then { default: Glossary }}
     {#key term}<Glossary {term} />{/key}
+  {:catch}
+    {@render failed('page')}
   {/await}
 {:else if here.address.page === 'playground'}
-  {#await import('./pages/playground/Playground.svelte') then { default: Playground }}
+  {#await import('./pages/playground/Playground.svelte')}
+    {@render loading()}
+  {:then { default: Playground }}
     <Playground {here} wanted={here.address.set} />
+  {:catch}
+    {@render failed('page')}
   {/await}
 {/if}
 

@@ -24,11 +24,6 @@ declare module 'zootrope:glossary' {
   export const drawn: Readonly<Record<string, import('./build/glossary.ts').Drawn>>;
 }
 
-/** By id, for a page that links to lessons without loading them. */
-declare module 'zootrope:lesson-titles' {
-  export const lessonTitles: Readonly<Record<string, string>>;
-}
-
 /** The statecharts of all machines, by id; made from the machines by web/build/charts/charts.ts. */
 declare module 'zootrope:statecharts' {
   type Chart = import('../core/frame/chart/chart.ts').Chart;

@@ -13,7 +13,7 @@ import { planShop, shopStage } from '../../lessons/extras/gateway/shop-stage.ts'
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import { playGoals } from '../../lessons/kit/source/open/show-me.ts';
 import { primers } from '../../lessons/primers.ts';
-import { playFallacy } from '../../web/pages/glossary/play-fallacy.ts';
+import { playFallacy } from '../../web/pages/fallacies/play-fallacy.ts';
 import { expectPinnedHashes, type PictureSeries } from './pin.ts';
 import { shapesPicture, sizes, spread, stagePicture } from './stage-pictures.ts';
 

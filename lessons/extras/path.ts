@@ -6,7 +6,6 @@ import sessions from '../how-sessions-work/primer.ts';
 import { lessons } from '../index.ts';
 import type { Lesson } from '../kit/lesson.ts';
 import type { Primer } from '../kit/source/open/primer.ts';
-import { game } from './gateway/rules.ts';
 
 export interface Chapter {
   /** Its anchor on the home page. */
@@ -16,6 +15,16 @@ export interface Chapter {
   primer?: Primer;
   /** The id of its first lesson. It ends where the next chapter begins. */
   from: string;
+  design: DesignToBreak;
+}
+
+/** A design that passes as written, and has a bug that its chapter teaches. */
+interface DesignToBreak {
+  /** A file in `docs/examples/designs`, without `.js`. */
+  example: string;
+  /** The lesson or primer that explains its bug. */
+  lesson: string;
+  task: string;
 }
 
 export const chapters: readonly Chapter[] = [
@@ -24,7 +33,12 @@ export const chapters: readonly Chapter[] = [
     name: 'Sessions',
     summary: 'What a server knows about you, and what you know about it.',
     primer: sessions,
-    from: 'session',
+    from: 'registration',
+    design: {
+      example: 'block-list',
+      lesson: 'lost-watch',
+      task: 'A gateway watches a list of blocked users, and retries when a read fails. How can it miss one for good?',
+    },
   },
   {
     id: 'locks',
@@ -32,6 +46,11 @@ export const chapters: readonly Chapter[] = [
     summary: 'Taking turns when any worker can crash, hang or freeze.',
     primer: locks,
     from: 'build-a-lock',
+    design: {
+      example: 'fenced-writes',
+      lesson: 'two-holders',
+      task: 'Two workers add to a total under a lock, and the ledger checks each write’s token. How can an update still get lost?',
+    },
   },
   {
     id: 'retries',
@@ -39,6 +58,11 @@ export const chapters: readonly Chapter[] = [
     summary: 'Trying again without flooding a service, or charging twice.',
     primer: retries,
     from: 'timing-not-load',
+    design: {
+      example: 'idempotency',
+      lesson: 'idempotency',
+      task: 'A payments API saves each receipt under the order’s key. How can a card still be charged twice?',
+    },
   },
   {
     id: 'breakers',
@@ -46,13 +70,37 @@ export const chapters: readonly Chapter[] = [
     summary: 'When to stop calling, and what to do instead.',
     primer: breakers,
     from: 'circuit-breaker',
+    design: {
+      example: 'trial-call',
+      lesson: 'how-breakers-work',
+      task: 'An open breaker should risk one call every 10 s on an overloaded service. How can more get through?',
+    },
   },
   {
     id: 'agreement',
     name: 'Agreement and time',
     summary: 'Several machines, no shared clock, and one answer to give.',
     from: 'partial-failure',
+    design: {
+      example: 'lease',
+      lesson: 'lease',
+      task: 'A worker trusts its 30 s lease for 30 s, and all clocks are right. How can two workers trust theirs at once?',
+    },
   },
+];
+
+/** The short route, of about an hour. */
+export const essentials: readonly string[] = [
+  'how-sessions-work',
+  'registration',
+  'how-locks-work',
+  'dead-holder',
+  'two-holders',
+  'how-retries-work',
+  'retry-storm',
+  'did-it-happen',
+  'how-breakers-work',
+  'circuit-breaker',
 ];
 
 export interface PathStep {
@@ -79,8 +127,20 @@ export function stepOf(id: string): PathStep {
   return step;
 }
 
-/** @returns what follows a lesson or a primer. The game follows the last lesson. */
-export function storyAfter(current: string): Pick<Lesson, 'id' | 'title' | 'question'> {
-  const { id, title, question } = pathSteps[stepOf(current).number]?.story ?? game;
+export const stepsIn = (chapter: Chapter): PathStep[] => pathSteps.filter((step) => step.chapter === chapter);
+
+/** The page `ID.html`. */
+type PathPage = Pick<Lesson, 'id' | 'title' | 'question'>;
+
+/** @returns the page that closes a chapter. */
+export function rulesPageOf({ id, name }: Chapter): PathPage {
+  return { id: `rules-${id}`, title: `${name}: the rules`, question: 'Would your code pass this review?' };
+}
+
+/** @returns what follows a lesson or a primer: the next in its chapter, or else the chapter's rules. */
+export function storyAfter(current: string): PathPage {
+  const { number, chapter } = stepOf(current);
+  const next = pathSteps[number];
+  const { id, title, question } = next?.chapter === chapter ? next.story : rulesPageOf(chapter);
   return { id, title, question };
 }

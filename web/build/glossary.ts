@@ -2,7 +2,6 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import { svgContent } from '../../core/frame/figure/svg.ts';
 import { chosenBy } from '../../lessons/extras/excerpt.ts';
 import { examples, type GlossaryExample } from '../../lessons/extras/glossary-runs.ts';
-import { lessons } from '../../lessons/index.ts';
 import { linkTo } from '../../lessons/kit/choose.ts';
 import { isLesson } from '../../lessons/kit/lesson.ts';
 import { excerptOf } from './runs.ts';
@@ -31,11 +30,9 @@ export function glossaryTargets(): Targets {
     const drawn = all.map(([term, example]) => [term, drawnOf(example)]);
     return dataModule(Object.fromEntries(drawn), 'drawn');
   };
-  const titles = Object.fromEntries(lessons.map(({ id, title }) => [id, title]));
   return {
     ...steps,
     'zootrope:glossary': { kind: 'module', needs: Object.keys(steps), make },
-    'zootrope:lesson-titles': { kind: 'module', make: () => dataModule(titles, 'lessonTitles') },
   };
 }
 

@@ -2,11 +2,23 @@
 import { stageLooks } from '../../core/frame/stage/looks.ts';
 import { withUnbrokenTimes } from '../../core/text/count.ts';
 import { fallacies } from '../../lessons/extras/fallacies.ts';
-import { type Chapter, chapters, type PathStep, pathSteps } from '../../lessons/extras/path.ts';
+import {
+  type Chapter,
+  chapters,
+  essentials,
+  type PathStep,
+  pathSteps,
+  rulesPageOf,
+  stepOf,
+  stepsIn,
+} from '../../lessons/extras/path.ts';
 import { stillOf } from '../../lessons/kit/source/open/still.ts';
 import { type Markup, markup, type PageParts, responsiveSvg, trusted } from '../html.ts';
+import { formatCourse } from '../pages/course/course.ts';
+import { describeLength } from '../pages/course/entries.ts';
 import { heroStartMs, openHero, replyTo } from '../pages/home/hero-play.ts';
 import { type PageCard, storyCard } from './cards.ts';
+import { rulesSummary } from './rules-pages.ts';
 import { shapesSvg } from './shapes-svg.ts';
 
 /** In a window of 1280 × 800, and on a phone. */
@@ -17,6 +29,7 @@ export function homeParts(root: string, pages: readonly PageCard[]): PageParts {
   const [{ story: first }] = pathSteps as [PathStep];
   return {
     ...heroParts(),
+    ...essentialsParts(root),
     looks: markup`<style>${trusted(stageLooks)}</style>`,
     firstPage: `./${first.id}.html`,
     firstTitle: first.title,
@@ -40,12 +53,23 @@ function heroParts(): PageParts {
   return { hero, reply: trusted(replyTo(play)) };
 }
 
-const stepsIn = (chapter: Chapter): PathStep[] => pathSteps.filter((step) => step.chapter === chapter);
+/** The short route is a course, so that each of its lessons leads to the next. */
+function essentialsParts(root: string): PageParts {
+  const steps = essentials.map((to) => ({ to }));
+  const cards = essentials.map((id) => storyCard(root, stepOf(id)));
+  return {
+    essentialsPage: `./course.html#${formatCourse({ name: 'The essentials', steps })}`,
+    essentialsLength: describeLength(steps, cards),
+  };
+}
+
+/** The attributes by which the page marks a step, in the overview and on its card. */
+const stepAttributes = (id: string): Markup => markup`data-step="${id}"${essentials.includes(id) && ' data-essential'}`;
 
 /** A chapter in the overview: its name, and a stop for each step. */
 function routeHtml(chapter: Chapter): Markup {
   const steps = stepsIn(chapter);
-  const stops = steps.map(({ number, story }) => markup`<i data-step="${story.id}">${number}</i>`);
+  const stops = steps.map(({ number, story }) => markup`<i ${stepAttributes(story.id)}>${number}</i>`);
   return markup`<li style="--steps:${steps.length}">
     <a href="#${chapter.id}">${chapter.name}<span class="stops" aria-hidden="true">${stops}</span></a>
   </li>`;
@@ -54,19 +78,22 @@ function routeHtml(chapter: Chapter): Markup {
 function chapterHtml(root: string, chapter: Chapter): Markup {
   const { id, name, summary } = chapter;
   const steps = stepsIn(chapter);
+  const rules = rulesPageOf(chapter);
   return markup`<section class="chapter" id="${id}" style="--steps:${steps.length}">
     <div class="about"><h3>${name}</h3><p>${summary}</p></div>
     <ol start="${steps[0]!.number}">${steps.map((step) => stepHtml(root, step))}</ol>
+    <a class="rules" href="./${rules.id}.html"><b class="link">${rules.title}</b> <span class="muted">${rulesSummary}</span></a>
   </section>`;
 }
 
 /** The page's script fills in the thumbnail and the reader's progress. */
 function stepHtml(root: string, step: PathStep): Markup {
   const { id, title, question, minutes, beats } = storyCard(root, step);
+  const mark = essentials.includes(id) && markup`<b class="star">Essential</b> · `;
   const kind = step.story === step.chapter.primer && markup`<b>Primer</b> · `;
-  return markup`<li><a class="card" href="./${id}.html" data-step="${id}">
+  return markup`<li><a class="card" href="./${id}.html" ${stepAttributes(id)}>
     ${posterHtml(id)}
-    <i>${step.number}</i> <h4>${title}</h4> <p>${withUnbrokenTimes(question)}</p> <small>${kind}${minutes} min</small>
+    <i>${step.number}</i> <h4>${title}</h4> <p>${withUnbrokenTimes(question)}</p> <small>${mark}${kind}${minutes} min</small>
     <span class="seen" data-lesson="${id}" data-beats="${beats.join(' ')}"></span>
   </a></li>`;
 }

@@ -23,7 +23,11 @@ export interface Story<AnyBeat = Beat> {
   drawing?: string | undefined;
   /** The primer that leads to it; the build adds it. */
   primer?: { id: string; title: string } | undefined;
-  /** What follows on the site's path: a lesson, a primer or the game. */
+  /** Its place on the site's path, counted from 1; the build adds it. */
+  place?: { number: number; count: number };
+  /** It is the last of its chapter; the build adds it. */
+  closesPart?: boolean;
+  /** What follows on the site's path: a lesson, or the chapter's rules. */
   next: { id: string; title: string; question: string };
 }
 

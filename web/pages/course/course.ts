@@ -84,6 +84,12 @@ export function stepAfter({ steps }: Course, lesson: string): CourseStep | null 
   return next && stepKind(next.to) === 'lesson' && !next.note ? next : null;
 }
 
+/** @returns a lesson's place among a course's lessons, counted from 1, or undefined if it isn't one of them. */
+export function placeIn({ steps }: Course, lesson: string): { number: number; count: number } | undefined {
+  const lessons = steps.flatMap(({ to }) => lessonOfStep(to) ?? []);
+  return lessons.includes(lesson) ? { number: lessons.indexOf(lesson) + 1, count: lessons.length } : undefined;
+}
+
 /** @returns a link that opens a run in Explore. */
 export function exploreLink(lesson: string, variant: string, atMs: number, more: Record<string, number> = {}): string {
   const query = new URLSearchParams({ v: '1', at: String(Math.round(atMs)) });

@@ -3,22 +3,18 @@
   import { drawn } from 'zootrope:glossary';
   import { looks } from '../../../core/frame/figure/looks.ts';
   import { glossary } from '../../../lessons/kit/story/glossary.ts';
-  import Fallacies from './Fallacies.svelte';
 
   interface Props {
-    /** The term that the link names, if any, or `fallacies`. */
+    /** The term that the link names, if any. */
     term: string | null;
   }
   const { term }: Props = $props();
   const terms = Object.entries(glossary).sort(([, a], [, b]) => a.term.localeCompare(b.term, 'en'));
   let asked: HTMLElement | undefined;
-  const scrollTo = (block: ScrollLogicalPosition) => (element: HTMLElement) => {
+  function scrollTo(element: HTMLElement): void {
     asked = element;
-    element.scrollIntoView({ block });
-  };
-  /** The home page links to single fallacies, as in `fallacies.html#latency`. */
-  const scrollToFallacy = (section: HTMLElement) =>
-    scrollTo('start')(document.getElementById(location.hash.slice(1)) ?? section);
+    element.scrollIntoView({ block: 'center' });
+  }
 </script>
 
 <svelte:head><svelte:element this={'style'}>{looks}</svelte:element></svelte:head>
@@ -34,12 +30,12 @@
   <h1>Glossary</h1>
   <nav aria-label="Terms">
     {#each terms as [id, { term: word }] (id)}{@render indexLink(id, word)}{/each}
-    {@render indexLink('fallacies', 'The eight fallacies')}
+    <a class="row link" href="./fallacies.html">The eight fallacies</a>
   </nav>
   <dl>
     {#each terms as [id, { term: word, definition }] (id)}
       {@const { drawing, width, height, caption, href, lesson } = drawn[id]!}
-      <div class:asked={id === term} {@attach id === term && scrollTo('center')}>
+      <div class:asked={id === term} {@attach id === term && scrollTo}>
         <dt><a class="row" href="./explore.html#/glossary/{id}">{word}</a></dt>
         <dd>{definition}</dd>
         <dd class="figure">
@@ -56,7 +52,6 @@
       </div>
     {/each}
   </dl>
-  <section {@attach term === 'fallacies' && scrollToFallacy}><Fallacies /></section>
 </main>
 
 <style>
@@ -82,10 +77,6 @@
   }
   dl {
     margin: 0;
-  }
-  section {
-    padding: 32px 16px 0;
-    border-top: 1px solid var(--hair);
   }
   div {
     display: grid;

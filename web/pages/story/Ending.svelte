@@ -43,7 +43,6 @@
   const contents = { runs, code: snippets, recording: recordings.variants };
   const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
   const inCourse = nextInCourse(story.id);
-  const isLastLesson = story.next.id === 'gateway';
   const isWide = new MediaQuery('min-width: 901px');
   const hasRoomForTwo = new MediaQuery('(min-width: 901px) and (min-height: 720px)');
 
@@ -129,9 +128,7 @@
       <EndLinks {story} ownText={props.ownText} />
       {#if !inCourse}<p class="next">
           <b>Next:</b>
-          {story.next.title}{#if isLastLesson}, or <a class="link" href="./write-design.html">
-              try your own system
-            </a>{/if}
+          {story.next.title}
         </p>{/if}
     </div>
   {/if}
@@ -154,7 +151,10 @@
 <MainButton
   isModest={false}
   onback={props.onback}
-  link={inCourse ?? { href: `./${story.next.id}.html`, text: runs.length > 0 ? 'Next lesson' : 'Go on' }}
+  link={inCourse ?? {
+    href: `./${story.next.id}.html`,
+    text: runs.length > 0 && !story.closesPart ? 'Next lesson' : 'Go on',
+  }}
 />
 
 <style>

@@ -81,6 +81,7 @@
   </loaded.FixIt>
 {:else}
   <div class="words say" aria-busy={!hasFailed}>{@render column(waiting)}</div>
+  {#if !hasFailed}<p class="stage loading-notice">Loading the exercise…</p>{/if}
   {@render exits()}
 {/if}
 

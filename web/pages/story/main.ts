@@ -15,6 +15,7 @@ function start(): void {
   const poster = first.hidden ? undefined : first.querySelector('.poster')?.innerHTML;
   const props = { story, poster, hash: location.hash };
   first.onclick = null;
+  document.getElementById('loading')!.remove();
   if (poster === undefined || beatIn(location.hash, story.beats) !== 0) {
     // The dev server prerenders nothing, and a link may lead to a later beat.
     first.remove();

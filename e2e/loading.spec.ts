@@ -1,0 +1,39 @@
+import { EventEmitter, once } from 'node:events';
+import { expect, type Page, test } from 'playwright/test';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** @returns a function that lets the held requests through. */
+async function openHolding(page: Page, address: string, files: string): Promise<() => void> {
+  const gate = new EventEmitter();
+  const opened = once(gate, 'open');
+  await page.route(`**/${files}`, (route) => opened.then(() => route.continue()));
+  await page.goto(address, { waitUntil: 'commit' });
+  return () => gate.emit('open');
+}
+
+for (const [what, address, files, standIn] of [
+  ['a link to a later beat', 'two-holders.html#13', '*.js', 'text=Loading the lesson…'],
+  ['an ending', 'two-holders.html#99', 'ClosingBeat-*.js', 'text=Loading…'],
+  ['an exercise', 'registration.html#9', 'load-*.js', 'text=Loading the exercise…'],
+  ['an exercise’s run', 'registration.html#9', 'engine.worker-*.js', '.stage .notice'],
+  ['the page of fallacies', 'fallacies.html', '*.js', 'li:first-child .still svg:visible'],
+  ['a fallacy’s run', 'fallacies.html', 'FallacyFigure-*.js', 'li:first-child .still svg:visible'],
+  ['Explore', 'explore.html#/two-holders/as-written', 'Explore-*.js', 'text=Loading…'],
+] as const)
+  test(`${what} isn’t blank while it loads`, async ({ page }) => {
+    const release = await openHolding(page, address, files);
+    await expect(page.locator(standIn)).toBeVisible();
+    await expect(page.locator(standIn)).toBeInViewport();
+    release();
+    await expect(page.locator(standIn)).toBeHidden();
+  });
+
+for (const address of ['explore.html#/playground', 'course.html', 'write-design.html'])
+  test(`${address} says that it is loading, before any script is there`, async ({ page }) => {
+    const notice = () => page.locator('#app').evaluate((app) => getComputedStyle(app, '::before').content);
+    const release = await openHolding(page, address, '*.js');
+    await expect.poll(notice).toContain('Loading');
+    release();
+    await expect.poll(notice).toBe('none');
+  });

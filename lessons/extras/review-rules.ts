@@ -1,0 +1,123 @@
+/** What each step of the path asks of code under review. A chapter's last page lists those of its steps. */
+export interface ReviewRule {
+  /** True of code that passes. Markdown. */
+  check: string;
+  /** What happens otherwise. Markdown. */
+  why: string;
+}
+
+/** By the id of a lesson or a primer. */
+export const reviewRules: Readonly<Record<string, ReviewRule>> = {
+  'how-sessions-work': {
+    check: 'Work that depends on a session pauses when the connection is lost.',
+    why: 'The server ends the session by its own countdown, and can’t tell a client that it can’t reach.',
+  },
+  registration: {
+    check: 'An ephemeral znode is watched, and created again when it goes, also in a new session.',
+    why: 'After a quick restart, `NodeExists` may mean the dead process’s znode, which is about to expire.',
+  },
+  'lost-watch': {
+    check: 'After a reconnection, the code reads again and sets its watches again.',
+    why: 'Watches end with their session, and a new watch doesn’t report what you missed.',
+  },
+  session: {
+    check: 'When answers stop, the client stops sending or reconnects, even if it says “connected”.',
+    why: 'Each request restarts kazoo’s silence timer, so a busy client can lose its session without a warning.',
+  },
+  'stale-read': {
+    check: 'A write that depends on a read names the version that was read.',
+    why: 'Any read can be stale by the time you act, even after a `sleep` or a `sync`.',
+  },
+  'how-locks-work': {
+    check: 'The store refuses a conflicting write, even under a lock.',
+    why: 'A holder can lose its lock without knowing it.',
+  },
+  'build-a-lock': {
+    check: 'The lock is freed when its holder dies.',
+    why: 'A persistent znode, or a key without an expiry, stays until somebody deletes it. Prefer your library’s lock to your own.',
+  },
+  'lock-recipe': {
+    check: 'A waiter checks again after every wake-up: `while`, not `if`.',
+    why: 'The znode ahead also goes when its owner leaves the line, while somebody else still holds the lock.',
+  },
+  'orphan-lock': {
+    check: 'Releasing a lock, or giving up on it, is retried until the znode is gone.',
+    why: 'After a lost delete, the znode can block everybody for as long as its session lives.',
+  },
+  'dead-holder': {
+    check: 'The work under a lock has a timeout that stops it, set above your slowest good run.',
+    why: 'Heartbeats go on while the work hangs, so the lock is never freed.',
+  },
+  'two-holders': {
+    check: 'Each write under a lock carries a fencing token, which storage checks in the same step.',
+    why: 'A holder can freeze just after checking its lock, and write after the next holder has.',
+  },
+  'which-lock': {
+    check: 'You know what keeps this lock alive: a clock, a thread or a connection.',
+    why: 'None of them sees the work. Ask what happens when the holder is slow, hung or frozen.',
+  },
+  'runs-twice': {
+    check: 'A scheduled job is safe to run twice, even with a lock.',
+    why: 'A server that starts late finds the lock free again. Give each effect a key that its receiver checks.',
+  },
+  'thundering-herd': {
+    check: 'Each waiter watches the one ahead of it, not the whole list.',
+    why: 'Otherwise one task wakes them all, and everybody who shares the server waits for their requests.',
+  },
+  'how-retries-work': {
+    check: 'Retries are limited, back off, and have jitter.',
+    why: 'Every retry is more load, and callers that failed together come back together.',
+  },
+  'timing-not-load': {
+    check: 'A limit on calls in progress is kept with a semaphore that all callers share.',
+    why: 'A rate limiter doesn’t know when a call ends. At the same rate, slower calls mean more of them at once.',
+  },
+  'kazoo-retry': {
+    check: 'Every try has its own timeout.',
+    why: 'A retry deadline that is checked between tries can’t end a call that hangs.',
+  },
+  'retry-storm': {
+    check: 'Only one layer retries, and it has a budget.',
+    why: 'Three layers of three tries make up to 27 calls. Count your SDKs and proxies too.',
+  },
+  'did-it-happen': {
+    check: 'A timeout is handled as “unknown”, and every try sends the same idempotency key.',
+    why: 'The call may have worked. Without the key, the other side can’t tell a retry from a new request.',
+  },
+  idempotency: {
+    check: 'A handler claims the key atomically before it acts, and passes the key on.',
+    why: 'If it looks first and saves afterwards, two requests can both find nothing, and both charge.',
+  },
+  'how-breakers-work': {
+    check: 'Calls through a breaker have a timeout, and an open breaker limits its trial calls.',
+    why: 'A call that hangs is never counted as failed, and a service that is recovering can’t take everybody at once.',
+  },
+  'circuit-breaker': {
+    check: 'The breaker opens on the recent failure rate, after a minimum number of calls.',
+    why: 'A count that never forgets opens on a healthy service. “Five in a row” can miss one that fails half its calls.',
+  },
+  'latency-aware-cache': {
+    check: 'The fallback has its own limit, and an answer for the calls beyond it.',
+    why: 'It gets the full load at once. Serve the last known value where an old one will do, and refuse the rest.',
+  },
+  'partial-failure': {
+    check: 'An undo names the step that it undoes, and is safe to repeat.',
+    why: 'After a timeout, you don’t know whether the step or its undo happened. “Add one back” can add one too many.',
+  },
+  'quorum-write': {
+    check: 'A write with too few OKs counts as “unknown”, and is finished, not rolled back.',
+    why: 'A silent server may have stored it, and somebody may have read it.',
+  },
+  'leader-election': {
+    check: 'A new leader announces its fencing token to every receiver before it acts.',
+    why: 'A receiver obeys the old leader until it has seen a higher token.',
+  },
+  lease: {
+    check: 'A lease is counted from when it was requested.',
+    why: 'The server’s countdown starts before the grant arrives. A holder that freezes still needs a fencing token.',
+  },
+  clocks: {
+    check: 'Conflicting writes are settled by version, not by timestamps from different machines.',
+    why: 'With “last write wins”, a slow clock makes the newer write lose, without an error.',
+  },
+};
