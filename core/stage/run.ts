@@ -11,6 +11,8 @@ export interface Run extends RunView {
   figure: Figure;
   /** The actors of the variant that this one is a remedy for. Lines of code that differ from theirs are marked. */
   baseline?: Actors;
+  /** The settings that it changes from that variant, such as `Session timeout: 40 s`. */
+  settings?: readonly { before: string; after: string }[];
   /** Of its listings; Python by default. */
   language?: 'javascript' | undefined;
   scene?: StoryScene | undefined;

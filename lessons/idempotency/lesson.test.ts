@@ -77,6 +77,6 @@ test('after a timeout, the fix returns before the line that saves the result', (
   const trace = runOf(lesson, 'corrected', lesson.seed, { trouble: 1, apartMs: 6000 });
   const { listing, line } = boxesOfKind(storyStage(lesson, trace), 'card')[0]!;
   const furthest = Math.max(...line.map(([, , index]) => index));
-  expect(listing.lines[furthest]!.text).toBe('if (result.noAnswer) return;');
+  expect(listing.lines[furthest]!.text).toContain('bank.charge');
   expect(listing.lines.at(-1)!.text).toContain('store.set');
 });

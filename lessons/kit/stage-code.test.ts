@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { CardBox, CrowdBox, Stage, StageListing } from '../../core/frame/stage/stage.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
+import { linesAround } from '../../core/frame/stage/window.ts';
 import type { Decision } from '../../core/scenario/decision.ts';
 import { finishedStage } from '../../core/stage/hindsight.ts';
 import { codeProblems } from '../../core/stage/fixtures/code-problems.ts';
 import { lessons } from '../index.ts';
+import { runOf } from './fixtures/means.ts';
 import { smallRun } from './fixtures/small-runs.ts';
 import { variantOf } from './model.ts';
 import { actorsIn, choicesOf, play } from './run.ts';
@@ -51,24 +53,24 @@ test.each([
   ['two-holders/long-session', []],
   ['two-holders/corrected', []],
   ['lost-watch', ["ana: '/price', refresh); // watch assumes it will fire"]],
-  ['lost-watch/only-watches', ['ana: onNewSession(setWatch); doesn’t read again']],
+  ['lost-watch/only-watches', ["ana: zk.exists('/price', refresh)); doesn’t read again"]],
   // She uses an old price only while she is cut off.
   ['lost-watch/also-reads', []],
   ['did-it-happen', ['shop: await bank.charge(order); assumes retry is safe']],
   ['did-it-happen/once', []],
-  ['kazoo-retry', ['ana: if elapsed() >= 0.5: break only between tries']],
+  ['kazoo-retry', ['ana: if elapsed() + wait >= 0.5: break only between tries']],
   ['kazoo-retry/each', []],
   ['idempotency', ['shop-2', 'shop-3'].map((id) => `${id}: if (await store.get(key)) return; assumes I’m alone`)],
   ['idempotency/lock', []],
-  ['idempotency/stored-failure', ['shop-1: await store.set(key, result); stores a timeout, too']],
-  ['timing-not-load', ['callers: await limiter.acquire(); assumes a free slot']],
+  ['idempotency/stored-failure', ['shop-1: } finally { await store.set(key); } stores a timeout, too']],
+  ['timing-not-load', ["callers: await rateLimit('300 a minute'); assumes a free slot"]],
   ['timing-not-load/spread', []],
   ['runs-twice', ['bo: await bill(c); assumes I’m first']],
   ['runs-twice/corrected', []],
   ['orphan-lock', ['bo: catch {} // it’s ephemeral assumes it’s gone']],
   ['orphan-lock/corrected', []],
-  ['timing-not-load/local', ['callers: await local.acquire(); // 5 per process counts one process']],
-  ['retry-storm', ['app', 'framework'].map((id) => `${id}: for attempt in range(3): retries the retries`)],
+  ['timing-not-load/local', ['callers: await semaphoreOfThisProcess(5); counts one process']],
+  ['retry-storm', ['app', 'framework'].map((id) => `${id}: for n in range(3): retries the retries`)],
 ])('%s blames %j', (name, expected) => {
   const blamed = listingsOf(stageNamed(name)).flatMap(([id, { lines, blame }]) =>
     blame ? [`${id}: ${lines[blame.line]!.text.trim()} ${blame.note}`] : [],
@@ -79,12 +81,26 @@ test.each([
 test.each([
   ['lock-recipe/corrected', ['while']],
   ['dead-holder/work-timeout', ['try:', 'timeout=20', 'finally:']],
-  ['two-holders/corrected', ['lock.token', 'if (token < highest) return false;', 'highest = token;']],
-  ['lost-watch/corrected', ['onNewSession(refresh);']],
-  ['lost-watch/also-reads', ['onNewSession(refresh);']],
-  ['did-it-happen/corrected', ['{ key }', "// better: 'pending'", 'if (!claim(key)) return result(key);']],
+  [
+    'two-holders/corrected',
+    [
+      'lock.token)',
+      '.catch(console.log); // refused',
+      'if (token < memory.highest)',
+      'return false;',
+      'memory.highest = token;',
+      'return true;',
+    ],
+  ],
+  ['lost-watch/corrected', ["zk.on('expired', refresh);"]],
+  ['lost-watch/also-reads', ["zk.on('expired', refresh);"]],
+  [
+    'did-it-happen/corrected',
+    ['const key = order.id;', '{ key }', "// better: 'pending'", 'if (!claim(key)) return result(key);'],
+  ],
+  ['two-holders/long-session', ['40']],
   ['did-it-happen/patient', ['10']],
-  ['idempotency/claim', ['if (!(await store.claim(key))) return;', 'if (result.noAnswer) return;']],
+  ['idempotency/claim', ['if (!await store.claim(key, 5000)) return;', 'await store.set(key);']],
   ['partial-failure/corrected', ['taken.pop(order, 0)', 'undone.add(order)  # block late takes']],
 ])('%s changes %j', (name, expected) => {
   const lines = listingsOf(stageNamed(name)).flatMap(([, listing]) => listing.lines);
@@ -134,14 +150,16 @@ describe('a card', () => {
   test('forgets its line and its values when it is killed', () => {
     const kill: Decision = { type: 'fault', fault: { type: 'kill', process: 'ana', fromMs: 10_000 } };
     const { line, values } = card(stageNamed('lost-watch', [kill]), 'ana');
-    expect(valueAt(values[1]!, instantAt(9000))?.text).toBe('$10');
-    expect([valueAt(line, instantAt(30_000)), valueAt(values[1]!, instantAt(30_000))]).toEqual([-1, null]);
+    expect(valueAt(values[4]!, instantAt(9000))?.text).toBe('$10');
+    expect([valueAt(line, instantAt(30_000)), valueAt(values[4]!, instantAt(30_000))]).toEqual([-1, null]);
   });
 });
 
 test('a caller that gives up still releases its permit', () => {
   const { listing } = stageNamed('timing-not-load/local-three-tries').boxes.find((box) => box.kind === 'crowd')!;
-  expect(listing.lines.map(({ text }) => text).join(' ')).toMatch(/acquire.* try \{.* throw .*\} finally \{.*release/);
+  expect(listing.lines.map(({ text }) => text).join(' ')).toMatch(
+    /semaphore.* try \{.* throw .*\} finally \{.*release/,
+  );
 });
 
 test('a crowd has as many green dots as the model has slots, and ends past its last line', () => {
@@ -151,8 +169,16 @@ test('a crowd has as many green dots as the model has slots, and ends past its l
   expect(new Set(places.map((track) => track.at(-1)![2].line))).toEqual(new Set([listing.lines.length]));
 });
 
-test('a breaker’s code shows a backoff only if its open time grows', () => {
-  const opening = (name: string) => card(stageNamed(name), 'breaker').listing.lines.at(-1)!.text;
-  expect(opening('circuit-breaker/recovery')).toContain('open_for(uniform(2.5, 5) * backoff)');
-  expect(opening('circuit-breaker')).toContain('open_for(30)');
+test('a breaker’s picture folds its trials, and says so if its open time grows', () => {
+  const drawn = (name: string) => linesAround(card(stageNamed(name), 'breaker').listing, 0).map(([, { text }]) => text);
+  expect(drawn('circuit-breaker')).toContain('# half-open: 5 lines folded');
+  expect(drawn('circuit-breaker/recovery')).toContain('# for up to 5 s, then longer');
+});
+
+test('a shop whose rival has died isn’t blamed for a race', () => {
+  const lesson = lessons.find(({ id }) => id === 'idempotency')!;
+  const { choices, min } = lesson.knobs['trouble']!;
+  const trouble = min + choices!.indexOf('server dies');
+  const stage = stageFor(lesson, runOf(lesson, 'lock', lesson.seed, { trouble, apartMs: 6000, chargeMs: 1000 }));
+  expect(card(stage, 'shop-2').listing.blame?.note).toBe('assumes I’m first');
 });

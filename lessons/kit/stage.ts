@@ -3,7 +3,6 @@ import { wordsOf } from '../../core/cast/words.ts';
 import { viewOf } from '../../core/frame/figure/run.ts';
 import type { Sequence } from '../../core/frame/sequence/sequence.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
-import type { Actors } from '../../core/kernel/actor.ts';
 import type { StoryScene } from '../../core/stage/cast.ts';
 import type { DrawingBuilder } from '../../core/stage/drawing-builder.ts';
 import type { Run } from '../../core/stage/run.ts';
@@ -16,6 +15,7 @@ import { isLesson, type Lesson } from './lesson.ts';
 import { baseline, type Model, variantOf } from './model.ts';
 import { whatHappened } from './outcome/outcome.ts';
 import { actorsIn, choicesOf, draw, scenarioOf } from './run.ts';
+import { settingText } from './story/setting-text.ts';
 import type { StoryRun } from './story/story.ts';
 
 /** @returns the stage for any run of a lesson. */
@@ -45,9 +45,7 @@ export function storyStageWith(
   trace: Trace,
   { speed, ghost, untilMs }: StoryStageOptions = {},
 ): Stage {
-  // Lines are marked where they differ from the run that it is compared with.
-  const compared = ghost && scenarioOf(lesson, choicesOf(lesson, variantOf(lesson, ghost.variant), ghost.knobs)).actors;
-  const run = { ...stagedRun(lesson, trace, compared), scene: storyScene(lesson) };
+  const run = { ...stagedRun(lesson, trace, ghost), scene: storyScene(lesson) };
   const stage = speed === undefined ? stageOf(run, builder) : streamingStage(run, speed, builder, untilMs);
   return { ...stage, isStory: true };
 }
@@ -64,7 +62,8 @@ const sessionsAtRisk = memoizeByKey((lesson: Lesson): readonly string[] => {
   return isAtRisk && (ensemble?.servers ?? 1) === 1 ? Object.keys(actors).map(participantOf) : [];
 }, new WeakMap());
 
-export function stagedRun(lesson: Model, trace: Trace, compared = baselineActors(lesson, trace)): Run {
+/** @param ghost lines of code are marked where they differ from this run's. */
+export function stagedRun(lesson: Model, trace: Trace, ghost?: StoryRun): Run {
   const actors = actorsIn(lesson, trace);
   const run = viewOf(trace, wordsOf(actors));
   // A figure leaves out what happens at its very end.
@@ -72,7 +71,7 @@ export function stagedRun(lesson: Model, trace: Trace, compared = baselineActors
   const whoIs = (id: string) => (isLesson(lesson) ? lesson.story.names[id] : undefined) ?? run.whoIs(id);
   const { harms, says } = whatHappened(lesson, trace);
   const language = isLesson(lesson) ? lesson.language : undefined;
-  return { ...run, language, whoIs, actors, figure, harms, verdict: says, baseline: compared };
+  return { ...run, language, whoIs, actors, figure, harms, verdict: says, ...comparisonOf(lesson, trace, ghost) };
 }
 
 /** A remedy, or another variant that is claimed to reach the lesson's goal. */
@@ -80,11 +79,24 @@ function isFix({ story }: Lesson, variant: string): boolean {
   return [...story.remedies, ...(story.claims[story.goalClaim.id] ?? [])].includes(variant);
 }
 
-/** A fix is compared with the story's run under the same knobs, except for those that the fix itself turns. */
-function baselineActors(lesson: Model, { header: { variant, knobs, servers = 1 } }: Trace): Actors | undefined {
-  if (variant === baseline || !isLesson(lesson) || !isFix(lesson, variant)) return undefined;
-  const turned = variantOf(lesson, variant).knobs ?? {};
-  const shared = Object.entries(knobs).filter(([id]) => !(id in turned));
-  const original = variantOf(lesson, baseline);
-  return original.scenario({ ...defaultKnobs(lesson, original), ...Object.fromEntries(shared) }, { servers }).actors;
+/** Without a ghost, a fix is compared with the story's run under the same knobs, except for those that the fix itself turns. */
+function comparisonOf(
+  lesson: Model,
+  { header }: Trace,
+  ghost: StoryRun | undefined,
+): Pick<Run, 'baseline' | 'settings'> {
+  const { variant, knobs } = header;
+  const isRemedy = variant !== baseline && isLesson(lesson) && isFix(lesson, variant);
+  if (!ghost && !isRemedy) return {};
+  const turned = Object.keys(variantOf(lesson, variant).knobs ?? {});
+  const shared = Object.fromEntries(Object.entries(knobs).filter(([id]) => !turned.includes(id)));
+  const original = choicesOf(lesson, variantOf(lesson, ghost?.variant ?? baseline), ghost?.knobs ?? shared);
+  const changed = original.variant.id === variant ? [] : turned.filter((id) => original.knobs[id] !== knobs[id]);
+  return {
+    baseline: scenarioOf(lesson, original, header).actors,
+    settings: changed.map((id) => ({
+      before: settingText(lesson, id, original.knobs[id]!),
+      after: settingText(lesson, id, knobs[id]!),
+    })),
+  };
 }

@@ -43,6 +43,7 @@ export const lostWatchExercise: Exercise = {
       'reads, and calls the watcher at the next change; throws if the connection breaks',
     ],
     ["zk.on('connected', listener)", 'calls the listener after every reconnection, also in a new session'],
+    ["zk.on('expired', listener)", 'calls it when the session has expired; its requests wait for the next one'],
     ['show(price)', 'puts the price on Ana’s page'],
     ['setInterval(callback, ms)', 'as in Node'],
   ],

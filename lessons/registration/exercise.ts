@@ -53,6 +53,7 @@ export const registrationExercise: Exercise = {
     ['await zk.exists(path, watcher?)', 'null or { ephemeralOwner, … }; calls the watcher at the next change'],
     ['await zk.delete(path)', 'throws NoNode if there is no such znode'],
     ["zk.on('connected', listener)", 'calls the listener after every reconnection, also in a new session'],
+    ["zk.on('expired', listener)", 'calls it when the session has expired; its requests wait for the next one'],
     ['zk.sessionId', 'the ephemeralOwner of her own znode'],
   ],
   edits: [

@@ -55,5 +55,7 @@ function excerptOf(line: string): string {
   return line
     .replace(/^ *\d+ |(#|\/\/).*/g, '')
     .trim()
+    .replace(/^\} /, '')
+    .replace(/^([^(]*\([^(]*\))\);$/, '$1')
     .replace(/^([^(]*)\);?$/, '$1');
 }

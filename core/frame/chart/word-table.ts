@@ -274,7 +274,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'watcher',
     states: { following: 'uses its cached value' },
     fixes: {
-      'onNewSession(refresh': { arrow: 'following>reading', words: 'adds a way back to reading that needs no watch' },
+      "'expired', refresh": { arrow: 'following>reading', words: 'adds a way back to reading that needs no watch' },
     },
     flaws: {
       [flawNotes.lostWatch]: {
@@ -495,9 +495,9 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       [flawNotes.registersOnce]: { words: 'stays in “is registered”, whatever becomes of the session' },
     },
     fixes: {
-      'whenGone(': { words: 'waits for the old znode to go, and then registers' },
+      'zk.exists': { words: 'waits for the old znode to go, and then registers' },
       on_every_session: registersAgain,
-      onEverySession: registersAgain,
+      "'expired', register": registersAgain,
     },
     triggers: {
       withdraw: 'it is told to leave',
@@ -509,7 +509,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   reader: {
     states: { marking: 'writes if unchanged' },
     flaws: { [flawNotes.staleRead]: { words: 'trusts the first answer, and never asks again' } },
-    fixes: { 'zk.set': { words: 'adds a check before it acts, and a way back to reading' } },
+    fixes: { if_version: { words: 'adds a check before it acts, and a way back to reading' } },
     triggers: {
       'after wait': pauseEnds,
       'replied [isDone] > working': 'the value arrives',

@@ -37,7 +37,10 @@ export function drawListings(scene: Scene): void {
 
 function drawListing(scene: Scene, { owners, frame }: PlannedListing): void {
   const open = owners.find(({ id }) => id === scene.openCard) ?? owners[0]!;
-  const blamed = [open, ...owners].find(({ listing }) => blameNow(listing, scene));
+  // Where several make the same mistake, the first of them does the first harm.
+  const [blamed] = owners
+    .filter(({ listing }) => blameNow(listing, scene))
+    .sort((a, b) => a.listing.blame!.from.seq - b.listing.blame!.from.seq);
   const blame = blamed?.listing.blame;
   const culprit = owners.length > 1 ? blamed?.name : undefined;
   const cards = owners.filter((box) => box.kind === 'card');

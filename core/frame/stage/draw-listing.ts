@@ -15,12 +15,15 @@ export function codeWidthOf({ plan }: Scene, text: string): number {
   return text.length * plan.sizes.code * codeAdvance;
 }
 
+/** A line that lacks room is condensed down to this, which fits a lesson's longest on a phone. A reader's own can be longer. */
+const narrowestAdvance = 0.44;
+
 /** Writes a line of code, centred on `y`, with its changed part marked. @returns where it ends. */
 export function drawCode(scene: Scene, { text, changed }: CodeLine, [x, y]: Point, room: number, look: string): number {
   const size = scene.plan.sizes.code;
-  const letter = size * codeAdvance;
-  const letters = Math.floor(room / letter);
+  const letters = Math.floor(room / (size * narrowestAdvance));
   const shown = text.length > letters ? `${text.slice(0, Math.max(0, letters - 1))}…` : text;
+  const letter = Math.max(size * narrowestAdvance, Math.min(size * codeAdvance, room / Math.max(1, shown.length)));
   if (changed && changed[0] < shown.length) {
     const [from, to] = [Math.max(changed[0], shown.search(/\S/)), Math.min(changed[1], shown.length)];
     const height = Math.min(size + 5, scene.plan.sizes.line);

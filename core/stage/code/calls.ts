@@ -7,7 +7,9 @@ import type { Instant } from '../../frame/stage/track.ts';
 import type { Actor } from '../../kernel/actor.ts';
 import type { CallTimeoutInput } from '../../machines/calls/call-timeout.ts';
 import type { Quota } from '../../machines/limit/limiter-quota.ts';
-import { type Backoff, isRandom, nextWait } from '../../machines/retry/backoff.ts';
+import { wholePower } from '../../machines/reproducible-math.ts';
+import { type Backoff, isRandom } from '../../machines/retry/backoff.ts';
+import type { RetryBudgetInput } from '../../machines/retry/budget-layer.ts';
 import type { KazooRetryPolicy } from '../../machines/retry/kazoo-retry.ts';
 import type { RetryPolicy } from '../../machines/retry/policy.ts';
 import type { ArrivalsInput } from '../../machines/workload/arrivals.ts';
@@ -22,6 +24,7 @@ import {
   addressOf,
   blameAt,
   emits,
+  indented,
   inputOf,
   isLimit,
   type Line,
@@ -35,51 +38,53 @@ import {
 import { acquireText, lockOf, releaseText } from './locks.ts';
 
 export function callerCode(program: Program): Lines {
-  const { gate, retryMs, jitterCapMs, tries } = inputOf(program.own, 'caller') as CallerInput;
-  const lock = lockOf(program, 'caller');
-  const model = program.nounOf('model');
+  const input = inputOf(program.own, 'caller') as CallerInput;
+  const loop = program.language === 'javascript' ? javascriptCallerLoop(input) : callerLoop(program, input);
   const at = ['caller:waiting'];
+  if (input.gate === 'none') return [{ text: '# no limiter', js: '// no limiter' }, ...loop];
+  if (input.gate === 'limiter') return [{ ...limiterLine(program), at }, ...loop];
+  const lock = lockOf(program, 'caller');
   const permits = numberOf(inputOf(program.own, 'lock'), 'permits');
-  const shared = `turn = await zk.${permits === 1 ? 'lock(path)' : `semaphore(path, ${permits})`};`;
-  const wait = (unit: (ms: number) => string) => {
-    if (jitterCapMs === undefined) return unit(retryMs);
-    return jitterCapMs > retryMs ? `jitter(${unit(retryMs)}, ${unit(jitterCapMs)})` : `random() * ${unit(jitterCapMs)}`;
-  };
-  // A caller that gives up must still release its lock.
-  const hasFinally = gate === 'lock' && tries !== undefined;
-  const indent = hasFinally ? '  ' : '';
-  const release = permits ? 'await turn.release();' : 'local.release();';
+  const shared = `  await zk.${permits === 1 ? "lock('/model')" : `semaphore('/model', ${permits})`};`;
   return [
-    gate === 'none' && { text: '# no limiter', js: '// no limiter' },
-    gate === 'limiter' && { ...limiterLine(program), at },
-    gate === 'lock' && {
-      ...(localSemaphoreLine(program) ?? {
-        text: acquireText(program, lock),
-        js: shared,
-      }),
-      at,
-    },
-    hasFinally && { text: 'try:', js: 'try {' },
+    program.language === 'javascript' && { text: 'const permit =' },
+    { ...(localSemaphoreLine(program) ?? { text: acquireText(program, lock), js: shared }), at },
+    { text: 'try:', js: 'try {' },
+    ...indented(loop),
     {
-      text: [`${indent}while ${model}.call() == REFUSED:`, `${indent}while call() == REFUSED:`],
-      js: `${indent}while ((await ${model}.call()).refused)`,
-      at: ['caller:calling'],
-    },
-    tries !== undefined && {
-      text: `${indent}  give_up_after(tries=${tries})`,
-      js: `${indent}  if (++tries === ${tries}) throw Error();`,
-      at: ['caller:refused'],
-    },
-    {
-      text: `${indent}  sleep(${wait(seconds)})`,
-      js: `${indent}  ${tries ? 'else ' : ''}await sleep(${wait(String)});`,
-      at: states('caller', 'drawing backingOff'),
-    },
-    gate === 'lock' && {
-      text: `${hasFinally ? 'finally: ' : ''}${releaseText(program, lock)}`,
-      js: hasFinally ? `} finally { ${release} }` : release,
+      text: `finally: ${releaseText(program, lock)}`,
+      js: '} finally { await permit.release(); }',
       at: ['caller:leaving'],
     },
+  ];
+}
+
+const backingOff = states('caller', 'drawing backingOff');
+
+function callerLoop(program: Program, { retryMs, jitterCapMs, tries }: CallerInput): Lines {
+  const wait = jitterCapMs === undefined ? seconds(retryMs) : `jitter(${seconds(retryMs)}, ${seconds(jitterCapMs)})`;
+  return [
+    {
+      text: [`while ${program.nounOf('model')}.call() == REFUSED:`, 'while call() == REFUSED:'],
+      at: ['caller:calling'],
+    },
+    tries !== undefined && { text: `  give_up_after(tries=${tries})`, at: ['caller:refused'] },
+    { text: `  sleep(${wait})`, at: backingOff },
+  ];
+}
+
+function javascriptCallerLoop({ retryMs, jitterCapMs, tries }: CallerInput): Lines {
+  const grows = jitterCapMs !== undefined && jitterCapMs > retryMs;
+  const wait = jitterCapMs === undefined ? retryMs : `Math.random() * ${grows ? 'ms' : jitterCapMs}`;
+  return [
+    grows && { text: `let ms = ${retryMs};` },
+    { text: tries === undefined ? 'while (true)' : 'for (let n = 1; ; n++)' },
+    { text: '  try { return await model.call(); }', at: ['caller:calling'] },
+    { text: '  catch (refusal) {' },
+    tries !== undefined && { text: `    if (n === ${tries}) throw refusal;`, at: ['caller:refused'] },
+    { text: `    await sleep(${wait});`, at: backingOff },
+    grows && { text: `    ms = Math.min(2 * ms, ${jitterCapMs});` },
+    { text: '  }' },
   ];
 }
 
@@ -89,7 +94,7 @@ function limiterLine(program: Program): Line {
   const rate = quota && rateOf(quota);
   return {
     text: rate ? [`limiter.acquire()  # ${rate}`, `limit()  # ${rate}`] : 'limiter.acquire()',
-    js: 'await limiter.acquire();',
+    js: `await rateLimit('${rate}');`,
     flaw: () => blameAt(firstRefusal(program), flawNotes.unboundedCalls),
   };
 }
@@ -99,7 +104,7 @@ function localSemaphoreLine(program: Program): Line | undefined {
   if (permits === undefined) return undefined;
   return {
     text: [`semaphore.acquire()  # ${permits} per process`, 'semaphore.acquire()'],
-    js: `await local.acquire(); // ${permits} per process`,
+    js: `  await semaphoreOfThisProcess(${permits});`,
     flaw: () => blameAt(firstRefusal(program), 'counts one process'),
   };
 }
@@ -156,10 +161,10 @@ export function callText(program: Program, machine: string, extra: readonly stri
     .slice(1)
     .flatMap((layer) => namedLayers[layer.machine.id] ?? [])
     .slice(hasBudget(program, machine) ? 1 : 0);
-  if (via.length > 0) return [call(`with_${via.join('_')}`, 'call'), call(`${via[0]}.call`), `${via[0]}.call(…)`];
-  if (op !== undefined) return [call(op), call('zk.call'), 'zk.call(…)'];
-  if (pays(program)) return [call('charge', 'order'), call('charge'), 'charge(…)'];
-  return [...(callee === '' ? [] : [call(`${program.nounOf(callee)}.call`)]), call('call'), 'call(…)'];
+  if (via.length > 0) return [call(`with_${via.join('_')}`, 'call'), call(`${via[0]}.call`)];
+  if (op !== undefined) return [call(op), call('zk.call')];
+  if (pays(program)) return [call('charge', 'order'), call('charge')];
+  return [...(callee === '' ? [] : [call(`${program.nounOf(callee)}.call`)]), call('call')];
 }
 
 /** Whether a retry asks a budget, which then has a line of its own. */
@@ -188,9 +193,7 @@ function loopLine(program: Program, machine: string, totalCalls: number): Line {
     );
   const isShared = addressOf(program.own, 'lanes') !== undefined || addressesOf(program.own, machine).length > 1;
   return {
-    text: isLimit(totalCalls)
-      ? [`for attempt in range(${totalCalls}):`, `for _ in range(${totalCalls}):`]
-      : 'for attempt in count():',
+    text: `for n in ${isLimit(totalCalls) ? `range(${totalCalls})` : 'count()'}:`,
     ...(!isShared && {
       values: valuesIn(program, machine, (step) => attemptIn(step)?.toString().replace(/^/, 'try ')),
     }),
@@ -211,35 +214,56 @@ function lastAttempt(program: Program, totalCalls: number): Instant | undefined 
   return stepsOf(program.trace).find(({ actor, effects }) => copies.has(actor) && effects.some(isLast));
 }
 
-/** @returns a comment with the wait after each attempt. There is none after the last. */
-function waitsComment(backoff: Backoff, totalCalls: number): string {
-  if (totalCalls < 2) return '';
-  const first = nextWait(backoff, undefined, 0);
-  const waits = totalCalls > 2 ? [first, nextWait(backoff, first, 0)] : [first];
-  return `  # ${waits.map(({ delayMs }) => formatDuration(delayMs)).join(', ')}${totalCalls > 3 ? '…' : ''}`;
+/**
+ * @param unit writes a duration.
+ * @returns the wait after attempt `n`, which counts from 0. A formula that needs more than a line is only named.
+ */
+function waitText(backoff: Backoff, totalCalls: number, unit: (ms: number) => string): string {
+  const named = `${isRandom(backoff) ? 'jittered_' : ''}backoff(n)`;
+  if (backoff.kind !== 'fixed' && backoff.kind !== 'exponential') return named;
+  const { baseMs, floorMs = 0, windowCapMs = Infinity, capMs, jitter = 'none' } = backoff;
+  const factor = backoff.kind === 'fixed' ? 1 : backoff.factor;
+  const isCapped = capMs !== undefined || baseMs * wholePower(factor, Math.min(totalCalls - 2, 64)) > windowCapMs;
+  if (isCapped || floorMs > baseMs) return named;
+  const wait = factor === 1 ? unit(baseMs) : `${unit(baseMs)} * ${factor}**n`.replace(/^1 \* /, '');
+  if (jitter === 'none') return wait;
+  if (jitter === 'full') return `uniform(${unit(floorMs)}, ${wait})`;
+  return typeof jitter === 'object' && 'times' in jitter ? `${wait} * uniform(${jitter.times.join(', ')})` : named;
 }
 
 function givesUp({ from, effects }: Step): boolean {
   return from !== 'idle' && effects.some((effect) => effect.type === 'settled' && !isSuccess(effect));
 }
 
+const retryWaiting = states('retry', 'drawing waiting');
+const onGivingUp = { at: ['retry:idle'], when: givesUp };
+
 /** The loop of the exercise on payments. */
 function javascriptPaymentCode(program: Program): Lines {
-  const { totalCalls, tryTimeoutMs } = inputOf(program.own, 'retry') as RetryPolicy;
+  const { totalCalls, tryTimeoutMs, backoff } = inputOf(program.own, 'retry') as RetryPolicy;
   const hasKey = sendsKeys(program);
-  return [
-    { ...loopLine(program, 'retry', totalCalls), text: `for (let i = 0; i < ${totalCalls}; i++)` },
-    addressOf(program.own, 'askFirst') === undefined
-      ? { text: `  try { // times out after ${formatDuration(tryTimeoutMs ?? Infinity)}` }
-      : { text: '  try { if (!i || !(await wasCharged()))', at: ['askFirst:asking'] },
+  const key = hasKey && { text: 'const key = order.id;' };
+  const asks = totalCalls > 1 && addressOf(program.own, 'askFirst') !== undefined;
+  const attempt: Lines = [
+    { text: `try { // times out after ${formatDuration(tryTimeoutMs ?? Infinity)}` },
+    asks && { text: '  if (n && await bank.wasCharged(order))', at: ['askFirst:asking'] },
+    asks && { text: "    return 'paid';" },
     {
-      text: `    await bank.charge(order${hasKey ? ', { key }' : ''});`,
+      text: `  await bank.charge(order${hasKey ? ', { key }' : ''});`,
       at: ['retry:trying'],
       ...(!hasKey && { flaw: () => blameAt(repeatedCharge(program), flawNotes.unsafeRetry) }),
     },
-    { text: "    return 'paid';" },
-    { text: '  } catch { await backOff(); }', at: states('retry', 'drawing waiting') },
-    { text: `return 'failed';${hasKey ? " // better: 'pending'" : ''}`, at: ['retry:idle'], when: givesUp },
+    { text: "  return 'paid';" },
+  ];
+  if (totalCalls === 1) return [key, ...attempt, { text: "} catch { return 'failed'; }", ...onGivingUp }];
+  return [
+    key,
+    { ...loopLine(program, 'retry', totalCalls), text: `for (let n = 0; n < ${totalCalls}; n++)` },
+    ...indented(attempt),
+    { text: '  } catch {' },
+    { text: `    if (n < ${totalCalls - 1}) await sleep(${waitText(backoff, totalCalls, String)});`, at: retryWaiting },
+    { text: '  }' },
+    { text: `return 'failed';${hasKey ? " // better: 'pending'" : ''}`, ...onGivingUp },
   ];
 }
 
@@ -252,39 +276,47 @@ export function retryCode(program: Program): Lines {
     isLimit(tryTimeoutMs) && `TIMEOUT = ${seconds(tryTimeoutMs)}`,
     isLimit(totalMs) && `DEADLINE = ${seconds(totalMs)}`,
   ].filter((limit) => limit !== false);
+  const settings = limits.length > 0 && { text: `${limits.join('; ')}  # seconds` };
   const error = retryOn !== 'anything' && retryOn.includes('timeout') && isLimit(tryTimeoutMs) ? 'Timeout' : 'Error';
-  const { wires } = program.own[addressOf(program.own, 'retry')!]!;
-  const [above, below] = [retryAmong(program, wires?.['settled']), retryAmong(program, wires?.['call'])];
-  const multiplies = totalCalls > 1 && (below?.totalCalls ?? 1) > 1;
-  // In a stack of retries, the number of attempts matters and their waits don't.
-  const waits = (above ?? below) ? '' : waitsComment(backoff, totalCalls);
-  const pause =
-    totalCalls > 1 && isRandom(backoff)
-      ? [`  except ${error}: jittered_backoff()`, `  except ${error}: jitter()`]
-      : `  except ${error}: pause()${waits}`;
+  const below = retryAmong(program, program.own[addressOf(program.own, 'retry')!]!.wires?.['call']);
   // A layer of the stack is a function, and only a service has `call`.
   const calls = callText(program, 'retry', hasKey ? ['key=order.id'] : []).map((call) =>
     below ? call.replace('.call(', '(') : call,
   );
+  const at = ['retry:trying'];
+  if (totalCalls === 1) return [settings, { text: calls.map((call) => `return ${call}  # no retry`), at }];
+  const isOverBudget = ({ event }: Step) => textOf(event['outcome'], 'error') === 'overBudget';
   return [
-    limits.length > 0 && { text: `${limits.join('; ')}  # seconds` },
+    settings,
+    earningLine(program),
     {
       ...loopLine(program, 'retry', totalCalls),
-      ...(multiplies && { flaw: () => blameAt(lastAttempt(program, totalCalls), 'retries the retries') }),
+      ...((below?.totalCalls ?? 1) > 1 && {
+        flaw: () => blameAt(lastAttempt(program, totalCalls), 'retries the retries'),
+      }),
     },
-    hasBudget(program, 'retry') && { text: '  if attempt: take_token()' },
+    hasBudget(program, 'retry') && { text: '  if n > 0: budget.spend_or_raise(1)', ...onGivingUp, when: isOverBudget },
     addressOf(program.own, 'askFirst') !== undefined && {
-      text: ['  if attempt and is_paid(order): return', '  if attempt and paid(): return'],
+      text: '  if n > 0 and is_paid(order): return',
       at: ['askFirst:asking'],
     },
     {
       text: calls.map((call) => `  try: return ${call}`),
-      at: ['retry:trying'],
+      at,
       ...(pays(program) && !hasKey && { flaw: () => blameAt(repeatedCharge(program), flawNotes.unsafeRetry) }),
     },
-    { text: pause, at: states('retry', 'drawing waiting') },
-    { text: `raise ${pays(program) ? 'OutOfTries' : 'CallFailed'}`, at: ['retry:idle'], when: givesUp },
+    { text: `  except ${error}:` },
+    isLimit(totalCalls) && { text: `    if n == ${totalCalls - 1}: raise`, ...onGivingUp },
+    { text: `    sleep(${backoff.kind === 'none' ? 0 : waitText(backoff, totalCalls, seconds)})`, at: retryWaiting },
   ];
+}
+
+/** What a request adds to a retry's budget, if the budget counts requests. */
+function earningLine(program: Program): Line | false {
+  if (!hasBudget(program, 'retry')) return false;
+  const { layers } = pathFrom(program, addressOf(program.own, 'retry')!);
+  const { perRequest, perRetry } = (layers[1]!.input as RetryBudgetInput).budget;
+  return perRequest > 0 && { text: `budget.earn(${Number((perRequest / perRetry).toFixed(3))})  # tokens` };
 }
 
 /** A call under a lock, with all of its tries. */
@@ -325,31 +357,27 @@ function repeatedCharge(program: Program): Instant | undefined {
   return undefined;
 }
 
-/** The loop inside `KazooRetry`, simplified to show where it checks its deadline. */
+/** The loop inside `KazooRetry`, which shows where it checks its deadline. */
 export function kazooRetryCode(program: Program): Lines {
   const { totalCalls, deadlineMs, retryOn } = inputOf(program.own, 'kazooRetry') as KazooRetryPolicy;
-  const { op, timeoutMs } = requestOf(pathFrom(program, addressOf(program.own, 'kazooRetry')!).layers);
-  const hasTimeout = op !== undefined && isLimit(timeoutMs);
-  // kazoo's own way to limit a call takes two lines, so this is worded unlike any of its functions.
-  const tries = hasTimeout
-    ? [op, 'call'].map((call) => `within(${seconds(timeoutMs)}, ${call})`)
-    : kazooCall(program, 'kazooRetry').wait;
+  const { start, wait } = kazooCall(program, 'kazooRetry');
   const retriesTimeouts = retryOn.includes('timeout');
-  const loop = isLimit(totalCalls) ? `for _ in range(${totalCalls}):` : 'while True:';
+  const lost = retryOn.includes('SessionExpired') ? '(ConnectionLoss, SessionExpired)' : 'ConnectionLoss';
   const onError = addressOf(program.own, 'fallback') === undefined ? 'fail()' : 'show(old_list)';
   return [
-    { text: `${loop}  # pseudocode` },
-    { text: tries.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
+    { text: 'for n in count(1):  # inside KazooRetry' },
+    start,
+    { text: wait.map((call) => `  try: return ${call}`), at: ['kazooRetry:trying'] },
     // kazoo's own retry lets a timeout through to its caller.
-    hasTimeout && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
-    {
-      text: `  except ${retriesTimeouts ? 'Exception' : 'ConnectionLoss'}: back_off()`,
-      at: states('kazooRetry', 'drawing sleeping'),
-    },
+    start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
+    { text: `  except ${retriesTimeouts ? 'Exception' : lost}:` },
+    isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break` },
+    { text: '    wait = backoff(n)', at: ['kazooRetry:drawing'] },
     isLimit(deadlineMs) && {
-      text: `  if elapsed() >= ${seconds(deadlineMs)}: break`,
+      text: `    if elapsed() + wait >= ${seconds(deadlineMs)}: break`,
       flaw: () => blameAt(missedDeadline(program, deadlineMs), 'only between tries'),
     },
+    { text: '    sleep(wait)', at: ['kazooRetry:sleeping'] },
     { text: onError, at: ['kazooRetry:idle'], when: givesUp },
   ];
 }
@@ -358,7 +386,7 @@ export function kazooRetryCode(program: Program): Lines {
 function kazooCall(program: Program, machine: string): { start: Line | false; wait: string[] } {
   const { op, path, timeoutMs } = requestOf(pathFrom(program, addressOf(program.own, machine)!).layers);
   if (op === undefined) return { start: false, wait: callText(program, machine) };
-  const wordings = (name: string) => [`zk.${name}("${path}")`, `zk.${name}(path)`, `${name}()`];
+  const wordings = (name: string) => [`zk.${name}("${path}")`, `zk.${name}(path)`];
   if (!isLimit(timeoutMs)) return { start: false, wait: wordings(op) };
   const start = { text: wordings(`${op}_async`).map((call) => `  call = ${call}`) };
   return { start, wait: [`call.get(timeout=${seconds(timeoutMs)})`] };
@@ -399,7 +427,8 @@ export function timeoutCode(program: Program): Lines {
   const fallsBack = addressOf(program.own, 'fallback') !== undefined;
   if (program.language === 'javascript' && pays(program))
     return [
-      { text: 'await charge(order, key);', at: states('callTimeout', 'connecting reading') },
+      { text: 'const key = order.id;' },
+      { text: 'await bank.charge(order, { key });', at: states('callTimeout', 'connecting reading') },
       { text: 'ship(order);' },
     ];
   return [
@@ -433,6 +462,8 @@ export function arrivalsCode(program: Program): Lines {
   return [
     { text: isLimit(calls) ? `for _ in range(${calls}):` : 'while True:' },
     { text: `  sleep(${seconds(gapMs)})${spread ? '  # on average' : ''}`, at: states('arrivals', 'asking waiting') },
-    { text: callText(program, 'arrivals').map((call) => `  spawn(${call})`) },
+    {
+      text: callText(program, 'arrivals').map((call) => `  spawn(lambda: ${call})`.replace(/lambda: (\S+)\(\)/, '$1')),
+    },
   ];
 }

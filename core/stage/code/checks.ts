@@ -26,7 +26,7 @@ export function checksOf({ machine, input }: Actor, language?: Program['language
     case 'resource':
       if (!(input as ResourceInput).checks) return [];
       return language === 'javascript'
-        ? ['if (token < highest) return false;', 'highest = token;']
+        ? ['if (token < memory.highest)', '  return false;', 'memory.highest = token;', 'return true;']
         : ['if token < highest: refuse()', 'highest = token'];
     case 'guardedStore':
       return ['if writer != holder: refuse()'];
@@ -36,7 +36,9 @@ export function checksOf({ machine, input }: Actor, language?: Program['language
     }
     case 'charge': {
       const { knowsKeys, keyTtlMs } = input as ChargeInput;
-      const expiry = keyTtlMs === undefined ? [] : [`seen.expire(after=${keyTtlMs / 1000})`];
+      const forget = (ms: number) =>
+        language === 'javascript' ? `forgetKeysOlderThan(${ms});` : `seen.expire(after=${ms / 1000})`;
+      const expiry = keyTtlMs === undefined ? [] : [forget(keyTtlMs)];
       const claim =
         language === 'javascript' ? 'if (!claim(key)) return result(key);' : 'if not claim(key): return result(key)';
       return knowsKeys ? [...expiry, claim] : [];

@@ -1,10 +1,12 @@
-/** A worker that takes a lock, in JavaScript: the code of the lock exercises, shortened to fit a card. */
+/** A worker that takes a lock, in JavaScript: the code of the lock exercises. */
 
 import { expiriesOf } from '../../facts/sessions.ts';
+import { stepsOf } from '../../facts/steps.ts';
 import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import type { Instant } from '../../frame/stage/track.ts';
 import type { HomemadeLockInput } from '../../machines/lock/homemade-lock.ts';
 import type { SingleZnodeLockInput } from '../../machines/lock/single-znode-lock.ts';
+import { textOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { blameAt, inputOf, type Lines, ownSteps, type Program, states } from './listing.ts';
 import { abandonedZnode, ownZnodes, trespass, watchedZnodes } from './lock-facts.ts';
@@ -25,7 +27,7 @@ function raceLines(program: Program, { znode, mode, pollMs }: SingleZnodeLockInp
       text: `const mode = '${mode}';`,
       ...(mode === 'persistent' && { flaw: () => blameAt(expiryAsHolder(program), flawNotes.persistentLock) }),
     },
-    { text: ['while (!await tryCreate(lock, mode))', 'while (!await create(lock, mode))'], at: ['errand:waiting'] },
+    { text: 'while (!await tryCreate(lock, mode))', at: ['errand:waiting'] },
     { text: waitText('lock', pollMs), at: states('singleZnodeLock', 'trying.watching trying.waiting') },
   ];
 }
@@ -38,9 +40,12 @@ function expiryAsHolder(program: Program): Instant | undefined {
 }
 
 function queueLines(program: Program): Lines {
-  const { assumesTurn, pollMs } = inputOf(program.own, 'homemadeLock') as HomemadeLockInput;
+  const { path, assumesTurn, pollMs } = inputOf(program.own, 'homemadeLock') as HomemadeLockInput;
   return [
-    { text: 'me = await takeNumber();', at: ['errand:waiting'], values: ownZnodes(program) },
+    { text: "const mode = 'ephemeralSequential';" },
+    { text: 'const me = await zk.create(', at: ['errand:waiting'], values: ownZnodes(program) },
+    { text: `  '${path}/lock-', '', { mode });` },
+    { text: 'let prev;' },
     {
       text: `${assumesTurn ? 'if' : 'while'} (prev = await ahead(me))`,
       at: ['homemadeLock:queued.looking'],
@@ -60,16 +65,32 @@ export function hasImpatientWaiter({ actors }: Program): boolean {
 
 /** Spells out a library's lock, to show how a waiter leaves its line. */
 export function leavingCode(program: Program, lock: string): Lines {
-  const { id } = program.actors[lock]!.machine;
+  const { machine, input } = program.actors[lock]!;
   const closes = Object.values(program.own).some(({ wires }) => wires?.['close']?.length);
+  const joining = machine.id === 'lock' ? 'joining' : 'trying.creating';
+  // All waiters run the same code, so it has the recovery that any of them needs.
+  const losesReply = stepsOf(program.trace, 'lock').some(
+    ({ from, event }) => from?.startsWith(joining) && event['error'] === 'ConnectionLoss',
+  );
+  const at = [`${machine.id}:cleaning`, 'lockHolder:leaving'];
+  const retrying = [
+    { text: 'while (true)' },
+    { text: '  try { await zk.delete(me); break; }', at },
+    { text: '  catch ({ name }) {' },
+    { text: "    if (name !== 'ConnectionLoss') break;" },
+    { text: '  }' },
+  ];
+  const once = [
+    { text: 'try { await zk.delete(me); }', at },
+    { text: 'catch {} // it’s ephemeral', flaw: () => abandonedZnode(program, lock) },
+  ];
   return [
-    { text: 'const me = await joinLine();', at: states(id, id === 'lock' ? 'joining' : 'trying.creating') },
-    { text: ['patienceMs', 'ms'].map((ms) => `if (await waitForTurn(me, ${ms}))`), at: ['lockHolder:waiting'] },
+    { text: "const mode = 'ephemeralSequential';" },
+    { text: 'const me = await zk.create(', at: states(machine.id, joining) },
+    { text: `  '${textOf(input, 'path')}/n-', '', { mode })${losesReply ? '.catch(findMine)' : ''};` },
+    { text: 'if (await waitForTurn(me, patienceMs))', at: ['lockHolder:waiting'] },
     { text: '  await work();', at: states('lockHolder', 'calling stopped') },
-    { text: 'try { await zk.delete(me); }', at: [`${id}:cleaning`, 'lockHolder:leaving'] },
-    id === 'lock'
-      ? { text: 'catch (e) { retryIfLost(e); }' }
-      : { text: 'catch {} // it’s ephemeral', flaw: () => abandonedZnode(program, lock) },
+    ...(machine.id === 'lock' ? retrying : once),
     closes && { text: 'await zk.close();' },
   ];
 }

@@ -11,7 +11,7 @@ import { picked } from '../fold.ts';
 import type { Run } from '../run.ts';
 
 /** A cast, with what its code is worded from. */
-export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'language'>;
+export type CodeCast = Cast & Pick<Run, 'trace' | 'baseline' | 'settings' | 'language'>;
 
 /** The machines behind one box. */
 export interface Program extends Pick<Run, 'language'> {
@@ -89,6 +89,12 @@ export function ownSteps({ own, trace }: Program, machine: string): readonly Ste
 /** @param names separated by spaces. @returns them for `Line.at`. */
 export function states(machine: string, names: string): string[] {
   return names.split(' ').map((name) => `${machine}:${name}`);
+}
+
+/** @returns the lines as the body of a block. */
+export function indented(lines: Lines): Lines {
+  const indent = (text: Line['text']) => [text].flat().map((wording) => `  ${wording}`);
+  return lines.map((line) => line && { ...line, text: indent(line.text), ...(line.js && { js: indent(line.js) }) });
 }
 
 export function emits({ effects }: Step, type: string): boolean {

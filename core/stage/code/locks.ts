@@ -16,6 +16,7 @@ import { hasImpatientWaiter, javascriptLockCode, leavingCode } from './javascrip
 import {
   addressOf,
   identifier,
+  indented,
   inputOf,
   type Line,
   type Lines,
@@ -74,63 +75,79 @@ function isFenced({ actors }: Program, resource: string): boolean {
 
 export function lockHolderCode(program: Program): Lines {
   const input = inputOf(program.own, 'lockHolder') as LockHolderInput;
-  const { resource, writes = 1, rounds = 1, keeps } = input;
+  const { resource, writes = 1, rounds = 1, holdWithinMs } = input;
   const lock = lockOf(program, 'lockHolder');
   if (program.language === 'javascript' && hasImpatientWaiter(program)) return leavingCode(program, lock);
   if (lostCleanup(program, lock)) return givingUpCode(program, lock, resource);
   const hasToken = isFenced(program, resource) && program.actors[lock]?.machine.id !== 'kazooLock';
-  const isGuarded = program.actors[resource]?.machine.id === 'guardedStore';
-  const stored = isGuarded ? identifier(resource) : program.nounOf(resource);
-  const nouns = [stored === 'resource' ? 'result' : stored, 'result'];
-  const save = isGuarded ? 'save_if_holder' : 'save';
-  // With a single piece of work, the time limit is shown on the line that it interrupts.
-  const { holdWithinMs, ...unlimited } = input;
-  const isBuildLimited = holdWithinMs !== undefined && writes === 1;
-  const limit = isBuildLimited ? `timeout=${seconds(holdWithinMs)}` : '';
   const serviceLock = hasToken ? undefined : serviceLockText(program, lock);
-  const isLease = addressOf(program.own, 'lease') !== undefined;
-  const [indent, ending] = isBuildLimited ? ['  ', 'finally: '] : ['', keeps && !isLease ? 'if stopped: ' : ''];
-  const release = `${ending}${serviceLock ? 'lock.release()' : releaseText(program, lock)}`;
-  const [token, jsToken] = hasToken ? [', token', ', lock.token'] : ['', ''];
-  const endless = () => (holdWithinMs === undefined ? endlessWork(program) : undefined);
-  const unfenced = () => unfencedWrite(program, [resource]);
-  const job: Lines = [
-    isBuildLimited && { text: 'try:' },
-    {
-      text: nouns.map((noun) => `${indent}${noun} = build(${limit})`),
-      js: 'const text = await work();',
-      at: states('lockHolder', 'calling.working calling.hanging'),
-      flaw: endless,
-    },
-    {
-      text: nouns.map((noun) => `${indent}${save}(${noun}${token})`),
-      js: `await report.write(text${jsToken});`,
-      at: ['lockHolder:calling.writing'],
-      flaw: unfenced,
-    },
-  ];
-  const loop: Lines = [
-    { text: `for _ in range(${writes}):`, js: `for (let n = 0; n < ${writes}; n++)` },
-    {
-      text: `  ${save}(build()${token})`,
-      js: `  await report.write(await work()${jsToken});`,
-      at: ['lockHolder:calling'],
-      flaw: () => endless() ?? unfenced(),
-    },
-  ];
-  return [
+  const work = writes > 1 ? writingLoop(program, input, hasToken) : singleWrite(program, input, hasToken);
+  const release = {
+    text: `${releaseCondition(program, input)}${serviceLock ? 'lock.release()' : releaseText(program, lock)}`,
+    js: 'await lock.release();',
+    at: ['lockHolder:leaving'],
+  };
+  const round: Lines = [
     {
       text: serviceLock ?? acquireText(program, lock, hasToken ? 'token = ' : ''),
-      js: 'const lock = await zk.lock(path);',
+      js: "const lock = await zk.lock('/report');",
       at: ['lockHolder:waiting'],
       ...(hasToken && { values: tokens(program, lock) }),
     },
-    stopLine(program, isBuildLimited ? unlimited : input),
-    ...(writes > 1 || (isLease && !isBuildLimited) ? loop : job),
+    stopLine(program, input),
+    program.language === 'javascript' && input.stopsOn === 'doubt' && { text: "zk.on('connected', restartWork);" },
+    ...(holdWithinMs !== undefined && writes === 1
+      ? [{ text: 'try:' }, ...indented(work), { text: 'finally:' }, ...indented([release])]
+      : [...work, release]),
+  ];
+  return rounds > 1 ? [{ text: `for _ in range(${rounds}):` }, ...indented(round)] : round;
+}
+
+/** A leader keeps its lock after a job that went well. Of several services, Kubernetes is the one that elects a leader. */
+function releaseCondition({ actors }: Program, { keeps }: LockHolderInput): string {
+  const anyKeeps = () => Object.values(actors).some(({ input }) => fieldOf(input, 'keeps') === true);
+  if (hasSeveralServices(actors) && anyKeeps()) return 'if stopped or not k8s: ';
+  return keeps ? 'if stopped: ' : '';
+}
+
+function isGuarded({ actors }: Program, resource: string): boolean {
+  return actors[resource]?.machine.id === 'guardedStore';
+}
+
+function saveText(program: Program, resource: string, value: string, hasToken: boolean): string {
+  return `${isGuarded(program, resource) ? 'save_if_holder' : 'save'}(${value}${hasToken ? ', token' : ''})`;
+}
+
+function singleWrite(program: Program, { resource, holdWithinMs }: LockHolderInput, hasToken: boolean): Lines {
+  const stored = isGuarded(program, resource) ? identifier(resource) : program.nounOf(resource);
+  const nouns = [stored === 'resource' ? 'result' : stored, 'result'];
+  const limit = holdWithinMs === undefined ? '' : `timeout=${seconds(holdWithinMs)}`;
+  return [
     {
-      text: rounds > 1 ? `${release}  # ${rounds} rounds` : release,
-      js: 'await lock.release();',
-      at: ['lockHolder:leaving'],
+      text: nouns.map((noun) => `${noun} = build(${limit})`),
+      js: 'const text = await work();',
+      at: states('lockHolder', 'calling.working calling.hanging'),
+      ...(holdWithinMs === undefined && { flaw: () => endlessWork(program) }),
+    },
+    {
+      text: nouns.map((noun) => saveText(program, resource, noun, hasToken)),
+      js: hasToken ? 'await report.write(text, lock.token)' : 'await report.write(text);',
+      at: ['lockHolder:calling.writing'],
+      flaw: () => unfencedWrite(program, [resource]),
+    },
+    program.language === 'javascript' && hasToken && { text: '  .catch(console.log); // refused' },
+  ];
+}
+
+function writingLoop(program: Program, { resource, writes, holdWithinMs }: LockHolderInput, hasToken: boolean): Lines {
+  const save = saveText(program, resource, 'build()', hasToken);
+  return [
+    { text: `for _ in range(${writes}):`, js: `for (let n = 0; n < ${writes}; n++)` },
+    {
+      text: hasToken || isGuarded(program, resource) ? `  if not ${save}: break` : `  ${save}`,
+      js: `  await report.write(await work()${hasToken ? ', lock.token' : ''});`,
+      at: ['lockHolder:calling'],
+      flaw: () => (holdWithinMs === undefined ? endlessWork(program) : undefined) ?? unfencedWrite(program, [resource]),
     },
   ];
 }
@@ -179,7 +196,9 @@ function stopLine(
 ): Line | false {
   const lease = inputOf(program.own, 'lease') as LeaseInput | undefined;
   const at = ['lockHolder:stopped'];
-  if (lease && stopsOn !== 'nothing' && holdWithinMs === undefined) {
+  // With a single piece of work, the time limit is shown on the line that it interrupts.
+  const limitMs = writes > 1 ? holdWithinMs : undefined;
+  if (lease && stopsOn !== 'nothing' && limitMs === undefined) {
     const since = lease.countsFrom === 'answer' ? 'answered' : 'asked';
     const termMs = Math.round(clientTermMs(lease.termMs, lease.drift ?? 0.01) / 10) * 10;
     const flaw = () => (lease.countsFrom === 'answer' ? countsFromAnswer(program, resource) : undefined);
@@ -187,12 +206,12 @@ function stopLine(
   }
   const reasons = [
     stopsOn === 'doubt' && 'IN_DOUBT',
-    stopsOn === 'loss' && writes > 1 && 'LOST',
+    stopsOn === 'loss' && (writes > 1 || addressOf(program.own, 'lockClient') !== undefined) && 'LOST',
     yields === true && 'ASKED',
-    holdWithinMs !== undefined && `after=${seconds(holdWithinMs)}`,
+    limitMs !== undefined && `after=${seconds(limitMs)}`,
   ].filter((reason) => reason !== false);
   const comment = reasons.join() === 'LOST' ? '  # a callback' : '';
-  const js = stopsOn === 'doubt' ? 'lock.signal.onabort = stopWork;' : "zk.on('expired', stopWork);";
+  const js = `zk.on('${stopsOn === 'doubt' ? 'suspended' : 'expired'}', stopWork);`;
   return reasons.length > 0 && { text: `stop_when(${reasons.join(', ')})${comment}`, js, at };
 }
 
@@ -315,55 +334,74 @@ function homemadeLines(program: Program, { watches, assumesTurn, pollMs }: Homem
 }
 
 export function electionCode(program: Program): Lines {
-  const { whenInDoubt, termMs, requeues } = inputOf(program.own, 'election') as ElectionInput;
+  const input = inputOf(program.own, 'election') as ElectionInput;
+  const { whenInDoubt, termMs, requeues } = input;
   const orders = inputOf(program.own, 'orders') as OrdersInput | undefined;
-  const hasEpoch = orders?.to.some((to) => isFenced(program, to)) === true;
-  const token = hasEpoch ? 'token' : '';
-  const doubtful = whenInDoubt === 'goesOn' ? [] : ['election:doubtful'];
-  const hasTimer = ownSteps(program, 'election').some(({ event, cause }) => event.type === 'resign' && cause === null);
   const term = termMs === undefined ? '' : `at_most=${seconds(termMs)}`;
-  const unchecked = hasTimer ? 'not timer.is_up()' : 'not refused';
-  const condition = doubtful.length > 0 || term ? `is_leader(${term})` : unchecked;
+  const standing = states('election', 'standing withdrawing');
+  const resign = { text: requeues ? 'resign()  # and stand again' : 'resign()', at: ['election:leaving'] };
+  if (!orders)
+    return [
+      { text: 'wait_to_lead()', at: standing },
+      whenInDoubt !== 'goesOn' && {
+        text: `${whenInDoubt === 'pauses' ? 'pause' : 'stop'}_when(IN_DOUBT)`,
+        at: ['election:doubtful'],
+      },
+      { text: `lead(${term})`, at: ['election:leading'] },
+      resign,
+    ];
+  const token = orders.to.some((to) => isFenced(program, to)) ? 'token' : '';
+  const hasTimer = ownSteps(program, 'election').some(({ event, cause }) => event.type === 'resign' && cause === null);
+  const quits = hasTimer || term ? 'time_is_up' : 'refused';
+  const lock = lockOf(program, 'election');
+  // kazoo's lock never reports that it is lost.
+  const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'expired';
+  const warning = whenInDoubt === 'goesOn' ? loss : 'in_doubt';
   return [
+    { text: `def on_lead(${token}):`, at: standing, ...(token && { values: tokens(program, lock) }) },
+    orders.announces && { text: `  tell_everyone(${token})`, at: ['orders:announcing'] },
     {
-      text: `${hasEpoch ? 'token = ' : ''}wait_to_lead()`,
-      at: states('election', 'standing withdrawing'),
-      ...(hasEpoch && { values: tokens(program, lockOf(program, 'election')) }),
+      text: `  while not ${warning ? `(${quits} or ${warning})` : quits}:`,
+      at: states('election', 'leading doubtful'),
     },
-    orders?.announces === true && { text: `tell_everyone(${token})`, at: ['orders:announcing'] },
-    !orders &&
-      doubtful.length > 0 && { text: `${whenInDoubt === 'pauses' ? 'pause' : 'stop'}_when(IN_DOUBT)`, at: doubtful },
-    { text: orders ? `while ${condition}:` : `lead(${term})`, at: ['election:leading', ...doubtful] },
-    orders !== undefined && {
-      text: ['send_update', 'send'].map((call) => `  ${call}(${token}); sleep(${seconds(orders.everyMs)})`),
+    {
+      text: `    send_update(${token}); sleep(${seconds(orders.everyMs)})`,
       at: ['orders:ordering'],
       flaw: () => unfencedWrite(program, orders.to, flawNotes.unfencedLeader),
     },
-    { text: requeues ? 'resign()  # and stand again' : 'resign()', at: ['election:leaving'] },
+    { ...resign, text: `  ${warning && whenInDoubt !== 'resigns' ? `if ${quits}: ` : ''}${resign.text}` },
   ];
 }
 
 export function scheduledJobCode(program: Program): Lines {
   const { gate, note, keyPrefix, lingerMs = 0 } = inputOf(program.own, 'scheduledJob') as ScheduledJobInput;
   const gates = {
-    waits: 'const lock = await zk.lock(path);',
-    tries: 'const lock = await tryLock(path);',
+    waits: "const lock = await zk.lock('/billing');",
+    tries: "const lock = await tryLock('/billing');",
     leads: 'if (!isLeader) return;',
   };
-  const noting: Line = { text: 'if (!done) await zk.create(note);', at: ['scheduledJob:noting'] };
-  const lingering = ['scheduledJob:lingering'];
-  return [
-    { text: gates[gate], at: ['scheduledJob:waiting'] },
-    gate === 'tries' && !note && { text: 'if (!lock) return;' },
-    note !== undefined && { text: 'const done = await zk.exists(note);', at: ['scheduledJob:checking'] },
+  const noting: Line = { text: 'await zk.create(note);', at: ['scheduledJob:noting'] };
+  const job: Lines = [
     note?.when === 'before' && noting,
-    { text: `${note ? 'if (!done) ' : ''}for (const c of customers)` },
+    { text: 'for (const c of customers)' },
     {
       text: `  await bill(c${keyPrefix === undefined ? '' : ', { key: today + c }'});`,
       at: ['scheduledJob:working'],
       flaw: () => (keyPrefix === undefined ? repeatedItem(program) : undefined),
     },
     note?.when === 'after' && noting,
+  ];
+  const unlessNoted: Lines = [
+    { text: "const note = '/billed-' + today;" },
+    { text: 'if (!await zk.exists(note)) {', at: ['scheduledJob:checking'] },
+    ...indented(job),
+    { text: '}' },
+  ];
+  const lingering = ['scheduledJob:lingering'];
+  return [
+    { text: gates[gate], at: ['scheduledJob:waiting'] },
+    gate === 'tries' && { text: 'if (!lock) return;' },
+    ...(note ? unlessNoted : job),
     lingerMs > 0 && { text: `await sleep(${lingerMs});`, at: lingering },
     { text: gate === 'leads' ? 'return;' : 'await lock.release();', at: lingering },
   ];

@@ -13,6 +13,7 @@ import {
   blameAt,
   emits,
   inputOf,
+  isLimit,
   type Lines,
   type Program,
   seconds,
@@ -33,37 +34,63 @@ export function appenderCode({ own }: Program): Lines {
 export function orderCode(program: Program): Lines {
   const { stock, timeoutMs, retries, undoesInDoubt } = inputOf(program.own, 'order') as OrderInput;
   const name = program.nounOf(stock);
+  const undo = retries ? `retry(${name}.undo, order)` : `${name}.undo(order)`;
+  const at = ['order:undoing'];
   return [
-    { text: `TIMEOUT = ${seconds(timeoutMs)}  # seconds` },
-    { text: 'try:' },
-    { text: [`  ${name}.take(order)`, '  take(order)'], at: ['order:taking'] },
-    { text: '  charge(card)', at: ['order:paying'] },
-    { text: `except ${undoesInDoubt ? '(Declined, Timeout)' : 'Declined'}:` },
-    {
-      text: retries
-        ? [`  retry(${name}.undo, order)`, '  retry(undo, order)']
-        : [`  ${name}.undo(order)`, '  undo(order)'],
-      at: ['order:undoing'],
-    },
+    { text: `try: ${name}.take(order, timeout=${seconds(timeoutMs)})`, at: ['order:taking'] },
+    { text: 'except Timeout:' },
+    { text: undoesInDoubt ? `  return ${undo}` : '  return', at, when: ({ from }) => from === 'taking' },
+    { text: 'try: charge(card)', at: ['order:paying'] },
+    { text: 'except Declined:  # a definite no' },
+    { text: `  ${undo}`, at },
   ];
 }
 
-/** By logical clock: what a node does with a stamp that it reads, and how it makes its own. */
-const logicalClocks: Readonly<Record<string, readonly [onRead: string, stamp: string]>> = {
-  lamport: ['n = max(n, t) + 1', 'stamp = n = n + 1'],
-  hybrid: ['tick(max(now(), t))', 'stamp = tick(now())  # seen, count'],
-  vector: ['v = merge(v, t)', 'v[me] += 1; stamp = v'],
+interface ClockCode {
+  definitions?: string[];
+  /** What a node does with a stamp that it reads. */
+  onRead?: string;
+  /** How it makes its own. */
+  stamp: string;
+}
+
+const logicalClocks: Readonly<Record<string, ClockCode>> = {
+  lamport: { onRead: 'n = max(n, seen) + 1', stamp: 'stamp = n = n + 1' },
+  hybrid: {
+    definitions: [
+      'def after(stamp):',
+      '  time, count = stamp',
+      '  if now() > time: return now(), 0',
+      '  return time, count + 1',
+    ],
+    onRead: 'last = after(max(last, seen))',
+    stamp: 'stamp = last = after(last)',
+  },
+  vector: { onRead: 'v = merge(v, seen); v[me] += 1', stamp: 'v[me] += 1; stamp = v' },
 };
 
 export function clockCode(program: Program): Lines {
   const clock = textOf(inputOf(program.actors, 'stamped-store'), 'clock') ?? 'wall';
-  const [onRead, stamp = `stamp = now()${accuracyComment(program)}`] = logicalClocks[clock] ?? [];
+  const {
+    definitions = [],
+    onRead,
+    stamp,
+  } = logicalClocks[clock] ?? { stamp: `stamp = now()${accuracyComment(program)}` };
+  const maxOffsetMs = numberOf(fieldOf(inputOf(program.own, 'clock'), 'rules'), 'maxOffsetMs');
   const at = ['clock:running'];
   const stamps = valuesIn(program, 'clock', (step) =>
     emits(step, 'post') ? stampText(clock, step.effects[0]!['stamp']) : undefined,
   );
   return [
-    onRead !== undefined && { text: `def on_read(t): ${onRead}`, at, when: ({ event }) => event.type === 'heard' },
+    ...definitions.map((text) => ({ text })),
+    onRead !== undefined && { text: 'def on_read(seen):' },
+    clock === 'hybrid' &&
+      isLimit(maxOffsetMs) && {
+        text: `  if seen[0] > now() + ${seconds(maxOffsetMs)}: return`,
+        at,
+        when: (step) => emits(step, 'refused'),
+      },
+    onRead !== undefined && { text: `  ${onRead}`, at, when: ({ event }) => event.type === 'heard' },
     { text: 'def save(value):' },
     {
       text: `  ${stamp}`,
@@ -112,7 +139,7 @@ export function editorCode(program: Program): Lines {
   return [
     { text: 'def save(value):' },
     {
-      text: ['  put(value, last_read.version)', '  put(value, version)'],
+      text: '  put(value, last_read.version)',
       at,
       when: (step) => emits(step, 'post'),
       values: versions,

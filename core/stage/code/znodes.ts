@@ -26,7 +26,9 @@ import {
   blameAt,
   emits,
   identifier,
+  indented,
   inputOf,
+  type Line,
   type Lines,
   type LineValues,
   ownSteps,
@@ -39,39 +41,37 @@ import {
 
 /**
  * Always in JavaScript, on our client. kazoo and the Java clients would behave differently: they also call a watcher when the
- * connection drops. `readWithRetry` is `getData`, repeated after an error as the machine does.
+ * connection drops. A request made on expiry waits for the new session.
  */
 export function followerCode(program: Program): Lines {
   const { path, inNewSession, isPersistent, pollMs } = inputOf(program.own, 'follower') as FollowerInput;
-  const name = identifier(path);
   const setsWatch = !isPersistent && pollMs === undefined;
-  const missed = () => missedChange(program, path, inNewSession === 'watches');
+  const flaw = (note: string) => () =>
+    pollMs === undefined ? blameAt(missedChange(program, path, inNewSession === 'watches'), note) : undefined;
+  const watch = isPersistent ? `zk.addWatch('${path}', mode, refresh)` : `zk.exists('${path}', refresh)`;
   const watching = ['follower:watching'];
   return [
-    { text: 'const refresh = async () =>' },
+    { text: 'async function refresh() {' },
+    { text: '  try {' },
+    { text: '    const { data } = await zk.getData(', at: ['follower:reading'] },
     {
-      text: `  ${name} = await readWithRetry(${setsWatch ? '' : 'path);'}`,
-      at: states('follower', 'reading waiting'),
-      values: knownValues(program, 'follower', path),
+      text: `      '${path}'${setsWatch ? ', refresh); // watch' : ');'}`,
+      ...(setsWatch && inNewSession === undefined && { flaw: flaw(flawNotes.lostWatch) }),
     },
-    setsWatch && {
-      text: `    '${path}', refresh); // watch`,
-      ...(inNewSession === undefined && { flaw: () => blameAt(missed(), flawNotes.lostWatch) }),
-    },
+    { text: '    show(String(data));', at: ['follower:following'], values: knownValues(program, 'follower', path) },
+    pollMs !== undefined && { text: `    setTimeout(refresh, ${pollMs});` },
+    { text: '  } catch { setTimeout(refresh, 1000); }', at: ['follower:waiting'] },
+    { text: '}' },
+    isPersistent === true && { text: "const mode = 'persistent';" },
     isPersistent === true && {
-      text: 'await zk.addWatch(path, refresh);',
+      text: `await ${watch};`,
       at: watching,
-      ...(inNewSession === undefined &&
-        pollMs === undefined && { flaw: () => blameAt(missed(), 'goes with the session') }),
+      ...(inNewSession === undefined && { flaw: flaw('goes with the session') }),
     },
-    { text: pollMs === undefined ? 'await refresh();' : `setInterval(refresh, ${pollMs});` },
-    inNewSession === 'reads' && { text: 'onNewSession(refresh);' },
-    inNewSession === 'watches' && {
-      text: 'onNewSession(setWatch);',
-      at: watching,
-      ...(pollMs === undefined && { flaw: () => blameAt(missed(), flawNotes.noReread) }),
-    },
-    { text: `onOrder(() => charge(${name}));`, at: ['follower:following'] },
+    inNewSession === 'reads' && { text: "zk.on('expired', refresh);" },
+    inNewSession === 'watches' && { text: "zk.on('expired', () =>" },
+    inNewSession === 'watches' && { text: `  ${watch});`, at: watching, flaw: flaw(flawNotes.noReread) },
+    { text: 'await refresh();' },
   ];
 }
 
@@ -174,23 +174,31 @@ export function readerCode(program: Program): Lines {
   const name = identifier(path);
   const waitsElsewhere = care === 'waits' || care === 'readsUntilTold';
   const blame = (wasStale: boolean, note: string) => () => blameAt(outdatedAct(program, path, wasStale), note);
+  const reading = [`${name} = read("${path}")`, `${name} = read(path)`];
+  const read: Line = {
+    text: reading,
+    at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
+    // Its own mark would make what it has read look stale.
+    ...(care !== 'marks' && { values: knownValues(program, 'reader', path) }),
+    flaw: blame(true, flawNotes.staleRead),
+  };
+  const sleep = { text: `sleep(${seconds(waitMs)})`, at: ['reader:waiting'] };
+  const pack = { text: `pack(${name})`, at: ['reader:working'] };
+  const loop = (...body: Lines): Lines => [{ text: 'while True:' }, ...indented(body)];
+  const preparations: Record<ReaderInput['care'], Lines> = {
+    none: [read, pack],
+    waits: [sleep, read, pack],
+    syncs: [{ text: [`sync("${path}")`, 'sync(path)'], at: states('reader', 'syncing refused') }, read, pack],
+    readsUntilTold: [...loop(read, { text: `if ${name}.version >= told: break` }, sleep), pack],
+    marks: loop(
+      read,
+      pack,
+      { text: `if write("${path}", "${mark}",`, at: ['reader:marking'] },
+      { text: `  if_version=${name}.version): break` },
+    ),
+  };
   return [
-    care === 'waits' && { text: `sleep(${seconds(waitMs)})`, at: ['reader:waiting'] },
-    care === 'syncs' && { text: [`sync("${path}")`, 'sync(path)'], at: states('reader', 'syncing refused') },
-    {
-      text: [`${name} = read("${path}")`, `${name} = read(path)`],
-      at: states('reader', waitsElsewhere ? 'reading' : 'reading waiting'),
-      // Its own mark would make what it has read look stale.
-      ...(care !== 'marks' && { values: knownValues(program, 'reader', path) }),
-      flaw: blame(true, flawNotes.staleRead),
-    },
-    care === 'readsUntilTold' && { text: `if ${name}.version < told: retry()`, at: ['reader:waiting'] },
-    { text: `pack(${name})`, at: ['reader:working'] },
-    care === 'marks' && {
-      text: [`if not write("${path}", "${mark}",`, 'if not write(path, mark,'],
-      at: ['reader:marking'],
-    },
-    care === 'marks' && { text: `  if_version=${name}.version): retry()` },
+    ...preparations[care],
     { text: `ship(${name})`, at: ['reader:acted'], flaw: blame(false, 'assumes no change') },
   ];
 }
@@ -205,56 +213,79 @@ function outdatedAct(program: Program, path: string, wasStale: boolean): Instant
   return outdated && outdated.seq < act.seq && outdated.seq < read.seq === wasStale ? act : undefined;
 }
 
-const catchClauses: Record<RegistrarInput['strategy'], string> = {
-  once: '{} // probably already there',
-  everySession: '{} // probably already there',
-  replacing: '{ await replace(path); }',
-  replacingEverySession: '{ await replace(path); }',
-  ownEntry: '{ whenGone(path, register); }',
+const handling = states('registrar', 'registering.deleting registering.looking registering.waiting');
+const making = states('registrar', 'registering.making registering.makingList');
+
+const replacing = { python: 'replace()', js: ['await zk.delete(path).catch(() => {});', 'await register();'] };
+
+/** What the code does if the znode exists already. Without a handler, it takes the znode for its own. */
+const existsHandlers: Partial<Record<RegistrarInput['strategy'], { python: string; js: string[] }>> = {
+  replacing,
+  replacingEverySession: replacing,
+  ownEntry: {
+    python: 'when_gone(register)',
+    js: [
+      'const old = await zk.exists( // watch',
+      '  path, register).catch(() => null);',
+      'if (!old) await register();',
+    ],
+  },
 };
+
+function registersAgain({ strategy }: RegistrarInput): boolean {
+  return strategy !== 'once' && strategy !== 'replacing';
+}
+
+function javascriptRegistrarCode(program: Program, input: RegistrarInput): Lines {
+  const handler = existsHandlers[input.strategy]?.js.map((text) => ({ text: `    ${text}`, at: handling }));
+  const flaw = () => blameAt(takesOldZnode(program, input.path), flawNotes.oldZnode);
+  return [
+    { text: "const mode = 'ephemeral';" },
+    { text: 'async function register() {' },
+    { text: '  try {' },
+    { text: "    await zk.create(path, '', { mode });", at: making },
+    ...(handler
+      ? [{ text: '  } catch {' }, ...handler, { text: '  }' }]
+      : [{ text: '  } catch {} // probably already there', flaw }]),
+    { text: '}' },
+    registersAgain(input) && { text: "zk.on('expired', register);" },
+    {
+      text: 'await register(); // then serve',
+      at: states('registrar', 'away registered'),
+      ...(!registersAgain(input) && { flaw: () => blameAt(losesOwnZnode(program), flawNotes.registersOnce) }),
+    },
+  ];
+}
 
 /** In Python, a run in which the znode already exists shows how the code handles that. Any other shows how it connects. */
 export function registrarCode(program: Program): Lines {
-  const { path, strategy, restores } = inputOf(program.own, 'registrar') as RegistrarInput;
+  const input = inputOf(program.own, 'registrar') as RegistrarInput;
+  if (program.language === 'javascript') return javascriptRegistrarCode(program, input);
+  const { path, strategy, restores } = input;
   const { timeoutMs, behaviour } = inputOf(program.own, 'session') as SessionInput;
-  const existing = {
-    once: 'pass',
-    everySession: 'pass',
-    replacing: 'replace()',
-    replacingEverySession: 'replace()',
-    ownEntry: '',
-  }[strategy];
-  const repeats = strategy !== 'once' && strategy !== 'replacing';
+  const handler = existsHandlers[strategy]?.python;
+  const repeats = registersAgain(input);
   const withdraws = stepsOf(program.trace, 'registrar').some(({ event }) => event.type === 'withdraw');
-  const isJs = program.language === 'javascript';
-  const handles =
-    isJs || withdraws || stepsOf(program.trace, 'registrar').some(({ event }) => event['error'] === 'NodeExists');
+  const handles = withdraws || stepsOf(program.trace, 'registrar').some(({ event }) => event['error'] === 'NodeExists');
   const settings = `timeout=${seconds(timeoutMs)}${behaviour?.afterExpiry === 'opensAnother' ? ', reopen=True' : ''}`;
-  const handling = states('registrar', 'registering.deleting registering.looking registering.waiting');
   return [
     !handles && { text: [`zk = connect(${settings})`, `connect(timeout=${seconds(timeoutMs)})`] },
-    { text: 'def register():', js: 'async function register() {' },
+    { text: 'def register():' },
     {
       text: [`"${path}"`, 'path'].map((what) => `  ${handles ? 'try: ' : ''}create_ephemeral(${what})`),
-      js: '  try { await createEphemeral(path); }',
-      at: [...states('registrar', 'registering.making registering.makingList'), ...(handles ? [] : handling)],
+      at: [...making, ...(handles ? [] : handling)],
     },
     handles && {
-      text: existing
-        ? `  except NodeExists: ${existing}`
-        : ['  except NodeExists: watch(register)', '  except: watch(register)'],
-      js: `  catch ${catchClauses[strategy]}`,
+      text: `  except NodeExists: ${handler ?? 'pass'}`,
       at: handling,
-      ...(existing === 'pass' && { flaw: () => blameAt(takesOldZnode(program, path), flawNotes.oldZnode) }),
+      ...(!handler && { flaw: () => blameAt(takesOldZnode(program, path), flawNotes.oldZnode) }),
     },
-    isJs && { text: '}' },
     {
       text: repeats ? 'on_every_session(register)' : 'register()',
-      js: repeats ? 'onEverySession(register);' : 'await register();',
       at: ['registrar:away'],
       ...(!repeats && { flaw: () => blameAt(losesOwnZnode(program), flawNotes.registersOnce) }),
     },
-    { text: restores ? 'serve(on_deleted=register)' : 'serve()', js: 'serve();', at: ['registrar:registered'] },
+    { text: restores ? 'serve(on_deleted=register)' : 'serve()', at: ['registrar:registered'] },
     withdraws && { text: 'delete_if_mine(path)', at: ['registrar:withdrawing'] },
   ];
 }
@@ -287,7 +318,7 @@ export function listerCode({ own }: Program): Lines {
   return [
     { text: 'while True:', at: ['lister:idle'] },
     {
-      text: ['  reply = zk.get_children_async(path)', '  reply = list_async(path)'],
+      text: '  reply = zk.get_children_async(path)',
       at: waitMs === 0 ? ['lister:asking'] : [],
     },
     waitMs !== 0 && { text: `  reply.wait(${waitMs ? `timeout=${seconds(waitMs)}` : ''})`, at: ['lister:asking'] },
@@ -310,7 +341,7 @@ export function taskSeekerCode(program: Program): Lines {
   const idling = {
     sleeps: jitters ? `sleep(uniform(0, ${seconds(2 * sleepMs)}))` : `sleep(${seconds(sleepMs)})`,
     watches: 'wait_for_change()',
-    linesUp: ['line_up(); wait_for_change()', 'wait_in_line()'],
+    linesUp: 'wait_in_line()',
   };
   const flaws = { sleeps: 'polls again, forever', watches: 'wakes all of them', linesUp: undefined };
   const note = flaws[whenIdle];
@@ -321,12 +352,16 @@ export function taskSeekerCode(program: Program): Lines {
       at: states('taskSeeker', 'seeking.listing seeking.checking'),
     },
     {
-      text: ['  task = try_to_claim_each(tasks)', '  task = try_each(tasks)'],
-      at: states('taskSeeker', 'seeking.claiming seeking.leavingLine'),
+      text: '  task = try_to_claim_each(tasks)',
+      at: ['taskSeeker:seeking.claiming'],
     },
-    { text: '  if task: work(task)', at: ['taskSeeker:working'] },
     {
-      text: [idling[whenIdle]].flat().map((call) => `  else: ${call}`),
+      text: `  if task: ${whenIdle === 'linesUp' ? 'leave_line(); ' : ''}work(task)`,
+      at: states('taskSeeker', 'seeking.leavingLine working'),
+    },
+    whenIdle === 'linesUp' && { text: '  elif is_first(): wait_for_change()', at: ['taskSeeker:watching'] },
+    {
+      text: `  else: ${idling[whenIdle]}`,
       at: states('taskSeeker', 'sleeping watching queueing'),
       ...(note !== undefined && { flaw: () => blameAt(neighboursFailure(program.trace), note) }),
     },

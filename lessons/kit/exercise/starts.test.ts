@@ -14,6 +14,7 @@ import { textOf } from '../../../core/trace/fields.ts';
 import type { ProgramSource, Trace } from '../../../core/trace/record.ts';
 import { exercises } from '../../exercises.ts';
 import { lessons } from '../../index.ts';
+import { shownSource } from '../fixtures/listings/shown-source.ts';
 import { choicesOf, play } from '../run.ts';
 import { calmPlan, loadProgram, playExercise } from './play.ts';
 
@@ -81,17 +82,21 @@ const bugs: Record<string, Bug> = {
   idempotency: { faults: [], shows: (trace) => chargedAgain('bank/charges')(trace).measured === 3 },
 };
 
-test.each(Object.entries(bugs))('%s: the start has the story’s bug, and the solution doesn’t', async (id, bug) => {
-  const lesson = lessons.find((candidate) => candidate.id === id.replace(/-\d$/, ''))!;
-  const exercise = exercises.find((candidate) => candidate.id === id)!;
-  const decisions = bug.faults.map((fault) => (typeof fault === 'string' ? parseDecision(fault) : fault));
-  async function outcomeOf(source: ProgramSource) {
-    const program = loadProgram(await openNodeSandbox(), exercise, source);
-    const { trace, failure } = playExercise(program, { ...calmPlan(exercise), decisions });
-    return { hasBug: bug.shows(trace), fails: failure !== undefined };
-  }
+test.each(Object.entries(bugs))(
+  '%s: the start and the story’s listing have its bug, and the solution doesn’t',
+  async (id, bug) => {
+    const lesson = lessons.find((candidate) => candidate.id === id.replace(/-\d$/, ''))!;
+    const exercise = exercises.find((candidate) => candidate.id === id)!;
+    const decisions = bug.faults.map((fault) => (typeof fault === 'string' ? parseDecision(fault) : fault));
+    async function outcomeOf(source: ProgramSource) {
+      const program = loadProgram(await openNodeSandbox(), exercise, source);
+      const { trace, failure } = playExercise(program, { ...calmPlan(exercise), decisions });
+      return { hasBug: bug.shows(trace), fails: failure !== undefined };
+    }
 
-  expect(bug.shows(play(lesson, choicesOf(lesson, lesson.variants[0]!)))).toBe(true);
-  expect(await outcomeOf(exercise.start)).toEqual({ hasBug: true, fails: true });
-  expect(await outcomeOf(exercise.edits.find(({ holds }) => holds)!.source)).toEqual({ hasBug: false, fails: false });
-});
+    expect(bug.shows(play(lesson, choicesOf(lesson, lesson.variants[0]!)))).toBe(true);
+    expect(await outcomeOf(exercise.start)).toEqual({ hasBug: true, fails: true });
+    expect(await outcomeOf(shownSource(lesson, 'as-written'))).toEqual({ hasBug: true, fails: true });
+    expect(await outcomeOf(exercise.edits.find(({ holds }) => holds)!.source)).toEqual({ hasBug: false, fails: false });
+  },
+);

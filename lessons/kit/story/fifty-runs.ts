@@ -6,7 +6,7 @@ import type { Variant } from '../model.ts';
 import { choicesOf, play } from '../run.ts';
 
 /** @returns a random value for each knob in `danger`. */
-function drawDanger(danger: Danger<string>, seed: number): Knobs {
+export function drawDanger(danger: Danger<string>, seed: number): Knobs {
   const draw = streams(seed)('danger');
   return Object.fromEntries(
     Object.entries(danger).map(([knob, range = [0, 0]]) => {

@@ -5,8 +5,8 @@ import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline, variantOf } from '../model.ts';
 import { stagedRun } from '../stage.ts';
-import { amountOf } from './amount-of.ts';
 import type { RunOf } from './numbers.ts';
+import { settingText } from './setting-text.ts';
 import type { FixDiff } from './story.ts';
 
 export function codeTopics(lesson: Lesson, trace: Trace): string[] {
@@ -16,7 +16,7 @@ export function codeTopics(lesson: Lesson, trace: Trace): string[] {
 
 /** @param original the variant that the fix is compared with. */
 export function fixDiff(lesson: Lesson, runOf: RunOf, id: string, original = baseline): FixDiff {
-  const codeIn = (variant: string) => listingsOf(stagedRun(lesson, runOf(variant)));
+  const codeIn = (variant: string) => listingsOf({ ...stagedRun(lesson, runOf(variant)), settings: [] });
   const diff = codeDiff(codeIn(original), codeIn(id));
   return { id, name: variantOf(lesson, id).title, diff: diff.length > 0 ? diff : settingsDiff(lesson, id) };
 }
@@ -44,8 +44,6 @@ function codeDiff(before: readonly NamedListing[], after: readonly NamedListing[
 /** For a fix that changes no code: the knobs that it turns. */
 function settingsDiff(lesson: Lesson, variant: string): DiffLine[] {
   return Object.entries(variantOf(lesson, variant).knobs ?? {}).flatMap(([id, turned]) => {
-    const { label, unit, value, min, choices } = lesson.knobs[id]!;
-    const line = (amount: number) => `${label}: ${choices?.[amount - min] ?? amountOf(amount, unit)}`;
-    return diffOf([line(value)], [line(turned)]);
+    return diffOf([settingText(lesson, id, lesson.knobs[id]!.value)], [settingText(lesson, id, turned)]);
   });
 }

@@ -152,11 +152,11 @@ test.each([
   ['lock-recipe', 'as-written', 'if prev := before(me):', 'znode ahead deleted'],
   ['two-holders', 'as-written', 'await report.write(text);', ''],
   ['lost-watch', 'as-written', "'/price', refresh", '~watch fires'],
-  ['lost-watch', 'only-watches', 'onNewSession(setWatch);', 'request ends'],
+  ['lost-watch', 'only-watches', "zk.exists('/price', refresh)", 'request ends'],
   ['orphan-lock', 'as-written', 'catch {}', 'delete works or fails'],
   ['registration', 'as-written', 'catch {}', 'gets NodeExists'],
   ['did-it-happen', 'as-written', 'await bank.charge(order);', 'time to retry'],
-  ['timing-not-load', 'as-written', 'await limiter.acquire();', 'turn comes'],
+  ['timing-not-load', 'as-written', "await rateLimit('300 a minute');", 'turn comes'],
 ])('the chart of %s/%s blames “%s” and its arrow, but not in advance', (id, variant, code, label) => {
   const lesson = findLesson(lessons, id);
   const stage = stageFor(lesson, runOf(lesson, variantOf(lesson, variant)));
