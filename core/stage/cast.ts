@@ -65,6 +65,8 @@ export interface StoryScene extends Pick<Cast, 'boxes' | 'omits' | 'hanging' | '
   closeUp?: string;
   /** How a client's own side of its session is drawn. */
   client?: 'countdown' | 'heart';
+  /** The id of the machine that has the bug, if its statechart wouldn't open first otherwise. */
+  machine?: string;
   /** The cards whose code is listed. */
   code?: readonly string[];
 }

@@ -33,7 +33,7 @@ export function finishedStage(run: Run): Stage {
   }
   splitAttempts(stage, run);
   if (run.scene?.isMirrored) stage.isMirrored = true;
-  return { ...stage, machines: tellingMachines(stage) };
+  return { ...stage, machines: tellingMachines(stage, run.scene?.machine) };
 }
 
 function finishedParts(parts: readonly StagePart[], endMs: number): StagePart[] {

@@ -91,14 +91,18 @@ function moveIndexer(moves: MachineMove[]): (step: Step) => number | undefined {
   };
 }
 
-/** @returns the machines of a finished run that have a chart worth showing, main ones first. */
-export function tellingMachines({ machines = [], boxes }: Stage): StageMachine[] {
-  const moving = machines.filter(isWorthShowing);
+/**
+ * @param first the id of a machine that comes first, even in a run in which it never moves.
+ * @returns the machines of a finished run that have a chart worth showing, main ones first.
+ */
+export function tellingMachines({ machines = [], boxes }: Stage, first?: string): StageMachine[] {
+  const moving = machines.filter((machine) => machine.id === first || isWorthShowing(machine));
   const charted = new Set(
     moving.filter(({ id }) => !timerMachines.includes(id)).flatMap(({ actors }) => actors.map(({ box }) => box)),
   );
   const isAboutSession = boxes.some((box) => box.kind === 'card' && box.parts.some(({ is }) => is === 'patience'));
-  const order = isAboutSession ? ['session', ...mainMachines] : mainMachines;
+  const leading = first ?? (isAboutSession ? 'session' : undefined);
+  const order = leading ? [leading, ...mainMachines] : mainMachines;
   return moving
     .map((machine) => ({
       ...machine,

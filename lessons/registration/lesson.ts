@@ -36,7 +36,7 @@ export default lesson({
   question: 'I restarted. Am I still on the list?',
   path: 'Locks and sessions',
   language: 'javascript',
-  scene: { ...registryScene, client: 'heart' },
+  scene: { ...registryScene, client: 'heart', machine: 'registrar' },
   explains: 'membership',
   knobs: {
     sessionTimeoutMs: ms('Session timeout', 10_000, { min: 4000, max: 20_000, step: 1000 }),

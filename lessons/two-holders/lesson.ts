@@ -68,7 +68,7 @@ export default lesson({
   faults: ({ silentFromMs, silenceMs }) => [
     { type: 'pause', process: 'ana', fromMs: silentFromMs, toMs: silentFromMs + silenceMs },
   ],
-  scene: { omits: ['recipe'], hanging: ['ana', 'bo'], job: 'query', isMirrored: true },
+  scene: { omits: ['recipe'], hanging: ['ana', 'bo'], job: 'query', isMirrored: true, machine: 'lockHolder' },
   events: {
     'late-write': writtenLate('ana', 'bo'),
     'write-refused': refused('ana'),

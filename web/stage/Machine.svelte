@@ -20,6 +20,7 @@
   import { machineTitle } from '../../core/frame/chart/words.ts';
   import type { Stage, StageMachine } from '../../core/frame/stage/stage.ts';
   import type { Instant } from '../../core/frame/stage/track.ts';
+  import type { StoryMoves } from '../../lessons/kit/story/story.ts';
   import ChartView from './ChartView.svelte';
   import WholeMachine from './WholeMachine.svelte';
 
@@ -32,11 +33,12 @@
     since: Instant;
     /** How far this step has played. Absent at rest. */
     progress?: number | undefined;
+    storyMoves?: StoryMoves | undefined;
     /** For a chart that stands in place of the code. */
     onclose?: (() => void) | undefined;
   }
 
-  const { stage, box: pressed, now, since, progress, onclose }: Props = $props();
+  const { stage, box: pressed, now, since, progress, storyMoves, onclose }: Props = $props();
   let chosen = $state('');
   let isWholeOpen = $state(false);
 
@@ -46,7 +48,11 @@
   const machines = $derived(machinesOf(stage, box).filter(({ id }) => id in charts));
   const machine = $derived(machines.find(({ id }) => id === chosen) ?? machines[0]);
   const chart = $derived(machine && chartOf(machine));
-  const scene = $derived(machine && chart && sceneOf(chart, { stage, machine, box, now, since, progressOf }));
+  const scene = $derived(
+    machine &&
+      chart &&
+      sceneOf(chart, { stage, machine, box, now, since, progressOf, storyMoves: storyMoves?.[machine.id] }),
+  );
   const code = $derived(currentCode(stage, box, now));
   /** While this machine stands still, another of the box may move. That this one doesn't react is often the bug. */
   const elsewhere = $derived(scene?.lit?.isNew ? undefined : machines.flatMap(newsIn)[0]);
@@ -88,6 +94,7 @@
         </button>
       {/each}
     </div>
+    {#if scene?.unusedArrows?.length}<span class="roomy key">dotted: not in this run</span>{/if}
     {#if chart && scene}
       <button type="button" class="plain whole" aria-haspopup="dialog" onclick={() => (isWholeOpen = true)}>
         <span class="roomy">{countStates(scene.states.length, chart.states.length)}</span>
@@ -185,6 +192,7 @@
     color: var(--ink);
     font-weight: 700;
   }
+  .key,
   .whole span {
     margin-right: 6px;
     color: var(--soft);

@@ -58,11 +58,15 @@ export function apiName({ path }: Pick<ChartState, 'path'>): string {
   return path.split(':').at(-1)!;
 }
 
-/** @returns what a state's words add to its name: nothing for `is idle`, and `calls pass` for `is closed (calls pass)`. */
+/** @returns what a state's words add to its name: nothing for `is idle` or `connects`, and `calls pass` for `is closed (calls pass)`. */
 export function wordsBeneathName(state: Pick<ChartState, 'path' | 'words'>): string[] {
-  const [, said = '', remark] = /^is ([\w -]+?)(?: \((.*)\))?$/.exec(state.words) ?? [];
-  if (said.replace(/[ -]/g, '') !== apiName(state).toLowerCase()) return [state.words];
+  const [, said = '', remark] = /^(?:is |has )?([\w -]+?)(?: \((.*)\))?$/.exec(state.words) ?? [];
+  if (stemOf(said) !== stemOf(apiName(state))) return [state.words];
   return remark === undefined ? [] : [remark];
+}
+
+function stemOf(words: string): string {
+  return words.toLowerCase().replace(/[ -]|(ing|e?s)$/g, '');
 }
 
 export function arrowKey({ from, to, isSuccess }: Omit<ChartArrow, 'triggers'>): string {

@@ -16,7 +16,7 @@ export interface ChartRemark {
 
 /** @returns the line at fault in any process that runs the machine, from when its card shows it; or else a changed line. */
 export function remarkOf(stage: Stage, machine: StageMachine, now: Instant): ChartRemark | undefined {
-  const { flaws, fixes = {} } = machineWords[machine.id] ?? {};
+  const { flaws, fixes = {}, changes = {} } = machineWords[machine.id] ?? {};
   const listings = stage.boxes.flatMap((box) =>
     box.kind !== 'zookeeper' && box.listing && runs(machine, box.id)
       ? { ...box.listing, isMain: stage.machines?.find((other) => runs(other, box.id)) === machine }
@@ -32,11 +32,17 @@ export function remarkOf(stage: Stage, machine: StageMachine, now: Instant): Cha
   );
   // A change that ends in harm is no fix.
   const isHarmless = !stage.steps.some(({ isHarm }) => isHarm);
-  for (const [part, fix] of Object.entries(isHarmless ? fixes : {})) {
-    const code = changed.find((line) => line.includes(part));
-    if (code !== undefined) return { kind: 'fix', ...fix, code };
-  }
-  return changed[0] === undefined ? undefined : { kind: 'change', code: changed[0], words: 'is new in this run' };
+  for (const [kind, table] of [
+    ['fix', isHarmless ? fixes : {}],
+    ['change', changes],
+  ] as const)
+    for (const [part, remark] of Object.entries(table)) {
+      const code = changed.find((line) => line.includes(part));
+      if (code !== undefined) return { kind, ...remark, code };
+    }
+  // A story shows its changed lines beside the chart.
+  if (stage.isStory || changed[0] === undefined) return undefined;
+  return { kind: 'change', code: changed[0], words: 'is new in this run' };
 }
 
 function runs({ actors }: StageMachine, box: string): boolean {

@@ -40,9 +40,12 @@ export function layoutOf({ outline }: ChartScene, room: Box): FlatLayout {
  */
 export function drawChart(scene: ChartScene, room: Box, stage?: Stage): ChartDrawing & { labelled: string[] } {
   const { routes, ...placed } = layoutOf(scene, room);
+  const { unusedArrows = [] } = scene;
   const layout = {
     ...placed,
-    routes: Object.fromEntries(Object.entries(routes).filter(([key]) => key in scene.arrows)),
+    routes: Object.fromEntries(
+      Object.entries(routes).filter(([key]) => key in scene.arrows || unusedArrows.includes(key)),
+    ),
   };
   const pen = new Pen();
   const arrows = Object.keys(scene.arrows).map((key) => ({ key, ...lookOfArrow(key, scene) }));
@@ -61,6 +64,7 @@ export function drawChart(scene: ChartScene, room: Box, stage?: Stage): ChartDra
   const labels = wanted.every(({ key, rank }) => rank === 0 || usual.has(key))
     ? usual
     : labelsOf(ranked.filter((one) => wanted.includes(one)));
+  for (const key of unusedArrows) drawArrow(pen, 'thinly dotted o3', routes[key]!);
   for (const { key, line } of ranked.toReversed()) drawArrow(pen, line, layout.routes[key]!);
   drawFlashes(pen, scene, layout);
   for (const { key, text } of arrows) if (labels.has(key)) drawLabel(pen, text, labels.get(key)!);
@@ -145,7 +149,7 @@ function drawState(pen: Pen, state: SceneState, { states, wording }: FlatLayout,
   const isOccupied = state.names.length > 0;
   const tone = toneOf(state);
   pen.rect(isOccupied ? `${tone} hollow${state.wrongNames.length > 0 ? ' dashed' : ''}` : 'plate', box, 8);
-  if (isOccupied) pen.rect(`${tone} under`, { ...grown(box, -2), width: (box.width - 4) * state.share }, 6);
+  if (isOccupied) drawShare(pen, tone, box, state.share);
   const [right, middle] = [box.x + box.width, box.y + box.height / 2];
   const write = (look: string, width: number): void => {
     if (!wording.hasNames) return writeLines(pen, look, lines, { ...box, width }, wording.fontSize);
@@ -161,6 +165,13 @@ function drawState(pen: Pen, state: SceneState, { states, wording }: FlatLayout,
     return;
   }
   write(isOccupied ? 'ink strong' : '', box.width - marks.filter((mark) => isInside(mark, box)).length * markPitch);
+}
+
+/** A share is a bar along the state's lower edge, where it crosses no words. */
+function drawShare(pen: Pen, tone: string, box: Box, share: number): void {
+  pen.rect(`${tone} under`, grown(box, -2), 6);
+  const bar = { x: box.x + 5, y: box.y + box.height - 2.5, width: (box.width - 10) * share, height: 5 };
+  if (share < 1) pen.rect(`${tone} solid`, bar, 2.5);
 }
 
 function toneOf({ doesHarm, wrongNames, tone }: SceneState): string {

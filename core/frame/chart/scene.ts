@@ -1,7 +1,7 @@
 import { plural } from '../../text/plural.ts';
 import { formatFirst, formatList } from '../../text/sentence.ts';
 import { mostNamed } from '../stage/has-chart.ts';
-import type { Stage, StageBox, StageMachine, Status } from '../stage/stage.ts';
+import type { MachineMove, Stage, StageBox, StageMachine, Status } from '../stage/stage.ts';
 import { hasHappened, indexAt, type Instant, valueAt } from '../stage/track.ts';
 import { firedTimer } from '../views/timers.ts';
 import { arrowKey, type ChartGraph, type ChartState, type ShownMove, shownMoves } from './chart.ts';
@@ -21,6 +21,8 @@ export interface ChartScene {
   arrows: Record<string, SceneArrow>;
   /** The arrows by which processes went wrong, for as long as they stay wrong in the state that they entered. */
   wrongArrows: string[];
+  /** The keys of the arrows that only the story's other runs have. */
+  unusedArrows?: string[];
   remark: ChartRemark | undefined;
   /** The transitions that are playing, and how far each has come, from 0 to 1. */
   flashes: { arrow: string; part: number }[];
@@ -71,6 +73,8 @@ export interface SceneState extends ChartState {
 export interface ChartPlace {
   stage: Stage;
   machine: StageMachine;
+  /** Its moves in all runs of the story. With them, every run has the same states in the same places. */
+  storyMoves?: readonly MachineMove[] | undefined;
   /** The id of the box that was pressed. */
   box: string;
   now: Instant;
@@ -113,7 +117,8 @@ export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
   const known = [...shownMoves(chart, chart.foreseen ?? []), ...moves];
   const isCounted =
     machine.actors.length > mostNamed || machine.actors.some((actor) => boxOf(place.stage, actor)?.kind === 'crowd');
-  const outline = outlineOf(chart, known, isCounted);
+  const outline = outlineOf(chart, [...shownMoves(chart, place.storyMoves ?? []), ...known], isCounted);
+  const remark = remarkOf(place.stage, machine, now);
   const taken = takenUntil(machine, moves, now);
   const own = machine.actors.filter((actor) => actor.box === box);
   const missteps = misstepsIn(taken, place);
@@ -122,7 +127,7 @@ export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
     ? [...own, ...machine.actors].flatMap((actor) => stillWrong(actor, moves, missteps, place))
     : [];
   const last = still ? taken.findLast(({ actor }) => actor === still.actor) : lastMove(taken, place);
-  const arrows = arrowsOf(outline);
+  const arrows = arrowsOf(outline, place.storyMoves ? outlineOf(chart, known, isCounted) : outline, remark);
   // A crowd's words would flicker.
   for (const { move } of isCounted ? [] : taken) if (move.arrow) arrows[arrowKey(move.arrow)]!.words = move.words;
   const paths = machine.actors.map((actor) => stateOf(actor, moves, place)?.path);
@@ -151,7 +156,8 @@ export function sceneOf(chart: ChartGraph, place: ChartPlace): ChartScene {
     states,
     flashes: flashesIn(taken, place),
     arrows: machine.actors.every((actor) => hasLostWatches(actor, place)) ? withoutWatches(arrows, chart) : arrows,
-    remark: remarkOf(place.stage, machine, now),
+    unusedArrows: outline.arrows.map(arrowKey).filter((key) => !(key in arrows)),
+    remark,
     wrongArrows: missteps.flatMap(({ move }) => (move.arrow ? arrowKey(move.arrow) : [])),
     ...(last && { lit: litMove(last, taken, place) }),
     ...(still && { still: still.sentence }),
@@ -168,8 +174,13 @@ export function newsOf(chart: ChartGraph, place: ChartPlace): string | undefined
   return last && isInStep(last, place) ? litMove(last, taken, place).sentence : undefined;
 }
 
-function arrowsOf({ arrows }: ChartOutline): ChartScene['arrows'] {
-  return Object.fromEntries(arrows.map((arrow) => [arrowKey(arrow), { ...arrow }]));
+/** @returns those of the arrows that this run has, in its own words, and the one that the remark is about. */
+function arrowsOf({ arrows }: ChartOutline, own: ChartOutline, remark: ChartRemark | undefined): ChartScene['arrows'] {
+  const ownByKey = new Map(own.arrows.map((arrow) => [arrowKey(arrow), arrow]));
+  const shown = arrows.flatMap(
+    (arrow) => ownByKey.get(arrowKey(arrow)) ?? (arrowKey(arrow) === remark?.arrow ? arrow : []),
+  );
+  return Object.fromEntries(shown.map((arrow) => [arrowKey(arrow), { ...arrow }]));
 }
 
 /** @returns the latest of each actor, in the order of the trace. */

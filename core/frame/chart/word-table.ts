@@ -28,6 +28,8 @@ interface MachineWords {
   flaws?: LineWords;
   /** What a changed line does in the chart, by a part of its code. */
   fixes?: LineWords;
+  /** The same, for lines that may or may not help. */
+  changes?: LineWords;
 }
 
 type LineWords = Readonly<Record<string, { words: string; arrow?: string }>>;
@@ -97,7 +99,7 @@ const lockFlaws = {
   [flawNotes.unfenced]: { words: 'trusts “holds the lock”, but a process can stay there after its session ends' },
 };
 const lockFixes = {
-  token: { words: 'changes no arrow. The store now refuses a holder that is out of date' },
+  token: { words: 'lets the store refuse a holder that is out of date' },
 };
 const registersAgain = { words: 'registers again in each new session' };
 const retryStates = { drawing: 'picks a random wait' };
@@ -252,6 +254,13 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   lockHolder: {
     title: 'work',
     states: { 'calling.working': 'works under the lock', 'calling.writing': 'writes', 'calling.hanging': 'is stuck' },
+    flaws: {
+      [flawNotes.unfenced]: {
+        arrow: 'calling.working>calling.writing',
+        words: 'is reached even if the lock was lost during the work',
+      },
+    },
+    fixes: { token: { ...lockFixes.token, arrow: 'calling.writing>leaving' } },
     triggers: {
       ...lockNews,
       ...writes,
@@ -408,6 +417,14 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   lockClient: {
     title: 'lock',
     states: { insisting: 'keeps trying to give it back' },
+    flaws: {
+      [flawNotes.unfenced]: { words: 'trusts “holds the lock”, but a process stays there until it notices the loss' },
+    },
+    changes: {
+      'ttl=': { words: 'changes how soon a silent holder loses the lock, and not whether it notices' },
+      timeout: { words: 'makes a holder whose work hangs give the lock back' },
+      save_if_holder: { words: 'leaves the check to the store, since “holds the lock” may be out of date' },
+    },
     triggers: {
       granted: lockNews.held,
       released: lockNews.released,
@@ -495,7 +512,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       [flawNotes.registersOnce]: { words: 'stays in “is registered”, whatever becomes of the session' },
     },
     fixes: {
-      'zk.exists': { words: 'waits for the old znode to go, and then registers' },
+      'zk.exists': {
+        arrow: 'registering>registering.waiting',
+        words: 'waits for the old znode to go, and then registers',
+      },
       on_every_session: registersAgain,
       "'expired', register": registersAgain,
     },
@@ -509,7 +529,9 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   reader: {
     states: { marking: 'writes if unchanged' },
     flaws: { [flawNotes.staleRead]: { words: 'trusts the first answer, and never asks again' } },
-    fixes: { if_version: { words: 'adds a check before it acts, and a way back to reading' } },
+    fixes: {
+      if_version: { arrow: 'working>marking', words: 'adds a check before it acts, and a way back to reading' },
+    },
     triggers: {
       'after wait': pauseEnds,
       'replied [isDone] > working': 'the value arrives',

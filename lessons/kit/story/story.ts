@@ -1,3 +1,4 @@
+import type { MachineMove } from '../../../core/frame/stage/stage.ts';
 import type { DiffLine } from '../../../core/stage/code/changes.ts';
 import type { Knobs } from '../../../core/trace/record.ts';
 import type { BeatIds } from './beat-ids.ts';
@@ -21,6 +22,8 @@ export interface Story<AnyBeat = Beat> {
   earlier?: EarlierQuestion[];
   /** The name of the lesson's drawing, whose painter its page loads; the build adds it. */
   drawing?: string | undefined;
+  /** The build adds them. */
+  moves?: StoryMoves;
   /** The primer that leads to it; the build adds it. */
   primer?: { id: string; title: string } | undefined;
   /** Its place on the site's path, counted from 1; the build adds it. */
@@ -30,6 +33,9 @@ export interface Story<AnyBeat = Beat> {
   /** What follows on the site's path: a lesson, or the chapter's rules. */
   next: { id: string; title: string; question: string };
 }
+
+/** By machine: its moves in all of a story's runs, which give its chart one layout. */
+export type StoryMoves = Record<string, MachineMove[]>;
 
 export interface Snippet {
   /** `kazoo`, or a language: `Python`. */

@@ -77,6 +77,7 @@ describe('plain words', () => {
 test('the words beneath a name don’t repeat it', () => {
   const beneath = (id: string) => graphOf(machineOf(id)).states.slice(0, 3).map(wordsBeneathName);
   expect(beneath('breaker')).toEqual([['calls pass'], ['refuses calls'], ['on trial']]);
+  expect(beneath('session').flat()).not.toContain('connects');
   expect(beneath('retry').slice(0, 2)).toEqual([[], ['is calling']]);
 });
 

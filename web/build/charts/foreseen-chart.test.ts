@@ -44,11 +44,11 @@ test('states stay in place from beat to beat', () => {
 });
 
 test('a timer drains the state that it ends', () => {
-  const [start, half] = [0, 3000].map(
+  const [start, half] = [1, 3000].map(
     (ageMs) =>
       draw(full, recovered, openedMs + ageMs)
         .filter((shape) => shape.is === 'rect')
-        .find(({ look }) => look === 'waits under')!.width,
+        .find(({ look }) => look === 'waits solid')!.width,
   );
   expect(half / start).toBeCloseTo(0.5);
 });

@@ -11,18 +11,19 @@ import { graphOf } from './graph.ts';
 export function foreseenChart(machine: AnyStateMachine, moves: readonly MachineMove[]): ChartGraph {
   const graph = graphOf(machine, machineWords[machine.id]?.coarse);
   const isTimer = ({ event }: MachineMove): number => Number(eventName(event) !== event);
-  return { ...graph, foreseen: distinct(graph, moves).sort((a, b) => isTimer(a) - isTimer(b)) };
+  return { ...graph, foreseen: distinctMoves(graph, moves).sort((a, b) => isTimer(a) - isTimer(b)) };
 }
 
 /** Gives the beats that chart one machine the same layout. */
 export function withSharedLayouts<Beat extends { chart?: ChartGraph | undefined }>(beats: readonly Beat[]): Beat[] {
   return beats.map((beat) => {
     const moves = beats.flatMap(({ chart }) => (chart?.id === beat.chart?.id ? (chart?.foreseen ?? []) : []));
-    return { ...beat, chart: beat.chart && { ...beat.chart, reserved: distinct(beat.chart, moves) } };
+    return { ...beat, chart: beat.chart && { ...beat.chart, reserved: distinctMoves(beat.chart, moves) } };
   });
 }
 
-function distinct(graph: ChartGraph, moves: readonly MachineMove[]): MachineMove[] {
+/** @returns one move for each arrow and event. */
+export function distinctMoves(graph: ChartGraph, moves: readonly MachineMove[]): MachineMove[] {
   const keys = shownMoves(graph, moves).map(({ arrow, event, to }) =>
     arrow ? `${arrowKey(arrow)} ${event}` : to?.path,
   );
