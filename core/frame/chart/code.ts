@@ -12,6 +12,8 @@ export interface ChartRemark {
   words: string;
   /** The `arrowKey` of the transition that the line causes, if there is one. */
   arrow?: string;
+  /** That arrow's words, if the line adds only one of its triggers. */
+  label?: string;
 }
 
 /** @returns the line at fault in any process that runs the machine, from when its card shows it; or else a changed line. */

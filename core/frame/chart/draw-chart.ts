@@ -40,7 +40,7 @@ export function layoutOf({ outline }: ChartScene, room: Box): FlatLayout {
  */
 export function drawChart(scene: ChartScene, room: Box, stage?: Stage): ChartDrawing & { labelled: string[] } {
   const { routes, ...placed } = layoutOf(scene, room);
-  const { unusedArrows = [] } = scene;
+  const { remark, unusedArrows = [] } = scene;
   const layout = {
     ...placed,
     routes: Object.fromEntries(
@@ -54,7 +54,7 @@ export function drawChart(scene: ChartScene, room: Box, stage?: Stage): ChartDra
   const labelsOf = (wanted: typeof arrows) =>
     placeLabels(
       layout,
-      wanted.map(({ key }) => [key, scene.arrows[key]!.words]),
+      wanted.map(({ key }) => [key, (key === remark?.arrow ? remark.label : undefined) ?? scene.arrows[key]!.words]),
       marks,
     );
   const isCrowded = layout.unlabelled > 0 && arrows.length > mostQuietLabels;

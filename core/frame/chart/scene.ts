@@ -339,9 +339,8 @@ function hasLostWatches({ box }: Actor, { stage, now }: ChartPlace): boolean {
   const latest = zookeeper?.watches.findLast(({ owner, from }) => owner === box && hasHappened(from, now));
   if (!zookeeper || !latest) return false;
   if (latest.end === 'lost') return hasHappened(latest.to, now);
-  return zookeeper.sessions.some(
-    ({ owner, to }) => owner === box && hasHappened(to, now) && !hasHappened(to, latest.from),
-  );
+  const session = zookeeper.sessions.findLast(({ owner, from }) => owner === box && hasHappened(from, latest.from));
+  return hasHappened(session?.to, now);
 }
 
 /** Explains why a process stands still, even if another one moved last. */

@@ -32,7 +32,7 @@ interface MachineWords {
   changes?: LineWords;
 }
 
-type LineWords = Readonly<Record<string, { words: string; arrow?: string }>>;
+type LineWords = Readonly<Record<string, { words: string; arrow?: string; label?: string }>>;
 
 /** For events that mean the same in every machine. */
 export const commonTriggers: WordTable = {
@@ -260,7 +260,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
         words: 'is reached even if the lock was lost during the work',
       },
     },
-    fixes: { token: { ...lockFixes.token, arrow: 'calling.writing>leaving' } },
+    fixes: lockFixes,
     triggers: {
       ...lockNews,
       ...writes,
@@ -283,7 +283,11 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     title: 'watcher',
     states: { following: 'uses its cached value' },
     fixes: {
-      "'expired', refresh": { arrow: 'following>reading', words: 'adds a way back to reading that needs no watch' },
+      "'expired', refresh": {
+        arrow: 'following>reading',
+        label: 'a new session starts',
+        words: 'adds a way back to reading that needs no watch',
+      },
     },
     flaws: {
       [flawNotes.lostWatch]: {
@@ -523,10 +527,12 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       withdraw: 'it is told to leave',
       'replied [answer(register, null)]': 'the znode is created',
       'replied [answer(register, NodeExists)]': 'it gets NodeExists',
+      'replied > registering.waiting': 'another session owns it',
       'replied [ours]': 'the znode is its own',
     },
   },
   reader: {
+    shorts: { marking: 'checking version', acted: 'done' },
     states: { marking: 'writes if unchanged' },
     flaws: { [flawNotes.staleRead]: { words: 'trusts the first answer, and never asks again' } },
     fixes: {

@@ -16,6 +16,7 @@ import { lessons } from '../../../lessons/index.ts';
 import { findLesson } from '../../../lessons/kit/choose.ts';
 import { variantOf } from '../../../lessons/kit/model.ts';
 import { stageFor } from '../../../lessons/kit/stage.ts';
+import { storyStage } from '../../../lessons/kit/story-stage.ts';
 import { runOf } from '../runs.ts';
 import { chartOf } from './chart-of.ts';
 import { allMachines } from './charts.ts';
@@ -130,6 +131,15 @@ test('a finished run keeps the timers that drain its states', () => {
   const lesson = findLesson(lessons, 'did-it-happen');
   const [retry] = stageFor(lesson, runOf(lesson, variantOf(lesson, 'as-written'))).machines!;
   expect(retry!.actors[0]!.timers).toHaveProperty(['backoff@waiting']);
+});
+
+test('the end of an older session doesn’t end the new one’s watch', () => {
+  const lesson = findLesson(lessons, 'registration');
+  const stage = storyStage(lesson, runOf(lesson, variantOf(lesson, 'corrected')));
+  const machine = machinesOf(stage, 'ana')[0]!;
+  const now = stage.steps.at(-1)!;
+  const { arrows } = sceneOf(graphOf(machineOf(machine.id)), { stage, machine, box: 'ana', now, since: now });
+  expect(arrows['registering.waiting>registering']).not.toHaveProperty('isBlocked');
 });
 
 test('a watch is no way on from the end of its session until it is set again', () => {

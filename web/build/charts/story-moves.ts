@@ -1,5 +1,6 @@
 import type { AnyStateMachine } from 'xstate';
 import { stepsOf } from '../../../core/facts/steps.ts';
+import { type ChartGraph, shownMoves } from '../../../core/frame/chart/chart.ts';
 import type { MachineMove } from '../../../core/frame/stage/stage.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import type { Lesson } from '../../../lessons/kit/lesson.ts';
@@ -17,9 +18,23 @@ export function storyMoves(lesson: Lesson, beats: readonly Beat[], simulate: Sto
     .flatMap((script) => picksOf(script).map((pick) => pickedRun(lesson, script, pick, simulate).trace));
   const entries = [...movesIn(lesson, new Set(traces))].map(([machine, moves]): [string, MachineMove[]] => [
     machine.id,
-    distinctMoves(graphOf(machine), [...moves.values()]),
+    layoutMoves(graphOf(machine), [...moves.values()]),
   ]);
   return Object.fromEntries(entries);
+}
+
+/** An arrow gets room for the words of its first move, so those with the longest word go first. */
+function layoutMoves(graph: ChartGraph, moves: readonly MachineMove[]): MachineMove[] {
+  const longestWord = (move: MachineMove): number =>
+    Math.max(
+      ...shownMoves(graph, [move])[0]!
+        .words.split(' ')
+        .map(({ length }) => length),
+    );
+  return distinctMoves(
+    graph,
+    moves.toSorted((a, b) => longestWord(b) - longestWord(a)),
+  );
 }
 
 function scriptsOf(beat: Beat): BeatScript[] {
