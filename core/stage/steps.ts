@@ -15,7 +15,7 @@ import { stageCast, type StageCast } from './steps/cast.ts';
 import { type Episodes, episodesOf } from './steps/episodes.ts';
 import { fold, type Passage } from './steps/fold.ts';
 import { isOnItsWay, pillsOf } from './steps/pills.ts';
-import { countingSentence } from './steps/summary.ts';
+import { countingSentence, verdictsIn } from './steps/summary.ts';
 import { tellCue } from './steps/tell-faults.ts';
 import { tellHarms } from './steps/tell-harms.ts';
 import { type StepCandidate, candidatesOf } from './steps/tell.ts';
@@ -45,8 +45,13 @@ export function stageSteps({ run, cast, candidates }: RunNarration, wires: reado
   ];
   const waiting = new Set<Transfer>();
   const drawn = new Set<Transfer>();
+  const verdicts = verdictsIn(candidates);
   for (const passage of fold(cast, candidates)) {
-    const step = stepOf(cast, passage, steps.at(-1)!.atMs, pillsOf(cast, passage, [...waiting], drawn));
+    const text =
+      passage.is === 'single'
+        ? passage.candidates.at(-1)!.told.text
+        : countingSentence(cast, passage, steps.at(-1)!, verdicts);
+    const step = stepOf(cast, passage, text, pillsOf(cast, passage, [...waiting], drawn));
     for (const transfer of waiting) if (!isOnItsWay(transfer, step.seq)) waiting.delete(transfer);
     for (const { told } of passage.candidates)
       for (const transfer of told.transfers)
@@ -79,12 +84,11 @@ function lastAtRest({ run, machineAt }: StageCast, candidates: readonly StepCand
   return records[Math.min(records.find(begins)?.seq ?? records.length, firstTold) - 1] ?? { atMs: 0, seq: 0 };
 }
 
-function stepOf(cast: StageCast, passage: Passage, sinceMs: number, messages: StageMessage[]): StageStep {
+function stepOf(cast: StageCast, passage: Passage, text: string, messages: StageMessage[]): StageStep {
   const { is, candidates } = passage;
   const last = candidates.at(-1)!;
   const line = is === 'single' ? lineOf(last) : undefined;
   const harm = candidates.find(({ harms }) => harms.length > 0);
-  const text = is === 'single' ? last.told.text : countingSentence(cast, passage, sinceMs);
   const untold = harmsIn(candidates).filter((own) => !isAct(own) && own.text !== text);
   const isFault = candidates.some(({ episode }) => episode.first.kind === 'fault' || tellCue(cast, episode));
   return {

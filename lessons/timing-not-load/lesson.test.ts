@@ -4,6 +4,7 @@ import { stepsInto } from '../../core/facts/steps.ts';
 import type { Trace } from '../../core/trace/record.ts';
 import { choose } from '../kit/choose.ts';
 import { draw, play, verdicts } from '../kit/run.ts';
+import { stageFor } from '../kit/stage.ts';
 import lesson from './lesson.ts';
 import { type Line, story } from '../../core/check/fixtures/story.ts';
 import { allServedIn, someTurnedAway, throttledCalls } from './checks.ts';
@@ -99,4 +100,13 @@ test('a dead holder’s permit is passed on when its session expires', () => {
   expect(held[0]!.actor).toBe('caller-1/lock');
   expect(held.find(({ seq }) => seq > expiry.seq)!.atMs - expiry.atMs).toBeLessThan(100);
   expect(stepsInto(trace, 'caller', 'done')).toHaveLength(49);
+});
+
+test('a step counts a refusal that is still on its way, as the picture does', () => {
+  const trace = run('jitter');
+  let told = 0;
+  for (const { text, seq } of stageFor(lesson, trace).steps.slice(0, -1)) {
+    told += Number(/refuses (\d+)/.exec(text)?.[1] ?? 0);
+    expect(told, text).toBe(throttledCalls(trace).filter((call) => call.seq <= seq).length);
+  }
 });

@@ -1,5 +1,6 @@
 /** Sentences that count: `5 callers take a permit. The model accepts 5 calls.` */
 import { isAct } from '../../check/harm.ts';
+import type { Instant } from '../../frame/stage/track.ts';
 import { counted, formatCount } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { byName } from '../../text/names.ts';
@@ -8,6 +9,7 @@ import { formatList } from '../../text/sentence.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import type { StageCast } from './cast.ts';
 import type { Passage } from './fold.ts';
+import type { StepCandidate } from './tell.ts';
 import { type Deed, ranks } from './telling.ts';
 
 /** How often one kind of deed is done, and by whom. */
@@ -21,8 +23,31 @@ interface Tally {
 
 const mostClauses = 3;
 
-/** @param sinceMs the time of the step before. */
-export function countingSentence(cast: StageCast, { is, candidates, rounds }: Passage, sinceMs: number): string {
+/** A service's verdict on a call, and the record at which it is made. */
+interface TimedVerdict {
+  deed: Deed;
+  seq: number;
+}
+
+/** A refusal is told when its caller hears of it, but the stage counts it when it is sent. */
+export function verdictsIn(candidates: readonly StepCandidate[]): TimedVerdict[] {
+  return candidates.flatMap(({ told, episode: { received, last } }) =>
+    told.deeds
+      .filter(({ verdict }) => verdict)
+      .map((deed) => ({
+        deed,
+        seq: deed.verdict!.verb === 'refuses' && received?.request ? received.sent.seq : last.seq,
+      })),
+  );
+}
+
+/** @param since the step before. @param allVerdicts those of the whole run. */
+export function countingSentence(
+  cast: StageCast,
+  { is, candidates, rounds }: Passage,
+  since: Instant,
+  allVerdicts: readonly TimedVerdict[],
+): string {
   const tallies = new Map<string, Tally>();
   for (const { told, harms } of candidates)
     // The first deed is the outcome of the others, so it is told after them.
@@ -33,7 +58,10 @@ export function countingSentence(cast: StageCast, { is, candidates, rounds }: Pa
         told.deeds[index]!,
         index > 0 ? 1 : ranks.indexOf(harms.some(isAct) ? 'always' : told.rank),
       );
-  const verdicts = verdictClause(cast, [...tallies.values()]);
+  const lastSeq = candidates.at(-1)!.episode.last.seq;
+  const decided = new Map<string, Tally>();
+  for (const { deed, seq } of allVerdicts) if (since.seq < seq && seq <= lastSeq) addDeed(cast, decided, deed, 0);
+  const verdicts = verdictClause(cast, [...decided.values()]);
   const deeds = [...tallies.values()].filter(({ deed }) => !deed.verdict);
   const counts = clausesOf(cast, deeds, verdicts === '' ? mostClauses : mostClauses - 1);
   if (counts === '' && verdicts === '') return candidates.at(-1)!.told.text;
@@ -41,7 +69,7 @@ export function countingSentence(cast: StageCast, { is, candidates, rounds }: Pa
   const text = counts && verdicts ? `${counts}. ${cast.run.capitalize(verdicts)}` : counts || verdicts;
   const [firstMs, lastMs] = [candidates[0]!.episode.last.atMs, candidates.at(-1)!.episode.last.atMs];
   if (is === 'burst') return firstMs === lastMs && tallies.size === 1 ? `${text} at the same instant.` : `${text}.`;
-  return lastMs - sinceMs < 50 ? `${text}.` : `over the last ${formatDuration(lastMs - sinceMs)}, ${text}.`;
+  return lastMs - since.atMs < 50 ? `${text}.` : `over the last ${formatDuration(lastMs - since.atMs)}, ${text}.`;
 }
 
 /** @returns `Ana and Cleo are done, and Bo is dead`. The deeds with the least weight may be left out. */
