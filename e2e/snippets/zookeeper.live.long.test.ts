@@ -38,7 +38,11 @@ const trials: [lesson: string, claim: string, trial: Trial][] = [
     'idle workers only keep their sessions alive, and a new task wakes one at a time',
     thunderingHerd,
   ],
-  ['timing-not-load', 'two processes share five permits, and a failed call returns its own', timingNotLoad],
+  [
+    'timing-not-load',
+    'two processes share five permits, and a failed call or a dead process returns its own',
+    timingNotLoad,
+  ],
   ['kazoo-retry', 'a call that is stuck or has no connection ends, and is not retried', kazooRetry],
   ['dead-holder', 'a holder whose work hangs lets go, with its session alive', deadHolder],
   ['orphan-lock', 'a lost delete leaves no place in the line', orphanLock],

@@ -121,7 +121,9 @@ describe('what remedies cost', () => {
   });
 
   test('timing-not-load: a lock takes longest', () => {
-    expect(rowsOf('timing-not-load').map((row) => `${row.remedy}: ${Math.round(medianCostOf(row) / 1000)} s`)).toEqual([
+    // Callers with only three tries may never be served, so they have no such time.
+    const rows = rowsOf('timing-not-load').filter(({ remedy }) => !remedy.endsWith('three-tries'));
+    expect(rows.map((row) => `${row.remedy}: ${Math.round(medianCostOf(row) / 1000)} s`)).toEqual([
       'as-written: 39 s',
       'jitter: 42 s',
       'five-a-second: 39 s',
