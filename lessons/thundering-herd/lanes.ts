@@ -5,7 +5,6 @@ import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { during, ground, inTurn } from '../../core/frame/figure/spans.ts';
 import { textOf } from '../../core/trace/fields.ts';
 import { statesOf } from '../../core/lanes/states.ts';
-import { amendLane } from '../kit/amend-lane.ts';
 import { shop } from './checks.ts';
 
 /** A thin row for each worker: green while it works, blue while it asks ZooKeeper, and amber while it sleeps or waits. */
@@ -67,11 +66,6 @@ export const load: LaneOf = (run) => {
     ...(hasLimit && { limit: { count: capacity, label: `limit: ${capacity}/s` } }),
   };
 };
-
-/** In a story's low timeline, the limit's line would strike through its label. */
-export const loadUnderStage = amendLane(load, ({ limit }) =>
-  limit ? { name: `Load, ${limit.label}`, limit: { ...limit, label: '' } } : {},
-);
 
 const well = ground('holds', 'serves its pages', 'fine');
 const failing = ground('harm', 'times out');

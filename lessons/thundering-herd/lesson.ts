@@ -15,7 +15,7 @@ import {
   taskClaims,
 } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
-import { load, loadUnderStage, shopFront, workers } from './lanes.ts';
+import { load, shopFront, workers } from './lanes.ts';
 
 const asWritten: Idling = { whenIdle: 'sleeps', jitters: false };
 const inTime = newTaskTaken(3000);
@@ -65,7 +65,7 @@ export default lesson({
   },
   axisMs: [allBusyMs, endMs],
   lanes: [workers, load, shopFront],
-  storyLanes: [loadUnderStage, shopFront],
+  storyLanes: [load, shopFront],
   remedies: {
     unclaimed: {
       title: 'Skip the claimed tasks',

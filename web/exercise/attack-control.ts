@@ -8,8 +8,11 @@ export function attackControl(take: ExerciseTake, dragged: DraggedAttack | undef
   const attack = dragged ?? take.attack;
   if (!attack) return undefined;
   const { label, value, max, step } = attack;
-  const originMs = attack.drags === 'message' ? undefined : attack.originMs;
-  const control = { label, handle: { value, min: 0, max, step, originMs, invites: !dragged } };
+  const place =
+    attack.drags === 'message'
+      ? { ends: ['0', String(max)] as const, widest: `${max} of ${max}` }
+      : { originMs: attack.originMs };
+  const control = { label, handle: { value, min: 0, max, step, ...place, invites: !dragged } };
   if (value === 0) return { ...control, text: 'not yet' };
   if (attack.drags === 'message') return { ...control, text: `${value} of ${max}` };
   if (attack.drags === 'time') return { ...control, text: `at ${formatDuration(value)}` };

@@ -42,7 +42,7 @@ export function isSpoiler(
 }
 
 /** @returns the tries that differ from a pick only in the handle's value, in ascending order. */
-function alongHandle(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): ReaderTry[] {
+export function alongHandle(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): ReaderTry[] {
   const keyOf = (each: ReaderPick): string => keyOfPick(script, withDragged(script, each, 0));
   return tries.filter((each) => keyOf(each.pick) === keyOf(pick)).sort((a, b) => a.value! - b.value!);
 }

@@ -1,42 +1,36 @@
-/** The handle on a beat's timeline, and the results on its rail. */
-import { draggedValue, timingOf } from '../../lessons/kit/source/finished/pick.ts';
+/** The handle on a beat's timeline, and the results on its rails. */
+import { draggedValue, isTouched, timingOf } from '../../lessons/kit/source/finished/pick.ts';
 import { amountOf } from '../../lessons/kit/story/amount-of.ts';
-import { gradeMarks } from '../../lessons/kit/story/grade-marks.ts';
 import type { BeatScript, ScriptDrag } from '../../lessons/kit/story/story.ts';
+import { alongHandle } from './comparisons.ts';
 import { type ExperimentState, isFaultActive } from './experiment-state.ts';
-import type { RailMark, StripControl } from './strip-frame.ts';
-import { triesFor } from './tries.ts';
+import type { Rail, RailTry, StripControl, StripHandle } from './strip-frame.ts';
+import { optionOf } from './tries.ts';
 
 export function stripControl(script: BeatScript, state: ExperimentState, isSolved: boolean): StripControl | undefined {
-  const control = handleOf(script, state, isSolved);
-  return (
-    control && {
-      ...control,
-      box: script.drag?.box,
-      isDraggable: script.drag !== undefined,
-      tries: railMarks(script, state),
-    }
-  );
-}
-
-function handleOf(script: BeatScript, state: ExperimentState, isSolved: boolean): StripControl | undefined {
-  const { fault, drag } = script;
-  const { pick, reason, tries, shown } = state;
+  const { drag } = script;
+  if (!drag) return faultControl(script, state);
+  const { pick, tries, shown } = state;
+  const { min, max, step } = drag;
   const value = draggedValue(script, pick) ?? shown?.take.value;
   const invites = !isSolved && shown?.isJudged === true && new Set(tries.map((each) => each.value)).size < 2;
-  const handle =
-    drag && value !== undefined ? { value, min: drag.min, max: drag.max, step: drag.step, invites } : undefined;
-  if (drag?.target === 'knob') {
-    const originMs = drag.isMoment ? 0 : undefined;
-    const ends = [drag.min, drag.max].map((end) => (drag.unit === 'ms' ? amountText(end, drag) : String(end)));
-    return (
-      handle && {
-        label: drag.label,
-        text: amountText(handle.value, drag),
-        handle: { ...handle, originMs, ends, widest: amountText(drag.max, drag) },
-      }
-    );
-  }
+  const handle = value === undefined ? undefined : { value, min, max, step, invites };
+  const control = drag.target === 'knob' ? handle && knobControl(drag, handle) : faultControl(script, state, handle);
+  return control && { ...control, box: drag.box, rails: railsOf(script, drag, state) };
+}
+
+function knobControl(drag: ScriptDrag, handle: StripHandle): StripControl {
+  const { label, unit, min, max, step } = drag;
+  const text = amountText(handle.value, drag);
+  if (drag.isMoment) return { label, text, handle: { ...handle, originMs: 0 } };
+  const endText = (end: number): string => (unit === 'ms' ? amountText(end, drag) : String(end));
+  const [widest] = [max, max - step].map((amount) => amountText(amount, drag)).sort((a, b) => b.length - a.length);
+  return { label, text, handle: { ...handle, ends: [endText(min), endText(max)], widest } };
+}
+
+function faultControl(script: BeatScript, state: ExperimentState, handle?: StripHandle): StripControl | undefined {
+  const { fault, drag } = script;
+  const { pick, reason, shown } = state;
   if (!fault) return undefined;
   const { label } = fault;
   const timing = timingOf(script, pick);
@@ -46,8 +40,8 @@ function handleOf(script: BeatScript, state: ExperimentState, isSolved: boolean)
   const heldMs = shown?.pick === pick ? Math.floor((shown.run.atMs - fromMs) / 100) * 100 : 0;
   const forMs = isGrowing ? heldMs : timing.forMs;
   const bar = { fromMs, toMs: fromMs + forMs };
-  if (drag?.target === 'start')
-    return { label, text: `at ${seconds(fromMs)}`, bar, handle: { ...handle!, originMs: 0 } };
+  const isMoment = drag ? drag.target === 'start' : timing.forMs === 0;
+  if (isMoment) return { label, text: `at ${seconds(fromMs)}`, bar, handle: handle && { ...handle, originMs: 0 } };
   return { label, text: seconds(forMs), bar, handle: handle && { ...handle, value: forMs, originMs: fromMs } };
 }
 
@@ -58,19 +52,17 @@ export function amountText(amount: number, { unit, step }: ScriptDrag): string {
   return unit === 'ms' && step >= 100 ? seconds(amount) : amountOf(amount, unit);
 }
 
-function railMarks(script: BeatScript, { pick, tries }: ExperimentState): RailMark[] {
-  const { drag, variant, goals } = script;
-  if (!drag) return [];
-  // What has met a goal in passing gets a full mark, so that the reader can go back to it.
-  const proofs = goals
-    .map((_, goal) => triesFor(script, tries, goal))
-    .flatMap((counted) => (counted.every(({ isTrail }) => isTrail) ? counted.slice(0, 1) : []));
-  const marks = tries
-    .filter((each) => (each.pick.option ?? variant) === (pick.option ?? variant))
-    .map((each) => {
-      const { value = 0, verdict } = each;
-      const isTrail = each.isTrail && !proofs.includes(each);
-      return { value, text: amountText(value, drag), result: verdict.result, mark: gradeMarks[verdict.grade], isTrail };
-    });
-  return [...new Map(marks.map((mark) => [mark.value, mark])).values()];
+function railsOf(script: BeatScript, drag: ScriptDrag, { pick, tries }: ExperimentState): Rail[] {
+  const chosen = optionOf(script, pick);
+  // A beat opens without a verdict.
+  const shown = tries.some((each) => isTouched(each.pick)) ? tries : [];
+  const triesOf = (option: string): RailTry[] =>
+    alongHandle(script, shown, { ...pick, option }).map(({ value = 0, verdict: { grade, result } }) => ({
+      value,
+      text: amountText(value, drag),
+      grade,
+      result,
+    }));
+  const options = script.options.length > 1 ? script.options : [{ id: chosen, label: 'Result' }];
+  return options.map(({ id, label }) => ({ name: label, isChosen: id === chosen, tries: triesOf(id) }));
 }

@@ -18,6 +18,8 @@ export interface Figure {
   endMs: number;
   /** A time from `endMs` up to this one may be asked for, and shows the end. */
   roundedEndMs?: number;
+  /** Under a stage, a graph reaches at least this count, so that runs can be compared. */
+  scale?: number | undefined;
   lanes: Lane[];
   bands: Band[];
   arrows: Arrow[];

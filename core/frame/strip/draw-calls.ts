@@ -1,9 +1,10 @@
 /** The calls of each second as a column. To the right of the run's head are the retries that are already due. */
 import { range } from 'd3-array';
-import { type Box, px, textWidth } from '../figure/shape.ts';
+import { type Box, px } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import type { Pen } from '../stage/pen.ts';
 import { clamp, inset } from '../stage/scene.ts';
+import { drawNote, noteBox } from './notes.ts';
 import type { StripSheet } from './plan-strip.ts';
 import type { CallsRow, StripCalls, StripRow } from './strip.ts';
 
@@ -59,23 +60,30 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
   }
   if (calls.capacity) {
     const y = floor - calls.capacity * unit;
+    const capacity = `capacity: ${Math.floor(calls.capacity)}`;
     pen.line('ink dashed o3', [axis.left, y], [axis.right, y]);
-    pen.text(
-      'halo',
-      [axis.right, y - 11],
-      isNarrow ? 'capacity' : `capacity: ${Math.floor(calls.capacity)}`,
-      13,
-      'end',
-    );
+    drawNote(sheet, '', capacity, [noteBox(capacity, [axis.right, y - 9], 'end')]);
     const queued = shown.find((second) => answeredLater(calls, second) > 1);
-    if (queued !== undefined && !isNarrow) {
-      const width = textWidth('answered later', 13);
-      const left = Math.max(axis.left, x(queued * 1000) - width - 2);
-      pen.rect('backdrop', { x: left, y: y - 20, width, height: 17 }, 3);
-      pen.text('holds', [left + width / 2, y - 12], 'answered later');
-    }
+    if (queued !== undefined && !isNarrow)
+      drawBeside(sheet, 'holds', 'queued, then answered', [x(queued * 1000), y - 10], ['end', 'start']);
   }
-  if (due.some(Boolean)) pen.text('waits strong', [x(headMs) + 6, 7], isNarrow ? 'due' : 'retries due', 13, 'start');
+  if (due.some(Boolean))
+    drawBeside(sheet, 'waits strong', isNarrow ? 'due' : 'retries due', [x(headMs) + 4, sheet.top + 7]);
+}
+
+function drawBeside(
+  sheet: StripSheet,
+  look: string,
+  text: string,
+  at: Point,
+  anchors: ('start' | 'end')[] = ['start'],
+): void {
+  drawNote(
+    sheet,
+    look,
+    text,
+    anchors.map((anchor) => noteBox(text, at, anchor)),
+  );
 }
 
 /** A column counts the calls that were sent in its second. The service can answer more than its capacity only from its queue. */
@@ -123,5 +131,5 @@ export function drawCallKeys(sheet: StripSheet, row: StripRow & CallsRow, { y: t
   for (const [i, [name, look]] of keys.slice(0, fitting).entries()) key(look, [2, floor - 6 - i * 15], name);
   if (ghost && fitting === 0) key('trough', [2, Math.min(top + 5, floor - 7)], ghost.label);
   if (isNarrow && refused.length > 0 && refused.length * 1000 > headMs - 1000 && headMs < axis.toMs)
-    pen.text('halo', [sheet.x(headMs) + 4, floor - 7], 'refused', 13, 'start');
+    drawBeside(sheet, '', 'refused', [sheet.x(headMs) + 2, floor - 7]);
 }

@@ -1,9 +1,10 @@
-import { max } from 'd3-array';
 import { scaleLinear } from 'd3-scale';
 import { area, curveStepAfter, line } from 'd3-shape';
 import { formatCount } from '../../text/count.ts';
-import type { Box } from '../figure/shape.ts';
+import { type Box, isInside } from '../figure/shape.ts';
+import { clamp } from '../stage/scene.ts';
 import { drawMarks } from './draw-bars.ts';
+import { drawNote, noteBox } from './notes.ts';
 import type { StripSheet } from './plan-strip.ts';
 import type { CountRow, SessionsRow } from './strip.ts';
 
@@ -13,11 +14,10 @@ const slopes = line().digits(1);
 const steps = line().curve(curveStepAfter).digits(1);
 const areaAbove = (floor: number) => area().y0(floor).digits(1);
 
-/** The number in the corner is that of the row's upper edge. */
-export function drawCount(sheet: StripSheet, { stairs, limit, marks }: CountRow, box: Box): void {
-  const { pen, strip, axis, x, isNarrow } = sheet;
+/** Its scale stands at its left: the limit's value, and that of the upper edge unless the two could be confused. */
+export function drawCount(sheet: StripSheet, { stairs, limit, marks, most }: CountRow, box: Box): void {
+  const { pen, strip, axis, x } = sheet;
   const limits = limit ? [{ atMs: 0, count: limit.count }, ...(limit.changes ?? [])] : [];
-  const most = max([...stairs, ...limits], ({ count }) => count) || 1;
   const y = scaleLinear([0, most], [box.y + box.height, box.y]);
   const cornersOf = (counts: CountRow['stairs'], untilMs: number): Corner[] => {
     const seen = counts.filter(({ atMs }) => atMs <= strip.seenMs);
@@ -26,9 +26,22 @@ export function drawCount(sheet: StripSheet, { stairs, limit, marks }: CountRow,
   pen.path('pale calls', areaAbove(y(0)).curve(curveStepAfter)(cornersOf(stairs, strip.seenMs))!);
   if (limit) pen.path('ink dashed o3', steps(cornersOf(limits, axis.toMs))!);
   drawMarks(sheet, marks, box);
-  pen.text('strong halo', [box.x + 4, box.y + 8], formatCount(most), 13, 'start');
-  if (limit && !isNarrow)
-    pen.text('halo', [axis.right - 4, Math.max(box.y + 9, y(limit.count) - 11)], limit.label, 13, 'end');
+  const levelOf = (count: number): number => clamp(y(count), box.y + 7, box.y + box.height - 7);
+  if (!limit || levelOf(limit.count) - levelOf(most) >= 14)
+    pen.text('', [box.x - 4, levelOf(most)], formatCount(most), 13, 'end');
+  if (!limit) return;
+  pen.text('ink strong', [box.x - 4, levelOf(limit.count)], formatCount(limit.count), 13, 'end');
+  const level = y(limits.at(-1)!.count);
+  const places = [level - 9, level + 9, levelOf(limits.at(-1)!.count)].map((at) =>
+    noteBox(limit.label, [axis.right - 3, at], 'end'),
+  );
+  if (limit.label)
+    drawNote(
+      sheet,
+      'ink',
+      limit.label,
+      places.filter((place) => isInside(place, box)),
+    );
 }
 
 /** A sawtooth: each heartbeat refills the session. A dashed line shows where it will end without another. */

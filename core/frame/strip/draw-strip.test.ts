@@ -22,7 +22,7 @@ const figure: Figure = {
 };
 
 function drawn(seenMs: number, size = laptop) {
-  const plan = planStrip({ ...figureStrip(figure), seenMs }, size, 'Ana is frozen');
+  const plan = planStrip({ ...figureStrip(figure), seenMs }, size, { label: 'Ana is frozen', height: 30 });
   const shapes = stripShapes(plan);
   const texts = new Map(shapes.flatMap((shape) => (shape.is === 'text' ? [[shape.text, shape.x]] : [])));
   return { plan, texts, hasArrow: shapes.some(({ look }) => look.includes('harm')) };
@@ -42,4 +42,27 @@ test('a label stands clear of an arrow, and a count beside its column', () => {
 test('a phone has room for the fault and the first three lanes, under short names', () => {
   const names = [...drawn(0, phone).texts.keys()];
   expect(names).toEqual(['Ana', 'Bo', 'Report']);
+});
+
+function textsOf(lanes: Lane[], more: Partial<Figure> = {}): string[] {
+  const shapes = stripShapes(planStrip(figureStrip({ ...figure, lanes, ...more }), laptop));
+  return shapes.flatMap((shape) => (shape.is === 'text' ? shape.text : []));
+}
+
+test('a limit has its own value, and the top of the scale appears only where it stands apart', () => {
+  const load = { ...lane('Load'), stairs: [{ atMs: 0, count: 57 }], limit: { count: 50, label: 'limit' } };
+  expect(textsOf([load])).toEqual(['50', 'limit', 'Load']);
+  expect(textsOf([load], { scale: 100 })).toEqual(['100', '50', 'limit', 'Load']);
+});
+
+test('a short wait, an empty lane and an arrow all have words', () => {
+  const waiting = lane('Ana', { ...span(0, 800, 'waits for the lock'), look: 'thin', tone: 'waits' });
+  const arrows = [{ ...figure.arrows[0]!, label: 'late write' }];
+  expect(textsOf([waiting, lane('The report')], { arrows })).toEqual([
+    'waits',
+    'Ana',
+    'nothing',
+    'The report',
+    'late write',
+  ]);
 });

@@ -1,3 +1,4 @@
+import { max } from 'd3-array';
 import { axisOf } from '../figure/axis.ts';
 import { toneOf } from '../figure/draw-spans.ts';
 import type { Figure, Lane, Span } from '../figure/figure.ts';
@@ -17,11 +18,27 @@ export function figureStrip(figure: Figure): Strip {
   };
 }
 
-function rowOf({ id, name, rows, spans, marks, stairs, limit, cells }: Lane, { keepsNames }: Figure): StripRow {
+function rowOf(
+  { id, name, rows, spans, marks, stairs, limit, cells }: Lane,
+  { keepsNames, scale = 1 }: Figure,
+): StripRow {
   const head = { id, name, short: keepsNames ? name : shortName(name) };
   if (cells) return { ...head, kind: 'cells', cells };
   // A breaker is read by its states, and its count is on the stage.
-  if (stairs.length > 0 && id !== 'breaker') return { ...head, kind: 'count', stairs, limit, marks };
+  if (stairs.length > 0 && id !== 'breaker') {
+    const counts = [...stairs, ...(limit ? [limit, ...(limit.changes ?? [])] : [])];
+    return {
+      ...head,
+      kind: 'count',
+      stairs,
+      limit,
+      marks,
+      most: Math.max(
+        scale,
+        max(counts, ({ count }) => count)!,
+      ),
+    };
+  }
   if (rows > 1) return { ...head, kind: 'stack', rows, spans, marks };
   return {
     ...head,
@@ -37,7 +54,9 @@ function barOf(span: Span): StripBar {
     fromMs,
     toMs,
     tone: toneOf(span),
-    labels: [label, short, says].filter((text) => text !== undefined),
+    labels: [label, short, says, look === 'thin' && span.tone === 'waits' ? 'waits' : undefined].filter(
+      (text) => text !== undefined,
+    ),
     isHatched: look === 'hatched' || look === 'silent',
     isDashed: wrong === true || look === 'gap' || look === 'ghost',
     isWait: look === 'thin',

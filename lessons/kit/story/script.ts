@@ -9,6 +9,7 @@
  *     rest: MOMENT, MOMENT               the proof frame: the first of these that the run has; by default, the last sentence's
  *     speed: 4                           virtual seconds a second; without it, playback goes message by message
  *     axis: 30 s                         where the timeline ends
+ *     scale: 40                          the count that its graph reaches at least, so that all options share a scale
  *     lanes: ana bo                      the timeline's lanes
  *     ghost: as-written                  the variant against which changed lines of code are marked
  *
@@ -59,6 +60,7 @@ function apply(script: BeatScript, { key, text, box }: BeatSetting, lesson: Less
   if (key === 'speed')
     script.speed = text === 'steps' ? undefined : positive(Number(text), '"speed: 4" or "speed: steps"');
   if (key === 'axis') script.axisMs = positive(timeIn(text), '"axis: 30 s"');
+  if (key === 'scale') script.scale = positive(Number(text), '"scale: 40"');
   if (key === 'lanes') script.lanes = text.split(' ');
   if (key === 'ghost') script.ghost = variantOf(lesson, text).id;
   if (key === 'press') addPress(script, text, box);

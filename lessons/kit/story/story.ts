@@ -120,6 +120,7 @@ export interface BeatScript extends StoryRun {
   wait?: string | undefined;
   speed?: number | undefined;
   axisMs?: number | undefined;
+  scale?: number | undefined;
   lanes?: string[] | undefined;
   ghost?: string | undefined;
   options: StoryOption[];

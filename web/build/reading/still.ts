@@ -47,8 +47,9 @@ export function stillHtml(lesson: Lesson, block: StillBlock): Markup {
 function timelineHtml({ figure, until }: Take): Markup[] {
   const strip = figureStrip(figure);
   return responsiveSvg(timelineSizes, 'The run’s timeline', (size) => {
-    const plan = planStrip({ ...strip, seenMs: strip.period.toMs }, size);
-    return shapesSvg([...stripShapes(plan), ...cursorShapes(plan, until.atMs)]);
+    const plan = planStrip({ ...strip, seenMs: strip.period.toMs, restMs: until.atMs }, size);
+    const rows = stripShapes(plan);
+    return shapesSvg([...rows, ...cursorShapes(plan, until.atMs, rows)]);
   });
 }
 

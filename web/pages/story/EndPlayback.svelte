@@ -3,6 +3,7 @@
   import { MediaQuery } from 'svelte/reactivity';
   import type { BeatPlayer } from '../../player/beat-player.svelte.ts';
   import { Strip } from '../../player/drawings.ts';
+  import { withChosenRail } from '../../player/strip-frame.ts';
   import Transport from '../../player/Transport.svelte';
   import TransportButton from '../../player/TransportButton.svelte';
   import EndHandle from './EndHandle.svelte';
@@ -28,7 +29,12 @@
   {:else if isSpared}
     {#if status.strip?.handle}<EndHandle {player} {ondrag} />{/if}
   {:else if strip}
-    <Strip frame={strip} control={status.strip} onseek={(atMs) => player.seek(atMs)} {ondrag} />
+    <Strip
+      frame={strip}
+      control={status.strip && withChosenRail(status.strip)}
+      onseek={(atMs) => player.seek(atMs)}
+      {ondrag}
+    />
   {/if}
 </div>
 <div class="clock">

@@ -52,8 +52,12 @@ export function takeOf(lesson: Lesson, script: BeatScript, pick: ReaderPick, sim
   const { ghost = variant, speed } = script;
   return {
     ...words,
-    stage: storyStage(lesson, trace, { speed, ghost: ghost === variant ? undefined : { variant: ghost, knobs }, untilMs: words.verdict && words.until.atMs }),
-    figure: withLanes(drawForStory(lesson, trace, script.axisMs), script.lanes),
+    stage: storyStage(lesson, trace, {
+      speed,
+      ghost: ghost === variant ? undefined : { variant: ghost, knobs },
+      untilMs: words.verdict && words.until.atMs,
+    }),
+    figure: { ...withLanes(drawForStory(lesson, trace, script.axisMs), script.lanes), scale: script.scale },
     text: textForKnobs(lesson, knobs),
   };
 }
