@@ -104,7 +104,7 @@ export default lesson({
     },
     'all-watch-faster': {
       title: 'One new task, and a ZooKeeper twice as fast',
-      summary: 'It takes about twice the herd to hold up the shop.',
+      summary: 'Bigger machines.',
       ...quietPool({ ...asWritten, whenIdle: 'watches' }, { capacity: 100 }),
     },
     'one-watches': {
@@ -123,11 +123,12 @@ export default lesson({
       knobs: { poolSize: 6, longTasks: 3 },
     },
   },
-  danger: { poolSize: [16, 30], longTasks: [2, 14], newTaskAtMs: [17_000, 20_000] },
+  danger: { poolSize: [6, 30], longTasks: [4, 4], newTaskAtMs: [8000, 8500] },
   calm: { poolSize: 4, longTasks: 3 },
   outcome: [neighbours, taskClaims],
   goal: 'shop-is-served',
   inTime,
+  outcomes: { well: 'no page lost', late: 'the task waits', harm: 'pages lost' },
   claims: {
     'many-fail': {
       statement: 'Idle workers keep trying to claim tasks that are taken.',
