@@ -29,6 +29,7 @@ test.each([
   ['speed: 1', 'lanes: anna', 'unknown lane "anna"; did you mean "ana"?'],
   ['speed: 1', 'sped: 1', 'there is no setting "sped:" here; did you mean "speed"?'],
   ['(#holds)', '(#hold)', 'unknown mark "hold"; did you mean "holds"?'],
+  ['at fault-starts [service]', 'caption ana at 1 s', 'say how long this caption is true'],
   ['at fault-starts [service]', 'caption ana while ana/asker is gone', 'unknown state "gone"'],
   ['at fault-starts [service]', 'caption ana from 1 s to ana-hear', 'unknown event "ana-hear"'],
   ['at fault-starts [service]', 'caption service since 1 s [red]', 'unknown mark "red"; expected one of: calls, '],

@@ -81,7 +81,7 @@ export function scriptItemIn(key: string, html: string): ScriptItem | undefined 
 export function lifetimeIn(text: string): CaptionLifetime {
   const [, actor, state] = /^while (\S+) is (\S+)$/.exec(text) ?? [];
   if (actor && state) return { actor, state };
-  const [, from, to] = /^from (.+?) to (.+)$/.exec(text) ?? /^(?:since|at) (.+)$/.exec(text) ?? [];
+  const [, from, to] = /^from (.+?) to (.+)$/.exec(text) ?? /^since (.+)$/.exec(text) ?? [];
   if (from) return { from, to: to?.split(', ') ?? [] };
   throw new RangeError(
     'say how long this caption is true: "since MOMENT", "from MOMENT to MOMENT" or "while ACTOR is STATE"',
