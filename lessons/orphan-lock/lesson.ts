@@ -123,7 +123,7 @@ export default lesson({
     },
     corrected: {
       title: 'Retry until ZooKeeper answers',
-      summary: 'A loop that goes on after acquire has given up.',
+      summary: 'Giving up can take longer.',
       cast: line({ insists: true }),
     },
     'own-session': {
@@ -132,8 +132,8 @@ export default lesson({
       cast: line({ closes: true }),
     },
   },
-  // Close to the moment at which he gives up: any earlier, and a heartbeat may be lost in place of the request.
-  danger: { cutFromMs: [5600, 6300], cutForMs: [1000, 1000] },
+  // Just before he gives up: any earlier, and a heartbeat may be lost in place of the request.
+  danger: { cutFromMs: [5600, 6000], cutForMs: [1000, 1000] },
   calm: { cutForMs: 0 },
   text: {
     write: (knobs) => `ana takes /lock, works 12 s, writes the report, stays connected
