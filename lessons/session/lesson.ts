@@ -80,7 +80,7 @@ export default lesson({
   },
   timedFaults: {
     cut: {
-      label: 'Her connection is cut',
+      label: 'Her wire is cut',
       apply: ({ fromMs, forMs }) => ({ knobs: { silentFromMs: fromMs, silenceMs: forMs } }),
     },
   },
