@@ -135,5 +135,5 @@ test('on a phone, the state machine is one press away', { tag: '@long' }, async 
   await openBeat(page, 'two-holders.html#1');
   await button(page, 'State machine').click();
   await button(page, 'Whole machine').click();
-  await expect(page.getByRole('dialog').locator('svg').getByText('held', { exact: true })).toBeInViewport();
+  await expect(page.getByRole('dialog').locator('svg').getByText('working', { exact: true })).toBeInViewport();
 });

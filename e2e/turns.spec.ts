@@ -179,3 +179,19 @@ for (const name of ['Play', 'Faster'])
     await playing;
     await expect(reply(page)).toContainText('Bo’s work is safe');
   });
+
+test('the thing that a goal names takes the drag, by mouse and by touch', async ({ page }) => {
+  await openBeat(page, 'clocks.html#3');
+  const clock = (await page.locator('[data-stage-drag]').boundingBox())!;
+  const at = (offset: number) => ({ x: clock.x + 20 + offset, y: clock.y + 60 });
+  await page.mouse.move(at(0).x, at(0).y);
+  await page.mouse.down();
+  await page.mouse.move(at(85).x, at(85).y);
+  await page.mouse.up();
+  await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
+  const browser = await page.context().newCDPSession(page);
+  await browser.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [at(85)] });
+  await browser.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [at(0)] });
+  await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
+});

@@ -28,7 +28,7 @@ export function attemptsLane(id: string, name: string, address: string): LaneOf 
       if (outcome === 'failed')
         return { atMs, ...ground('done', '“Payment failed”', '“failed”'), label: 'says “Payment failed”' };
       const mark = markOf(run, step);
-      if (mark === 'calls') return { atMs, look: 'thin', tone: 'waits', says: 'waits for an answer' };
+      if (mark === 'calls') return { atMs, look: 'thin', tone: 'calls', says: 'waits for an answer' };
       return { ...blank, atMs, says: mark === 'backs-off' ? 'will try again' : '' };
     });
     return { id, name, spans: inTurn(spans), marks: stopsAt(gaveUp, 'times out') };

@@ -150,7 +150,7 @@ function drawWait(scene: Scene, chart: Chart): void {
   const { counted, successor, waitsFromMs } = chart.board;
   const toMs = Math.min(scene.now.atMs, counted.find(({ who }) => who === successor)?.fromMs ?? Infinity);
   const bar = stretchOf(chart, chart.rows.successor, waitsFromMs, toMs);
-  scene.pen.rect('band waits', bar, 4);
+  scene.pen.rect('tint waits', bar, 4);
   writeIn(scene, ['waits'], bar, 'waits');
 }
 

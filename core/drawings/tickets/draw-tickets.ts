@@ -123,10 +123,14 @@ function drawWatch(scene: Scene, zookeeper: ZooKeeperBox, line: StageTickets, wa
   if (!target || target.owner === watch.owner || !(isSet || watch.end === 'fired')) return;
   const own = slotOf(scene, zookeeper, watch.owner);
   const other = slotOf(scene, zookeeper, target.owner);
-  const [from, control, to] = plan.isAcross ? arcBeside(own, other) : arcAbove(own, other);
+  const arc = arcAbove(own, other);
+  const points = plan.isAcross ? routeBeside(own, other, isSet) : arc;
+  const from = points[0];
   const tone = isSet ? 'waits' : 'done';
-  curve(scene, `line ${isSet ? 'medium' : 'dotted'} ${tone}`, from, control, to);
-  arrowhead(scene, `fill ${tone}`, control, to, 9);
+  const stroke = `line round ${isSet ? 'medium' : 'dotted'} ${tone}`;
+  if (plan.isAcross) pen.line(stroke, ...points);
+  else curve(scene, stroke, ...arc);
+  arrowhead(scene, `fill ${tone}`, points.at(-2)!, points.at(-1)!, 9);
   pen.dot(`fill ${tone}`, from, 3.5);
   const [look, word] = isSet ? ['strong waits', 'watches'] : ['', 'watch fired'];
   const hasTicket = line.tickets.some((ticket) => ticket.owner === watch.owner && hasHappened(ticket.from, now));
@@ -137,16 +141,17 @@ function drawWatch(scene: Scene, zookeeper: ZooKeeperBox, line: StageTickets, wa
   else if (plan.isAcross && own.height >= 60) pen.text(look, [own.x + own.width, own.y - 10], text, 13, 'end');
 }
 
-/** An arc that passes a ticket bulges further, and ends further from its own. */
-function arcBeside(own: Box, target: Box): WireRoute {
+/** Watches run along one trunk beside the tickets, so that those on the same ticket merge. Fired ones have a trunk of their own. */
+function routeBeside(own: Box, target: Box, isSet: boolean): [Point, Point, Point, Point] {
   const x = own.x + own.width + 1;
-  const side = Math.sign(target.y - own.y);
-  const isFar = Math.abs(target.y - own.y) > own.height * 2.4;
-  const fromY = centreOf(own)[1] + (isFar ? 0 : (side * own.height) / 4);
-  const toY = centreOf(target)[1] - ((isFar ? -side : side) * own.height) / 4;
+  const trunkX = x + arcRoom * (isSet ? 0.5 : 0.75);
+  const offset = (Math.sign(target.y - own.y) * own.height) / 4;
+  const fromY = centreOf(own)[1] + offset;
+  const toY = centreOf(target)[1] - offset;
   return [
     [x, fromY],
-    [x + arcRoom * (isFar ? 1.7 : 0.6), (fromY + toY) / 2],
+    [trunkX, fromY],
+    [trunkX, toY],
     [x, toY],
   ];
 }

@@ -34,6 +34,11 @@ test.each([
   expect(storyTexts(stageOf(lesson, variant), atMs)).toEqual(expect.arrayContaining(texts));
 });
 
+test('a wire keeps only its latest message, and the one before', () => {
+  const texts = storyTexts(stageOf(buildALock, 'watching'), 7000).filter((text) => /^\/job is|^created/.test(text));
+  expect(texts).toEqual(['/job is gone', 'created /job', '/job is gone', '/job is taken']);
+});
+
 test('an orphan is never green', () => {
   const orphan = dataOf('tickets', stageOf(orphanLock, 'as-written')).tickets.find(({ owner }) => owner === 'bo')!;
   expect(orphan.status.map(([, , { tone }]) => tone)).toEqual(['waits', 'waits', 'harm']);

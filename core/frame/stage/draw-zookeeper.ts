@@ -118,6 +118,7 @@ function drawContested(scene: Scene, zookeeper: ZooKeeperBox): void {
   }
   const znode = zookeeper.znodes.find((own) => isAlive(own, scene.now));
   scene.pen.layer();
+  scene.pen.dot('box', [x, y], reach * 0.48);
   scene.pen.dot(znode ? 'ground holds' : 'dashed', [x, y], reach * 0.48);
   scene.pen.text(znode ? 'strong ink' : '', [x, y], znode?.name ?? 'free', scene.plan.sizes.name);
   drawCounts(scene, zookeeper, []);

@@ -19,5 +19,5 @@ export const tight: Sizes = { name: 14, text: 13, code: 13, head: 24, line: 17, 
 
 /** The heights of the rows in ZooKeeper's box, under its heading. */
 export function zookeeperRows(sizes: Sizes): { servers: number; znodes: number; sessions: number } {
-  return sizes === tight ? { servers: 38, znodes: 30, sessions: 24 } : { servers: 50, znodes: 72, sessions: 36 };
+  return sizes === tight ? { servers: 47, znodes: 30, sessions: 24 } : { servers: 59, znodes: 72, sessions: 36 };
 }

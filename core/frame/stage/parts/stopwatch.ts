@@ -34,7 +34,8 @@ function drawFace(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
   const [look, size] = [`strong ${isLate ? part.tone : 'ink'}`, plan.isTight || !isLarge ? 17 : 26];
   const side = isLarge ? 0 : Math.min(room.height, room.width / 3);
   const beside = { ...room, x: room.x + side, width: room.width - side };
-  const rest = room.height < 32 ? beside : drawCaption(scene, beside, stopwatchWords(part, now), isLate ? look : '');
+  const rest =
+    room.height < 32 ? beside : drawCaption(scene, beside, [...stopwatchWords(part, now), ''], isLate ? look : '');
   pen.text(look, [centreOf(rest)[0], rest.y + rest.height - size / 2], seconds(ms), size);
 
   const face = isLarge ? { ...rest, height: rest.height - size - 4 } : { ...room, width: side };
