@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { svgFile } from '../../core/frame/figure/in-page.ts';
 import { drawEnding } from '../../core/node/views/ending.ts';
+import { memoize } from '../../core/search/memoize.ts';
 import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
 import { meansFor } from '../../lessons/kit/fixtures/means.ts';
@@ -11,8 +12,10 @@ import { recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts
 import { type Take, takeOf } from '../../lessons/kit/source/finished/take.ts';
 import { storyOf } from '../../lessons/kit/story/story-of.ts';
 import type { Beat, BeatScript } from '../../lessons/kit/story/story.ts';
+import { storyMoves } from '../../web/build/charts/story-moves.ts';
 import { expectPinnedHashes, expectPinnedSvg, type PictureSeries } from './pin.ts';
 import { desktop, playedPictures, positionOf, stagePicture } from './stage-pictures.ts';
+import { type BeatTake, chartProblems, stageProblems } from './story-problems.ts';
 
 const fileOf = ({ id }: Lesson, name: string) => new URL(`../../lessons/${id}/${name}`, import.meta.url);
 const read = (lesson: Lesson, name: string) => readFileSync(fileOf(lesson, name), 'utf8');
@@ -22,12 +25,16 @@ function stopPictures({ stage, stops }: Take) {
   return stops.map((stop) => stagePicture(stage, desktop, positionOf(stage, stop), { look: stop.look }));
 }
 
-function* beatSeries(lesson: Lesson, beats: Beat[], simulate: StorySimulator): Generator<PictureSeries> {
-  for (const { id, script } of beats.filter((beat) => 'script' in beat))
-    for (const option of new Set([script.shown.option, ...script.options.map(({ id }) => id)])) {
-      const take = takeOf(lesson, script, { ...script.shown, option }, simulate);
-      yield [`beat ${id} ${option ?? 'as shown'}`, [...playedPictures(take), ...stopPictures(take)]];
-    }
+function* beatTakes(lesson: Lesson, beats: Beat[], simulate: StorySimulator): Generator<BeatTake> {
+  for (const beat of beats.filter((beat) => 'script' in beat)) {
+    const { script } = beat;
+    for (const option of new Set([script.shown.option, ...script.options.map(({ id }) => id)]))
+      yield { beat, option, take: takeOf(lesson, script, { ...script.shown, option }, simulate) };
+  }
+}
+
+function beatSeries({ beat, option, take }: BeatTake): PictureSeries {
+  return [`beat ${beat.id} ${option ?? 'as shown'}`, [...playedPictures(take), ...stopPictures(take)]];
 }
 
 function* recordedSeries(lesson: Lesson, like: BeatScript): Generator<PictureSeries> {
@@ -43,8 +50,15 @@ function endingSeries(lesson: Lesson, simulate: StorySimulator): PictureSeries {
 }
 
 test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('lesson %s looks as pinned', async (id, lesson) => {
-  const services = { ...meansFor(lesson), code: read(lesson, 'lesson.ts') };
+  const services = {
+    ...meansFor(lesson),
+    simulate: memoize(meansFor(lesson).simulate),
+    code: read(lesson, 'lesson.ts'),
+  };
   const { beats } = storyOf(lesson, read(lesson, 'story.md'), services);
+  const takes = [...beatTakes(lesson, beats, services.simulate)];
+  expect.soft(takes.flatMap(stageProblems)).toEqual([]);
+  expect.soft(chartProblems(lesson, takes, storyMoves(lesson, beats, services.simulate))).toEqual([]);
   const { runs } = beats.find((beat) => beat.kind === 'end')!;
   expect(runs).not.toEqual([]);
   for (const [index, { script }] of runs.entries()) {
@@ -53,7 +67,7 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('lesson %s look
     await expectPinnedSvg(name, stagePicture(stage, desktop, positionOf(stage, until)));
   }
   await expectPinnedHashes(`lessons/${id}`, [
-    ...beatSeries(lesson, beats, services.simulate),
+    ...takes.map(beatSeries),
     ...recordedSeries(lesson, runs[0]!.script),
     endingSeries(lesson, services.simulate),
   ]);
