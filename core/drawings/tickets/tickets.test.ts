@@ -36,7 +36,7 @@ test.each([
 
 test('a wire keeps only its latest message, and the one before', () => {
   const texts = storyTexts(stageOf(buildALock, 'watching'), 7000).filter((text) => /^\/job is|^created/.test(text));
-  expect(texts).toEqual(['/job is gone', 'created /job', '/job is gone', '/job is taken']);
+  expect(texts).toEqual(['/job is gone', 'created /job']);
 });
 
 test('an orphan is never green', () => {

@@ -47,7 +47,8 @@ export function drawFlights(scene: Scene): void {
     return !isOver && shown[0] < screenMs && screenMs <= shown[1] + lingersMs[isReply ? 'reply' : 'call'];
   });
   for (const [index, wire] of stage.wires.entries()) {
-    for (const isReply of [false, true])
+    // A write's letter stays on top of its reply.
+    for (const isReply of [true, false])
       drawLane(
         scene,
         wire,

@@ -59,7 +59,7 @@ function lastRead(feed: Feed, { harms }: Cast, neighbour: string | undefined): T
     const settled = effects.find(({ type }) => type === 'settled');
     if (!settled) return undefined;
     const took = formatDuration(atMs - askedMs);
-    if (isSuccess(settled)) return { text: `answered in ${took}`, short: `OK in ${took}`, tone: 'holds' };
+    if (isSuccess(settled)) return { text: `answered in ${took}`, short: took, tone: 'holds' };
     const short = isTimeout(settled) ? 'timed out' : 'failed';
     return { text: `${short} after ${took}`, short, tone: harms.length > 0 ? 'harm' : 'doubtful' };
   });

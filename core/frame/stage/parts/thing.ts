@@ -49,7 +49,7 @@ export function drawThing(scene: Scene, on: StageThing, value: Inscription, room
 function drawReplaced(scene: Scene, was: string, text: string, front: Box): void {
   const [x, y] = centreOf(front);
   const width = front.width / 2 - 6;
-  const sizes = front.height < 42 ? [17] : [28, 17];
+  const sizes = [28, 17].filter((own) => own * 1.5 <= front.height);
   const size = sizes.find((own) => fitsIn(was, width, own) && fitsIn(text, width, own, true)) ?? 13;
   const level = baseline(y, size);
   writeFitting(scene, [was], [x, level, 'end'], { look: 'struck', size, width });

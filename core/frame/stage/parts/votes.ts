@@ -66,7 +66,12 @@ function isLate({ answer }: StageVote, result: Track<PollResult>, now: Instant):
 function drawLateMark(scene: Scene, owner: string, { node }: StageVote, clear: number): void {
   const [, [x, y]] = routeOf(scene, node, owner);
   const { isTight } = scene.plan;
-  scene.pen.text('strong holds', [x + clear / 4, y + 14], isTight ? 'later' : 'OK, later', isTight ? 13 : 15);
+  scene.pen.text(
+    'strong holds',
+    [x + clear / 4, y + (isTight ? 9 : 14)],
+    isTight ? 'later' : 'OK, later',
+    isTight ? 13 : 15,
+  );
 }
 
 function drawBallot({ pen, now }: Scene, vote: StageVote, at: Point, radius: number): void {
