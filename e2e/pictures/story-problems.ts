@@ -60,7 +60,8 @@ export function chartProblems(lesson: Lesson, takes: BeatTake[], moves: StoryMov
   const problems = alike
     .filter(({ outline }) => JSON.stringify(outline) !== JSON.stringify(bug!.outline))
     .map(({ beat }) => `#${beat.id}: its chart is laid out differently from the question's`);
-  const fixes = alike.filter(({ remark }) => remark?.kind === 'fix' && remark.arrow && !(remark.arrow in bug!.arrows));
+  const usual = alike.filter(({ remark }) => remark?.kind !== 'fix').flatMap(({ arrows }) => Object.keys(arrows));
+  const fixes = alike.filter(({ remark }) => remark?.kind === 'fix' && remark.arrow && !usual.includes(remark.arrow));
   if (fixes.length > 0 && !fixes.some(({ beat }) => beat.show === 'chart'))
     problems.push(`#${fixes[0]!.beat.id}: the fix is a new arrow; add "show: chart"`);
   return problems;
