@@ -16,7 +16,7 @@ export const shop = 'ana/fallback';
 const unaware = { look: 'ground', label: 'hasn’t noticed', short: 'unaware' } as const;
 
 /** Ana's connection: kazoo keeps it for a while after the network has failed. */
-export const kazoo = amendLane(connection('ana', { id: 'connection', name: 'Connection' }), ({ spans }, run) => {
+export const kazoo = amendLane(connection('ana', { id: 'connection', name: 'Ana’s connection' }), ({ spans }, run) => {
   const named = spans.map((span) => (span.tone === 'doubtful' ? { ...span, label: 'disconnected' } : span));
   const partitions = faultIntervals(run.trace, 'partition', 'ana');
   return { spans: during(named, partitions, ({ look }) => look === 'bar' && unaware) };
@@ -33,7 +33,7 @@ export const call: LaneOf = (run) => {
     return ask.toMs <= run.endMs ? [{ atMs: ask.toMs, text: `${what} after ${took}`, what }] : [];
   });
   const spans = asks.flatMap(({ fromMs, toMs }): Span[] => {
-    const waits: Span = { fromMs, toMs, look: 'bar', tone: 'calls', says: 'calls ZooKeeper' };
+    const waits: Span = { fromMs, toMs, look: 'bar', tone: 'calls', says: 'waits for ZooKeeper' };
     // A timer on a real machine fires a little late.
     const isLate = toMs > fromMs + deadlineMs + 100;
     return during([waits], isLate ? [{ fromMs: fromMs + deadlineMs, toMs }] : [], overdue);
@@ -52,3 +52,12 @@ export const customer = amendLane(askerLane('bo', 'Bo', 'bo/asker'), ({ spans },
   const look = markOf(run, last) === 'lost' ? ground('harm', 'has left') : ground('holds', 'has his page');
   return { spans: during(spans, [{ fromMs: last.atMs, toMs: Infinity }], look) };
 });
+
+/** The same lanes, with words that fit a story's narrow timeline. */
+export const storyLanes = [
+  amendLane(kazoo, () => ({ name: 'Connection' })),
+  amendLane(call, ({ spans }) => ({
+    spans: spans.map((span) => (span.tone === 'calls' ? { ...span, says: 'calls' } : span)),
+  })),
+  customer,
+];

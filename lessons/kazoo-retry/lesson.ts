@@ -12,7 +12,7 @@ import { enters, hears, type Match, emits, withKnobs } from '../kit/story/events
 import { callOutcomes } from '../kit/outcome/calls.ts';
 import { boGetsThePage, callsInTime, customerLeaves } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
-import { call, customer, kazoo, shop } from './lanes.ts';
+import { call, customer, kazoo, shop, storyLanes } from './lanes.ts';
 import { patient, read, withDeadline } from './layers.ts';
 import { workers, workerStarts } from './workers.ts';
 
@@ -97,6 +97,7 @@ export default lesson({
   numbers: { tookMs: (trace) => inTime(trace).measured! },
   scene: { sessions: [] },
   lanes: [network('ana'), kazoo, call, customer],
+  storyLanes,
   remedies: {
     'no-retries': {
       title: 'No retries at all',

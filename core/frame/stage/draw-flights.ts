@@ -88,7 +88,7 @@ function coursesOn(
 
 /** @returns how far a dot strays from its lane, from -1 to 1, so that those of a dense stream don't hide each other. */
 function scatterOf({ from, kind, isNamed }: StageFlight): number {
-  return isNamed || kind === 'heartbeat' ? 0 : ((from.seq * from.seq) % 101) / 50 - 1;
+  return isNamed || kind === 'heartbeat' || kind === 'trial' ? 0 : ((from.seq * from.seq) % 101) / 50 - 1;
 }
 
 export function courseThrough(stops: readonly Point[]): Course {

@@ -59,7 +59,7 @@ export function hasTimers({ boxes, isStory }: Pick<Stage, 'boxes' | 'isStory'>):
 
 /** A breaker's window runs under all the columns, and so do the timers of a call. */
 export function windowHeight({ boxes, isStory }: Stage, width: number): number {
-  if (hasTimers({ boxes, isStory })) return width < phoneWidth ? 112 : 186;
+  if (hasTimers({ boxes, isStory })) return width < phoneWidth ? 112 : 152;
   const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
   return hasWindow ? (width < phoneWidth ? 56 : 112) : 0;
 }

@@ -16,7 +16,7 @@ export function drawTimers(scene: Scene, part: PartOf<'stopwatch'>, room: Box): 
 function drawTimer(scene: Scene, { names, notes, lengthMs, runMs, tone, hasFired }: CallTimer, cell: Box): void {
   const { pen, plan } = scene;
   const size = plan.isTight ? 13 : 16;
-  const margin = plan.isTight ? 12 : 20;
+  const margin = plan.isTight ? 12 : 17;
   const centre = centreOf(cell);
   const radius = Math.min(cell.width / 2 - 8, cell.height / 2 - 2 * margin - 2);
   const write = (texts: string[], y: number, look: string) =>
