@@ -10,12 +10,15 @@ const frame = Buffer.concat([Buffer.of(0, 0, 0, 10), Buffer.from('0123456789')])
 let proxy: FaultProxy;
 /** What has reached the server. */
 let received: Buffer;
+/** The server's end of the latest connection. */
+let accepted: Socket;
 let stop: () => void;
 
 /** The server behind the proxy answers any data with a frame. */
 beforeEach(async () => {
   received = Buffer.alloc(0);
   const server = createServer((socket) => {
+    accepted = socket;
     socket.on('data', (chunk) => {
       received = Buffer.concat([received, chunk]);
       socket.write(frame);
@@ -66,6 +69,19 @@ test('while frozen, forwards nothing on old or new connections, and delivers it 
   proxy.thaw();
   await Promise.all(answers);
   for (const socket of [before, during, straight]) socket.destroy();
+});
+
+test('while frozen, hides that the server has hung up', async () => {
+  const socket = await dial();
+  await ask(socket);
+  proxy.freeze();
+  await once(accepted.end(), 'close');
+  // A hang-up that was passed on would arrive before this connection opens.
+  (await dial()).destroy();
+  await nextTurn();
+  expect(socket.readableEnded).toBe(false);
+  proxy.thaw();
+  await once(socket, 'close');
 });
 
 test('cuts in the middle of the next frame', async () => {
