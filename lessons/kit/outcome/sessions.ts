@@ -2,8 +2,8 @@
 
 import { registeredInVain } from '../../../core/check/found-in-the-end.ts';
 import { harmAt, neverHappens } from '../../../core/check/harm.ts';
-import { faultRecordsOf } from '../../../core/facts/faults.ts';
-import { stepsInto } from '../../../core/facts/steps.ts';
+import { faultRecordsOf, killed } from '../../../core/facts/faults.ts';
+import { stepsInto, stepsOf } from '../../../core/facts/steps.ts';
 import type { Trace } from '../../../core/trace/record.ts';
 import { formatDuration } from '../../../core/text/duration.ts';
 import { at, inWords, no, topic, who, recordOf } from './note.ts';
@@ -17,16 +17,26 @@ function expiriesIn(trace: Trace): { name: string; atMs: number }[] {
   return all.map(({ actor, atMs }) => ({ name: who(actor), atMs }));
 }
 
+/** Whether a session may have expired without its client hearing of it: the client was killed, or is still out of touch. */
+function mayHideExpiry(trace: Trace): boolean {
+  if (trace.header.vantage !== 'client') return false;
+  const faults = faultRecordsOf(trace).filter(({ fault }) => fault.type !== 'cut');
+  const isFaultOpen = faults.filter(({ change }) => change === 'ends').length * 2 < faults.length;
+  const isSuspended = stepsInto(trace, 'session', 'suspended').some(({ actor }) =>
+    stepsOf(trace, actor).at(-1)!.to.startsWith('suspended'),
+  );
+  return isFaultOpen || isSuspended || faults.some((record) => killed(record) !== undefined);
+}
+
 export const expiredSessions: OutcomeReader = (trace) => {
   const note = topic('expired', 'Session expired');
   const expiries = expiriesIn(trace);
   const [first] = expiries;
-  const isHidden =
-    trace.header.vantage === 'client' && faultRecordsOf(trace).some(({ fault }) => fault.type === 'kill');
-  if (!first && isHidden) return [note('open', 'can’t tell: a killed client is never told')];
+  if (!first && mayHideExpiry(trace)) return [note('open', 'unknown, only the server’s log can tell')];
   if (!first) return [no(trace, note, 'No session expires.')];
   const whose = [...new Set(expiries.map(({ name }) => `${name}’s`))];
-  const when = `${expiries.length > 1 ? 'first ' : ''}${at(first.atMs)}`;
+  const noticed = trace.header.vantage === 'client' ? 'noticed ' : '';
+  const when = `${expiries.length > 1 ? 'first ' : ''}${noticed}${at(first.atMs)}`;
   const heading = `${inWords(whose)} ${whose.length > 1 ? 'sessions expire' : 'session expires'}, ${when}.`;
   return [note('open', `${inWords(whose)}, ${when}`, heading, first.atMs)];
 };
