@@ -59,7 +59,11 @@ function silenceOf(dueMs: number, tookMs: number): CallTimer {
   return tookMs > Math.round(dueMs) ? { ...silence, notes: ['ended the first try', 'ended try 1'] } : silence;
 }
 
-export function elapsedMs({ call }: PartOf<'stopwatch'>, now: Instant): number {
-  const { fromMs = now.atMs, toMs = now.atMs } = valueAt(call, now) ?? {};
-  return toMs - fromMs;
+/** A real timer fires a little late. The watch shows tenths of a second, so less than this is no missed deadline. */
+const timerSlackMs = 50;
+
+export function elapsedMs({ call, timeoutMs = 0 }: PartOf<'stopwatch'>, now: Instant): number {
+  const { fromMs = now.atMs, toMs = now.atMs, end } = valueAt(call, now) ?? {};
+  const tookMs = toMs - fromMs;
+  return end === 'timed out' && Math.abs(tookMs - timeoutMs) < timerSlackMs ? timeoutMs : tookMs;
 }
