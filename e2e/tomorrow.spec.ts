@@ -69,29 +69,27 @@ test('on a phone, a clicker leads from the new case through the whole ending', a
   }
 });
 
-test('a recording from a real ZooKeeper plays on the stage, with its verdict and its command', async ({
+test('a recording from a real ZooKeeper plays on the stage, with the server’s log and its command', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto('two-holders.html#9');
-  await page.route('**/as-written-*.gz', (route) => route.abort());
+  await page.route('**/as-written*.gz', (route) => route.abort());
   await button(page, 'On a real ZooKeeper').click();
   await expect(page.getByRole('alert')).toContainText('didn’t load');
   await page.unrouteAll();
   await button(page, 'On a real ZooKeeper').click();
   await expect(page.getByRole('heading', { name: /^Recorded on Apache ZooKeeper \d/ })).toBeVisible();
-  await expect(page.getByText('Recorded: Ana writes over Bo')).toBeVisible();
-  // No client saw Ana's session expire, so the stage mustn't vouch for it.
-  await expect(page.locator('[data-player]')).not.toContainText('alive');
+  await expect(page.getByRole('button', { name: /^Without a token.*is lost/, pressed: true })).toBeVisible();
+  await expect(page.getByText(/Expiring session 0x\w+, timeout of 10000ms exceeded/)).toBeVisible();
   await page.getByRole('button', { name: 'Replay', exact: true }).click();
   await expect(page.locator('[data-player=playing]')).toBeVisible();
 
-  await page.getByRole('combobox', { name: 'Recording' }).selectOption('With a token');
-  await expect(page.getByText('Recorded: No harm done.')).toBeVisible();
+  await page.getByRole('button', { name: /^With a token.*is safe/ }).click();
   await page.getByRole('button', { name: 'Copy', exact: true }).click();
   await expect(button(page, 'Copied')).toBeVisible();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(
-    'npx zootrope run two-holders/corrected --on 127.0.0.1:2181 --out real.ndjson',
+    'npx zootrope run two-holders/corrected --on 127.0.0.1:2181',
   );
 });

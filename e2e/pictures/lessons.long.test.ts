@@ -1,17 +1,17 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { svgFile } from '../../core/frame/figure/in-page.ts';
 import { drawEnding } from '../../core/node/views/ending.ts';
 import { memoize } from '../../core/search/memoize.ts';
-import { readTrace } from '../../core/trace/ndjson.ts';
 import { lessons } from '../../lessons/index.ts';
+import { readRecording } from '../../lessons/kit/fixtures/ending-recordings.ts';
 import { meansFor } from '../../lessons/kit/fixtures/means.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import type { StorySimulator } from '../../lessons/kit/source/finished/picked-run.ts';
 import { recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
 import { type Take, takeOf } from '../../lessons/kit/source/finished/take.ts';
 import { storyOf } from '../../lessons/kit/story/story-of.ts';
-import type { Beat, BeatScript } from '../../lessons/kit/story/story.ts';
+import type { Beat, EndRun } from '../../lessons/kit/story/story.ts';
 import { storyMoves } from '../../web/build/charts/story-moves.ts';
 import { expectPinnedHashes, expectPinnedSvg, type PictureSeries } from './pin.ts';
 import { desktop, playedPictures, positionOf, stagePicture } from './stage-pictures.ts';
@@ -37,10 +37,11 @@ function beatSeries({ beat, option, take }: BeatTake): PictureSeries {
   return [`beat ${beat.id} ${option ?? 'as shown'}`, [...playedPictures(take), ...stopPictures(take)]];
 }
 
-function* recordedSeries(lesson: Lesson, like: BeatScript): Generator<PictureSeries> {
-  const folder = fileOf(lesson, 'recorded');
-  for (const name of existsSync(folder) ? readdirSync(folder).sort() : [])
-    yield [name, playedPictures(recordedTake(lesson, readTrace(read(lesson, `recorded/${name}`)), like).take)];
+function* recordedSeries(lesson: Lesson, runs: EndRun[]): Generator<PictureSeries> {
+  for (const { script } of runs) {
+    const recording = readRecording(lesson, script.variant);
+    if (recording) yield [`recorded ${script.variant}`, playedPictures(recordedTake(lesson, recording, script).take)];
+  }
 }
 
 function endingSeries(lesson: Lesson, simulate: StorySimulator): PictureSeries {
@@ -68,7 +69,7 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('lesson %s look
   }
   await expectPinnedHashes(`lessons/${id}`, [
     ...takes.map(beatSeries),
-    ...recordedSeries(lesson, runs[0]!.script),
+    ...recordedSeries(lesson, runs),
     endingSeries(lesson, services.simulate),
   ]);
 });

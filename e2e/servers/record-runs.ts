@@ -1,50 +1,87 @@
 /**
- * Records again the runs on a real ensemble that lessons show beside their simulated ones:
+ * Records lessons' runs, each on an Apache ZooKeeper of its own:
  *
- * npm run record [-- LESSON[/VARIANT] …]
+ *   npm run record [-- LESSON[/VARIANT] …]        the runs of endings; all of them by default
+ *   npm run record -- --explore LESSON/VARIANT …  a variant with its default knobs, which Explore compares with
  *
- * All of them by default. An Apache ZooKeeper of its own for each; a recording is kept only when all claims of its
- * variant hold on it.
+ * An ending's run is kept only if it has its simulation's verdict, and its faults came on time. Explore's is kept only if
+ * its claims hold.
  */
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
-import { readTrace, writeTrace } from '../../core/trace/ndjson.ts';
-import { startZooKeeper } from './start-zookeeper.ts';
+import { deepStrictEqual } from 'node:assert';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { gzipSync } from 'node:zlib';
+import { faultRecordsOf } from '../../core/facts/faults.ts';
+import { recordsOfKind } from '../../core/facts/steps.ts';
+import { numberOf } from '../../core/trace/fields.ts';
+import { writeTrace } from '../../core/trace/ndjson.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { lessons } from '../../lessons/index.ts';
+import { findLesson } from '../../lessons/kit/choose.ts';
+import {
+  gistOf,
+  recordingFile,
+  type SimulatedEnding,
+  simulatedEndings,
+} from '../../lessons/kit/fixtures/ending-recordings.ts';
+import type { Lesson } from '../../lessons/kit/lesson.ts';
+import { type EndingRecording, runArguments } from '../../lessons/kit/source/finished/recorded-take.ts';
+import { withServerSide } from './recording/both-sides.ts';
+import { capture } from './recording/capture.ts';
+import { quoteRules, quotesOf } from './recording/quotes.ts';
+import { logLinesOf } from './recording/server-log.ts';
 
-const root = resolve(import.meta.dirname, '../..');
-/** LESSON/VARIANT of each recording there is. */
-const recorded = readdirSync(join(root, 'lessons'), { recursive: true, encoding: 'utf8' }).flatMap((file) => {
-  const [, lesson, variant] = /^(.+)\/recorded\/(.+)\.ndjson$/.exec(file) ?? [];
-  return lesson === undefined ? [] : [`${lesson}/${variant}`];
-});
+const mostLateMs = 100;
 
-async function record(what: string): Promise<void> {
-  const server = await startZooKeeper({ tickTimeMs: 2_000 });
-  const folder = mkdtempSync(join(tmpdir(), 'zootrope-record-'));
-  try {
-    const out = join(folder, 'run.ndjson');
-    const command = [join(root, 'dist/core/node/cli.js'), 'run', what, '--on', server.hostPort, '--out', out];
-    const run = spawn(process.execPath, command, { stdio: ['ignore', 'inherit', 'inherit'] });
-    const [code] = (await once(run, 'exit')) as [number | null];
-    if (code !== 0) throw new Error(`${what} on Apache ZooKeeper ${server.version} ended with ${code}`);
-    const { header, records } = readTrace(readFileSync(out, 'utf8'));
-    // When it was says nothing to a reader, and would make every recording a new one.
-    const { startedAt: _, ...kept } = header;
-    const [lesson = '', variant = ''] = what.split('/');
-    const file = join(root, 'lessons', lesson, 'recorded', `${variant}.ndjson`);
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, writeTrace({ header: { ...kept, ensemble: `Apache ZooKeeper ${server.version}` }, records }));
-  } finally {
-    rmSync(folder, { recursive: true });
-    await server.stop();
+function save(file: string, content: string | Uint8Array): void {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, content);
+}
+
+function checkTiming(trace: Trace): void {
+  for (const { atMs, change, fault } of faultRecordsOf(trace)) {
+    const lateMs = Math.round(atMs - numberOf(fault, change === 'begins' ? 'fromMs' : 'toMs')!);
+    if (lateMs > mostLateMs) throw new Error(`the ${fault.type} ${change} ${lateMs} ms late: the machine is too busy`);
   }
 }
 
-const asked = process.argv.slice(2);
-const isAsked = (what: string) => asked.some((candidate) => candidate === what || what.startsWith(`${candidate}/`));
-const named = asked.filter((name) => name.includes('/'));
-const wanted = asked.length === 0 ? recorded : new Set([...named, ...recorded.filter(isAsked)]);
-await Promise.all([...wanted].map(record));
+async function recordEnding(lesson: Lesson, { script, simulated }: SimulatedEnding): Promise<void> {
+  const servers = new Set(recordsOfKind(simulated, 'ensemble').map(({ actor }) => actor)).size || 1;
+  const captured = await capture(runArguments(lesson, simulated.header), servers as 1 | 3 | 5);
+  const { trace, originMs } = withServerSide(captured);
+  checkTiming(trace);
+  deepStrictEqual(gistOf(lesson, script, trace), gistOf(lesson, script, simulated));
+  const recording: EndingRecording = { trace, quotes: quotesOf(trace, logLinesOf(captured.logs), originMs) };
+  save(recordingFile(lesson, script.variant), gzipSync(JSON.stringify(recording), { level: 9 }));
+}
+
+async function recordForExplore(name: string): Promise<void> {
+  const { trace, status } = await capture([name], 1);
+  if (status !== 0) throw new Error(`the run ended with status ${status}`);
+  const { lesson, variant } = trace.header;
+  save(join(import.meta.dirname, '../../lessons', lesson, 'recorded', `${variant}.ndjson`), writeTrace(trace));
+}
+
+async function record(name: string): Promise<void> {
+  const [id = '', variant] = name.split('/');
+  const lesson = findLesson(lessons, id);
+  const ending = simulatedEndings(lesson).find(({ script }) => script.variant === variant);
+  if (!ending || !quoteRules[id]?.[variant!])
+    throw new Error('name a run of an ending that has a row in e2e/servers/recording/quotes.ts');
+  await recordEnding(lesson, ending);
+}
+
+function withVariants(name: string): string[] {
+  const variants = quoteRules[name];
+  return variants ? Object.keys(variants).map((variant) => `${name}/${variant}`) : [name];
+}
+
+const { values, positionals } = parseArgs({ options: { explore: { type: 'boolean' } }, allowPositionals: true });
+const endings = (positionals.length > 0 ? positionals : Object.keys(quoteRules)).flatMap(withVariants);
+// One at a time, because a server that is starting would delay another run.
+for (const name of values.explore ? positionals : endings)
+  await (values.explore ? recordForExplore : record)(name).catch((error: Error) => {
+    console.error(`${name} was not kept: ${error.message}`);
+    process.exitCode = 1;
+  });

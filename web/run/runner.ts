@@ -3,7 +3,8 @@ import type { Figure } from '../../core/frame/figure/figure.ts';
 import type { RunAddress } from '../address/address.ts';
 import { ask, nextTask } from '../worker.ts';
 import { createRunWorker, type RunReplies, type RunResult, type RunTask } from './job.ts';
-import { fetchRecording, recordingOf } from './recordings.ts';
+import { fetchRecording } from './fetch-recording.ts';
+import { recordingOf } from './recordings.ts';
 
 export async function runOnce(run: RunAddress, signal?: AbortSignal): Promise<RunResult> {
   return (await onlyReply(run, { kind: 'run', seed: run.seed }, signal)).run;

@@ -8,8 +8,8 @@ export type TakeJob =
   | { kind: 'simulated'; lesson: string; script: BeatScript; pick: ReaderPick }
   /** Only how such a run ends. */
   | { kind: 'judged'; lesson: string; script: BeatScript; pick: ReaderPick }
-  /** A recorded run, staged like a run of the story's ending. */
-  | { kind: 'recorded'; lesson: string; ndjson: string; like: BeatScript };
+  /** The recording of a run of the story's ending. */
+  | { kind: 'recorded'; lesson: string; json: string; script: BeatScript };
 
 export interface TakeReplies {
   simulated: Take;

@@ -1,6 +1,5 @@
 /** Stages the runs of a lesson's story. It is separate from `run.worker.ts`, so that only stories download the drawings' builders. */
-import { readTrace } from '../../core/trace/ndjson.ts';
-import { recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
+import { type EndingRecording, recordedTake } from '../../lessons/kit/source/finished/recorded-take.ts';
 import { takeOf, takeWords } from '../../lessons/kit/source/finished/take.ts';
 import { onJob } from '../worker.ts';
 import { loadLesson } from './load-lesson.ts';
@@ -11,5 +10,5 @@ onJob<TakeJob, TakeReplies[TakeJob['kind']]>(async (job, reply) => {
   if (!lesson) throw new RangeError(`there is no lesson ${job.lesson}`);
   if (job.kind === 'simulated') reply(takeOf(lesson, job.script, job.pick));
   else if (job.kind === 'judged') reply(takeWords(lesson, job.script, job.pick));
-  else reply(recordedTake(lesson, readTrace(job.ndjson), job.like));
+  else reply(recordedTake(lesson, JSON.parse(job.json) as EndingRecording, job.script));
 });

@@ -47,12 +47,12 @@ describe.each(found.map((recording) => [`${recording.lesson.id}/${recording.file
       expect(records.at(-1)).toMatchObject({ kind: 'end', why: expect.stringMatching(/^(quiet|time)$/) });
     });
 
-    test('keeps every claim (else: npm run record)', () => {
+    test('keeps every claim (else: npm run record -- --explore)', () => {
       const broken = verdicts(choices.variant, trace).filter(({ verdict }) => verdict !== 'holds');
       expect(broken).toEqual([]);
     });
 
-    test('replays to the byte with the machines as they are now (else: npm run record)', () => {
+    test('replays to the byte with the machines as they are now (else: npm run record -- --explore)', () => {
       expect(writeTrace(replay(trace, scenarioOf(lesson, choices, header).actors))).toBe(text);
     });
   },

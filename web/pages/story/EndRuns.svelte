@@ -8,12 +8,13 @@
   import TransportButton from '../../player/TransportButton.svelte';
 
   interface Props {
-    runs: readonly (EndRun & { player: BeatPlayer })[];
+    runs: readonly (Pick<EndRun, 'title' | 'note'> & { player: BeatPlayer })[];
     /** The run that has the stage to itself. */
     at: number | undefined;
     onchoose: (index: number) => void;
+    loadingText?: string | undefined;
   }
-  const { runs, at, onchoose }: Props = $props();
+  const { runs, at, onchoose, loadingText }: Props = $props();
   let root: HTMLElement;
   let previous: { html: string; mark?: string | undefined }[] = [];
   /** A result stays with its picture while the next run is simulated. */
@@ -55,7 +56,7 @@
         </button>
       {/each}
     </div>
-    <div class="run"><BeatStage player={runs[at]!.player} {drawings} /></div>
+    <div class="run"><BeatStage player={runs[at]!.player} {drawings} {loadingText} /></div>
   {/if}
 </div>
 
@@ -95,6 +96,9 @@
     display: flex;
     gap: 12px;
   }
+  .tabs + .run {
+    margin-top: -8px;
+  }
   .tabs button {
     display: flex;
     flex: 1;
@@ -122,9 +126,6 @@
     span {
       font-size: max(13px, 0.9em);
       line-height: 1.1;
-    }
-    .run {
-      margin-top: -8px;
     }
   }
 </style>

@@ -5,15 +5,14 @@
   import { withUnbrokenTimes } from '../../../core/text/count.ts';
   import type { Beat } from '../../../lessons/kit/story/story.ts';
   import type { BeatPlayer } from '../../player/beat-player.svelte.ts';
-  import BeatStage from '../../player/BeatStage.svelte';
   import RunCode from '../../player/code/RunCode.svelte';
-  import * as drawings from '../../player/drawings.ts';
   import Prose from '../../player/Prose.svelte';
+  import { recordingUrl } from '../../run/recorded-takes.ts';
   import type { TakeSource } from '../../run/takes.ts';
   import { nextInCourse } from '../course/current-course.ts';
   import type { PageStory } from './beat-players.ts';
   import CodeSheet from './CodeSheet.svelte';
-  import { endPlayer, Recordings } from './end-players.svelte.ts';
+  import { endPlayer, RecordedRun } from './end-players.svelte.ts';
   import EndCode from './EndCode.svelte';
   import EndHandle from './EndHandle.svelte';
   import EndLinks from './EndLinks.svelte';
@@ -24,7 +23,6 @@
   import MainButton from './MainButton.svelte';
   import MissedRule from './MissedRule.svelte';
   import RecordingNotes from './RecordingNotes.svelte';
-  import RecordingTitle from './RecordingTitle.svelte';
   import { preferredLanguage } from './snippet-language.ts';
   import Snippets from './Snippets.svelte';
 
@@ -39,8 +37,8 @@
   const { story, beat, takes } = untrack(() => props);
   const { snippets = [] } = story;
   const runs = beat.runs.map((run) => ({ ...run, player: endPlayer(story.id, run, takes) }));
-  const recordings = new Recordings(story.id, beat.runs);
-  const contents = { runs, code: snippets, recording: recordings.variants };
+  const recorded = beat.runs.filter(({ script }) => recordingUrl(story.id, script));
+  const contents = { runs, code: snippets, recording: recorded };
   const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
   const inCourse = nextInCourse(story.id);
   const isWide = new MediaQuery('min-width: 901px');
@@ -49,10 +47,12 @@
   let part = $state(parts[0]);
   let isCodeOpen = $state(false);
   let runAt = $state(0);
+  let recordings = $state.raw<RecordedRun[]>([]);
   /** The reader has played or stepped a run, so it has the stage and a timeline to itself. */
   let isOpened = $state(false);
   const isPair = $derived(part === 'runs' && runs.length > 1 && hasRoomForTwo.current && !isOpened);
-  const player = $derived(part && { runs: runs[runAt]?.player, code: undefined, recording: recordings.player }[part]);
+  const shownRuns = $derived(part ? { runs, code: [], recording: recordings }[part] : []);
+  const player = $derived(shownRuns[runAt]?.player);
   const isStepping = $derived(player?.state === 'paused' || player?.state === 'stepping');
   const isUnderWay = $derived(isStepping || player?.isPlaying === true);
   const needsStrip = $derived(part === 'runs' ? isOpened : isUnderWay);
@@ -81,7 +81,7 @@
 
   export function showNext(): boolean {
     const next = parts[parts.indexOf(part!) + 1];
-    if (part === 'runs' && !isPair && runAt + 1 < runs.length) showRun(runAt + 1);
+    if (!isPair && runAt + 1 < shownRuns.length) showRun(runAt + 1);
     else if (next) show(next);
     else return false;
     return true;
@@ -100,7 +100,8 @@
     showRun(0);
     isOpened = false;
     part = chosen;
-    if (chosen === 'recording' && !recordings.player?.frame) recordings.show(recordings.variants[0]!);
+    const isLoaded = recordings.length > 0 && recordings.every(({ loaded }) => loaded);
+    if (chosen === 'recording' && !isLoaded) recordings = recorded.map((run) => new RecordedRun(story.id, run));
   }
 </script>
 
@@ -121,8 +122,8 @@
     {#if isStepping}<b>Just now</b> {player?.frame?.news()}{/if}
   </p>
   {#if codeFrame && isWide.current}<EndCode frame={codeFrame} onexpand={() => (isCodeOpen = true)} />{/if}
-  {#if part === 'recording'}<RecordingNotes {recordings} {isUnderWay} />{/if}
-  {#if beat.lessons?.length}<LessonLinks lessons={beat.lessons} />{/if}
+  {#if part === 'recording'}<RecordingNotes recording={recordings[runAt]?.loaded} {isUnderWay} />{/if}
+  {#if beat.lessons?.length && part !== 'recording'}<LessonLinks lessons={beat.lessons} />{/if}
   {#if part !== 'recording'}
     <div class="onward">
       <EndLinks {story} ownText={props.ownText} />
@@ -143,8 +144,7 @@
   {:else if part === 'code'}
     <Snippets {snippets} />
   {:else if player}
-    <RecordingTitle {recordings} />
-    <div class="recorded"><BeatStage {player} {drawings} /></div>
+    <EndRuns runs={recordings} at={runAt} onchoose={showRun} loadingText="Loading the recording…" />
   {/if}
 </div>
 {#if player && !isPair}<EndPlayback {player} {needsStrip} {ondrag} />{/if}
@@ -166,11 +166,6 @@
   .words {
     position: relative;
     gap: var(--gap);
-  }
-  .recorded {
-    flex: 1;
-    min-height: 0;
-    margin-top: -14px;
   }
   .step:empty {
     position: absolute;

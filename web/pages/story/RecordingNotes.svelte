@@ -1,43 +1,61 @@
-<!-- The verdict on a recording, what it can't show, and the command that makes one. -->
+<!-- Where a recording comes from: a few lines of the server's log, and the command that repeats it. -->
 <script lang="ts">
-  import { escaped } from '../../../core/text/escaped.ts';
-  import Verdict from '../../player/Verdict.svelte';
+  import { formatDuration } from '../../../core/text/duration.ts';
+  import type { RecordedTake } from '../../../lessons/kit/source/finished/recorded-take.ts';
   import CopyButton from './CopyButton.svelte';
-  import type { Recordings } from './end-players.svelte.ts';
 
   interface Props {
-    recordings: Recordings;
-    /** The verdict waits for the run's end, and a phone needs the room for the timeline. */
+    recording: RecordedTake | undefined;
+    /** A phone then needs the room for the timeline. */
     isUnderWay: boolean;
   }
-  const { recordings, isUnderWay }: Props = $props();
-  const { player, loaded, command } = $derived(recordings);
-  const verdict = $derived(player?.status.verdict);
-  /** Svelte would trim a literal one at the end of a block. */
-  const space = ' ';
+  const { recording, isUnderWay }: Props = $props();
 </script>
 
-<div role="status">
-  {#if verdict && loaded && !isUnderWay}
-    <Verdict
-      html={verdict.html}
-      mark={verdict.mark === 'harm' ? 'harm' : 'done'}
-      note="<b>Simulated:</b> {escaped(loaded.says.simulated)}"
-    />
-  {/if}
-</div>
-<p class:spared={isUnderWay}>
-  This is only what the clients saw, so it can’t show when a session expired. Real races can go either way.
-</p>
-<div class="command" class:spared={isUnderWay}>
-  <p>Record your own, in a Zootrope checkout:</p>
-  <code>
-    {#each command.split(/ (?=--)|(?<=run) /) as words (words)}<span>{words}</span>{space}{/each}
-  </code>
-  {#key command}<CopyButton text={command} />{/key}
-</div>
+{#if recording}
+  {@const { ensemble, quotes, command } = recording}
+  <section class:spared={isUnderWay}>
+    <h3>Recorded on {ensemble}</h3>
+    <p>The clients are this lesson’s models. The server’s own log, trimmed:</p>
+    <dl>
+      {#each quotes as { atMs, says, line } (line)}
+        <dt><b>{formatDuration(atMs)}</b> {says}</dt>
+        <dd><samp>{line}</samp></dd>
+      {/each}
+    </dl>
+  </section>
+  <div class="command" class:spared={isUnderWay}>
+    <p>The command to repeat it, in a Zootrope checkout:</p>
+    <code>
+      {#each command.split(/(?<= )(?=--)|(?<=run |,)/) as words (words)}<span>{words}</span>{/each}
+    </code>
+    {#key command}<CopyButton text={command} />{/key}
+  </div>
+{/if}
 
 <style>
+  h3 {
+    font: 640 1.1em/1.25 var(--serif);
+  }
+  dl,
+  dd {
+    margin: 0;
+  }
+  dt {
+    margin-top: calc(var(--gap) * 0.7);
+  }
+  b {
+    margin-right: 0.3em;
+  }
+  dd {
+    border-left: 3px solid var(--line);
+    padding-left: 8px;
+    font: max(13px, 0.8em) / 1.25 var(--mono);
+    overflow-wrap: anywhere;
+  }
+  samp {
+    font: inherit;
+  }
   p {
     color: var(--soft);
     font-size: max(13px, 0.92em);
@@ -57,10 +75,15 @@
   }
   span {
     display: inline-block;
+    white-space: pre;
   }
   @media (max-width: 900px) {
-    .spared {
+    .spared,
+    code {
       display: none;
+    }
+    .command p {
+      grid-column: auto;
     }
   }
 </style>

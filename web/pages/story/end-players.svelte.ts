@@ -8,7 +8,6 @@ import { BeatPlayer } from '../../player/beat-player.svelte.ts';
 import { Experiment } from '../../player/experiment.ts';
 import { experimentStatus } from '../../player/experiment-status.ts';
 import { loadRecordedTake } from '../../run/recorded-takes.ts';
-import { recordingsOf } from '../../run/recordings.ts';
 import type { TakeSource } from '../../run/takes.ts';
 
 /** @returns a player that opens on the run's proof frame. The author's note describes only the run before any drag. */
@@ -19,49 +18,23 @@ export function endPlayer(lesson: string, { script, note }: EndRun, takes: TakeS
   });
 }
 
-/** A lesson's recordings, of which one is on the stage. */
-export class Recordings {
-  /** Those that the ending also simulates come first. */
-  readonly variants: string[];
-  variant = $state('');
-  player = $state.raw<BeatPlayer>();
-  /** The latest to have loaded. */
+/** An ending's run as it went on a real ZooKeeper. It starts loading at once. */
+export class RecordedRun {
+  readonly title: string;
+  /** The result waits for the recording. */
+  readonly note = '';
+  readonly player: BeatPlayer;
   loaded = $state.raw<RecordedTake>();
-  readonly #lesson: string;
-  readonly #runs: readonly EndRun[];
-  readonly #urls: ReadonlyMap<string, string>;
 
-  constructor(lesson: string, runs: readonly EndRun[]) {
-    this.#lesson = lesson;
-    this.#runs = runs;
-    this.#urls = recordingsOf(lesson);
-    this.variants = [...this.#urls.keys()].sort((a, b) => Number(!this.#runOf(a)) - Number(!this.#runOf(b)));
-  }
-
-  /** It makes a recording like the one on the stage. */
-  get command(): string {
-    return `npx zootrope run ${this.#lesson}/${this.variant} --on 127.0.0.1:2181 --out real.ndjson`;
-  }
-
-  titleOf(variant: string): string {
-    return this.#runOf(variant)?.title ?? this.loaded?.titles[variant] ?? '…';
-  }
-
-  show(variant: string): void {
-    const lesson = this.#lesson;
-    const { script } = this.#runOf(variant) ?? this.#runs[0]!;
-    const loading = loadRecordedTake(lesson, this.#urls.get(variant)!, script);
-    const takes = async (): Promise<Take> => {
-      const loaded = await loading;
-      if (this.variant === variant) this.loaded = loaded;
-      return withResult(loaded.take, `<strong>Recorded:</strong> ${escaped(loaded.says.recorded)}`);
-    };
-    this.variant = variant;
-    this.player = watch({ ...script, fault: undefined, drag: undefined }, lesson, takes);
-  }
-
-  #runOf(variant: string): EndRun | undefined {
-    return this.#runs.find(({ script }) => script.variant === variant);
+  constructor(lesson: string, { title, note, script }: EndRun) {
+    const loading = loadRecordedTake(lesson, script);
+    this.title = title;
+    this.player = watch({ ...script, fault: undefined, drag: undefined }, lesson, async () => {
+      this.loaded = await loading;
+      const { take } = this.loaded;
+      // The numbers in a note are the simulation's.
+      return withResult(take, /\d/.test(note) ? escaped(take.verdict!.result) : note);
+    });
   }
 }
 

@@ -21,6 +21,9 @@ type Stopwatch = PartOf<'stopwatch'>;
 /** kazoo's own timer is left out until a call has taken this long, since a healthy one never gets near it. */
 const slowCallMs = 300;
 
+/** A real timer fires a little late. The watch shows tenths of a second, so less than this counts as on time. */
+const timerSlackMs = 50;
+
 export function callTimers(part: Stopwatch, now: Instant): CallTimer[] {
   const call = valueAt(part.call, now);
   const tookMs = Math.round(elapsedMs(part, now));
@@ -56,11 +59,8 @@ function silenceOf(dueMs: number, tookMs: number): CallTimer {
   if (dueMs <= 0) return { ...timer(names, 0, 0), notes: ['fired before the call', 'fired earlier'] };
   const silence = timer(names, dueMs, tookMs, tookMs >= Math.round(dueMs));
   // If the deadline hadn't passed by then, the call has gone on with another try.
-  return tookMs > Math.round(dueMs) ? { ...silence, notes: ['ended the first try', 'ended try 1'] } : silence;
+  return tookMs > dueMs + timerSlackMs ? { ...silence, notes: ['ended the first try', 'ended try 1'] } : silence;
 }
-
-/** A real timer fires a little late. The watch shows tenths of a second, so less than this is no missed deadline. */
-const timerSlackMs = 50;
 
 export function elapsedMs({ call, timeoutMs = 0 }: PartOf<'stopwatch'>, now: Instant): number {
   const { fromMs = now.atMs, toMs = now.atMs, end } = valueAt(call, now) ?? {};

@@ -1,49 +1,63 @@
-import type { Trace } from '../../../../core/trace/record.ts';
+import { range } from '../../../../core/collections/range.ts';
+import { followsAtOnce } from '../../../../core/facts/messages.ts';
+import type { Trace, TraceHeader } from '../../../../core/trace/record.ts';
+import { defaultKnobs } from '../../knobs.ts';
 import type { Lesson } from '../../lesson.ts';
-import { whatHappened } from '../../outcome/outcome.ts';
+import { variantOf } from '../../model.ts';
 import type { BeatScript } from '../../story/story.ts';
-import { simulatorOf } from './picked-run.ts';
+import type { RunMoment } from './picked-run.ts';
 import { type Take, takeOf } from './take.ts';
 
-/** A run on a real ensemble, staged like the story's own. */
+/** A run of an ending on a real ZooKeeper, as `npm run record` stores it. */
+export interface EndingRecording {
+  /** It has the server's side too, from the server's logs. */
+  trace: Trace;
+  quotes: LogQuote[];
+}
+
+export interface LogQuote {
+  /** In the run. */
+  atMs: number;
+  says: string;
+  /** From the server's log; trimmed, but not reworded. */
+  line: string;
+}
+
 export interface RecordedTake {
   take: Take;
   /** `Apache ZooKeeper 3.8.0`. */
   ensemble: string | undefined;
-  /** The judge's verdict on the recording, and on a simulation with the same settings. */
-  says: { recorded: string; simulated: string };
-  /** The title of each of the lesson's variants, by id. */
-  titles: Record<string, string>;
+  quotes: LogQuote[];
+  /** It repeats the run on the reader's own servers. */
+  command: string;
 }
 
-/**
- * @param like a run of the ending, which lends its speed and, if it has the same variant, its proof frame. Its words are left out,
- * because they describe a simulation.
- */
-export function recordedTake(lesson: Lesson, trace: Trace, like: BeatScript): RecordedTake {
-  const { variant, knobs, ensemble } = trace.header;
-  const script: BeatScript = {
-    variant,
-    knobs: {},
-    speed: like.speed,
-    rest: like.variant === variant ? like.rest : undefined,
-    fromMs: 0,
-    options: [],
-    stops: [],
-    captions: [],
-    goals: [],
-    replies: [],
-    shown: {},
-  };
-  const take = takeOf(lesson, script, {}, () => trace);
-  const { says, harms } = whatHappened(lesson, trace);
-  const [harm] = harms;
-  // Real timing differs, and the frame must still show the harm that the verdict names.
-  const until = harm && (!script.rest || harm.atMs > take.until.atMs) ? { atMs: harm.atMs, seq: harm.seq } : take.until;
+/** @param script of the ending's run that was recorded. */
+export function recordedTake(lesson: Lesson, { trace, quotes }: EndingRecording, script: BeatScript): RecordedTake {
+  const { ensemble, servers = 1 } = trace.header;
+  // A number that is already filled in is the simulation's.
+  const captions = script.captions.filter(({ html }) => !/\d/.test(html));
+  const on = range(servers).map((index) => `127.0.0.1:${2181 + index}`);
+  const take = takeOf(lesson, { ...script, captions }, {}, () => trace);
   return {
-    take: { ...take, until },
+    take: { ...take, until: settled(take.until, trace) },
     ensemble,
-    says: { recorded: says, simulated: whatHappened(lesson, simulatorOf(lesson)(variant, knobs)).says },
-    titles: Object.fromEntries(lesson.variants.map(({ id, title }) => [id, title])),
+    quotes,
+    command: `npx zootrope run ${runArguments(lesson, trace.header).join(' ')} --on ${on.join(',')}`,
   };
+}
+
+/** A record's immediate effects share its instant in a simulation. In a recording they come just after it. */
+function settled(moment: RunMoment, trace: Trace): RunMoment {
+  if (moment.seq === undefined || moment.isJustBefore) return moment;
+  const next = trace.records[moment.seq + 1];
+  const isImmediate = next && (next.atMs === moment.atMs || followsAtOnce(trace, next));
+  return isImmediate ? settled({ atMs: next.atMs, seq: next.seq }, trace) : moment;
+}
+
+/** @returns the arguments of `zootrope run` that choose this variant and these knobs. */
+export function runArguments(lesson: Lesson, { variant, knobs }: TraceHeader): string[] {
+  const defaults = defaultKnobs(lesson, variantOf(lesson, variant));
+  const changed = Object.entries(knobs).filter(([id, value]) => value !== defaults[id]);
+  return [`${lesson.id}/${variant}`, ...changed.flatMap(([id, value]) => ['--set', `${id}=${value}`])];
 }
