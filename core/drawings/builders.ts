@@ -25,7 +25,9 @@ export type DrawingData<Name extends DrawingName> = TypesOf<Name>['data'];
 export type DrawingChoice = {
   [Name in DrawingName]: TypesOf<Name>['options'] extends never
     ? { name: Name }
-    : { name: Name; options: TypesOf<Name>['options'] };
+    : undefined extends TypesOf<Name>['options']
+      ? { name: Name; options?: TypesOf<Name>['options'] }
+      : { name: Name; options: TypesOf<Name>['options'] };
 }[DrawingName];
 
 /** @throws {RangeError} if the scene names a drawing that has no row. */

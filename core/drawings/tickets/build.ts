@@ -23,7 +23,7 @@ import type { StageTicket, StageTickets, TicketStatus } from './data.ts';
 const mostCards = 6;
 const sequence = /\d{10}$/;
 
-interface TicketOptions {
+export interface TicketOptions {
   /** Leaves out the znodes' full names, unless a lost reply makes somebody look for theirs. */
   hidesNames?: boolean;
 }
