@@ -91,7 +91,10 @@ function comparisonOf(
   const turned = Object.keys(variantOf(lesson, variant).knobs ?? {});
   const shared = Object.fromEntries(Object.entries(knobs).filter(([id]) => !turned.includes(id)));
   const original = choicesOf(lesson, variantOf(lesson, ghost?.variant ?? baseline), ghost?.knobs ?? shared);
-  const changed = original.variant.id === variant ? [] : turned.filter((id) => original.knobs[id] !== knobs[id]);
+  const changed =
+    original.variant.id === variant
+      ? []
+      : remedyKnobs(lesson, variant).filter((id) => original.knobs[id] !== knobs[id]);
   return {
     baseline: scenarioOf(lesson, original, header).actors,
     settings: changed.map((id) => ({
@@ -99,4 +102,11 @@ function comparisonOf(
       after: settingText(lesson, id, knobs[id]!),
     })),
   };
+}
+
+/** The amounts that a variant changes. Choices and the danger's knobs describe the fault, not the fix. */
+function remedyKnobs(lesson: Model, variant: string): string[] {
+  if (!isLesson(lesson)) return [];
+  const turned = Object.keys(variantOf(lesson, variant).knobs ?? {});
+  return turned.filter((id) => !(id in lesson.story.danger) && lesson.knobs[id]!.choices === undefined);
 }

@@ -628,7 +628,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     flaws: {
       [flawNotes.cumulativeCount]: {
         arrow: 'closed>open',
-        words: 'never goes down, so even rare failures add up to the limit',
+        words: 'ignores successes, so even rare failures add up to the limit',
       },
     },
     fixes: {

@@ -82,7 +82,7 @@ export function clockCode(program: Program): Lines {
     emits(step, 'post') ? stampText(clock, step.effects[0]!['stamp']) : undefined,
   );
   return [
-    ...definitions.map((text) => ({ text })),
+    ...definitions.map((text) => ({ text, topic: 'after()' })),
     onRead !== undefined && { text: 'def on_read(seen):' },
     clock === 'hybrid' &&
       isLimit(maxOffsetMs) && {

@@ -224,11 +224,7 @@ const existsHandlers: Partial<Record<RegistrarInput['strategy'], { python: strin
   replacingEverySession: replacing,
   ownEntry: {
     python: 'when_gone(register)',
-    js: [
-      'const old = await zk.exists( // watch',
-      '  path, register).catch(() => null);',
-      'if (!old) await register();',
-    ],
+    js: ['const old = await zk.exists(', '  path, register).catch(() => null);', 'if (!old) await register();'],
   },
 };
 
@@ -245,7 +241,11 @@ function javascriptRegistrarCode(program: Program, input: RegistrarInput): Lines
     { text: '  try {' },
     { text: "    await zk.create(path, '', { mode });", at: making },
     ...(handler
-      ? [{ text: '  } catch {' }, ...handler, { text: '  }' }]
+      ? [
+          { text: `  } catch { // ${input.strategy === 'ownEntry' ? 'watch the old one' : 'replace the old one'}` },
+          ...handler,
+          { text: '  }' },
+        ]
       : [{ text: '  } catch {} // probably already there', flaw }]),
     { text: '}' },
     registersAgain(input) && { text: "zk.on('expired', register);" },
