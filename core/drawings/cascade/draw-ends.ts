@@ -142,7 +142,7 @@ function drawPile(scene: Scene, queue: StageQueue, room: Box): void {
   if (abandoned * 3 < places) return;
   const y = room.y + room.height * (1 - abandoned / places / 2);
   const words = scene.plan.isTight ? 'timed out' : `${formatCount(abandoned)} timed out`;
-  pen.text(`strong halo onhatch ${wasteTone(scene)}`, [middleOf(room), y], words, scene.plan.isTight ? 13 : 17);
+  pen.label(`strong halo onhatch ${wasteTone(scene)}`, [middleOf(room), y], words, scene.plan.isTight ? 13 : 17);
 }
 
 /** A row of places, under a count of the calls that found none. */

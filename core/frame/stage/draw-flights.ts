@@ -204,7 +204,7 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
         continue;
       labelX = x;
       const at: Point = [clamp(x, left + half, right - half), y + side * (radius + 10)];
-      scene.pen.text(`strong halo ${tones[kind]}`, at, label, isOnlyWire && !plan.isTight ? 15 : 13);
+      scene.pen.label(`strong halo ${tones[kind]}`, at, label, isOnlyWire && !plan.isTight ? 15 : 13);
     }
   }
 }

@@ -25,7 +25,7 @@ export const stageRules: readonly StyleRule[] = [
   when('ghostly', { 'stroke-width': '1.75', 'stroke-dasharray': '3 2.5' }),
   when('dim', { opacity: '.18' }),
   { of: 'text', word: 'muted', sets: { fill: ink('soft'), stroke: 'none', 'font-weight': '300' } },
-  when('spotlight', { fill: 'none', stroke: ink('calls'), 'stroke-width': '5', 'stroke-opacity': '.45' }),
+  when('spotlight', { fill: 'none', stroke: ink('calls'), 'stroke-width': '3.5', 'stroke-opacity': '.8' }),
   when('round', round),
   when('scored', { stroke: ink('ground') }),
   when('struck', { 'text-decoration': 'line-through' }),

@@ -134,6 +134,13 @@ export class Pen {
     if (text !== '') placeText(this, look, text, size, [x, y + size * 0.34, anchor]);
   }
 
+  /** A text that hides the lines and dots behind it. */
+  label(look: string, [x, y]: Point, text: string, size = 13): void {
+    const width = textWidth(text, size);
+    this.rect('backdrop', { x: x - width / 2, y: y - size * 0.55, width, height: size * 1.1 }, 3);
+    this.text(look, [x, y], text, size);
+  }
+
   path(look: string, d: string): void {
     if (this.shapes.length !== this.#length) this.layer();
     const shared = this.#paths.get(look);
