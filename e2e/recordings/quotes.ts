@@ -1,7 +1,7 @@
 /** Which endings are recorded, and which lines of the server's log each run shows. */
-import { sessionsOf } from '../../../core/facts/sessions.ts';
-import type { Trace } from '../../../core/trace/record.ts';
-import type { LogQuote } from '../../../lessons/kit/source/finished/recorded-take.ts';
+import { sessionsOf } from '../../core/facts/sessions.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import type { LogQuote } from '../../lessons/kit/source/finished/recorded-take.ts';
 import type { LogLine } from './server-log.ts';
 
 /** The first matching line after the previous quote and after `fromMs`. With `toMs`, the last one before then. */

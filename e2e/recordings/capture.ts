@@ -3,12 +3,12 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { connect } from '../../../core/node/client.ts';
-import { readTrace } from '../../../core/trace/ndjson.ts';
-import type { Trace } from '../../../core/trace/record.ts';
-import { transactionsIn } from '../../../core/zk/disk/log-file.ts';
-import type { Transaction } from '../../../core/zk/disk/transaction.ts';
-import { type Member, startEnsemble } from '../start-ensemble.ts';
+import { connect } from '../../core/node/client.ts';
+import { readTrace } from '../../core/trace/ndjson.ts';
+import type { Trace } from '../../core/trace/record.ts';
+import { transactionsIn } from '../../core/zk/disk/log-file.ts';
+import type { Transaction } from '../../core/zk/disk/transaction.ts';
+import { type Member, startEnsemble } from '../servers/start-ensemble.ts';
 
 export interface Capture {
   /** What the clients saw. */
@@ -22,7 +22,7 @@ export interface Capture {
   leader: number;
 }
 
-const cli = resolve(import.meta.dirname, '../../../dist/core/node/cli.js');
+const cli = resolve(import.meta.dirname, '../../dist/core/node/cli.js');
 const logger = 'org.slf4j.simpleLogger';
 const serverLogger = `${logger}.log.org.apache.zookeeper.server`;
 

@@ -27,10 +27,10 @@ import {
 } from '../../lessons/kit/fixtures/ending-recordings.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { type EndingRecording, runArguments } from '../../lessons/kit/source/finished/recorded-take.ts';
-import { withServerSide } from './recording/both-sides.ts';
-import { capture } from './recording/capture.ts';
-import { quoteRules, quotesOf } from './recording/quotes.ts';
-import { logLinesOf } from './recording/server-log.ts';
+import { withServerSide } from './both-sides.ts';
+import { capture } from './capture.ts';
+import { quoteRules, quotesOf } from './quotes.ts';
+import { logLinesOf } from './server-log.ts';
 
 const mostLateMs = 100;
 
@@ -68,7 +68,7 @@ async function record(name: string): Promise<void> {
   const lesson = findLesson(lessons, id);
   const ending = simulatedEndings(lesson).find(({ script }) => script.variant === variant);
   if (!ending || !quoteRules[id]?.[variant!])
-    throw new Error('name a run of an ending that has a row in e2e/servers/recording/quotes.ts');
+    throw new Error('name a run of an ending that has a row in e2e/recordings/quotes.ts');
   await recordEnding(lesson, ending);
 }
 
@@ -81,7 +81,7 @@ const { values, positionals } = parseArgs({ options: { explore: { type: 'boolean
 const endings = (positionals.length > 0 ? positionals : Object.keys(quoteRules)).flatMap(withVariants);
 // One at a time, because a server that is starting would delay another run.
 for (const name of values.explore ? positionals : endings)
-  await (values.explore ? recordForExplore : record)(name).catch((error: Error) => {
-    console.error(`${name} was not kept: ${error.message}`);
+  await (values.explore ? recordForExplore : record)(name).catch((error: unknown) => {
+    console.error(`${name} was not kept: ${(error as Error).message}`);
     process.exitCode = 1;
   });

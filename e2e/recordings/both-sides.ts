@@ -5,15 +5,15 @@
  *   sessions, expiries, znodes the transaction log; a znode's data is from the request that wrote it
  *   replies, watches           what the clients received
  */
-import { sessionsOf } from '../../../core/facts/sessions.ts';
-import { znodeRecord } from '../../../core/sim/replica/znode-record.ts';
-import type { RecordBody } from '../../../core/sim/server/outbox.ts';
-import { fieldOf, numberOf, operationOf, textOf } from '../../../core/trace/fields.ts';
-import { participantOf } from '../../../core/trace/participant-of.ts';
-import type { ArriveRecord, Trace, TraceRecord } from '../../../core/trace/record.ts';
-import type { Transaction } from '../../../core/zk/disk/transaction.ts';
-import { noSession } from '../../../core/zk/messages.ts';
-import { parentOf } from '../../../core/zk/paths.ts';
+import { sessionsOf } from '../../core/facts/sessions.ts';
+import { znodeRecord } from '../../core/sim/replica/znode-record.ts';
+import type { RecordBody } from '../../core/sim/server/outbox.ts';
+import { fieldOf, numberOf, operationOf, textOf } from '../../core/trace/fields.ts';
+import { participantOf } from '../../core/trace/participant-of.ts';
+import type { ArriveRecord, Trace, TraceRecord } from '../../core/trace/record.ts';
+import type { Transaction } from '../../core/zk/disk/transaction.ts';
+import { noSession } from '../../core/zk/messages.ts';
+import { parentOf } from '../../core/zk/paths.ts';
 import type { Capture } from './capture.ts';
 import { type ClientConnection, clockSlackMs, type LoggedExchange, loggedExchanges } from './exchanges.ts';
 import { logLinesOf, requestsIn } from './server-log.ts';
