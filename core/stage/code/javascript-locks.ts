@@ -66,6 +66,7 @@ export function hasImpatientWaiter({ actors }: Program): boolean {
 /** Spells out a library's lock, to show how a waiter leaves its line. */
 export function leavingCode(program: Program, lock: string): Lines {
   const { machine, input } = program.actors[lock]!;
+  const path = textOf(input, 'path');
   const closes = Object.values(program.own).some(({ wires }) => wires?.['close']?.length);
   const joining = machine.id === 'lock' ? 'joining' : 'trying.creating';
   // All waiters run the same code, so it has the recovery that any of them needs.
@@ -86,8 +87,10 @@ export function leavingCode(program: Program, lock: string): Lines {
   ];
   return [
     { text: "const mode = 'ephemeralSequential';" },
+    losesReply && { text: 'const id = randomId();' },
     { text: 'const me = await zk.create(', at: states(machine.id, joining) },
-    { text: `  '${textOf(input, 'path')}/n-', '', { mode })${losesReply ? '.catch(findMine)' : ''};` },
+    { text: losesReply ? `  '${path}/' + id, '', { mode })` : `  '${path}/n-', '', { mode });` },
+    losesReply && { text: '  .catch(() => findMine(id));' },
     { text: 'if (await waitForTurn(me, patienceMs))', at: ['lockHolder:waiting'] },
     { text: '  await work();', at: states('lockHolder', 'calling stopped') },
     ...(machine.id === 'lock' ? retrying : once),
