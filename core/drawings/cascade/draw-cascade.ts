@@ -43,6 +43,8 @@ const hop = { screenMs: 170, longestMs: 500 };
 const jarShare = 0.38;
 /** The room for a leaf, at the right of the last layer. */
 const leafWidth = 9;
+/** In a lower column, a branch would cross large words under it. */
+const lowColumn = 230;
 
 interface Tree {
   /** Between two leaves. */
@@ -169,6 +171,9 @@ function drawMostCalls({ pen, plan, now }: Scene, { mostCalls, questions }: Stag
   if (plan.isTight) {
     pen.text('', [x, y - 25], limit, 13, 'start');
     pen.text('strong halo ink', [x, y - 9], `×${most}`, 19, 'start');
+  } else if (column.height < lowColumn) {
+    pen.text('strong ink', [x, y - 22], `${limit} ${counted(most, 'calls')}`.trim(), 15, 'start');
+    pen.text('', [x, y - 6], 'per question', 13, 'start');
   } else {
     pen.text('', [x, y - 52], limit, 13, 'start');
     pen.text('strong halo ink', [x, y - 32], counted(most, 'calls'), 26, 'start');

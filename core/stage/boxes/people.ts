@@ -28,9 +28,10 @@ function pageParts(feed: Feed, cast: Cast, member: Member, role: BoxRole): Stage
   const state = laneStatusOf(feed, cast, role, member, machineStatusOf(feed, cast, member));
   const note = trackOf(feed, member.steps, ({ event, to }) => {
     if (to !== 'answered') return undefined;
-    return textOf(event['outcome'], 'value') === fallback ? 'with old data' : 'with fresh data';
+    return textOf(event['outcome'], 'value') === fallback ? 'old data' : 'fresh data';
   });
-  const noted = () => latest(state) && { ...latest(state)!, note: latest(note) };
+  const noted = () =>
+    latest(state) && { ...latest(state)!, note: latest(note), ...(latest(note) && { short: 'served' }) };
   return [{ is: 'value', value: derived(feed, [state, note], noted) }];
 }
 
@@ -103,8 +104,11 @@ export function arrivalParts(feed: Feed, cast: Cast, { address }: Member): Stage
 }
 
 function longWaits(feed: Feed, cast: Cast): StagePart {
-  const harmed = (): Status => ({ text: 'kept waiting', tone: 'harm' });
-  return { is: 'value', value: trackOf(feed, harmsOf(feed, cast), harmed, { text: 'no long waits', tone: 'holds' }) };
+  const harmed = (): Status => ({ text: 'long waits', short: 'slow', tone: 'harm' });
+  return {
+    is: 'value',
+    value: trackOf(feed, harmsOf(feed, cast), harmed, { text: 'no long waits', short: 'quick', tone: 'holds' }),
+  };
 }
 
 export function pollerParts(feed: Feed, cast: Cast, { steps }: Member): StagePart[] {

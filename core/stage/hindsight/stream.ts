@@ -39,7 +39,8 @@ export function streamOf(
   transfers: readonly Transfer[],
   speed: number,
 ): Pick<Stage, 'clock' | 'flights'> {
-  const paired = exchangesOf(stage, transfers);
+  const sent = exchangesOf(stage, transfers);
+  const paired = hasCache(stage) ? sent.map(withoutLateReply) : sent;
   const all = hasPool(stage) ? paired.map(upToQueue) : paired;
   const requests = all.map(({ first }) => first).filter(({ kind }) => kind !== 'heartbeat');
   const hasBusyWire = stage.wires.some(
@@ -114,6 +115,11 @@ function wakeUpsOf(flights: readonly StageFlight[]): Slowdown[] {
 
 const hasCache = ({ boxes }: Stage): boolean =>
   boxes.some((box) => box.kind === 'card' && box.parts[0]?.is === 'cache');
+
+/** A store that has hung answers all its abandoned lookups at once, which would be one blot. */
+function withoutLateReply(exchange: Exchange): Exchange {
+  return exchange.reply?.abandonedMs === undefined ? exchange : { ...exchange, reply: undefined };
+}
 
 /**
  * Leaves out calls that would be drawn on top of the one before, unless they fail.

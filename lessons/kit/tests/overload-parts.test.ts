@@ -49,8 +49,8 @@ test('a price is shown as known exactly when the cache serves it at once', () =>
 
 test('workers that time out keep ZooKeeper’s queue short, with calls that kazoo has', () => {
   const [before, after] = ['overloaded', 'backs-off'].map((id) => staged(kazoo, id).at(instantAt(12_000)));
-  expect(before).toMatch(/ 1\d queued.*with old data/);
-  expect(after).toMatch(/ [0-4] queued.*with fresh data/);
+  expect(before).toMatch(/ 1\d queued.*old data/);
+  expect(after).toMatch(/ [0-4] queued.*fresh data/);
   expect(after).toContain('call.get(timeout=0.4)');
   expect(after).not.toMatch(/get_children\([^)]*timeout/);
 });
