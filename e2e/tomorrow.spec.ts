@@ -20,7 +20,7 @@ test('an ending opens with the fixed code, and one handle changes both runs', as
   const titles = page.getByRole('main').getByRole('heading', { level: 3 });
   await page.setViewportSize({ width: 1280, height: 800 });
   await page.goto('two-holders.html#9');
-  await expect(page.getByRole('img', { name: /runs: .*token/ })).toBeVisible();
+  await expect(page.getByRole('insertion').filter({ hasText: 'lock.token' })).toBeVisible();
   await handle.press('Home');
   await expect(titles).toContainText(['No harm', 'No harm']);
   await handle.press('End');
