@@ -15,6 +15,7 @@ import {
   taskClaims,
 } from './checks.ts';
 import { earlier } from './earlier/edition.ts';
+import { amendLane } from '../kit/amend-lane.ts';
 import { load, shopFront, workers } from './lanes.ts';
 
 const asWritten: Idling = { whenIdle: 'sleeps', jitters: false };
@@ -65,7 +66,7 @@ export default lesson({
   },
   axisMs: [allBusyMs, endMs],
   lanes: [workers, load, shopFront],
-  storyLanes: [load, shopFront],
+  storyLanes: [amendLane(load, () => ({ name: 'Requests' })), shopFront],
   remedies: {
     unclaimed: {
       title: 'Skip the claimed tasks',

@@ -69,6 +69,18 @@ export const anaUnderStage = amendLane(ana, ({ spans }) => ({
   spans: spans.map((span) => (span.wrong ? { ...span, ...lockLost } : span)),
 }));
 
+/** Only in a run in which they crash, which they all do at once. */
+export const crashedServers: LaneOf = ({ trace }) => {
+  const [down] = historiesOf(trace).flatMap(({ id }) => faultIntervals(trace, 'kill', id));
+  if (!down) return undefined;
+  const spans = inTurn([
+    { atMs: 0, look: 'ground', tone: 'holds', says: 'up' },
+    { atMs: down.fromMs, look: 'gap', tone: 'done', says: 'down' },
+    { atMs: down.toMs, look: 'ground', tone: 'holds', says: 'up again' },
+  ]);
+  return { id: 'servers', name: 'Servers', spans, marks: [crossAt({ atMs: down.fromMs })] };
+};
+
 /** Bo has a lane of his own where there is only one lock. */
 export const bo: LaneOf = (run) => {
   const [first, ...others] = historiesOf(run.trace);

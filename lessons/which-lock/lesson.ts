@@ -5,7 +5,7 @@ import { citedBy, emits } from '../kit/story/events.ts';
 import { knobs, locks, only, otherStarts, starts, faultChoice, chosenFault, workers } from './cast.ts';
 import { exactly, isStuck, isWrittenLate, nobodyStuck, noLateWrite, eachLock } from './checks.ts';
 import { anasLastWrite, historiesOf, isTakenAway, servicesWhere } from './history.ts';
-import { ana, anaUnderStage, bo, lockLane } from './lanes.ts';
+import { ana, anaUnderStage, bo, crashedServers, lockLane } from './lanes.ts';
 
 const holdWithinMs = 10_000;
 
@@ -57,7 +57,7 @@ export default lesson({
   },
   axisMs: 44_000,
   lanes: [ana, ...locks.map(lockLane), bo],
-  storyLanes: [anaUnderStage],
+  storyLanes: [anaUnderStage, crashedServers],
   remedies: {
     'long-term': {
       title: 'A longer lock timeout: 30 s',

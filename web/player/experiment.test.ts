@@ -61,3 +61,13 @@ test.each(['option=other', 'value=3', 'for=5000', 'from=2000&for=', 'from=2000&f
     });
   },
 );
+
+test('each fix has a rail with only its own tries, which is empty until the reader acts', async () => {
+  const gradesOf = (reader: BeatReader) =>
+    reader.status().strip!.rails!.map(({ tries }) => [...new Set(tries.map(({ grade }) => grade))]);
+  expect(gradesOf(await open())).toEqual([[], []]);
+  expect(gradesOf(await dragAfter('long-session', 'corrected'))).toEqual([
+    expect.arrayContaining(['well', 'harm']),
+    ['well'],
+  ]);
+});

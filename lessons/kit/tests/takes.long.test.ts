@@ -6,6 +6,7 @@ import { lessons } from '../../index.ts';
 import { earlyNumbers } from '../fixtures/early-numbers.ts';
 import { meansFor } from '../fixtures/means.ts';
 import { sweepProblems } from '../fixtures/sweep.ts';
+import { timelineProblems } from '../fixtures/timeline-problems.ts';
 import type { Lesson } from '../lesson.ts';
 import { baseline } from '../model.ts';
 import { shownTries } from '../source/finished/pick.ts';
@@ -32,6 +33,7 @@ test.each(lessons.map((lesson) => [lesson.id, lesson] as const))(
       expect.soft(problems, `lessons/${id}/story.md, beat #${beat.id}`).toEqual([]);
     }
     expectNumbersOnScreen(lesson, beats, beatsIn(read('story.md')), simulate);
+    for (const beat of beats) expectTrueTimeline(lesson, beat, simulate);
     for (const beat of fixesIn(beats)) expectGoodResult(lesson, beat, simulate);
     expectFigureEvents(lesson, simulate);
   },
@@ -63,6 +65,12 @@ function expectNumbersOnScreen(
     return picks.flatMap((pick) => earlyNumbers(lesson, script, pick, simulate));
   });
   expect.soft([...new Set(problems)]).toEqual([]);
+}
+
+/** The script of an ending's first run has both runs as its options. */
+function expectTrueTimeline(lesson: Lesson, beat: Beat, simulate: StorySimulator): void {
+  const script = beat.kind === 'end' ? beat.runs[0]?.script : isStaged(beat) && beat.script;
+  if (script) expect.soft(timelineProblems(lesson, script, simulate), `the timeline of #${beat.id}`).toEqual([]);
 }
 
 /** The remedies that have a winner, and the beat that plays the last exercise's solution. */
