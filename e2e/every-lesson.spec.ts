@@ -24,19 +24,20 @@ for (const { id } of lessons)
     const { words } = await readScreen(page);
     expect.soft(words.length, words.join(' ')).toBeLessThanOrEqual(mostWords);
     expect.soft(await beatLinks(page).count()).toBeLessThanOrEqual(mostBeats(id));
-    for await (const at of beatsOf(page)) {
+    await inEachBeat(page, async (at) => {
       if (at === 1) await answer(page, measure);
       await playBeat(page, (stop, isOnTheWay) => measure(`stop ${stop}`, isOnTheWay ? [laptop] : [smallest, ...sizes]));
       await tryOptions(page, measure);
-    }
+    });
     expect(problems()).toEqual([]);
   });
 
 for (const { id } of primers)
   test(`${id} is legible in every beat`, async ({ page }) => {
     const { problems, measure } = await openStory(page, id);
-    for await (const _ of beatsOf(page))
-      await playBeat(page, (stop, isOnTheWay) => measure(`stop ${stop}`, isOnTheWay ? [laptop] : sizes));
+    await inEachBeat(page, () =>
+      playBeat(page, (stop, isOnTheWay) => measure(`stop ${stop}`, isOnTheWay ? [laptop] : sizes)),
+    );
     expect(problems()).toEqual([]);
   });
 
@@ -69,12 +70,11 @@ async function openStory(page: Page, id: string): Promise<{ measure: Measure; pr
   };
 }
 
-/** Opens one beat after another. */
-async function* beatsOf(page: Page): AsyncGenerator<number> {
+async function inEachBeat(page: Page, visit: (at: number) => Promise<void>): Promise<void> {
   for (const [at, link] of (await beatLinks(page).elementHandles()).entries()) {
     if (at > 0) await link.dispatchEvent('click');
     await page.waitForFunction((opened) => (opened as Element).ariaCurrent, link);
-    yield at;
+    await visit(at);
     await expect(page.getByRole('alert')).toHaveCount(0);
   }
 }

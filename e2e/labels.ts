@@ -31,9 +31,10 @@ export async function illegibleText(page: Page): Promise<string[]> {
 }
 
 async function copyOf(screen: JSHandle<Screen<PageLabel>>): Promise<Screen> {
-  return JSON.parse(
-    await screen.evaluate((found) => JSON.stringify(found, (key, value) => (key === 'element' ? undefined : value))),
+  const json = await screen.evaluate((found) =>
+    JSON.stringify(found, (key, value: unknown) => (key === 'element' ? undefined : value)),
   );
+  return JSON.parse(json) as Screen;
 }
 
 function findLabels(page: Page): Promise<JSHandle<Screen<PageLabel>>> {

@@ -19,20 +19,20 @@ export function obstructions({ labels }: { labels: Label[] }): string[] {
   const opacityOf = (element: Element | null): number =>
     element ? Number(getComputedStyle(element).opacity) * opacityOf(element.parentElement) : 1;
 
-  function shown<Found extends Element>(selector: string): { element: Found; box: DOMRect }[] {
-    return [...document.querySelectorAll<Found>(selector)]
+  function shown<Found extends Element>(elements: Iterable<Found>): { element: Found; box: DOMRect }[] {
+    return [...elements]
       .filter((element) => element.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
       .map((element) => ({ element, box: element.getBoundingClientRect() }));
   }
-  const shapes = shown<SVGGeometryElement>('path, rect, circle, line');
-  const plates = shown('body :not(svg, svg *, [type=range])').filter(
+  const shapes = shown(document.querySelectorAll<SVGGeometryElement>('path, rect, circle, line'));
+  const plates = shown(document.querySelectorAll('body :not(svg, svg *, [type=range])')).filter(
     ({ element, box }) => box.width * box.height > 1 && hasBackground(element),
   );
 
   function outlineOf(shape: SVGGeometryElement): Path2D {
     const number = (name: string): number => Number(shape.getAttribute(name));
-    if (shape.matches('path')) return new Path2D(shape.getAttribute('d') ?? '');
-    if (shape.matches('line')) return new Path2D(`M${['x1', 'y1', 'x2', 'y2'].map(number).join(' ')}`);
+    if (shape.localName === 'path') return new Path2D(shape.getAttribute('d') ?? '');
+    if (shape.localName === 'line') return new Path2D(`M${['x1', 'y1', 'x2', 'y2'].map(number).join(' ')}`);
     const { x, y, width, height } = shape.getBBox();
     const outline = new Path2D();
     outline.roundRect(x, y, width, height, number('rx') || number('r'));

@@ -50,13 +50,12 @@ function rowOf(
 
 function barOf(span: Span): StripBar {
   const { fromMs, toMs, look, wrong, label, short, says } = span;
+  const lastResort = look === 'thin' && ['waits', 'calls'].includes(span.tone) ? 'waits' : undefined;
   return {
     fromMs,
     toMs,
     tone: toneOf(span),
-    labels: [label, short, says, look === 'thin' && span.tone === 'waits' ? 'waits' : undefined].filter(
-      (text) => text !== undefined,
-    ),
+    labels: [label, short, says, lastResort].filter((text) => text !== undefined),
     isHatched: look === 'hatched' || look === 'silent',
     isDashed: wrong === true || look === 'gap' || look === 'ghost',
     isWait: look === 'thin',
