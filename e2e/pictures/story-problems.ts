@@ -1,5 +1,7 @@
 /** Rules for every story's stages and statecharts. They are checked beside the pinned pictures, which need the same takes. */
 import { type ChartScene, machinesOf, sceneOf } from '../../core/frame/chart/scene.ts';
+import { machineWords } from '../../core/frame/chart/word-table.ts';
+import type { PageDrawing } from '../../core/frame/figure/in-page.ts';
 import type { Lesson } from '../../lessons/kit/lesson.ts';
 import { variantOf } from '../../lessons/kit/model.ts';
 import { choicesOf, scenarioOf } from '../../lessons/kit/run.ts';
@@ -30,7 +32,7 @@ export function stageProblems({ beat, take }: BeatTake): string[] {
 function hasKeyMoment({ stage, stops, until }: Take): boolean {
   return stops.some((stop) => {
     const look = stop.look.filter((id) => id !== 'code');
-    const { shapes } = stagePicture(stage, desktop, positionOf(stage, stop), { look }).content;
+    const { shapes } = stagePicture(stage, desktop, positionOf(stage, stop), { look }).content as PageDrawing;
     const looks = shapes.flatMap((shape) => shape.look.split(' '));
     return (stop !== stops.at(-1) || stop.atMs < until.atMs) && looks.includes('dim') && looks.includes('spotlight');
   });
@@ -61,6 +63,8 @@ export function chartProblems(lesson: Lesson, takes: BeatTake[], moves: StoryMov
     .filter(({ outline }) => JSON.stringify(outline) !== JSON.stringify(bug!.outline))
     .map(({ beat }) => `#${beat.id}: its chart is laid out differently from the question's`);
   const usual = alike.filter(({ remark }) => remark?.kind !== 'fix').flatMap(({ arrows }) => Object.keys(arrows));
+  // The bug's own arrow isn't new, even if only a dragged run takes it.
+  usual.push(...Object.values(machineWords[bug?.machine ?? '']?.flaws ?? {}).flatMap(({ arrow }) => arrow ?? []));
   const fixes = alike.filter(({ remark }) => remark?.kind === 'fix' && remark.arrow && !usual.includes(remark.arrow));
   if (fixes.length > 0 && !fixes.some(({ beat }) => beat.show === 'chart'))
     problems.push(`#${fixes[0]!.beat.id}: the fix is a new arrow; add "show: chart"`);
