@@ -69,7 +69,8 @@ export function paymentSlip(run: Run, payment: Transfer, row: number, price: num
     taken.effects.find(({ type }) => type === 'work'),
     'forMs',
   );
-  if (forMs === undefined) return slip([taken, { text: '$0', notes: ['same key'], tone: 'holds', icon: 'key' }]);
+  if (forMs === undefined)
+    return slip([taken, { text: '$0', notes: ['same key', 'repeat'], tone: 'holds', icon: 'key' }]);
   const wait = { fromMs: taken.atMs, toMs: taken.atMs + forMs };
   const charging: Change<SlipContent> = [taken, { text: 'charging', tone: 'calls', wait }];
   const charge = chargesOf(run.trace).find(({ request }) => request === call);

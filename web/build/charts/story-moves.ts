@@ -1,5 +1,4 @@
 import type { AnyStateMachine } from 'xstate';
-import { stepsOf } from '../../../core/facts/steps.ts';
 import { type ChartGraph, shownMoves } from '../../../core/frame/chart/chart.ts';
 import type { MachineMove } from '../../../core/frame/stage/stage.ts';
 import type { Trace } from '../../../core/trace/record.ts';
@@ -51,7 +50,7 @@ function movesIn(lesson: Lesson, traces: Iterable<Trace>): Map<AnyStateMachine, 
   const found = new Map<AnyStateMachine, Map<string, MachineMove>>();
   for (const trace of traces) {
     const actors = actorsIn(lesson, trace);
-    for (const { actor, from, to, event, guard } of stepsOf(trace)) {
+    for (const { actor, from, to, event, guard } of trace.records.filter((record) => record.kind === 'step')) {
       const machine = actors[actor]?.machine;
       if (!machine || from === null || from === to) continue;
       const move = { from, to, event: event.type, ...(guard !== undefined && { guard }) };
