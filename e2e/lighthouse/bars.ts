@@ -44,3 +44,12 @@ export function missed(found: Audit): string[] {
     return holds(value) ? [] : [`${title} is ${value}, and is to be ${says}`];
   });
 }
+
+/** @returns how a page compares with another version of it, in words. */
+export function compared(ours: Audit, theirs: Audit): string {
+  function times(measure: Measure): string {
+    const ratio = theirs[measure] > 0 ? ` (× ${(ours[measure] / theirs[measure]).toFixed(2)})` : '';
+    return `${ours[measure]} against ${theirs[measure]} ms${ratio}`;
+  }
+  return `largest paint ${times('largestContentfulPaintMs')}, blocking ${times('totalBlockingTimeMs')}, performance ${ours.performance} against ${theirs.performance}`;
+}
