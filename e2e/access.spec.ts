@@ -27,7 +27,16 @@ for (const [at, { width, height, colorScheme }] of looks.entries())
   test.describe(`${colorScheme}, ${width} px`, () => {
     test.use({ viewport: { width, height }, colorScheme, reducedMotion: 'reduce' });
 
-    for (const name of ['index', 'fallacies', 'course', 'workshop-overload', 'summary-overload', 'write', 'locks'])
+    for (const name of [
+      'index',
+      'fallacies',
+      'rules-locks',
+      'course',
+      'workshop-overload',
+      'summary-overload',
+      'write',
+      'locks',
+    ])
       test(`the page ${name}`, async ({ page }) => {
         // Our faces may come too late to be used; what stands in for them here is wider than most.
         await page.route('**/*.woff2', (route) => route.abort());

@@ -70,3 +70,13 @@ test('a figure ends with its run, so a healthy leader has no countdown', () => {
     'of Ana',
   ]);
 });
+
+test('a payment’s retries are labelled if they carry its key', () => {
+  const text = 'shop pays the bank, gives up after 2 s, tries 3 times\nthe bank takes 2.5 s';
+  const requests = (more: string) =>
+    run(text + more).figure!.lanes.flatMap(({ arrows = [] }) =>
+      arrows.filter(({ from }) => from === 'shop').map(({ short }) => short),
+    );
+  expect(requests('\nshop uses a key')).toEqual([undefined, 'same key']);
+  expect(requests('')).not.toContain('same key');
+});
