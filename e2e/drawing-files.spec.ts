@@ -48,7 +48,9 @@ for (const [lesson, drawing] of [
 ] as const)
   test(`${lesson} requests no painter but its own`, async ({ page }) => {
     const requested = watchDrawings(page);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`${lesson}.html`);
+    await expect(page.locator('[data-preloading=false]')).toBeAttached();
     await expect(stageOn(page)).toBeVisible();
     const names = await requested();
     expect(names).toContain(`${drawing} builder`);
@@ -62,7 +64,7 @@ test('a lesson requests its painter without waiting for the stage, and keeps its
   let release!: () => void;
   const released = new Promise<void>((resolve) => (release = resolve));
   const requested = page.waitForRequest('**/paint-*.js');
-  await page.route(/\/(later-beats|take\.worker)-/, (route) => requested.then(() => route.continue()));
+  await page.route(/\/(stage-drawings|take\.worker)-/, (route) => requested.then(() => route.continue()));
   await page.route('**/paint-*.js', (route) => released.then(() => route.continue()));
   await page.goto('idempotency.html', { waitUntil: 'commit' });
   await expect(page.locator('.beat-stage[data-at-ms] .poster svg:visible')).toBeVisible();

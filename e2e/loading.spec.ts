@@ -16,7 +16,6 @@ for (const [what, address, files, standIn] of [
   ['a link to a later beat', 'two-holders.html#13', '*.js', 'text=Loading the lesson…'],
   ['an ending', 'two-holders.html#99', 'ClosingBeat-*.js', 'text=Loading…'],
   ['an exercise', 'registration.html#9', 'load-*.js', 'text=Loading the exercise…'],
-  ['an exercise’s run', 'registration.html#9', 'engine.worker-*.js', '.stage .notice'],
   ['the page of fallacies', 'fallacies.html', '*.js', 'li:first-child .still svg:visible'],
   ['a fallacy’s run', 'fallacies.html', 'FallacyFigure-*.js', 'li:first-child .still svg:visible'],
   ['Explore', 'explore.html#/two-holders/as-written', 'Explore-*.js', 'text=Loading…'],
@@ -37,3 +36,14 @@ for (const address of ['explore.html#/playground', 'course.html', 'write-design.
     release();
     await expect.poll(notice).toBe('none');
   });
+
+test('a lesson plays its opening and asks its question without the simulator', async ({ page }) => {
+  const simulator = page.waitForRequest('**/take.worker-*.js');
+  await openHolding(page, 'two-holders.html', 'take.worker-*.js');
+  await expect(page.locator('.run-stage svg')).toBeVisible();
+  await simulator;
+  await page.getByRole('button', { name: 'Go on' }).click();
+  await expect(page).toHaveURL(/#1$/);
+  await expect(page.locator('.beat-stage')).toHaveAttribute('aria-busy', 'false');
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});

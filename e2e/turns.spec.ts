@@ -152,6 +152,7 @@ test('a new case takes another try, by key or press, and keeps the answer', asyn
 
 test('a lesson says when its worker fails to load, and recovers on the next beat', async ({ page }) => {
   await page.route('**/*.worker-*.js', (route) => route.abort());
+  await page.route('**/opening-two-holders-*.js', (route) => route.abort());
   await openBeat(page, 'two-holders.html');
   await expect(page.getByRole('alert')).toContainText('didn’t load');
   await page.unrouteAll();

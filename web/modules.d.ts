@@ -24,6 +24,12 @@ declare module 'zootrope:glossary' {
   export const drawn: Readonly<Record<string, import('./build/glossary.ts').Drawn>>;
 }
 
+/** By `LESSON-INDEX`: the untouched run of a lesson's first beats; made by web/build/opening-takes.ts. */
+declare module 'zootrope:opening-takes' {
+  type Take = import('../lessons/kit/source/finished/take.ts').Take;
+  export const openingTakes: Readonly<Record<string, () => Promise<{ take: Take | undefined }>>>;
+}
+
 /** The statecharts of all machines, by id; made from the machines by web/build/charts/charts.ts. */
 declare module 'zootrope:statecharts' {
   type Chart = import('../core/frame/chart/chart.ts').Chart;

@@ -5,6 +5,7 @@ import { figureTargets } from './figures.ts';
 import { glossaryTargets } from './glossary.ts';
 import { lessonFileTargets } from './lesson-files.ts';
 import { lockSteps } from './locks/locks-page.ts';
+import { openingTakeTargets } from './opening-takes.ts';
 import { pageTargets } from './pages.ts';
 import { posterSteps } from './runs.ts';
 import { searchTargets } from './search-index.ts';
@@ -27,6 +28,7 @@ export function siteTargets(root: string): Targets {
     ...exerciseTargets(),
     ...posterSteps,
     ...storySteps(root),
+    ...openingTakeTargets(root),
     ...thumbnailTargets(root),
     ...designThumbnailTargets,
     ...figureTargets(root),

@@ -72,11 +72,15 @@ function whenStuckWaiting(worker: ServiceWorker | null, remind: (worker: Service
 /** A page's simulator is still loading after `load`, and goes first. */
 function whenNotBusy(start: () => void): void {
   const observer = new MutationObserver(startIfReady);
-  observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['aria-busy'] });
+  observer.observe(document.body, {
+    subtree: true,
+    childList: true,
+    attributeFilter: ['aria-busy', 'data-preloading'],
+  });
   startIfReady();
 
   function startIfReady(): void {
-    if (document.querySelector('[aria-busy=true]')) return;
+    if (document.querySelector('[aria-busy=true], [data-preloading=true]')) return;
     observer.disconnect();
     start();
   }

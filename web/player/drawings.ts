@@ -1,5 +1,4 @@
-/** The drawing code. A page loads it while its run starts, and shows a prerendered picture until then. */
+/** The drawing code. A story's page loads it in parts instead: see `later-beats.ts`. */
 export { default as BeatChart } from './BeatChart.svelte';
-export { default as RunStage } from './RunStage.svelte';
+export { RunStage, StageDrag } from './stage-drawings.ts';
 export { default as Strip } from './Strip.svelte';
-export { default as StageDrag } from './StageDrag.svelte';

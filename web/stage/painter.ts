@@ -1,7 +1,6 @@
 import type { Attachment } from 'svelte/attachments';
 import { groupBy } from '../../core/collections/group-by.ts';
-import type { Shape } from '../../core/frame/figure/shape.ts';
-import { elementOf } from '../../core/frame/figure/svg.ts';
+import { geometryOf, type Shape } from '../../core/frame/figure/shape.ts';
 
 interface Painted {
   shape: Shape;
@@ -44,7 +43,10 @@ function isSame(a: Shape, b: Shape): boolean {
   return true;
 }
 
-const attributesOf = (shape: Shape) => elementOf(shape, (_is, look) => ({ 'data-look': look })).properties;
+const attributesOf = (shape: Shape): Record<string, string | number> => ({
+  'data-look': shape.look,
+  ...geometryOf(shape),
+});
 
 const createElement = (name: string): Element => document.createElementNS('http://www.w3.org/2000/svg', name);
 

@@ -106,3 +106,21 @@ export function pinned(shapes: readonly Shape[], pattern = /^[ -ſ‘-”…]{4,
     return { ...shape, width: px(textWidth(shape.text, shape.size, shape.look.includes('strong'))) };
   });
 }
+
+/** @returns a shape's SVG attributes, apart from its look. */
+export function geometryOf(shape: Shape): Record<string, string | number> {
+  switch (shape.is) {
+    case 'rect': {
+      const { x, y, width, height, radius } = shape;
+      return { x, y, width, height, ...(radius > 0 && { rx: radius }) };
+    }
+    case 'path':
+      return { d: shape.d };
+    case 'text': {
+      const { x, y, size, anchor, width } = shape;
+      const end = anchor !== 'start' && { 'text-anchor': anchor };
+      const stretched = width ? { textLength: width, lengthAdjust: 'spacingAndGlyphs' } : undefined;
+      return { x, y, 'font-size': size, ...end, ...stretched };
+    }
+  }
+}

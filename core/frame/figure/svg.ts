@@ -5,7 +5,7 @@ import { shapesOf } from './layout.ts';
 import { looks } from './looks.ts';
 import { colours, type Theme } from './paint.ts';
 import type { Room } from './plan.ts';
-import type { Shape } from './shape.ts';
+import { geometryOf, type Shape } from './shape.ts';
 
 /** The drawing's title, and how much it can rely on its surroundings. */
 export interface SvgOptions extends Room {
@@ -56,20 +56,8 @@ export function elementsOf(figure: Figure, room: Room, paint: (is: string, look:
 }
 
 export function elementOf(shape: Shape, paint: (is: string, look: string) => Properties): Element {
-  switch (shape.is) {
-    case 'rect': {
-      const { is, look, x, y, width, height, radius } = shape;
-      return element('rect', { ...paint(is, look), x, y, width, height, ...(radius > 0 && { rx: radius }) });
-    }
-    case 'path':
-      return element('path', { ...paint(shape.is, shape.look), d: shape.d });
-    case 'text': {
-      const { is, look, x, y, size, text, anchor, width } = shape;
-      const end = anchor !== 'start' && { 'text-anchor': anchor };
-      const stretched = width ? { textLength: width, lengthAdjust: 'spacingAndGlyphs' } : undefined;
-      return element('text', { ...paint(is, look), x, y, 'font-size': size, ...end, ...stretched }, text);
-    }
-  }
+  const properties = { ...paint(shape.is, shape.look), ...geometryOf(shape) };
+  return shape.is === 'text' ? element('text', properties, shape.text) : element(shape.is, properties);
 }
 
 export function element(tagName: string, properties: Properties, ...children: (Element | string)[]): Element {

@@ -1,7 +1,8 @@
 import type { Plugin } from 'vite';
 
 /** What the home page and a story run as they start. */
-const startUp = /\/web\/(pages\/(story\/(main|later-beats)|home\/hero(-play)?)|player\/open-beat)\.ts$/;
+const startUp =
+  /\/web\/(pages\/(story\/main|home\/hero(-play)?)|player\/(open-beat|stage-drawings|Strip|BeatChart|code\/RunCode))\.(ts|svelte)$/;
 
 /**
  * A browser compiles each function at its first call, on the main thread, which is half of what starting a simulation costs.

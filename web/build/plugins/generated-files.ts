@@ -115,11 +115,11 @@ async function serve(
   return true;
 }
 
-/** A prerendered page never loads statecharts or exercises, but the bundler follows the imports. */
+/** A prerendered page never loads statecharts, exercises or takes, but the bundler follows the imports. */
 const withoutLazyData: Plugin = {
   name: 'zootrope:without-lazy-data',
-  resolveId: (id) => (/^zootrope:(statecharts|exercises)$/.test(id) ? `\0${id}` : null),
-  load: (id) => (id.startsWith('\0zootrope:') ? 'export const charts = {}, exercises = {};' : null),
+  resolveId: (id) => (/^zootrope:(statecharts|exercises|opening-takes)$/.test(id) ? `\0${id}` : null),
+  load: (id) => (id.startsWith('\0zootrope:') ? 'export const charts = {}, exercises = {}, openingTakes = {};' : null),
 };
 
 /** Bundled apart from the generator, so that editing a component doesn't invalidate the cached runs. */

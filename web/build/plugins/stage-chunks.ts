@@ -6,7 +6,8 @@ const roots: Readonly<Record<string, RegExp>> = {
   calls:
     /\/core\/(machines\/(stack\/stack|workload\/(flaky-service|worker-queue)|limit\/bulkhead)|cast\/(visible-calls|call-layers))\.ts$/,
   stage:
-    /\/core\/frame\/(stage\/(picture|describe|processes)|chart\/live)\.ts$|\/web\/(stage\/painter|player\/fit-stage)\.ts$/,
+    /\/core\/frame\/stage\/(picture|describe|processes)\.ts$|\/web\/(stage\/painter\.ts|player\/RunStage\.svelte)$/,
+  chart: /\/core\/frame\/chart\/live\.ts$/,
   'open-run': /\/source\/open\/(beat-play|bare-beat|call-controls|primer)\.ts$|\/web\/player\/open-run\.ts$/,
 };
 
@@ -15,11 +16,17 @@ const roots: Readonly<Record<string, RegExp>> = {
  * thread a few milliseconds. A module that some page loads at its start is left out, or that page would load all the rest.
  */
 export function stageChunkOf(id: string, graph: Rolldown.ChunkingContext): string | undefined {
+  const users = usersOf(id, graph);
+  const pages = users.filter((user) => graph.getModuleInfo(user)?.isEntry);
+  const chunks = Object.keys(roots).filter((chunk) => users.some((user) => roots[chunk]!.test(user)));
+  if (pages.length === 0) return chunks[0];
+  // The game starts with a stage, so it needs that chunk anyway.
+  return chunks.includes('stage') && pages.every((page) => page.endsWith('/gateway.html')) ? 'stage' : undefined;
+}
+
+/** @returns a module, and all that import it statically, also through others. */
+function usersOf(id: string, graph: Rolldown.ChunkingContext): string[] {
   const users = new Set([id]);
-  for (const user of users) {
-    const { isEntry = false, importers = [] } = graph.getModuleInfo(user) ?? {};
-    if (isEntry) return undefined;
-    for (const importer of importers) users.add(importer);
-  }
-  return Object.keys(roots).find((chunk) => [...users].some((user) => roots[chunk]!.test(user)));
+  for (const user of users) for (const importer of graph.getModuleInfo(user)?.importers ?? []) users.add(importer);
+  return [...users];
 }

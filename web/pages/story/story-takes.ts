@@ -1,0 +1,18 @@
+import { openingTakes } from 'zootrope:opening-takes';
+import { createTakeSource, type TakeSource } from '../../run/takes.ts';
+import { yieldToInput } from '../../site/yield-to-input.ts';
+import type { PageStory } from './beat-players.ts';
+
+/** A lesson's takes. Its opening runs come prebuilt, and the simulator loads only when another one is asked for. */
+export function storyTakes({ id, beats }: PageStory): TakeSource {
+  const simulate = createTakeSource(id);
+  const takes: TakeSource = async (...request) => {
+    const [script, pick] = request;
+    const load = openingTakes[`${id}-${beats.findIndex((beat) => 'script' in beat && beat.script === script)}`];
+    if (!load || Object.values(pick).some((value) => value !== undefined)) return simulate(...request);
+    const prebuilt = await load().catch(() => undefined);
+    await yieldToInput();
+    return prebuilt?.take ?? simulate(...request);
+  };
+  return Object.assign(takes, simulate);
+}
