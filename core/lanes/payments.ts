@@ -77,14 +77,15 @@ export function charges(name: string, address: string, lookOf?: (message: Messag
   };
 }
 
-/** Labels every request to a bank but the first, for a payer who sends one key with all of them. */
+/** Labels the requests to a bank, for a payer who sends one key with all of them. */
 export function withKeyedRetries(bank: LaneOf): LaneOf {
   return (run) => {
     const lane = bank(run);
     const { id, arrows = [] } = lane;
-    const retries = arrows.filter(({ from }) => from !== id).slice(1);
-    const label = { label: 'retry, same key', short: 'same key' };
-    return { ...lane, arrows: arrows.map((arrow) => (retries.includes(arrow) ? { ...arrow, ...label } : arrow)) };
+    const first = arrows.find(({ from }) => from !== id);
+    const labelled = (arrow: Arrow): Arrow =>
+      arrow.from === id ? arrow : { ...arrow, label: arrow === first ? 'with a key' : 'same key', short: 'key' };
+    return { ...lane, arrows: arrows.map(labelled) };
   };
 }
 

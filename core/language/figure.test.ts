@@ -60,7 +60,7 @@ pause the model for 60 s`;
   expect(calls.map(({ qualifier }) => qualifier)).toEqual(['(call 1)', '(call 2)', '(call 3)']);
   // Each is abandoned once App's timeout is over.
   for (const { spans } of calls)
-    expect(spans.find(({ short }) => short === 'abandoned')!.fromMs - spans[0]!.fromMs).toBe(2000);
+    expect(spans.find(({ label }) => label === 'abandoned')!.fromMs - spans[0]!.fromMs).toBe(2000);
 });
 
 test('a figure ends with its run, so a healthy leader has no countdown', () => {
@@ -74,9 +74,9 @@ test('a figure ends with its run, so a healthy leader has no countdown', () => {
 test('a payment’s retries are labelled if they carry its key', () => {
   const text = 'shop pays the bank, gives up after 2 s, tries 3 times\nthe bank takes 2.5 s';
   const requests = (more: string) =>
-    run(text + more).figure!.lanes.flatMap(({ arrows = [] }) =>
-      arrows.filter(({ from }) => from === 'shop').map(({ short }) => short),
-    );
-  expect(requests('\nshop uses a key')).toEqual([undefined, 'same key']);
+    run(text + more)
+      .figure!.arrows.filter(({ from }) => from === 'shop')
+      .map(({ short }) => short);
+  expect(requests('\nshop uses a key')).toEqual(['with a key', 'same key']);
   expect(requests('')).not.toContain('same key');
 });
