@@ -19,7 +19,7 @@ import { describeLength } from '../pages/course/entries.ts';
 import { heroStartMs, openHero, replyTo } from '../pages/home/hero-play.ts';
 import { type PageCard, storyCard } from './cards.ts';
 import { rulesSummary } from './rules-pages.ts';
-import { shapesSvg } from './shapes-svg.ts';
+import { shapesSvg } from '../stage/shapes-svg.ts';
 
 /** In a window of 1280 × 800, and on a phone. */
 const heroRooms = { wide: { width: 720, height: 330 }, small: { width: 328, height: 210 } };

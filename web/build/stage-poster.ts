@@ -5,7 +5,7 @@ import { type LivePosition, momentOf, type StagePosition } from '../../core/fram
 import type { Stage } from '../../core/frame/stage/stage.ts';
 import { responsiveSvg, toHtml } from '../html.ts';
 import { fitStage } from '../player/fit-stage.ts';
-import { shapesSvg } from './shapes-svg.ts';
+import { shapesSvg } from '../stage/shapes-svg.ts';
 
 /** The stage's room at 1280 × 800 and at 360 × 660. */
 export const posterSizes = { wide: { width: 775, height: 438 }, small: { width: 336, height: 240 } };

@@ -21,7 +21,7 @@ import { thumbnailFile } from '../site/thumbnail-file.ts';
 import { cached } from './generator/cache.ts';
 import { readBeats } from './primers.ts';
 import { simulatorFor } from './runs.ts';
-import { shapesSvg } from './shapes-svg.ts';
+import { shapesSvg } from '../stage/shapes-svg.ts';
 import { posterSizes } from './stage-poster.ts';
 import { makeStory, storyStep } from './stories.ts';
 import { type Targets, targetsFor } from './target.ts';

@@ -37,6 +37,7 @@ export const initialOf = (name: string): string =>
 function distinctLetters(names: readonly string[]): string[] {
   const initials = names.map(initialOf);
   const letters = initials.map((own) => (initials.indexOf(own) === initials.lastIndexOf(own) ? own : ''));
+  if (!letters.includes('')) return letters;
   const spelled = names.map((name): string[] => name.toUpperCase().match(/[\p{L}\d]/gu) ?? []);
   for (const [i, own] of spelled.entries()) {
     const twins = spelled.filter((_, other) => initials[other] === initials[i]);

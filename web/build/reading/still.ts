@@ -13,7 +13,7 @@ import { type Take, takeOf } from '../../../lessons/kit/source/finished/take.ts'
 import { type Markup, markup, responsiveSvg, trusted } from '../../html.ts';
 import { fitStage } from '../../player/fit-stage.ts';
 import { simulatorFor } from '../runs.ts';
-import { shapesSvg } from '../shapes-svg.ts';
+import { shapesSvg } from '../../stage/shapes-svg.ts';
 import { posterSizes } from '../stage-poster.ts';
 import type { StillBlock, StillRun } from './blocks.ts';
 

@@ -1,7 +1,7 @@
 import { render } from 'svelte/server';
 import { type Fallacy, fallacies } from '../../../lessons/extras/fallacies.ts';
 import { fallacyPicture } from '../../../lessons/extras/fallacy-pictures.ts';
-import { shapesSvg } from '../../build/shapes-svg.ts';
+import { shapesSvg } from '../../stage/shapes-svg.ts';
 import { type PageParts, responsiveSvg, toHtml, trusted } from '../../html.ts';
 import { fitStage } from '../../player/fit-stage.ts';
 import Fallacies from './Fallacies.svelte';

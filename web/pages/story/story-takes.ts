@@ -10,6 +10,8 @@ export function storyTakes({ id, beats }: PageStory): TakeSource {
     const [script, pick] = request;
     const load = openingTakes[`${id}-${beats.findIndex((beat) => 'script' in beat && beat.script === script)}`];
     if (!load || Object.values(pick).some((value) => value !== undefined)) return simulate(...request);
+    // Neither the request nor the drawing should lengthen the task before it.
+    await yieldToInput();
     const prebuilt = await load().catch(() => undefined);
     await yieldToInput();
     return prebuilt?.take ?? simulate(...request);
