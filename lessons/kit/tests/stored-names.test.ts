@@ -12,7 +12,7 @@ import type { Primer } from '../source/open/primer.ts';
 import type { Model } from '../model.ts';
 import { allSets } from '../../extras/playground/sets.ts';
 import { clients } from '../../extras/services/trials.ts';
-import { beatsIn, choiceIn, idOfChoice, type Item } from '../story/markdown.ts';
+import { beatsIn, type BeatText, choiceIn, idOfChoice, type Item } from '../story/markdown.ts';
 import { newCaseIn } from '../story/new-case.ts';
 import { scriptItemIn } from '../story/script-items.ts';
 import type { Choice } from '../story/story.ts';
@@ -24,7 +24,7 @@ interface Names {
   /** Of knobs that are stored as the place of a choice. */
   choices?: Record<string, readonly string[]>;
   beats?: (number | string)[];
-  /** Of a primer, as BEAT/CONTROL. A play's link is refused unless its beat has the controls that it pressed. */
+  /** As BEAT/CONTROL. A link is refused unless its beat has the controls that it pressed, or the option that it chose. */
   controls?: string[];
   answers?: string[];
   caseAnswers?: string[];
@@ -72,6 +72,7 @@ function storyNames(id: string): Names {
   const caseAnswers = newCase?.choices.map((choice) => choice.id) ?? [];
   return {
     beats: beats.flatMap(idsOfBeat).map(Number),
+    controls: beats.flatMap((beat) => optionsOf(beat).map((option) => `${beat.id}/${option}`)).sort(),
     answers: asked
       .flatMap(({ items }) => items.filter((item) => !scriptItemIn(item.key, '')))
       .map((item) => choiceOf(item).id),
@@ -80,6 +81,15 @@ function storyNames(id: string): Names {
       caseLines: Object.fromEntries(caseAnswers.map((answer, at) => [answer, newCase.lines[at]!.trim()])),
     }),
   };
+}
+
+/** A press is stored by its label, and a remedy by its variant. A question's link stores neither. */
+function optionsOf({ kind, settings, items }: BeatText): string[] {
+  if (kind === 'remedies')
+    return items
+      .filter(({ key }) => !scriptItemIn(key, '') && !key.endsWith('/note'))
+      .map(({ key }) => key.split(' ')[0]!);
+  return settings.filter(({ key }) => key === 'press' && kind !== 'ask').map(({ text }) => text.replace(/ ✓$/, ''));
 }
 
 function choiceOf({ key, text }: Item): Choice {

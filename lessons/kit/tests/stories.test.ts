@@ -37,6 +37,20 @@ test('no place has more than half of the right answers, counted from the top or 
   }
 });
 
+test('the remedy that a lesson ends on is listed last in at most half of the lists', () => {
+  const idsIn = ({ items }: BeatText) =>
+    items.filter((item) => isChoice(item) && !/^\S+\//.test(item.key)).map(({ key }) => key.split(' ')[0]);
+  const areLast = lessons.flatMap(({ id }) => {
+    const fix = idsIn(beatOf(id, 'end')!).at(-1);
+    const lists = beatsOf(id)
+      .filter(({ kind }) => kind === 'remedies')
+      .map(idsIn);
+    return lists.filter((ids) => ids.length > 1 && ids.includes(fix)).map((ids) => ids.at(-1) === fix);
+  });
+  expect(areLast.length).toBeGreaterThan(20);
+  expect(areLast.filter(Boolean).length).toBeLessThanOrEqual(areLast.length / 2);
+});
+
 test.each(lessons.map(({ id }) => id).filter(isReleased))(
   '%s opens on the working system, asks second, and has a new case before its end',
   (id) => {
@@ -50,6 +64,10 @@ describe.each([...lessons, ...primers].map(({ id }) => id))('%s', (id) => {
   test('each beat has a name of its own (else: add "step: NAME")', () => {
     const steps = beatsOf(id).map((beat) => namesOfBeat(beat).step);
     expect(steps).toEqual([...new Set(steps)]);
+  });
+
+  test('no count over the fifty runs is typed, since it would outlive its score', () => {
+    expect(JSON.stringify(beatsOf(id))).not.toMatch(/(of|all)\s(50|fifty)\s(random|runs)/i);
   });
 
   const earlier = new URL(`../../${id}/earlier/question.md`, import.meta.url);
