@@ -30,9 +30,10 @@ export function showScore(score: RemedyScore, outcomes = defaultOutcomes): Shown
 
 /** Read from the same fields as the runs themselves, so that it can't describe another experiment. */
 export function scoringOf({ knobs, story }: Lesson): Scoring {
-  const varied = Object.entries(story.danger).flatMap(([id, [least, most, mostly] = [0, 0] as const]) =>
-    least === most ? [] : `${describeRange(knobs[id]!, least, most)}${mostly ? ', mostly low' : ''}`,
-  );
+  const varied = Object.entries(story.danger).flatMap(([id, range]) => {
+    const [least, most, mostly] = range!;
+    return least === most ? [] : `${describeRange(knobs[id]!, least, most)}${mostly ? ', mostly low' : ''}`;
+  });
   return { varied, counted: story.goalClaim.statement };
 }
 
