@@ -81,6 +81,7 @@ export function charges(name: string, address: string, lookOf?: (message: Messag
 export function withKeyedRetries(bank: LaneOf): LaneOf {
   return (run) => {
     const lane = bank(run);
+    if (!lane) return undefined;
     const { id, arrows = [] } = lane;
     const first = arrows.find(({ from }) => from !== id);
     const labelled = (arrow: Arrow): Arrow =>
