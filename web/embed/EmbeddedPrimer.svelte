@@ -8,7 +8,9 @@
   import type { BeatSource } from '../player/beat-source.ts';
   import BeatStage from '../player/BeatStage.svelte';
   import BeatTask from '../player/BeatTask.svelte';
-  import * as drawings from '../player/drawings.ts';
+  import BeatChart from '../player/BeatChart.svelte';
+  import * as drawings from '../player/stage-drawings.ts';
+  import Strip from '../player/Strip.svelte';
   import { handlePlayerKey } from '../player/keys.ts';
   import { openBeat } from '../player/open-beat.ts';
   import { openStatus } from '../player/open-status.ts';
@@ -75,11 +77,11 @@
     <div class="stage"><BeatStage {player} {drawings} /></div>
     {#if beat.chart && showsChart}
       <div class="support chart">
-        {#if player.frame}<drawings.BeatChart frame={player.frame} chart={beat.chart} />{/if}
+        {#if player.frame}<BeatChart frame={player.frame} chart={beat.chart} />{/if}
       </div>
     {/if}
     <div class="support">
-      {#if player.frame}<drawings.Strip frame={player.frame.strip()!} onseek={(atMs) => player.seek(atMs)} />{/if}
+      {#if player.frame}<Strip frame={player.frame.strip()!} onseek={(atMs) => player.seek(atMs)} />{/if}
     </div>
     <Transport {player}>
       {#if beat.chart}<TransportButton

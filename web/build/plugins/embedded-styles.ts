@@ -20,7 +20,7 @@ export function embeddedStyles(root: string): Plugin {
       filter: { id: new RegExp(`${name}$`) },
       handler() {
         const files = new Set(
-          globSync(['web/embed/*.svelte', 'web/player/drawings.ts'], { cwd: root, absolute: true }).sort(),
+          globSync(['web/embed/*.svelte', 'web/player/stage-drawings.ts'], { cwd: root, absolute: true }).sort(),
         );
         let css = '';
         for (const filename of files) {

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import type { BeatPlayer } from '../../player/beat-player.svelte.ts';
-  import { Strip } from '../../player/drawings.ts';
+  import Strip from '../../player/Strip.svelte';
   import { withChosenRail } from '../../player/strip-frame.ts';
   import Transport from '../../player/Transport.svelte';
   import TransportButton from '../../player/TransportButton.svelte';

@@ -3,7 +3,7 @@
   import type { EndRun } from '../../../lessons/kit/story/story.ts';
   import type { BeatPlayer } from '../../player/beat-player.svelte.ts';
   import BeatStage from '../../player/BeatStage.svelte';
-  import * as drawings from '../../player/drawings.ts';
+  import * as drawings from '../../player/stage-drawings.ts';
   import Prose from '../../player/Prose.svelte';
   import TransportButton from '../../player/TransportButton.svelte';
 

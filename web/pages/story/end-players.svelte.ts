@@ -39,7 +39,16 @@ export class RecordedRun {
 }
 
 function watch(script: BeatScript, lesson: string, takes: TakeSource): BeatPlayer {
-  const beat: StagedBeat = { kind: 'watch', id: '', step: '', heading: '', html: '', show: 'nothing', script };
+  const beat: StagedBeat = {
+    kind: 'watch',
+    id: '',
+    step: '',
+    heading: '',
+    html: '',
+    show: 'nothing',
+    folds: [],
+    script,
+  };
   const player = new BeatPlayer(experimentStatus(beat));
   void player.load(new Experiment(beat, { lesson, takes, isAtRest: true }));
   return player;
