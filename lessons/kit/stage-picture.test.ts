@@ -5,10 +5,12 @@ import { pictureOf } from '../../core/frame/stage/picture.ts';
 import { planStage } from '../../core/frame/stage/plan.ts';
 import { momentOf, positionAt, type StagePosition } from '../../core/frame/stage/playback.ts';
 import type { Stage } from '../../core/frame/stage/stage.ts';
+import { instantAt } from '../../core/frame/stage/track.ts';
 import { lessons } from '../index.ts';
 import { variantOf } from './model.ts';
 import { choicesOf, play } from './run.ts';
 import { stageFor } from './stage.ts';
+import { storyStage } from './story-stage.ts';
 
 function staged(id: string, variant = 'as-written'): Stage {
   const lesson = lessons.find((candidate) => candidate.id === id)!;
@@ -107,4 +109,13 @@ describe('two workers with the same code', () => {
     expect([0.3, 1].map(hasDot)).toEqual([true, false]);
     expect(stage.flights).toBeUndefined();
   });
+});
+
+test('a dead client isn’t described as waiting for an answer', () => {
+  const session = lessons.find(({ id }) => id === 'session')!;
+  const stage = storyStage(session, play(session, choicesOf(session, variantOf(session, 'dead-and-listed'))), {
+    speed: 2,
+  });
+  expect(describeStage(stage, instantAt(2000)).join()).toContain('more for an answer');
+  expect(describeStage(stage, instantAt(29_000)).join()).not.toContain('more for an answer');
 });

@@ -71,9 +71,8 @@ function ticketsOf(stage: Stage, run: Run): StageTickets | undefined {
       note?.path,
     );
   });
-  const watches = zookeeper.watches
-    .filter((watch) => tickets.some(({ path }) => path === watch.path))
-    .map((watch) => whileWanted(watch, leftAt(run, watch.owner)));
+  zookeeper.watches = zookeeper.watches.map((watch) => whileWanted(watch, leftAt(run, watch.owner)));
+  const watches = zookeeper.watches.filter((watch) => tickets.some(({ path }) => path === watch.path));
   return { tickets, watches, receipts, ...(note && { note }) };
 }
 

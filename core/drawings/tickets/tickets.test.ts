@@ -8,6 +8,7 @@ import lockRecipe from '../../../lessons/lock-recipe/lesson.ts';
 import orphanLock from '../../../lessons/orphan-lock/lesson.ts';
 import runsTwice from '../../../lessons/runs-twice/lesson.ts';
 import { stepsInto } from '../../facts/steps.ts';
+import { describeStage } from '../../frame/stage/describe.ts';
 import { planStage } from '../../frame/stage/plan.ts';
 import { boxesOfKind } from '../../frame/stage/scene.ts';
 import { instantAt, valueAt } from '../../frame/stage/track.ts';
@@ -66,4 +67,13 @@ test('a znode beside the code has its ticket’s number, and says what it is to 
   const cleo = boxesOfKind(stageOf(lockRecipe, 'as-written'), 'card').find(({ id }) => id === 'cleo')!;
   const values = cleo.values.flatMap((value) => valueAt(value, instantAt(3500))?.text ?? []);
   expect(values).toEqual(['is #2', 'watches #1']);
+});
+
+test.each([
+  ['has fired', lockRecipe, 5000, 'watches #1'],
+  ['its owner has abandoned', orphanLock, 20_000, 'Bo watches'],
+])('the stage no longer names a watch that %s', (_, lesson, laterMs, words) => {
+  const stage = stageOf(lesson, 'as-written');
+  expect(describeStage(stage, instantAt(3500), painter).join()).toContain(words);
+  expect(describeStage(stage, instantAt(laterMs), painter).join()).not.toContain(words);
 });

@@ -17,7 +17,7 @@ export function describeStage(stage: Stage, now: Instant, painter?: DrawingPaint
     const own = drawing?.facts?.(box, now, usual) ?? usual();
     const facts = [valueAt(box.condition, now), ...own].filter(Boolean);
     const code = 'listing' in box && box.listing ? describeCode(box.listing, now) : '';
-    return `${box.fullName ?? box.name}: ${facts.join('; ') || 'nothing yet'}.${code}`;
+    return `${box.fullName ?? box.name}: ${facts.join('; ') || 'nothing to report'}.${code}`;
   });
 }
 
@@ -95,7 +95,8 @@ function zookeeperFacts({ boxes }: Stage, zookeeper: ZooKeeperBox, now: Instant)
   ];
 }
 
-function cardFacts({ status, line, values, parts, listing }: CardBox, now: Instant, nameOf: NameLookup): Facts {
+function cardFacts(card: CardBox, now: Instant, nameOf: NameLookup): Facts {
+  const { status, line, values, listing } = card;
   const belief = valueAt(status, now);
   const current = valueAt(line, now) ?? -1;
   return [
@@ -104,7 +105,7 @@ function cardFacts({ status, line, values, parts, listing }: CardBox, now: Insta
     ...values.map((track, index) =>
       valueAt(track, now) ? `line ${index + 1} has ${valueAt(track, now)?.text}` : undefined,
     ),
-    ...parts.map((part) => describePart(part, now, nameOf)),
+    ...partFacts(card, now, nameOf),
   ];
 }
 
@@ -119,6 +120,13 @@ function crowdFacts({ places, listing, tries }: CrowdBox, now: Instant): Facts {
   });
 }
 
-function panelFacts({ status, parts }: PanelBox, now: Instant, nameOf: NameLookup): Facts {
-  return [valueAt(status, now)?.text, ...parts.map((part) => describePart(part, now, nameOf))];
+function panelFacts(panel: PanelBox, now: Instant, nameOf: NameLookup): Facts {
+  return [valueAt(panel.status, now)?.text, ...partFacts(panel, now, nameOf)];
+}
+
+/** A dead process has no running timers. */
+function partFacts({ parts, condition }: CardBox | PanelBox, now: Instant, nameOf: NameLookup): Facts {
+  const isDead = valueAt(condition, now) === 'dead';
+  const shown = isDead ? parts.filter(({ is }) => is !== 'patience' && is !== 'countdown') : parts;
+  return shown.map((part) => describePart(part, now, nameOf));
 }

@@ -41,8 +41,8 @@ export function ownZnodes(program: Program): LineValues {
 }
 
 export function watchedZnodes(program: Program): LineValues {
-  return valuesIn(program, 'homemadeLock', ({ event, effects, to }) => {
-    if (to === 'idle' || to === 'failed' || (to === 'held' && event.type === 'replied')) return null;
+  return valuesIn(program, 'homemadeLock', ({ effects, to }) => {
+    if (to === 'idle' || to === 'failed' || to === 'held') return null;
     return withNumber('watches', textOf(effects.find(({ id }) => id === 'watch')?.['request'], 'path'));
   });
 }
