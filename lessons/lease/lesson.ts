@@ -146,7 +146,7 @@ export default lesson({
     },
     corrected: {
       title: 'Count from when she asks',
-      summary: 'She has the lease for a little less time.',
+      summary: 'She loses the time that the grant takes.',
       cast: workers(careful, { hasDisk: true }),
     },
     often: {

@@ -123,7 +123,7 @@ export default lesson({
     },
     both: {
       title: 'One layer, with a budget',
-      summary: 'In a long outage, users see errors at once.',
+      summary: 'In a long outage, most users get only one try.',
       knobs: crowd,
       cast: asking({ hasBudget: true }, onlyTheLibrary),
     },

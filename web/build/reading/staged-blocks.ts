@@ -123,7 +123,7 @@ function scoreBlocks({ script, remedies, scoring }: RemediesBeat): OutlineBlock[
   if (!scoring) return [table];
   return [
     table,
-    { is: 'paragraph', label: 'A good run:', text: scoring.counted },
+    { is: 'paragraph', label: 'Harmless if:', text: scoring.counted },
     { is: 'paragraph', label: 'Chosen at random.', text: `${scoring.varied.join('. ')}.` },
   ];
 }

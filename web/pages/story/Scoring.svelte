@@ -13,7 +13,7 @@
 </script>
 
 {#snippet legend()}
-  <p><b>Each bar is 50 runs. Varied:</b> {scoring.varied.join('; ')}. <b>Counted:</b> {scoring.counted}</p>
+  <p><b>Each bar is 50 runs. Varied:</b> {scoring.varied.join('; ')}. <b>Harmless if:</b> {scoring.counted}</p>
 {/snippet}
 
 <div class="scoring">
