@@ -12,7 +12,7 @@ test.describe('without scripts', () => {
     await wrong.locator('summary').click();
     await expect(wrong.getByText('No.')).toBeVisible();
     await expect(right).toBeHidden();
-    await expect(page.getByRole('row', { name: /Give each holder a token.*Safe in 50 of 50/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /Give each holder a token.*Safe in all 50/ })).toBeVisible();
     await page.emulateMedia({ media: 'print' });
     await expect(right).toBeVisible();
   });

@@ -54,8 +54,11 @@ test('a drag breaks one fix, and the other faces the same fault', { tag: '@engin
   await page.mouse.move(x + 380, y + height / 2, { steps: 5 });
   await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
   await page.mouse.up();
-  await expect(page.getByRole('button', { name: /[1-4]\d of 50.*Cost:/ })).toBeInViewport();
-  await expect(page.getByText('Each bar is 50 runs')).toBeInViewport();
+  await expect(page.getByRole('button', { name: /[1-4]\d of 50/ })).toBeInViewport();
+  await expect(page.getByRole('button', { name: /Cost:/, pressed: true })).toBeInViewport();
+  await page.getByRole('button', { name: '50 random runs each' }).click();
+  await expect(page.getByText(/Ana is frozen for: 1\ss to 90\ss/)).toBeInViewport();
+  await page.keyboard.press('Escape');
   const length = (await handle(page).getAttribute('aria-valuenow'))!;
   await page.keyboard.press('2');
   await page.getByRole('slider', { name: 'Timeline' }).press('End');

@@ -18,7 +18,7 @@ test('a lesson as text has the numbers of its run, and no links into the page', 
 test('an experiment is a table of tries, and a remedy has its count', () => {
   const markdown = lessonText(root, twoHolders);
   expect(markdown).toMatch(/^\| \*\*.+ · Ana is frozen: \d+\ss\*\* \| \*\*.+ \|$/m);
-  expect(markdown).toMatch(/ in \d+ of 50 runs /);
+  expect(markdown).toMatch(/ in \d+ of 50\b/);
 });
 
 test('a primer as text ends with what to remember, and its links', () => {

@@ -39,7 +39,7 @@ test('neither a comparison nor a score gives away the reader’s next move', asy
   expect(met(reader)).toEqual([true, false]);
   expect(scores(reader)).toEqual(['safe in 24 of 50', undefined]);
   await reader.choose('corrected');
-  expect(scores(reader)).toEqual(['safe in 24 of 50', 'safe in 50 of 50']);
+  expect(scores(reader)).toEqual(['safe in 24 of 50', 'safe in all 50']);
 });
 
 test('breaking the run without a fix breaks no fix', async () => {

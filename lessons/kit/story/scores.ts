@@ -20,10 +20,12 @@ const defaultOutcomes: Outcomes = { well: 'safe', late: 'slow', harm: 'harm' };
 
 export function showScore(score: RemedyScore, outcomes = defaultOutcomes): ShownScore {
   const grades = (['well', 'late', 'harm'] as const).filter((grade) => score[grade] > 0);
-  const good = `${outcomes.well} in ${score.well} of ${score.well + score.late + score.harm}`;
+  const runs = score.well + score.late + score.harm;
+  const [best, next] = grades;
+  const lead = `${outcomes[best!]} in ${next ? `${score[best!]} of` : 'all'} ${runs}`;
+  // A late run is neither good nor harmful, so one count alone would mislead.
   return {
-    // A late run does no harm, which the good count alone would hide.
-    text: score.late > 0 ? `${good}, ${outcomes.late} in ${score.late}` : good,
+    text: next && score.late > 0 ? `${lead}, ${outcomes[next]} in ${score[next]}` : lead,
     parts: grades.map((grade) => ({ count: score[grade], mark: gradeMarks[grade], name: outcomes[grade] })),
   };
 }

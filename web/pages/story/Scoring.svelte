@@ -5,27 +5,23 @@
   interface Props {
     scoring: NonNullable<BeatStatus['scoring']>;
     options: readonly OptionStatus[];
-    /** For a column that has no room for it, or for every cost. */
-    isFolded: boolean;
   }
-  const { scoring, options, isFolded }: Props = $props();
+  const { scoring, options }: Props = $props();
   const id = $props.id();
 </script>
 
-{#snippet legend()}
-  <p><b>Each bar is 50 runs. Varied:</b> {scoring.varied.join('; ')}. <b>Harmless if:</b> {scoring.counted}</p>
-{/snippet}
-
 <div class="scoring">
-  {#if isFolded}
-    <button type="button" class="link" popovertarget={id}>About the 50 runs, and each fix’s cost</button>
-    <div {id} popover>
-      {@render legend()}
-      {#each options as { label, score, cost } (label)}
-        {#if score}<p><b>{label}:</b> {score.text}. {cost}</p>{/if}
-      {/each}
-    </div>
-  {:else}{@render legend()}{/if}
+  <button type="button" class="link" popovertarget={id}>50 random runs each: what varies, and what counts</button>
+  <div {id} popover>
+    <p><b>Each run draws these at random</b></p>
+    <ul>
+      {#each scoring.varied as setting (setting)}<li>{setting}</li>{/each}
+    </ul>
+    <p><b>A run is harmless if this holds</b><br />{scoring.counted}</p>
+    {#each options as { label, score, cost } (label)}
+      {#if score}<p><b>{label}:</b> {score.text}. {cost}</p>{/if}
+    {/each}
+  </div>
 </div>
 
 <style>
@@ -44,7 +40,12 @@
     margin-block: -4px;
     text-decoration-line: underline;
   }
-  p + p {
+  ul {
+    margin: 0;
+    padding-left: 1.2em;
+    list-style: disc;
+  }
+  p:not(:first-child) {
     margin-top: 0.6em;
   }
 </style>
