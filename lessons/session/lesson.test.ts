@@ -4,6 +4,7 @@ import { stepsInto } from '../../core/facts/steps.ts';
 import { instantAt, valueAt } from '../../core/frame/stage/track.ts';
 import { runOf } from '../kit/fixtures/means.ts';
 import { storyTexts } from '../kit/fixtures/story-texts.ts';
+import { drawForStory } from '../kit/run.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import lesson from './lesson.ts';
 
@@ -35,4 +36,12 @@ test('kazoo’s patience, as it is drawn, runs out when it hangs up', () => {
 test.each(['server 2', 'hangs up at zero'])('“%s” is drawn only once the wire is cut', (label) => {
   const stage = storyStage(lesson, runOf(lesson, 'busy-kazoo'), { speed: 2 });
   expect([3000, 9000].map((atMs) => storyTexts(stage, atMs).includes(label))).toEqual([false, true]);
+});
+
+test.each([
+  ['one-at-a-time', 'cut off from server 1'],
+  ['as-written', 'cut off from ZooKeeper'],
+])('%s: the timeline says that Ana is %s', (variant, label) => {
+  const { lanes } = drawForStory(lesson, runOf(lesson, variant));
+  expect(lanes.find(({ id }) => id === 'ana')!.faults).toMatchObject([{ label }]);
 });

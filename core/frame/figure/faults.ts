@@ -48,15 +48,17 @@ export function partitionNotes({ trace, nameOf }: RunView, who: string): Note[] 
     if (first !== who) continue;
     const isBack = record.change !== 'begins';
     unreachable[isBack ? 'delete' : 'add'](other);
-    // A node that still reaches another node is not simply “cut off”.
+    // A node that still reaches another node is not simply “cut off”, nor is a client that has another server.
+    const isClientCut = !isServer(first) && isServer(other);
+    const isPeer = isClientCut ? isServer : isNode;
     const isPartial =
-      other.startsWith('node-') &&
+      isPeer(other) &&
       trace.records.some(({ actor }) => {
         const name = participantOf(actor);
-        return name.startsWith('node-') && name !== who && !unreachable.has(name);
+        return isPeer(name) && name !== who && !unreachable.has(name);
       });
-    const cut = isPartial ? `cut off from ${[...unreachable].map(nameOf).join(', ')}` : 'cut off';
-    const text = !isServer(first) && isServer(other) ? 'cut off from ZooKeeper' : cut;
+    const whole = isClientCut ? 'cut off from ZooKeeper' : 'cut off';
+    const text = isPartial ? `cut off from ${[...unreachable].map(nameOf).join(', ')}` : whole;
     // Being cut off from several servers takes one partition per server.
     notes.set(`${isBack} ${atMs}`, { atMs, text: isBack ? back : text });
   }
@@ -65,3 +67,4 @@ export function partitionNotes({ trace, nameOf }: RunView, who: string): Note[] 
 
 /** A client that is cut off from ZooKeeper alone can still reach everything else, and keeps writing. */
 const isServer = (name = '') => /^server-\d+$/.test(name);
+const isNode = (name: string): boolean => name.startsWith('node-');
