@@ -76,7 +76,7 @@ test.each(timings)('both replies to a stall of $forMs ms at $fromMs ms are true'
 
   expect(openingsOf(inARow.trace)).toEqual([]);
   expect(inARow.says.includes('It never opens')).toBe(pays);
-  expect(inARow.says.includes('Too short to open it')).toBe(behindMs <= 10_000);
+  expect(inARow.says.includes('soon catches up by itself')).toBe(behindMs <= 10_000);
   expect(inARow.says.includes(' timed out')).toBe(inARow.grade === 'harm');
   expect(pays || behindMs < 30_000).toBe(true);
 

@@ -89,7 +89,7 @@ export const reviewRules: Readonly<Record<string, ReviewRule>> = {
     why: 'If it looks first and saves afterwards, two requests can both find nothing, and both charge.',
   },
   'how-breakers-work': {
-    check: 'Calls through a breaker have a timeout, and an open breaker limits its trial calls.',
+    check: 'Calls through a breaker have a timeout, and a half-open breaker limits its trial calls.',
     why: 'A call that hangs is never counted as failed, and a service that is recovering can’t take everybody at once.',
   },
   'circuit-breaker': {

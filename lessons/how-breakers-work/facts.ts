@@ -7,6 +7,8 @@ import { numberOf } from '../../core/trace/fields.ts';
 export class BreakerFacts {
   threads = { busy: 0, waiting: 0 };
   state = 'closed';
+  /** When it last opened. */
+  openedMs = -Infinity;
   failures = 0;
   /** The count that an answer last cleared. */
   cleared = 0;
@@ -14,7 +16,7 @@ export class BreakerFacts {
   wasLastRefused = false;
   /** Calls that have ended since the service's health last changed. */
   recent = { failed: 0, refused: 0 };
-  /** How many failed while it was last half-broken. */
+  /** How many failed in its longest half-broken spell. */
   failedWhileHalf = 0;
   #isHalf = false;
 
@@ -27,14 +29,15 @@ export class BreakerFacts {
     });
   }
 
-  #readBreaker({ event, effects, to, values }: Step): void {
+  #readBreaker({ atMs, event, effects, to, values }: Step): void {
     const state = to.split('.')[0]!;
     const failures = numberOf(values, 'failures') ?? this.failures;
     if (this.state === 'halfOpen' && state === 'open') this.hasTrialFailed = true;
+    if (this.state !== 'open' && state === 'open') this.openedMs = atMs;
     if (failures < this.failures) this.cleared = this.failures;
     Object.assign(this, { state, failures });
     if (event.type === 'settled' && !isSuccess(event)) this.recent.failed++;
-    if (this.#isHalf) this.failedWhileHalf = this.recent.failed;
+    if (this.#isHalf) this.failedWhileHalf = Math.max(this.failedWhileHalf, this.recent.failed);
     this.wasLastRefused = event.type === 'call' && effects[0]?.type === 'settled';
     if (this.wasLastRefused) this.recent.refused++;
   }

@@ -53,3 +53,25 @@ test('a slow service doesn’t trip it, and a cut wire to a healthy one does', (
     expect([slow.holds('closed'), slow.number('refused'), play.holds('open')]).toEqual([true, 0, true]);
   }
 });
+
+/** Presses each control in turn, and waits after it. */
+function afterPresses(beat: string, ...presses: [control: string, waitMs: number][]): BeatPlay {
+  const play = openBeat(primer, beat, { isDrawn: false });
+  for (const [control, waitMs] of presses) {
+    play.press({ control });
+    play.seek(play.nowMs + waitMs);
+  }
+  return play;
+}
+
+test('a wire that is cut after an outage has opened it counts only once a trial fails', () => {
+  const play = afterPresses('play', ['slow', 11_000], ['down', 2000], ['healthy', 500], ['cut', 500]);
+  expect([play.holds('open'), play.progress.met]).toEqual([true, 1]);
+  play.seek(play.nowMs + 12_000);
+  expect(play.progress.met).toBe(2);
+});
+
+test('a second half-broken spell keeps the count of ignored failures', () => {
+  const play = afterPresses('half-broken', ['half', 8000], ['healthy', 1000], ['half', 1000]);
+  expect(play.number('missed')).toBeGreaterThanOrEqual(12);
+});

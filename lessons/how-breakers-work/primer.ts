@@ -53,7 +53,7 @@ export default definePrimer({
     missed: ({ state, recent }, { isOn }) => isOn('half') && state === 'closed' && recent.failed >= 12,
     unlucky: ({ state }, { isOn }) => isOn('flaky') && state === 'open',
     'long-slow': ({ state }, { isOn, ageMs }) => state === 'closed' && isOn('slow') && ageMs('slow') >= 10_000,
-    fooled: ({ state }, { isOn }) => state === 'open' && isOn('healthy') && isOn('cut'),
+    fooled: ({ openedMs }, { nowMs, isOn, ageMs }) => isOn('healthy') && isOn('cut') && openedMs > nowMs - ageMs('cut'),
   },
   numbers: {
     busy: ({ threads }) => threads.busy,

@@ -53,7 +53,7 @@ test('backoff and jitter don’t recover while new users keep arriving, until th
   for (const play of plays) {
     play.press({ control: 'traffic', value: 1 });
     play.advance(30_000);
-    expect(play.progress.reply?.html, `seed ${play.seed}`).toContain('after you cut traffic to 1 a second');
+    expect(play.progress.reply?.html, `seed ${play.seed}`).toContain('of cutting traffic to 1 a second');
   }
 });
 

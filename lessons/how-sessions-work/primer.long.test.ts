@@ -87,3 +87,8 @@ test.each([
   play.seek(play.progress.reply!.atMs - 500);
   expect(pointed()).toEqual(lines.map(() => 'on("Disconnected", pause_work)'));
 });
+
+test('a session that is saved within its last tick has no time to spare', () => {
+  const play = pressed('reconnect', 0, 'cut', 10_000, 4000);
+  expect([play.progress.reply?.tone, play.number('spareMs')]).toEqual(['good', 0]);
+});

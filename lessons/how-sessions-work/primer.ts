@@ -107,7 +107,8 @@ export default definePrimer({
     warned: ({ hasExpired, state }) => hasExpired && !isInState(state, 'connected'),
   },
   numbers: {
-    spareMs: ({ spareMs }) => spareMs,
+    // ZooKeeper checks once a tick, so a heartbeat can still count just after zero.
+    spareMs: ({ spareMs }) => Math.max(0, spareMs),
     sinceKillMs: ({ expiresMs }, { nowMs, ageMs }) => expiresMs - (nowMs - ageMs('kill')),
     gapMs: ({ gapMs = 0 }) => gapMs,
     lateMs: ({ expiresMs }, { nowMs }) => nowMs - expiresMs,
