@@ -61,7 +61,7 @@ test('on a phone, a clicker leads from the new case through the whole ending', a
     page.getByRole('button', { name: 'Without a token', pressed: true }),
     page.getByRole('button', { name: 'With a token', pressed: true }),
     page.getByRole('region', { name: 'The fix in kazoo' }),
-    page.getByText('Recorded:'),
+    page.getByRole('heading', { name: /^Recorded on Apache ZooKeeper/ }),
   ]) {
     await page.keyboard.press('PageDown');
     await expect(next).toBeInViewport();

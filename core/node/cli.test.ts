@@ -69,7 +69,7 @@ describe('bad usage is a 2 and one line that says what would be right', () => {
     [[], 'missing command; use lessons, run, break, figure, check, open, who, serve, try, site, exercise, or --help'],
     [['sing'], 'unknown command "sing"; the commands are lessons, run, break, figure, open, who, check, serve, try'],
     [['run'], '"run" takes one lesson: zootrope run LESSON[/VARIANT]'],
-    [['run', 'nothing'], 'there is no lesson "nothing"; the lessons are: session, registration'],
+    [['run', 'nothing'], 'there is no lesson "nothing"; the lessons are: registration, lost-watch'],
     [['run', 'timing-not-load/none'], 'has no variant "none"; it has: as-written, jitter, five-a-second, semaphore, '],
     [['run', lock, '--seed', 'x'], 'a seed is a whole number from 0 to 4294967295, not "x"'],
     [['run', lock, '--set', 'callers=900'], 'knob "callers" takes a whole number from 2 to 200 (callers), not "900"'],
