@@ -82,8 +82,9 @@ export function lockHolderCode(program: Program): Lines {
   const hasToken = isFenced(program, resource) && program.actors[lock]?.machine.id !== 'kazooLock';
   const serviceLock = hasToken ? undefined : serviceLockText(program, lock);
   const work = writes > 1 ? writingLoop(program, input, hasToken) : singleWrite(program, input, hasToken);
+  const condition = input.keeps && !hasSeveralServices(program.actors) ? 'if stopped: ' : '';
   const release = {
-    text: `${releaseCondition(program, input)}${serviceLock ? 'lock.release()' : releaseText(program, lock)}`,
+    text: `${condition}${serviceLock ? 'lock.release()' : releaseText(program, lock)}`,
     js: 'await lock.release();',
     at: ['lockHolder:leaving'],
   };
@@ -94,7 +95,7 @@ export function lockHolderCode(program: Program): Lines {
       at: ['lockHolder:waiting'],
       ...(hasToken && { values: tokens(program, lock) }),
     },
-    stopLine(program, input),
+    ...setupLines(program, input),
     program.language === 'javascript' && input.stopsOn === 'doubt' && { text: "zk.on('connected', restartWork);" },
     ...(holdWithinMs !== undefined && writes === 1
       ? [{ text: 'try:' }, ...indented(work), { text: 'finally:' }, ...indented([release])]
@@ -104,10 +105,12 @@ export function lockHolderCode(program: Program): Lines {
 }
 
 /** A leader keeps its lock after a job that went well. Of several services, Kubernetes is the one that elects a leader. */
-function releaseCondition({ actors }: Program, { keeps }: LockHolderInput): string {
-  const anyKeeps = () => Object.values(actors).some(({ input }) => fieldOf(input, 'keeps') === true);
-  if (hasSeveralServices(actors) && anyKeeps()) return 'if stopped or not k8s: ';
-  return keeps ? 'if stopped: ' : '';
+function setupLines(program: Program, input: LockHolderInput): Lines {
+  const stop = stopLine(program, input);
+  if (!hasSeveralServices(program.actors)) return [stop];
+  const anyKeeps = Object.values(program.actors).some((actor) => fieldOf(actor.input, 'keeps') === true);
+  const topic = 'setup';
+  return [stop && { ...stop, topic }, anyKeeps && { text: 'if kubernetes: keep_lock_on_success()', topic }];
 }
 
 function isGuarded({ actors }: Program, resource: string): boolean {
@@ -210,7 +213,7 @@ function stopLine(
     yields === true && 'ASKED',
     limitMs !== undefined && `after=${seconds(limitMs)}`,
   ].filter((reason) => reason !== false);
-  const comment = reasons.join() === 'LOST' ? '  # a callback' : '';
+  const comment = reasons.join() === 'LOST' ? '  # only once told' : '';
   const js = `zk.on('${stopsOn === 'doubt' ? 'suspended' : 'expired'}', stopWork);`;
   return reasons.length > 0 && { text: `stop_when(${reasons.join(', ')})${comment}`, js, at };
 }
@@ -355,7 +358,7 @@ export function electionCode(program: Program): Lines {
   const quits = hasTimer || term ? 'time_is_up' : 'refused';
   const lock = lockOf(program, 'election');
   // kazoo's lock never reports that it is lost.
-  const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'expired';
+  const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'told_expired';
   const warning = whenInDoubt === 'goesOn' ? loss : 'in_doubt';
   return [
     { text: `def on_lead(${token}):`, at: standing, ...(token && { values: tokens(program, lock) }) },

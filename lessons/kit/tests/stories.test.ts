@@ -82,3 +82,11 @@ describe.each([...lessons, ...primers].map(({ id }) => id))('%s', (id) => {
       expect(today.filter((choice) => before.includes(choice.id ?? idOfChoice(choice.answer ?? '')))).toEqual([]);
     });
 });
+
+test('a reply that credits luck is not shown as a success', () => {
+  const replies = lessons
+    .flatMap(({ id }) => beatsOf(id))
+    .flatMap(({ items }) => items)
+    .filter(({ key }) => /^(?:[^/]+\/)?(?:if|else)\b/.test(key));
+  expect(replies.filter(({ key, text }) => /\blucky?\b/i.test(`${key} ${text}`) && !key.includes('✗'))).toEqual([]);
+});
