@@ -4,7 +4,7 @@ import { variantOf } from '../kit/model.ts';
 import { draw, verdicts } from '../kit/run.ts';
 import { boxesOfKind } from '../../core/frame/stage/scene.ts';
 import type { PartOf } from '../../core/frame/stage/stage.ts';
-import { callTimers } from '../../core/frame/stage/parts/call-timers.ts';
+import { timerRows } from '../../core/frame/stage/parts/stopwatch-rows.ts';
 import { instantAt } from '../../core/frame/stage/track.ts';
 import { storyStage } from '../kit/story-stage.ts';
 import { callsInTime } from './checks.ts';
@@ -49,13 +49,17 @@ test('the figure shows who is harmed', () => {
 });
 
 test.each([
-  ['as-written', {}, ['first checked at 6.7 s', 'none', 'ended the call']],
-  ['as-written', { outageMs: 2000 }, ['passed, but not checked', 'none', undefined]],
-  ['each', {}, [undefined, 'ended the call', undefined]],
-  ['later', {}, [expect.any(String), 'none', 'fired before the call']],
+  ['as-written', {}, ['failed after 6.7 s', '0.5 s, first checked at 6.7 s', 'none', 'fires after 6.7 s']],
+  [
+    'as-written',
+    { outageMs: 2000 },
+    ['answered after 2.0 s', '0.5 s, not checked', 'none', expect.stringMatching(/^\d/)],
+  ],
+  ['each', {}, ['timed out after 0.5 s', '0.5 s', 'fires after 0.5 s', '6.7 s']],
+  ['later', {}, [expect.any(String), expect.any(String), 'none', 'fired before the call began']],
 ])('the stage names the timer that ends the call: %s %j', (variant, knobs, notes) => {
   const [ana] = boxesOfKind(storyStage(lesson, runOf(lesson, variant, lesson.seed, knobs)), 'card');
-  const rows = callTimers(ana!.parts[0] as PartOf<'stopwatch'>, instantAt(50_000));
+  const rows = timerRows(ana!.parts[0] as PartOf<'stopwatch'>, instantAt(50_000));
   expect(rows.map((row) => row.notes[0])).toEqual(notes);
 });
 

@@ -1,29 +1,85 @@
-/** A dial for each timer that might end a call. The one that has fired stands out. */
+/** One call, above the three timers that might end it. They share an axis, and the one that fires points at the call's end. */
 
-import type { Box } from '../../figure/shape.ts';
-import { divide } from '../divide.ts';
-import { seconds } from '../pen.ts';
-import { baseline, centreOf, inset, type Scene, writeFitting } from '../scene.ts';
+import { type Box, textWidth } from '../../figure/shape.ts';
+import { stack } from '../divide.ts';
+import { type TimerRow, timerRows } from './stopwatch-rows.ts';
+import { arrowhead, baseline, centreOf, inset, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
-import { type CallTimer, callTimers } from './call-timers.ts';
 
-export function drawTimers(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
-  const timers = callTimers(part, scene.now);
-  const cells = divide(room, Array<number>(timers.length).fill(1), scene.plan.isTight ? 4 : 12);
-  for (const [index, timer] of timers.entries()) drawTimer(scene, timer, cells[index]!);
+/** Runs share a scale, unless a call or a timer is longer than this. */
+const shortestAxisMs = 7500;
+
+interface Axis {
+  xOf: (ms: number) => number;
+  right: number;
+  size: number;
+  barHeight: number;
 }
 
-function drawTimer(scene: Scene, { names, notes, lengthMs, runMs, tone, hasFired }: CallTimer, cell: Box): void {
-  const { pen, plan } = scene;
-  const size = plan.isTight ? 13 : 16;
-  const margin = plan.isTight ? 12 : 17;
-  const centre = centreOf(cell);
-  const radius = Math.min(cell.width / 2 - 8, cell.height / 2 - 2 * margin - 2);
-  const write = (texts: string[], y: number, look: string) =>
-    writeFitting(scene, texts, [centre[0], baseline(y, size), 'middle'], { look, size, width: cell.width - 8 });
-  pen.rect(hasFired ? 'grip' : 'box', inset(cell, 1), 10);
-  write(names, cell.y + margin, 'strong ink');
-  if (lengthMs > 0) pen.dial(tone, centre, radius, runMs / lengthMs, seconds(lengthMs));
-  else pen.dot('dashed', centre, radius);
-  write(notes, cell.y + cell.height - margin, tone === 'done' ? '' : `strong ${tone}`);
+export function drawTimers(scene: Scene, part: PartOf<'stopwatch'>, room: Box): void {
+  const { pen, plan, now } = scene;
+  const rows = timerRows(part, now);
+  const inner = inset(room, plan.isTight ? 6 : 14, plan.isTight ? 3 : 8);
+  const nameWidth = plan.isTight ? 62 : 180;
+  const axisMs = Math.max(shortestAxisMs, ...rows.map(({ lengthMs }) => lengthMs));
+  const axis: Axis = {
+    xOf: (ms) => inner.x + nameWidth + ((inner.width - nameWidth - 6) * ms) / axisMs,
+    right: inner.x + inner.width,
+    size: plan.isTight ? 13 : 15,
+    barHeight: plan.isTight ? 18 : 24,
+  };
+  const levels = stack(inner, [1, 1, 1, 1], 0).map((row) => centreOf(row)[1]);
+  pen.rect('box', room, 10);
+  for (const [index, row] of rows.entries()) {
+    const y = levels[index]!;
+    const lettering = {
+      look: index === 0 || row.hasFired ? 'strong ink' : 'ink',
+      size: axis.size,
+      width: nameWidth - 4,
+    };
+    writeFitting(scene, row.names, [inner.x, baseline(y, axis.size)], lettering);
+    drawBar(scene, row, axis, y);
+    if (row.hasFired) drawFiring(scene, axis, axis.xOf(row.lengthMs), y, levels[0]!);
+  }
+  for (const [index, row] of rows.entries()) drawNote(scene, row, axis, levels[index]!);
+}
+
+function drawBar({ pen }: Scene, row: TimerRow, { xOf, barHeight }: Axis, y: number): void {
+  const { lengthMs, runMs, tone, late, ignoredUntilMs } = row;
+  const span = (fromMs: number, toMs: number): Box => {
+    return { x: xOf(fromMs), y: y - barHeight / 2, width: xOf(toMs) - xOf(fromMs), height: barHeight };
+  };
+  if (ignoredUntilMs !== undefined) pen.line('dashed', [xOf(lengthMs), y], [xOf(ignoredUntilMs), y]);
+  if (row.isChecked) pen.dot('solid ink', [xOf(ignoredUntilMs ?? lengthMs), y], 4.5);
+  pen.rect('paper', span(0, lengthMs), 3);
+  pen.rect(`${row.hasFired ? 'solid' : 'pale'} ${tone}`, span(0, late?.fromMs ?? runMs), 3);
+  if (late) pen.rect(`solid ${late.tone}`, span(late.fromMs, runMs), 3);
+}
+
+function drawFiring(scene: Scene, { barHeight }: Axis, x: number, y: number, callY: number): void {
+  const tipY = callY + barHeight / 2;
+  scene.pen.line('line thick ink', [x - 1.5, y], [x - 1.5, tipY + 6]);
+  arrowhead(scene, 'solid ink', [x - 1.5, y], [x - 1.5, tipY], 9);
+}
+
+/** After the bar if it fits there, and otherwise inside its end. It keeps clear of the dot that marks a check. */
+function drawNote(scene: Scene, row: TimerRow, { xOf, right, size }: Axis, y: number): void {
+  const { pen } = scene;
+  const endX = xOf(row.lengthMs);
+  const after = right - endX - 8;
+  const inside = endX - xOf(row.late?.fromMs ?? 0) - 12;
+  const checkX = row.isChecked ? xOf(row.ignoredUntilMs!) : right;
+  const widest = row.isChecked ? Math.max(checkX - endX - 14, right - checkX - 10) : Math.max(after, inside);
+  const note = row.notes.find((text) => textWidth(text, size) <= widest) ?? '';
+  const width = textWidth(note, size);
+  const look = row.hasFired || row.late ? 'strong' : '';
+  if (width > after) {
+    const isOnSolid = row.hasFired || row.late !== undefined;
+    return pen.text(`${look} ${isOnSolid ? 'onpill' : 'ink'}`, [endX - 8, y], note, size, 'end');
+  }
+  const isAfterCheck = endX + width + 14 > checkX && checkX + width + 10 <= right;
+  const x = isAfterCheck ? checkX + 10 : endX + (row.lengthMs > 0 ? 8 : 0);
+  if (row.ignoredUntilMs !== undefined && !isAfterCheck)
+    pen.rect('box', { x: x - 4, y: y - 4, width: width + 8, height: 8 });
+  pen.text(`${look} ${row.late?.tone ?? 'ink'}`, [x, y], note, size, 'start');
 }

@@ -8,7 +8,7 @@ import { boxesOfKind, centreOf, frameOf, type Scene } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
 import type { Instant } from '../track.ts';
 import type { PartKind } from './kind.ts';
-import { elapsedMs } from './call-timers.ts';
+import { elapsedMs } from './stopwatch-rows.ts';
 import { drawTimers } from './stopwatch-timers.ts';
 
 export const stopwatchPart: PartKind<PartOf<'stopwatch'>> = {
