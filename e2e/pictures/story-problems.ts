@@ -66,7 +66,9 @@ export function chartProblems(lesson: Lesson, takes: BeatTake[], moves: StoryMov
   // The bug's own arrow isn't new, even if only a dragged run takes it.
   usual.push(...Object.values(machineWords[bug?.machine ?? '']?.flaws ?? {}).flatMap(({ arrow }) => arrow ?? []));
   const fixes = alike.filter(({ remark }) => remark?.kind === 'fix' && remark.arrow && !usual.includes(remark.arrow));
-  if (fixes.length > 0 && !fixes.some(({ beat }) => beat.show === 'chart'))
-    problems.push(`#${fixes[0]!.beat.id}: the fix is a new arrow; add "show: chart"`);
+  // A fix that also adds waits or rereads shows better on the timeline.
+  const isOneArrow = fixes.some(({ arrows }) => Object.keys(arrows).filter((key) => !usual.includes(key)).length === 1);
+  if (isOneArrow && !fixes.some(({ beat }) => beat.show === 'chart'))
+    problems.push(`#${fixes[0]!.beat.id}: the fix is one new arrow; add "show: chart"`);
   return problems;
 }

@@ -71,7 +71,7 @@ export const registrationExercise: Exercise = {
       label: 'Delete the old znode first',
       result: 'Off the list',
       source: { code: code.replace('  try', '  await zk.delete(path).catch(() => {});\n$&') },
-      why: 'That fixes the restart. But nothing registers her again after a lost session or a lost request.',
+      why: 'The earlier “Delete” ran in every new session. This one runs only at startup, so nothing registers her after a lost session or request.',
     },
     {
       label: 'Register on reconnect',

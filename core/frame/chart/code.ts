@@ -58,12 +58,13 @@ export function currentCode({ boxes }: Stage, id: string, now: Instant): string 
   return line && excerptOf(line.text);
 }
 
-/** Drops the line number, the indent, the comment, and a bracket that an earlier line opened. */
+/** Drops the line number, the indent, the comment, and a bracket that an earlier line opened. A call that continues is only named. */
 function excerptOf(line: string): string {
   return line
     .replace(/^ *\d+ |(#|\/\/).*/g, '')
     .trim()
     .replace(/^\} /, '')
     .replace(/^([^(]*\([^(]*\))\);$/, '$1')
-    .replace(/^([^(]*)\);?$/, '$1');
+    .replace(/^([^(]*)\);?$/, '$1')
+    .replace(/^.*?([\w.]+)\($/, '$1(…)');
 }

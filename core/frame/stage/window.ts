@@ -1,10 +1,13 @@
 import type { CodeLine, StageListing } from './stage.ts';
 
+/** Only a page folds these, since its reader can open them again. */
+const keptTopics = new Set(['failure rate', 'late answers']);
+
 /** A picture can't scroll, so it shows the lines of a topic as one row. That row has the index of the first. */
 function rowsOf({ lines }: StageListing): [number, CodeLine][] {
   return lines.flatMap((line, index): [number, CodeLine][] => {
     const { topic } = line;
-    if (topic === undefined) return [[index, line]];
+    if (topic === undefined || keptTopics.has(topic)) return [[index, line]];
     if (lines[index - 1]?.topic === topic) return [];
     const { length } = lines.filter((other) => other.topic === topic);
     return [[index, { text: `# ${topic}: ${length} lines folded` }]];

@@ -1,12 +1,13 @@
-import { isSuccess } from '../../facts/calls.ts';
+import { isSuccess, turnsAway } from '../../facts/calls.ts';
 import type { StageWindow } from '../../frame/stage/stage.ts';
 import type { BreakerRules } from '../../machines/breaker/rules.ts';
 import type { Feed } from '../../trace/feed.ts';
-import type { Member } from '../cast.ts';
+import type { Cast, Member } from '../cast.ts';
+import { addressOf } from '../code/listing.ts';
 import { latest, openTrack, put } from '../fold.ts';
 
 /** Limitation: a window of buckets, or of a number of calls, is not drawn. */
-export function windowOf(feed: Feed, { input, steps }: Member): StageWindow | undefined {
+export function windowOf(feed: Feed, { actors }: Cast, { input, steps }: Member): StageWindow | undefined {
   const {
     window,
     trips: [trip],
@@ -18,6 +19,7 @@ export function windowOf(feed: Feed, { input, steps }: Member): StageWindow | un
     const { atMs, seq, event, from, to } = step;
     const isAnswer = event.type === 'settled' && isSuccess(event);
     if (event.type === 'settled') calls.push([atMs, seq, isAnswer ? 'answered' : 'failed']);
+    else if (turnsAway(step)) calls.push([atMs, seq, 'refused']);
     const startsOver = from !== to || (isAnswer && window.kind === 'consecutive');
     if (to === 'closed' && startsOver) put(counting, step, { fromMs: atMs });
     if (to !== 'closed' && from === 'closed') put(counting, step, { ...latest(counting)!, toMs: atMs });
@@ -25,6 +27,7 @@ export function windowOf(feed: Feed, { input, steps }: Member): StageWindow | un
   return {
     calls,
     counting,
+    hasFallback: addressOf(actors, 'fallback') !== undefined,
     keeps: window.kind === 'time' ? window.windowMs : window.kind,
     ...(trip && 'share' in trip && { opensAt: (100 * trip.share) / trip.per }),
   };

@@ -202,7 +202,7 @@ function breakerPart(feed: Feed, cast: Cast, member: Member): StagePart {
     if (to === 'open.resting' && (from !== to || isProlonged)) put(part.state, step, { position, ...rest(open, step) });
     else if (from !== to) put(part.state, step, { position, ...timerOf(step) });
   });
-  const window = cast.hindsight && participantOf(address) === 'breaker' ? windowOf(feed, member) : undefined;
+  const window = cast.hindsight && participantOf(address) === 'breaker' ? windowOf(feed, cast, member) : undefined;
   return inHindsight(part, () => [window && window.calls.length <= mostTicks ? { ...part, window } : part]);
 }
 

@@ -57,6 +57,8 @@ const opening = ({ open }: BreakerRules) => `open_for(${seconds(open.firstMs)})`
 function callingLines(rules: BreakerRules, call: Line): Lines | undefined {
   const { permits, reopens, closes } = rules.halfOpen;
   const failures = numberOf(reopens[0], 'calls');
+  const isCount = rules.window.kind !== 'time';
+  const closing = isCount ? 'close(); failures = 0' : 'close()';
   const trial = (...texts: string[]) =>
     texts.map((text, index): Line => ({ text, topic: 'half-open', ...(index === 0 && { at: halfOpen }) }));
   if (rules.stale === 'dropped' && permits && failures && 'completed' in closes)
@@ -66,11 +68,13 @@ function callingLines(rules: BreakerRules, call: Line): Lines | undefined {
         `  if trials.sent == ${permits}: refuse()`,
         `  ${call.text[0]!.replace(/= .*?\(/, '= trials.call(')}`,
         `  if trials.failed == ${failures}: ${opening(rules)}`,
-        `  elif trials.done == ${closes.completed}: close()`,
+        ...(isCount
+          ? [`  elif trials.done == ${closes.completed}:`, `    ${closing}`]
+          : [`  elif trials.done == ${closes.completed}: ${closing}`]),
         '  return ok',
       ),
       call,
-      { text: 'if is_open(): return ok  # too late' },
+      { text: 'if is_open(): return ok  # too late', topic: 'late answers' },
     ];
   if (rules.open.since !== 'lastFailure' || permits || failures !== 1 || !('successes' in closes)) return undefined;
   return [
@@ -79,7 +83,7 @@ function callingLines(rules: BreakerRules, call: Line): Lines | undefined {
       'if is_open() or is_half_open():',
       `  if not ok: ${opening(rules)}`,
       '  elif is_half_open(): trials.done += 1',
-      `  if trials.done == ${closes.successes}: close()`,
+      `  if trials.done == ${closes.successes}: ${closing}`,
       '  return ok',
     ),
   ];
@@ -92,8 +96,7 @@ function countLines(program: Program, rules: BreakerRules): Lines | undefined {
   return [
     { text: 'if not ok: failures += 1', ...onFailure, ...countingFlaw(program, rules) },
     kind === 'consecutive' && { text: 'else: failures = 0' },
-    { text: `if failures >= ${limit}:`, ...countedFailures(program, rules) },
-    { text: `  ${opening(rules)}; failures = 0`, at: refusing },
+    { text: `if failures >= ${limit}: ${opening(rules)}`, at: refusing, ...countedFailures(program, rules) },
   ];
 }
 
@@ -108,7 +111,7 @@ function rateLines(rules: BreakerRules): Lines | undefined {
     { text: `if ok or len(calls) < ${trip.minimumVolume}: return ok` },
     { text: `if calls.${conditionOf(trip)}:` },
     { text: `  ${opening(rules)}${reset}`, at: refusing },
-  ];
+  ].map((line) => ({ ...line, topic: 'failure rate' }));
 }
 
 /** A breaker with more rules than a listing can spell out is shown as its caller sees it. */

@@ -13,7 +13,7 @@ export interface LiveBeat extends BeatIds {
   step: string;
   heading: string;
   html: string;
-  code: { text: string; isNew: boolean }[];
+  code: { text: string; isNew: boolean; topic?: string }[];
   /** In the last beat: the ending's code, for embeds, which don't show the ending. */
   snippet?: string | undefined;
   goals: { when: string; html: string; misses: BeatReply[] }[];
@@ -94,7 +94,7 @@ function compileBeat(text: BeatText, context: Context): LiveBeat {
     throw new RangeError(`only a lesson has "## ${kind}:"; use a plain heading, with "- goal" and "- ask" in its list`);
   // A former id stays in primer.ts too, because commands, fences and traces use it as a variant.
   for (const id of idsOfBeat(text)) knownName('beat', id, Object.keys(primer.beats));
-  const code = (fence?.lines ?? []).map((each) => ({ text: each.replace(/^\+/, ''), isNew: each.startsWith('+') }));
+  const code = (fence?.lines ?? []).map(codeLineOf);
   const beat: LiveBeat = { ...wordsOf(text, context), code, goals: [], replies: [] };
   for (const item of text.items) attempt(item.line, undefined, () => addItem(beat, item, context));
   const { goals, replies, ask } = beat;
@@ -186,4 +186,9 @@ function checkSetup(setup: BeatSetup, line: number, { primer, attempt }: Context
   checkAll('knob', knobs, Object.keys(primer.knobs));
   checkAll('turn', knobs, Object.keys(primer.turns ?? {}));
   checkAll('ghost', [setup.ghost], Object.keys(primer.beats));
+}
+
+function codeLineOf(source: string): LiveBeat['code'][number] {
+  const [, sign, text = '', topic] = /^(\+?)(.*?)(?: \{fold (.+)\})?$/.exec(source)!;
+  return { text, isNew: sign === '+', ...(topic && { topic }) };
 }

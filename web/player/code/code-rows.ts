@@ -14,16 +14,15 @@ export interface CodeRow {
   fold?: { topic: string; count: number; isOpen: boolean };
 }
 
-/** Gives each run of lines with one of these topics a heading. A closed one takes over their marks. */
+/** Gives each of these topics a heading, at its first line. A closed one takes over their marks. */
 export function withFolds(rows: readonly CodeRow[], topics: readonly string[], opened: readonly string[]): CodeRow[] {
-  return rows.flatMap((row, at) => {
+  return rows.flatMap((row) => {
     const { topic, text } = row.line;
     if (topic === undefined || !topics.includes(topic)) return [row];
-    if (rows[at - 1]?.line.topic === topic) return [];
-    const end = rows.findIndex(({ line }, later) => later > at && line.topic !== topic);
-    const inside = rows.slice(at, end < 0 ? undefined : end);
+    const inside = rows.filter(({ line }) => line.topic === topic);
+    if (row !== inside[0]) return opened.includes(topic) ? [{ ...row, isKey: true }] : [];
     const heading = { line: { text }, fold: { topic, count: inside.length, isOpen: opened.includes(topic) } };
-    if (heading.fold.isOpen) return [heading, ...inside].map((own) => ({ ...own, isKey: true }));
+    if (heading.fold.isOpen) return [heading, row].map((own) => ({ ...own, isKey: true }));
     return {
       ...heading,
       isRunning: inside.some(({ isRunning }) => isRunning),

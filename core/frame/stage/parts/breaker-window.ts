@@ -1,56 +1,117 @@
-/** A breaker's rule, above its memory: a mark for each call, in rows like text. Those that it still counts are highlighted. */
+/** A breaker's rule, above a close-up of the latest calls: a tick for each, and a frame around those that it counts. */
 
-import { range } from '../../../collections/range.ts';
 import { counted } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
-import type { Point } from '../../figure/sheet.ts';
-import { baseline, clamp, inset, type Scene, writeFitting } from '../scene.ts';
+import { baseline, clamp, type Scene, writeFitting } from '../scene.ts';
 import type { StageWindow } from '../stage.ts';
 import { indexAt, type Instant, valueAt } from '../track.ts';
 
-const leastColumns = 44;
-const leastRows = 3;
-/** For a longer memory, the rows hold more calls. */
-const mostRows = 5;
+/** Between these lengths, the tape stretches to hold all that the breaker remembers. */
+const shortestTapeMs = 50_000;
+const longestTapeMs = 100_000;
+const tickMs = 130;
+const labelWidth = 46;
+/** In a longer streak of failures, the diamonds would merge. */
+const mostDiamonds = 5;
+
+interface Tape extends Box {
+  xOf: (atMs: number) => number;
+  tickWidth: number;
+  /** The look of a call that the breaker has forgotten. */
+  fadeOf: (atMs: number) => string;
+}
 
 /** @param limit how many failures open it, unless a share does. */
 export function drawWindow(scene: Scene, window: StageWindow, limit: number | undefined, room: Box): void {
   const { pen, now, plan } = scene;
   const size = plan.isTight ? 13 : 16;
-  const inner = inset(room, plan.isTight ? 6 : 12, plan.isTight ? 3 : 7);
-  const y = baseline(inner.y + size / 2 + 1, size);
-  const tally = plan.isTight ? shortTally(window, now) : `Memory: ${windowWords(window, now)}`;
-  pen.rect('box', room, 10);
-  writeFitting(scene, [tally], [inner.x + inner.width, y, 'end'], { look: 'ink', size, width: inner.width });
-  const width = inner.width - textWidth(tally, size) - 8;
-  writeFitting(scene, ruleWords(window, limit), [inner.x, y], { look: 'strong ink', size, width });
-  drawMemory(scene, window, { ...inner, y: inner.y + size * 1.4, height: inner.height - size * 1.4 });
+  const y = baseline(room.y + size / 2, size);
+  const frameX = drawTape(scene, window, { ...room, y: room.y + size + 5, height: room.height - size - 6 });
+  const tally = `Memory: ${plan.isTight ? shortTally(window, now) : windowWords(window, now)}`;
+  const half = textWidth(tally, size, true) / 2;
+  const rule = ruleWords(window, limit).find((text) => textWidth(text, size) + 2 * half + 24 <= room.width) ?? '';
+  const ruleWidth = textWidth(rule, size);
+  const x = Math.min(Math.max(frameX, room.x + ruleWidth + 24 + half), room.x + room.width - half - 4);
+  writeFitting(scene, [rule], [room.x, y], { look: 'ink', size, width: room.width });
+  pen.text('strong ink', [x, room.y + size / 2], tally, size);
 }
 
-/** A call keeps its column, and whole rows scroll away, so that nothing flickers. */
-function drawMemory({ pen, now }: Scene, window: StageWindow, room: Box): void {
-  const { toMs, total } = countedCalls(window, now);
-  const calls = window.calls.slice(0, indexAt(window.calls, now) + 1).filter(([atMs]) => atMs <= toMs);
-  const firstCounted = calls.length - total;
-  const columns = leastColumns * Math.max(1, Math.ceil(Math.sqrt(total / (leastColumns * mostRows))));
-  const endRow = Math.max(leastRows, Math.ceil(calls.length / columns));
-  const firstRow = Math.min(Math.floor(firstCounted / columns), endRow - leastRows);
-  const cell = { width: room.width / columns, height: room.height / (endRow - firstRow) };
-  const radius = Math.min(cell.width, cell.height) / 2;
-  for (const row of range(endRow - firstRow)) {
-    const start = (firstRow + row) * columns;
-    const shown = calls.slice(start, start + columns);
-    const forgotten = clamp(firstCounted - start, 0, shown.length);
-    const y = room.y + row * cell.height;
-    const width = (shown.length - forgotten) * cell.width;
-    pen.rect('paper', { x: room.x + forgotten * cell.width, y: y + 0.5, width, height: cell.height - 1 }, 3);
-    for (const [column, [, , outcome]] of shown.entries()) {
-      const at: Point = [room.x + (column + 0.5) * cell.width, y + cell.height / 2];
-      const fade = column < forgotten ? 'o2' : '';
-      if (outcome === 'failed') pen.diamond(`fill harm ${fade}`, at, Math.max(3, radius * 0.8));
-      else pen.dot(`fill holds ${fade}`, at, radius * 0.45);
+/** The present is always at the right edge. @returns the middle of the frame. */
+function drawTape(scene: Scene, window: StageWindow, box: Box): number {
+  const { pen, now } = scene;
+  const { fromMs, toMs } = countedCalls(window, now);
+  const tapeMs = clamp(now.atMs - fromMs, shortestTapeMs, longestTapeMs);
+  const startMs = now.atMs - tapeMs;
+  const width = box.width - labelWidth - 9;
+  const tape: Tape = {
+    ...box,
+    xOf: (atMs) => box.x + labelWidth + width * clamp((atMs - startMs) / tapeMs, 0, 1),
+    tickWidth: (width * tickMs) / tapeMs,
+    fadeOf: (atMs) => (atMs > fromMs ? '' : 'o3'),
+  };
+  const left = tape.xOf(fromMs) - 2;
+  const right = tape.xOf(toMs) + 5;
+  const shown = window.calls.slice(0, indexAt(window.calls, now) + 1).filter(([atMs]) => atMs >= startMs);
+  const timesOf = (wanted: string) => shown.filter(([, , outcome]) => outcome === wanted).map(([atMs]) => atMs);
+  pen.rect('box', box, 8);
+  if (toMs >= startMs) pen.rect('grip', { ...box, x: left, width: right - left }, 6);
+  for (const atMs of timesOf('answered')) drawTick(scene, tape, atMs, 'holds', 0.45);
+  for (const atMs of timesOf('failed')) drawTick(scene, tape, atMs, 'harm', 0.2);
+  drawRefusals(scene, tape, timesOf('refused'), window.hasFallback);
+  drawDiamonds(scene, tape, timesOf('failed'));
+  for (const [row, text] of ['Last', `${Math.round(tapeMs / 1000)} s`].entries())
+    pen.text('ink', [box.x + labelWidth / 2 - 2, box.y + box.height / 2 + 16 * (row - 0.5)], text, 13);
+  return (left + right) / 2;
+}
+
+/** @param top as a share of the tape's height. */
+function drawTick({ pen }: Scene, tape: Tape, atMs: number, tone: string, top: number): void {
+  const { y, height, tickWidth, xOf, fadeOf } = tape;
+  pen.bar(
+    `fill ${tone} ${fadeOf(atMs)}`,
+    xOf(atMs) - tickWidth / 2,
+    y + height * top,
+    tickWidth,
+    height * (0.85 - top),
+  );
+}
+
+/** Groups the times whose marks are less than `gap` pixels apart. */
+function streaksOf(times: readonly number[], { xOf }: Tape, gap: number): number[][] {
+  const streaks: number[][] = [];
+  for (const atMs of times) {
+    const last = streaks.at(-1);
+    if (last && xOf(atMs) - xOf(last.at(-1)!) < gap) last.push(atMs);
+    else streaks.push([atMs]);
+  }
+  return streaks;
+}
+
+function drawDiamonds({ pen }: Scene, tape: Tape, times: readonly number[]): void {
+  const radius = clamp(tape.height / 12, 3, 5);
+  pen.layer();
+  for (const streak of streaksOf(times, tape, 2 * radius).filter(({ length }) => length <= mostDiamonds)) {
+    for (const [index, atMs] of streak.entries()) {
+      // Neighbours stand at two heights, so that they can be counted.
+      const y = tape.y + tape.height * (index % 2 === 1 ? 0.36 : 0.2);
+      pen.diamond(`fill harm ${tape.fadeOf(atMs)}`, [tape.xOf(atMs), y], radius);
     }
+  }
+}
+
+/** Each open period is one block, with the number of calls that it cost. */
+function drawRefusals({ pen }: Scene, tape: Tape, times: readonly number[], hasFallback: boolean): void {
+  const { word, tone } = hasFallback ? { word: 'cached', tone: 'doubtful' } : { word: 'refused', tone: 'done' };
+  const height = Math.max(16, tape.height * 0.4);
+  // Below the diamonds, since a trial may fail in the middle of it.
+  const y = tape.y + tape.height * 0.45;
+  for (const streak of streaksOf(times, tape, 12 * tape.tickWidth)) {
+    const x = tape.xOf(streak[0]!);
+    const width = tape.xOf(streak.at(-1)!) - x + tape.tickWidth;
+    const label = [`${streak.length} ${word}`, `${streak.length}`].find((text) => textWidth(text, 13, true) <= width);
+    pen.rect(`ground ${tone}`, { x, y, width, height }, 3);
+    pen.text(`strong ${tone}`, [x + width / 2, y + height / 2], label ?? '');
   }
 }
 
@@ -74,7 +135,9 @@ export function countedCalls(
 ): Record<'fromMs' | 'toMs' | 'total' | 'failures', number> {
   const { fromMs: startMs = 0, toMs = now.atMs } = valueAt(counting, now) ?? {};
   const fromMs = typeof keeps === 'number' ? Math.max(startMs, toMs - keeps) : startMs;
-  const ended = calls.slice(0, indexAt(calls, now) + 1).filter(([atMs]) => atMs > fromMs && atMs <= toMs);
+  const ended = calls
+    .slice(0, indexAt(calls, now) + 1)
+    .filter(([atMs, , outcome]) => atMs > fromMs && atMs <= toMs && outcome !== 'refused');
   return { fromMs, toMs, total: ended.length, failures: ended.filter(([, , outcome]) => outcome === 'failed').length };
 }
 
