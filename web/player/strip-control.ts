@@ -14,18 +14,19 @@ export function stripControl(script: BeatScript, state: ExperimentState, isSolve
   const { min, max, step } = drag;
   const value = draggedValue(script, pick) ?? shown?.take.value;
   const invites = !isSolved && shown?.isJudged === true && new Set(tries.map((each) => each.value)).size < 2;
-  const handle = value === undefined ? undefined : { value, min, max, step, invites };
+  const endText = (end: number): string => (drag.unit === 'ms' ? amountText(end, drag) : String(end));
+  const ends = [endText(min), endText(max)] as const;
+  const handle = value === undefined ? undefined : { value, min, max, step, ends, invites };
   const control = drag.target === 'knob' ? handle && knobControl(drag, handle) : faultControl(script, state, handle);
   return control && { ...control, box: drag.box, rails: railsOf(script, drag, state) };
 }
 
 function knobControl(drag: ScriptDrag, handle: StripHandle): StripControl {
-  const { label, unit, min, max, step } = drag;
+  const { label, max, step } = drag;
   const text = amountText(handle.value, drag);
   if (drag.isMoment) return { label, text, handle: { ...handle, originMs: 0 } };
-  const endText = (end: number): string => (unit === 'ms' ? amountText(end, drag) : String(end));
   const [widest] = [max, max - step].map((amount) => amountText(amount, drag)).sort((a, b) => b.length - a.length);
-  return { label, text, handle: { ...handle, ends: [endText(min), endText(max)], widest } };
+  return { label, text, handle: { ...handle, widest } };
 }
 
 function faultControl(script: BeatScript, state: ExperimentState, handle?: StripHandle): StripControl | undefined {

@@ -1,6 +1,6 @@
 /** The calls of each second as a column. To the right of the run's head are the retries that are already due. */
 import { range } from 'd3-array';
-import { type Box, px } from '../figure/shape.ts';
+import { type Box, px, touch } from '../figure/shape.ts';
 import type { Point } from '../figure/sheet.ts';
 import type { Pen } from '../stage/pen.ts';
 import { clamp, inset } from '../stage/scene.ts';
@@ -37,13 +37,17 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
   );
   const unit = (height - (ghost ? 12 : 0)) / most;
   const gap = isNarrow ? 1 : 2;
-  const bar = (look: string, fromMs: number, toMs: number, base: number, count: number): void =>
-    drawBar(pen, look, {
+  const columns: Box[] = [];
+  const bar = (look: string, fromMs: number, toMs: number, base: number, count: number): void => {
+    const box = {
       x: x(fromMs),
       y: floor - (base + count) * unit,
       width: x(toMs) - x(fromMs) - gap,
       height: count * unit,
-    });
+    };
+    if (count > 0 && box.width > 0) columns.push(box);
+    drawBar(pen, look, box);
+  };
   const due = shown.map(() => 0);
   for (const dueMs of retriesMs) if (dueMs >= headMs && dueMs < axis.toMs) due[Math.floor(dueMs / 1000) - first]!++;
   for (const [i, second] of shown.entries()) {
@@ -64,26 +68,23 @@ export function drawCalls(sheet: StripSheet, { calls, retriesMs, ghost }: CallsR
     pen.line('ink dashed o3', [axis.left, y], [axis.right, y]);
     drawNote(sheet, '', capacity, [noteBox(capacity, [axis.right, y - 9], 'end')]);
     const queued = shown.find((second) => answeredLater(calls, second) > 1);
-    if (queued !== undefined && !isNarrow)
-      drawBeside(sheet, 'holds', 'queued, then answered', [x(queued * 1000), y - 10], ['end', 'start']);
+    if (queued !== undefined && !isNarrow) drawQueueKey(sheet, x(queued * 1000), y, columns);
   }
   if (due.some(Boolean))
     drawBeside(sheet, 'waits strong', isNarrow ? 'due' : 'retries due', [x(headMs) + 4, sheet.top + 7]);
 }
 
-function drawBeside(
-  sheet: StripSheet,
-  look: string,
-  text: string,
-  at: Point,
-  anchors: ('start' | 'end')[] = ['start'],
-): void {
-  drawNote(
-    sheet,
-    look,
-    text,
-    anchors.map((anchor) => noteBox(text, at, anchor)),
-  );
+function drawBeside(sheet: StripSheet, look: string, text: string, at: Point): void {
+  drawNote(sheet, look, text, [noteBox(text, at, 'start')]);
+}
+
+/** It stands in the first free place above the capacity, from the first queued calls on. */
+function drawQueueKey(sheet: StripSheet, left: number, capacityY: number, columns: readonly Box[]): void {
+  const text = 'queued, then answered';
+  const places = range(left, sheet.axis.right, 12)
+    .flatMap((x) => [10, 26].map((rise) => noteBox(text, [x, capacityY - rise], 'start')))
+    .filter((place) => !columns.some((column) => touch(place, column)));
+  drawNote(sheet, 'holds', text, places);
 }
 
 /** A column counts the calls that were sent in its second. The service can answer more than its capacity only from its queue. */

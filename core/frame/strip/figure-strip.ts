@@ -54,7 +54,8 @@ function barOf(span: Span): StripBar {
   return {
     fromMs,
     toMs,
-    tone: toneOf(span),
+    // A frozen holder stays green, so that the moment when it loses the lock shows.
+    tone: look === 'hatched' && !wrong ? span.tone : toneOf(span),
     labels: [label, short, says, lastResort].filter((text) => text !== undefined),
     isHatched: look === 'hatched' || look === 'silent',
     isDashed: wrong === true || look === 'gap' || look === 'ghost',
