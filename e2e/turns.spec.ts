@@ -200,3 +200,18 @@ test('the thing that a goal names takes the drag, by mouse and by touch', async 
   await browser.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
 });
+
+test('where the fix is an arrow, the statechart opens once the handle has done its work', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await openBeat(page, 'lock-recipe.html#5');
+  await expect(button(page, 'State machine')).toHaveAttribute('aria-pressed', 'false');
+  await playBeat(page);
+  await expect(button(page, 'State machine')).toHaveAttribute('aria-pressed', 'true');
+});
+
+test('a primer’s folded lines can be opened', async ({ page }) => {
+  await openBeat(page, 'how-breakers-work.html#trip');
+  await expect(page.getByText('# too late')).toBeHidden();
+  await button(page, 'late answers, 1 line').click();
+  await expect(page.getByText('# too late')).toBeVisible();
+});

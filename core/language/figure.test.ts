@@ -60,7 +60,7 @@ pause the model for 60 s`;
   expect(calls.map(({ qualifier }) => qualifier)).toEqual(['(call 1)', '(call 2)', '(call 3)']);
   // Each is abandoned once App's timeout is over.
   for (const { spans } of calls)
-    expect(spans.find(({ label }) => label === 'abandoned')!.fromMs - spans[0]!.fromMs).toBe(2000);
+    expect(spans.find(({ short }) => short === 'abandoned')!.fromMs - spans[0]!.fromMs).toBe(2000);
 });
 
 test('a figure ends with its run, so a healthy leader has no countdown', () => {
@@ -76,7 +76,7 @@ test('a payment’s retries are labelled if they carry its key', () => {
   const requests = (more: string) =>
     run(text + more)
       .figure!.arrows.filter(({ from }) => from === 'shop')
-      .map(({ short }) => short);
+      .map(({ label }) => label);
   expect(requests('\nshop uses a key')).toEqual(['with a key', 'same key']);
   expect(requests('')).not.toContain('same key');
 });
