@@ -1,7 +1,7 @@
 import type { Browser } from 'playwright';
 import { atRest } from '../story-page.ts';
-import { repeated } from './rounds.ts';
-import { handleOf, openPage, withSite } from './site.ts';
+import { compared, repeated } from './rounds.ts';
+import { handleOf, openPage, withServer, withSite } from './site.ts';
 
 const beats = {
   'light: two-holders': 'two-holders.html#17',
@@ -20,13 +20,32 @@ interface DragFrame {
 }
 
 /** One drag over a handle's whole range. Every round has a fresh page, because a page remembers its takes. */
-export function benchDrag(rounds: number, progress: (line: string) => void) {
+export function benchDrag(rounds: number, progress: (line: string) => void, against?: string) {
+  if (against !== undefined) return compareDrags(rounds, progress, against);
   return withSite(async (browser, origin) => {
     const results: Record<string, unknown> = {};
     for (const [name, beat] of Object.entries(beats))
       results[name] = await repeated(() => drag(browser, `${origin}/${beat}`).then(summaryOf), rounds, progress);
     return results;
   });
+}
+
+function compareDrags(
+  rounds: number,
+  progress: (line: string) => void,
+  against: string,
+): Promise<Record<string, unknown>> {
+  return withSite((browser, origin) =>
+    withServer(against, async (otherOrigin) => {
+      const unit = 'pictures a second';
+      const results: Record<string, unknown> = { unit };
+      for (const [name, beat] of Object.entries(beats)) {
+        const rateAt = (site: string) => async () => summaryOf(await drag(browser, `${site}/${beat}`))[unit]!;
+        results[name] = await compared(rateAt(origin), rateAt(otherOrigin), rounds, progress);
+      }
+      return results;
+    }),
+  );
 }
 
 async function drag(browser: Browser, url: string): Promise<DragFrame[]> {
@@ -71,10 +90,11 @@ function recordFrames(handle: Element): DragFrame[] {
 }
 
 function summaryOf(frames: readonly DragFrame[]): Record<string, number> {
-  const seconds = (frames.at(-1)!.atMs - frames[0]!.atMs) / 1000;
   const changes = (field: keyof DragFrame) =>
     frames.slice(1).filter((frame, at) => frame[field] !== frames[at]![field]);
   const pictures = changes('picture');
+  // Comparison runs go on after the last picture, and aren't part of the drag.
+  const seconds = Math.max(dragMs, pictures.at(-1)!.atMs - frames[0]!.atMs) / 1000;
   const signsOfLife = frames.filter((frame) => !frame.isSilent || pictures.includes(frame));
   return {
     'values a second': changes('value').length / seconds,

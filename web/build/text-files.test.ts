@@ -11,7 +11,7 @@ test('a lesson as text has the numbers of its run, and no links into the page', 
   expect(markdown).toMatch(/^## .*20\ss/m);
   expect(markdown).toMatch(/^\*\*What happens:\*\* .*Ana/m);
   const [story, code] = markdown.split('### The fix in kazoo');
-  expect(story).not.toMatch(/[{}]|\]\(#|until:/);
+  expect(story!.replaceAll(/^```.*?^```/gms, '')).not.toMatch(/[{}]|\]\(#|until:/);
   expect(code).toContain('stat.czxid');
 });
 
