@@ -68,7 +68,7 @@ describe('in WebKit', needs(driver), () => {
     // The first goal is a race against the clock, which a busy machine would lose.
     await page.click('[data-show-me]');
     await eventually(textOf, 'main .verdict').toMatch(/\b7 s/);
-    await page.drag(['[role=slider]', 'Ana is frozen'], 470);
+    await page.drag(['[role=slider]', 'Ana is frozen'], 340);
     await eventually(textOf, 'main').toMatch(/Ana wrote .* after Bo/);
   });
 

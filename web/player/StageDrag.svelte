@@ -70,7 +70,7 @@
   }
   span {
     position: absolute;
-    top: -12px;
+    top: -7px;
     right: -4px;
     display: flex;
     border-radius: 9px;

@@ -56,7 +56,7 @@ export function drawWays(scene: Scene, doorway: StageDoorway): void {
   draw(tone ? `dashed ${tone}` : 'wire dotted', points);
   arrowhead(scene, tone ? `fill ${tone}` : 'tip', points[1]!, [middleOf(wall) + 4, points[1]![1]], 8);
   const foot = baseline(wall.y + wall.height - 9, 13);
-  const lettering = { look: tone, size: 13, width: wall.width + 30 };
+  const lettering = { look: tone, size: 13, width: wall.width - 6 };
   const hasLimiter = doorway.limit.is === 'quota' || doorway.limit.is === 'pace';
   const words = hasLimiter ? ['retries skip the limiter', 'retries skip it'] : ['sleep, then retry'];
   writeFitting(scene, [...words, 'retries'], [middleOf(wall), foot, 'middle'], lettering);
