@@ -85,7 +85,7 @@ export function withKeyedRetries(bank: LaneOf): LaneOf {
     const { id, arrows = [] } = lane;
     const first = arrows.find(({ from }) => from !== id);
     const labelled = (arrow: Arrow): Arrow =>
-      arrow.from === id ? arrow : { ...arrow, label: arrow === first ? 'with a key' : 'same key', short: 'key' };
+      arrow.from === id ? arrow : { ...arrow, label: arrow === first ? 'with a key' : 'same key', short: 'keyed' };
     return { ...lane, arrows: arrows.map(labelled) };
   };
 }
