@@ -73,6 +73,7 @@
     top: -7px;
     right: -4px;
     display: flex;
+    align-items: center;
     border-radius: 9px;
     background: var(--calls-ink);
     color: var(--ground);
@@ -83,8 +84,8 @@
     padding-left: 9px;
   }
   svg {
-    width: 30px;
-    height: 18px;
+    width: 26px;
+    height: 13px;
     fill: none;
     stroke: currentcolor;
     stroke-width: 2;
