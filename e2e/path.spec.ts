@@ -10,14 +10,14 @@ test('a reader follows just the essentials, and each lesson shows its place', as
   await page.getByRole('link', { name: 'Follow the essentials' }).click();
   await page.locator('a[href^="./two-holders.html?"]').click();
   const number = essentials.indexOf('two-holders') + 1;
-  await expect(page.getByRole('banner')).toContainText(`${number} of ${essentials.length}`);
+  await expect(page.getByRole('banner')).toContainText(`${number} / ${essentials.length}`);
   await page.goto(`${page.url()}#99`);
   await expect(page.getByRole('link', { name: 'Next in The essentials' })).toHaveAttribute(
     'href',
     new RegExp(`^./${essentials[number]}.html`),
   );
   await page.goto('two-holders.html');
-  await expect(page.getByRole('banner')).toContainText(`${stepOf('two-holders').number} of ${pathSteps.length}`);
+  await expect(page.getByRole('banner')).toContainText(`${stepOf('two-holders').number} / ${pathSteps.length}`);
 });
 
 test('a part ends with a checklist to copy, and a design to break', async ({ page, context }) => {
