@@ -2,9 +2,10 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, type TestContext } from 'vitest';
 import { findKazooPython } from '../../../e2e/contenders/find-contender.ts';
 import { findJUnit } from '../../../e2e/junit/find-junit.ts';
+import { inTime } from '../../../e2e/servers/in-time.ts';
 import { briefJvm } from '../../../e2e/servers/java.ts';
 import { needs } from '../../../e2e/suite/needs.ts';
 import { zootrope } from '../fixtures/zootrope.ts';
@@ -21,20 +22,27 @@ async function tried(command: readonly string[]) {
 }
 
 /** @param job writes without its lock, unless told to check it. */
-async function isToldApart(job: readonly string[]) {
-  const [naive, checked] = await Promise.all([tried(job), tried([...job, 'checked'])]);
+async function isToldApart(job: readonly string[], context: TestContext) {
+  // The pause must begin within the job's 300 ms of work.
+  const brokenEveryTime = inTime(
+    () => tried(job),
+    ({ faults }) =>
+      expect(faults[0]).toMatchObject({ fault: expect.stringContaining('pause them for'), runs: 3, broken: 3 }),
+    true,
+    context,
+  );
+  const [naive, checked] = await Promise.all([brokenEveryTime, tried([...job, 'checked'])]);
   expect(naive.exit).toBe(1);
-  expect(naive.faults[0]).toMatchObject({ fault: expect.stringContaining('pause them for'), runs: 3, broken: 3 });
   expect(checked.faults.filter(({ broken }) => broken > 0)).toEqual([]);
   expect([checked.exit, checked.faults.length]).toEqual([0, 10]);
 }
 
 describe.concurrent('a pause breaks the job that writes without its lock, and nothing breaks the one that checks it', () => {
-  test('with kazoo', { ...needs(kazoo), timeout }, () =>
-    isToldApart([kazoo.found!.python, 'docs/examples/python/report_job.py', '{hosts}']),
+  test('with kazoo', { ...needs(kazoo), timeout }, (context) =>
+    isToldApart([kazoo.found!.python, 'docs/examples/python/report_job.py', '{hosts}'], context),
   );
 
-  test('with Curator', { ...needs(jars), timeout }, async () => {
+  test('with Curator', { ...needs(jars), timeout }, async (context) => {
     const folder = mkdtempSync(join(tmpdir(), 'zootrope-job-'));
     const compile = [
       ...briefJvm.map((option) => `-J${option}`),
@@ -45,7 +53,7 @@ describe.concurrent('a pause breaks the job that writes without its lock, and no
       'docs/examples/java/ReportJob.java',
     ];
     expect(spawnSync('javac', compile, { encoding: 'utf8' })).toMatchObject({ status: 0, stderr: '' });
-    await isToldApart(['java', ...briefJvm, '-cp', `${jars.found!}:${folder}`, 'ReportJob', '{hosts}']);
+    await isToldApart(['java', ...briefJvm, '-cp', `${jars.found!}:${folder}`, 'ReportJob', '{hosts}'], context);
     rmSync(folder, { recursive: true });
   });
 });
