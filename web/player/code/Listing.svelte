@@ -177,4 +177,9 @@
       visibility: hidden;
     }
   }
+  @media (max-width: 900px) {
+    button {
+      min-height: 40px;
+    }
+  }
 </style>
