@@ -6,6 +6,7 @@ const jobs = `onJob((job, reply) => {
   if (job === 'throw') throw new Error('no such lesson');
   reply(job === 'reply with a function' ? () => {} : 1);
   while (job === 'spin');
+  if (job === 'return') return Promise.resolve(3);
   reply(2);
 });`;
 
@@ -18,7 +19,7 @@ test('a worker’s errors are thrown, and aborting ends a busy worker', { tag: '
       const { ask, createWorker } = (await import(urlOf(library))) as typeof import('../web/worker.ts');
       const worker = createWorker(() => new Worker(urlOf(library + script), { type: 'module' }));
       const seen: unknown[][] = [];
-      for (const job of ['count', 'throw', () => {}, 'reply with a function', 'spin', 'count']) {
+      for (const job of ['count', 'return', 'throw', () => {}, 'reply with a function', 'spin', 'count']) {
         const [replies, controller] = [[] as unknown[], new AbortController()];
         try {
           for await (const reply of ask(worker, job, controller.signal)) {
@@ -36,6 +37,7 @@ test('a worker’s errors are thrown, and aborting ends a busy worker', { tag: '
   );
   expect(results).toEqual([
     [1, 2],
+    [1, 3],
     ['Error: no such lesson'],
     [expect.stringMatching(/^DataCloneError/)],
     [expect.stringMatching(/^Error: .*could not be cloned/)],

@@ -3,12 +3,13 @@
  *
  *   page ── { id, job } ──▶ worker
  *        ◀─ { id, kind: 'reply' }, any number of times
- *        ◀─ { id, kind: 'done' } or { id, kind: 'error' }
+ *        ◀─ { id, kind: 'done' }, perhaps with a last reply, or { id, kind: 'error' }
  */
 
 type Outcome<Reply> =
   | { kind: 'reply'; reply: Reply }
-  | { kind: 'done' | 'stopped' }
+  | { kind: 'done'; reply: Reply | undefined }
+  | { kind: 'stopped' }
   | { kind: 'error'; message: string };
 type Listener<Reply> = (outcome: Outcome<Reply>) => void;
 
@@ -86,8 +87,8 @@ export async function* ask<Job, Reply>(
       const outcome = queue.shift()!;
       if (outcome.kind === 'error') throw new Error(outcome.message);
       if (outcome.kind === 'stopped') throw new DOMException('the worker was stopped', 'AbortError');
-      if (outcome.kind !== 'reply') return;
-      yield outcome.reply;
+      if (outcome.kind === 'reply' || outcome.reply !== undefined) yield outcome.reply as Reply;
+      if (outcome.kind === 'done') return;
     }
   } finally {
     signal?.removeEventListener('abort', cancel);
@@ -112,14 +113,19 @@ export function failureMessage(error: unknown): string {
   return error.name === 'AbortError' ? '' : error.message || error.name;
 }
 
-/** The worker's side. A job is done when `run` returns or its promise settles, and what it throws is thrown by `ask`. */
+/**
+ * The worker's side. A job is done when `run` returns or its promise settles, and what it throws is thrown by `ask`.
+ * What it returns is its last reply. That saves a message, which a busy page may not read until after its next frame.
+ */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- they give `run` its parameter types
-export function onJob<Job, Reply>(run: (job: Job, reply: (reply: Reply) => void) => void | Promise<void>): void {
+export function onJob<Job, Reply>(
+  run: (job: Job, reply: (reply: Reply) => void) => Promise<Reply> | Promise<void> | void,
+): void {
   async function handle(id: number, job: Job): Promise<void> {
     const send = (outcome: Outcome<Reply>) => postMessage({ id, ...outcome });
     try {
-      await run(job, (reply) => send({ kind: 'reply', reply }));
-      send({ kind: 'done' });
+      const last = await run(job, (reply) => send({ kind: 'reply', reply }));
+      send({ kind: 'done', reply: last as Reply | undefined });
     } catch (error) {
       send({ kind: 'error', message: failureMessage(error) || String(error) });
     }

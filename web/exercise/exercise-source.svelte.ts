@@ -86,10 +86,6 @@ export class ExerciseSource implements BeatSource {
     return this.shown && this.show(this.#opponents, 'play');
   }
 
-  prepare(): boolean {
-    return false;
-  }
-
   status(): BeatStatus {
     const take = this.shown?.take;
     if (!take) return idleStatus;

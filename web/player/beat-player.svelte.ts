@@ -2,13 +2,15 @@ import { prefersReducedMotion } from 'svelte/motion';
 import { notSure, type QuestionState } from './answer.svelte.ts';
 import type { BeatPress, BeatSource, BeatStatus } from './beat-source.ts';
 import { Player } from './player.svelte.ts';
+import { reuseUnchanged } from './reuse-unchanged.ts';
 
 /** The player of a beat: it adds the story's words and the reader's presses. */
 export class BeatPlayer extends Player<BeatSource> {
   status: BeatStatus;
   readonly firstStatus: BeatStatus;
   readonly question: QuestionState | undefined;
-  #statusKey = '';
+  /** Most frames change no words, and a drag changes few. */
+  readonly #reuse = reuseUnchanged<BeatStatus>();
 
   /** @param status what to show until the source has loaded. */
   constructor(status: BeatStatus, question?: QuestionState) {
@@ -51,11 +53,7 @@ export class BeatPlayer extends Player<BeatSource> {
 
   protected override refresh(): void {
     super.refresh();
-    const status = this.source?.status() ?? this.status;
-    const key = JSON.stringify(status);
-    // Most frames change no words.
-    if (key === this.#statusKey) return;
-    this.#statusKey = key;
+    const status = this.#reuse(this.source?.status() ?? this.status);
     // The next goal may need the reader to act in time.
     if (currentGoal(status) !== currentGoal(this.status)) this.isFast = false;
     this.status = status;

@@ -42,6 +42,18 @@ test('neither a comparison nor a score gives away the reader’s next move', asy
   expect(scores(reader)).toEqual(['safe in 24 of 50', 'safe in all 50']);
 });
 
+test('until a dragged run arrives, the frame and the options’ results stay as they are', async () => {
+  const reader = await dragAfter('long-session');
+  const frame = reader.frame();
+  const { options } = reader.status();
+  const dragged = reader.press({ is: 'drag', value: 3000, isReleased: false });
+  expect(reader.status().strip!.handle!.value).toBe(3000);
+  expect.soft(reader.status().options).toEqual(options);
+  expect(reader.frame() === frame).toBe(true);
+  await dragged;
+  expect(reader.status().options).not.toEqual(options);
+});
+
 test('breaking the run without a fix breaks no fix', async () => {
   expect(met(await dragAfter())).toEqual([false, false]);
 });

@@ -96,8 +96,9 @@ export class Player<Source extends RunSource = RunSource> {
     $effect(() => {
       if (this.state === 'playing' || this.state === 'stepping')
         return frameClock(figure, (elapsedMs) => this.#tick(elapsedMs));
-      const stop: () => void = frameClock(figure, () => this.source?.prepare() || stop());
-      return this.frame ? stop : stop();
+      if (!this.source?.prepare || !this.frame) return undefined;
+      const stop: () => void = frameClock(figure, () => this.source?.prepare?.() || stop());
+      return stop;
     });
     $effect(() => {
       if (prefersReducedMotion.current && !wasReduced) untrack(() => this.pause());

@@ -52,5 +52,5 @@ export interface RunSource {
   /** Undoes what the reader has done to the run. */
   restart(): RunChange;
   /** Does one slice of background work. @returns false if there was none. */
-  prepare(): boolean;
+  prepare?(): boolean;
 }

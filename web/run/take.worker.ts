@@ -5,10 +5,10 @@ import { onJob } from '../worker.ts';
 import { loadLesson } from './load-lesson.ts';
 import type { TakeJob, TakeReplies } from './take-job.ts';
 
-onJob<TakeJob, TakeReplies[TakeJob['kind']]>(async (job, reply) => {
+onJob<TakeJob, TakeReplies[TakeJob['kind']]>(async (job) => {
   const lesson = await loadLesson(job.lesson);
   if (!lesson) throw new RangeError(`there is no lesson ${job.lesson}`);
-  if (job.kind === 'simulated') reply(takeOf(lesson, job.script, job.pick));
-  else if (job.kind === 'judged') reply(takeWords(lesson, job.script, job.pick));
-  else reply(recordedTake(lesson, JSON.parse(job.json) as EndingRecording, job.script));
+  if (job.kind === 'simulated') return takeOf(lesson, job.script, job.pick);
+  if (job.kind === 'judged') return takeWords(lesson, job.script, job.pick);
+  return recordedTake(lesson, JSON.parse(job.json) as EndingRecording, job.script);
 });

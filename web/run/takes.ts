@@ -15,15 +15,19 @@ const mostCached = 32;
 export function createTakeSource(lesson: string): TakeSource {
   const worker = createTakeWorker<'simulated' | 'judged'>();
   const cache = new Map<string, Promise<Take>>();
+  const arrived = new WeakSet<Promise<Take>>();
   const takes: TakeSource = async (script, pick) => {
     const job = { kind: 'simulated', lesson, script, pick } as const;
     const key = JSON.stringify(job);
     const reply = cache.get(key) ?? (askOnce(worker, job) as Promise<Take>);
     cache.set(key, reply);
     if (cache.size > mostCached) cache.delete(cache.keys().next().value!);
-    reply.catch(() => cache.delete(key));
+    reply.then(
+      () => arrived.add(reply),
+      () => cache.delete(key),
+    );
     // A cached take would be drawn within the press that asks for it, and delay the frame that acknowledges that press.
-    await nextTask();
+    if (arrived.has(reply)) await nextTask();
     return reply;
   };
   takes.judge = (script, pick) => askOnce(worker, { kind: 'judged', lesson, script, pick });

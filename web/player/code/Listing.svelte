@@ -1,5 +1,6 @@
 <!-- Lines of code, in the one style of every story: who is where, what has changed, and which line is at fault. -->
 <script lang="ts">
+  import { reuseUnchanged } from '../reuse-unchanged.ts';
   import type { CodeRow } from './code-rows.ts';
   import CodeText from './CodeText.svelte';
   import { isEdited } from './tokens.ts';
@@ -11,10 +12,11 @@
     onfold?: (topic: string) => void;
   }
   const { rows, seats = 0, onfold }: Props = $props();
+  const reuse = reuseUnchanged<readonly CodeRow[]>();
 </script>
 
 <div class="lines" style:--seats={seats}>
-  {#each rows as { line, isRunning, people = [], values = [], blame, fold }, at (at)}
+  {#each reuse(rows) as { line, isRunning, people = [], values = [], blame, fold }, at (at)}
     <div
       class="line"
       data-sign={line.sign}
