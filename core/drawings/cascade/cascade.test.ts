@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { runOf } from '../../../lessons/kit/fixtures/means.ts';
+import { draw } from '../../../lessons/kit/run.ts';
 import { storyStage } from '../../../lessons/kit/story-stage.ts';
 import lesson from '../../../lessons/retry-storm/lesson.ts';
 import { pictureOf } from '../../frame/stage/picture.ts';
@@ -38,6 +39,7 @@ test('after the slowdown, retries alone exceed what the model can serve, unless 
   const { calls, retries, capacity } = loadAt(storm, later);
   expect(capacity).toBeCloseTo(6.7, 1);
   expect(retries).toBeGreaterThan(capacity);
+  expect(loadAt(storm, instantAt(23_000)).retries, 'where the first beat rests').toBeGreaterThan(capacity);
   // The users ask just as often in both runs.
   expect(loadAt(cascadeIn('both'), later)).toEqual({ calls: calls - retries, retries: 0, capacity });
 });
@@ -58,4 +60,13 @@ test('a stage that is built only up to its proof frame draws the same there', ()
   });
   expect(part!.shapes).toEqual(whole!.shapes);
   expect(part!.endMs).toBeLessThan(whole!.endMs / 2);
+});
+
+test('the stage and the timeline give the model the same capacity', () => {
+  const knobs = { perSecond: 1 };
+  const { lanes } = draw(lesson, runOf(lesson, 'both', lesson.seed, knobs));
+  const { count, changes } = lanes.find(({ id }) => id === 'load')!.limit!;
+  const cascade = cascadeIn('both', knobs);
+  expect(count).toBe(loadAt(cascade, end).capacity);
+  expect(changes![0]!.count).toBe(loadAt(cascade, instantAt(12_000)).capacity);
 });
