@@ -14,7 +14,7 @@ export const refusalShare = 1 / 70;
 /** The variants in which a refusal may be final. */
 const givingUp = ['by-the-second', 'three-tries', 'local-three-tries', 'jitter-alone', 'paced-three-tries'];
 /** The variants in which each caller calls several times. */
-const repeating = ['drifting', 'on-timers'];
+const repeating = ['drifting', 'on-timers', 'timers-three-tries'];
 
 /** A row for each caller, with a block for each refused call, and the name of what they wait for. */
 const callerRows = amendLane(callers('callers', 'The callers'), ({ spans, marks }, run) => {

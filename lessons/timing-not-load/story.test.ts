@@ -69,17 +69,24 @@ test('a spread helps from 10.5 s, but on timers only for the first round', () =>
   for (const value of upTo(13_000, 500))
     expect(checkedWords('Spread it', spreadOver(value)).includes('nobody is refused')).toBe(value >= 10_500);
   for (const value of [0, 10_000, 10_500, 13_000])
-    expect(checkedWords('Spread it', { option: 'on-timers', ...spreadOver(value) }).includes('drift')).toBe(
+    expect(checkedWords('Spread it', { option: 'timers-three-tries', ...spreadOver(value) }).includes('drift')).toBe(
       value >= 10_500,
     );
 });
 
-test('the drift rests on the refusals that it quotes, and counts no errors for callers that never give up', () => {
-  const pick = { option: 'on-timers', ...spreadOver(12_000) };
+test('the drift rests on the refusals that it quotes, and shows who has run out of tries', () => {
+  const pick = { option: 'timers-three-tries', ...spreadOver(12_000) };
   const [proof] = frames('Spread it', pick);
   expect(proof).toContain(`${/(\d+) calls are refused/.exec(checkedWords('Spread it', pick))![1]} refused`);
   expect(proof).toMatch(/\d+ retrying/);
-  expect(proof).not.toContain('errors');
+  expect(proof).toMatch(/[1-9]\d* error/);
+});
+
+test('timers change nothing about the first round', () => {
+  const refusalsMs = scriptOf('Spread it').options.map(({ id }) =>
+    throttledCalls(simulate(id, { withinMs: 0 }, [])).flatMap(({ atMs }) => (atMs < 12_000 ? atMs : [])),
+  );
+  expect(refusalsMs[1]).toEqual(refusalsMs[0]);
 });
 
 test('two fixes answer everyone in time', () => {

@@ -81,7 +81,7 @@ function phaseAfter(step: Step, before: VisitPhase | undefined, service: string)
   if (receivers.includes(service)) return 'calling';
   if (event.type === 'answered') return 'answered';
   if (finalStates.has(to) && from !== to) return before === 'answered' ? undefined : 'failed';
-  if (event.type === 'throttled') return finalStates.has(to) ? 'failed' : 'retrying';
+  if (event.type === 'throttled') return finalStates.has(to) || to === 'idle' ? 'failed' : 'retrying';
   if (receivers.length > 0 || event.type === 'acquire') return 'in-line';
   // A reader's code may release a lock before it calls.
   if (before === 'in-line' && event.type === 'release') return 'calling';

@@ -24,15 +24,15 @@ export function tallyOf({ visitors }: StageDoorway, phases: readonly VisitPhase[
   const failed = countIn(phases, 'failed');
   const dead = countIn(phases, 'dead');
   const isRetrying = phases.includes('retrying') && !phases.includes('in-line');
-  // Callers on timers never give up, so “0 errors” would read as a success.
-  const canFail = visitors.every(({ periodMs }) => periodMs === undefined);
+  // A caller on a timer shows only its latest round, so “0 errors” could be false of the run.
+  const callsOnce = visitors.every(({ periodMs }) => periodMs === undefined);
   const tally: TallyEntry[] = [
     { count: countIn(phases, 'served', 'answered'), label: 'got in', tone: 'holds' },
     phases.includes('idle')
       ? { count: pending, label: 'to go', tone: 'done' }
       : { count: pending, label: isRetrying ? 'retrying' : 'waiting', tone: 'waits' },
   ];
-  if (failed > 0 || (canFail && dead === 0))
+  if (failed > 0 || (callsOnce && dead === 0))
     tally.push({ count: failed, label: failed === 1 ? 'error' : 'errors', tone: 'harm' });
   if (dead > 0) tally.push({ count: dead, label: 'dead', tone: 'ink' });
   return tally;

@@ -73,3 +73,13 @@ test('one that repeats makes a new call when it is started again', () => {
   ana.hear({ type: 'start' }).hear({ type: 'answered', call: 'ana#1' });
   expect(ana.hear({ type: 'start' }).effects()).toMatchObject([{ message: { call: 'ana#2' } }]);
 });
+
+test('one that repeats has all its tries each time', () => {
+  const input = { name: 'ana', gate: 'none', retryMs: 1000, tries: 2, repeats: true, callTimeoutMs: 30_000 };
+  const ana = drive(callerMachine, input).hear({ type: 'start' }).hear({ type: 'answered', call: 'ana#1' });
+  for (const first of [2, 4]) {
+    expect(ana.hear({ type: 'start' }).hear(throttled(first)).state()).toBe('backingOff');
+    ana.wait('retryWait');
+    expect(ana.hear(throttled(first + 1)).state()).toBe('idle');
+  }
+});

@@ -2,19 +2,19 @@
  * A client of the model. It goes through a gate if there is one, and retries after a delay when it is throttled.
  *
  * Statechart:
- *   ● idle        ──start [hasNoGate]──────────────────────▶ calling
- *                 ──start [else]───────────────────────────▶ waiting
- *     waiting     ──held, admitted─────────────────────────▶ calling
- *                 ──failed, throttled──────────────────────▶ refused
- *     calling     ──answered [isOurs & repeats]────────────▶ idle
- *                 ──answered [isOurs & hasNoLock]──────────▶ done
- *                 ──answered [isOurs]──────────────────────▶ leaving
- *                 ──throttled [isOurs & isLastTry]─────────▶ refused
- *                 ──throttled [isOurs & hasJitter]─────────▶ drawing
- *                 ──throttled [isOurs], after callTimeout──▶ backingOff
- *     drawing     ──drawn──────────────────────────────────▶ backingOff
- *     backingOff  ──after retryWait────────────────────────▶ calling
- *     leaving     ──released───────────────────────────────▶ done
+ *   ● idle        ──start [hasNoGate]──────────────────────────────────────────────────────▶ calling
+ *                 ──start [else]───────────────────────────────────────────────────────────▶ waiting
+ *     waiting     ──held, admitted─────────────────────────────────────────────────────────▶ calling
+ *                 ──failed, throttled──────────────────────────────────────────────────────▶ refused
+ *     calling     ──answered [isOurs & repeats], throttled [isOurs & isLastTry & repeats]──▶ idle
+ *                 ──answered [isOurs & hasNoLock]──────────────────────────────────────────▶ done
+ *                 ──answered [isOurs]──────────────────────────────────────────────────────▶ leaving
+ *                 ──throttled [isOurs & isLastTry]─────────────────────────────────────────▶ refused
+ *                 ──throttled [isOurs & hasJitter]─────────────────────────────────────────▶ drawing
+ *                 ──throttled [isOurs], after callTimeout──────────────────────────────────▶ backingOff
+ *     drawing     ──drawn──────────────────────────────────────────────────────────────────▶ backingOff
+ *     backingOff  ──after retryWait────────────────────────────────────────────────────────▶ calling
+ *     leaving     ──released───────────────────────────────────────────────────────────────▶ done
  *   ◉ done
  *   ◉ refused
  *
@@ -37,7 +37,7 @@ export interface CallerInput {
   jitterCapMs?: number;
   /** It gives up once this try is refused. No limit by default. */
   tries?: number;
-  /** After an answer, it can be started again. Not for a caller with a lock or a limit on tries. */
+  /** After an answer or its last try, it can be started again. Not for a caller with a lock. */
   repeats?: boolean;
   /** After this long without an answer the call is given up; it may have been served. */
   callTimeoutMs: number;
@@ -46,6 +46,8 @@ export interface CallerInput {
 interface CallerContext extends CallerInput {
   /** Calls made so far, this one included. */
   attempt: number;
+  /** Calls made before it was last started. They don't count towards `tries`. */
+  earlierAttempts: number;
 }
 
 type CallerEvent =
@@ -71,7 +73,7 @@ export const callerMachine = setup({
     hasNoGate: ({ context }) => context.gate === 'none',
     hasJitter: ({ context }) => context.jitterCapMs !== undefined,
     hasNoLock: ({ context }) => context.gate !== 'lock',
-    isLastTry: ({ context }) => context.attempt >= (context.tries ?? Infinity),
+    isLastTry: ({ context }) => context.attempt - context.earlierAttempts >= (context.tries ?? Infinity),
     repeats: ({ context }) => context.repeats === true,
     isOurs: ({ context, event }) => (event as { call: string }).call === callId(context),
   },
@@ -81,13 +83,14 @@ export const callerMachine = setup({
     ),
     call: emit(({ context }) => ({ type: 'post', to: 'model', message: { type: 'call', call: callId(context) } })),
     countAttempt: assign(({ context }) => ({ attempt: context.attempt + 1 })),
+    resetTries: assign(({ context }) => ({ attempt: context.attempt + 1, earlierAttempts: context.attempt })),
     draw: emit({ type: 'draw' }),
     release: emit({ type: 'release' }),
     close: emit({ type: 'close' }),
   },
 }).createMachine({
   id: 'caller',
-  context: ({ input }) => ({ attempt: 1, ...input }),
+  context: ({ input }) => ({ attempt: 1, earlierAttempts: 0, ...input }),
   meta: recording<CallerContext>({
     attempt: ({ attempt }) => attempt,
   }),
@@ -110,11 +113,12 @@ export const callerMachine = setup({
       entry: 'call',
       on: {
         answered: [
-          { guard: and(['isOurs', 'repeats']), target: 'idle', actions: 'countAttempt' },
+          { guard: and(['isOurs', 'repeats']), target: 'idle', actions: 'resetTries' },
           { guard: and(['isOurs', 'hasNoLock']), target: 'done' },
           { guard: 'isOurs', target: 'leaving' },
         ],
         throttled: [
+          { guard: and(['isOurs', 'isLastTry', 'repeats']), target: 'idle', actions: 'resetTries' },
           { guard: and(['isOurs', 'isLastTry']), target: 'refused' },
           { guard: and(['isOurs', 'hasJitter']), target: 'drawing' },
           { guard: 'isOurs', target: 'backingOff' },

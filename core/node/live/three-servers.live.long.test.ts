@@ -21,6 +21,7 @@ const shorter: Record<string, readonly string[]> = {
   // Enough callers to fill the model when their timers line up.
   'timing-not-load/drifting': ['callers=30'],
   'timing-not-load/on-timers': ['callers=40'],
+  'timing-not-load/timers-three-tries': ['callers=40'],
   // Bo must have written before Ana is done, however late in a tick her session expires.
   'two-holders': ['sessionTimeoutMs=4000', 'silenceMs=14000', 'workMs=3500'],
   // It is about its own session timeout.
