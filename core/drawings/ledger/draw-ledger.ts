@@ -17,7 +17,6 @@ import {
 import { screenMsOf } from '../../frame/stage/screen-clock.ts';
 import type { StageBox } from '../../frame/stage/stage.ts';
 import { hasHappened, type Instant, valueAt } from '../../frame/stage/track.ts';
-import { counted } from '../../text/count.ts';
 import type { LedgerLine, LedgerMessage, LedgerRows, SlipContent, StageLedger } from './data.ts';
 import { drawCustomer } from './draw-customer.ts';
 import { drawSlip, drawSlipContent } from './draw-slip.ts';
@@ -92,7 +91,7 @@ function drawHeldBook({ pen, plan }: Scene, { book, tone }: SlipContent, room: B
 }
 
 /** The wire from the customer to the column of servers, with the number of her taps so far. */
-export function drawTaps(scene: Scene, { customer, cards }: StageLedger): void {
+export function drawTaps(scene: Scene, { customer, cards, columns }: StageLedger): void {
   const { pen, now } = scene;
   const phone = frameOf(scene, customer!.box);
   const server = frameOf(scene, Object.keys(cards)[0]!);
@@ -103,7 +102,12 @@ export function drawTaps(scene: Scene, { customer, cards }: StageLedger): void {
   const tip: Point = [corner[0], server.y - 1];
   pen.line(`line round ${tone}`, [fromX, phone.y], [fromX, corner[1]], corner, [tip[0], tip[1] - 4]);
   arrowhead(scene, `fill ${tone}`, corner, tip, 8);
-  if (taps > 0) pen.text('strong calls', [tip[0] + 8, (corner[1] + tip[1]) / 2], counted(taps, 'taps'), 13, 'start');
+  if (taps === 0) return;
+  // The wire ends at the first server, which gets only the first tap.
+  const texts = taps === 1 ? ['1 tap'] : [`${taps} taps, one per shop`, '1 tap each'];
+  const x = tip[0] + 8;
+  const width = frameOf(scene, columns.at(-1)![0]!).x - x;
+  writeFitting(scene, texts, [x, baseline((corner[1] + tip[1]) / 2, 13)], { look: 'strong calls', size: 13, width });
 }
 
 export function drawLedgerLine(scene: Scene, ledger: StageLedger, line: LedgerLine): void {

@@ -13,6 +13,7 @@ import type { PartKind } from './kind.ts';
 
 const litMs = 700;
 const labelHeight = 18;
+const numberHeight = 34;
 /** With less, there is room for only its upper section. */
 const leastHeight = 130;
 const shownLookups = 8;
@@ -36,7 +37,8 @@ function drawCache(scene: Scene, cache: PartOf<'cache'>, room: Box): void {
   const upper = { ...room, height: gateTop - room.y - 4 };
   drawDecision(scene, cache, store, upper);
   drawGate(scene, cache, room, level);
-  drawBacklog(scene, cache, source, { ...room, y: level + gateReach(scene) + 2 });
+  const gateFoot = level + gateReach(scene) + 2;
+  drawBacklog(scene, cache, source, { ...room, y: gateFoot, height: room.y + room.height - gateFoot });
   if (valueAt(cache.bypass?.isOn ?? [], now)) drawOpenSwitch(scene, card.id, store.id);
   drawStreams(scene, card.id, source.id, cache);
 }
@@ -136,6 +138,7 @@ function drawGate(scene: Scene, cache: StageCache, room: Box, level: number): vo
     for (const side of [-1, 1]) pen.line('line heavy ink', [gateX, level + side * 4], [gateX, level + side * reach]);
 }
 
+/** The backlog is not a caller's wait: it includes refreshes, which nobody waits for. */
 function drawBacklog(scene: Scene, cache: StageCache, source: PanelBox, room: Box): void {
   const { limit } = cache;
   const rule =
@@ -145,12 +148,12 @@ function drawBacklog(scene: Scene, cache: StageCache, source: PanelBox, room: Bo
   const rest = drawLabel(scene, room, rule, 'strong ink');
   if (!capacity || open === 0) return;
   const work = formatDuration((1000 * open) / capacity);
-  if (scene.plan.isTight) {
-    drawLabel(scene, rest, [`${work} to wait`, work]);
+  if (scene.plan.isTight || rest.height < numberHeight + labelHeight) {
+    drawLabel(scene, rest, [`${work} of queued work`, `${work} of work`, work]);
     return;
   }
   scene.pen.text('strong ink', [rest.x, rest.y + 18], work, 26, 'start');
-  drawLabel(scene, { ...rest, y: rest.y + 34 }, ['to wait in the queue', 'to wait'], '');
+  drawLabel(scene, { ...rest, y: rest.y + numberHeight }, ['of queued work', 'of work'], '');
 }
 
 /** Calls above, and answers below. */
