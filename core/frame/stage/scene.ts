@@ -1,4 +1,5 @@
 import { shortName } from '../../text/short-name.ts';
+import type { Axis } from '../figure/axis.ts';
 import type { Tone } from '../figure/figure.ts';
 import { type Box, px, textWidth } from '../figure/shape.ts';
 import { area, type Canvas, placeText, type Point, rect, type TextAnchor } from '../figure/sheet.ts';
@@ -30,6 +31,8 @@ export interface StagePlan extends StageSize {
   hidesCards: boolean;
   /** The stage's drawing, unless this size calls for plain boxes. */
   drawing?: StoryDrawing | undefined;
+  /** The axis of the timeline under the stage. A part that draws time lines up with it. */
+  timeline?: Axis | undefined;
 }
 
 /** A picture of the stage under construction. */

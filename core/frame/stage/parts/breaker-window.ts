@@ -1,14 +1,15 @@
-/** A breaker's rule, above a close-up of the latest calls: a tick for each, and a frame around those that it counts. */
+/** A breaker's rule, above a tape of the calls: a tick for each, and a frame around those that it counts. */
 
 import { counted } from '../../../text/count.ts';
 import { formatDuration } from '../../../text/duration.ts';
+import { type Axis, xOf } from '../../figure/axis.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
 import { baseline, clamp, type Scene, writeFitting } from '../scene.ts';
 import type { StageWindow } from '../stage.ts';
 import { indexAt, type Instant, valueAt } from '../track.ts';
 
-/** Between these lengths, the tape stretches to hold all that the breaker remembers. */
-const shortestTapeMs = 50_000;
+/** Without a timeline to follow, the tape holds this much, and stretches to hold all that the breaker remembers. */
+const shortestTapeMs = 67_000;
 const longestTapeMs = 100_000;
 const tickMs = 130;
 const labelWidth = 46;
@@ -37,21 +38,27 @@ export function drawWindow(scene: Scene, window: StageWindow, limit: number | un
   pen.text('strong ink', [x, room.y + size / 2], tally, size);
 }
 
-/** The present is always at the right edge. @returns the middle of the frame. */
+/** It fills from the left, and then scrolls. @param fromMs where the breaker's memory begins. */
+function ownAxis({ x, width }: Box, fromMs: number, nowMs: number): Axis {
+  const tapeMs = clamp(nowMs - fromMs, shortestTapeMs, longestTapeMs);
+  const toMs = Math.max(nowMs, tapeMs);
+  return { fromMs: toMs - tapeMs, toMs, left: x + labelWidth, right: x + width - 9 };
+}
+
+/** @returns the middle of the frame. */
 function drawTape(scene: Scene, window: StageWindow, box: Box): number {
-  const { pen, now } = scene;
+  const { pen, now, plan } = scene;
   const { fromMs, toMs } = countedCalls(window, now);
-  const tapeMs = clamp(now.atMs - fromMs, shortestTapeMs, longestTapeMs);
-  const startMs = now.atMs - tapeMs;
-  const width = box.width - labelWidth - 9;
+  const axis = plan.timeline ?? ownAxis(box, fromMs, now.atMs);
+  const startMs = axis.fromMs;
   const tape: Tape = {
     ...box,
-    xOf: (atMs) => box.x + labelWidth + width * clamp((atMs - startMs) / tapeMs, 0, 1),
-    tickWidth: (width * tickMs) / tapeMs,
+    xOf: (atMs) => xOf(axis, atMs),
+    tickWidth: xOf(axis, startMs + tickMs) - axis.left,
     fadeOf: (atMs) => (atMs > fromMs ? '' : 'o3'),
   };
   const left = tape.xOf(fromMs) - 2;
-  const right = tape.xOf(toMs) + 5;
+  const right = Math.min(tape.xOf(toMs) + 5, box.x + box.width);
   const shown = window.calls.slice(0, indexAt(window.calls, now) + 1).filter(([atMs]) => atMs >= startMs);
   const timesOf = (wanted: string) => shown.filter(([, , outcome]) => outcome === wanted).map(([atMs]) => atMs);
   pen.rect('box', box, 8);
@@ -60,8 +67,7 @@ function drawTape(scene: Scene, window: StageWindow, box: Box): number {
   for (const atMs of timesOf('failed')) drawTick(scene, tape, atMs, 'harm', 0.2);
   drawRefusals(scene, tape, timesOf('refused'), window.hasFallback);
   drawDiamonds(scene, tape, timesOf('failed'));
-  for (const [row, text] of ['Last', `${Math.round(tapeMs / 1000)} s`].entries())
-    pen.text('ink', [box.x + labelWidth / 2 - 2, box.y + box.height / 2 + 16 * (row - 0.5)], text, 13);
+  pen.text('ink', [box.x + 8, box.y + box.height / 2], 'Calls', 13, 'start');
   return (left + right) / 2;
 }
 

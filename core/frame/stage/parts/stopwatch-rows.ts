@@ -64,7 +64,8 @@ function deadlineRow({ deadlineMs }: Stopwatch, call: TimedCall | undefined, too
   const due = seconds(deadlineMs);
   const checkedMs = (call.checkedMs ?? -Infinity) - call.fromMs;
   if (checkedMs < deadlineMs) return { ...row, notes: [`${due}, not checked`, due], ignoredUntilMs: tookMs };
-  const notes = [`${due}, first checked at ${seconds(checkedMs)}`, `${due}, checked at ${seconds(checkedMs)}`, due];
+  const checked = `checked at ${seconds(checkedMs)}`;
+  const notes = [`${due}, first ${checked}`, `${due}, ${checked}`, checked, due];
   return { ...row, notes, ignoredUntilMs: checkedMs, isChecked: true };
 }
 
@@ -75,7 +76,7 @@ function timeoutRow({ timeoutMs }: Stopwatch, call: TimedCall | undefined, tookM
 }
 
 function hangUpRow(dueMs: number, tookMs: number): TimerRow {
-  const names = ['kazoo’s silence timer', 'Silence'];
+  const names = ['kazoo’s silence timer', 'Silence timer', 'Silence'];
   if (dueMs <= 0) return { ...timer(names, 0, 0), notes: ['fired before the call began', 'fired earlier'] };
   return timer(names, dueMs, tookMs, Math.round(tookMs) >= Math.round(dueMs));
 }

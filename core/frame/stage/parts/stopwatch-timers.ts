@@ -1,12 +1,14 @@
 /** One call, above the three timers that might end it. They share an axis, and the one that fires points at the call's end. */
 
+import { xOf } from '../../figure/axis.ts';
 import { type Box, textWidth } from '../../figure/shape.ts';
 import { stack } from '../divide.ts';
 import { type TimerRow, timerRows } from './stopwatch-rows.ts';
 import { arrowhead, baseline, centreOf, inset, type Scene, writeFitting } from '../scene.ts';
 import type { PartOf } from '../stage.ts';
+import { valueAt } from '../track.ts';
 
-/** Runs share a scale, unless a call or a timer is longer than this. */
+/** Without a timeline to follow, runs share a scale, unless a call or a timer is longer than this. */
 const shortestAxisMs = 7500;
 
 interface Axis {
@@ -20,10 +22,8 @@ export function drawTimers(scene: Scene, part: PartOf<'stopwatch'>, room: Box): 
   const { pen, plan, now } = scene;
   const rows = timerRows(part, now);
   const inner = inset(room, plan.isTight ? 6 : 14, plan.isTight ? 3 : 8);
-  const nameWidth = plan.isTight ? 62 : 180;
-  const axisMs = Math.max(shortestAxisMs, ...rows.map(({ lengthMs }) => lengthMs));
   const axis: Axis = {
-    xOf: (ms) => inner.x + nameWidth + ((inner.width - nameWidth - 6) * ms) / axisMs,
+    xOf: scaleOf(scene, part, rows, inner),
     right: inner.x + inner.width,
     size: plan.isTight ? 13 : 15,
     barHeight: plan.isTight ? 18 : 24,
@@ -35,13 +35,23 @@ export function drawTimers(scene: Scene, part: PartOf<'stopwatch'>, room: Box): 
     const lettering = {
       look: index === 0 || row.hasFired ? 'strong ink' : 'ink',
       size: axis.size,
-      width: nameWidth - 4,
+      width: axis.xOf(0) - inner.x - 4,
     };
     writeFitting(scene, row.names, [inner.x, baseline(y, axis.size)], lettering);
     drawBar(scene, row, axis, y);
     if (row.hasFired) drawFiring(scene, axis, axis.xOf(row.lengthMs), y, levels[0]!);
   }
   for (const [index, row] of rows.entries()) drawNote(scene, row, axis, levels[index]!);
+}
+
+/** @returns the position of a time that counts from the start of the call. */
+function scaleOf({ plan, now }: Scene, { call }: PartOf<'stopwatch'>, rows: TimerRow[], room: Box): Axis['xOf'] {
+  const { timeline } = plan;
+  const shown = valueAt(call, now) ?? call[0]?.[2];
+  if (timeline && shown) return (ms) => xOf(timeline, shown.fromMs + ms);
+  const toMs = Math.max(shortestAxisMs, ...rows.map(({ lengthMs }) => lengthMs));
+  const own = { fromMs: 0, toMs, left: room.x + (plan.isTight ? 62 : 180), right: room.x + room.width - 6 };
+  return (ms) => xOf(own, ms);
 }
 
 function drawBar({ pen }: Scene, row: TimerRow, { xOf, barHeight }: Axis, y: number): void {
