@@ -2,10 +2,12 @@ import { existsSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { sessionsOf } from '../../../core/facts/sessions.ts';
 import { replay } from '../../../core/kernel/replay.ts';
+import { readSetting } from '../../../core/node/cli/options.ts';
 import { readTrace, writeTrace } from '../../../core/trace/ndjson.ts';
 import { lessons } from '../../index.ts';
+import { choose } from '../choose.ts';
 import { gistOf, readRecording, recordingsFolder, simulatedEndings } from '../fixtures/ending-recordings.ts';
-import { actorsIn } from '../run.ts';
+import { actorsIn, play, verdicts } from '../run.ts';
 import { recordedTake } from '../source/finished/recorded-take.ts';
 
 const recorded = lessons.filter((lesson) => existsSync(recordingsFolder(lesson)));
@@ -21,9 +23,16 @@ test.each(recorded)('$id has its ending’s own runs on a real ZooKeeper (else: 
     expect(gistOf(lesson, script, trace)).toEqual(gistOf(lesson, script, simulated));
     expect(writeTrace(replay(trace, actorsIn(lesson, trace)))).toBe(text);
 
-    const { quotes } = recordedTake(lesson, recording, script);
+    const { quotes, command } = recordedTake(lesson, recording, script);
     expect(quotes.length).toBeGreaterThanOrEqual(2);
     for (const { line } of quotes) expect([...sessionsOf(trace).owners.keys()]).toContain(/0x\w+/.exec(line)![0]);
     expect(JSON.stringify(recording)).not.toMatch(/127\.0\.0\.1|localhost|zootrope-ensemble/);
+
+    // The command repeats this experiment, and exits with 0.
+    const knobs = (command.match(/(?<=--set )\S+/g) ?? []).map(readSetting);
+    const choices = choose(lesson, { variant: /\/(\S+)/.exec(command)![1], knobs });
+    const unmet = verdicts(choices.variant, trace).filter(({ verdict }) => verdict !== 'holds');
+    expect(play(lesson, choices).records, command).toEqual(simulated.records);
+    expect(unmet, command).toEqual([]);
   }
 });

@@ -3,7 +3,8 @@ import { followsAtOnce } from '../../../../core/facts/messages.ts';
 import type { Trace, TraceHeader } from '../../../../core/trace/record.ts';
 import { defaultKnobs } from '../../knobs.ts';
 import type { Lesson } from '../../lesson.ts';
-import { variantOf } from '../../model.ts';
+import { type Variant, variantOf } from '../../model.ts';
+import { verdicts } from '../../run.ts';
 import type { BeatScript } from '../../story/story.ts';
 import type { RunMoment } from './picked-run.ts';
 import { type Take, takeOf } from './take.ts';
@@ -39,12 +40,31 @@ export function recordedTake(lesson: Lesson, { trace, quotes }: EndingRecording,
   const captions = script.captions.filter(({ html }) => !/\d/.test(html));
   const on = range(servers).map((index) => `127.0.0.1:${2181 + index}`);
   const take = takeOf(lesson, { ...script, captions }, {}, () => trace);
+  const args = runArguments(lesson, { ...trace.header, variant: variantExpecting(lesson, trace).id });
   return {
     take: { ...take, until: settled(take.until, trace) },
     ensemble,
     quotes,
-    command: `npx zootrope run ${runArguments(lesson, trace.header).join(' ')} --on ${on.join(',')}`,
+    command: `npx zootrope run ${args.join(' ')} --on ${on.join(',')}`,
   };
+}
+
+/**
+ * `zootrope run` exits with 1 unless the variant's claims hold. An ending may break a remedy that claims to be safe.
+ *
+ * @returns a variant that runs the same scenario and expects this result; if possible, the trace's own.
+ */
+function variantExpecting(lesson: Lesson, trace: Trace): Variant {
+  const { variant, knobs, servers = 1 } = trace.header;
+  const own = variantOf(lesson, variant);
+  const expectsIt = (candidate: Variant): boolean =>
+    verdicts(candidate, trace).every(({ verdict }) => verdict === 'holds');
+  if (expectsIt(own)) return own;
+  const scenarioKey = (candidate: Variant): string =>
+    JSON.stringify(candidate.scenario(knobs, { servers }), (key, value: { id?: string }) =>
+      key === 'machine' ? value.id : value,
+    );
+  return lesson.variants.find((other) => expectsIt(other) && scenarioKey(other) === scenarioKey(own)) ?? own;
 }
 
 /** A record's immediate effects share its instant in a simulation. In a recording they come just after it. */
