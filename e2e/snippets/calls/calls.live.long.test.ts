@@ -14,7 +14,7 @@ import { openDatabase } from './database.ts';
 import { defaultTrials } from './default-trials.ts';
 import { findLanguages, type Language } from './languages.ts';
 import { breakerOnFailures, breakerOnSilence, latencyAwareCache, retryStorm } from './load-trials.ts';
-import { didItHappen, idempotency, partialFailure } from './payment-trials.ts';
+import { connectTimeout, didItHappen, idempotency, partialFailure } from './payment-trials.ts';
 import { startProgram, type Program } from './program.ts';
 import { quorumWrite } from './quorum-trial.ts';
 import { startService } from './service.ts';
@@ -92,6 +92,18 @@ describe.concurrent('on loopback', () => {
     rmSync(folder, { recursive: true });
     await postgres?.close();
   });
+
+  test.skipIf(areSnippetsBroken)(
+    'did-it-happen, Python: a try that can’t connect ends at its connect timeout',
+    needs(languages.Python),
+    async (context) => {
+      const python = languages.Python.found!;
+      const bank = startProgram(python.command(join(import.meta.dirname, 'full_backlog.py'), folder), {});
+      context.onTestFinished(bank.kill);
+      const { stage } = await stageFor(python, snippetOf('did-it-happen', 'Python').file, context);
+      await connectTimeout(stage, (await bank.call('url')).value!);
+    },
+  );
 
   for (const [lesson, claim, trial] of trials)
     for (const name of names) {

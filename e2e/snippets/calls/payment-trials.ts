@@ -1,6 +1,6 @@
 import { rulesOut } from '../harm.ts';
 import type { Request } from './service.ts';
-import { crowd, soFar, succeeded, type Trial } from './trial.ts';
+import { crowd, soFar, type Stage, succeeded, type Trial } from './trial.ts';
 
 const centsOf = ({ body }: Request) => (JSON.parse(body) as { cents: number }).cents;
 
@@ -45,6 +45,16 @@ export const didItHappen: Trial = async ({ expect, service, start }) => {
   expect(results.map(({ value, error }) => value ?? error)).toEqual(['paid', 'paid', 'paid', 'unknown', 'declined']);
   expect(Object.values(prices).map((cents) => triesOf(cents).length)).toEqual([2, 2, 3, 5, 1]);
 };
+
+/** @param url of a bank that accepts no connection. */
+export async function connectTimeout({ expect, start }: Stage, url: string): Promise<void> {
+  const fiveTriesMs = (timeoutMs: number) => 5 * timeoutMs + 500 + 1000 + 2000 + 4000;
+  const startMs = performance.now();
+  expect(await start({ SERVICE_URL: url }).call('pay', 'order-17', 1200)).toEqual({ value: 'unknown' });
+  const tookMs = performance.now() - startMs;
+  expect(tookMs, 'every try waits to connect').toBeGreaterThan(fiveTriesMs(2000));
+  expect(tookMs, 'but not for as long as it would to read').toBeLessThan(fiveTriesMs(5000));
+}
 
 export const idempotency: Trial = async ({ expect, service, sql, start }) => {
   const bank = openBank();
