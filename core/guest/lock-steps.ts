@@ -6,7 +6,7 @@ import type { ZooKeeper } from '../node/client/zookeeper.ts';
 import { parentOf } from '../zk/paths.ts';
 import { namedError } from './errors.ts';
 
-const sequenceOf = (path: string): number => Number(path.slice(-10));
+export const sequenceOf = (path: string): number => Number(path.slice(-10));
 
 /** @returns false if the znode exists already. */
 export async function tryCreate(
@@ -43,7 +43,7 @@ export function gone(zk: ZooKeeper, path: string): Promise<void> {
   });
 }
 
-async function lineIn(zk: ZooKeeper, parent: string): Promise<string[]> {
+export async function lineIn(zk: ZooKeeper, parent: string): Promise<string[]> {
   const paths = (await zk.getChildren(parent)).map((name) => `${parent.replace(/\/$/, '')}/${name}`);
   return paths.sort((a, b) => sequenceOf(a) - sequenceOf(b));
 }

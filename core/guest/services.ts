@@ -6,9 +6,11 @@ import { formatValue, validNumber, validOptions, validText } from '../node/clien
 import type { ZooKeeper } from '../node/client/zookeeper.ts';
 import { namedError, rememberCaller, textOf } from './errors.ts';
 import { ahead, first, gone, nextChange, tryCreate } from './lock-steps.ts';
+import { findMine, localSemaphore, rateLimit, tryLock } from './story-remedies.ts';
 import { sleep, startTimer } from './timers.ts';
-import { act, current, emit } from './turn.ts';
+import { act, current } from './turn.ts';
 import { waitForTurn } from './wait-for-turn.ts';
+import { restartWork, stopWork, work } from './work.ts';
 
 const answerWithinMs = 2000;
 const idFields = { call: 'call', write: 'write', consult: 'id' };
@@ -71,33 +73,37 @@ const keyStore = () => ({
     const record = { status: 'success', value: JSON.stringify(value) } as const;
     await consult({ op: 'set', key: validKey(key), record, forMs: foreverMs });
   }),
-  claim: exposed(async (key: unknown, ms: unknown = Infinity) => {
-    if (typeof ms !== 'number' || !(ms > 0))
-      throw new TypeError(`a claim lasts a positive number of milliseconds, not ${formatValue(ms)}`);
-    const { type } = await consult({
-      op: 'claim',
-      key: validKey(key),
-      fingerprint: '',
-      forMs: Math.min(ms, foreverMs),
-    });
-    return type === 'claimed';
-  }),
+  claim: exposed(async (key: unknown, ms?: unknown) => (await consult(claimOf(key, ms))).type === 'claimed'),
 });
+
+function claimOf(key: unknown, ms: unknown = Infinity): StoreRequest {
+  if (typeof ms !== 'number' || !(ms > 0))
+    throw new TypeError(`a claim lasts a positive number of milliseconds, not ${formatValue(ms)}`);
+  return { op: 'claim', key: validKey(key), fingerprint: '', forMs: Math.min(ms, foreverMs) };
+}
+
+const lockPollMs = 200;
+
+/** The lock is a claim in the store, which expires after `ms` even if `body` is still running. */
+async function withLock(key: unknown, ms: unknown, body: () => unknown): Promise<unknown> {
+  const claim = claimOf(`lock:${validKey(key)}`, ms);
+  let result: StoreResult;
+  while ((result = await consult(claim)).type !== 'claimed') await sleep(lockPollMs);
+  try {
+    return await body();
+  } finally {
+    await consult({ op: 'release', key: claim.key, fence: result.fence });
+  }
+}
 
 type Order = { id?: unknown } | undefined;
 const idOf = (order: Order): string => validText(order?.id, 'the order’s id');
 
 /** Each is called once for each process, so that no two share an object. */
 export const services: Record<ProgramService, (zk?: ZooKeeper) => unknown> = {
-  work: () =>
-    exposed(async () => {
-      const { setup, counts, line } = current;
-      const result = `${setup.name}’s text (${++counts.jobs})`;
-      act({ type: 'beganWork', result });
-      await sleep(setup.workMs);
-      emit({ type: 'finishedWork', result }, line);
-      return result;
-    }),
+  work: () => exposed(work),
+  stopWork: () => () => stopWork(),
+  restartWork: () => () => restartWork(),
   report: () => ({
     write: exposed(async (text: unknown, token?: unknown) => {
       if (token !== undefined) validNumber(token, 'a token');
@@ -131,5 +137,11 @@ export const services: Record<ProgramService, (zk?: ZooKeeper) => unknown> = {
   gone: withClient(gone),
   first: withClient(first),
   ahead: withClient(ahead),
+  rateLimit: withClient(rateLimit),
+  tryLock: withClient(tryLock),
+  withLock: () => exposed(withLock),
+  semaphoreOfThisProcess: () => exposed(localSemaphore()),
+  randomId: () => () => crypto.randomUUID().slice(0, 8),
+  findMine: withClient(findMine),
   show: () => (value: unknown) => act({ type: 'showed', value: textOf(value) }),
 };

@@ -94,7 +94,7 @@ export const idempotencyExercise: Exercise<ShopScene> = {
     'next-day': { summary: 'The request comes again a day later.', ...requestsAt(0, 25 * 3_600_000) },
   },
   settings: (scene, name) => ({
-    services: ['store', 'bank', 'ship'],
+    services: ['store', 'bank', 'ship', 'withLock'],
     values: { order: { id: orderIdAt(scene, name), customer: 'ana', amount: 20 } },
   }),
   surroundings: () => ({

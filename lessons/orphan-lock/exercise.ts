@@ -67,7 +67,7 @@ export const orphanLockExercise: Exercise = {
   scenes: { line: { starts, dueMs: 60_000 } },
   settings: (_scene, name) => ({
     zk: { without: ['lock', 'readLock', 'semaphore', 'lead', 'register'] },
-    services: ['work', 'waitForTurn'],
+    services: ['work', 'waitForTurn', 'randomId', 'findMine'],
     values: { patienceMs: name === 'bo' ? patienceMs : null },
     workMs: name === 'ana' ? 12_000 : 4000,
   }),

@@ -79,7 +79,7 @@ export const runsTwiceExercise: Exercise<ExerciseScene & { boAheadMs: number }> 
   },
   settings: ({ boAheadMs }, name) => ({
     zk: {},
-    services: ['bill'],
+    services: ['bill', 'tryLock'],
     values: { customers, today: nights[name === 'cleo' ? 1 : 0] },
     clockAheadMs: { bo: boAheadMs, cleo: 24 * hourMs }[name],
   }),

@@ -71,7 +71,7 @@ export const timingNotLoadExercise: Exercise<ModelScene> = {
     'slow-start': { summary: 'The first calls take 30 s.', starts, serviceMs: 30_000, laterMs: 1000, dueMs: 58_500 },
   },
   graceMs: 13_000,
-  settings: () => ({ zk: {}, services: ['model'] }),
+  settings: () => ({ zk: {}, services: ['model', 'rateLimit', 'semaphoreOfThisProcess'] }),
   surroundings: ({ serviceMs, laterMs }) => ({
     actors: model({ limit: slots, serviceMs }),
     script: laterMs === undefined ? [] : [{ atMs: 2000, to: 'model', event: { type: 'slow', serviceMs: laterMs } }],

@@ -76,7 +76,7 @@ export const twoHoldersExercise: Exercise = {
     'bo-first': { summary: 'Bo comes first.', starts: { bo: 200, ana: 1000 }, dueMs: 30_000 },
     'wrong-clock': { summary: 'The report’s clock is a minute behind.', ...anaFirst, storeClockAheadMs: -60_000 },
   },
-  settings: () => ({ zk: {}, services: ['work', 'report'], workMs: 4500 }),
+  settings: () => ({ zk: {}, services: ['work', 'report', 'stopWork', 'restartWork'], workMs: 4500 }),
   lanes: ({ people }) => [
     claimedLock,
     ...people.map((who) => programLane(who)),
