@@ -1,7 +1,7 @@
 /** Every kind of beat, played with normal motion by mouse (also in Firefox), by finger on a small phone, and by keyboard. */
 import { expect, type Locator, type Page, test } from 'playwright/test';
 import { watchForTrouble } from './page.ts';
-import { atRest, beatHeading, button, mainButton, reply, sentences, stageMs } from './story-page.ts';
+import { atRest, beatHeading, button, reply, sentences, stageMs } from './story-page.ts';
 import { violations } from './violations.ts';
 
 interface Input {
@@ -12,6 +12,8 @@ interface Input {
 
 interface BeatKind {
   link: string;
+  /** The play doesn't meet every goal, so the beat's rule is still unseen. */
+  leavesGoals?: boolean;
   /** @returns what shows the result. */
   play: (page: Page, input: Input) => Promise<Locator>;
 }
@@ -95,6 +97,7 @@ const kinds: Record<string, BeatKind> = {
   },
   'an attack on a remedy': {
     link: 'two-holders.html#17',
+    leavesGoals: true,
     async play(page, { stretch }) {
       await stretch(freeze(page));
       return replySaying(page, 'The same accident, only later');
@@ -133,7 +136,7 @@ for (const { name, input, tag, options } of readers)
   test.describe(name, { tag }, () => {
     test.use(options);
 
-    for (const [kind, { link, play }] of Object.entries(kinds))
+    for (const [kind, { link, play, leavesGoals }] of Object.entries(kinds))
       test(`${kind} shows its result, and leads on`, async ({ page }) => {
         const trouble = watchForTrouble(page);
         await page.goto(link);
@@ -141,7 +144,8 @@ for (const { name, input, tag, options } of readers)
         await expect(await play(page, input)).toBeInViewport();
         expect(await violations(page)).toEqual([]);
         const heading = await beatHeading(page).innerText();
-        await input.press(mainButton(page));
+        if (leavesGoals) await input.press(button(page, 'Show the rule'));
+        await input.press(button(page, 'Go on'));
         await expect(beatHeading(page)).not.toHaveText(heading);
         expect(trouble).toEqual([]);
       });

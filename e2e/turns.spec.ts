@@ -32,6 +32,7 @@ test('the reader starts and ends a fault when they like, and finds that run agai
   await expect(reply(page)).toHaveAttribute('data-mark', 'harm');
   // The long freeze has passed the goal of two holders on its way.
   await expect(goalsMet(page)).toHaveCount(3);
+  await expect(page.locator('main .rule')).toBeInViewport();
   const said = await reply(page).innerText();
 
   await mainButton(page).click();
@@ -69,25 +70,32 @@ test('a drag breaks one fix, and the other faces the same fault', { tag: '@engin
   expect(trouble).toEqual([]);
 });
 
-test('a rule that the reader skips goes with them, however they leave', async ({ page }) => {
+test('the main button and Enter show an unseen rule before they go on, and the top bar leaves at once', async ({
+  page,
+}) => {
   const rule = page.locator('main .rule');
+  await page.setViewportSize({ width: 360, height: 660 });
   await openBeat(page, 'two-holders.html#5');
-  for (const leave of [
-    () => mainButton(page).click(),
-    () => page.keyboard.press('Enter'),
-    () => beatLinks(page).nth(3).click(),
-  ]) {
+  await beatLinks(page).nth(3).click();
+  await expect(page).toHaveURL(/#13/);
+  for (const [beat, next, press] of [
+    ['#5', /#13/, () => page.keyboard.press('Enter')],
+    ['#17', /#14/, () => mainButton(page).click()],
+  ] as const) {
+    await openBeat(page, `two-holders.html${beat}`);
+    await expect(mainButton(page)).toHaveText('Show the rule');
     await expect(rule).toHaveCount(0);
-    await leave();
-    await expect(page).toHaveURL(/#13/);
-    await expect(rule).toBeInViewport();
-    await page.goBack();
+    const place = await mainButton(page).boundingBox();
+    await press();
+    await expect(rule).toBeInViewport({ ratio: 0.99 });
+    expect(await button(page, 'Go on').boundingBox()).toEqual(place);
+    await press();
+    await expect(page).toHaveURL(next);
+    await expect(rule).toHaveCount(0);
   }
-  await expect(rule).toHaveCount(0);
-  await playBeat(page);
-  await expect(rule).toBeInViewport();
-  await mainButton(page).click();
-  await expect(rule).toHaveCount(0);
+  await page.goBack();
+  await expect(handle(page)).toBeVisible();
+  await expect(mainButton(page)).toHaveText('Go on');
 });
 
 test('a link keeps the chosen fix and the dragged fault', async ({ page, context }) => {

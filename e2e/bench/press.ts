@@ -32,7 +32,8 @@ const timedPresses: Record<string, Record<string, Press>> = {
 const series: Record<string, Press[]> = {
   'two-holders.html#17': [remedy(1), ...times(6, nudge), ...times(3, stepBack)],
   'timing-not-load.html#19': [...times(6, nudge), stepBack],
-  'circuit-breaker.html#0': times(3, goOn),
+  // The third press shows a rule.
+  'circuit-breaker.html#0': times(4, goOn),
 };
 
 const slowdown = 4;

@@ -21,7 +21,6 @@
   import EndRuns from './EndRuns.svelte';
   import LessonLinks from './LessonLinks.svelte';
   import MainButton from './MainButton.svelte';
-  import MissedRule from './MissedRule.svelte';
   import RecordingNotes from './RecordingNotes.svelte';
   import { preferredLanguage } from './snippet-language.ts';
   import Snippets from './Snippets.svelte';
@@ -106,7 +105,6 @@
 </script>
 
 <div class="words" class:first={isFirstView}>
-  <MissedRule isCrowded />
   <h2 tabindex="-1">{withUnbrokenTimes(beat.heading)}</h2>
   {#if parts.length > 1}
     <EndParts

@@ -10,8 +10,6 @@
   import Prose from '../../player/Prose.svelte';
   import { WordsFit } from './fit-words.svelte.ts';
   import MainButton from './MainButton.svelte';
-  import MissedRule from './MissedRule.svelte';
-  import { storyRules } from './rules.svelte.ts';
   import StateMachine from './StateMachine.svelte';
 
   interface Props {
@@ -24,7 +22,6 @@
     withPainter: <Part>(loading: Promise<Part>) => Promise<Part>;
   }
   const { beat, onback, map, ongo, withPainter }: Props = $props();
-  const rules = storyRules();
   const fit = new WordsFit();
   const isPhone = new MediaQuery('max-width: 900px');
   let loaded = $state.raw<Awaited<ReturnType<typeof loadExercise>>>();
@@ -56,9 +53,8 @@
     class="column"
     class:tight={fit.saves('goals')}
     class:full={fit.saves('otherDescriptions')}
-    {@attach fit.watch(rules.missed)}
+    {@attach fit.watch()}
   >
-    <MissedRule isCrowded={fit.saves('spacing')} />
     {#if !isPhone.current}{@render heading()}{/if}
     <div class="lead" class:unseen={fit.saves(view?.hasBegun() ? 'spacing' : 'lead')}><Prose html={beat.html} /></div>
     {@render content()}

@@ -1,10 +1,12 @@
-<!-- The main button. It always leaves the beat, and always stands in the same place. -->
+<!-- The main button. It says what it will do, and always stands in the same place. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
 
   interface Props {
     /** Plays the button down, because the reader should do something else first. */
     isModest: boolean;
+    /** The next press shows the beat's rule instead of leaving. */
+    isRuleDue?: boolean;
     onback: (() => void) | undefined;
     ongo?: () => void;
     /** Where the last beat leads, in place of `ongo`. */
@@ -12,14 +14,16 @@
     /** Help with the beat. */
     children?: Snippet;
   }
-  const { isModest, onback, ongo, link, children }: Props = $props();
+  const { isModest, isRuleDue = false, onback, ongo, link, children }: Props = $props();
 </script>
 
 <div class="go row">
   {#if link}
     <a class="strong" class:modest={isModest} href={link.href}><span>{link.text}</span></a>
   {:else}
-    <button type="button" class="strong" class:modest={isModest} onclick={ongo}>Go on</button>
+    <button type="button" class="strong" class:modest={isModest} class:stays={isRuleDue} onclick={ongo}>
+      {isRuleDue ? 'Show the rule' : 'Go on'}
+    </button>
   {/if}
   {#if onback}<button type="button" class="quiet back" onclick={onback}>Back</button>{/if}
   <span class="help">{@render children?.()}</span>
@@ -35,13 +39,19 @@
     height: 46px;
     font-weight: 600;
   }
+  /* The same for both labels, so that the buttons beside it stay put. */
+  button.strong {
+    justify-content: center;
+    width: 136px;
+    padding-inline: 0;
+  }
   /* A course's name can be any length. */
   a span {
     max-width: min(30vw, 240px);
     overflow-x: clip;
     text-overflow: ellipsis;
   }
-  .strong::after {
+  .strong:not(.stays)::after {
     content: '';
     width: 8px;
     height: 8px;
@@ -70,6 +80,9 @@
       padding: 0 10px;
       font-size: 16px;
     }
+    button.strong {
+      width: 112px;
+    }
     /* Its words come and go, and the buttons beside it must stay put. */
     button ~ .help {
       min-width: 56px;
@@ -83,6 +96,16 @@
     .back,
     .strong::after {
       display: none;
+    }
+    button.strong {
+      width: 66px;
+    }
+    button.stays {
+      padding-inline: 6px;
+      font-size: 14px;
+      line-height: 1;
+      text-align: center;
+      white-space: normal;
     }
   }
 </style>
