@@ -36,15 +36,14 @@ test('the question is answered and tried by keyboard', async ({ page }) => {
   await expect(page).toHaveURL(/#0$/);
 });
 
-test('a clicker reaches the end, past a stage that keeps its width and place', { tag: '@long' }, async ({ page }) => {
+test('a clicker reaches the end, past a stage that keeps its size and place', { tag: '@long' }, async ({ page }) => {
   const trouble = watchForTrouble(page);
   await openBeat(page, 'two-holders.html');
-  const { x, y, width } = (await page.locator('main > .stage').boundingBox())!;
+  const stage = await page.locator('main > .stage').boundingBox();
   const visited = new Set(['']);
   while (!visited.has('#9')) {
-    // A rail with a row for each fix may take some of its height.
     if (await page.locator('[data-player]').count())
-      expect(await page.locator('main > .stage').boundingBox()).toMatchObject({ x, y, width });
+      expect(await page.locator('main > .stage').boundingBox()).toEqual(stage);
     await page.keyboard.press('PageDown');
     await atRest(page);
     visited.add(await page.evaluate(() => location.hash.split('?')[0]));
