@@ -1,8 +1,10 @@
 /** The beats in which the reader acts: they time and drag a fault, pick a remedy, and answer a new case. */
 import { expect, type Page, test } from 'playwright/test';
-import { watchForTrouble } from './page.ts';
+import { readScreen } from './labels.ts';
+import { useOurFonts, watchForTrouble } from './page.ts';
 import {
   atRest,
+  beatHeading,
   beatLinks,
   button,
   expectPlayer,
@@ -22,6 +24,9 @@ const goalsMet = (page: Page) => page.getByRole('img', { name: 'Done:' });
 
 test('the reader starts and ends a fault when they like, and finds that run again', async ({ page }) => {
   await openBeat(page, 'two-holders.html#5');
+  // Bo stands under Ana, so her button stands above her.
+  const ana = (await page.locator('[data-area]').boundingBox())!;
+  expect((await button(page, 'Freeze Ana').boundingBox())!.y).toBeLessThan(ana.y);
   await page.locator('[data-area]').click();
   await button(page, 'Wake her').click();
   await expect(reply(page)).toHaveAttribute('data-mark', 'holds');
@@ -59,7 +64,7 @@ test('a drag breaks one fix, and the other faces the same fault', { tag: '@engin
   await expect(page.getByRole('button', { name: /[1-4]\d of 50/ })).toBeInViewport();
   await expect(page.getByRole('button', { name: /Cost:/, pressed: true })).toBeInViewport();
   await page.getByRole('button', { name: '50 random runs each' }).click();
-  await expect(page.getByText(/Ana is frozen for: 1\ss to 90\ss/)).toBeInViewport();
+  await expect(page.getByRole('listitem').getByText(/Ana is frozen for: 1\ss to 90\ss/)).toBeInViewport();
   await page.keyboard.press('Escape');
   const length = (await handle(page).getAttribute('aria-valuenow'))!;
   await page.keyboard.press('2');
@@ -96,6 +101,19 @@ test('the main button and Enter show an unseen rule before they go on, and the t
   await page.goBack();
   await expect(handle(page)).toBeVisible();
   await expect(mainButton(page)).toHaveText('Go on');
+});
+
+test('a solved attack labels its bars on a laptop, and keeps its heading and type size on a phone', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await openBeat(page, 'two-holders.html#17');
+  await useOurFonts(page);
+  await playBeat(page);
+  await expect(page.getByText(/They vary “Ana is frozen for[^]*The bars test “The report/)).toBeInViewport();
+  await page.setViewportSize({ width: 390, height: 740 });
+  expect((await readScreen(page)).words.join(' ')).toContain(await beatHeading(page).innerText());
+  await expect(reply(page)).toHaveCSS('font-size', '14px');
 });
 
 test('a link keeps the chosen fix and the dragged fault', async ({ page, context }) => {

@@ -5,13 +5,24 @@
   interface Props {
     scoring: NonNullable<BeatStatus['scoring']>;
     options: readonly OptionStatus[];
+    /** Only the button, without the caption. */
+    isBrief: boolean;
   }
-  const { scoring, options }: Props = $props();
+  const { scoring, options, isBrief }: Props = $props();
   const id = $props.id();
+  const [first, ...others] = $derived(scoring.varied);
 </script>
 
 <div class="scoring">
-  <button type="button" class="link" popovertarget={id}>50 random runs each: what varies, and what counts</button>
+  <p class:brief={isBrief}>
+    <button type="button" class="link" popovertarget={id}>
+      50 random runs each{isBrief ? ': what varies, and what counts' : '.'}
+    </button>
+    {#if !isBrief}
+      {#if first}They vary “{first}”{others.length > 0 ? ` and ${others.length} more` : ''}.{/if}
+      The bars test “{scoring.counted}”
+    {/if}
+  </p>
   <div {id} popover>
     <p><b>Each run draws these at random</b></p>
     <ul>
@@ -26,18 +37,21 @@
 
 <style>
   .scoring {
-    display: grid;
     color: var(--soft);
     font-size: max(13px, 0.82em);
     line-height: 1.2;
+  }
+  .brief {
+    display: flex;
   }
   b {
     font-weight: 600;
   }
   button {
-    justify-self: start;
+    display: inline-flex;
+    vertical-align: baseline;
     height: 24px;
-    margin-block: -4px;
+    margin-block: -5px;
     text-decoration-line: underline;
   }
   ul {
@@ -45,7 +59,7 @@
     padding-left: 1.2em;
     list-style: disc;
   }
-  p:not(:first-child) {
+  [popover] p:not(:first-child) {
     margin-top: 0.6em;
   }
 </style>
