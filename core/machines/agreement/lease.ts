@@ -172,7 +172,7 @@ export const leaseMachine = setup({
   context: ({ input }) => ({
     drift: 0.01,
     rate: 1,
-    renewMs: input.termMs / 3,
+    renewMs: renewalIntervalMs(input),
     jitter: 0.1,
     answerMs: input.termMs / 10,
     countsFrom: 'request' as const,
@@ -313,6 +313,10 @@ function request(context: LeaseContext, what: RequestDraft, event: LeaseEvent): 
 function ask(context: LeaseContext, event: LeaseEvent): Step {
   const { change, effects } = request({ ...context, inFlight: [] }, { type: 'acquire' }, event);
   return { change, effects: [{ type: 'draw' }, ...effects] };
+}
+
+export function renewalIntervalMs({ termMs, renewMs = termMs / 3 }: LeaseInput): number {
+  return renewMs;
 }
 
 /** When the renewal after one sent at `sentMs` goes out: early by a random amount. */

@@ -3,7 +3,7 @@
 import { stepsOf } from '../../facts/steps.ts';
 import { flawNotes } from '../../frame/stage/flaw-notes.ts';
 import { clientTermMs } from '../../machines/agreement/lease-table.ts';
-import type { LeaseInput } from '../../machines/agreement/lease.ts';
+import { type LeaseInput, renewalIntervalMs } from '../../machines/agreement/lease.ts';
 import type { LockClientInput } from '../../machines/lock-service/lock-client.ts';
 import type { ElectionInput } from '../../machines/lock/election.ts';
 import type { LockHolderInput } from '../../machines/lock/holder.ts';
@@ -58,9 +58,9 @@ export function acquireText(program: Program, lock: string, prefix = ''): string
   const timeoutMs = numberOf(input, 'acquireWithinMs') ?? numberOf(input, 'acquireTimeoutMs');
   const permits = numberOf(input, 'permits') ?? 1;
   const comment = permits > 1 ? `  # ${permits} permits` : '';
-  const renewMs = program.actors[lock]?.machine.id === 'lease' ? numberOf(input, 'renewMs') : undefined;
-  const renewals = renewMs === undefined ? [] : [`renew_every=${seconds(renewMs)}`];
-  const limits = timeoutMs === undefined ? [...renewals, ''] : [`timeout=${seconds(timeoutMs)}`, seconds(timeoutMs)];
+  const isLease = program.actors[lock]?.machine.id === 'lease';
+  const renewal = isLease ? `renew_every=${seconds(renewalIntervalMs(input as LeaseInput))}` : '';
+  const limits = timeoutMs === undefined ? [renewal] : [`timeout=${seconds(timeoutMs)}`, seconds(timeoutMs)];
   const names = [`${lockName(program, lock)}.`, ''];
   return names.flatMap((name) => limits.map((limit) => `${prefix}${name}acquire(${limit})${comment}`));
 }
