@@ -38,6 +38,7 @@ export interface Lesson extends Model {
     numbers: Readonly<Record<string, RunReader<number | string>>>;
     goal: Check;
     goalClaim: Pick<Claim, 'id' | 'statement'>;
+    alsoScored?: Pick<ClaimParts, 'statement' | 'check'> | undefined;
     inTime?: Check;
     outcomes?: Outcomes | undefined;
     danger: Danger<string>;
@@ -175,6 +176,8 @@ interface LessonParts<K extends string, C extends string>
   small?: Partial<Settings<NoInfer<K>>>;
   /** The claim that holds if a run went well. It grades the fifty runs of each remedy, and the fault search tries to break it. */
   goal: NoInfer<C>;
+  /** A second claim that each of the fifty runs must meet, if the story counts a harm that the goal allows. */
+  alsoScored?: NoInfer<C>;
   /** Whether the run also ended in time, or met another lesser aim. A harmless run that didn't is graded late. */
   inTime?: Check;
   /** Other labels for the three grades, where “safe”, “slow” and “harm” would mislead. */
@@ -230,6 +233,7 @@ export function lesson<K extends string, C extends string>(parts: LessonParts<K,
       numbers: parts.numbers ?? {},
       goal: goal.check,
       goalClaim: { id: parts.goal, statement: goal.statement },
+      alsoScored: parts.alsoScored === undefined ? undefined : parts.claims[parts.alsoScored],
       ...(parts.inTime && { inTime: parts.inTime }),
       outcomes: parts.outcomes,
       danger: parts.danger ?? {},

@@ -171,7 +171,7 @@ export default lesson({
       cast: kazooClient({}),
     },
   },
-  danger: { silenceMs: [1000, 60_000], trouble: [0, 1], silentFromMs: [2000, 8000] },
+  danger: { silenceMs: [1000, 60_000], trouble: [0, 0], silentFromMs: [2000, 8000] },
   map: {
     begins: ['silentFromMs', 1000, 10_000],
     lasts: ['silenceMs', 0, 60_000],
@@ -194,6 +194,8 @@ show 25 s`,
   },
   outcome: [connectedInVain, stillListed, aside(expiredSessions), lostConnections],
   goal: 'back-on-the-list',
+  alsoScored: 'never-fooled',
+  outcomes: { well: 'listed', late: 'slow', harm: 'off the list' },
   claims: {
     'gone-for-good': {
       statement: 'Ana’s session ends, and nobody opens another.',

@@ -21,8 +21,9 @@ export function drawDanger(danger: Danger<string>, seed: number): Knobs {
 /** How one of the fifty runs ended. `late`: no harm, but it took too long. */
 export type RunGrade = 'well' | 'late' | 'harm';
 
-export function gradeOf({ story: { goal, inTime } }: Lesson, trace: Trace): RunGrade {
+export function gradeOf({ story: { goal, alsoScored, inTime } }: Lesson, trace: Trace): RunGrade {
   if (goal(trace).verdict !== 'holds') return 'harm';
+  if (alsoScored && alsoScored.check(trace).verdict !== 'holds') return 'harm';
   return inTime && inTime(trace).verdict !== 'holds' ? 'late' : 'well';
 }
 

@@ -36,7 +36,8 @@ export function scoringOf({ knobs, story }: Lesson): Scoring {
     const [least, most, mostly] = range!;
     return least === most ? [] : `${describeRange(knobs[id]!, least, most)}${mostly ? ', mostly low' : ''}`;
   });
-  return { varied, counted: story.goalClaim.statement };
+  const counted = [story.goalClaim, story.alsoScored].flatMap((claim) => claim?.statement ?? []).join(' ');
+  return { varied, counted };
 }
 
 function describeRange({ label, plainLabel = label, unit, choices, min }: Knob, least: number, most: number): string {
