@@ -1,4 +1,5 @@
 /** Rules for every story's stages and statecharts. They are checked beside the pinned pictures, which need the same takes. */
+import { layoutOf } from '../../core/frame/chart/draw-chart.ts';
 import { type ChartScene, machinesOf, sceneOf } from '../../core/frame/chart/scene.ts';
 import { machineWords } from '../../core/frame/chart/word-table.ts';
 import type { PageDrawing } from '../../core/frame/figure/in-page.ts';
@@ -43,6 +44,17 @@ interface OpenedChart extends ChartScene {
   machine: string;
 }
 
+/** Whether a fix has swapped one lock for another, which the reader takes for the same machine. */
+function isReplacement(machine: string, original: string): boolean {
+  return original === 'kazooLock' && machine === 'lock';
+}
+
+function placesIn(chart: ChartScene): string {
+  const { states } = layoutOf(chart, { x: 0, y: 0, width: 730, height: 130 });
+  const places = chart.states.map(({ path, words }) => `${words} at ${states[path]!.x}, ${states[path]!.y}`);
+  return places.sort().join('; ');
+}
+
 export function chartProblems(lesson: Lesson, takes: BeatTake[], moves: StoryMoves): string[] {
   const charts = takes.flatMap(({ beat, take: { stage, until, variant, knobs } }): OpenedChart[] => {
     const box = beat.open ?? stage.machines?.[0]?.actors[0]?.box ?? '';
@@ -62,6 +74,9 @@ export function chartProblems(lesson: Lesson, takes: BeatTake[], moves: StoryMov
   const problems = alike
     .filter(({ outline }) => JSON.stringify(outline) !== JSON.stringify(bug!.outline))
     .map(({ beat }) => `#${beat.id}: its chart is laid out differently from the question's`);
+  const replaced = charts.filter(({ machine }) => bug && isReplacement(machine, bug.machine));
+  for (const chart of replaced.filter((own) => placesIn(own) !== placesIn(bug!)))
+    problems.push(`#${chart.beat.id}: its states are ${placesIn(chart)}, but the question's are ${placesIn(bug!)}`);
   const usual = alike.filter(({ remark }) => remark?.kind !== 'fix').flatMap(({ arrows }) => Object.keys(arrows));
   // The bug's own arrow isn't new, even if only a dragged run takes it.
   usual.push(...Object.values(machineWords[bug?.machine ?? '']?.flaws ?? {}).flatMap(({ arrow }) => arrow ?? []));

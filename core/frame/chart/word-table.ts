@@ -17,7 +17,9 @@ interface MachineWords {
   states?: WordTable;
   /** By path, for a small room. By default, a state's name in the source. */
   shorts?: WordTable;
-  /** For primers: by path, the other states that count as that one. */
+  /** By path, the other states that count as that one in a run's chart. */
+  merged?: Readonly<Record<string, readonly string[]>>;
+  /** The same, for primers. */
   coarse?: Readonly<Record<string, readonly string[]>>;
   triggers?: WordTable;
   /** The keys of the triggers that mean success. Their arrows are drawn even in a run that only fails. */
@@ -139,7 +141,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
     coarse: { 'queued.waiting': ['joining', 'queued'], idle: ['releasing', 'cleaning'] },
     states: lockStates,
     flaws: lockFlaws,
-    fixes: lockFixes,
+    fixes: {
+      ...lockFixes,
+      'zk.delete': { arrow: 'cleaning>idle', label: 'ZooKeeper answers', words: 'runs again if it gets no answer' },
+    },
     triggers: {
       ...sessionEnds,
       'replied [admitted]': 'its turn has come',
@@ -231,7 +236,10 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   },
   kazooLock: {
     title: 'lock',
-    shorts: lockShorts,
+    shorts: { ...lockShorts, 'trying.listing': lockShorts.queued },
+    // It gets the states of our lock, which stories compare it with.
+    states: { 'trying.listing': lockStates.queued },
+    merged: { trying: ['backingOff'], 'trying.listing': ['trying.watching'] },
     flaws: {
       ...lockFlaws,
       [flawNotes.lostDelete]: { arrow: 'cleaning>idle', words: 'ignores a lost delete, so the znode stays in line' },
@@ -241,6 +249,8 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       ...jitter,
       expired: sessionEnds.expired,
       'replied [isRetried]': 'the link or session is lost',
+      'replied [done(create)]': 'its znode is created',
+      'replied [finds]': 'its znode is found',
       'replied [isOver]': 'a request fails',
       'replied [isMissing]': 'its znode is missing',
       'replied [done(watch)]': 'others are ahead',
@@ -534,6 +544,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
   reader: {
     shorts: { marking: 'checking version', acted: 'done' },
     states: { marking: 'writes if unchanged' },
+    merged: { waiting: ['idle', 'syncing', 'refused'] },
     flaws: { [flawNotes.staleRead]: { words: 'trusts the first answer, and never asks again' } },
     fixes: {
       if_version: { arrow: 'working>marking', words: 'adds a check before it acts, and a way back to reading' },
@@ -544,7 +555,7 @@ export const machineWords: Readonly<Record<string, MachineWords>> = {
       'replied [isDone] > acted': 'the version matches',
       'replied [isDone] > reading': 'its server has caught up',
       'replied [isTooOld]': 'the value is too old',
-      'replied > reading': 'the version is wrong or the link drops',
+      'replied > reading': 'the write fails',
     },
   },
   orders: {

@@ -34,7 +34,7 @@ async function placedOverview(machine: AnyStateMachine, elk: Elk): Promise<Place
   if (guide) return rowLayout(guidedDiagram(machine, guide), guide);
   const whole = await layOutDiagram(wholeDiagram(machine), elk);
   if (fits(whole, 'narrow')) return whole;
-  const main = await layOutDiagram(mainStates(machine, graphOf(machine)), elk);
+  const main = await layOutDiagram(mainStates(machine, graphOf(machine, {})), elk);
   return fits(main, 'wide') ? main : columnLayout(main.diagram, wideColumn);
 }
 

@@ -23,7 +23,7 @@ const tones: Partial<Record<StateMark, Tone>> = {
 };
 
 /** @param merged by path, the other states that count as that one. */
-export function graphOf({ id, root }: AnyStateMachine, merged: Record<string, readonly string[]> = {}): ChartGraph {
+export function graphOf({ id, root }: AnyStateMachine, merged = machineWords[id]?.merged ?? {}): ChartGraph {
   const leaves = descendantsOf(root).filter((node) => childrenOf(node).length === 0 && !isTransient(node));
   const resting = [...new Set([...restsAfter(root), ...leaves])];
   const states = [...new Set(resting.map(describedAround))]
