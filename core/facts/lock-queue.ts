@@ -5,7 +5,8 @@ import { participantOf } from '../trace/participant-of.ts';
 import { entered, oncePerTrace, effectsIn, stepsOf, type Step } from './steps.ts';
 import { sessionsOf } from './sessions.ts';
 import { killed } from './faults.ts';
-import { textOf } from '../trace/fields.ts';
+import { fieldOf, textOf } from '../trace/fields.ts';
+import { baseName } from '../zk/paths.ts';
 import { seesZnodes } from './znodes.ts';
 
 /** A contender's place in the line for a lock, with the records that describe it. */
@@ -163,4 +164,11 @@ function freeMs(from: QueueEntry, { acquired, created, asked }: QueueEntry): num
   // The holders overlap, or no client was waiting.
   if (!end || end.seq > acquired!.seq || (created && created.seq > end.seq)) return 0;
   return acquired!.atMs - Math.max(end.atMs, created ? 0 : (asked?.atMs ?? acquired!.atMs));
+}
+
+/** @returns the step at which a lock that got no reply to its `create` finds that znode in the line. */
+export function recoveryOf(trace: Trace, who: string, path: string): Step | undefined {
+  const steps = stepsOf(trace, `${who}/lock`);
+  if (steps.some(({ event }) => textOf(event['body'], 'path') === path)) return undefined;
+  return steps.find(({ event }) => [fieldOf(event['body'], 'children')].flat().includes(baseName(path)));
 }

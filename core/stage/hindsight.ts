@@ -32,7 +32,6 @@ export function finishedStage(run: Run): Stage {
     if (box.kind === 'card' || box.kind === 'panel') box.parts = finishedParts(box.parts, run.endMs);
   }
   splitAttempts(stage, run);
-  if (run.scene?.isMirrored) stage.isMirrored = true;
   return { ...stage, machines: tellingMachines(stage, run.scene?.machine) };
 }
 

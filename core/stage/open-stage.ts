@@ -43,6 +43,7 @@ export function openStage(feed: Feed, cast: Cast, code = noCode): Stage {
     flights: flightsOf(feed, cast, roles, wires),
     steps: [],
     machines: machinesOf(feed, cast, roles),
+    ...(cast.scene?.isMirrored && { isMirrored: true }),
   };
 }
 

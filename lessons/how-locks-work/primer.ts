@@ -62,7 +62,7 @@ export default definePrimer({
   },
   sources: ['ZooKeeper recipes, “Locks”', 'Kleppmann, How to do distributed locking (2016)'],
   names: { report: 'The report' },
-  cast: { omits: ['recipe'] },
+  cast: { omits: ['recipe'], scene: { isMirrored: true } },
   controls: {
     ...Object.fromEntries(names.map((name) => [name, runButton(name)])),
     all: {

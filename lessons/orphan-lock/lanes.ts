@@ -3,6 +3,7 @@ import type { Arrow, Span } from '../../core/frame/figure/figure.ts';
 import type { LaneOf, RunView } from '../../core/frame/figure/run.ts';
 import { faultIntervals } from '../../core/facts/faults.ts';
 import { queueOf } from '../../core/facts/holdings.ts';
+import { placesOf, recoveryOf } from '../../core/facts/lock-queue.ts';
 import { effectsIn, stepsOf } from '../../core/facts/steps.ts';
 import { during, ground, inTurn, type Look, isIn } from '../../core/frame/figure/spans.ts';
 import { textOf, fieldOf } from '../../core/trace/fields.ts';
@@ -79,7 +80,7 @@ export const bosWait = amendLane(waiter, ({ spans }, run) => {
   return { spans: inTurn(turns), marks: [] };
 });
 
-/** Under the stage: when the znode that Bo has left behind gets the lock. */
+/** Under the stage: when the znode that Bo has left behind gets the lock, and while he doesn't know of it. */
 export const bosZnode = amendLane(place, ({ spans }, { trace }) => {
   const [first, own] = queueOf(trace).contenders;
   const blocking = ground(own?.deletedMs === Infinity ? 'harm' : 'waits', 'holds the lock for nobody', 'holds it');
@@ -89,7 +90,11 @@ export const bosZnode = amendLane(place, ({ spans }, { trace }) => {
     return { ...span, ...ground('waits', label, label), look: span.look };
   });
   const atFront = [{ fromMs: first!.deletedMs, toMs: Infinity }];
-  return { name: 'Bo’s znode', spans: during(named, atFront, ({ look }) => look === 'ghost' && blocking) };
+  const { path } = placesOf(trace).find(({ who }) => who === 'bo') ?? {};
+  const found = path === undefined ? undefined : recoveryOf(trace, 'bo', path);
+  const unclaimed = found ? [{ fromMs: own!.createdMs, toMs: found.atMs }] : [];
+  const known = during(named, unclaimed, ground('doubtful', 'an orphan', 'orphan'));
+  return { name: 'Bo’s znode', spans: during(known, atFront, ({ look }) => look === 'ghost' && blocking) };
 });
 
 function lostHeartbeats({ trace: { records } }: RunView): Arrow[] {

@@ -101,7 +101,7 @@ function listing({ body }: Transfer, { earlier, card, tickets }: Conversation): 
   if (place < 0 || !lastReply) return undefined;
   if (operationIn(lastReply) === 'create') {
     const [id] = abbreviatedName(listed[place]!.path).split('_');
-    return isLost(lastReply) ? [`finds its id, ${id}`, `finds ${id}`] : undefined;
+    return isLost(lastReply) ? [`finds the id ${id}`, `finds ${id}`] : undefined;
   }
   const ahead = listed[place - 1]?.title;
   return ahead ? [`checks: ${ahead} ahead`, `${ahead} ahead`] : ['checks: I’m first', 'I’m first'];

@@ -1,7 +1,7 @@
 /** Turns the znodes of a finished run into tickets, whose statuses tell the whole story of each place in line. */
 
 import { faultRecordsOf, killed } from '../../facts/faults.ts';
-import { placesOf } from '../../facts/lock-queue.ts';
+import { placesOf, recoveryOf } from '../../facts/lock-queue.ts';
 import { type Transfer, transfersOf } from '../../facts/messages.ts';
 import { noticeableMs } from '../../facts/overlaps.ts';
 import { actsOf } from '../../facts/programs.ts';
@@ -34,6 +34,8 @@ const builder: DrawingBuilder<StageTickets, TicketOptions | undefined> = {
     for (const card of boxesOfKind(stage, 'card')) markIntruder(card, run);
     for (const crowd of boxesOfKind(stage, 'crowd')) markWoken(crowd, run);
     const data = ticketsOf(stage, run);
+    // A crowd keeps ZooKeeper on the tickets' side. Limitation: the znodes of plain cards can't be drawn mirrored.
+    if (data || boxesOfKind(stage, 'card').length === 0) stage.isMirrored = true;
     if (!data) return undefined;
     for (const card of boxesOfKind(stage, 'card')) sayWhyIdle(card, run);
     if (options?.hidesNames && !data.receipts.some(({ isReply, isLost }) => isReply && isLost))
@@ -123,9 +125,15 @@ function ticketOf(znode: StageZnode, card: CardBox, run: Run): StageTicket {
   const isEphemeral = znode.owner !== undefined;
   const [digits] = sequence.exec(path) ?? [];
   const words = digits
-    ? { title: `#${Number(digits)}`, detail: abbreviatedName(path) }
+    ? { title: `#${Number(digits)}`, detail: nameInCode(path, card, run) }
     : { title: path, detail: isEphemeral ? 'ephemeral' : 'persistent' };
   return { path, owner: card.id, from, ...(to && { to }), ...words, isEphemeral, status: statusOf(znode, card, run) };
+}
+
+/** A homemade lock signs its znode, so that a trace says whose it is. Its printed code doesn't, and a ticket has the owner's mark. */
+function nameInCode(path: string, { id }: CardBox, { actors }: Run): string {
+  const name = abbreviatedName(path);
+  return actors[`${id}/lock`]?.machine.id === 'homemadeLock' ? name.replace(`${id}-`, '') : name;
 }
 
 /** What has happened to a znode's owner during its life. */
@@ -137,6 +145,8 @@ interface Fate {
   returned: Instant | undefined;
   /** The owner believes that it holds the lock, while another znode is ahead. */
   intruded: Instant | undefined;
+  /** The owner finds the znode, after the reply to its `create` was lost. */
+  found: Instant | undefined;
 }
 
 function instantsOf(track: Track<unknown>): Instant[] {
@@ -153,9 +163,11 @@ function statusOf(znode: StageZnode, card: CardBox, run: Run): Track<TicketStatu
     expired: expiriesOf(run.trace).find(({ who, record }) => who === card.id && isExpiryOf(znode, record))?.record,
     returned: actsOf(run.trace, 'returned', card.id).find((act) => isDuring(act) && outlasts(znode, act, run)),
     intruded: instantsOf(card.status).find((now) => isDuring(now) && isIntruding(now)),
+    found: recoveryOf(run.trace, card.id, znode.path),
   };
-  const { died, expired, returned, intruded } = fate;
-  const changes = [znode.from, ...instantsOf(znode.status), died, expired, returned, intruded, run.harms[0], znode.to];
+  const { died, expired, returned, intruded, found } = fate;
+  const events = [died, expired, returned, intruded, found, run.harms[0]];
+  const changes = [znode.from, ...instantsOf(znode.status), ...events, znode.to];
   const status: Track<TicketStatus> = [];
   for (const now of changes.filter((own) => own !== undefined).sort((a, b) => a.atMs - b.atMs || a.seq - b.seq))
     if (hasHappened(znode.from, now)) setValue(status, now, statusAt(now, znode, fate, run));
@@ -178,6 +190,8 @@ function statusAt(now: Instant, znode: StageZnode, fate: Fate, run: Run): Ticket
     return { text: 'went in out of turn', short: 'out of turn', tone };
   }
   if (hasHappened(znode.to, now)) return whyDeleted(znode, fate, run);
+  if (fate.found && !hasHappened(fate.found, now))
+    return { text: 'an orphan, for now', short: 'orphan', tone: 'doubtful' };
   const stuck = { tone: run.harms.length > 0 ? 'harm' : 'waits', isBlocking: true } as const;
   const orphan = { text: sequence.test(znode.path) ? 'left behind, and first' : 'left behind', short: 'left behind' };
   if (own?.isBlocking) return { ...orphan, ...stuck, tone: own.tone };

@@ -48,9 +48,9 @@ function slotOf(scene: Scene, { id, sessions }: ZooKeeperBox, owner: string): Bo
   const { isAcross, sizes } = scene.plan;
   const cell = columnOf(scene, id, owner);
   if (isAcross) {
-    const left = sessions.length > 0 ? dialRoom : 12;
+    const right = sessions.length > 0 ? dialRoom : 12;
     const row = inset(cell, 0, Math.max(Math.min(11, cell.height / 8), (cell.height - 76) / 2));
-    return { ...row, x: row.x + left, width: row.width - left - arcRoom };
+    return { ...row, x: row.x + arcRoom, width: row.width - right - arcRoom };
   }
   const bottom = cell.y + cell.height - (sessions.length > 0 ? lowDialRoom : 0) - 4;
   const height = Math.min(76, bottom - cell.y - sizes.head - (cell.height > 70 ? 8 : 0));
@@ -64,7 +64,8 @@ function dialBeside({ plan }: Scene, slot: Box): { at: Point; radius: number; kn
     return { at: [knot[0], knot[1] + lowDialRoom - 9], radius: 9, knot };
   }
   const [, y] = centreOf(slot);
-  return { at: [slot.x - dialRoom / 2 - 2, y], radius: Math.min(33, slot.height / 2), knot: [slot.x, y] };
+  const right = slot.x + slot.width;
+  return { at: [right + dialRoom / 2 + 2, y], radius: Math.min(33, slot.height / 2), knot: [right, y] };
 }
 
 function drawTicket(scene: Scene, ticket: StageTicket, box: Box, { tickets }: StageTickets): void {
@@ -136,15 +137,15 @@ function drawWatch(scene: Scene, zookeeper: ZooKeeperBox, line: StageTickets, wa
   const hasTicket = line.tickets.some((ticket) => ticket.owner === watch.owner && hasHappened(ticket.from, now));
   const isLate = hasHappened(target.to, watch.from);
   const text = !isSet ? word : isLate ? 'watch set too late' : `${word} ${target.title}`;
-  if (!hasTicket && plan.isAcross) pen.text(look, [from[0] - 9, from[1]], text, 15, 'end');
+  if (!hasTicket && plan.isAcross) pen.text(look, [from[0] + 9, from[1]], text, 15, 'start');
   else if (!hasTicket) pen.text(look, [middleOf(own), own.y + 14], own.width > 90 ? text : '');
-  else if (plan.isAcross && own.height >= 60) pen.text(look, [own.x + own.width, own.y - 10], text, 13, 'end');
+  else if (plan.isAcross && own.height >= 60) pen.text(look, [own.x, own.y - 10], text, 13, 'start');
 }
 
 /** Watches run along one trunk beside the tickets, so that those on the same ticket merge. Fired ones have a trunk of their own. */
 function routeBeside(own: Box, target: Box, isSet: boolean): [Point, Point, Point, Point] {
-  const x = own.x + own.width + 1;
-  const trunkX = x + arcRoom * (isSet ? 0.5 : 0.75);
+  const x = own.x - 1;
+  const trunkX = x - arcRoom * (isSet ? 0.5 : 0.75);
   const offset = (Math.sign(target.y - own.y) * own.height) / 4;
   const fromY = centreOf(own)[1] + offset;
   const toY = centreOf(target)[1] - offset;
@@ -180,7 +181,7 @@ function drawNote(scene: Scene, frame: Box, { path, from }: NonNullable<StageTic
     return;
   }
   const y = frame.y + (frame.height + plan.sizes.head) / 2 - 32;
-  const box = { x: frame.x + 12, y, width: frame.width - 12 - arcRoom, height: 50 };
+  const box = { x: frame.x + arcRoom, y, width: frame.width - 12 - arcRoom, height: 50 };
   pen.rect(exists ? 'outlined ink' : 'dashed ink', box, 2);
   pen.text('strong ink', [middleOf(box), y + 16], words, 18);
   writeFitting(scene, [path], [middleOf(box), baseline(y + 37, 13), 'middle'], {

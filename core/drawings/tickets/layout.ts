@@ -7,9 +7,9 @@ import type { Stage } from '../../frame/stage/stage.ts';
 type Extents = Record<'above' | 'code' | 'below', readonly [from: number, to: number]>;
 
 const columns = {
-  bare: { below: [0, 0], code: [0, 0.25], above: [0.52, 1] },
-  stock: { below: [0, 0.18], code: [0.3, 0.505], above: [0.705, 1] },
-  bills: { below: [0, 0.29], code: [0.345, 0.59], above: [0.715, 1] },
+  bare: { above: [0, 0.48], code: [0.75, 1], below: [1, 1] },
+  stock: { above: [0, 0.295], code: [0.495, 0.7], below: [0.82, 1] },
+  bills: { above: [0, 0.285], code: [0.41, 0.655], below: [0.71, 1] },
 } satisfies Record<string, Extents>;
 
 const rows = {

@@ -40,6 +40,28 @@ test('a wire keeps only its latest message, and the one before', () => {
   expect(texts).toEqual(['/job is gone', 'created /job']);
 });
 
+test.each([
+  [lockRecipe, 'as-written'],
+  [buildALock, 'line'],
+])('a ticket has the name that the printed code creates (%#)', (lesson, variant) => {
+  const stage = stageOf(lesson, variant);
+  const code = boxesOfKind(stage, 'card')[0]!.listing.lines.map(({ text }) => text);
+  for (const { detail } of dataOf('tickets', stage).tickets) expect(code.join()).toContain(detail.slice(0, -10));
+});
+
+test('a znode whose reply is lost is an orphan until its owner finds it', () => {
+  const { decisions } = orphanLock.story.timedFaults['reply']!.apply({ fromMs: 1000, forMs: 0 });
+  const stage = storyStage(orphanLock, simulatorOf(orphanLock)('as-written', { cutForMs: 0 }, decisions), { speed: 1 });
+  const { status } = dataOf('tickets', stage).tickets[1]!;
+  expect(status.map(([, , { text }]) => text).slice(0, 2)).toEqual(['an orphan, for now', 'waiting']);
+});
+
+test.each([3, 20])('ZooKeeper is to the left of %i workers, as in the other lock lessons', (workers) => {
+  const stage = stageOf(buildALock, 'herd', { workers });
+  const { frames } = planStage(stage, size, { code: false, painter: stage.drawing && painter });
+  expect(frames.get('zookeeper')!.x).toBe(Math.min(...[...frames.values()].map(({ x }) => x)));
+});
+
 test('an orphan is never green', () => {
   const orphan = dataOf('tickets', stageOf(orphanLock, 'as-written')).tickets.find(({ owner }) => owner === 'bo')!;
   expect(orphan.status.map(([, , { tone }]) => tone)).toEqual(['waits', 'waits', 'harm']);

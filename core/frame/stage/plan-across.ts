@@ -119,6 +119,7 @@ const hasRounds = (box: StageBox): boolean => box.kind === 'panel' && box.parts[
 const hasCache = (box: StageBox): boolean => box.kind === 'card' && box.parts[0]?.is === 'cache';
 const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
 const hasHerd = (box: StageBox): boolean => box.kind === 'zookeeper' && box.pool?.herd !== undefined;
+const hasPage = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some(({ is }) => is === 'page');
 const hasNamedPages = (box: StageBox): boolean =>
   box.kind === 'panel' && box.parts.some((part) => part.is === 'page' && part.name !== undefined);
 
@@ -137,7 +138,7 @@ const specialShares: (ColumnShares & { suits: (stage: Stage) => boolean })[] = [
   { suits: ({ boxes }) => boxes.some(hasRounds), wide: { below: 0.21, code: 0.23, above: 0.42 } },
   { suits: hasTimers, ...timerShares },
   {
-    suits: ({ isMirrored }) => isMirrored === true,
+    suits: ({ isMirrored, boxes }) => isMirrored === true && boxes.some(hasPage),
     wide: { below: 0.25, code: 0.26, above: 0.28 },
     narrow: { below: 0.31, code: 0.3, above: 0.27 },
   },

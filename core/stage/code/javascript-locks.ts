@@ -89,7 +89,7 @@ export function leavingCode(program: Program, lock: string): Lines {
     { text: "const mode = 'ephemeralSequential';" },
     losesReply && { text: 'const id = randomId();' },
     { text: 'const me = await zk.create(', at: states(machine.id, joining) },
-    { text: losesReply ? `  '${path}/' + id, '', { mode })` : `  '${path}/n-', '', { mode });` },
+    { text: losesReply ? `  '${path}/' + id + '__lock__', '', { mode })` : `  '${path}/n-', '', { mode });` },
     losesReply && { text: '  .catch(() => findMine(id));' },
     { text: 'if (await waitForTurn(me, patienceMs))', at: ['lockHolder:waiting'] },
     { text: '  await work();', at: states('lockHolder', 'calling stopped') },
