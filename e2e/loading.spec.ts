@@ -16,6 +16,7 @@ for (const [what, address, files, standIn] of [
   ['a link to a later beat', 'two-holders.html#13', '*.js', 'text=Loading the lesson…'],
   ['an ending', 'two-holders.html#99', 'ClosingBeat-*.js', 'text=Loading…'],
   ['an exercise', 'registration.html#9', 'load-*.js', 'text=Loading the exercise…'],
+  ['an exercise’s stage', 'registration.html#9', 'exercise-stage-*.js', 'text=Simulating…'],
   ['the page of fallacies', 'fallacies.html', '*.js', 'li:first-child .still svg:visible'],
   ['a fallacy’s run', 'fallacies.html', 'FallacyFigure-*.js', 'li:first-child .still svg:visible'],
   ['Explore', 'explore.html#/two-holders/as-written', 'Explore-*.js', 'text=Loading…'],
@@ -46,4 +47,18 @@ test('a lesson plays its opening and asks its question without the simulator', a
   await expect(page).toHaveURL(/#1$/);
   await expect(page.locator('.beat-stage')).toHaveAttribute('aria-busy', 'false');
   await expect(page.getByRole('alert')).toHaveCount(0);
+});
+
+test('an exercise draws without its worker, and typed code says that it waits for it', async ({ page }) => {
+  const picture = page.locator('.run-stage svg').first();
+  const notice = page.getByText('Getting ready…');
+  const release = await openHolding(page, 'registration.html#9', '*.worker-*.js');
+  await expect(picture).toBeVisible();
+  await page.getByRole('textbox').fill('await sleep(1);');
+  await page.getByRole('button', { name: 'Run my code' }).click();
+  await expect(notice).toBeInViewport();
+  await expect(picture).toBeVisible();
+  release();
+  await expect(page.getByRole('button', { name: 'Your try 1' })).toBeVisible();
+  await expect(notice).toBeHidden();
 });
