@@ -37,9 +37,9 @@ test('a fix that breaks in a comparison run counts', async () => {
 test('neither a comparison nor a score gives away the reader’s next move', async () => {
   const reader = await dragAfter('corrected', 'long-session');
   expect(met(reader)).toEqual([true, false]);
-  expect(scores(reader)).toEqual(['safe in 24 of 50', undefined]);
+  expect(scores(reader)).toEqual(['safe in 24 of 50 runs', undefined]);
   await reader.choose('corrected');
-  expect(scores(reader)).toEqual(['safe in 24 of 50', 'safe in all 50']);
+  expect(scores(reader)).toEqual(['safe in 24 of 50 runs', 'safe in all 50 runs']);
 });
 
 test('until a dragged run arrives, the frame and the options’ results stay as they are', async () => {
@@ -73,6 +73,14 @@ test.each(['option=other', 'value=3', 'for=5000', 'from=2000&for=', 'from=2000&f
     });
   },
 );
+
+test('only a solved beat’s rails go beyond what the reader has tried', async () => {
+  const reader = await dragAfter('long-session');
+  const starts = () => reader.status().strip!.rails!.map(({ tries }) => tries[0]?.value);
+  expect(starts()).toEqual([20_000, undefined]);
+  await reader.choose('corrected');
+  expect(starts()).toEqual([1000, 1000]);
+});
 
 test('each fix has a rail with only its own tries, which is empty until the reader acts', async () => {
   const gradesOf = (reader: BeatReader) =>

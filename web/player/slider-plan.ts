@@ -5,36 +5,29 @@ import { type ControlRoom, narrowWidth, type StripPlan, twoLineWidth } from '../
 import type { StripControl, StripHandle } from './strip-frame.ts';
 
 export const handleHeight = 30;
-/** Above the rails of a handle on the time axis, for their own scale. */
-export const railScaleHeight = 17;
 /** Between a setting's frame and its words. */
 export const settingPadding = 10;
+const nameGap = 6;
 
 /** A setting has a frame and its own ends. Any other handle stands on the time axis. */
 export function isSetting({ handle }: StripControl): boolean {
   return handle !== undefined && handle.originMs === undefined;
 }
 
-/** @returns where the bands start, and the height of each rail. Long names take two lines. */
-export function railLayout({ rails = [] }: StripControl, width: number): { left: number; pitch: number } {
-  const oneLine = Math.max(0, ...rails.map(({ name }) => textWidth(name, 13, true)));
-  const margins = settingPadding + 6;
-  if (oneLine <= width * 0.4) return { left: oneLine + margins, pitch: width < narrowWidth ? 21 : 25 };
-  return { left: Math.max(...rails.map(({ name }) => twoLineWidth(name))) + margins, pitch: 28 };
+/** @returns the room for the rails' names, and the height of each rail. Long names take two lines. */
+export function railLayout(control: StripControl, width: number): { nameWidth: number; pitch: number } {
+  const names = (control.rails ?? []).map(({ name }) => name);
+  const oneLine = Math.max(0, ...names.map((name) => textWidth(name, 13, true))) + nameGap;
+  const widestShare = isSetting(control) ? 0.42 : 0.24;
+  if (oneLine <= width * widestShare) return { nameWidth: oneLine, pitch: width < narrowWidth ? 21 : 25 };
+  return { nameWidth: Math.max(0, ...names.map(twoLineWidth)) + nameGap, pitch: 28 };
 }
 
 export function controlRoom(control: StripControl, width: number): ControlRoom {
   const { label, rails = [] } = control;
-  const height = handleHeight + rails.length * railLayout(control, width).pitch + (width < narrowWidth ? 0 : 4);
-  if (isSetting(control)) return { height: height + 6, label: '' };
-  return { height: height + (rails.length > 0 ? railScaleHeight + 2 : 0), label };
-}
-
-/** A setting's rails stand over its track. Others take the full width, however little of the time axis the handle covers. */
-export function railScale(control: StripControl, handle: StripHandle, plan: StripPlan): ScaleLinear<number, number> {
-  if (isSetting(control)) return sliderScale(control, handle, plan);
-  const { right } = plan.axis;
-  return scaleLinear([handle.min, handle.max], [railLayout(control, right).left, right - settingPadding]);
+  const { nameWidth, pitch } = railLayout(control, width);
+  const height = handleHeight + rails.length * pitch + (width < narrowWidth ? 0 : 4);
+  return isSetting(control) ? { height: height + 6, label: '' } : { height, label, nameWidth };
 }
 
 /** @returns the position of each value. Its range is the whole time axis, or a setting's track. */
@@ -50,6 +43,6 @@ export function sliderScale(
   // A phone has the name and the value above the track.
   const nameWidth = isNarrow ? 0 : textWidth(`${label}  ${widest}`, 15, true) + 6;
   const roomFor = (end: string): number => settingPadding + textWidth(end, 13) + 16;
-  const left = Math.max(nameWidth + roomFor(ends[0]), railLayout(control, axis.right).left);
+  const left = Math.max(nameWidth + roomFor(ends[0]), settingPadding + railLayout(control, axis.right).nameWidth);
   return scaleLinear([min, max], [left, axis.right - roomFor(ends[1])]);
 }

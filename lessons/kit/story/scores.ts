@@ -21,11 +21,12 @@ const defaultOutcomes: Outcomes = { well: 'safe', late: 'slow', harm: 'harm' };
 export function showScore(score: RemedyScore, outcomes = defaultOutcomes): ShownScore {
   const grades = (['well', 'late', 'harm'] as const).filter((grade) => score[grade] > 0);
   const runs = score.well + score.late + score.harm;
-  const [best, next] = grades;
-  const lead = `${outcomes[best!]} in ${next ? `${score[best!]} of` : 'all'} ${runs}`;
+  const [best, ...others] = grades;
+  const lead = `${outcomes[best!]} in ${others.length > 0 ? `${score[best!]} of` : 'all'} ${runs} runs`;
   // A late run is neither good nor harmful, so one count alone would mislead.
+  const rest = score.late > 0 ? others.map((grade) => `${outcomes[grade]} in ${score[grade]}`) : [];
   return {
-    text: next && score.late > 0 ? `${lead}, ${outcomes[next]} in ${score[next]}` : lead,
+    text: [lead, ...rest].join(', '),
     parts: grades.map((grade) => ({ count: score[grade], mark: gradeMarks[grade], name: outcomes[grade] })),
   };
 }

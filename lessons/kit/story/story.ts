@@ -283,7 +283,7 @@ export interface Remedy extends FixDiff {
 
 /** How a remedy's fifty runs end. */
 export interface ShownScore {
-  /** `safe in 24 of 50`. */
+  /** `safe in 24 of 50 runs`. */
   text: string;
   parts: { count: number; mark: string; name: string }[];
 }
