@@ -238,6 +238,6 @@ test('where the fix is an arrow, the statechart opens once the handle has done i
 test('a primer’s folded lines can be opened', async ({ page }) => {
   await openBeat(page, 'how-breakers-work.html#trip');
   await expect(page.getByText('# too late')).toBeHidden();
-  await button(page, 'late answers, 1 line').click();
+  await button(page, '1 line of detail').click();
   await expect(page.getByText('# too late')).toBeVisible();
 });

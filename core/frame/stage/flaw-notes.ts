@@ -12,5 +12,5 @@ export const flawNotes = {
   oldZnode: 'assumes it’s mine',
   registersOnce: 'runs only once',
   staleRead: 'assumes it’s current',
-  cumulativeCount: 'ignores successes',
+  cumulativeCount: 'never forgets',
 };

@@ -1,7 +1,7 @@
 import type { CodeLine, StageListing } from './stage.ts';
 
 /** Only a page folds these, since its reader can open them again. */
-const keptTopics = new Set(['failure rate', 'late answers']);
+const keptTopics = new Set(['failure rate', 'late answers', 'backoff']);
 
 /** A picture can't scroll, so it shows the lines of a topic as one row. That row has the index of the first. */
 function rowsOf({ lines }: StageListing): [number, CodeLine][] {

@@ -41,8 +41,9 @@ export function callerCode(program: Program): Lines {
   const input = inputOf(program.own, 'caller') as CallerInput;
   const loop = program.language === 'javascript' ? javascriptCallerLoop(input) : callerLoop(program, input);
   const at = ['caller:waiting'];
-  if (input.gate === 'none') return [{ text: '# no limiter', js: '// no limiter' }, ...loop];
-  if (input.gate === 'limiter') return [{ ...limiterLine(program), at }, ...loop];
+  const timer = input.repeats === true && { text: '# runs on a timer', js: '// runs on a timer' };
+  if (input.gate === 'none') return [timer, { text: '# no limiter', js: '// no limiter' }, ...loop];
+  if (input.gate === 'limiter') return [timer, { ...limiterLine(program), at }, ...loop];
   const lock = lockOf(program, 'caller');
   const permits = numberOf(inputOf(program.own, 'lock'), 'permits');
   const shared = `  await zk.${permits === 1 ? "lock('/model')" : `semaphore('/model', ${permits})`};`;
@@ -371,13 +372,13 @@ export function kazooRetryCode(program: Program): Lines {
     // kazoo's own retry lets a timeout through to its caller.
     start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
     { text: `  except ${retriesTimeouts ? 'Exception' : lost}:` },
-    isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break` },
-    { text: '    wait = backoff(n)', at: ['kazooRetry:drawing'] },
+    isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break`, topic: 'backoff' },
+    { text: '    wait = backoff(n)', at: ['kazooRetry:drawing'], topic: 'backoff' },
     isLimit(deadlineMs) && {
       text: `    if elapsed() + wait >= ${seconds(deadlineMs)}: break`,
       flaw: () => blameAt(missedDeadline(program, deadlineMs), 'only between tries'),
     },
-    { text: '    sleep(wait)', at: ['kazooRetry:sleeping'] },
+    { text: '    sleep(wait)', at: ['kazooRetry:sleeping'], topic: 'backoff' },
     { text: onError, at: ['kazooRetry:idle'], when: givesUp },
   ];
 }

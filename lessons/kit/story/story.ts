@@ -75,6 +75,8 @@ export type Beat =
 interface Ending {
   /** The broken run, then the fixed one. A primer has none. */
   runs: EndRun[];
+  /** The topics of the lines of code that are folded. */
+  folds?: string[];
   /** The lessons to which a primer leads. */
   lessons?: { id: string; html: string }[];
 }

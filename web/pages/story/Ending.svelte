@@ -119,7 +119,9 @@
   <p class="step" class:reserved={needsStrip} role="status">
     {#if isStepping}<b>Just now</b> {player?.frame?.news()}{/if}
   </p>
-  {#if codeFrame && isWide.current}<EndCode frame={codeFrame} onexpand={() => (isCodeOpen = true)} />{/if}
+  {#if codeFrame && isWide.current}
+    <EndCode frame={codeFrame} folds={beat.folds} onexpand={() => (isCodeOpen = true)} />
+  {/if}
   {#if part === 'recording'}<RecordingNotes recording={recordings[runAt]?.loaded} {isUnderWay} />{/if}
   {#if beat.lessons?.length && part !== 'recording'}<LessonLinks lessons={beat.lessons} />{/if}
   {#if part !== 'recording'}

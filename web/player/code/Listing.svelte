@@ -1,5 +1,6 @@
 <!-- Lines of code, in the one style of every story: who is where, what has changed, and which line is at fault. -->
 <script lang="ts">
+  import { counted } from '../../../core/text/count.ts';
   import { reuseUnchanged } from '../reuse-unchanged.ts';
   import type { CodeRow } from './code-rows.ts';
   import CodeText from './CodeText.svelte';
@@ -9,14 +10,14 @@
     rows: readonly CodeRow[];
     /** How many marks the gutter has room for. */
     seats?: number;
-    onfold?: (topic: string) => void;
+    onfold?: () => void;
   }
   const { rows, seats = 0, onfold }: Props = $props();
   const reuse = reuseUnchanged<readonly CodeRow[]>();
 </script>
 
 <div class="lines" style:--seats={seats}>
-  {#each reuse(rows) as { line, isRunning, people = [], values = [], blame, fold }, at (at)}
+  {#each reuse(rows) as { line, isRunning, people = [], values = [], blame, fold }, at (fold ? 'fold' : at)}
     <div
       class="line"
       data-sign={line.sign}
@@ -33,13 +34,8 @@
       <span class="sign" aria-hidden="true">{line.sign?.replace('-', '−')}</span>
       <span class="body">
         {#if fold}
-          <button
-            type="button"
-            aria-expanded={fold.isOpen}
-            style:--indent={line.text.search(/\S/)}
-            onclick={() => onfold?.(fold.topic)}
-          >
-            <span>{fold.topic}, {fold.count} {fold.count === 1 ? 'line' : 'lines'}</span>
+          <button type="button" aria-expanded={fold.isOpen} onclick={onfold}>
+            <span>{counted(fold.count, 'lines')} of detail</span>
           </button>
         {:else}<CodeText {line} />{/if}
         {#if blame}<b class="blame">{blame}</b>
@@ -129,7 +125,7 @@
     align-items: center;
     gap: 0.45em;
     min-height: 24px;
-    margin-inline: calc(var(--indent) * 0.96ch) auto;
+    margin-inline: 0 auto;
     color: color-mix(in srgb, var(--soft) 70%, var(--ink));
   }
   button span {
@@ -144,7 +140,7 @@
     clip-path: polygon(0 0, 100% 50%, 0 100%);
   }
   [aria-expanded='true']::before {
-    rotate: 90deg;
+    rotate: -90deg;
   }
   b {
     border-radius: 4px;

@@ -20,9 +20,13 @@ test('a closed fold takes over its lines’ marks, and an open one has lost no l
   const rows = rowsOf('abcd');
   for (const { line } of rows.slice(1, 3)) line.topic = 'half-open';
   rows[2].isRunning = true;
-  expect(withFolds(rows, [], [])).toEqual(rows);
-  expect(withFolds(rows, ['half-open'], [])).toMatchObject([rows[0], { isRunning: true, fold: { count: 2 } }, rows[3]]);
-  expect(withFolds(rows, ['half-open'], ['half-open']).filter(({ fold }) => !fold)).toMatchObject(rows);
+  expect(withFolds(rows, [], false)).toEqual(rows);
+  expect(withFolds(rows, ['half-open'], false)).toMatchObject([
+    rows[0],
+    rows[3],
+    { isRunning: true, fold: { count: 2 } },
+  ]);
+  expect(withFolds(rows, ['half-open'], true).filter(({ fold }) => !fold)).toMatchObject(rows);
 });
 
 test('only the changed word of an edited line is marked, and its text stays whole', () => {

@@ -10,26 +10,22 @@ export interface CodeRow {
   blame?: string | undefined;
   /** It is at fault, or will be, so an excerpt must have it. */
   isKey?: boolean;
-  /** The row is the heading of this many lines, and stands in for them while it is closed. */
-  fold?: { topic: string; count: number; isOpen: boolean };
+  /** The row opens and closes this many lines, and stands in for them while it is closed. */
+  fold?: { count: number; isOpen: boolean };
 }
 
-/** Gives each of these topics a heading, at its first line. A closed one takes over their marks. */
-export function withFolds(rows: readonly CodeRow[], topics: readonly string[], opened: readonly string[]): CodeRow[] {
-  return rows.flatMap((row) => {
-    const { topic, text } = row.line;
-    if (topic === undefined || !topics.includes(topic)) return [row];
-    const inside = rows.filter(({ line }) => line.topic === topic);
-    if (row !== inside[0]) return opened.includes(topic) ? [{ ...row, isKey: true }] : [];
-    const heading = { line: { text }, fold: { topic, count: inside.length, isOpen: opened.includes(topic) } };
-    if (heading.fold.isOpen) return [heading, row].map((own) => ({ ...own, isKey: true }));
-    return {
-      ...heading,
-      isRunning: inside.some(({ isRunning }) => isRunning),
-      people: inside.flatMap(({ people = [] }) => people),
-      blame: inside.find(({ blame }) => blame !== undefined)?.blame,
-    };
-  });
+/** Folds the lines of these topics into one row, which comes last so that it doesn't interrupt the code. */
+export function withFolds(rows: readonly CodeRow[], topics: readonly string[], isOpen: boolean): readonly CodeRow[] {
+  const inside = rows.filter(({ line }) => line.topic !== undefined && topics.includes(line.topic));
+  if (inside.length === 0) return rows;
+  const toggle = { line: { text: '' }, fold: { count: inside.length, isOpen } };
+  if (isOpen) return [...rows.map((row) => (inside.includes(row) ? { ...row, isKey: true } : row)), toggle];
+  const marks = {
+    isRunning: inside.some(({ isRunning }) => isRunning),
+    people: inside.flatMap(({ people = [] }) => people),
+    blame: inside.find(({ blame }) => blame !== undefined)?.blame,
+  };
+  return [...rows.filter((row) => !inside.includes(row)), { ...toggle, ...marks }];
 }
 
 /** @returns the consecutive rows that matter most: the line at fault, then what has changed, and otherwise the running line. */
