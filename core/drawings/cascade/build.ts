@@ -11,7 +11,7 @@ import type { DrawingBuilder } from '../../stage/drawing-builder.ts';
 import { latest } from '../../stage/fold.ts';
 import type { Run } from '../../stage/run.ts';
 import { numberOf, textOf } from '../../trace/fields.ts';
-import type { CascadeCall, CascadeLayer, StageCascade } from './data.ts';
+import { type CascadeCall, type CascadeLayer, longestHopMs, type StageCascade } from './data.ts';
 
 const builder: DrawingBuilder<StageCascade> = {
   needsOnlyPlayedPart: true,
@@ -31,7 +31,9 @@ function cascadeOf(stage: Stage, run: Run): StageCascade | undefined {
   const layers = cards.flatMap((card) => layerOf(run, card) ?? []);
   const hasQueue = service.parts.some((part) => part.is === 'slots' && part.queue);
   if (!hasQueue || layers.length === 0 || layers.length < cards.length) return undefined;
-  const calls = callsAt(run, service.id, layers);
+  // A call is drawn before it reaches the service.
+  const untilMs = stage.steps.at(-1)!.atMs + longestHopMs * layers.length;
+  const calls = callsAt(run, service.id, layers, untilMs);
   if (!calls) return undefined;
   const questions = Object.keys(ownedBy(callers.members, run.actors))
     .flatMap((address) => requestsIn(stepsOf(run.trace, address)))
@@ -89,6 +91,7 @@ function callsAt(
   run: Run,
   service: string,
   layers: CascadeLayer[],
+  untilMs: number,
 ): Pick<StageCascade, 'leaves' | 'mostCalls'> | undefined {
   const count = layers.reduce((product, { limit }) => product * limit, 1);
   const leaves = Array.from({ length: count }, (): CascadeCall[] => []);
@@ -102,6 +105,7 @@ function callsAt(
   }
   for (const step of stepsOf(run.trace, service)) {
     const { atMs, event, effects } = step;
+    if (atMs > untilMs) break;
     const id = textOf(event, 'call') ?? '';
     if (event.type === 'cancel') end(id, atMs, 'timedOut');
     if (event.type === 'call') {

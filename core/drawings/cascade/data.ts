@@ -41,6 +41,9 @@ export interface CascadeCall {
   outcome: 'answered' | 'failed' | 'timedOut';
 }
 
+/** In the run's time: the longest that a call is drawn on its way from one layer to the next. */
+export const longestHopMs = 500;
+
 /** @returns how many leaves there are on each branch of a layer. */
 export function leavesPerBranch({ layers }: Pick<StageCascade, 'layers'>, depth: number): number {
   return layers.slice(depth + 1).reduce((product, { limit }) => product * limit, 1);

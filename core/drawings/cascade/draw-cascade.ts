@@ -28,6 +28,7 @@ import {
   type CascadeLayer,
   callsMade,
   leavesPerBranch,
+  longestHopMs,
   madeBy,
   outcomeAt,
   type StageCascade,
@@ -38,7 +39,7 @@ import { drawJar } from './draw-jar.ts';
 /** A branch is lit for this long after a call, in the run's time. */
 const litMs = 8000;
 /** How long a call is drawn crossing one layer: on screen, and at most in the run. */
-const hop = { screenMs: 170, longestMs: 500 };
+const hop = { screenMs: 170, longestMs: longestHopMs };
 /** The share of a column's height that a budget's jar takes. */
 const jarShare = 0.38;
 /** The room for a leaf, at the right of the last layer. */

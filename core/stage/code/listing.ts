@@ -1,5 +1,7 @@
 /** What a listing is made from and made of. The other files of this folder have the listings, by capability. */
 
+import { groupBy } from '../../collections/group-by.ts';
+import { memoizeByKey } from '../../collections/memoize-by-key.ts';
 import { type Step, stepsOf } from '../../facts/steps.ts';
 import type { Status } from '../../frame/stage/stage.ts';
 import type { Instant } from '../../frame/stage/track.ts';
@@ -65,13 +67,19 @@ export interface Blame {
 /** A line that only some inputs have is `false` for the others. */
 export type Lines = readonly (Line | false)[];
 
-/** @returns the address of the first actor that runs this machine. */
+/** A box may have hundreds of actors, and every kind of listing looks for its own machine among them. */
+const addressesByMachine = memoizeByKey(
+  (actors: Actors) => groupBy(Object.keys(actors), (address) => actors[address]!.machine.id),
+  new WeakMap(),
+);
+
 export function addressesOf(actors: Actors, machine: string): string[] {
-  return Object.keys(actors).filter((address) => actors[address]!.machine.id === machine);
+  return [...(addressesByMachine(actors).get(machine) ?? [])];
 }
 
+/** @returns the address of the first actor that runs this machine. */
 export function addressOf(actors: Actors, machine: string): string | undefined {
-  return Object.keys(actors).find((address) => actors[address]!.machine.id === machine);
+  return addressesByMachine(actors).get(machine)?.[0];
 }
 
 /** @returns the input of the first actor that runs this machine. */
