@@ -1,5 +1,6 @@
 import { EventEmitter, once } from 'node:events';
 import { expect, type Page, test } from 'playwright/test';
+import { atRest, sentences } from './story-page.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -37,6 +38,17 @@ for (const address of ['explore.html#/playground', 'course.html', 'write-design.
     release();
     await expect.poll(notice).toBe('none');
   });
+
+test('a lesson’s first sentence is there before any script, and stays when its run arrives', async ({ page }) => {
+  const release = await openHolding(page, 'two-holders.html', '*.js');
+  await expect(sentences(page)).toBeInViewport();
+  const sentence = await sentences(page).elementHandle();
+  const text = await sentence!.textContent();
+  await page.getByRole('button', { name: 'Show moment 1' }).click();
+  release();
+  await atRest(page);
+  expect(await sentence!.evaluate((item) => item.isConnected && item.textContent)).toBe(text);
+});
 
 test('a lesson plays its opening and asks its question without the simulator', async ({ page }) => {
   const simulator = page.waitForRequest('**/take.worker-*.js');

@@ -97,6 +97,8 @@ export type StagedBeat = Words & {
   open?: string | undefined;
   /** The topics of the lines of code that are folded, because the story has yet to teach them. */
   folds: string[];
+  /** Only in the first beat of a lesson's page: its run's first sentence, as HTML, which is shown while that run loads. */
+  firstSentence?: string | undefined;
   /** HTML that replaces the stage after the last stop. */
   tree?: string | undefined;
   /** What the reader's tries add up to, as HTML. */
