@@ -129,8 +129,10 @@
     color: color-mix(in srgb, var(--soft) 70%, var(--ink));
   }
   button span {
-    border-bottom: 1px dotted;
-    font: max(13px, 0.9em) / 1.15 var(--sans);
+    font: max(13px, 0.85em) / 1.15 var(--sans);
+  }
+  button:hover span {
+    text-decoration: underline;
   }
   button::before {
     content: '';
