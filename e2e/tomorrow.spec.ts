@@ -31,6 +31,26 @@ test('an ending opens with the fixed code, and one handle changes both runs', as
   await expect(button(page, 'Without a token')).toContainText('is lost');
 });
 
+test('an ending’s drag is in its link, and survives a reload and Back', async ({ page }) => {
+  const titles = page.getByRole('main').getByRole('heading', { level: 3 });
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.goto('two-holders.html#9?from=2000&for=3000');
+  await expect(titles).toContainText(['No harm', 'No harm']);
+  await page.goto('two-holders.html#9?from=2000&for=-1');
+  await expect(titles).toContainText(['is lost', 'is safe']);
+  await page.getByRole('slider', { name: 'Ana is frozen' }).press('Home');
+  await expect(page).toHaveURL(/#9\?from=2000&for=\d+$/);
+  await page.reload();
+  await expect(titles).toContainText(['No harm', 'No harm']);
+  await page.keyboard.press('PageUp');
+  await expect(page).toHaveURL(/#15$/);
+  await page.goBack();
+  await expect(titles).toContainText(['No harm', 'No harm']);
+  await button(page, 'Play: With a token').click();
+  await button(page, 'Start again').click();
+  await expect(page).toHaveURL(/#9$/);
+});
+
 test('a lesson ends with its fix, and the next one shows it in the same language', async ({ page }) => {
   await page.goto('two-holders.html#9');
   await page.getByRole('button', { name: 'Tested code' }).click();

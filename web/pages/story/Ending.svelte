@@ -10,7 +10,7 @@
   import { recordingUrl } from '../../run/recorded-takes.ts';
   import type { TakeSource } from '../../run/takes.ts';
   import { nextInCourse } from '../course/current-course.ts';
-  import type { PageStory } from './beat-players.ts';
+  import type { BeatVisit, PageStory } from './beat-players.ts';
   import CodeSheet from './CodeSheet.svelte';
   import { endPlayer, RecordedRun } from './end-players.svelte.ts';
   import EndCode from './EndCode.svelte';
@@ -28,14 +28,15 @@
   interface Props {
     story: PageStory;
     beat: Extract<Beat, { kind: 'end' }>;
+    visit: BeatVisit;
     takes: TakeSource;
     ownText: string | undefined;
     onback: (() => void) | undefined;
   }
   const props: Props = $props();
-  const { story, beat, takes } = untrack(() => props);
+  const { story, beat, visit, takes } = untrack(() => props);
   const { snippets = [] } = story;
-  const runs = beat.runs.map((run) => ({ ...run, player: endPlayer(story.id, run, takes) }));
+  const runs = beat.runs.map((run) => ({ ...run, player: endPlayer(story.id, run, takes, { ...visit, id: beat.id }) }));
   const recorded = beat.runs.filter(({ script }) => recordingUrl(story.id, script));
   const contents = { runs, code: snippets, recording: recorded };
   const parts = (['runs', 'code', 'recording'] as const).filter((id) => contents[id].length > 0);
@@ -73,6 +74,8 @@
   });
 
   export const currentPlayer = (): BeatPlayer | undefined => player;
+  /** The runs are dragged together, so the first stands for both. */
+  export const linkedPlayer = (): BeatPlayer | undefined => runs[0]?.player;
 
   export function pressNth(index: number): void {
     if (parts[index]) show(parts[index]);

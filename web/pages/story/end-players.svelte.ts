@@ -5,17 +5,22 @@ import type { RecordedTake } from '../../../lessons/kit/source/finished/recorded
 import type { Take } from '../../../lessons/kit/source/finished/take.ts';
 import type { BeatScript, EndRun, StagedBeat } from '../../../lessons/kit/story/story.ts';
 import { BeatPlayer } from '../../player/beat-player.svelte.ts';
-import { Experiment } from '../../player/experiment.ts';
+import { Experiment, type ExperimentMemory } from '../../player/experiment.ts';
 import { experimentStatus } from '../../player/experiment-status.ts';
 import { loadRecordedTake } from '../../run/recorded-takes.ts';
 import type { TakeSource } from '../../run/takes.ts';
+import type { BeatVisit } from './beat-players.ts';
+
+/** The ending's id, for its link, and where to find the reader's drag. */
+type EndVisit = Pick<BeatVisit, 'query' | 'memory'> & { id: string };
 
 /** @returns a player that opens on the run's proof frame. The author's note describes only the run before any drag. */
-export function endPlayer(lesson: string, { script, note }: EndRun, takes: TakeSource): BeatPlayer {
-  return watch(script, lesson, async (_, pick) => {
+export function endPlayer(lesson: string, { script, note }: EndRun, takes: TakeSource, visit: EndVisit): BeatPlayer {
+  const noted: TakeSource = async (_, pick) => {
     const take = await takes(script, pick);
     return withResult(take, isTouched(pick) ? escaped(take.verdict!.result) : note);
-  });
+  };
+  return watch(script, lesson, noted, visit);
 }
 
 /** An ending's run as it went on a real ZooKeeper. It starts loading at once. */
@@ -38,10 +43,13 @@ export class RecordedRun {
   }
 }
 
-function watch(script: BeatScript, lesson: string, takes: TakeSource): BeatPlayer {
+function watch(script: BeatScript, lesson: string, takes: TakeSource, visit?: EndVisit): BeatPlayer {
+  const { id = '', query, memory } = visit ?? {};
+  // The runs share a pick, but not their results.
+  const { pick = {} } = (memory ?? {}) as Partial<ExperimentMemory>;
   const beat: StagedBeat = {
     kind: 'watch',
-    id: '',
+    id,
     step: '',
     heading: '',
     html: '',
@@ -50,7 +58,7 @@ function watch(script: BeatScript, lesson: string, takes: TakeSource): BeatPlaye
     script,
   };
   const player = new BeatPlayer(experimentStatus(beat));
-  void player.load(new Experiment(beat, { lesson, takes, isAtRest: true }));
+  void player.load(new Experiment(beat, { lesson, takes, isAtRest: true, query, memory: { pick, tries: [] } }));
   return player;
 }
 
