@@ -1,22 +1,22 @@
 /** The runs that the page makes by itself once the handle rests, so that goals and the rail don't depend on how quickly it was dragged. */
 import { draggedValue, withDragged } from '../../lessons/kit/source/finished/pick.ts';
 import type { BeatScript, ReaderPick, ScriptDrag } from '../../lessons/kit/story/story.ts';
-import { endAlike, snapped } from './strip-frame.ts';
-import { findTry, isGoalMet, keyOfPick, optionOf, type ReaderTry } from './tries.ts';
+import { findTry, isGoalMet, isSolved, keyOfPick, optionOf, type ReaderTry } from './tries.ts';
 
 export type Comparison = Pick<ReaderTry, 'pick' | 'isTrail'>;
 
 /** @returns the runs that are still missing around a pick, the most useful first. Each result may call for more. */
 export function comparisonsFor(script: BeatScript, tries: readonly ReaderTry[], pick: ReaderPick): Comparison[] {
-  const { drag, options, goals } = script;
+  const { drag, options } = script;
   if (!drag) return [];
   const seen = new Set(tries.map((earlier) => optionOf(script, earlier.pick)));
   // The options that the reader has seen face the same fault.
   const rivals = options
     .filter(({ id }) => seen.has(id) && id !== optionOf(script, pick))
     .map(({ id }) => ({ ...pick, option: id }));
-  const isSolved = goals.length > 0 && goals.every((_, goal) => isGoalMet(script, tries, goal));
-  const values = isSolved ? overviewValues(drag, tries) : passedValues(script, tries, pick);
+  // A solved beat has nothing left to give away, so its rails cover the whole range.
+  const values = isSolved(script, tries) ? allValues(drag) : passedValues(script, tries, pick);
+  const known = new Set(tries.map((each) => keyOfPick(script, each.pick)));
   const trail = [pick, ...rivals].flatMap((each) =>
     [...values, ...midpoints(drag, alongHandle(script, tries, each))].map((value) => withDragged(script, each, value)),
   );
@@ -24,7 +24,7 @@ export function comparisonsFor(script: BeatScript, tries: readonly ReaderTry[], 
     ...rivals
       .filter((rival) => findTry(script, tries, rival)?.isTrail !== false)
       .map((rival) => ({ pick: rival, isTrail: false })),
-    ...trail.filter((each) => !findTry(script, tries, each)).map((each) => ({ pick: each, isTrail: true })),
+    ...trail.filter((each) => !known.has(keyOfPick(script, each))).map((each) => ({ pick: each, isTrail: true })),
   ];
 }
 
@@ -59,19 +59,16 @@ function passedValues(script: BeatScript, tries: readonly ReaderTry[], pick: Rea
     .filter((value) => value > reached[0]! && value < reached.at(-1)!);
 }
 
-/** A solved beat has nothing left to give away, so its rails cover the whole range, and wherever the handle has rested. */
-function overviewValues(drag: ScriptDrag, tries: readonly ReaderTry[]): number[] {
-  const spread = [0, 1, 0.5, 0.25, 0.75].map((share) => drag.min + share * (drag.max - drag.min));
-  const rests = tries.flatMap(({ isTrail, value }) => (isTrail ? [] : value!));
-  return [...spread, ...rests].map((value) => snapped(value, drag));
+function allValues({ min, max, step }: ScriptDrag): number[] {
+  return Array.from({ length: Math.floor((max - min) / step) + 1 }, (_, at) => min + at * step);
 }
 
-/** Halving the gap between two different results finds the threshold. */
+/** Halving the gap between two different grades finds the threshold. */
 function midpoints({ min, step }: ScriptDrag, ordered: readonly ReaderTry[]): number[] {
   return ordered.slice(1).flatMap((upper, at) => {
     const lower = ordered[at]!;
     const value = min + Math.round(((lower.value! + upper.value!) / 2 - min) / step) * step;
     const isBetween = value >= min && value > lower.value! && value < upper.value!;
-    return isBetween && !endAlike(lower.verdict, upper.verdict) ? value : [];
+    return isBetween && lower.verdict.grade !== upper.verdict.grade ? value : [];
   });
 }

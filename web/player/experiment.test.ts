@@ -76,10 +76,9 @@ test.each(['option=other', 'value=3', 'for=5000', 'from=2000&for=', 'from=2000&f
 
 test('only a solved beat’s rails go beyond what the reader has tried', async () => {
   const reader = await dragAfter('long-session');
-  const starts = () => reader.status().strip!.rails!.map(({ tries }) => tries[0]?.value);
-  expect(starts()).toEqual([20_000, undefined]);
+  expect(reader.status().strip!.rails!.map(({ tries }) => tries[0]?.value)).toEqual([20_000, undefined]);
   await reader.choose('corrected');
-  expect(starts()).toEqual([1000, 1000]);
+  expect(reader.status().strip!.rails!.map(({ tries }) => tries.length)).toEqual([57, 57]);
 });
 
 test('each fix has a rail with only its own tries, which is empty until the reader acts', async () => {
