@@ -55,7 +55,7 @@ function truePhrases(trace: Trace, nowMs: number): string[] {
       isKept,
       'Her session survived',
       'Ana keeps the lock',
-      `Safe, but Bo waits ${Math.round((bo.atMs - workMs) / 1000) - 1} s`,
+      `Safe this time; Bo waits ${Math.round((bo.atMs - workMs) / 1000) - 1} s`,
     ],
     [isKept, dialMs > 0 ? `with ${duration(dialMs)} left` : 'Her dial was empty'],
     [silenceMs === 0, 'Without a freeze'],

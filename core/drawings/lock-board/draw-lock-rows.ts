@@ -41,7 +41,7 @@ export function drawLockRows(scene: Scene, board: LockRows, drawBoxes: DrawBoxes
       inset({ ...frameOf(scene, id), y: server.y, height: server.height }, 0, server.height > 60 ? 5 : 2);
     const holder = cellOf(board.holder);
     const wireX = server.x + server.width;
-    scene.pen.rect('box', { ...server, width: scene.plan.width - server.x }, 10);
+    scene.pen.rect('box', wholeRow(scene, row.server), 10);
     drawBoxes([{ id: row.server }], () => drawServer(scene, row, server));
     drawBoxes([{ id: row.server }], () => drawSignOfLife(scene, row, { ...server, x: wireX, width: holder.x - wireX }));
     drawBoxes([{ id: board.holder }], () => drawHolder(scene, board, row, holder));
@@ -51,6 +51,11 @@ export function drawLockRows(scene: Scene, board: LockRows, drawBoxes: DrawBoxes
       drawStore(scene, row, { ...store, width: store.width - (scene.plan.isTight ? 2 : 6) }),
     );
   }
+}
+
+export function wholeRow(scene: Scene, server: string): Box {
+  const frame = frameOf(scene, server);
+  return { ...frame, width: scene.plan.width - frame.x };
 }
 
 const hasBegun = ({ now }: Scene, atMs: number | undefined): atMs is number => atMs !== undefined && atMs <= now.atMs;

@@ -1,8 +1,8 @@
-import type { StoryDrawing } from '../../frame/stage/scene.ts';
+import type { Scene, StoryDrawing } from '../../frame/stage/scene.ts';
 import type { Stage } from '../../frame/stage/stage.ts';
 import type { LockBoard } from './data.ts';
 import { drawLeaseTerms } from './draw-lease-terms.ts';
-import { drawLockRows } from './draw-lock-rows.ts';
+import { drawLockRows, wholeRow } from './draw-lock-rows.ts';
 import { drawOrders } from './draw-orders.ts';
 import { lockBoardFrames } from './layout.ts';
 
@@ -15,5 +15,10 @@ export default function paintLockBoard(_stage: Stage, board: LockBoard): StoryDr
       else drawOrders(scene, board, drawBoxes);
     },
     drawTraffic: null,
+    // The rows would cut a column's outline into pieces.
+    ...(board.is === 'rows' && {
+      spotlightOf: (scene: Scene, id: string) =>
+        board.rows.some(({ server }) => server === id) ? wholeRow(scene, id) : undefined,
+    }),
   };
 }

@@ -77,8 +77,8 @@ export function framesAcross(stage: Stage, room: Box, head: number): Map<string,
   const band = columns.length > 3 && !stage.clock ? labelBand : 0;
   const hasZooKeeper = stage.boxes.some(({ kind }) => kind === 'zookeeper');
   const frames = new Map<string, Box>();
-  // The longer wire is at the right: ZooKeeper's, for its labels, or in a mirrored stage the one that writes take.
-  const wireWeights = stage.isMirrored ? [1.18, 0.82, 0] : [0.82, 1.18, 0];
+  // The longer wire is ZooKeeper's, for its labels, or else the one that writes take.
+  const wireWeights = isAboutWrites(stage) ? [1.18, 0.82, 0] : [0.82, 1.18, 0];
   let x = 0;
   for (const [index, boxes] of columns.entries()) {
     const areCards = boxes.length > 1 && boxes[0]!.kind === 'card';
@@ -120,6 +120,7 @@ const hasCache = (box: StageBox): boolean => box.kind === 'card' && box.parts[0]
 const hasQueue = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some((part) => 'queue' in part);
 const hasHerd = (box: StageBox): boolean => box.kind === 'zookeeper' && box.pool?.herd !== undefined;
 const hasPage = (box: StageBox): boolean => box.kind === 'panel' && box.parts.some(({ is }) => is === 'page');
+const isAboutWrites = ({ isMirrored, boxes }: Stage): boolean => isMirrored === true && boxes.some(hasPage);
 const hasNamedPages = (box: StageBox): boolean =>
   box.kind === 'panel' && box.parts.some((part) => part.is === 'page' && part.name !== undefined);
 
@@ -138,7 +139,7 @@ const specialShares: (ColumnShares & { suits: (stage: Stage) => boolean })[] = [
   { suits: ({ boxes }) => boxes.some(hasRounds), wide: { below: 0.21, code: 0.23, above: 0.42 } },
   { suits: hasTimers, ...timerShares },
   {
-    suits: ({ isMirrored, boxes }) => isMirrored === true && boxes.some(hasPage),
+    suits: isAboutWrites,
     wide: { below: 0.25, code: 0.26, above: 0.28 },
     narrow: { below: 0.31, code: 0.3, above: 0.27 },
   },

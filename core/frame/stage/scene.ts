@@ -74,6 +74,8 @@ export interface StoryDrawing {
   drawInZooKeeper?: (scene: Scene, zookeeper: ZooKeeperBox) => void;
   /** Whether the messages on a wire travel without their labels. */
   hidesLabels?: (scene: Scene, wire: StageWire) => boolean;
+  /** What to outline when a sentence points at a box, in place of its frame. */
+  spotlightOf?: (scene: Scene, box: string) => Box | undefined;
   /** Whether the real holder's padlock is left out. */
   hidesLock?: (now: Instant) => boolean;
   /** It says which messages were lost, so their crosses have no label and don't linger. */

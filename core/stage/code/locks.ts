@@ -358,7 +358,7 @@ export function electionCode(program: Program): Lines {
   const quits = hasTimer || term ? 'time_is_up' : 'refused';
   const lock = lockOf(program, 'election');
   // kazoo's lock never reports that it is lost.
-  const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'told_expired';
+  const loss = program.actors[lock]?.machine.id === 'kazooLock' ? undefined : 'told_to_stop';
   const warning = whenInDoubt === 'goesOn' ? loss : 'in_doubt';
   return [
     { text: `def on_lead(${token}):`, at: standing, ...(token && { values: tokens(program, lock) }) },

@@ -224,7 +224,11 @@ const existsHandlers: Partial<Record<RegistrarInput['strategy'], { python: strin
   replacingEverySession: replacing,
   ownEntry: {
     python: 'when_gone(register)',
-    js: ['const old = await zk.exists(', '  path, register).catch(() => null);', 'if (!old) await register();'],
+    js: [
+      'const old = zk.exists(path, register);',
+      'if (!await old.catch(() => null))',
+      '  await register(); // nothing to watch',
+    ],
   },
 };
 
@@ -242,7 +246,9 @@ function javascriptRegistrarCode(program: Program, input: RegistrarInput): Lines
     { text: "    await zk.create(path, '', { mode });", at: making },
     ...(handler
       ? [
-          { text: `  } catch { // ${input.strategy === 'ownEntry' ? 'watch the old one' : 'replace the old one'}` },
+          {
+            text: `  } catch { // ${input.strategy === 'ownEntry' ? 'run again when it goes' : 'replace the old one'}`,
+          },
           ...handler,
           { text: '  }' },
         ]
