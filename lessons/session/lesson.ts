@@ -57,7 +57,7 @@ export default lesson({
     sessionTimeoutMs: sessionTimeoutKnob,
     trouble: choice('Ana', ['is cut off', 'freezes']),
     silentFromMs: ms('It begins at', 4000, { min: 1000, max: 10_000, step: 500 }),
-    silenceMs: ms('Outage or freeze lasts', 18_000, { min: 0, max: 60_000, step: 1000 }),
+    silenceMs: ms('The silence lasts', 18_000, { min: 0, max: 60_000, step: 1000 }),
   },
   cast: listed(),
   faults: ({ trouble, silentFromMs, silenceMs }, { servers }) => {

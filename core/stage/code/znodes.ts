@@ -224,11 +224,7 @@ const existsHandlers: Partial<Record<RegistrarInput['strategy'], { python: strin
   replacingEverySession: replacing,
   ownEntry: {
     python: 'when_gone(register)',
-    js: [
-      'const old = zk.exists(path, register);',
-      'if (!await old.catch(() => null))',
-      '  await register(); // nothing to watch',
-    ],
+    js: ['const old = zk.exists(path, register);', 'if (!await old.catch(() => null))', '  await register();'],
   },
 };
 
