@@ -115,12 +115,10 @@ export function failureMessage(error: unknown): string {
 
 /**
  * The worker's side. A job is done when `run` returns or its promise settles, and what it throws is thrown by `ask`.
- * What it returns is its last reply. That saves a message, which a busy page may not read until after its next frame.
+ * What it returns, if anything, is its last reply. That saves a message, which a busy page may not read until after its next frame.
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- they give `run` its parameter types
-export function onJob<Job, Reply>(
-  run: (job: Job, reply: (reply: Reply) => void) => Promise<Reply> | Promise<void> | void,
-): void {
+export function onJob<Job, Reply>(run: (job: Job, reply: (reply: Reply) => void) => unknown): void {
   async function handle(id: number, job: Job): Promise<void> {
     const send = (outcome: Outcome<Reply>) => postMessage({ id, ...outcome });
     try {

@@ -5,7 +5,7 @@ import { onJob } from '../worker.ts';
 import { loadLesson } from './load-lesson.ts';
 import type { TakeJob, TakeReplies } from './take-job.ts';
 
-onJob<TakeJob, TakeReplies[TakeJob['kind']]>(async (job) => {
+onJob<TakeJob, TakeReplies[TakeJob['kind']]>(async (job): Promise<TakeReplies[TakeJob['kind']]> => {
   const lesson = await loadLesson(job.lesson);
   if (!lesson) throw new RangeError(`there is no lesson ${job.lesson}`);
   if (job.kind === 'simulated') return takeOf(lesson, job.script, job.pick);
