@@ -43,11 +43,19 @@ test('a lesson’s first sentence is there before any script, and stays when its
   const release = await openHolding(page, 'two-holders.html', '*.js');
   await expect(sentences(page)).toBeInViewport();
   const sentence = await sentences(page).elementHandle();
-  const text = await sentence!.textContent();
+  const text = await sentence.textContent();
   await page.getByRole('button', { name: 'Show moment 1' }).click();
   release();
   await atRest(page);
-  expect(await sentence!.evaluate((item) => item.isConnected && item.textContent)).toBe(text);
+  expect(await sentence.evaluate((item) => item.isConnected && item.textContent)).toBe(text);
+});
+
+test('a definition that is opened before the scripts arrive stays open', async ({ page }) => {
+  const release = await openHolding(page, 'build-a-lock.html', '*.js');
+  await sentences(page).getByRole('button', { name: 'znode' }).click();
+  release();
+  await atRest(page);
+  await expect(page.locator(':popover-open')).toBeVisible();
 });
 
 test('a lesson plays its opening and asks its question without the simulator', async ({ page }) => {

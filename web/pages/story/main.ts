@@ -25,5 +25,6 @@ function start(): void {
     hydrate(StoryPage, { target: first, props });
   }
   flushSync();
-  for (const target of first.pressed) target.closest<HTMLElement>('main button')?.click();
+  // The browser has already opened a term's definition, and a second press would close it.
+  for (const target of first.pressed) target.closest<HTMLElement>('main button:not([popovertarget])')?.click();
 }
