@@ -94,9 +94,7 @@ function drawWireMarks(scene: Scene, owner: string, { node, followUp, isLost }: 
     const width = to[0] - from[0] - 4;
     const { verb, version } = sent;
     const texts = version === undefined ? [verb] : [`${verb} v${version}`, `v${version} again`, verb];
-    // On a low stage, the first wire is too near the top for words above it.
-    const level = y - 9 < size - 3 ? y + size + 2 : y - 9;
-    writeFitting(scene, texts, [x + clear / 4, level, 'middle'], { look: 'strong calls', size, width });
+    writeFitting(scene, texts, [x + clear / 4, y - 9, 'middle'], { look: 'strong calls', size, width });
   }
   if (!valueAt(isLost, now)) return;
   const [, [x, y]] = routeOf(scene, node, owner);
