@@ -84,7 +84,6 @@ export default definePrimer({
       ...steady,
       ...breaker(Infinity),
       title: 'A breaker that stays open',
-      foldsChart: true,
       controls: ['healthy', 'hung'],
       showMe: { open: ['hung'], freed: [], 'long-healed': ['healthy'] },
     },

@@ -61,7 +61,7 @@ export function hasTimers({ boxes, isStory }: Pick<Stage, 'boxes' | 'isStory'>):
 export function windowHeight({ boxes, isStory }: Stage, width: number): number {
   if (hasTimers({ boxes, isStory })) return width < phoneWidth ? 112 : 152;
   const hasWindow = boxes.some((box) => box.kind === 'card' && box.parts.some((part) => 'window' in part));
-  return hasWindow ? (width < phoneWidth ? 66 : 112) : 0;
+  return hasWindow ? (width < phoneWidth ? 66 : 80) : 0;
 }
 
 /** In a chain the wires are too short for long labels of messages, which go above and under the boxes. */
