@@ -89,15 +89,15 @@
   .run {
     flex: 1;
     min-height: 0;
-    /* No switch stands on these boxes. */
-    margin-top: -16px;
+    /* No switch stands on these boxes. The rest of its room is the gap under the title. */
+    margin-block: -11px -5px;
   }
   .tabs {
     display: flex;
     gap: 12px;
   }
   .tabs + .run {
-    margin-top: -8px;
+    margin-block: -8px 0;
   }
   .tabs button {
     display: flex;
