@@ -1,5 +1,5 @@
 /**
- * Plays every story, and looks for text that is cut, covered or crossed, in each beat and option at rest.
+ * Plays every story, and looks for text that is cut, covered or crossed, in each beat, option and recording at rest.
  * `-g ID` picks one story. With `SCREENSHOTS=1`, each screen that has a new defect is saved with the test's results.
  */
 import { expect, test, type Page, type ViewportSize } from 'playwright/test';
@@ -7,7 +7,7 @@ import { lessons } from '../lessons/index.ts';
 import { primers } from '../lessons/primers.ts';
 import { defectsOn, illegibleText, readScreen } from './labels.ts';
 import { useOurFonts, watchForTrouble } from './page.ts';
-import { atRest, beatLinks, openBeat, playBeat } from './story-page.ts';
+import { atRest, beatLinks, button, openBeat, playBeat } from './story-page.ts';
 
 const laptop = { width: 1280, height: 800 };
 const sizes = [{ width: 390, height: 740 }, laptop, { width: 1920, height: 1080 }];
@@ -29,6 +29,7 @@ for (const { id } of lessons)
       await playBeat(page, (stop, isOnTheWay) => measure(`stop ${stop}`, isOnTheWay ? [laptop] : [smallest, ...sizes]));
       await tryOptions(page, measure);
     });
+    await openRecordings(page, measure);
     expect(problems()).toEqual([]);
   });
 
@@ -87,6 +88,23 @@ async function tryOptions(page: Page, measure: Measure): Promise<void> {
     await options.nth(at).dispatchEvent('click');
     await atRest(page);
     await measure(`option ${at + 1}`, sizes);
+  }
+}
+
+/** The ending's, if it has any. A phone shows the command in place of the log. */
+async function openRecordings(page: Page, measure: Measure): Promise<void> {
+  const part = button(page, 'On a real ZooKeeper');
+  if ((await part.count()) === 0) return;
+  await part.dispatchEvent('click');
+  for (const [at, run] of (await page.getByRole('group', { name: 'Runs' }).getByRole('button').all()).entries()) {
+    await run.dispatchEvent('click');
+    await atRest(page);
+    await measure(`recording ${at + 1}`, [...sizes, smallest]);
+    await page.setViewportSize(smallest);
+    await button(page, 'Command').dispatchEvent('click');
+    await expect(page.locator('.command code')).toBeInViewport({ ratio: 1 });
+    await measure(`command ${at + 1}`, [smallest]);
+    await button(page, 'Show the server’s log').dispatchEvent('click');
   }
 }
 

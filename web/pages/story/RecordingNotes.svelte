@@ -10,11 +10,13 @@
     isUnderWay: boolean;
   }
   const { recording, isUnderWay }: Props = $props();
+  /** A phone has room for the log or the command. */
+  let phoneView = $state<'log' | 'command'>('log');
 </script>
 
 {#if recording}
   {@const { ensemble, quotes, command } = recording}
-  <section class:spared={isUnderWay}>
+  <section class:spared={isUnderWay || phoneView === 'command'}>
     <h3>Recorded on {ensemble}</h3>
     <p>The clients are this lesson’s models. The server’s own log, trimmed:</p>
     <dl>
@@ -24,11 +26,14 @@
       {/each}
     </dl>
   </section>
-  <div class="command" class:spared={isUnderWay}>
+  <div class="command" data-view={phoneView} class:spared={isUnderWay}>
     <p>The command to repeat it, in a Zootrope checkout:</p>
     <code>
       {#each command.split(/(?<= )(?=--)|(?<=run |,)/) as words (words)}<span>{words}</span>{/each}
     </code>
+    <button type="button" class="quiet link" onclick={() => (phoneView = phoneView === 'log' ? 'command' : 'log')}>
+      {phoneView === 'log' ? 'Command' : 'Show the server’s log'}
+    </button>
     {#key command}<CopyButton text={command} />{/key}
   </div>
 {/if}
@@ -77,13 +82,44 @@
     display: inline-block;
     white-space: pre;
   }
-  @media (max-width: 900px) {
-    .spared,
-    code {
+  @media (min-width: 901px) {
+    button {
       display: none;
     }
-    .command p {
-      grid-column: auto;
+  }
+  @media (max-width: 900px) {
+    .spared,
+    [data-view='log'] :is(p, code),
+    [data-view='log'] :global(.chip) {
+      display: none;
+    }
+    code {
+      grid-column: 1 / -1;
+    }
+    button {
+      justify-self: start;
+      min-height: 40px;
+      font-size: 14px;
+    }
+    /* Only its button is left, beside the log's heading. */
+    .command[data-view='log'] {
+      position: absolute;
+      inset: 0 8px auto auto;
+      gap: 0;
+      padding: 0;
+      background: none;
+    }
+    h3 {
+      font-size: 1em;
+    }
+    section :is(h3, p) {
+      padding-right: 70px;
+    }
+  }
+  /* A proportional font takes a third fewer lines. */
+  @media (max-width: 900px) and (max-height: 739px) {
+    dd {
+      font: 13px / 1.15 var(--sans);
     }
   }
 </style>
