@@ -38,7 +38,7 @@ export interface Lesson extends Model {
     numbers: Readonly<Record<string, RunReader<number | string>>>;
     goal: Check;
     goalClaim: Pick<Claim, 'id' | 'statement'>;
-    alsoScored?: Pick<ClaimParts, 'statement' | 'check'> | undefined;
+    alsoScored?: { statement: string; check: Check } | undefined;
     inTime?: Check;
     outcomes?: Outcomes | undefined;
     danger: Danger<string>;
