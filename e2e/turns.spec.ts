@@ -110,7 +110,7 @@ test('a solved attack labels its bars on a laptop, and keeps its heading and typ
   await openBeat(page, 'two-holders.html#17');
   await useOurFonts(page);
   await playBeat(page);
-  await expect(page.getByText(/They vary “Ana is frozen for[^]*The bars test “The report/)).toBeInViewport();
+  await expect(page.getByText(/Varied:\s+Ana is frozen for[^]*Tested:\s+The report/)).toBeInViewport();
   await page.setViewportSize({ width: 390, height: 740 });
   expect((await readScreen(page)).words.join(' ')).toContain(await beatHeading(page).innerText());
   await expect(reply(page)).toHaveCSS('font-size', '14px');

@@ -19,8 +19,9 @@
       50 random runs each{isBrief ? ': what varies, and what counts' : '.'}
     </button>
     {#if !isBrief}
-      {#if first}They vary “{first}”{others.length > 0 ? ` and ${others.length} more` : ''}.{/if}
-      The bars test “{scoring.counted}”
+      {#if first}<b>Varied:</b> {first.replace(':', '')}{others.length > 0 ? `, and ${others.length} more` : ''}.{/if}
+      <b>Tested:</b>
+      {scoring.counted}
     {/if}
   </p>
   <div {id} popover>
