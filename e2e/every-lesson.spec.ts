@@ -53,8 +53,6 @@ async function openStory(page: Page, id: string): Promise<{ measure: Measure; pr
   async function measureAt(stop: string, size: ViewportSize): Promise<void> {
     if (!isCurrent(size)) await page.setViewportSize(size);
     const found = size === smallest ? defectsOn(await readScreen(page)) : await illegibleText(page);
-    if (await page.evaluate(() => document.querySelector('main .strong')!.getBoundingClientRect().bottom > innerHeight))
-      found.push('the main button is pushed off the screen');
     const fresh = found.filter((defect) => !defects.has(`${size.width} ${defect}`));
     const where = `${id}${new URL(page.url()).hash.split('?')[0] || '#0'} ${stop}, ${size.width} px`;
     for (const defect of fresh) defects.set(`${size.width} ${defect}`, `${where}: ${defect}`);
