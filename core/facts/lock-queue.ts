@@ -6,7 +6,6 @@ import { entered, oncePerTrace, effectsIn, stepsOf, type Step } from './steps.ts
 import { sessionsOf } from './sessions.ts';
 import { killed } from './faults.ts';
 import { fieldOf, textOf } from '../trace/fields.ts';
-import { baseName } from '../zk/paths.ts';
 import { seesZnodes } from './znodes.ts';
 
 /** A contender's place in the line for a lock, with the records that describe it. */
@@ -170,5 +169,5 @@ function freeMs(from: QueueEntry, { acquired, created, asked }: QueueEntry): num
 export function recoveryOf(trace: Trace, who: string, path: string): Step | undefined {
   const steps = stepsOf(trace, `${who}/lock`);
   if (steps.some(({ event }) => textOf(event['body'], 'path') === path)) return undefined;
-  return steps.find(({ event }) => [fieldOf(event['body'], 'children')].flat().includes(baseName(path)));
+  return steps.find(({ event }) => [fieldOf(event['body'], 'children')].flat().includes(path.split('/').at(-1)));
 }

@@ -54,7 +54,7 @@ test('when everybody asks, each question has a row', () => {
 test('the capacity drops while the model is slow, below a load that counts as too many', () => {
   const { limit, stairs } = draw(lesson, runOf(lesson, 'crowd')).lanes.find(({ id }) => id === 'load')!;
   expect(limit!.changes).toEqual([
-    { atMs: 10_000, count: 1 },
+    { atMs: 10_000, count: 0.5 },
     { atMs: 18_000, count: limit!.count },
   ]);
   expect(stairs[12]!.count).toBeGreaterThan(1);
