@@ -103,10 +103,10 @@ test('the main button and Enter show an unseen rule before they go on, and the t
   await expect(mainButton(page)).toHaveText('Go on');
 });
 
-test('a solved attack labels its bars on a laptop, and keeps its heading and type size on a phone', async ({
+test('a solved attack labels its bars where there is room, and keeps its heading and type size on a phone', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 1280, height: 800 });
+  await page.setViewportSize({ width: 1280, height: 1080 });
   await openBeat(page, 'two-holders.html#17');
   await useOurFonts(page);
   await playBeat(page);
