@@ -37,9 +37,9 @@ test('a fix that breaks in a comparison run counts', async () => {
 test('neither a comparison nor a score gives away the reader’s next move', async () => {
   const reader = await dragAfter('corrected', 'long-session');
   expect(met(reader)).toEqual([true, false]);
-  expect(scores(reader)).toEqual(['safe in 24 of 50 runs', undefined]);
+  expect(scores(reader)).toEqual(['Bo’s work is lost in 26 of 50 runs', undefined]);
   await reader.choose('corrected');
-  expect(scores(reader)).toEqual(['safe in 24 of 50 runs', 'safe in all 50 runs']);
+  expect(scores(reader)).toEqual(['Bo’s work is lost in 26 of 50 runs', 'safe in all 50 runs']);
 });
 
 test('until a dragged run arrives, the frame and the options’ results stay as they are', async () => {

@@ -5,11 +5,11 @@ import { scoresIn, scoringOf, showScore } from './scores.ts';
 
 test.each([
   ['50 0 0', 'safe in all 50 runs', ['50 holds']],
-  ['24 0 26', 'safe in 24 of 50 runs', ['24 holds', '26 harm']],
+  ['24 0 26', 'harm in 26 of 50 runs', ['24 holds', '26 harm']],
   ['0 0 50', 'harm in all 50 runs', ['50 harm']],
-  ['40 10 0', 'safe in 40 of 50 runs, slow in 10', ['40 holds', '10 waits']],
-  ['10 18 22', 'safe in 10 of 50 runs, slow in 18, harm in 22', ['10 holds', '18 waits', '22 harm']],
-  ['0 10 40', 'slow in 10 of 50 runs, harm in 40', ['10 waits', '40 harm']],
+  ['40 10 0', 'slow in 10 of 50 runs', ['40 holds', '10 waits']],
+  ['10 18 22', 'harm in 22 of 50 runs, slow in 18', ['10 holds', '18 waits', '22 harm']],
+  ['0 10 40', 'harm in 40 of 50 runs, slow in 10', ['10 waits', '40 harm']],
 ])('the row %s reads: %s', (row, sentence, bar) => {
   const { text, parts } = showScore(scoresIn(`remedy  well  late  harm\r\nfix  ${row}\r\n`).get('fix')!);
   expect([text, parts.map(({ count, mark }) => `${count} ${mark}`)]).toEqual([sentence, bar]);

@@ -21,12 +21,11 @@ const defaultOutcomes: Outcomes = { well: 'safe', late: 'slow', harm: 'harm' };
 export function showScore(score: RemedyScore, outcomes = defaultOutcomes): ShownScore {
   const grades = (['well', 'late', 'harm'] as const).filter((grade) => score[grade] > 0);
   const runs = score.well + score.late + score.harm;
-  const [best, ...others] = grades;
-  const lead = `${outcomes[best!]} in ${others.length > 0 ? `${score[best!]} of` : 'all'} ${runs} runs`;
-  // A late run is neither good nor harmful, so one count alone would mislead.
-  const rest = score.late > 0 ? others.map((grade) => `${outcomes[grade]} in ${score[grade]}`) : [];
+  // Beside a failed run, a count of the good ones would read as a contradiction.
+  const worst = grades.at(-1)!;
+  const lead = `${outcomes[worst]} in ${grades.length > 1 ? `${score[worst]} of` : 'all'} ${runs} runs`;
   return {
-    text: [lead, ...rest].join(', '),
+    text: worst === 'harm' && score.late > 0 ? `${lead}, ${outcomes.late} in ${score.late}` : lead,
     parts: grades.map((grade) => ({ count: score[grade], mark: gradeMarks[grade], name: outcomes[grade] })),
   };
 }

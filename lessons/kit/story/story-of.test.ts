@@ -83,7 +83,7 @@ describe('remedies', () => {
 
   test('a remedy gets its count only in a beat that names a winner', () => {
     const countIn = (beat: string) => (beatIn(beat) as RemediesBeat).remedies[0]!.score?.text;
-    expect(countIn(text)).toBe('safe in 24 of 50 runs');
+    expect(countIn(text)).toBe('Bo’s work is lost in 26 of 50 runs');
     expect(countIn(text.replace(' ✓', ''))).toBeUndefined();
   });
 

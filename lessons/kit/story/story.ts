@@ -287,7 +287,7 @@ export interface Remedy extends FixDiff {
 
 /** How a remedy's fifty runs end. */
 export interface ShownScore {
-  /** `safe in 24 of 50 runs`. */
+  /** `harm in 26 of 50 runs`. */
   text: string;
   parts: { count: number; mark: string; name: string }[];
 }
