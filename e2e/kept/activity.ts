@@ -69,11 +69,10 @@ function trackTimersAndWorkers(): void {
   class TrackedWorker extends Worker {
     constructor(url: string | URL, options?: WorkerOptions) {
       super(url, options);
-      // A job counts until its first reply. The message that ends it must not count for another job.
-      this.addEventListener(
-        'message',
-        ({ data }: MessageEvent<{ kind?: string }>) => data.kind === 'done' || this.count(-1),
-      );
+      // A job counts until its first reply. A message that only ends it must not count for another job.
+      this.addEventListener('message', ({ data }: MessageEvent<{ kind?: string; reply?: unknown }>) => {
+        if (data.kind !== 'done' || data.reply !== undefined) this.count(-1);
+      });
       this.addEventListener('error', () => jobs.delete(this));
     }
     count(change: number): void {
