@@ -31,8 +31,10 @@ function edit(file: string, from: string | RegExp, to: string) {
   writeFileSync(join(root, file), text.replace(from, to));
 }
 
-// Two results for each lesson: its story and its opening poster.
-beforeAll(async () => expect((await build()).made).toBe(4));
+/** Its story, its first sentence and its opening poster. */
+const resultsPerLesson = 3;
+
+beforeAll(async () => expect((await build()).made).toBe(2 * resultsPerLesson));
 afterAll(() => rmSync(root, { recursive: true }));
 
 test('an edited story is made again, and no other', async () => {
@@ -46,14 +48,14 @@ test('an edited module of one lesson is run again, and no other lesson is', asyn
   edit('lessons/clocks/lesson.ts', /summary: '/g, "summary: 'Edited ");
   const { clocks, made } = await build();
   expect(clocks).toContain('"cost":"Edited ');
-  expect(made).toBe(2);
+  expect(made).toBe(resultsPerLesson);
 });
 
 test('after an edit to what all lessons share, all are run again', async () => {
   edit('lessons/kit/story/markdown.ts', 'Keep it', 'Keep this');
   const { lease, clocks, made } = await build();
   for (const story of [lease, clocks]) expect(story).toContain('Keep this');
-  expect(made).toBe(4);
+  expect(made).toBe(2 * resultsPerLesson);
 });
 
 test('a mistake in a story is reported with its file and line', async () => {
