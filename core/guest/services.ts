@@ -6,7 +6,7 @@ import { formatValue, validNumber, validOptions, validText } from '../node/clien
 import type { ZooKeeper } from '../node/client/zookeeper.ts';
 import { namedError, rememberCaller, textOf } from './errors.ts';
 import { ahead, first, gone, nextChange, tryCreate } from './lock-steps.ts';
-import { findMine, localSemaphore, rateLimit, tryLock } from './story-remedies.ts';
+import { findMine, localSemaphore, rateLimit, tryLock, whenGone } from './story-remedies.ts';
 import { sleep, startTimer } from './timers.ts';
 import { act, current } from './turn.ts';
 import { waitForTurn } from './wait-for-turn.ts';
@@ -143,5 +143,6 @@ export const services: Record<ProgramService, (zk?: ZooKeeper) => unknown> = {
   semaphoreOfThisProcess: () => exposed(localSemaphore()),
   randomId: () => () => crypto.randomUUID().slice(0, 8),
   findMine: withClient(findMine),
+  whenGone: withClient(whenGone),
   show: () => (value: unknown) => act({ type: 'showed', value: textOf(value) }),
 };

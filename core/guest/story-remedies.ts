@@ -2,7 +2,7 @@
 
 import { formatValue, validNumber, validText } from '../node/client/arguments.ts';
 import type { ZooKeeper } from '../node/client/zookeeper.ts';
-import { ahead, lineIn, sequenceOf, tryCreate } from './lock-steps.ts';
+import { ahead, gone, lineIn, sequenceOf, tryCreate } from './lock-steps.ts';
 import { sleep } from './timers.ts';
 import { readClock } from './turn.ts';
 
@@ -69,9 +69,24 @@ export async function findMine(zk: ZooKeeper, id: unknown): Promise<string> {
   const prefix = `/lock/${validText(id, 'an id')}`;
   try {
     const mine = (await lineIn(zk, '/lock')).find((path) => path.startsWith(prefix));
-    return mine ?? (await zk.create(prefix, '', { mode: 'ephemeralSequential' }));
+    return mine ?? (await zk.create(`${prefix}__lock__`, '', { mode: 'ephemeralSequential' }));
   } catch (error) {
     if ((error as Error).name === 'ConnectionLoss') return findMine(zk, id);
     throw error;
   }
+}
+
+/** Calls back once the znode doesn't exist. Like the watch behind it, this outlasts a connection, but not the session. */
+export async function whenGone(zk: ZooKeeper, path: string, callback: () => unknown): Promise<unknown> {
+  if (typeof callback !== 'function')
+    throw new TypeError('whenGone needs a function to call: whenGone(path, callback)');
+  try {
+    await gone(zk, path);
+  } catch (error) {
+    const { name } = error as Error;
+    if (name === 'ConnectionLoss') return whenGone(zk, path, callback);
+    if (name === 'SessionExpired') return undefined;
+    throw error;
+  }
+  return callback();
 }

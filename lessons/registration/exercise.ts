@@ -28,7 +28,7 @@ const code = `async function register() {
   } catch {} // probably already there
 }
 await register();`;
-const onConnection = code.replace('await register', "zk.on('connected', register);\n$&");
+const registersOn = (event: string): string => code.replace('await register', `zk.on('${event}', register);\n$&`);
 
 const usual = { starts: { ana: 200 }, dueMs: 60_000 };
 const withinMs = 30_000;
@@ -51,6 +51,7 @@ export const registrationExercise: Exercise = {
     ['path', `“${path}”, where clients look`],
     ['await zk.create(path, data, { mode })', 'throws NodeExists if it’s there, and ConnectionLoss if no answer comes'],
     ['await zk.exists(path, watcher?)', 'null or { ephemeralOwner, … }; calls the watcher at the next change'],
+    ['whenGone(path, callback)', 'watches with zk.exists, and calls back once there is no such znode'],
     ['await zk.delete(path)', 'throws NoNode if there is no such znode'],
     ["zk.on('connected', listener)", 'calls the listener after every reconnection, also in a new session'],
     ["zk.on('expired', listener)", 'calls it when the session has expired; its requests wait for the next one'],
@@ -58,13 +59,11 @@ export const registrationExercise: Exercise = {
   ],
   edits: [
     {
-      label: 'Keep watching the znode',
+      label: 'Wait for it to go, in every session',
       source: {
-        code: onConnection
-          .replace('await zk.create', 'if (await zk.exists(path, register))\n      return;\n    $&')
-          .replace('probably already there', 'tried again on reconnect'),
+        code: registersOn('expired').replace('{} // probably already there', '{ whenGone(path, register); }'),
       },
-      why: 'Whoever owns the znode, she hears when it goes and makes her own. Each new session sets the watch again.',
+      why: 'If a znode is in her way, she hears when it goes, and creates her own. After an expiry, she starts again.',
       holds: true,
     },
     {
@@ -76,21 +75,21 @@ export const registrationExercise: Exercise = {
     {
       label: 'Register on reconnect',
       result: 'Off the list',
-      source: { code: onConnection },
+      source: { code: registersOn('connected') },
       why: 'Enough for a freeze. But after a quick restart, she still takes the old znode for her own.',
     },
   ],
   hints: [
     'The znode that is already there may be about to go. How would Ana find out?',
-    'zk.exists can set a watch. But a watch ends with its session, and so does her znode.',
-    "Create the znode only if zk.exists(path, register) finds none, and call register from zk.on('connected', …), too.",
+    'whenGone sets a watch. But a watch ends with its session, and so does her znode.',
+    "Call whenGone(path, register) if the create fails, and call register from zk.on('expired', …), too.",
   ],
   notTried: 'two live processes with one name, or somebody deleting her znode',
   scenes: { usual, quiet: { ...usual, summary: 'Nothing happens for ten minutes.', dueMs: 600_000 } },
   runsToEnd: true,
   // A second more, for a client to see a znode that is just in time.
   recoveryMs: withinMs + 1000,
-  settings: () => ({ zk: { opensAnother: true, without: ['register'] }, values: { path } }),
+  settings: () => ({ zk: { opensAnother: true, without: ['register'] }, services: ['whenGone'], values: { path } }),
   surroundings(_scene, servers) {
     const { actors, script } = preparedZnodes([createRequest('/services')], servers);
     return { actors: { ...actors, ...lookup('a-client', path, servers) }, script };

@@ -216,16 +216,21 @@ function outdatedAct(program: Program, path: string, wasStale: boolean): Instant
 const handling = states('registrar', 'registering.deleting registering.looking registering.waiting');
 const making = states('registrar', 'registering.making registering.makingList');
 
-const replacing = { python: 'replace()', js: ['await zk.delete(path).catch(() => {});', 'await register();'] };
+const replacing = {
+  python: 'replace()',
+  js: [
+    { text: '} catch { // replace the old one' },
+    { text: '  await zk.delete(path).catch(() => {});', at: handling },
+    { text: '  await register();' },
+    { text: '}' },
+  ],
+};
 
 /** What the code does if the znode exists already. Without a handler, it takes the znode for its own. */
-const existsHandlers: Partial<Record<RegistrarInput['strategy'], { python: string; js: string[] }>> = {
+const existsHandlers: Partial<Record<RegistrarInput['strategy'], { python: string; js: Lines }>> = {
   replacing,
   replacingEverySession: replacing,
-  ownEntry: {
-    python: 'when_gone(register)',
-    js: ['const old = zk.exists(path, register);', 'if (!await old.catch(() => null))', '  await register();'],
-  },
+  ownEntry: { python: 'when_gone(register)', js: [{ text: '} catch { whenGone(path, register); }', at: handling }] },
 };
 
 function registersAgain({ strategy }: RegistrarInput): boolean {
@@ -233,22 +238,14 @@ function registersAgain({ strategy }: RegistrarInput): boolean {
 }
 
 function javascriptRegistrarCode(program: Program, input: RegistrarInput): Lines {
-  const handler = existsHandlers[input.strategy]?.js.map((text) => ({ text: `    ${text}`, at: handling }));
+  const handler = existsHandlers[input.strategy]?.js;
   const flaw = () => blameAt(takesOldZnode(program, input.path), flawNotes.oldZnode);
   return [
     { text: "const mode = 'ephemeral';" },
     { text: 'async function register() {' },
     { text: '  try {' },
     { text: "    await zk.create(path, '', { mode });", at: making },
-    ...(handler
-      ? [
-          {
-            text: `  } catch { // ${input.strategy === 'ownEntry' ? 'run again when it goes' : 'replace the old one'}`,
-          },
-          ...handler,
-          { text: '  }' },
-        ]
-      : [{ text: '  } catch {} // probably already there', flaw }]),
+    ...indented(handler ?? [{ text: '} catch {} // probably already there', flaw }]),
     { text: '}' },
     registersAgain(input) && { text: "zk.on('expired', register);" },
     {
