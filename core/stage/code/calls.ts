@@ -372,7 +372,7 @@ export function kazooRetryCode(program: Program): Lines {
     // kazoo's own retry lets a timeout through to its caller.
     start && !retriesTimeouts && { text: '  except KazooTimeoutError: break' },
     { text: `  except ${retriesTimeouts ? 'Exception' : lost}:` },
-    isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break`, topic: 'backoff' },
+    isLimit(totalCalls) && { text: `    if n == ${totalCalls}: break` },
     { text: '    wait = backoff(n)', at: ['kazooRetry:drawing'], topic: 'backoff' },
     isLimit(deadlineMs) && {
       text: `    if elapsed() + wait >= ${seconds(deadlineMs)}: break`,
