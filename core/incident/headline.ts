@@ -58,7 +58,10 @@ function lostLock({ path, purpose, lost, successor }: Incident, options: Narrati
     const otherWork = aftermath.writes || aftermath.work ? workOf(options) : '';
     const harm = count > 0 ? ` ${who} wrote ${times(count, aftermath)} after it had passed to ${next}.` : otherWork;
     const why = capitalizeName(reasonOf(lost!, options, who));
-    const atLeast = aftermath.isCutShort && successor.toMs === Infinity ? 'at least ' : '';
+    const mayGoOn =
+      aftermath.believesUntilMs < successor.toMs &&
+      aftermath.work?.some(({ kind, atMs }) => kind === 'mayWrite' && atMs > aftermath.believesUntilMs);
+    const atLeast = mayGoOn || (aftermath.isCutShort && successor.toMs === Infinity) ? 'at least ' : '';
     return {
       text: `Two clients believed they held ${what} for ${atLeast}${overlapText(bothMs)}.${harm} ${why}.`,
       topic,

@@ -150,6 +150,12 @@ test('what a program writes after it was started again is not a late write', () 
   expect(saysOf({ 'ana.log': again.join('\n') })).toMatch(/^ana lost .* perhaps with writes: .*its settings/);
 });
 
+test('an overlap is a lower bound if possible writes follow it', () => {
+  expect(saysOf({ 'ana.log': ana.join('\n') })).toMatch(/held \S+ for \d/);
+  const goesOn = [...ana, logs('02:10:30', 'saved invoice 12')];
+  expect(saysOf({ 'ana.log': goesOn.join('\n') })).toMatch(/held \S+ for at least \d/);
+});
+
 test('a log that the next holder writes to as well neither clears nor accuses', () => {
   const says = saysOf({ 'all.log': [...ana, ...ben].sort().join('\n') });
   expect(says).toMatch(/^all \(0000\) lost .* perhaps with writes/);

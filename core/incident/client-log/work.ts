@@ -56,8 +56,15 @@ const isMention = anyCase(
   String.raw`\b(?:last|previous|next|pending|check(?:s|ed|ing)?)\s+write\b|\bnothing${gap}writ|\bwrit(?:e|ten)\s*[:=]\s*0(?![\w.])`,
   String.raw`|\b(?:heap|thread|core) ?dump|\bpid ?file|\b(?:another|other|somebody|someone)${gap}(?:writing|wrote)\b`,
 );
+/** `write queue depth 12`, `total bytes written: 4096`: statistics are logged whether or not anything is written. */
+const isMetric = anyCase(
+  String.raw`\bwrite(?: [a-z]+)? (?:depth|backlog|count(?:er)?|throughput|speed|iops|ops|utili[sz]ation|stat(?:istic)?s|metrics|p(?:50|9\d+))\b`,
+  String.raw`|\b(?:total|average|avg|median)(?: [a-z]+)? writ(?:e|ten)\b`,
+);
 
-const isUnsure = anyCase([isPlanned, isProblem, isMention, /\bwrites\b/].map(({ source }) => source).join('|'));
+const isUnsure = anyCase(
+  [isPlanned, isProblem, isMention, isMetric, /\bwrites\b/].map(({ source }) => source).join('|'),
+);
 
 const held = 'lock|mutex|lease|leadership|leader latch|semaphore|permit';
 const isAcquired = anyCase(
