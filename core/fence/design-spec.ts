@@ -1,5 +1,7 @@
 import { settingIn } from '../../lessons/kit/element/settings.ts';
-import { diagnosticAt } from '../language/parse/diagnostic.ts';
+import { type Diagnostic, diagnosticAt } from '../language/parse/diagnostic.ts';
+import { didYouMean } from '../text/did-you-mean.ts';
+import { countLineBreaks } from '../text/line-breaks.ts';
 import { type FenceSpec, splitSettings } from './figure-spec.ts';
 
 /** Whether it declares a participant in JavaScript, which no sentence does. */
@@ -20,5 +22,13 @@ export function readDesign(source: string): FenceSpec {
     .map(([name, { line }]) =>
       diagnosticAt(line, 'invalid-setting', `"${name}" does not apply to a design, which takes "at" and "caption"`),
     );
-  return { text: text + source.slice(codeAt), settings, mistakes: [...mistakes, ...strays] };
+  const code = text + source.slice(codeAt);
+  return { text: code, settings, mistakes: [...mistakes, ...strays, ...mistakenCaption(code)] };
+}
+
+/** A `# title`, as a text has, or a misspelt `caption:` above the code would otherwise get only a syntax error. */
+function mistakenCaption(code: string): Diagnostic[] {
+  const [, above, label] = /^(\s*)(?:# |(\w+):(?!\s*(?:for\b|while\b|do\b|\{)))/.exec(code) ?? [];
+  if (above === undefined || (label && !didYouMean(label, ['caption']))) return [];
+  return [diagnosticAt(countLineBreaks(above) + 1, 'invalid-setting', 'Write a design’s caption as "caption: …"')];
 }

@@ -1,4 +1,5 @@
 /** `check` and `figure` for pages with fences and elements. */
+import { settingIn } from '../../../lessons/kit/element/settings.ts';
 import { counted } from '../../text/count.ts';
 import { checkElement, type CheckedElement, withoutClaims } from '../docs/check-element.ts';
 import type { DesignReport } from '../design/design-report.ts';
@@ -97,14 +98,16 @@ function checkPage(
     const runs = { seeds: Number(seeds), onSeed };
     if ('attributes' in figure) return { file, line, ...checkElement(figure, runs) };
     const { text } = figure;
-    if (!('before' in figure))
-      return { file, line, text, proof: prove(withoutDrawingSettings(text), { ...runs, draws: false }) };
+    const isFence = 'before' in figure;
+    const sentences = withoutDrawingSettings(text);
+    if (!isFence && !sentences.split('\n').some(settingIn))
+      return { file, line, text, proof: prove(sentences, { ...runs, draws: false }) };
     const proof = checkFigure(readFence(text), {
       ...runs,
       draws: false,
       readMachine: machineReader(file, { runModules }),
     });
-    return { file, line, text, proof, verdict: verdictLine(lines, figure, proof, site) };
+    return { file, line, text, proof, verdict: isFence ? verdictLine(lines, figure, proof, site) : undefined };
   };
   const checked = figures.map((figure, at): Checked | PageDesign => {
     if ('attributes' in figure || !figure.isDesign) return withoutTrace(withTickWarnings(check(figure, at)));

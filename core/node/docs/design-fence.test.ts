@@ -59,3 +59,12 @@ test('a fence with the wrong name is told the right one', () => {
   const page = ['ts zootrope', 'js zootrop', 'js', 'js zootrope.js'].map((info) => `~~~${info}\n~~~\n`).join('');
   expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], warnings: [{ line: 1 }, { line: 3 }] });
 });
+
+test('a name that comes after a title is not skipped in silence, unless it is part of the title', () => {
+  const page = '~~~js title="a.js" zootrope\n~~~\n~~~js title="the zootrope plugin"\n~~~\n';
+  expect(scanFences(page, 'markdown')).toMatchObject({ fences: [], warnings: [{ line: 1 }] });
+});
+
+test.each(['# Our shop', 'captoin: Our shop'])('%s is told how to write a caption', (line) => {
+  expect(() => draw(`at: 1s\n${line}\n${lastSeat}`)).toThrow('page:5: Write a design’s caption as "caption: …"');
+});

@@ -12,7 +12,12 @@ export function fenceKind(info: string): FenceKind | undefined {
   return /^(js|javascript)$/i.test(language) && name === 'zootrope' ? 'design' : undefined;
 }
 
-const wordsOf = (info: string): string[] => info.trim().split(/\s+/, 2);
+/** A quoted title counts as one word. */
+const wordsOf = (info: string): string[] =>
+  info
+    .replace(/"[^"]*"|'[^']*'/g, '""')
+    .trim()
+    .split(/\s+/);
 
 /** A `zootrope` or `js zootrope` fence of a Markdown page. */
 export interface Fence {
@@ -57,8 +62,8 @@ const isScript = (info: string): boolean => /^\s*([cm]?[jt]sx?|(java|type)script
 /** @returns the block, if it is a fence named `zootrope` or nearly so. */
 function ourFence({ type, from, to, firstLine, info, content, markup }: Block): NamedFence[] {
   if (type !== 'fence') return [];
-  const [language = '', second = ''] = wordsOf(info);
-  const name = isScript(language) ? second : language;
+  const [language = '', ...others] = wordsOf(info);
+  const name = isScript(language) ? (others.find((word) => word === 'zootrope') ?? others[0] ?? '') : language;
   if (name !== 'zootrope' && didYouMean(name, ['zootrope']) === undefined) return [];
   // Some tools take a file's name there, such as zootrope.js.
   if (isScript(language) && !/^\w+$/.test(name)) return [];
