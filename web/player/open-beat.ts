@@ -1,3 +1,4 @@
+import { timeOf } from '../../core/scenario/decision.ts';
 import { BeatPlay } from '../../lessons/kit/source/open/beat-play.ts';
 import type { PosterBeat } from '../../lessons/kit/source/open/poster-beat.ts';
 import type { Primer } from '../../lessons/kit/source/open/primer.ts';
@@ -48,6 +49,9 @@ class OpenBeat extends OpenRunSource implements BeatSource {
     this.#beat = beat;
     this.#isAtRest = isAtRest;
     this.linkProblem = problem;
+    // A link may open after the press whose outcome the question asks about.
+    const hasPressed = play.decisions.map(timeOf).some((atMs) => play.progress.sinceMs <= atMs && atMs < play.nowMs);
+    this.#hasAnswered = hasPressed && this.status().isAsking;
   }
 
   override open(): RunEvent {
