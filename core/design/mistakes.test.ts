@@ -17,38 +17,21 @@ async function expectRefusal(code: string, message: string) {
 
 test.each([
   ["claim('', () => !(b.chargse > 1));", 'Did you mean "charges"?'],
-  ["claim.always('', () => !b['doubeld']);", 'B’s field "doubeld"'],
-  ["claim('', () => !a.doubled);", 'A’s field "doubled"'],
-  ["claim('', () => !(b.rows.lenght > 1));", 'Did you mean "length"?'],
-  ["claim('', () => b.rows.every((row) => row.stat !== 'bad'));", 'Did you mean "state"?'],
-  ["claim('', () => !a.memory.sen);", 'Did you mean "seen"?'],
-  ["claim('', () => r.get('pirce:4') !== 2);", 'Did you mean "price:4"?'],
   ["claim('', () => (b.charges = 1));", 'write ==='],
   ["claim('', async () => false);", 'Remove its async'],
-  ["claim('', () => b.rows.filter(() => false));", 'true or false'],
   ["claim.never('', () => true);", 'claim has always, bug'],
   [inA('me.cuont++;'), 'did you mean "count"?'],
-  [inA('me.cuont = 2;'), 'did you mean "count"?'],
   [inA('try { await b.pya(); } catch {}'), 'did you mean "pay"?'],
   [inA('note(b.charges);'), 'Only B can read'],
   [inA("if (!r.set('k', 1, { ifAbsent: true })) return;"), 'Put await'],
-  [inA("const n = r.get('k'); me.count = n + 1;"), 'Put await'],
   [inA("sleep('1s');"), 'await sleep'],
   [inA("await r.set('k', 1, { tll: 5 });"), 'did you mean "ttl"?'],
   [inA("await sleep('soon');"), "'soon' is not a time"],
   [inA('await slep(1);'), 'Did you mean "sleep"?'],
   [inA("require('node:fs');"), 'no imports, files or network'],
   [`let n = 0; ${inA('n++;')}`, 'Make it a field'],
-  [`const { rows } = { rows: [] }; ${inA('rows.push(1);')}`, 'Make it a field'],
-  [`const next = ((n) => () => n++)(0); ${inA('next();')}`, 'Make it a field'],
   ['at(1, a, () => { await b.pay(); });', 'Put async'],
   ['at(1, a, () => this.count++);', 'has no "this"'],
-  [`for (var n = 0; n < 1; n++) ${inA('n++;')}`, 'Make it a field'],
-  ['const ids = (function* () {})();', 'inside a generator'],
-  [inA("await r.get('k'.repeat(999));"), 'Use a shorter one'],
-  [`${inA('me.memory.seen = 5;')} claim('', () => !(a.seen > 1));`, 'Write .memory.seen'],
-  ["claim('', () => !(b.pay > 1));", 'Call it: pay()'],
-  ["const rows = []; participant('C', { rows }); claim('', () => rows.length === 0);", 'only a first value'],
   ['b.pay();', 'The top level only declares'],
   ["import fs from 'node:fs';", 'nothing to import'],
 ])('a mistake gets its line and a remedy: %s', expectRefusal);
@@ -67,19 +50,37 @@ test.each([
   expect((await designOf(start + code)).findings).toEqual([]);
 });
 
+test('an endless loop is refused at its line', () => expectRefusal('for (;;);', 'without ever waiting'));
+
 test.each([
-  ['for (;;);', 'without ever waiting'],
   [inA('for (;;) try { await null; } catch {}'), 'without ever waiting'],
   [inA('for (;;) b.pay();'), 'calls without waiting for any of them. Await each call'],
   [inA('for (;;) await sleep(0);'), 'at the same instant'],
   [inA("const all = []; for (;;) all.push(new Array(1e6).fill('x'));"), 'memory'],
   [inA('const f = () => f() + 1; f();'), 'calls itself'],
   ["claim('', () => { for (;;); });", 'without ever waiting'],
-])('a limit is refused at its line: %s', expectRefusal);
+])('a limit is refused at its line: %s', { tags: 'long' }, expectRefusal);
 
 test('so is a flood of messages', { tags: 'long' }, () => expectRefusal(inA('for (;;) await b.pay();'), 'runUntil'));
 
 test.each([
+  ["claim.always('', () => !b['doubeld']);", 'B’s field "doubeld"'],
+  ["claim('', () => !a.doubled);", 'A’s field "doubled"'],
+  ["claim('', () => !(b.rows.lenght > 1));", 'Did you mean "length"?'],
+  ["claim('', () => b.rows.every((row) => row.stat !== 'bad'));", 'Did you mean "state"?'],
+  ["claim('', () => !a.memory.sen);", 'Did you mean "seen"?'],
+  ["claim('', () => r.get('pirce:4') !== 2);", 'Did you mean "price:4"?'],
+  ["claim('', () => b.rows.filter(() => false));", 'true or false'],
+  [inA('me.cuont = 2;'), 'did you mean "count"?'],
+  [inA("const n = r.get('k'); me.count = n + 1;"), 'Put await'],
+  [`const { rows } = { rows: [] }; ${inA('rows.push(1);')}`, 'Make it a field'],
+  [`const next = ((n) => () => n++)(0); ${inA('next();')}`, 'Make it a field'],
+  [`for (var n = 0; n < 1; n++) ${inA('n++;')}`, 'Make it a field'],
+  ['const ids = (function* () {})();', 'inside a generator'],
+  [inA("await r.get('k'.repeat(999));"), 'Use a shorter one'],
+  [`${inA('me.memory.seen = 5;')} claim('', () => !(a.seen > 1));`, 'Write .memory.seen'],
+  ["claim('', () => !(b.pay > 1));", 'Call it: pay()'],
+  ["const rows = []; participant('C', { rows }); claim('', () => rows.length === 0);", 'only a first value'],
   ["claim('', () => !(a.count && b.chargse));", 'Did you mean "charges"?'],
   ["claim('', () => b.rows.every(({ sttae }) => !sttae));", 'Did you mean "state"?'],
   ["claim('', () => !b.rows[0].State);", 'Did you mean "state"?'],

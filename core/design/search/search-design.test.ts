@@ -26,19 +26,19 @@ async function expectBrokenBy(name: string, kinds: string): Promise<void> {
 describe('a bug is found, and its lines reproduce it', () => {
   test.each([
     ['sms-lock-released', 'start'],
-    ['last-place-read-then-write', 'start'],
-    ['cache-delete-before-commit', 'start'],
     ['deadlock', 'start'],
-    ['read-before-create', 'start'],
-    ['write-skew', 'start'],
     ['reordered-events', 'delay'],
-    ['retry-after-timeout', 'delay'],
-    ['cache-write-through', 'kill'],
     ['incr-then-expire', 'kill'],
-    ['outbox', 'kill'],
   ])('%s: %s', expectBrokenBy);
 
   test.each([
+    ['last-place-read-then-write', 'start'],
+    ['cache-delete-before-commit', 'start'],
+    ['read-before-create', 'start'],
+    ['write-skew', 'start'],
+    ['retry-after-timeout', 'delay'],
+    ['cache-write-through', 'kill'],
+    ['outbox', 'kill'],
     ['renew-loop', 'delay'],
     ['unlock-any-owner', 'delay'],
     ['polling-replica', 'delay'],

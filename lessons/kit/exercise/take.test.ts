@@ -57,7 +57,7 @@ test.each([
   ['two-holders', 'length', undefined],
   ['runs-twice', 'time', 'Leave a note afterwards'],
   ['orphan-lock', 'message', undefined],
-])('the handle of %s drags a %s, and starts at the opponent’s run', async (id, drags, label) => {
+])('the handle of %s drags a %s, and starts at the opponent’s run', { tags: 'long' }, async (id, drags, label) => {
   const { attack, run, dragTo } = await attacked(id, label);
   expect(attack.drags).toBe(drags);
   expect(draggedPlan(attack)).toEqual(run.plan);
@@ -77,7 +77,7 @@ test.each([
   ['build-a-lock-1', 'Delete it after 10 s', ['deleted by Bo', 'works, no lock'], 'locked 0.2'],
   ['build-a-lock-2', 'Wait until it’s gone, then work', ['/job is gone', 'works, no lock'], '"waits"'],
   ['build-a-lock-2', 'Wait for its next change', ['watch set too late'], 'watches /job'],
-])('the proof frame of %s shows why the code fails: %s', async (id, label, shown, absent) => {
+])('the proof frame of %s shows why the code fails: %s', { tags: 'long' }, async (id, label, shown, absent) => {
   const frame = proofFrame((await attacked(id, label)).takeOf());
   for (const text of shown) expect(frame).toContain(text);
   expect(frame).not.toContain(absent);

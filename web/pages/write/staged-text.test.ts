@@ -10,9 +10,9 @@ import { placeAfterEdit, placeAfterFault } from '../../debugger/keep-place.ts';
 import { everyoneFor, fitting, nodeOptions } from '../../debugger/what-if/options.ts';
 import { stageText } from './staged-text.ts';
 
+// The breaker's 600 calls would take most of this file's time.
+const examples = exampleTexts.map(({ text }) => text.replace('10 times a second', 'every 5 s'));
 const texts = [
-  // The breaker's 600 calls would take most of this file's time.
-  ...exampleTexts.map(({ text }) => text.replace('10 times a second', 'every 5 s')),
   'shop pays the bank, gives up after 2 s, tries 3 times\nthe bank takes 2.5 s',
   'ana and bo take /order with a TTL of 10 s, work 15 s, write the order',
   'checkout registers /services/checkout\n3 servers',
@@ -32,7 +32,10 @@ function fateOf(records: readonly TraceRecord[], name: string) {
   return { past: records.slice(0, sent.seq + 1), sentMs: sent.atMs, end };
 }
 
-describe.each(texts)('%s', (text) => {
+describe.each(texts)('%s', testText);
+describe.each(examples)('%s', { tags: 'long' }, testText);
+
+function testText(text: string) {
   const { staged, played } = stageText(text)!;
   const { steps } = staged.stage;
   const { records } = played.run.trace;
@@ -80,7 +83,7 @@ describe.each(texts)('%s', (text) => {
       else expect(after.end?.atMs ?? Infinity, changed).toBeGreaterThan(before.sentMs + byMs);
     }
   });
-});
+}
 
 test('of messages sent in one instant, each has a sentence of its own', () => {
   const { played } = stageText('web calls payments 2 times a second\n1 s: pause payments for 1 s\nshow 3 s')!;
