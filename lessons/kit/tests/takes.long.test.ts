@@ -102,12 +102,13 @@ function expectGoodResult(lesson: Lesson, beat: StagedBeat, simulate: StorySimul
   const { script, id } = beat;
   const { verdict, stops, until } = takeWords(lesson, script, script.shown, simulate);
   const { find, fits } = pickedRun(lesson, script, script.shown, simulate);
-  expect.soft(verdict?.grade, `#${id}: the fix`).toBe('well');
+  expect.soft(verdict?.grade, `#${id}: the fix (✓) must end well`).toBe('well');
   expect.soft(verdict?.reply ?? stops[0], `#${id}: the fix has a sentence or a reply`).toBeDefined();
   for (const { at } of script.stops.filter(fits).slice(-1))
     expect.soft(until.atMs, `#${id}: the fix plays to its last sentence`).toBeGreaterThanOrEqual(find(at).atMs);
   if (beat.kind === 'remedies')
-    for (const { id, diff } of beat.remedies) expect.soft(diff, `the diff of ${id}`).not.toEqual([]);
+    for (const { id, diff } of beat.remedies)
+      expect.soft(diff, `the remedy ${id} must change the code that readers see`).not.toEqual([]);
 }
 
 /** Nothing else notices when an event is deleted that only a still or a reply of `figure.md` names. */
