@@ -2,6 +2,7 @@
 import { bisect } from '../../collections/bisect.ts';
 import { textWidth } from '../figure/shape.ts';
 import { cross, type Point } from '../figure/sheet.ts';
+import { coversText } from './covers-text.ts';
 import { drawPage } from './parts/report.ts';
 import { cutShare, switchOf } from './draw-wires.ts';
 import { ease, markOf, mix } from './pen.ts';
@@ -203,10 +204,17 @@ function drawLane(scene: Scene, wire: StageWire, flights: readonly StageFlight[]
       )
         continue;
       labelX = x;
-      const at: Point = [clamp(x, left + half, right - half), y + side * (radius + 10)];
+      const at = labelSpot(scene, [clamp(x, left + half, right - half), y], side * (radius + 10), half);
       scene.pen.label(`strong halo ${tones[kind]}`, at, label, isOnlyWire && !plan.isTight ? 15 : 13);
     }
   }
+}
+
+/** A label moves to the other side of its wire if only that side is free of text. */
+function labelSpot(scene: Scene, [x, y]: Point, offset: number, halfWidth: number): Point {
+  const isFree = (dy: number): boolean =>
+    !coversText(scene, { x: x - halfWidth, y: y + dy - 8, width: 2 * halfWidth, height: 16 });
+  return [x, y + ([offset, -offset].find(isFree) ?? offset)];
 }
 
 function radiusOf({ plan }: Scene, { kind, call, isPage }: Pick<StageFlight, 'kind' | 'call' | 'isPage'>): number {

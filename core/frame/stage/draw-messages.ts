@@ -1,6 +1,7 @@
 /** The labelled messages of a step. Each stays where it arrived until the next step, so that a still picture tells the step. */
 import { type Box, textWidth, touch, wrapLines } from '../figure/shape.ts';
 import { cross, line, type Point, rect, textBox } from '../figure/sheet.ts';
+import { coversText } from './covers-text.ts';
 import { markOf, type PersonMark } from './pen.ts';
 import { pointOn, routeOf, type WireRoute } from './routes.ts';
 import { arrowhead, baseline, centreOf, clamp, fitting, frameOf, inset, type Scene, writeStretched } from './scene.ts';
@@ -29,7 +30,7 @@ function drawPills(scene: Scene): void {
   const collide = (a: Pill, b: Pill) => a !== b && touch(restingBox(scene, a), restingBox(scene, b));
   const long = messages.map(({ label, short }, index) => {
     const pill = pillOf(scene, index, label);
-    return short !== undefined && coversText(scene, pill) ? pillOf(scene, index, short) : pill;
+    return short !== undefined && coversText(scene, restingBox(scene, pill)) ? pillOf(scene, index, short) : pill;
   });
   const isCramped = long.some((a) => long.some((b) => collide(a, b) && !isSameWire(a.message, b.message)));
   const pills = isCramped ? messages.map(({ label, short }, index) => pillOf(scene, index, short ?? label)) : long;
@@ -51,16 +52,6 @@ function hasRoom(scene: Scene, pill: Pill): boolean {
     shape.is === 'text' ? inset(textBox(shape.text, shape.x, shape.y, shape.size, shape.anchor, true), -3) : [],
   );
   return ![...scene.plan.frames.values(), ...labels].some((taken) => touch(box, taken));
-}
-
-/** Whether a pill would come to rest on the letters of a text that is drawn already. */
-function coversText(scene: Scene, pill: Pill): boolean {
-  const box = restingBox(scene, pill);
-  return scene.shapes.some((shape) => {
-    if (shape.is !== 'text') return false;
-    const { x, y, width, height } = textBox(shape.text, shape.x, shape.y, shape.size, shape.anchor, false);
-    return touch(box, { x: x + width * 0.1, y: y + height / 3, width: width * 0.8, height: height / 3 });
-  });
 }
 
 function pillOf(scene: Scene, index: number, label: string): Pill {
