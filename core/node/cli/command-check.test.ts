@@ -158,8 +158,6 @@ test('figures in an MDX page have their styles as objects', async () => {
 });
 
 test.each([
-  ['machine: breaker', 0],
-  ['machine: braeker', 2],
   ['lesson: two-holders\nexpect no harm', 1],
   ['seed: 3\nana takes /lock', 0],
 ])('a text file takes the settings of a fence: %j', async (text, exit) => {

@@ -23,3 +23,14 @@ test('--machine draws a page’s only fence without --line', async () => {
   expect(drawn.exit).toBe(0);
   expect(drawn).toEqual(await callZootrope('figure', page, '--line', '4', '--machine', 'ana/session'));
 });
+
+test.each([
+  ['breaker', 0],
+  ['braeker', 2],
+])('figure and check agree on a file that names the machine %s', async (name, exit) => {
+  const folder = mkdtempSync(join(tmpdir(), 'zootrope-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const file = join(folder, 'diagram.txt');
+  writeFileSync(file, `machine: ${name}\n`);
+  for (const command of ['figure', 'check']) expect(await callZootrope(command, file)).toMatchObject({ exit });
+});
