@@ -140,3 +140,15 @@ test('the measure finds each kind of defect, and passes a label whose backdrop h
     '“pressed” is covered (page)',
   ]);
 });
+
+test('a label that goes while it is measured is not covered by what takes its place', async ({ page }) => {
+  await page.setContent('<!doctype html><div id="old">old</div><div style="height: 40px; background: grey"></div>');
+  // The page changes right after its labels have been read.
+  await page.locator('#old').evaluate((old) => {
+    old.checkVisibility = () => {
+      queueMicrotask(() => old.remove());
+      return true;
+    };
+  });
+  expect(await illegibleText(page)).toEqual([]);
+});

@@ -15,6 +15,8 @@ export interface Screen<Label = ScreenLabel> {
   /** Numbers and symbols aren't counted, nor are the names of the steps and of the playback buttons. */
   words: string[];
   scrolls: boolean;
+  /** The page has changed since its labels were read. */
+  isStale?: boolean;
 }
 
 type PageLabel = ScreenLabel & { element: Element };
@@ -26,7 +28,9 @@ export async function readScreen(page: Page): Promise<Screen> {
 /** @returns what `defectsOn` finds, and a line for each label that is shortened, covered or crossed. */
 export async function illegibleText(page: Page): Promise<string[]> {
   const found = await findLabels(page);
-  const [screen, obstructed] = await Promise.all([copyOf(found), found.evaluate(obstructions)]);
+  const [obstructed, screen] = await Promise.all([found.evaluate(obstructions), copyOf(found)]);
+  // Labels and what covers them are read in separate tasks, and can be compared only if they are from one layout.
+  if (obstructed.length > 0 && screen.isStale) return illegibleText(page);
   return [...defectsOn(screen), ...obstructed];
 }
 
@@ -86,7 +90,16 @@ function findLabels(page: Page): Promise<JSHandle<Screen<PageLabel>>> {
         });
     }
     const { scrollWidth, scrollHeight } = document.documentElement;
-    return { labels, words, scrolls: scrollWidth > innerWidth || scrollHeight > innerHeight };
+    const screen: Screen<PageLabel> = {
+      labels,
+      words,
+      scrolls: scrollWidth > innerWidth || scrollHeight > innerHeight,
+    };
+    new MutationObserver((_changes, observer) => {
+      screen.isStale = true;
+      observer.disconnect();
+    }).observe(document.body, { subtree: true, childList: true, attributes: true });
+    return screen;
   });
 }
 
