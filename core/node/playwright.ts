@@ -4,18 +4,12 @@
  *     test.use({ zooOptions: { check: '/report under /lock' } });
  *     test('survives an expired session', async ({ page, zoo }) => { … });
  */
-import { writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
-import { parse } from 'node:path';
 import type * as Playwright from 'playwright/test';
 import type { TestService, TestServiceOptions } from './calls/service/test-service.ts';
 import { failsOrWarns, startService } from './calls/start-service.ts';
-import {
-  startEnsemble,
-  type TestEnsemble,
-  type TestEnsembleOptions,
-  type TestVerdict,
-} from './serve/start-ensemble.ts';
+import { testReport, type TestReport } from './report/test-report.ts';
+import { openEnsemble, type TestEnsemble, type TestEnsembleOptions, type TestVerdict } from './serve/start-ensemble.ts';
 import type { TestFault } from './serve/trial/outcome.ts';
 import { missedFaults, notesOn } from './serve/trial/trial.ts';
 import { writeErr } from './wire/terminal.ts';
@@ -40,10 +34,26 @@ export const expect: typeof Playwright.expect = playwright.expect;
 
 type Fixtures = ZooFixtures & ZooServiceFixtures;
 
-export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwright.test.extend<Fixtures>({
+interface InternalFixtures {
+  _zooReport: TestReport;
+}
+
+export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwright.test.extend<
+  Fixtures & InternalFixtures
+>({
+  _zooReport: [
+    // oxlint-disable-next-line no-empty-pattern -- Playwright reads a fixture's dependencies from this pattern.
+    async ({}, use, testInfo) => {
+      const report = testReport(testInfo);
+      await use(report);
+      await report.attach();
+    },
+    // Its own timeout, so that a test with a short one still gets its pictures.
+    { box: true, timeout: 60_000 },
+  ],
   zooOptions: [{}, { option: true }],
-  zoo: async ({ zooOptions }, use, testInfo) => {
-    const zoo = await startEnsemble(zooOptions);
+  zoo: async ({ zooOptions, _zooReport }, use, testInfo) => {
+    const { zoo, draw } = await openEnsemble(zooOptions);
     let lastSeen: TestVerdict | undefined;
     await use({
       ...zoo,
@@ -56,16 +66,16 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     await zoo.close();
     if (testInfo.status === 'skipped') return;
     const verdict = await zoo.verdict();
-    const failure = hasUnseenFailure(verdict, lastSeen) ? wrapped(verdict.why) : undefined;
+    const failsTest = hasUnseenFailure(verdict, lastSeen);
     const [hasPassed, { claims }] = [testInfo.status === 'passed', verdict];
-    const isUntested = hasPassed && !failure && !lastSeen && claims.some((claim) => claim.verdict === 'unknown');
+    const isUntested = hasPassed && !failsTest && !lastSeen && claims.some((claim) => claim.verdict === 'unknown');
     if (isUntested) writeErr(`zootrope: “${testInfo.title}” passes, but its check proves nothing. ${verdict.why}\n`);
     for (const description of isUntested ? [verdict.why] : notesOn(hasPassed ? { claims } : verdict))
       testInfo.annotations.push({ type: 'zootrope', description });
-    await report(testInfo, 'zootrope', verdict, failure, () => Promise.all([zoo.figure('html'), zoo.figure()]));
+    _zooReport.addZoo({ verdict, failsTest, draw });
   },
   zooServiceOptions: [undefined, { option: true }],
-  zooService: async ({ zooServiceOptions }, use, testInfo) => {
+  zooService: async ({ zooServiceOptions, _zooReport }, use, testInfo) => {
     if (zooServiceOptions?.text === undefined)
       throw new Error("zooService needs a text: test.use({ zooServiceOptions: { text: 'shop pays the bank' } })");
     const { text, ...options } = zooServiceOptions;
@@ -84,50 +94,13 @@ export const test: ReturnType<typeof Playwright.test.extend<Fixtures>> = playwri
     if (testInfo.status === 'skipped') return;
     const verdict = await service.verdict();
     const failsTest = !verdict.holds && verdict.status !== seenStatus && (await failsOrWarns(text, verdict));
-    const failure = failsTest ? `${wrapped(verdict.why)}\n\n${verdict.story}`.trimEnd() : undefined;
-    await report(testInfo, 'zootrope-service', verdict, failure, () => Promise.resolve([verdict.figure()]));
+    _zooReport.addService({ verdict, failsTest });
   },
 });
 
 function hasUnseenFailure({ claims, faults }: TestVerdict, lastSeen: TestVerdict | undefined): boolean {
   if (claims.some(({ verdict }, at) => verdict === 'broken' && lastSeen?.claims[at]?.verdict !== 'broken')) return true;
   return !lastSeen && (missedFaults(faults).length > 0 || claims.some(({ unused }) => unused));
-}
-
-/** Playwright's HTML report doesn't wrap the lines of an error. */
-function wrapped(text: string): string {
-  return text.replace(/(?=.{91})(.{1,90}) /g, '$1\n  ');
-}
-
-/** Attaches the run to a test that has failed, or that `failure` now fails. */
-async function report(
-  testInfo: Playwright.TestInfo,
-  prefix: string,
-  verdict: { status: string },
-  failure: string | undefined,
-  draw: () => Promise<(string | undefined)[]>,
-): Promise<void> {
-  const hasPassed = testInfo.status === 'passed';
-  if (hasPassed && failure === undefined) return;
-  const [html, svg] = await draw();
-  await testInfo.attach(`${prefix}-verdict`, {
-    body: JSON.stringify(verdict, null, 2),
-    contentType: 'application/json',
-  });
-  for (const [file, contentType, text] of [
-    [`${prefix}-figure.svg`, 'image/svg+xml', svg],
-    [`${prefix}-run.html`, 'text/html', html],
-  ] as const) {
-    if (text === undefined) continue;
-    // As a file, so that reporters for the terminal print its path.
-    const path = testInfo.outputPath(file);
-    await writeFile(path, text);
-    await testInfo.attach(parse(file).name, { path, contentType });
-  }
-  if (failure === undefined) return;
-  if (hasPassed || verdict.status === 'broken') throw new Error(failure);
-  // A test that failed early leaves things untested, which is no further error.
-  testInfo.annotations.push({ type: prefix, description: failure.split('\n\n')[0]! });
 }
 
 /** Makes a fault and its healing steps of the report. A boxed step points at the test's line, not at this file. */
