@@ -60,6 +60,12 @@ const inputTypes: readonly string[] = ['burst', 'requested', 'aborted', 'finishe
 /** Paths and error messages can be of any length, and each is in several records. */
 const oneLine = (text: string): string => text.slice(0, 200).replace(/[\s\p{Cc}]+/gu, ' ');
 
+/** Whether this request is lost, or this answer stands for a refused connection. */
+function isUndelivered(kind: TraceRecord['kind'], message: SendRecord['message']): boolean {
+  if (message.type === 'call') return kind === 'lost';
+  return message.type === 'refused' && textOf(fromEndpointAnswer(message as EndpointAnswer), 'error') === 'refused';
+}
+
 /**
  * A simulated service, and callers whose code runs outside. An input happens at `nowMs`, after all that was due by then,
  * so the run is a function of its plan and its timed inputs.
@@ -68,6 +74,8 @@ export class CallsRun {
   readonly callers: string[];
   /** When the service is killed. */
   readonly downtimes: readonly Interval[];
+  /** The requests that never reached the service. */
+  readonly lostRequests = new Set<string>();
   readonly #plan: CallsPlan;
   readonly #records: TraceRecord[] = [];
   readonly #run: OpenRun;
@@ -226,6 +234,7 @@ export class CallsRun {
   #noteMessage({ kind, atMs }: TraceRecord, { message }: SendRecord): void {
     const request = textOf(message, 'call')!;
     const open = this.#openRequests.get(request);
+    if (isUndelivered(kind, message)) this.lostRequests.add(request);
     if (open) open.isInTransit = kind === 'send';
     if (!open || kind !== 'lost') return;
     const downtime = intervalAt(this.downtimes, atMs);

@@ -2,7 +2,7 @@
 import { STATUS_CODES } from 'node:http';
 import { httpStatusOf } from '../../facts/requests.ts';
 import type { Outcome } from '../../machines/calls/layer.ts';
-import type { TryCallsOptions } from './virtual/options.ts';
+import type { LostAs } from './virtual/options.ts';
 
 export const idempotencyKeyOf = (header: (name: string) => string | undefined): string | undefined =>
   header('idempotency-key') ?? header('x-idempotency-key') ?? header('paypal-request-id');
@@ -21,6 +21,13 @@ export interface ResponseSink {
   end(text: string): void;
 }
 
+/** With neither, a success has the default body. */
+export interface SuccessBody {
+  chunks?: readonly string[] | undefined;
+  /** @param charge the id that a bank gave the payment. */
+  json?: (charge?: unknown) => unknown;
+}
+
 /** The answer to one request. */
 export class HttpAnswer {
   /** Set if a success is streamed. */
@@ -30,15 +37,15 @@ export class HttpAnswer {
   /** Set once the head is written. */
   status: number | undefined;
   readonly #sink: ResponseSink;
-  readonly #json: unknown;
+  readonly #json: SuccessBody['json'];
   /** How many chunks have been written. */
   #written = 0;
 
-  constructor(sink: ResponseSink, { answer, chunks, lostAs }: TryCallsOptions, wantsStream: boolean) {
+  constructor(sink: ResponseSink, { json, chunks }: SuccessBody, lostAs?: LostAs) {
     this.#sink = sink;
-    this.#json = answer;
+    this.#json = json;
     this.splitsReply = lostAs === 'stall' || lostAs === 'cut';
-    this.chunks = wantsStream || answer === undefined ? chunks : undefined;
+    this.chunks = chunks;
   }
 
   streamUpTo(count: number): void {
@@ -79,7 +86,10 @@ export class HttpAnswer {
   }
 
   #valueOf(outcome: Outcome): unknown {
-    if (outcome.type === 'succeeded') return this.#json === undefined ? { id: outcome.value ?? 'ok' } : this.#json;
+    if (outcome.type === 'succeeded') {
+      const json = this.#json?.(outcome.value);
+      return json === undefined ? { id: outcome.value ?? 'ok' } : json;
+    }
     const reason = STATUS_CODES[httpStatusOf(outcome)] ?? 'Error';
     return { error: { message: reason[0]! + reason.slice(1).toLowerCase() } };
   }

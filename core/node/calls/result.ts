@@ -11,6 +11,7 @@ import { steppablePage } from '../docs/steppable-page.ts';
 import { staticView } from '../views/static-view.ts';
 import { textRun } from '../../fence/text-run.ts';
 import { withVisibleControls } from '../wire/terminal.ts';
+import type { RequestList, ServiceRequest } from './request-log.ts';
 
 export interface CallsResult {
   /** True only if everything was tested, and is as expected. */
@@ -31,6 +32,10 @@ export interface CallsResult {
   assert(): void;
 }
 
+export interface LoggedRun extends TextRun {
+  requests: readonly ServiceRequest[];
+}
+
 interface Additions {
   /** Overrides any verdict. */
   notTested?: string | undefined;
@@ -41,7 +46,10 @@ interface Additions {
 /** With more requests, the pattern over time says more than the single messages. */
 const mostInSequence = 10;
 
-export function resultOf(given: TextRun, { notTested: says, fault, remark = '' }: Additions = {}): CallsResult {
+export function resultOf(
+  given: LoggedRun,
+  { notTested: says, fault, remark = '' }: Additions = {},
+): CallsResult & RequestList {
   const played = says === undefined ? given : judgeCalls(withOwnCode(given.run!.trace, { untested: [{ says }] }));
   const { trace } = played.run!;
   const { status, why } = verdictOfCalls(played);
@@ -54,15 +62,19 @@ export function resultOf(given: TextRun, { notTested: says, fault, remark = '' }
     );
   };
   const facts = { status, why: `${why} ${cause}`.trim(), story: storyOf(played), ...(fault && { fault }), figure };
-  return completed(facts, () => writeTrace(trace));
+  return completed(facts, () => writeTrace(trace), given.requests);
 }
 
 /** For when there is no run to show. */
-export function notTested(reason: string): CallsResult {
-  return completed({ ...untestedVerdict(reason), story: '', figure: () => '' }, () => '');
+export function notTested(reason: string): CallsResult & RequestList {
+  return completed({ ...untestedVerdict(reason), story: '', figure: () => '' }, () => '', []);
 }
 
-function completed(facts: Omit<CallsResult, 'holds' | 'trace' | 'assert'>, traceOf: () => string): CallsResult {
+function completed(
+  facts: Omit<CallsResult, 'holds' | 'trace' | 'assert'>,
+  traceOf: () => string,
+  requests: readonly ServiceRequest[],
+): CallsResult & RequestList {
   const holds = facts.status === 'holds';
   function assert(): void {
     if (holds) return;
@@ -72,8 +84,9 @@ function completed(facts: Omit<CallsResult, 'holds' | 'trace' | 'assert'>, trace
     Error.captureStackTrace(error, assert);
     throw error;
   }
+  const result = { holds, ...facts, assert, requests: () => [...requests] };
   // Not enumerable, so that printing a result doesn't print megabytes.
-  return Object.defineProperty({ holds, ...facts, assert }, 'trace', { get: traceOf }) as CallsResult;
+  return Object.defineProperty(result, 'trace', { get: traceOf }) as CallsResult & RequestList;
 }
 
 /** Files are named by their content, so parallel tests don't collide and a rerun adds none. @returns where they are. */

@@ -2,15 +2,15 @@ import type { PlayedText } from '../../language/offer-faults.ts';
 import { fetchTimeoutIn, verdictOfCalls, whySpoiled } from '../../language/own-code/calls-verdict.ts';
 import { CallsTextError } from '../../language/own-code/parse-calls.ts';
 import { dropReply, lostReplies, searchFaults, type CallsSearch } from '../../language/own-code/search-calls.ts';
-import type { TextRun } from '../../language/run.ts';
 import { counted } from '../../text/count.ts';
 import { formatDuration } from '../../text/duration.ts';
 import { formatList } from '../../text/sentence.ts';
-import { resultOf, type CallsResult } from './result.ts';
+import type { RequestList } from './request-log.ts';
+import { resultOf, type CallsResult, type LoggedRun } from './result.ts';
 import type { LostAs } from './virtual/options.ts';
 
 /** `isFinal` is true for a run that may be reported. */
-type RunText = (text: string, how: { isFinal: boolean; lostAs?: LostAs | undefined }) => Promise<TextRun>;
+type RunText = (text: string, how: { isFinal: boolean; lostAs?: LostAs | undefined }) => Promise<LoggedRun>;
 
 interface Findings extends CallsSearch {
   /** The option that `lines` need. */
@@ -28,11 +28,11 @@ interface Findings extends CallsSearch {
  * @param assumption what to add to a finding.
  */
 export async function searchCalls(
-  calm: TextRun & { text: string },
+  calm: LoggedRun & { text: string },
   remark: string,
   runText: RunText,
   { variesLoss = false, assumption = '' } = {},
-): Promise<CallsResult> {
+): Promise<CallsResult & RequestList> {
   const asWritten = resultOf(calm, { remark });
   if (asWritten.status === 'broken' || calm.cut || whySpoiled(calm.run!.trace)) return asWritten;
   let found: Findings = await searchFaults(calm as PlayedText, (changed) => runText(changed, { isFinal: false }));

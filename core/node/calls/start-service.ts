@@ -1,8 +1,9 @@
 import { validOptions } from '../client/arguments.ts';
 import { writeErr } from '../wire/terminal.ts';
+import type { RequestList } from './request-log.ts';
 import type { CallsResult } from './result.ts';
 import type { TestService, TestServiceOptions } from './service/test-service.ts';
-import { checkService, demand } from './virtual/options.ts';
+import { checkService, demand, type WithFunctions } from './virtual/options.ts';
 
 /**
  * Serves the service of a text over HTTP, in real time from the first request.
@@ -14,7 +15,10 @@ import { checkService, demand } from './virtual/options.ts';
  *
  * Rejects if the text or an option is invalid, or the port is taken.
  */
-export async function startService(text: string, options: TestServiceOptions = {}): Promise<TestService> {
+export async function startService(
+  text: string,
+  options: WithFunctions<TestServiceOptions> = {},
+): Promise<TestService & RequestList> {
   validOptions(options, ['seed', 'answer', 'chunks', 'lostAs', 'port']);
   checkService(text, options);
   const { port = 0 } = options;

@@ -444,7 +444,7 @@ describe('one line, and no verdict', () => {
     ['setup never settles', () => new Promise(ignore)],
   ])('%s', async (reason, create) => expectUntested(await tryCalls(down, create as never), reason));
 
-  test.each([{ seed: NaN }, { search: 1 }, { lostAs: 'rest' }, { answer: ignore }, { sead: 1 }])(
+  test.each([{ seed: NaN }, { search: 1 }, { lostAs: 'rest' }, { answer: 1n }, { sead: 1 }])(
     'options %o',
     async (options) => {
       await expect(run(healthy, get, options as never)).rejects.toThrow(Object.keys(options)[0]);

@@ -1,6 +1,7 @@
 import { syncBuiltinESMExports } from 'node:module';
+import type { RequestList } from './request-log.ts';
 import type { CallsResult } from './result.ts';
-import { checkArguments, type CreateCaller, type TryCallsOptions } from './virtual/options.ts';
+import { checkArguments, type CreateCaller, type CallsOptions } from './virtual/options.ts';
 import { realTimeoutPatches, savedClockPatches, savedSleepPatch } from './virtual/saved-clocks.ts';
 import { scopeOf } from './virtual/scope.ts';
 
@@ -23,8 +24,8 @@ let queue: Promise<unknown> = Promise.resolve();
 export async function tryCalls(
   text: string,
   create: CreateCaller,
-  options: TryCallsOptions = {},
-): Promise<CallsResult> {
+  options: CallsOptions = {},
+): Promise<CallsResult & RequestList> {
   checkArguments(text, create, options);
   const outer = scopeOf()?.sandbox;
   if (outer) {

@@ -2,20 +2,21 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setImmediate, setTimeout as delay } from 'node:timers/promises';
 import { defaultSeed } from '../../../search/opponent.ts';
-import { listenOnLoopback, readBody, sendAndClose } from '../../wire/loopback-http.ts';
+import { listenOnLoopback, sendAndClose } from '../../wire/loopback-http.ts';
 import { UsageError } from '../../../text/usage-error.ts';
-import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
+import { HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
+import type { RequestList } from '../request-log.ts';
 import { resultOf, type CallsResult } from '../result.ts';
 import { signatureOf } from '../sent-bodies.ts';
-import { resetsConnection } from '../virtual/options.ts';
+import { SuccessBodies } from '../success-bodies.ts';
+import { resetsConnection, type LostAs, type WithFunctions } from '../virtual/options.ts';
 import type { TestService, TestServiceOptions } from './test-service.ts';
 import { LocalClients, type RequestHead } from './local-clients.ts';
 import { refuseOtherProtocols } from './other-protocols.ts';
+import { largestBodyMb, readRequest } from './read-request.ts';
 import { RealClock } from './real-clock.ts';
 import { ServedRun, type ServedAttempt, type ServedRequest } from './served-run.ts';
 import { ServicePort } from './service-port.ts';
-
-const largestBodyMb = 16;
 
 /** The run rounds a change up to the next millisecond, and a timer may fire a millisecond early. */
 const timerSlackMs = 3;
@@ -28,10 +29,14 @@ interface ServiceParts {
   clock: RealClock;
   port: ServicePort;
   clients: LocalClients;
+  bodies: SuccessBodies;
 }
 
 /** @throws {CallsTextError | PortError} */
-export async function httpService(text: string, options: TestServiceOptions): Promise<TestService> {
+export async function httpService(
+  text: string,
+  options: WithFunctions<TestServiceOptions>,
+): Promise<TestService & RequestList> {
   const run = new ServedRun(text, options.seed ?? defaultSeed, () => port.setOpen(false));
   const loopback = await listenOnLoopback(options.port ?? 0);
   const port = new ServicePort(loopback);
@@ -40,7 +45,7 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
     port.setOpen(clock.hasStarted ? run.downForMs === 0 : run.downForMs < Infinity),
   );
   const clients = watchClients(run, clock, port);
-  const parts = { run, clock, port, clients };
+  const parts = { run, clock, port, clients, bodies: new SuccessBodies(options) };
   loopback.server.on('request', (request, response) => void serve(request, response, parts, options));
   refuseOtherProtocols(loopback.server, (why) => run.noteRefusal(why));
   clock.now();
@@ -53,11 +58,12 @@ export async function httpService(text: string, options: TestServiceOptions): Pr
   const judge = (isClosed: boolean) => run.judge(isClosed, { seesRefusals: clients.seesAll, failure: port.failure });
   const verdict = async (): Promise<CallsResult> => {
     await pendingIo();
-    return resultOf(clock.now(() => judge(false)) ?? judge(true));
+    return resultOf({ ...(clock.now(() => judge(false)) ?? judge(true)), requests: run.arrived });
   };
   return {
     url: loopback.url,
     fault: (faults) => inject(faults, parts),
+    requests: () => run.arrived,
     verdict,
     figure: async () => (await verdict()).figure(),
     close,
@@ -113,8 +119,8 @@ async function inject(faults: string, { run, clock, port }: ServiceParts): Retur
 async function serve(
   request: IncomingMessage,
   response: ServerResponse,
-  { run, clock, clients }: ServiceParts,
-  options: TestServiceOptions,
+  { run, clock, clients, bodies }: ServiceParts,
+  { chunks, lostAs }: WithFunctions<TestServiceOptions>,
 ): Promise<void> {
   // Reading it now keeps it available after a reset.
   const { remotePort } = request.socket;
@@ -125,11 +131,13 @@ async function serve(
     return sendAndClose({ status, body: { error: { message: `zootrope: ${message}` } } }, request, response);
   };
   try {
-    const { fits, wantsStream, hasBody } = await scanBody(request);
+    const read = await readRequest(request, run.log, bodies.dependOnRequest);
     noteRead();
-    if (!fits) return await refuse(413, `its body is larger than ${largestBodyMb} MB`);
-    if (wantsStream && !options.chunks) return await refuse(400, `it ${noChunks}`);
-    const served = servedRequest(request, hasBody, new HttpAnswer(response, options, wantsStream), options);
+    if (!read) return await refuse(413, `its body is larger than ${largestBodyMb} MB`);
+    const { logged, hasBody, wantsStream } = read;
+    if (wantsStream && !chunks) return await refuse(400, `it ${noChunks}`);
+    const answer = new HttpAnswer(response, bodies.for(read.request, wantsStream), lostAs);
+    const served = servedRequest(request, { logged, hasBody, answer }, lostAs);
     clock.start();
     clock.now(() => {
       if (run.downForMs > 0) return run.missed(served);
@@ -140,22 +148,6 @@ async function serve(
     // An upload that breaks off never reaches the service.
     if (request.complete) await refuse(error instanceof UsageError ? 400 : 500, (error as Error).message);
   }
-}
-
-/** More than the length of `"stream" : true`, which may be split between two pieces of a body. */
-const overlapLength = 32;
-
-/** Reads the request to its end without keeping its body, since thousands may be waiting for a slow service. */
-async function scanBody(request: IncomingMessage): Promise<{ fits: boolean; wantsStream: boolean; hasBody: boolean }> {
-  const isStreamIn = (text: string): boolean => asksForStream(request.url!, request.headers.accept, text);
-  let wantsStream = isStreamIn('');
-  let overlap = '';
-  const fits = await readBody(request, largestBodyMb, (piece) => {
-    const text = overlap + piece.toString();
-    wantsStream ||= isStreamIn(text);
-    overlap = text.replace(/\s{2,}/g, ' ').slice(-overlapLength);
-  });
-  return { fits, wantsStream, hasBody: overlap !== '' };
 }
 
 function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
@@ -171,9 +163,8 @@ function attemptOf({ method, path, header }: RequestHead): ServedAttempt {
 
 function servedRequest(
   request: IncomingMessage,
-  hasBody: boolean,
-  answer: HttpAnswer,
-  { lostAs }: TestServiceOptions,
+  { logged, hasBody, answer }: Pick<ServedRequest, 'logged' | 'hasBody' | 'answer'>,
+  lostAs: LostAs | undefined,
 ): ServedRequest {
   const header = (name: string) => request.headers[name]?.toString() || undefined;
   const { socket } = request;
@@ -183,6 +174,7 @@ function servedRequest(
   }
   return {
     ...attemptOf({ method: request.method!, path: request.url!, header }),
+    logged,
     answer,
     signature: signatureOf(request.method!, request.url!, header),
     hasBody,

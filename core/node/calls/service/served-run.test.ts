@@ -13,7 +13,7 @@ function served(text: string) {
     const request: ServedRequest = {
       method: 'POST',
       path: '/',
-      answer: new HttpAnswer({ writeHead: (sent) => (status = sent), write() {}, end() {} }, {}, false),
+      answer: new HttpAnswer({ writeHead: (sent) => (status = sent), write() {}, end() {} }, {}),
       ...named,
     };
     const isDown = run.downForMs > 0;

@@ -11,6 +11,7 @@ import { suggestOrList } from '../../../text/did-you-mean.ts';
 import { formatValue } from '../../client/arguments.ts';
 import { UsageError } from '../../../text/usage-error.ts';
 import type { HttpAnswer } from '../http-answer.ts';
+import { RequestLog, type ServiceRequest } from '../request-log.ts';
 import { SentBodies } from '../sent-bodies.ts';
 import { earliestEndMs, readFaults, withFaults, type AddedFault } from './added-faults.ts';
 import { blindSpots, type ServedCall } from './blind-spots.ts';
@@ -25,6 +26,7 @@ export interface ServedAttempt {
 }
 
 export interface ServedRequest extends ServedAttempt {
+  logged: ServiceRequest;
   answer: HttpAnswer;
   signature: string;
   hasBody: boolean;
@@ -47,6 +49,7 @@ const overLimit = `a run lasts at most ${limits.runMs / 60_000} min, ${limits.tr
 
 /** A text's run, fed with requests and faults as they come. It has no clock: call `advanceTo` before each input. */
 export class ServedRun {
+  readonly log = new RequestLog();
   readonly #text: string;
   readonly #seed: number;
   readonly #onKill: (() => void) | undefined;
@@ -81,6 +84,10 @@ export class ServedRun {
     return Math.max(0, ...begun.map(({ toMs }) => toMs - this.#nowMs));
   }
 
+  get arrived(): ServiceRequest[] {
+    return this.log.list(this.#run.lostRequests);
+  }
+
   advanceTo(nowMs: number): void {
     this.#hasStarted = true;
     const untilMs = Math.min(limits.runMs, Math.max(this.#nowMs, nowMs));
@@ -105,6 +112,7 @@ export class ServedRun {
       splitsReply: answer.splitsReply,
       hasLostBody: identifiesCall && this.#bodies.sent(call.id, signature, hasBody, this.#nowMs),
     });
+    this.log.add(id, request.logged);
     this.#open.set(id, { call, request });
     this.#catchUp();
     return () => {

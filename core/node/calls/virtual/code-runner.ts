@@ -3,8 +3,10 @@ import type { CallsPlan } from '../../../language/own-code/calls-run.ts';
 import { playCalls } from '../../../language/own-code/play-calls.ts';
 import type { TextRun } from '../../../language/run.ts';
 import type { Trace } from '../../../trace/record.ts';
+import type { ServiceRequest } from '../request-log.ts';
+import type { LoggedRun } from '../result.ts';
 import { EarlierTimers } from './earlier-timers.ts';
-import type { CreateCaller, LostAs, TryCallsOptions } from './options.ts';
+import type { CreateCaller, LostAs, CallsOptions } from './options.ts';
 import { realWork } from './real-work.ts';
 import type { ClockReading } from './scope.ts';
 import { VirtualRun } from './virtual-run.ts';
@@ -42,11 +44,11 @@ const behaviourOf = ({ run }: TextRun): string =>
 export class CodeRunner {
   readonly text: string;
   readonly #create: CreateCaller;
-  readonly #options: TryCallsOptions;
+  readonly #options: CallsOptions;
   readonly #behaviours = new Map<string, string>();
   readonly #earlierTimers = new EarlierTimers();
 
-  constructor(text: string, create: CreateCaller, options: TryCallsOptions) {
+  constructor(text: string, create: CreateCaller, options: CallsOptions) {
     this.text = text;
     this.#create = create;
     this.#options = options;
@@ -58,7 +60,7 @@ export class CodeRunner {
   }
 
   /** The real time lies between the two runs' clocks. If they agree, no time that was read before them matters. @throws {SpoiledRun} */
-  async runTwice(text: string, seed: number, lostAs?: LostAs): Promise<TextRun> {
+  async runTwice(text: string, seed: number, lostAs?: LostAs): Promise<LoggedRun> {
     await this.run(text, seed, lostAs, laterOrigin());
     return this.run(text, seed, lostAs);
   }
@@ -68,7 +70,7 @@ export class CodeRunner {
    *
    * @throws {SpoiledRun} also if an earlier run of it went differently.
    */
-  async run(text: string, seed: number, lostAs?: LostAs, origin = fixedOrigin): Promise<TextRun> {
+  async run(text: string, seed: number, lostAs?: LostAs, origin = fixedOrigin): Promise<LoggedRun> {
     const lines = text
       .slice(this.text.trimEnd().length)
       .split('\n')
@@ -76,10 +78,12 @@ export class CodeRunner {
     const added = [...lines.map((line) => `“${line}”`), ...(lostAs ? [`lostAs: '${lostAs}'`] : [])].join(' and ');
     const spoiled = (reason: string) => new SpoiledRun(reason + (added && ` (the search added ${added})`));
     const options = { ...this.#options, ...(lostAs && { lostAs }) };
+    let requests: ServiceRequest[] = [];
     const played = await playCalls(text, seed, async (plan) => {
-      const { trace, failure } = await this.#play(plan, options, origin);
-      if (failure !== undefined) throw spoiled(failure);
-      return trace;
+      const result = await this.#play(plan, options, origin);
+      if (result.failure !== undefined) throw spoiled(result.failure);
+      requests = result.requests;
+      return result.trace;
     });
     const doubt = this.#earlierTimers.doubtAbout(played);
     if (doubt) throw spoiled(doubt);
@@ -87,24 +91,25 @@ export class CodeRunner {
     const behaviour = behaviourOf(played);
     if ((this.#behaviours.get(key) ?? behaviour) !== behaviour) throw new SpoiledRun(unrepeatable);
     this.#behaviours.set(key, behaviour);
-    return played;
+    return { ...played, requests };
   }
 
   async #play(
     plan: CallsPlan,
-    options: TryCallsOptions,
+    options: CallsOptions,
     origin: ClockReading,
     isWarm = false,
-  ): Promise<{ trace: Trace; failure: string | undefined }> {
+  ): Promise<{ trace: Trace; requests: ServiceRequest[]; failure: string | undefined }> {
     const run = new VirtualRun(plan, options, origin);
     run.sandbox.patches.push(...this.#earlierTimers.patches());
     const trace = await run.play(this.#create);
     const { failure, work } = run.sandbox;
-    if (failure !== undefined) return { trace, failure };
+    const requests = run.arrived;
+    if (failure !== undefined) return { trace, requests, failure };
     // Modules and configuration files are loaded once, so the first test in a process would differ from the others.
     if (!isWarm && (work.hasImported || work.hasUsedFiles)) return this.#play(plan, options, origin, true);
-    if (work.hasUsedFiles) return { trace, failure: realWork('does file I/O') };
-    return { trace, failure: run.errorAfterSuccess && (await this.#blameBody(plan, origin)) };
+    if (work.hasUsedFiles) return { trace, requests, failure: realWork('does file I/O') };
+    return { trace, requests, failure: run.errorAfterSuccess && (await this.#blameBody(plan, origin)) };
   }
 
   /** @returns a reason if the code rejects our default body even without any fault. */

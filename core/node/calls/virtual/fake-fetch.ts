@@ -27,9 +27,9 @@ class FetchConnection implements FakeConnection {
   #isOver = false;
 
   readonly #withoutBody = (): SentRequest => {
-    const { method, url, headers } = this.#request;
-    const header = (name: string) => headers.get(name) ?? undefined;
-    return { call: this.#call, method, url: new URL(url), header, body: undefined, connection: this };
+    const { method, url } = this.#request;
+    const headers = Object.fromEntries(this.#request.headers);
+    return { call: this.#call, method, url: new URL(url), headers, body: undefined, connection: this };
   };
 
   constructor(sandbox: CodeSandbox, call: string | undefined, request: Request, input: unknown) {

@@ -48,10 +48,10 @@ class FakeSocket extends Duplex {
     return this.written.split(endOfHead, 1)[0]!;
   }
 
-  /** What follows the head, without the empty chunk that ends an empty body. */
-  get body(): string {
-    const body = this.written.slice(this.head.length + endOfHead.length);
-    return body === `0${endOfHead}` && /^transfer-encoding:/im.test(this.head) ? '' : body;
+  /** What follows the head, without the framing of chunks. */
+  get body(): Buffer {
+    const bytes = this.written.slice(this.head.length + endOfHead.length);
+    return Buffer.from(/^transfer-encoding:.*chunked/im.test(this.head) ? unchunked(bytes) : bytes, 'latin1');
   }
 
   destroySoon(): void {
@@ -75,6 +75,27 @@ class FakeSocket extends Duplex {
     this.#timer = delayMs > 0 ? setTimeout(() => this.emit('timeout'), delayMs).unref() : undefined;
     return delayMs > 0 && listener ? this.once('timeout', listener) : this;
   }
+}
+
+function unchunked(framed: string): string {
+  const sizeLine = /([\da-f]+)\r\n/iy;
+  let body = '';
+  for (let line = sizeLine.exec(framed); line; line = sizeLine.exec(framed)) {
+    const end = sizeLine.lastIndex + Number.parseInt(line[1]!, 16);
+    body += framed.slice(sizeLine.lastIndex, end);
+    sizeLine.lastIndex = end + '\r\n'.length;
+  }
+  return body;
+}
+
+/** Those that were written, or else those that are set. */
+function headersOf(request: ClientRequest, { head }: FakeSocket): SentRequest['headers'] {
+  const fields = head
+    ? [...head.matchAll(/\n([^:]+): (.*)/g)].map(([, name, value]) => [name!.toLowerCase(), value] as const)
+    : Object.entries(request.getHeaders());
+  const headers = new Map<string, string>();
+  for (const [name, value] of fields) headers.set(name, [headers.get(name) ?? [], value].flat().join(', '));
+  return Object.fromEntries(headers);
 }
 
 /** Writes HTTP/1.1 to a socket. Each method runs as part of the code that made the request. */
@@ -117,15 +138,14 @@ function connectionTo(socket: FakeSocket, request: ClientRequest): FakeConnectio
 
 /** Sends the request once it is complete. A connection is refused whether or not the client has written anything. */
 function attach({ sandbox, call }: Diverted, request: ClientRequest, url: URL, socket: FakeSocket): void {
-  const header = (name: string) =>
-    new RegExp(`^${name}: (.*)`, 'im').exec(socket.head)?.[1] ?? request.getHeader(name)?.toString();
+  const header = (name: string) => headersOf(request, socket)[name];
   const connection = connectionTo(socket, request);
   const soFar = (): SentRequest => ({
     call,
     url,
     method: request.method,
-    header,
-    body: socket.body || undefined,
+    headers: headersOf(request, socket),
+    body: String(socket.body) || undefined,
     connection,
   });
   function send(sent: SentRequest): void {
@@ -141,10 +161,10 @@ function attach({ sandbox, call }: Diverted, request: ClientRequest, url: URL, s
   });
   request.once('finish', () => {
     if (!sandbox.uploads.delete(soFar) || socket.destroyed) return;
-    const { body } = socket;
-    const problem = wrongLength(header('content-length'), body.length);
+    const problem = wrongLength(header('content-length'), socket.body.length);
     if (problem) sandbox.fail(unsupported(problem));
-    send({ ...soFar(), body });
+    const sent = soFar();
+    send({ ...sent, body: sent.body ?? '' });
   });
   setImmediate(() => socket.connect());
 }

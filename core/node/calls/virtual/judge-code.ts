@@ -3,15 +3,20 @@ import timers from 'node:timers/promises';
 import { verdictOfCalls, whySpoiled } from '../../../language/own-code/calls-verdict.ts';
 import type { TextRun } from '../../../language/run.ts';
 import { defaultSeed } from '../../../search/opponent.ts';
-import { notTested, resultOf, type CallsResult } from '../result.ts';
+import type { RequestList } from '../request-log.ts';
+import { notTested, resultOf, type CallsResult, type LoggedRun } from '../result.ts';
 import { searchCalls } from '../search.ts';
 import { CodeRunner, SpoiledRun } from './code-runner.ts';
-import type { CreateCaller, TryCallsOptions } from './options.ts';
+import type { CreateCaller, CallsOptions } from './options.ts';
 
 /** A large run meets a random fault many times, so it needs fewer seeds. */
 const seedBudget = { least: 3, most: 20, records: 20_000 };
 
-export async function judgeCode(text: string, create: CreateCaller, options: TryCallsOptions): Promise<CallsResult> {
+export async function judgeCode(
+  text: string,
+  create: CreateCaller,
+  options: CallsOptions,
+): Promise<CallsResult & RequestList> {
   await nextMillisecond();
   const runner = new CodeRunner(text, create, options);
   try {
@@ -52,10 +57,10 @@ function hasRandomFault({ script }: TextRun): boolean {
 }
 
 /** @returns the first run that is broken or doesn't finish; or else one that holds, since in the others the fault hit nothing. */
-async function trySeeds(first: TextRun, runner: CodeRunner): Promise<{ played: TextRun; remark: string }> {
+async function trySeeds(first: LoggedRun, runner: CodeRunner): Promise<{ played: LoggedRun; remark: string }> {
   const { least, most, records } = seedBudget;
   const count = Math.max(least, Math.min(most, Math.floor(records / first.run!.trace.records.length)));
-  const passes: TextRun[] = [];
+  const passes: LoggedRun[] = [];
   for (let seed = defaultSeed; seed < defaultSeed + count; seed++) {
     const played = seed === defaultSeed ? first : await runner.run(runner.text, seed);
     const { status } = verdictOfCalls(played);

@@ -1,5 +1,6 @@
 import { didYouMean } from '../../../text/did-you-mean.ts';
 import { formatValue, validOptions } from '../../client/arguments.ts';
+import type { ServiceRequest } from '../request-log.ts';
 
 /** Called once a run, to create clients, breakers and queues. Returns what makes one call, and rejects if the call fails. */
 export type CreateCaller = (service: { url: string }) => MakeCall | Promise<MakeCall>;
@@ -30,10 +31,24 @@ export interface TryCallsOptions {
   lostAs?: LostAs;
 }
 
-const mostChunks = 10_000;
+export interface BodyOptions {
+  /** The JSON body of a success, or a function that makes it from the request. By default it has only an `id`. */
+  // Equivalent to `unknown`, which would leave the function's parameter without a type.
+  // oxlint-disable-next-line typescript/no-empty-object-type
+  answer?: ((request: ServiceRequest) => unknown) | {} | null | undefined;
+  /** The pieces of a streamed success, or a function that makes them from the request. */
+  chunks?: readonly string[] | ((request: ServiceRequest) => readonly string[]);
+}
+
+/** The published types of options have no functions, since programs read their `chunks` as an array. */
+export type WithFunctions<Options> = Omit<Options, keyof BodyOptions> & BodyOptions;
+
+export type CallsOptions = WithFunctions<TryCallsOptions>;
+
+export const mostChunks = 10_000;
 
 /** @throws {TypeError} */
-export function checkArguments(text: unknown, create: unknown, options: TryCallsOptions): void {
+export function checkArguments(text: unknown, create: unknown, options: CallsOptions): void {
   demand(typeof create === 'function', 'the setup must be a function such as ({ url }) => () => fetch(url)', create);
   validOptions(options, ['seed', 'search', 'answer', 'chunks', 'lostAs'], 'options', didYouMean);
   checkService(text, options);
@@ -42,17 +57,13 @@ export function checkArguments(text: unknown, create: unknown, options: TryCalls
 }
 
 /** What `startService` has in common with `tryCalls`. @throws {TypeError} */
-export function checkService(text: unknown, options: TryCallsOptions): void {
+export function checkService(text: unknown, options: CallsOptions): void {
   demand(typeof text === 'string', 'the text must be a string such as "shop pays the bank"', text);
   const { seed = 0, answer = {}, chunks = [''], lostAs = 'silence' } = options;
   demand(Number.isSafeInteger(seed) && seed >= 0, 'seed must be a whole number, at least 0', seed);
-  demand(isJson(answer), 'answer must be a JSON value', answer);
-  const areChunks =
-    Array.isArray(chunks) &&
-    chunks.length > 0 &&
-    chunks.length <= mostChunks &&
-    chunks.every((chunk) => typeof chunk === 'string');
-  demand(areChunks, `chunks must be an array of 1 to ${mostChunks} strings`, chunks);
+  demand(typeof answer === 'function' || isJson(answer), 'answer must be a JSON value or a function', answer);
+  const hasChunks = typeof chunks === 'function' || (areChunks(chunks) && chunks.length > 0);
+  demand(hasChunks, `chunks must be an array of 1 to ${mostChunks} strings, or a function`, chunks);
   demand(isLostAs(lostAs), 'lostAs must be "silence", "reset", "stall" or "cut"', lostAs);
 }
 
@@ -60,7 +71,11 @@ export function demand(isValid: boolean, rule: string, given: unknown): void {
   if (!isValid) throw new TypeError(`${rule}, not ${formatValue(given)}`);
 }
 
-function isJson(value: unknown): boolean {
+export function areChunks(value: unknown): value is readonly string[] {
+  return Array.isArray(value) && value.length <= mostChunks && value.every((chunk) => typeof chunk === 'string');
+}
+
+export function isJson(value: unknown): boolean {
   try {
     return Boolean(JSON.stringify(value));
   } catch {

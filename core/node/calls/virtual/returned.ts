@@ -1,9 +1,11 @@
 /** What the code under test returns. */
 import { inspect } from 'node:util';
 import { isErrorResponse, responseOf, statusOf } from '../../wire/http-response.ts';
-import type { TryCallsOptions } from './options.ts';
+import type { SuccessBody } from '../http-answer.ts';
 
-interface Received extends Pick<TryCallsOptions, 'answer' | 'chunks'> {
+interface Received {
+  /** What the service has had for any request. */
+  bodies: readonly SuccessBody[];
   /** Every status that the service has sent, to any call. */
   statuses: ReadonlySet<number | undefined>;
   /** What this call got last; undefined if it made no request, or its connection failed. */
@@ -22,9 +24,11 @@ export function returnedFailure(result: unknown, received: Received): string | u
 }
 
 /** Whether the status comes from the body of a success: the call's own, or an earlier one that was cached whole. */
-function isData(result: unknown, status: number, { answer, chunks = [], statuses, lastStatus }: Received): boolean {
+function isData(result: unknown, status: number, { bodies, statuses, lastStatus }: Received): boolean {
   if (result instanceof Response || lastStatus === status) return false;
-  if (lastStatus === 200) return new RegExp(`\\b${status}\\b`).test(`${JSON.stringify(answer)} ${chunks.join('')}`);
+  const answers = [...new Set(bodies.map(({ json }) => json?.()))];
   // Under Jest, the two have different prototypes, so they are never strictly equal.
-  return statuses.has(200) && inspect(result) === inspect(answer);
+  if (lastStatus !== 200) return statuses.has(200) && answers.some((answer) => inspect(result) === inspect(answer));
+  const streams = [...new Set(bodies.map(({ chunks }) => chunks))].map((chunks) => chunks?.join(''));
+  return new RegExp(`\\b${status}\\b`).test(`${JSON.stringify(answers)} ${streams.join(' ')}`);
 }

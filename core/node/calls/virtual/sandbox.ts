@@ -3,6 +3,7 @@ import timers from 'node:timers/promises';
 import { createClock, type Clock } from '@sinonjs/fake-timers';
 import { streams, type Draw } from '../../../sim/server/streams.ts';
 import type { ResponseSink } from '../http-answer.ts';
+import type { ServiceRequest } from '../request-log.ts';
 import { RealWork } from './real-work.ts';
 import {
   redefine,
@@ -30,7 +31,7 @@ export interface SentRequest {
   call: string | undefined;
   method: string;
   url: URL;
-  header: (name: string) => string | undefined;
+  headers: ServiceRequest['headers'];
   /** Undefined if the connection fails before any of it is known. */
   body: string | undefined;
   connection: FakeConnection;

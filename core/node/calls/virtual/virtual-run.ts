@@ -7,8 +7,10 @@ import { withOwnCode } from '../../../language/own-code/play-calls.ts';
 import type { Outcome } from '../../../machines/calls/layer.ts';
 import { formatDuration } from '../../../text/duration.ts';
 import type { Trace } from '../../../trace/record.ts';
-import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks } from '../http-answer.ts';
+import { asksForStream, HttpAnswer, idempotencyKeyOf, noChunks, type SuccessBody } from '../http-answer.ts';
+import { RequestLog, type ServiceRequest } from '../request-log.ts';
 import { SentBodies, signatureOf } from '../sent-bodies.ts';
+import { SuccessBodies } from '../success-bodies.ts';
 import { clockPatches } from './fake-clocks.ts';
 import { fetchPatches } from './fake-fetch.ts';
 import { httpPatches } from './fake-http.ts';
@@ -16,7 +18,7 @@ import { randomPatches } from './fake-random.ts';
 import { timerPatches } from './fake-timers.ts';
 import { guardPatches } from './guards.ts';
 import { OpenCalls } from './open-calls.ts';
-import { resetsConnection, type CreateCaller, type TryCallsOptions } from './options.ts';
+import { resetsConnection, type CreateCaller, type CallsOptions } from './options.ts';
 import { returnedFailure } from './returned.ts';
 import { CodeSandbox, serviceUrl, type CodeAction, type SentRequest } from './sandbox.ts';
 import { savedClockPatches } from './saved-clocks.ts';
@@ -53,7 +55,7 @@ export class VirtualRun {
   readonly sandbox: CodeSandbox;
   readonly #run: CallsRun;
   readonly #endMs: number;
-  readonly #options: TryCallsOptions;
+  readonly #options: CallsOptions;
   readonly #calls = new OpenCalls();
   readonly #requests = new Map<string, PendingRequest>();
   /** The latest request of each open call. */
@@ -61,6 +63,9 @@ export class VirtualRun {
   /** Requests to reset once the code has seen the first part of their reply. */
   readonly #cuts: string[] = [];
   readonly #bodies = new SentBodies();
+  readonly #log = new RequestLog();
+  readonly #successBodies: SuccessBodies;
+  readonly #successes: SuccessBody[] = [];
   /** The statuses that the service has sent. */
   readonly #statuses = new Set<number>();
   /** The calls whose latest request got a 200. */
@@ -75,7 +80,7 @@ export class VirtualRun {
   /** What the clock showed when setup ended. */
   #startMs: number;
 
-  constructor(plan: CallsPlan, options: TryCallsOptions, origin: ClockReading) {
+  constructor(plan: CallsPlan, options: CallsOptions, origin: ClockReading) {
     this.sandbox = new CodeSandbox(plan.header.seed, origin, () => this.#run.isRefusing);
     this.#startMs = origin.dateMs;
     this.sandbox.patches.push(
@@ -90,6 +95,11 @@ export class VirtualRun {
     this.#run = new CallsRun(plan);
     this.#endMs = plan.scenario.endMs;
     this.#options = options;
+    this.#successBodies = new SuccessBodies(options);
+  }
+
+  get arrived(): ServiceRequest[] {
+    return this.#log.list(this.#run.lostRequests);
   }
 
   /** Set if every call that got a 200 failed all the same, and not for an abort or a timeout. */
@@ -184,13 +194,12 @@ export class VirtualRun {
 
   /** @returns its id, unless it spoils the run. */
   #send(request: SentRequest, isRefused = false): string | undefined {
-    const { method, url, header, body } = request;
-    const wantsStream = asksForStream(url.href, header('accept'), body ?? '');
-    if (wantsStream && !this.#options.chunks) {
-      this.sandbox.fail(`your code ${noChunks}`);
-      return undefined;
-    }
-    const answer = new HttpAnswer(request.connection, this.#options, wantsStream);
+    const { method, url, headers, body } = request;
+    const header = (name: string) => headers[name];
+    const isComplete = !isRefused && body !== undefined;
+    const arriving = isComplete ? { method, url: url.pathname + url.search, headers, body } : undefined;
+    const answer = this.#prepareAnswer(request, arriving);
+    if (!answer) return undefined;
     const key = idempotencyKeyOf(header);
     const call = this.#calls.assign(request.call ?? '');
     if (!call) {
@@ -211,11 +220,28 @@ export class VirtualRun {
     });
     const pending = { ...request, answer, signature, hasConnected: !this.#run.isRefusing };
     this.#requests.set(id, pending);
+    if (arriving) this.#log.add(id, arriving);
     if (this.#latest.has(call)) this.#latest.set(call, pending);
     this.#answered.delete(call);
     this.#ids.set(request, id);
     this.#lastRequestMs = this.#run.nowMs;
     return id;
+  }
+
+  /** @returns undefined if the service has no answer, which spoils the run. */
+  #prepareAnswer({ url, headers, body, connection }: SentRequest, arriving?: ServiceRequest): HttpAnswer | undefined {
+    const { sandbox } = this;
+    const wantsStream = asksForStream(url.href, headers['accept'], body ?? '');
+    try {
+      if (wantsStream && !this.#options.chunks) throw new Error(`your code ${noChunks}`);
+      // The test's functions see the same clock and random numbers as its code.
+      const success = within({ sandbox }, () => this.#successBodies.for(arriving, wantsStream));
+      this.#successes.push(success);
+      return new HttpAnswer(connection, success, this.#options.lostAs);
+    } catch (error) {
+      sandbox.fail((error as Error).message);
+      return undefined;
+    }
   }
 
   #close(id: string): PendingRequest | undefined {
@@ -274,7 +300,7 @@ export class VirtualRun {
     try {
       const result = await this.#makeCall!({ caller });
       const error = returnedFailure(result, {
-        ...this.#options,
+        bodies: this.#successes,
         statuses: this.#statuses,
         lastStatus: this.#lastStatusOf(call),
       });
