@@ -50,7 +50,13 @@ export function prove(text: string, { seed = 7, seeds = 1, onSeed, ...options }:
     const { judged, idle } = runWith(done, { seed: other, draws: false });
     return { seed: other, judged, idle };
   });
-  const played = runWith(others.length, { seed });
+  return proofOf(runWith(others.length, { seed }), seed, others);
+}
+
+type OtherRun = Pick<TextRun, 'judged' | 'idle'> & { seed: number };
+
+/** @param played the run of a valid text, simulated or real. */
+export function proofOf(played: TextRun, seed: number, others: readonly OtherRun[] = []): Proof {
   const runs = [{ seed, ...played }, ...others];
   const expected = played.script.expects.map(({ line, text: claim }, at) => {
     const failed = runs.filter(({ judged }) => !judged![at]!.holds);

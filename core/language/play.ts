@@ -49,9 +49,7 @@ export function playScript(
   traceOf: (scenario: Scenario) => Trace,
   leastMs = 0,
 ): Played {
-  const injected: TimedFault[] = script.faults.flatMap((scheduled) =>
-    'atMs' in scheduled.when ? [{ scheduled, fromMs: scheduled.when.atMs }] : [],
-  );
+  const injected = timedFaultsOf(script);
   let idle = script.faults.filter(({ when }) => 'after' in when);
   for (let wantedMs = leastMs; ;) {
     const plan = planOf(setup, injected, wantedMs);
@@ -86,6 +84,11 @@ export function playScript(
   }
 }
 
+/** @returns the faults that name a time, and wait for no event. */
+export function timedFaultsOf({ faults }: Script): TimedFault[] {
+  return faults.flatMap((scheduled) => ('atMs' in scheduled.when ? [{ scheduled, fromMs: scheduled.when.atMs }] : []));
+}
+
 /** @returns a trace of this text, with the names and state descriptions that verdicts and figures need. */
 export function runIn(trace: Trace, { actors, naming }: Setup): RunView {
   return viewOf(trace, wordsOf(actors), naming);
@@ -101,7 +104,7 @@ interface Plan {
 }
 
 /** Without `restMs`, a run ends by itself when nothing is left to happen. */
-function planOf(setup: Setup, injected: readonly TimedFault[], leastMs: number): Plan {
+export function planOf(setup: Setup, injected: readonly TimedFault[], leastMs: number): Plan {
   const { calling, restMs, starts } = setup;
   if (calling) {
     const { forMs, neededMs, longestMs } = calling.planFor(faultsAt(injected));
@@ -132,13 +135,13 @@ function isLateWriteDue({ trace, endMs }: RunView, { holds, restMs }: Setup): bo
   );
 }
 
-function isQuiet({ trace }: RunView): boolean {
+export function isQuiet({ trace }: RunView): boolean {
   const last = trace.records.at(-1);
   return last?.kind === 'end' && last.why === 'quiet';
 }
 
 /** @returns what was still to come when the run ended, if anything. */
-function cutOf(run: RunView, { setup, calls }: Plan, injected: readonly TimedFault[]): CutShort | undefined {
+export function cutOf(run: RunView, { setup, calls }: Plan, injected: readonly TimedFault[]): CutShort | undefined {
   const dueAfter = (atMs: number) =>
     injected.filter((fault) => endOfFault(fault) > atMs).map(({ scheduled }) => scheduled.line);
   const callers = () => Object.keys(setup.starts).map((who) => ({ who, does: 'calls' as const }));
@@ -188,7 +191,12 @@ function unanswered({ trace, endMs }: RunView, { names, served, sources }: Setup
   return isServing || [...timers.values()].some((dueMs) => dueMs > endMs) ? [{ who: names[0]!, does: 'calls' }] : [];
 }
 
-function scenarioOf({ settings }: Script, setup: Setup, injected: readonly TimedFault[], endMs: number): Scenario {
+export function scenarioOf(
+  { settings }: Script,
+  setup: Setup,
+  injected: readonly TimedFault[],
+  endMs: number,
+): Scenario {
   const { latencyMs = 10, servers = 1 } = settings;
   const isOfMessage = ({ fault }: { fault: ScheduledFault['fault'] }) => canInject('simulator', fault.type, 'message');
   const all = faultsAt(injected);

@@ -90,7 +90,7 @@ export function runUnjudged(
       injected,
       idle,
       ...(drawn && {
-        draw: (judge) => annotated(forReaders(drawFigure(script, drawn, judge), script, drawn), script, setup),
+        draw: (judge) => drawPlayed(script, drawn, judge),
       }),
       ...(cut && { cut }),
     };
@@ -114,19 +114,23 @@ function longerRuns(story: Played, playFor: (leastMs: number) => Played): (until
 }
 
 /** A run must last past the time that an expectation names, and have a call after it. */
-function timeNeeded({ bound }: Assertion, { calling }: Setup): number {
+export function timeNeeded({ bound }: Assertion, { calling }: Setup): number {
   const atMs = bound && 'atMs' in bound.than ? bound.than.atMs : Infinity;
   if (atMs === Infinity) return 0;
   return bound!.is === 'before' ? atMs : atMs + Math.max(1000, calling?.planFor([]).gapMs ?? 0);
 }
 
-function cutBefore(timeMs: number, { cut, coversMs, limit }: Played): CutShort | undefined {
+export function cutBefore(timeMs: number, { cut, coversMs, limit }: Played): CutShort | undefined {
   return cut ?? (timeMs > coversMs ? { atMs: coversMs, limit, busy: [], faults: [] } : undefined);
 }
 
 /** The lessons' layouts are made for names like `Ana` and `The report`. */
 export function hasLongNames({ names, written, spellings }: Setup): boolean {
   return spellings !== undefined || [...names, written?.name ?? ''].some(({ length }) => length > 6);
+}
+
+export function drawPlayed(script: Script, played: Played, judge?: typeof harmsOf): Figure {
+  return annotated(forReaders(drawFigure(script, played, judge), script, played), script, played.setup);
 }
 
 function annotated(figure: Figure, { notes, settings }: Script, setup: Setup): Figure {

@@ -102,5 +102,8 @@ export const recordSchemas = {
     ),
   }),
   fault: record('fault', { change: v.picklist(['begins', 'ends']), fault: typedSchema }),
-  end: record('end', { why: v.picklist(['quiet', 'time', 'stopped']) }),
+  end: record('end', {
+    why: v.picklist(['quiet', 'time', 'stopped']),
+    unobserved: v.optional(v.object({ fromMs: instant, why: v.picklist(['unsupported', 'disconnected']) })),
+  }),
 } satisfies { [K in RecordKind]: v.GenericSchema<RecordOf<K>> };

@@ -2,8 +2,8 @@
 export interface CutShort {
   /** Where the run ends. For calls, where the last one is made. */
   atMs: number;
-  /** What was used up: the longest run, the most calls, or the most records of a trace. */
-  limit: 'time' | 'calls' | 'records';
+  /** What was used up: the longest run, the most calls, or the most records of a trace. A real run may also be interrupted, or lose its observer. */
+  limit: 'time' | 'calls' | 'records' | 'interrupt' | 'observer';
   /** Those who haven't finished. `leads`: its term isn't over. `calls`: too few of its calls were made, or answered. */
   busy: readonly { who: string; does: 'waits' | 'works' | 'leads' | 'calls' }[];
   /** The lines of the faults that haven't begun, haven't ended, or ended too late for their effects to show. */

@@ -81,6 +81,8 @@ const limits = {
   time: 'the longest that a run can be',
   calls: 'at the most calls that a run can have',
   records: 'at the most steps that a run can have',
+  interrupt: 'because it was interrupted',
+  observer: 'because the observing session lost its connection',
 };
 const doings = { waits: 'still waits', works: 'is still at work', leads: 'still leads', calls: 'still calls' };
 

@@ -1,6 +1,8 @@
+import { randomUUID } from 'node:crypto';
 import type { Environment } from '../../../lessons/kit/run.ts';
 import type { Trace, TraceHeader, TraceRecord } from '../../trace/record.ts';
 import { ensembleSandbox } from '../live/ensemble-sandbox.ts';
+import { Observer } from '../live/observer.ts';
 import type { LiveRun } from '../live/run-live.ts';
 import { checkReachable } from '../wire/reach.ts';
 import type { ConnectString } from '../wire/servers.ts';
@@ -12,11 +14,15 @@ import type { Options } from './options.ts';
 import { traceFile } from './out-file.ts';
 import { progress, waitingFor } from './progress.ts';
 
-/** A lesson or an exercise. */
+/** A lesson, an exercise, a text or a design. */
 interface LiveSubject {
   sessionTimeoutMs: number;
   /** How many callers the progress bar waits for. */
   callers?: number | undefined;
+  /** About how long it takes, for the progress bar. */
+  expectedMs?: number;
+  /** For a text or a design, which may name paths that are in use: it gets a chroot of its own, and an observer of that. */
+  isIsolated?: boolean;
   headerIn(environment: Environment): TraceHeader;
   /** @param fail ends the run with an error. */
   play(run: Omit<LiveRun, 'scenario'>, fail: (error: Error) => void): Promise<Trace>;
@@ -29,7 +35,7 @@ const giveUpAfterTimeouts = 2;
 export async function onEnsemble(target: ConnectString, options: Options, subject: LiveSubject): Promise<Trace> {
   const access = await readAccess(options);
   const servers = withTls(target.servers, access.tls);
-  const { sessionTimeoutMs } = subject;
+  const { sessionTimeoutMs, isIsolated } = subject;
   await waitingFor('connecting', checkReachable(servers, sessionTimeoutMs));
   const header = subject.headerIn({
     world: 'live',
@@ -46,19 +52,23 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
     failure.abort(error);
     stop.abort();
   };
-  const sandbox = ensembleSandbox({ servers, chroot: target.chroot, ...access, denied: fail });
-  const bar = liveProgress(subject.callers);
+  const chroot = isIsolated ? `${target.chroot}/zootrope-${randomUUID()}` : target.chroot;
+  const sandbox = ensembleSandbox({ servers, chroot, ownsChroot: isIsolated, ...access, denied: fail });
+  const bar = liveProgress(subject);
   // By default, an error in a timer or an event handler would end the process before it has cleaned up.
   process.on('uncaughtException', fail);
   let trace: Trace;
+  let observer: Observer | undefined;
   try {
     await sandbox.setUp();
+    if (isIsolated) observer = await Observer.open(await sandbox.connect());
     const run: Omit<LiveRun, 'scenario'> = {
       header,
       servers,
       giveUpAfterMs: giveUpAfterTimeouts * sessionTimeoutMs,
       signal: stop.signal,
       sandbox,
+      observer,
       onRecord(record) {
         file?.add(record);
         bar.onRecord(record);
@@ -72,6 +82,7 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
     throw error;
   } finally {
     bar.clear();
+    await observer?.close();
     for (const note of await waitingFor('cleaning up', sandbox.cleanUp())) writeErr(`zootrope: ${note}\n`);
     interruption.release();
     process.off('uncaughtException', fail);
@@ -81,13 +92,15 @@ export async function onEnsemble(target: ConnectString, options: Options, subjec
 }
 
 /** Shows the progress of a real run, even while it is only waiting. */
-function liveProgress(callers: number | undefined) {
+function liveProgress({ callers, expectedMs }: LiveSubject) {
   const bar = progress();
   const sinceMs = performance.now();
   let done = 0;
   const timer = setInterval(() => {
-    const time = `${((performance.now() - sinceMs) / 1000).toFixed(1)} s · Ctrl-C stops`;
-    if (callers === undefined) bar.update(`running · ${time}`);
+    const elapsedMs = performance.now() - sinceMs;
+    const total = expectedMs === undefined ? '' : ` of about ${Math.ceil(expectedMs / 1000)} s`;
+    const time = `${(elapsedMs / 1000).toFixed(1)} s${total} · Ctrl-C stops`;
+    if (callers === undefined) bar.update(`running · ${time}`, expectedMs && elapsedMs / expectedMs);
     else bar.update(`${done} of ${callers} callers done · ${time}`, done / callers);
   }, 200);
   return {

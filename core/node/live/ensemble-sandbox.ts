@@ -18,6 +18,8 @@ interface SandboxSettings extends ConnectString {
   auth: readonly PlainCredential[];
   /** The options that `servers` were given. */
   tls?: TlsOptions | false;
+  /** Whether the chroot is the run's alone, so that everything below it is deleted. */
+  ownsChroot?: boolean | undefined;
   /** Called when the ensemble denies a request of the run. */
   denied: (error: Unreachable) => void;
 }
@@ -29,7 +31,7 @@ const answerWithinMs = 3000;
  * Keeps a run from disturbing a real ensemble: it applies a chroot and credentials, and cleans up afterwards. The
  * machines know none of this, so it isn't in the trace.
  */
-export function ensembleSandbox({ servers, chroot, auth, tls, denied }: SandboxSettings) {
+export function ensembleSandbox({ servers, chroot, auth, tls, ownsChroot, denied }: SandboxSettings) {
   const sessions = new Map<string, string>();
   const created = createdZnodes();
   const connections = new Set<SandboxConnection>();
@@ -50,6 +52,16 @@ export function ensembleSandbox({ servers, chroot, auth, tls, denied }: SandboxS
     for (const part of [...ancestorsOf(path), path]) if (!(await exists(zk, part))) await created.create(zk, part);
   }
 
+  function close(sessionId: string, password: string): Promise<void> {
+    return closeSession(servers, { sessionId, password, auth: authRequests(auth) }, answerWithinMs * servers.length);
+  }
+
+  async function erase(zk: ZooKeeper): Promise<string[]> {
+    await zk.sync(rootPath);
+    if (ownsChroot) await deleteTree(zk, chroot);
+    return created.erase(zk);
+  }
+
   return {
     dial(server: ServerAddress, listener: ConnectionListener): ZkConnection {
       const connection = sandboxConnection(shared, server, listener);
@@ -66,6 +78,14 @@ export function ensembleSandbox({ servers, chroot, auth, tls, denied }: SandboxS
         throw error;
       }
     },
+    /** Ends a session of the run from another connection, which to its client is an expiry. @returns false if it was closed before. */
+    async expire(sessionId: string): Promise<boolean> {
+      const password = sessions.get(sessionId);
+      if (password !== undefined) await close(sessionId, password);
+      return password !== undefined;
+    },
+    /** Opens a session under the chroot that no fault reaches. The caller closes it. */
+    connect: (): Promise<ZooKeeper> => connect(servers.map(hostPort).join(',') + chroot, { auth, tls }),
     /** Closes the sessions whose connections are open. */
     async closeSessions(): Promise<void> {
       const timeout = delay(answerWithinMs, undefined, { ref: false });
@@ -74,14 +94,23 @@ export function ensembleSandbox({ servers, chroot, auth, tls, denied }: SandboxS
     /** Closes all other sessions and deletes what the run created. @returns what could not be done, a line each. */
     async cleanUp(): Promise<string[]> {
       try {
-        const open = [...sessions].map(([sessionId, password]) => ({ sessionId, password, auth: authRequests(auth) }));
-        await Promise.all(open.map((session) => closeSession(servers, session, answerWithinMs * servers.length)));
-        return created.isEmpty() ? [] : await housekeeping(created.erase);
+        await Promise.all([...sessions].map(([sessionId, password]) => close(sessionId, password)));
+        return created.isEmpty() ? [] : await housekeeping(erase);
       } catch (error) {
-        return [`could not clean up, so the sessions will expire by themselves: ${(error as Error).message}`];
+        const left = ownsChroot ? `${chroot} is left for you to delete, and ` : '';
+        return [`could not clean up, so ${left}the sessions will expire by themselves: ${(error as Error).message}`];
       }
     },
   };
+}
+
+async function deleteTree(zk: ZooKeeper, path: string): Promise<void> {
+  try {
+    await Promise.all((await zk.getChildren(path)).map((child) => deleteTree(zk, `${path}/${child}`)));
+    await zk.delete(path);
+  } catch (error) {
+    if ((error as Error).name !== 'NoNode') throw error;
+  }
 }
 
 /** Since ZooKeeper 3.9, `exists` needs read permission. Only a znode that exists can deny it. */
@@ -282,7 +311,6 @@ function createdZnodes() {
      * @returns a line about each one that stays.
      */
     async erase(zk: ZooKeeper): Promise<string[]> {
-      await zk.sync(rootPath);
       const stays: string[] = [];
       for (const path of doubtful()) {
         // Below a znode of ours, it can't have existed before the run.

@@ -15,7 +15,8 @@ export function znodeRecord({ change, path, owner, content }: ZnodeChange, zxid:
   return record;
 }
 
-function startOf(base64: string): string {
+/** @returns the part of a znode's data that goes into a trace. */
+export function startOf(base64: string): string {
   const text = decodeUtf8Loosely(fromBase64(base64.slice(0, decodedLength)));
   if (text.length <= shownLength) return text;
   const characters = Array.from(text);
