@@ -24,7 +24,7 @@ export function affectedBy({ fault: { process, between } }: RecordOf<'fault'>): 
   return typeof process === 'string' ? [process] : [];
 }
 
-/** Whether it is a freeze or a partition that ends as it begins, and so has no effect. */
+/** Whether it is a freeze or a partition that ends as it begins, and so has no effect. In a real run, its two records are a moment apart. */
 export function isEmptyFault({ fault }: RecordOf<'fault'>): boolean {
   return (fault.type === 'pause' || fault.type === 'partition') && fault['toMs'] === fault['fromMs'];
 }
@@ -44,7 +44,7 @@ export function faultEndMs(trace: Trace, begins: RecordOf<'fault'>): number {
 export function faultIntervals(trace: Trace, type: 'kill' | 'pause' | 'partition', process: string): Interval[] {
   const intervals: Interval[] = [];
   for (const record of faultRecordsOf(trace)) {
-    if (record.fault.type !== type || !affectedBy(record).includes(process)) continue;
+    if (record.fault.type !== type || isEmptyFault(record) || !affectedBy(record).includes(process)) continue;
     const last = intervals.at(-1);
     // A client cut off from several servers has one partition per server.
     if (record.change === 'begins' && last?.fromMs !== record.atMs)
@@ -112,7 +112,7 @@ function findOutages({ records }: Trace, service: string): Outage[] {
       // A restart ends every outage except those of the network.
       if (type === restarted) for (const [cause, { how }] of ongoing) if (how !== 'cut') end(cause, record);
     }
-    if (record.kind !== 'fault' || !affectedBy(record).includes(service)) continue;
+    if (record.kind !== 'fault' || isEmptyFault(record) || !affectedBy(record).includes(service)) continue;
     const [how, cause] = [outageByFault[record.fault.type], JSON.stringify(record.fault)];
     if (how && record.change === 'begins') begin(cause, how, record);
     else end(cause, record);

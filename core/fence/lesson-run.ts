@@ -2,10 +2,13 @@ import { stillOf } from '../../lessons/kit/element/figure-text.ts';
 import { embeddedStage } from '../../lessons/kit/embedded-stage.ts';
 import { isLesson, type Lesson } from '../../lessons/kit/lesson.ts';
 import type { Model } from '../../lessons/kit/model.ts';
+import { whatHappened } from '../../lessons/kit/outcome/outcome.ts';
+import { changesOf, runTitle } from '../../lessons/kit/run-title.ts';
 import { type Choices, draw } from '../../lessons/kit/run.ts';
 import { sequenceFor, stageFor } from '../../lessons/kit/stage.ts';
 import type { Sequence } from '../frame/sequence/sequence.ts';
 import type { Stage } from '../frame/stage/stage.ts';
+import { formatList } from '../text/sentence.ts';
 import type { Trace } from '../trace/record.ts';
 import type { Catalog } from './catalog.ts';
 import type { ResolvedRun } from './resolved-run.ts';
@@ -21,8 +24,9 @@ export function lessonRun(
   let stage: Stage | undefined;
   let sequence: Sequence | undefined;
   return {
-    title: rename(`${model.title}: ${choices.variant.title}`),
-    lead: rename(model.question),
+    title: rename(runTitle(model, choices)),
+    // A primer's question is a general one.
+    lead: rename(catalog.primerModels.includes(model) ? model.question : leadOf(model, choices, trace)),
     trace,
     lesson: { model, choices },
     ...(isLesson(model) && storyFields(catalog, model, trace, rename)),
@@ -30,6 +34,14 @@ export function lessonRun(
     stage: () => (stage ??= rename(stageFor(model, trace))),
     sequence: () => (sequence ??= rename(sequenceFor(model, trace))),
   };
+}
+
+/** The lesson's question states the facts of its own run. Any other run is introduced by its outcome. */
+function leadOf(model: Model, choices: Choices, trace: Trace): string {
+  const changes = changesOf(model, choices);
+  const { says } = whatHappened(model, trace);
+  if (changes.length > 0) return `${says} Run with ${formatList(changes)}.`;
+  return choices.variant === model.variants[0] && trace.header.world === 'sim' ? model.question : says;
 }
 
 function storyFields(

@@ -11,9 +11,9 @@ import type { LessonPicture } from '../views/stage.ts';
 
 export interface ResolvedRun {
   title: string;
-  /** The title, if its author has written one. */
+  /** The title, if its author has written one or the run is real. */
   heading?: string | undefined;
-  /** A lesson's question, or a text's verdict. */
+  /** A lesson's question or outcome, or a text's verdict. */
   lead: string;
   trace: Trace;
   figure: Figure;

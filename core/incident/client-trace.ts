@@ -116,7 +116,7 @@ function startOf(file: string, line: string, number: number): number {
     if (program) throw new Unreadable(`${file} is a run of the exercise "${lesson}"; use zootrope check to replay it`);
     if (lesson !== '')
       throw new Unreadable(
-        `${file} is a run of the lesson "${lesson}"; use zootrope check to check it, or zootrope figure to draw the lesson`,
+        `${file} is the trace of a run, not of an incident; use zootrope check or zootrope figure, or start zootrope site and open it at explore.html#/trace`,
       );
     const start = timestampReader({})(startedAt);
     if (!start) throw new TraceError(number, '"startedAt" of the header must be an ISO 8601 instant');

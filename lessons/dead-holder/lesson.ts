@@ -93,6 +93,7 @@ export default lesson({
   variants: {
     watchdog: {
       title: 'Kill the lock holder after 20 s',
+      titleKnobs: ['fate'],
       summary: 'Everything else in that process dies with it.',
       faults: (knobs) => (isHung(knobs) ? [kill(anaStartsMs + allowedMs)] : faults(knobs)),
     },

@@ -8,7 +8,7 @@ import {
 } from '../../core/scenario/decision.ts';
 import { partiesOf } from '../../core/scenario/faults.ts';
 import { suggestOrList } from '../../core/text/did-you-mean.ts';
-import type { Knobs } from '../../core/trace/record.ts';
+import type { Knobs, TraceHeader } from '../../core/trace/record.ts';
 import { defaultKnobs, type Knob } from './knobs.ts';
 import type { LessonData, VariantData } from './lesson-data.ts';
 import { faultTargets, type Model, type Variant } from './model.ts';
@@ -72,6 +72,11 @@ export function requestFor({ variant, seed, knobs, decisions }: Choices<{ id: st
     knobs: Object.entries(knobs).map(([id, value]) => [id, String(value)]),
     decisions: decisions.map(formatDecision),
   };
+}
+
+/** @returns the request that a trace was made with. */
+export function requestOfTrace({ variant, seed, knobs, decisions = [] }: TraceHeader): RunRequest {
+  return { ...requestFor({ variant: { id: variant }, seed, knobs, decisions: [] }), decisions };
 }
 
 const maxSeed = 2 ** 32 - 1;

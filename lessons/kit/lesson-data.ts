@@ -20,7 +20,10 @@ export interface LessonData
   fullSize?: string;
 }
 
-export interface VariantData extends Pick<Variant, 'id' | 'title' | 'summary' | 'knobs'> {
+export interface VariantData extends Pick<
+  Variant,
+  'id' | 'title' | 'summary' | 'knobs' | 'titleKnobs' | 'isSituation'
+> {
   /** Every possible participant, whatever the knobs: a knob may set the number of callers. */
   cast: readonly string[];
   /** The knobs that do nothing here. Links may name them, but readers are not offered them. */
@@ -50,7 +53,7 @@ export function dataOf(lesson: Model): LessonData {
 }
 
 function variantDataOf(lesson: Model, variant: Variant): VariantData {
-  const { id, title, summary, knobs } = variant;
+  const { id, title, summary, knobs, titleKnobs, isSituation } = variant;
   // A scenario may have thousands of actors, and the cast and the idle knobs are read from many of the same ones.
   const shared = { ...variant, scenario: memoize(variant.scenario) };
   const cast = new Set<string>();
@@ -60,6 +63,8 @@ function variantDataOf(lesson: Model, variant: Variant): VariantData {
     title,
     summary,
     knobs,
+    titleKnobs,
+    isSituation,
     cast: [...cast],
     idleKnobs: idleKnobsOf(lesson, shared),
   };

@@ -114,6 +114,7 @@ interface VariantParts<K extends string> extends Partial<RunParts<K>> {
   /** For a remedy, what it costs. */
   summary: string;
   knobs?: Partial<Settings<K>>;
+  titleKnobs?: readonly NoInfer<K>[];
   ensemble?: EnsembleSettings;
   endMs?: number;
   /** Where its figure's time axis ends, or begins and ends, if that differs from the baseline. */
@@ -274,6 +275,8 @@ function buildVariant<K extends string>(parts: EditionParts<K>, id: string, vari
     id,
     title: variant.title,
     summary: variant.summary,
+    titleKnobs: variant.titleKnobs,
+    isSituation: id in (parts.variants ?? {}),
     axisMs: variant.axisMs,
     knobs: variant.knobs as Variant['knobs'],
     claims: claims.map(([id, { statement, check, was }]) => ({ id, was, statement, check: () => check })),

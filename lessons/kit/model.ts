@@ -47,6 +47,10 @@ export interface Variant {
   summary: string;
   /** The knobs that differ from the model's defaults. */
   knobs?: Readonly<Record<string, number>> | undefined;
+  /** The knobs whose values its title states; by default, those in `knobs`. With another value, the title isn't shown. */
+  titleKnobs?: readonly string[] | undefined;
+  /** Its title may say what happens in the run, which any change can make false. A remedy's title only describes code. */
+  isSituation?: boolean | undefined;
   /** Where its figure's time axis ends, or begins and ends, if that differs from the model's. */
   axisMs?: number | readonly [startMs: number, endMs: number] | undefined;
   scenario: (knobs: Knobs, place: { servers: number }) => Scenario;

@@ -141,6 +141,7 @@ export default lesson({
   remedies: {
     margin: {
       title: 'Stop a second early',
+      titleKnobs: ['termMs'],
       summary: 'The last second of every lease goes unused.',
       cast: workers({ ...naive, drift: 1 / 19 }),
     },

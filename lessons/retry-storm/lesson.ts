@@ -155,6 +155,7 @@ export default lesson({
     },
     agent: {
       title: 'Three, three and five tries',
+      titleKnobs: ['tries'],
       summary: 'The layers of a coding agent.',
       knobs: agent,
       cast: asking({ backoff: quick }, (tries) => [tries, tries, 5]),

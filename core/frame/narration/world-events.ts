@@ -6,7 +6,7 @@ import { formatDuration } from '../../text/duration.ts';
 import { numberOf } from '../../trace/fields.ts';
 import { participantOf } from '../../trace/participant-of.ts';
 import { sessionsOf } from '../../facts/sessions.ts';
-import { affectedBy } from '../../facts/faults.ts';
+import { affectedBy, isEmptyFault } from '../../facts/faults.ts';
 import { type Naming, plainNaming } from '../../text/names.ts';
 
 /** A participant's own lane shows these faults or their effects. Any other fault always gets a caption. */
@@ -29,7 +29,7 @@ export function worldEvents(trace: Trace, shown: readonly string[], naming: Nami
       const takes = formatDuration(numberOf(record.event, 'serviceMs') ?? 0);
       return [{ atMs, text: `a call to ${whoIs(participantOf(record.actor))} now takes ${takes}`, decisive: true }];
     }
-    if (record.kind !== 'fault') return [];
+    if (record.kind !== 'fault' || isEmptyFault(record)) return [];
     const isShown = shownByLanes.includes(record.fault.type) && affectedBy(record).some((who) => shown.includes(who));
     return isShown ? [] : [{ atMs, text: faultWords(record, naming), decisive: true }];
   });

@@ -6,11 +6,10 @@ import { lessonRun } from '../../fence/lesson-run.ts';
 import { withShownPresses } from '../../fence/primer-runs.ts';
 import type { ResolvedRun } from '../../fence/resolved-run.ts';
 import { textRun } from '../../fence/text-run.ts';
-import { parse, run, runParsed, withDirectHops, type Simulate, type TextRun } from '../../language/index.ts';
-import { alteredTrace, reopenCalls } from '../../language/own-code/play-calls.ts';
+import { traceRun } from '../../fence/trace-run.ts';
+import { run, type Simulate, type TextRun } from '../../language/index.ts';
 import { simulate } from '../../sim/simulate.ts';
 import { asUsage, UsageError } from '../../text/usage-error.ts';
-import { writeRecord } from '../../trace/ndjson.ts';
 import type { Trace } from '../../trace/record.ts';
 import { readDecisions } from './decisions.ts';
 import { catalog } from './package-data.ts';
@@ -55,36 +54,8 @@ function playText(text: string | TextRun, { seed = '7', set = [], decide = [], s
   return textRun(played);
 }
 
-/** A text as it runs today, and then as earlier releases ran it. */
-function* readingsOf(text: string, seed: number, simulate: Simulate | undefined): Generator<string | TextRun> {
-  // Before 0.5.0, a leader that was to stop when expired stopped when disconnected.
-  yield* new Set([text, text.replace(/\bwhen\s+expired\b/gi, 'when disconnected')]);
-  yield runParsed(withDirectHops(parse(text).script), { seed, simulate });
-}
-
 function openTrace(trace: Trace, { seed, set = [], decide = [], simulate }: RunChanges): ResolvedRun {
-  const { header, records } = trace;
   if (seed !== undefined || set.length + decide.length > 0)
     throw new UsageError('a trace is a finished run, so it takes no seed, knobs or decisions');
-  if (header.lesson === '') throw new UsageError("this is a client's trace of its locks; zootrope open draws it");
-  if (header.program) throw new UsageError("an exercise's trace has no figure; zootrope check replays it");
-  if (records.at(-1)?.kind !== 'end')
-    throw new UsageError('the trace was cut short; a complete one ends with a record of kind "end"');
-  if (header.ownCode) {
-    const played = reopenCalls(trace);
-    if (played) return textRun(played);
-    throw new UsageError(alteredTrace);
-  }
-  if (header.text !== undefined) {
-    // A text's figure depends on more than its records, such as the faults that it planned.
-    for (const text of readingsOf(header.text, header.seed, simulate)) {
-      const again = playText(text, { seed: String(header.seed), simulate });
-      if (again.trace.records.map(writeRecord).join('') === records.map(writeRecord).join('')) return again;
-    }
-    throw new UsageError('the text in this trace now gives a different run; draw the text itself');
-  }
-  const knobs = Object.entries(header.knobs).map(([id, value]) => [id, String(value)] as const);
-  const request = { variant: header.variant, seed: String(header.seed), knobs, decisions: header.decisions };
-  const model = findModel(catalog, header.lesson, request);
-  return lessonRun(catalog, model, choose(model, request), trace);
+  return traceRun(catalog, trace, simulate);
 }

@@ -4,6 +4,7 @@ import type { Model } from '../model.ts';
 import { draw, play } from '../run.ts';
 import { type AttributeReader, wordsIn } from './attributes.ts';
 import type { FigureRun } from './lesson-figures.ts';
+import { variantTitle } from '../run-title.ts';
 
 /**
  * Simulates the run that an element's variant, seed, knobs and decisions ask for.
@@ -15,6 +16,6 @@ export function requestedRun(lesson: Lesson, read: AttributeReader): FigureRun {
   const edition = editionOf<Model>(lesson, variant, [...new Map(knobs).keys()]);
   const seed = read('seed') ?? undefined;
   const choices = choose(edition, { variant, seed, knobs, decisions: wordsIn(read('do')) });
-  const { id, title } = choices.variant;
-  return { id, title, knobs: choices.knobs, figure: draw(edition, play(edition, choices)) };
+  const title = variantTitle(edition, choices);
+  return { id: choices.variant.id, title, knobs: choices.knobs, figure: draw(edition, play(edition, choices)) };
 }
