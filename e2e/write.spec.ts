@@ -405,7 +405,7 @@ test('an assumption that something is absent offers to add it', async ({ page })
 
 test('the debugger opens a trace of the reader’s own code, and offers no faults', async ({ page }) => {
   const trace = writeTrace((await withNewKeys(lostReply)).run!.trace);
-  const dialog = page.getByRole('dialog', { name: 'run.ndjson' });
+  const main = page.getByRole('main');
   const choose = async (text: string) => {
     const chooser = page.waitForEvent('filechooser');
     await page.getByRole('button', { name: 'A trace of your code' }).click();
@@ -414,14 +414,15 @@ test('the debugger opens a trace of the reader’s own code, and offers no fault
   await open(page, late);
   await expect(page.locator('.marks span').first()).toBeAttached();
   await choose('hello');
-  await expect(dialog).toContainText('can’t be opened');
-  await dialog.getByRole('button', { name: 'Close' }).click();
+  await expect(main).toContainText('can’t be opened');
+  await page.goBack();
+  await expect(page.locator('.marks span').first()).toBeAttached();
   await choose(trace);
-  await expect(dialog.getByRole('button', { name: 'Next step' })).toBeFocused();
+  await expect(main.getByRole('button', { name: 'Next step' })).toBeFocused();
   await page.keyboard.press('End');
-  await expect(dialog).toContainText('2 charges for 1 order');
+  await expect(main).toContainText('2 charges for 1 order');
   await page.keyboard.press('w');
-  await expect(page.getByRole('dialog')).toHaveCount(1);
-  await dialog.getByRole('button', { name: 'Help' }).click();
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await main.getByRole('button', { name: 'Help' }).click();
   await expect(page.getByRole('dialog', { name: 'Keys and colours' })).not.toContainText(/what if|freeze|undo/);
 });

@@ -3,12 +3,18 @@
   import { isSet } from '../lessons/extras/playground/set.ts';
   import type { Location } from './address/location.svelte.ts';
   import Problem from './pages/problem/Problem.svelte';
+  import DropTrace from './pages/trace/DropTrace.svelte';
   import Share from './views/share/Share.svelte';
+  import { runTitle } from '../lessons/kit/run-title.ts';
 
   const { here }: { here: Location } = $props();
   const run = $derived(here.address.page === 'lesson' ? here.address.run : null);
-  const titles: Partial<Record<string, string>> = { glossary: 'Glossary · ', playground: 'Playground · ' };
-  const title = $derived(run ? `${run.lesson.title}: ${run.variant.title} · ` : (titles[here.address.page] ?? ''));
+  const titles: Partial<Record<string, string>> = {
+    glossary: 'Glossary · ',
+    playground: 'Playground · ',
+    trace: 'A trace · ',
+  };
+  const title = $derived(run ? `${runTitle(run.lesson, run)} · ` : (titles[here.address.page] ?? ''));
 </script>
 
 <svelte:head>
@@ -46,6 +52,8 @@
   </div>
 </header>
 
+<DropTrace />
+
 {#snippet loading()}<p class="loading-notice">Loading…</p>{/snippet}
 {#snippet failed(what: string)}
   <Problem
@@ -76,6 +84,15 @@
     {@render loading()}
   {:then { default: Glossary }}
     {#key term}<Glossary {term} />{/key}
+  {:catch}
+    {@render failed('page')}
+  {/await}
+{:else if here.address.page === 'trace'}
+  {@const { fileKey } = here.address}
+  {#await import('./pages/trace/TracePage.svelte')}
+    {@render loading()}
+  {:then { default: TracePage }}
+    {#key fileKey}<TracePage {fileKey} />{/key}
   {:catch}
     {@render failed('page')}
   {/await}

@@ -7,6 +7,7 @@ import type { ExploreState } from '../pages/explore/visit.svelte.ts';
 import { valueText, settingText } from '../views/knobs/knob-text.ts';
 import { type Branch, createBranches, idOf, parentBranch, withBranch } from './branches.svelte.ts';
 import { endingAt, lastChange, describeDecisions } from './decisions.ts';
+import { variantTitle } from '../../lessons/kit/run-title.ts';
 
 export type RunHistory = ReturnType<typeof createRuns>;
 
@@ -15,7 +16,7 @@ export function describeChanges({ lesson, variant, knobs, seed }: RunAddress): s
   const usual = defaultKnobs(lesson, variant);
   const turned = Object.entries(lesson.knobs).filter(([id]) => knobs[id] !== usual[id]);
   return [
-    ...(variant === lesson.variants[0] ? [] : [variant.title]),
+    ...(variant === lesson.variants[0] ? [] : [variantTitle(lesson, { variant, knobs, decisions: [] })]),
     ...turned.map(([id, knob]) => settingText(knob.label, roundedText(knob, knobs[id] ?? 0))),
     ...(seed === lesson.seed || turned.length > 0 ? [] : ['Another seed']),
   ];

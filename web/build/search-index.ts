@@ -34,8 +34,25 @@ function entriesOf(root: string): SearchEntry[] {
     const href = `./explore.html#/${id}`;
     return { kind: 'set', title, place: 'Playground', href, keywords, subjects: synonymsFor(id), text };
   });
-  return [...stories, ...others, ...chapters.map(rulesEntry), ...guideEntries(root), ...terms, ...playground];
+  return [
+    ...stories,
+    ...others,
+    traceEntry,
+    ...chapters.map(rulesEntry),
+    ...guideEntries(root),
+    ...terms,
+    ...playground,
+  ];
 }
+
+const traceEntry: SearchEntry = {
+  kind: 'page',
+  title: 'Step through a trace',
+  place: 'Debugger',
+  href: './explore.html#/trace',
+  keywords: 'ndjson, recording, trace file',
+  text: '',
+};
 
 function storyEntry(root: string, { story, chapter }: PathStep): SearchEntry {
   const { id, title, question } = story;

@@ -56,8 +56,7 @@
 
   function onkeydown(event: KeyboardEvent): void {
     const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
-    const ownsKeys =
-      'dialog[open]:not([data-debugger]), select, textarea, input:not([type="range"]), [contenteditable], [role="listbox"]';
+    const ownsKeys = 'dialog[open], select, textarea, input:not([type="range"]), [contenteditable], [role="listbox"]';
     if ((event.target as Element).closest(ownsKeys) || root.closest('[inert]')) return;
     if (handlePlayerKey(event, cursor.player) || altKey) return;
     const plain = {

@@ -3,6 +3,7 @@ import { elementsOf, markupOf } from '../../core/frame/figure/svg.ts';
 import { escaped } from '../../core/text/escaped.ts';
 import { requestFor } from '../../lessons/kit/choose.ts';
 import { formatAddress, type RunAddress } from '../address/address.ts';
+import { runTitle } from '../../lessons/kit/run-title.ts';
 
 /**
  * The HTML that embeds a run in another page: the script, and the element with a fallback picture.
@@ -10,7 +11,7 @@ import { formatAddress, type RunAddress } from '../address/address.ts';
  * @param site the URL of the lessons.
  */
 export function snippetOf(run: RunAddress, figure: Figure, site: string): string {
-  const picture = posterOf(figure, run.atMs ?? figure.endMs, `${run.lesson.title}: ${run.variant.title}`);
+  const picture = posterOf(figure, run.atMs ?? figure.endMs, runTitle(run.lesson, run));
   return elementCode(attributesOf(run), formatAddress(run), picture, site);
 }
 
@@ -34,7 +35,7 @@ ${picture}
  */
 export function frameOf(run: RunAddress, view: 'figure' | 'messages', site: string): string {
   const src = new URL(`explore.html?embed${view === 'messages' ? '=messages' : ''}${formatAddress(run)}`, site).href;
-  const title = `${run.lesson.title}: ${run.variant.title}`;
+  const title = runTitle(run.lesson, run);
   return `<iframe title="${escaped(title)}" src="${escaped(src)}" width="100%" height="520" frameborder="0" loading="lazy"></iframe>\n`;
 }
 

@@ -84,7 +84,7 @@ function find(job: RunJob, known: readonly Model[]): { lesson: Model; variant: V
 }
 
 /** @param trace simulated or recorded. */
-function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): RunResult {
+export function runOf(lesson: Model, variant: Variant, trace: Trace, actors: Actors): RunResult {
   return {
     ...debuggedRun(stagedRun(lesson, trace), wholeFigure(lesson, trace, wordsOf(actors))),
     findings: verdicts(variant, trace),

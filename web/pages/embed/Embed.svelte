@@ -7,6 +7,7 @@
   import { attributesOf } from '../../embed/snippet.ts';
   import { runOnce } from '../../run/runner.ts';
   import FramedRun from './FramedRun.svelte';
+  import { runTitle } from '../../../lessons/kit/run-title.ts';
 
   const { here }: { here: Location } = $props();
   const run = $derived(here.address.page === 'lesson' ? here.address.run : null);
@@ -42,12 +43,12 @@
 </script>
 
 <svelte:head>
-  <title>{run ? `${run.lesson.title}: ${run.variant.title} · Zootrope` : 'Zootrope'}</title>
+  <title>{run ? `${runTitle(run.lesson, run)} · Zootrope` : 'Zootrope'}</title>
 </svelte:head>
 
 <main class="framed" bind:clientHeight={height}>
   {#if run}
-    <h1 class="unseen">{run.lesson.title}: {run.variant.title}</h1>
+    <h1 class="unseen">{runTitle(run.lesson, run)}</h1>
     {#if isUnknown}
       <p role="status">
         There is no view “{asked}”, so this is the timeline. The others are stage, messages and statechart.

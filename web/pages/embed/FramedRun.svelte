@@ -5,6 +5,7 @@
   import { Debugging, type ViewName } from '../../debugger/debugging.svelte.ts';
   import Figure from '../../figure/Figure.svelte';
   import type { RunResult } from '../../run/job.ts';
+  import { variantTitle } from '../../../lessons/kit/run-title.ts';
 
   interface Props {
     run: RunAddress;
@@ -30,7 +31,7 @@
 {/if}
 <figure aria-label={run.lesson.title}>
   <Debugger {debugging}>
-    {#snippet timeline()}<Figure {figure} nowMs={cursor.movingMs} title={run.variant.title} />{/snippet}
+    {#snippet timeline()}<Figure {figure} nowMs={cursor.movingMs} title={variantTitle(run.lesson, run)} />{/snippet}
     <a href="./explore.html{formatAddress({ ...run, ...cursor.now })}" target="_blank">Explore this run</a>
   </Debugger>
 </figure>

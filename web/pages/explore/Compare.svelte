@@ -2,9 +2,9 @@
 <script lang="ts">
   import { divergenceOf } from '../../../core/frame/branches/divergence.ts';
   import { formatClock } from '../../../core/text/duration.ts';
-  import CursorFigure from '../../debugger/CursorFigure.svelte';
   import type { RunResult } from '../../run/job.ts';
   import type { ExploreState } from './visit.svelte.ts';
+  import TwoTimelines from './TwoTimelines.svelte';
 
   const { visit, found }: { visit: ExploreState; found: RunResult } = $props();
   const { run, cursor } = $derived(visit);
@@ -32,16 +32,7 @@
   </div>
 {/if}
 {#if other}
-  {@const figures = [found.figure, other.figure] as const}
-  {#each figures as figure, i (i)}
-    <header class="row">
-      <h2 class="capitalized">{titles[i]}</h2>
-      <button type="button" class="quiet" onclick={() => stepThrough(i === 1)}>
-        Step through it<span class="unseen">: {titles[i]}</span>
-      </button>
-    </header>
-    <CursorFigure {figure} title={titles[i] ?? ''} beside={figures[1 - i]!} {cursor} />
-  {/each}
+  <TwoTimelines figures={[found.figure, other.figure]} {titles} {cursor} onstep={stepThrough} />
 {/if}
 
 <style>
@@ -58,9 +49,5 @@
   }
   button {
     flex: none;
-  }
-  h2 {
-    flex: 1;
-    font: 600 15px/1.4 var(--sans);
   }
 </style>

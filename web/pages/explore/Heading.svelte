@@ -4,6 +4,7 @@
   import { actionText, lastChange, lastingOf } from '../../branches/decisions.ts';
   import { describeChanges } from '../../branches/runs.svelte.ts';
   import type { ExploreState } from './visit.svelte.ts';
+  import { changedKnobs } from '../../../lessons/kit/run-title.ts';
 
   interface Props {
     visit: ExploreState;
@@ -16,6 +17,8 @@
   const change = $derived(lastChange(run.decisions));
   const lasting = $derived(lastingOf(change));
   const canDrag = $derived(found?.figure.lanes.some(({ id }) => id === lasting?.who));
+  /** A variant's summary and a set's question are written for the default knobs. */
+  const hasUsualKnobs = $derived(changedKnobs(run.lesson, run).length === 0);
   const isOtherVariant = $derived(run.variant !== run.lesson.variants[0]);
   const hints = {
     stage: 'Step with → and ←. Press a card to freeze or kill it, or a message to drop it.',
@@ -64,10 +67,10 @@
         {/if}
         {@render undo()}.
       {:else if describeChanges(run).length > 0 && !isSet(run.lesson)}
-        {#if isOtherVariant}{run.variant.title} ({@render undo()}). {run.variant.summary}
+        {#if isOtherVariant && hasUsualKnobs}{run.variant.title} ({@render undo()}). {run.variant.summary}
         {:else}{describeChanges(run).join('. ')}. You can {@render undo()} that.{/if}
       {:else}
-        {#if isSet(run.lesson)}<span class="question">{run.lesson.question}</span>{/if}
+        {#if isSet(run.lesson) && hasUsualKnobs}<span class="question">{run.lesson.question}</span>{/if}
         {hints[debugging.view]}
       {/if}
     </p>

@@ -32,7 +32,7 @@
 </script>
 
 <Tabs label="Details" {titles} bind:chosen={part} />
-<section aria-label={titles[part]}>
+<section class="part" aria-label={titles[part]}>
   {#if part === 'change'}
     <Knobs
       {run}
@@ -73,12 +73,6 @@
 </section>
 
 <style>
-  section {
-    min-width: 0;
-    padding-top: 8px;
-    border-top: 1px solid var(--hair);
-    font: 15px/1.4 var(--sans);
-  }
   details {
     border-top: 1px solid var(--hair);
   }
@@ -88,23 +82,5 @@
   }
   li {
     padding: 4px 0;
-  }
-  @media screen and (min-width: 901px) {
-    section {
-      position: relative;
-      flex: 1 0 0;
-      min-height: 160px;
-      /* Room for the focus ring. */
-      margin: 0 -4px;
-      padding-inline: 4px;
-      overflow-y: auto;
-      scroll-padding-top: 44px;
-      scrollbar-width: thin;
-    }
-  }
-  @media (min-width: 1700px) {
-    section {
-      font-size: 18px;
-    }
   }
 </style>

@@ -5,6 +5,7 @@
   import CursorFigure from '../../debugger/CursorFigure.svelte';
   import { stepOf } from '../../debugger/what-if/options.ts';
   import type { ExploreState } from './visit.svelte.ts';
+  import { variantTitle } from '../../../lessons/kit/run-title.ts';
 
   interface Props extends ComponentProps<typeof CursorFigure> {
     visit: ExploreState;
@@ -37,4 +38,11 @@
   }
 </script>
 
-<CursorFigure {...drawn} figure={{ ...figure, endMs }} title={visit.run.variant.title} {grip} {ondrag} {onrest} />
+<CursorFigure
+  {...drawn}
+  figure={{ ...figure, endMs }}
+  title={variantTitle(visit.run.lesson, visit.run)}
+  {grip}
+  {ondrag}
+  {onrest}
+/>

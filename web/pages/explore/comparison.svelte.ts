@@ -5,6 +5,7 @@ import { describeDecisions } from '../../branches/decisions.ts';
 import type { RunResult } from '../../run/job.ts';
 import { readRecorded, runOnce } from '../../run/runner.ts';
 import { failureMessage } from '../../worker.ts';
+import { variantTitle } from '../../../lessons/kit/run-title.ts';
 
 /** Loads the run that this one is compared with, if any: another variant, another branch, or a recording. */
 export function createComparison(runOf: () => RunAddress, foundOf: () => RunResult | null, onLoad: () => void) {
@@ -55,7 +56,8 @@ function keyOf(run: RunAddress): string {
 
 function titlesOf(run: RunAddress, found: RunResult, other: RunResult | null): string[] {
   if (run.beside === 'recorded') return ['Simulated', `On ${other?.index.header.ensemble ?? 'a real ensemble'}`];
-  if (run.beside !== run.variant) return [run.variant.title, run.beside?.title ?? ''];
+  if (run.beside !== run.variant)
+    return [run, besideOf(run)].map((shown) => (shown ? variantTitle(run.lesson, shown) : ''));
   const shared = run.sharedCount ?? run.decisions.length - 1;
   const describe = (decisions: RunAddress['decisions'], { flights }: TraceIndex): string =>
     describeDecisions(decisions, { lesson: run.lesson, flights }) || 'Without that';

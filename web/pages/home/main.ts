@@ -44,8 +44,8 @@ function acceptFiles(): void {
   addEventListener('drop', (event) => {
     if (!hasFiles(event)) return;
     event.preventDefault();
-    void Promise.all([import('./become-incident.ts'), droppedIn(event.dataTransfer!)]).then(
-      ([{ becomeIncident }, dropped]) => becomeIncident(dropped),
+    void Promise.all([import('./open-dropped.ts'), droppedIn(event.dataTransfer!)]).then(([{ openDropped }, dropped]) =>
+      openDropped(dropped),
     );
   });
 }

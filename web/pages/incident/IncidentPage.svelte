@@ -2,6 +2,8 @@
 <script lang="ts">
   import { type ComponentProps, onMount, tick } from 'svelte';
   import type { Card } from '../../../lessons/kit/lesson-data.ts';
+  import { handOver } from '../trace/hand-over.ts';
+  import { runTraceIn } from '../trace/run-trace-in.ts';
   import { pasted } from './answer.ts';
   import { type FileSelection, droppedIn, type ExampleIncident, exampleFiles } from './file-selection.ts';
   import ClientDiagnosis from './ClientDiagnosis.svelte';
@@ -56,6 +58,15 @@
   /** Further files are added to the open ones, unless those are the example. */
   function open(chosen: FileSelection): void {
     reading.open(chosen, isOpen && !result?.isExample);
+    void forwardTrace(chosen);
+  }
+
+  /** The trace of a run is no incident, and opens in the debugger. */
+  async function forwardTrace(chosen: FileSelection): Promise<void> {
+    const trace = await runTraceIn(chosen);
+    if (!trace) return;
+    reading.stop();
+    await handOver(trace);
   }
 
   function openExample(): void {

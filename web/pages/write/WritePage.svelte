@@ -8,6 +8,8 @@
   import { stepButtonIn } from '../../player/keys.ts';
   import { writeStored, readStored } from '../../storage/storage.ts';
   import { ask, createWorker, failureMessage } from '../../worker.ts';
+  import ChooseTrace from '../trace/ChooseTrace.svelte';
+  import DropTrace from '../trace/DropTrace.svelte';
   import type { TextAnswer } from './first-answer.ts';
   import Field from './Field.svelte';
   import { command, rewrite } from './field-text.ts';
@@ -40,8 +42,6 @@
   let own = $state(readStored('written'));
   let field = $state<HTMLElement>();
   let done = $state('');
-  let picker = $state<HTMLInputElement>();
-  let trace = $state.raw<File>();
   let page = $state<HTMLElement>();
   /** Undefined while the timeline is shown instead of the debugger. */
   let place = $state.raw(still ? undefined : placeIn(location.hash));
@@ -221,7 +221,7 @@
 <svelte:head><title>{title ?? 'Your own run'} · Zootrope</title></svelte:head>
 <svelte:window onkeydown={pressKey} onpagehide={store} onpopstate={readAddress} />
 
-<div class="write" inert={trace !== undefined} bind:this={page}>
+<div class="write" bind:this={page}>
   <div class="top">
     <LanguageSwitch current="Sentences" />
     <h1>Your own run, in a few sentences</h1>
@@ -313,9 +313,14 @@
       {#if own !== null && own !== text}
         <li><button type="button" onclick={() => put(own!)}>Your last text</button></li>
       {/if}
-      <li><button type="button" onclick={() => picker!.click()}>A trace of your code …</button></li>
+      <li>
+        <ChooseTrace>
+          {#snippet button(choose)}<button type="button" onclick={choose}>
+              A trace of your code or a real run …
+            </button>{/snippet}
+        </ChooseTrace>
+      </li>
     </ul>
-    <input type="file" accept=".ndjson" hidden bind:this={picker} onchange={() => (trace = picker!.files![0])} />
     <p>
       Read the <a class="link" href="./manual-sentences.html">language reference</a>, or turn knobs in the
       <a class="link" href="./explore.html#/playground">playground</a>.
@@ -323,11 +328,7 @@
   </nav>
   <div class="unseen" role="status">{done || announced}</div>
 </div>
-{#if trace}
-  {#await import('./TraceDialog.svelte') then { default: TraceDialog }}
-    <TraceDialog file={trace} onclose={() => ([trace, picker!.value] = [undefined, ''])} />
-  {/await}
-{/if}
+<DropTrace />
 
 <style>
   .write {

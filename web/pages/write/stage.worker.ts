@@ -4,7 +4,6 @@ import { textWithDecision } from '../../../core/language/offer-faults.ts';
 import type { Decision } from '../../../core/scenario/decision.ts';
 import { nextTask, onJob } from '../../worker.ts';
 import { type StagedText, stageText } from './staged-text.ts';
-import type { stageTrace } from './staged-trace.ts';
 
 /** Asks for the run of a text or, with `decision`, for the text with that fault. */
 export interface StageRequest {
@@ -12,14 +11,11 @@ export interface StageRequest {
   decision?: Decision;
   /** Asks for the instant of a link's `step` instead. */
   releasedStep?: number;
-  /** Asks for the run in this trace instead. */
-  file?: Blob;
 }
 
 export interface StageReply {
   staged?: StagedText | undefined;
   textWithFault?: string | undefined;
-  opened?: Awaited<ReturnType<typeof stageTrace>>;
   instant?: Instant | undefined;
 }
 
@@ -27,8 +23,7 @@ export interface StageReply {
 let latest = 0;
 let last: ReturnType<typeof stageText>;
 
-onJob<StageRequest, StageReply>(async ({ text, decision, releasedStep, file }, reply) => {
-  if (file) return reply({ opened: await (await import('./staged-trace.ts')).stageTrace(file) });
+onJob<StageRequest, StageReply>(async ({ text, decision, releasedStep }, reply) => {
   if (releasedStep !== undefined) {
     const steps = (await import('../../address/released-steps.min.js')).releasedSteps(text);
     return reply({ instant: steps[releasedStep - 1] ?? steps.at(-1) });

@@ -4,6 +4,7 @@ import { frameOf, snippetOf } from '../../embed/snippet.ts';
 import { copyText } from '../../storage/clipboard.ts';
 import { requestFigure, saveOnce } from '../../run/runner.ts';
 import { download, pngOf } from './download.ts';
+import { runTitle } from '../../../lessons/kit/run-title.ts';
 
 /** The actions of Share.svelte's menu, by id. Each resolves to a confirmation for the reader. */
 export const shareActions: Record<string, (run: RunAddress) => Promise<string>> = {
@@ -40,7 +41,7 @@ async function embedCode(run: RunAddress, site: string): Promise<string> {
 
 /** @param theme follows the viewer's preference by default. */
 async function picture(run: RunAddress, theme?: 'light'): Promise<string> {
-  const title = `${run.lesson.title}: ${run.variant.title}`;
+  const title = runTitle(run.lesson, run);
   return svgOf(await requestFigure(run), { width: 800, height: 380, explains: true, title, ...(theme && { theme }) });
 }
 

@@ -1,0 +1,30 @@
+import type { DebuggedRun } from '../../../core/stage/debugged-run.ts';
+import type { TraceHeader } from '../../../core/trace/record.ts';
+
+export interface ShownRun extends DebuggedRun {
+  /** Its outcome or verdict. The first part names what went wrong, and may be empty. */
+  headline: readonly [wrong: string, rest: string];
+  /** Its facts and claims. Two runs of a scenario use the same ids. */
+  results: { id: string; statement?: string; says: string; isWrong: boolean }[];
+}
+
+export interface OpenedTrace {
+  header: TraceHeader;
+  title: string;
+  /** The text, or what was changed in the lesson. */
+  source: string;
+  /** The page on which the scenario can be changed, if there is one. */
+  link: string | undefined;
+  recorded: ShownRun;
+}
+
+/** The simulation comes second, so that the recording neither waits for it nor fails with it. */
+export interface TraceReading {
+  opened: OpenedTrace;
+  simulate: () => ShownRun;
+}
+
+export interface TraceReply {
+  opened?: OpenedTrace;
+  simulated?: ShownRun;
+}

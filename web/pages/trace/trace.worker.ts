@@ -1,0 +1,16 @@
+import { checkDrawable } from '../../../core/fence/check-drawable.ts';
+import { isRealRun } from '../../../core/fence/label-real.ts';
+import { onJob } from '../../worker.ts';
+import type { TraceReply } from './opened-trace.ts';
+import { readTraceFile } from './read-trace-file.ts';
+
+onJob<Blob, TraceReply>(async (file, reply) => {
+  const trace = await readTraceFile(file);
+  checkDrawable(trace);
+  const { opened, simulate } =
+    trace.header.text === undefined
+      ? await (await import('./read-lesson-trace.ts')).readLessonTrace(trace)
+      : (await import('./read-text-trace.ts')).readTextTrace(trace);
+  reply({ opened });
+  if (isRealRun(trace.header)) reply({ simulated: simulate() });
+});
